@@ -1,7 +1,7 @@
 /** Which columns stand next to each other, and how wide they are. */
 import type { Row } from "./row-maker.ts";
 import type { Comparison } from "./rows.ts";
-import { printable, widthOf } from "./text.ts";
+import { printable, displayWidth } from "./text.ts";
 
 /** Space before each column. */
 export const GAP = "  ";
@@ -25,23 +25,23 @@ export interface Block {
  */
 export function columnBlocks(comparison: Comparison, available: number): readonly Block[] {
   const rows = comparison.sections.flatMap((section) => section.rows);
-  const pairs = comparison.protocols.map((_, index) => columnsOf(comparison, index));
-  if (used(pairs.flat(), rows) <= available) return [blockOf(pairs.flat(), rows, available)];
+  const pairs = comparison.protocols.map((_, index) => protocolColumns(comparison, index));
+  if (fullWidth(pairs.flat(), rows) <= available) return [layOutBlock(pairs.flat(), rows, available)];
   const reference = pairs[comparison.reference]!;
   const others = pairs.filter((pair) => pair !== reference);
-  const isRepeated = others.every((pair) => least([...reference, ...pair], rows) <= available);
+  const isRepeated = others.every((pair) => minimumWidth([...reference, ...pair], rows) <= available);
   const start = isRepeated ? reference : [];
   const groups: (readonly Column[])[] = [];
   for (const pair of isRepeated ? others : pairs) {
     const last = groups.at(-1);
     const joined = [...(last ?? []), ...pair];
-    if (last !== undefined && used(joined, rows) <= available) groups[groups.length - 1] = joined;
+    if (last !== undefined && fullWidth(joined, rows) <= available) groups[groups.length - 1] = joined;
     else groups.push([...start, ...pair]);
   }
-  return groups.map((columns) => blockOf(columns, rows, available));
+  return groups.map((columns) => layOutBlock(columns, rows, available));
 }
 
-function columnsOf({ protocols, reference }: Comparison, index: number): readonly Column[] {
+function protocolColumns({ protocols, reference }: Comparison, index: number): readonly Column[] {
   const name = printable(protocols[index]!);
   const values: Column = { title: name, cell: (row) => row.shown[index]!, isRatio: false };
   if (index === reference) return [values];
@@ -50,11 +50,11 @@ function columnsOf({ protocols, reference }: Comparison, index: number): readonl
 }
 
 /** Cells are never truncated. Titles share the remaining width, narrowest first. */
-function blockOf(columns: readonly Column[], rows: readonly Row[], available: number): Block {
+function layOutBlock(columns: readonly Column[], rows: readonly Row[], available: number): Block {
   const widths = columns.map((column) => cellsWidth(column, rows));
-  let room = available - total(widths);
+  let room = available - totalWidth(widths);
   for (let isWider = true; room > 0 && isWider; ) {
-    const wanting = columns.flatMap(({ title }, i) => (widthOf(title) > widths[i]! ? [i] : []));
+    const wanting = columns.flatMap(({ title }, i) => (displayWidth(title) > widths[i]! ? [i] : []));
     const narrowest = Math.min(...wanting.map((i) => widths[i]!));
     const next = wanting.find((i) => widths[i] === narrowest);
     isWider = next !== undefined;
@@ -65,19 +65,19 @@ function blockOf(columns: readonly Column[], rows: readonly Row[], available: nu
 }
 
 /** Width with full titles. */
-function used(columns: readonly Column[], rows: readonly Row[]): number {
-  return total(columns.map((column) => Math.max(widthOf(column.title), cellsWidth(column, rows))));
+function fullWidth(columns: readonly Column[], rows: readonly Row[]): number {
+  return totalWidth(columns.map((column) => Math.max(displayWidth(column.title), cellsWidth(column, rows))));
 }
 
 /** Width with titles truncated to their cells. */
-function least(columns: readonly Column[], rows: readonly Row[]): number {
-  return total(columns.map((column) => cellsWidth(column, rows)));
+function minimumWidth(columns: readonly Column[], rows: readonly Row[]): number {
+  return totalWidth(columns.map((column) => cellsWidth(column, rows)));
 }
 
-function total(widths: readonly number[]): number {
+function totalWidth(widths: readonly number[]): number {
   return widths.reduce((sum, width) => sum + GAP.length + width, 0);
 }
 
 function cellsWidth(column: Column, rows: readonly Row[]): number {
-  return Math.max(...rows.map((row) => widthOf(column.cell(row))));
+  return Math.max(...rows.map((row) => displayWidth(column.cell(row))));
 }

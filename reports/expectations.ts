@@ -1,9 +1,9 @@
 /** Formats the outcome of a scenario's expectations, one sentence each. */
 import type { CheckedExpectation, FoundValue, RunResult } from "../src/experiment/result.ts";
-import { type ExpectedOfArm, type StudyExpectation, worldsLeft } from "../src/verdict/expectations.ts";
+import { type ExpectedOfArm, type StudyExpectation, seedsToDecide } from "../src/verdict/expectations.ts";
 import { count, wholePercent } from "./number.ts";
-import { listWords, seedsWords } from "./protocols/words.ts";
-import type { SettingWords } from "./study/settings.ts";
+import { joinList, formatSeeds } from "./protocols/words.ts";
+import type { SettingNames } from "./study/settings.ts";
 
 /** Default and maximum number of significant digits. */
 const DIGITS = 3;
@@ -17,24 +17,24 @@ export function expectationLines({ expectations = [] }: Pick<RunResult, "expecta
   return expectations.map((one) => {
     const values = Object.entries(one.protocols);
     const failing = values.filter(([, { isMet }]) => !isMet);
-    const told = (some: typeof values) => listWords(some.map(([name, value]) => `${name} ${valueWords(value, one)}`));
-    if (failing.length === 0) return `Met: ${one.text} (${told(values)}).`;
+    const formatList = (some: typeof values) => joinList(some.map(([name, value]) => `${name} ${formatValue(value, one)}`));
+    if (failing.length === 0) return `Met: ${one.text} (${formatList(values)}).`;
     const met = values.filter(([, { isMet }]) => isMet);
-    const rest = met.length === 0 ? "" : `; met with ${told(met)}`;
-    return `Not met: ${one.text} (${told(failing)}${rest}).`;
+    const rest = met.length === 0 ? "" : `; met with ${formatList(met)}`;
+    return `Not met: ${one.text} (${formatList(failing)}${rest}).`;
   });
 }
 
-function valueWords({ value, why, isAtWorst }: FoundValue, { limit, unit }: CheckedExpectation): string {
+function formatValue({ value, why, isAtWorst }: FoundValue, { limit, unit }: CheckedExpectation): string {
   if (why !== undefined) return `not known, since ${why}`;
   // Stored results represent infinity as `null`.
   return value === null || !Number.isFinite(value)
     ? "without end"
-    : `${besideLimit(value, limit)}${unit && ` ${unit}`}${isAtWorst ? " at worst" : ""}`;
+    : `${formatNearLimit(value, limit)}${unit && ` ${unit}`}${isAtWorst ? " at worst" : ""}`;
 }
 
 /** Formats a value with enough digits to show which side of the limit it is on: 1.0003, not 1. */
-function besideLimit(value: number, limit: number): string {
+function formatNearLimit(value: number, limit: number): string {
   if (Number.isInteger(value)) return count(value);
   const side = Math.sign(value - limit);
   for (let digits = DIGITS; digits < DIGITS_MAX; digits++) {
@@ -52,31 +52,31 @@ const OUTCOMES = { met: "Met", "not met": "Not met", open: "Not certain yet" } a
  */
 export function studyExpectationLines(
   expectations: readonly StudyExpectation[],
-  words: Pick<SettingWords, "list">,
+  words: Pick<SettingNames, "list">,
 ): readonly string[] {
   return expectations.map((one) => {
     const { outcome, text, wanted, protocols } = one;
     const deciding = protocols.filter((arm) => arm.outcome === outcome).toSorted((a, b) => a.share.low - b.share.low);
     const alike = [...Map.groupBy(deciding, ({ holds, worlds }) => `${holds} of ${worlds}`).values()];
-    const told = alike.slice(0, GROUPS_MAX).map((arms) => heldWords(arms, one, words));
-    const left = alike.length > told.length ? ["and others"] : [];
-    return `${OUTCOMES[outcome]} in ${wholePercent(wanted)} of seeds: ${text} (${[...told, ...left].join("; ")}).${neededWords(one)}`;
+    const clauses = alike.slice(0, GROUPS_MAX).map((arms) => formatPassCounts(arms, one, words));
+    const left = alike.length > clauses.length ? ["and others"] : [];
+    return `${OUTCOMES[outcome]} in ${wholePercent(wanted)} of seeds: ${text} (${[...clauses, ...left].join("; ")}).${formatSeedsNeeded(one)}`;
   });
 }
 
 /** How many seeds it takes in all if it holds in each, a sentence with a space before it; "" where it is certain, or did not hold in one. */
-function neededWords(one: StudyExpectation): string {
-  const more = worldsLeft(one);
+function formatSeedsNeeded(one: StudyExpectation): string {
+  const more = seedsToDecide(one);
   if (more === undefined || one.protocols.some(({ holds, worlds }) => holds < worlds)) return "";
   const all = more + Math.max(...one.protocols.map(({ worlds }) => worlds));
-  return ` If it holds in all others, too, ${seedsWords(all)} make it certain: --seeds ${all}.`;
+  return ` If it holds in all others, too, ${formatSeeds(all)} make it certain: --seeds ${all}.`;
 }
 
 /** What protocols say that hold it in as many seeds: "32 of 32 with mqtt and coap, so 90 to 100 % of all, typically 1.4 to 1.7 J". */
-function heldWords(
+function formatPassCounts(
   arms: readonly ExpectedOfArm[],
   { limit, unit }: StudyExpectation,
-  words: Pick<SettingWords, "list">,
+  words: Pick<SettingNames, "list">,
 ): string {
   const { holds, worlds, share } = arms[0]!;
   const names = arms.slice(0, NAMES_MAX).map(({ protocol, settings }) => {
@@ -84,21 +84,21 @@ function heldWords(
     return list === "" ? protocol : `${protocol} (${list})`;
   });
   const left = arms.length - names.length;
-  const whom = listWords(left > 0 ? [...names, `${count(left)} more`] : names);
-  if (worlds === 0) return `not simulated with ${whom}`;
+  const armList = joinList(left > 0 ? [...names, `${count(left)} more`] : names);
+  if (worlds === 0) return `not simulated with ${armList}`;
   const typical = arms.flatMap(({ typical }) => typical ?? []);
   const atWorst = arms.some(({ isAtWorst }) => isAtWorst) ? " at worst" : "";
   const why = arms.find((arm) => arm.why !== undefined)?.why;
   return [
-    `${count(holds)} of ${count(worlds)} with ${whom}`,
+    `${count(holds)} of ${count(worlds)} with ${armList}`,
     `so ${Math.round(share.low * 100)} to ${wholePercent(share.high)} of all`,
-    ...(typical.length === 0 ? [] : [`typically ${rangeWords(typical, limit)}${unit && ` ${unit}`}${atWorst}`]),
+    ...(typical.length === 0 ? [] : [`typically ${formatRange(typical, limit)}${unit && ` ${unit}`}${atWorst}`]),
     ...(why === undefined ? [] : [`not always known, since ${why}`]),
   ].join(", ");
 }
 
-function rangeWords(values: readonly number[], limit: number): string {
+function formatRange(values: readonly number[], limit: number): string {
   const ends = [Math.min(...values), Math.max(...values)];
-  const [low, high] = ends.map((value) => (Number.isFinite(value) ? besideLimit(value, limit) : "without end"));
+  const [low, high] = ends.map((value) => (Number.isFinite(value) ? formatNearLimit(value, limit) : "without end"));
   return low === high ? low! : `${low} to ${high}`;
 }

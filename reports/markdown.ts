@@ -1,16 +1,16 @@
 /** Formats a run's result as Markdown. */
 import type { RunResult } from "../src/experiment/result.ts";
 import { markdownText } from "./answer/markdown.ts";
-import { notesOf } from "./notes.ts";
+import { formatRunNotes } from "./notes.ts";
 import type { Row } from "./row-maker.ts";
-import { type Comparison, compare } from "./rows.ts";
+import { type Comparison, buildComparison } from "./rows.ts";
 
 /** Returns the notes on settings, all metrics, digests and assumptions, with a final newline. */
 export function metricsMarkdown(result: RunResult): string {
-  const comparison = compare(result);
+  const comparison = buildComparison(result);
   const protocols = Object.entries(result.protocols);
   const blocks = [
-    list(notesOf(result)),
+    list(formatRunNotes(result)),
     ...comparison.sections.map(({ title, rows }) => `## ${markdownText(title)}\n\n${table(comparison, rows)}`),
     `## Digests of resonance-sim ${markdownText(result.version)}\n\n${list(protocols.map(([name, { digest }]) => `${name}: ${digest}`))}`,
     result.assumptions.length > 0 ? `## Assumptions\n\n${list(result.assumptions)}` : "",

@@ -4,7 +4,7 @@ import { count, duration } from "./number.ts";
 import { printable } from "./text.ts";
 
 /** Returns each distinct note once, prefixed by the protocols it applies to. */
-export function notesOf({ protocols }: RunResult): readonly string[] {
+export function formatRunNotes({ protocols }: RunResult): readonly string[] {
   const namesByNote = new Map<string, string[]>();
   for (const [name, { notes }] of Object.entries(protocols)) {
     for (const note of notes) namesByNote.set(note, [...(namesByNote.get(note) ?? []), name]);
@@ -13,7 +13,7 @@ export function notesOf({ protocols }: RunResult): readonly string[] {
 }
 
 /** Returns the warnings, merging those that are identical for several protocols. */
-export function warningsOf({ protocols, warnings }: RunResult): readonly string[] {
+export function formatRunWarnings({ protocols, warnings }: RunResult): readonly string[] {
   const namesByRest = new Map<string, string[]>();
   for (const warning of warnings) {
     const name = Object.keys(protocols).find((one) => warning.startsWith(`${one}: `));
@@ -25,7 +25,7 @@ export function warningsOf({ protocols, warnings }: RunResult): readonly string[
 }
 
 /** Returns the seed, node count, duration and version of a run. */
-export function factsOf(result: RunResult): readonly string[] {
+export function formatRunSummary(result: RunResult): readonly string[] {
   return [
     `seed ${printable(result.seed)}`,
     `${count(result.nodes)} ${result.nodes === 1 ? "node" : "nodes"}`,

@@ -8,7 +8,7 @@ const SIGNIFICANT_DIGITS = 4;
 /** Formats an integer with thousands separators: 1,095. */
 export function count(value: number | null): string {
   if (value === null || !Number.isFinite(value)) return NOT_AVAILABLE;
-  return group(String(Math.round(value)));
+  return groupThousands(String(Math.round(value)));
 }
 
 /** Formats a number with four significant digits: 0.1235, 12.35, 1,235, 123,457. */
@@ -17,7 +17,7 @@ export function number(value: number | null): string {
   if (!Number.isFinite(value)) return value > 0 ? "∞" : "−∞";
   if (value === 0) return "0";
   const size = Math.abs(value);
-  if (size >= 1000) return size < 1e15 ? group(value.toFixed(0)) : value.toExponential(SIGNIFICANT_DIGITS - 1);
+  if (size >= 1000) return size < 1e15 ? groupThousands(value.toFixed(0)) : value.toExponential(SIGNIFICANT_DIGITS - 1);
   if (size < 0.0001) return value.toExponential(SIGNIFICANT_DIGITS - 1);
   return value.toPrecision(SIGNIFICANT_DIGITS);
 }
@@ -33,24 +33,24 @@ export function wholePercent(share: number): string {
 }
 
 /** Formats with two significant digits, or as an integer from 10 up; predictions are no more precise. */
-export function fewDigits(value: number): string {
+export function formatTwoDigits(value: number): string {
   return value >= 10 ? count(value) : String(Number(value.toPrecision(2)));
 }
 
 /** Tolerance for floating-point error around a round number. */
-export const ROUNDING = 1e-6;
+export const ROUNDING_TOLERANCE = 1e-6;
 
 /** Rounds a range outward to `decimals` places, so that it never narrows. */
-export function outward(low: number, high: number, decimals: number): readonly [low: number, high: number] {
+export function roundOutward(low: number, high: number, decimals: number): readonly [low: number, high: number] {
   const scale = 10 ** decimals;
-  return [Math.floor(low * scale + ROUNDING) / scale, Math.ceil(high * scale - ROUNDING) / scale];
+  return [Math.floor(low * scale + ROUNDING_TOLERANCE) / scale, Math.ceil(high * scale - ROUNDING_TOLERANCE) / scale];
 }
 
 /** Smaller ratios are shown as fractions: 1/286. */
 const SMALLEST_DECIMAL = 0.01;
 
 /** Ratios beyond this or its inverse are shown as a bound. */
-const LARGEST = 10_000;
+const MAX_RATIO = 10_000;
 
 /** Formats value ÷ reference: 0.120×, 1/286, > 10,000×; "n/a" if either is missing or the reference is zero. */
 export function ratio(value: number | null, reference: number | null): string {
@@ -58,10 +58,10 @@ export function ratio(value: number | null, reference: number | null): string {
   const quotient = value / reference;
   if (!Number.isFinite(quotient)) return NOT_AVAILABLE;
   if (quotient === 0) return "0×";
-  if (quotient > LARGEST) return `> ${group(String(LARGEST))}×`;
-  if (quotient < 1 / LARGEST) return `< 1/${group(String(LARGEST))}`;
-  if (quotient >= 100) return `${group(quotient.toFixed(0))}×`;
-  return quotient < SMALLEST_DECIMAL ? `1/${group((1 / quotient).toFixed(0))}` : `${quotient.toPrecision(3)}×`;
+  if (quotient > MAX_RATIO) return `> ${groupThousands(String(MAX_RATIO))}×`;
+  if (quotient < 1 / MAX_RATIO) return `< 1/${groupThousands(String(MAX_RATIO))}`;
+  if (quotient >= 100) return `${groupThousands(quotient.toFixed(0))}×`;
+  return quotient < SMALLEST_DECIMAL ? `1/${groupThousands((1 / quotient).toFixed(0))}` : `${quotient.toPrecision(3)}×`;
 }
 
 const SECONDS_IN = [
@@ -77,7 +77,7 @@ export function duration(seconds: number): string {
   const parts: string[] = [];
   for (const [unit, length] of SECONDS_IN) {
     const whole = Math.floor(rest / length);
-    if (whole > 0) parts.push(`${group(String(whole))} ${unit}`);
+    if (whole > 0) parts.push(`${groupThousands(String(whole))} ${unit}`);
     rest -= whole * length;
   }
   if (rest > 0 || parts.length === 0) parts.push(`${Number(rest.toFixed(6))} s`);
@@ -85,34 +85,34 @@ export function duration(seconds: number): string {
 }
 
 /** A unit, with its count per base unit. */
-export interface Scale {
+export interface UnitScale {
   readonly unit: string;
   readonly perBase: number;
 }
 
 /** Returns the first unit in which the largest value is at least 1, or else the last. `scales` runs from large to small. */
-export function fittingScale(values: readonly (number | null)[], scales: readonly Scale[]): Scale {
+export function fittingScale(values: readonly (number | null)[], scales: readonly UnitScale[]): UnitScale {
   const largest = Math.max(0, ...values.map((value) => Math.abs(value ?? 0)).filter(Number.isFinite));
   if (largest === 0) return scales[0]!;
   return scales.find(({ perBase }) => largest * perBase >= 1) ?? scales.at(-1)!;
 }
 
-function group(digits: string): string {
+function groupThousands(digits: string): string {
   return digits.replace(/\B(?=(\d{3})+$)/g, ",");
 }
 
 /** Formats a count with its noun: "1 node", "2,000 nodes". */
-export function counted(amount: number, one: string): string {
+export function formatCountWithNoun(amount: number, one: string): string {
   return `${count(amount)} ${one}${amount === 1 ? "" : "s"}`;
 }
 
 /** Formats a duration to the second, or to the hour from ten hours up. */
-export function roundDuration(seconds: number): string {
+export function formatRoundedDuration(seconds: number): string {
   return duration(seconds < 36_000 ? Math.round(seconds) : Math.round(seconds / 3600) * 3600);
 }
 
 /** Formats a duration to the minute, or to the hour from ten hours up: "45 min", "17 h". */
-export function roughly(seconds: number): string {
+export function formatCoarseDuration(seconds: number): string {
   const step = seconds >= 36_000 ? 3600 : 60;
   return duration(Math.round(seconds / step) * step);
 }

@@ -1,6 +1,6 @@
 /** Builds the rows of a protocol comparison from metrics. */
 import type { Metrics } from "../src/experiment/result.ts";
-import { count, fittingScale, NOT_AVAILABLE, number, percent, ratio, type Scale } from "./number.ts";
+import { count, fittingScale, NOT_AVAILABLE, number, percent, ratio, type UnitScale } from "./number.ts";
 
 /** One quantity for all protocols, in protocol order. */
 export interface Row {
@@ -14,22 +14,22 @@ export interface Row {
   readonly ratios: readonly string[];
 }
 
-export type Pick = (metrics: Metrics) => number | null;
+export type MetricSelector = (metrics: Metrics) => number | null;
 
-export const TIME: readonly Scale[] = [
+export const TIME_UNITS: readonly UnitScale[] = [
   { unit: "s", perBase: 1 },
   { unit: "ms", perBase: 1e3 },
   { unit: "µs", perBase: 1e6 },
 ];
-export const ENERGY: readonly Scale[] = [
+export const ENERGY_UNITS: readonly UnitScale[] = [
   { unit: "J", perBase: 1 },
   { unit: "mJ", perBase: 1e3 },
   { unit: "µJ", perBase: 1e6 },
 ];
-export const POWER: readonly Scale[] = ENERGY.map(({ unit, perBase }) => ({ unit: unit.replace("J", "W"), perBase }));
+export const POWER_UNITS: readonly UnitScale[] = ENERGY_UNITS.map(({ unit, perBase }) => ({ unit: unit.replace("J", "W"), perBase }));
 
 /** Builds formatted rows from the metrics of all protocols. */
-export class Rows {
+export class RowBuilder {
   readonly metrics: readonly Metrics[];
   readonly #reference: number;
 
@@ -39,32 +39,32 @@ export class Rows {
     this.#reference = reference;
   }
 
-  count(label: string, pick: Pick): Row {
+  count(label: string, pick: MetricSelector): Row {
     return this.row(label, "", pick, count, ratio);
   }
   /** A count that describes the scenario, not the protocol; shown without a ratio. */
-  size(label: string, pick: Pick): Row {
+  size(label: string, pick: MetricSelector): Row {
     return this.row(label, "", pick, count, undefined);
   }
   /** An event count; the ratio is omitted if events are few. */
-  events(label: string, pick: Pick): Row {
+  events(label: string, pick: MetricSelector): Row {
     return this.row(label, "", pick, count, ratioOfEvents);
   }
-  percent(label: string, pick: Pick, unit = "%"): Row {
+  percent(label: string, pick: MetricSelector, unit = "%"): Row {
     return this.row(label, unit, pick, percent, undefined);
   }
-  number(label: string, unit: string, pick: Pick): Row {
+  number(label: string, unit: string, pick: MetricSelector): Row {
     return this.row(label, unit, pick, number, ratio);
   }
   /** Rows that share the unit that fits their largest value. */
-  scaled(scales: readonly Scale[], entries: readonly (readonly [label: string, pick: Pick])[]): readonly Row[] {
+  scaled(scales: readonly UnitScale[], entries: readonly (readonly [label: string, pick: MetricSelector])[]): readonly Row[] {
     const all = entries.flatMap(([, pick]) => this.metrics.map(pick));
     const { unit, perBase } = fittingScale(all, scales);
     const show = (value: number | null) => number(value === null ? null : value * perBase);
     return entries.map(([label, pick]) => this.row(label, unit, pick, show, ratio));
   }
   /** Drops rows that are zero for every protocol. */
-  used(rows: readonly Row[]): readonly Row[] {
+  nonZero(rows: readonly Row[]): readonly Row[] {
     return rows.filter(({ values }) => values.some((value) => value !== 0));
   }
   /** Drops rows that are undefined for every protocol. */
@@ -82,7 +82,7 @@ export class Rows {
   row(
     label: string,
     unit: string,
-    pick: Pick,
+    pick: MetricSelector,
     show: (value: number | null) => string,
     divide: Divide | undefined,
   ): Row {
@@ -96,10 +96,10 @@ export class Rows {
 type Divide = (value: number | null, reference: number | null) => string;
 
 /** A smaller Poisson count has a relative standard deviation above 10 %. */
-const FEWEST_EVENTS = 100;
+const MIN_EVENTS_FOR_RATIO = 100;
 
 function ratioOfEvents(value: number | null, reference: number | null): string {
-  return reference !== null && reference < FEWEST_EVENTS ? NOT_AVAILABLE : ratio(value, reference);
+  return reference !== null && reference < MIN_EVENTS_FOR_RATIO ? NOT_AVAILABLE : ratio(value, reference);
 }
 
 /** Returns part ÷ whole, or `null` if either is missing or the whole is zero. */

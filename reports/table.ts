@@ -1,22 +1,22 @@
 /** Formats a run's result as a terminal table: protocols side by side, with ratios to a reference. */
 import type { RunResult } from "../src/experiment/result.ts";
 import { type Column, columnBlocks, GAP } from "./columns.ts";
-import { notesOf } from "./notes.ts";
+import { formatRunNotes } from "./notes.ts";
 import { NOT_AVAILABLE } from "./number.ts";
 import type { Row } from "./row-maker.ts";
-import { type Comparison, compare } from "./rows.ts";
-import { cut, padEnd, padStart, printable, type Style, type TableOptions, terminalOf, widthOf, wrap } from "./text.ts";
+import { type Comparison, buildComparison } from "./rows.ts";
+import { truncate, padEnd, padStart, printable, type Style, type TableOptions, resolveTerminal, displayWidth, wrap } from "./text.ts";
 
 /** On narrower terminals, lines are left to wrap. */
-const NARROWEST = 40;
-const WIDEST = 160;
+const MIN_WIDTH = 40;
+const MAX_WIDTH = 160;
 
 /** Returns the notes on settings, all metrics, digests and assumptions, with a final newline. */
 export function metricsText(result: RunResult, options: TableOptions = {}): string {
-  const { width: wanted, style } = terminalOf(options);
-  const width = Math.min(Math.max(wanted, NARROWEST), WIDEST);
-  const comparison = compare(result);
-  const notes = notesOf(result).flatMap((note) => wrap(printable(note), width, "  "));
+  const { width: wanted, style } = resolveTerminal(options);
+  const width = Math.min(Math.max(wanted, MIN_WIDTH), MAX_WIDTH);
+  const comparison = buildComparison(result);
+  const notes = formatRunNotes(result).flatMap((note) => wrap(printable(note), width, "  "));
   const lines = [
     ...(notes.length === 0 ? [] : ["", ...notes]),
     ...body(comparison, width, style),
@@ -27,14 +27,14 @@ export function metricsText(result: RunResult, options: TableOptions = {}): stri
 
 function body(comparison: Comparison, width: number, style: Style): readonly string[] {
   const rows = comparison.sections.flatMap(({ rows }) => rows);
-  const labelWidth = Math.max(...rows.map((row) => widthOf(label(row))));
+  const labelWidth = Math.max(...rows.map((row) => displayWidth(label(row))));
   return columnBlocks(comparison, width - labelWidth).flatMap(({ columns, widths }) => {
-    const titles = columns.map(({ title }, i) => GAP + padStart(cut(title, widths[i]!), widths[i]!));
+    const titles = columns.map(({ title }, i) => GAP + padStart(truncate(title, widths[i]!), widths[i]!));
     const parts = comparison.sections.flatMap((section) => [
       "",
       style.bold(section.title),
       ...section.rows.map((row) => {
-        const cells = columns.map((column, i) => cellOf(column, row, widths[i]!, style));
+        const cells = columns.map((column, i) => formatCell(column, row, widths[i]!, style));
         return (padEnd(label(row), labelWidth) + cells.join("")).trimEnd();
       }),
     ]);
@@ -42,7 +42,7 @@ function body(comparison: Comparison, width: number, style: Style): readonly str
   });
 }
 
-function cellOf(column: Column, row: Row, width: number, style: Style): string {
+function formatCell(column: Column, row: Row, width: number, style: Style): string {
   const text = column.cell(row);
   const padded = GAP + padStart(text, width);
   return column.isRatio || text === NOT_AVAILABLE ? style.dim(padded) : padded;
@@ -54,17 +54,17 @@ function label({ label, unit }: Row): string {
 
 function footer(result: RunResult, width: number, style: Style): readonly string[] {
   const names = Object.keys(result.protocols).map(printable);
-  const longest = Math.max(...names.map(widthOf));
+  const longest = Math.max(...names.map(displayWidth));
   const digests = Object.values(result.protocols).map(({ digest }, i) => `  ${padEnd(names[i]!, longest)}  ${digest}`);
   return [
     "",
     style.bold(`Digest (resonance-sim ${printable(result.version)}, the same on every machine)`),
     ...digests,
-    ...sentences("Assumptions", result.assumptions, width, style),
+    ...bulletList("Assumptions", result.assumptions, width, style),
   ];
 }
 
-function sentences(title: string, list: readonly string[], width: number, style: Style): readonly string[] {
+function bulletList(title: string, list: readonly string[], width: number, style: Style): readonly string[] {
   if (list.length === 0) return [];
   return [
     "",

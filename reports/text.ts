@@ -21,17 +21,17 @@ export interface TableOptions {
 }
 
 /** Also the maximum width of prose, for readability. */
-const WIDTH = 100;
+const DEFAULT_WIDTH = 100;
 
 /** Returns the width, style and prose wrapper for these options. */
-export function terminalOf({ width = WIDTH, colour = false }: TableOptions = {}) {
+export function resolveTerminal({ width = DEFAULT_WIDTH, colour = false }: TableOptions = {}) {
   const prose = (text: string) => proseLines(text, "", width);
   return { width, style: colour ? COLOURED : PLAIN, prose };
 }
 
 /** Sanitises and wraps text that may contain user input. */
-export function proseLines(text: string, indent = "", width = WIDTH): readonly string[] {
-  return wrap(printable(text), Math.min(width, WIDTH), indent);
+export function proseLines(text: string, indent = "", width = DEFAULT_WIDTH): readonly string[] {
+  return wrap(printable(text), Math.min(width, DEFAULT_WIDTH), indent);
 }
 
 /** Removes control characters, so that scenario text cannot inject terminal commands. */
@@ -40,22 +40,22 @@ export function printable(text: string): string {
 }
 
 /** Returns the width in columns, assuming one column per code point. */
-export function widthOf(text: string): number {
+export function displayWidth(text: string): number {
   return [...text].length;
 }
 
 /** Truncates a text to a width, with an ellipsis. */
-export function cut(text: string, width: number): string {
+export function truncate(text: string, width: number): string {
   const characters = [...text];
   return characters.length <= width ? text : `${characters.slice(0, Math.max(0, width - 1)).join("")}…`;
 }
 
 export function padStart(text: string, width: number): string {
-  return " ".repeat(Math.max(0, width - widthOf(text))) + text;
+  return " ".repeat(Math.max(0, width - displayWidth(text))) + text;
 }
 
 export function padEnd(text: string, width: number): string {
-  return text + " ".repeat(Math.max(0, width - widthOf(text)));
+  return text + " ".repeat(Math.max(0, width - displayWidth(text)));
 }
 
 /** Word-wraps text to `width` columns, indenting continuation lines. Long words are not split. */
@@ -63,7 +63,7 @@ export function wrap(text: string, width: number, indent = ""): readonly string[
   const lines: string[] = [];
   let line = "";
   for (const word of text.split(/\s+/).filter((part) => part !== "")) {
-    if (line !== "" && widthOf(line) + 1 + widthOf(word) > width) {
+    if (line !== "" && displayWidth(line) + 1 + displayWidth(word) > width) {
       lines.push(line);
       line = indent + word;
     } else line = line === "" ? word : line === indent ? indent + word : `${line} ${word}`;
@@ -79,13 +79,13 @@ export function alignedLines(
   rows: readonly (readonly string[])[],
   isRight: (column: number) => boolean = () => false,
 ): readonly string[] {
-  const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => widthOf(row[column]!))));
+  const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => displayWidth(row[column]!))));
   const padded = (cell: string, column: number) => (isRight(column) ? padStart : padEnd)(cell, widths[column]!);
   return rows.map((row) => row.map(padded).join("  ").trimEnd());
 }
 
 /** A column of a terminal table. */
-export interface ColumnOf<Row> {
+export interface TextColumn<Row> {
   readonly title: string;
   /** Left-aligns the column. */
   readonly isText?: true;
@@ -96,7 +96,7 @@ export interface ColumnOf<Row> {
  * Lays out a table with a header line.
  * @param mark styles the header
  */
-export function columnLines<Row>(columns: readonly ColumnOf<Row>[], rows: readonly Row[], mark: Style["bold"]) {
+export function columnLines<Row>(columns: readonly TextColumn<Row>[], rows: readonly Row[], mark: Style["bold"]) {
   const cells = rows.map((row) => columns.map(({ cell }) => printable(cell(row))));
   const [titles, ...lines] = alignedLines([columns.map(({ title }) => title), ...cells], (i) => !columns[i]!.isText);
   return [mark(titles!), ...lines];

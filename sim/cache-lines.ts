@@ -11,6 +11,6 @@ const NUMBER_BYTES = 8;
 const PADDING = 48;
 
 /** Allocates `numbers` zeroed doubles per node. Integers can be stored through a view of the same buffer. */
-export function cacheLines(nodes: number, numbers = LINE_NUMBERS): Float64Array<ArrayBuffer> {
+export function allocateCacheLines(nodes: number, numbers = LINE_NUMBERS): Float64Array<ArrayBuffer> {
   return new Float64Array(new ArrayBuffer(PADDING + nodes * numbers * NUMBER_BYTES), PADDING);
 }

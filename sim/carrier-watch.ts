@@ -1,20 +1,20 @@
 /** Forwards link-layer events to the network layer, the observers and the batteries. */
 import type { Address, SendOutcome } from "./host.ts";
-import type { CarrierListener, FrameReceiver } from "./net/carrier.ts";
+import type { LinkLayerListener, FrameReceiver } from "./net/carrier.ts";
 import type { FrameOutcome } from "./net/outcome.ts";
-import type { Watch } from "./watch.ts";
+import type { ObserverHub } from "./watch.ts";
 
 /** Subscriber to load changes. The dispatcher is a class because V8 cannot cache calls into a per-world object of closures. */
-type LoadListener = Pick<CarrierListener, "beforeLoadChange" | "afterLoadChange">;
+type LoadListener = Pick<LinkLayerListener, "beforeLoadChange" | "afterLoadChange">;
 
-export class CarrierWatch implements CarrierListener {
+export class LinkEventDispatcher implements LinkLayerListener {
   /** Constructed after its link layer, so it is assigned later, before the first frame. */
   network: FrameReceiver | undefined = undefined;
-  private readonly watch: Watch;
+  private readonly watch: ObserverHub;
   private readonly load: LoadListener;
   readonly isNearEnd: (node: number) => boolean;
 
-  constructor(watch: Watch, load: LoadListener, isNearEnd: (node: number) => boolean) {
+  constructor(watch: ObserverHub, load: LoadListener, isNearEnd: (node: number) => boolean) {
     this.watch = watch;
     this.load = load;
     this.isNearEnd = isNearEnd;

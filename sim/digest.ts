@@ -5,7 +5,7 @@
  * bisected to their first difference.
  * Mixing follows MurmurHash3 (A. Appleby, public domain), in two 32-bit lanes with different seeds.
  */
-import type { Keys } from "./base/keys.ts";
+import type { RngKeyArray } from "./base/keys.ts";
 
 /** Kinds of hashed events. */
 export const OBSERVED = {
@@ -36,7 +36,7 @@ export class Digest {
   private readonly kinds = new Int32Array(KINDS);
   private window = 0;
 
-  constructor(nodeKeys: Keys, windowUs: number, durationUs: number) {
+  constructor(nodeKeys: RngKeyArray, windowUs: number, durationUs: number) {
     this.chains = nodeKeys.words.slice();
     this.windowUs = windowUs;
     const windows = Math.floor(durationUs / windowUs) + 1;
@@ -45,30 +45,30 @@ export class Digest {
   }
 
   /** Hashes one event, with content `x`, `y`, `z`, into a node's chain. */
-  absorb(node: number, timeUs: number, what: number, x: number, y: number, z: number): void {
+  absorb(node: number, timeUs: number, eventKind: number, x: number, y: number, z: number): void {
     if (timeUs !== this.atUs) {
       this.atUs = timeUs;
-      this.enter();
+      this.enterInstant();
     }
-    this.chain(node, this.kinds[what], scramble(x), scramble(y), scramble(z));
+    this.updateChain(node, this.kinds[eventKind], scramble(x), scramble(y), scramble(z));
   }
 
   /** Like `absorb` for the first `count` nodes, each with content `x`, `ys[i]`, 0. */
-  absorbEach(nodes: Int32Array, count: number, timeUs: number, what: number, x: number, ys: Int32Array): void {
+  absorbEach(nodes: Int32Array, count: number, timeUs: number, eventKind: number, x: number, ys: Int32Array): void {
     if (timeUs !== this.atUs) {
       this.atUs = timeUs;
-      this.enter();
+      this.enterInstant();
     }
-    const kind = this.kinds[what];
+    const kind = this.kinds[eventKind];
     const first = scramble(x);
-    for (let i = 0; i < count; i++) this.chain(nodes[i], kind, first, scramble(ys[i]), 0);
+    for (let i = 0; i < count; i++) this.updateChain(nodes[i], kind, first, scramble(ys[i]), 0);
   }
 
   /**
    * Mixes scrambled words into both lanes, in reverse order for the second. This is the hottest path of a run: it is inlined by hand to
    * avoid call lookups, and takes no doubles, which would be boxed.
    */
-  private chain(node: number, kind: number, first: number, second: number, third: number): void {
+  private updateChain(node: number, kind: number, first: number, second: number, third: number): void {
     const { chains, instant, window, windowLow, windowHigh } = this;
     const at = node << 1;
     let low = chains[at] ^ instant;
@@ -97,12 +97,12 @@ export class Digest {
   }
 
   /** A node's chain as 16 hexadecimal digits. */
-  ofNode(node: number): string {
+  nodeDigest(node: number): string {
     return hex(this.chains[node * 2 + 1]) + hex(this.chains[node * 2]);
   }
 
   /** The sum of a window as 16 hexadecimal digits. */
-  ofWindow(window: number): string {
+  windowDigest(window: number): string {
     return hex(this.windowHigh[window]) + hex(this.windowLow[window]);
   }
 
@@ -121,16 +121,16 @@ export class Digest {
     return hex(high) + hex(low);
   }
 
-  private enterHigh(highWord: number): void {
+  private updateHighWord(highWord: number): void {
     this.highWord = highWord;
-    for (let what = 0; what < this.kinds.length; what++) this.kinds[what] = scramble(highWord ^ (what << 24));
+    for (let eventKind = 0; eventKind < this.kinds.length; eventKind++) this.kinds[eventKind] = scramble(highWord ^ (eventKind << 24));
   }
 
-  private enter(): void {
+  private enterInstant(): void {
     const { atUs, windowUs } = this;
     this.instant = scramble(atUs | 0);
     const highWord = (atUs / TWO_POW_32) | 0;
-    if (highWord !== this.highWord) this.enterHigh(highWord);
+    if (highWord !== this.highWord) this.updateHighWord(highWord);
     const fromUs = this.window * windowUs;
     if (atUs < fromUs || atUs >= fromUs + windowUs) this.window = (atUs / windowUs) | 0;
   }

@@ -1,27 +1,27 @@
 /** Forwards a run's observable events to the digest and the observers, neither of which can affect the run. */
-import type { Keys } from "./base/keys.ts";
+import type { RngKeyArray } from "./base/keys.ts";
 import type { NameIndex } from "./base/name-index.ts";
 import { type Digest, hashBytes, OBSERVED } from "./digest.ts";
 import type { Fact, Host } from "./host.ts";
 import type { Kernel } from "./kernel/kernel.ts";
 import { FRAME_OUTCOMES, type FrameOutcome } from "./net/outcome.ts";
-import { SaidValues } from "./node/said-values.ts";
+import { PublishedValues } from "./node/said-values.ts";
 import type { Observer } from "./observer.ts";
 import type { NodeSpec } from "./world-spec.ts";
 
 const TWO_POW_32 = 4294967296;
 const OUTCOME_NUMBER = new Map(FRAME_OUTCOMES.map((outcome, number) => [outcome, number]));
 const RECEIVED = 0;
-const TO_ALL_WORD = -1;
+const BROADCAST_WORD = -1;
 /** Only this prefix of a frame is hashed, along with its length. Only messages on local networks are longer. */
 const HASHED_BYTES = 65_536;
 
 /** An observer that implements callback `K`. */
-type Reaction<K extends keyof Observer> = Observer & Required<Pick<Observer, K>>;
+type ObserverWith<K extends keyof Observer> = Observer & Required<Pick<Observer, K>>;
 
-export class Watch {
+export class ObserverHub {
   /** Values sent in messages that have no timestamp. */
-  readonly said = new SaidValues();
+  readonly said = new PublishedValues();
   readonly digest: Digest;
   /** `undefined` if no observer subscribes. */
   readonly packetArrived: ((node: number, from: number | undefined) => void) | undefined;
@@ -32,22 +32,22 @@ export class Watch {
   private readonly observers: readonly Observer[];
   /** Subscribers to the most frequent events. */
   private readonly watchers: {
-    readonly frameOnAir: readonly Reaction<"frameOnAir">[];
-    readonly frameOutcome: readonly Reaction<"frameOutcome">[];
-    readonly delivered: readonly Reaction<"delivered">[];
-    readonly noted: readonly Reaction<"noted">[];
+    readonly frameOnAir: readonly ObserverWith<"frameOnAir">[];
+    readonly frameOutcome: readonly ObserverWith<"frameOutcome">[];
+    readonly delivered: readonly ObserverWith<"delivered">[];
+    readonly noted: readonly ObserverWith<"noted">[];
   };
   private readonly valueBits = new DataView(new ArrayBuffer(8));
   private hashedFrame: Uint8Array | undefined;
   private hashedUs = -0.5;
   private frameHash = 0;
-  private originAsked: string | undefined;
+  private cachedOrigin: string | undefined;
   private originWord = 0;
 
   constructor(
     kernel: Pick<Kernel, "nowUs">,
     digest: Digest,
-    nodeKeys: Keys,
+    nodeKeys: RngKeyArray,
     indexByName: NameIndex,
     observers: readonly Observer[],
   ) {
@@ -57,12 +57,12 @@ export class Watch {
     this.indexByName = indexByName;
     this.observers = observers;
     this.watchers = {
-      frameOnAir: watchersOf(observers, "frameOnAir"),
-      frameOutcome: watchersOf(observers, "frameOutcome"),
-      delivered: watchersOf(observers, "delivered"),
-      noted: watchersOf(observers, "noted"),
+      frameOnAir: observersWith(observers, "frameOnAir"),
+      frameOutcome: observersWith(observers, "frameOutcome"),
+      delivered: observersWith(observers, "delivered"),
+      noted: observersWith(observers, "noted"),
     };
-    const forPackets = watchersOf(observers, "packetArrived");
+    const forPackets = observersWith(observers, "packetArrived");
     if (forPackets.length > 0)
       this.packetArrived = (node, from) => {
         if (from !== undefined) for (const watcher of forPackets) watcher.packetArrived(node, from, this.kernel.nowUs);
@@ -83,8 +83,8 @@ export class Watch {
 
   frameOnAir(node: number, airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void {
     const { nowUs } = this.kernel;
-    const toWord = to < 0 ? TO_ALL_WORD : this.nodeWords[to];
-    this.digest.absorb(node, nowUs, OBSERVED.frameOnAir, this.hashOf(frame), onAirBytes, toWord);
+    const toWord = to < 0 ? BROADCAST_WORD : this.nodeWords[to];
+    this.digest.absorb(node, nowUs, OBSERVED.frameOnAir, this.hashFrame(frame), onAirBytes, toWord);
     const watchers = this.watchers.frameOnAir;
     for (let i = 0; i < watchers.length; i++) watchers[i].frameOnAir(node, nowUs, airtimeUs, onAirBytes, to, frame);
   }
@@ -115,9 +115,9 @@ export class Watch {
   }
 
   /** @param said see {@link Host.published} */
-  published(of: NodeSpec, node: number, ordinal: number, timestampMs: number, said: number | undefined): void {
-    if (said !== undefined) this.said.add(of.name, timestampMs, said);
-    const takenAtUs = of.sensor!.timeUs(ordinal);
+  published(spec: NodeSpec, node: number, ordinal: number, timestampMs: number, said: number | undefined): void {
+    if (said !== undefined) this.said.add(spec.name, timestampMs, said);
+    const takenAtUs = spec.sensor!.timeUs(ordinal);
     for (const observer of this.observers) {
       observer.published?.(node, ordinal, timestampMs, takenAtUs, this.kernel.nowUs);
     }
@@ -127,7 +127,7 @@ export class Watch {
     const { nowUs } = this.kernel;
     this.valueBits.setFloat64(0, Number.isNaN(value) ? Number.NaN : value);
     const stampHigh = Math.floor(timestampMs / TWO_POW_32) | 0;
-    this.digest.absorb(node, nowUs, OBSERVED.delivery, this.wordOf(origin), timestampMs | 0, stampHigh);
+    this.digest.absorb(node, nowUs, OBSERVED.delivery, this.originHash(origin), timestampMs | 0, stampHigh);
     this.digest.absorb(node, nowUs, OBSERVED.delivery, this.valueBits.getInt32(0), this.valueBits.getInt32(4), hops);
     if (perSample !== 0) {
       this.valueBits.setFloat64(0, perSample);
@@ -155,17 +155,17 @@ export class Watch {
   }
 
   /** Caches the last origin, since a flood causes many deliveries in a row. */
-  private wordOf(origin: string): number {
-    if (this.originAsked !== origin) {
+  private originHash(origin: string): number {
+    if (this.cachedOrigin !== origin) {
       const from = this.indexByName.get(origin);
-      this.originAsked = origin;
+      this.cachedOrigin = origin;
       this.originWord = from === undefined ? hashBytes(new TextEncoder().encode(origin)) : this.nodeWords[from];
     }
     return this.originWord;
   }
 
   /** Cached per instant: a broadcast over links repeats the same frame, but its buffer may be reused later. */
-  private hashOf(frame: Uint8Array): number {
+  private hashFrame(frame: Uint8Array): number {
     const { nowUs } = this.kernel;
     if (this.hashedFrame !== frame || this.hashedUs !== nowUs) {
       this.hashedFrame = frame;
@@ -176,6 +176,6 @@ export class Watch {
   }
 }
 
-function watchersOf<K extends keyof Observer>(observers: readonly Observer[], reaction: K): readonly Reaction<K>[] {
-  return observers.filter((observer): observer is Reaction<K> => observer[reaction] !== undefined);
+function observersWith<K extends keyof Observer>(observers: readonly Observer[], reaction: K): readonly ObserverWith<K>[] {
+  return observers.filter((observer): observer is ObserverWith<K> => observer[reaction] !== undefined);
 }

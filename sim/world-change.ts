@@ -1,7 +1,7 @@
 /** Scheduled changes to a running world: seed, protocol or faults. */
 
 import type { WorldFault } from "./faults/fault.ts";
-import { eventsOf, type FaultEvent } from "./faults/fault-events.ts";
+import { buildFaultEvents, type FaultEvent } from "./faults/fault-events.ts";
 import type { Protocol } from "./host.ts";
 
 /** A change applies before all events at its instant, so earlier events match a run without it. */
@@ -27,7 +27,7 @@ export interface WorldChange {
  * @throws RangeError if the changes are unsorted or a protocol's work per sample differs, which would break the closed form of processor
  * time
  */
-export function changesFor(
+export function buildChangeSchedule(
   { sampleWork }: Protocol,
   changes: readonly WorldChange[],
   faults: readonly WorldFault[] = [],
@@ -40,6 +40,6 @@ export function changesFor(
     if (operations !== sampleWork.operations || bytes !== sampleWork.bytes)
       throw new RangeError("a protocol with other work for each sample cannot take another's place in a run");
   });
-  const events = eventsOf(faults, isTraced).map(({ atUs, ...event }) => ({ atUs, event }));
+  const events = buildFaultEvents(faults, isTraced).map(({ atUs, ...event }) => ({ atUs, event }));
   return [...events, ...changes].sort((a, b) => a.atUs - b.atUs);
 }

@@ -1,9 +1,9 @@
 /** Adapts a world specification to one protocol's accelerator, firmware and radio mode. */
 import type { Processor } from "../models/accelerator/processor.ts";
 import type { Board } from "../models/board/board.ts";
-import { type ProcessorSleep, underFirmware } from "../models/board/under-firmware.ts";
+import { type ProcessorSleep, withFirmwareCurrents } from "../models/board/under-firmware.ts";
 import type { Protocol } from "./host.ts";
-import { type MediumSpec, radioNamed } from "./radio/media.ts";
+import { type MediumSpec, findRadio } from "./radio/media.ts";
 import type { NodeSpec, WorldSpec } from "./world-spec.ts";
 
 /** A protocol with the hardware that the scenario assigns only to it. */
@@ -18,11 +18,11 @@ export function withAccelerator(
   acceleratorOn: EquippedProtocol["acceleratorOn"],
 ): readonly NodeSpec[] {
   if (acceleratorOn === undefined) return nodes;
-  const known = new Map<Board, Processor | undefined>();
+  const cache = new Map<Board, Processor | undefined>();
   return nodes.map((node) => {
     if (node.isGateway) return node;
-    if (!known.has(node.board)) known.set(node.board, acceleratorOn(node.board));
-    return { ...node, accelerator: known.get(node.board) };
+    if (!cache.has(node.board)) cache.set(node.board, acceleratorOn(node.board));
+    return { ...node, accelerator: cache.get(node.board) };
   });
 }
 
@@ -31,7 +31,7 @@ export function withAccelerator(
  * do their own encryption, and boards draw the currents of the protocol's (or the radio's default) firmware.
  * @throws RadioError if the region does not allow such radios
  */
-export function worldFor(
+export function adaptWorldToProtocol(
   given: WorldSpec,
   {
     usesLorawan,
@@ -41,7 +41,7 @@ export function worldFor(
   }: Pick<EquippedProtocol, "usesLorawan" | "drivesRadio" | "firmware" | "acceleratorOn">,
 ): WorldSpec {
   const spec = acceleratorOn === undefined ? given : { ...given, nodes: withAccelerator(given.nodes, acceleratorOn) };
-  const radio = radioNamed(spec.medium.kind);
+  const radio = findRadio(spec.medium.kind);
   if (drivesRadio !== true || radio?.isDrivable !== true) {
     const usual = radio?.usualFirmware?.(spec.medium);
     return usual === undefined ? spec : { ...spec, nodes: withFirmware(spec.nodes, usual) };
@@ -58,12 +58,12 @@ export function worldFor(
 
 /** Without light sleep, the per-message awake charge is dropped: the receive current already includes it. */
 function withFirmware(nodes: readonly NodeSpec[], firmware: NonNullable<Protocol["firmware"]>): readonly NodeSpec[] {
-  const known = new Map<ProcessorSleep, Map<Board, Board>>();
+  const cache = new Map<ProcessorSleep, Map<Board, Board>>();
   return nodes.map((node) => {
     const sleep = firmware.sleepOf(node.name);
-    const boards = known.get(sleep) ?? new Map<Board, Board>();
-    known.set(sleep, boards);
-    const board = boards.get(node.board) ?? underFirmware(node.board, firmware.name, sleep);
+    const boards = cache.get(sleep) ?? new Map<Board, Board>();
+    cache.set(sleep, boards);
+    const board = boards.get(node.board) ?? withFirmwareCurrents(node.board, firmware.name, sleep);
     boards.set(node.board, board);
     if (board === node.board) return node;
     return sleep === "light" ? { ...node, board } : { ...node, board, awake: undefined };

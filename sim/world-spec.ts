@@ -3,7 +3,7 @@
 import type { Processor } from "../models/accelerator/processor.ts";
 import type { BatteryModel } from "../models/battery/battery.ts";
 import type { Board } from "../models/board/board.ts";
-import type { Draw, SampleDraw } from "../models/part/part.ts";
+import type { PeripheralDraw, SampleDraw } from "../models/part/part.ts";
 import type { Security } from "../models/security/security.ts";
 import type { SensorSeries } from "../models/sensor/sensor.ts";
 import type { Panel } from "../models/solar/panel.ts";
@@ -21,7 +21,7 @@ export interface NodeSpec {
   /** Runs the encoder's work. Default: the board's processor. */
   readonly accelerator?: Processor | undefined;
   /** Peripherals that draw from the battery. */
-  readonly parts?: readonly Draw[] | undefined;
+  readonly parts?: readonly PeripheralDraw[] | undefined;
   /** Extra processor draw around each message that the node originates, beyond the modelled work. */
   readonly awake?: SampleDraw | undefined;
   /** `undefined`: mains-powered. */

@@ -3,74 +3,74 @@
  * The world's components implement the host interface and are independent of the protocol.
  */
 import { NameIndex } from "./base/name-index.ts";
-import { CarrierWatch } from "./carrier-watch.ts";
+import { LinkEventDispatcher } from "./carrier-watch.ts";
 import { Digest } from "./digest.ts";
-import { Awake } from "./energy/awake.ts";
-import { Charges } from "./energy/charges.ts";
-import { type EnergyLedger, STATE, type State } from "./energy/ledger.ts";
-import { ledgerOf } from "./energy/ledger-of-world.ts";
-import { Mortality } from "./energy/mortality.ts";
-import { Parts } from "./energy/parts.ts";
-import { Copies } from "./faults/copies.ts";
-import { Failures } from "./faults/failures.ts";
-import { happen } from "./faults/fault-events.ts";
-import { measuredBy } from "./faults/measured.ts";
+import { AwakeOverhead } from "./energy/awake.ts";
+import { ChargeMeter } from "./energy/charges.ts";
+import { type EnergyLedger, POWER_STATE, type PowerState } from "./energy/ledger.ts";
+import { createEnergyLedger } from "./energy/ledger-of-world.ts";
+import { BatteryDepletion } from "./energy/mortality.ts";
+import { PeripheralLoads } from "./energy/parts.ts";
+import { DuplicateMonitor } from "./faults/copies.ts";
+import { NodeFailures } from "./faults/failures.ts";
+import { applyFaultEvent } from "./faults/fault-events.ts";
+import { applySensorFaults } from "./faults/measured.ts";
 import type { PlainData, Protocol, ProtocolNode } from "./host.ts";
 import type { Kernel } from "./kernel/kernel.ts";
-import type { ChanceCarrier } from "./net/carrier.ts";
-import { type Echoes, echoesOf } from "./net/echoes.ts";
+import type { StochasticLinkLayer } from "./net/carrier.ts";
+import { type DuplicateFilter, createDuplicateFilter } from "./net/echoes.ts";
 import type { Medium } from "./net/medium.ts";
 import type { Network } from "./net/network.ts";
-import { networkOf } from "./net/network-of-world.ts";
+import { buildNetworkStack } from "./net/network-of-world.ts";
 import { Backhaul } from "./node/backhaul.ts";
 import type { Clocks } from "./node/clocks.ts";
-import { Draws } from "./node/draws.ts";
-import { NodeEvents } from "./node/node-events.ts";
-import { nodeKeysOf } from "./node/node-keys.ts";
-import { Processors, processorsOf } from "./node/processor.ts";
-import { Rhythms } from "./node/rhythms.ts";
-import { Sampling } from "./node/sampling.ts";
+import { NodeRng } from "./node/draws.ts";
+import { NetworkEventDispatcher } from "./node/node-events.ts";
+import { deriveNodeKeys } from "./node/node-keys.ts";
+import { Processors, selectProcessors } from "./node/processor.ts";
+import { WakeSchedules } from "./node/rhythms.ts";
+import { SampleScheduler } from "./node/sampling.ts";
 import { Timers } from "./node/timers.ts";
-import { type HostParts, VirtualHost } from "./node/virtual-host.ts";
-import { clocksOf } from "./node/wrong-clocks.ts";
+import { type HostDependencies, VirtualHost } from "./node/virtual-host.ts";
+import { createClocks } from "./node/wrong-clocks.ts";
 import type { Observer } from "./observer.ts";
-import { mediumOf } from "./radio/media.ts";
-import { kernelOf, observersOf } from "./trace/instruments.ts";
-import { Watch } from "./watch.ts";
-import { changesFor, type WorldChange } from "./world-change.ts";
-import { type EquippedProtocol, worldFor } from "./world-for.ts";
+import { createMedium } from "./radio/media.ts";
+import { createKernel, collectObservers } from "./trace/instruments.ts";
+import { ObserverHub } from "./watch.ts";
+import { buildChangeSchedule, type WorldChange } from "./world-change.ts";
+import { type EquippedProtocol, adaptWorldToProtocol } from "./world-for.ts";
 import type { WorldSpec } from "./world-spec.ts";
 
-export class World implements HostParts {
+export class World implements HostDependencies {
   readonly spec: WorldSpec;
   readonly medium: Medium;
   readonly kernel: Kernel;
   readonly digest: Digest;
   readonly ledger: EnergyLedger;
   readonly processors: Processors;
-  readonly mortality: Mortality;
+  readonly mortality: BatteryDepletion;
   /** Time of each node's permanent death (empty battery or fault), or `Infinity`. */
   readonly diedUs: Float64Array;
-  readonly watch: Watch;
-  private readonly charges: Charges;
-  private readonly parts: Parts | undefined;
-  private readonly awake: Awake | undefined;
-  readonly echoes: Echoes;
+  readonly watch: ObserverHub;
+  private readonly charges: ChargeMeter;
+  private readonly parts: PeripheralLoads | undefined;
+  private readonly awake: AwakeOverhead | undefined;
+  readonly echoes: DuplicateFilter;
   readonly network: Network;
-  readonly carrier: ChanceCarrier;
+  readonly carrier: StochasticLinkLayer;
   readonly backhaul: Backhaul;
   readonly clocks: Clocks;
-  readonly rhythms: Rhythms;
-  readonly sampling: Sampling;
+  readonly rhythms: WakeSchedules;
+  readonly sampling: SampleScheduler;
   private protocol: Protocol;
   /** Pending changes, in time order. */
   private readonly changes: WorldChange[];
   private readonly protocolNodes: ProtocolNode[];
   readonly joined: () => void;
-  readonly copies: Copies | undefined;
-  readonly draws: Draws;
+  readonly copies: DuplicateMonitor | undefined;
+  readonly draws: NodeRng;
   readonly timers: Timers;
-  readonly failures: Failures;
+  readonly failures: NodeFailures;
 
   constructor(
     given: WorldSpec,
@@ -78,51 +78,51 @@ export class World implements HostParts {
     observers: readonly Observer[] = [],
     changes: readonly WorldChange[] = [],
   ) {
-    const spec = worldFor(given, protocol);
+    const spec = adaptWorldToProtocol(given, protocol);
     const nodes = spec.nodes.length;
-    const processors = processorsOf(spec.nodes, protocol.sampleWork);
-    const nodeKeys = nodeKeysOf(spec);
+    const processors = selectProcessors(spec.nodes, protocol.sampleWork);
+    const nodeKeys = deriveNodeKeys(spec);
     const load = {
       beforeLoadChange: (node: number) => this.mortality.beforeLoadChange(node),
       afterLoadChange: (node: number) => this.mortality.afterLoadChange(node),
     };
     this.spec = spec;
-    this.medium = mediumOf(spec.medium);
+    this.medium = createMedium(spec.medium);
     this.protocol = protocol;
-    this.changes = changesFor(protocol, changes, spec.faults, spec.trace !== undefined);
-    this.kernel = kernelOf(spec);
-    this.draws = new Draws(nodeKeys, spec.seed);
+    this.changes = buildChangeSchedule(protocol, changes, spec.faults, spec.trace !== undefined);
+    this.kernel = createKernel(spec);
+    this.draws = new NodeRng(nodeKeys, spec.seed);
     this.protocolNodes = new Array<ProtocolNode>(nodes);
     this.diedUs = new Float64Array(nodes).fill(Number.POSITIVE_INFINITY);
     this.digest = new Digest(nodeKeys, spec.digestWindowUs, spec.durationUs);
     const byName = NameIndex.of(nodes, (node) => spec.nodes[node].name);
-    this.copies = Copies.of(spec.faults);
-    this.watch = new Watch(this.kernel, this.digest, nodeKeys, byName, observersOf(spec, observers, this.copies));
-    this.ledger = ledgerOf(spec, this.medium, processors);
-    this.echoes = echoesOf(spec, this.medium, (datagram) => this.protocol.identityIn?.(datagram));
-    this.failures = new Failures({
+    this.copies = DuplicateMonitor.of(spec.faults);
+    this.watch = new ObserverHub(this.kernel, this.digest, nodeKeys, byName, collectObservers(spec, observers, this.copies));
+    this.ledger = createEnergyLedger(spec, this.medium, processors);
+    this.echoes = createDuplicateFilter(spec, this.medium, (datagram) => this.protocol.identityIn?.(datagram));
+    this.failures = new NodeFailures({
       isUp: (node) => this.ledger.isUp(node),
       memoryOf: (node) => this.protocolNodes[node].snapshot(),
       storedOf: (memory) => this.protocol.storedOf?.(memory),
-      powerDown: (node, isForGood) => this.fail(node, isForGood),
+      powerDown: (node, isPermanent) => this.fail(node, isPermanent),
       boot: (node, memory) => {
         this.mortality.outages.end(node, this.kernel.nowUs);
         this.boot(node, memory);
       },
     });
-    this.clocks = clocksOf(spec, this.kernel, this.failures.felt);
-    const carrierListener = new CarrierWatch(this.watch, load, (node) => this.sampling.isFollowed(node));
-    const { network, carrier, receiver, joined } = networkOf(spec, this.medium, {
-      felt: this.failures.felt,
+    this.clocks = createClocks(spec, this.kernel, this.failures.effectiveFaults);
+    const carrierListener = new LinkEventDispatcher(this.watch, load, (node) => this.sampling.isLookaheadDisabled(node));
+    const { network, carrier, receiver, joined } = buildNetworkStack(spec, this.medium, {
+      effectiveFaults: this.failures.effectiveFaults,
       copies: this.copies,
-      tellsWrongBytes: () => this.protocol.hasIntegrityCode === true,
+      detectsCorruption: () => this.protocol.hasIntegrityCode === true,
       kernel: this.kernel,
       ledger: this.ledger,
       nodeKeys,
       echoes: this.echoes,
       carrierListener,
       packetArrived: this.watch.packetArrived,
-      networkListener: new NodeEvents({
+      networkListener: new NetworkEventDispatcher({
         kernel: this.kernel,
         clocks: this.clocks,
         ledger: this.ledger,
@@ -135,27 +135,27 @@ export class World implements HostParts {
     this.network = network;
     this.joined = joined;
     this.carrier = carrier;
-    this.letDrive(protocol);
-    this.rhythms = new Rhythms(this.clocks, this.watch, carrier.steering);
+    this.setRadioDriven(protocol);
+    this.rhythms = new WakeSchedules(this.clocks, this.watch, carrier.steering);
     this.processors = new Processors(this.kernel, processors, spec.nodes, protocol.sampleWork, {
       ...load,
       workDone: (node, token) => this.protocolNodes[node].onWorkDone(token),
     });
-    const parts = Parts.of(spec.nodes, (node, atUs) => this.ledger.residency(node, STATE.sleep, atUs));
+    const parts = PeripheralLoads.of(spec.nodes, (node, atUs) => this.ledger.residency(node, POWER_STATE.sleep, atUs));
     this.parts = parts;
-    this.awake = Awake.of(spec.nodes);
-    this.charges = new Charges(this.ledger, this.processors, parts, this.awake);
-    this.sampling = new Sampling({
+    this.awake = AwakeOverhead.of(spec.nodes);
+    this.charges = new ChargeMeter(this.ledger, this.processors, parts, this.awake);
+    this.sampling = new SampleScheduler({
       ...load,
       kernel: this.kernel,
-      nodes: measuredBy(spec, this.failures.felt),
+      nodes: applySensorFaults(spec, this.failures.effectiveFaults),
       sampleUs: (node) => this.processors.sampleUs(node),
       protocolNode: (node) => this.protocolNodes[node],
       localClockUs: (node, atUs) => this.clocks.localUs(node, atUs),
       isUp: (node) => this.ledger.isUp(node),
       everySampleIsAnEvent: spec.everySampleIsAnEvent === true,
     });
-    this.mortality = new Mortality(this.kernel, spec.nodes, {
+    this.mortality = new BatteryDepletion(this.kernel, spec.nodes, {
       endUs: spec.durationUs,
       readCharge: (node, reading) => this.charges.read(node, reading),
       currentA: (node) =>
@@ -165,9 +165,9 @@ export class World implements HostParts {
         (parts?.largestCurrentA(node) ?? 0) +
         (this.awake?.largestCurrentA(node) ?? 0),
       ...(parts && { steadyUs: (node: number) => parts.steadyUs(node, this.kernel.nowUs) }),
-      followClosely: (node) => this.sampling.followClosely(node),
+      followClosely: (node) => this.sampling.disableLookahead(node),
       die: (node) => this.die(node),
-      boot: (node) => this.bootIfWell(node),
+      boot: (node) => this.bootUnlessFailed(node),
     });
     this.timers = new Timers(nodes, this.kernel, this.clocks, (node, timer) => {
       if (this.ledger.isUp(node)) this.protocolNodes[node].onTimer(timer);
@@ -177,7 +177,7 @@ export class World implements HostParts {
       spec.nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : [])),
       (node) => (this.ledger.isUp(node) ? this.protocolNodes[node] : undefined),
     );
-    const bootKind = this.kernel.register("boot", (node) => this.bootIfWell(node));
+    const bootKind = this.kernel.register("boot", (node) => this.bootUnlessFailed(node));
     for (const [node, { bootUs }] of spec.nodes.entries()) this.kernel.schedule(bootUs, node, bootKind);
   }
 
@@ -190,7 +190,7 @@ export class World implements HostParts {
   runUntil(endUs: number): void {
     while (this.changes.length > 0 && this.changes[0].atUs < endUs) {
       this.kernel.runUntil(this.changes[0].atUs);
-      this.apply(this.changes.shift()!);
+      this.applyChange(this.changes.shift()!);
     }
     this.kernel.runUntil(endUs);
   }
@@ -209,7 +209,7 @@ export class World implements HostParts {
   }
 
   /** Charge drawn in one hardware state. Pure. */
-  stateChargeC(node: number, state: State, atUs: number): number {
+  stateChargeC(node: number, state: PowerState, atUs: number): number {
     return this.charges.stateC(node, state, atUs);
   }
 
@@ -220,13 +220,13 @@ export class World implements HostParts {
 
   /** The part of the listening charge spent receiving frames. Pure. */
   receivingChargeC(node: number): number {
-    return this.ledger.chargeOfC(node, STATE.listen, this.carrier.receivingUs(node));
+    return this.ledger.chargeOfC(node, POWER_STATE.listen, this.carrier.receivingUs(node));
   }
 
   /** Charge of a node's channel checks or sample windows. Pure. */
   samplingChargeC(node: number): number {
-    const longerC = this.ledger.chargeOfC(node, STATE.listen, this.carrier.longerWindowsUs?.(node) ?? 0);
-    return this.stateChargeC(node, STATE.sample, this.kernel.nowUs) + longerC;
+    const longerC = this.ledger.chargeOfC(node, POWER_STATE.listen, this.carrier.longerWindowsUs?.(node) ?? 0);
+    return this.stateChargeC(node, POWER_STATE.sample, this.kernel.nowUs) + longerC;
   }
 
   /** For tests and snapshots. */
@@ -234,8 +234,8 @@ export class World implements HostParts {
     return this.protocolNodes[node];
   }
 
-  private bootIfWell(node: number): void {
-    if (!this.failures.keepsDown(node)) this.boot(node);
+  private bootUnlessFailed(node: number): void {
+    if (!this.failures.defersBoot(node)) this.boot(node);
   }
 
   /** @param memory protocol state to restore; omitted for a cold start */
@@ -253,24 +253,24 @@ export class World implements HostParts {
     this.mortality.powerUp(node);
   }
 
-  private apply({ atUs, seed, protocol = this.protocol, event }: WorldChange): void {
-    if (event !== undefined) happen(event, atUs, this);
+  private applyChange({ atUs, seed, protocol = this.protocol, event }: WorldChange): void {
+    if (event !== undefined) applyFaultEvent(event, atUs, this);
     if (seed !== undefined) {
       this.draws.reseed(seed);
       this.carrier.reseed(seed);
     }
     if (protocol === this.protocol) return;
     this.protocol = protocol;
-    this.letDrive(protocol);
+    this.setRadioDriven(protocol);
     this.protocolNodes.forEach((before, node) => {
       if (!this.ledger.isUp(node)) return;
       this.echoes.heed(node);
       this.protocolNodes[node] = protocol.restore(new VirtualHost(this, node), before.snapshot());
-      this.sampling.changeOfMind(node);
+      this.sampling.invalidateLookahead(node);
     });
   }
 
-  private letDrive({ drivesRadio }: Protocol): void {
+  private setRadioDriven({ drivesRadio }: Protocol): void {
     if (this.carrier.isDriven !== undefined) this.carrier.isDriven = drivesRadio === true;
   }
 
@@ -280,10 +280,10 @@ export class World implements HostParts {
   }
 
   /** Takes a node down because of an injected fault. */
-  private fail(node: number, isForGood: boolean): void {
+  private fail(node: number, isPermanent: boolean): void {
     this.mortality.powerDown(node);
     this.mortality.outages.begin(node, this.kernel.nowUs, false);
-    if (isForGood) this.diedUs[node] = this.kernel.nowUs;
+    if (isPermanent) this.diedUs[node] = this.kernel.nowUs;
     this.halt(node);
   }
 

@@ -1,11 +1,11 @@
 /** Espressif ESP32-S3, with 8- or 16-lane SIMD instructions. */
-import { defineMachine } from "./machine.ts";
+import { defineBuiltInAccelerator } from "./machine.ts";
 
 const SPEED = "Espressif, esp-tflite-micro, README: person detection in 54 ms at 240 MHz, internal memory";
 const SHEET = "Espressif, ESP32-S3 Series Datasheet v2.2";
 
 /** The person-detection network has 7.16 million multiply-accumulates (MobileNet 0.25 on 96 × 96 grey pixels). */
-export const esp32S3 = defineMachine({
+export const esp32S3 = defineBuiltInAccelerator({
   summary: "An ESP32-S3 at 240 MHz beside the node, in deep sleep between calls",
   source: `${SPEED}; ${SHEET}`,
   scope: "package",

@@ -17,13 +17,13 @@ export type PowerScope = keyof typeof POWER_SCOPES;
 
 const BITS_PER_BYTE = 8;
 /** Rate at which a model loads from external flash. */
-export const FLASH = {
+export const FLASH_LOAD_RATE = {
   default: "40 MB/s",
   source: "own arithmetic: external flash with four lines at 80 MHz; unverified, such memories reach 10 to 50 MB/s",
 } as const;
 
 /** Published figures of an accelerator, each with its source. */
-export interface Machine extends Roofline {
+export interface AcceleratorDataSheet extends Roofline {
   /** One-line description, without a full stop. */
   readonly summary: string;
   readonly source: string;
@@ -34,7 +34,7 @@ export interface Machine extends Roofline {
 }
 
 /** Creates the catalogue entry of an accelerator that is attached to the board and sleeps between calls. */
-export function defineMachine(machine: Machine) {
+export function defineBuiltInAccelerator(machine: AcceleratorDataSheet) {
   const { summary, source, scope, sleepCurrent, keeps, load, ...figures } = machine;
   return {
     scope,
@@ -69,8 +69,8 @@ export function defineMachine(machine: Machine) {
         wakeUs: values.wakeUp,
         operationsPerS: values.operationsPerSecond,
         bytesPerS: values.memory / BITS_PER_BYTE,
-        activeA: values.current * atSupplyOf(board),
-        sleepA: values.sleepCurrent * atSupplyOf(board),
+        activeA: values.current * supplyScale(board),
+        sleepA: values.sleepCurrent * supplyScale(board),
         models: { keptBytes: values.keeps, loadBytesPerS: values.load / BITS_PER_BYTE },
       }),
     }),
@@ -81,7 +81,7 @@ export function defineMachine(machine: Machine) {
 const CURRENTS_AT_V = 3;
 
 /** Factor that converts a current at 3 V to the board's supply voltage at equal power. */
-function atSupplyOf({ supplyV }: Board): number {
+function supplyScale({ supplyV }: Board): number {
   return CURRENTS_AT_V / supplyV;
 }
 

@@ -12,7 +12,7 @@ import type { AcceleratorContext, Processor } from "./processor.ts";
  * Neural networks achieve 0.35 of the peak two multiply-accumulates per cycle (MLPerf Tiny v1.1, STMicroelectronics, NUCLEO-L4R5ZI, keyword
  * spotting).
  */
-const REACHED_SHARE = 0.175;
+const DSP_UTILISATION = 0.175;
 
 export const mcuDsp = {
   scope: "package",
@@ -45,7 +45,7 @@ export const mcuDsp = {
       bytesPerS: values.memory / BITS_PER_BYTE,
       activeA: Math.max(0, values.current - board.sleepA),
       sleepA: 0,
-      models: { ...board.models, reachedShare: REACHED_SHARE },
+      models: { ...board.models, reachedShare: DSP_UTILISATION },
     }),
   }),
 } as const;

@@ -52,15 +52,15 @@ export function workDurationUs(work: Work, processor: Processor, samples = 1): n
   const layersS = (layers * (processor.layerUs ?? 0)) / US_PER_S;
   const seconds =
     layersS + Math.max((samples * operations) / (reached * processor.operationsPerS), movedBytes / processor.bytesPerS);
-  return seconds === 0 ? 0 : processor.wakeUs + Math.ceil((loadingS(modelBytes, processor) + seconds) * US_PER_S);
+  return seconds === 0 ? 0 : processor.wakeUs + Math.ceil((modelLoadTimeS(modelBytes, processor) + seconds) * US_PER_S);
 }
 
-function loadingS(modelBytes: number, { models }: Processor): number {
+function modelLoadTimeS(modelBytes: number, { models }: Processor): number {
   return models === undefined || modelBytes <= models.keptBytes ? 0 : modelBytes / models.loadBytesPerS;
 }
 
 /** Returns the board's own processor, which has no wake-up delay. */
-export function processorOf(board: Board): Processor {
+export function boardProcessor(board: Board): Processor {
   return {
     wakeUs: 0,
     operationsPerS: board.operationsPerS,
@@ -76,7 +76,7 @@ export function processorOf(board: Board): Processor {
  * Selects the accelerator if there is one and the work is meant for it, otherwise the board's processor. An idle accelerator still draws
  * its sleep current.
  */
-export function processorFor(work: Work, { board, accelerator }: ComputingParts): Processor {
+export function selectProcessor(work: Work, { board, accelerator }: ComputingParts): Processor {
   if (accelerator !== undefined && work.forAccelerator === true) return accelerator;
-  return { ...processorOf(board), sleepA: accelerator?.sleepA ?? 0 };
+  return { ...boardProcessor(board), sleepA: accelerator?.sleepA ?? 0 };
 }

@@ -2,7 +2,7 @@
  * Computers with an operating system as accelerators, powered off or suspended between calls.
  * Wake-up dominates their energy but is rarely measured: the defaults are mid-range values of the ranges in their sources.
  */
-import { defineMachine } from "./machine.ts";
+import { defineBuiltInAccelerator } from "./machine.ts";
 
 const TMAC = "microsoft/T-MAC, docs/profiling_data.md, 2024";
 const SWITCHED_OFF = {
@@ -10,7 +10,7 @@ const SWITCHED_OFF = {
   keeps: { default: "0 B", source: "own definition: its memory is off between calls" },
 } as const;
 
-export const raspberryPi5 = defineMachine({
+export const raspberryPi5 = defineBuiltInAccelerator({
   summary: "A Raspberry Pi 5 beside the node, which boots for each call",
   source: `${TMAC}; geerlingguy/sbc-reviews, issue 21`,
   scope: "board",
@@ -30,7 +30,7 @@ export const raspberryPi5 = defineMachine({
 
 const TEREFFIC = "C. Yin et al., TerEffic, arXiv 2502.16473v2, 2025";
 
-export const jetsonOrinNano = defineMachine({
+export const jetsonOrinNano = defineBuiltInAccelerator({
   summary: "A Jetson Orin Nano beside the node, suspended between calls",
   source: `NVIDIA, Jetson Orin Nano (40 TOPS sparse, 68 GB/s, 7 and 15 W); ${TEREFFIC}`,
   scope: "board",
@@ -48,7 +48,7 @@ export const jetsonOrinNano = defineMachine({
 
 const BITNET = "J. Wang et al., 1-bit AI infra, arXiv 2410.16144, 2024, and microsoft/BitNet, README and src/README";
 
-export const bitnetCpu = defineMachine({
+export const bitnetCpu = defineBuiltInAccelerator({
   summary: "BitNet's software for ternary weights on a laptop's processor (Intel i7-13700H), suspended between calls",
   source: BITNET,
   scope: "package",

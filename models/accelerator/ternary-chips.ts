@@ -3,19 +3,19 @@
  * The FPGA papers give speed and active power but not the reconfiguration time after power-off; those defaults are mid-range values of the
  * ranges in their sources.
  */
-import { defineMachine } from "./machine.ts";
+import { defineBuiltInAccelerator } from "./machine.ts";
 
 const SWITCHED_OFF = "own choice, as none is published: its supply is switched off between calls";
-const CONFIGURES = "unverified: an FPGA takes 0.1 to 1 s to be configured";
+const FPGA_CONFIGURATION = "unverified: an FPGA takes 0.1 to 1 s to be configured";
 
 const TEREFFIC = "C. Yin et al., TerEffic, arXiv 2502.16473v2, 2025";
 
 /** 16,300 tokens/s with 370 million weights held on chip at 1.6 bits each: 12.1 TOPS and 1.2 TB/s. */
-export const tereffic = defineMachine({
+export const tereffic = defineBuiltInAccelerator({
   summary: "TerEffic, an FPGA design (several AMD U280) that keeps all ternary weights on the chip",
   source: `${TEREFFIC}; its abstract does not say what its power covers`,
   scope: "board",
-  wakeUp: { default: "500 ms", source: CONFIGURES },
+  wakeUp: { default: "500 ms", source: FPGA_CONFIGURATION },
   operationsPerSecond: { default: 12.1e12, source: `${TEREFFIC}: 16,300 tokens/s of 370 million weights` },
   memory: { default: "1206 GB/s", source: `${TEREFFIC}: the same weights in 1.6 bits each` },
   current: { default: "11940 mA", source: `${TEREFFIC}: 16,300 tokens/s ÷ 455 tokens/s/W = 35.8 W ÷ 3 V` },
@@ -30,11 +30,11 @@ const TELLME = "Y. Qiao et al., TeLLMe v2, arXiv 2510.15926, 2025";
  * With 0.73 billion weights: 25 tokens/s in decoding (memory-bound, each weight read once per token) and up to 143 in prefill
  * (compute-bound).
  */
-export const tellme = defineMachine({
+export const tellme = defineBuiltInAccelerator({
   summary: "TeLLMe, an FPGA design for ternary weights on a small board (AMD KV260)",
   source: TELLME,
   scope: "board",
-  wakeUp: { default: "500 ms", source: CONFIGURES },
+  wakeUp: { default: "500 ms", source: FPGA_CONFIGURATION },
   operationsPerSecond: { default: 209e9, source: `${TELLME}: 143 tokens/s of a prompt with 0.73 billion weights` },
   memory: { default: "3.65 GB/s", source: `${TELLME}: 25 tokens/s of 0.73 billion weights in 1.6 bits each` },
   current: { default: "1600 mA", source: `${TELLME}: 4.8 W ÷ 3 V` },
@@ -46,7 +46,7 @@ export const tellme = defineMachine({
 const HYPOTHETICAL = "hypothetical";
 
 /** Compute-in-memory with non-volatile weights: nothing is loaded and almost no data moves. */
-export const memristor = defineMachine({
+export const memristor = defineBuiltInAccelerator({
   summary: "Hypothetical: a chip whose memristors hold the weights and multiply; no such part can be bought",
   source: `${HYPOTHETICAL}; laboratory chips: W. Wan et al., "A compute-in-memory chip based on resistive random-access memory", Nature 608, 2022`,
   scope: "core",

@@ -12,16 +12,16 @@ export interface Ageing {
   readonly shelfLifeS: number;
 }
 
-export const AGELESS: Ageing = { leakA: 0, shelfLifeS: Number.POSITIVE_INFINITY };
+export const NO_AGEING: Ageing = { leakA: 0, shelfLifeS: Number.POSITIVE_INFINITY };
 
 /** A default value with its source. */
-export interface Sourced {
+export interface SourcedValue {
   readonly value: string;
   readonly source: string;
 }
 
 /** Declares the self-discharge and shelf-life settings with a cell's defaults. */
-export function ageingSettingsOf(selfDischarge: Sourced, shelfLife: Sourced) {
+export function describeAgeing(selfDischarge: SourcedValue, shelfLife: SourcedValue) {
   return describe({
     selfDischarge: {
       type: "quantity",
@@ -43,7 +43,7 @@ export function ageingSettingsOf(selfDischarge: Sourced, shelfLife: Sourced) {
 }
 
 /** Ageing settings of a generic battery, specified only by its capacity. */
-export const ageingSettings = ageingSettingsOf(
+export const ageingSettings = describeAgeing(
   {
     value: "1 %",
     source:
@@ -56,6 +56,6 @@ export const ageingSettings = ageingSettingsOf(
 );
 
 /** Converts ageing settings to a leakage current and shelf life. */
-export function ageingOf(capacityC: number, { selfDischarge, shelfLife }: Values<typeof ageingSettings>): Ageing {
+export function computeAgeing(capacityC: number, { selfDischarge, shelfLife }: Values<typeof ageingSettings>): Ageing {
   return { leakA: (selfDischarge * capacityC) / S_PER_YEAR, shelfLifeS: shelfLife * S_PER_DAY };
 }

@@ -43,10 +43,10 @@ export interface BatteryModel extends Ageing {
  * {@link BatteryModel.leastShare} of a generic battery: that of a coin cell, the lowest in `cells.ts`. One node was measured to use 42 % of
  * its cell's rating (pokewithastick.net, battery life).
  */
-export const LEAST_SHARE = 0.54;
+export const WORST_CASE_USABLE_SHARE = 0.54;
 
 /** Allocates the state of one full battery. */
-export function fullState(battery: BatteryModel): Float64Array {
+export function createFullState(battery: BatteryModel): Float64Array {
   const state = new Float64Array(battery.stateNumbers);
   battery.fill(state, 0);
   return state;

@@ -7,7 +7,7 @@
 import { defineModel, describe, type Values } from "../../sim/base/parameters.ts";
 import { SettingError } from "../../sim/base/setting-error.ts";
 import { solar } from "../solar/panel.ts";
-import { ageingOf, ageingSettingsOf, type Sourced } from "./ageing.ts";
+import { computeAgeing, describeAgeing, type SourcedValue } from "./ageing.ts";
 import type { BatteryModel } from "./battery.ts";
 import { createLinearBattery } from "./linear.ts";
 
@@ -15,7 +15,7 @@ import { createLinearBattery } from "./linear.ts";
 export type Curve = readonly (readonly [at: number, share: number])[];
 
 /** Data-sheet figures of a cell or pack. */
-export interface CellSheet {
+export interface CellDataSheet {
   readonly summary: string;
   readonly source: string;
   /** At room temperature and light load, down to the lowest voltage in {@link byVoltage}. */
@@ -26,12 +26,12 @@ export interface CellSheet {
   readonly byVoltage: Curve;
   /** Worst-case capacity in frost relative to room temperature. Default: from {@link byTemperature}. */
   readonly leastShare?: number;
-  readonly selfDischarge: Sourced;
-  readonly shelfLife: Sourced;
+  readonly selfDischarge: SourcedValue;
+  readonly shelfLife: SourcedValue;
 }
 
 /** Operating conditions that determine the usable charge. */
-export interface CellUse {
+export interface CellConditions {
   /** Default: room temperature. */
   readonly temperature?: number | undefined;
   /** V. Default: the lowest voltage of the curve. */
@@ -43,14 +43,14 @@ const C_PER_MAH = 3.6;
 export const ROOM_TEMPERATURE = 20;
 
 /** Returns the charge available above the cut-off voltage, C. */
-export function usableC({ capacityMah, byTemperature, byVoltage }: CellSheet, use: CellUse): number {
-  const warm = byTemperature === undefined ? 1 : shareAt(byTemperature, use.temperature ?? ROOM_TEMPERATURE);
-  const above = use.cutOff === undefined ? 1 : shareAt(byVoltage, use.cutOff);
+export function usableChargeC({ capacityMah, byTemperature, byVoltage }: CellDataSheet, use: CellConditions): number {
+  const warm = byTemperature === undefined ? 1 : interpolateShare(byTemperature, use.temperature ?? ROOM_TEMPERATURE);
+  const above = use.cutOff === undefined ? 1 : interpolateShare(byVoltage, use.cutOff);
   return capacityMah * C_PER_MAH * warm * above;
 }
 
 /** Interpolates linearly; clamps beyond the ends. */
-function shareAt(curve: Curve, at: number): number {
+function interpolateShare(curve: Curve, at: number): number {
   const above = curve.findIndex(([point]) => point >= at);
   if (above <= 0) return curve.at(above)![1];
   const [[low, lowShare], [high, highShare]] = [curve[above - 1]!, curve[above]!];
@@ -58,11 +58,11 @@ function shareAt(curve: Curve, at: number): number {
 }
 
 /** Worst-case temperature if none is specified, °C. Our choice: a frosty day. */
-const FROST = -10;
+const FROST_TEMPERATURE = -10;
 /** Capacity in frost relative to room temperature. */
-function inFrost({ byTemperature, leastShare }: CellSheet): number {
+function frostCapacityShare({ byTemperature, leastShare }: CellDataSheet): number {
   if (leastShare !== undefined || byTemperature === undefined) return leastShare ?? 1;
-  return shareAt(byTemperature, FROST) / shareAt(byTemperature, ROOM_TEMPERATURE);
+  return interpolateShare(byTemperature, FROST_TEMPERATURE) / interpolateShare(byTemperature, ROOM_TEMPERATURE);
 }
 
 export interface CellContext {
@@ -71,9 +71,9 @@ export interface CellContext {
 }
 
 /** Creates the catalogue entry of a primary (non-rechargeable) cell. */
-export function defineCell(sheet: CellSheet) {
+export function defineCell(sheet: CellDataSheet) {
   const { summary, source } = sheet;
-  const parameters = describe({ ...useSettings(sheet), ...ageingSettingsOf(sheet.selfDischarge, sheet.shelfLife) });
+  const parameters = describe({ ...describeConditions(sheet), ...describeAgeing(sheet.selfDischarge, sheet.shelfLife) });
   return defineModel({
     summary,
     source,
@@ -83,7 +83,7 @@ export function defineCell(sheet: CellSheet) {
 }
 
 /** Creates the catalogue entry of a cell that a solar panel can recharge. */
-export function defineChargedCell(sheet: CellSheet) {
+export function defineRechargeableCell(sheet: CellDataSheet) {
   const cell = defineCell(sheet);
   return { ...cell, parameters: describe({ ...cell.parameters, solar }) };
 }
@@ -93,15 +93,15 @@ export function defineChargedCell(sheet: CellSheet) {
  * @throws SettingError if the full battery is already below the cut-off
  */
 function buildCell(
-  sheet: CellSheet,
-  values: CellUse & { readonly selfDischarge: number; readonly shelfLife: number },
+  sheet: CellDataSheet,
+  values: CellConditions & { readonly selfDischarge: number; readonly shelfLife: number },
   context?: CellContext,
 ): BatteryModel {
   const cutOff = values.cutOff ?? context?.minimumV;
-  const capacityC = usableC(sheet, { temperature: values.temperature, cutOff });
+  const capacityC = usableChargeC(sheet, { temperature: values.temperature, cutOff });
   if (capacityC > 0) {
-    const ageing = ageingOf(sheet.capacityMah * C_PER_MAH, values);
-    return createLinearBattery(capacityC, ageing, values.temperature === undefined ? inFrost(sheet) : 1);
+    const ageing = computeAgeing(sheet.capacityMah * C_PER_MAH, values);
+    return createLinearBattery(capacityC, ageing, values.temperature === undefined ? frostCapacityShare(sheet) : 1);
   }
   const [highestV] = sheet.byVoltage.at(-1)!;
   const who = values.cutOff === undefined ? " of the board" : "";
@@ -114,7 +114,7 @@ function buildCell(
 }
 
 /** Settings common to all cells. They have no defaults, so results can report what the scenario left unspecified. */
-function useSettings({ byTemperature, byVoltage }: CellSheet) {
+function describeConditions({ byTemperature, byVoltage }: CellDataSheet) {
   const [lowestC, highestC] = [byTemperature?.[0]?.[0], byTemperature?.at(-1)?.[0]];
   return describe({
     temperature: {

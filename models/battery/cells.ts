@@ -1,7 +1,7 @@
 /** Commercial cells and packs, from their data sheets. Curves are read from charts, to about 2 % of the capacity. */
-import { type CellSheet, type Curve, defineCell, defineChargedCell } from "./cell.ts";
+import { type CellDataSheet, type Curve, defineCell, defineRechargeableCell } from "./cell.ts";
 
-const PHONES = "MotorolaMobilityLLC/kernel-mtk, include/mt-plat";
+const PHONE_KERNEL_SOURCE = "MotorolaMobilityLLC/kernel-mtk, include/mt-plat";
 const PANASONIC_COIN = "Panasonic, Manganese Dioxide Lithium Coin Batteries: Individual Specifications";
 
 /** Panasonic CR2032 at 15 kΩ (190 µA): the discharge curve at 20 °C, and the end points at −10, 20 and 60 °C. */
@@ -28,7 +28,7 @@ const COIN_BY_TEMPERATURE: Curve = [
 const PULSED_COIN_SHARE = 0.54;
 
 /** Lithium manganese dioxide coin cells differ only in size and share the same curves. */
-function coin(name: string, capacityMah: number, source: string): CellSheet {
+function coinCell(name: string, capacityMah: number, source: string): CellDataSheet {
   return {
     summary: `${name}: a lithium coin cell of 3 V, ${capacityMah} mAh.`,
     source,
@@ -41,7 +41,7 @@ function coin(name: string, capacityMah: number, source: string): CellSheet {
   };
 }
 
-const AA_ALKALINE: CellSheet = {
+const AA_ALKALINE: CellDataSheet = {
   summary: "Two alkaline AA cells in series: 3 V, 2850 mAh.",
   source:
     "Energizer E91 and LR6 data sheets, EBC-1102: voltage at 50 mA for an hour in eight; capacity at 25 mA from the L91's, form L91GL1222; by temperature at 25 mA as in github.com/ben-boozled/Primary_Battery_Runtime, after Energizer",
@@ -67,7 +67,7 @@ const AA_ALKALINE: CellSheet = {
   shelfLife: { value: "10 y", source: "Energizer LR6 data sheet: 10 years at 21 °C" },
 };
 
-const AA_LITHIUM: CellSheet = {
+const AA_LITHIUM: CellDataSheet = {
   summary: "Two lithium AA cells (Energizer L91) in series: 3 V, 3500 mAh, also in the cold.",
   source:
     "Energizer L91 data sheet, form L91GL1222: voltage at 10 mA, as with a radio that is on; capacity by temperature at 25 mA",
@@ -92,12 +92,12 @@ const AA_LITHIUM: CellSheet = {
 };
 
 /** Scales a two-cell pack to more cells in series: higher voltage, same capacity. */
-function inSeries(pair: CellSheet, cells: 3 | 4, summary: string): CellSheet {
+function inSeries(pair: CellDataSheet, cells: 3 | 4, summary: string): CellDataSheet {
   const byVoltage = pair.byVoltage.map(([volts, share]) => [Number(((volts * cells) / 2).toFixed(2)), share] as const);
   return { ...pair, summary, byVoltage };
 }
 
-const LS14500: CellSheet = {
+const LS14500: CellDataSheet = {
   summary: "Saft LS14500: a lithium thionyl chloride AA cell of 3.6 V, 2600 mAh, for small currents.",
   source:
     "Saft LS14500 data sheet: 2.6 Ah at 2 mA and 20 °C down to 2 V; flat for about 90 % of its charge (Hardwario, Battery Chemistry for IoT Lifetime, 2022)",
@@ -116,7 +116,7 @@ const LS14500: CellSheet = {
   },
 };
 
-const NCR18650B: CellSheet = {
+const NCR18650B: CellDataSheet = {
   summary: "Panasonic NCR18650B: a lithium-ion cell of 3.6 V, 3350 mAh, that can be charged.",
   source:
     "Panasonic NCR18650B data sheet, version 13.11: voltage at 0.2C and 25 °C; by temperature at 1C, which is harder on it in the cold than a node is",
@@ -147,9 +147,9 @@ const NCR18650B: CellSheet = {
 };
 
 export const cells = {
-  cr2032: defineCell(coin("CR2032", 225, PANASONIC_COIN)),
-  cr2450: defineCell(coin("CR2450", 620, `${PANASONIC_COIN}; curves of the CR2032, whose chemistry it shares`)),
-  cr2477: defineCell(coin("CR2477", 1000, `${PANASONIC_COIN}; curves of the CR2032, whose chemistry it shares`)),
+  cr2032: defineCell(coinCell("CR2032", 225, PANASONIC_COIN)),
+  cr2450: defineCell(coinCell("CR2450", 620, `${PANASONIC_COIN}; curves of the CR2032, whose chemistry it shares`)),
+  cr2477: defineCell(coinCell("CR2477", 1000, `${PANASONIC_COIN}; curves of the CR2032, whose chemistry it shares`)),
   "2-aa-alkaline": defineCell(AA_ALKALINE),
   "3-aa-alkaline": defineCell(inSeries(AA_ALKALINE, 3, "Three alkaline AA cells in series: 4.5 V, 2850 mAh.")),
   "4-aa-alkaline": defineCell(inSeries(AA_ALKALINE, 4, "Four alkaline AA cells in series: 6 V, 2850 mAh.")),
@@ -157,19 +157,19 @@ export const cells = {
   "3-aa-lithium": defineCell(inSeries(AA_LITHIUM, 3, "Three lithium AA cells in series: 4.5 V, 3500 mAh.")),
   "4-aa-lithium": defineCell(inSeries(AA_LITHIUM, 4, "Four lithium AA cells in series: 6 V, 3500 mAh.")),
   ls14500: defineCell(LS14500),
-  "li-ion-18650": defineChargedCell(NCR18650B),
-  "lipo-500": defineChargedCell(pouch(500)),
-  "lipo-1200": defineChargedCell(pouch(1200)),
-  "lipo-2000": defineChargedCell(pouch(2000)),
+  "li-ion-18650": defineRechargeableCell(NCR18650B),
+  "lipo-500": defineRechargeableCell(pouchCell(500)),
+  "lipo-1200": defineRechargeableCell(pouchCell(1200)),
+  "lipo-2000": defineRechargeableCell(pouchCell(2000)),
 };
 
 /** A lithium polymer pouch cell, as used on maker boards; the sizes differ only in capacity. */
-function pouch(capacityMah: number): CellSheet {
+function pouchCell(capacityMah: number): CellDataSheet {
   return {
     summary: `A lithium polymer pouch (LiPo) of 3.7 V, ${capacityMah} mAh, that can be charged.`,
     source:
       "charge down to 3 V, where its protection ends it: adafruit.com/product/1578; voltage and temperature as phones reckon with them " +
-      `for such cells at a light load: ${PHONES}/mt6580 (mt_battery_meter_table.h, 25 °C) and /mt6735 (mt_battery_meter.h). ` +
+      `for such cells at a light load: ${PHONE_KERNEL_SOURCE}/mt6580 (mt_battery_meter_table.h, 25 °C) and /mt6735 (mt_battery_meter.h). ` +
       "At 0.2C a maker promises no more than half at −10 °C: TCL PR-474446, 2014",
     capacityMah,
     byTemperature: [

@@ -11,8 +11,8 @@
 import { exp, expm1, ln } from "../../sim/base/maths.ts";
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import { solar } from "../solar/panel.ts";
-import { AGELESS, type Ageing, ageingOf, ageingSettings } from "./ageing.ts";
-import { type BatteryModel, checkLoad, LEAST_SHARE } from "./battery.ts";
+import { NO_AGEING, type Ageing, computeAgeing, ageingSettings } from "./ageing.ts";
+import { type BatteryModel, checkLoad, WORST_CASE_USABLE_SHARE } from "./battery.ts";
 
 /** State layout: total charge γ and height gap δ, both in C. */
 const CHARGE = 0;
@@ -38,8 +38,8 @@ const MAXIMUM_STEPS = 128;
  */
 export function createKibam(
   cell: KibamCell,
-  ageing: Ageing = AGELESS,
-  isCharged = false,
+  ageing: Ageing = NO_AGEING,
+  isRechargeable = false,
   leastShare = 1,
 ): BatteryModel {
   const { leakA, shelfLifeS } = ageing;
@@ -60,12 +60,12 @@ export function createKibam(
     // Bracket: y₁/I is a lower bound (nothing flows back into the bound well), total charge ÷ I an upper bound.
     const early = (availableFraction * available(chargeC, gapC)) / currentA;
     const late = chargeC / currentA;
-    return late < Number.POSITIVE_INFINITY ? firstNotAbove(availableAt, slopeAt, early, late) : late;
+    return late < Number.POSITIVE_INFINITY ? findRoot(availableAt, slopeAt, early, late) : late;
   };
 
   /** Sets the state after the available well has emptied. Only a rechargeable battery keeps its bound charge. */
-  const emptied = (states: Float64Array, at: number, chargeC: number, gapC: number): void => {
-    const boundC = isCharged ? Math.max(0, boundFraction * (chargeC + availableFraction * gapC)) : 0;
+  const setEmpty = (states: Float64Array, at: number, chargeC: number, gapC: number): void => {
+    const boundC = isRechargeable ? Math.max(0, boundFraction * (chargeC + availableFraction * gapC)) : 0;
     states[at + CHARGE] = boundC;
     // Rounded up, so that the available well reads as empty.
     states[at + GAP] = boundC === 0 ? 0 : (boundC / boundFraction) * (1 + 4 * EPSILON);
@@ -82,7 +82,7 @@ export function createKibam(
     // With a weak current, the available well may first drain into the bound well.
     const sinkingA = boundFraction * recoveryPerS * (-currentA / (availableFraction * recoveryPerS) - gapC);
     const lowestS = sinkingA > currentA ? ln(sinkingA / currentA) / recoveryPerS : 0;
-    return roomAt(lowestS) > 0 ? firstNotAbove(roomAt, slopeAt, lowestS, (capacityC - chargeC) / currentA) : lowestS;
+    return roomAt(lowestS) > 0 ? findRoot(roomAt, slopeAt, lowestS, (capacityC - chargeC) / currentA) : lowestS;
   };
 
   return {
@@ -103,7 +103,7 @@ export function createKibam(
       const gapC = gapAfter(states[at + GAP], lostA, durationS);
       // An empty battery stays empty under a load, however small.
       const isEmpty = available(states[at + CHARGE], states[at + GAP]) <= 0 || !(available(chargeC, gapC) > 0);
-      if (isEmpty) emptied(states, at, chargeC, gapC);
+      if (isEmpty) setEmpty(states, at, chargeC, gapC);
       else {
         states[at + CHARGE] = chargeC;
         states[at + GAP] = gapC;
@@ -120,7 +120,7 @@ export function createKibam(
         const afterGapC = gapAfter(gapC, -gainedA, durationS);
         states[at + CHARGE] = afterC;
         states[at + GAP] = afterGapC;
-        if (available(afterC, afterGapC) < 0) emptied(states, at, afterC, afterGapC);
+        if (available(afterC, afterGapC) < 0) setEmpty(states, at, afterC, afterGapC);
         return currentA * durationS;
       }
       // Once full, charging only replaces what flows into the bound well: the gap closes at rate ck'.
@@ -148,7 +148,7 @@ export function createKibam(
  * Finds the root of a function with f(low) > 0 and exactly one sign change up to `high`, by Newton's method with bisection as a fallback.
  * The result is within a few ulps of the root and satisfies f ≤ 0.
  */
-function firstNotAbove(f: (x: number) => number, slope: (x: number) => number, low: number, high: number): number {
+function findRoot(f: (x: number) => number, slope: (x: number) => number, low: number, high: number): number {
   let [near, far] = [low, high];
   let x = low;
   for (let step = 0; step < MAXIMUM_STEPS; step++) {
@@ -210,8 +210,8 @@ export const kibam = defineModel({
   build: ({ capacity, availableFraction, recoveryTime, solar, ...ageing }) =>
     createKibam(
       { capacityC: capacity, availableFraction, recoveryPerS: 1e6 / recoveryTime },
-      ageingOf(capacity, ageing),
+      computeAgeing(capacity, ageing),
       solar !== undefined,
-      LEAST_SHARE,
+      WORST_CASE_USABLE_SHARE,
     ),
 });

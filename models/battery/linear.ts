@@ -1,15 +1,15 @@
 /** Ideal battery: its capacity is independent of the load. */
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import { solar } from "../solar/panel.ts";
-import { AGELESS, type Ageing, ageingOf, ageingSettings } from "./ageing.ts";
-import { type BatteryModel, checkLoad, LEAST_SHARE } from "./battery.ts";
+import { NO_AGEING, type Ageing, computeAgeing, ageingSettings } from "./ageing.ts";
+import { type BatteryModel, checkLoad, WORST_CASE_USABLE_SHARE } from "./battery.ts";
 
 /**
  * Creates an ideal battery, whose state is the remaining charge in C.
  * @param capacityC positive
  * @param leastShare see {@link BatteryModel}
  */
-export function createLinearBattery(capacityC: number, ageing: Ageing = AGELESS, leastShare = 1): BatteryModel {
+export function createLinearBattery(capacityC: number, ageing: Ageing = NO_AGEING, leastShare = 1): BatteryModel {
   const { leakA, shelfLifeS } = ageing;
   const secondsToEmpty = (remainingC: number, currentA: number): number => {
     if (remainingC <= 0) return 0;
@@ -66,5 +66,5 @@ export const linear = defineModel({
     ...ageingSettings,
     solar,
   }),
-  build: ({ capacity, ...ageing }) => createLinearBattery(capacity, ageingOf(capacity, ageing), LEAST_SHARE),
+  build: ({ capacity, ...ageing }) => createLinearBattery(capacity, computeAgeing(capacity, ageing), WORST_CASE_USABLE_SHARE),
 });

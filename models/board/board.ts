@@ -122,15 +122,15 @@ export interface ListeningFigures {
  * Returns the figures of one of a board's radios.
  * @throws RangeError if the board has no such radio (scenario validation rules this out)
  */
-export function radioOf<R extends BoardRadio>(board: Board, kind: R): NonNullable<BoardRadios[R]> {
+export function boardRadio<R extends BoardRadio>(board: Board, kind: R): NonNullable<BoardRadios[R]> {
   const radio = board.radios[kind];
   if (radio === undefined) throw new RangeError(`a board without a radio of the kind ${kind}`);
   return radio;
 }
 
 /** Returns the figures of the radio in use; for abstract links, those of the board's first radio. */
-export function figuresOf(board: Board, medium: BoardRadio | "links"): RadioFigures {
-  if (medium !== "links") return radioOf(board, medium);
+export function radioFiguresForMedium(board: Board, medium: BoardRadio | "links"): RadioFigures {
+  if (medium !== "links") return boardRadio(board, medium);
   const [first]: readonly (RadioFigures | undefined)[] = Object.values(board.radios);
   if (first === undefined) throw new RangeError("a board without a radio");
   return first;

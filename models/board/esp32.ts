@@ -5,12 +5,12 @@ import type { Board } from "./board.ts";
  * Measured on one ESP32 waking from deep sleep with a fast-booting MicroPython (the stock build takes 350 ms longer). It boots for 70 ms at
  * a mean of 47 mA, then starts the radio. It has joined after 734 ms in total with a static address, or 1,626 ms with DHCP.
  */
-const MEASURED = { bootUs: 70_000, bootC: 3.32e-3, espNowUs: 119_000, fixedUs: 734_000, dhcpUs: 1_626_000 };
-const BOOT_A = MEASURED.bootC / (MEASURED.bootUs / 1e6);
+const ESP32_MEASURED = { bootUs: 70_000, bootC: 3.32e-3, espNowUs: 119_000, fixedUs: 734_000, dhcpUs: 1_626_000 };
+const ESP32_BOOT_A = ESP32_MEASURED.bootC / (ESP32_MEASURED.bootUs / 1e6);
 /** An ESP-NOW message takes 0.6 ms of airtime, plus its ACK. */
-const START_US = MEASURED.espNowUs - MEASURED.bootUs - 1000;
-const joinUs = (untilUs: number) => untilUs - MEASURED.bootUs - START_US;
-const SLEEP_A = 10e-6;
+const START_US = ESP32_MEASURED.espNowUs - ESP32_MEASURED.bootUs - 1000;
+const joinUs = (untilUs: number) => untilUs - ESP32_MEASURED.bootUs - START_US;
+const ESP32_SLEEP_A = 10e-6;
 
 export const esp32 = {
   name: "Espressif ESP32",
@@ -20,9 +20,9 @@ export const esp32 = {
     "ESPNowvsWifiEnergyUsage; ESP-IDF Programming Guide, Low Power Mode in Wi-Fi Scenarios: automatic light sleep at DTIM 3",
   supplyV: 3.3,
   minimumV: 3,
-  sleepA: SLEEP_A,
-  cpuA: BOOT_A,
-  boot: { currentA: BOOT_A - SLEEP_A, lastsUs: MEASURED.bootUs },
+  sleepA: ESP32_SLEEP_A,
+  cpuA: ESP32_BOOT_A,
+  boot: { currentA: ESP32_BOOT_A - ESP32_SLEEP_A, lastsUs: ESP32_MEASURED.bootUs },
   radios: {
     wifi: {
       receiveA: 0.112,
@@ -34,7 +34,7 @@ export const esp32 = {
       ],
       sensitivityDbm: -97,
       startUs: START_US,
-      joinUs: { fixed: joinUs(MEASURED.fixedUs), dhcp: joinUs(MEASURED.dhcpUs) },
+      joinUs: { fixed: joinUs(ESP32_MEASURED.fixedUs), dhcp: joinUs(ESP32_MEASURED.dhcpUs) },
       associatedA: 2.33e-3,
     },
   },

@@ -7,13 +7,13 @@ import type { Board } from "./board.ts";
  */
 const JOIN_US = { dhcp: 4_001_000, fixed: 2_900_000, cached: 168_000 };
 /** Measured on another board: 25.95 mC in 280 ms from wake-up to a UDP message, with everything cached. */
-const MEASURED = { cycleC: 25.95e-3, cycleUs: 280_000 };
+const ESP8266_MEASURED = { cycleC: 25.95e-3, cycleUs: 280_000 };
 const RECEIVE_A = 56e-3;
 const CPU_A = 15e-3;
-const SLEEP_A = 20e-6;
+const ESP8266_SLEEP_A = 20e-6;
 /** The remainder is the boot, during which the radio calibrates. */
-const BOOT_US = MEASURED.cycleUs - JOIN_US.cached;
-const BOOT_A = (MEASURED.cycleC - (RECEIVE_A + CPU_A) * (JOIN_US.cached / 1e6)) / (BOOT_US / 1e6);
+const BOOT_US = ESP8266_MEASURED.cycleUs - JOIN_US.cached;
+const ESP8266_BOOT_A = (ESP8266_MEASURED.cycleC - (RECEIVE_A + CPU_A) * (JOIN_US.cached / 1e6)) / (BOOT_US / 1e6);
 
 export const esp8266 = {
   name: "Espressif ESP8266",
@@ -24,9 +24,9 @@ export const esp8266 = {
     "to which the boot was fitted",
   supplyV: 3.3,
   minimumV: 2.5,
-  sleepA: SLEEP_A,
+  sleepA: ESP8266_SLEEP_A,
   cpuA: CPU_A,
-  boot: { currentA: BOOT_A - SLEEP_A, lastsUs: BOOT_US },
+  boot: { currentA: ESP8266_BOOT_A - ESP8266_SLEEP_A, lastsUs: BOOT_US },
   radios: {
     wifi: {
       receiveA: RECEIVE_A,

@@ -64,7 +64,7 @@ export const SX1276_SOURCE =
  * Converts transceiver currents to whole-board currents.
  * @param restA sleep current of the rest of the board
  */
-export function onBoard({ sleepA: _, ...chip }: LoraChip, restA: number): LoraFigures {
+export function addBoardCurrent({ sleepA: _, ...chip }: LoraChip, restA: number): LoraFigures {
   return {
     ...chip,
     standbyA: sumA(chip.standbyA, restA),

@@ -2,7 +2,7 @@
 import type { Board, BoardRadios, RadioFigures } from "./board.ts";
 
 /** Whole-board currents, A. Omitted values are derived from the catalogue board. */
-export interface OwnCurrents {
+export interface CustomCurrents {
   readonly sleep?: number | undefined;
   readonly cpu?: number | undefined;
   readonly receive?: number | undefined;
@@ -13,12 +13,12 @@ export interface OwnCurrents {
  * Returns the board with custom currents. A change in sleep current shifts every state that has no custom current.
  * @throws RangeError if an active state would draw no more than sleep
  */
-export function withCurrents(board: Board, own: OwnCurrents): Board {
+export function withCurrents(board: Board, own: CustomCurrents): Board {
   const sleepA = own.sleep ?? board.sleepA;
-  const moved = (currentA: number) => currentA + sleepA - board.sleepA;
-  const cpuA = own.cpu ?? moved(board.cpuA);
+  const shift = (currentA: number) => currentA + sleepA - board.sleepA;
+  const cpuA = own.cpu ?? shift(board.cpuA);
   const radios = Object.fromEntries(
-    Object.entries(board.radios).map(([kind, radio]) => [kind, radioWith(radio, own, moved)]),
+    Object.entries(board.radios).map(([kind, radio]) => [kind, withRadioCurrents(radio, own, shift)]),
   ) as BoardRadios;
   const others: readonly RadioFigures[] = Object.values(radios);
   const leastA = Math.min(cpuA, ...others.flatMap(({ receiveA, transmitA }) => [receiveA, transmitA[0][1]]));
@@ -27,14 +27,14 @@ export function withCurrents(board: Board, own: OwnCurrents): Board {
 }
 
 /** Intermediate states (crystal, standby, CAD) are capped at the receive current. */
-function radioWith<R extends NonNullable<BoardRadios[keyof BoardRadios]>>(
+function withRadioCurrents<R extends NonNullable<BoardRadios[keyof BoardRadios]>>(
   radio: R,
-  { receive, transmit }: OwnCurrents,
-  moved: (currentA: number) => number,
+  { receive, transmit }: CustomCurrents,
+  shift: (currentA: number) => number,
 ): R {
-  const receiveA = receive ?? moved(radio.receiveA);
-  const between = (currentA: number) => Math.min(moved(currentA), receiveA);
-  const transmitA = radio.transmitA.map(([powerDbm, currentA]) => [powerDbm, transmit ?? moved(currentA)] as const);
+  const receiveA = receive ?? shift(radio.receiveA);
+  const between = (currentA: number) => Math.min(shift(currentA), receiveA);
+  const transmitA = radio.transmitA.map(([powerDbm, currentA]) => [powerDbm, transmit ?? shift(currentA)] as const);
   if ("crystalA" in radio) return { ...radio, receiveA, transmitA, crystalA: between(radio.crystalA) };
   if (!("standbyA" in radio)) return { ...radio, receiveA, transmitA };
   const { standbyA, detectA, firmwares } = radio;
@@ -42,11 +42,11 @@ function radioWith<R extends NonNullable<BoardRadios[keyof BoardRadios]>>(
   if (firmwares === undefined) return own;
   // A measured receive current already includes the firmware's effect.
   if (receive !== undefined) return { ...own, firmwares: {} };
-  const movedFirmwares = Object.entries(firmwares).map(([name, { awakeA, phoneA, savingA, deepSleepA }]) => {
+  const shiftedFirmwares = Object.entries(firmwares).map(([name, { awakeA, phoneA, savingA, deepSleepA }]) => {
     // A custom sleep current also replaces the deep-sleep current.
-    const isKept = deepSleepA !== undefined && moved(0) === 0;
-    const withPhone = phoneA !== undefined && { phoneA: moved(phoneA) };
-    return [name, { awakeA: moved(awakeA), ...withPhone, savingA: moved(savingA), ...(isKept && { deepSleepA }) }];
+    const keepsDeepSleep = deepSleepA !== undefined && shift(0) === 0;
+    const withPhone = phoneA !== undefined && { phoneA: shift(phoneA) };
+    return [name, { awakeA: shift(awakeA), ...withPhone, savingA: shift(savingA), ...(keepsDeepSleep && { deepSleepA }) }];
   });
-  return { ...own, firmwares: Object.fromEntries(movedFirmwares) };
+  return { ...own, firmwares: Object.fromEntries(shiftedFirmwares) };
 }

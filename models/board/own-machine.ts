@@ -3,7 +3,7 @@ import type { Board, BoardRadios } from "./board.ts";
 import { type ComputerName, computers } from "./computer/catalogue.ts";
 
 /** Omitted values keep the catalogue's figures. */
-export interface OwnMachine {
+export interface CustomComputer {
   /** Memory available to a model, bytes. */
   readonly memory?: number | undefined;
   /** Data-sheet memory bandwidth, bit/s. */
@@ -14,36 +14,36 @@ export interface OwnMachine {
 
 const BITS_PER_BYTE = 8;
 /** Fraction of the data-sheet bandwidth achieved when reading a model; 73 to 94 % are published for GPUs and Macs. */
-const REACHED = 0.8;
+const BANDWIDTH_EFFICIENCY = 0.8;
 
 /**
  * Returns the catalogue computer with the closest memory bandwidth, to supply unspecified figures.
  * @param bandwidth data-sheet value, bit/s
  */
-export function computerLike(bandwidth: number): ComputerName {
-  const bytesPerS = reachedBytesPerS(bandwidth);
-  const far = (name: ComputerName) => {
+export function nearestComputerByBandwidth(bandwidth: number): ComputerName {
+  const bytesPerS = effectiveBytesPerS(bandwidth);
+  const distance = (name: ComputerName) => {
     const faster = computers[name].memoryBytesPerS / bytesPerS;
     return Math.max(faster, 1 / faster);
   };
   const names = Object.keys(computers) as ComputerName[];
-  return names.reduce((best, one) => (far(one) < far(best) ? one : best));
+  return names.reduce((best, one) => (distance(one) < distance(best) ? one : best));
 }
 
-const reachedBytesPerS = (bandwidth: number): number => (REACHED * bandwidth) / BITS_PER_BYTE;
+const effectiveBytesPerS = (bandwidth: number): number => (BANDWIDTH_EFFICIENCY * bandwidth) / BITS_PER_BYTE;
 
 /** Returns the board with custom figures. Operations/s scale with the bandwidth, and idle power with active power. */
-export function withMachine(board: Board, { memory, bandwidth, power }: OwnMachine): Board {
-  const memoryBytesPerS = bandwidth === undefined ? board.memoryBytesPerS : reachedBytesPerS(bandwidth);
+export function withComputerFigures(board: Board, { memory, bandwidth, power }: CustomComputer): Board {
+  const memoryBytesPerS = bandwidth === undefined ? board.memoryBytesPerS : effectiveBytesPerS(bandwidth);
   const faster = memoryBytesPerS / board.memoryBytesPerS;
-  const more = power === undefined ? 1 : power / board.supplyV / board.cpuA;
+  const powerRatio = power === undefined ? 1 : power / board.supplyV / board.cpuA;
   const wired = board.radios.wired;
   const radios: BoardRadios = {
     ...board.radios,
     ...(wired && {
       wired: {
-        receiveA: more * wired.receiveA,
-        transmitA: wired.transmitA.map(([powerDbm, currentA]) => [powerDbm, more * currentA] as const),
+        receiveA: powerRatio * wired.receiveA,
+        transmitA: wired.transmitA.map(([powerDbm, currentA]) => [powerDbm, powerRatio * currentA] as const),
       },
     }),
   };
@@ -51,8 +51,8 @@ export function withMachine(board: Board, { memory, bandwidth, power }: OwnMachi
     ...board,
     ...{ memoryBytesPerS, radios },
     operationsPerS: faster * board.operationsPerS,
-    sleepA: more * board.sleepA,
-    cpuA: more * board.cpuA,
+    sleepA: powerRatio * board.sleepA,
+    cpuA: powerRatio * board.cpuA,
     models: { ...board.models, keptBytes: memory ?? board.models.keptBytes },
   };
 }

@@ -1,17 +1,17 @@
 /** RAK4631 (nRF52840 and SX1262). */
 import type { Board } from "./board.ts";
-import { onBoard, SX1262_SOURCE, sumA, sx1262 } from "./lora-chip.ts";
+import { addBoardCurrent, SX1262_SOURCE, sumA, sx1262 } from "./lora-chip.ts";
 import { nrf52840 } from "./nrf52840.ts";
 
 /** Measured on MeshCore repeaters in receive mode. */
-const AWAKE_A = 12e-3;
+const RAK_AWAKE_A = 12e-3;
 /**
  * No measurement of the bare board under Meshtastic is published, so the MeshCore current is used. Users report 9 mA (a 2020 prototype with
  * the same two chips) and 15 mA (with GPS). Meshtastic has a power-saving state only on the ESP32.
  */
-const FIRMWARES = {
-  meshcore: { awakeA: AWAKE_A, savingA: 7.5e-3 },
-  meshtastic: { awakeA: AWAKE_A, savingA: AWAKE_A },
+const RAK_FIRMWARES = {
+  meshcore: { awakeA: RAK_AWAKE_A, savingA: 7.5e-3 },
+  meshtastic: { awakeA: RAK_AWAKE_A, savingA: RAK_AWAKE_A },
 };
 
 /**
@@ -31,7 +31,7 @@ export const rak4631 = {
   radios: {
     ieee802154: nrf52840.radios.ieee802154,
     ble: nrf52840.radios.ble,
-    lora: { ...onBoard(sx1262, nrf52840.sleepA), firmwares: FIRMWARES },
+    lora: { ...addBoardCurrent(sx1262, nrf52840.sleepA), firmwares: RAK_FIRMWARES },
   },
   operationsPerS: nrf52840.operationsPerS,
   memoryBytesPerS: nrf52840.memoryBytesPerS,

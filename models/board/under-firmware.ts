@@ -11,20 +11,20 @@ export type ProcessorSleep = "none" | "phone" | "light" | "deep";
  * Firmware assumed for LoRa mesh protocols that have none of their own. They have no measurements, and a sleeping processor would bias
  * comparisons in their favour. Our choice: the most widely used one.
  */
-export const USUAL_FIRMWARE = { name: "meshtastic", sleepOf: (): ProcessorSleep => "none" } as const;
+export const DEFAULT_MESH_FIRMWARE = { name: "meshtastic", sleepOf: (): ProcessorSleep => "none" } as const;
 
 /**
  * Returns the board with a firmware's currents. The processor's extra current applies to both receiving and transmitting.
  * @returns the unchanged board if it has no figures for this firmware
  */
-export function underFirmware(board: Board, firmware: string, sleep: ProcessorSleep): Board {
+export function withFirmwareCurrents(board: Board, firmware: string, sleep: ProcessorSleep): Board {
   const { lora } = board.radios;
   const listening = lora?.firmwares?.[firmware];
   if (lora === undefined || listening === undefined) return board;
   const { awakeA, savingA, phoneA = awakeA } = listening;
   const receiveA = sleep === "light" ? savingA : sleep === "phone" ? phoneA : awakeA;
-  const moreA = receiveA - lora.receiveA;
-  const transmitA = lora.transmitA.map(([powerDbm, currentA]) => [powerDbm, currentA + moreA] as const);
+  const extraA = receiveA - lora.receiveA;
+  const transmitA = lora.transmitA.map(([powerDbm, currentA]) => [powerDbm, currentA + extraA] as const);
   const sleepA = sleep === "deep" ? (listening.deepSleepA ?? board.sleepA) : board.sleepA;
   return { ...board, sleepA, radios: { ...board.radios, lora: { ...lora, receiveA, transmitA } } };
 }

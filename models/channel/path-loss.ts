@@ -4,14 +4,14 @@
  * the directions differ by N(0, σ_asym²).
  * Draws are keyed by the two nodes' RNG keys, so a link's shadowing does not depend on the other nodes.
  */
-import { deriveKeyFrom, type Key, normal, precedes } from "../../sim/base/chance.ts";
+import { deriveKeyFrom, type RngKey, normal, keyPrecedes } from "../../sim/base/chance.ts";
 import { log10, PI } from "../../sim/base/maths.ts";
 import { defineModel } from "../../sim/base/parameters.ts";
-import { byDistance } from "./by-distance.ts";
+import { memoiseByDistance } from "./by-distance.ts";
 
 /** Each node's RNG key for the "shadowing" stream. */
 export interface PathLossContext {
-  readonly nodeKeys: readonly Key[];
+  readonly nodeKeys: readonly RngKey[];
 }
 
 /** A configured path-loss model. */
@@ -95,7 +95,7 @@ export const logDistance = defineModel({
   build(values, context: PathLossContext): PathLoss {
     const { exponent, referenceLoss, referenceDistance, shadowing, asymmetry } = values;
     const { nodeKeys } = context;
-    const meanLossDb = byDistance((distanceM) => {
+    const meanLossDb = memoiseByDistance((distanceM) => {
       if (distanceM <= referenceDistance) return referenceLoss;
       return referenceLoss + 10 * exponent * log10(distanceM / referenceDistance);
     });
@@ -106,7 +106,7 @@ export const logDistance = defineModel({
       lossDb(from, to, distanceM) {
         const mean = meanLossDb(distanceM);
         if (shadowing === 0 && asymmetry === 0) return mean;
-        const isForward = !precedes(nodeKeys[to], nodeKeys[from]);
+        const isForward = !keyPrecedes(nodeKeys[to], nodeKeys[from]);
         const pair = isForward
           ? deriveKeyFrom(nodeKeys[from], nodeKeys[to])
           : deriveKeyFrom(nodeKeys[to], nodeKeys[from]);

@@ -1,16 +1,16 @@
 /** Build context, input checks and errors shared by the encoder models. */
 
-import type { Key } from "../../sim/base/chance.ts";
+import type { RngKey } from "../../sim/base/chance.ts";
 import { ModelError } from "../../sim/base/setting-error.ts";
-import type { Symbols } from "../../sim/base/symbols.ts";
+import type { SampleSymbols } from "../../sim/base/symbols.ts";
 import type { TextTable } from "../../sim/base/texts.ts";
 import type { Work } from "../../sim/host.ts";
 import type { Backend } from "./text/backend.ts";
 
 /** Context in which an encoder is built. */
-export interface EncoderContext extends Symbols {
+export interface EncoderContext extends SampleSymbols {
   /** Network-wide RNG key, from which every node derives the same codebook. */
-  readonly key: Key;
+  readonly key: RngKey;
   /** Minimum and maximum of the first tenth of the samples, if known in advance. */
   readonly earlyRange: readonly [number, number] | undefined;
   /** Supplies precomputed vectors for encoders that load asynchronously, since a run is synchronous. */

@@ -8,7 +8,7 @@ import { deriveKey } from "../../sim/base/chance.ts";
 import { cosineDistance } from "../../sim/base/cosine.ts";
 import type { Codeword, Encoder } from "../../sim/base/encoder.ts";
 import { defineModel, describe } from "../../sim/base/parameters.ts";
-import type { Quantities } from "../../sim/base/quantities.ts";
+import type { PackedQuantities } from "../../sim/base/quantities.ts";
 import type { Work } from "../../sim/host.ts";
 import { type EncoderContext, EncoderError } from "./encoder-model.ts";
 import { LevelCodebook } from "./level-codebook.ts";
@@ -41,13 +41,13 @@ class BundledCodeword implements Codeword {
 export class LevelBundleEncoder implements Encoder {
   readonly dimensions: number;
   readonly work: Work;
-  readonly #quantities: Quantities;
+  readonly #quantities: PackedQuantities;
   /** One per quantity, all of equal dimension. */
   readonly #codebooks: readonly LevelCodebook[];
   readonly #steps: number;
   readonly #readings: Float64Array;
 
-  constructor(quantities: Quantities, codebooks: readonly LevelCodebook[]) {
+  constructor(quantities: PackedQuantities, codebooks: readonly LevelCodebook[]) {
     this.#quantities = quantities;
     this.#codebooks = codebooks;
     this.#steps = codebooks[0].levels - 1;

@@ -6,7 +6,7 @@
  * Sources: A. Rahimi et al., "Hyperdimensional biosignal processing", ICRC 2016; P. Kanerva, "Hyperdimensional computing", Cognitive
  * Computation 1(2), 2009.
  */
-import { bits32, deriveKey, type Key, uniformBelow } from "../../sim/base/chance.ts";
+import { bits32, deriveKey, type RngKey, uniformBelow } from "../../sim/base/chance.ts";
 import { cosineDistance } from "../../sim/base/cosine.ts";
 import type { Codeword } from "../../sim/base/encoder.ts";
 
@@ -29,7 +29,7 @@ export class LevelCodebook {
   readonly #base: Int8Array;
   /** Positions in the order in which they are flipped; only the first half is used. */
   readonly #order: Uint32Array;
-  readonly #flipsALevel: number;
+  readonly #flipsPerLevel: number;
   /** Distance by difference of levels. */
   readonly #distances: Float64Array;
   /** Created lazily, since a large codebook is rarely used in full. */
@@ -40,21 +40,21 @@ export class LevelCodebook {
    * @param levels at least 2, with levels − 1 dividing dimensions / 2
    * @throws RangeError otherwise
    */
-  constructor(key: Key, dimensions: number, levels: number) {
-    this.#flipsALevel = dimensions / 2 / (levels - 1);
-    if (!(levels >= 2 && Number.isInteger(this.#flipsALevel) && this.#flipsALevel >= 1 && dimensions % 2 === 0))
+  constructor(key: RngKey, dimensions: number, levels: number) {
+    this.#flipsPerLevel = dimensions / 2 / (levels - 1);
+    if (!(levels >= 2 && Number.isInteger(this.#flipsPerLevel) && this.#flipsPerLevel >= 1 && dimensions % 2 === 0))
       throw new RangeError(`${levels} levels cannot share ${dimensions} dimensions equally.`);
     this.dimensions = dimensions;
     this.levels = levels;
     this.#base = randomSigns(deriveKey(key, "base"), dimensions);
-    this.#order = shuffled(deriveKey(key, "order"), dimensions);
+    this.#order = randomPermutation(deriveKey(key, "order"), dimensions);
     this.#distances = Float64Array.from({ length: levels }, (_, difference) => difference / (levels - 1));
     this.#codewords = new Array(levels).fill(undefined);
   }
 
   /** The codeword of a level in [0, levels). */
   codeword(level: number): LevelCodeword {
-    return this.#codewords[level] ?? this.#make(level);
+    return this.#codewords[level] ?? this.#createCodeword(level);
   }
 
   /** Cosine distance; a table lookup if both codewords belong to this codebook. */
@@ -75,7 +75,7 @@ export class LevelCodebook {
     let best = 0;
     let bestDot = dot;
     for (let level = 1; level < this.levels; level++) {
-      for (let i = (level - 1) * this.#flipsALevel; i < level * this.#flipsALevel; i++) {
+      for (let i = (level - 1) * this.#flipsPerLevel; i < level * this.#flipsPerLevel; i++) {
         const position = this.#order[i];
         dot -= 2 * components[position] * this.#base[position];
       }
@@ -93,23 +93,23 @@ export class LevelCodebook {
     return level < 0 ? { components } : this.codeword(level);
   }
 
-  #make(level: number): LevelCodeword {
+  #createCodeword(level: number): LevelCodeword {
     if (!(Number.isInteger(level) && level >= 0 && level < this.levels))
       throw new RangeError(`There is no level ${level} among ${this.levels}.`);
     const components = this.#base.slice();
-    for (let i = 0; i < level * this.#flipsALevel; i++) components[this.#order[i]] *= -1;
+    for (let i = 0; i < level * this.#flipsPerLevel; i++) components[this.#order[i]] *= -1;
     const made = new LevelCodeword(components, level, this);
     this.#codewords[level] = made;
     return made;
   }
 }
 
-function randomSigns(key: Key, dimensions: number): Int8Array {
+function randomSigns(key: RngKey, dimensions: number): Int8Array {
   return Int8Array.from({ length: dimensions }, (_, i) => ((bits32(key, i) & 1) === 1 ? 1 : -1));
 }
 
 /** Fisher–Yates shuffle (Durstenfeld's form) of 0 … length − 1. */
-function shuffled(key: Key, length: number): Uint32Array {
+function randomPermutation(key: RngKey, length: number): Uint32Array {
   const order = Uint32Array.from({ length }, (_, i) => i);
   for (let last = length - 1; last > 0; last--) {
     const other = uniformBelow(key, last, last + 1);

@@ -7,7 +7,7 @@ import { defineModel, describe, type Values } from "../../sim/base/parameters.ts
 import type { Work } from "../../sim/host.ts";
 import { type EncoderContext, EncoderError, requireReadings } from "./encoder-model.ts";
 import { encodeAndCompare } from "./kernels/comparison.ts";
-import { Tally } from "./kernels/tally.ts";
+import { WorkCounter } from "./kernels/tally.ts";
 import { LevelCodebook } from "./level-codebook.ts";
 
 const parameters = describe({
@@ -56,7 +56,7 @@ export class LevelHdcEncoder implements Encoder {
   readonly levels: number;
   readonly levelWidth: number;
   readonly #codebook: LevelCodebook;
-  readonly #levelsAUnit: number;
+  readonly #levelsPerUnit: number;
 
   constructor(codebook: LevelCodebook, low: number, high: number) {
     this.dimensions = codebook.dimensions;
@@ -66,7 +66,7 @@ export class LevelHdcEncoder implements Encoder {
     this.high = high;
     this.range = [low, high];
     this.#codebook = codebook;
-    this.#levelsAUnit = (codebook.levels - 1) / (high - low);
+    this.#levelsPerUnit = (codebook.levels - 1) / (high - low);
     this.work = levelWork(codebook.dimensions);
   }
 
@@ -80,7 +80,7 @@ export class LevelHdcEncoder implements Encoder {
    */
   levelOf(value: number): number {
     if (value >= this.high) return this.levels - 1;
-    if (value > this.low) return Math.floor((value - this.low) * this.#levelsAUnit + 0.5);
+    if (value > this.low) return Math.floor((value - this.low) * this.#levelsPerUnit + 0.5);
     if (value <= this.low) return 0;
     throw new RangeError("A sample that is not a number has no level.");
   }
@@ -112,14 +112,14 @@ export class LevelHdcEncoder implements Encoder {
  * Returns the cost of encoding one sample and comparing it with the previous one, counted by running the kernel at one byte per component.
  */
 export function levelWork(dimensions: number, quantities = 1): Work {
-  const tally = new Tally();
+  const tally = new WorkCounter();
   const [base, last, made] = [0, 1, 2].map(() => new Int8Array(dimensions));
   for (let i = 0; i < quantities; i++)
     encodeAndCompare(0, { low: 0, levelsAUnit: 1, flipsALevel: 1 }, base, last, made, tally);
   return tally.work;
 }
 
-function rangeOf(range: readonly [number, number] | "auto", context: EncoderContext): readonly [number, number] {
+function resolveRange(range: readonly [number, number] | "auto", context: EncoderContext): readonly [number, number] {
   if (range !== "auto") return range;
   if (context.earlyRange === undefined)
     throw new EncoderError(
@@ -142,9 +142,9 @@ function build(values: Values<typeof parameters>, context: EncoderContext): Leve
     throw new EncoderError(
       `${levels} levels make ${levels - 1} steps, which do not divide ${dimensions / 2}, half the dimensions.`,
       ["levels"],
-      `Use ${levelsNear(levels, dimensions / 2)} levels.`,
+      `Use ${nearestValidLevelCount(levels, dimensions / 2)} levels.`,
     );
-  const [low, high] = rangeOf(values.range, context);
+  const [low, high] = resolveRange(values.range, context);
   if (!(low < high))
     throw new EncoderError(
       `The range from ${low} to ${high} has no width.`,
@@ -155,7 +155,7 @@ function build(values: Values<typeof parameters>, context: EncoderContext): Leve
 }
 
 /** The largest valid number of levels not above `levels`. */
-function levelsNear(levels: number, half: number): number {
+function nearestValidLevelCount(levels: number, half: number): number {
   let steps = Math.min(levels - 1, half);
   while (half % steps !== 0) steps--;
   return steps + 1;

@@ -15,15 +15,15 @@
  * Neighbouring epochs share a border, so nothing jumps there: the law is the chain's own everywhere, up to e^(−37).
  * Every instant is the middle of exactly one interval, or a border: it keys its own draw.
  */
-import { type Key, uniform } from "../../sim/base/chance.ts";
+import { type RngKey, uniform } from "../../sim/base/chance.ts";
 import { exp, expm1 } from "../../sim/base/maths.ts";
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import type { LossModel } from "./link.ts";
 
 /** e^-37 < 2^-53: a state's remaining influence is below double precision. */
-const FORGETTING_TIMES = 37;
+const EPOCH_TIME_CONSTANTS = 37;
 /** A burst longer than a day is an outage. The limit also keeps epochs below 2^48 µs. */
-const LONGEST_BURST_US = 86_400_000_000;
+const MAX_BURST_US = 86_400_000_000;
 
 /** P(bad at the midpoint) by end states, for one interval length. */
 interface Bridge {
@@ -38,14 +38,14 @@ interface Bridge {
  * @param burstUs mean dwell in the bad state, µs, above 0 and at most a day
  */
 export function createGilbertElliott(rate: number, burstUs: number): LossModel {
-  const forgettingUs = burstUs * (1 - rate);
+  const timeConstantUs = burstUs * (1 - rate);
   const bridges: Bridge[] = [];
   let epochUs = 1;
-  while (epochUs < FORGETTING_TIMES * forgettingUs) {
-    bridges.push(bridge(rate, epochUs / forgettingUs));
+  while (epochUs < EPOCH_TIME_CONSTANTS * timeConstantUs) {
+    bridges.push(computeBridge(rate, epochUs / timeConstantUs));
     epochUs *= 2;
   }
-  const isBadAtBorder = (state: Key, borderUs: number) => uniform(state, borderUs) < rate;
+  const isBadAtBorder = (state: RngKey, borderUs: number) => uniform(state, borderUs) < rate;
 
   return {
     meanLoss: rate,
@@ -58,7 +58,7 @@ export function createGilbertElliott(rate: number, burstUs: number): LossModel {
       for (let level = bridges.length - 1; level >= 0 && fromUs !== startUs; level--) {
         halfUs /= 2;
         const middleUs = fromUs + halfUs;
-        const bad = uniform(link.state, middleUs) < chanceBetween(bridges[level], badAtStart, badAtEnd);
+        const bad = uniform(link.state, middleUs) < midpointBadProbability(bridges[level], badAtStart, badAtEnd);
         if (startUs < middleUs) {
           badAtEnd = bad;
         } else {
@@ -72,7 +72,7 @@ export function createGilbertElliott(rate: number, burstUs: number): LossModel {
 }
 
 /** @param decay λ times half the interval */
-function bridge(rate: number, decay: number): Bridge {
+function computeBridge(rate: number, decay: number): Bridge {
   const memory = exp(-decay);
   const change = -expm1(-decay);
   const stay = rate + (1 - rate) * memory;
@@ -83,7 +83,7 @@ function bridge(rate: number, decay: number): Bridge {
   };
 }
 
-function chanceBetween(between: Bridge, badAtStart: boolean, badAtEnd: boolean): number {
+function midpointBadProbability(between: Bridge, badAtStart: boolean, badAtEnd: boolean): number {
   if (badAtStart !== badAtEnd) return between.different;
   return badAtStart ? between.bothBad : between.bothGood;
 }
@@ -104,7 +104,7 @@ export const gilbertElliott = defineModel({
       type: "quantity",
       dimension: "time",
       exclusiveMinimum: 0,
-      maximum: LONGEST_BURST_US,
+      maximum: MAX_BURST_US,
       doc: "Mean time for which a bad link stays bad.",
     },
   }),

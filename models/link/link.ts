@@ -1,5 +1,5 @@
 /** Interface of link loss models. */
-import type { Key } from "../../sim/base/chance.ts";
+import type { RngKey } from "../../sim/base/chance.ts";
 
 /** A stateless loss model: a pure function of link and time. */
 export interface LossModel {
@@ -14,13 +14,13 @@ export interface LossModel {
    * Whether a frame on this link is lost.
    * @param repeat index among the link's frames that start at the same instant
    */
-  isLost(link: LinkIdentity, startUs: number, repeat: number): boolean;
+  isLost(link: LinkRngKeys, startUs: number, repeat: number): boolean;
 }
 
 /** RNG keys of a directed link. There are two, so that per-frame draws are independent of the link's state. */
-export interface LinkIdentity {
+export interface LinkRngKeys {
   /** For per-frame draws. */
-  readonly frame: Key;
+  readonly frame: RngKey;
   /** For the link's state over time; shared by both directions. */
-  readonly state: Key;
+  readonly state: RngKey;
 }

@@ -1,7 +1,7 @@
 /** Shared types and run-time validation rules for user-defined models. Node does not check types, so every value is checked here. */
 import type { Parameters, Values } from "../../sim/base/parameters.ts";
 
-export interface Described {
+export interface ModelDescription {
   /** One-sentence description. */
   readonly summary: string;
   /** Source of the figures. Default: "own definition". */
@@ -9,7 +9,7 @@ export interface Described {
 }
 
 /** A model with settings that a scenario can override. */
-export interface WithSettings<G extends Parameters> extends Described {
+export interface WithSettings<G extends Parameters> extends ModelDescription {
   /** Settings with units, bounds and defaults. */
   readonly parameters?: G;
 }
@@ -18,7 +18,7 @@ export interface WithSettings<G extends Parameters> extends Described {
 export type BySettings<F, G extends Parameters> = { readonly [M in keyof F]: F[M] | ((settings: Values<G>) => F[M]) };
 
 /** A user-defined model. A scenario refers to it by the file that default-exports it. */
-export interface OwnPart<F extends string> extends Described {
+export interface OwnPart<F extends string> extends ModelDescription {
   readonly ownKind: F;
 }
 
@@ -26,26 +26,26 @@ export interface OwnPart<F extends string> extends Described {
 export type Rule = (value: unknown, member: string) => string | undefined;
 export type Rules = { readonly [member: string]: Rule };
 
-export function rule(expected: string, isRight: (value: never) => boolean): Rule {
-  return (value, member) => (isRight(value as never) ? undefined : `${member} is ${shown(value)}; give ${expected}`);
+export function rule(expected: string, isValid: (value: never) => boolean): Rule {
+  return (value, member) => (isValid(value as never) ? undefined : `${member} is ${formatValue(value)}; give ${expected}`);
 }
 
-function shown(value: unknown): string {
+function formatValue(value: unknown): string {
   if (value === undefined) return "missing";
   if (typeof value === "function") return "a function";
-  if (Array.isArray(value)) return `[${value.slice(0, 6).map(shown).join(", ")}${value.length > 6 ? ", …" : ""}]`;
+  if (Array.isArray(value)) return `[${value.slice(0, 6).map(formatValue).join(", ")}${value.length > 6 ? ", …" : ""}]`;
   if (typeof value === "object" && value !== null) return `{ ${Object.keys(value).slice(0, 6).join(", ")} }`;
   return typeof value === "string" ? JSON.stringify(value) : String(value);
 }
 
 export const between = (low: number, high: number, unit = "") =>
   rule(`a number from ${low} to ${high}${unit}`, (value) => Number.isFinite(value) && value >= low && value <= high);
-export const whole = (low: number, high: number) =>
+export const integer = (low: number, high: number) =>
   rule(`a whole number from ${low} to ${high}`, (value) => Number.isInteger(value) && value >= low && value <= high);
-export const code = (form: string) => rule(`a function: ${form}`, (value) => typeof value === "function");
+export const callback = (form: string) => rule(`a function: ${form}`, (value) => typeof value === "function");
 export const NUMBER = rule("a number", Number.isFinite);
-export const FROM_0 = rule("a number of at least 0", (value) => Number.isFinite(value) && value >= 0);
-export const ABOVE_0 = rule("a number above 0", (value) => Number.isFinite(value) && value > 0);
+export const NON_NEGATIVE = rule("a number of at least 0", (value) => Number.isFinite(value) && value >= 0);
+export const POSITIVE = rule("a number above 0", (value) => Number.isFinite(value) && value > 0);
 export const TEXT = rule("a text", (value) => typeof value === "string");
 export const FLAG = rule("true or false", (value) => typeof value === "boolean");
 
@@ -58,8 +58,8 @@ export function group(rules: Rules): Rule {
   const known = Object.keys(rules).join(", ");
   const isObject = rule(`{ ${known} }`, (value) => typeof value === "object" && value !== null);
   return (value, member) => {
-    const wrong = isObject(value, member || "the definition");
-    if (wrong !== undefined) return wrong;
+    const problem = isObject(value, member || "the definition");
+    if (problem !== undefined) return problem;
     const inner = (name: string) => (member === "" ? name : `${member}.${name}`);
     const unknown = Object.keys(value as object).find((name) => !Object.hasOwn(rules, name));
     if (unknown !== undefined) return `${inner(unknown)} is unknown; the members are ${known}`;
@@ -86,7 +86,7 @@ export function curve(point: string, second: Rule): Rule {
 }
 
 /** Validation rules for one kind of model. */
-interface Members {
+interface MemberRules {
   readonly fixed?: Rules;
   /** These may be functions of the settings. */
   readonly varying?: Rules;
@@ -98,15 +98,15 @@ interface Members {
  * Validates the parts of a definition that do not depend on settings.
  * @throws Error with the definition's stack trace. The returned functions use it too, since no user code is on the stack when they run.
  */
-export function defining<F extends string>(ownKind: F, given: WithSettings<Parameters>, members: Members) {
+export function validateDefinition<F extends string>(ownKind: F, given: WithSettings<Parameters>, members: MemberRules) {
   const { fixed, varying = {}, shared } = members;
   const { stack } = new Error();
   const check = <T>(one: Rule, value: T, member: string): T => {
-    const wrong = one(value, member);
-    if (wrong !== undefined) throw Object.assign(new Error(wrong), { stack });
+    const problem = one(value, member);
+    if (problem !== undefined) throw Object.assign(new Error(problem), { stack });
     return value;
   };
-  const later = Object.entries(varying).map(([name, one]): [string, Rule] => [
+  const deferredRules = Object.entries(varying).map(([name, one]): [string, Rule] => [
     name,
     (value, member) => (typeof value === "function" ? undefined : one(value, member)),
   ]);
@@ -114,7 +114,7 @@ export function defining<F extends string>(ownKind: F, given: WithSettings<Param
   const isFree = (own: object) => taken.every((name) => !Object.hasOwn(own ?? {}, name));
   const parameters = optional(rule(`other names: every ${ownKind} has ${taken.join(", ")}`, isFree));
   const described = { summary: TEXT, source: optional(TEXT), ...(shared && { parameters }) };
-  check(group({ ...described, ...fixed, ...Object.fromEntries(later) }), given, "");
+  check(group({ ...described, ...fixed, ...Object.fromEntries(deferredRules) }), given, "");
   const { summary, source = "own definition" } = given;
   const figuresAt = <Figures>(settings: object) =>
     Object.fromEntries(

@@ -5,7 +5,7 @@ import type { Parameters, Values } from "../../sim/base/parameters.ts";
 import { type EncoderContext, requireReadings } from "../encoder/encoder-model.ts";
 import type { BySettings, OwnPart, WithSettings } from "./definition.ts";
 import * as is from "./definition.ts";
-import { type Draws, drawsOf } from "./sensor.ts";
+import { type Draws, createDraws } from "./sensor.ts";
 
 export interface EncoderFigures {
   /** Lowest and highest distinguishable value. */
@@ -29,34 +29,34 @@ export type EncoderDefinition<G extends Parameters> = WithSettings<G> &
 export function defineEncoder<const G extends Parameters = Record<never, never>>(
   definition: EncoderDefinition<G>,
 ): OwnPart<"encoder"> {
-  const fixed = { codebook: is.code("codebook({ random }, settings) { return (value) => [1, -1, …]; }") };
+  const fixed = { codebook: is.callback("codebook({ random }, settings) { return (value) => [1, -1, …]; }") };
   const isRange = (ends: number[]) => Array.isArray(ends) && ends.every(Number.isFinite) && ends[0] < ends[1];
   const varying = {
     range: is.rule("[lowest, highest]", isRange),
-    levels: is.whole(2, 4096),
-    work: is.group({ operations: is.FROM_0, bytes: is.FROM_0 }),
+    levels: is.integer(2, 4096),
+    work: is.group({ operations: is.NON_NEGATIVE, bytes: is.NON_NEGATIVE }),
   };
-  const { part, check, figuresAt } = is.defining("encoder", definition, { fixed, varying, shared: {} });
+  const { part, check, figuresAt } = is.validateDefinition("encoder", definition, { fixed, varying, shared: {} });
   const build = (settings: Values<G>, context: EncoderContext): Encoder => {
     requireReadings(context);
     const figures = figuresAt<EncoderFigures>(settings);
     const [low, high] = figures.range;
-    const vectorOf = definition.codebook(drawsOf(context.key), settings);
-    check(is.code("(value) => vector"), vectorOf, "what codebook() returns");
+    const vectorOf = definition.codebook(createDraws(context.key), settings);
+    check(is.callback("(value) => vector"), vectorOf, "what codebook() returns");
     let dimensions: number | undefined;
     const codewords = Array.from({ length: figures.levels }, (_, level) => {
       const value = low + ((high - low) * level) / (figures.levels - 1);
       const vector = Array.from(vectorOf(value) ?? []);
-      check(is.list(is.whole(-1, 1), `${dimensions ?? "some"} components`, dimensions), vector, `vector(${value})`);
+      check(is.list(is.integer(-1, 1), `${dimensions ?? "some"} components`, dimensions), vector, `vector(${value})`);
       dimensions = vector.length;
       return { components: Int8Array.from(vector) };
     });
-    return encoderOf(codewords, figures);
+    return createCodebookEncoder(codewords, figures);
   };
   return Object.assign(part, { build });
 }
 
-function encoderOf(codewords: readonly Codeword[], { range, levels, work }: EncoderFigures): Encoder {
+function createCodebookEncoder(codewords: readonly Codeword[], { range, levels, work }: EncoderFigures): Encoder {
   const [low, high] = range;
   const levelWidth = (high - low) / (levels - 1);
   /** On ties, returns the middle level. */

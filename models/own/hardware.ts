@@ -1,44 +1,44 @@
 /** User-defined boards, batteries and accelerators, specified by data-sheet figures. */
 import type { Parameters } from "../../sim/base/parameters.ts";
 import type { AcceleratorContext, Processor } from "../accelerator/processor.ts";
-import { type Curve, defineCell, defineChargedCell } from "../battery/cell.ts";
+import { type Curve, defineCell, defineRechargeableCell } from "../battery/cell.ts";
 import type { Board, RadioFigures } from "../board/board.ts";
 import { boardCatalogue } from "../board/catalogue.ts";
 import { withCurrents } from "../board/own-currents.ts";
-import type { BySettings, Described, OwnPart, Rule, Rules, WithSettings } from "./definition.ts";
+import type { BySettings, ModelDescription, OwnPart, Rule, Rules, WithSettings } from "./definition.ts";
 import * as is from "./definition.ts";
 
-type Some<T> = T extends readonly unknown[] ? T : { readonly [M in keyof T]?: Some<T[M]> };
-type Open = { readonly [member: string]: unknown };
+type DeepPartial<T> = T extends readonly unknown[] ? T : { readonly [M in keyof T]?: DeepPartial<T[M]> };
+type PlainObject = { readonly [member: string]: unknown };
 
 /**
  * A board defined by its differences from a built-in one. Currents are those of the whole board; changing `sleepA` shifts all the others.
  */
-export interface BoardDefinition extends Described, Some<Omit<Board, keyof Described>> {
+export interface BoardDefinition extends ModelDescription, DeepPartial<Omit<Board, keyof ModelDescription>> {
   /** A name from `resonance list boards`. */
   readonly like: string;
 }
 
-const isOpen = (value: unknown): value is Open => typeof value === "object" && value !== null && !Array.isArray(value);
+const isPlainObject = (value: unknown): value is PlainObject => typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** Derives validation rules from a built-in board: every figure is optional and has the same type. */
-function rulesLike(known: object): Rules {
+function deriveRules(builtIn: object): Rules {
   const ruleOf = (name: string, value: unknown): Rule => {
-    if (isOpen(value)) return is.group(rulesLike(value));
-    if (Array.isArray(value)) return is.curve("[dBm, A]", is.ABOVE_0);
+    if (isPlainObject(value)) return is.group(deriveRules(value));
+    if (Array.isArray(value)) return is.curve("[dBm, A]", is.POSITIVE);
     if (name === "chip") return is.rule("SX1262 or SX1276", (chip) => chip === "SX1262" || chip === "SX1276");
     if (typeof value !== "number") return is.rule(`a ${typeof value}`, (own) => typeof own === typeof value);
     if (name.endsWith("Dbm")) return is.between(-200, 0, " dBm");
-    return /(V|PerS|Share)$/.test(name) ? is.ABOVE_0 : name.endsWith("Us") ? is.whole(0, 1e9) : is.FROM_0;
+    return /(V|PerS|Share)$/.test(name) ? is.POSITIVE : name.endsWith("Us") ? is.integer(0, 1e9) : is.NON_NEGATIVE;
   };
-  return Object.fromEntries(Object.entries(known).map(([name, value]) => [name, is.optional(ruleOf(name, value))]));
+  return Object.fromEntries(Object.entries(builtIn).map(([name, value]) => [name, is.optional(ruleOf(name, value))]));
 }
 
-function merged(known: unknown, own: unknown): unknown {
-  if (!isOpen(known) || !isOpen(own)) return own ?? known;
+function deepMerge(builtIn: unknown, own: unknown): unknown {
+  if (!isPlainObject(builtIn) || !isPlainObject(own)) return own ?? builtIn;
   return {
-    ...known,
-    ...Object.fromEntries(Object.entries(own).map(([name, one]) => [name, merged(known[name], one)])),
+    ...builtIn,
+    ...Object.fromEntries(Object.entries(own).map(([name, one]) => [name, deepMerge(builtIn[name], one)])),
   };
 }
 
@@ -52,11 +52,11 @@ export function defineBoard(definition: BoardDefinition): OwnPart<"board"> {
   const wrong = isKnown(definition?.like, "like");
   if (wrong !== undefined) throw new Error(wrong);
   const { like, ...own } = definition;
-  const known: Board = boardCatalogue[like as keyof typeof boardCatalogue];
-  const { part, check } = is.defining("board", own, { fixed: rulesLike({ minimumV: 0, ...known }) });
-  const base = withCurrents(known, { sleep: own.sleepA });
-  const source = `${part.source}; all else as ${known.name}`;
-  const board = merged(base, { name: own.summary, ...own, source, ownKind: part.ownKind }) as Board & OwnPart<"board">;
+  const builtIn: Board = boardCatalogue[like as keyof typeof boardCatalogue];
+  const { part, check } = is.validateDefinition("board", own, { fixed: deriveRules({ minimumV: 0, ...builtIn }) });
+  const base = withCurrents(builtIn, { sleep: own.sleepA });
+  const source = `${part.source}; all else as ${builtIn.name}`;
+  const board = deepMerge(base, { name: own.summary, ...own, source, ownKind: part.ownKind }) as Board & OwnPart<"board">;
   const awake = is.rule(
     `more than sleepA, ${board.sleepA}: all currents are the whole board's`,
     (a) => a > board.sleepA,
@@ -71,7 +71,7 @@ export function defineBoard(definition: BoardDefinition): OwnPart<"board"> {
 }
 
 /** A battery defined by its data sheet. Curves are piecewise linear, ascending in voltage or temperature. */
-export interface BatteryDefinition extends Described {
+export interface BatteryDefinition extends ModelDescription {
   /** At room temperature and a light load. */
   readonly capacityMah: number;
   /** `[V, share]`: fraction of the capacity discharged at each terminal voltage. */
@@ -91,14 +91,14 @@ export interface BatteryDefinition extends Described {
  */
 export function defineBattery(definition: BatteryDefinition): OwnPart<"battery"> {
   const fixed = {
-    capacityMah: is.ABOVE_0,
+    capacityMah: is.POSITIVE,
     byVoltage: is.curve("[V, share]", is.between(0, 1)),
     byTemperature: is.optional(is.curve("[°C, share]", is.between(0.001, 2))),
     selfDischarge: is.between(0, 1, " a year: 1 % is 0.01"),
     shelfLifeYears: is.between(0.01, 100),
     isRechargeable: is.optional(is.FLAG),
   };
-  const { part, check } = is.defining("battery", definition, { fixed });
+  const { part, check } = is.validateDefinition("battery", definition, { fixed });
   const falls = (points: Curve) => points.every(([, share], i) => (i === 0 ? share > 0 : share <= points[i - 1][1]));
   check(is.rule("shares that fall as the voltage rises: [[2, 1], [3, 0]]", falls), definition.byVoltage, "byVoltage");
   const { source } = part;
@@ -109,7 +109,7 @@ export function defineBattery(definition: BatteryDefinition): OwnPart<"battery">
     selfDischarge,
     shelfLife: { value: `${definition.shelfLifeYears} y`, source },
   };
-  return { ...part, ...(definition.isRechargeable ? defineChargedCell : defineCell)(sheet) };
+  return { ...part, ...(definition.isRechargeable ? defineRechargeableCell : defineCell)(sheet) };
 }
 
 /** An encoding chip attached to the board. A call takes the wake-up time plus the longer of compute time and memory time. */
@@ -136,7 +136,7 @@ export function defineAccelerator<const G extends Parameters = Record<never, nev
   definition: AcceleratorDefinition<G>,
 ): OwnPart<"accelerator"> {
   const rate = is.between(1, 1e18);
-  const { FROM_0 } = is;
+  const { NON_NEGATIVE: FROM_0 } = is;
   const varying = {
     operationsPerS: rate,
     bytesPerS: rate,
@@ -144,7 +144,7 @@ export function defineAccelerator<const G extends Parameters = Record<never, nev
     activeW: FROM_0,
     sleepW: FROM_0,
   };
-  const { part, figuresAt } = is.defining("accelerator", definition, { varying, shared: {} });
+  const { part, figuresAt } = is.validateDefinition("accelerator", definition, { varying, shared: {} });
   const build = (settings: object, { board: { supplyV } }: AcceleratorContext): Processor => {
     const { wakeUs, activeW, sleepW, ...rates } = figuresAt<AcceleratorFigures>(settings);
     return { ...rates, wakeUs: Math.ceil(wakeUs), activeA: activeW / supplyV, sleepA: sleepW / supplyV };

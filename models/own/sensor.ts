@@ -1,5 +1,5 @@
 /** User-defined sensors. */
-import { type Key, uniform } from "../../sim/base/chance.ts";
+import { type RngKey, uniform } from "../../sim/base/chance.ts";
 import { normalFromUniforms } from "../../sim/base/maths.ts";
 import type { Parameters, Values } from "../../sim/base/parameters.ts";
 import { periodicTimes } from "../sensor/periodic-times.ts";
@@ -16,7 +16,7 @@ export interface Draws {
   normal(): number;
 }
 
-export function drawsOf(key: Key): Draws {
+export function createDraws(key: RngKey): Draws {
   let drawn = 0;
   const random = () => uniform(key, drawn++);
   return { random, normal: () => normalFromUniforms(random(), random()) };
@@ -37,8 +37,8 @@ export interface SensorDefinition<G extends Parameters> extends WithSettings<G> 
 export function defineSensor<const G extends Parameters = Record<never, never>>(
   definition: SensorDefinition<G>,
 ): OwnPart<"sensor"> {
-  const fixed = { node: is.code("node({ random }, settings) { return (timeUs) => value; }") };
-  const { part, check } = is.defining("sensor", definition, { fixed, shared: { every: vibrationParameters.every } });
+  const fixed = { node: is.callback("node({ random }, settings) { return (timeUs) => value; }") };
+  const { part, check } = is.validateDefinition("sensor", definition, { fixed, shared: { every: vibrationParameters.every } });
   const build = (settings: Values<G> & { readonly every: number }): Sensor => ({
     durationUs: undefined,
     nodeNames: undefined,
@@ -47,8 +47,8 @@ export function defineSensor<const G extends Parameters = Record<never, never>>(
     earlyRange: undefined,
     series(name, index, key, phaseUs, durationUs) {
       const times = periodicTimes({ periodUs: settings.every, phaseUs, durationUs });
-      const next = definition.node({ name, index, ...drawsOf(key) }, settings);
-      check(is.code("(timeUs) => value"), next, "what node() returns");
+      const next = definition.node({ name, index, ...createDraws(key) }, settings);
+      check(is.callback("(timeUs) => value"), next, "what node() returns");
       // Cached, because the engine reads in any order and again for each protocol.
       const samples: number[] = [];
       const read = (from: number, to: number, values: Float64Array, labels: Uint8Array) => {

@@ -26,10 +26,10 @@ export interface TopologyDefinition<G extends Parameters> extends WithSettings<G
 export function defineTopology<const G extends Parameters = Record<never, never>>(
   definition: TopologyDefinition<G>,
 ): OwnPart<"topology"> {
-  const fixed = { links: is.code("links({ count, random }, settings) { return [[0, 1], …]; }") };
-  const { part, check } = is.defining("topology", definition, { fixed, shared: {} });
+  const fixed = { links: is.callback("links({ count, random }, settings) { return [[0, 1], …]; }") };
+  const { part, check } = is.validateDefinition("topology", definition, { fixed, shared: {} });
   const build = (settings: Values<G>, { order: count, names, random }: TopologyContext): Graph => {
-    const pairs = is.list(is.list(is.whole(0, count - 1), "a pair of nodes", 2), "a list of pairs: [[0, 1], …]");
+    const pairs = is.list(is.list(is.integer(0, count - 1), "a pair of nodes", 2), "a list of pairs: [[0, 1], …]");
     const edges = new EdgeCollection(count);
     for (const [a, b] of check(pairs, definition.links({ count, names, random }, settings), "links()")) edges.add(a, b);
     return edges.toGraph();
@@ -52,8 +52,8 @@ export interface PlacementDefinition<G extends Parameters> extends WithSettings<
 export function definePlacement<const G extends Parameters = Record<never, never>>(
   definition: PlacementDefinition<G>,
 ): OwnPart<"placement"> {
-  const fixed = { place: is.code("place({ count, random }, settings) { return { nodes: [{ x, y }, …] }; }") };
-  const { part, check } = is.defining("placement", definition, { fixed, shared: {} });
+  const fixed = { place: is.callback("place({ count, random }, settings) { return { nodes: [{ x, y }, …] }; }") };
+  const { part, check } = is.validateDefinition("placement", definition, { fixed, shared: {} });
   const metres = is.between(-1e8, 1e8, " m");
   const position = is.group({ x: metres, y: metres, z: is.optional(metres) });
   const positions = (count: number) => is.list(position, `${count} positions`, count);

@@ -3,13 +3,13 @@
  * If a source gives the mean current at 1 Hz, one sample costs that second's charge above sleep, drawn over {@link SAMPLE_PULSE_US}. Our
  * choice: only the charge matters.
  */
-import type { Part, SampleDraw } from "./part.ts";
+import type { Peripheral, SampleDraw } from "./part.ts";
 
-const BRIEF_US = 10_000;
+const SAMPLE_PULSE_US = 10_000;
 
-function oncePerSecond(meanA: number, asleepA: number): SampleDraw {
+function sampleDrawFromMeanAt1Hz(meanA: number, asleepA: number): SampleDraw {
   const chargeNc = Math.round((meanA - asleepA) * 1e9);
-  return { currentA: chargeNc / 1e3 / BRIEF_US, lastsUs: BRIEF_US };
+  return { currentA: chargeNc / 1e3 / SAMPLE_PULSE_US, lastsUs: SAMPLE_PULSE_US };
 }
 
 export const partCatalogue = {
@@ -18,14 +18,14 @@ export const partCatalogue = {
     summary: "Sensirion SHT4x: temperature and humidity.",
     source: "Sensirion SHT4x data sheet: 0.08 µA asleep, 0.4 µA on average at one sample a second",
     steadyA: 0.08e-6,
-    sample: oncePerSecond(0.4e-6, 0.08e-6),
+    sample: sampleDrawFromMeanAt1Hz(0.4e-6, 0.08e-6),
   },
   hdc2080: {
     kind: "temperature, humidity",
     summary: "TI HDC2080: temperature and humidity.",
     source: "TI HDC2080 data sheet: 0.05 µA asleep, 0.55 µA on average at one sample a second",
     steadyA: 0.05e-6,
-    sample: oncePerSecond(0.55e-6, 0.05e-6),
+    sample: sampleDrawFromMeanAt1Hz(0.55e-6, 0.05e-6),
   },
   bme280: {
     kind: "temperature, humidity, pressure",
@@ -33,7 +33,7 @@ export const partCatalogue = {
     source:
       "Bosch BME280 data sheet: 0.1 µA asleep, 3.6 µA on average at one sample a second. A driver that leaves it running takes 400 µA",
     steadyA: 0.1e-6,
-    sample: oncePerSecond(3.6e-6, 0.1e-6),
+    sample: sampleDrawFromMeanAt1Hz(3.6e-6, 0.1e-6),
   },
   bme680: {
     kind: "air quality",
@@ -162,4 +162,4 @@ export const partCatalogue = {
     source: "own calculation: 3.3 V over 20 kΩ",
     steadyA: 165e-6,
   },
-} satisfies Readonly<Record<string, Part>>;
+} satisfies Readonly<Record<string, Peripheral>>;

@@ -1,6 +1,6 @@
 /** Current draw of a node's peripherals, such as a sensor, display or regulator. */
 
-export interface Draw {
+export interface PeripheralDraw {
   /** Drawn whenever the node is up, also in sleep. */
   readonly steadyA: number;
   /** Additional draw per sample, if any. */
@@ -15,7 +15,7 @@ export interface SampleDraw {
 }
 
 /** A catalogue peripheral with its typical values. */
-export interface Part extends Draw {
+export interface Peripheral extends PeripheralDraw {
   /** Short category, such as "CO2". */
   readonly kind: string;
   readonly summary: string;

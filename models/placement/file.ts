@@ -3,7 +3,7 @@
 import { cos, PI } from "../../sim/base/maths.ts";
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import { SettingError } from "../../sim/base/setting-error.ts";
-import { type NamedPlace, placesIn } from "../../src/files/site/place-table.ts";
+import { type NamedPosition, parsePositions } from "../../src/files/site/place-table.ts";
 import { quoted } from "../../src/files/table/names.ts";
 import { centredGateways, distanceM, type Placement, type PlacementContext, type Position } from "./placement.ts";
 
@@ -25,7 +25,7 @@ export const file = defineModel({
   }),
   build({ path }, context: PlacementContext): Placement {
     const { names = [], gatewayNames = [], gateways } = context;
-    const positions = placedIn(context.text?.(path) ?? "", path);
+    const positions = readNodePositions(context.text?.(path) ?? "", path);
     const positionOf = (name: string) => {
       const position = positions.get(name);
       if (position !== undefined) return position;
@@ -46,21 +46,21 @@ export const file = defineModel({
  * Returns the node names in file order.
  * @throws SettingError if the file is invalid
  */
-export function namesPlaced(text: string, path: string): readonly string[] {
-  return placesOf(text, path).map(({ name }) => name);
+export function readPlacedNodeNames(text: string, path: string): readonly string[] {
+  return parseValidPlaces(text, path).map(({ name }) => name);
 }
 
 /**
  * Returns the positions by node name.
  * @throws SettingError if the file is invalid
  */
-export function placedIn(text: string, path: string): ReadonlyMap<string, Position> {
-  const places = placesOf(text, path);
-  return new Map(positionsOf(places).map((position, i) => [places[i]!.name, position]));
+export function readNodePositions(text: string, path: string): ReadonlyMap<string, Position> {
+  const places = parseValidPlaces(text, path);
+  return new Map(toPositions(places).map((position, i) => [places[i]!.name, position]));
 }
 
-function placesOf(text: string, path: string): readonly NamedPlace[] {
-  const places = placesIn(text, path);
+function parseValidPlaces(text: string, path: string): readonly NamedPosition[] {
+  const places = parsePositions(text, path);
   const lines = new Map<string, string>();
   for (const { name, where } of places) {
     const first = lines.get(name);
@@ -79,10 +79,10 @@ function placesOf(text: string, path: string): readonly NamedPlace[] {
 }
 
 /** Converts to metres. Missing altitudes default to the median of the given ones. */
-function positionsOf(places: readonly NamedPlace[]): readonly Position[] {
+function toPositions(places: readonly NamedPosition[]): readonly Position[] {
   const heights = places.flatMap(({ heightM }) => heightM ?? []).sort((a, b) => a - b);
   const usual = heights[heights.length >> 1];
-  const flat = onPlane(places);
+  const flat = projectToPlane(places);
   return flat.map((position, i) => (usual === undefined ? position : { ...position, z: places[i]!.heightM ?? usual }));
 }
 
@@ -90,19 +90,19 @@ function positionsOf(places: readonly NamedPlace[]): readonly Position[] {
 const EARTH_RADIUS_M = 6_371_008.8;
 const RADIANS = PI / 180;
 /** A node is rejected as an outlier if its distance from the centre exceeds both this and a multiple of the 90th percentile. Our choice. */
-const FAR_M = 100_000;
-const TIMES_AS_FAR = 10;
+const OUTLIER_DISTANCE_M = 100_000;
+const OUTLIER_FACTOR = 10;
 
 /** Equirectangular projection around the median position, with x pointing east. The distance error over 100 km is below 1 %. */
-function onPlane(places: readonly NamedPlace[]): readonly Position[] {
+function projectToPlane(places: readonly NamedPosition[]): readonly Position[] {
   if (places.some(({ isGeographic }) => !isGeographic)) return places.map(({ x, y }) => ({ x, y }));
-  const [x0, y0] = [medianOf(places.map(({ x }) => x)), medianOf(places.map(({ y }) => y))];
+  const [x0, y0] = [median(places.map(({ x }) => x)), median(places.map(({ y }) => y))];
   const eastM = EARTH_RADIUS_M * RADIANS * cos(y0 * RADIANS);
-  return places.map(({ x, y }) => ({ x: turned(x - x0) * eastM, y: (y - y0) * EARTH_RADIUS_M * RADIANS }));
+  return places.map(({ x, y }) => ({ x: wrapLongitude(x - x0) * eastM, y: (y - y0) * EARTH_RADIUS_M * RADIANS }));
 }
 
 /** @throws SettingError if a coordinate is out of range or an outlier */
-function checkCoordinates(places: readonly NamedPlace[], path: string): void {
+function checkCoordinates(places: readonly NamedPosition[], path: string): void {
   for (const { name, where, x, y, isGeographic } of places) {
     if (!isGeographic || (Math.abs(y) <= 90 && Math.abs(x) <= 180)) continue;
     throw new SettingError({
@@ -112,15 +112,15 @@ function checkCoordinates(places: readonly NamedPlace[], path: string): void {
       ...(Math.abs(x) <= 90 && Math.abs(y) <= 180 && { hint: "they seem to be swapped" }),
     });
   }
-  checkFar(places, path);
+  checkOutliers(places, path);
 }
 
-function checkFar(places: readonly NamedPlace[], path: string): void {
+function checkOutliers(places: readonly NamedPosition[], path: string): void {
   const middle = { x: 0, y: 0 };
-  const distances = onPlane(places).map((position) => distanceM(position, middle));
+  const distances = projectToPlane(places).map((position) => distanceM(position, middle));
   if (!places[0]!.isGeographic || places.length < 3) return;
   const usual = distances.toSorted((a, b) => a - b)[Math.floor(0.9 * (places.length - 1))]!;
-  const at = distances.findIndex((distance) => distance > FAR_M && distance > TIMES_AS_FAR * usual);
+  const at = distances.findIndex((distance) => distance > OUTLIER_DISTANCE_M && distance > OUTLIER_FACTOR * usual);
   if (at < 0) return;
   const { name, where, x, y } = places[at]!;
   throw new SettingError({
@@ -135,10 +135,10 @@ function checkFar(places: readonly NamedPlace[], path: string): void {
 }
 
 /** Wraps a longitude difference across the date line. */
-function turned(degrees: number): number {
+function wrapLongitude(degrees: number): number {
   return degrees > 180 ? degrees - 360 : degrees < -180 ? degrees + 360 : degrees;
 }
 
-function medianOf(values: readonly number[]): number {
+function median(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[values.length >> 1]!;
 }

@@ -1,6 +1,6 @@
 /** Nodes on a square grid, filled row by row. */
 import { defineModel } from "../../sim/base/parameters.ts";
-import { gatewaysAmong, type Placement, type PlacementContext, type Position } from "./placement.ts";
+import { gatewaysForLattice, type Placement, type PlacementContext, type Position } from "./placement.ts";
 
 export const grid = defineModel({
   summary: "a square grid, filled row by row",
@@ -26,6 +26,6 @@ export const grid = defineModel({
     const nodes: Position[] = [];
     for (let i = 0; i < context.count; i++)
       nodes.push({ x: (i % columns) * values.spacing, y: Math.floor(i / columns) * values.spacing });
-    return { nodes, gateways: gatewaysAmong(nodes, context.gateways, values.spacing) };
+    return { nodes, gateways: gatewaysForLattice(nodes, context.gateways, values.spacing) };
   },
 });

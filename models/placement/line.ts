@@ -1,6 +1,6 @@
 /** Nodes on a line, as along a road, pipe or tunnel. */
 import { defineModel } from "../../sim/base/parameters.ts";
-import { gatewaysAmong, type Placement, type PlacementContext, type Position } from "./placement.ts";
+import { gatewaysForLattice, type Placement, type PlacementContext, type Position } from "./placement.ts";
 
 export const line = defineModel({
   summary: "a straight line at equal distances",
@@ -28,7 +28,7 @@ export const line = defineModel({
     const isAtEnd = values.gateway === "end" && context.gateways === 1;
     return {
       nodes,
-      gateways: isAtEnd ? [{ x: -values.spacing, y: 0 }] : gatewaysAmong(nodes, context.gateways, values.spacing),
+      gateways: isAtEnd ? [{ x: -values.spacing, y: 0 }] : gatewaysForLattice(nodes, context.gateways, values.spacing),
     };
   },
 });

@@ -38,7 +38,7 @@ export function distanceM(a: Position, b: Position): number {
 
 /** Default gateway positions: divides the nodes' bounding box into equal cells, row by row, with one gateway at each centre. */
 export function centredGateways(nodes: readonly Position[], gateways: number): readonly Position[] {
-  const bounds = boundsOf(nodes);
+  const bounds = boundingBox(nodes);
   const columns = Math.ceil(Math.sqrt(gateways));
   const rows = columns === 0 ? 0 : Math.ceil(gateways / columns);
   const placed: Position[] = [];
@@ -54,7 +54,7 @@ export function centredGateways(nodes: readonly Position[], gateways: number): r
 }
 
 /** Centres the gateways of a line or grid. With a single node, a single gateway is offset by one spacing so that they do not coincide. */
-export function gatewaysAmong(nodes: readonly Position[], gateways: number, spacing: number): readonly Position[] {
+export function gatewaysForLattice(nodes: readonly Position[], gateways: number, spacing: number): readonly Position[] {
   return nodes.length === 1 && gateways === 1 ? [{ x: -spacing, y: 0 }] : centredGateways(nodes, gateways);
 }
 
@@ -65,7 +65,7 @@ interface Bounds {
   readonly top: number;
 }
 
-function boundsOf(positions: readonly Position[]): Bounds {
+function boundingBox(positions: readonly Position[]): Bounds {
   if (positions.length === 0) return { left: 0, right: 0, bottom: 0, top: 0 };
   let left = positions[0].x;
   let right = left;

@@ -21,18 +21,18 @@ export const points = defineModel({
     },
   }),
   build({ nodes, gateways }, context: PlacementContext): Placement {
-    const placed = placesFor(context.count, nodes, "nodes");
+    const placed = pointsToPositions(context.count, nodes, "nodes");
     return {
       nodes: placed,
       gateways:
         gateways === undefined
           ? centredGateways(placed, context.gateways)
-          : placesFor(context.gateways, gateways, "gateways"),
+          : pointsToPositions(context.gateways, gateways, "gateways"),
     };
   },
 });
 
-function placesFor(count: number, given: readonly (readonly number[])[], path: string): readonly Position[] {
+function pointsToPositions(count: number, given: readonly (readonly number[])[], path: string): readonly Position[] {
   if (given.length === count) return given.map(([x, y]) => ({ x: x!, y: y! }));
   throw new SettingError({
     path,

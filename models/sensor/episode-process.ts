@@ -1,10 +1,10 @@
 /** Anomaly episodes of one node: start, end and offset, drawn from an alternating renewal process. */
 
-import { deriveKey, type Key, uniform } from "../../sim/base/chance.ts";
+import { deriveKey, type RngKey, uniform } from "../../sim/base/chance.ts";
 import { exp, exponentialFromUniform } from "../../sim/base/maths.ts";
 import { describe } from "../../sim/base/parameters.ts";
 import { SettingError } from "../../sim/base/setting-error.ts";
-import type { Window } from "./windows.ts";
+import type { TimeWindow } from "./windows.ts";
 
 /** Means in µs, magnitudes in sensor units. */
 export interface EpisodeProcess {
@@ -15,7 +15,7 @@ export interface EpisodeProcess {
 }
 
 /** Settings for the timing of a synthetic machine's anomalies. */
-export const faultTimes = describe({
+export const episodeTimingSettings = describe({
   every: {
     type: "quantity",
     dimension: "time",
@@ -27,30 +27,30 @@ export const faultTimes = describe({
 
 /** The episodes of one node in time order: disjoint, at least 1 µs apart and 1 µs long. */
 export interface Episodes {
-  readonly windows: readonly Window[];
+  readonly windows: readonly TimeWindow[];
   /** Signed offset that each episode adds to the value. */
   readonly offsets: readonly number[];
 }
 
 /** Shared by all nodes without episodes. */
-const NONE: Episodes = { windows: [], offsets: [] };
+const NO_EPISODES: Episodes = { windows: [], offsets: [] };
 
 /** Memory limit: an episode takes a few hundred bytes. */
-const MOST_EPISODES = 10_000_000;
+const MAX_EPISODES = 10_000_000;
 
 /**
  * Draws the episodes that start before `durationUs`. A node is healthy at time 0. Episode n uses draw n, so a longer run only appends
  * episodes.
  * @throws SettingError if more than ten million episodes are expected for one node
  */
-export function drawEpisodes(key: Key, { gapUs, lastsUs, magnitude }: EpisodeProcess, durationUs: number): Episodes {
-  if (durationUs / (gapUs + lastsUs) > MOST_EPISODES) throw tooMany(durationUs / (gapUs + lastsUs));
+export function drawEpisodes(key: RngKey, { gapUs, lastsUs, magnitude }: EpisodeProcess, durationUs: number): Episodes {
+  if (durationUs / (gapUs + lastsUs) > MAX_EPISODES) throw tooManyEpisodesError(durationUs / (gapUs + lastsUs));
   const gapKey = deriveKey(key, "gap");
   const lengthKey = deriveKey(key, "length");
   const magnitudeKey = deriveKey(key, "magnitude");
   const signKey = deriveKey(key, "sign");
   const [low, high] = magnitude;
-  const windows: Window[] = [];
+  const windows: TimeWindow[] = [];
   const offsets: number[] = [];
   let endUs = 0;
   for (let n = 0; ; n++) {
@@ -61,7 +61,7 @@ export function drawEpisodes(key: Key, { gapUs, lastsUs, magnitude }: EpisodePro
     const size = low + (high - low) * uniform(magnitudeKey, n);
     offsets.push(uniform(signKey, n) < 0.5 ? size : -size);
   }
-  if (windows.length === 0) return NONE;
+  if (windows.length === 0) return NO_EPISODES;
   // Copying drops the arrays' spare capacity.
   return { windows: [...windows], offsets: [...offsets] };
 }
@@ -89,7 +89,7 @@ export function episodeAt(episodes: Episodes, timeUs: number): number {
  * for exponential L with mean m, that averages 1 − (m/period)·(1 − e^(−period/m)).
  * @param episodes the noun to use in the warning
  */
-export function unseenWarning(periodUs: number, lastsUs: number, episodes: string): string[] {
+export function missedEpisodeWarnings(periodUs: number, lastsUs: number, episodes: string): string[] {
   const unseen = 1 - (lastsUs / periodUs) * (1 - exp(-periodUs / lastsUs));
   if (unseen < 0.01) return [];
   const percent = Math.round(unseen * 1000) / 10;
@@ -100,11 +100,11 @@ function wholeUs(durationUs: number): number {
   return Math.max(1, Math.round(durationUs));
 }
 
-function tooMany(expected: number): SettingError {
+function tooManyEpisodesError(expected: number): SettingError {
   return new SettingError({
     path: "episode.every",
     found: `about ${Math.round(expected)} episodes on each node`,
-    expected: `at most ${MOST_EPISODES}`,
+    expected: `at most ${MAX_EPISODES}`,
     hint: "Make episodes rarer or longer, or the run shorter.",
   });
 }

@@ -1,18 +1,18 @@
 /** Sensor with anomaly episodes in continuous time, independent of the sampling. */
-import { deriveKey, type Key, normal } from "../../sim/base/chance.ts";
+import { deriveKey, type RngKey, normal } from "../../sim/base/chance.ts";
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import {
   drawEpisodes,
   type EpisodeProcess,
   type Episodes,
   firstEndingAfter,
-  unseenWarning,
+  missedEpisodeWarnings,
 } from "./episode-process.ts";
-import { type KeptSamples, SampleRoom, type Source } from "./kept-samples.ts";
+import { type SampleCache, SampleCacheBudget, type SampleSource } from "./kept-samples.ts";
 import { periodicInstantsBefore } from "./periodic-times.ts";
 import type { Sensor, SensorContext, SensorSeries } from "./sensor.ts";
 import { PUBLISHED_PROCESS, vibrationParameters } from "./vibration.ts";
-import { clipWindows, type Window } from "./windows.ts";
+import { clipWindows, type TimeWindow } from "./windows.ts";
 
 export const episodesParameters = describe({
   every: { type: "quantity", dimension: "time", minimum: 1, doc: "Interval between samples." },
@@ -57,10 +57,10 @@ export const episodes = defineModel({
   parameters: episodesParameters,
   build({ every, baseline, noise, episode }, _context: SensorContext): Sensor {
     const faults = { gapUs: episode.every, lastsUs: episode.lasts, magnitude: episode.magnitude };
-    let course: Process = { periodUs: every, baseline, noise, faults, durationUs: 0, room: new SampleRoom() };
+    let course: SeriesConfig = { periodUs: every, baseline, noise, faults, durationUs: 0, cacheBudget: new SampleCacheBudget() };
     return {
       periodUs: every,
-      warnings: unseenWarning(every, episode.lasts, "episodes"),
+      warnings: missedEpisodeWarnings(every, episode.lasts, "episodes"),
       series(_nodeName, _nodeIndex, key, phaseUs, durationUs) {
         // One object, shared by all nodes of a run.
         if (course.durationUs !== durationUs) course = { ...course, durationUs };
@@ -70,30 +70,30 @@ export const episodes = defineModel({
   },
 });
 
-interface Process {
+interface SeriesConfig {
   readonly periodUs: number;
   readonly baseline: number;
   readonly noise: number;
   readonly faults: EpisodeProcess;
   /** Duration of the run. */
   readonly durationUs: number;
-  readonly room: SampleRoom;
+  readonly cacheBudget: SampleCacheBudget;
 }
 
 /** One node's series. It is small and draws its episodes lazily, since there may be a million nodes. */
-class EpisodeSeries implements SensorSeries, Source {
+class EpisodeSeries implements SensorSeries, SampleSource {
   readonly count: number;
-  private readonly course: Process;
+  private readonly config: SeriesConfig;
   /** The RNG key, inlined: a separate object would take three times the memory. */
   private readonly k0: number;
   private readonly k1: number;
   private readonly phaseUs: number;
   private drawn: Episodes | undefined;
-  private clipped: readonly Window[] | undefined;
-  private kept: KeptSamples | undefined;
+  private clipped: readonly TimeWindow[] | undefined;
+  private cache: SampleCache | undefined;
 
-  constructor(course: Process, key: Key, phaseUs: number) {
-    this.course = course;
+  constructor(course: SeriesConfig, key: RngKey, phaseUs: number) {
+    this.config = course;
     this.k0 = key.k0;
     this.k1 = key.k1;
     this.phaseUs = phaseUs;
@@ -101,26 +101,26 @@ class EpisodeSeries implements SensorSeries, Source {
   }
 
   timeUs(ordinal: number): number {
-    return this.phaseUs + ordinal * this.course.periodUs;
+    return this.phaseUs + ordinal * this.config.periodUs;
   }
 
   countBefore(timeUs: number): number {
-    return Math.min(this.count, periodicInstantsBefore(timeUs, this.phaseUs, this.course.periodUs));
+    return Math.min(this.count, periodicInstantsBefore(timeUs, this.phaseUs, this.config.periodUs));
   }
 
-  get windows(): readonly Window[] {
-    this.clipped ??= clipWindows(this.episodes().windows, this.course.durationUs);
+  get windows(): readonly TimeWindow[] {
+    this.clipped ??= clipWindows(this.episodes().windows, this.config.durationUs);
     return this.clipped;
   }
 
   read(from: number, to: number, values: Float64Array, labels: Uint8Array): void {
-    this.kept ??= this.course.room.take(this.count);
-    if (this.kept === undefined) this.draw(from, to, values, labels);
-    else this.kept.read(from, to, values, labels, this);
+    this.cache ??= this.config.cacheBudget.allocate(this.count);
+    if (this.cache === undefined) this.draw(from, to, values, labels);
+    else this.cache.read(from, to, values, labels, this);
   }
 
   draw(from: number, to: number, values: Float64Array, labels: Uint8Array): void {
-    const { baseline, noise } = this.course;
+    const { baseline, noise } = this.config;
     const noiseKey = deriveKey(this.key(), "noise");
     const drawn = this.episodes();
     const { windows: held, offsets } = drawn;
@@ -135,12 +135,12 @@ class EpisodeSeries implements SensorSeries, Source {
     }
   }
 
-  private key(): Key {
+  private key(): RngKey {
     return { k0: this.k0, k1: this.k1 };
   }
 
   private episodes(): Episodes {
-    this.drawn ??= drawEpisodes(deriveKey(this.key(), "episodes"), this.course.faults, this.course.durationUs);
+    this.drawn ??= drawEpisodes(deriveKey(this.key(), "episodes"), this.config.faults, this.config.durationUs);
     return this.drawn;
   }
 }

@@ -1,12 +1,12 @@
 /** Cache of generated samples, which every protocol and its metrics read several times. */
 
-export interface Source {
+export interface SampleSource {
   /** Fills `values` and `labels` from index 0 with the samples [from, to). */
   draw(from: number, to: number, values: Float64Array, labels: Uint8Array): void;
 }
 
 /** Cache limit per sensor. Our choice: four million samples, less than the rest of a world takes. */
-const MOST_BYTES = 36e6;
+const MAX_CACHE_BYTES = 36e6;
 /** Size of a value with its label, and fixed overhead per node. */
 const SAMPLE_BYTES = 9;
 const NODE_BYTES = 500;
@@ -14,20 +14,20 @@ const NODE_BYTES = 500;
 const BLOCK = 256;
 
 /** Memory budget shared by the nodes of one sensor. */
-export class SampleRoom {
-  private leftBytes = MOST_BYTES;
+export class SampleCacheBudget {
+  private leftBytes = MAX_CACHE_BYTES;
 
   /** Allocates one node's cache; `undefined` if over budget, in which case samples are regenerated on every read. */
-  take(count: number): KeptSamples | undefined {
+  allocate(count: number): SampleCache | undefined {
     const bytes = NODE_BYTES + count * SAMPLE_BYTES;
     if (bytes > this.leftBytes) return undefined;
     this.leftBytes -= bytes;
-    return new KeptSamples(count);
+    return new SampleCache(count);
   }
 }
 
 /** One node's samples, generated on demand. */
-export class KeptSamples {
+export class SampleCache {
   private readonly values: Float64Array;
   private readonly labels: Uint8Array;
   private drawn = 0;
@@ -38,7 +38,7 @@ export class KeptSamples {
   }
 
   /** Like `SensorSeries.read`; missing samples are drawn from `source`. */
-  read(from: number, to: number, values: Float64Array, labels: Uint8Array, source: Source): void {
+  read(from: number, to: number, values: Float64Array, labels: Uint8Array, source: SampleSource): void {
     if (to > this.drawn) {
       const end = Math.min(this.values.length, Math.max(to, this.drawn + BLOCK));
       source.draw(this.drawn, end, this.values.subarray(this.drawn), this.labels.subarray(this.drawn));

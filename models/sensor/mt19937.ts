@@ -30,7 +30,7 @@ export class Mt19937 {
 
   /** The next 32 bits as an unsigned integer (`genrand_int32`). */
   bits32(): number {
-    if (this.#next === WORDS) this.#renew();
+    if (this.#next === WORDS) this.#twist();
     let y = this.#words[this.#next++]!;
     y ^= y >>> 11;
     y ^= (y << 7) & TEMPER_B;
@@ -46,7 +46,7 @@ export class Mt19937 {
     return (high * 67108864 + low) / 9007199254740992;
   }
 
-  #renew(): void {
+  #twist(): void {
     const words = this.#words;
     for (let i = 0; i < WORDS; i++) {
       const y = (words[i]! & UPPER_BIT) | (words[(i + 1) % WORDS]! & LOWER_BITS);

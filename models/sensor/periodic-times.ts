@@ -1,7 +1,7 @@
 /** Sampling instants of a periodic sensor. */
 
 /** All times are integers. */
-export interface Sampling {
+export interface PeriodicSampling {
   readonly periodUs: number;
   readonly phaseUs: number;
   readonly durationUs: number;
@@ -17,7 +17,7 @@ export interface PeriodicTimes {
 }
 
 /** Returns the times phase + k · period that precede the end of the run. */
-export function periodicTimes({ periodUs, phaseUs, durationUs, mostSamples }: Sampling): PeriodicTimes {
+export function periodicTimes({ periodUs, phaseUs, durationUs, mostSamples }: PeriodicSampling): PeriodicTimes {
   const count = Math.min(
     periodicInstantsBefore(durationUs, phaseUs, periodUs),
     mostSamples ?? Number.POSITIVE_INFINITY,

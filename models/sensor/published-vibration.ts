@@ -68,7 +68,7 @@ export const publishedVibration = defineModel({
       warnings: [],
       earlyRange: [early.reduce((a, b) => Math.min(a, b)), early.reduce((a, b) => Math.max(a, b))],
       series(nodeName, nodeIndex, _key, phaseUs, durationUs) {
-        if (nodeIndex > 0) throw secondNode(nodeName);
+        if (nodeIndex > 0) throw secondNodeError(nodeName);
         const times = periodicTimes({ periodUs: every, phaseUs, durationUs, mostSamples: samples });
         return labelledSeries(times, durationUs, read);
       },
@@ -81,7 +81,7 @@ export const publishedVibration = defineModel({
   },
 });
 
-function secondNode(nodeName: string): SettingError {
+function secondNodeError(nodeName: string): SettingError {
   return new SettingError({
     path: "kind",
     found: `a second sensing node, ${nodeName}`,

@@ -1,9 +1,9 @@
 /** Sensor interface: a series of samples with ground truth for each node, identical for every protocol. */
-import type { Key } from "../../sim/base/chance.ts";
-import type { Symbols } from "../../sim/base/symbols.ts";
+import type { RngKey } from "../../sim/base/chance.ts";
+import type { SampleSymbols } from "../../sim/base/symbols.ts";
 
 /** One node's samples. Reads are pure: order and block size do not affect the values. */
-export interface SensorSeries extends Symbols {
+export interface SensorSeries extends SampleSymbols {
   /** Samples taken before the end of the run. */
   readonly count: number;
   /** Simulation time of a sample; strictly increasing with the index. */
@@ -17,11 +17,11 @@ export interface SensorSeries extends Symbols {
   /** Ground-truth subjects of texts or multi-quantity samples, if labelled. */
   readonly subjects?: Subjects | undefined;
   /** Set if the samples are replayed from a log. */
-  readonly log?: LogPlace | undefined;
+  readonly log?: LogMapping | undefined;
 }
 
 /** Maps a replayed series back to its log. */
-export interface LogPlace {
+export interface LogMapping {
   /** The node's name in the log; "" if nodes share the log. */
   readonly source: string;
   /** Time 0 of the log, µs since 1970 UTC; for a log without dates, on its own clock. */
@@ -55,7 +55,7 @@ export interface SensorContext {
 }
 
 /** A configured sensor model, which creates each node's series. */
-export interface Sensor extends Symbols {
+export interface Sensor extends SampleSymbols {
   /** Length of the series, if finite (as for a file). */
   readonly durationUs?: number | undefined;
   /** Node names in file order, if the file distinguishes nodes. */
@@ -77,5 +77,5 @@ export interface Sensor extends Symbols {
    * @param key the node's RNG key for sensor data
    * @param phaseUs delay of the series; a finite series is rotated, so no samples are lost
    */
-  series(nodeName: string, nodeIndex: number, key: Key, phaseUs: number, durationUs: number): SensorSeries;
+  series(nodeName: string, nodeIndex: number, key: RngKey, phaseUs: number, durationUs: number): SensorSeries;
 }

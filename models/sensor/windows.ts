@@ -1,10 +1,10 @@
 /** Ground-truth alarm windows: derivation from sample labels, merging and clipping. */
 
-import type { Window } from "../../sim/base/window.ts";
+import type { TimeWindow } from "../../sim/base/window.ts";
 import type { PeriodicTimes } from "./periodic-times.ts";
 import type { SensorSeries } from "./sensor.ts";
 
-export type { Window };
+export type { TimeWindow };
 
 const BLOCK = 4096;
 
@@ -13,10 +13,10 @@ const BLOCK = 4096;
  * at most to the end of the simulation.
  * @param read supplies the labels of the samples [from, to)
  */
-export function labelRuns(times: PeriodicTimes, durationUs: number, read: SensorSeries["read"]): Window[] {
+export function windowsFromLabels(times: PeriodicTimes, durationUs: number, read: SensorSeries["read"]): TimeWindow[] {
   const values = new Float64Array(BLOCK);
   const labels = new Uint8Array(BLOCK);
-  const windows: Window[] = [];
+  const windows: TimeWindow[] = [];
   let start = -1;
   for (let from = 0; from < times.count; from += BLOCK) {
     const to = Math.min(from + BLOCK, times.count);
@@ -36,7 +36,7 @@ export function labelRuns(times: PeriodicTimes, durationUs: number, read: Sensor
 
 /** Creates a series whose windows are computed lazily by {@link windowsFromLabels}. */
 export function labelledSeries(times: PeriodicTimes, durationUs: number, read: SensorSeries["read"]): SensorSeries {
-  const windows = lazily(() => labelRuns(times, durationUs, read));
+  const windows = lazily(() => windowsFromLabels(times, durationUs, read));
   return {
     ...times,
     read,
@@ -47,8 +47,8 @@ export function labelledSeries(times: PeriodicTimes, durationUs: number, read: S
 }
 
 /** Sorts windows and merges those that overlap or touch. */
-export function mergeWindows(windows: readonly Window[]): Window[] {
-  const merged: Window[] = [];
+export function mergeWindows(windows: readonly TimeWindow[]): TimeWindow[] {
+  const merged: TimeWindow[] = [];
   for (const [start, end] of [...windows].sort((a, b) => a[0] - b[0] || a[1] - b[1])) {
     const last = merged.at(-1);
     if (last !== undefined && start <= last[1]) merged[merged.length - 1] = [last[0], Math.max(last[1], end)];
@@ -58,8 +58,8 @@ export function mergeWindows(windows: readonly Window[]): Window[] {
 }
 
 /** Clips sorted windows to [0, endUs). */
-export function clipWindows(windows: readonly Window[], endUs: number): Window[] {
-  const clipped: Window[] = [];
+export function clipWindows(windows: readonly TimeWindow[], endUs: number): TimeWindow[] {
+  const clipped: TimeWindow[] = [];
   for (const [start, end] of windows) {
     const from = Math.max(start, 0);
     const to = Math.min(end, endUs);

@@ -4,7 +4,7 @@
  * day (P. Bendt, M. Collares-Pereira, A. Rabl, Solar Energy 27, 1981). The normal scores of successive days form an AR(1) process (V.
  * Graham, K. Hollands, T. Unny, Solar Energy 40, 1988).
  */
-import { type Key, normal } from "../../sim/base/chance.ts";
+import { type RngKey, normal } from "../../sim/base/chance.ts";
 import { erfc, exp, expm1, ln } from "../../sim/base/maths.ts";
 
 /** Minimum clearness index (Bendt et al.). */
@@ -13,13 +13,13 @@ const OVERCAST = 0.05;
 const PERSISTENCE = 0.3;
 const BISECTIONS = 60;
 
-export class Clouds {
-  private readonly key: Key;
+export class CloudModel {
+  private readonly key: RngKey;
   /** Each day's quantile rank: 0 is darkest, 1 clearest. */
   private readonly ranks: number[] = [];
   private score = 0;
 
-  constructor(key: Key) {
+  constructor(key: RngKey) {
     this.key = key;
   }
 
@@ -35,9 +35,9 @@ export class Clouds {
 
   private rankOf(day: number): number {
     for (let next = this.ranks.length; next <= day; next++) {
-      const fresh = normal(this.key, next);
+      const innovation = normal(this.key, next);
       const share = next === 0 ? 0 : PERSISTENCE;
-      this.score = share * this.score + Math.sqrt(1 - share * share) * fresh;
+      this.score = share * this.score + Math.sqrt(1 - share * share) * innovation;
       this.ranks.push(erfc(-this.score / Math.sqrt(2)) / 2);
     }
     return this.ranks[day];
@@ -50,23 +50,23 @@ function quantile(rank: number, mean: number, clearest: number): number {
   const at = (mean - OVERCAST) / width;
   if (!(width > 0) || at >= 1) return clearest;
   if (at <= 0) return OVERCAST;
-  const slope = slopeFor(at);
+  const slope = exponentForMean(at);
   if (slope === 0) return OVERCAST + width * rank;
   return OVERCAST + (width * ln(1 + rank * expm1(slope))) / slope;
 }
 
 /** Solves for the exponent of an exponential density on [0, 1] with this mean. */
-function slopeFor(mean: number): number {
+function exponentForMean(mean: number): number {
   let [low, high] = [-700, 700];
   for (let step = 0; step < BISECTIONS; step++) {
     const middle = (low + high) / 2;
-    if (meanOf(middle) < mean) low = middle;
+    if (meanForExponent(middle) < mean) low = middle;
     else high = middle;
   }
   return (low + high) / 2;
 }
 
-function meanOf(slope: number): number {
+function meanForExponent(slope: number): number {
   if (Math.abs(slope) < 1e-4) return 0.5 + slope / 12;
   return 1 / (1 - exp(-slope)) - 1 / slope;
 }

@@ -1,8 +1,8 @@
 /** Solar panel that charges a node's battery: settings and charging current per time step. */
-import type { Key } from "../../sim/base/chance.ts";
+import type { RngKey } from "../../sim/base/chance.ts";
 import { describe, setting, type Values } from "../../sim/base/parameters.ts";
-import { Clouds } from "./clouds.ts";
-import { aboveAir, clearSky, onPanel, type Site, sunPosition } from "./sun.ts";
+import { CloudModel } from "./clouds.ts";
+import { extraterrestrialIrradiance, clearSkyIrradiance, panelIrradiance, type PanelSite, sunPosition } from "./sun.ts";
 
 /** A charging source whose current is constant within each step of {@link stepUs}. */
 export interface Panel {
@@ -88,43 +88,43 @@ export const solar = setting({
 const STEP_MIN = 10;
 const US_PER_MIN = 60_000_000;
 const MS_PER_DAY = 86_400_000;
-const STEPS_A_DAY = 1440 / STEP_MIN;
+const STEPS_PER_DAY = 1440 / STEP_MIN;
 /** Irradiance at which peak power is rated, W/m². */
-const PEAK_LIGHT = 1000;
+const PEAK_IRRADIANCE = 1000;
 const DAYS_BEFORE_MONTH = [0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334];
-const DAYS_A_YEAR = 365.2425;
+const DAYS_PER_YEAR = 365.2425;
 
 /** Mean voltage of a lithium-ion cell; board currents are drawn at this voltage too. */
 const CELL_V = 3.7;
 
-export interface Charging {
+export interface PanelContext {
   /** Start of the run, Unix time. */
   readonly epochMs: number;
   /** RNG key of the clouds. */
-  readonly key: Key;
+  readonly key: RngKey;
 }
 
 /** Creates a panel. Panels with the same key have the same clouds. */
-export function createPanel(settings: Values<typeof solarSettings>, { epochMs, key }: Charging): Panel {
+export function createPanel(settings: Values<typeof solarSettings>, { epochMs, key }: PanelContext): Panel {
   const { panel, efficiency, restart, clearness } = settings;
-  const clouds = new Clouds(key);
+  const clouds = new CloudModel(key);
   const firstDay = Math.floor(epochMs / MS_PER_DAY);
   const before = Math.floor((epochMs - firstDay * MS_PER_DAY) / (STEP_MIN * 60_000));
   const days: Float64Array[] = [];
-  const currentPerLight = (panel * efficiency) / PEAK_LIGHT / CELL_V;
+  const currentPerLight = (panel * efficiency) / PEAK_IRRADIANCE / CELL_V;
   const lightOf = (day: number) => {
     const ofYear = dayOfYear(firstDay + day);
     const mean = typeof clearness === "number" ? clearness : clearness[monthOf(ofYear)];
-    return lightOfDay(settings, ofYear, (clearest) => clouds.clearnessOf(day, mean, clearest));
+    return dailyIrradiance(settings, ofYear, (clearest) => clouds.clearnessOf(day, mean, clearest));
   };
   return {
     stepUs: STEP_MIN * US_PER_MIN,
     restart,
     hasDefaultClearness: clearness === DEFAULT_CLEARNESS_PERCENT / 100,
     currentA(step) {
-      const day = Math.floor((before + step) / STEPS_A_DAY);
+      const day = Math.floor((before + step) / STEPS_PER_DAY);
       for (let next = days.length; next <= day; next++) days.push(lightOf(next));
-      return days[day][before + step - day * STEPS_A_DAY] * currentPerLight;
+      return days[day][before + step - day * STEPS_PER_DAY] * currentPerLight;
     },
   };
 }
@@ -133,16 +133,16 @@ export function createPanel(settings: Values<typeof solarSettings>, { epochMs, k
  * Irradiance on the panel in each step of a day, W/m².
  * @param drawClearness maps the cloudless clearness to the day's actual one
  */
-function lightOfDay(site: Site, day: number, drawn: (clearest: number) => number): Float64Array {
-  const suns = Array.from({ length: STEPS_A_DAY }, (_, step) =>
-    sunPosition(site, day, ((step + 0.5) * 24) / STEPS_A_DAY),
+function dailyIrradiance(site: PanelSite, day: number, drawClearness: (clearest: number) => number): Float64Array {
+  const suns = Array.from({ length: STEPS_PER_DAY }, (_, step) =>
+    sunPosition(site, day, ((step + 0.5) * 24) / STEPS_PER_DAY),
   );
-  const above = suns.reduce((sum, sun) => sum + aboveAir(sun, day), 0);
-  const clear = suns.reduce((sum, sun) => sum + clearSky(sun), 0);
-  if (clear === 0) return new Float64Array(STEPS_A_DAY);
-  const clearness = drawn(clear / above);
+  const above = suns.reduce((sum, sun) => sum + extraterrestrialIrradiance(sun, day), 0);
+  const clear = suns.reduce((sum, sun) => sum + clearSkyIrradiance(sun), 0);
+  if (clear === 0) return new Float64Array(STEPS_PER_DAY);
+  const clearness = drawClearness(clear / above);
   const through = (clearness * above) / clear;
-  return Float64Array.from(suns, (sun) => onPanel(site, sun, through * clearSky(sun), clearness));
+  return Float64Array.from(suns, (sun) => panelIrradiance(site, sun, through * clearSkyIrradiance(sun), clearness));
 }
 
 /**
@@ -150,7 +150,7 @@ function lightOfDay(site: Site, day: number, drawn: (clearest: number) => number
  * @param days since 1970-01-01
  */
 function dayOfYear(days: number): number {
-  return 1 + Math.floor(days - Math.floor(days / DAYS_A_YEAR) * DAYS_A_YEAR);
+  return 1 + Math.floor(days - Math.floor(days / DAYS_PER_YEAR) * DAYS_PER_YEAR);
 }
 
 function monthOf(day: number): number {

@@ -9,14 +9,14 @@
 import { cos, exp, PI, sin } from "../../sim/base/maths.ts";
 
 const RADIANS = PI / 180;
-const HOURS_A_DAY = 24;
+const HOURS_PER_DAY = 24;
 /** W/m² (G. Kopp, J. Lean, Geophysical Research Letters 38, 2011). */
 const SOLAR_CONSTANT = 1361;
 /** For ordinary ground (Liu and Jordan). */
-const GROUND_REFLECTS = 0.2;
+const GROUND_ALBEDO = 0.2;
 
 /** Location and orientation of a panel, in degrees. */
-export interface Site {
+export interface PanelSite {
   /** North of the equator; south is negative. */
   readonly latitude: number;
   /** Tilt from the horizontal, towards the equator. */
@@ -34,21 +34,21 @@ export interface SunPosition {
  * @param day day of the year, from 1
  * @param hour solar time; 12 is solar noon
  */
-export function sunPosition({ latitude, tilt }: Site, day: number, hour: number): SunPosition {
+export function sunPosition({ latitude, tilt }: PanelSite, day: number, hour: number): SunPosition {
   const declination = 23.45 * RADIANS * sin((2 * PI * (284 + day)) / 365);
-  const hourAngle = 2 * PI * (hour / HOURS_A_DAY - 0.5);
+  const hourAngle = 2 * PI * (hour / HOURS_PER_DAY - 0.5);
   const cosineAt = (degrees: number) =>
     sin(declination) * sin(degrees * RADIANS) + cos(declination) * cos(degrees * RADIANS) * cos(hourAngle);
   return { zenith: cosineAt(latitude), panel: cosineAt(latitude < 0 ? latitude + tilt : latitude - tilt) };
 }
 
 /** Horizontal irradiance above the atmosphere, W/m². */
-export function aboveAir({ zenith }: SunPosition, day: number): number {
+export function extraterrestrialIrradiance({ zenith }: SunPosition, day: number): number {
   return SOLAR_CONSTANT * (1 + 0.033 * cos((2 * PI * day) / 365)) * Math.max(0, zenith);
 }
 
 /** Global horizontal irradiance under a clear sky, W/m². */
-export function clearSky({ zenith }: SunPosition): number {
+export function clearSkyIrradiance({ zenith }: SunPosition): number {
   return zenith > 0 ? 1098 * zenith * exp(-0.059 / zenith) : 0;
 }
 
@@ -57,12 +57,12 @@ export function clearSky({ zenith }: SunPosition): number {
  * @param level global horizontal irradiance
  * @param clearness clearness index
  */
-export function onPanel({ tilt }: Site, sun: SunPosition, level: number, clearness: number): number {
+export function panelIrradiance({ tilt }: PanelSite, sun: SunPosition, level: number, clearness: number): number {
   if (tilt === 0 || level === 0) return level;
   const diffuse = level * diffuseShare(clearness);
-  const skySeen = (1 + cos(tilt * RADIANS)) / 2;
+  const skyViewFactor = (1 + cos(tilt * RADIANS)) / 2;
   const direct = ((level - diffuse) * Math.max(0, sun.panel)) / sun.zenith;
-  return direct + diffuse * skySeen + level * GROUND_REFLECTS * (1 - skySeen);
+  return direct + diffuse * skyViewFactor + level * GROUND_ALBEDO * (1 - skyViewFactor);
 }
 
 /** Diffuse fraction of the horizontal irradiance at clearness index `k`. */

@@ -38,8 +38,8 @@ export class EdgeCollection {
 
   /** Removes an existing edge. */
   remove(a: number, b: number): void {
-    dropFrom(this.#neighbours[a], b);
-    dropFrom(this.#neighbours[b], a);
+    swapRemove(this.#neighbours[a], b);
+    swapRemove(this.#neighbours[b], a);
   }
 
   /** Returns the graph with sorted adjacency lists. */
@@ -49,7 +49,7 @@ export class EdgeCollection {
   }
 }
 
-function dropFrom(list: number[], vertex: number): void {
+function swapRemove(list: number[], vertex: number): void {
   list[list.indexOf(vertex)] = list[list.length - 1];
   list.pop();
 }

@@ -8,7 +8,7 @@
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import type { MeasuredLink } from "../../src/files/site/mesh.ts";
 import { neighbourTable } from "../../src/files/site/neighbour-table.ts";
-import { type Quality, type QualityKind, qualityOf } from "../../src/files/site/quality.ts";
+import { type Quality, type QualityKind, parseQuality } from "../../src/files/site/quality.ts";
 import { EdgeCollection } from "./edges.ts";
 import { type MeasuredGraph, type TopologyContext, TopologyError } from "./topology.ts";
 
@@ -47,34 +47,34 @@ export const file = defineModel({
         path,
         where,
         `there is no node "${name}"`,
-        `the nodes are ${someOf(context.names)}; leave nodes.count out to take the file's`,
+        `the nodes are ${formatNameList(context.names)}; leave nodes.count out to take the file's`,
       );
     const measured = neighbourTable(text, path);
     return measured === undefined
-      ? graphOfLines(text, path, context.order, vertexOf)
-      : graphOfLinks(measured, context.order, vertexOf);
+      ? parseLinkList(text, path, context.order, vertexOf)
+      : graphFromMeasuredLinks(measured, context.order, vertexOf);
   },
 });
 
 /** Returns the node names in order of appearance. */
-export function namesInFile(text: string, path: string): readonly string[] {
+export function readTopologyNodeNames(text: string, path: string): readonly string[] {
   const measured = neighbourTable(text, path);
   if (measured !== undefined) return [...new Set(measured.flatMap(({ hearer, heard }) => [hearer, heard]))];
-  return [...new Set(linesOf(text).flatMap((line) => wordsIn(line).slice(0, 2)))];
+  return [...new Set(linesOf(text).flatMap((line) => tokenise(line).slice(0, 2)))];
 }
 
-type VertexOf = (name: string, where: string) => number;
+type VertexLookup = (name: string, where: string) => number;
 
-function graphOfLines(text: string, path: string, order: number, vertexOf: VertexOf): MeasuredGraph {
+function parseLinkList(text: string, path: string, order: number, vertexOf: VertexLookup): MeasuredGraph {
   const edges = new EdgeCollection(order);
   const qualities = new LinkQualities(order);
   let plain = 0;
   for (const [index, content] of linesOf(text).entries()) {
     const line = `line ${index + 1}`;
-    const words = wordsIn(content);
+    const words = tokenise(content);
     if (words.length === 0) continue;
-    const quality = words.length < 3 ? undefined : qualityOf(words.slice(2).join(" "));
-    if (words.length !== 2 && quality === undefined) throw notALink(path, line, words);
+    const quality = words.length < 3 ? undefined : parseQuality(words.slice(2).join(" "));
+    if (words.length !== 2 && quality === undefined) throw malformedLinkError(path, line, words);
     const [hearer, heard] = [vertexOf(words[0], line), vertexOf(words[1], line)];
     if (hearer === heard) fail(path, line, `"${words[0]}" is linked with itself`, "name two different nodes");
     if (quality !== undefined) addQuality(qualities, quality, { path, line, hearer, heard });
@@ -87,21 +87,21 @@ function graphOfLines(text: string, path: string, order: number, vertexOf: Verte
   return qualities.kind === undefined ? edges.toGraph() : qualities.toGraph();
 }
 
-interface Heard {
+interface LinkEntry {
   readonly path: string;
   readonly line: string;
   readonly hearer: number;
   readonly heard: number;
 }
 
-function addQuality(qualities: LinkQualities, { kind, value }: Quality, { path, line, hearer, heard }: Heard): void {
+function addQuality(qualities: LinkQualities, { kind, value }: Quality, { path, line, hearer, heard }: LinkEntry): void {
   qualities.kind ??= kind;
   if (qualities.kind !== kind)
     fail(path, line, `a quality as ${kind}, and others as ${qualities.kind}`, "give all of them in one unit");
   qualities.add(hearer, heard, value);
 }
 
-function notALink(path: string, line: string, words: readonly string[]): TopologyError {
+function malformedLinkError(path: string, line: string, words: readonly string[]): TopologyError {
   const hint = 'write a link as "a b", or with a quality as "a b 12 %", "a b -7.5 dB" or "a b -101 dBm", one a line';
   return new TopologyError(
     `${path}, ${line}: two node names are expected, not ${words.length}`,
@@ -118,12 +118,12 @@ function linesOf(text: string): readonly string[] {
   return text.replace(/^\uFEFF/u, "").split(/\r\n|\r|\n/u);
 }
 
-function wordsIn(line: string): readonly string[] {
+function tokenise(line: string): readonly string[] {
   const [content] = line.split(/(?:^|\s)#/u);
   return content.split(/\s*,\s*|\s+/u).filter((name) => name !== "");
 }
 
-function someOf(names: readonly string[]): string {
+function formatNameList(names: readonly string[]): string {
   const shown = names.slice(0, NAMES_SHOWN).join(", ");
   return names.length > NAMES_SHOWN ? `${shown} and ${names.length - NAMES_SHOWN} more` : shown;
 }
@@ -166,7 +166,7 @@ function median(values: readonly number[]): number {
 }
 
 /** @param vertexOf throws for an unknown node */
-function graphOfLinks(
+function graphFromMeasuredLinks(
   links: readonly MeasuredLink[],
   order: number,
   vertexOf: (name: string, where: string) => number,

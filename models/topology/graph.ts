@@ -10,7 +10,7 @@ const CENTRE_SWEEPS = 32;
 /** Returns the hop count from `source` to every vertex; −1 if unreachable. */
 export function hopDistances(graph: Graph, source: number): Int32Array {
   const distances = new Int32Array(graph.order);
-  sweep(graph, source, distances, new Int32Array(graph.order));
+  breadthFirstSearch(graph, source, distances, new Int32Array(graph.order));
   return distances;
 }
 
@@ -28,13 +28,13 @@ export function unreachableName(graph: Graph, names: readonly string[]): string 
 }
 
 /** A connected component, with each vertex's index in the full graph. */
-export interface Piece {
+export interface GraphComponent {
   readonly graph: Graph;
   readonly vertices: readonly number[];
 }
 
 /** Returns the largest connected component; on ties, the one with the lowest vertex. */
-export function largestPiece(graph: Graph): Piece {
+export function largestComponent(graph: Graph): GraphComponent {
   const isSeen = new Uint8Array(graph.order);
   let vertices: readonly number[] = [];
   for (let source = 0; source < graph.order; source++) {
@@ -47,8 +47,8 @@ export function largestPiece(graph: Graph): Piece {
     });
     if (reached.length > vertices.length) vertices = reached;
   }
-  const places = new Map(vertices.map((vertex, place) => [vertex, place]));
-  const neighbours = vertices.map((vertex) => graph.neighbours[vertex].map((other) => places.get(other)!));
+  const indices = new Map(vertices.map((vertex, place) => [vertex, place]));
+  const neighbours = vertices.map((vertex) => graph.neighbours[vertex].map((other) => indices.get(other)!));
   return { graph: { order: vertices.length, neighbours }, vertices };
 }
 
@@ -67,7 +67,7 @@ export function edgeCount(graph: Graph): number {
  */
 export function centre(graph: Graph): number {
   if (graph.order === 0) throw new RangeError("an empty graph has no centre");
-  return isAffordable(graph) ? exactCentre(graph) : boundedCentre(graph);
+  return isSmallEnoughForExact(graph) ? exactCentre(graph) : boundedCentre(graph);
 }
 
 function exactCentre(graph: Graph): number {
@@ -76,7 +76,7 @@ function exactCentre(graph: Graph): number {
   let best = 0;
   let least = Number.POSITIVE_INFINITY;
   for (let vertex = 0; vertex < graph.order; vertex++) {
-    const { hops } = sweep(graph, vertex, distances, queue);
+    const { hops } = breadthFirstSearch(graph, vertex, distances, queue);
     if (hops === Number.POSITIVE_INFINITY) return 0;
     if (hops < least) [best, least] = [vertex, hops];
   }
@@ -87,41 +87,41 @@ function boundedCentre(graph: Graph): number {
   const distances = new Int32Array(graph.order);
   const queue = new Int32Array(graph.order);
   const bounds = new Int32Array(graph.order);
-  let tried = sweep(graph, 0, distances, queue).vertex;
+  let tried = breadthFirstSearch(graph, 0, distances, queue).vertex;
   let best = 0;
   let least = Number.POSITIVE_INFINITY;
   for (let sweeps = 0; sweeps < CENTRE_SWEEPS; sweeps++) {
-    const { vertex: farthest, hops } = sweep(graph, tried, distances, queue);
+    const { vertex: farthest, hops } = breadthFirstSearch(graph, tried, distances, queue);
     if (hops === Number.POSITIVE_INFINITY) return 0;
     if (hops < least || (hops === least && tried < best)) [best, least] = [tried, hops];
     if (sweeps > 0 && hops === bounds[tried]) return tried;
-    raise(bounds, distances);
+    raiseBounds(bounds, distances);
     // A sweep from the far end raises the bounds of the vertices beyond the candidate.
-    sweep(graph, farthest, distances, queue);
-    raise(bounds, distances);
-    tried = lowest(bounds);
+    breadthFirstSearch(graph, farthest, distances, queue);
+    raiseBounds(bounds, distances);
+    tried = argMin(bounds);
   }
   return best;
 }
 
-function isAffordable(graph: Graph): boolean {
+function isSmallEnoughForExact(graph: Graph): boolean {
   return graph.order <= EXACT_ORDER && graph.order * 2 * edgeCount(graph) <= EXACT_VISITS;
 }
 
-function raise(bounds: Int32Array, distances: Int32Array): void {
+function raiseBounds(bounds: Int32Array, distances: Int32Array): void {
   for (let vertex = 0; vertex < bounds.length; vertex++) {
     if (distances[vertex] > bounds[vertex]) bounds[vertex] = distances[vertex];
   }
 }
 
-function lowest(bounds: Int32Array): number {
+function argMin(bounds: Int32Array): number {
   let best = 0;
   for (let vertex = 1; vertex < bounds.length; vertex++) if (bounds[vertex] < bounds[best]) best = vertex;
   return best;
 }
 
 /** Fills `distances` and returns the lowest of the farthest vertices; `hops` is `Infinity` if any is unreachable. */
-function sweep(
+function breadthFirstSearch(
   graph: Graph,
   source: number,
   distances: Int32Array,

@@ -4,7 +4,7 @@ import { EdgeCollection } from "./edges.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
 /** Wrapping two rows or columns would link the same pair twice. */
-const SMALLEST_RING = 3;
+const MIN_TORUS_SIDE = 3;
 
 /** A square lattice with up to four neighbours per node, or a torus. */
 export const grid = defineModel({
@@ -55,9 +55,9 @@ function checkColumns(order: number, columns: number, wrap: boolean): void {
       `use ${order + columns - (order % columns)} nodes, or set wrap: false`,
     );
   }
-  if (columns < SMALLEST_RING || order / columns < SMALLEST_RING) {
+  if (columns < MIN_TORUS_SIDE || order / columns < MIN_TORUS_SIDE) {
     throw new TopologyError(
-      `a grid that wraps needs at least ${SMALLEST_RING} rows and columns, not ${order / columns} × ${columns}`,
+      `a grid that wraps needs at least ${MIN_TORUS_SIDE} rows and columns, not ${order / columns} × ${columns}`,
       ["columns"],
       "use more nodes or another number of columns, or set wrap: false",
     );

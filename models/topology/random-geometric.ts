@@ -8,9 +8,9 @@ import { checkEdgeCount, EdgeCollection } from "./edges.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
 /** The square's diagonal, which gives the complete graph. */
-const LONGEST_RADIUS = Math.sqrt(2);
+const MAX_RADIUS = Math.sqrt(2);
 /** Enough to reach double precision on the unit interval. */
-const HALVINGS = 60;
+const BISECTION_STEPS = 60;
 /** Cells are wider than the radius by a thousandth, so that rounding cannot put neighbours two cells apart. */
 const CELL_MARGIN = 1.001;
 
@@ -22,7 +22,7 @@ export const randomGeometric = defineModel({
     radius: {
       type: "number",
       exclusiveMinimum: 0,
-      maximum: LONGEST_RADIUS,
+      maximum: MAX_RADIUS,
       optional: true,
       doc: "Greatest distance of two linked nodes, as a fraction of the square's side (or give meanDegree).",
     },
@@ -33,17 +33,17 @@ export const randomGeometric = defineModel({
       doc: "Expected number of neighbours of a node, borders taken into account (or give radius).",
     },
   }),
-  build({ radius: asked, meanDegree }, { order, random }: TopologyContext): Graph {
-    if ((asked === undefined) === (meanDegree === undefined)) {
+  build({ radius: givenRadius, meanDegree }, { order, random }: TopologyContext): Graph {
+    if ((givenRadius === undefined) === (meanDegree === undefined)) {
       throw new TopologyError(
-        asked === undefined ? "neither radius nor meanDegree is given" : "both radius and meanDegree are given",
+        givenRadius === undefined ? "neither radius nor meanDegree is given" : "both radius and meanDegree are given",
         [],
         "give one of them: each follows from the other",
       );
     }
-    const radius = asked ?? radiusFor(order, meanDegree ?? 0);
-    const share = chanceWithin(radius);
-    checkEdgeCount((share * order * (order - 1)) / 2, [asked === undefined ? "meanDegree" : "radius"]);
+    const radius = givenRadius ?? radiusForMeanDegree(order, meanDegree ?? 0);
+    const share = linkProbability(radius);
+    checkEdgeCount((share * order * (order - 1)) / 2, [givenRadius === undefined ? "meanDegree" : "radius"]);
     return linkWithin(scatter(order, random), radius);
   },
 });
@@ -53,12 +53,12 @@ export const randomGeometric = defineModel({
  * (J. Philip, "The probability distribution of the distance between two random points in a box", TRITA MAT 07 MA 10,
  * 2007); above one, an upper bound of 1.
  */
-function chanceWithin(radius: number): number {
+function linkProbability(radius: number): number {
   return radius > 1 ? 1 : radius * radius * (PI - (8 * radius) / 3 + (radius * radius) / 2);
 }
 
-function radiusFor(order: number, meanDegree: number): number {
-  const largest = Math.floor(chanceWithin(1) * (order - 1) * 100) / 100;
+function radiusForMeanDegree(order: number, meanDegree: number): number {
+  const largest = Math.floor(linkProbability(1) * (order - 1) * 100) / 100;
   if (meanDegree > largest) {
     throw new TopologyError(
       `${order} nodes (gateways included) scattered over a square cannot have ${meanDegree} neighbours each by distance`,
@@ -67,9 +67,9 @@ function radiusFor(order: number, meanDegree: number): number {
     );
   }
   let [low, high] = [0, 1];
-  for (let halving = 0; halving < HALVINGS; halving++) {
+  for (let halving = 0; halving < BISECTION_STEPS; halving++) {
     const middle = (low + high) / 2;
-    if (chanceWithin(middle) * (order - 1) < meanDegree) low = middle;
+    if (linkProbability(middle) * (order - 1) < meanDegree) low = middle;
     else high = middle;
   }
   return high;

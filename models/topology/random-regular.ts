@@ -32,7 +32,7 @@ export const randomRegular = defineModel({
     checkDegree(order, degree);
     const rest = order - 1 - degree;
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-      const links = pair(order, Math.min(degree, rest), random);
+      const links = pairStubs(order, Math.min(degree, rest), random);
       if (links === undefined) continue;
       swapEnds(links, random);
       return degree <= rest ? links.edges.toGraph() : complement(links.edges);
@@ -52,7 +52,7 @@ interface Links {
 }
 
 /** Pairs all stubs, or returns `undefined` if the remaining ones cannot be paired. */
-function pair(order: number, degree: number, random: () => number): Links | undefined {
+function pairStubs(order: number, degree: number, random: () => number): Links | undefined {
   const edges = new EdgeCollection(order);
   const ends = new Int32Array(order * degree);
   for (let i = 0; i < ends.length; i++) ends[i] = i % order;
@@ -64,8 +64,8 @@ function pair(order: number, degree: number, random: () => number): Links | unde
     for (let i = free - 2; i >= 0; i -= 2) {
       if (!edges.add(ends[i], ends[i + 1])) continue;
       free -= 2;
-      exchange(ends, i, free);
-      exchange(ends, i + 1, free + 1);
+      swapEntries(ends, i, free);
+      swapEntries(ends, i + 1, free + 1);
     }
     if (free > 0 && !hasSuitablePair(edges, ends.subarray(0, free))) return undefined;
   }
@@ -84,7 +84,7 @@ function swapEnds({ edges, ends }: Links, random: () => number): void {
     edges.remove(c, d);
     edges.addNew(a, d);
     edges.addNew(c, b);
-    exchange(ends, first + 1, second);
+    swapEntries(ends, first + 1, second);
   }
 }
 
@@ -99,11 +99,11 @@ function hasSuitablePair(edges: EdgeCollection, ends: Int32Array): boolean {
 /** Fisher–Yates over the first `count` entries. */
 function shuffle(list: Int32Array, count: number, random: () => number): void {
   for (let i = count - 1; i > 0; i--) {
-    exchange(list, i, Math.floor(random() * (i + 1)));
+    swapEntries(list, i, Math.floor(random() * (i + 1)));
   }
 }
 
-function exchange(list: Int32Array, i: number, j: number): void {
+function swapEntries(list: Int32Array, i: number, j: number): void {
   const kept = list[i];
   list[i] = list[j];
   list[j] = kept;

@@ -9,7 +9,7 @@ import { checkEdgeCount, EdgeCollection } from "./edges.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
 /** After this many rejected draws, the next unused node in the list is taken, which guarantees termination. */
-const BLIND_DRAWS = 1000;
+const MAX_REJECTIONS = 1000;
 
 /** The catalogue entry `scale-free`. */
 export const scaleFree = defineModel({
@@ -40,20 +40,20 @@ export const scaleFree = defineModel({
 function grow(order: number, links: number, total: number, random: () => number): Graph {
   const edges = new EdgeCollection(order);
   const ends = new Int32Array(2 * total);
-  let named = 0;
+  let filled = 0;
   const link = (a: number, b: number) => {
     edges.addNew(a, b);
-    ends[named++] = a;
-    ends[named++] = b;
+    ends[filled++] = a;
+    ends[filled++] = b;
   };
   for (let b = 1; b <= links; b++) for (let a = 0; a < b; a++) link(a, b);
 
   /** The latest node to link to each vertex, for detecting duplicates. */
   const linkedBy = new Int32Array(order);
   for (let newcomer = links + 1; newcomer < order; newcomer++) {
-    const choices = named;
+    const choices = filled;
     for (let made = 0; made < links; made++) {
-      const target = drawFresh(ends, choices, linkedBy, newcomer, random);
+      const target = drawNewTarget(ends, choices, linkedBy, newcomer, random);
       linkedBy[target] = newcomer;
       link(target, newcomer);
     }
@@ -62,7 +62,7 @@ function grow(order: number, links: number, total: number, random: () => number)
 }
 
 /** Draws a vertex not yet linked to `newcomer` from the first `choices` endpoints. */
-function drawFresh(
+function drawNewTarget(
   ends: Int32Array,
   choices: number,
   linkedBy: Int32Array,
@@ -70,7 +70,7 @@ function drawFresh(
   random: () => number,
 ): number {
   let at = 0;
-  for (let draw = 0; draw < BLIND_DRAWS; draw++) {
+  for (let draw = 0; draw < MAX_REJECTIONS; draw++) {
     at = Math.floor(random() * choices);
     if (linkedBy[ends[at]] !== newcomer) return ends[at];
   }

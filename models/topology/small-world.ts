@@ -9,7 +9,7 @@ import { checkEdgeCount, EdgeCollection } from "./edges.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
 /** After this many rejected draws, the candidates are enumerated. Both methods are uniform. */
-const BLIND_DRAWS = 64;
+const MAX_REJECTIONS = 64;
 
 /** The catalogue entry `small-world`. */
 export const smallWorld = defineModel({
@@ -38,7 +38,7 @@ export const smallWorld = defineModel({
     for (let step = 1; step <= neighbours / 2; step++) {
       for (let vertex = 0; vertex < order; vertex++) {
         if (random() >= rewire || edges.degree(vertex) === order - 1) continue;
-        const target = drawStranger(edges, vertex, random);
+        const target = drawNonNeighbour(edges, vertex, random);
         edges.remove(vertex, (vertex + step) % order);
         edges.addNew(vertex, target);
       }
@@ -48,15 +48,15 @@ export const smallWorld = defineModel({
 });
 
 /** Draws a non-neighbour of `vertex` uniformly; at least one must exist. */
-function drawStranger(edges: EdgeCollection, vertex: number, random: () => number): number {
-  const isStranger = (other: number) => other !== vertex && !edges.has(vertex, other);
-  for (let draw = 0; draw < BLIND_DRAWS; draw++) {
+function drawNonNeighbour(edges: EdgeCollection, vertex: number, random: () => number): number {
+  const isCandidate = (other: number) => other !== vertex && !edges.has(vertex, other);
+  for (let draw = 0; draw < MAX_REJECTIONS; draw++) {
     const drawn = Math.floor(random() * edges.order);
-    if (isStranger(drawn)) return drawn;
+    if (isCandidate(drawn)) return drawn;
   }
-  const strangers: number[] = [];
-  for (let other = 0; other < edges.order; other++) if (isStranger(other)) strangers.push(other);
-  return strangers[Math.floor(random() * strangers.length)];
+  const candidates: number[] = [];
+  for (let other = 0; other < edges.order; other++) if (isCandidate(other)) candidates.push(other);
+  return candidates[Math.floor(random() * candidates.length)];
 }
 
 function checkNeighbours(order: number, neighbours: number): void {

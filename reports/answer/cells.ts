@@ -1,5 +1,5 @@
 /** Formats the numbers of a table, identically for every output format. */
-import { count, NOT_AVAILABLE, outward } from "../number.ts";
+import { count, NOT_AVAILABLE, roundOutward } from "../number.ts";
 import type { Cell, Column, Measured } from "./answer.ts";
 
 const DIGITS = 3;
@@ -10,7 +10,7 @@ const SYMMETRIC = 1.5;
 /** An interval whose longer side is within this fraction of the value is also shown with ±. Our choice. */
 const NARROW = 0.1;
 
-function decimalsOf(value: number): number {
+function decimalPlaces(value: number): number {
   return value === 0 ? 0 : Math.min(20, Math.max(0, DIGITS - 1 - Math.floor(Math.log10(Math.abs(value)))));
 }
 
@@ -23,11 +23,11 @@ function fixed(value: number, decimals: number): string {
 
 /** Three significant digits, or all before the point; a whole number has no decimals. */
 export function significant(value: number): string {
-  return fixed(value, Number.isInteger(value) ? 0 : decimalsOf(value));
+  return fixed(value, Number.isInteger(value) ? 0 : decimalPlaces(value));
 }
 
 /** A value and the ends of its interval with the same decimals, the ends rounded outwards. */
-export function digitsOf({ value, low, high }: Measured): {
+export function formatMeasured({ value, low, high }: Measured): {
   value: string;
   low?: string;
   high?: string;
@@ -36,15 +36,15 @@ export function digitsOf({ value, low, high }: Measured): {
   if (low === undefined || high === undefined) return { value: significant(value) };
   const radius = Math.max(value - low, high - value);
   if (radius === 0) return { value: significant(value), low: significant(low), high: significant(high), radius: "0" };
-  const usual = decimalsOf(value === 0 ? radius : value);
+  const usual = decimalPlaces(value === 0 ? radius : value);
   const decimals = usual > 0 && radius < 10 ** -usual ? usual + EXTRA_DECIMALS_MAX : usual;
-  const [from, to] = outward(low, high, decimals);
+  const [from, to] = roundOutward(low, high, decimals);
   const isSymmetric = radius <= SYMMETRIC * Math.min(value - low, high - value) || radius <= NARROW * Math.abs(value);
   return {
     value: fixed(value, decimals),
     low: fixed(from, decimals),
     high: fixed(to, decimals),
-    ...(isSymmetric && { radius: fixed(outward(0, radius, decimals)[1], decimals) }),
+    ...(isSymmetric && { radius: fixed(roundOutward(0, radius, decimals)[1], decimals) }),
   };
 }
 
@@ -55,7 +55,7 @@ export function digitsOf({ value, low, high }: Measured): {
 export function cellText(cell: Cell, intervals: "none" | "short" | "full"): string {
   if (cell === null) return NOT_AVAILABLE;
   if (typeof cell === "string") return cell;
-  const { value, low, high, radius } = digitsOf(intervals === "none" ? { value: cell.value } : cell);
+  const { value, low, high, radius } = formatMeasured(intervals === "none" ? { value: cell.value } : cell);
   if (low === undefined) return value;
   return intervals === "short" && radius !== undefined ? `${value} ±${radius}` : `${value} [${low}, ${high}]`;
 }

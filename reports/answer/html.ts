@@ -1,14 +1,14 @@
 /** Renders an answer as HTML sections. */
-import { bullets, type Html, html, tight } from "../page/html.ts";
+import { renderBulletList, type Html, html, keepUnitsTogether } from "../page/html.ts";
 import type { Answer, Cell, Table } from "./answer.ts";
-import { cellText, digitsOf } from "./cells.ts";
+import { cellText, formatMeasured } from "./cells.ts";
 
 /** The top of a page: the main table, the conclusion and the method. */
 export function answerHtml({ tables: [main], headline, method, warnings }: Answer): Html {
   return html`<section class="answer" aria-labelledby="verdict"><h2 id="verdict">Result</h2>
 ${main === undefined ? "" : tableHtml(main)}
-<div class="verdict"><p class="headline">${tight(headline.join(" "))}</p>
-<p class="confidence">${tight(method)}</p>${bullets(warnings.map((one) => `Warning: ${one}`))}</div>
+<div class="verdict"><p class="headline">${keepUnitsTogether(headline.join(" "))}</p>
+<p class="confidence">${keepUnitsTogether(method)}</p>${renderBulletList(warnings.map((one) => `Warning: ${one}`))}</div>
 </section>`;
 }
 
@@ -21,7 +21,7 @@ export function answerDetailsHtml({ tables, sections }: Answer): Html {
       ...table,
       markup: part(table.caption, tableHtml({ ...table, caption: "" }), table.isDetail),
     })),
-    ...sections.map((one) => ({ ...one, markup: part(one.title, bullets(one.lines), one.isDetail) })),
+    ...sections.map((one) => ({ ...one, markup: part(one.title, renderBulletList(one.lines), one.isDetail) })),
   ].toSorted((a, b) => Number(a.isDetail ?? false) - Number(b.isDetail ?? false));
   return parts.length === 0 ? html`` : html`<section class="answer">${parts.map(({ markup }) => markup)}</section>`;
 }
@@ -44,11 +44,11 @@ export function tableHtml({ id, caption, columns, groups, notes }: Table): Html 
   });
   return html`<div class="scroll estimates" tabindex="0" role="region" aria-label="${caption === "" ? id : caption}"><table data-table="${id}">${caption === "" ? "" : html`<caption>${caption}</caption>`}
 <thead><tr><td></td>${head}</tr></thead>${bodies}</table></div>
-${notes.length === 0 ? "" : html`<p class="table-notes">${tight(notes.join(" "))}</p>`}`;
+${notes.length === 0 ? "" : html`<p class="table-notes">${keepUnitsTogether(notes.join(" "))}</p>`}`;
 }
 
 function cellHtml(cell: Cell): Html {
   if (cell === null || typeof cell === "string") return html`<td>${cellText(cell, "none")}</td>`;
-  const { value, low, high } = digitsOf(cell);
+  const { value, low, high } = formatMeasured(cell);
   return html`<td>${value}${low === undefined ? "" : html`<small>[${low}, ${high!}]</small>`}</td>`;
 }

@@ -1,7 +1,7 @@
 /** An answer's tables as LaTeX, to be `\input` into a paper that uses the packages booktabs and adjustbox. */
 import { printable } from "../text.ts";
 import { type Answer, type Cell, type Table, titleLine } from "./answer.ts";
-import { cellText, digitsOf } from "./cells.ts";
+import { cellText, formatMeasured } from "./cells.ts";
 
 const REPLACEMENTS: { readonly [character: string]: string } = {
   "\\": "\\textbackslash{}",
@@ -80,6 +80,6 @@ function tableLatex({ id, columns, groups }: Table, caption: string): string {
 
 function cellLatex(cell: Cell): string {
   if (cell === null || typeof cell === "string") return latexText(cellText(cell, "none"));
-  const { value, low, high } = digitsOf(cell);
+  const { value, low, high } = formatMeasured(cell);
   return low === undefined ? latexText(value) : `${latexText(value)} {\\scriptsize[${latexText(`${low}, ${high}`)}]}`;
 }

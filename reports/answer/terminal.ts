@@ -6,8 +6,8 @@ import {
   proseLines,
   type Style,
   type TableOptions,
-  terminalOf,
-  widthOf,
+  resolveTerminal,
+  displayWidth,
 } from "../text.ts";
 import { type Answer, type Table, titleLine } from "./answer.ts";
 import { cellText } from "./cells.ts";
@@ -24,7 +24,7 @@ const GAP = "  ";
 
 /** The answer, ending with a newline. Its warnings are included. */
 export function answerText(answer: Answer, { isFull = false, ...options }: TerminalOptions = {}): string {
-  const { width, style, prose } = terminalOf(options);
+  const { width, style, prose } = resolveTerminal(options);
   const isShown = ({ isDetail }: { readonly isDetail?: true }) => isFull || isDetail !== true;
   const [main, ...others] = answer.tables.filter(isShown);
   const table = (one: Table) => tableLines(one, width, style, isFull);
@@ -59,11 +59,11 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
     const cells = new Map(
       rows.map((row) => [row, printable(cellText(row.cells[i] ?? null, showsIntervals ? "short" : "none"))]),
     );
-    const cellWidth = [...cells.values()].reduce((most, cell) => Math.max(most, widthOf(cell)), 0);
+    const cellWidth = [...cells.values()].reduce((most, cell) => Math.max(most, displayWidth(cell)), 0);
     const head = headLines(printable(title), printable(unit), cellWidth);
-    return { head, cells, width: Math.max(cellWidth, ...head.map(widthOf)) };
+    return { head, cells, width: Math.max(cellWidth, ...head.map(displayWidth)) };
   });
-  const longest = rows.reduce((most, { label }) => Math.max(most, widthOf(printable(label))), 0);
+  const longest = rows.reduce((most, { label }) => Math.max(most, displayWidth(printable(label))), 0);
   const room = columns.reduce((rest, column) => rest - GAP.length - column.width, width);
   // A few long labels get lines of their own, rather than breaking the table in two.
   const labelWidth = Math.min(longest, room >= LABEL_WIDTH_MIN ? room : Math.floor(0.4 * width));
@@ -91,7 +91,7 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
       ...groups.flatMap(({ heading, rows }) => [
         ...(heading === "" ? [] : proseLines(heading, "", width).map(style.bold)),
         ...rows.flatMap((row) => {
-          const isLong = widthOf(printable(row.label)) > labelWidth;
+          const isLong = displayWidth(printable(row.label)) > labelWidth;
           const numbers = line(isLong ? "" : row.label, ({ cells }) => cells.get(row)!);
           return isLong ? [...proseLines(row.label, "", width), numbers] : [numbers];
         }),
@@ -109,7 +109,7 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
 /** Two header lines: title, then unit. If the title is wider than the cells, its last word moves down. */
 function headLines(title: string, unit: string, cellWidth: number): readonly [string, string] {
   const at = title.lastIndexOf(" ");
-  if (at < 0 || widthOf(title) <= cellWidth) return [title, unit];
+  if (at < 0 || displayWidth(title) <= cellWidth) return [title, unit];
   return [title.slice(0, at), `${title.slice(at + 1)} ${unit}`.trim()];
 }
 

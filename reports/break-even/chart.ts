@@ -1,9 +1,9 @@
 /** Chart of the break-even message energy by encoder and processor, against the radios' message energies. */
-import type { BreakEven, Decision } from "../../src/experiment/break-even/study.ts";
+import type { BreakEven, DecisionCost } from "../../src/experiment/break-even/study.ts";
 import type { Chart } from "../charts/chart.ts";
-import { legendOf, siWithUnit, specOf } from "../charts/parts.ts";
-import { RANGE, SOFT_INK } from "../charts/theme.ts";
-import { payingPriceJ } from "./finding.ts";
+import { wrappingLegend, siWithUnit, vegaLiteSpec } from "../charts/parts.ts";
+import { COLOUR_RANGE, SOFT_INK } from "../charts/theme.ts";
+import { breakEvenMessageJ } from "./finding.ts";
 
 const ROW_PX = 30;
 
@@ -20,14 +20,14 @@ export function breakEvenChart(study: BreakEven, labelGap = LABEL_GAP): Chart {
   const { encoders, messages } = study;
   const bars = encoders.flatMap(({ name, decisions }) =>
     decisions.flatMap((decision) => {
-      const prices = decision.energyJ.flatMap((one) => (one === null ? [] : payingPriceJ(one)));
+      const prices = decision.energyJ.flatMap((one) => (one === null ? [] : breakEvenMessageJ(one)));
       if (prices.length === 0) return [];
       return [
-        { encoder: name, processor: labelOf(decision, study), from: Math.min(...prices), to: Math.max(...prices) },
+        { encoder: name, processor: processorLabel(decision, study), from: Math.min(...prices), to: Math.max(...prices) },
       ];
     }),
   );
-  const prices = withLabels(messages, bars, labelGap);
+  const prices = placeLabels(messages, bars, labelGap);
   const x = {
     field: "from",
     type: "quantitative",
@@ -41,7 +41,7 @@ export function breakEvenChart(study: BreakEven, labelGap = LABEL_GAP): Chart {
     description: `For ${encoders.length} encoders on ${encoders[0]!.decisions.length} processors, beside the prices of messages on ${messages.length} radios; the tables have the numbers.`,
     signals: {},
     isWide: true,
-    spec: specOf({
+    spec: vegaLiteSpec({
       height: { step: ROW_PX, for: "position" },
       layer: [
         {
@@ -67,8 +67,8 @@ export function breakEvenChart(study: BreakEven, labelGap = LABEL_GAP): Chart {
               field: "encoder",
               type: "nominal",
               sort: null,
-              scale: { range: RANGE.protocols },
-              legend: legendOf(
+              scale: { range: COLOUR_RANGE.protocols },
+              legend: wrappingLegend(
                 encoders.map(({ name }) => name),
                 { orient: "bottom" },
               ),
@@ -84,13 +84,13 @@ export function breakEvenChart(study: BreakEven, labelGap = LABEL_GAP): Chart {
 const LABEL_GAP = 1 / 42;
 const LABEL_GAP_PHONE = 1 / 12;
 
-interface Reach {
+interface EnergyRange {
   readonly from: number;
   readonly to: number;
 }
 
 /** Centres each radio's label on its band, shifted right if too close to the previous one. */
-function withLabels(messages: BreakEven["messages"], bars: readonly Reach[], labelGap: number) {
+function placeLabels(messages: BreakEven["messages"], bars: readonly EnergyRange[], labelGap: number) {
   const prices = messages.map(({ name, energyJ: [from, to] }) => ({ name, from, to, middle: Math.sqrt(from * to) }));
   const all = [...bars, ...prices];
   const gap = (Math.max(...all.map(({ to }) => to)) / Math.min(...all.map(({ from }) => from))) ** labelGap;
@@ -105,7 +105,7 @@ function withLabels(messages: BreakEven["messages"], bars: readonly Reach[], lab
 }
 
 /** Flags figures that are not comparable, such as core-only power. */
-function labelOf({ processor, power, isHypothetical }: Decision, study: BreakEven): string {
+function processorLabel({ processor, power, isHypothetical }: DecisionCost, study: BreakEven): string {
   const name = processor === "cpu" ? study.board : processor;
   const notes = [
     ...(processor === study.processor ? ["in use"] : []),

@@ -1,21 +1,21 @@
 /** HTML report of the break-even study: one self-contained file without scripts. */
-import type { BreakEven, Decision } from "../../src/experiment/break-even/study.ts";
+import type { BreakEven, DecisionCost } from "../../src/experiment/break-even/study.ts";
 import { duration, number } from "../number.ts";
-import { type Html, html, line, tight } from "../page/html.ts";
-import { plainPage } from "../page/plain-page.ts";
-import { PICTURE_STYLE, pictureOf } from "../render/picture.ts";
+import { type Html, html, line, keepUnitsTogether } from "../page/html.ts";
+import { renderStaticPage } from "../page/plain-page.ts";
+import { PICTURE_STYLE, renderStaticChart } from "../render/picture.ts";
 import { breakEvenChart, phoneChart } from "./chart.ts";
-import { findingOf, ownDecisionJ, shareNeeded } from "./finding.ts";
-import { batchNotes, paceText, processorText, rangeText, shareText } from "./words.ts";
+import { formatBreakEvenFindings, scenarioDecisionJ, requiredSuppression } from "./finding.ts";
+import { batchNotes, samplingText, processorText, rangeText, shareText } from "./words.ts";
 
-const OWN_STYLE =
+const PAGE_STYLE =
   "@media screen and (min-width:40rem){.picture img{min-width:44rem}}td.words{text-align:left;white-space:normal;min-width:20rem}";
 
 /** Shown above the chart. */
 const LEGEND =
   "Grey bands show what a message costs on each radio. Each bar is the message energy at which filtering breaks even, from 99 % of messages suppressed (left end) to 50 % (right end). An encoder saves energy on the radios to the right of its bar.";
 
-const QUESTION =
+const INTRODUCTION =
   "A node can decide about each sample whether it is worth a message. Deciding means encoding the sample and comparing it with the last one sent. That takes energy for each sample, and saves a message only where the node stays silent.";
 
 const NOTES = [
@@ -29,31 +29,31 @@ const NOTES = [
 /** Renders the complete page. */
 export async function breakEvenPage(study: BreakEven): Promise<string> {
   const chart = breakEvenChart(study);
-  const facts = html`${line(study.scenario)} · encoding on ${processorText(study)} · ${paceText(study)}`;
+  const facts = html`${line(study.scenario)} · encoding on ${processorText(study)} · ${samplingText(study)}`;
   const main = html`<section class="verdict" aria-labelledby="short"><h2 id="short">In short</h2>
-${findingOf(study).map((sentence) => html`<p>${tight(sentence)}</p>`)}
+${formatBreakEvenFindings(study).map((sentence) => html`<p>${keepUnitsTogether(sentence)}</p>`)}
 </section>
 <section aria-labelledby="picture"><h2 id="picture">What messages cost, and what they have to cost</h2>
-<p>${tight(LEGEND)}</p>
-${await pictureOf(chart, phoneChart(study))}
+<p>${keepUnitsTogether(LEGEND)}</p>
+${await renderStaticChart(chart, phoneChart(study))}
 </section>
-${silenceTable(study)}
+${suppressionTable(study)}
 ${decisionTable(study)}
 ${priceTable(study)}
-<section aria-labelledby="notes"><h2 id="notes">How to read this</h2><ul>${[...batchNotes(study), ...NOTES].map((note) => html`<li>${tight(note)}</li>`)}</ul></section>`;
-  return plainPage(chart.title, facts, PICTURE_STYLE + OWN_STYLE, main, QUESTION);
+<section aria-labelledby="notes"><h2 id="notes">How to read this</h2><ul>${[...batchNotes(study), ...NOTES].map((note) => html`<li>${keepUnitsTogether(note)}</li>`)}</ul></section>`;
+  return renderStaticPage(chart.title, facts, PICTURE_STYLE + PAGE_STYLE, main, INTRODUCTION);
 }
 
-function silenceTable(study: BreakEven): Html {
+function suppressionTable(study: BreakEven): Html {
   const rows = study.encoders.map((encoder) => {
-    const decisionJ = ownDecisionJ(encoder, study);
+    const decisionJ = scenarioDecisionJ(encoder, study);
     const cells = study.messages.map((message) =>
-      decisionJ === null ? "too slow" : shareText(shareNeeded(decisionJ, message)),
+      decisionJ === null ? "too slow" : shareText(requiredSuppression(decisionJ, message)),
     );
     return [encoder.name, ...cells];
   });
   const head = ["", ...study.messages.map(({ name }) => name)];
-  return tableOf(
+  return tableSection(
     "silence",
     `What share of its messages a node has to save, encoding on ${processorText(study)}`,
     head,
@@ -63,12 +63,12 @@ function silenceTable(study: BreakEven): Html {
 
 function decisionTable({ encoders, everyS, board }: BreakEven): Html {
   const rows = encoders[0]!.decisions.map((decision, at) => [
-    named(decision, board),
+    processorLabel(decision, board),
     ...encoders.map(({ decisions }) => energiesText(decisions[at]!)),
   ]);
   const times = [...everyS].sort((a, b) => a - b);
   const title = `What one decision takes, with a sample every ${duration(times[0]!)} to ${duration(times.at(-1)!)}`;
-  return tableOf("decisions", title, ["", ...encoders.map(({ name }) => name)], rows);
+  return tableSection("decisions", title, ["", ...encoders.map(({ name }) => name)], rows);
 }
 
 function priceTable({ messages, encoders }: BreakEven): Html {
@@ -78,30 +78,30 @@ function priceTable({ messages, encoders }: BreakEven): Html {
     ...[operations, bytes, modelBytes].map((amount) => number(amount).replace(/\.0+$/, "")),
     about,
   ]);
-  return html`${tableOf("prices", "What a message costs", ["Radio", "A message", "Source"], prices)}
-${tableOf("work", "What encoders do for a sample", ["Encoder", "Operations", "Bytes moved", "of these the model", "Sample"], works)}`;
+  return html`${tableSection("prices", "What a message costs", ["Radio", "A message", "Source"], prices)}
+${tableSection("work", "What encoders do for a sample", ["Encoder", "Operations", "Bytes moved", "of these the model", "Sample"], works)}`;
 }
 
-function tableOf(id: string, title: string, head: readonly string[], rows: readonly (readonly string[])[]): Html {
+function tableSection(id: string, title: string, head: readonly string[], rows: readonly (readonly string[])[]): Html {
   return html`<section aria-labelledby="${id}"><h2 id="${id}">${title}</h2>
 <div class="scroll" tabindex="0" role="region" aria-label="${title}"><table>
 <thead><tr>${head.map((cell) => html`<th scope="col">${cell}</th>`)}</tr></thead>
-<tbody>${rows.map(([first, ...cells]) => html`<tr><th scope="row">${first!}</th>${cells.map(cellOf)}</tr>`)}</tbody></table></div></section>`;
+<tbody>${rows.map(([first, ...cells]) => html`<tr><th scope="row">${first!}</th>${cells.map(renderCell)}</tr>`)}</tbody></table></div></section>`;
 }
 
 /** Cells this long are prose, not numbers: left-aligned and wrapped. */
-const WORDS_FROM = 24;
+const MIN_PROSE_LENGTH = 24;
 
-function cellOf(text: string): Html {
-  return text.length < WORDS_FROM ? html`<td>${tight(text)}</td>` : html`<td class="words">${tight(text)}</td>`;
+function renderCell(text: string): Html {
+  return text.length < MIN_PROSE_LENGTH ? html`<td>${keepUnitsTogether(text)}</td>` : html`<td class="words">${keepUnitsTogether(text)}</td>`;
 }
 
-function named({ processor, power, isHypothetical }: Decision, board: string): string {
+function processorLabel({ processor, power, isHypothetical }: DecisionCost, board: string): string {
   return `${processor === "cpu" ? board : processor} (${isHypothetical ? "hypothetical" : power})`;
 }
 
 /** Energy range over all sampling intervals, with an asterisk if the processor is too slow for some. */
-function energiesText({ energyJ }: Decision): string {
+function energiesText({ energyJ }: DecisionCost): string {
   const known = energyJ.filter((one) => one !== null);
   if (known.length === 0) return "too slow";
   const text = rangeText([Math.min(...known), Math.max(...known)]);

@@ -1,44 +1,44 @@
 /** Terminal report of the break-even study: the suppression required for each encoder and radio. */
 import type { BreakEven } from "../../src/experiment/break-even/study.ts";
-import { alignedLines, printable, type TableOptions, terminalOf, widthOf, wrap } from "../text.ts";
-import { findingOf, ownDecisionJ, shareNeeded } from "./finding.ts";
-import { batchNotes, energyText, paceText, processorText, rangeText, shareText } from "./words.ts";
+import { alignedLines, printable, type TableOptions, resolveTerminal, displayWidth, wrap } from "../text.ts";
+import { formatBreakEvenFindings, scenarioDecisionJ, requiredSuppression } from "./finding.ts";
+import { batchNotes, energyText, samplingText, processorText, rangeText, shareText } from "./words.ts";
 
 const GAP = "  ";
 
 /** Renders the report for the scenario's processor, with a final newline. */
 export function renderBreakEven(study: BreakEven, options: TableOptions = {}): string {
-  const { width: wanted, style } = terminalOf(options);
+  const { width: wanted, style } = resolveTerminal(options);
   const width = Math.max(wanted, 60);
   const rows = [
     ["", "Deciding", ...study.messages.map(({ name }) => name)],
     ["a message takes", "", ...study.messages.map(({ energyJ }) => rangeText(energyJ))],
     ...study.encoders.map((encoder) => {
       const { name } = encoder;
-      const decisionJ = ownDecisionJ(encoder, study);
+      const decisionJ = scenarioDecisionJ(encoder, study);
       if (decisionJ === null) return [name, "too slow", ...study.messages.map(() => "–")];
       return [
         name,
         energyText(decisionJ),
-        ...study.messages.map((message) => shareText(shareNeeded(decisionJ, message))),
+        ...study.messages.map((message) => shareText(requiredSuppression(decisionJ, message))),
       ];
     }),
   ];
-  const lead = `Encoding on ${processorText(study)}, ${paceText(study)}. Filtering saves energy if it suppresses at least the share of messages below.`;
+  const lead = `Encoding on ${processorText(study)}, ${samplingText(study)}. Filtering saves energy if it suppresses at least the share of messages below.`;
   return [
     ...wrap(printable(study.scenario), width).map(style.bold),
-    ...findingOf(study).flatMap((sentence) => wrap(sentence, width)),
+    ...formatBreakEvenFindings(study).flatMap((sentence) => wrap(sentence, width)),
     "",
     ...wrap([lead, ...batchNotes(study)].join(" "), width),
     "",
-    ...blocks(rows, width),
+    ...splitIntoBlocks(rows, width),
     "",
   ].join("\n");
 }
 
 /** Columns that do not fit continue in another block below. */
-function blocks(rows: readonly (readonly string[])[], width: number): readonly string[] {
-  const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => widthOf(row[column]!))));
+function splitIntoBlocks(rows: readonly (readonly string[])[], width: number): readonly string[] {
+  const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => displayWidth(row[column]!))));
   const lines: string[] = [];
   for (let from = 1; from < widths.length; ) {
     let to = from + 1;

@@ -8,7 +8,7 @@ export function processorText({ processor, board }: BreakEven): string {
 }
 
 /** Formats the sampling interval and batch size. */
-export function paceText({ everyS, batch }: BreakEven): string {
+export function samplingText({ everyS, batch }: BreakEven): string {
   const each = `a sample every ${duration(everyS[0]!)}`;
   return batch === 1 ? each : `${each}, ${batch} decided at once`;
 }
@@ -32,7 +32,7 @@ const PREFIXES = [
 /** Formats an energy with two significant digits: 0.31 mJ, 62 mJ, 1,100 J. */
 export function energyText(energyJ: number): string {
   const [size, unit] = PREFIXES.find(([one]) => energyJ >= one) ?? PREFIXES.at(-1)!;
-  return `${digits(energyJ / size)} ${unit}`;
+  return `${twoDigits(energyJ / size)} ${unit}`;
 }
 
 /** Formats an energy range, with a shared unit once: 21–60 mJ. */
@@ -52,7 +52,7 @@ export function shareText([least, most]: readonly [number, number]): string {
   return from === to ? `${from} %` : `${from}–${to} %`;
 }
 
-function digits(value: number): string {
+function twoDigits(value: number): string {
   const rounded = Number(value.toPrecision(2));
   return rounded >= 1000 ? count(rounded) : String(rounded);
 }

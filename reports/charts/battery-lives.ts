@@ -1,21 +1,21 @@
 /** How long the batteries of all nodes last, projected from the run. */
 import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
-import { DAYS_A_YEAR, LIFE_TOLD_MAX } from "../../src/verdict/need.ts";
+import { DAYS_PER_YEAR, LIFE_HORIZON_YEARS } from "../../src/verdict/need.ts";
 import type { Chart } from "./chart.ts";
-import { type Line, linesOverTime } from "./lines.ts";
-import { rounded, rowsBy, timeUnitOf } from "./values.ts";
+import { type Line, timeSeriesChart } from "./lines.ts";
+import { roundSignificant, groupRowIndices, chooseTimeUnit } from "./values.ts";
 
 const DAY_S = 86_400;
-const YEAR_S = DAYS_A_YEAR * DAY_S;
+const YEAR_S = DAYS_PER_YEAR * DAY_S;
 /** Longest lifetime plotted. */
-const LIFE_MAX_S = LIFE_TOLD_MAX * YEAR_S;
+const LIFE_MAX_S = LIFE_HORIZON_YEARS * YEAR_S;
 /** Maximum number of steps per line. */
 const STEPS_MAX = 100;
 
 /** Charts the projected fraction of surviving batteries over time; `undefined` if all outlast the plotted range. */
 export function batteryLivesChart(result: RunResult, { nodes }: RunTables): Chart | undefined {
-  const rows = rowsBy(nodes.protocol);
+  const rows = groupRowIndices(nodes.protocol);
   const lives = Object.keys(result.protocols).map((protocol) => {
     const own = (rows.get(protocol) ?? []).filter((row) => nodes.isGateway[row] !== 1);
     const days = own.map((row) => nodes.lifeDays[row]!);
@@ -27,9 +27,9 @@ export function batteryLivesChart(result: RunResult, { nodes }: RunTables): Char
   const ending = lives.flatMap((one) => one.lives).filter((life) => life <= LIFE_MAX_S);
   if (ending.length === 0) return undefined;
   const end = Math.min(LIFE_MAX_S, 1.05 * ending.reduce((a, b) => Math.max(a, b)));
-  const time = end >= 2 * YEAR_S ? { unit: "years", seconds: YEAR_S } : timeUnitOf(end);
-  const lines = lives.map((one) => lineOf(one.protocol, one.lives, end, time.seconds));
-  return linesOverTime(lines, {
+  const time = end >= 2 * YEAR_S ? { unit: "years", seconds: YEAR_S } : chooseTimeUnit(end);
+  const lines = lives.map((one) => survivalLine(one.protocol, one.lives, end, time.seconds));
+  return timeSeriesChart(lines, {
     id: "battery",
     title: "How long batteries last",
     description:
@@ -49,7 +49,7 @@ function byValue(a: number, b: number): number {
   return a === b ? 0 : a - b;
 }
 
-function lineOf(protocol: string, lives: readonly number[], end: number, unitS: number): Line {
+function survivalLine(protocol: string, lives: readonly number[], end: number, unitS: number): Line {
   if (lives.length === 0) return { protocol, t: [], value: [] };
   const every = Math.max(1, Math.ceil(lives.length / STEPS_MAX));
   // Always keep the first step: it is the network lifetime.
@@ -62,6 +62,6 @@ function lineOf(protocol: string, lives: readonly number[], end: number, unitS: 
   return {
     protocol,
     t: [0, ...steps.map(({ at }) => at), end / unitS],
-    value: [1, ...steps.map(({ left }) => rounded(left)), rounded(last)],
+    value: [1, ...steps.map(({ left }) => roundSignificant(left)), roundSignificant(last)],
   };
 }

@@ -1,6 +1,6 @@
 /** What the chart of truth and beliefs holds: lines and events of every node to choose from, column by column. */
 import type { RunTables } from "../../src/experiment/tables/description.ts";
-import { orZero, rounded, rowsBy, type TimeUnit } from "./values.ts";
+import { orZero, roundSignificant, groupRowIndices, type TimeUnit } from "./values.ts";
 
 /** Maximum number of events marked. */
 const EVENTS_MAX = 2_000;
@@ -11,7 +11,7 @@ const TIME_DIGITS = 5;
 const BY_NAME = new Intl.Collator("en", { numeric: true });
 
 /** A protocol's estimate, or the ground truth if `protocol` is omitted. */
-export interface Steps {
+export interface StepLine {
   readonly protocol?: string;
   readonly node: string;
   readonly t: readonly (number | null)[];
@@ -19,53 +19,53 @@ export interface Steps {
 }
 
 /** Events of one node. */
-export interface Spans {
+export interface EventSpans {
   readonly node: string;
   readonly start: readonly (number | null)[];
   readonly end: readonly (number | null)[];
 }
 
 /** Events of one node that one protocol missed. */
-export interface Missed extends Spans {
+export interface MissedEventSpans extends EventSpans {
   readonly protocol: string;
 }
 
-export interface BeliefData {
+export interface EstimateData {
   readonly nodes: readonly string[];
-  readonly truth: readonly Steps[];
-  readonly beliefs: readonly Steps[];
-  readonly events: readonly Spans[];
-  readonly missed: readonly Missed[];
+  readonly truth: readonly StepLine[];
+  readonly beliefs: readonly StepLine[];
+  readonly events: readonly EventSpans[];
+  readonly missed: readonly MissedEventSpans[];
   /** Whether events were left out. */
   readonly isCut: boolean;
 }
 
 /** Extracts ground truth and estimates from the tables, which are downsampled for long runs. */
-export function beliefData(tables: RunTables, durationS: number, time: TimeUnit): BeliefData {
+export function buildEstimateData(tables: RunTables, durationS: number, time: TimeUnit): EstimateData {
   const { truth, beliefs } = tables;
-  const believedOf = new Set(beliefs.node);
+  const estimatedNodes = new Set(beliefs.node);
   const steps = (table: RunTables["truth"] | RunTables["beliefs"], rows: readonly number[]) => {
-    const t = [...rows.map((row) => table.atS[row]!), durationS].map((at) => rounded(at / time.seconds, TIME_DIGITS));
-    const value = rows.map((row) => rounded(table.value[row]));
+    const t = [...rows.map((row) => table.atS[row]!), durationS].map((at) => roundSignificant(at / time.seconds, TIME_DIGITS));
+    const value = rows.map((row) => roundSignificant(table.value[row]));
     return { t, value: [...value, value.at(-1) ?? null] };
   };
-  const measured = rowsBy(truth.node);
-  const believed = rowsBy(beliefs.node.map((node, row) => keyOf(beliefs.protocol[row]!, node)));
+  const measured = groupRowIndices(truth.node);
+  const estimated = groupRowIndices(beliefs.node.map((node, row) => protocolNodeKey(beliefs.protocol[row]!, node)));
   return {
     // A sink has no estimate of itself.
-    nodes: [...measured.keys()].filter((node) => believedOf.has(node)).toSorted(BY_NAME.compare),
+    nodes: [...measured.keys()].filter((node) => estimatedNodes.has(node)).toSorted(BY_NAME.compare),
     truth: [...measured].map(([node, rows]) => ({ node, ...steps(truth, rows) })),
-    beliefs: [...believed.values()].map((rows) => ({
+    beliefs: [...estimated.values()].map((rows) => ({
       protocol: beliefs.protocol[rows[0]!]!,
       node: beliefs.node[rows[0]!]!,
       ...steps(beliefs, rows),
     })),
-    ...eventsOf(tables.events, time),
+    ...groupEvents(tables.events, time),
   };
 }
 
-function eventsOf(events: RunTables["events"], time: TimeUnit) {
-  const at = (column: Float64Array) => (row: number) => rounded(column[row]! / time.seconds, TIME_DIGITS);
+function groupEvents(events: RunTables["events"], time: TimeUnit) {
+  const at = (column: Float64Array) => (row: number) => roundSignificant(column[row]! / time.seconds, TIME_DIGITS);
   const spans = (rows: readonly number[]) => ({
     start: rows.map(at(events.startS)),
     end: rows.map(at(events.endS)),
@@ -79,7 +79,7 @@ function eventsOf(events: RunTables["events"], time: TimeUnit) {
   ];
   return {
     events: grouped(once, (row) => events.node[row]!).map((rows) => ({ node: events.node[rows[0]!]!, ...spans(rows) })),
-    missed: grouped(missed, (row) => keyOf(events.protocol[row]!, events.node[row]!)).map((rows) => ({
+    missed: grouped(missed, (row) => protocolNodeKey(events.protocol[row]!, events.node[row]!)).map((rows) => ({
       protocol: events.protocol[rows[0]!]!,
       node: events.node[rows[0]!]!,
       ...spans(rows),
@@ -88,6 +88,6 @@ function eventsOf(events: RunTables["events"], time: TimeUnit) {
   };
 }
 
-function keyOf(protocol: string, node: string): string {
+function protocolNodeKey(protocol: string, node: string): string {
   return JSON.stringify([protocol, node]);
 }

@@ -1,24 +1,24 @@
 /** Inputs of the Vega-Lite specification that plots ground truth against estimates. */
-import type { BeliefData } from "./belief-data.ts";
+import type { EstimateData } from "./belief-data.ts";
 import {
-  CHOSEN,
-  colourOf,
-  dashOf,
+  SELECTED_PROTOCOLS_FILTER,
+  protocolColourEncoding,
+  protocolDashEncoding,
   HOVER,
   HOVER_MARK,
-  type Kinds,
+  type ProtocolStyles,
   protocolLegend,
   protocolsParam,
-  specOf,
-  tips,
+  vegaLiteSpec,
+  tooltipEntries,
 } from "./parts.ts";
 import { INK, SOFT_INK } from "./theme.ts";
-import { rounded, type TimeUnit } from "./values.ts";
+import { roundSignificant, type TimeUnit } from "./values.ts";
 
-export interface BeliefView {
+export interface EstimateView {
   readonly title: string;
-  readonly protocols: Kinds;
-  readonly data: BeliefData;
+  readonly protocols: ProtocolStyles;
+  readonly data: EstimateData;
   /** The initially selected node. */
   readonly node: string;
   readonly time: TimeUnit;
@@ -33,16 +33,16 @@ export interface BeliefView {
   readonly lengths: readonly string[];
 }
 
-const HEIGHT = 300;
+const HEIGHT_PX = 300;
 /** Height of each protocol's row of missed-event markers. */
-const ROW = 10;
-const OF_NODE = { filter: "datum.node === node" } as const;
+const MISSED_ROW_PX = 10;
+const NODE_FILTER = { filter: "datum.node === node" } as const;
 
-export function beliefSpec(view: BeliefView) {
+export function estimateChartSpec(view: EstimateView) {
   const { title, protocols, data, time, unit } = view;
   const names = Object.keys(protocols);
-  const rows = data.missed.length > 0 ? names.length * ROW + 4 : 0;
-  const missed = data.missed.map((one) => ({ ...one, row: names.indexOf(one.protocol) * ROW + ROW / 2 }));
+  const rows = data.missed.length > 0 ? names.length * MISSED_ROW_PX + 4 : 0;
+  const missed = data.missed.map((one) => ({ ...one, row: names.indexOf(one.protocol) * MISSED_ROW_PX + MISSED_ROW_PX / 2 }));
   const x = {
     field: "t",
     type: "quantitative",
@@ -61,43 +61,43 @@ export function beliefSpec(view: BeliefView) {
     scale: { zero: false, range: [{ expr: "height" }, rows] },
     axis: { tickCount: 5, format: ",~r" },
   };
-  const beliefs = { data: { name: "beliefs" }, transform: [OF_NODE, CHOSEN, { flatten: ["t", "value"] }] };
+  const beliefs = { data: { name: "beliefs" }, transform: [NODE_FILTER, SELECTED_PROTOCOLS_FILTER, { flatten: ["t", "value"] }] };
   const legend = protocolLegend(protocols, { symbolType: "stroke", symbolOpacity: 1 });
   const line = { type: "line", interpolate: "step-after", clip: true };
-  return specOf({
+  return vegaLiteSpec({
     title,
-    height: HEIGHT,
-    params: paramsOf(view),
+    height: HEIGHT_PX,
+    params: controlParams(view),
     datasets: { beliefs: [...data.beliefs] },
     layer: [
       {
         data: { values: [...data.events] },
-        transform: [OF_NODE, { flatten: ["start", "end"] }, ...inWindow(view)],
+        transform: [NODE_FILTER, { flatten: ["start", "end"] }, ...clipToWindow(view)],
         mark: { type: "rect", clip: true, color: SOFT_INK, fillOpacity: 0.2 },
         encoding: { x: { ...x, field: "left" }, x2: { field: "right" } },
       },
       {
         data: { values: [...data.truth] },
-        transform: [OF_NODE, { flatten: ["t", "value"] }],
+        transform: [NODE_FILTER, { flatten: ["t", "value"] }],
         mark: { ...line, color: INK, strokeWidth: 4, strokeOpacity: 0.35 },
         encoding: { x, y },
       },
       {
         ...beliefs,
         mark: { ...line, strokeWidth: 1.5 },
-        encoding: { x, y, color: colourOf(protocols, legend), strokeDash: dashOf(protocols) },
+        encoding: { x, y, color: protocolColourEncoding(protocols, legend), strokeDash: protocolDashEncoding(protocols) },
       },
       {
         data: { values: missed },
-        transform: [OF_NODE, CHOSEN, { flatten: ["start", "end"] }, ...inWindow(view)],
+        transform: [NODE_FILTER, SELECTED_PROTOCOLS_FILTER, { flatten: ["start", "end"] }, ...clipToWindow(view)],
         mark: { type: "text", text: "×", fontSize: 15, fontWeight: "bold", clip: true },
         encoding: {
           x: { ...x, field: "left" },
           y: { field: "row", type: "quantitative", scale: null, axis: null },
-          color: colourOf(protocols, legend),
+          color: protocolColourEncoding(protocols, legend),
           tooltip: [
             { field: "protocol", type: "nominal", title: "missed with" },
-            ...tips({ start: `begin, ${time.unit}`, end: `end, ${time.unit}` }, "quantitative"),
+            ...tooltipEntries({ start: `begin, ${time.unit}`, end: `end, ${time.unit}` }, "quantitative"),
           ],
         },
       },
@@ -105,14 +105,14 @@ export function beliefSpec(view: BeliefView) {
         name: HOVER,
         ...beliefs,
         mark: { ...HOVER_MARK, clip: true },
-        encoding: { x, y, color: colourOf(protocols, legend), tooltip: tooltipOf(view) },
+        encoding: { x, y, color: protocolColourEncoding(protocols, legend), tooltip: tooltipFields(view) },
       },
     ],
   });
 }
 
 /** Keeps the spans that overlap the visible window, and clips them to it. */
-function inWindow({ end }: BeliefView) {
+function clipToWindow({ end }: EstimateView) {
   const last = `min(${end}, from + span)`;
   return [
     { filter: `datum.end >= from && datum.start <= ${last}` },
@@ -121,7 +121,7 @@ function inWindow({ end }: BeliefView) {
   ];
 }
 
-function tooltipOf({ time, unit }: BeliefView) {
+function tooltipFields({ time, unit }: EstimateView) {
   return [
     { field: "protocol", type: "nominal", title: "believed with" },
     { field: "value", type: "quantitative", format: ".4~r", title: unit === null ? "value" : `value, ${unit}` },
@@ -129,10 +129,10 @@ function tooltipOf({ time, unit }: BeliefView) {
   ];
 }
 
-function paramsOf({ protocols, data, node, end, from, span, spans, lengths }: BeliefView) {
+function controlParams({ protocols, data, node, end, from, span, spans, lengths }: EstimateView) {
   // One significant digit keeps the slider's value readable.
-  const step = rounded(end / 512, 1) ?? 1;
-  const begin = rounded(Math.floor(from / step) * step) ?? 0;
+  const step = roundSignificant(end / 512, 1) ?? 1;
+  const begin = roundSignificant(Math.floor(from / step) * step) ?? 0;
   return [
     protocolsParam(Object.keys(protocols)),
     { name: "node", value: node, bind: { input: "select", options: [...data.nodes], name: "node " } },

@@ -1,9 +1,9 @@
 /** Stacked-bar charts: bytes on air by layer, energy by hardware state and lost frames by cause. */
 import type { ByLayer, RunResult } from "../../src/experiment/result.ts";
 import type { Chart } from "./chart.ts";
-import { sentences } from "./prose.ts";
-import { stackedBars } from "./stacked-bars.ts";
-import { RANGE } from "./theme.ts";
+import { joinSentences } from "./prose.ts";
+import { stackedBarChart } from "./stacked-bars.ts";
+import { COLOUR_RANGE } from "./theme.ts";
 import { orZero } from "./values.ts";
 
 const LAYERS: readonly (readonly [keyof ByLayer, string])[] = [
@@ -27,15 +27,15 @@ export function bytesChart(result: RunResult): Chart | undefined {
     protocol,
     values: layers.map(([layer]) => orZero(metrics.bytesByLayer[layer])),
   }));
-  return stackedBars(bars, {
+  return stackedBarChart(bars, {
     id: "bytes",
     title: "What the bytes are for",
     partTitle: "layer",
     parts: layers.map(([, name]) => name),
-    range: RANGE.parts,
+    range: COLOUR_RANGE.parts,
     valueTitle: "bytes on air",
     unit: "B",
-    description: sentences(
+    description: joinSentences(
       "What the bytes on the air are for: only the first part of a bar is what nodes have to say.",
       layers.some(([layer]) => layer === "repetitions")
         ? "Repetitions are copies by which sleeping neighbours are reached."

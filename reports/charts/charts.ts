@@ -2,14 +2,14 @@
 import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import type { NamedProtocol } from "../protocols/names.ts";
-import { runAnswerOf } from "../verdict/run.ts";
+import { rankRun } from "../verdict/run.ts";
 import { aliveChart, batteryChart } from "./battery.ts";
-import { beliefChart } from "./belief.ts";
+import { estimateChart } from "./belief.ts";
 import { bytesChart } from "./bytes.ts";
 import type { Chart } from "./chart.ts";
 import { coherenceChart } from "./coherence.ts";
 import { energyChart } from "./energy.ts";
-import { heardChart } from "./heard.ts";
+import { textEventsChart } from "./heard.ts";
 import { latencyChart } from "./latency.ts";
 import { lossesChart } from "./losses.ts";
 import { mapChart } from "./map.ts";
@@ -18,11 +18,11 @@ import { tradeOffChart } from "./trade-off.ts";
 import { trafficChart } from "./traffic.ts";
 
 /** These label protocols with the names in the result and tables. */
-const DETAILS: readonly ((result: RunResult, tables: RunTables) => Chart | undefined)[] = [
+const DETAIL_CHARTS: readonly ((result: RunResult, tables: RunTables) => Chart | undefined)[] = [
   batteryChart,
   energyChart,
-  beliefChart,
-  heardChart,
+  estimateChart,
+  textEventsChart,
   bytesChart,
   latencyChart,
   trafficChart,
@@ -34,12 +34,12 @@ const DETAILS: readonly ((result: RunResult, tables: RunTables) => Chart | undef
 ];
 
 /** Builds a run's charts, the trade-off chart first; charts without data are omitted. */
-export function chartsOf(result: RunResult, tables: RunTables): readonly Chart[] {
+export function buildRunCharts(result: RunResult, tables: RunTables): readonly Chart[] {
   if (Object.keys(result.protocols).length === 0) return [];
-  const answer = runAnswerOf(result);
+  const answer = rankRun(result);
   const named = answer.rows.map(({ named }) => named);
   const readable = withReadableNames(result, tables, named);
-  const details = DETAILS.map((chart) => chart(readable.result, readable.tables));
+  const details = DETAIL_CHARTS.map((chart) => chart(readable.result, readable.tables));
   return [tradeOffChart(answer), ...details].filter((chart) => chart !== undefined);
 }
 

@@ -2,24 +2,24 @@
 import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import type { Chart } from "./chart.ts";
-import { type Line, linesOverTime } from "./lines.ts";
-import { rounded, rowsBy, timeUnitOf } from "./values.ts";
+import { type Line, timeSeriesChart } from "./lines.ts";
+import { roundSignificant, groupRowIndices, chooseTimeUnit } from "./values.ts";
 
 /** Charts the Kuramoto order parameter over time, one line per phase-locking protocol. */
 export function coherenceChart(result: RunResult, { coherence }: RunTables): Chart | undefined {
-  const rows = rowsBy(coherence.protocol);
+  const rows = groupRowIndices(coherence.protocol);
   const protocols = Object.keys(result.protocols);
   const keeping = protocols.filter((protocol) => rows.has(protocol));
   if (keeping.length === 0) return undefined;
-  const time = timeUnitOf(result.durationS);
+  const time = chooseTimeUnit(result.durationS);
   const lines = keeping.map(
     (protocol): Line => ({
       protocol,
       t: rows.get(protocol)!.map((row) => coherence.atS[row]! / time.seconds),
-      value: rows.get(protocol)!.map((row) => rounded(coherence.orderParameter[row])),
+      value: rows.get(protocol)!.map((row) => roundSignificant(coherence.orderParameter[row])),
     }),
   );
-  return linesOverTime(lines, {
+  return timeSeriesChart(lines, {
     id: "coherence",
     title: "Keeping step: order parameter",
     description:

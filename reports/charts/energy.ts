@@ -1,9 +1,9 @@
 /** Where the energy went. */
 import type { EnergyByState, RunResult } from "../../src/experiment/result.ts";
 import type { Chart } from "./chart.ts";
-import { sentences } from "./prose.ts";
-import { stackedBars } from "./stacked-bars.ts";
-import { RANGE } from "./theme.ts";
+import { joinSentences } from "./prose.ts";
+import { stackedBarChart } from "./stacked-bars.ts";
+import { COLOUR_RANGE } from "./theme.ts";
 import { orZero } from "./values.ts";
 
 /** Traffic-dependent states come first; idle listening and peripherals last. */
@@ -25,15 +25,15 @@ export function energyChart(result: RunResult): Chart | undefined {
     values: states.map(([state]) => orZero(metrics.energyByStateJ[state])),
   }));
   if (bars.every(({ values }) => values.every((value) => value === 0))) return undefined;
-  return stackedBars(bars, {
+  return stackedBarChart(bars, {
     id: "energy",
     title: "Where the energy goes",
     partTitle: "state",
     parts: states.map(([, name]) => name),
-    range: RANGE.states,
+    range: COLOUR_RANGE.states,
     valueTitle: "energy of all battery-powered nodes",
     unit: "J",
-    description: sentences(
+    description: joinSentences(
       "Where the batteries' energy goes. The grey part of a bar is listening while nobody sends: what nodes say hardly changes it, how often they listen does.",
       hasParts ? "No protocol changes what sensors and other parts take." : "",
     ),

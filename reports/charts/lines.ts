@@ -1,22 +1,22 @@
 /** Generic time-series chart with one line per protocol. Points are stored as columns and flattened by Vega. */
 import type { Chart } from "./chart.ts";
 import {
-  CHOSEN,
-  colourOf,
-  dashOf,
+  SELECTED_PROTOCOLS_FILTER,
+  protocolColourEncoding,
+  protocolDashEncoding,
   HOVER,
   HOVER_MARK,
-  type Kinds,
+  type ProtocolStyles,
   percentAxis,
   percentOf,
   protocolLegend,
   protocolsParam,
-  shownAs,
+  siFormatTransform,
   siAxis,
-  specOf,
-  tips,
+  vegaLiteSpec,
+  tooltipEntries,
 } from "./parts.ts";
-import { rounded, type TimeUnit } from "./values.ts";
+import { roundSignificant, type TimeUnit } from "./values.ts";
 
 /** The points of one protocol; `null` where the quantity is undefined. */
 export interface Line {
@@ -26,14 +26,14 @@ export interface Line {
   readonly value: readonly (number | null)[];
 }
 
-export interface LinesDescription extends Pick<Chart, "id" | "title" | "description" | "isWide"> {
+export interface TimeSeriesOptions extends Pick<Chart, "id" | "title" | "description" | "isWide"> {
   readonly valueTitle: string;
   /** Unit symbol; empty for counts. */
   readonly unit: string;
   readonly time: Pick<TimeUnit, "seconds"> & { readonly unit: string };
   /** Title of the x axis, if not simulation time. */
   readonly timeTitle?: string;
-  readonly protocols: Kinds;
+  readonly protocols: ProtocolStyles;
   readonly interpolate: "linear" | "step-after";
   /** Range of the y axis. By default it starts at 0. */
   readonly domain?: readonly [number, number];
@@ -43,7 +43,7 @@ export interface LinesDescription extends Pick<Chart, "id" | "title" | "descript
   readonly format?: string;
 }
 
-const HEIGHT = 240;
+const HEIGHT_PX = 240;
 
 /** The tick count adapts to the width. */
 const TIME_AXIS = { grid: false, format: "~r", tickCount: { expr: "max(2, floor(width / 80))" } };
@@ -52,27 +52,27 @@ const TIME_AXIS = { grid: false, format: "~r", tickCount: { expr: "max(2, floor(
 export const LOG_TIME = { type: "log", nice: false } as const;
 
 /** Builds a time-series chart. */
-export function linesOverTime(lines: readonly Line[], about: LinesDescription): Chart {
-  const { id, title, description, isWide, protocols } = about;
+export function timeSeriesChart(lines: readonly Line[], options: TimeSeriesOptions): Chart {
+  const { id, title, description, isWide, protocols } = options;
   const signals = { protocols: Object.keys(protocols) };
-  return { id, title, description, spec: linesSpec(lines, about), signals, ...(isWide && { isWide }) };
+  return { id, title, description, spec: linesSpec(lines, options), signals, ...(isWide && { isWide }) };
 }
 
-function linesSpec(lines: readonly Line[], about: LinesDescription) {
-  const { title, valueTitle, unit, time, protocols, interpolate, domain, format, isTimeLogarithmic } = about;
-  const values = lines.map(({ protocol, t, value }) => ({ protocol, t: t.map((at) => rounded(at)), value }));
+function linesSpec(lines: readonly Line[], options: TimeSeriesOptions) {
+  const { title, valueTitle, unit, time, protocols, interpolate, domain, format, isTimeLogarithmic } = options;
+  const values = lines.map(({ protocol, t, value }) => ({ protocol, t: t.map((at) => roundSignificant(at)), value }));
   const scale = domain === undefined ? {} : { domain: [...domain], nice: false };
   const axis = format === undefined ? siAxis(unit, { tickCount: 5 }) : percentAxis(format);
-  return specOf({
+  return vegaLiteSpec({
     title,
-    height: HEIGHT,
+    height: HEIGHT_PX,
     params: [protocolsParam(Object.keys(protocols))],
     data: { values },
     transform: [
-      CHOSEN,
+      SELECTED_PROTOCOLS_FILTER,
       { flatten: ["t", "value"] },
       format === undefined
-        ? shownAs("value", unit, "shown")
+        ? siFormatTransform("value", unit, "shown")
         : { calculate: percentOf("datum.value", format), as: "shown" },
       { calculate: `format(datum.t, '.4~f') + ' ${time.unit}'`, as: "at" },
     ],
@@ -80,22 +80,22 @@ function linesSpec(lines: readonly Line[], about: LinesDescription) {
       x: {
         field: "t",
         type: "quantitative",
-        title: `${about.timeTitle ?? "time of the run"}, ${time.unit}`,
+        title: `${options.timeTitle ?? "time of the run"}, ${time.unit}`,
         axis: TIME_AXIS,
         ...(isTimeLogarithmic === true ? { scale: LOG_TIME } : {}),
       },
       y: { field: "value", type: "quantitative", title: valueTitle, axis, scale },
-      color: colourOf(protocols, protocolLegend(protocols, { symbolType: "stroke", symbolOpacity: 1 })),
+      color: protocolColourEncoding(protocols, protocolLegend(protocols, { symbolType: "stroke", symbolOpacity: 1 })),
     },
     layer: [
       {
         mark: { type: "line", interpolate, strokeWidth: 1.75, clip: true },
-        encoding: { strokeDash: dashOf(protocols) },
+        encoding: { strokeDash: protocolDashEncoding(protocols) },
       },
       {
         name: HOVER,
         mark: HOVER_MARK,
-        encoding: { tooltip: tips({ protocol: "protocol", at: "time", shown: valueTitle }) },
+        encoding: { tooltip: tooltipEntries({ protocol: "protocol", at: "time", shown: valueTitle }) },
       },
     ],
   });

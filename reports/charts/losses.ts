@@ -3,9 +3,9 @@ import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import { count } from "../number.ts";
 import type { Chart } from "./chart.ts";
-import { sentences } from "./prose.ts";
-import { stackedBars } from "./stacked-bars.ts";
-import { RANGE } from "./theme.ts";
+import { joinSentences } from "./prose.ts";
+import { stackedBarChart } from "./stacked-bars.ts";
+import { COLOUR_RANGE } from "./theme.ts";
 import { orZero } from "./values.ts";
 
 /** Maximum number of bar segments; the rarest causes are combined. */
@@ -31,15 +31,15 @@ export function lossesChart(result: RunResult, { losses }: RunTables): Chart | u
     const others = rest.reduce((sum, cause) => sum + lost(cause), 0);
     return { protocol, values: [...own.map(lost), ...(rest.length > 0 ? [others] : [])] };
   });
-  return stackedBars(bars, {
+  return stackedBarChart(bars, {
     id: "losses",
     title: "Why frames get lost",
     partTitle: "cause",
     parts: [...own.map((cause) => cause.replaceAll("-", " ")), ...(rest.length > 0 ? [OTHERS] : [])],
-    range: RANGE.parts,
+    range: COLOUR_RANGE.parts,
     valueTitle: "frames lost",
     unit: "",
-    description: sentences(
+    description: joinSentences(
       "Frames that did not arrive, by what took them. Many are sent again: a lost frame is not yet a lost message.",
       rest.length > 0 ? `The ${count(rest.length)} rarest causes are drawn together.` : "",
     ),

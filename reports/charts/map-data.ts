@@ -1,7 +1,7 @@
 /** What the map holds: where every node is, who hears whom, and what each protocol made of the nodes. */
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import { ringLayout } from "./layout.ts";
-import { rounded, rowsBy } from "./values.ts";
+import { roundSignificant, groupRowIndices } from "./values.ts";
 
 /** More nodes cannot be distinguished on a map. */
 const NODES_MAX = 2_000;
@@ -9,7 +9,7 @@ const NODES_MAX = 2_000;
 const LINKS_MAX = 1_500;
 
 /** The quantity that nodes are coloured by. */
-export interface Shade {
+export interface ColourMetric {
   readonly column: "batteryLeft" | "lifeDays" | "energyJ";
   readonly title: string;
   /** Set if lifetime is shown in days instead of years. */
@@ -22,7 +22,7 @@ export interface MapData {
   /** Links of the routing tree, as pairs of node indices. */
   readonly routes: readonly (readonly [number, number])[];
   readonly others: readonly (readonly [number, number])[];
-  readonly shade: Shade | undefined;
+  readonly shade: ColourMetric | undefined;
   readonly hasPositions: boolean;
   readonly nodesInAll: number;
   readonly areLinksLeftOut: boolean;
@@ -38,40 +38,40 @@ export interface MapNode {
   readonly isGateway: boolean;
 }
 
-export function mapData({ nodes, links }: RunTables): MapData | undefined {
-  const byProtocol = rowsBy(nodes.protocol);
+export function buildMapData({ nodes, links }: RunTables): MapData | undefined {
+  const byProtocol = groupRowIndices(nodes.protocol);
   const first = [...byProtocol.values()][0];
   if (first === undefined) return undefined;
-  const kept = sampled(first, (row) => nodes.isGateway[row] === 1);
+  const kept = subsampleNodes(first, (row) => nodes.isGateway[row] === 1);
   const hasPositions = kept.every((row) => Number.isFinite(nodes.xM[row]) && Number.isFinite(nodes.yM[row]));
-  const places = hasPositions ? undefined : placesOf(nodes, links, kept);
+  const places = hasPositions ? undefined : ringPositions(nodes, links, kept);
   const mapNodes = kept.map((row): MapNode => {
     const place = places?.get(nodes.node[row]!) ?? { x: nodes.xM[row]!, y: nodes.yM[row]! };
     return {
       node: nodes.node[row]!,
-      x: rounded(place.x) ?? 0,
-      y: rounded(place.y) ?? 0,
-      hops: rounded(nodes.hopsToGateway[row]),
+      x: roundSignificant(place.x) ?? 0,
+      y: roundSignificant(place.y) ?? 0,
+      hops: roundSignificant(nodes.hopsToGateway[row]),
       isGateway: nodes.isGateway[row] === 1,
     };
   });
   const indices = new Map(mapNodes.map(({ node }, index) => [node, index]));
-  const { routes, others } = linksOf(links, indices);
+  const { routes, others } = uniqueLinks(links, indices);
   const areLinksLeftOut = routes.length + others.length > LINKS_MAX;
   return {
     nodes: mapNodes,
     routes,
     others: areLinksLeftOut ? [] : others,
-    shade: shadeOf(nodes),
+    shade: chooseColourMetric(nodes),
     hasPositions,
     nodesInAll: first.length,
     areLinksLeftOut: areLinksLeftOut && others.length > 0,
-    rows: new Map([...byProtocol].map(([protocol, rows]) => [protocol, inOrder(nodes.node, rows, indices)])),
+    rows: new Map([...byProtocol].map(([protocol, rows]) => [protocol, rowsInNodeOrder(nodes.node, rows, indices)])),
   };
 }
 
 /** Keeps all gateways and an evenly spaced sample of the other rows. */
-function sampled(rows: readonly number[], isKept: (row: number) => boolean): readonly number[] {
+function subsampleNodes(rows: readonly number[], isKept: (row: number) => boolean): readonly number[] {
   if (rows.length <= NODES_MAX) return rows;
   const others = rows.filter((row) => !isKept(row));
   const room = Math.max(1, NODES_MAX - (rows.length - others.length));
@@ -79,7 +79,7 @@ function sampled(rows: readonly number[], isKept: (row: number) => boolean): rea
   return rows.filter((row) => isKept(row) || chosen.has(row));
 }
 
-function placesOf(nodes: RunTables["nodes"], links: RunTables["links"], rows: readonly number[]) {
+function ringPositions(nodes: RunTables["nodes"], links: RunTables["links"], rows: readonly number[]) {
   const kept = new Set(rows.map((row) => nodes.node[row]!));
   const routes = links.from.flatMap((from, row) =>
     links.isRoute[row] === 1 && kept.has(from) && kept.has(links.to[row]!) ? [[from, links.to[row]!] as const] : [],
@@ -91,7 +91,7 @@ function placesOf(nodes: RunTables["nodes"], links: RunTables["links"], rows: re
 }
 
 /** Each pair of neighbours once, regardless of direction. */
-function linksOf(links: RunTables["links"], indices: ReadonlyMap<string, number>) {
+function uniqueLinks(links: RunTables["links"], indices: ReadonlyMap<string, number>) {
   const pairs = new Map<number, { readonly ends: readonly [number, number]; isRoute: boolean }>();
   links.from.forEach((from, row) => {
     const a = indices.get(from);
@@ -115,7 +115,7 @@ const VISIBLE_SHARE = 0.02;
 const DAYS_MAX = 100;
 
 /** Remaining charge if it differs visibly, otherwise lifetime, otherwise energy used. */
-function shadeOf(nodes: RunTables["nodes"]): Shade | undefined {
+function chooseColourMetric(nodes: RunTables["nodes"]): ColourMetric | undefined {
   const left = [...nodes.batteryLeft].filter(Number.isFinite);
   const most = left.reduce((a, b) => Math.max(a, b), 0);
   if (left.some((one) => most - one >= VISIBLE_SHARE))
@@ -127,7 +127,7 @@ function shadeOf(nodes: RunTables["nodes"]): Shade | undefined {
   return undefined;
 }
 
-function inOrder(names: readonly string[], rows: readonly number[], indices: ReadonlyMap<string, number>) {
+function rowsInNodeOrder(names: readonly string[], rows: readonly number[], indices: ReadonlyMap<string, number>) {
   const ordered = new Array<number | undefined>(indices.size).fill(undefined);
   for (const row of rows) {
     const index = indices.get(names[row]!);

@@ -1,32 +1,32 @@
 /** Vega-Lite specification of the network map. */
 import type { MapData, MapNode } from "./map-data.ts";
-import { legendOf, listParam, specOf } from "./parts.ts";
-import { INK, RANGE, SOFT_INK } from "./theme.ts";
-import { decades } from "./values.ts";
+import { wrappingLegend, selectParam, vegaLiteSpec } from "./parts.ts";
+import { INK, COLOUR_RANGE, SOFT_INK } from "./theme.ts";
+import { logTicks } from "./values.ts";
 
 /** px. */
 const HEIGHT_MIN = 180;
 const HEIGHT_MAX = 440;
 /** Width from which the height is computed. */
-const WIDTH = 640;
-const MARGIN = 16;
+const NOMINAL_WIDTH_PX = 640;
+const MARGIN_PX = 16;
 /** Maximum number of nodes for which hop counts are shown. */
 const NUMBERED_MAX = 150;
 /** Colours use a log scale if max ÷ min exceeds this. */
-const WIDE_RANGE = 20;
+const LOG_SCALE_RATIO = 20;
 
-export function mapSpec(title: string, data: MapData, shadings: readonly Shading[]) {
-  const box = boxOf(data.nodes);
+export function mapSpec(title: string, data: MapData, shadings: readonly NodeValues[]) {
+  const box = boundingBox(data.nodes);
   const { x, y } = squareAxes(data, box);
   const isMany = data.nodes.length > NUMBERED_MAX;
   const size = isMany ? Math.max(12, 30_000 / data.nodes.length) : 260;
   const nodes = data.nodes.map((node, index) => ({ index, ...node }));
   const protocols = shadings.map(({ protocol }) => protocol);
   const fields = ["node", "x", "y", "hops", "isGateway"];
-  return specOf({
+  return vegaLiteSpec({
     title,
-    height: Math.round(Math.min(HEIGHT_MAX, Math.max(HEIGHT_MIN, (WIDTH * box.height) / Math.max(1e-9, box.width)))),
-    params: [listParam("protocol", "protocol ", protocols)],
+    height: Math.round(Math.min(HEIGHT_MAX, Math.max(HEIGHT_MIN, (NOMINAL_WIDTH_PX * box.height) / Math.max(1e-9, box.width)))),
+    params: [selectParam("protocol", "protocol ", protocols)],
     layer: [
       linkLayer(data, data.others, { strokeWidth: 0.75, strokeOpacity: 0.2 }, x, y),
       linkLayer(data, data.routes, { strokeWidth: 2, strokeOpacity: 0.75 }, x, y),
@@ -48,32 +48,32 @@ export function mapSpec(title: string, data: MapData, shadings: readonly Shading
             scale: { domain: ["node", "gateway"], range: ["circle", "square"] },
             legend: null,
           },
-          ...(data.shade === undefined ? {} : { fill: shadeOf(data, shadings) }),
-          tooltip: tooltipOf(data),
+          ...(data.shade === undefined ? {} : { fill: fillEncoding(data, shadings) }),
+          tooltip: tooltipFields(data),
         },
       },
-      ...(isMany ? [] : [numberLayer(nodes, x, y)]),
+      ...(isMany ? [] : [hopCountLayer(nodes, x, y)]),
     ],
   });
 }
 
 /** Nodes without a value, such as gateways, get the theme's default colour. */
-function shadeOf({ shade }: MapData, shadings: readonly Shading[]) {
+function fillEncoding({ shade }: MapData, shadings: readonly NodeValues[]) {
   const values = shadings.flatMap((one) => one.shade.filter((value) => value !== null));
   const least = Math.min(...values);
   const most = Math.max(...values);
-  const isLog = least > 0 && most > WIDE_RANGE * least;
+  const isLog = least > 0 && most > LOG_SCALE_RATIO * least;
   // Shared by all protocols, so that colours are comparable.
   const domain =
     least < most ? [least, most] : [least - Math.abs(least) / 2 - 1e-9, least + Math.abs(least) / 2 + 1e-9];
-  const range = shade!.column === "energyJ" ? { range: RANGE.ramp, reverse: true } : { range: RANGE.ramp };
+  const range = shade!.column === "energyJ" ? { range: COLOUR_RANGE.ramp, reverse: true } : { range: COLOUR_RANGE.ramp };
   const format = shade!.column === "batteryLeft" ? { format: "~%" } : { format: ",.3~r" };
-  const ticks = isLog ? { values: [...decades([least, most])] } : {};
+  const ticks = isLog ? { values: [...logTicks([least, most])] } : {};
   // No legend if all values are equal.
   const legend =
     least === most
       ? null
-      : legendOf([], { title: shade!.title, gradientLength: 180, columns: undefined, ...format, ...ticks });
+      : wrappingLegend([], { title: shade!.title, gradientLength: 180, columns: undefined, ...format, ...ticks });
   return {
     field: "shade",
     type: "quantitative",
@@ -82,7 +82,7 @@ function shadeOf({ shade }: MapData, shadings: readonly Shading[]) {
   };
 }
 
-function tooltipOf({ shade }: MapData) {
+function tooltipFields({ shade }: MapData) {
   return [
     { field: "node", type: "nominal", title: "node" },
     { field: "hops", type: "quantitative", title: "hops to gateway" },
@@ -119,7 +119,7 @@ function linkLayer(
   };
 }
 
-function numberLayer(nodes: readonly MapNode[], x: object, y: object) {
+function hopCountLayer(nodes: readonly MapNode[], x: object, y: object) {
   return {
     data: { values: nodes.filter(({ hops, isGateway }) => hops !== null && !isGateway) },
     mark: { type: "text", fontSize: 10, fontWeight: "bold", color: "#16181d", tooltip: null },
@@ -134,7 +134,7 @@ interface Box {
   readonly height: number;
 }
 
-function boxOf(nodes: readonly MapNode[]): Box {
+function boundingBox(nodes: readonly MapNode[]): Box {
   const range = (values: readonly number[]) => {
     const least = values.reduce((a, b) => Math.min(a, b));
     const most = values.reduce((a, b) => Math.max(a, b));
@@ -148,7 +148,7 @@ function boxOf(nodes: readonly MapNode[]): Box {
 
 /** Axes with equal scale at any chart width. */
 function squareAxes({ hasPositions }: MapData, { centreX, centreY, width, height }: Box) {
-  const perPx = `max(${width} / max(1, width - ${2 * MARGIN}), ${height} / max(1, height - ${2 * MARGIN}))`;
+  const perPx = `max(${width} / max(1, width - ${2 * MARGIN_PX}), ${height} / max(1, height - ${2 * MARGIN_PX}))`;
   const scale = (centre: number, length: string) => ({
     zero: false,
     nice: false,
@@ -170,7 +170,7 @@ function squareAxes({ hasPositions }: MapData, { centreX, centreY, width, height
 }
 
 /** One protocol's per-node results, as columns; `index` refers to the map's nodes. */
-export interface Shading {
+export interface NodeValues {
   readonly protocol: string;
   readonly index: readonly number[];
   readonly shade: readonly (number | null)[];

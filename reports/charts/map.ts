@@ -1,26 +1,26 @@
 /** Network map: node positions, links, hop counts and battery state. */
 import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
-import { DAYS_A_YEAR, LIFE_TOLD_MAX } from "../../src/verdict/need.ts";
+import { DAYS_PER_YEAR, LIFE_HORIZON_YEARS } from "../../src/verdict/need.ts";
 import { count } from "../number.ts";
 import type { Chart } from "./chart.ts";
-import { type MapData, mapData } from "./map-data.ts";
-import { mapSpec, type Shading } from "./map-spec.ts";
-import { sentences } from "./prose.ts";
-import { orZero, rounded } from "./values.ts";
+import { type MapData, buildMapData } from "./map-data.ts";
+import { mapSpec, type NodeValues } from "./map-spec.ts";
+import { joinSentences } from "./prose.ts";
+import { orZero, roundSignificant } from "./values.ts";
 
 /** Builds the network map, which shows one protocol at a time. */
 export function mapChart(result: RunResult, tables: RunTables): Chart | undefined {
-  const data = mapData(tables);
+  const data = buildMapData(tables);
   if (data === undefined || data.nodes.length < 2) return undefined;
   const protocols = Object.keys(result.protocols).filter((protocol) => data.rows.has(protocol));
   if (protocols.length === 0) return undefined;
   const title = "Network map";
-  const shadings = protocols.map((protocol) => shadingOf(tables.nodes, data, protocol));
+  const shadings = protocols.map((protocol) => collectNodeValues(tables.nodes, data, protocol));
   return {
     id: "map",
     title,
-    description: sentences(
+    description: joinSentences(
       hasRoutes(data)
         ? "Who passes on whose messages: thick lines are routes to the gateway (the square), numbers count the hops."
         : "Who hears whom. There is no gateway to route to.",
@@ -31,7 +31,7 @@ export function mapChart(result: RunResult, tables: RunTables): Chart | undefine
         ? "Nodes without a colour are mains-powered, like the gateway."
         : "",
       data.hasPositions ? "" : "Without positions, nodes stand on rings by their hops.",
-      lostSentence(data),
+      describeUnroutedNodes(data),
       data.nodes.length < data.nodesInAll
         ? `Of ${count(data.nodesInAll)} nodes, ${count(data.nodes.length)} are drawn, evenly chosen in their order.`
         : "",
@@ -43,15 +43,15 @@ export function mapChart(result: RunResult, tables: RunTables): Chart | undefine
   };
 }
 
-function shadingOf(nodes: RunTables["nodes"], { rows, shade }: MapData, protocol: string): Shading {
+function collectNodeValues(nodes: RunTables["nodes"], { rows, shade }: MapData, protocol: string): NodeValues {
   const own = rows.get(protocol)!;
   const index = own.flatMap((row, i) => (row === undefined ? [] : [i]));
-  const of = (value: (row: number) => number) => index.map((i) => rounded(value(own[i]!)));
+  const of = (value: (row: number) => number) => index.map((i) => roundSignificant(value(own[i]!)));
   const awake = [nodes.cpuJ, nodes.transmitJ, nodes.receiveJ, nodes.idleListeningJ, nodes.partsJ];
   const energyJ = (row: number) => awake.reduce((sum, column) => sum + orZero(column[row]), nodes.sleepJ[row]!);
   const column = shade?.column;
-  const unitDays = shade?.unitDays ?? DAYS_A_YEAR;
-  const life = (row: number) => Math.min(nodes.lifeDays[row]!, LIFE_TOLD_MAX * DAYS_A_YEAR) / unitDays;
+  const unitDays = shade?.unitDays ?? DAYS_PER_YEAR;
+  const life = (row: number) => Math.min(nodes.lifeDays[row]!, LIFE_HORIZON_YEARS * DAYS_PER_YEAR) / unitDays;
   const value =
     column === "lifeDays" ? life : column === "batteryLeft" ? (row: number) => nodes[column][row]! : energyJ;
   return {
@@ -73,7 +73,7 @@ function hasNodesOnMains({ isGateway, batteryLeft }: RunTables["nodes"]): boolea
   return batteryLeft.some((left, row) => Number.isNaN(left) && isGateway[row] !== 1);
 }
 
-function lostSentence(data: MapData): string {
+function describeUnroutedNodes(data: MapData): string {
   const lost = hasRoutes(data) ? data.nodes.filter(({ hops }) => hops === null).length : 0;
   return lost === 0 ? "" : `${count(lost)} ${lost === 1 ? "node has" : "nodes have"} no route.`;
 }

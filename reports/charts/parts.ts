@@ -2,12 +2,12 @@
 import type { TopLevelSpec } from "vega-lite";
 import { kindColour } from "../protocols/names.ts";
 import { DASHES, PALETTES } from "./palette.ts";
-import { RANGE } from "./theme.ts";
+import { COLOUR_RANGE } from "./theme.ts";
 
 export const SCHEMA = "https://vega.github.io/schema/vega-lite/v6.json";
 
 /** Keeps the protocols listed in the `protocols` signal. */
-export const CHOSEN = { filter: "indexof(protocols, datum.protocol) >= 0" } as const;
+export const SELECTED_PROTOCOLS_FILTER = { filter: "indexof(protocols, datum.protocol) >= 0" } as const;
 
 /** Declares the `protocols` signal, initially with all protocols. */
 export function protocolsParam(protocols: readonly string[]) {
@@ -15,34 +15,34 @@ export function protocolsParam(protocols: readonly string[]) {
 }
 
 /** Maximum width of a legend character. */
-const CHARACTER = 6.8;
+const CHARACTER_PX = 6.8;
 /** Width of a legend symbol plus the spacing between entries. */
-const SYMBOL = 34;
+const SYMBOL_PX = 34;
 /** Maximum width of a y axis. */
-const AXIS = 60;
+const AXIS_PX = 60;
 
 /**
  * Creates a legend with as many columns as fit. It uses the `room` signal (width including axes), because `width` is known only after
  * legends are laid out.
  */
-export function legendOf(entries: readonly string[], more: object = {}) {
+export function wrappingLegend(entries: readonly string[], more: object = {}) {
   const longest = Math.max(1, ...entries.map((entry) => [...entry].length));
-  const room = Math.min(longest * CHARACTER, 320) + SYMBOL;
-  return { title: null, columns: { expr: `max(1, floor((room - ${AXIS}) / ${Math.ceil(room)}))` }, ...more };
+  const room = Math.min(longest * CHARACTER_PX, 320) + SYMBOL_PX;
+  return { title: null, columns: { expr: `max(1, floor((room - ${AXIS_PX}) / ${Math.ceil(room)}))` }, ...more };
 }
 
 /** Creates a legend of the currently visible protocols. */
-export function protocolLegend(protocols: Kinds, more: object = {}) {
-  return legendOf(Object.keys(protocols), { values: { expr: "protocols" }, ...more });
+export function protocolLegend(protocols: ProtocolStyles, more: object = {}) {
+  return wrappingLegend(Object.keys(protocols), { values: { expr: "protocols" }, ...more });
 }
 
 /** Each protocol's kind and, if the page assigned one, its colour index. */
-export interface Kinds {
+export interface ProtocolStyles {
   readonly [name: string]: { readonly kind: string; readonly colour?: number };
 }
 
 /** Returns the colour encoding of protocols, consistent across charts. */
-export function colourOf(protocols: Kinds, legend: object | null = protocolLegend(protocols)) {
+export function protocolColourEncoding(protocols: ProtocolStyles, legend: object | null = protocolLegend(protocols)) {
   const range = Object.values(protocols).map(({ kind, colour }) => ({
     expr: `protocolColours[${colour ?? kindColour(kind)}]`,
   }));
@@ -50,7 +50,7 @@ export function colourOf(protocols: Kinds, legend: object | null = protocolLegen
 }
 
 /** Returns the dash encoding that distinguishes protocols of the same hue. */
-export function dashOf(protocols: Kinds) {
+export function protocolDashEncoding(protocols: ProtocolStyles) {
   const colours = Object.values(protocols).map(({ kind }) => kindColour(kind));
   const range = colours.map((colour, i) => {
     const before = colours.slice(0, i).filter((one) => one === colour).length;
@@ -93,17 +93,17 @@ export function siAxis(unit: string, more: object = {}) {
 }
 
 /** Creates a transform that formats a field for a tooltip: 159.6 J. */
-export function shownAs(field: string, unit: string, as: string) {
+export function siFormatTransform(field: string, unit: string, as: string) {
   return { calculate: si(`datum.${field}`, ".4", unit), as };
 }
 
 /** Creates tooltip entries from titles by field. */
-export function tips(titles: { readonly [field: string]: string }, type: "nominal" | "quantitative" = "nominal") {
+export function tooltipEntries(titles: { readonly [field: string]: string }, type: "nominal" | "quantitative" = "nominal") {
   return Object.entries(titles).map(([field, title]) => ({ field, type, title }));
 }
 
 /** Declares a signal bound to a drop-down list, initially its first option. */
-export function listParam(name: string, label: string, options: readonly string[]) {
+export function selectParam(name: string, label: string, options: readonly string[]) {
   return { name, value: options[0]!, bind: { input: "select", options: [...options], name: label } };
 }
 
@@ -114,7 +114,7 @@ export const HOVER = "hover";
 export const HOVER_MARK = { type: "point", filled: true, fillOpacity: 0, strokeOpacity: 0, size: 250 } as const;
 
 /** Adds the schema and container sizing to a specification. */
-export function specOf(spec: object): TopLevelSpec {
+export function vegaLiteSpec(spec: object): TopLevelSpec {
   return {
     $schema: SCHEMA,
     width: "container",
@@ -127,6 +127,6 @@ export function specOf(spec: object): TopLevelSpec {
 export const KIND_COLOUR = {
   field: "colour",
   type: "nominal",
-  scale: { domain: PALETTES.light.protocols.map((_, i) => String(i)), range: RANGE.protocols },
+  scale: { domain: PALETTES.light.protocols.map((_, i) => String(i)), range: COLOUR_RANGE.protocols },
   legend: null,
 } as const;

@@ -4,19 +4,19 @@ import type { RunTables } from "../../src/experiment/tables/description.ts";
 import { count } from "../number.ts";
 import type { Chart } from "./chart.ts";
 import { LOG_TIME } from "./lines.ts";
-import { legendOf, listParam, specOf } from "./parts.ts";
-import { sentences } from "./prose.ts";
-import { RANGE } from "./theme.ts";
-import { orZero, rounded, rowsBy, timeUnitOf } from "./values.ts";
+import { wrappingLegend, selectParam, vegaLiteSpec } from "./parts.ts";
+import { joinSentences } from "./prose.ts";
+import { COLOUR_RANGE } from "./theme.ts";
+import { orZero, roundSignificant, groupRowIndices, chooseTimeUnit } from "./values.ts";
 
 const COLUMNS_MAX = 100;
-const ROW = 9;
+const ROW_PX = 9;
 const HEIGHT_MIN = 120;
 /** Smaller errors count as locked and share one colour. */
-const WELL_MS = 0.1;
+const MIN_PHASE_ERROR_MS = 0.1;
 
 /** One protocol's heat map, as columns. */
-interface Cells {
+interface HeatMapCells {
   readonly protocol: string;
   readonly node: readonly string[];
   readonly from: readonly number[];
@@ -27,31 +27,31 @@ interface Cells {
 
 /** Charts phase error by node and time, for one protocol at a time. */
 export function phasesChart(result: RunResult, { phases }: RunTables): Chart | undefined {
-  const rows = rowsBy(phases.protocol);
+  const rows = groupRowIndices(phases.protocol);
   const protocols = Object.keys(result.protocols).filter((protocol) => rows.has(protocol));
   if (protocols.length === 0) return undefined;
-  const time = timeUnitOf(result.durationS);
-  const maps = protocols.map((protocol) => cellsOf(phases, protocol, rows.get(protocol)!, time.seconds));
-  const most = Math.max(2 * WELL_MS, ...maps.flatMap(({ off }) => off.map(orZero)));
+  const time = chooseTimeUnit(result.durationS);
+  const maps = protocols.map((protocol) => buildCells(phases, protocol, rows.get(protocol)!, time.seconds));
+  const most = Math.max(2 * MIN_PHASE_ERROR_MS, ...maps.flatMap(({ off }) => off.map(orZero)));
   const title = "Keeping step: coherence map";
   const nodes = [...new Set(maps[0]!.node)];
   return {
     id: "phases",
     title,
-    description: sentences(
+    description: joinSentences(
       "Phase error over time, one row per node. Blue is phase-locked; rows that stay orange never lock.",
       maps.some(({ off }) => off.includes(null)) ? "Grey: the node is not up." : "",
       nodes.length < result.nodes ? `${count(nodes.length)} of ${count(result.nodes)} nodes are drawn.` : "",
     ),
-    spec: specOf({
+    spec: vegaLiteSpec({
       title,
-      height: Math.max(HEIGHT_MIN, ROW * nodes.length),
-      params: [listParam("protocol", "protocol ", protocols)],
+      height: Math.max(HEIGHT_MIN, ROW_PX * nodes.length),
+      params: [selectParam("protocol", "protocol ", protocols)],
       data: { values: maps },
       transform: [
         { filter: "datum.protocol === protocol" },
         { flatten: ["node", "from", "to", "off"] },
-        { calculate: `datum.off === null ? null : max(${WELL_MS}, datum.off)`, as: "shade" },
+        { calculate: `datum.off === null ? null : max(${MIN_PHASE_ERROR_MS}, datum.off)`, as: "shade" },
         { calculate: `format(datum.to, '.4~f') + ' ${time.unit}'`, as: "at" },
       ],
       mark: { type: "rect", invalid: "show" },
@@ -70,13 +70,13 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
           type: "quantitative",
           scale: {
             type: "log",
-            domain: [WELL_MS, most],
+            domain: [MIN_PHASE_ERROR_MS, most],
             nice: false,
             reverse: true,
             interpolate: "lab",
-            range: RANGE.ramp,
+            range: COLOUR_RANGE.ramp,
           },
-          legend: legendOf([], { title: "off by, ms", gradientLength: 180, columns: undefined, format: ".3~r" }),
+          legend: wrappingLegend([], { title: "off by, ms", gradientLength: 180, columns: undefined, format: ".3~r" }),
         },
         tooltip: [
           { field: "node", type: "nominal", title: "node" },
@@ -91,23 +91,23 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
 }
 
 /** Each cell extends back to the previous retained instant. */
-function cellsOf(phases: RunTables["phases"], protocol: string, rows: readonly number[], unitS: number): Cells {
+function buildCells(phases: RunTables["phases"], protocol: string, rows: readonly number[], unitS: number): HeatMapCells {
   const instants = [...new Set(rows.map((row) => phases.atS[row]!))];
-  const kept = spreadOut(instants);
+  const kept = thinLogarithmically(instants);
   const before = new Map(kept.map((atS, i) => [atS, kept[i - 1] ?? atS / 2]));
   const drawn = rows.filter((row) => before.has(phases.atS[row]!));
-  const at = (seconds: number) => rounded(seconds / unitS) ?? 0;
+  const at = (seconds: number) => roundSignificant(seconds / unitS) ?? 0;
   return {
     protocol,
     node: drawn.map((row) => phases.node[row]!),
     from: drawn.map((row) => at(before.get(phases.atS[row]!)!)),
     to: drawn.map((row) => at(phases.atS[row]!)),
-    off: drawn.map((row) => rounded(Math.abs(phases.aheadS[row]!) * 1000, 3)),
+    off: drawn.map((row) => roundSignificant(Math.abs(phases.aheadS[row]!) * 1000, 3)),
   };
 }
 
 /** Keeps the last instant of each column; columns have equal width in log time. */
-function spreadOut(instants: readonly number[]): readonly number[] {
+function thinLogarithmically(instants: readonly number[]): readonly number[] {
   const [first, last] = [instants[0]!, instants.at(-1)!];
   const columnOf = (atS: number) =>
     Math.floor((COLUMNS_MAX * Math.log(atS / first)) / Math.log((last * 1.001) / first));

@@ -11,7 +11,7 @@ const PREFIXES = [
 ] as const;
 
 /** Formats a quantity with an SI prefix (159.6 J, 36.2 MB), or as a count if it has no unit (1,095). */
-export function quantity(value: number, unit: string): string {
+export function formatSiQuantity(value: number, unit: string): string {
   if (unit === "") return count(value);
   const size = Math.abs(value);
   // No millibytes.
@@ -22,6 +22,6 @@ export function quantity(value: number, unit: string): string {
 }
 
 /** Joins sentences with spaces, skipping empty ones. */
-export function sentences(...parts: readonly string[]): string {
+export function joinSentences(...parts: readonly string[]): string {
   return parts.filter((part) => part !== "").join(" ");
 }

@@ -1,6 +1,6 @@
 /** Bar chart with one row per protocol: its cost as a bar, with its missed events alongside. */
 import type { TopLevelSpec } from "vega-lite";
-import { KIND_COLOUR, specOf } from "./parts.ts";
+import { KIND_COLOUR, vegaLiteSpec } from "./parts.ts";
 import { INK } from "./theme.ts";
 
 /** One row; costs are in the axis unit. */
@@ -21,7 +21,7 @@ export interface ProtocolRow {
   readonly isFit: boolean;
 }
 
-export interface RowsDrawing {
+export interface ProtocolBarsOptions {
   readonly title: object | string;
   /** In display order, with any extra fields that the parameters filter on. */
   readonly rows: readonly ProtocolRow[];
@@ -33,20 +33,20 @@ export interface RowsDrawing {
 }
 
 /** Row pitch, including the gap and a name above the bar. */
-const ROW = 38;
-const BAR = 15;
-const CHARACTER = 7.8;
-const CHARACTER_USUAL = 6.9;
+const ROW_PX = 38;
+const BAR_PX = 15;
+const MAX_CHARACTER_PX = 7.8;
+const MEAN_CHARACTER_PX = 6.9;
 /** In narrower charts, names go above the bars. */
-const NARROW = 560;
+const NARROW_PX = 560;
 /** Axis length relative to the longest bar, leaving room for its label. */
 const HEADROOM = 1.3;
 
-export function rowsSpec({ title, rows, costTitle, params, transform, tooltip }: RowsDrawing): TopLevelSpec {
-  const longest = (texts: readonly string[]) => Math.max(0, ...texts.map((text) => [...text].length)) * CHARACTER + 16;
+export function protocolBarsSpec({ title, rows, costTitle, params, transform, tooltip }: ProtocolBarsOptions): TopLevelSpec {
+  const longest = (texts: readonly string[]) => Math.max(0, ...texts.map((text) => [...text].length)) * MAX_CHARACTER_PX + 16;
   const names = longest(rows.map(({ protocol }) => protocol));
   const missed = longest(rows.map(({ shownMissed }) => shownMissed));
-  const isNarrow = `room < ${NARROW}`;
+  const isNarrow = `room < ${NARROW_PX}`;
   const top = HEADROOM * Math.max(0, ...rows.map(({ high }) => high)) || 1;
   const x = {
     type: "quantitative",
@@ -62,16 +62,16 @@ export function rowsSpec({ title, rows, costTitle, params, transform, tooltip }:
   const beside = { expr: `${isNarrow} ? -9 : 0` };
   const text = { type: "text", baseline: "middle", fontSize: 12 };
   const opacity = { expr: "datum.isFit ? 1 : 0.35" };
-  return specOf({
+  return vegaLiteSpec({
     title,
-    height: { step: ROW },
+    height: { step: ROW_PX },
     params,
     data: { values: rows.map((row, place) => ({ ...row, place })) },
     transform,
     encoding: { y: { field: "place", type: "ordinal", axis: null } },
     layer: [
       {
-        mark: { type: "bar", height: BAR, yOffset: below, y2Offset: below, opacity },
+        mark: { type: "bar", height: BAR_PX, yOffset: below, y2Offset: below, opacity },
         encoding: { x: { field: "cost", ...x }, color: KIND_COLOUR, tooltip },
       },
       {
@@ -92,7 +92,7 @@ export function rowsSpec({ title, rows, costTitle, params, transform, tooltip }:
           color: INK,
           // On phones, the name shares its line with the missed-events text.
           limit: {
-            expr: `${isNarrow} ? max(60, width - 12 - ${CHARACTER_USUAL} * length(datum.shownMissed)) : 0`,
+            expr: `${isNarrow} ? max(60, width - 12 - ${MEAN_CHARACTER_PX} * length(datum.shownMissed)) : 0`,
           },
           fontWeight: "normal",
         },

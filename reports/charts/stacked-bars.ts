@@ -2,10 +2,10 @@
 import { sumOf } from "../../src/experiment/statistics/averages.ts";
 import { printable } from "../text.ts";
 import type { Chart } from "./chart.ts";
-import { CHOSEN, legendOf, protocolsParam, shownAs, siAxis, specOf, tips } from "./parts.ts";
-import { quantity } from "./prose.ts";
+import { SELECTED_PROTOCOLS_FILTER, wrappingLegend, protocolsParam, siFormatTransform, siAxis, vegaLiteSpec, tooltipEntries } from "./parts.ts";
+import { formatSiQuantity } from "./prose.ts";
 import { INK } from "./theme.ts";
-import { rounded } from "./values.ts";
+import { roundSignificant } from "./values.ts";
 
 /** One protocol's bar, with values in the order of `parts`. */
 export interface Bar {
@@ -13,7 +13,7 @@ export interface Bar {
   readonly values: readonly number[];
 }
 
-export interface BarsDescription extends Pick<Chart, "id" | "title" | "description"> {
+export interface StackedBarsOptions extends Pick<Chart, "id" | "title" | "description"> {
   /** Title of the segments' category, such as "layer". */
   readonly partTitle: string;
   readonly parts: readonly string[];
@@ -24,21 +24,21 @@ export interface BarsDescription extends Pick<Chart, "id" | "title" | "descripti
   readonly unit: string;
 }
 
-const STEP = 44;
+const ROW_PX = 44;
 
 /** Builds a stacked-bar chart. */
-export function stackedBars(bars: readonly Bar[], about: BarsDescription): Chart {
-  const { id, title, description } = about;
+export function stackedBarChart(bars: readonly Bar[], options: StackedBarsOptions): Chart {
+  const { id, title, description } = options;
   return {
     id,
     title,
     description,
-    spec: barsSpec(bars, about),
+    spec: barsSpec(bars, options),
     signals: { protocols: bars.map(({ protocol }) => protocol) },
   };
 }
 
-function barsSpec(bars: readonly Bar[], { title, parts, partTitle, range, valueTitle, unit }: BarsDescription) {
+function barsSpec(bars: readonly Bar[], { title, parts, partTitle, range, valueTitle, unit }: StackedBarsOptions) {
   const y = {
     field: "protocol",
     type: "nominal",
@@ -47,34 +47,34 @@ function barsSpec(bars: readonly Bar[], { title, parts, partTitle, range, valueT
     scale: { paddingInner: 0.6, paddingOuter: 0.3 },
   };
   const values = bars.flatMap(({ protocol, values }) =>
-    values.map((value, i) => ({ protocol, part: parts[i]!, order: i, value: rounded(value) ?? 0 })),
+    values.map((value, i) => ({ protocol, part: parts[i]!, order: i, value: roundSignificant(value) ?? 0 })),
   );
   const names = bars.map(({ protocol, values }) => ({
     protocol,
     name: printable(protocol),
-    total: quantity(sumOf(values), unit),
+    total: formatSiQuantity(sumOf(values), unit),
   }));
   const aboveBar = { type: "text", color: INK, baseline: "bottom", dy: -11, fontSize: 11 };
-  return specOf({
+  return vegaLiteSpec({
     title,
-    height: { step: STEP },
+    height: { step: ROW_PX },
     params: [protocolsParam(bars.map(({ protocol }) => protocol))],
     encoding: { y },
     layer: [
       {
         data: { values },
-        transform: [CHOSEN, shownAs("value", unit, "shown")],
+        transform: [SELECTED_PROTOCOLS_FILTER, siFormatTransform("value", unit, "shown")],
         mark: { type: "bar" },
         encoding: {
           x: { field: "value", type: "quantitative", stack: "zero", title: valueTitle, axis: siAxis(unit) },
-          color: { field: "part", type: "nominal", scale: { domain: [...parts], range }, legend: legendOf(parts) },
+          color: { field: "part", type: "nominal", scale: { domain: [...parts], range }, legend: wrappingLegend(parts) },
           order: { field: "order", type: "quantitative" },
-          tooltip: tips({ protocol: "protocol", part: partTitle, shown: valueTitle }),
+          tooltip: tooltipEntries({ protocol: "protocol", part: partTitle, shown: valueTitle }),
         },
       },
       {
         data: { values: names },
-        transform: [CHOSEN],
+        transform: [SELECTED_PROTOCOLS_FILTER],
         layer: [
           {
             mark: { ...aboveBar, align: "left", limit: { expr: "max(60, width - 80)" } },

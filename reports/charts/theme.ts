@@ -7,14 +7,14 @@ import { PALETTES } from "./palette.ts";
 const FONT = "DejaVu Sans, system-ui, sans-serif";
 
 /** Names of a theme's colour ranges, for `scale.range`. */
-export const RANGE = { protocols: "category", states: "states", parts: "parts", ramp: "ramp" } as const;
+export const COLOUR_RANGE = { protocols: "category", states: "states", parts: "parts", ramp: "ramp" } as const;
 
 /** Signals for `mark.color`: foreground (text, ground truth) and muted. */
 export const INK = { expr: "ink" } as const;
 export const SOFT_INK = { expr: "softInk" } as const;
 
 /** Returns a theme's colour signals, such as {@link INK}. Vega-Lite has no place for them, so they are added after compilation. */
-export function coloursOf(theme: Theme) {
+export function themeColourSignals(theme: Theme) {
   const { ink, softInk, protocols } = PALETTES[theme];
   return [
     { name: "protocolColours", value: [...protocols] },
@@ -24,7 +24,7 @@ export function coloursOf(theme: Theme) {
 }
 
 /** Returns a theme's Vega-Lite configuration. */
-export function configOf(theme: Theme): Config {
+export function themeConfig(theme: Theme): Config {
   const { background, ink, softInk, grid, protocols, states, parts, ramp } = PALETTES[theme];
   const text = {
     labelColor: ink,

@@ -1,19 +1,19 @@
 /** A run's main chart: each protocol's cost against its missed events. */
-import { LIFE_TOLD_MAX } from "../../src/verdict/need.ts";
-import { answeredWords, capital, longerWords, missedShortly, shelfLifeWords } from "../protocols/words.ts";
-import type { RunAnswer } from "../verdict/run.ts";
+import { LIFE_HORIZON_YEARS } from "../../src/verdict/need.ts";
+import { formatAnswered, capital, barsNote, missedLabel, shelfLifeNote } from "../protocols/words.ts";
+import type { RunRanking } from "../verdict/run.ts";
 import type { Chart } from "./chart.ts";
-import { sentences } from "./prose.ts";
-import { rowsSpec } from "./protocol-rows.ts";
-import { rounded } from "./values.ts";
+import { joinSentences } from "./prose.ts";
+import { protocolBarsSpec } from "./protocol-rows.ts";
+import { roundSignificant } from "./values.ts";
 
 /** Charts lifetime (bytes if no radio uses energy; tokens/s for language models) with missed alarms, one row per protocol. */
-export function tradeOffChart({ rows: told, unable, gauge }: RunAnswer): Chart | undefined {
+export function tradeOffChart({ rows: summaries, unable, gauge }: RunRanking): Chart | undefined {
   const isLife = gauge.kind === "life";
-  const rows = told.flatMap((summary) => {
+  const rows = summaries.flatMap((summary) => {
     if (summary.cost === undefined) return [];
     const years = summary.cost.median;
-    const cost = rounded((isLife ? Math.min(years, LIFE_TOLD_MAX) : years) * gauge.perBase)!;
+    const cost = roundSignificant((isLife ? Math.min(years, LIFE_HORIZON_YEARS) : years) * gauge.perBase)!;
     return [
       {
         protocol: summary.named.name,
@@ -23,7 +23,7 @@ export function tradeOffChart({ rows: told, unable, gauge }: RunAnswer): Chart |
         high: cost,
         shownCost: gauge.show(years),
         shownMissed:
-          gauge.events === "questions" ? `${answeredWords(summary.missed)} right` : missedShortly(summary.missed),
+          gauge.events === "questions" ? `${formatAnswered(summary.missed)} right` : missedLabel(summary.missed),
         isFit: !unable.has(summary),
       },
     ];
@@ -35,14 +35,14 @@ export function tradeOffChart({ rows: told, unable, gauge }: RunAnswer): Chart |
   return {
     id: "trade-off",
     title,
-    description: sentences(
-      longerWords(gauge),
+    description: joinSentences(
+      barsNote(gauge),
       rows.some(({ isFit }) => !isFit) && !isSpeed
         ? `Pale: too many ${gauge.events} are missed, or too few messages arrive.`
         : "",
-      shelfLifeWords(told),
+      shelfLifeNote(summaries),
     ),
-    spec: rowsSpec({
+    spec: protocolBarsSpec({
       title,
       rows,
       costTitle: gauge.title,

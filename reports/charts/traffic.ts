@@ -2,9 +2,9 @@
 import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import type { Chart } from "./chart.ts";
-import { type Line, linesOverTime } from "./lines.ts";
-import { sentences } from "./prose.ts";
-import { orZero, rounded, rowsBy, type TimeUnit, timeUnitOf } from "./values.ts";
+import { type Line, timeSeriesChart } from "./lines.ts";
+import { joinSentences } from "./prose.ts";
+import { orZero, roundSignificant, groupRowIndices, type TimeUnit, chooseTimeUnit } from "./values.ts";
 
 /** Few enough points to be legible and to average out noise. */
 const POINTS_MAX = 72;
@@ -12,17 +12,17 @@ const POINTS_MAX = 72;
 /** Charts bytes on air per second, one line per protocol. */
 export function trafficChart(result: RunResult, { timeline }: RunTables): Chart | undefined {
   const protocols = Object.keys(result.protocols);
-  const time = timeUnitOf(result.durationS);
-  const rows = rowsBy(timeline.protocol);
-  const lines = protocols.map((protocol) => lineOf(timeline, protocol, rows.get(protocol) ?? [], time));
+  const time = chooseTimeUnit(result.durationS);
+  const rows = groupRowIndices(timeline.protocol);
+  const lines = protocols.map((protocol) => binnedLine(timeline, protocol, rows.get(protocol) ?? [], time));
   if (lines.every(({ value }) => value.every((one) => orZero(one) === 0))) return undefined;
-  const isJoined = [...rows.values()].some(({ length }) => length > POINTS_MAX);
-  return linesOverTime(lines, {
+  const isBinned = [...rows.values()].some(({ length }) => length > POINTS_MAX);
+  return timeSeriesChart(lines, {
     id: "traffic",
     title: "Traffic over time",
-    description: sentences(
+    description: joinSentences(
       "Bytes that all nodes together send each second. Peaks show when many report at once.",
-      isJoined ? `Intervals are joined to at most ${POINTS_MAX} points a line, each their mean.` : "",
+      isBinned ? `Intervals are joined to at most ${POINTS_MAX} points a line, each their mean.` : "",
     ),
     valueTitle: "bytes on air a second",
     unit: "B/s",
@@ -34,7 +34,7 @@ export function trafficChart(result: RunResult, { timeline }: RunTables): Chart 
 }
 
 /** Averages groups of adjacent intervals, each plotted at its midpoint. */
-function lineOf(timeline: RunTables["timeline"], protocol: string, rows: readonly number[], time: TimeUnit): Line {
+function binnedLine(timeline: RunTables["timeline"], protocol: string, rows: readonly number[], time: TimeUnit): Line {
   const size = Math.max(1, Math.ceil(rows.length / POINTS_MAX));
   const t: number[] = [];
   const value: (number | null)[] = [];
@@ -45,7 +45,7 @@ function lineOf(timeline: RunTables["timeline"], protocol: string, rows: readonl
     if (!(endS > startS)) continue;
     const bytes = group.reduce((sum, row) => sum + orZero(timeline.bytesOnAir[row]), 0);
     t.push((startS + endS) / 2 / time.seconds);
-    value.push(rounded(bytes / (endS - startS)));
+    value.push(roundSignificant(bytes / (endS - startS)));
   }
   return { protocol, t, value };
 }

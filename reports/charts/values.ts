@@ -4,7 +4,7 @@
 const DIGITS = 4;
 
 /** Rounds to significant digits; `null` if missing or not finite. */
-export function rounded(value: number | null | undefined, digits = DIGITS): number | null {
+export function roundSignificant(value: number | null | undefined, digits = DIGITS): number | null {
   if (value === null || value === undefined || !Number.isFinite(value)) return null;
   return Number(value.toPrecision(digits)) + 0;
 }
@@ -15,7 +15,7 @@ export function orZero(value: number | null | undefined): number {
 }
 
 /** Groups a column's row indices by value. */
-export function rowsBy(column: readonly string[]): ReadonlyMap<string, readonly number[]> {
+export function groupRowIndices(column: readonly string[]): ReadonlyMap<string, readonly number[]> {
   return Map.groupBy(column.keys(), (row) => column[row]!);
 }
 
@@ -23,7 +23,7 @@ export function rowsBy(column: readonly string[]): ReadonlyMap<string, readonly 
 const DECADES_MAX = 3;
 
 /** Returns log-axis ticks within the range of the (positive) values: powers of ten, plus 2× and 5× for short ranges. */
-export function decades(values: readonly number[]): readonly number[] {
+export function logTicks(values: readonly number[]): readonly number[] {
   const least = values.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
   const most = values.reduce((a, b) => Math.max(a, b), 0);
   if (!(least > 0) || !Number.isFinite(most)) return [];
@@ -48,6 +48,6 @@ const UNITS: readonly TimeUnit[] = [
 ];
 
 /** Returns the largest unit that fits at least three times into the duration. */
-export function timeUnitOf(durationS: number): TimeUnit {
+export function chooseTimeUnit(durationS: number): TimeUnit {
   return UNITS.find(({ seconds }) => durationS >= 3 * seconds) ?? UNITS.at(-1)!;
 }

@@ -2,11 +2,11 @@
 import type { EncodersResult } from "../../src/experiment/meaning/result.ts";
 import type { Chart } from "../charts/chart.ts";
 import { DASHES } from "../charts/palette.ts";
-import { HOVER, HOVER_MARK, legendOf, percentAxis, percentOf, specOf, tips } from "../charts/parts.ts";
-import { RANGE, SOFT_INK } from "../charts/theme.ts";
+import { HOVER, HOVER_MARK, wrappingLegend, percentAxis, percentOf, vegaLiteSpec, tooltipEntries } from "../charts/parts.ts";
+import { COLOUR_RANGE, SOFT_INK } from "../charts/theme.ts";
 
 /** Height of the chart of missed changes against repeats sent, one curve per encoder. */
-const HEIGHT = 380;
+const CHART_HEIGHT_PX = 380;
 
 export function encodersChart({ encoders, mayMiss }: EncodersResult): Chart {
   const names = [...new Set(encoders.map(({ encoder }) => encoder))];
@@ -29,9 +29,9 @@ export function encodersChart({ encoders, mayMiss }: EncodersResult): Chart {
     description: `The nearer a line comes to the lower left corner, the better its encoder tells news from repeats. Guessing stays on the falling diagonal. The vertical line is what may be missed.`,
     isWide: true,
     signals: {},
-    spec: specOf({
+    spec: vegaLiteSpec({
       title,
-      height: HEIGHT,
+      height: CHART_HEIGHT_PX,
       data: { values },
       transform: [
         { calculate: percentOf("datum.missed", ".0%"), as: "shownMissed" },
@@ -56,14 +56,14 @@ export function encodersChart({ encoders, mayMiss }: EncodersResult): Chart {
             color: {
               field: "encoder",
               type: "nominal",
-              scale: { domain: names, range: RANGE.protocols },
-              legend: legendOf(names, { symbolType: "stroke" }),
+              scale: { domain: names, range: COLOUR_RANGE.protocols },
+              legend: wrappingLegend(names, { symbolType: "stroke" }),
             },
             strokeDash: {
               field: "packing",
               type: "nominal",
               scale: { domain: packings, range: packings.map((_, i) => DASHES[i % DASHES.length]) },
-              legend: legendOf(packings, { symbolType: "stroke" }),
+              legend: wrappingLegend(packings, { symbolType: "stroke" }),
             },
           },
         },
@@ -73,9 +73,9 @@ export function encodersChart({ encoders, mayMiss }: EncodersResult): Chart {
           encoding: {
             ...encoding,
             tooltip: [
-              ...tips({ encoder: "encoder", packing: "vector" }),
+              ...tooltipEntries({ encoder: "encoder", packing: "vector" }),
               { field: "threshold", type: "quantitative", title: "θ" },
-              ...tips({ shownMissed: "changes missed", shownSent: "repeats sent" }),
+              ...tooltipEntries({ shownMissed: "changes missed", shownSent: "repeats sent" }),
             ],
           },
         },

@@ -1,15 +1,15 @@
 /** What encoders notice, for terminals. */
 import type { EncodersResult } from "../../src/experiment/meaning/result.ts";
-import { columnLines, type TableOptions, terminalOf } from "../text.ts";
-import { ENCODER_COLUMNS, encodersAnswer, factsOfEncoders, observerColumns, observerSentences } from "./words.ts";
+import { columnLines, type TableOptions, resolveTerminal } from "../text.ts";
+import { ENCODER_COLUMNS, encoderConclusion, describeTextPairs, observerColumns, observerSentences } from "./words.ts";
 
 /** Renders the encoder evaluation for terminals, with a final newline. */
-export function encodersInShort(result: EncodersResult, options?: TableOptions): string {
-  const { style, prose } = terminalOf(options);
-  const { headline, sentences } = encodersAnswer(result);
+export function renderEncoderSummary(result: EncodersResult, options?: TableOptions): string {
+  const { style, prose } = resolveTerminal(options);
+  const { headline, sentences } = encoderConclusion(result);
   const { observers = [] } = result;
   const lines = [
-    ...prose(factsOfEncoders(result).join(" · ")),
+    ...prose(describeTextPairs(result).join(" · ")),
     "",
     ...prose(headline).map(style.bold),
     ...sentences.flatMap(prose),

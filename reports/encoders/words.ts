@@ -8,28 +8,28 @@ import type {
 import type { Interval } from "../../src/experiment/statistics/interval.ts";
 import { count, wholePercent } from "../number.ts";
 import { capital } from "../protocols/words.ts";
-import type { ColumnOf } from "../text.ts";
+import type { TextColumn } from "../text.ts";
 
 /** The protocol authors' threshold for sentence vectors. */
-const PUBLISHED = 0.35;
+const PUBLISHED_THRESHOLD = 0.35;
 
 /** "36–47 %". */
-function boundsWords({ low, high }: Interval): string {
+function formatPercentInterval({ low, high }: Interval): string {
   return `${Math.round(low * 100)}–${wholePercent(high)}`;
 }
 
 /** "0.69 (0.66–0.72)". */
-function correlationWithBounds(value: number, { low, high }: Interval): string {
-  return `${correlationWords(value)} (${correlationWords(low)}–${correlationWords(high)})`;
+function formatCorrelationWithInterval(value: number, { low, high }: Interval): string {
+  return `${formatCorrelation(value)} (${formatCorrelation(low)}–${formatCorrelation(high)})`;
 }
 
 /** "0.69". */
-function correlationWords(value: number): string {
+function formatCorrelation(value: number): string {
   return (Object.is(Math.round(value * 100), -0) ? 0 : value).toFixed(2).replace("-", "−");
 }
 
 /** Summarises the evaluation's text pairs in short phrases. */
-export function factsOfEncoders({ pairs }: EncodersResult): readonly string[] {
+export function describeTextPairs({ pairs }: EncodersResult): readonly string[] {
   return [
     `${count(pairs.count)} pairs of texts`,
     `${count(pairs.different)} differ in meaning`,
@@ -39,23 +39,23 @@ export function factsOfEncoders({ pairs }: EncodersResult): readonly string[] {
 }
 
 /** Returns the headline and its supporting sentences. */
-export function encodersAnswer(result: EncodersResult): { readonly headline: string; readonly sentences: string[] } {
+export function encoderConclusion(result: EncodersResult): { readonly headline: string; readonly sentences: string[] } {
   const { encoders, mayMiss, pairs, alignments } = result;
-  const [best, ...others] = encoders.toSorted(byWorth);
+  const [best, ...others] = encoders.toSorted(byRank);
   const { repeatsSent, repeatsSentInterval, threshold } = best!.wanted;
   const alike = others.filter(({ wanted }) => wanted.repeatsSentInterval.low <= repeatsSentInterval.high);
   const headline =
     threshold < 0
       ? `A node that may miss ${wholePercent(mayMiss)} of the changes in meaning has to send every text: no encoder tells these changes from repeats.`
       : `A node that may miss ${wholePercent(mayMiss)} of the changes in meaning still sends ${wholePercent(repeatsSent)} of the repeats, with ${best!.name} and the threshold θ = ${threshold}.`;
-  const rivals = alike.length === 0 || others.length === 0 ? "" : ` ${alikeWords(alike.length, others.length)}`;
+  const ties = alike.length === 0 || others.length === 0 ? "" : ` ${describeTies(alike.length, others.length)}`;
   return {
     headline,
     sentences: [
-      `Other pairs of this kind may give ${boundsWords(repeatsSentInterval)}.${rivals}`,
+      `Other pairs of this kind may give ${formatPercentInterval(repeatsSentInterval)}.${ties}`,
       ...publishedSentence(encoders.filter(({ packing }) => packing === "float32")),
       ...alignments.map(alignmentSentence),
-      ...(alignments.length === 0 ? [] : [rivalsOfAlignment(pairs.textBytes)]),
+      ...(alignments.length === 0 ? [] : [describeAlignmentAlternatives(pairs.textBytes)]),
       ...(pairs.labelledBy === null
         ? []
         : [
@@ -66,20 +66,20 @@ export function encodersAnswer(result: EncodersResult): { readonly headline: str
 }
 
 /** States how many rows are statistically tied with the best. */
-function alikeWords(alike: number, others: number): string {
+function describeTies(alike: number, others: number): string {
   if (alike === others) return "By these pairs, no encoder and no form of vectors is certainly better than another.";
   return `Of the ${count(others)} other rows of the table, ${count(alike)} may be as good.`;
 }
 
 /** Fewest repeats sent first, then fewest bytes and operations. */
-function byWorth(a: EncoderResult, b: EncoderResult): number {
+function byRank(a: EncoderResult, b: EncoderResult): number {
   const repeats = ({ wanted }: EncoderResult) => Math.round(wanted.repeatsSent * 100);
   return repeats(a) - repeats(b) || a.bytes - b.bytes || a.operations - b.operations;
 }
 
 function publishedSentence(encoders: readonly EncoderResult[]): readonly string[] {
   const found = encoders.flatMap(({ encoder, curve }) => {
-    const at = curve.find(({ threshold }) => threshold === PUBLISHED);
+    const at = curve.find(({ threshold }) => threshold === PUBLISHED_THRESHOLD);
     if (at === undefined) return [];
     return [
       `${encoder} misses ${wholePercent(at.changesMissed)} of the changes and sends ${wholePercent(at.repeatsSent)} of the repeats`,
@@ -87,19 +87,19 @@ function publishedSentence(encoders: readonly EncoderResult[]): readonly string[
   });
   return found.length === 0
     ? []
-    : [`At θ = ${PUBLISHED}, which the protocol publishes for sentences, ${found.join("; ")}.`];
+    : [`At θ = ${PUBLISHED_THRESHOLD}, which the protocol publishes for sentences, ${found.join("; ")}.`];
 }
 
 /** Alignment is poor below this fraction of the within-encoder correlation. Our choice. */
-const LITTLE = 0.5;
+const POOR_ALIGNMENT_RATIO = 0.5;
 
 function alignmentSentence(one: AlignmentResult): string {
   const { from, to, correlation, correlationInterval, correlationWithin, recognised, texts } = one;
-  const much = correlation < LITTLE * correlationWithin ? "little" : "much";
-  return `Nodes with ${to} understand ${much} of the vectors of ${from}, after aligning both spaces by ${count(one.anchors)} texts: likeness follows the scores with a correlation of ${correlationWithBounds(correlation, correlationInterval)}, and of ${correlationWords(correlationWithin)} among themselves. Of ${count(texts)} texts they recognise ${wholePercent(recognised)}.`;
+  const much = correlation < POOR_ALIGNMENT_RATIO * correlationWithin ? "little" : "much";
+  return `Nodes with ${to} understand ${much} of the vectors of ${from}, after aligning both spaces by ${count(one.anchors)} texts: likeness follows the scores with a correlation of ${formatCorrelationWithInterval(correlation, correlationInterval)}, and of ${formatCorrelation(correlationWithin)} among themselves. Of ${count(texts)} texts they recognise ${wholePercent(recognised)}.`;
 }
 
-function rivalsOfAlignment(textBytes: number): string {
+function describeAlignmentAlternatives(textBytes: number): string {
   return `The text itself takes ${count(textBytes)} bytes on average, needs no alignment, and is understood by all; of a list that both sides have agreed on, a number of two bytes is enough.`;
 }
 
@@ -109,16 +109,16 @@ function shortCount(value: number): string {
 }
 
 /** Returns the columns of the eavesdropper table, one per number of known texts. */
-export function observerColumns(observers: readonly ObserverResult[]): readonly ColumnOf<ObserverResult>[] {
+export function observerColumns(observers: readonly ObserverResult[]): readonly TextColumn<ObserverResult>[] {
   const known = observers[0]?.named.map((one) => one.known) ?? [];
   return [
     { title: "encoder", isText: true, cell: ({ encoder }) => encoder },
     { title: "of the turned vector travels", isText: true, cell: ({ travels }) => travels },
     ...known.map((texts, i) => ({
       title: `named by ${count(texts)}`,
-      cell: ({ named }: ObserverResult) => `${wholePercent(named[i]!.share)} (${boundsWords(named[i]!.interval)})`,
+      cell: ({ named }: ObserverResult) => `${wholePercent(named[i]!.share)} (${formatPercentInterval(named[i]!.interval)})`,
     })),
-    { title: "correlation", cell: ({ correlation }) => correlationWords(correlation) },
+    { title: "correlation", cell: ({ correlation }) => formatCorrelation(correlation) },
   ];
 }
 
@@ -132,22 +132,22 @@ export function observerSentences(observers: readonly ObserverResult[]): readonl
   ];
 }
 
-export const ENCODER_COLUMNS: readonly ColumnOf<EncoderResult>[] = [
+export const ENCODER_COLUMNS: readonly TextColumn<EncoderResult>[] = [
   { title: "encoder", isText: true, cell: ({ encoder }) => encoder },
   { title: "vector", isText: true, cell: ({ packing }) => packing },
   { title: "bytes", cell: ({ bytes }) => count(bytes) },
   { title: "operations", cell: ({ operations }) => shortCount(operations) },
   {
     title: "correlation",
-    cell: ({ correlation, correlationInterval }) => correlationWithBounds(correlation, correlationInterval),
+    cell: ({ correlation, correlationInterval }) => formatCorrelationWithInterval(correlation, correlationInterval),
   },
   { title: "θ", cell: ({ wanted }) => String(wanted.threshold).replace("-", "−") },
   {
     title: "missed",
-    cell: ({ wanted }) => `${wholePercent(wanted.changesMissed)} (${boundsWords(wanted.changesMissedInterval)})`,
+    cell: ({ wanted }) => `${wholePercent(wanted.changesMissed)} (${formatPercentInterval(wanted.changesMissedInterval)})`,
   },
   {
     title: "repeats sent",
-    cell: ({ wanted }) => `${wholePercent(wanted.repeatsSent)} (${boundsWords(wanted.repeatsSentInterval)})`,
+    cell: ({ wanted }) => `${wholePercent(wanted.repeatsSent)} (${formatPercentInterval(wanted.repeatsSentInterval)})`,
   },
 ];

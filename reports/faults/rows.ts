@@ -1,23 +1,23 @@
 /** What happens if something breaks, as a table: a row for each fault and protocol. */
 import type { FaultName } from "../../src/experiment/common-faults/faults.ts";
-import type { FaultsTold, Harm } from "../../src/experiment/common-faults/told.ts";
+import type { FaultImpactReport, FaultImpact } from "../../src/experiment/common-faults/told.ts";
 import { count, duration } from "../number.ts";
-import { FAULTS, faultWords, heardWords } from "./words.ts";
+import { FAULTS, describeFault, formatRecoveryTime } from "./words.ts";
 
 const UNKNOWN = "not known";
 
 interface Column {
   readonly title: string;
   /** `undefined` if unknown. */
-  readonly cell: (harm: Harm, name: FaultName) => string | undefined;
+  readonly cell: (harm: FaultImpact, name: FaultName) => string | undefined;
 }
 
 const COLUMNS: readonly Column[] = [
   { title: "tried", cell: ({ strikes }) => `${count(strikes)} ×` },
-  { title: "alarms missed", cell: ({ missed }) => known(missed) },
-  { title: "late", cell: ({ late }) => known(late) },
-  { title: "all heard again within", cell: (harm) => heardWords(harm) ?? unheardWords(harm) },
-  { title: "takes battery life of", cell: energyWords },
+  { title: "alarms missed", cell: ({ missed }) => formatCount(missed) },
+  { title: "late", cell: ({ late }) => formatCount(late) },
+  { title: "all heard again within", cell: (harm) => formatRecoveryTime(harm) ?? formatUnrecovered(harm) },
+  { title: "takes battery life of", cell: formatLifetimeCost },
 ];
 
 export interface FaultTable {
@@ -34,7 +34,7 @@ export interface FaultRow {
   readonly cells: readonly string[];
 }
 
-export function faultTable({ protocols, gateways }: FaultsTold): FaultTable {
+export function buildFaultTable({ protocols, gateways }: FaultImpactReport): FaultTable {
   const tried = FAULTS.flatMap((name) =>
     protocols.flatMap(({ label, harms }) => {
       const harm = harms[name];
@@ -45,23 +45,23 @@ export function faultTable({ protocols, gateways }: FaultsTold): FaultTable {
   return {
     titles: columns.map(({ title }) => title),
     rows: tried.map(({ name, label, harm }) => ({
-      fault: faultWords(name, { gateways }),
+      fault: describeFault(name, { gateways }),
       protocol: label,
       cells: columns.map(({ cell }) => cell(harm, name) ?? UNKNOWN),
     })),
   };
 }
 
-function known(number: number | undefined): string | undefined {
+function formatCount(number: number | undefined): string | undefined {
   return number === undefined ? undefined : count(number);
 }
 
-function unheardWords({ unheard }: Harm): string | undefined {
+function formatUnrecovered({ unheard }: FaultImpact): string | undefined {
   return unheard === undefined ? undefined : `${count(unheard)} not heard`;
 }
 
 /** Battery life lost per occurrence: "2 h". A dead relay never recovers, so it has none. */
-function energyWords({ energyS }: Harm, name: FaultName): string | undefined {
+function formatLifetimeCost({ energyS }: FaultImpact, name: FaultName): string | undefined {
   if (name === "relay") return "–";
   if (energyS === undefined) return undefined;
   const minutes = Math.round(energyS / 60);

@@ -1,19 +1,19 @@
 /** HTML section on the impact of injected faults. */
 
-import type { FaultsTold } from "../../src/experiment/common-faults/told.ts";
-import { bullets, type Html, html, line, tight } from "../page/html.ts";
-import { type FaultTable, faultTable } from "./rows.ts";
+import type { FaultImpactReport } from "../../src/experiment/common-faults/told.ts";
+import { renderBulletList, type Html, html, line, keepUnitsTogether } from "../page/html.ts";
+import { type FaultTable, buildFaultTable } from "./rows.ts";
 import { faultNotes, relaySentences } from "./words.ts";
 
 /** Renders the section; empty if there are no results. */
-export function faultsSection(told: FaultsTold | undefined): Html {
-  if (told === undefined) return html``;
-  const found = faultTable(told);
-  const relays = relaySentences(told);
-  if (found.rows.length === 0 && relays.length === 0) return html``;
+export function faultsSection(report: FaultImpactReport | undefined): Html {
+  if (report === undefined) return html``;
+  const faultRows = buildFaultTable(report);
+  const relays = relaySentences(report);
+  if (faultRows.rows.length === 0 && relays.length === 0) return html``;
   return html`<section aria-labelledby="breaks"><h2 id="breaks">If something breaks</h2>
-${found.rows.length === 0 ? "" : table(found)}
-${bullets([...relays, ...faultNotes(told)])}
+${faultRows.rows.length === 0 ? "" : table(faultRows)}
+${renderBulletList([...relays, ...faultNotes(report)])}
 </section>`;
 }
 
@@ -21,8 +21,8 @@ function table({ titles, rows }: FaultTable): Html {
   const caption = "What each protocol makes of common faults.";
   const heads = titles.map((title) => html`<th role="columnheader" scope="col">${title}</th>`);
   const lines = rows.map(({ fault, protocol, cells }) => {
-    const own = cells.map((cell, i) => html`<td role="cell" data-title="${titles[i]!}">${tight(cell)}</td>`);
-    return html`<tr role="row"><th role="rowheader" scope="row"><bdi>${line(protocol)}</bdi>, if ${tight(fault)}</th>${own}</tr>`;
+    const own = cells.map((cell, i) => html`<td role="cell" data-title="${titles[i]!}">${keepUnitsTogether(cell)}</td>`);
+    return html`<tr role="row"><th role="rowheader" scope="row"><bdi>${line(protocol)}</bdi>, if ${keepUnitsTogether(fault)}</th>${own}</tr>`;
   });
   return html`<div class="scroll arms" tabindex="0" role="region" aria-label="${caption}"><table role="table">
 <caption><span>${caption}</span></caption>

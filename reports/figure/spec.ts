@@ -54,7 +54,7 @@ export const MARKS = "marks";
 export const POINT = { type: "point", filled: true, size: 26, opacity: 1 };
 
 /** The encodings that distinguish lines. */
-export function stylesOf(lines: readonly string[]) {
+export function lineStyles(lines: readonly string[]) {
   const styleOf = <A>(range: readonly A[]) => ({
     field: "line",
     type: "nominal",
@@ -81,7 +81,7 @@ export function panelWidth(panels: readonly string[]): number {
 
 /** One metric against one parameter, with its data and style inside. */
 export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): TopLevelSpec {
-  const { color, strokeDash, shape } = stylesOf(lines);
+  const { color, strokeDash, shape } = lineStyles(lines);
   const isLogY = isLogarithmic(marks.map(({ mean }) => mean)) && marks.every(({ low = 1 }) => low > 0);
   const y = (field: string) => valueAxis(field, yTitle, isLogY);
   const interval = { y: y("low"), y2: { field: "high" }, color };
@@ -136,7 +136,7 @@ export function framedSpec({ panels, marks, note, entries, layer, transform }: F
   const width = panelWidth(panels);
   const fullWidth = columns * width + (columns - 1) * PANEL.gap;
   const lines = entries.map(({ line }) => line);
-  const { color, strokeDash, shape } = stylesOf(lines);
+  const { color, strokeDash, shape } = lineStyles(lines);
   const body = { width, height: PANEL.height, layer };
   const header = { title: null, labelExpr: "split(datum.value, ', ')", labelFontSize: FONT_SIZE, labelPadding: 3 };
   const chart =

@@ -1,8 +1,8 @@
 import type { TopLevelSpec } from "vega-lite";
-import { categoricalAxis, FONT_SIZE, type Frame, framedSpec, POINT, panelWidth, stylesOf, valueAxis } from "./spec.ts";
+import { categoricalAxis, FONT_SIZE, type Frame, framedSpec, POINT, panelWidth, lineStyles, valueAxis } from "./spec.ts";
 
-type Framed = Pick<Frame, "panels" | "marks" | "note">;
-type Lined = Framed & { readonly lines: readonly string[]; readonly xTitle: string };
+type FrameData = Pick<Frame, "panels" | "marks" | "note">;
+type LineFrameData = FrameData & { readonly lines: readonly string[]; readonly xTitle: string };
 
 interface Steps {
   readonly title: string;
@@ -13,7 +13,7 @@ interface Steps {
 const LABELLED_MAX = { x: 5, y: 10 };
 
 /** Marks have `x`, `y` and `mean`. Viridis is monotonic in lightness, so it survives greyscale. */
-export function heatMapSpec(frame: Framed, x: Steps, y: Steps, title: string): TopLevelSpec {
+export function heatMapSpec(frame: FrameData, x: Steps, y: Steps, title: string): TopLevelSpec {
   const across = categoricalAxis(x.title, x.steps, panelWidth(frame.panels));
   const position = {
     x: { ...across, scale: { domain: x.steps }, axis: { ...across.axis, labelOverlap: "greedy" } },
@@ -35,8 +35,8 @@ export function heatMapSpec(frame: Framed, x: Steps, y: Steps, title: string): T
 }
 
 /** Marks have a latency as `mean`, and the percentage of deliveries up to it as `y`. */
-export function cdfSpec({ lines, xTitle, ...frame }: Lined, isLog: boolean): TopLevelSpec {
-  const { color, strokeDash, shape } = stylesOf(lines);
+export function cdfSpec({ lines, xTitle, ...frame }: LineFrameData, isLog: boolean): TopLevelSpec {
+  const { color, strokeDash, shape } = lineStyles(lines);
   const x = valueAxis("mean", xTitle, isLog);
   const position = {
     x: { ...x, axis: { ...x.axis, grid: false } },
@@ -80,8 +80,8 @@ const MERGED_LABELS = [
  * Marks have the cost as `mean`, `low` and `high`, missed alarms as `x`, `xLow` and `xHigh`, and their settings as `y`.
  * @param joined the lines whose marks are connected, in the order of `arm`
  */
-export function tradeOffSpec({ lines, xTitle, ...frame }: Lined, yTitle: string, joined: readonly string[]) {
-  const { color, strokeDash, shape } = stylesOf(lines);
+export function tradeOffSpec({ lines, xTitle, ...frame }: LineFrameData, yTitle: string, joined: readonly string[]) {
+  const { color, strokeDash, shape } = lineStyles(lines);
   const x = (field: string) => valueAxis(field, xTitle);
   // The padding leaves room for labels, which alternate above and below a line.
   const y = (field: string) => ({ ...valueAxis(field, yTitle), scale: { zero: false, nice: false, padding: 13 } });

@@ -14,11 +14,11 @@ type Part = Html | string | readonly Html[];
 
 /** Template tag for markup. Interpolated strings are escaped for both elements and quoted attributes. */
 export function html(strings: TemplateStringsArray, ...parts: readonly Part[]): Html {
-  return new Html(strings.reduce((markup, literal, i) => markup + markupOf(parts[i - 1]!) + literal));
+  return new Html(strings.reduce((markup, literal, i) => markup + toMarkup(parts[i - 1]!) + literal));
 }
 
-function markupOf(part: Part): string {
-  if (typeof part === "string") return escaped(part);
+function toMarkup(part: Part): string {
+  if (typeof part === "string") return escapeHtml(part);
   return part instanceof Html ? part.markup : part.map(({ markup }) => markup).join("");
 }
 
@@ -31,15 +31,15 @@ const ENTITIES: { readonly [character: string]: string } = {
 };
 
 /** Escapes text for elements and quoted attributes, and isolates text that contains bidirectional controls. */
-export function escaped(text: string): string {
-  const safe = visible(text).replace(/[&<>"']/g, (character) => ENTITIES[character]!);
-  return OVERRIDES.test(safe) ? `\u2068${safe.replace(new RegExp(OVERRIDES, "gu"), "")}\u2069` : safe;
+export function escapeHtml(text: string): string {
+  const safe = replaceControlCharacters(text).replace(/[&<>"']/g, (character) => ENTITIES[character]!);
+  return BIDI_CONTROLS.test(safe) ? `\u2068${safe.replace(new RegExp(BIDI_CONTROLS, "gu"), "")}\u2069` : safe;
 }
 
-const OVERRIDES = /[\u202a-\u202e\u2066-\u2069\u200e\u200f\u061c]/u;
+const BIDI_CONTROLS = /[\u202a-\u202e\u2066-\u2069\u200e\u200f\u061c]/u;
 
 /** Keeps line breaks; other control characters become spaces, and lone surrogates U+FFFD. */
-function visible(text: string): string {
+function replaceControlCharacters(text: string): string {
   return text
     .split(/\r?\n/)
     .map((line) => line.replace(/\p{Cc}/gu, " "))
@@ -48,7 +48,7 @@ function visible(text: string): string {
 }
 
 /** Renders prose in which `backticked` spans become code. */
-export function prose(text: string): Html {
+export function renderInlineCode(text: string): Html {
   const parts = text.trim().split(/`([^`\n]+)`/);
   return html`${parts.map((part, i) => (i % 2 === 0 ? html`${part}` : html`<code>${part}</code>`))}`;
 }
@@ -62,13 +62,13 @@ const UNITS = "%|[mµ]?J|[mµ]?s|min|h|d|B|[kM]B|Hz|messages|times";
 const BEFORE_UNIT = new RegExp(`(?<=\\d) (?=(?:${UNITS})(?![\\p{L}\\p{N}]))`, "gu");
 
 /** Puts a no-break space between each number and its unit. */
-export function tight(sentence: string): string {
+export function keepUnitsTogether(sentence: string): string {
   return sentence.replace(BEFORE_UNIT, "\u00a0");
 }
 
 /** Renders sentences as a list; empty if there are none. */
-export function bullets(sentences: readonly string[]): Html {
-  const items = sentences.map((sentence) => html`<li>${tight(sentence)}</li>`);
+export function renderBulletList(sentences: readonly string[]): Html {
+  const items = sentences.map((sentence) => html`<li>${keepUnitsTogether(sentence)}</li>`);
   return items.length === 0 ? html`` : html`<ul>${items}</ul>`;
 }
 

@@ -1,11 +1,11 @@
 /** Standalone simulator page, which simulates a user's log or a bundled example in the browser. */
 import { Html, html, pageStart } from "./html.ts";
-import { policyFor } from "./policy.ts";
+import { buildContentSecurityPolicy } from "./policy.ts";
 import { type PageSimulator, packedParts } from "./simulator.ts";
 import { STYLE } from "./style.ts";
 
 /** A bundled example for users without a log. */
-export interface Example {
+export interface PageExample {
   /** Name of the packed part that holds its text. */
   readonly part: string;
   /** Button label. */
@@ -17,9 +17,9 @@ export interface Example {
 }
 
 /** `files` names the packed parts that the example's scenario needs. */
-type Complete = Example & { readonly files: readonly string[] };
+type ExampleWithFiles = PageExample & { readonly files: readonly string[] };
 
-const OWN_STYLE = `
+const STANDALONE_STYLE = `
 html{scroll-padding-top:0}
 .log-place{position:relative;display:grid;gap:.6rem;justify-items:center;text-align:center;border:2px dashed var(--soft-ink);border-radius:.75rem;background:var(--background);padding:clamp(1.5rem,5vw,3rem) 1rem;cursor:pointer}
 .log-place:has(~.log-shown:not(:empty)){padding:.8rem 1rem;align-items:center}
@@ -61,19 +61,19 @@ button.log-go{background:var(--c0);border-color:var(--c0);color:var(--background
 `;
 
 /** Renders the complete page. */
-export function ownPage(
+export function renderStandalonePage(
   { starter, hashes, packed }: Omit<PageSimulator, "data" | "scenes">,
-  examples: readonly Complete[],
+  examples: readonly ExampleWithFiles[],
 ): string {
   const buttons = examples.map(
     ({ label, part, name, known, files }) =>
       html`<button type="button" data-example="${part}" data-name="${name}" data-files="${JSON.stringify(files)}" data-known="${JSON.stringify(known ?? null)}">${label}</button> `,
   );
-  return html`${pageStart(policyFor([starter], [STYLE, OWN_STYLE], hashes))}
+  return html`${pageStart(buildContentSecurityPolicy([starter], [STYLE, STANDALONE_STYLE], hashes))}
 <meta name="generator" content="resonance page">
 <title>Which protocol suits your sensors?</title>
 <style>${new Html(STYLE)}</style>
-<style>${new Html(OWN_STYLE)}</style>
+<style>${new Html(STANDALONE_STYLE)}</style>
 </head>
 <body>
 <header>

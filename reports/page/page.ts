@@ -5,21 +5,21 @@ import type { Answer } from "../answer/answer.ts";
 import { answerDetailsHtml, answerHtml } from "../answer/html.ts";
 import type { PageChart } from "../charts/chart.ts";
 import { faultsSection } from "../faults/section.ts";
-import { factsOf, notesOf } from "../notes.ts";
-import { carryingColumns, decidingColumns, delayColumns, needColumns } from "../protocols/columns.ts";
+import { formatRunSummary, formatRunNotes } from "../notes.ts";
+import { loraColumns, primaryColumns, delayColumns, costColumns } from "../protocols/columns.ts";
 import type { NamedProtocol } from "../protocols/names.ts";
-import { compare } from "../rows.ts";
-import type { Cell, CsvTable } from "../study/csv.ts";
+import { buildComparison } from "../rows.ts";
+import type { CsvCell, CsvTable } from "../study/csv.ts";
 import { dataLink } from "../study/data-figure.ts";
-import { type RunAnswer, runAnswerOf } from "../verdict/run.ts";
-import { controlsOf } from "./controls.ts";
-import { drawingsOf, figuresOf } from "./figures.ts";
-import { bullets, type Html, html } from "./html.ts";
-import { glossary, sentencesUnder } from "./lists.ts";
-import { type Provenance, repeatOf } from "./repeat.ts";
-import { pageWith } from "./shell.ts";
+import { type RunRanking, rankRun } from "../verdict/run.ts";
+import { renderChartControls } from "./controls.ts";
+import { buildClientChartData, renderFigures } from "./figures.ts";
+import { renderBulletList, type Html, html } from "./html.ts";
+import { glossary, renderTitledList } from "./lists.ts";
+import { type Provenance, reproduceSection } from "./repeat.ts";
+import { renderInteractivePage } from "./shell.ts";
 import { type PageSimulator, simulatorSection } from "./simulator.ts";
-import { protocolTable, tableOf } from "./tables.ts";
+import { protocolTable, comparisonTable } from "./tables.ts";
 
 export interface PageInput {
   readonly result: RunResult;
@@ -32,29 +32,29 @@ export interface PageInput {
 }
 
 /** The chart shown with the conclusion. */
-const PICTURE = "trade-off";
+const MAIN_CHART_ID = "trade-off";
 
 /** Renders the complete page. */
 export function renderPage({ result, answer, charts, provenance, simulator }: PageInput): string {
-  const ranked = runAnswerOf(result);
+  const ranked = rankRun(result);
   const protocols = ranked.rows.map(({ named }) => named);
-  const picture = charts.filter(({ chart }) => chart.id === PICTURE);
-  const details = charts.filter(({ chart }) => chart.id !== PICTURE);
-  return pageWith({
+  const picture = charts.filter(({ chart }) => chart.id === MAIN_CHART_ID);
+  const details = charts.filter(({ chart }) => chart.id !== MAIN_CHART_ID);
+  return renderInteractivePage({
     title: result.scenario,
-    facts: factsOf(result),
+    facts: formatRunSummary(result),
     about: provenance.description,
     main: html`${answerHtml(answer)}
-${figuresOf(picture)}
+${renderFigures(picture)}
 ${answerDetailsHtml(answer)}
 ${simulatorSection(simulator)}
 ${faultsSection(result.broken)}
-${protocolSection(ranked, runData(result, protocols))}
+${protocolSection(ranked, metricsCsv(result, protocols))}
 ${chartSection(protocols, details)}
-${checkSection(result, protocols)}
-${rules(result)}
-${repeatOf(result, provenance)}`,
-    drawings: drawingsOf(
+${detailsSection(result, protocols)}
+${assumptionsSection(result)}
+${reproduceSection(result, provenance)}`,
+    drawings: buildClientChartData(
       protocols.map(({ name }) => name),
       [...picture, ...details],
     ),
@@ -62,7 +62,7 @@ ${repeatOf(result, provenance)}`,
   });
 }
 
-function protocolSection({ rows, unable, gauge }: RunAnswer, data: CsvTable): Html {
+function protocolSection({ rows, unable, gauge }: RunRanking, data: CsvTable): Html {
   const caption = [
     unable.size === 0 ? "The best first." : "The best first; bold rows meet the reliability target.",
     gauge.kind === "life" ? "Network lifetime is the time to the first node death." : "",
@@ -71,7 +71,7 @@ function protocolSection({ rows, unable, gauge }: RunAnswer, data: CsvTable): Ht
 ${protocolTable({
   caption: caption.filter((sentence) => sentence !== "").join(" "),
   rows,
-  columns: [...decidingColumns(gauge), ...carryingColumns(rows), ...delayColumns(rows), ...needColumns(gauge)],
+  columns: [...primaryColumns(gauge), ...loraColumns(rows), ...delayColumns(rows), ...costColumns(gauge)],
   strong: new Set(unable.size === 0 ? [] : rows.filter((one) => !unable.has(one))),
   withShortName: true,
 })}
@@ -83,24 +83,24 @@ ${glossary(rows.map(({ arm }) => arm.kind))}
 function chartSection(protocols: readonly NamedProtocol[], charts: readonly PageChart[]): Html {
   if (charts.length === 0) return html``;
   return html`<section class="rest" aria-labelledby="charts"><h2 id="charts">Charts</h2>
-${controlsOf(protocols, charts)}
-${figuresOf(charts)}
+${renderChartControls(protocols, charts)}
+${renderFigures(charts)}
 </section>`;
 }
 
 /** What an engineer checks: every figure. */
-function checkSection(result: RunResult, protocols: readonly NamedProtocol[]): Html {
-  const comparison = compare(result);
+function detailsSection(result: RunResult, protocols: readonly NamedProtocol[]): Html {
+  const comparison = buildComparison(result);
   const rows = comparison.sections.reduce((sum, section) => sum + section.rows.length, 0);
   return html`<section class="rest" aria-labelledby="all"><h2 id="all">To check</h2>
-<details><summary>All figures (${String(rows)} rows)</summary>${tableOf(comparison, protocols)}</details>
+<details><summary>All figures (${String(rows)} rows)</summary>${comparisonTable(comparison, protocols)}</details>
 </section>`;
 }
 
-function rules(result: RunResult): Html {
+function assumptionsSection(result: RunResult): Html {
   const { assumptions } = result;
-  return html`<section class="rest rules" aria-labelledby="rules"><h2 id="rules">Settings and assumptions</h2>${sentencesUnder("What the settings mean", notesOf(result))}
-${assumptions.length === 0 ? "" : html`<details><summary>Assumptions (${String(assumptions.length)})</summary>${bullets(assumptions)}</details>`}
+  return html`<section class="rest rules" aria-labelledby="rules"><h2 id="rules">Settings and assumptions</h2>${renderTitledList("What the settings mean", formatRunNotes(result))}
+${assumptions.length === 0 ? "" : html`<details><summary>Assumptions (${String(assumptions.length)})</summary>${renderBulletList(assumptions)}</details>`}
 </section>`;
 }
 
@@ -109,7 +109,7 @@ ${assumptions.length === 0 ? "" : html`<details><summary>Assumptions (${String(a
  * All metrics, one row per protocol, with the columns of `resonance results` for a sweep.
  * @param shown the protocols in row order
  */
-function runData({ protocols }: RunResult, shown: readonly NamedProtocol[]): CsvTable {
+function metricsCsv({ protocols }: RunResult, shown: readonly NamedProtocol[]): CsvTable {
   return {
     columns: ["protocol", "kind", "name", ...METRIC_COLUMNS.map(({ path }) => path)],
     rows: shown.map(({ protocol, name }) => {
@@ -119,7 +119,7 @@ function runData({ protocols }: RunResult, shown: readonly NamedProtocol[]): Csv
   };
 }
 
-function valueAt(metrics: object, path: string): Cell {
+function valueAt(metrics: object, path: string): CsvCell {
   const value = path.split(".").reduce<unknown>((from, name) => (from as { [name: string]: unknown })?.[name], metrics);
-  return value as Cell;
+  return value as CsvCell;
 }

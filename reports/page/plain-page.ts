@@ -1,6 +1,6 @@
 /** Template of self-contained pages without scripts. */
 import { Html, html, pageStart } from "./html.ts";
-import { policyFor } from "./policy.ts";
+import { buildContentSecurityPolicy } from "./policy.ts";
 import { STYLE } from "./style.ts";
 
 /**
@@ -8,9 +8,9 @@ import { STYLE } from "./style.ts";
  * @param facts shown above the title; `about` is shown below it
  * @param extraStyle appended to the common style sheet
  */
-export function plainPage(title: string, facts: Html, more: string, main: Html, about?: string): string {
-  const style = STYLE + more;
-  return html`${pageStart(policyFor([], [style]))}
+export function renderStaticPage(title: string, facts: Html, extraStyle: string, main: Html, about?: string): string {
+  const style = STYLE + extraStyle;
+  return html`${pageStart(buildContentSecurityPolicy([], [style]))}
 <title>${title}</title>
 <style>${new Html(style)}</style>
 </head>

@@ -5,16 +5,16 @@ import { createHash } from "node:crypto";
  * Builds a policy that allows exactly these scripts and styles, `data:` and `blob:` images, and no network access.
  * @param unpacked hashes of scripts that the page unpacks; if there are any, `blob:` workers are allowed too
  */
-export function policyFor(
+export function buildContentSecurityPolicy(
   scripts: readonly string[],
   styles: readonly string[],
   unpacked: readonly string[] = [],
 ): string {
   return [
     "default-src 'none'",
-    `script-src ${[...scripts.map(hashOf), ...unpacked].join(" ")}`,
+    `script-src ${[...scripts.map(cspHash), ...unpacked].join(" ")}`,
     ...(unpacked.length > 0 ? ["worker-src blob:"] : []),
-    `style-src ${styles.map(hashOf).join(" ")}`,
+    `style-src ${styles.map(cspHash).join(" ")}`,
     "img-src data: blob:",
     "base-uri 'none'",
     "form-action 'none'",
@@ -22,12 +22,12 @@ export function policyFor(
 }
 
 /** Returns the CSP hash source of a script or style. */
-export function hashOf(text: string): string {
+export function cspHash(text: string): string {
   return `'sha256-${createHash("sha256").update(text, "utf8").digest("base64")}'`;
 }
 
 /** Makes a script safe to inline: escapes `</script` and `<!--`, and removes source map references. */
-export function embeddable(source: string): string {
+export function escapeInlineScript(source: string): string {
   return source
     .replace(/^\/\/# sourceMappingURL=.*$/gm, "")
     .replace(/<\/(script)/gi, "<\\/$1")

@@ -3,10 +3,10 @@ import type { RunResult } from "../../src/experiment/result.ts";
 import { type Html, html, line } from "./html.ts";
 
 /** Matches a command whose argument is a file in the page's folder. */
-const OF_FOLDER = /^resonance (run|resume) ([\w.-]+)$/;
+const LOCAL_FILE_COMMAND = /^resonance (run|resume) ([\w.-]+)$/;
 
 /** Renders the section. */
-export function repeatOf(result: RunResult, provenance: Provenance): Html {
+export function reproduceSection(result: RunResult, provenance: Provenance): Html {
   const digests = Object.entries(result.protocols).map(
     ([name, { digest }]) => html`<tr><th scope="row">${line(name)}</th><td><code>${digest}</code></td></tr>`,
   );
@@ -17,17 +17,17 @@ export function repeatOf(result: RunResult, provenance: Provenance): Html {
     ({ setting, path, sha256 }) =>
       html`<tr><th scope="row">${setting}</th><td>${path}<br><code>${sha256}</code></td></tr>`,
   );
-  const [, verb, file] = OF_FOLDER.exec(provenance.command) ?? [];
+  const [, verb, file] = LOCAL_FILE_COMMAND.exec(provenance.command) ?? [];
   const again =
-    file === undefined ? html`npx ${provenance.command}` : html`npx resonance ${verb!} ${fileOfFolder(file)}`;
+    file === undefined ? html`npx ${provenance.command}` : html`npx resonance ${verb!} ${localFilePath(file)}`;
   const more =
     verb === "run"
-      ? html`<h3>More seeds, for confidence intervals</h3>${copied("more", html`npx resonance sweep ${fileOfFolder(file!)} --until certain`)}`
+      ? html`<h3>More seeds, for confidence intervals</h3>${copyableCommand("more", html`npx resonance sweep ${localFilePath(file!)} --until certain`)}`
       : "";
   return html`<section class="rest repeat" aria-labelledby="repeat"><h2 id="repeat">Try it yourself</h2>
 <p>In a clone of resonance-sim<span data-without-folder>, with the path to this page’s folder before the file’s name</span>:</p>
 ${more}
-<h3>The same run again</h3>${copied("command", again)}
+<h3>The same run again</h3>${copyableCommand("command", again)}
 <p>The same scenario, seed and version give the same digests on every machine.</p>
 <details><summary>Digests</summary><table><caption>A digest covers all that could be observed of a protocol’s run.</caption><tbody>${digests}</tbody></table></details>
 <details><summary>Files and versions</summary><table><caption>SHA-256 of every file read; resonance-sim ${line(result.version)} on Node ${provenance.node}.</caption><tbody>${files}</tbody></table></details>
@@ -35,12 +35,12 @@ ${more}
 </section>`;
 }
 
-function copied(id: string, command: Html): Html {
+function copyableCommand(id: string, command: Html): Html {
   return html`<div class="command"><pre tabindex="0"><code id="${id}">${command}</code></pre><button type="button" data-copy="${id}" hidden>Copy</button></div>`;
 }
 
 /** The page's script prepends the folder, which is known only in the browser. */
-function fileOfFolder(name: string): Html {
+function localFilePath(name: string): Html {
   return html`<span data-file="${name}">${name}</span>`;
 }
 

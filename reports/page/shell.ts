@@ -1,7 +1,7 @@
 /** Content for the template of interactive pages, which adds head, title, controls, scripts and CSP. */
-import { VIEW_CHOICES } from "./controls.ts";
-import { embeddedJson, Html, html, line, pageStart, prose } from "./html.ts";
-import { policyFor } from "./policy.ts";
+import { VIEW_CONTROLS } from "./controls.ts";
+import { embeddedJson, Html, html, line, pageStart, renderInlineCode } from "./html.ts";
+import { buildContentSecurityPolicy } from "./policy.ts";
 import { PAGE_SCRIPTS } from "./scripts.ts";
 import { type PageSimulator, simulatorData } from "./simulator.ts";
 import { STYLE } from "./style.ts";
@@ -20,11 +20,11 @@ export interface PageContent {
 }
 
 /** Renders a complete, self-contained page. */
-export function pageWith({ title, facts, about, main, drawings, simulator }: PageContent): string {
+export function renderInteractivePage({ title, facts, about, main, drawings, simulator }: PageContent): string {
   const heading = line(title);
   const live = typeof simulator === "object" ? simulator : undefined;
   const scripts = live === undefined ? PAGE_SCRIPTS : [...PAGE_SCRIPTS, live.starter];
-  return html`${pageStart(policyFor(scripts, [STYLE], live?.hashes))}
+  return html`${pageStart(buildContentSecurityPolicy(scripts, [STYLE], live?.hashes))}
 <title>${heading}</title>
 <style>${new Html(STYLE)}</style>
 </head>
@@ -33,8 +33,8 @@ export function pageWith({ title, facts, about, main, drawings, simulator }: Pag
 <header>
 <p class="facts">${facts.map(line).join(" · ")}</p>
 <h1 dir="auto">${heading}</h1>
-${about.trim() === "" ? "" : html`<p class="about" dir="auto">${prose(about)}</p>`}
-${VIEW_CHOICES}</header>
+${about.trim() === "" ? "" : html`<p class="about" dir="auto">${renderInlineCode(about)}</p>`}
+${VIEW_CONTROLS}</header>
 <main id="main">
 ${main}
 </main>

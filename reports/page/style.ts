@@ -4,7 +4,7 @@ import type { Theme } from "../charts/chart.ts";
 import { PALETTES } from "../charts/palette.ts";
 
 /** A theme's colours as CSS custom properties. */
-function colours(theme: Theme): string {
+function themeProperties(theme: Theme): string {
   const { background, ink, softInk, grid, protocols } = PALETTES[theme];
   const named = { background, ink, "soft-ink": softInk, grid };
   const swatches = protocols.map((colour, i) => `--c${i}:${colour}`);
@@ -16,9 +16,9 @@ function colours(theme: Theme): string {
 const SWATCHES = PALETTES.light.protocols.map((_, i) => `.c${i}{background:var(--c${i})}`).join("");
 
 export const STYLE = `
-:root{${colours("light")}}
-@media (prefers-color-scheme:dark){:root:not([data-theme=light]){${colours("dark")}}}
-:root[data-theme=dark]{${colours("dark")}}
+:root{${themeProperties("light")}}
+@media (prefers-color-scheme:dark){:root:not([data-theme=light]){${themeProperties("dark")}}}
+:root[data-theme=dark]{${themeProperties("dark")}}
 *{box-sizing:border-box}
 html{-webkit-text-size-adjust:100%}
 body{margin:0 auto;max-width:76rem;padding:1.5rem clamp(1rem,4vw,3rem) 4rem;background:var(--ground);color:var(--ink);
@@ -175,7 +175,7 @@ tbody th{white-space:normal;min-width:8.5rem}
 }
 @media print{
 details pre{columns:2;font-size:7pt}
-:root,:root[data-theme],:root:not([data-theme=light]){${colours("light")};--ground:#fff}
+:root,:root[data-theme],:root:not([data-theme=light]){${themeProperties("light")};--ground:#fff}
 html{font-size:9.5pt}
 body{max-width:none;padding:0}
 p,li,.headline{max-width:none}

@@ -2,24 +2,24 @@
 import { NOT_AVAILABLE } from "../number.ts";
 import type { TableColumn } from "../protocols/columns.ts";
 import { isAsWritten, type NamedProtocol } from "../protocols/names.ts";
-import type { Summary } from "../protocols/summary.ts";
+import type { ArmSummary } from "../protocols/summary.ts";
 import type { Row } from "../row-maker.ts";
 import type { Comparison } from "../rows.ts";
-import { type Html, html, line, tight } from "./html.ts";
+import { type Html, html, line, keepUnitsTogether } from "./html.ts";
 
 /**
  * Renders all metrics with protocols side by side and ratios below the values.
  * @param protocols in column order
  */
-export function tableOf(comparison: Comparison, protocols: readonly NamedProtocol[]): Html {
+export function comparisonTable(comparison: Comparison, protocols: readonly NamedProtocol[]): Html {
   const { reference, sections } = comparison;
-  const places = protocols.map(({ protocol }) => comparison.protocols.indexOf(protocol));
+  const columnOrder = protocols.map(({ protocol }) => comparison.protocols.indexOf(protocol));
   const heads = protocols.map(
     ({ name, protocol }) => html`<th scope="col"><bdi>${line(name)}</bdi><small>${line(protocol)}</small></th>`,
   );
   const bodies = sections.map(({ title, rows }) => {
     const head = html`<tr class="section"><th scope="rowgroup" colspan="${String(protocols.length + 1)}"><span>${title}</span></th></tr>`;
-    return html`<tbody>${head}${rows.map((row) => rowOf(row, places, reference))}</tbody>`;
+    return html`<tbody>${head}${rows.map((row) => comparisonRow(row, columnOrder, reference))}</tbody>`;
   });
   const note = protocols.length > 1 ? ` Small figures are ratios to ${line(comparison.protocols[reference]!)}.` : "";
   const caption = "All figures of every protocol";
@@ -29,8 +29,8 @@ export function tableOf(comparison: Comparison, protocols: readonly NamedProtoco
 ${bodies}</table></div>`;
 }
 
-function rowOf(row: Row, places: readonly number[], reference: number): Html {
-  const cells = places.map((place) => {
+function comparisonRow(row: Row, columnOrder: readonly number[], reference: number): Html {
+  const cells = columnOrder.map((place) => {
     const value = row.shown[place]!;
     const ratio = place === reference || row.ratios[place] === NOT_AVAILABLE ? "" : row.ratios[place]!;
     const small = ratio === "" ? "" : html`<small>${ratio}</small>`;
@@ -42,10 +42,10 @@ function rowOf(row: Row, places: readonly number[], reference: number): Html {
 
 export interface ProtocolTable {
   readonly caption: string;
-  readonly rows: readonly Summary[];
+  readonly rows: readonly ArmSummary[];
   readonly columns: readonly TableColumn[];
   /** Rows that are emphasised. */
-  readonly strong: ReadonlySet<Summary>;
+  readonly strong: ReadonlySet<ArmSummary>;
   /** Whether to also show the scenario's protocol names, where they differ. */
   readonly withShortName?: boolean;
 }
@@ -62,7 +62,7 @@ export function protocolTable({ caption: about, rows, columns, strong, ...more }
     const { arm, named, label } = one;
     const cells = columns.map(
       (column) =>
-        html`<td role="cell"${textClass(column)} data-title="${column.title}">${tight(column.cell(one))}</td>`,
+        html`<td role="cell"${textClass(column)} data-title="${column.title}">${keepUnitsTogether(column.cell(one))}</td>`,
     );
     return html`<tr role="row" data-arm="${arm.id}"${strong.has(one) ? html` class="best"` : ""}><th role="rowheader" scope="row"><span class="name"><span class="swatch c${String(named.colour)}"></span><span><bdi>${line(label)}</bdi>${withShortName ? html`<small>${line(named.protocol)}</small>` : ""}</span></span></th>${cells}</tr>`;
   });

@@ -1,37 +1,37 @@
 import type { Arm, Parameters, Study } from "../../src/experiment/sweep/study.ts";
-import { SettingWords } from "../study/settings.ts";
+import { SettingNames } from "../study/settings.ts";
 import { namedProtocols } from "./names.ts";
 
-interface Named {
+interface ArmKey {
   readonly protocol: string;
   readonly settings: Parameters;
 }
 
 /** Names an arm in a sentence. */
-export type NameOf = (arm: Arm) => string;
+export type ArmNamer = (arm: Arm) => string;
 
 /** Names the arms of a study by protocol and tuned parameters. */
-export function armNames(study: Pick<Study, "arms" | "axes">): NameOf {
+export function armNames(study: Pick<Study, "arms" | "axes">): ArmNamer {
   const names = new ArmNames(study);
   return ({ protocol, choices }) => names.name({ protocol, settings: choices });
 }
 
 export class ArmNames {
   readonly #protocols: ReturnType<typeof namedProtocols>;
-  readonly #words: SettingWords;
+  readonly #words: SettingNames;
 
   constructor(study: Pick<Study, "arms" | "axes">) {
     this.#protocols = namedProtocols(study.arms);
-    this.#words = new SettingWords(study);
+    this.#words = new SettingNames(study);
   }
 
   /** For a row: "MQTT, deadband, delta 6 Hz". */
-  label({ protocol, settings }: Named): string {
+  label({ protocol, settings }: ArmKey): string {
     return [this.#protocols.get(protocol)!.label, this.settings(settings)].filter((part) => part !== "").join(", ");
   }
 
   /** For a sentence: "MQTT with deadband at delta 6 Hz". */
-  name({ protocol, settings }: Named): string {
+  name({ protocol, settings }: ArmKey): string {
     return [this.#protocols.get(protocol)!.name, this.settings(settings)].filter((part) => part !== "").join(" at ");
   }
 

@@ -1,14 +1,14 @@
 /** Column definitions for the protocol tables on HTML pages. */
 import type { Measures } from "../../src/experiment/sweep/study.ts";
-import { isWriter } from "../../src/verdict/contest.ts";
-import { typicalOf } from "../../src/verdict/spread.ts";
+import { isInference } from "../../src/verdict/contest.ts";
+import { medianOverRuns } from "../../src/verdict/spread.ts";
 import { duration } from "../number.ts";
-import type { ColumnOf } from "../text.ts";
-import { bytesWords, type Gauge, short } from "./gauge.ts";
-import type { Summary } from "./summary.ts";
-import { answeredWords, costWords, missedWords, shareWords } from "./words.ts";
+import type { TextColumn } from "../text.ts";
+import { formatSize, type PrimaryMetric, short } from "./gauge.ts";
+import type { ArmSummary } from "./summary.ts";
+import { formatAnswered, formatMedianCost, formatMissed, formatShare } from "./words.ts";
 
-export type TableColumn = ColumnOf<Summary>;
+export type TableColumn = TextColumn<ArmSummary>;
 
 const NOT_KNOWN = "not known";
 
@@ -16,27 +16,27 @@ const NOT_KNOWN = "not known";
  * The primary metric and missed alarms; for language models, token rate, latency and energy.
  * @param missedIn formats the missed alarms
  */
-export function decidingColumns(gauge: Gauge, missedIn = missedWords): readonly TableColumn[] {
-  if (gauge.kind === "speed") return WRITING;
+export function primaryColumns(gauge: PrimaryMetric, missedIn = formatMissed): readonly TableColumn[] {
+  if (gauge.kind === "speed") return INFERENCE_COLUMNS;
   return [
-    { title: gauge.name, cell: (one) => costWords(one, gauge) },
+    { title: gauge.name, cell: (one) => formatMedianCost(one, gauge) },
     gauge.events === "questions"
-      ? { title: "answered rightly", cell: ({ missed }) => answeredWords(missed) }
+      ? { title: "answered rightly", cell: ({ missed }) => formatAnswered(missed) }
       : { title: "alarms missed", cell: (one) => missedIn(one.missed) },
   ];
 }
 
-const secondsWords = (seconds: number) => `${short(seconds)} s`;
+const formatSeconds = (seconds: number) => `${short(seconds)} s`;
 
-const WRITING: readonly TableColumn[] = [
-  columnOf("tokens a second", ({ tokensPerS }) => tokensPerS, short),
-  columnOf("first token", ({ firstTokenS }) => firstTokenS?.p50, secondsWords),
-  columnOf("whole answer", ({ answerS }) => answerS, secondsWords),
-  columnOf("joules a token", ({ answerTokenJ }) => answerTokenJ, short),
+const INFERENCE_COLUMNS: readonly TableColumn[] = [
+  medianColumn("tokens a second", ({ tokensPerS }) => tokensPerS, short),
+  medianColumn("first token", ({ firstTokenS }) => firstTokenS?.p50, formatSeconds),
+  medianColumn("whole answer", ({ answerS }) => answerS, formatSeconds),
+  medianColumn("joules a token", ({ answerTokenJ }) => answerTokenJ, short),
 ];
 
 /** A column with a metric's median over the seeds. */
-export function columnOf(
+export function medianColumn(
   title: string,
   metric: (world: Measures) => number | null | undefined,
   show: (value: number) => string,
@@ -45,21 +45,21 @@ export function columnOf(
   return {
     title,
     cell: ({ arm }) => {
-      const found = typicalOf(arm, metric);
+      const found = medianOverRuns(arm, metric);
       return found === undefined ? otherwise : show(found);
     },
   };
 }
 
 /** The tuned parameters; omitted if the row labels show them, or for language models without any. */
-export function settingsColumns(rows: readonly Summary[]): readonly TableColumn[] {
+export function settingsColumns(rows: readonly ArmSummary[]): readonly TableColumn[] {
   if (rows.some(({ label, settings }) => label === settings)) return [];
-  if (rows.every(({ arm, settings }) => settings === "" && isWriter(arm))) return [];
+  if (rows.every(({ arm, settings }) => settings === "" && isInference(arm))) return [];
   return [{ title: "settings", isText: true, cell: ({ settings }) => (settings === "" ? "as given" : settings) }];
 }
 
 /** Secondary costs: bytes sent, and energy if lifetime is the primary metric. */
-export function needColumns({ kind }: Gauge): readonly TableColumn[] {
+export function costColumns({ kind }: PrimaryMetric): readonly TableColumn[] {
   return kind === "bytes" || kind === "speed" ? [] : kind === "life" ? [ENERGY, BYTES] : [BYTES];
 }
 
@@ -69,37 +69,37 @@ const ENERGY: TableColumn = {
 };
 const BYTES: TableColumn = {
   title: "bytes sent",
-  cell: ({ bytes }) => (bytes === undefined ? NOT_KNOWN : bytesWords(bytes.median)),
+  cell: ({ bytes }) => (bytes === undefined ? NOT_KNOWN : formatSize(bytes.median)),
 };
 
 /** The delay column, for protocols that answer questions. */
-export function answerColumns(gauge: Gauge, rows: readonly Summary[]): readonly TableColumn[] {
+export function answerColumns(gauge: PrimaryMetric, rows: readonly ArmSummary[]): readonly TableColumn[] {
   return gauge.events === "questions" ? delayColumns(rows) : [];
 }
 
 /** The median detection delay in the first run, if any alarm was detected. */
-export function delayColumns(rows: readonly Summary[]): readonly TableColumn[] {
-  const delayS = ({ arm }: Summary) => arm.worlds.find((world) => world !== undefined)?.detectionDelayS?.p50;
-  if (rows.every((one) => delayS(one) === undefined || isWriter(one.arm))) return [];
-  return [{ title: "detection delay", cell: (one) => delayWords(delayS(one)) }];
+export function delayColumns(rows: readonly ArmSummary[]): readonly TableColumn[] {
+  const delayS = ({ arm }: ArmSummary) => arm.worlds.find((world) => world !== undefined)?.detectionDelayS?.p50;
+  if (rows.every((one) => delayS(one) === undefined || isInference(one.arm))) return [];
+  return [{ title: "detection delay", cell: (one) => formatDelay(delayS(one)) }];
 }
 
 /** Protocols that run only on LoRa, where all nodes share a slow channel. */
-const ON_LORA = new Set(["meshtastic", "meshcore", "lorawan"]);
+const LORA_KINDS = new Set(["meshtastic", "meshcore", "lorawan"]);
 
 /** PDR and channel load, if a LoRa protocol is among those compared. */
-export function carryingColumns(rows: readonly Summary[]): readonly TableColumn[] {
-  if (!rows.some(({ arm }) => ON_LORA.has(arm.kind))) return [];
-  const isSent = ({ arm }: Summary) => arm.worlds.some((world) => (world?.expectedDeliveries ?? 0) > 0);
+export function loraColumns(rows: readonly ArmSummary[]): readonly TableColumn[] {
+  if (!rows.some(({ arm }) => LORA_KINDS.has(arm.kind))) return [];
+  const isSent = ({ arm }: ArmSummary) => arm.worlds.some((world) => (world?.expectedDeliveries ?? 0) > 0);
   return [
     // Pooled over all seeds, as in the conclusion.
-    { title: "PDR", cell: (one) => (isSent(one) ? shareWords(one.delivered) : NOT_KNOWN) },
-    columnOf("channel load", ({ channelLoad }) => channelLoad?.mean, shareWords, NOT_KNOWN),
+    { title: "PDR", cell: (one) => (isSent(one) ? formatShare(one.delivered) : NOT_KNOWN) },
+    medianColumn("channel load", ({ channelLoad }) => channelLoad?.mean, formatShare, NOT_KNOWN),
   ];
 }
 
 /** "27 s". */
-function delayWords(seconds: number | undefined): string {
+function formatDelay(seconds: number | undefined): string {
   if (seconds === undefined) return NOT_KNOWN;
   return seconds < 1 ? "less than 1 s" : duration(Number(seconds.toPrecision(2)));
 }

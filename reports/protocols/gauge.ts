@@ -1,13 +1,13 @@
 /** The metric by which a study ranks protocols (lifetime, energy, bytes or token rate), with its unit and formatting. */
 
 import type { Measures, Study } from "../../src/experiment/sweep/study.ts";
-import { eventsOf } from "../../src/verdict/contest.ts";
-import { DAYS_A_YEAR, kindOf, LIFE_TOLD_MAX, lifeYears, MARGIN, needOf } from "../../src/verdict/need.ts";
-import { fittingScale, type Scale } from "../number.ts";
-import { ENERGY, POWER } from "../row-maker.ts";
+import { eventNoun } from "../../src/verdict/contest.ts";
+import { DAYS_PER_YEAR, chooseCostMetric, LIFE_HORIZON_YEARS, lifeYears, EQUIVALENCE_MARGIN, runCost } from "../../src/verdict/need.ts";
+import { fittingScale, type UnitScale } from "../number.ts";
+import { ENERGY_UNITS, POWER_UNITS } from "../row-maker.ts";
 import { printable } from "../text.ts";
 
-export interface Gauge {
+export interface PrimaryMetric {
   /**
    * `life` if batteries are known; `energy` or `power` if the scenario selects it; `bytes` if links cost no energy; `speed` (tokens/s) for
    * language models.
@@ -16,7 +16,7 @@ export interface Gauge {
   /** Column title. */
   readonly name: string;
   /** Whether the protocols detect alarms or answer questions. */
-  readonly events: ReturnType<typeof eventsOf>;
+  readonly events: ReturnType<typeof eventNoun>;
   /** Axis title, with the unit. */
   readonly title: string;
   /** Chart units per base unit (year, J, W, byte or token/s). */
@@ -29,12 +29,12 @@ export interface Gauge {
   readonly isBetter: (a: number, b: number) => boolean;
 }
 
-const YEARS: readonly Scale[] = [
+const YEARS: readonly UnitScale[] = [
   { unit: "years", perBase: 1 },
-  { unit: "days", perBase: DAYS_A_YEAR },
-  { unit: "hours", perBase: 24 * DAYS_A_YEAR },
+  { unit: "days", perBase: DAYS_PER_YEAR },
+  { unit: "hours", perBase: 24 * DAYS_PER_YEAR },
 ];
-const BYTES: readonly Scale[] = [
+const BYTES: readonly UnitScale[] = [
   { unit: "GB", perBase: 1e-9 },
   { unit: "MB", perBase: 1e-6 },
   { unit: "kB", perBase: 1e-3 },
@@ -42,17 +42,17 @@ const BYTES: readonly Scale[] = [
 ];
 
 const NAMES = { energy: "energy", power: "power", bytes: "bytes sent" } as const;
-const SCALES = { energy: ENERGY, power: POWER, bytes: BYTES } as const;
+const SCALES = { energy: ENERGY_UNITS, power: POWER_UNITS, bytes: BYTES } as const;
 
 /** Selects the primary metric of a study. */
-export function gaugeOf(study: Pick<Study, "arms" | "verdict">): Gauge {
+export function primaryMetric(study: Pick<Study, "arms" | "verdict">): PrimaryMetric {
   const measured = study.arms.flatMap(({ worlds }) => worlds.filter((world) => world !== undefined));
-  const kind = kindOf(study);
-  const events = study.arms.every((arm) => eventsOf(arm.kind) === "questions") ? "questions" : "alarms";
-  if (kind === "firstBattery" || kind === "batteries") return lifeGauge(measured, events);
+  const kind = chooseCostMetric(study);
+  const events = study.arms.every((arm) => eventNoun(arm.kind) === "questions") ? "questions" : "alarms";
+  if (kind === "firstBattery" || kind === "batteries") return lifetimeMetric(measured, events);
   if (kind === "tokenTime") return SPEED;
   const scale = fittingScale(
-    measured.map((world) => needOf(world, kind)),
+    measured.map((world) => runCost(world, kind)),
     SCALES[kind],
   );
   return {
@@ -61,13 +61,13 @@ export function gaugeOf(study: Pick<Study, "arms" | "verdict">): Gauge {
     name: NAMES[kind],
     title: `${NAMES[kind]}, ${scale.unit}`,
     perBase: scale.perBase,
-    of: (world) => needOf(world, kind),
+    of: (world) => runCost(world, kind),
     show: (value) => withUnit(value, SCALES[kind]),
     isBetter: (a, b) => a < b,
   };
 }
 
-function lifeGauge(measured: readonly Measures[], events: Gauge["events"]): Gauge {
+function lifetimeMetric(measured: readonly Measures[], events: PrimaryMetric["events"]): PrimaryMetric {
   const scale = fittingScale(
     measured.map((world) => lifeYears(world) ?? null),
     YEARS,
@@ -79,12 +79,12 @@ function lifeGauge(measured: readonly Measures[], events: Gauge["events"]): Gaug
     title: `battery life, ${scale.unit}`,
     perBase: scale.perBase,
     of: lifeYears,
-    show: yearsWords,
+    show: formatYears,
     isBetter: (a, b) => a > b,
   };
 }
 
-const SPEED: Gauge = {
+const SPEED: PrimaryMetric = {
   kind: "speed",
   events: "alarms",
   name: "tokens a second",
@@ -96,23 +96,23 @@ const SPEED: Gauge = {
 };
 
 /** Formats a time in a fitting unit: 6.8 years, 47 days, 5 hours. */
-export function yearsWords(years: number): string {
-  const isLong = years > LIFE_TOLD_MAX && withUnit(years, YEARS) !== withUnit(LIFE_TOLD_MAX, YEARS);
-  return isLong ? `more than ${LIFE_TOLD_MAX} years` : withUnit(years, YEARS);
+export function formatYears(years: number): string {
+  const isLong = years > LIFE_HORIZON_YEARS && withUnit(years, YEARS) !== withUnit(LIFE_HORIZON_YEARS, YEARS);
+  return isLong ? `more than ${LIFE_HORIZON_YEARS} years` : withUnit(years, YEARS);
 }
 
 /** Whether two values are within the equivalence margin, or print the same. */
-export function isAlike(a: number, b: number, { show }: Gauge): boolean {
+export function isAlike(a: number, b: number, { show }: PrimaryMetric): boolean {
   const most = Math.max(a, b);
-  return show(a) === show(b) || (Number.isFinite(most) && Math.abs(a - b) <= MARGIN * most);
+  return show(a) === show(b) || (Number.isFinite(most) && Math.abs(a - b) <= EQUIVALENCE_MARGIN * most);
 }
 
 /** An amount of data in the unit that fits: 1.2 MB. */
-export function bytesWords(bytes: number): string {
+export function formatSize(bytes: number): string {
   return withUnit(bytes, BYTES);
 }
 
-function withUnit(value: number, scales: readonly Scale[]): string {
+function withUnit(value: number, scales: readonly UnitScale[]): string {
   const { unit, perBase } = fittingScale([value], scales);
   const shown = short(value * perBase);
   return `${shown} ${shown === "1" && unit.endsWith("s") ? unit.slice(0, -1) : unit}`;

@@ -1,7 +1,7 @@
 /** Display names and colours of protocols and arms, the same on every page. */
 import { printable } from "../text.ts";
 
-interface KindWords {
+interface KindInfo {
   readonly name: string;
   /** Shorter form for table rows. */
   readonly label?: string;
@@ -13,7 +13,7 @@ interface KindWords {
   readonly isCalledByScenario?: true;
 }
 
-const KINDS: { readonly [kind: string]: KindWords } = {
+const KINDS: { readonly [kind: string]: KindInfo } = {
   mqtt: { name: "MQTT", meaning: "Every reading is published to a broker at the gateway.", colour: 0 },
   "mqtt-deadband": {
     name: "MQTT with deadband",
@@ -129,10 +129,10 @@ export function namedProtocols(
     const words = Object.hasOwn(KINDS, kind) ? KINDS[kind] : undefined;
     const isOwn = words?.isCalledByScenario === true;
     const short = isOwn
-      ? readable(protocol)
+      ? titleCase(protocol)
       : words === undefined
         ? printable(protocol)
-        : `${words.name}${variantOf(protocol, kind)}`;
+        : `${words.name}${variantSuffix(protocol, kind)}`;
     const name = taken.has(short) ? `${short} [${printable(protocol)}]` : short;
     taken.add(name);
     const alike = [...named.values()].filter((one) => kindColour(one.kind) === kindColour(kind)).length;
@@ -155,7 +155,7 @@ const CAPITALS =
 const SPELLED = new Map(CAPITALS.split(" ").map((word) => [word.toLowerCase(), word]));
 
 /** Turns "mac-mini-m4-alone" into "Mac mini M4 alone". */
-function readable(name: string): string {
+function titleCase(name: string): string {
   return printable(name)
     .split(/[-_ ]+/)
     .map((word) => SPELLED.get(word) ?? word.replace(/^[mn]\d+$/, (chip) => chip.toUpperCase()))
@@ -168,7 +168,7 @@ export function isAsWritten(label: string, { protocol, kind, name }: NamedProtoc
 }
 
 /** The suffix of a variant: " (tree)" for "resonance-tree". */
-function variantOf(protocol: string, kind: string): string {
+function variantSuffix(protocol: string, kind: string): string {
   const plain = kindName(kind)
     .toLowerCase()
     .replace(/[^a-z]+/g, "-");
@@ -178,7 +178,7 @@ function variantOf(protocol: string, kind: string): string {
 }
 
 /** Name and description of each kind; unknown kinds are omitted. */
-export function glossaryOf(kinds: readonly string[]): readonly { readonly name: string; readonly meaning: string }[] {
+export function glossaryEntries(kinds: readonly string[]): readonly { readonly name: string; readonly meaning: string }[] {
   return [...new Set(kinds)].flatMap((kind) => (Object.hasOwn(KINDS, kind) ? [KINDS[kind]!] : []));
 }
 

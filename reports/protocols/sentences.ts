@@ -1,14 +1,14 @@
 import type { Interval } from "../../src/experiment/statistics/interval.ts";
-import { eventsOf } from "../../src/verdict/contest.ts";
-import { LIFE_TOLD_MAX } from "../../src/verdict/need.ts";
+import { eventNoun } from "../../src/verdict/contest.ts";
+import { LIFE_HORIZON_YEARS } from "../../src/verdict/need.ts";
 import { count } from "../number.ts";
-import { type Gauge, yearsWords } from "./gauge.ts";
-import type { Summary } from "./summary.ts";
-import { answeredWords, FEW_ALARMS, goneIn, shareRange, shareWords } from "./words.ts";
+import { type PrimaryMetric, formatYears } from "./gauge.ts";
+import type { ArmSummary } from "./summary.ts";
+import { formatAnswered, FEW_ALARMS, countMissed, shareRange, formatShare } from "./words.ts";
 
 /** "the network lifetime is 6.7 to 6.9 years". */
-export function costOf(one: Summary, gauge: Gauge): string {
-  const amount = amountOf(one, gauge);
+export function costClause(one: ArmSummary, gauge: PrimaryMetric): string {
+  const amount = formatCostRange(one, gauge);
   if (gauge.kind !== "life") return `${gauge.name}: ${amount}`;
   return `the network lifetime is ${amount}${one.isAtShelfLife ? " (shelf life)" : ""}`;
 }
@@ -17,26 +17,26 @@ export function costOf(one: Summary, gauge: Gauge): string {
  * The primary metric's value: with its interval if there are enough seeds, and starting at the worst case if the scenario leaves parameters
  * open. A lifetime capped by shelf life has no interval.
  */
-export function amountOf({ range, cost, isAtShelfLife, worstYears }: Summary, gauge: Gauge): string {
+export function formatCostRange({ range, cost, isAtShelfLife, worstYears }: ArmSummary, gauge: PrimaryMetric): string {
   const isKnown = range !== undefined && !isAtShelfLife;
-  if (worstYears === undefined) return isKnown ? yearsWithin(range) : gauge.show(cost!.median);
-  const most = yearsWords(isKnown ? range.high : cost!.median);
-  return `${leastWords(worstYears, most)} to ${most}`;
+  if (worstYears === undefined) return isKnown ? formatYearRange(range) : gauge.show(cost!.median);
+  const most = formatYears(isKnown ? range.high : cost!.median);
+  return `${formatLowerEnd(worstYears, most)} to ${most}`;
 }
 
 /** The lower end of a range: "9 months", rounded down, if the upper end is in years. */
-function leastWords(years: number, most: string): string {
+function formatLowerEnd(years: number, most: string): string {
   const months = Math.floor(12 * years);
-  if (!/ years?$/.test(most)) return withoutUnit(yearsWords(years), most);
-  return years < 1 && months > 1 ? `${months} months` : yearsWords(years).replace(/ years?$/, "");
+  if (!/ years?$/.test(most)) return withoutUnit(formatYears(years), most);
+  return years < 1 && months > 1 ? `${months} months` : formatYears(years).replace(/ years?$/, "");
 }
 
 /** "6.7 to 6.9 years", never narrower than the interval; "6.8 years" if both ends print the same. */
-function yearsWithin({ low, high }: Interval): string {
-  const from = yearsWords(low);
-  if (low >= LIFE_TOLD_MAX) return `more than ${LIFE_TOLD_MAX} years`;
+function formatYearRange({ low, high }: Interval): string {
+  const from = formatYears(low);
+  if (low >= LIFE_HORIZON_YEARS) return `more than ${LIFE_HORIZON_YEARS} years`;
   if (!Number.isFinite(high)) return `${from} or more`;
-  const to = yearsWords(high);
+  const to = formatYears(high);
   return from === to ? from : `${withoutUnit(from, to)} to ${to}`;
 }
 
@@ -44,20 +44,20 @@ function yearsWithin({ low, high }: Interval): string {
  * "none of 436 alarms is missed", "0.4 to 1.7 % of 436 alarms are missed", "1 of 3 alarms is missed at times"; for questions, the share
  * answered.
  */
-export function missedOf({ missed, arm }: Summary): string {
+export function missedClause({ missed, arm }: ArmSummary): string {
   if (missed === undefined) return "missed alarms are not known";
-  if (eventsOf(arm.kind) === "questions")
-    return `${answeredWords(missed)} of ${count(missed.alarms)} questions are answered rightly`;
+  if (eventNoun(arm.kind) === "questions")
+    return `${formatAnswered(missed)} of ${count(missed.alarms)} questions are answered rightly`;
   const { alarms, interval, share } = missed;
   if (missed.missed === 0) {
     return alarms === 1 ? "the one alarm simulated is noticed" : `none of ${count(alarms)} alarms is missed`;
   }
   if (alarms === 1) return `the one alarm simulated is missed${share === 1 ? "" : " at times"}`;
   if (alarms < FEW_ALARMS) {
-    const { gone, isAtTimes } = goneIn(missed);
+    const { gone, isAtTimes } = countMissed(missed);
     return `${count(gone)} of ${count(alarms)} alarms ${gone === 1 ? "is" : "are"} missed${isAtTimes ? " at times" : ""}`;
   }
-  return `${interval === undefined ? shareWords(share) : shareRange(interval)} of ${count(alarms)} alarms are missed`;
+  return `${interval === undefined ? formatShare(share) : shareRange(interval)} of ${count(alarms)} alarms are missed`;
 }
 
 /** An alarm that stays raised at the sink this long after its end is reported as stale, s. Our choice. */

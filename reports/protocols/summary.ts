@@ -1,15 +1,15 @@
 /** Summary statistics of each arm of a study over its seeds. */
 import type { Interval } from "../../src/experiment/statistics/interval.ts";
 import type { Arm, Measures, Study } from "../../src/experiment/sweep/study.ts";
-import { type Missed, missedBy, staleS } from "../../src/verdict/alarms.ts";
-import { LIFE_TOLD_MAX, powerW, worstLifeYears } from "../../src/verdict/need.ts";
-import { deliveredShare, serviceIn } from "../../src/verdict/service.ts";
-import { type Spread, simulatedOf, spreadOf } from "../../src/verdict/spread.ts";
-import type { SettingWords } from "../study/settings.ts";
-import type { Gauge } from "./gauge.ts";
+import { type MissStatistics, missStatistics, typicalStaleS } from "../../src/verdict/alarms.ts";
+import { LIFE_HORIZON_YEARS, powerW, worstLifeYears } from "../../src/verdict/need.ts";
+import { pooledPdr, sumReliability } from "../../src/verdict/service.ts";
+import { type Spread, completedRuns, quartiles } from "../../src/verdict/spread.ts";
+import type { SettingNames } from "../study/settings.ts";
+import type { PrimaryMetric } from "./gauge.ts";
 import { type NamedProtocol, namedProtocols } from "./names.ts";
 
-export interface Summary {
+export interface ArmSummary {
   readonly arm: Arm;
   readonly named: NamedProtocol;
   /** Display label: the protocol's name, or its settings if one protocol is compared with itself. */
@@ -27,7 +27,7 @@ export interface Summary {
    */
   readonly worstYears?: number | undefined;
   /** `undefined` where no event happened, or none is defined. */
-  readonly missed: Missed | undefined;
+  readonly missed: MissStatistics | undefined;
   /** Median over the seeds of the longest time that an ended alarm stayed raised at the sink, s. */
   readonly staleS: number | undefined;
   /** Packet delivery ratio. */
@@ -41,19 +41,19 @@ export interface Summary {
 }
 
 /** The summaries of all arms, in the order of the study. */
-export function summariesOf(
+export function summariseArms(
   study: Pick<Study, "arms" | "leavesOpen">,
-  gauge: Gauge,
-  words: SettingWords,
-): readonly Summary[] {
+  gauge: PrimaryMetric,
+  words: SettingNames,
+): readonly ArmSummary[] {
   const isOpen = gauge.kind === "life" && (study.leavesOpen ?? []).length > 0;
   const names = namedProtocols(study.arms);
   const isOfSettings = names.size === 1 && new Set(study.arms.map(({ choices }) => words.list(choices))).size > 1;
   return study.arms.map((arm) => {
-    const worlds = simulatedOf(arm);
+    const worlds = completedRuns(arm);
     const named = names.get(arm.protocol)!;
     const settings = words.list(arm.choices);
-    const cost = spreadOf(worlds.flatMap((world) => gauge.of(world) ?? []));
+    const cost = quartiles(worlds.flatMap((world) => gauge.of(world) ?? []));
     return {
       arm,
       named,
@@ -63,25 +63,25 @@ export function summariesOf(
       cost,
       range: undefined,
       worstYears: isOpen ? worstYears(worlds, cost) : undefined,
-      missed: missedBy(arm),
-      staleS: staleS(arm),
-      delivered: deliveredShare(serviceIn(arm)),
-      energyJ: spreadOf(worlds.map(({ energyJ }) => energyJ)),
-      powerW: spreadOf(worlds.map((world) => powerW(world, world.energyJ))),
-      bytes: spreadOf(worlds.map(({ bytesOnAir }) => bytesOnAir)),
+      missed: missStatistics(arm),
+      staleS: typicalStaleS(arm),
+      delivered: pooledPdr(sumReliability(arm)),
+      energyJ: quartiles(worlds.map(({ energyJ }) => energyJ)),
+      powerW: quartiles(worlds.map((world) => powerW(world, world.energyJ))),
+      bytes: quartiles(worlds.map(({ bytesOnAir }) => bytesOnAir)),
       isAtShelfLife: 2 * worlds.filter(isFirstAtShelfLife).length > worlds.length,
     };
   });
 }
 
 /** A worst case within this fraction of the nominal lifetime is not reported. Our choice. */
-const SLIGHTLY = 0.1;
+const WORST_CASE_GAP_MIN = 0.1;
 
 /** Median over the seeds. */
 function worstYears(worlds: readonly Measures[], cost: Spread | undefined): number | undefined {
-  const worst = spreadOf(worlds.flatMap((world) => worstLifeYears(world) ?? []))?.median;
+  const worst = quartiles(worlds.flatMap((world) => worstLifeYears(world) ?? []))?.median;
   if (worst === undefined || cost === undefined) return undefined;
-  return worst < (1 - SLIGHTLY) * Math.min(cost.median, LIFE_TOLD_MAX) ? worst : undefined;
+  return worst < (1 - WORST_CASE_GAP_MIN) * Math.min(cost.median, LIFE_HORIZON_YEARS) ? worst : undefined;
 }
 
 /** All batteries reach their shelf life together, so the first death was there if it equals the median. */

@@ -19,14 +19,14 @@ export const PICTURE_STYLE = `
  * Renders all variants of a chart, of which {@link PICTURE_STYLE} shows one.
  * @param phone a narrow variant of the chart, legible on phones
  */
-export async function pictureOf(chart: Chart, phone: Chart): Promise<Html> {
-  return html`<div class="picture"><div class="broad">${await themed(chart)}</div><div class="narrow">${await themed(phone)}</div></div>`;
+export async function renderStaticChart(chart: Chart, phone: Chart): Promise<Html> {
+  return html`<div class="picture"><div class="broad">${await renderBothThemes(chart)}</div><div class="narrow">${await renderBothThemes(phone)}</div></div>`;
 }
 
-async function themed(chart: Chart): Promise<Html> {
-  const drawn = async (theme: Theme) => {
+async function renderBothThemes(chart: Chart): Promise<Html> {
+  const renderImage = async (theme: Theme) => {
     const svg = Buffer.from(await renderSvg(chart, theme)).toString("base64");
     return html`<img class="${theme}" src="data:image/svg+xml;base64,${svg}" alt="${chart.description}">`;
   };
-  return html`${await drawn("light")}${await drawn("dark")}`;
+  return html`${await renderImage("light")}${await renderImage("dark")}`;
 }

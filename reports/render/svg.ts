@@ -3,7 +3,7 @@ import { parse, type Spec, View } from "vega";
 import { expressionInterpreter } from "vega-interpreter";
 import { compile, type TopLevelSpec } from "vega-lite";
 import type { Chart, Theme } from "../charts/chart.ts";
-import { compilePicture, type Listener, loggerOf, widthOf } from "../charts/compile.ts";
+import { compilePicture, type WarningListener, createVegaLogger, pictureWidthPx } from "../charts/compile.ts";
 
 /** Characters that XML 1.0 (§2.2) forbids; names may contain them. */
 const NOT_IN_XML = /[^\P{Cc}\t\n\r]|[\ufffe\uffff]/gu;
@@ -12,32 +12,32 @@ const NOT_IN_XML = /[^\P{Cc}\t\n\r]|[\ufffe\uffff]/gu;
  * Renders a chart with its title as deterministic SVG.
  * @param listener receives the libraries' warnings
  */
-export async function renderSvg(chart: Chart, theme: Theme, listener?: Listener): Promise<string> {
-  const spec = compilePicture(chart, theme, chart.width ?? widthOf(chart.isWide), listener);
-  return await svgOf(spec, `${chart.id}-${theme}`, listener);
+export async function renderSvg(chart: Chart, theme: Theme, listener?: WarningListener): Promise<string> {
+  const spec = compilePicture(chart, theme, chart.width ?? pictureWidthPx(chart.isWide), listener);
+  return await renderVega(spec, `${chart.id}-${theme}`, listener);
 }
 
 /** Renders a Vega-Lite specification that sets its own size and style. */
-export async function renderSpec(spec: TopLevelSpec, listener?: Listener): Promise<string> {
-  return await svgOf(compile(spec, { logger: loggerOf(NO_WINDOW, listener) }).spec, "figure", listener);
+export async function renderSpec(spec: TopLevelSpec, listener?: WarningListener): Promise<string> {
+  return await renderVega(compile(spec, { logger: createVegaLogger(NO_WINDOW, listener) }).spec, "figure", listener);
 }
 
-async function svgOf(spec: Spec, idPrefix: string, listener?: Listener): Promise<string> {
+async function renderVega(spec: Spec, idPrefix: string, listener?: WarningListener): Promise<string> {
   const view = new View(parse(spec, undefined, { ast: true }), {
     expr: expressionInterpreter,
     renderer: "none",
-    logger: loggerOf(NO_WINDOW, listener),
+    logger: createVegaLogger(NO_WINDOW, listener),
   });
   try {
     const svg = (await view.toSVG()).toWellFormed().replace(NOT_IN_XML, "\ufffd");
-    return renumbered(svg, idPrefix);
+    return renumberIds(svg, idPrefix);
   } finally {
     view.finalize();
   }
 }
 
 /** Renumbers clip and gradient IDs from 1, with a prefix. Vega's counter continues across pictures, and a page may contain several. */
-function renumbered(svg: string, prefix: string): string {
+function renumberIds(svg: string, prefix: string): string {
   const ids = new Map(
     [...svg.matchAll(/<(?:clipPath|linearGradient|radialGradient|pattern) id="([^"]+)"/g)].map((match, i) => [
       match[1]!,

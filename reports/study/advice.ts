@@ -1,11 +1,11 @@
 /** A recommendation for a study's page, as plain data that is stored beside the results. */
 
-import type { FaultsTold } from "../../src/experiment/common-faults/told.ts";
+import type { FaultImpactReport } from "../../src/experiment/common-faults/told.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import type { LoggedAlarm } from "../../src/verdict/alarms.ts";
 import type { Answer } from "../../src/verdict/claim.ts";
-import type { Summary } from "../protocols/summary.ts";
-import type { Site } from "./sites.ts";
+import type { ArmSummary } from "../protocols/summary.ts";
+import type { FactorGroup } from "./sites.ts";
 
 export interface StudyAdvice {
   readonly headline: string;
@@ -22,7 +22,7 @@ export interface StudyAdvice {
   /** The outcome of each logged alarm with the first protocol. */
   readonly alarms?: readonly LoggedAlarm[];
   /** The effect of common faults; left out where none was simulated. */
-  readonly broken?: FaultsTold;
+  readonly broken?: FaultImpactReport;
 }
 
 /** The opening of a page that has no comparison table. */
@@ -45,7 +45,7 @@ export interface AdvisedArm {
 }
 
 /** Restricts a study to the arms of a recommendation; `undefined` if the results have changed since. */
-export function advisedPart(study: Study, { arms, asked }: StudyAdvice): Study | undefined {
+export function selectAdvisedArms(study: Study, { arms, asked }: StudyAdvice): Study | undefined {
   const found = arms.flatMap(({ id, worlds }) => {
     const arm = study.arms.find((one) => one.id === id);
     return arm?.worlds.filter((world) => world !== undefined).length === worlds ? [arm] : [];
@@ -58,8 +58,8 @@ export function advisedPart(study: Study, { arms, asked }: StudyAdvice): Study |
 }
 
 /** Sorts a group's protocols in the order of the recommendation. */
-export function advisedSite(site: Site, { arms }: StudyAdvice): Site {
-  const placeOf = ({ arm }: Summary) => arms.findIndex(({ id }) => id === arm.id);
+export function orderByAdvice(site: FactorGroup, { arms }: StudyAdvice): FactorGroup {
+  const placeOf = ({ arm }: ArmSummary) => arms.findIndex(({ id }) => id === arm.id);
   const sorted = site.arms
     .map((one) => ({ ...one, settings: arms[placeOf(one)]?.settings ?? one.settings }))
     .toSorted((a, b) => placeOf(a) - placeOf(b));

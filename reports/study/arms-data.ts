@@ -1,25 +1,25 @@
 /** The CSV table behind a study's charts: one row for each arm. */
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import { lifeYears } from "../../src/verdict/need.ts";
-import { type Spread, spreadOf } from "../../src/verdict/spread.ts";
-import type { Summary } from "../protocols/summary.ts";
-import type { Cell, CsvTable } from "./csv.ts";
-import type { Site } from "./sites.ts";
+import { type Spread, quartiles } from "../../src/verdict/spread.ts";
+import type { ArmSummary } from "../protocols/summary.ts";
+import type { CsvCell, CsvTable } from "./csv.ts";
+import type { FactorGroup } from "./sites.ts";
 
 export const SETTINGS_FILE = "settings.csv";
 
 /** Metrics that get columns for the median and the quartiles. */
 const SPREADS = [
-  ["lifeYears", ({ arm }) => spreadOf(arm.worlds.flatMap((world) => (world && lifeYears(world)) ?? []))],
+  ["lifeYears", ({ arm }) => quartiles(arm.worlds.flatMap((world) => (world && lifeYears(world)) ?? []))],
   ["missedShare", ({ missed }) => missed?.spread],
   ["energyJ", ({ energyJ }) => energyJ],
   ["powerW", ({ powerW }) => powerW],
   ["bytesOnAir", ({ bytes }) => bytes],
-] as const satisfies readonly (readonly [string, (summary: Summary) => Spread | undefined])[];
+] as const satisfies readonly (readonly [string, (summary: ArmSummary) => Spread | undefined])[];
 
 /** All arms, in the order of the study; settings that a protocol does not read are empty. */
-export function armsData(study: Study, sites: readonly Site[]): CsvTable {
-  const paths = [...new Set([...study.axes.flatMap((axis) => axis.paths), ...study.arms.flatMap(pathsOf)])];
+export function settingsCsv(study: Study, sites: readonly FactorGroup[]): CsvTable {
+  const paths = [...new Set([...study.axes.flatMap((axis) => axis.paths), ...study.arms.flatMap(settingPaths)])];
   const best = new Set(sites.flatMap((site) => site.best));
   const summaries = sites.flatMap(({ arms }) => arms);
   return {
@@ -34,7 +34,7 @@ export function armsData(study: Study, sites: readonly Site[]): CsvTable {
       "missedEvents",
       ...SPREADS.flatMap(([name]) => [`${name}.median`, `${name}.lowerQuartile`, `${name}.upperQuartile`]),
     ],
-    rows: summaries.map((one): readonly Cell[] => {
+    rows: summaries.map((one): readonly CsvCell[] => {
       const settings = { ...one.arm.choices, ...one.arm.circumstances };
       return [
         one.arm.protocol,
@@ -47,7 +47,7 @@ export function armsData(study: Study, sites: readonly Site[]): CsvTable {
         one.missed?.missed,
         ...SPREADS.flatMap(([, pick]) => {
           const spread = pick(one);
-          return [spread?.median, spread?.low, spread?.high].map(digits);
+          return [spread?.median, spread?.low, spread?.high].map(roundDigits);
         }),
       ];
     }),
@@ -57,10 +57,10 @@ export function armsData(study: Study, sites: readonly Site[]): CsvTable {
 /** Enough for a summary; per-run results keep all digits. */
 const DIGITS = 6;
 
-function digits(value: number | undefined): number | undefined {
+function roundDigits(value: number | undefined): number | undefined {
   return value === undefined || !Number.isFinite(value) ? value : Number(value.toPrecision(DIGITS));
 }
 
-function pathsOf({ choices, circumstances }: Summary["arm"]): readonly string[] {
+function settingPaths({ choices, circumstances }: ArmSummary["arm"]): readonly string[] {
   return [...Object.keys(choices), ...Object.keys(circumstances)];
 }

@@ -1,22 +1,22 @@
 /** Bar chart of each protocol's primary metric at its best setting, drawn only if no alarm is known to be missed. */
 import type { Chart } from "../charts/chart.ts";
-import { tips } from "../charts/parts.ts";
-import { sentences } from "../charts/prose.ts";
-import { rowsSpec } from "../charts/protocol-rows.ts";
-import { rounded } from "../charts/values.ts";
-import type { Gauge } from "../protocols/gauge.ts";
-import { capital, longerWords, missedShortly, shelfLifeWords } from "../protocols/words.ts";
-import { type DrawnSite, pictureTitle, siteParam } from "./drawn.ts";
+import { tooltipEntries } from "../charts/parts.ts";
+import { joinSentences } from "../charts/prose.ts";
+import { protocolBarsSpec } from "../charts/protocol-rows.ts";
+import { roundSignificant } from "../charts/values.ts";
+import type { PrimaryMetric } from "../protocols/gauge.ts";
+import { capital, barsNote, missedLabel, shelfLifeNote } from "../protocols/words.ts";
+import { type ChartGroup, chartTitle, factorParam } from "./drawn.ts";
 
 const NONE_MISSED = "No alarm was missed in any run.";
 const NONE_KNOWN = "No alarm occurred or is defined, so missed alarms are not known.";
 
-export function costChart(drawn: readonly DrawnSite[], gauge: Gauge): Chart | undefined {
+export function costChart(drawn: readonly ChartGroup[], gauge: PrimaryMetric): Chart | undefined {
   // Where alarms were missed, cost alone would mislead: the explorer shows the trade-off.
   if (drawn.some(({ site }) => site.arms.some(({ missed }) => (missed?.missed ?? 0) > 0))) return undefined;
   const known = drawn.flatMap(({ best }) => best.map(({ cost }) => cost!.high * gauge.perBase)).filter(Number.isFinite);
   const top = Math.max(0, ...known) || 1;
-  const cost = (value: number) => (Number.isFinite(value) ? rounded(value * gauge.perBase)! : top);
+  const cost = (value: number) => (Number.isFinite(value) ? roundSignificant(value * gauge.perBase)! : top);
   const rows = drawn.flatMap(({ site, best }) =>
     best.map((one) => ({
       site: site.label,
@@ -27,7 +27,7 @@ export function costChart(drawn: readonly DrawnSite[], gauge: Gauge): Chart | un
       low: cost(one.cost!.low),
       high: cost(one.cost!.high),
       shownCost: gauge.show(one.cost!.median),
-      shownMissed: missedShortly(one.missed),
+      shownMissed: missedLabel(one.missed),
       worlds: one.worlds,
       isFit: true,
     })),
@@ -41,24 +41,24 @@ export function costChart(drawn: readonly DrawnSite[], gauge: Gauge): Chart | un
   return {
     id: "battery",
     title,
-    description: sentences(
+    description: joinSentences(
       gauge.kind === "speed" ? "" : isKnown ? NONE_MISSED : NONE_KNOWN,
-      longerWords(gauge),
+      barsNote(gauge),
       rows.some(({ worlds }) => worlds > 1)
         ? "Bars are medians over the seeds; thin lines span the interquartile range."
         : "",
-      shelfLifeWords(drawn.flatMap(({ best }) => best)),
+      shelfLifeNote(drawn.flatMap(({ best }) => best)),
     ),
     isWide: true,
     signals: {},
-    spec: rowsSpec({
-      ...pictureTitle(title, sites[0]!),
+    spec: protocolBarsSpec({
+      ...chartTitle(title, sites[0]!),
       rows,
       costTitle: gauge.title,
-      params: siteParam(sites),
+      params: factorParam(sites),
       transform: sites.length < 2 ? [] : [{ filter: "datum.site === site" }],
       tooltip: [
-        ...tips({ protocol: "protocol", settings: "settings", shownCost: gauge.name }),
+        ...tooltipEntries({ protocol: "protocol", settings: "settings", shownCost: gauge.name }),
         { field: "worlds", type: "quantitative", title: "seeds" },
       ],
     }),

@@ -1,22 +1,22 @@
 /** Writes tables as CSV (RFC 4180). */
 
 /** `null`, `undefined` and NaN become empty cells; infinity becomes "inf", which pandas and DuckDB read. */
-export type Cell = string | number | boolean | null | undefined;
+export type CsvCell = string | number | boolean | null | undefined;
 
 export interface CsvTable {
   readonly columns: readonly string[];
-  readonly rows: readonly (readonly Cell[])[];
+  readonly rows: readonly (readonly CsvCell[])[];
 }
 
-export function csvOf({ columns, rows }: CsvTable): string {
-  return [columns, ...rows].map((row) => `${row.map(cellText).join(",")}\r\n`).join("");
+export function formatCsv({ columns, rows }: CsvTable): string {
+  return [columns, ...rows].map((row) => `${row.map(formatCsvCell).join(",")}\r\n`).join("");
 }
 
 /** Text that spreadsheets would take for a formula. */
 const FORMULA = /^\s*[=+\-@\t\r]/;
 
 /** Formats and quotes one cell. */
-export function cellText(cell: Cell): string {
+export function formatCsvCell(cell: CsvCell): string {
   if (cell === null || cell === undefined) return "";
   if (Number.isFinite(cell)) return String(cell);
   if (typeof cell === "number") return Number.isNaN(cell) ? "" : String(cell).replace("Infinity", "inf");
@@ -28,7 +28,7 @@ export function cellText(cell: Cell): string {
 /** Builds a table with a row for each item and a column for each entry of `cellsOf`, whose keys must not be numeric. */
 export function csvTable<Item>(
   items: readonly Item[],
-  cellsOf: { readonly [column: string]: (item: Item) => Cell },
+  cellsOf: { readonly [column: string]: (item: Item) => CsvCell },
 ): CsvTable {
   return { columns: Object.keys(cellsOf), rows: items.map((item) => Object.values(cellsOf).map((cell) => cell(item))) };
 }

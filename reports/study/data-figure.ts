@@ -1,8 +1,8 @@
 /** A chart with a download link for its data. */
 import type { Chart, PageChart } from "../charts/chart.ts";
-import { figuresOf } from "../page/figures.ts";
-import { type Html, html, tight } from "../page/html.ts";
-import { type CsvTable, csvOf } from "./csv.ts";
+import { renderFigures } from "../page/figures.ts";
+import { type Html, html, keepUnitsTogether } from "../page/html.ts";
+import { type CsvTable, formatCsv } from "./csv.ts";
 
 export interface ChartData {
   /** Name of the file: "settings.csv". */
@@ -24,19 +24,19 @@ const DATA_MAX = 1_000_000;
 /** Renders the figure. The link embeds the data, so it works wherever the page is copied. */
 export function dataFigure(picture: PageChart, { file, table, leftOut, more }: ChartData): Html {
   const note = leftOut.length === 0 ? "" : `${leftOut.join(" ")} `;
-  return html`${figuresOf([picture])}
-<p class="data">${tight(note)}${dataLink(file, table)}</p>${more ?? ""}`;
+  return html`${renderFigures([picture])}
+<p class="data">${keepUnitsTogether(note)}${dataLink(file, table)}</p>${more ?? ""}`;
 }
 
 /** A download link for the table, or the name of its file if it is too large. */
 export function dataLink(file: string, table: CsvTable): Html {
-  const csv = csvOf(table).toWellFormed();
+  const csv = formatCsv(table).toWellFormed();
   return csv.length > DATA_MAX
     ? html`The data is in the file data/${file}.`
-    : html`<a href="${addressOf(csv)}" download="${file}">Save the data as CSV</a>`;
+    : html`<a href="${dataUrl(csv)}" download="${file}">Save the data as CSV</a>`;
 }
 
 /** Encodes CSV as a data URL; encodeURI leaves "#", which would end it. */
-function addressOf(csv: string): string {
+function dataUrl(csv: string): string {
   return `data:text/csv;charset=utf-8,${encodeURI(csv).replaceAll("#", "%23")}`;
 }

@@ -1,6 +1,6 @@
 /** Data types and markup of the interactive explorer on a sweep's page. reports/page/client/explorer.mjs draws it. */
 import { compile, type TopLevelSpec } from "vega-lite";
-import { loggerOf } from "../charts/compile.ts";
+import { createVegaLogger } from "../charts/compile.ts";
 import { MARKS } from "../figure/spec.ts";
 import { embeddedJson, type Html, html, line } from "../page/html.ts";
 
@@ -81,7 +81,7 @@ export function explorerSection({ tradeOff: _, ...explorer }: Explorer, dataLink
 <div class="plot"></div><figcaption></figcaption><div class="runs" aria-live="polite"></div>
 <p class="save"><button type="button" value="svg">SVG</button><button type="button" value="png">PNG</button></p></figure>`,
   );
-  const logger = loggerOf("");
+  const logger = createVegaLogger("");
   const compiled = views.map((view) => ({ ...view, spec: compile(view.spec, { logger }).spec }));
   const data = { ...explorer, views: compiled, placeholder: METRIC_TITLE, dataName: MARKS, panelsShown: PANELS_SHOWN };
   const reduced = explorer.isReduced ? "This sweep is too large for the page to hold all metrics and layouts. " : "";

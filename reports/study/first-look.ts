@@ -1,23 +1,23 @@
 import type { Study } from "../../src/experiment/sweep/study.ts";
-import { comparable } from "../../src/verdict/comparable.ts";
+import { toComparableStudy } from "../../src/verdict/comparable.ts";
 import { sideOf } from "../../src/verdict/contest.ts";
-import { leadsIn } from "../../src/verdict/leader.ts";
-import { kindOf } from "../../src/verdict/need.ts";
+import { currentLeads } from "../../src/verdict/leader.ts";
+import { chooseCostMetric } from "../../src/verdict/need.ts";
 import { count } from "../number.ts";
 import { armNames } from "../protocols/arm-names.ts";
-import { comparisonWords } from "../verdict/compared.ts";
+import { comparisonText } from "../verdict/compared.ts";
 
 /**
  * The leading protocol while a study is running: "Resonance uses 0.880 times the energy of MQTT", or "Resonance leads in 7 of 12"
  * combinations. `undefined` before a seed is complete.
  */
-export function leaderOf(study: Study): string | undefined {
-  const leads = leadsIn(study);
+export function leaderText(study: Study): string | undefined {
+  const leads = currentLeads(study);
   const [first] = leads;
   if (first === undefined) return undefined;
-  const nameOf = armNames(comparable(study));
+  const nameOf = armNames(toComparableStudy(study));
   if (leads.length === 1) {
-    return comparisonWords(nameOf(first.less), nameOf(first.more), first, kindOf(study));
+    return comparisonText(nameOf(first.less), nameOf(first.more), first, chooseCostMetric(study));
   }
   const names = leads.map(({ less }) => (sideOf(less) === "other" ? nameOf(less) : sideOf(less)));
   const [most] = [...Map.groupBy(names, (name) => name)].toSorted(([, a], [, b]) => b.length - a.length);

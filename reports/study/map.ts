@@ -1,14 +1,14 @@
 /** Charts of a study's result by factor: a map of the best protocol (two or more factors), or a ratio line (one factor). */
 import { isSettled } from "../../src/verdict/verdict.ts";
 import type { Chart } from "../charts/chart.ts";
-import { KIND_COLOUR, legendOf, listParam, specOf, tips } from "../charts/parts.ts";
-import { sentences } from "../charts/prose.ts";
+import { KIND_COLOUR, wrappingLegend, selectParam, vegaLiteSpec, tooltipEntries } from "../charts/parts.ts";
+import { joinSentences } from "../charts/prose.ts";
 import { INK, SOFT_INK } from "../charts/theme.ts";
 import { kindColour, kindName } from "../protocols/names.ts";
-import { factorWords } from "../verdict/compared.ts";
-import { pictureTitle } from "./drawn.ts";
+import { ratioLabel } from "../verdict/compared.ts";
+import { chartTitle } from "./drawn.ts";
 import type { NamedAxis } from "./settings.ts";
-import type { Place, Places } from "./where.ts";
+import type { GridPoint, FactorGrid } from "./where.ts";
 
 const TITLE = "Best protocol by factor combination";
 
@@ -39,7 +39,7 @@ const HATCHING = {
 };
 
 /** The map, with drop-down lists for the axes if there are more than two; `undefined` for fewer than two. */
-export function mapChart({ axes, places }: Places): Chart | undefined {
+export function mapChart({ axes, places }: FactorGrid): Chart | undefined {
   if (axes.length < 2 || places.length === 0) return undefined;
   const hasMore = axes.length > 2;
   const columns = Math.max(...(hasMore ? axes : axes.slice(0, 1)).map(({ steps }) => steps.length));
@@ -54,18 +54,18 @@ export function mapChart({ axes, places }: Places): Chart | undefined {
   return {
     id: "map",
     title: TITLE,
-    description: descriptionOf(hasMore, places),
+    description: mapDescription(hasMore, places),
     isWide: true,
     signals: {},
-    spec: specOf({
-      ...pictureTitle(TITLE, rest.join(", ")),
+    spec: vegaLiteSpec({
+      ...chartTitle(TITLE, rest.join(", ")),
       height: { step: isLow ? LOW_ROW : ROW },
       params: [
         { name: "titles", value: axes.map((axis) => axis.title) },
         { name: "steps", value: axes.map(({ steps }) => steps) },
         ...axisParams(axes),
       ],
-      data: { values: places.map((one) => ({ at: one.steps, ...cellOf(one) })) },
+      data: { values: places.map((one) => ({ at: one.steps, ...mapCell(one) })) },
       transform: [
         ...(hasMore
           ? axes.map((_, i) => ({ filter: `across == ${i} || up == ${i} || steps[${i}][datum.at[${i}]] === at${i}` }))
@@ -92,7 +92,7 @@ export function mapChart({ axes, places }: Places): Chart | undefined {
           mark: { type: "rect", fillOpacity: 0, strokeOpacity: 0 },
           encoding: {
             tooltip: [
-              ...tips({ leader: "needs less", lead: "than the other", look: "result" }),
+              ...tooltipEntries({ leader: "needs less", lead: "than the other", look: "result" }),
               { field: "worlds", type: "quantitative", title: "seeds" },
             ],
           },
@@ -113,16 +113,16 @@ function axisParams(axes: readonly NamedAxis[]): readonly object[] {
   const names = pairs.map(([across, up]) => `${axes[across]!.title} × ${axes[up]!.title}`);
   return [
     { name: "pairs", value: names },
-    listParam("pair", "Axes", names),
+    selectParam("pair", "Axes", names),
     { name: "across", expr: `${JSON.stringify(pairs.map(([across]) => across))}[indexof(pairs, pair)]` },
     { name: "up", expr: `${JSON.stringify(pairs.map(([, up]) => up))}[indexof(pairs, pair)]` },
-    ...axes.map(({ title, steps }, i) => listParam(`at${i}`, title, steps)),
+    ...axes.map(({ title, steps }, i) => selectParam(`at${i}`, title, steps)),
   ];
 }
 
-function cellOf({ finding, leader, quotient }: Place) {
+function mapCell({ finding, leader, quotient }: GridPoint) {
   const { kind, outcome, comparison } = finding;
-  const lead = quotient === undefined ? "" : factorWords(Math.log(quotient), kind);
+  const lead = quotient === undefined ? "" : ratioLabel(Math.log(quotient), kind);
   const short = lead.split(" ")[0];
   return {
     colour: leader === undefined ? null : String(kindColour(leader.kind)),
@@ -135,19 +135,19 @@ function cellOf({ finding, leader, quotient }: Place) {
 }
 
 /** Legend of the kinds that lead anywhere; the scale's domain has only their colour indices. */
-function leaderLegend(places: readonly Place[]): object {
+function leaderLegend(places: readonly GridPoint[]): object {
   const names = new Map(
     places.flatMap(({ leader }) => (leader ? [[kindColour(leader.kind), kindName(leader.kind)]] : [])),
   );
   const colours = [...names.keys()].sort((a, b) => a - b);
   const texts = colours.map((colour) => names.get(colour)!);
   const labelExpr = `${JSON.stringify(texts)}[indexof(${JSON.stringify(colours.map(String))}, datum.value)]`;
-  return legendOf(texts, { values: colours.map(String), labelExpr });
+  return wrappingLegend(texts, { values: colours.map(String), labelExpr });
 }
 
-function descriptionOf(hasMore: boolean, places: readonly Place[]): string {
+function mapDescription(hasMore: boolean, places: readonly GridPoint[]): string {
   const isOpen = places.some(({ finding }) => !isSettled(finding));
-  return sentences(
+  return joinSentences(
     "Colours tell who needs less, numbers by how much.",
     isOpen ? "Hatched: not yet certain." : "",
     hasMore ? "Lists below the map choose its axes, and the values of those that it does not show." : "",

@@ -1,34 +1,34 @@
 /** Renders a study's HTML page (comparison, explorer, charts, assumptions) and the files beside it. */
 import type { Study } from "../../src/experiment/sweep/study.ts";
-import { ERROR_MAX } from "../../src/verdict/verdict.ts";
+import { STUDY_ALPHA } from "../../src/verdict/verdict.ts";
 import { answerDetailsHtml, answerHtml } from "../answer/html.ts";
 import type { PageChart } from "../charts/chart.ts";
 import { faultsSection } from "../faults/section.ts";
 import { count } from "../number.ts";
-import { drawingsOf } from "../page/figures.ts";
-import { bullets, type Html, html, line, tight } from "../page/html.ts";
+import { buildClientChartData } from "../page/figures.ts";
+import { renderBulletList, type Html, html, line, keepUnitsTogether } from "../page/html.ts";
 import { glossary, listSection } from "../page/lists.ts";
-import { pageWith } from "../page/shell.ts";
+import { renderInteractivePage } from "../page/shell.ts";
 import { type PageSimulator, simulatorSection } from "../page/simulator.ts";
 import { protocolTable } from "../page/tables.ts";
 import {
   answerColumns,
-  decidingColumns,
-  needColumns,
+  primaryColumns,
+  costColumns,
   settingsColumns,
   type TableColumn,
 } from "../protocols/columns.ts";
-import type { Summary } from "../protocols/summary.ts";
-import { listWords, missedWithin } from "../protocols/words.ts";
+import type { ArmSummary } from "../protocols/summary.ts";
+import { joinList, formatMissedCi } from "../protocols/words.ts";
 import { renderSpec, renderSvg } from "../render/svg.ts";
 import { percentOf } from "../verdict/compared.ts";
 import type { Answered, StudyAnswer } from "./advice.ts";
 import { SETTINGS_FILE } from "./arms-data.ts";
-import { csvOf } from "./csv.ts";
+import { formatCsv } from "./csv.ts";
 import { dataFigure, dataLink } from "./data-figure.ts";
 import { explorerSection } from "./explorer.ts";
-import { FLIP_FILE, flipSection } from "./flip/section.ts";
-import { factsOf, type StudyView } from "./view.ts";
+import { SENSITIVITY_FILE, sensitivitySection } from "./flip/section.ts";
+import { studySubtitle, type StudyView } from "./view.ts";
 
 /** Most rows in the settings table; the CSV file has all. */
 const ROWS_MAX = 200;
@@ -48,50 +48,50 @@ export function renderStudyPage(
     (picture, i) =>
       html`<section class="picture-part" aria-label="${picture.chart.title}">${dataFigure(picture, view.charts[i]!)}</section>`,
   );
-  return pageWith({
+  return renderInteractivePage({
     title: study.title,
-    facts: factsOf(study),
+    facts: studySubtitle(study),
     about: study.description ?? "",
-    main: html`${comparison === undefined ? verdictSection(answer, study.failures.length) : answerHtml(comparison)}
+    main: html`${comparison === undefined ? resultSection(answer, study.failures.length) : answerHtml(comparison)}
 ${view.explorer === undefined ? "" : explorerSection(view.explorer, dataLink(SETTINGS_FILE, view.settings))}
 ${listSection("expected", "Expectations", view.expected)}
 ${figures}
 ${comparison === undefined ? "" : answerDetailsHtml(comparison)}
 ${simulatorSection(simulator)}
-${view.flip === undefined ? "" : flipSection(view.flip)}
+${view.flip === undefined ? "" : sensitivitySection(view.flip)}
 ${faultsSection(view.broken)}
 ${savingsSection(view)}
 ${bestSection(view)}
 ${settingsSection(view)}
-${basisSection(study, view.confidence)}
+${methodSection(study, view.confidence)}
 ${repeatSection(study)}`,
-    drawings: drawingsOf([], pictures),
+    drawings: buildClientChartData([], pictures),
     simulator,
   });
 }
 
-function verdictSection({ headline, sentences, asked = [] }: StudyAnswer, failures: number): Html {
-  const list = sentences.map((sentence) => html`<li>${tight(sentence)}</li>`);
+function resultSection({ headline, sentences, asked = [] }: StudyAnswer, failures: number): Html {
+  const list = sentences.map((sentence) => html`<li>${keepUnitsTogether(sentence)}</li>`);
   if (failures > 0) {
     list.push(
       html`<li>${count(failures)} ${failures === 1 ? "run" : "runs"} failed and ${failures === 1 ? "is" : "are"} missing here: <a href="#rules">see why</a>.</li>`,
     );
   }
   return html`<section class="verdict" aria-labelledby="verdict"><h2 id="verdict">Result</h2>
-<p class="headline">${tight(headline)}</p>
+<p class="headline">${keepUnitsTogether(headline)}</p>
 ${list.length === 0 ? "" : html`<ul>${list}</ul>`}
-${asked.length === 0 ? "" : html`<dl class="asked">${asked.map(askedMarkup)}</dl>`}
+${asked.length === 0 ? "" : html`<dl class="asked">${asked.map(questionMarkup)}</dl>`}
 </section>`;
 }
 
-function askedMarkup({ question, answer, lines = [] }: Answered): Html {
-  return html`<dt>${question}</dt><dd>${tight(answer)}${bullets(lines)}</dd>`;
+function questionMarkup({ question, answer, lines = [] }: Answered): Html {
+  return html`<dt>${question}</dt><dd>${keepUnitsTogether(answer)}${renderBulletList(lines)}</dd>`;
 }
 
 function savingsSection({ savings }: StudyView): Html {
   if (savings.length === 0) return html``;
   return html`<section aria-labelledby="savings"><h2 id="savings">Sources of the savings</h2>
-<p>Each line compares two protocols that differ in one thing, paired by seed and with about as many missed alarms. The family-wise error rate is at most ${percentOf(ERROR_MAX)}.</p>${sentenceList(savings.map(({ sentence }) => sentence))}
+<p>Each line compares two protocols that differ in one thing, paired by seed and with about as many missed alarms. The family-wise error rate is at most ${percentOf(STUDY_ALPHA)}.</p>${sentenceList(savings.map(({ sentence }) => sentence))}
 </section>`;
 }
 
@@ -113,21 +113,21 @@ function bestSection(view: StudyView): Html {
         ? "Each way to run the model"
         : "Each protocol at its best setting";
   return html`<section aria-labelledby="best"><h2 id="best">${title}</h2>
-${protocolTable({ caption, rows: site.best, strong: new Set(), withShortName: true, columns: columnsOf(view) })}
+${protocolTable({ caption, rows: site.best, strong: new Set(), withShortName: true, columns: tableColumns(view) })}
 </section>`;
 }
 
-function columnsOf({ study, sites, gauge }: StudyView, more: readonly TableColumn[] = []): readonly TableColumn[] {
+function tableColumns({ study, sites, gauge }: StudyView, more: readonly TableColumn[] = []): readonly TableColumn[] {
   const seeds = study.seeds.length;
   const rows = sites.flatMap(({ arms }) => arms);
   const isWhole = rows.every(({ worlds }) => worlds === seeds);
   return [
-    ...decidingColumns(gauge, missedWithin),
+    ...primaryColumns(gauge, formatMissedCi),
     ...settingsColumns(rows),
     ...more,
-    ...needColumns(gauge),
+    ...costColumns(gauge),
     ...answerColumns(gauge, rows),
-    ...(isWhole ? [] : [{ title: "seeds", cell: ({ worlds }: Summary) => `${worlds} of ${seeds}` }]),
+    ...(isWhole ? [] : [{ title: "seeds", cell: ({ worlds }: ArmSummary) => `${worlds} of ${seeds}` }]),
   ];
 }
 
@@ -141,13 +141,13 @@ function settingsSection(view: StudyView): Html {
   const caption = `Best settings are bold.${left > 0 ? ` ${count(left)} more rows are in the data.` : ""}`;
   const labels = new Map(sites.flatMap((site) => site.arms.map((arm) => [arm, site.label] as const)));
   const circumstances: TableColumn = { title: "factors", isText: true, cell: (arm) => labels.get(arm)! };
-  const columns = columnsOf(view, sites.length > 1 ? [circumstances] : []);
+  const columns = tableColumns(view, sites.length > 1 ? [circumstances] : []);
   return html`<section class="rest" aria-labelledby="all"><h2 id="all">All settings</h2>
 <details><summary>${left > 0 ? `The first ${count(shown.length)} of ${count(arms.length)} rows` : `All ${count(arms.length)} rows`}</summary>${protocolTable({ caption, rows: shown, strong: best, columns })}</details>
 </section>`;
 }
 
-function basisSection({ arms, failures, warnings, assumptions }: Study, confidence: readonly string[]): Html {
+function methodSection({ arms, failures, warnings, assumptions }: Study, confidence: readonly string[]): Html {
   const failed =
     failures.length === 0
       ? ""
@@ -165,7 +165,7 @@ ${assumptions.length === 0 ? "" : html`<details><summary>Assumptions (${count(as
 const SENTENCES_MAX = 50;
 
 function sentenceList(list: readonly string[]): Html {
-  const items = list.slice(0, SENTENCES_MAX).map((sentence) => html`<li>${tight(sentence)}</li>`);
+  const items = list.slice(0, SENTENCES_MAX).map((sentence) => html`<li>${keepUnitsTogether(sentence)}</li>`);
   const left = list.length - items.length;
   return html`<ul>${items}${left > 0 ? html`<li>… and ${count(left)} more.</li>` : ""}</ul>`;
 }
@@ -178,7 +178,7 @@ function repeatSection({ command, code, seeds }: Study): Html {
   const all = seeds.length > named.length ? [...named, `${count(seeds.length - named.length)} more`] : named;
   return html`<section class="rest repeat" aria-labelledby="repeat"><h2 id="repeat">How to repeat it</h2>
 <div class="command"><pre tabindex="0"><code id="command">${command}</code></pre><button type="button" data-copy="command" hidden>Copy</button></div>
-<p>Seeds ${listWords(all)}; simulation code <code>${line(code)}</code>. The same seeds and code give the same results on every machine.</p>
+<p>Seeds ${joinList(all)}; simulation code <code>${line(code)}</code>. The same seeds and code give the same results on every machine.</p>
 </section>`;
 }
 
@@ -186,23 +186,23 @@ function repeatSection({ command, code, seeds }: Study): Html {
  * Renders the page, charts and CSV files, keyed by path.
  * @param simulator the embedded simulator, or the reason for its absence
  */
-export async function filesOf(
+export async function renderStudyFiles(
   view: StudyView,
   simulator?: PageSimulator | string,
 ): Promise<{ readonly [path: string]: string | Uint8Array }> {
-  const pictures = await picturesOf(view);
+  const pictures = await renderPictures(view);
   const tradeOff = view.explorer?.tradeOff;
   return {
-    [`data/${SETTINGS_FILE}`]: csvOf(view.settings),
+    [`data/${SETTINGS_FILE}`]: formatCsv(view.settings),
     ...(tradeOff !== undefined && { "charts/trade-off.svg": await renderSpec(tradeOff) }),
-    ...Object.fromEntries(view.charts.map(({ file, table }) => [`data/${file}`, csvOf(table)])),
-    ...(view.flip !== undefined && { [`data/${FLIP_FILE}`]: csvOf(view.flip.table) }),
+    ...Object.fromEntries(view.charts.map(({ file, table }) => [`data/${file}`, formatCsv(table)])),
+    ...(view.flip !== undefined && { [`data/${SENSITIVITY_FILE}`]: formatCsv(view.flip.table) }),
     ...Object.fromEntries(pictures.map(({ chart, svg }) => [`charts/${chart.id}.svg`, svg])),
     "report.html": renderStudyPage(view, pictures, simulator),
   };
 }
 
-async function picturesOf({ charts }: StudyView): Promise<readonly PageChart[]> {
+async function renderPictures({ charts }: StudyView): Promise<readonly PageChart[]> {
   const pictures: PageChart[] = [];
   for (const { chart } of charts) pictures.push({ chart, svg: await renderSvg(chart, "light") });
   return pictures;

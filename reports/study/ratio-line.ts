@@ -1,10 +1,10 @@
 
-import { MARGIN } from "../../src/verdict/need.ts";
+import { EQUIVALENCE_MARGIN } from "../../src/verdict/need.ts";
 import type { Chart } from "../charts/chart.ts";
-import { specOf } from "../charts/parts.ts";
+import { vegaLiteSpec } from "../charts/parts.ts";
 import { INK, SOFT_INK } from "../charts/theme.ts";
-import { rounded } from "../charts/values.ts";
-import type { Place, Places } from "./where.ts";
+import { roundSignificant } from "../charts/values.ts";
+import type { GridPoint, FactorGrid } from "./where.ts";
 
 /** Height of the ratio chart, px. */
 const HEIGHT = 260;
@@ -16,7 +16,7 @@ const REACH_MIN = 1.1;
 /** Room beyond the last value. */
 const HEADROOM = 1.03;
 
-const NOUNS: { readonly [kind in Places["kind"]]: string } = {
+const NOUNS: { readonly [kind in FactorGrid["kind"]]: string } = {
   energy: "energy",
   power: "power",
   bytes: "bytes on air",
@@ -26,7 +26,7 @@ const NOUNS: { readonly [kind in Places["kind"]]: string } = {
 };
 
 /** The ratio of two protocols along one factor; `undefined` unless there is exactly one axis and a comparison. */
-export function ratioChart({ kind, axes, places }: Places): Chart | undefined {
+export function ratioChart({ kind, axes, places }: FactorGrid): Chart | undefined {
   const [axis] = axes;
   const pair = places
     .find(({ finding }) => finding.rivals.length === 2)
@@ -34,7 +34,7 @@ export function ratioChart({ kind, axes, places }: Places): Chart | undefined {
     .sort();
   if (axis === undefined || axes.length > 1 || pair === undefined) return undefined;
   const [second, first] = pair as [string, string];
-  const rows = places.flatMap((place) => rowOf(place, axis.steps[place.steps[0]!]!, first));
+  const rows = places.flatMap((place) => ratioRow(place, axis.steps[place.steps[0]!]!, first));
   const values = rows.flatMap(({ quotient, low, high, worlds }) => [
     quotient,
     low ?? quotient,
@@ -42,7 +42,7 @@ export function ratioChart({ kind, axes, places }: Places): Chart | undefined {
     ...worlds,
   ]);
   const reach = HEADROOM * Math.max(REACH_MIN, ...values.map((value) => Math.max(value, 1 / value)));
-  const [a, b] = [first, second].map(sideWords) as [string, string];
+  const [a, b] = [first, second].map(sideLabel) as [string, string];
   const noun = NOUNS[kind];
   const x = {
     field: "step",
@@ -64,13 +64,13 @@ export function ratioChart({ kind, axes, places }: Places): Chart | undefined {
     description: `Below 1, ${a} needs less; within the grey band both are equal in practice. Dots are single seeds; bars are anytime-valid confidence sequences for the median${rows.some(({ low }) => low === null) ? "; a bar is missing where the seeds are too few" : ""}.`,
     isWide: true,
     signals: {},
-    spec: specOf({
+    spec: vegaLiteSpec({
       title,
       height: HEIGHT,
       data: { values: rows },
       layer: [
         {
-          data: { values: [{ from: 1 - MARGIN, to: 1 / (1 - MARGIN) }] },
+          data: { values: [{ from: 1 - EQUIVALENCE_MARGIN, to: 1 / (1 - EQUIVALENCE_MARGIN) }] },
           mark: { type: "rect", color: SOFT_INK, opacity: 0.2 },
           encoding: { y: { field: "from", ...y }, y2: { field: "to" } },
         },
@@ -99,24 +99,24 @@ export function ratioChart({ kind, axes, places }: Places): Chart | undefined {
 }
 
 /** The ratio at one step, always with `first` as the numerator. */
-function rowOf({ finding, steps, quotient }: Place, step: string, first: string) {
+function ratioRow({ finding, steps, quotient }: GridPoint, step: string, first: string) {
   const { comparison, rivals, ratios } = finding;
   if (quotient === undefined || comparison === undefined) return [];
   const sign = rivals[0]!.side === first ? 1 : -1;
   const ends = [comparison.interval.low, comparison.interval.high].map((value) => sign * value).sort((a, b) => a - b);
-  const [low, high] = ends.every(Number.isFinite) ? ends.map((value) => rounded(Math.exp(value))) : [null, null];
+  const [low, high] = ends.every(Number.isFinite) ? ends.map((value) => roundSignificant(Math.exp(value))) : [null, null];
   return [
     {
       step,
       at: steps[0]!,
-      quotient: rounded(Math.exp(sign * Math.log(quotient)))!,
+      quotient: roundSignificant(Math.exp(sign * Math.log(quotient)))!,
       low: low!,
       high: high!,
-      worlds: ratios.map((ratio) => rounded(Math.exp(sign * ratio))!),
+      worlds: ratios.map((ratio) => roundSignificant(Math.exp(sign * ratio))!),
     },
   ];
 }
 
-function sideWords(side: string): string {
+function sideLabel(side: string): string {
   return side === "other" ? "neither of both" : side;
 }

@@ -1,5 +1,5 @@
 /** Display names of swept settings: "threshold 0.1", "listening interval 125 ms". */
-import type { Parameters, Study, SweptAxis, Written } from "../../src/experiment/sweep/study.ts";
+import type { Parameters, Study, SweptAxis, SweptValue } from "../../src/experiment/sweep/study.ts";
 import { printable } from "../text.ts";
 
 /** Settings whose paths would read badly. */
@@ -19,7 +19,7 @@ export interface NamedAxis {
 }
 
 /** Names each setting by the shortest suffix of its path that is unique in the sweep. */
-export class SettingWords {
+export class SettingNames {
   readonly #words: ReadonlyMap<string, string>;
 
   constructor({ axes, arms }: Pick<Study, "axes" | "arms">) {
@@ -27,9 +27,9 @@ export class SettingWords {
     for (const { choices, circumstances } of arms) {
       for (const path of [...Object.keys(choices), ...Object.keys(circumstances)]) paths.add(path);
     }
-    const parts = [...paths].map((path) => [path, partsOf(path)] as const);
+    const parts = [...paths].map((path) => [path, pathParts(path)] as const);
     const all = parts.map(([, own]) => own);
-    this.#words = new Map(parts.map(([path, own]) => [path, shortest(own, all)]));
+    this.#words = new Map(parts.map(([path, own]) => [path, uniqueSuffix(own, all)]));
   }
 
   /** "listening interval" for "radio.listening.interval". */
@@ -40,35 +40,35 @@ export class SettingWords {
   axis({ paths, steps }: SweptAxis): NamedAxis {
     return {
       title: paths.map((path) => this.name(path)).join(" / "),
-      steps: steps.map((values) => values.map(writtenWords).join(" / ")),
+      steps: steps.map((values) => values.map(settingText).join(" / ")),
     };
   }
 
   /** Each setting with its value, in the order in which they are given; "" where there are none. */
   list(parameters: Parameters): string {
     return Object.entries(parameters)
-      .map(([path, value]) => `${this.name(path)} ${writtenWords(value)}`)
+      .map(([path, value]) => `${this.name(path)} ${settingText(value)}`)
       .join(", ");
   }
 }
 
 /** Formats a value as in a scenario file; `null` means that the setting is omitted. */
-export function writtenWords(value: Written): string {
+export function settingText(value: SweptValue): string {
   return value === null ? "left out" : printable(String(value));
 }
 
 /** Splits a path into words, without the protocol's name, which is shown separately. */
-function partsOf(path: string): readonly string[] {
+function pathParts(path: string): readonly string[] {
   const parts = path.split(".");
   const own = parts[0] === "protocols" && parts.length > 2 ? parts.slice(2) : parts;
   return own.map((part) => printable(part.replace(/(?<=[a-z])(?=[A-Z])/g, " ").toLowerCase()));
 }
 
 /** Fewest path parts in a name: "listening interval" rather than "interval". */
-const PARTS_AT_LEAST = 2;
+const PARTS_MIN = 2;
 
-function shortest(own: readonly string[], all: readonly (readonly string[])[]): string {
-  for (let length = PARTS_AT_LEAST; length < own.length; length++) {
+function uniqueSuffix(own: readonly string[], all: readonly (readonly string[])[]): string {
+  for (let length = PARTS_MIN; length < own.length; length++) {
     const ending = own.slice(-length).join(" ");
     const sharing = all.filter((parts) => parts.slice(-length).join(" ") === ending);
     if (sharing.every((parts) => parts.join(" ") === own.join(" "))) return ending;

@@ -3,10 +3,10 @@ import type { Finding } from "../../src/verdict/finding.ts";
 import { isSettled, type Verdict } from "../../src/verdict/verdict.ts";
 import { type NamedProtocol, namedProtocols } from "../protocols/names.ts";
 import type { CsvTable } from "./csv.ts";
-import type { NamedAxis, SettingWords } from "./settings.ts";
+import type { NamedAxis, SettingNames } from "./settings.ts";
 
 /** The result at one combination of factors. */
-export interface Place {
+export interface GridPoint {
   readonly finding: Finding;
   /** Its step on each axis. */
   readonly steps: readonly number[];
@@ -17,18 +17,18 @@ export interface Place {
 }
 
 /** The results at all combinations of factors. */
-export interface Places {
+export interface FactorGrid {
   /** The metric compared. */
   readonly kind: Verdict["kind"];
   readonly axes: readonly NamedAxis[];
-  readonly places: readonly Place[];
+  readonly places: readonly GridPoint[];
 }
 
 /** Places the results on the factor axes that have more than one step. */
-export function placesOf(study: Study, verdict: Verdict, words: SettingWords): Places {
+export function factorGrid(study: Study, verdict: Verdict, words: SettingNames): FactorGrid {
   const swept = study.axes.filter(({ isChoice, steps }) => !isChoice && steps.length > 1);
   const names = namedProtocols(study.arms);
-  const places = verdict.circumstances.flatMap((finding): Place[] => {
+  const places = verdict.circumstances.flatMap((finding): GridPoint[] => {
     const steps = swept.map((axis) => stepAt(axis, finding));
     if (steps.includes(-1)) return [];
     const { comparison, rivals, outcome } = finding;
@@ -51,7 +51,7 @@ function stepAt({ paths, steps }: SweptAxis, { circumstances }: Finding): number
 }
 
 /** The data behind the map and the ratio line. */
-export function placesData(study: Study, { places }: Places): CsvTable {
+export function gridCsv(study: Study, { places }: FactorGrid): CsvTable {
   const paths = study.axes.filter(({ isChoice }) => !isChoice).flatMap((axis) => axis.paths);
   return {
     columns: [...paths, "outcome", "isSettled", "leader", "rival", "quotient", "quotientLow", "quotientHigh", "worlds"],

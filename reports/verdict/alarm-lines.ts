@@ -18,7 +18,7 @@ export function alarmLines(
 ): readonly string[] {
   const sorted = alarms.toSorted(
     (a, b) =>
-      b.missed / b.times - a.missed / a.times || toldS(b.delayS ?? 0) - toldS(a.delayS ?? 0) || a.startMs - b.startMs,
+      b.missed / b.times - a.missed / a.times || roundUpS(b.delayS ?? 0) - roundUpS(a.delayS ?? 0) || a.startMs - b.startMs,
   );
   const shown = sorted.length <= most ? sorted : sorted.slice(0, most - 1);
   const left = sorted.slice(shown.length);
@@ -26,41 +26,41 @@ export function alarmLines(
   const start = protocol === undefined ? "" : `with ${protocol} `;
   const rest = `${start}${missed === 0 ? "all noticed" : `${count(missed)} of them missed at times`}`;
   return [
-    ...shown.map((one) => `Alarm ${whichWords(one, clock)}: ${start}${fateWords(one)}.`),
+    ...shown.map((one) => `Alarm ${alarmLabel(one, clock)}: ${start}${alarmOutcome(one)}.`),
     ...(left.length === 0 ? [] : [`… and ${count(left.length)} more, ${rest}.`]),
   ];
 }
 
 /** "of KR04, 2026-06-06 02:10, 6 h long". */
-function whichWords({ source, startMs, lastsS }: LoggedAlarm, clock: Study["clock"]): string {
-  return [...(source === "" ? [] : [`of ${source}`]), whenWords(startMs, clock), `${longWords(lastsS)} long`].join(
+function alarmLabel({ source, startMs, lastsS }: LoggedAlarm, clock: Study["clock"]): string {
+  return [...(source === "" ? [] : [`of ${source}`]), formatStart(startMs, clock), `${formatRounded(lastsS)} long`].join(
     ", ",
   );
 }
 
-function fateWords({ times, missed, delayS, staleS }: LoggedAlarm): string {
+function alarmOutcome({ times, missed, delayS, staleS }: LoggedAlarm): string {
   if (missed === times) return "missed";
-  const noticed = `noticed within ${longWords(delayS ?? 0)}`;
-  const late = staleS !== undefined && staleS >= STALE_S ? `, cleared ${longWords(staleS)} after its end` : "";
+  const noticed = `noticed within ${formatRounded(delayS ?? 0)}`;
+  const late = staleS !== undefined && staleS >= STALE_S ? `, cleared ${formatRounded(staleS)} after its end` : "";
   return `${missed === 0 ? noticed : `missed ${count(missed)} of ${count(times)} times, else ${noticed}`}${late}`;
 }
 
-function longWords(seconds: number): string {
-  return duration(toldS(seconds));
+function formatRounded(seconds: number): string {
+  return duration(roundUpS(seconds));
 }
 
 /** Whole seconds, minutes or hours, rounded up. */
-function toldS(seconds: number): number {
+function roundUpS(seconds: number): number {
   const step = seconds > 36_000 ? 3600 : seconds > 600 ? 60 : 1;
   return Math.max(1, Math.ceil(seconds / step) * step);
 }
 
 /** Earlier timestamps are taken as relative to the start of the log. */
-const FIRST_MS = Date.UTC(1975);
+const ABSOLUTE_MIN_MS = Date.UTC(1975);
 
 /** In the log's local time: "2026-06-06 02:10". */
-function whenWords(startMs: number, clock: Study["clock"]): string {
-  if (startMs < FIRST_MS) return `after ${longWords(startMs / 1000)}`;
+function formatStart(startMs: number, clock: Study["clock"]): string {
+  if (startMs < ABSOLUTE_MIN_MS) return `after ${formatRounded(startMs / 1000)}`;
   const offsetMs = clock?.findLast(({ fromMs }) => (fromMs ?? Number.NEGATIVE_INFINITY) <= startMs)?.offsetMs ?? 0;
   const time = new Date(startMs + offsetMs).toISOString().slice(0, 16).replace("T", " ");
   return clock === undefined ? `${time} UTC` : time;

@@ -1,11 +1,11 @@
 /** Formats the ratio between two protocols, with the same wording everywhere. */
-import { type Comparison, quotientsOf } from "../../src/experiment/statistics/comparison.ts";
-import { type Kind, MARGIN } from "../../src/verdict/need.ts";
+import { type Comparison, toRatioInterval } from "../../src/experiment/statistics/comparison.ts";
+import { type CostMetric, EQUIVALENCE_MARGIN } from "../../src/verdict/need.ts";
 import type { Measured } from "../answer/answer.ts";
-import { digitsOf, significant } from "../answer/cells.ts";
+import { formatMeasured, significant } from "../answer/cells.ts";
 
 /** The wording for a compared quantity: "A has 2 times the network lifetime of B", "A has the longest lifetime". */
-export interface QuantityWords {
+export interface QuantityTerms {
   readonly verb: "has" | "uses" | "sends";
   readonly noun: string;
   readonly best: string;
@@ -13,7 +13,7 @@ export interface QuantityWords {
   readonly isMoreBetter?: true;
 }
 
-export const QUANTITIES: { readonly [kind in Kind]: QuantityWords } = {
+export const QUANTITIES: { readonly [kind in CostMetric]: QuantityTerms } = {
   firstBattery: { verb: "has", noun: "network lifetime", best: "longest lifetime", isMoreBetter: true },
   batteries: { verb: "has", noun: "median node lifetime", best: "longest median lifetime", isMoreBetter: true },
   energy: { verb: "uses", noun: "energy", best: "lowest energy" },
@@ -23,9 +23,9 @@ export const QUANTITIES: { readonly [kind in Kind]: QuantityWords } = {
 };
 
 /** "Resonance has 1.25 times the network lifetime of MQTT (95 % CI 1.21 to 1.29)". */
-export function ratioWords(subject: string, baseline: string, ratio: Measured, { verb, noun }: QuantityWords): string {
+export function ratioSentence(subject: string, baseline: string, ratio: Measured, { verb, noun }: QuantityTerms): string {
   if (!Number.isFinite(ratio.value)) return `${subject} and ${baseline} have no finite ratio in ${noun}`;
-  const { value, low, high } = digitsOf(ratio);
+  const { value, low, high } = formatMeasured(ratio);
   const includesOne = ratio.low! <= 1 && ratio.high! >= 1 ? ", which includes 1" : "";
   const interval = low === undefined ? "" : ` (95 % CI ${low} to ${high}${includesOne})`;
   return `${subject} ${verb} ${value} times the ${noun} of ${baseline}${interval}`;
@@ -35,20 +35,20 @@ export function ratioWords(subject: string, baseline: string, ratio: Measured, {
 export type CostComparison = Pick<Comparison, "mean"> & Partial<Pick<Comparison, "interval">>;
 
 /** Converts a log cost ratio to the ratio of the displayed quantity. */
-export function quantityRatio({ mean, interval }: CostComparison, kind: Kind): Measured {
+export function quantityRatio({ mean, interval }: CostComparison, kind: CostMetric): Measured {
   const sign = QUANTITIES[kind].isMoreBetter ? -1 : 1;
   const value = Math.exp(sign * mean);
   if (interval === undefined || !Number.isFinite(interval.high - interval.low)) return { value };
-  return { value, ...quotientsOf(sign === 1 ? interval : { low: -interval.high, high: -interval.low }) };
+  return { value, ...toRatioInterval(sign === 1 ? interval : { low: -interval.high, high: -interval.low }) };
 }
 
 /** {@link ratioSentence} for a comparison of the sequential test. */
-export function comparisonWords(subject: string, baseline: string, comparison: CostComparison, kind: Kind): string {
-  return ratioWords(subject, baseline, quantityRatio(comparison, kind), QUANTITIES[kind]);
+export function comparisonText(subject: string, baseline: string, comparison: CostComparison, kind: CostMetric): string {
+  return ratioSentence(subject, baseline, quantityRatio(comparison, kind), QUANTITIES[kind]);
 }
 
 /** "1.25× network lifetime", for labels. @param mean the logarithm of the ratio of costs */
-export function factorWords(mean: number, kind: Kind): string {
+export function ratioLabel(mean: number, kind: CostMetric): string {
   return `${significant(quantityRatio({ mean }, kind).value)}× ${QUANTITIES[kind].noun}`;
 }
 
@@ -59,6 +59,6 @@ export function percentOf(share: number): string {
   if (percent >= 99.5 && percent < 100) return `${percent.toFixed(1)} %`;
   const inTwo = Number(percent.toPrecision(2));
   // The result changes at the margin, so it must be clear on which side a share lies.
-  if (inTwo === 100 * MARGIN) return `${Number(percent.toPrecision(3))} %`;
+  if (inTwo === 100 * EQUIVALENCE_MARGIN) return `${Number(percent.toPrecision(3))} %`;
   return `${percent >= 10 ? percent.toFixed(0) : inTwo} %`;
 }

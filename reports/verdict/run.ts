@@ -1,22 +1,22 @@
 /** The protocols of a run in the order of its charts. */
 import type { RunResult } from "../../src/experiment/result.ts";
-import { studyOfRun } from "../../src/verdict/one-world.ts";
-import { verdictOfStudy } from "../../src/verdict/verdict.ts";
-import { type Gauge, gaugeOf } from "../protocols/gauge.ts";
-import type { Summary } from "../protocols/summary.ts";
-import { type Site, sitesOf } from "../study/sites.ts";
+import { runAsStudy } from "../../src/verdict/one-world.ts";
+import { concludeStudy } from "../../src/verdict/verdict.ts";
+import { type PrimaryMetric, primaryMetric } from "../protocols/gauge.ts";
+import type { ArmSummary } from "../protocols/summary.ts";
+import { type FactorGroup, factorGroups } from "../study/sites.ts";
 
-export interface RunAnswer {
+export interface RunRanking {
   /** All protocols, the best first; those that miss the reliability target last. */
-  readonly rows: readonly Summary[];
-  readonly unable: Site["unable"];
-  readonly gauge: Gauge;
+  readonly rows: readonly ArmSummary[];
+  readonly unable: FactorGroup["unable"];
+  readonly gauge: PrimaryMetric;
 }
 
 /** Ranks the protocols of a run, which must have at least one. */
-export function runAnswerOf(result: RunResult): RunAnswer {
-  const study = studyOfRun(result);
-  const gauge = gaugeOf(study);
-  const [{ best, unable }] = sitesOf(study, verdictOfStudy(study, { isSpent: true }), gauge);
+export function rankRun(result: RunResult): RunRanking {
+  const study = runAsStudy(result);
+  const gauge = primaryMetric(study);
+  const [{ best, unable }] = factorGroups(study, concludeStudy(study, { isSpent: true }), gauge);
   return { rows: best, unable, gauge };
 }

@@ -1,23 +1,23 @@
 /** Describes the result of the sequential test in sentences, as `sweep --json` and `--full` print it. */
 import { meanOf } from "../../src/experiment/statistics/averages.ts";
-import { FAR_WORLDS } from "../../src/experiment/statistics/far-more.ts";
-import { partOutliers, unseenShare } from "../../src/experiment/statistics/outliers.ts";
+import { ELIMINATION_MIN_SEEDS } from "../../src/experiment/statistics/far-more.ts";
+import { splitOutliers, unseenShare } from "../../src/experiment/statistics/outliers.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
-import { recommendedIn } from "../../src/verdict/answer.ts";
+import { recommendedArms } from "../../src/verdict/answer.ts";
 import { isRunning } from "../../src/verdict/choice.ts";
-import { eventsOf, isWriter } from "../../src/verdict/contest.ts";
+import { eventNoun, isInference } from "../../src/verdict/contest.ts";
 import type { Finding, Rival } from "../../src/verdict/finding.ts";
-import { LIFE_TOLD_MAX, MARGIN } from "../../src/verdict/need.ts";
-import { ERROR_MAX, isSettled, type Verdict } from "../../src/verdict/verdict.ts";
+import { LIFE_HORIZON_YEARS, EQUIVALENCE_MARGIN } from "../../src/verdict/need.ts";
+import { STUDY_ALPHA, isSettled, type Verdict } from "../../src/verdict/verdict.ts";
 import { significant } from "../answer/cells.ts";
-import { count, counted } from "../number.ts";
-import { armNames, type NameOf } from "../protocols/arm-names.ts";
+import { count, formatCountWithNoun } from "../number.ts";
+import { armNames, type ArmNamer } from "../protocols/arm-names.ts";
 import { CONGESTED } from "../protocols/sentences.ts";
-import { seedsWords } from "../protocols/words.ts";
-import { comparisonWords, percentOf, quantityRatio } from "./compared.ts";
+import { formatSeeds } from "../protocols/words.ts";
+import { comparisonText, percentOf, quantityRatio } from "./compared.ts";
 
 /** A finding with its sentences. */
-export interface WordedFinding extends Finding {
+export interface FindingText extends Finding {
   /** Each with the reason why it misses the reliability target; "" where it meets it. */
   readonly rivals: readonly (Rival & { readonly reason: string })[];
   /** Whether no more seeds are needed. */
@@ -26,8 +26,8 @@ export interface WordedFinding extends Finding {
   readonly remarks: readonly string[];
 }
 
-export interface WordedVerdict extends Omit<Verdict, "circumstances"> {
-  readonly circumstances: readonly WordedFinding[];
+export interface ResultText extends Omit<Verdict, "circumstances"> {
+  readonly circumstances: readonly FindingText[];
   /** The result; over several combinations of factors, how often each outcome occurs. */
   readonly headline: string;
   /** The method and its limits, each a sentence. */
@@ -35,25 +35,25 @@ export interface WordedVerdict extends Omit<Verdict, "circumstances"> {
 }
 
 /** Adds the sentences to the result of the sequential test. */
-export function worded(study: Study, verdict: Verdict): WordedVerdict {
+export function describeTestResult(study: Study, verdict: Verdict): ResultText {
   const nameOf = armNames(study);
   const circumstances = verdict.circumstances.map((finding) => ({
     ...finding,
-    rivals: finding.rivals.map((rival) => ({ ...rival, reason: failureWords(rival) })),
+    rivals: finding.rivals.map((rival) => ({ ...rival, reason: failureClause(rival) })),
     isSettled: isSettled(finding),
-    headline: `${findingWords(finding, nameOf)}.${finding.moreWorlds ? ` About ${counted(finding.moreWorlds, "more seed")} may settle it.` : ""}`,
-    remarks: remarksOf(finding, nameOf),
+    headline: `${findingSentence(finding, nameOf)}.${finding.moreWorlds ? ` About ${formatCountWithNoun(finding.moreWorlds, "more seed")} may settle it.` : ""}`,
+    remarks: findingRemarks(finding, nameOf),
   }));
   return {
     ...verdict,
     circumstances,
-    headline: circumstances.length === 1 ? circumstances[0].headline : overviewOf(circumstances, nameOf),
-    confidence: confidenceOf(study, verdict.circumstances),
+    headline: circumstances.length === 1 ? circumstances[0].headline : overviewSentence(circumstances, nameOf),
+    confidence: methodNotes(study, verdict.circumstances),
   };
 }
 
 /** A finding as a sentence without its full stop. */
-export function findingWords(finding: Finding, nameOf: NameOf): string {
+export function findingSentence(finding: Finding, nameOf: ArmNamer): string {
   const { outcome, rivals, comparison, kind } = finding;
   if (outcome === "none" && rivals.length === 0) return "There is nothing to compare with one protocol and one setting";
   if (comparison === undefined) return "No seed has a result for every protocol";
@@ -61,7 +61,7 @@ export function findingWords(finding: Finding, nameOf: NameOf): string {
   const failures = (state: Rival["state"]) =>
     rivals
       .filter((rival) => rival.state === state)
-      .map((rival) => `${nameOf(rival.arm)} ${failureWords(rival)}`)
+      .map((rival) => `${nameOf(rival.arm)} ${failureClause(rival)}`)
       .join("; ");
   if (outcome === "none" || outcome === "alone") {
     const able = rivals.find(({ state }) => state !== "out");
@@ -69,8 +69,8 @@ export function findingWords(finding: Finding, nameOf: NameOf): string {
     return `${start} meets the reliability target${able === undefined ? ":" : ", but"} ${failures("out")}`;
   }
   if (comparison.worlds === 0) return `${first} and ${second} were chosen, but no seed has compared them yet`;
-  const ratio = `${comparisonWords(first, second, comparison, kind)} over ${seedsWords(comparison.worlds)}`;
-  if (outcome === "equal") return `${ratio}, so they are within ${percentOf(MARGIN)}`;
+  const ratio = `${comparisonText(first, second, comparison, kind)} over ${formatSeeds(comparison.worlds)}`;
+  if (outcome === "equal") return `${ratio}, so they are within ${percentOf(EQUIVALENCE_MARGIN)}`;
   if (isSettled(finding)) return ratio;
   const doubts = failures("doubt");
   const few = quantityRatio(comparison, kind).low === undefined ? ", too few for an interval" : "";
@@ -78,20 +78,20 @@ export function findingWords(finding: Finding, nameOf: NameOf): string {
 }
 
 /** Why a protocol misses the reliability target, as the rest of a sentence after its name. */
-function failureWords({ failure, arm }: Rival): string {
+function failureClause({ failure, arm }: Rival): string {
   if (failure === undefined) return "";
   const { failing, share, best, allowed } = failure;
-  if (failing === "silent") return isWriter(arm) ? "generates no token" : "sends nothing";
+  if (failing === "silent") return isInference(arm) ? "generates no token" : "sends nothing";
   if (failing === "undelivered") return `has a PDR of ${percentOf(share)} (best: ${percentOf(best!)})`;
   const limit = allowed === undefined ? `best: ${percentOf(best!)}` : `allowed: ${percentOf(allowed)}`;
-  return `misses ${percentOf(share)} of the ${eventsOf(arm.kind)} (${limit})`;
+  return `misses ${percentOf(share)} of the ${eventNoun(arm.kind)} (${limit})`;
 }
 
 /** Outliers and busy hours are mentioned if they move the log ratio by this much. Our choice. */
-const NOTABLE = 0.2 * MARGIN;
+const NOTABLE = 0.2 * EQUIVALENCE_MARGIN;
 
 /** What the ratio hides: a better third protocol, outliers, busy hours, and congestion in a minority of the seeds. */
-function remarksOf(finding: Finding, nameOf: NameOf): readonly string[] {
+function findingRemarks(finding: Finding, nameOf: ArmNamer): readonly string[] {
   const { rivals, third, comparison, ratios, quietRatios, kind } = finding;
   if (comparison === undefined) return [];
   const remarks: string[] = [];
@@ -103,30 +103,30 @@ function remarksOf(finding: Finding, nameOf: NameOf): readonly string[] {
     (third.comparison.outcome === "equal" || third.comparison.mean < 0)
   ) {
     const best = rivals.find(({ state }) => state === "counts")!;
-    remarks.push(`${comparisonWords(nameOf(third.arm), nameOf(best.arm), third.comparison, kind)}.`);
+    remarks.push(`${comparisonText(nameOf(third.arm), nameOf(best.arm), third.comparison, kind)}.`);
   }
-  const { ordinary, outliers } = partOutliers(ratios);
+  const { ordinary, outliers } = splitOutliers(ratios);
   if (outliers.length > 0 && shift(ordinary) >= NOTABLE)
-    remarks.push(`Without ${counted(outliers.length, "outlier")}, the ratio is ${ratio(ordinary)}.`);
+    remarks.push(`Without ${formatCountWithNoun(outliers.length, "outlier")}, the ratio is ${ratio(ordinary)}.`);
   if (quietRatios.length > 0 && shift(quietRatios) >= Math.max(NOTABLE, Math.abs(comparison.mean) / 2))
     remarks.push(`Without the busiest tenth of the time, the ratio is ${ratio(quietRatios)}.`);
   for (const { arm } of rivals) {
     const loads = arm.worlds.flatMap((world) => world?.channelLoad?.max ?? []);
     const congested = loads.filter((load) => load > CONGESTED).length;
     if (congested > 0 && 2 * congested <= loads.length)
-      remarks.push(`The channel is congested with ${nameOf(arm)} in ${congested} of ${seedsWords(loads.length)}.`);
+      remarks.push(`The channel is congested with ${nameOf(arm)} in ${congested} of ${formatSeeds(loads.length)}.`);
   }
   return remarks;
 }
 
 /** "Of 3 combinations, MQTT is best in 1, Resonance is best in 2." */
-function overviewOf(findings: readonly Finding[], nameOf: NameOf): string {
+function overviewSentence(findings: readonly Finding[], nameOf: ArmNamer): string {
   if (findings.length === 0) return "Nothing was run.";
   const byOutcome = Map.groupBy(findings, (finding) => {
-    const best = recommendedIn(finding);
+    const best = recommendedArms(finding);
     if (!isSettled(finding)) return "the ranking is not certain";
     if (best.length === 1) return `${nameOf({ ...best[0], choices: {} })} is best`;
-    if (best.length > 1) return `the best are within ${percentOf(MARGIN)}`;
+    if (best.length > 1) return `the best are within ${percentOf(EQUIVALENCE_MARGIN)}`;
     return finding.rivals.length === 0 ? "there is nothing to compare" : "none meets the reliability target";
   });
   const parts = [...byOutcome].map(([words, own]) => `${words} in ${count(own.length)}`);
@@ -136,20 +136,20 @@ function overviewOf(findings: readonly Finding[], nameOf: NameOf): string {
 /** Events in a smaller share of the seeds than this are called rare. */
 const RARE = 0.1;
 
-function confidenceOf({ arms }: Study, findings: readonly Finding[]): readonly string[] {
+function methodNotes({ arms }: Study, findings: readonly Finding[]): readonly string[] {
   const counts = findings.flatMap(({ outcome, comparison }) => (outcome !== "open" && comparison?.worlds) || []);
   const seeds = Math.min(...counts);
   const method = [
-    `The sequential test uses anytime-valid ${percentOf(1 - ERROR_MAX)} confidence sequences for the median${findings.length === 1 ? "" : ", jointly over all combinations"}.`,
+    `The sequential test uses anytime-valid ${percentOf(1 - STUDY_ALPHA)} confidence sequences for the median${findings.length === 1 ? "" : ", jointly over all combinations"}.`,
     findings.some(({ kind }) => kind === "firstBattery" || kind === "batteries") &&
-      `It caps lifetimes at ${LIFE_TOLD_MAX} years; where network lifetimes are within ${percentOf(MARGIN)}, the median node lifetime decides.`,
+      `It caps lifetimes at ${LIFE_HORIZON_YEARS} years; where network lifetimes are within ${percentOf(EQUIVALENCE_MARGIN)}, the median node lifetime decides.`,
     findings.some(({ choosingWorlds }) => choosingWorlds > 0) &&
       "Seeds 1, 5, 9 … only choose each side’s best protocol and settings; the other seeds compare them, which avoids selection bias.",
-    unseenShare(seeds, ERROR_MAX) > RARE &&
+    unseenShare(seeds, STUDY_ALPHA) > RARE &&
       findings.some(({ kind }) => kind !== "tokenTime") &&
-      `An outlier that occurs with one seed in ten may be missing from ${seedsWords(seeds)}.`,
+      `An outlier that occurs with one seed in ten may be missing from ${formatSeeds(seeds)}.`,
   ];
-  const dropped = `Protocols that cost at least 1.5 times as much as the best over ${seedsWords(FAR_WORLDS)} were not simulated further.`;
+  const dropped = `Protocols that cost at least 1.5 times as much as the best over ${formatSeeds(ELIMINATION_MIN_SEEDS)} were not simulated further.`;
   return [
     ...(counts.length === 0 ? [] : method.filter((one) => one !== false)),
     ...(arms.every(isRunning) ? [] : [dropped]),

@@ -4,11 +4,11 @@
  * Concatenates byte arrays.
  * @param allocate provides the result array
  */
-export function joinedBytes(
+export function concatBytes(
   pieces: readonly Uint8Array[],
-  room = (bytes: number) => new Uint8Array(bytes),
+  allocate = (bytes: number) => new Uint8Array(bytes),
 ): Uint8Array {
-  const whole = room(pieces.reduce((sum, piece) => sum + piece.length, 0));
+  const whole = allocate(pieces.reduce((sum, piece) => sum + piece.length, 0));
   let at = 0;
   for (const piece of pieces) {
     whole.set(piece, at);

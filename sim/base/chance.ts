@@ -10,7 +10,7 @@ import { normalFromUniforms } from "./maths.ts";
 import { lanes, threefry, threefryEach } from "./threefry.ts";
 
 /** The RNG streams. Each has its own key, so no two share a random number. */
-export type Purpose =
+export type RngPurpose =
   | "topology"
   | "placement"
   | "shadowing"
@@ -32,7 +32,7 @@ export type Purpose =
   | "ties";
 
 /** A 64-bit Threefry key, as two signed 32-bit words. */
-export interface Key {
+export interface RngKey {
   readonly k0: number;
   readonly k1: number;
 }
@@ -40,24 +40,24 @@ export interface Key {
 const TWO_POW_32 = 4294967296;
 const TWO_POW_53 = 9007199254740992;
 /** Exceeds the high word of any time below 2^53, so the counters of repeats and first draws never collide. */
-const REPEATED = 0x72707400;
+const REPEAT_COUNTER_TAG = 0x72707400;
 
 const encoder = new TextEncoder();
 
 /** `seedrandom` keeps only the low byte of each character, so it gets one character per UTF-8 byte. */
-function generatorOf(text: string): seedrandom.PRNG {
+function seededGenerator(text: string): seedrandom.PRNG {
   return seedrandom(Array.from(encoder.encode(text), (byte) => String.fromCharCode(byte)).join(""));
 }
 
 /** Derives a stream's key from the scenario's seed. */
-export function keyOf(seed: string, purpose: Purpose): Key {
-  const generator = generatorOf(`resonance-sim/${seed}/${purpose}`);
+export function streamKey(seed: string, purpose: RngPurpose): RngKey {
+  const generator = seededGenerator(`resonance-sim/${seed}/${purpose}`);
   return { k0: generator.int32(), k1: generator.int32() };
 }
 
 /** Creates a sequential generator, only for set-up work (placement, topology). */
-export function setupStream(seed: string, purpose: Purpose): () => number {
-  const generator = generatorOf(`resonance-sim/${seed}/${purpose}/stream`);
+export function setupStream(seed: string, purpose: RngPurpose): () => number {
+  const generator = seededGenerator(`resonance-sim/${seed}/${purpose}/stream`);
   return () => generator.double();
 }
 
@@ -65,34 +65,34 @@ export function setupStream(seed: string, purpose: Purpose): () => number {
 let encoded = { name: "", bytes: encoder.encode("") };
 
 /** Derives the subkey for `name` (a node, a link …) by absorbing its UTF-8 bytes eight at a time, then its length. */
-export function deriveKey(key: Key, name: string): Key {
+export function deriveKey(key: RngKey, name: string): RngKey {
   if (name !== encoded.name) encoded = { name, bytes: encoder.encode(name) };
   const { bytes } = encoded;
   let { k0, k1 } = key;
   for (let offset = 0; offset < bytes.length; offset += 8) {
-    threefry(k0, k1, word(bytes, offset), word(bytes, offset + 4));
+    threefry(k0, k1, readWordLe(bytes, offset), readWordLe(bytes, offset + 4));
     k0 = lanes[0];
     k1 = lanes[1];
   }
   threefry(k0, k1, bytes.length, 0x6e616d65);
-  return keyInLanes();
+  return keyFromLanes();
 }
 
 /** Derives the key of an ordered pair: (a, b) and (b, a) differ. */
-export function deriveKeyFrom(key: Key, inner: Key): Key {
+export function deriveKeyFrom(key: RngKey, inner: RngKey): RngKey {
   threefry(key.k0, key.k1, inner.k0, inner.k1);
-  return keyInLanes();
+  return keyFromLanes();
 }
 
 /** Orders keys by their unsigned words. */
-export function precedes(one: Key, other: Key): boolean {
+export function keyPrecedes(one: RngKey, other: RngKey): boolean {
   const high = one.k0 >>> 0;
   const otherHigh = other.k0 >>> 0;
   return high < otherHigh || (high === otherHigh && one.k1 >>> 0 < other.k1 >>> 0);
 }
 
 /** V8 stores signed words inline but would box unsigned ones, and each node has several keys. */
-function keyInLanes(): Key {
+function keyFromLanes(): RngKey {
   return { k0: lanes[0] | 0, k1: lanes[1] | 0 };
 }
 
@@ -100,20 +100,20 @@ function keyInLanes(): Key {
  * A uniform draw in [0, 1) with 53 random bits.
  * @param ordinal a non-negative integer below 2^53 (a counter or a time in µs)
  */
-export function uniform(key: Key, ordinal: number): number {
+export function uniform(key: RngKey, ordinal: number): number {
   threefry(key.k0, key.k1, ordinal | 0, (ordinal / TWO_POW_32) | 0); // integer arguments avoid boxing a double
-  return fraction(lanes[0], lanes[1]);
+  return wordsToUniform(lanes[0], lanes[1]);
 }
 
 /** Converts 53 of 64 random bits to a number in [0, 1). */
-export function fraction(x0: number, x1: number): number {
+export function wordsToUniform(x0: number, x1: number): number {
   return ((x0 >>> 5) * 67108864 + (x1 >>> 6)) / TWO_POW_53;
 }
 
 /** A uniform draw for the `repeat`-th event of one kind at one instant. For `repeat` 0 it equals {@link uniform}. */
-export function uniformAt(key: Key, timeUs: number, repeat: number): number {
+export function uniformAt(key: RngKey, timeUs: number, repeat: number): number {
   if (repeat === 0) return uniform(key, timeUs);
-  threefry(key.k0, key.k1, repeat, REPEATED);
+  threefry(key.k0, key.k1, repeat, REPEAT_COUNTER_TAG);
   return uniform({ k0: lanes[0], k1: lanes[1] }, timeUs);
 }
 
@@ -139,7 +139,7 @@ export function uniformsAt(
   const quads = quadruples;
   const isRepeat = repeat > 0;
   const c0 = isRepeat ? repeat : timeLow;
-  const c1 = isRepeat ? REPEATED : timeHigh;
+  const c1 = isRepeat ? REPEAT_COUNTER_TAG : timeHigh;
   for (let index = 0; index < count; index++) {
     const at = index << 2;
     const key = (first + index) << 1;
@@ -156,32 +156,32 @@ export function uniformsAt(
     }
     threefryEach(quads, count);
   }
-  for (let index = 0; index < count; index++) draws[index] = fraction(quads[index << 2], quads[(index << 2) | 1]);
+  for (let index = 0; index < count; index++) draws[index] = wordsToUniform(quads[index << 2], quads[(index << 2) | 1]);
 }
 
 /** 32 random bits as an unsigned integer. */
-export function bits32(key: Key, ordinal: number): number {
+export function bits32(key: RngKey, ordinal: number): number {
   threefry(key.k0, key.k1, ordinal, (ordinal / TWO_POW_32) | 0);
   return lanes[0];
 }
 
 /** A uniform integer in [0, bound), without modulo bias beyond 2^-53. */
-export function uniformBelow(key: Key, ordinal: number, bound: number): number {
+export function uniformBelow(key: RngKey, ordinal: number, bound: number): number {
   return Math.floor(uniform(key, ordinal) * bound);
 }
 
-function word(bytes: Uint8Array, offset: number): number {
+function readWordLe(bytes: Uint8Array, offset: number): number {
   let value = 0;
   for (let i = 0; i < 4; i++) value |= (bytes[offset + i] ?? 0) << (8 * i);
   return value;
 }
 
 /** A key's `ordinal`-th standard normal draw, which uses two uniform draws. */
-export function normal(key: Key, ordinal: number): number {
+export function normal(key: RngKey, ordinal: number): number {
   return normalFromUniforms(uniform(key, 2 * ordinal), uniform(key, 2 * ordinal + 1));
 }
 
 /** `count` consecutive standard normal draws, starting at index `first`. */
-export function normals(key: Key, first: number, count: number): Float64Array {
+export function normals(key: RngKey, first: number, count: number): Float64Array {
   return Float64Array.from({ length: count }, (_, i) => normal(key, first + i));
 }

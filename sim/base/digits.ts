@@ -11,7 +11,7 @@ const LARGE_DECIMALS = 2;
  * Rounds a reading as a text payload does.
  * @param decimals default: enough for seven significant digits, and at least two
  */
-export function writtenDigits(reading: number, decimals?: number): number {
+export function roundForText(reading: number, decimals?: number): number {
   if (decimals !== undefined) return Number(reading.toFixed(decimals));
   const isLarge = Math.abs(reading) >= LARGE;
   return Number(isLarge ? reading.toFixed(LARGE_DECIMALS) : reading.toPrecision(SINGLE_DIGITS));
@@ -21,7 +21,7 @@ export function writtenDigits(reading: number, decimals?: number): number {
  * Returns the shortest decimal that rounds to a float32 (0.1 for 0.10000000149), so that a reading equal to a threshold does not exceed it
  * after transmission. Integers and non-float32 values are unchanged.
  */
-export function decimalOf(single: number): number {
+export function shortestFloat32Decimal(single: number): number {
   if (Number.isInteger(single) || Math.fround(single) !== single) return single;
   for (let digits = SINGLE_DIGITS - 1; digits < SINGLE_DIGITS_MAX; digits++) {
     const decimal = Number(single.toPrecision(digits));

@@ -1,7 +1,7 @@
 /** Error handling for codecs, where malformed input is expected. */
 
 /** An error with a machine-readable code. */
-export class FaultError<Fault extends string> extends Error {
+export class CodedError<Fault extends string> extends Error {
   readonly fault: Fault;
 
   constructor(fault: Fault, message: string) {
@@ -11,7 +11,7 @@ export class FaultError<Fault extends string> extends Error {
 }
 
 /** Calls `read` and returns `undefined` if it throws one of the `expected` error classes. Other errors propagate. */
-export function unless<T>(expected: readonly (new (...values: never[]) => Error)[], read: () => T): T | undefined {
+export function catchExpected<T>(expected: readonly (new (...values: never[]) => Error)[], read: () => T): T | undefined {
   try {
     return read();
   } catch (error) {

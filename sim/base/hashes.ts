@@ -9,15 +9,15 @@ const md5 = await createMD5();
 
 /** Hashes the concatenated pieces to 16 hexadecimal digits. */
 export function xxh3Hex(pieces: Iterable<Uint8Array>): string {
-  return hashed(xxh3, pieces);
+  return hashPieces(xxh3, pieces);
 }
 
 /** Hashes the concatenated pieces to 32 hexadecimal digits. */
 export function md5Hex(pieces: Iterable<Uint8Array>): string {
-  return hashed(md5, pieces);
+  return hashPieces(md5, pieces);
 }
 
-function hashed(hasher: IHasher, pieces: Iterable<Uint8Array>): string {
+function hashPieces(hasher: IHasher, pieces: Iterable<Uint8Array>): string {
   hasher.init();
   for (const piece of pieces) hasher.update(piece);
   return hasher.digest("hex");

@@ -10,7 +10,7 @@ import stdLn from "@stdlib/math-base-special-ln";
 import stdLog10 from "@stdlib/math-base-special-log10";
 import stdPow from "@stdlib/math-base-special-pow";
 import stdSin from "@stdlib/math-base-special-sin";
-import { tenTo } from "./ten-to.ts";
+import { pow10 } from "./ten-to.ts";
 
 export const sin: (x: number) => number = stdSin;
 export const cos: (x: number) => number = stdCos;
@@ -45,7 +45,7 @@ const ANGLE_STEPS = 3;
  * Returns atan2(y, x) in (−π, π], or 0 for the zero vector, to within a few ulps. Uses Newton's method on the sine of the residual, which
  * converges cubically.
  */
-export function angleOf(x: number, y: number): number {
+export function vectorAngle(x: number, y: number): number {
   const size = Math.max(Math.abs(x), Math.abs(y));
   if (size === 0) return 0;
   const length = size * Math.sqrt((x / size) * (x / size) + (y / size) * (y / size));
@@ -61,7 +61,7 @@ export function angleOf(x: number, y: number): number {
 
 /** A decibel ratio as a linear ratio: 10^(dB/10). */
 export function fromDecibel(decibel: number): number {
-  return tenTo(decibel / 10);
+  return pow10(decibel / 10);
 }
 
 /** A linear ratio in decibels. */

@@ -3,14 +3,14 @@
 /** FNV-1a (G. Fowler, L. Noll, K.-P. Vo), over code units. */
 const FNV_START = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
-const FEWEST_PLACES = 4;
+const MIN_SLOTS = 4;
 
 /** Maps names to indices. The names themselves are stored elsewhere. */
 export class NameIndex {
   private readonly nameOf: (index: number) => string;
   private count = 0;
   /** Index + 1, or 0 if empty. Linear probing, with a load factor of at most 2/3. */
-  private places = new Int32Array(FEWEST_PLACES);
+  private slots = new Int32Array(MIN_SLOTS);
 
   /** @param nameOf returns the name of a stored index */
   constructor(nameOf: (index: number) => string) {
@@ -25,58 +25,58 @@ export class NameIndex {
   }
 
   get(name: string): number | undefined {
-    const place = this.find(name);
-    return this.places[place] > 0 ? this.places[place] - 1 : undefined;
+    const slot = this.findSlot(name);
+    return this.slots[slot] > 0 ? this.slots[slot] - 1 : undefined;
   }
 
   /** Adds an index whose name is not yet present. */
   add(index: number): void {
     this.count++;
-    if (this.count * 3 > this.places.length * 2) this.grow();
-    this.places[this.find(this.nameOf(index))] = index + 1;
+    if (this.count * 3 > this.slots.length * 2) this.grow();
+    this.slots[this.findSlot(this.nameOf(index))] = index + 1;
   }
 
   /** Removes a name that is present, shifting later entries back to keep probe sequences intact. */
   remove(name: string): void {
-    const { places } = this;
-    let free = this.find(name);
+    const { slots: places } = this;
+    let free = this.findSlot(name);
     this.count--;
     places[free] = 0;
-    for (let place = this.after(free); places[place] > 0; place = this.after(place)) {
-      const home = this.homeOf(this.nameOf(places[place] - 1));
-      const fromHome = (place - home) & (places.length - 1);
-      if (fromHome < ((place - free) & (places.length - 1))) continue;
-      places[free] = places[place];
-      places[place] = 0;
-      free = place;
+    for (let slot = this.nextSlot(free); places[slot] > 0; slot = this.nextSlot(slot)) {
+      const home = this.homeSlot(this.nameOf(places[slot] - 1));
+      const fromHome = (slot - home) & (places.length - 1);
+      if (fromHome < ((slot - free) & (places.length - 1))) continue;
+      places[free] = places[slot];
+      places[slot] = 0;
+      free = slot;
     }
   }
 
   /** The name's slot, or the empty slot where it belongs. */
-  private find(name: string): number {
-    let place = this.homeOf(name);
-    while (this.places[place] > 0 && this.nameOf(this.places[place] - 1) !== name) place = this.after(place);
-    return place;
+  private findSlot(name: string): number {
+    let slot = this.homeSlot(name);
+    while (this.slots[slot] > 0 && this.nameOf(this.slots[slot] - 1) !== name) slot = this.nextSlot(slot);
+    return slot;
   }
 
-  private homeOf(name: string): number {
-    const hash = hashOfName(name);
-    return (hash ^ (hash >>> 15)) & (this.places.length - 1);
+  private homeSlot(name: string): number {
+    const hash = hashName(name);
+    return (hash ^ (hash >>> 15)) & (this.slots.length - 1);
   }
 
-  private after(place: number): number {
-    return (place + 1) & (this.places.length - 1);
+  private nextSlot(slot: number): number {
+    return (slot + 1) & (this.slots.length - 1);
   }
 
   private grow(): void {
-    const before = this.places;
-    this.places = new Int32Array(before.length * 2);
-    for (const taken of before) if (taken > 0) this.places[this.find(this.nameOf(taken - 1))] = taken;
+    const before = this.slots;
+    this.slots = new Int32Array(before.length * 2);
+    for (const taken of before) if (taken > 0) this.slots[this.findSlot(this.nameOf(taken - 1))] = taken;
   }
 }
 
 /** Hashes a name to a signed 32-bit integer. */
-export function hashOfName(name: string): number {
+export function hashName(name: string): number {
   let hash = FNV_START | 0;
   for (let i = 0; i < name.length; i++) hash = Math.imul(hash ^ name.charCodeAt(i), FNV_PRIME);
   return hash;

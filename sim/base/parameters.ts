@@ -29,7 +29,7 @@ export type Dimension =
   | "temperature"
   | "sensor";
 
-interface Described {
+interface ParameterBase {
   /** One-sentence description. */
   readonly doc: string;
   /** Source of the default (paper, data sheet, standard clause). */
@@ -39,7 +39,7 @@ interface Described {
 }
 
 /** A number with a unit, written as in a scenario file ("125 ms"). Bounds are in the unit that the model receives. */
-export interface Quantity extends Described {
+export interface Quantity extends ParameterBase {
   readonly type: "quantity";
   readonly dimension: Dimension;
   readonly default?: string;
@@ -49,7 +49,7 @@ export interface Quantity extends Described {
 }
 
 /** A dimensionless number. */
-export interface Numeric extends Described {
+export interface Numeric extends ParameterBase {
   readonly type: "number" | "integer";
   readonly default?: number;
   readonly minimum?: number;
@@ -57,12 +57,12 @@ export interface Numeric extends Described {
   readonly maximum?: number;
 }
 
-export interface Flag extends Described {
+export interface Flag extends ParameterBase {
   readonly type: "boolean";
   readonly default?: boolean;
 }
 
-export interface Text extends Described {
+export interface Text extends ParameterBase {
   readonly type: "text";
   /** Requires the text to be the name of a node. */
   readonly names?: "node";
@@ -72,12 +72,12 @@ export interface Text extends Described {
 }
 
 /** A path relative to the scenario file. The model receives it resolved and reads it through its context. */
-export interface FilePath extends Described {
+export interface FilePath extends ParameterBase {
   readonly type: "file";
 }
 
 /** An enumeration. */
-export interface Choice<W extends string = string> extends Described {
+export interface Choice<W extends string = string> extends ParameterBase {
   readonly type: "choice";
   readonly options: readonly W[];
   /** Catalogue of further valid names that are not listed. */
@@ -88,7 +88,7 @@ export interface Choice<W extends string = string> extends Described {
 }
 
 /** `[low, high]` of a quantity or number, with low ≤ high (low < high if `strict`). */
-export interface Interval<P extends Quantity | Numeric = Quantity | Numeric> extends Described {
+export interface Interval<P extends Quantity | Numeric = Quantity | Numeric> extends ParameterBase {
   readonly type: "interval";
   readonly of: P;
   readonly strict?: true;
@@ -96,7 +96,7 @@ export interface Interval<P extends Quantity | Numeric = Quantity | Numeric> ext
 }
 
 /** A homogeneous list. */
-export interface List<P extends Parameter = Parameter> extends Described {
+export interface List<P extends Parameter = Parameter> extends ParameterBase {
   readonly type: "list";
   readonly of: P;
   readonly minimumLength?: number;
@@ -105,20 +105,20 @@ export interface List<P extends Parameter = Parameter> extends Described {
 }
 
 /** A union: the first option that matches the value's shape applies. */
-export interface OneOf<P extends readonly Parameter[] = readonly Parameter[]> extends Described {
+export interface OneOf<P extends readonly Parameter[] = readonly Parameter[]> extends ParameterBase {
   readonly type: "one-of";
   readonly options: P;
   readonly default?: unknown;
 }
 
 /** A nested group of settings. Without a default of its own, each member's default applies. */
-export interface Group<G extends Parameters = Parameters> extends Described {
+export interface Group<G extends Parameters = Parameters> extends ParameterBase {
   readonly type: "group";
   readonly members: G;
 }
 
 /** A group whose members depend on its `kind`, chosen from a catalogue. */
-export interface Variant<C extends VariantCatalogue = VariantCatalogue> extends Described {
+export interface Variant<C extends VariantCatalogue = VariantCatalogue> extends ParameterBase {
   readonly type: "variant";
   readonly catalogue: C;
   /** The kind used if none is named, or if a non-optional group is omitted. */

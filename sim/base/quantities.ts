@@ -4,7 +4,7 @@
  */
 
 /** A quantity and its quantisation. */
-export interface Quantity {
+export interface QuantisedQuantity {
   readonly name: string;
   /** "" if unknown. */
   readonly unit: string;
@@ -17,14 +17,14 @@ export interface Quantity {
   readonly steps: number;
 }
 
-const NUMBERS = Number.MAX_SAFE_INTEGER;
+const MAX_PACKED = Number.MAX_SAFE_INTEGER;
 
-export class Quantities {
-  readonly all: readonly Quantity[];
+export class PackedQuantities {
+  readonly all: readonly QuantisedQuantity[];
 
   /** @throws RangeError if the packed value would exceed the safe integer range */
-  constructor(all: readonly Quantity[]) {
-    if (all.reduce((product, { steps }) => product * steps, 1) > NUMBERS)
+  constructor(all: readonly QuantisedQuantity[]) {
+    if (all.reduce((product, { steps }) => product * steps, 1) > MAX_PACKED)
       throw new RangeError("One number cannot tell so many steps apart.");
     this.all = all;
   }
@@ -74,11 +74,11 @@ export class Quantities {
 }
 
 /** Returns the largest step count with which `quantities` values fit into a safe integer. */
-export function mostSteps(quantities: number): number {
+export function maxStepsPerQuantity(quantities: number): number {
   const fits = (steps: number) => {
     let product = 1;
     for (let i = 0; i < quantities; i++) product *= steps;
-    return product <= NUMBERS;
+    return product <= MAX_PACKED;
   };
   let [most, tooMany] = [1, 4_294_967_296];
   while (tooMany - most > 1) {

@@ -1,26 +1,26 @@
 /** Rate-of-change alarm for a piecewise constant signal. */
 
 /** Shorter stacks are not pruned. */
-const FEW = 32;
+const MIN_PRUNE_LENGTH = 32;
 
 /** A past value and the time at which it ended. */
-type Past = {
+type HeldValue = {
   readonly value: number;
   readonly endedUs: number;
 };
 
-type RateState = { readonly falling: readonly Past[]; readonly rising: readonly Past[]; readonly held: number | null };
+type RateState = { readonly falling: readonly HeldValue[]; readonly rising: readonly HeldValue[]; readonly held: number | null };
 
 /**
  * The signal f is in alarm at t if |f(t) − f(s)| ≥ change for some s in [t − within, t]. A value held until e counts up to, but not at, e +
  * within. History is kept in two monotonic stacks (falling and rising), since a value that a later one reaches or passes is irrelevant. A
  * step costs O(log n) for n values in the window.
  */
-export class RateOfChange {
+export class RateOfChangeAlarm {
   readonly #change: number;
   readonly #withinUs: number;
-  readonly #falling: Past[];
-  readonly #rising: Past[];
+  readonly #falling: HeldValue[];
+  readonly #rising: HeldValue[];
   #held: number;
 
   /** @param state a {@link snapshot} to restore */
@@ -38,14 +38,14 @@ export class RateOfChange {
     const held = this.#held;
     this.#held = value;
     if (!Number.isNaN(held)) {
-      this.#forget(this.#falling, atUs);
-      this.#forget(this.#rising, atUs);
-      push(this.#falling, { value: held, endedUs: atUs }, (before) => before <= held);
-      push(this.#rising, { value: held, endedUs: atUs }, (before) => before >= held);
+      this.#prune(this.#falling, atUs);
+      this.#prune(this.#rising, atUs);
+      pushMonotonic(this.#falling, { value: held, endedUs: atUs }, (before) => before <= held);
+      pushMonotonic(this.#rising, { value: held, endedUs: atUs }, (before) => before >= held);
     }
     const endedUs = Math.max(
-      latest(this.#falling, (before) => before - value >= this.#change),
-      latest(this.#rising, (before) => value - before >= this.#change),
+      lastFarEndUs(this.#falling, (before) => before - value >= this.#change),
+      lastFarEndUs(this.#rising, (before) => value - before >= this.#change),
     );
     const untilUs = endedUs + this.#withinUs;
     return untilUs > atUs ? untilUs : Number.NEGATIVE_INFINITY;
@@ -58,19 +58,19 @@ export class RateOfChange {
   }
 
   /** Drops the older half of a long stack once it has left the window. */
-  #forget(stack: Past[], atUs: number): void {
+  #prune(stack: HeldValue[], atUs: number): void {
     const half = stack.length >>> 1;
-    if (half > FEW && stack[half].endedUs + this.#withinUs <= atUs) stack.splice(0, half + 1);
+    if (half > MIN_PRUNE_LENGTH && stack[half].endedUs + this.#withinUs <= atUs) stack.splice(0, half + 1);
   }
 }
 
-function push(stack: Past[], past: Past, isSurpassed: (value: number) => boolean): void {
+function pushMonotonic(stack: HeldValue[], past: HeldValue, isSurpassed: (value: number) => boolean): void {
   while (stack.length > 0 && isSurpassed(stack[stack.length - 1].value)) stack.pop();
   stack.push(past);
 }
 
 /** Binary search for the end time of the last value that satisfies `isFar`, which holds for a prefix of the stack. */
-function latest(stack: readonly Past[], isFar: (value: number) => boolean): number {
+function lastFarEndUs(stack: readonly HeldValue[], isFar: (value: number) => boolean): number {
   let low = 0;
   let high = stack.length;
   while (low < high) {

@@ -1,7 +1,7 @@
 /** Errors for invalid model settings and the files that they name. */
 
 /** A problem, described for the scenario's author. */
-export interface SettingTrouble {
+export interface SettingProblem {
   /** Relative to the model's settings: "file", "truth.hold". */
   readonly path: string;
   readonly found: string;
@@ -16,7 +16,7 @@ export class SettingError extends Error {
   readonly expected: string;
   readonly hint: string | undefined;
 
-  constructor({ path, found, expected, hint }: SettingTrouble) {
+  constructor({ path, found, expected, hint }: SettingProblem) {
     super(`${path}: found ${found}; expected ${expected}.${hint === undefined ? "" : ` ${hint}`}`);
     this.name = "SettingError";
     this.path = path;

@@ -1,7 +1,7 @@
 /** Table of the texts that a text sensor's sample values refer to. */
 
 /** A labelled text from which models learn. */
-export interface Lesson {
+export interface TrainingExample {
   /** Index in the table. */
   readonly text: number;
   /** Index of the responsible specialist. */
@@ -18,11 +18,11 @@ export class TextTable {
   /** Indices of the texts with a relevant priority; `undefined` if the source has no priorities. */
   readonly urgent: ReadonlySet<number> | undefined;
   /** Training examples, if any. */
-  readonly lessons: readonly Lesson[] | undefined;
+  readonly lessons: readonly TrainingExample[] | undefined;
   #numbers: ReadonlyMap<string, number> | undefined;
 
   /** @param texts distinct and without lone surrogates, which UTF-8 cannot encode */
-  constructor(texts: readonly string[], urgent?: ReadonlySet<number>, lessons?: readonly Lesson[]) {
+  constructor(texts: readonly string[], urgent?: ReadonlySet<number>, lessons?: readonly TrainingExample[]) {
     this.texts = texts;
     this.urgent = urgent;
     this.lessons = lessons;
@@ -44,7 +44,7 @@ export class TextTable {
   }
 }
 
-const SHOWN_MAX = 80;
+const MAX_QUOTED_LENGTH = 80;
 
 /** Reduces a text to one line without control or format characters. */
 export function oneLine(text: string): string {
@@ -55,5 +55,5 @@ export function oneLine(text: string): string {
 export function quotedText(text: string): string {
   const shown = oneLine(text);
   const characters = [...shown];
-  return `“${characters.length > SHOWN_MAX ? `${characters.slice(0, SHOWN_MAX - 1).join("")}…` : shown}”`;
+  return `“${characters.length > MAX_QUOTED_LENGTH ? `${characters.slice(0, MAX_QUOTED_LENGTH - 1).join("")}…` : shown}”`;
 }

@@ -1,2 +1,2 @@
 /** A half-open time interval [startUs, endUs) with integer bounds. */
-export type Window = readonly [startUs: number, endUs: number];
+export type TimeWindow = readonly [startUs: number, endUs: number];

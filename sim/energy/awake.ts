@@ -6,25 +6,25 @@
 import type { SampleDraw } from "../../models/part/part.ts";
 import { US_PER_S } from "../base/units.ts";
 
-interface Waking {
+interface AwakeNode {
   /** Draw per message, if any. */
   readonly awake?: SampleDraw | undefined;
 }
 
-export class Awake {
-  private readonly nodes: readonly Waking[];
+export class AwakeOverhead {
+  private readonly nodes: readonly AwakeNode[];
   private readonly untilUs: Float64Array;
   private readonly bookedC: Float64Array;
 
-  constructor(nodes: readonly Waking[]) {
+  constructor(nodes: readonly AwakeNode[]) {
     this.nodes = nodes;
     this.untilUs = new Float64Array(nodes.length);
     this.bookedC = new Float64Array(nodes.length);
   }
 
   /** Returns `undefined` if no node has this overhead, so that batteries can skip it. */
-  static of(nodes: readonly Waking[]): Awake | undefined {
-    return nodes.some(({ awake }) => awake !== undefined) ? new Awake(nodes) : undefined;
+  static of(nodes: readonly AwakeNode[]): AwakeOverhead | undefined {
+    return nodes.some(({ awake }) => awake !== undefined) ? new AwakeOverhead(nodes) : undefined;
   }
 
   /** Keeps a node awake for a message sent now. Overlapping awake periods are charged once. */

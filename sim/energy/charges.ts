@@ -1,22 +1,22 @@
 /** Total charge drawn by a node: the ledger's, plus computation, peripherals and awake overhead. */
-import type { Awake } from "./awake.ts";
-import { type EnergyLedger, STATE, type State } from "./ledger.ts";
-import type { Parts } from "./parts.ts";
-import { Reading } from "./reading.ts";
+import type { AwakeOverhead } from "./awake.ts";
+import { type EnergyLedger, POWER_STATE, type PowerState } from "./ledger.ts";
+import type { PeripheralLoads } from "./parts.ts";
+import { ChargeReading } from "./reading.ts";
 
-export interface Computing {
+export interface CpuTimeSource {
   /** Writes a node's accumulated CPU time to `reading`. */
-  readBusy(node: number, reading: Reading): void;
+  readBusy(node: number, reading: ChargeReading): void;
 }
 
-export class Charges {
+export class ChargeMeter {
   private readonly ledger: EnergyLedger;
-  private readonly computing: Computing;
-  private readonly parts: Parts | undefined;
-  private readonly awake: Awake | undefined;
-  private readonly reading = new Reading();
+  private readonly computing: CpuTimeSource;
+  private readonly parts: PeripheralLoads | undefined;
+  private readonly awake: AwakeOverhead | undefined;
+  private readonly reading = new ChargeReading();
 
-  constructor(ledger: EnergyLedger, computing: Computing, parts?: Parts, awake?: Awake) {
+  constructor(ledger: EnergyLedger, computing: CpuTimeSource, parts?: PeripheralLoads, awake?: AwakeOverhead) {
     this.ledger = ledger;
     this.computing = computing;
     this.parts = parts;
@@ -24,7 +24,7 @@ export class Charges {
   }
 
   /** Writes a node's CPU time and total charge to `reading`. */
-  read(node: number, reading: Reading): void {
+  read(node: number, reading: ChargeReading): void {
     this.computing.readBusy(node, reading);
     this.ledger.readCharge(node, reading);
     if (this.parts !== undefined) reading.chargeC += this.parts.drawnC(node, reading.atUs);
@@ -37,14 +37,14 @@ export class Charges {
   }
 
   /** Charge drawn in one hardware state. Pure. */
-  stateC(node: number, state: State, atUs: number): number {
+  stateC(node: number, state: PowerState, atUs: number): number {
     const chargeC = this.ledger.stateChargeC(node, state, atUs);
-    if (state !== STATE.cpu) return chargeC;
+    if (state !== POWER_STATE.cpu) return chargeC;
     const awakeC = this.awake?.drawnC(node) ?? 0;
-    return chargeC + this.ledger.chargeOfC(node, STATE.cpu, this.readingAt(node, atUs).busyUs) + awakeC;
+    return chargeC + this.ledger.chargeOfC(node, POWER_STATE.cpu, this.readingAt(node, atUs).busyUs) + awakeC;
   }
 
-  private readingAt(node: number, atUs: number): Reading {
+  private readingAt(node: number, atUs: number): ChargeReading {
     this.reading.atUs = atUs;
     this.read(node, this.reading);
     return this.reading;

@@ -2,11 +2,11 @@
 import type { Processor } from "../../models/accelerator/processor.ts";
 import type { Medium } from "../net/medium.ts";
 import type { WorldSpec } from "../world-spec.ts";
-import { currentsOf, EnergyLedger } from "./ledger.ts";
+import { nodeCurrents, EnergyLedger } from "./ledger.ts";
 
-export function ledgerOf({ nodes, medium }: WorldSpec, radios: Medium, processors: readonly Processor[]): EnergyLedger {
+export function createEnergyLedger({ nodes, medium }: WorldSpec, radios: Medium, processors: readonly Processor[]): EnergyLedger {
   return new EnergyLedger(
-    nodes.map(({ board }) => currentsOf(board, medium.kind)),
+    nodes.map(({ board }) => nodeCurrents(board, medium.kind)),
     processors,
     medium.transmitPowerDbm,
     (node) => radios.checksA(node, nodes[node].board),

@@ -6,36 +6,36 @@
  */
 
 import type { Processor } from "../../models/accelerator/processor.ts";
-import { type Board, type BoardRadio, figuresOf, type RadioFigures } from "../../models/board/board.ts";
+import { type Board, type BoardRadio, radioFiguresForMedium, type RadioFigures } from "../../models/board/board.ts";
 import { US_PER_S } from "../base/units.ts";
-import { cacheLines, LINE_BITS } from "../cache-lines.ts";
-import type { Reading } from "./reading.ts";
+import { allocateCacheLines, LINE_BITS } from "../cache-lines.ts";
+import type { ChargeReading } from "./reading.ts";
 
 /**
  * Power states. The radio is in exactly one of off, listen, sample and transmit; sleep and cpu run in parallel. `sample` is a duty-cycled
  * radio's sleep, at the mean current of its periodic channel checks.
  */
-export const STATE = { sleep: 0, cpu: 1, listen: 2, sample: 3, transmit: 4, off: 5 } as const;
-export type State = (typeof STATE)[keyof typeof STATE];
+export const POWER_STATE = { sleep: 0, cpu: 1, listen: 2, sample: 3, transmit: 4, off: 5 } as const;
+export type PowerState = (typeof POWER_STATE)[keyof typeof POWER_STATE];
 /** Number of states that have a residency; `off` adds nothing to the floor. */
-export const STATES = 5;
+export const POWER_STATE_COUNT = 5;
 /** Index, in a row of increments, of the charge per radio wake-up (C). */
-const WAKE_UP = STATES;
+const WAKE_UP = POWER_STATE_COUNT;
 
 /** Whole-board currents with the radio in use. */
 export interface NodeCurrents extends RadioFigures {
   readonly sleepA: number;
 }
 
-export function currentsOf(board: Board, medium: BoardRadio | "links"): NodeCurrents {
-  const { receiveA, transmitA } = figuresOf(board, medium);
+export function nodeCurrents(board: Board, medium: BoardRadio | "links"): NodeCurrents {
+  const { receiveA, transmitA } = radioFiguresForMedium(board, medium);
   return { sleepA: board.sleepA, receiveA, transmitA };
 }
 
 /** Offset in a node's line: start of the current radio state, µs. */
-const RADIO_SINCE = STATES;
+const RADIO_SINCE = POWER_STATE_COUNT;
 /** Offset in a node's line: time of power-up in µs, or NaN while down. */
-const UP_SINCE = STATES + 1;
+const UP_SINCE = POWER_STATE_COUNT + 1;
 /** A line's last double holds two 32-bit integers. `RADIO` packs the node's row offset above the radio state. */
 const WORDS_BITS = LINE_BITS + 1;
 const RADIO = 14;
@@ -57,7 +57,7 @@ export class EnergyLedger {
   private readonly transmitA: readonly RadioFigures["transmitA"][];
   private readonly fullPowerDbm: number;
   /** Each node's reduction in transmit current, and the charge saved by it; allocated on first use. */
-  private lessA: Float64Array | undefined;
+  private txReductionA: Float64Array | undefined;
   private savedC = new Float64Array(0);
 
   /**
@@ -74,18 +74,18 @@ export class EnergyLedger {
   ) {
     this.fullPowerDbm = transmitPowerDbm;
     this.transmitA = nodes.map(({ transmitA }) => transmitA);
-    this.lines = cacheLines(nodes.length);
+    this.lines = allocateCacheLines(nodes.length);
     this.up = new Uint8Array(nodes.length);
     this.words = new Int32Array(this.lines.buffer, this.lines.byteOffset);
     const rows: number[] = [];
     const rowOfKind = new Map<string, number>();
     nodes.forEach((currents, node) => {
-      const increments = [...incrementsA(currents, processors[node], transmitPowerDbm, checksA(node)), wakeC(node)];
+      const increments = [...stateIncrementsA(currents, processors[node], transmitPowerDbm, checksA(node)), wakeC(node)];
       const kind = increments.join();
       const row = rowOfKind.get(kind) ?? rows.push(...increments) - increments.length;
       rowOfKind.set(kind, row);
       this.lines[(node << LINE_BITS) + UP_SINCE] = Number.NaN;
-      this.words[(node << WORDS_BITS) + RADIO] = (row << STATE_BITS) | STATE.off;
+      this.words[(node << WORDS_BITS) + RADIO] = (row << STATE_BITS) | POWER_STATE.off;
     });
     this.incrementA = Float64Array.from(rows);
   }
@@ -94,15 +94,15 @@ export class EnergyLedger {
   powerUp(node: number, atUs: number): void {
     this.up[node] = 1;
     this.lines[(node << LINE_BITS) + UP_SINCE] = atUs;
-    this.words[(node << WORDS_BITS) + RADIO] = (this.rowOf(node) << STATE_BITS) | STATE.off;
+    this.words[(node << WORDS_BITS) + RADIO] = (this.rowOf(node) << STATE_BITS) | POWER_STATE.off;
     this.lines[(node << LINE_BITS) + RADIO_SINCE] = atUs;
   }
 
   /** Stops all of the node's currents. */
   powerDown(node: number, atUs: number): void {
     this.up[node] = 0;
-    this.setRadio(node, STATE.off, atUs);
-    this.lines[(node << LINE_BITS) + STATE.sleep] += atUs - this.lines[(node << LINE_BITS) + UP_SINCE];
+    this.setRadio(node, POWER_STATE.off, atUs);
+    this.lines[(node << LINE_BITS) + POWER_STATE.sleep] += atUs - this.lines[(node << LINE_BITS) + UP_SINCE];
     this.lines[(node << LINE_BITS) + UP_SINCE] = Number.NaN;
   }
 
@@ -110,8 +110,8 @@ export class EnergyLedger {
     return this.up[node] === 1;
   }
 
-  radio(node: number): State {
-    return (this.words[(node << WORDS_BITS) + RADIO] & STATE_MASK) as State;
+  radio(node: number): PowerState {
+    return (this.words[(node << WORDS_BITS) + RADIO] & STATE_MASK) as PowerState;
   }
 
   /** Start time of the current radio state, µs. */
@@ -119,11 +119,11 @@ export class EnergyLedger {
     return this.lines[(node << LINE_BITS) + RADIO_SINCE];
   }
 
-  setRadio(node: number, state: State, atUs: number): void {
+  setRadio(node: number, state: PowerState, atUs: number): void {
     const word = this.words[(node << WORDS_BITS) + RADIO];
     const previous = word & STATE_MASK;
-    if (previous === STATE.transmit && this.lessA !== undefined) this.savedC[node] = this.savedUpToC(node, atUs);
-    if (previous !== STATE.off)
+    if (previous === POWER_STATE.transmit && this.txReductionA !== undefined) this.savedC[node] = this.savedUpToC(node, atUs);
+    if (previous !== POWER_STATE.off)
       this.lines[(node << LINE_BITS) + previous] += atUs - this.lines[(node << LINE_BITS) + RADIO_SINCE];
     this.words[(node << WORDS_BITS) + RADIO] = (word & ~STATE_MASK) | state;
     this.lines[(node << LINE_BITS) + RADIO_SINCE] = atUs;
@@ -133,20 +133,20 @@ export class EnergyLedger {
   setPowerBelowFull(node: number, lessDb: number): void {
     const board = { transmitA: this.transmitA[node] };
     const lessA = transmitCurrentA(board, this.fullPowerDbm) - transmitCurrentA(board, this.fullPowerDbm - lessDb);
-    if (this.lessA === undefined) {
+    if (this.txReductionA === undefined) {
       if (lessA === 0) return;
-      this.lessA = new Float64Array(this.up.length);
+      this.txReductionA = new Float64Array(this.up.length);
       this.savedC = new Float64Array(this.up.length);
     }
-    this.lessA[node] = lessA;
+    this.txReductionA[node] = lessA;
   }
 
   lessToSendA(node: number): number {
-    return this.lessA === undefined ? 0 : this.lessA[node];
+    return this.txReductionA === undefined ? 0 : this.txReductionA[node];
   }
 
   /** Books time in a state that runs in parallel to the radio's (cpu) or is accounted analytically. */
-  book(node: number, state: State, durationUs: number): void {
+  book(node: number, state: PowerState, durationUs: number): void {
     this.lines[(node << LINE_BITS) + state] += durationUs;
   }
 
@@ -156,48 +156,48 @@ export class EnergyLedger {
   }
 
   /** Time in a state up to `atUs`, including the current period. Pure. */
-  residency(node: number, state: State, atUs: number): number {
+  residency(node: number, state: PowerState, atUs: number): number {
     let total = this.lines[(node << LINE_BITS) + state];
     const up = this.lines[(node << LINE_BITS) + UP_SINCE];
     if (Number.isNaN(up)) return total;
-    if (state === STATE.sleep) total += atUs - up;
+    if (state === POWER_STATE.sleep) total += atUs - up;
     else if (this.radio(node) === state) total += atUs - this.lines[(node << LINE_BITS) + RADIO_SINCE];
     return total;
   }
 
   /** Charge of a state up to `atUs`: the floor for sleep, the increment for others. Pure. */
-  stateChargeC(node: number, state: State, atUs: number): number {
+  stateChargeC(node: number, state: PowerState, atUs: number): number {
     const chargeC = this.chargeOfC(node, state, this.residency(node, state, atUs));
-    if (state === STATE.transmit && this.lessA !== undefined) return chargeC - this.savedUpToC(node, atUs);
-    if (state !== STATE.listen) return chargeC;
+    if (state === POWER_STATE.transmit && this.txReductionA !== undefined) return chargeC - this.savedUpToC(node, atUs);
+    if (state !== POWER_STATE.listen) return chargeC;
     return chargeC + this.words[(node << WORDS_BITS) + WAKE_UPS] * this.incrementA[this.rowOf(node) + WAKE_UP];
   }
 
   /** Writes the sum of {@link stateChargeC} to `reading`, whose `busyUs` must already be set. */
-  readCharge(node: number, reading: Reading): void {
+  readCharge(node: number, reading: ChargeReading): void {
     const { atUs, busyUs } = reading;
     const upSinceUs = this.lines[(node << LINE_BITS) + UP_SINCE];
     const isUp = !Number.isNaN(upSinceUs);
     const radio = this.radio(node);
     const row = this.rowOf(node);
     let chargeC = 0;
-    for (let state = 0; state < STATES; state++) {
+    for (let state = 0; state < POWER_STATE_COUNT; state++) {
       const incrementA = this.incrementA[row + state];
       let durationUs = this.lines[(node << LINE_BITS) + state];
-      if (isUp && state === STATE.sleep) durationUs += atUs - upSinceUs;
+      if (isUp && state === POWER_STATE.sleep) durationUs += atUs - upSinceUs;
       else if (isUp && radio === state) durationUs += atUs - this.lines[(node << LINE_BITS) + RADIO_SINCE];
       let stateC = (durationUs * incrementA) / US_PER_S;
-      if (state === STATE.cpu) stateC += (busyUs * incrementA) / US_PER_S;
-      else if (state === STATE.listen)
+      if (state === POWER_STATE.cpu) stateC += (busyUs * incrementA) / US_PER_S;
+      else if (state === POWER_STATE.listen)
         stateC += this.words[(node << WORDS_BITS) + WAKE_UPS] * this.incrementA[row + WAKE_UP];
-      if (state === STATE.transmit && this.lessA !== undefined) stateC -= this.savedUpToC(node, atUs);
+      if (state === POWER_STATE.transmit && this.txReductionA !== undefined) stateC -= this.savedUpToC(node, atUs);
       chargeC += stateC;
     }
     reading.chargeC = chargeC;
   }
 
   /** Charge drawn by a given duration in a state. */
-  chargeOfC(node: number, state: State, durationUs: number): number {
+  chargeOfC(node: number, state: PowerState, durationUs: number): number {
     return (durationUs * this.incrementA[this.rowOf(node) + state]) / US_PER_S;
   }
 
@@ -205,26 +205,26 @@ export class EnergyLedger {
   currentA(node: number, computing: boolean): number {
     const row = this.rowOf(node);
     const state = this.radio(node);
-    let radioA = state === STATE.off ? 0 : this.incrementA[row + state];
-    if (state === STATE.transmit) radioA -= this.lessToSendA(node);
-    return this.incrementA[row + STATE.sleep] + radioA + (computing ? this.incrementA[row + STATE.cpu] : 0);
+    let radioA = state === POWER_STATE.off ? 0 : this.incrementA[row + state];
+    if (state === POWER_STATE.transmit) radioA -= this.lessToSendA(node);
+    return this.incrementA[row + POWER_STATE.sleep] + radioA + (computing ? this.incrementA[row + POWER_STATE.cpu] : 0);
   }
 
   /** The maximum possible current. */
   largestCurrentA(node: number): number {
     const row = this.rowOf(node);
     const radioA = Math.max(
-      this.incrementA[row + STATE.listen],
-      this.incrementA[row + STATE.sample],
-      this.incrementA[row + STATE.transmit],
+      this.incrementA[row + POWER_STATE.listen],
+      this.incrementA[row + POWER_STATE.sample],
+      this.incrementA[row + POWER_STATE.transmit],
     );
-    return this.incrementA[row + STATE.sleep] + this.incrementA[row + STATE.cpu] + radioA;
+    return this.incrementA[row + POWER_STATE.sleep] + this.incrementA[row + POWER_STATE.cpu] + radioA;
   }
 
   /** Charge saved by reduced power, including the current transmission. */
   private savedUpToC(node: number, atUs: number): number {
-    const sinceUs = this.radio(node) === STATE.transmit ? this.radioSince(node) : atUs;
-    return this.savedC[node] + ((atUs - sinceUs) * this.lessA![node]) / US_PER_S;
+    const sinceUs = this.radio(node) === POWER_STATE.transmit ? this.radioSince(node) : atUs;
+    return this.savedC[node] + ((atUs - sinceUs) * this.txReductionA![node]) / US_PER_S;
   }
 
   /** Offset of a node's row in {@link incrementA}. */
@@ -234,7 +234,7 @@ export class EnergyLedger {
 }
 
 /** Returns the floor current, then each state's increment above it, indexed by {@link POWER_STATE}. */
-export function incrementsA(
+export function stateIncrementsA(
   currents: NodeCurrents,
   processor: Processor,
   transmitPowerDbm: number,

@@ -1,20 +1,20 @@
 /** Inputs of the battery depletion model: the nodes' power supplies and loads. */
 import type { BatteryModel } from "../../models/battery/battery.ts";
 import type { Panel } from "../../models/solar/panel.ts";
-import type { Reading } from "./reading.ts";
+import type { ChargeReading } from "./reading.ts";
 
 /** A node's battery; `undefined` if mains-powered. */
-export interface Powered {
+export interface PowerSupply {
   readonly battery: BatteryModel | undefined;
   readonly panel?: Panel | undefined;
 }
 
 /** The depletion model's interface to the nodes. */
-export interface Loads {
+export interface LoadSource {
   /** End of the run. Later depletions are not scheduled, since most batteries outlive the run. */
   readonly endUs: number;
   /** Writes the exact charge drawn so far to `reading`. */
-  readCharge(node: number, reading: Reading): void;
+  readCharge(node: number, reading: ChargeReading): void;
   /** The present current. */
   currentA(node: number): number;
   largestCurrentA(node: number): number;

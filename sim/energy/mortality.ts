@@ -12,13 +12,13 @@
  * long stretch (a sample's computation or peripheral draw, a wake-up for another node's frame) adds at most (1 − c) of its own charge.
  */
 import type { BatteryModel, Load } from "../../models/battery/battery.ts";
-import { cacheLines } from "../cache-lines.ts";
+import { allocateCacheLines } from "../cache-lines.ts";
 import { type Kernel, NO_EVENT } from "../kernel/kernel.ts";
-import type { Loads, Powered } from "./loads.ts";
-import { Outages } from "./outages.ts";
+import type { LoadSource, PowerSupply } from "./loads.ts";
+import { OutageLog } from "./outages.ts";
 import { DOWN, FAR, NEAR, OFF, SAFE, UNPOWERED } from "./phases.ts";
-import { Reading } from "./reading.ts";
-import { type Sunlight, sunlightOf } from "./sunlight.ts";
+import { ChargeReading } from "./reading.ts";
+import { type SolarCharger, createSolarCharger } from "./sunlight.ts";
 
 const US_PER_S = 1e6;
 /** With less time left at the maximum current, loads are tracked individually. */
@@ -41,37 +41,37 @@ const EVENT = 4;
 const PHASE = 5;
 const BATTERY = 6;
 
-export class Mortality {
+export class BatteryDepletion {
   private readonly kernel: Kernel;
-  private readonly loads: Loads;
-  private readonly nodes: readonly Powered[];
+  private readonly loads: LoadSource;
+  private readonly nodes: readonly PowerSupply[];
   /** `stride` numbers per node: the fields above, then the battery state. */
   private readonly lines: Float64Array;
   private readonly stride: number;
   private readonly checkKind: number;
-  private readonly reading = new Reading();
+  private readonly reading = new ChargeReading();
   private readonly load: Load = { currentA: 0.5, durationS: 0.5 }; // fractional, so that V8 stores doubles
   /** Copy of a battery state, for queries. */
-  private readonly asked: Float64Array;
+  private readonly scratch: Float64Array;
   /** By node, if any node has a panel. Harvested and lowest charge (C) then follow the battery state. */
-  private readonly sunlight: readonly (Sunlight | undefined)[] | undefined;
-  private readonly given: number;
-  private readonly lowest: number;
-  readonly outages = new Outages();
+  private readonly chargers: readonly (SolarCharger | undefined)[] | undefined;
+  private readonly harvestedOffset: number;
+  private readonly lowestOffset: number;
+  readonly outages = new OutageLog();
 
-  constructor(kernel: Kernel, nodes: readonly Powered[], loads: Loads) {
+  constructor(kernel: Kernel, nodes: readonly PowerSupply[], loads: LoadSource) {
     this.kernel = kernel;
     this.loads = loads;
     this.nodes = nodes;
     const stateNumbers = nodes.reduce((most, { battery }) => Math.max(most, battery?.stateNumbers ?? 0), 0);
     const hasSun = nodes.some(({ panel }) => panel !== undefined);
-    this.sunlight = hasSun ? nodes.map(sunlightOf) : undefined;
-    this.given = stateNumbers;
-    this.lowest = stateNumbers + 1;
+    this.chargers = hasSun ? nodes.map(createSolarCharger) : undefined;
+    this.harvestedOffset = stateNumbers;
+    this.lowestOffset = stateNumbers + 1;
     this.stride = BATTERY + stateNumbers + (hasSun ? 2 : 0);
-    this.lines = cacheLines(nodes.length, this.stride);
+    this.lines = allocateCacheLines(nodes.length, this.stride);
     for (let node = 0; node < nodes.length; node++) this.lines[node * this.stride + EVENT] = NO_EVENT;
-    this.asked = new Float64Array(this.stride - BATTERY);
+    this.scratch = new Float64Array(this.stride - BATTERY);
     this.checkKind = kernel.register("battery check", (node) => this.check(node));
   }
 
@@ -82,13 +82,13 @@ export class Mortality {
     const at = node * this.stride;
     if (this.lines[at + PHASE] === UNPOWERED) {
       battery.fill(this.lines, at + BATTERY);
-      if (this.sunlight !== undefined) this.lines[at + BATTERY + this.lowest] = battery.capacityC;
+      if (this.chargers !== undefined) this.lines[at + BATTERY + this.lowestOffset] = battery.capacityC;
     }
     this.lines[at + PHASE] = FAR;
     this.lines[at + SETTLED] = this.kernel.nowUs;
     this.lines[at + CHANGED] = this.kernel.nowUs;
     this.settle(node);
-    this.look(node, battery);
+    this.scheduleNextCheck(node, battery);
   }
 
   /** Suspends tracking while a fault keeps the node down. */
@@ -120,7 +120,7 @@ export class Mortality {
   afterLoadChange(node: number): void {
     if (this.lines[node * this.stride + PHASE] !== NEAR) return;
     this.settle(node);
-    this.predict(node, this.nodes[node].battery!);
+    this.scheduleDeath(node, this.nodes[node].battery!);
   }
 
   /** Remaining charge, or `undefined` if mains-powered. Pure. */
@@ -128,33 +128,33 @@ export class Mortality {
     const battery = this.nodes[node].battery;
     const at = node * this.stride;
     if (battery === undefined || this.lines[at + PHASE] === UNPOWERED) return battery?.capacityC;
-    this.ask(node, battery);
-    return battery.remainingC(this.asked, 0);
+    this.projectToNow(node, battery);
+    return battery.remainingC(this.scratch, 0);
   }
 
   /** Charge that a node's panel has supplied so far, to the node or its battery. Pure. */
   harvestedC(node: number): number {
     const battery = this.nodes[node].battery;
-    if (this.sunOf(node) === undefined || this.lines[node * this.stride + PHASE] === UNPOWERED) return 0;
-    this.ask(node, battery!);
-    return this.asked[this.given];
+    if (this.chargerOf(node) === undefined || this.lines[node * this.stride + PHASE] === UNPOWERED) return 0;
+    this.projectToNow(node, battery!);
+    return this.scratch[this.harvestedOffset];
   }
 
   /** Lowest charge so far of a battery with a panel. Pure. */
   lowestC(node: number): number {
     const battery = this.nodes[node].battery!;
     if (this.lines[node * this.stride + PHASE] === UNPOWERED) return battery.capacityC;
-    this.ask(node, battery);
-    return this.asked[this.lowest];
+    this.projectToNow(node, battery);
+    return this.scratch[this.lowestOffset];
   }
 
   /** Advances a copy of the battery state to the present, in `scratch`. */
-  private ask(node: number, battery: BatteryModel): void {
+  private projectToNow(node: number, battery: BatteryModel): void {
     const at = node * this.stride;
-    this.asked.set(this.lines.subarray(at + BATTERY, at + this.stride));
+    this.scratch.set(this.lines.subarray(at + BATTERY, at + this.stride));
     if (this.lines[at + PHASE] === OFF) return;
     this.read(node);
-    this.advance(node, battery, this.asked, 0);
+    this.advance(node, battery, this.scratch, 0);
   }
 
   private check(node: number): void {
@@ -162,9 +162,9 @@ export class Mortality {
     const at = node * this.stride;
     this.lines[at + EVENT] = NO_EVENT;
     this.settle(node);
-    if (this.lines[at + PHASE] === DOWN) this.lookAtSun(node);
-    else if (this.lines[at + PHASE] !== NEAR || !this.isEmpty(node, battery)) this.look(node, battery);
-    else if (this.sunOf(node) === undefined) {
+    if (this.lines[at + PHASE] === DOWN) this.restartIfCharged(node);
+    else if (this.lines[at + PHASE] !== NEAR || !this.isEmpty(node, battery)) this.scheduleNextCheck(node, battery);
+    else if (this.chargerOf(node) === undefined) {
       this.lines[at + PHASE] = FAR;
       this.loads.die(node);
     } else this.goDown(node);
@@ -172,7 +172,7 @@ export class Mortality {
 
   private goDown(node: number): void {
     const { nowUs } = this.kernel;
-    const sunlight = this.sunOf(node)!;
+    const sunlight = this.chargerOf(node)!;
     this.outages.begin(node, nowUs, true);
     this.loads.die(node);
     this.settle(node);
@@ -182,54 +182,54 @@ export class Mortality {
     this.schedule(node, steadyUs + sunlight.steadyUs(nowUs + steadyUs));
   }
 
-  private lookAtSun(node: number): void {
-    const sunlight = this.sunOf(node)!;
+  private restartIfCharged(node: number): void {
+    const sunlight = this.chargerOf(node)!;
     if (sunlight.isReady(this.lines, node * this.stride + BATTERY)) {
       this.outages.end(node, this.kernel.nowUs);
       this.loads.boot(node);
     } else this.schedule(node, sunlight.steadyUs(this.kernel.nowUs));
   }
 
-  private sunOf(node: number): Sunlight | undefined {
-    return this.sunlight === undefined ? undefined : this.sunlight[node];
+  private chargerOf(node: number): SolarCharger | undefined {
+    return this.chargers === undefined ? undefined : this.chargers[node];
   }
 
   private isEmpty(node: number, battery: BatteryModel): boolean {
     const remainingC = battery.remainingC(this.lines, node * this.stride + BATTERY);
-    return remainingC < EMPTY_C || this.leftS(node, battery) * US_PER_S < 1;
+    return remainingC < EMPTY_C || this.secondsLeft(node, battery) * US_PER_S < 1;
   }
 
   /** Time to empty at the present load and solar current. */
-  private leftS(node: number, battery: BatteryModel): number {
-    const sunA = this.sunOf(node)?.currentA(this.kernel.nowUs) ?? 0;
+  private secondsLeft(node: number, battery: BatteryModel): number {
+    const sunA = this.chargerOf(node)?.currentA(this.kernel.nowUs) ?? 0;
     const currentA = this.loads.currentA(node);
     if (sunA >= currentA && sunA > 0) return Number.POSITIVE_INFINITY;
     return battery.secondsToEmpty(this.lines, node * this.stride + BATTERY, currentA - sunA);
   }
 
-  private look(node: number, battery: BatteryModel): void {
+  private scheduleNextCheck(node: number, battery: BatteryModel): void {
     const at = node * this.stride;
     const wasNear = this.lines[at + PHASE] === NEAR;
-    if (!wasNear || this.sunOf(node) !== undefined) {
+    if (!wasNear || this.chargerOf(node) !== undefined) {
       const atLeastS = battery.secondsToEmpty(this.lines, at + BATTERY, this.loads.largestCurrentA(node));
       this.lines[at + PHASE] = atLeastS > NEAR_S ? FAR : NEAR;
       if (atLeastS > NEAR_S) {
         const isScheduled = this.schedule(node, Math.floor(atLeastS * US_PER_S));
         // With a panel, the timing of loads matters, so they stay tracked.
-        if (!isScheduled && this.sunOf(node) === undefined) this.lines[at + PHASE] = SAFE;
+        if (!isScheduled && this.chargerOf(node) === undefined) this.lines[at + PHASE] = SAFE;
         return;
       }
       if (!wasNear) this.loads.followClosely(node);
     }
-    this.predict(node, battery);
+    this.scheduleDeath(node, battery);
   }
 
   /** Death is always a separate event, so no node dies in the middle of a handler. */
-  private predict(node: number, battery: BatteryModel): void {
-    const leftUs = Math.ceil(this.leftS(node, battery) * US_PER_S);
-    const sunnyUs = this.sunOf(node)?.steadyUs(this.kernel.nowUs) ?? Number.POSITIVE_INFINITY;
-    const loadedUs = this.loads.steadyUs?.(node) ?? Number.POSITIVE_INFINITY;
-    this.schedule(node, Math.min(leftUs, sunnyUs, loadedUs));
+  private scheduleDeath(node: number, battery: BatteryModel): void {
+    const leftUs = Math.ceil(this.secondsLeft(node, battery) * US_PER_S);
+    const solarSteadyUs = this.chargerOf(node)?.steadyUs(this.kernel.nowUs) ?? Number.POSITIVE_INFINITY;
+    const loadSteadyUs = this.loads.steadyUs?.(node) ?? Number.POSITIVE_INFINITY;
+    this.schedule(node, Math.min(leftUs, solarSteadyUs, loadSteadyUs));
   }
 
   /** @returns whether the check falls within the run */
@@ -250,11 +250,11 @@ export class Mortality {
   private settle(node: number): void {
     this.read(node);
     this.advance(node, this.nodes[node].battery!, this.lines, node * this.stride + BATTERY);
-    this.begin(node);
+    this.beginStretch(node);
   }
 
   /** Starts a stretch at the current reading. If a booking reduced the total, less is drawn until that is offset. */
-  private begin(node: number): void {
+  private beginStretch(node: number): void {
     const { atUs, chargeC } = this.reading;
     const { lines } = this;
     const at = node * this.stride;
@@ -281,11 +281,11 @@ export class Mortality {
       if (durationUs <= 0 && chargeC <= 0) continue;
       load.durationS = Math.max(1, durationUs) / US_PER_S;
       load.currentA = Math.max(0, chargeC) / load.durationS;
-      const sunlight = this.sunOf(node);
+      const sunlight = this.chargerOf(node);
       if (sunlight === undefined || durationUs <= 0) battery.draw(states, at, load);
       else {
-        states[at + this.given] += sunlight.draw(states, at, load, isChanging ? lines[line + SETTLED] : changedUs);
-        states[at + this.lowest] = Math.min(states[at + this.lowest], sunlight.lowestC);
+        states[at + this.harvestedOffset] += sunlight.draw(states, at, load, isChanging ? lines[line + SETTLED] : changedUs);
+        states[at + this.lowestOffset] = Math.min(states[at + this.lowestOffset], sunlight.lowestC);
       }
     }
   }

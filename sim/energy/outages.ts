@@ -8,12 +8,12 @@ export interface Outage {
   readonly isEmpty: boolean;
 }
 
-export class Outages {
-  private readonly ofNode = new Map<number, Outage[]>();
+export class OutageLog {
+  private readonly byNode = new Map<number, Outage[]>();
 
   begin(node: number, atUs: number, isEmpty: boolean): void {
-    const outages = this.ofNode.get(node) ?? [];
-    this.ofNode.set(node, outages);
+    const outages = this.byNode.get(node) ?? [];
+    this.byNode.set(node, outages);
     outages.push({ fromUs: atUs, toUs: Number.POSITIVE_INFINITY, isEmpty });
   }
 
@@ -25,11 +25,11 @@ export class Outages {
 
   /** A node's outages in time order. */
   of(node: number): Outage[] {
-    return this.ofNode.get(node) ?? [];
+    return this.byNode.get(node) ?? [];
   }
 
   /** A node's total downtime before `untilUs`. */
-  lastedUs(node: number, untilUs: number): number {
+  downtimeUs(node: number, untilUs: number): number {
     return this.of(node).reduce(
       (sum, { fromUs, toUs }) => sum + Math.min(toUs, untilUs) - Math.min(fromUs, untilUs),
       0,

@@ -1,16 +1,16 @@
 /** Charge drawn by peripherals. It is a closed form of a node's uptime and sample count, so it needs no events. */
 
-import type { Draw, SampleDraw } from "../../models/part/part.ts";
+import type { PeripheralDraw, SampleDraw } from "../../models/part/part.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
 import { US_PER_S } from "../base/units.ts";
 
-export interface Equipped {
-  readonly parts?: readonly Draw[] | undefined;
+export interface NodePeripherals {
+  readonly parts?: readonly PeripheralDraw[] | undefined;
   readonly sensor: SensorSeries | undefined;
 }
 
-export class Parts {
-  private readonly nodes: readonly Equipped[];
+export class PeripheralLoads {
+  private readonly nodes: readonly NodePeripherals[];
   private readonly upUs: (node: number, atUs: number) => number;
   private readonly steadyA: Float64Array;
   /** Charge of the samples before the last boot. */
@@ -19,7 +19,7 @@ export class Parts {
   private readonly firstOrdinal: Float64Array;
 
   /** @param upUs a node's total uptime at a given time */
-  constructor(nodes: readonly Equipped[], upUs: (node: number, atUs: number) => number) {
+  constructor(nodes: readonly NodePeripherals[], upUs: (node: number, atUs: number) => number) {
     this.nodes = nodes;
     this.upUs = upUs;
     this.steadyA = Float64Array.from(nodes, ({ parts = [] }) => parts.reduce((sum, part) => sum + part.steadyA, 0));
@@ -28,8 +28,8 @@ export class Parts {
   }
 
   /** Returns `undefined` if no node has peripherals, so that batteries can skip them. */
-  static of(nodes: readonly Equipped[], upUs: (node: number, atUs: number) => number): Parts | undefined {
-    return nodes.some(({ parts = [] }) => parts.length > 0) ? new Parts(nodes, upUs) : undefined;
+  static of(nodes: readonly NodePeripherals[], upUs: (node: number, atUs: number) => number): PeripheralLoads | undefined {
+    return nodes.some(({ parts = [] }) => parts.length > 0) ? new PeripheralLoads(nodes, upUs) : undefined;
   }
 
   powerUp(node: number, atUs: number): void {

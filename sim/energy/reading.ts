@@ -2,7 +2,7 @@
  * A node's CPU time and charge at an instant. It is a reused out-parameter, because it is read at every load change and doubles passed
  * between functions would be boxed.
  */
-export class Reading {
+export class ChargeReading {
   // Initial values are fractional, so that V8 stores the fields as doubles.
   /** Set by the caller. */
   atUs = 0.5;

@@ -3,9 +3,9 @@
 import type { BatteryModel, Load } from "../../models/battery/battery.ts";
 import type { Panel } from "../../models/solar/panel.ts";
 import { US_PER_S } from "../base/units.ts";
-import type { Powered } from "./loads.ts";
+import type { PowerSupply } from "./loads.ts";
 
-export class Sunlight {
+export class SolarCharger {
   private readonly panel: Panel;
   private readonly battery: BatteryModel;
   private readonly part: Load = { currentA: 0.5, durationS: 0.5 }; // fractional, so that V8 stores doubles
@@ -39,7 +39,7 @@ export class Sunlight {
   draw(states: Float64Array, at: number, { currentA, durationS }: Readonly<Load>, fromUs: number): number {
     const { battery, part } = this;
     const endUs = fromUs + Math.round(durationS * US_PER_S);
-    let givenC = 0;
+    let harvestedC = 0;
     let lastsUs = 0;
     this.lowestC = Number.POSITIVE_INFINITY;
     for (let us = fromUs; us < endUs; us += lastsUs) {
@@ -48,19 +48,19 @@ export class Sunlight {
       part.durationS = lastsUs / US_PER_S;
       if (sunA >= currentA) {
         part.currentA = sunA - currentA;
-        givenC += battery.charge(states, at, part) + currentA * part.durationS;
+        harvestedC += battery.charge(states, at, part) + currentA * part.durationS;
       } else {
         part.currentA = currentA - sunA;
         battery.draw(states, at, part);
         this.lowestC = Math.min(this.lowestC, battery.remainingC(states, at));
-        givenC += sunA * part.durationS;
+        harvestedC += sunA * part.durationS;
       }
     }
-    return givenC;
+    return harvestedC;
   }
 }
 
 /** Creates a node's charger; `undefined` without a battery and panel. */
-export function sunlightOf({ battery, panel }: Powered): Sunlight | undefined {
-  return battery === undefined || panel === undefined ? undefined : new Sunlight(panel, battery);
+export function createSolarCharger({ battery, panel }: PowerSupply): SolarCharger | undefined {
+  return battery === undefined || panel === undefined ? undefined : new SolarCharger(panel, battery);
 }

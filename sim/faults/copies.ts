@@ -1,17 +1,17 @@
 /** Detects whether frames duplicated by faults affect a protocol, or are all dropped as duplicates. */
 import type { Fact } from "../host.ts";
 import type { Observer } from "../observer.ts";
-import { faultsOf, type WorldFault } from "./fault.ts";
+import { faultsOfKind, type WorldFault } from "./fault.ts";
 
-export class Copies implements Observer {
+export class DuplicateMonitor implements Observer {
   /** Faults with at least one frame that was not dropped. */
   readonly noticed = new Set<WorldFault>();
   private dropped = 0;
 
   /** Returns `undefined` if no fault repeats frames. */
-  static of(faults: readonly WorldFault[] | undefined): Copies | undefined {
-    const repeating = faultsOf(faults, "replay").length + faultsOf(faults, "arrivals").length;
-    return repeating === 0 ? undefined : new Copies();
+  static of(faults: readonly WorldFault[] | undefined): DuplicateMonitor | undefined {
+    const repeating = faultsOfKind(faults, "replay").length + faultsOfKind(faults, "arrivals").length;
+    return repeating === 0 ? undefined : new DuplicateMonitor();
   }
 
   noted(_node: number, fact: Fact): void {
@@ -27,6 +27,6 @@ export class Copies implements Observer {
 }
 
 /** Whether a fault's only effect is to repeat frames. */
-export function isOfCopies(fault: WorldFault): boolean {
+export function onlyDuplicatesFrames(fault: WorldFault): boolean {
   return fault.kind === "replay" || (fault.kind === "arrivals" && fault.lateUs === 0);
 }

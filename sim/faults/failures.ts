@@ -1,9 +1,9 @@
 /** Takes nodes down and restarts them according to the injected faults. */
 import type { PlainData } from "../host.ts";
-import type { ComesUp, GoesDown, PowerFault, WorldFault } from "./fault.ts";
+import type { NodeUpFault, NodeDownFault, PowerFault, WorldFault } from "./fault.ts";
 
 /** The node operations that faults need. */
-export interface Failing {
+export interface FailureTarget {
   isUp(node: number): boolean;
   /** A snapshot of the node's protocol state. */
   memoryOf(node: number): PlainData;
@@ -14,40 +14,40 @@ export interface Failing {
   boot(node: number, memory?: PlainData): void;
 }
 
-interface Down {
+interface DownState {
   /** The faults that keep the node down. */
-  faults: readonly GoesDown[];
+  faults: readonly NodeDownFault[];
   /** Its state when it went down; `undefined` if it was not up. */
   readonly memory: PlainData | undefined;
   /** Whether its first boot fell into the outage. */
-  isAwaited: boolean;
+  isFirstBootPending: boolean;
 }
 
-export class Failures {
+export class NodeFailures {
   /** Faults of any kind that had an effect. One that ends while another still keeps its node down does not count. */
-  readonly felt = new Set<WorldFault>();
-  readonly #nodes: Failing;
-  readonly #down = new Map<number, Down>();
+  readonly effectiveFaults = new Set<WorldFault>();
+  readonly #nodes: FailureTarget;
+  readonly #down = new Map<number, DownState>();
 
-  constructor(nodes: Failing) {
+  constructor(nodes: FailureTarget) {
     this.#nodes = nodes;
   }
 
   apply(fault: PowerFault): void {
-    if (fault.kind === "down") this.#goesDown(fault);
-    else this.#comesUp(fault);
+    if (fault.kind === "down") this.#takeDown(fault);
+    else this.#bringUp(fault);
   }
 
   /** Whether a node's first boot must wait for its faults to end. If so, it follows automatically. */
-  keepsDown(node: number): boolean {
+  defersBoot(node: number): boolean {
     const down = this.#down.get(node);
     if (down === undefined) return false;
-    down.isAwaited = true;
-    this.#feelLongest(down);
+    down.isFirstBootPending = true;
+    this.#markLongestEffective(down);
     return true;
   }
 
-  #goesDown(fault: GoesDown): void {
+  #takeDown(fault: NodeDownFault): void {
     const { node, isForGood } = fault;
     const down = this.#down.get(node);
     if (down !== undefined) {
@@ -55,32 +55,32 @@ export class Failures {
       return;
     }
     const isUp = this.#nodes.isUp(node);
-    this.#down.set(node, { faults: [fault], memory: isUp ? this.#nodes.memoryOf(node) : undefined, isAwaited: false });
+    this.#down.set(node, { faults: [fault], memory: isUp ? this.#nodes.memoryOf(node) : undefined, isFirstBootPending: false });
     if (!isUp) return;
-    this.felt.add(fault);
+    this.effectiveFaults.add(fault);
     this.#nodes.powerDown(node, isForGood);
   }
 
-  #comesUp({ node, keepsMemory, atUs }: ComesUp): void {
+  #bringUp({ node, keepsMemory, atUs }: NodeUpFault): void {
     const down = this.#down.get(node)!;
     const over = down.faults.findIndex((fault) => untilUs(fault) === atUs);
     down.faults = down.faults.filter((_, i) => i !== Math.max(0, over));
     if (down.faults.length > 0) {
-      if (down.memory !== undefined || down.isAwaited) this.#feelLongest(down);
+      if (down.memory !== undefined || down.isFirstBootPending) this.#markLongestEffective(down);
       return;
     }
     this.#down.delete(node);
     if (down.memory !== undefined) {
       this.#nodes.boot(node, keepsMemory ? down.memory : this.#nodes.storedOf(down.memory));
-    } else if (down.isAwaited) this.#nodes.boot(node);
+    } else if (down.isFirstBootPending) this.#nodes.boot(node);
   }
 
   /** Attributes the prevented boot to the fault that ends last. */
-  #feelLongest({ faults }: Down): void {
-    this.felt.add(faults.reduce((longest, fault) => (untilUs(fault) > untilUs(longest) ? fault : longest)));
+  #markLongestEffective({ faults }: DownState): void {
+    this.effectiveFaults.add(faults.reduce((longest, fault) => (untilUs(fault) > untilUs(longest) ? fault : longest)));
   }
 }
 
-function untilUs(fault: GoesDown): number {
+function untilUs(fault: NodeDownFault): number {
   return fault.untilUs ?? Number.POSITIVE_INFINITY;
 }

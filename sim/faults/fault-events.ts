@@ -1,7 +1,7 @@
 /** Scheduled fault events, which change a node or the network at an instant, and their trace rows. */
 import { NO_ROW, NOBODY, type Trace } from "../trace/trace.ts";
-import type { Failures } from "./failures.ts";
-import { isOfPower, type WorldFault } from "./fault.ts";
+import type { NodeFailures } from "./failures.ts";
+import { isPowerFault, type WorldFault } from "./fault.ts";
 
 /** Prefixes of the trace row kinds. */
 const BEGINS = "fault begins: ";
@@ -13,8 +13,8 @@ export interface FaultEvent {
   readonly isOver: boolean;
 }
 
-export interface FaultEventsParts {
-  readonly failures: Failures;
+export interface FaultEventContext {
+  readonly failures: NodeFailures;
   /** Called when nodes join the network. */
   readonly joined: () => void;
   readonly spec: { readonly trace?: Trace | undefined };
@@ -24,13 +24,13 @@ export interface FaultEventsParts {
  * Returns the events to schedule: power and join faults. Other faults are polled by the components that they affect, and get events only in
  * a traced run.
  */
-export function eventsOf(
+export function buildFaultEvents(
   faults: readonly WorldFault[],
   isTraced: boolean,
 ): readonly (FaultEvent & { readonly atUs: number })[] {
   return faults.flatMap((fault) => {
     const begins = { atUs: fault.atUs, fault, isOver: fault.kind === "up" };
-    if (isOfPower(fault) || fault.kind === "join") return [begins];
+    if (isPowerFault(fault) || fault.kind === "join") return [begins];
     if (!isTraced) return [];
     return fault.untilUs === Number.POSITIVE_INFINITY
       ? [begins]
@@ -39,20 +39,20 @@ export function eventsOf(
 }
 
 /** Applies a fault event. A trace gets one row per affected node, recorded as the cause of the immediate effects. */
-export function happen(
+export function applyFaultEvent(
   { fault, isOver }: FaultEvent,
   atUs: number,
-  { failures, joined, spec }: FaultEventsParts,
+  { failures, joined, spec }: FaultEventContext,
 ): void {
   const { trace } = spec;
   if (trace !== undefined) {
-    const kind = trace.kind(`${isOver ? ENDS : BEGINS}${nameOf(fault)}`, "node");
+    const kind = trace.kind(`${isOver ? ENDS : BEGINS}${faultKindName(fault)}`, "node");
     const nodes = "nodes" in fault ? fault.nodes : [fault.node];
     for (const node of nodes) trace.current = trace.add(atUs, node, kind, NO_ROW, NOBODY, 0, 0);
   }
-  if (isOfPower(fault)) failures.apply(fault);
+  if (isPowerFault(fault)) failures.apply(fault);
   else if (fault.kind === "join") {
-    failures.felt.add(fault);
+    failures.effectiveFaults.add(fault);
     joined();
   }
   if (trace !== undefined) trace.current = NO_ROW;
@@ -64,7 +64,7 @@ export function isFaultRow(kind: string): boolean {
 }
 
 /** Returns a fault's name as written in scenarios. */
-export function nameOf(fault: WorldFault): string {
+export function faultKindName(fault: WorldFault): string {
   switch (fault.kind) {
     case "up":
       return "down";

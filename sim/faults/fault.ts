@@ -1,7 +1,7 @@
 /** Types of injected faults. They are fixed before the run, and identical for every protocol. */
 
 /** A node goes down: it neither receives, samples nor draws current until it restarts. */
-export interface GoesDown {
+export interface NodeDownFault {
   readonly kind: "down";
   /** A fault applies before all events at its instant. */
   readonly atUs: number;
@@ -13,7 +13,7 @@ export interface GoesDown {
 }
 
 /** The end of a node failure. The node boots unless another fault keeps it down. */
-export interface ComesUp {
+export interface NodeUpFault {
   readonly kind: "up";
   readonly atUs: number;
   readonly node: number;
@@ -22,7 +22,7 @@ export interface ComesUp {
 }
 
 /** A fault that affects some nodes for a time interval. */
-export interface Lasting {
+export interface IntervalFault {
   readonly atUs: number;
   /** May be `Infinity`. */
   readonly untilUs: number;
@@ -30,7 +30,7 @@ export interface Lasting {
 }
 
 /** Links lose frames of every kind, including ACKs. */
-export interface LosesFrames extends Lasting {
+export interface FrameLossFault extends IntervalFault {
   readonly kind: "loss";
   /** The far ends of the links: all nodes, all unaffected nodes, or those listed. */
   readonly others: "all" | "rest" | readonly number[];
@@ -42,7 +42,7 @@ export interface LosesFrames extends Lasting {
 }
 
 /** Frames arrive twice, or late. */
-export interface SpoilsArrivals extends Lasting {
+export interface ArrivalFault extends IntervalFault {
   readonly kind: "arrivals";
   /** Extra delay; 0 means duplication. */
   readonly lateUs: number;
@@ -51,7 +51,7 @@ export interface SpoilsArrivals extends Lasting {
 }
 
 /** Sensors deviate from the ground truth. */
-export interface MeasuresWrongly extends Lasting {
+export interface SensorFault extends IntervalFault {
   readonly kind: "sensor";
   /** Repeats the last value; the other fields are then ignored. */
   readonly isStuck: boolean;
@@ -64,7 +64,7 @@ export interface MeasuresWrongly extends Lasting {
 }
 
 /** Clocks show a wrong time, and are corrected afterwards. */
-export interface RunsWrongly extends Lasting {
+export interface ClockFault extends IntervalFault {
   readonly kind: "clock";
   /** Initial offset; negative if behind. */
   readonly aheadUs: number;
@@ -73,14 +73,14 @@ export interface RunsWrongly extends Lasting {
 }
 
 /** Nodes send garbage frames. */
-export interface Babbles extends Lasting {
+export interface BabbleFault extends IntervalFault {
   readonly kind: "babble";
   /** Interval between frames. */
   readonly everyUs: number;
 }
 
 /** Nodes replay frames that they sent or received earlier. */
-export interface Replays extends Lasting {
+export interface ReplayFault extends IntervalFault {
   readonly kind: "replay";
   /** Interval between frames. */
   readonly everyUs: number;
@@ -89,36 +89,36 @@ export interface Replays extends Lasting {
 }
 
 /** Received messages are corrupted, undetected by the layers below the protocol. */
-export interface ChangesBytes extends Lasting {
+export interface CorruptionFault extends IntervalFault {
   readonly kind: "corrupt";
   /** Fraction of messages affected. */
   readonly share: number;
 }
 
 /** Nodes join the network: they boot for the first time, and no route used them before. */
-export interface Joins extends Lasting {
+export interface JoinFault extends IntervalFault {
   readonly kind: "join";
 }
 
-export type PowerFault = GoesDown | ComesUp;
+export type PowerFault = NodeDownFault | NodeUpFault;
 export type WorldFault =
   | PowerFault
-  | Joins
-  | LosesFrames
-  | SpoilsArrivals
-  | ChangesBytes
-  | MeasuresWrongly
-  | RunsWrongly
-  | Babbles
-  | Replays;
+  | JoinFault
+  | FrameLossFault
+  | ArrivalFault
+  | CorruptionFault
+  | SensorFault
+  | ClockFault
+  | BabbleFault
+  | ReplayFault;
 
 /** Whether a fault takes a node down or up. All others are polled by the components that they affect. */
-export function isOfPower(fault: WorldFault): fault is PowerFault {
+export function isPowerFault(fault: WorldFault): fault is PowerFault {
   return fault.kind === "down" || fault.kind === "up";
 }
 
 /** Returns the faults of one kind, in time order. */
-export function faultsOf<K extends WorldFault["kind"]>(
+export function faultsOfKind<K extends WorldFault["kind"]>(
   faults: readonly WorldFault[] | undefined,
   kind: K,
 ): readonly Extract<WorldFault, { readonly kind: K }>[] {

@@ -44,12 +44,12 @@ export class EventHeap {
     const top = slots[0];
     const last = --this.size;
     if (last === 0) times[0] = Number.POSITIVE_INFINITY;
-    else this.sink(last);
+    else this.siftDown(last);
     return top;
   }
 
   /** Fills the hole at the root with the former last entry. */
-  private sink(size: number): void {
+  private siftDown(size: number): void {
     const { times, slots, records } = this;
     const timeUs = times[size];
     const slot = slots[size];

@@ -6,44 +6,44 @@
  * Records, ring and queue are one object, layered as three classes.
  */
 import type { EventHandle } from "./event-records.ts";
-import { EventRing, RUN } from "./event-ring.ts";
+import { EventRing, MAX_RUN_LENGTH } from "./event-ring.ts";
 
 export type { EventHandle } from "./event-records.ts";
 
 /** Buckets per record of capacity; small queues get more, as long as they fit the faster CPU caches. */
 const BUCKETS_PER_RECORD = 4;
-const BUCKETS_PER_RECORD_OF_FEW = 8;
-const BUCKETS_OF_FEW = 65536;
-const FEWEST_BUCKETS = 64;
-const FIRST_WIDTH_US = 256;
-const WIDEST_US = 1099511627776; // 2^40
+const BUCKETS_PER_RECORD_SMALL = 8;
+const MAX_BUCKETS_SMALL = 65536;
+const MIN_BUCKETS = 64;
+const INITIAL_WIDTH_US = 256;
+const MAX_WIDTH_US = 1099511627776; // 2^40
 /** Events between two tunings of the width, per record of capacity. */
-const LOOK_EVERY = 4;
+const TUNE_EVERY = 4;
 /** Limit on empty bitmap words scanned per event; twice this triggers tuning early. */
 const EMPTY_PER_EVENT = 2;
 /** Repeated width changes lengthen the tuning interval by up to this factor. */
-const MOST_PATIENT = 32;
+const MAX_TUNE_BACKOFF = 32;
 /** Half the range of differences that the wrapping {@link EventQueue.order} can represent. */
-const LOOK_AT_LATEST = 1073741824;
+const MAX_TUNE_INTERVAL = 1073741824;
 const COMPACT_FROM = 1024;
 /** Number of events put into their buckets at once. */
-const ARRIVALS = 32;
+const BATCH_SIZE = 32;
 const NONE = -1;
 
 export class EventQueue extends EventRing {
-  private lookedAt = 0;
-  private lookAfter = 0;
-  private patience = 1;
-  private beyond = 0;
+  private tunedAt = 0;
+  private tuneAfter = 0;
+  private tuneBackoff = 1;
+  private overflowed = 0;
   /** Slots of events not yet in their buckets; none is due before the ring. */
-  private readonly arrivals = new Int32Array(ARRIVALS);
+  private readonly arrivals = new Int32Array(BATCH_SIZE);
   private arrived = 0;
 
   /** @param tieKey see {@link EventRecords} */
   constructor(capacity = 1024, tieKey?: number) {
     super(capacity, tieKey);
-    this.reset(bucketsFor(capacity), FIRST_WIDTH_US, 0);
-    this.look();
+    this.reset(bucketsFor(capacity), INITIAL_WIDTH_US, 0);
+    this.resetTuning();
   }
 
   /** Number of pending events, excluding cancelled ones. */
@@ -57,19 +57,19 @@ export class EventQueue extends EventRing {
     if (this.dueUs < this.limitUs) this.putLate(slot);
     else {
       this.arrivals[this.arrived++] = slot;
-      if (this.arrived === ARRIVALS) this.arrive();
+      if (this.arrived === BATCH_SIZE) this.flushArrivals();
     }
     return slot;
   }
 
   /** Inserts events in a batch, so that the cache misses on their buckets overlap. */
-  private arrive(): void {
+  private flushArrivals(): void {
     const { arrivals, arrived } = this;
     for (let index = 0; index < arrived; index++) {
       const slot = arrivals[index];
       if (!this.put(slot)) {
         this.heap.add(slot);
-        this.beyond++;
+        this.overflowed++;
       }
     }
     this.arrived = 0;
@@ -85,7 +85,7 @@ export class EventQueue extends EventRing {
   /** The slot of the next event, or −1 if there is none. */
   peek(): number {
     const slot = this.run[this.runAt];
-    return slot >= 0 && this.timeOf(slot) < this.heap.times[0] && !this.isCancelled(slot) ? slot : this.settle();
+    return slot >= 0 && this.timeOf(slot) < this.heap.times[0] && !this.isCancelled(slot) ? slot : this.findNext();
   }
 
   /** Removes the next event, as returned by {@link peek}, and frees its slot. */
@@ -96,7 +96,7 @@ export class EventQueue extends EventRing {
   }
 
   /** Finds the next event, freeing cancelled ones on the way. */
-  private settle(): number {
+  private findNext(): number {
     for (;;) {
       const slot = this.earlier();
       if (slot < 0) {
@@ -122,13 +122,13 @@ export class EventQueue extends EventRing {
   private putLate(slot: number): void {
     if (this.runAt === this.runEnd) this.clearRun();
     this.insert(slot);
-    if (this.isTimeToLook()) this.tune();
+    if (this.isTuningDue()) this.tune();
   }
 
   /** Advances the ring to the next event. Returns false if there is none. */
   private advance(): boolean {
-    this.arrive();
-    if (this.isTimeToLook()) this.tune();
+    this.flushArrivals();
+    if (this.isTuningDue()) this.tune();
     const inHeap = Math.floor((this.heap.times[0] - this.limitUs) / (this.widthUs * 32));
     const inRing = this.inRing > 0 ? this.aheadOfNext() : Number.POSITIVE_INFINITY;
     if (inRing === Number.POSITIVE_INFINITY && inHeap === Number.POSITIVE_INFINITY) return false;
@@ -138,9 +138,9 @@ export class EventQueue extends EventRing {
   }
 
   /** Early if scanning empty buckets costs more than the events, as when a burst has left the buckets too narrow. */
-  private isTimeToLook(): boolean {
+  private isTuningDue(): boolean {
     return (
-      ((this.order - this.lookedAt) | 0) >= this.lookAfter || this.scanned > this.lookAfter * (2 * EMPTY_PER_EVENT)
+      ((this.order - this.tunedAt) | 0) >= this.tuneAfter || this.scanned > this.tuneAfter * (2 * EMPTY_PER_EVENT)
     );
   }
 
@@ -149,25 +149,25 @@ export class EventQueue extends EventRing {
    * were crowded. Backs off if the width oscillates.
    */
   private tune(): void {
-    const events = (this.order - this.lookedAt) | 0;
+    const events = (this.order - this.tunedAt) | 0;
     const perRun = events / (this.opened + 1);
     let { widthUs } = this;
-    if (perRun > 64 && this.beyond * 4 < events) widthUs = Math.max(1, widthUs / (1 << (31 - Math.clz32(perRun / 16))));
-    else if (this.beyond * 16 > events && perRun < RUN) widthUs = Math.min(widthUs * 4, WIDEST_US);
-    else if (this.scanned > EMPTY_PER_EVENT * events) widthUs = Math.min(widthUs * 8, WIDEST_US);
+    if (perRun > 64 && this.overflowed * 4 < events) widthUs = Math.max(1, widthUs / (1 << (31 - Math.clz32(perRun / 16))));
+    else if (this.overflowed * 16 > events && perRun < MAX_RUN_LENGTH) widthUs = Math.min(widthUs * 4, MAX_WIDTH_US);
+    else if (this.scanned > EMPTY_PER_EVENT * events) widthUs = Math.min(widthUs * 8, MAX_WIDTH_US);
     if (widthUs === this.widthUs) {
-      this.patience = Math.max(1, this.patience / 2);
-      this.look();
+      this.tuneBackoff = Math.max(1, this.tuneBackoff / 2);
+      this.resetTuning();
     } else {
-      this.patience = Math.min(MOST_PATIENT, this.patience * 2);
+      this.tuneBackoff = Math.min(MAX_TUNE_BACKOFF, this.tuneBackoff * 2);
       this.rebuild(widthUs);
     }
   }
 
-  private look(): void {
-    this.lookedAt = this.order;
-    this.lookAfter = Math.min(this.capacity * LOOK_EVERY * this.patience, LOOK_AT_LATEST);
-    this.beyond = 0;
+  private resetTuning(): void {
+    this.tunedAt = this.order;
+    this.tuneAfter = Math.min(this.capacity * TUNE_EVERY * this.tuneBackoff, MAX_TUNE_INTERVAL);
+    this.overflowed = 0;
     this.opened = 0;
     this.scanned = 0;
   }
@@ -181,7 +181,7 @@ export class EventQueue extends EventRing {
     super.enlarge();
     const buckets = Math.max(this.buckets, bucketsFor(this.capacity));
     let widthUs = 1;
-    while (widthUs * buckets < (4 * total) / capacity && widthUs < WIDEST_US) widthUs *= 2;
+    while (widthUs * buckets < (4 * total) / capacity && widthUs < MAX_WIDTH_US) widthUs *= 2;
     this.rebuild(widthUs, buckets);
   }
 
@@ -197,7 +197,7 @@ export class EventQueue extends EventRing {
   /** Redistributes all pending events and frees the cancelled ones. `widthUs` is a power of two. */
   private rebuild(widthUs: number, buckets = this.buckets): void {
     this.reset(buckets, widthUs, this.firstUs());
-    this.look();
+    this.resetTuning();
     this.arrived = 0;
     for (let slot = 0; slot < this.capacity; slot++) {
       if (this.isFree(slot)) continue;
@@ -210,7 +210,7 @@ export class EventQueue extends EventRing {
 }
 
 function bucketsFor(capacity: number): number {
-  const few = Math.min(capacity * BUCKETS_PER_RECORD_OF_FEW, BUCKETS_OF_FEW);
-  const wanted = Math.max(capacity * BUCKETS_PER_RECORD, few, FEWEST_BUCKETS);
+  const few = Math.min(capacity * BUCKETS_PER_RECORD_SMALL, MAX_BUCKETS_SMALL);
+  const wanted = Math.max(capacity * BUCKETS_PER_RECORD, few, MIN_BUCKETS);
   return 1 << (32 - Math.clz32(wanted - 1));
 }

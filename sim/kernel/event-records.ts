@@ -155,7 +155,7 @@ export class EventRecords {
     const node = words[at | NODE];
     const otherNode = words[otherAt | NODE];
     if (node !== otherNode) {
-      return this.tieKey === undefined ? node < otherNode : this.drawnBefore(this.tieKey, node, otherNode, at);
+      return this.tieKey === undefined ? node < otherNode : this.shuffledPrecedes(this.tieKey, node, otherNode, at);
     }
     const high = words[at | ORDER_HIGH];
     const otherHigh = words[otherAt | ORDER_HIGH];
@@ -192,16 +192,16 @@ export class EventRecords {
     this.capacity = capacity;
   }
 
-  private drawnBefore(tieKey: number, node: number, otherNode: number, at: number): boolean {
-    const instant = mixed(mixed(tieKey, this.words[at]), this.words[at + 1]);
-    const rank = mixed(instant, node);
-    const otherRank = mixed(instant, otherNode);
+  private shuffledPrecedes(tieKey: number, node: number, otherNode: number, at: number): boolean {
+    const instant = mixWord(mixWord(tieKey, this.words[at]), this.words[at + 1]);
+    const rank = mixWord(instant, node);
+    const otherRank = mixWord(instant, otherNode);
     return rank === otherRank ? node < otherNode : rank < otherRank;
   }
 }
 
 /** Mixes a word into a 32-bit state with MurmurHash3's finaliser (Appleby, 2011); bijective in either argument. */
-function mixed(state: number, word: number): number {
+function mixWord(state: number, word: number): number {
   let hash = Math.imul(state ^ word, 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
   hash = hash ^ (hash >>> 16);

@@ -8,13 +8,13 @@
 import { EventHeap } from "./event-heap.ts";
 import { EventRecords } from "./event-records.ts";
 
-export const RUN = 128;
+export const MAX_RUN_LENGTH = 128;
 
 export class EventRing extends EventRecords {
   /** Overflow of the run, and events beyond the ring. */
   protected readonly heap: EventHeap;
   /** Sorted slots of the last opened word of buckets, terminated by −1. */
-  protected readonly run = new Int32Array(RUN + 1).fill(-1);
+  protected readonly run = new Int32Array(MAX_RUN_LENGTH + 1).fill(-1);
   /** Index of the next event in the run. */
   protected runAt = 0;
   protected runEnd = 0;
@@ -37,7 +37,7 @@ export class EventRing extends EventRecords {
   private heads = new Int32Array(0);
   /** Bitmap of the non-empty buckets. */
   private occupied = new Int32Array(0);
-  private readonly runUs = new Float64Array(RUN);
+  private readonly runUs = new Float64Array(MAX_RUN_LENGTH);
 
   /** Buckets are allocated by {@link reset}. For the parameters, see {@link EventRecords}. */
   constructor(capacity: number, tieKey?: number) {
@@ -86,7 +86,7 @@ export class EventRing extends EventRecords {
       do {
         const next = links[slot];
         this.inRing--;
-        if (end < RUN) run[end++] = slot;
+        if (end < MAX_RUN_LENGTH) run[end++] = slot;
         else this.heap.add(slot);
         slot = next;
       } while (slot >= 0);
@@ -136,7 +136,7 @@ export class EventRing extends EventRecords {
   /** Adds an event to the run, or to the heap if the run is full. */
   protected insert(slot: number): void {
     const end = this.runEnd;
-    if (end === RUN) {
+    if (end === MAX_RUN_LENGTH) {
       this.heap.add(slot);
       return;
     }

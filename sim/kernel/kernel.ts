@@ -9,7 +9,7 @@ import { type EventHandle, type EventHandler, KIND_LIMIT } from "./event-records
 /** Never a valid handle. */
 export const NO_EVENT: EventHandle = -1;
 
-const FIRST_CAPACITY = 1024;
+const INITIAL_CAPACITY = 1024;
 
 export class Kernel {
   /** Current simulation time. */
@@ -29,7 +29,7 @@ export class Kernel {
    */
   constructor(tieKey?: number) {
     this.nowUs = 0;
-    this.queue = new EventQueue(FIRST_CAPACITY, tieKey);
+    this.queue = new EventQueue(INITIAL_CAPACITY, tieKey);
   }
 
   /**
@@ -53,7 +53,7 @@ export class Kernel {
    * @throws RangeError if the time is in the past or not an integer, which is a bug in the model
    */
   schedule(timeUs: number, node: number, kind: number, a = 0, b = 0): EventHandle {
-    this.check(timeUs, node);
+    this.checkTime(timeUs, node);
     const { queue } = this;
     queue.dueUs = timeUs;
     return queue.handleOf(queue.push(node, kind, a, b));
@@ -65,7 +65,7 @@ export class Kernel {
    * @throws RangeError as {@link schedule} does
    */
   after(delayUs: number, node: number, kind: number, a = 0, b = 0): void {
-    if (delayUs >>> 0 !== delayUs) this.check(this.nowUs + delayUs, node);
+    if (delayUs >>> 0 !== delayUs) this.checkTime(this.nowUs + delayUs, node);
     const { queue } = this;
     queue.dueUs = this.nowUs + delayUs;
     queue.push(node, kind, a, b);
@@ -76,7 +76,7 @@ export class Kernel {
    * @throws RangeError as {@link schedule} does
    */
   afterInto(handles: Float64Array, at: number, delayUs: number, node: number, kind: number, a = 0, b = 0): void {
-    if (delayUs >>> 0 !== delayUs) this.check(this.nowUs + delayUs, node);
+    if (delayUs >>> 0 !== delayUs) this.checkTime(this.nowUs + delayUs, node);
     const { queue } = this;
     queue.dueUs = this.nowUs + delayUs;
     handles[at] = queue.handleOf(queue.push(node, kind, a, b));
@@ -139,7 +139,7 @@ export class Kernel {
     if (endUs > this.nowUs && endUs !== Number.POSITIVE_INFINITY) this.nowUs = endUs;
   }
 
-  private check(timeUs: number, node: number): void {
+  private checkTime(timeUs: number, node: number): void {
     if (timeUs >= this.nowUs && timeUs < Number.POSITIVE_INFINITY && timeUs === Math.floor(timeUs)) return;
     throw new RangeError(`event at ${timeUs} µs for node ${node}: the present is ${this.nowUs} µs and times are whole`);
   }

@@ -14,9 +14,9 @@ export interface KindProfile {
 
 export class ProfilingKernel extends Kernel {
   private readonly clockNs: () => number;
-  private readonly firedOf: number[] = [];
-  private readonly advancedUsOf: number[] = [];
-  private readonly realNsOf: number[] = [];
+  private readonly firedByKind: number[] = [];
+  private readonly advancedUsByKind: number[] = [];
+  private readonly realNsByKind: number[] = [];
 
   /**
    * @param clockNs wall clock; it does not affect the run
@@ -29,9 +29,9 @@ export class ProfilingKernel extends Kernel {
 
   override register(name: string, handler: EventHandler): number {
     const kind = super.register(name, handler);
-    this.firedOf[kind] = 0;
-    this.advancedUsOf[kind] = 0;
-    this.realNsOf[kind] = 0;
+    this.firedByKind[kind] = 0;
+    this.advancedUsByKind[kind] = 0;
+    this.realNsByKind[kind] = 0;
     return kind;
   }
 
@@ -39,9 +39,9 @@ export class ProfilingKernel extends Kernel {
   profile(): readonly KindProfile[] {
     const rows = this.kindNames.map((name, kind) => ({
       name,
-      fired: this.firedOf[kind],
-      advancedUs: this.advancedUsOf[kind],
-      realNs: this.realNsOf[kind],
+      fired: this.firedByKind[kind],
+      advancedUs: this.advancedUsByKind[kind],
+      realNs: this.realNsByKind[kind],
     }));
     return rows.sort((one, other) => other.realNs - one.realNs);
   }
@@ -53,10 +53,10 @@ export class ProfilingKernel extends Kernel {
 
   protected override fire(slot: number): void {
     const kind = this.queue.kindOf(slot);
-    this.firedOf[kind]++;
-    this.advancedUsOf[kind] += this.queue.timeOf(slot) - this.nowUs;
+    this.firedByKind[kind]++;
+    this.advancedUsByKind[kind] += this.queue.timeOf(slot) - this.nowUs;
     const startNs = this.clockNs();
     super.fire(slot);
-    this.realNsOf[kind] += this.clockNs() - startNs;
+    this.realNsByKind[kind] += this.clockNs() - startNs;
   }
 }

@@ -1,36 +1,36 @@
 /** Base class of the radios' link layers: neighbours, frame loss and radio state in the energy ledger. */
 import type { LossModel } from "../../models/link/link.ts";
-import type { Keys } from "../base/keys.ts";
-import type { State } from "../energy/ledger.ts";
+import type { RngKeyArray } from "../base/keys.ts";
+import type { PowerState } from "../energy/ledger.ts";
 import type { Address, SendOutcome } from "../host.ts";
 import { TO_ALL } from "./air/air-contract.ts";
 import type { RadioRows } from "./air/radio-rows.ts";
-import { edgeOf, reportedDbm } from "./air/rows.ts";
-import { type Taking, takenBy } from "./link-faults.ts";
-import { LinkIdentities } from "./link-identities.ts";
-import type { CarrierParts } from "./medium.ts";
-import { keysOf } from "./purpose-keys.ts";
+import { findLink, reportedDbm } from "./air/rows.ts";
+import { type FrameLossTest, combineFrameLoss } from "./link-faults.ts";
+import { LinkKeyCache } from "./link-identities.ts";
+import type { LinkLayerParts } from "./medium.ts";
+import { deriveNodeKeys } from "./purpose-keys.ts";
 
-export abstract class AirCarrier<Spec extends { readonly rows: RadioRows; readonly loss: LossModel }> {
+export abstract class BaseRadioLinkLayer<Spec extends { readonly rows: RadioRows; readonly loss: LossModel }> {
   readonly sharedMedium = true;
   readonly isInstant = false;
   protected readonly spec: Spec;
-  protected readonly parts: CarrierParts;
+  protected readonly parts: LinkLayerParts;
   /** Combines the loss model and faults. */
-  protected readonly isTaken: Taking;
-  private readonly links: LinkIdentities;
+  protected readonly isFrameLost: FrameLossTest;
+  private readonly links: LinkKeyCache;
   private readonly neighboursOf: (node: number) => readonly Address[];
   /** Filled on demand, since most nodes never query their neighbours. */
-  private readonly neighboursKnown = new Map<number, readonly Address[]>();
+  private readonly neighbourCache = new Map<number, readonly Address[]>();
 
-  constructor(spec: Spec, parts: CarrierParts, neighboursOf: (node: number) => readonly Address[]) {
+  constructor(spec: Spec, parts: LinkLayerParts, neighboursOf: (node: number) => readonly Address[]) {
     const { loss } = spec;
-    const links = new LinkIdentities(parts.seed, parts.nodeKeys);
+    const links = new LinkKeyCache(parts.seed, parts.nodeKeys);
     this.spec = spec;
     this.parts = parts;
     this.links = links;
     this.neighboursOf = neighboursOf;
-    this.isTaken = takenBy(
+    this.isFrameLost = combineFrameLoss(
       loss.meanLoss > 0 ? (from, to, startUs) => loss.isLost(links.of(from, to), startUs, 0) : undefined,
       parts.faults,
     );
@@ -39,17 +39,17 @@ export abstract class AirCarrier<Spec extends { readonly rows: RadioRows; readon
   abstract send(node: number, to: Address, frame: Uint8Array, token: number): void;
 
   /** Switches the frame-error and back-off RNG streams to new keys. */
-  protected abstract rekey(frameError: Keys, backoff: Keys): void;
+  protected abstract rekey(frameError: RngKeyArray, backoff: RngKeyArray): void;
 
   neighbours(node: number): readonly Address[] {
-    const known = this.neighboursKnown.get(node) ?? this.neighboursOf(node);
-    this.neighboursKnown.set(node, known);
+    const known = this.neighbourCache.get(node) ?? this.neighboursOf(node);
+    this.neighbourCache.set(node, known);
     return known;
   }
 
   signalStrengthDbm(node: number, from: Address): number | undefined {
     const { rows } = this.spec;
-    const edge = edgeOf(rows, from, node);
+    const edge = findLink(rows, from, node);
     return edge < 0 ? undefined : reportedDbm(rows, edge);
   }
 
@@ -60,7 +60,7 @@ export abstract class AirCarrier<Spec extends { readonly rows: RadioRows; readon
   reseed(seed: string): void {
     this.links.reseed(seed);
     this.parts.faults?.reseed(seed);
-    this.rekey(keysOf(this.parts, seed, "frame-error"), keysOf(this.parts, seed, "mac-backoff"));
+    this.rekey(deriveNodeKeys(this.parts, seed, "frame-error"), deriveNodeKeys(this.parts, seed, "mac-backoff"));
   }
 
   deliver(receiver: number, frame: Uint8Array, from: number): void {
@@ -76,7 +76,7 @@ export abstract class AirCarrier<Spec extends { readonly rows: RadioRows; readon
   }
 
   /** @param hasToWake whether to charge a radio wake-up */
-  protected turn(node: number, state: State, hasToWake = false): void {
+  protected setRadioState(node: number, state: PowerState, hasToWake = false): void {
     const { kernel, ledger, listener } = this.parts;
     if (!ledger.isUp(node)) return;
     listener.beforeLoadChange(node);

@@ -1,11 +1,11 @@
 /** Link-layer interface of abstract links and radios: single-hop frames between neighbours. */
 import type { LorawanRadio } from "../base/lorawan-radio.ts";
 import type { Address, Protocol, SendOutcome } from "../host.ts";
-import type { Echoes } from "./echoes.ts";
+import type { DuplicateFilter } from "./echoes.ts";
 import type { FrameOutcome } from "./outcome.ts";
 
 /** Control of radios whose channel checks follow their node's schedule. Times are simulation time and may be fractional. */
-export interface Steering {
+export interface WakeSchedule {
   /** On each node's own clock. */
   readonly checkIntervalUs: number;
   /** Schedules a node's checks at `beatUs` and every interval after; see the host's `keepRhythm`. */
@@ -13,7 +13,7 @@ export interface Steering {
 }
 
 /** Single-hop frame delivery. */
-export interface Carrier {
+export interface LinkLayer {
   /** Whether one transmission reaches all neighbours. */
   readonly sharedMedium: boolean;
   /** `Infinity` if unlimited. */
@@ -21,7 +21,7 @@ export interface Carrier {
   /** Whether frames leave immediately. Their outcome is then always `sent` and is not reported. */
   readonly isInstant: boolean;
   /** Present if channel checks can follow their node's schedule. */
-  readonly steering?: Steering | undefined;
+  readonly steering?: WakeSchedule | undefined;
   /** Nodes in range, ascending. */
   neighbours(node: number): readonly Address[];
   /**
@@ -37,10 +37,10 @@ export interface Carrier {
   nodeDown(node: number): void;
 }
 
-type Sending = Pick<Carrier, "send" | "broadcast"> & Partial<Pick<Carrier, "buffer" | "nodeDown">>;
+type LinkLayerOverrides = Pick<LinkLayer, "send" | "broadcast"> & Partial<Pick<LinkLayer, "buffer" | "nodeDown">>;
 
 /** Wraps a link layer, overriding some methods. Slower than a class, so not used in plain runs. */
-export function carrierOver(inner: Carrier, own: Sending): Carrier {
+export function decorateLinkLayer(inner: LinkLayer, overrides: LinkLayerOverrides): LinkLayer {
   return {
     sharedMedium: inner.sharedMedium,
     // A getter, since the MTU grows once a protocol drives the radio.
@@ -49,16 +49,16 @@ export function carrierOver(inner: Carrier, own: Sending): Carrier {
     },
     isInstant: inner.isInstant,
     neighbours: (node) => inner.neighbours(node),
-    buffer: own.buffer ?? ((bytes) => inner.buffer(bytes)),
-    send: own.send,
-    broadcast: own.broadcast,
+    buffer: overrides.buffer ?? ((bytes) => inner.buffer(bytes)),
+    send: overrides.send,
+    broadcast: overrides.broadcast,
     nodeUp: (node) => inner.nodeUp(node),
-    nodeDown: own.nodeDown ?? ((node) => inner.nodeDown(node)),
+    nodeDown: overrides.nodeDown ?? ((node) => inner.nodeDown(node)),
   };
 }
 
 /** A world's underlying link layer, with randomness and optional radio features. */
-export interface ChanceCarrier extends Carrier {
+export interface StochasticLinkLayer extends LinkLayer {
   /** Total time spent receiving frames; the rest of the listening time is idle. */
   receivingUs(node: number): number;
   /** RSSI of a neighbour in whole dBm; `undefined` if out of range. Absent for abstract links. */
@@ -108,7 +108,7 @@ export interface FrameReceiver {
 }
 
 /** All callbacks of a link layer. */
-export interface CarrierListener extends FrameReceiver {
+export interface LinkLayerListener extends FrameReceiver {
   /** A duplicate arrived that need not be passed to the node; see {@link DuplicateFilter}. */
   echoArrived(node: number): void;
   /**

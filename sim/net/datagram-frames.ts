@@ -1,7 +1,7 @@
 /** Number of link-layer frames needed for a datagram. */
 import { LINK_SECURITY_BYTES, type Security } from "../../models/security/security.ts";
 import type { Medium } from "./medium.ts";
-import { FRAG1_BYTES, FRAGN_BYTES, wholeUnits } from "./sixlowpan/fragment.ts";
+import { FRAG1_BYTES, FRAGN_BYTES, floorToOffsetUnit } from "./sixlowpan/fragment.ts";
 import { COMPRESSED_BYTES } from "./sixlowpan/iphc.ts";
 
 type Frames = Pick<Medium, "payloadBytes">;
@@ -12,11 +12,11 @@ export function framePayloadBytes({ payloadBytes }: Frames, security: Security |
 }
 
 /** Counts a datagram's frames on a hop between two relays, where headers are longest. Returns `Infinity` if not even a fragment fits. */
-export function datagramFramesOf(bytes: number, medium: Frames, security?: Security): number {
+export function countDatagramFrames(bytes: number, medium: Frames, security?: Security): number {
   const payloadBytes = framePayloadBytes(medium, security);
   const header = COMPRESSED_BYTES.udpRelayed;
   if (header + bytes <= payloadBytes) return 1;
   if (payloadBytes < FRAG1_BYTES + header) return Number.POSITIVE_INFINITY;
-  const first = wholeUnits(payloadBytes - FRAG1_BYTES - header);
-  return 1 + Math.ceil((bytes - first) / wholeUnits(payloadBytes - FRAGN_BYTES));
+  const first = floorToOffsetUnit(payloadBytes - FRAG1_BYTES - header);
+  return 1 + Math.ceil((bytes - first) / floorToOffsetUnit(payloadBytes - FRAGN_BYTES));
 }

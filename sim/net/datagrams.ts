@@ -8,13 +8,13 @@ interface Datagram {
   framesLeft: number;
   outcome: SendOutcome;
   /** The sender's death count when the datagram was sent. */
-  life: number;
+  incarnation: number;
 }
 
 /** A datagram gets the worst outcome of its frames. */
 const RANK: { readonly [outcome in SendOutcome]: number } = { acknowledged: 0, sent: 1, lost: 2, dropped: 3 };
 
-export class DatagramLedger {
+export class DatagramTracker {
   private readonly all: Datagram[] = [];
   private readonly free: number[] = [];
   /** Death count of the nodes that have died. */
@@ -30,7 +30,7 @@ export class DatagramLedger {
     let handle = this.free.pop();
     if (handle === undefined) {
       handle = this.all.length;
-      this.all.push({ node, token, framesLeft: frames, outcome: "acknowledged", life: this.lifeOf(node) });
+      this.all.push({ node, token, framesLeft: frames, outcome: "acknowledged", incarnation: this.incarnationOf(node) });
       return handle;
     }
     const datagram = this.all[handle];
@@ -38,20 +38,20 @@ export class DatagramLedger {
     datagram.token = token;
     datagram.framesLeft = frames;
     datagram.outcome = "acknowledged";
-    datagram.life = this.lifeOf(node);
+    datagram.incarnation = this.incarnationOf(node);
     return handle;
   }
 
   /** The handle of a node's in-flight datagram with this token, or −1. */
   handleOf(node: number, token: number): number {
     return this.all.findIndex(
-      (one) => one.node === node && one.token === token && one.framesLeft > 0 && one.life === this.lifeOf(node),
+      (one) => one.node === node && one.token === token && one.framesLeft > 0 && one.incarnation === this.incarnationOf(node),
     );
   }
 
   frameEnded(handle: number, outcome: SendOutcome): void {
     const datagram = this.all[handle];
-    if (datagram.life !== this.lifeOf(datagram.node)) return;
+    if (datagram.incarnation !== this.incarnationOf(datagram.node)) return;
     if (RANK[outcome] > RANK[datagram.outcome]) datagram.outcome = outcome;
     if (--datagram.framesLeft > 0) return;
     const { node, token } = datagram;
@@ -62,10 +62,10 @@ export class DatagramLedger {
 
   /** Drops a dead node's datagrams without reporting them. Their handles are not reused. */
   forget(node: number): void {
-    this.deaths.set(node, this.lifeOf(node) + 1);
+    this.deaths.set(node, this.incarnationOf(node) + 1);
   }
 
-  private lifeOf(node: number): number {
+  private incarnationOf(node: number): number {
     return this.deaths.size === 0 ? 0 : (this.deaths.get(node) ?? 0);
   }
 }

@@ -1,21 +1,21 @@
 /** Pool of the frames in flight, stored in typed arrays so that steady state allocates nothing. */
-import { FrameBuffers } from "./frame-buffers.ts";
+import { FrameBufferPool } from "./frame-buffers.ts";
 
 const NO_BYTES: Uint8Array = new Uint8Array(0);
 const NONE = -1;
 /**
  * Words of a flight: sender (or next free flight), pending arrivals, frame length if its buffer is pooled (otherwise 0), and message ID.
  */
-const WORDS = 4;
+const FLIGHT_WORDS = 4;
 const ARRIVALS = 1;
 const BUFFER_BYTES = 2;
 const MESSAGE = 3;
 
 export class FlightPool {
   private readonly frames: Uint8Array[] = [];
-  private words = new Int32Array(64 * WORDS);
+  private words = new Int32Array(64 * FLIGHT_WORDS);
   private firstFree = NONE;
-  private readonly frameBuffers = new FrameBuffers();
+  private readonly frameBuffers = new FrameBufferPool();
 
   /** Lends a frame buffer, which the next flight must use and which is freed with it. */
   buffer(bytes: number): Uint8Array {
@@ -27,24 +27,24 @@ export class FlightPool {
    * @param message ID of the message in the frame
    * @param references number of {@link release} calls that free it
    */
-  take(sender: number, frame: Uint8Array, message: number, references: number): number {
+  allocate(sender: number, frame: Uint8Array, message: number, references: number): number {
     let flight = this.firstFree;
     if (flight === NONE) {
       flight = this.frames.push(frame) - 1;
-      if (flight * WORDS === this.words.length) this.grow();
+      if (flight * FLIGHT_WORDS === this.words.length) this.grow();
     } else {
-      this.firstFree = this.words[flight * WORDS];
+      this.firstFree = this.words[flight * FLIGHT_WORDS];
       this.frames[flight] = frame;
     }
-    this.words[flight * WORDS] = sender;
-    this.words[flight * WORDS + ARRIVALS] = references;
-    this.words[flight * WORDS + MESSAGE] = message;
-    this.words[flight * WORDS + BUFFER_BYTES] = this.frameBuffers.isGiven(frame) ? frame.length : 0;
+    this.words[flight * FLIGHT_WORDS] = sender;
+    this.words[flight * FLIGHT_WORDS + ARRIVALS] = references;
+    this.words[flight * FLIGHT_WORDS + MESSAGE] = message;
+    this.words[flight * FLIGHT_WORDS + BUFFER_BYTES] = this.frameBuffers.isGiven(frame) ? frame.length : 0;
     return flight;
   }
 
   senderOf(flight: number): number {
-    return this.words[flight * WORDS];
+    return this.words[flight * FLIGHT_WORDS];
   }
 
   frameOf(flight: number): Uint8Array {
@@ -52,15 +52,15 @@ export class FlightPool {
   }
 
   messageOf(flight: number): number {
-    return this.words[flight * WORDS + MESSAGE];
+    return this.words[flight * FLIGHT_WORDS + MESSAGE];
   }
 
   release(flight: number): void {
-    if (--this.words[flight * WORDS + ARRIVALS] > 0) return;
-    const bufferBytes = this.words[flight * WORDS + BUFFER_BYTES];
+    if (--this.words[flight * FLIGHT_WORDS + ARRIVALS] > 0) return;
+    const bufferBytes = this.words[flight * FLIGHT_WORDS + BUFFER_BYTES];
     if (bufferBytes > 0) this.frameBuffers.takeBack(this.frames[flight], bufferBytes);
     this.frames[flight] = NO_BYTES;
-    this.words[flight * WORDS] = this.firstFree;
+    this.words[flight * FLIGHT_WORDS] = this.firstFree;
     this.firstFree = flight;
   }
 

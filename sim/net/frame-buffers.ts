@@ -5,27 +5,27 @@
  */
 
 import { arenaBytes } from "../base/arena.ts";
-import { stored } from "../base/stored.ts";
+import { setAndReturn } from "../base/stored.ts";
 
 const NO_BYTES: Uint8Array = new Uint8Array(0);
 
-export class FrameBuffers {
-  private readonly idle = new Map<number, Uint8Array[]>();
-  private given = NO_BYTES;
+export class FrameBufferPool {
+  private readonly freeByLength = new Map<number, Uint8Array[]>();
+  private lastAcquired = NO_BYTES;
   /** Caches the last free list used, since frames in a flood have similar lengths. */
-  private alike: Uint8Array[] = [];
-  private alikeBytes = -1;
+  private cachedList: Uint8Array[] = [];
+  private cachedLength = -1;
 
   /** Returns an uninitialised buffer. Its frame must be sent before the next call. */
   give(bytes: number): Uint8Array {
-    this.given = this.idleOf(bytes).pop() ?? arenaBytes(bytes);
-    return this.given;
+    this.lastAcquired = this.freeList(bytes).pop() ?? arenaBytes(bytes);
+    return this.lastAcquired;
   }
 
   /** Whether a frame is the buffer last acquired and must therefore be released. True only once. */
   isGiven(frame: Uint8Array): boolean {
-    const isGiven = frame === this.given;
-    this.given = NO_BYTES;
+    const isGiven = frame === this.lastAcquired;
+    this.lastAcquired = NO_BYTES;
     return isGiven;
   }
 
@@ -34,14 +34,14 @@ export class FrameBuffers {
    * @param bytes its length, if the caller can avoid reading it from the frame
    */
   takeBack(frame: Uint8Array, bytes = frame.length): void {
-    this.idleOf(bytes).push(frame);
+    this.freeList(bytes).push(frame);
   }
 
-  private idleOf(bytes: number): Uint8Array[] {
-    if (this.alikeBytes !== bytes) {
-      this.alike = this.idle.get(bytes) ?? stored(this.idle, bytes, []);
-      this.alikeBytes = bytes;
+  private freeList(bytes: number): Uint8Array[] {
+    if (this.cachedLength !== bytes) {
+      this.cachedList = this.freeByLength.get(bytes) ?? setAndReturn(this.freeByLength, bytes, []);
+      this.cachedLength = bytes;
     }
-    return this.alike;
+    return this.cachedList;
   }
 }

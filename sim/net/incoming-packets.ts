@@ -2,7 +2,7 @@
 import type { Address } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import type { NetworkListener } from "./network.ts";
-import { packetKnown, rememberPacket } from "./packet-memo.ts";
+import { cachedPacket, cachePacket } from "./packet-memo.ts";
 import type { Routes } from "./routes.ts";
 import { SixlowpanError } from "./sixlowpan/error.ts";
 import { decompress, type Packet } from "./sixlowpan/iphc.ts";
@@ -28,13 +28,13 @@ export class IncomingPackets {
   }
 
   /** Returns the packet that a frame contains or completes; `undefined` while fragments are missing. */
-  packetIn(node: number, frame: Uint8Array, from: Address): Packet | undefined {
+  accept(node: number, frame: Uint8Array, from: Address): Packet | undefined {
     const { kernel, routes } = this.parts;
     try {
       const bytes = this.reassemblerOf(node).accept(from, frame, kernel.nowUs);
       if (bytes === undefined) return undefined;
-      const packet = packetKnown(bytes) ?? decompress(bytes, routes.addressOf(from), routes.addressOf(node));
-      if (bytes === frame) rememberPacket(frame, packet);
+      const packet = cachedPacket(bytes) ?? decompress(bytes, routes.addressOf(from), routes.addressOf(node));
+      if (bytes === frame) cachePacket(frame, packet);
       return packet;
     } catch (error) {
       if (!(error instanceof SixlowpanError)) throw error;

@@ -4,41 +4,41 @@
  */
 
 import type { EnergyLedger } from "../energy/ledger.ts";
-import { STATE } from "../energy/ledger.ts";
+import { POWER_STATE } from "../energy/ledger.ts";
 import type { Address } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import type { CarrierListener, ChanceCarrier } from "./carrier.ts";
-import type { Echoes } from "./echoes.ts";
+import type { LinkLayerListener, StochasticLinkLayer } from "./carrier.ts";
+import type { DuplicateFilter } from "./echoes.ts";
 import { FlightPool } from "./flight-pool.ts";
-import { LinkChance, NO_EDGE } from "./link-chance.ts";
+import { LinkSampler, NO_EDGE } from "./link-chance.ts";
 import type { LinkMediumSpec } from "./link-spec.ts";
-import type { CarrierParts } from "./medium.ts";
+import type { LinkLayerParts } from "./medium.ts";
 
 const TO_ALL = -1;
 
-export class InstantLinks implements ChanceCarrier {
+export class InstantLinks implements StochasticLinkLayer {
   readonly sharedMedium: boolean;
   readonly mtuBytes = Number.POSITIVE_INFINITY;
   readonly isInstant = true;
   private readonly spec: LinkMediumSpec;
   private readonly kernel: Kernel;
   private readonly ledger: EnergyLedger;
-  private readonly listener: CarrierListener;
-  private readonly echoes: Echoes;
-  private readonly chance: LinkChance;
+  private readonly listener: LinkLayerListener;
+  private readonly echoes: DuplicateFilter;
+  private readonly random: LinkSampler;
   private readonly flights = new FlightPool();
   private readonly arrivalKind: number;
 
-  constructor(spec: LinkMediumSpec, parts: CarrierParts) {
+  constructor(spec: LinkMediumSpec, parts: LinkLayerParts) {
     this.spec = spec;
     this.kernel = parts.kernel;
     this.ledger = parts.ledger;
     this.listener = parts.listener;
     this.echoes = parts.echoes;
     this.sharedMedium = spec.shared;
-    this.chance = new LinkChance(spec, parts.kernel, parts.seed, parts.nodeKeys, parts.faults);
+    this.random = new LinkSampler(spec, parts.kernel, parts.seed, parts.nodeKeys, parts.faults);
     this.arrivalKind = parts.kernel.register("arrival", (node, flight, isLost) =>
-      this.arrives(node, flight, isLost === 1),
+      this.onArrival(node, flight, isLost === 1),
     );
   }
 
@@ -51,11 +51,11 @@ export class InstantLinks implements ChanceCarrier {
   }
 
   reseed(seed: string): void {
-    this.chance.reseed(seed);
+    this.random.reseed(seed);
   }
 
   nodeUp(node: number): void {
-    this.ledger.setRadio(node, STATE.listen, this.kernel.nowUs);
+    this.ledger.setRadio(node, POWER_STATE.listen, this.kernel.nowUs);
   }
 
   /** Frames in flight still arrive. */
@@ -66,52 +66,52 @@ export class InstantLinks implements ChanceCarrier {
   }
 
   send(node: number, to: Address, frame: Uint8Array): void {
-    const edge = this.chance.edgeOf(node, to);
+    const edge = this.random.edgeOf(node, to);
     if (edge === NO_EDGE) throw new RangeError(`no link leads from ${node} to ${to}`);
-    this.chance.setOut(node, edge, 1, this.chance.nextRepeat(node));
-    const flight = this.flights.take(node, frame, this.echoes.messageIn(frame), 1);
-    this.tellOnAir(node, to, frame);
+    this.random.drawForFrame(node, edge, 1, this.random.nextRepeat(node));
+    const flight = this.flights.allocate(node, frame, this.echoes.messageIn(frame), 1);
+    this.reportOnAir(node, to, frame);
     this.launch(edge, flight);
   }
 
   broadcast(node: number, frame: Uint8Array, _token: number, except: Address | undefined): void {
-    const { chance } = this;
+    const { random: chance } = this;
     const { start, target } = chance;
     const first = start[node];
     const end = start[node + 1];
     if (first === end) {
       // No receivers, so no flight: its buffer would be reused at once, while frame hashes are cached per instant.
-      if (this.sharedMedium) this.tellOnAir(node, TO_ALL, frame);
+      if (this.sharedMedium) this.reportOnAir(node, TO_ALL, frame);
       return;
     }
-    chance.setOut(node, first, end - first, chance.nextRepeat(node));
-    const flight = this.flights.take(node, frame, this.echoes.messageIn(frame), end - first);
-    if (this.sharedMedium) this.tellOnAir(node, TO_ALL, frame);
+    chance.drawForFrame(node, first, end - first, chance.nextRepeat(node));
+    const flight = this.flights.allocate(node, frame, this.echoes.messageIn(frame), end - first);
+    if (this.sharedMedium) this.reportOnAir(node, TO_ALL, frame);
     for (let edge = first; edge < end; edge++) {
       if (!this.sharedMedium) {
         if (target[edge] === except) {
           this.flights.release(flight);
           continue;
         }
-        this.tellOnAir(node, target[edge], frame);
+        this.reportOnAir(node, target[edge], frame);
       }
       this.launch(edge, flight);
     }
   }
 
-  private tellOnAir(node: number, to: number, frame: Uint8Array): void {
+  private reportOnAir(node: number, to: number, frame: Uint8Array): void {
     this.listener.frameOnAir(node, 0, frame.length + this.spec.headerBytes, to, frame);
   }
 
   /** Loss and latency are drawn at departure and take effect at arrival. */
   private launch(edge: number, flight: number): void {
-    const { chance } = this;
+    const { random: chance } = this;
     const latencyUs = chance.latencyUs(edge);
     const isLost = chance.isLost(edge);
     this.kernel.after(latencyUs, chance.target[edge], this.arrivalKind, flight, isLost ? 1 : 0);
   }
 
-  private arrives(node: number, flight: number, isLost: boolean): void {
+  private onArrival(node: number, flight: number, isLost: boolean): void {
     const { flights, listener, echoes } = this;
     const sender = flights.senderOf(flight);
     const isUp = this.ledger.isUp(node);

@@ -5,28 +5,28 @@
  */
 import type { Address, SendOutcome, StreamId } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import type { Carrier, CarrierListener, ChanceCarrier } from "./carrier.ts";
-import { DatagramLedger } from "./datagrams.ts";
+import type { LinkLayer, LinkLayerListener, StochasticLinkLayer } from "./carrier.ts";
+import { DatagramTracker } from "./datagrams.ts";
 import { IncomingPackets } from "./incoming-packets.ts";
 import type { Network, NetworkListener } from "./network.ts";
-import { datagramKnown, packetKnown, rememberPacket, sentAtUs } from "./packet-memo.ts";
+import { cachedDatagram, cachedPacket, cachePacket, sentAtUs } from "./packet-memo.ts";
 import type { Routes } from "./routes.ts";
-import type { Rpl, RplCarriage } from "./rpl/rpl.ts";
+import type { Rpl, RplTransport } from "./rpl/rpl.ts";
 import { ALL_NODES } from "./sixlowpan/address.ts";
 import { fragment, MTU_BYTES } from "./sixlowpan/fragment.ts";
 import {
   compress,
   INITIAL_HOP_LIMIT,
-  isBetweenNeighbours,
+  isSingleHop,
   type Packet,
   SERVICE_PORT,
   UDP_PORT_BASE,
   type UdpPacket,
   uncompressedBytes,
 } from "./sixlowpan/iphc.ts";
-import { Streams } from "./streams.ts";
+import { TcpStreams } from "./streams.ts";
 import type { SegmentSizes } from "./tcp/unsent.ts";
-import { UNTOLD } from "./untold.ts";
+import { UNTRACKED_TOKEN } from "./untold.ts";
 
 const TAGS = 65536;
 const NO_BYTES: Uint8Array = new Uint8Array(0);
@@ -34,7 +34,7 @@ const NO_BYTES: Uint8Array = new Uint8Array(0);
 /** Dependencies of the network layer. */
 export interface IpNetworkParts {
   readonly kernel: Kernel;
-  readonly carrier: Carrier;
+  readonly carrier: LinkLayer;
   readonly routes: Routes;
   readonly listener: NetworkListener;
   /** Called for each routed packet that reaches its destination; `undefined` without observers. */
@@ -42,19 +42,19 @@ export interface IpNetworkParts {
   readonly isGateway: (node: number) => boolean;
   readonly segmentSizes: SegmentSizes;
   /** The underlying link layer, for protocols that drive the radio. */
-  readonly medium?: Pick<ChanceCarrier, "isDriven" | "withdraw" | "expectAnswer">;
+  readonly medium?: Pick<StochasticLinkLayer, "isDriven" | "withdraw" | "expectAnswer">;
   /** Omitted for static routes. */
   readonly rpl?: Rpl | undefined;
 }
 
-export class IpNetwork implements Network, RplCarriage, Pick<CarrierListener, "frameArrived" | "sendEnded"> {
+export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener, "frameArrived" | "sendEnded"> {
   private readonly parts: IpNetworkParts;
-  private readonly streams: Streams;
-  private readonly datagrams: DatagramLedger;
+  private readonly streams: TcpStreams;
+  private readonly datagrams: DatagramTracker;
   private readonly incoming: IncomingPackets;
   private readonly tags: (number | undefined)[] = [];
   private readonly buffer = (bytes: number): Uint8Array => this.parts.carrier.buffer(bytes);
-  private readonly udpAtHand = {
+  private readonly scratchUdpPacket = {
     kind: "udp",
     source: 0,
     destination: 0,
@@ -67,8 +67,8 @@ export class IpNetwork implements Network, RplCarriage, Pick<CarrierListener, "f
   constructor(parts: IpNetworkParts) {
     this.parts = parts;
     this.incoming = new IncomingPackets(parts);
-    this.datagrams = new DatagramLedger((node, token, outcome) => parts.listener.sendEnded(node, token, outcome));
-    this.streams = new Streams({
+    this.datagrams = new DatagramTracker((node, token, outcome) => parts.listener.sendEnded(node, token, outcome));
+    this.streams = new TcpStreams({
       kernel: parts.kernel,
       routes: parts.routes,
       segmentSizes: parts.segmentSizes,
@@ -85,15 +85,15 @@ export class IpNetwork implements Network, RplCarriage, Pick<CarrierListener, "f
 
   send(node: number, to: Address, frame: Uint8Array, token: number): void {
     const packet = this.udpPacket(node, this.parts.routes.addressOf(to), frame);
-    this.ship(node, to, packet, token);
+    this.transmit(node, to, packet, token);
   }
 
   broadcast(node: number, frame: Uint8Array, token: number, except: Address | undefined): void {
-    this.ship(node, undefined, this.udpPacket(node, ALL_NODES, frame), token, except);
+    this.transmit(node, undefined, this.udpPacket(node, ALL_NODES, frame), token, except);
   }
 
   broadcastTimed(node: number, frame: Uint8Array, token: number): void {
-    this.ship(node, undefined, this.udpPacket(node, ALL_NODES, frame), token, undefined, true);
+    this.transmit(node, undefined, this.udpPacket(node, ALL_NODES, frame), token, undefined, true);
   }
 
   withdraw(node: number, token: number): boolean {
@@ -150,15 +150,15 @@ export class IpNetwork implements Network, RplCarriage, Pick<CarrierListener, "f
 
   frameArrived(node: number, frame: Uint8Array, from: Address): void {
     const { listener } = this.parts;
-    const datagram = datagramKnown(frame);
+    const datagram = cachedDatagram(frame);
     if (datagram !== undefined) {
       listener.frameArrived(node, datagram, from, sentAtUs(frame));
       return;
     }
-    const packet = packetKnown(frame) ?? this.incoming.packetIn(node, frame, from);
+    const packet = cachedPacket(frame) ?? this.incoming.accept(node, frame, from);
     if (packet === undefined) return;
-    if (isBetweenNeighbours(packet)) listener.frameArrived(node, packet.payload, from);
-    else if (this.parts.rpl?.takes(node, packet) !== true) this.routedArrived(node, packet);
+    if (isSingleHop(packet)) listener.frameArrived(node, packet.payload, from);
+    else if (this.parts.rpl?.handlePacket(node, packet) !== true) this.routedArrived(node, packet);
   }
 
   private routedArrived(node: number, packet: Packet): void {
@@ -181,7 +181,7 @@ export class IpNetwork implements Network, RplCarriage, Pick<CarrierListener, "f
 
   /** Fills in a shared packet object, which is valid until the next call. */
   private udpPacket(node: number, destination: number, payload: Uint8Array): UdpPacket {
-    const packet = this.udpAtHand;
+    const packet = this.scratchUdpPacket;
     packet.source = this.parts.routes.addressOf(node);
     packet.destination = destination;
     packet.payload = payload;
@@ -203,14 +203,14 @@ export class IpNetwork implements Network, RplCarriage, Pick<CarrierListener, "f
     const { routes } = this.parts;
     const destination = routes.nodeWith(packet.destination, node);
     const hop = destination === undefined ? undefined : routes.nextHop(node, destination);
-    if (hop !== undefined) this.ship(node, hop, packet, undefined);
+    if (hop !== undefined) this.transmit(node, hop, packet, undefined);
   }
 
   /**
    * Compresses, fragments and sends a packet; one above the MTU is dropped and counted.
    * @param token the application's token; `undefined` if the outcome is not needed
    */
-  ship(
+  transmit(
     node: number,
     to: Address | undefined,
     packet: Packet,
@@ -219,9 +219,9 @@ export class IpNetwork implements Network, RplCarriage, Pick<CarrierListener, "f
     isTimed = false,
   ): void {
     const { carrier, listener, routes, medium } = this.parts;
-    const isBare = medium?.isDriven === true && isBetweenNeighbours(packet);
+    const isBare = medium?.isDriven === true && isSingleHop(packet);
     const bytes = isBare
-      ? this.copied(packet.payload)
+      ? this.copyToFrameBuffer(packet.payload)
       : compress(packet, routes.addressOf(node), to === undefined ? ALL_NODES : routes.addressOf(to), this.buffer);
     if (bytes.length > carrier.mtuBytes && (isBare || uncompressedBytes(bytes) > MTU_BYTES)) {
       listener.tooLong(node);
@@ -231,28 +231,28 @@ export class IpNetwork implements Network, RplCarriage, Pick<CarrierListener, "f
     let handle: number;
     if (bytes.length <= carrier.mtuBytes) {
       // Only unfragmented packets carry their age.
-      rememberPacket(bytes, packet, isTimed ? this.parts.kernel.nowUs : undefined);
-      handle = this.begin(node, to, token, 1, except);
-      this.handOver(node, to, bytes, handle, except);
+      cachePacket(bytes, packet, isTimed ? this.parts.kernel.nowUs : undefined);
+      handle = this.trackDatagram(node, to, token, 1, except);
+      this.sendFrame(node, to, bytes, handle, except);
     } else {
       // TCP segments are immutable, but a datagram's buffer may be reused before all fragments arrive.
-      rememberPacket(bytes, packet.kind === "tcp" ? packet : { ...packet, payload: packet.payload.slice() });
+      cachePacket(bytes, packet.kind === "tcp" ? packet : { ...packet, payload: packet.payload.slice() });
       const frames = fragment(bytes, carrier.mtuBytes, this.nextTag(node));
-      handle = this.begin(node, to, token, frames.length, except);
-      for (const frame of frames) this.handOver(node, to, frame, handle, except);
+      handle = this.trackDatagram(node, to, token, frames.length, except);
+      for (const frame of frames) this.sendFrame(node, to, frame, handle, except);
     }
     // Untracked: the link is instant, or there are no neighbours.
-    if (handle === UNTOLD && token !== undefined) listener.sendEnded(node, token, "sent");
+    if (handle === UNTRACKED_TOKEN && token !== undefined) listener.sendEnded(node, token, "sent");
   }
 
-  private copied(payload: Uint8Array): Uint8Array {
+  private copyToFrameBuffer(payload: Uint8Array): Uint8Array {
     const bytes = this.buffer(payload.length);
     bytes.set(payload);
     return bytes;
   }
 
   /** Returns the handle that the datagram's frames carry. */
-  private begin(
+  private trackDatagram(
     node: number,
     to: Address | undefined,
     token: number | undefined,
@@ -260,13 +260,13 @@ export class IpNetwork implements Network, RplCarriage, Pick<CarrierListener, "f
     except: Address | undefined,
   ): number {
     const { carrier, rpl } = this.parts;
-    const copies = carrier.isInstant ? 0 : to !== undefined || carrier.sharedMedium ? 1 : this.linksOf(node, except);
-    const handle = copies === 0 ? UNTOLD : this.datagrams.begin(node, token, frames * copies);
+    const copies = carrier.isInstant ? 0 : to !== undefined || carrier.sharedMedium ? 1 : this.broadcastLinkCount(node, except);
+    const handle = copies === 0 ? UNTRACKED_TOKEN : this.datagrams.begin(node, token, frames * copies);
     rpl?.sent(node, to, handle);
     return handle;
   }
 
-  private handOver(
+  private sendFrame(
     node: number,
     to: Address | undefined,
     frame: Uint8Array,
@@ -277,7 +277,7 @@ export class IpNetwork implements Network, RplCarriage, Pick<CarrierListener, "f
     else this.parts.carrier.send(node, to, frame, handle);
   }
 
-  private linksOf(node: number, except: Address | undefined): number {
+  private broadcastLinkCount(node: number, except: Address | undefined): number {
     const neighbours = this.parts.carrier.neighbours(node);
     return neighbours.length - (except !== undefined && neighbours.includes(except) ? 1 : 0);
   }

@@ -3,20 +3,20 @@
  * Keys are stored per edge in CSR order, and derived when a vertex first sends.
  */
 
-import type { LinkIdentity, LossModel } from "../../models/link/link.ts";
+import type { LinkRngKeys, LossModel } from "../../models/link/link.ts";
 import type { Graph } from "../../models/topology/topology.ts";
-import { deriveKeyFrom, type Key, keyOf, uniformsAt } from "../base/chance.ts";
-import type { Keys } from "../base/keys.ts";
+import { deriveKeyFrom, type RngKey, streamKey, uniformsAt } from "../base/chance.ts";
+import type { RngKeyArray } from "../base/keys.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import type { LinkFaults } from "./link-faults.ts";
 import { undirectedKey } from "./link-identities.ts";
 import type { LinkMediumSpec } from "./link-spec.ts";
 
 export const NO_EDGE = -1;
-const WORDS = 2;
+const KEY_WORDS = 2;
 const TWO_POW_32 = 4294967296;
 
-export class LinkChance {
+export class LinkSampler {
   /** CSR offsets into {@link target}: each vertex's first edge, then the edge count. */
   readonly start: Int32Array;
   /** Destination of each edge. */
@@ -24,12 +24,12 @@ export class LinkChance {
   private readonly clock: Pick<Kernel, "nowUs">;
   private readonly loss: LossModel;
   /** Per-frame loss probability by edge; `undefined` if equal on all edges. */
-  private readonly ownLoss: Float64Array | undefined;
+  private readonly perLinkLoss: Float64Array | undefined;
   private readonly shortestUs: number;
   private readonly spreadUs: number;
-  private readonly nodeKeys: Keys;
-  private lossKey: Key;
-  private latencyKey: Key;
+  private readonly nodeKeys: RngKeyArray;
+  private lossKey: RngKey;
+  private latencyKey: RngKey;
   private readonly lossKeys: Int32Array;
   /** Empty if the latency is constant. */
   private readonly latencyKeys: Int32Array;
@@ -38,14 +38,14 @@ export class LinkChance {
   private readonly startedUs: Float64Array;
   private readonly startsAtInstant: Uint16Array;
   private readonly faults: LinkFaults | undefined;
-  private linkAtHand: LinkAtHand;
+  private scratchLink: ScratchLinkKeys;
   /** Draws of the current frame by edge, its first edge, and its index within this instant. */
   private readonly lossDraws: Float64Array;
   private readonly latencyDraws: Float64Array;
   private first = 0;
   private repeat = 0;
 
-  constructor(spec: LinkMediumSpec, clock: Pick<Kernel, "nowUs">, seed: string, nodeKeys: Keys, faults?: LinkFaults) {
+  constructor(spec: LinkMediumSpec, clock: Pick<Kernel, "nowUs">, seed: string, nodeKeys: RngKeyArray, faults?: LinkFaults) {
     const { order, neighbours } = spec.graph;
     const [shortestUs, longestUs] = spec.latencyUs;
     this.clock = clock;
@@ -53,13 +53,13 @@ export class LinkChance {
     this.shortestUs = shortestUs;
     this.spreadUs = longestUs - shortestUs;
     this.nodeKeys = nodeKeys;
-    this.lossKey = keyOf(seed, "link-loss");
-    this.latencyKey = keyOf(seed, "link-latency");
-    this.start = startsOf(spec.graph);
+    this.lossKey = streamKey(seed, "link-loss");
+    this.latencyKey = streamKey(seed, "link-latency");
+    this.start = edgeOffsets(spec.graph);
     this.target = new Int32Array(this.start[order]);
     for (let node = 0; node < order; node++) this.target.set(neighbours[node], this.start[node]);
-    this.ownLoss = ownLossOf(spec);
-    this.lossKeys = new Int32Array(this.target.length * WORDS);
+    this.perLinkLoss = combinedLinkLoss(spec);
+    this.lossKeys = new Int32Array(this.target.length * KEY_WORDS);
     this.latencyKeys = new Int32Array(this.spreadUs === 0 ? 0 : this.lossKeys.length);
     const mostEdges = neighbours.reduce((most, list) => Math.max(most, list.length), 0);
     this.lossDraws = new Float64Array(mostEdges);
@@ -68,19 +68,19 @@ export class LinkChance {
     this.startedUs = new Float64Array(order).fill(-1);
     this.startsAtInstant = new Uint16Array(order);
     this.faults = faults;
-    this.linkAtHand = new LinkAtHand(deriveKeyFrom(this.lossKey, this.latencyKey), nodeKeys);
+    this.scratchLink = new ScratchLinkKeys(deriveKeyFrom(this.lossKey, this.latencyKey), nodeKeys);
   }
 
   /** Reseeds all later draws. */
   reseed(seed: string): void {
     this.faults?.reseed(seed);
-    this.lossKey = keyOf(seed, "link-loss");
-    this.latencyKey = keyOf(seed, "link-latency");
-    this.linkAtHand = new LinkAtHand(deriveKeyFrom(this.lossKey, this.latencyKey), this.nodeKeys);
+    this.lossKey = streamKey(seed, "link-loss");
+    this.latencyKey = streamKey(seed, "link-latency");
+    this.scratchLink = new ScratchLinkKeys(deriveKeyFrom(this.lossKey, this.latencyKey), this.nodeKeys);
     for (let node = 0; node < this.isReady.length; node++) {
       if (this.isReady[node] === 0) continue;
       this.isReady[node] = 0;
-      this.prepare(node);
+      this.deriveEdgeKeys(node);
     }
   }
 
@@ -90,7 +90,7 @@ export class LinkChance {
     return NO_EDGE;
   }
 
-  private prepare(node: number): void {
+  private deriveEdgeKeys(node: number): void {
     if (this.isReady[node] === 1) return;
     this.isReady[node] = 1;
     const loss = deriveKeyFrom(this.lossKey, this.nodeKeys.at(node));
@@ -98,12 +98,12 @@ export class LinkChance {
     for (let edge = this.start[node]; edge < this.start[node + 1]; edge++) {
       const other = this.nodeKeys.at(this.target[edge]);
       const ofLoss = deriveKeyFrom(loss, other);
-      this.lossKeys[edge * WORDS] = ofLoss.k0;
-      this.lossKeys[edge * WORDS + 1] = ofLoss.k1;
+      this.lossKeys[edge * KEY_WORDS] = ofLoss.k0;
+      this.lossKeys[edge * KEY_WORDS + 1] = ofLoss.k1;
       if (this.spreadUs === 0) continue;
       const ofLatency = deriveKeyFrom(latency, other);
-      this.latencyKeys[edge * WORDS] = ofLatency.k0;
-      this.latencyKeys[edge * WORDS + 1] = ofLatency.k1;
+      this.latencyKeys[edge * KEY_WORDS] = ofLatency.k0;
+      this.latencyKeys[edge * KEY_WORDS + 1] = ofLatency.k1;
     }
   }
 
@@ -121,16 +121,16 @@ export class LinkChance {
    * Draws for a frame leaving now over `count` edges from `first`; {@link latencyUs} and {@link isLost} then return the results. Drawing in
    * bulk takes half the time.
    */
-  setOut(node: number, first: number, count: number, repeat: number): void {
-    this.prepare(node);
+  drawForFrame(node: number, first: number, count: number, repeat: number): void {
+    this.deriveEdgeKeys(node);
     const { nowUs } = this.clock;
     const low = nowUs | 0;
     const high = (nowUs / TWO_POW_32) | 0;
     this.first = first;
     this.repeat = repeat;
-    this.linkAtHand.from = node;
+    this.scratchLink.from = node;
     if (this.spreadUs > 0) uniformsAt(this.latencyKeys, first, count, low, high, repeat, this.latencyDraws);
-    if (this.loss.frameRate !== undefined || this.ownLoss !== undefined)
+    if (this.loss.frameRate !== undefined || this.perLinkLoss !== undefined)
       uniformsAt(this.lossKeys, first, count, low, high, repeat, this.lossDraws);
   }
 
@@ -143,48 +143,48 @@ export class LinkChance {
 
   /** Whether the frame is lost on an edge, at random or to a fault. */
   isLost(edge: number): boolean {
-    if (this.isLostByChance(edge)) return true;
-    return this.faults?.isLost(this.linkAtHand.from, this.target[edge], this.clock.nowUs, this.repeat) === true;
+    if (this.isLostAtRandom(edge)) return true;
+    return this.faults?.isLost(this.scratchLink.from, this.target[edge], this.clock.nowUs, this.repeat) === true;
   }
 
-  private isLostByChance(edge: number): boolean {
+  private isLostAtRandom(edge: number): boolean {
     const { frameRate } = this.loss;
-    if (this.ownLoss !== undefined && this.lossDraws[edge - this.first] < this.ownLoss[edge]) return true;
-    return frameRate === undefined ? this.isLostInState(edge) : this.lossDraws[edge - this.first] < frameRate;
+    if (this.perLinkLoss !== undefined && this.lossDraws[edge - this.first] < this.perLinkLoss[edge]) return true;
+    return frameRate === undefined ? this.isLostByStatefulModel(edge) : this.lossDraws[edge - this.first] < frameRate;
   }
 
   /** Whether an ACK sent now is lost, which only faults cause. */
-  isAnswerLost(from: number, to: number): boolean {
+  isAckLost(from: number, to: number): boolean {
     return this.faults?.isLost(from, to, this.clock.nowUs, 0) === true;
   }
 
-  private isLostInState(edge: number): boolean {
-    const link = this.linkAtHand;
+  private isLostByStatefulModel(edge: number): boolean {
+    const link = this.scratchLink;
     link.to = this.target[edge];
-    link.frame.k0 = this.lossKeys[edge * WORDS];
-    link.frame.k1 = this.lossKeys[edge * WORDS + 1];
+    link.frame.k0 = this.lossKeys[edge * KEY_WORDS];
+    link.frame.k1 = this.lossKeys[edge * KEY_WORDS + 1];
     return this.loss.isLost(link, this.clock.nowUs, this.repeat);
   }
 }
 
 /** A reused object for the link being queried. Its state key is shared by both directions. */
-class LinkAtHand implements LinkIdentity {
+class ScratchLinkKeys implements LinkRngKeys {
   readonly frame = { k0: 0, k1: 0 };
   from = -1;
   to = -1;
-  private readonly stateKey: Key;
-  private readonly nodeKeys: Keys;
+  private readonly stateKey: RngKey;
+  private readonly nodeKeys: RngKeyArray;
   private stateFrom = -1;
   private stateTo = -1;
-  private stateOfLink: Key;
+  private stateOfLink: RngKey;
 
-  constructor(stateKey: Key, nodeKeys: Keys) {
+  constructor(stateKey: RngKey, nodeKeys: RngKeyArray) {
     this.stateKey = stateKey;
     this.nodeKeys = nodeKeys;
     this.stateOfLink = stateKey;
   }
 
-  get state(): Key {
+  get state(): RngKey {
     if (this.stateFrom !== this.from || this.stateTo !== this.to) {
       this.stateFrom = this.from;
       this.stateTo = this.to;
@@ -195,12 +195,12 @@ class LinkAtHand implements LinkIdentity {
 }
 
 /** Folds the common per-frame loss into each link's own, so that one draw covers both. */
-function ownLossOf({ loss, linkLoss }: LinkMediumSpec): Float64Array | undefined {
+function combinedLinkLoss({ loss, linkLoss }: LinkMediumSpec): Float64Array | undefined {
   const common = loss.frameRate ?? 0;
   return linkLoss && Float64Array.from(linkLoss.flat(), (own) => 1 - (1 - own) * (1 - common));
 }
 
-function startsOf({ order, neighbours }: Graph): Int32Array {
+function edgeOffsets({ order, neighbours }: Graph): Int32Array {
   const start = new Int32Array(order + 1);
   for (let node = 0; node < order; node++) start[node + 1] = start[node] + neighbours[node].length;
   return start;

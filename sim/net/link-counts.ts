@@ -1,7 +1,7 @@
 /** Counts each link's frames within the current instant, so that each gets its own random draw. */
 import type { Kernel } from "../kernel/kernel.ts";
 
-export class LinkCounts {
+export class LinkFrameCounter {
   private readonly clock: Pick<Kernel, "nowUs">;
   private readonly nodes: number;
   private readonly arrived = new Map<number, number>();

@@ -1,42 +1,42 @@
 /** Frame loss caused by faults: jammed receivers, degraded links and partitions. */
 import { uniformAt } from "../base/chance.ts";
-import type { Keys } from "../base/keys.ts";
-import { type Current, CurrentFaults } from "../faults/current-faults.ts";
-import { faultsOf, type LosesFrames, type WorldFault } from "../faults/fault.ts";
+import type { RngKeyArray } from "../base/keys.ts";
+import { type ActiveFault, ActiveFaults } from "../faults/current-faults.ts";
+import { faultsOfKind, type FrameLossFault, type WorldFault } from "../faults/fault.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import { LinkIdentities } from "./link-identities.ts";
+import { LinkKeyCache } from "./link-identities.ts";
 
 /** Our choice: longer than the airtime of any frame or train of copies. */
 const LONGEST_FRAME_US = 60_000_000;
 /** A node's role in a fault: affected itself, or at the far end of the affected links. */
-const STRUCK = 1;
-const OTHER = 2;
+const AFFECTED = 1;
+const FAR_END = 2;
 
 export interface LinkFaultsParts {
   readonly kernel: Pick<Kernel, "nowUs">;
-  readonly nodeKeys: Keys;
+  readonly nodeKeys: RngKeyArray;
   readonly seed: string;
   /** Collects the faults that had an effect. */
-  readonly felt: Set<WorldFault>;
+  readonly effectiveFaults: Set<WorldFault>;
 }
 
 export class LinkFaults {
-  private readonly felt: Set<WorldFault>;
+  private readonly effectiveFaults: Set<WorldFault>;
   /** RNG keys of the faults' draws. */
-  readonly links: LinkIdentities;
-  private readonly current: CurrentFaults<LosesFrames>;
+  readonly links: LinkKeyCache;
+  private readonly current: ActiveFaults<FrameLossFault>;
 
   /** Returns `undefined` if no fault affects frames. */
   static of(faults: readonly WorldFault[] | undefined, parts: LinkFaultsParts): LinkFaults | undefined {
-    const losing = faultsOf(faults, "loss");
-    const isCalm = losing.length + faultsOf(faults, "arrivals").length + faultsOf(faults, "corrupt").length === 0;
-    return isCalm ? undefined : new LinkFaults(losing, parts);
+    const losing = faultsOfKind(faults, "loss");
+    const hasNoLinkFaults = losing.length + faultsOfKind(faults, "arrivals").length + faultsOfKind(faults, "corrupt").length === 0;
+    return hasNoLinkFaults ? undefined : new LinkFaults(losing, parts);
   }
 
-  private constructor(faults: readonly LosesFrames[], { kernel, nodeKeys, seed, felt }: LinkFaultsParts) {
-    this.felt = felt;
-    this.links = new LinkIdentities(seed, nodeKeys, "faults");
-    this.current = new CurrentFaults(faults, kernel, (fault) => sidesOf(fault, nodeKeys.length), {
+  private constructor(faults: readonly FrameLossFault[], { kernel, nodeKeys, seed, effectiveFaults }: LinkFaultsParts) {
+    this.effectiveFaults = effectiveFaults;
+    this.links = new LinkKeyCache(seed, nodeKeys, "faults");
+    this.current = new ActiveFaults(faults, kernel, (fault) => nodeRoles(fault, nodeKeys.length), {
       lingersUs: LONGEST_FRAME_US,
     });
   }
@@ -57,39 +57,39 @@ export class LinkFaults {
 
   /** One draw covers all faults on the link, whose losses are independent. */
   private isLostTo(
-    current: readonly Current<LosesFrames>[],
+    current: readonly ActiveFault<FrameLossFault>[],
     from: number,
     to: number,
     startUs: number,
     repeat: number,
   ): boolean {
-    let kept = 1;
-    for (const one of current) if (strikes(one, from, to, startUs)) kept *= 1 - one.fault.share;
-    if (kept === 1 || (kept > 0 && uniformAt(this.links.of(from, to).frame, startUs, repeat) < kept)) return false;
-    for (const one of current) if (strikes(one, from, to, startUs)) this.felt.add(one.fault);
+    let survival = 1;
+    for (const one of current) if (affectsLink(one, from, to, startUs)) survival *= 1 - one.fault.share;
+    if (survival === 1 || (survival > 0 && uniformAt(this.links.of(from, to).frame, startUs, repeat) < survival)) return false;
+    for (const one of current) if (affectsLink(one, from, to, startUs)) this.effectiveFaults.add(one.fault);
     return true;
   }
 }
 
-function sidesOf({ nodes, others }: LosesFrames, count: number): Uint8Array {
+function nodeRoles({ nodes, others }: FrameLossFault, count: number): Uint8Array {
   const isNamed = typeof others !== "string";
-  const sides = new Uint8Array(count).fill(isNamed ? 0 : OTHER);
-  if (isNamed) for (const node of others) sides[node] = OTHER;
-  for (const node of nodes) sides[node] = others === "rest" ? STRUCK : sides[node] | STRUCK;
+  const sides = new Uint8Array(count).fill(isNamed ? 0 : FAR_END);
+  if (isNamed) for (const node of others) sides[node] = FAR_END;
+  for (const node of nodes) sides[node] = others === "rest" ? AFFECTED : sides[node] | AFFECTED;
   return sides;
 }
 
-function strikes({ fault, sides }: Current<LosesFrames>, from: number, to: number, startUs: number): boolean {
+function affectsLink({ fault, sides }: ActiveFault<FrameLossFault>, from: number, to: number, startUs: number): boolean {
   if (startUs >= fault.untilUs) return false;
-  const isIn = fault.isInwards && (sides[to] & STRUCK) > 0 && (sides[from] & OTHER) > 0;
-  return isIn || (fault.isOutwards && (sides[from] & STRUCK) > 0 && (sides[to] & OTHER) > 0);
+  const isIn = fault.isInwards && (sides[to] & AFFECTED) > 0 && (sides[from] & FAR_END) > 0;
+  return isIn || (fault.isOutwards && (sides[from] & AFFECTED) > 0 && (sides[to] & FAR_END) > 0);
 }
 
 /** Tests for radio frame loss other than by noise and interference; `undefined` if there is none. */
-export type Taking = ((from: number, to: number, startUs: number) => boolean) | undefined;
+export type FrameLossTest = ((from: number, to: number, startUs: number) => boolean) | undefined;
 
 /** Combines a loss model's test with the faults'. */
-export function takenBy(isLost: Taking, faults: LinkFaults | undefined): Taking {
+export function combineFrameLoss(isLost: FrameLossTest, faults: LinkFaults | undefined): FrameLossTest {
   if (faults === undefined) return isLost;
   if (isLost === undefined) return (from, to, startUs) => faults.isLost(from, to, startUs, 0);
   return (from, to, startUs) => isLost(from, to, startUs) || faults.isLost(from, to, startUs, 0);

@@ -1,32 +1,32 @@
 /** RNG keys of a radio's links, derived lazily from the keys of their endpoints. */
-import type { LinkIdentity } from "../../models/link/link.ts";
-import { deriveKeyFrom, type Key, keyOf, type Purpose, precedes } from "../base/chance.ts";
-import type { Keys } from "../base/keys.ts";
+import type { LinkRngKeys } from "../../models/link/link.ts";
+import { deriveKeyFrom, type RngKey, streamKey, type RngPurpose, keyPrecedes } from "../base/chance.ts";
+import type { RngKeyArray } from "../base/keys.ts";
 
-export class LinkIdentities {
-  private readonly nodeKeys: Keys;
-  private readonly purpose: Purpose;
-  private lossKey: Key;
-  private stateKey: Key;
-  private readonly links = new Map<number, LinkIdentity>();
+export class LinkKeyCache {
+  private readonly nodeKeys: RngKeyArray;
+  private readonly purpose: RngPurpose;
+  private lossKey: RngKey;
+  private stateKey: RngKey;
+  private readonly links = new Map<number, LinkRngKeys>();
 
   /** @param purpose the RNG stream */
-  constructor(seed: string, nodeKeys: Keys, purpose: Purpose = "link-loss") {
+  constructor(seed: string, nodeKeys: RngKeyArray, purpose: RngPurpose = "link-loss") {
     this.nodeKeys = nodeKeys;
     this.purpose = purpose;
-    this.lossKey = keyOf(seed, purpose);
-    this.stateKey = deriveKeyFrom(this.lossKey, keyOf(seed, "link-latency"));
+    this.lossKey = streamKey(seed, purpose);
+    this.stateKey = deriveKeyFrom(this.lossKey, streamKey(seed, "link-latency"));
   }
 
   /** Derives all keys from a new seed. */
   reseed(seed: string): void {
-    this.lossKey = keyOf(seed, this.purpose);
-    this.stateKey = deriveKeyFrom(this.lossKey, keyOf(seed, "link-latency"));
+    this.lossKey = streamKey(seed, this.purpose);
+    this.stateKey = deriveKeyFrom(this.lossKey, streamKey(seed, "link-latency"));
     this.links.clear();
   }
 
   /** A link's keys: the frame key is per direction, the state key shared by both. */
-  of(from: number, to: number): LinkIdentity {
+  of(from: number, to: number): LinkRngKeys {
     const index = from * this.nodeKeys.length + to;
     let link = this.links.get(index);
     if (link === undefined) {
@@ -43,6 +43,6 @@ export class LinkIdentities {
 }
 
 /** Derives the key of an unordered pair. */
-export function undirectedKey(key: Key, a: Key, b: Key): Key {
-  return precedes(a, b) ? deriveKeyFrom(deriveKeyFrom(key, a), b) : deriveKeyFrom(deriveKeyFrom(key, b), a);
+export function undirectedKey(key: RngKey, a: RngKey, b: RngKey): RngKey {
+  return keyPrecedes(a, b) ? deriveKeyFrom(deriveKeyFrom(key, a), b) : deriveKeyFrom(deriveKeyFrom(key, b), a);
 }

@@ -1,8 +1,8 @@
 /** Creates the medium for abstract links, whose receivers are always on. */
 import { InstantLinks } from "./instant-links.ts";
 import type { LinkMediumSpec, SwitchedSpec } from "./link-spec.ts";
-import { LinkCarrier } from "./links.ts";
-import type { CarrierParts, Medium } from "./medium.ts";
+import { QueuedLinks } from "./links.ts";
+import type { LinkLayerParts, Medium } from "./medium.ts";
 import { SwitchedLinks } from "./switched-links.ts";
 import { PACKET_BYTES, PACKET_HEADER_BYTES } from "./wire.ts";
 
@@ -20,22 +20,22 @@ export function linkMedium(spec: LinkMediumSpec): Medium {
     queueFrames: spec.queueFrames,
     reachability: () => ({ graph: spec.graph, meanLoss: (from, to) => meanLoss(spec, from, to) }),
     hearerCount: (node) => neighbours[node].length,
-    eachHearer: (node, tell) => {
-      for (const hearer of neighbours[node]) tell(hearer, 0);
+    eachHearer: (node, visit) => {
+      for (const hearer of neighbours[node]) visit(hearer, 0);
     },
     receivedDbm: () => Number.NaN,
     isAlwaysOn: () => true,
     wakeC: () => 0,
     checksA: () => 0,
-    assumptions: () => (switched === undefined ? assumptionsOf(spec) : switchedAssumptions(spec, switched)),
-    carrier: (parts: CarrierParts) => {
+    assumptions: () => (switched === undefined ? linkAssumptions(spec) : switchedAssumptions(spec, switched)),
+    carrier: (parts: LinkLayerParts) => {
       if (switched !== undefined) return new SwitchedLinks(spec, switched, parts);
-      return isInstant ? new InstantLinks(spec, parts) : new LinkCarrier(spec, parts);
+      return isInstant ? new InstantLinks(spec, parts) : new QueuedLinks(spec, parts);
     },
   };
 }
 
-function assumptionsOf({ shared, bitRate, headerBytes, retries }: LinkMediumSpec): string[] {
+function linkAssumptions({ shared, bitRate, headerBytes, retries }: LinkMediumSpec): string[] {
   return [
     "Receivers are always on; energy and life are therefore also shown without idle listening.",
     "Links have no collisions and no interference; real radios do.",

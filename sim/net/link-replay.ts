@@ -4,27 +4,27 @@
  */
 
 import type { EnergyLedger } from "../energy/ledger.ts";
-import type { Copies } from "../faults/copies.ts";
-import { faultsOf, type Replays, type WorldFault } from "../faults/fault.ts";
+import type { DuplicateMonitor } from "../faults/copies.ts";
+import { faultsOfKind, type ReplayFault, type WorldFault } from "../faults/fault.ts";
 import type { Address } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import { type Carrier, carrierOver, type FrameReceiver } from "./carrier.ts";
-import { keptCopy } from "./packet-memo.ts";
-import { UNTOLD } from "./untold.ts";
+import { type LinkLayer, decorateLinkLayer, type FrameReceiver } from "./carrier.ts";
+import { copyFrame } from "./packet-memo.ts";
+import { UNTRACKED_TOKEN } from "./untold.ts";
 
 /** The fault behind each replayed frame, keyed by the frame's private copy. */
 const REPEATED_BY = new WeakMap<Uint8Array, WorldFault>();
 
-interface Parts {
+interface ReplayParts {
   readonly kernel: Kernel;
   readonly ledger: Pick<EnergyLedger, "isUp">;
   /** Collects the faults that had an effect. */
-  readonly felt: Set<WorldFault>;
-  readonly copies: Copies | undefined;
+  readonly effectiveFaults: Set<WorldFault>;
+  readonly copies: DuplicateMonitor | undefined;
 }
 
 /** A frame that the node sent or received. */
-interface Old {
+interface RecordedFrame {
   readonly frame: Uint8Array;
   /** `undefined`: broadcast to all but `except`. */
   readonly to: Address | undefined;
@@ -34,67 +34,67 @@ interface Old {
 }
 
 /** Wrappers that record and replay frames around a link layer. */
-export interface Replaying {
-  readonly carrier: Carrier;
+export interface ReplayLayer {
+  readonly carrier: LinkLayer;
   /** Wraps the receiver, to record and track arriving frames. */
-  below(above: FrameReceiver): FrameReceiver;
+  wrapReceiver(above: FrameReceiver): FrameReceiver;
 }
 
 /** Schedules the replays; returns `undefined` without replay faults. */
-export function replayingOver(
-  carrier: Carrier,
+export function createReplayLayer(
+  carrier: LinkLayer,
   faults: readonly WorldFault[] | undefined,
-  parts: Parts,
-): Replaying | undefined {
-  const replays = faultsOf(faults, "replay");
+  parts: ReplayParts,
+): ReplayLayer | undefined {
+  const replays = faultsOfKind(faults, "replay");
   if (replays.length === 0) return undefined;
-  const memories = replays.flatMap((fault) => fault.nodes.map((node) => new OldFrames(fault, node, carrier, parts)));
-  const ofNode = new Map<number, readonly OldFrames[]>();
-  for (const memory of memories) ofNode.set(memory.node, [...(ofNode.get(memory.node) ?? []), memory]);
+  const buffers = replays.flatMap((fault) => fault.nodes.map((node) => new ReplayBuffer(fault, node, carrier, parts)));
+  const buffersByNode = new Map<number, readonly ReplayBuffer[]>();
+  for (const buffer of buffers) buffersByNode.set(buffer.node, [...(buffersByNode.get(buffer.node) ?? []), buffer]);
   const kind = parts.kernel.register("replay", (_, which, repetition) =>
-    memories[which].repeat(repetition, kind, which),
+    buffers[which].repeat(repetition, kind, which),
   );
-  memories.forEach(({ fault, node }, which) => {
+  buffers.forEach(({ fault, node }, which) => {
     parts.kernel.schedule(fault.atUs, node, kind, which, 0);
   });
   /** Marks broadcast frames, so that receivers can recognise them. */
   const broadcasts = new WeakSet<Uint8Array>();
   return {
-    carrier: recordingCarrier(carrier, ofNode, broadcasts),
-    below: (above) => recordingReceiver(above, ofNode, broadcasts, parts.copies!),
+    carrier: recordingLinkLayer(carrier, buffersByNode, broadcasts),
+    wrapReceiver: (above) => recordingReceiver(above, buffersByNode, broadcasts, parts.copies!),
   };
 }
 
 /** The frames that one node replays for one fault, at most one per repetition. */
-class OldFrames {
-  readonly fault: Replays;
+class ReplayBuffer {
+  readonly fault: ReplayFault;
   readonly node: number;
-  private readonly carrier: Carrier;
-  private readonly parts: Parts;
-  private frames: Old[] = [];
+  private readonly carrier: LinkLayer;
+  private readonly parts: ReplayParts;
+  private frames: RecordedFrame[] = [];
 
-  constructor(fault: Replays, node: number, carrier: Carrier, parts: Parts) {
+  constructor(fault: ReplayFault, node: number, carrier: LinkLayer, parts: ReplayParts) {
     this.fault = fault;
     this.node = node;
     this.carrier = carrier;
     this.parts = parts;
   }
 
-  keep(frame: Uint8Array, to: Address | undefined, except: Address | undefined): void {
+  record(frame: Uint8Array, to: Address | undefined, except: Address | undefined): void {
     const { atUs, untilUs, ageUs, everyUs } = this.fault;
     const oldUs = this.parts.kernel.nowUs + ageUs;
     if (oldUs >= untilUs) return;
     const from = Math.max(0, Math.ceil((oldUs - atUs) / everyUs));
     if (this.frames.at(-1)?.from === from) this.frames.pop();
-    this.frames.push({ frame: keptCopy(frame), to, except, from });
+    this.frames.push({ frame: copyFrame(frame), to, except, from });
   }
 
-  forget(): void {
+  clear(): void {
     this.frames = [];
   }
 
   repeat(repetition: number, kind: number, which: number): void {
-    const { kernel, ledger, felt } = this.parts;
+    const { kernel, ledger, effectiveFaults } = this.parts;
     const { node, fault, frames } = this;
     if (kernel.nowUs >= fault.untilUs) return;
     kernel.after(fault.everyUs, node, kind, which, repetition + 1);
@@ -102,30 +102,30 @@ class OldFrames {
     frames.splice(0, (next < 0 ? frames.length : next) - 1);
     const old = frames[0];
     if (old === undefined || old.from > repetition || !ledger.isUp(node)) return;
-    felt.add(fault);
+    effectiveFaults.add(fault);
     REPEATED_BY.set(old.frame, fault);
-    if (old.to === undefined) this.carrier.broadcast(node, old.frame, UNTOLD, old.except);
-    else this.carrier.send(node, old.to, old.frame, UNTOLD);
+    if (old.to === undefined) this.carrier.broadcast(node, old.frame, UNTRACKED_TOKEN, old.except);
+    else this.carrier.send(node, old.to, old.frame, UNTRACKED_TOKEN);
   }
 }
 
-type OfNode = ReadonlyMap<number, readonly OldFrames[]>;
+type BuffersByNode = ReadonlyMap<number, readonly ReplayBuffer[]>;
 
 /** Records the frames that nodes send. */
-function recordingCarrier(inner: Carrier, ofNode: OfNode, broadcasts: WeakSet<Uint8Array>): Carrier {
-  return carrierOver(inner, {
+function recordingLinkLayer(inner: LinkLayer, buffersByNode: BuffersByNode, broadcasts: WeakSet<Uint8Array>): LinkLayer {
+  return decorateLinkLayer(inner, {
     send(node, to, frame, token) {
       broadcasts.delete(frame);
-      for (const memory of ofNode.get(node) ?? []) memory.keep(frame, to, undefined);
+      for (const buffer of buffersByNode.get(node) ?? []) buffer.record(frame, to, undefined);
       inner.send(node, to, frame, token);
     },
     broadcast(node, frame, token, except) {
       broadcasts.add(frame);
-      for (const memory of ofNode.get(node) ?? []) memory.keep(frame, undefined, except);
+      for (const buffer of buffersByNode.get(node) ?? []) buffer.record(frame, undefined, except);
       inner.broadcast(node, frame, token, except);
     },
     nodeDown(node) {
-      for (const memory of ofNode.get(node) ?? []) memory.forget();
+      for (const buffer of buffersByNode.get(node) ?? []) buffer.clear();
       inner.nodeDown(node);
     },
   });
@@ -134,21 +134,21 @@ function recordingCarrier(inner: Carrier, ofNode: OfNode, broadcasts: WeakSet<Ui
 /** Records the broadcasts that nodes receive. */
 function recordingReceiver(
   above: FrameReceiver,
-  ofNode: OfNode,
+  buffersByNode: BuffersByNode,
   broadcasts: WeakSet<Uint8Array>,
-  copies: Copies,
+  copies: DuplicateMonitor,
 ): FrameReceiver {
   return {
     frameArrived(node, frame, from) {
-      const memories = ofNode.get(node);
-      if (memories !== undefined && broadcasts.has(frame))
-        for (const memory of memories) memory.keep(frame, undefined, undefined);
+      const buffers = buffersByNode.get(node);
+      if (buffers !== undefined && broadcasts.has(frame))
+        for (const buffer of buffers) buffer.record(frame, undefined, undefined);
       const repeatedBy = REPEATED_BY.get(frame);
       if (repeatedBy === undefined) above.frameArrived(node, frame, from);
       else copies.handOver(repeatedBy, () => above.frameArrived(node, frame, from));
     },
     sendEnded(node, token, outcome) {
-      if (token !== UNTOLD) above.sendEnded(node, token, outcome);
+      if (token !== UNTRACKED_TOKEN) above.sendEnded(node, token, outcome);
     },
   };
 }

@@ -7,54 +7,54 @@
  */
 
 import { arenaBytes } from "../base/arena.ts";
-import { STATE } from "../energy/ledger.ts";
+import { POWER_STATE } from "../energy/ledger.ts";
 import type { Address } from "../host.ts";
-import type { ChanceCarrier } from "./carrier.ts";
-import { LinkChance, NO_EDGE } from "./link-chance.ts";
+import type { StochasticLinkLayer } from "./carrier.ts";
+import { LinkSampler, NO_EDGE } from "./link-chance.ts";
 import type { LinkMediumSpec } from "./link-spec.ts";
-import type { CarrierParts } from "./medium.ts";
+import type { LinkLayerParts } from "./medium.ts";
 import { NO_TRANSMISSION, type Transmission, TransmissionPool } from "./transmission.ts";
 import { TransmissionQueues } from "./transmission-queues.ts";
 
 const TO_ALL = -1;
 const US_PER_S = 1e6;
 
-export class LinkCarrier implements ChanceCarrier {
+export class QueuedLinks implements StochasticLinkLayer {
   readonly sharedMedium: boolean;
   readonly mtuBytes = Number.POSITIVE_INFINITY;
   readonly isInstant = false;
   /** With zero transmission time, any number of frames may be in flight at once. */
   private readonly takesNoTime: boolean;
   private readonly spec: LinkMediumSpec;
-  private readonly parts: CarrierParts;
+  private readonly parts: LinkLayerParts;
   private readonly pool = new TransmissionPool();
   /** While a node is busy, the head of its queue is on air or awaits its ACK. */
   private readonly queues: TransmissionQueues;
   private readonly busy: Uint8Array;
   private readonly heardUntilUs: Float64Array;
   private readonly receivedUs: Float64Array;
-  private readonly chance: LinkChance;
+  private readonly random: LinkSampler;
   private readonly endKind: number;
   private readonly arrivalKind: number;
-  private readonly answerKind: number;
+  private readonly ackKind: number;
 
-  constructor(spec: LinkMediumSpec, parts: CarrierParts) {
+  constructor(spec: LinkMediumSpec, parts: LinkLayerParts) {
     const nodes = spec.graph.order;
     this.spec = spec;
     this.parts = parts;
     this.sharedMedium = spec.shared;
     this.takesNoTime = spec.bitRate === Number.POSITIVE_INFINITY;
-    this.chance = new LinkChance(spec, parts.kernel, parts.seed, parts.nodeKeys, parts.faults);
+    this.random = new LinkSampler(spec, parts.kernel, parts.seed, parts.nodeKeys, parts.faults);
     this.queues = new TransmissionQueues(nodes, this.pool);
     this.receivedUs = new Float64Array(nodes);
     this.busy = new Uint8Array(nodes);
     this.heardUntilUs = new Float64Array(nodes);
     this.endKind = parts.kernel.register("transmission ends", (node, index) => this.transmissionEnds(node, index));
     this.arrivalKind = parts.kernel.register("arrival", (node, index, isLost) =>
-      this.arrives(node, index, isLost === 1),
+      this.onArrival(node, index, isLost === 1),
     );
-    this.answerKind = parts.kernel.register("answer", (node, index, isReceived) =>
-      this.answered(node, index, isReceived === 1),
+    this.ackKind = parts.kernel.register("answer", (node, index, isReceived) =>
+      this.onAck(node, index, isReceived === 1),
     );
   }
 
@@ -67,7 +67,7 @@ export class LinkCarrier implements ChanceCarrier {
   }
 
   reseed(seed: string): void {
-    this.chance.reseed(seed);
+    this.random.reseed(seed);
   }
 
   buffer(bytes: number): Uint8Array {
@@ -96,14 +96,14 @@ export class LinkCarrier implements ChanceCarrier {
 
   nodeUp(node: number): void {
     const { ledger, kernel } = this.parts;
-    ledger.setRadio(node, STATE.listen, kernel.nowUs);
+    ledger.setRadio(node, POWER_STATE.listen, kernel.nowUs);
     this.heardUntilUs[node] = kernel.nowUs;
   }
 
   nodeDown(node: number): void {
     for (let index = this.queues.first(node); index !== NO_TRANSMISSION; index = this.queues.first(node)) {
       const transmission = this.pool.at(index);
-      transmission.cut = transmission.endUs > this.parts.kernel.nowUs;
+      transmission.isAborted = transmission.endUs > this.parts.kernel.nowUs;
       this.queues.drop(node, index);
     }
     this.busy[node] = 0;
@@ -127,16 +127,16 @@ export class LinkCarrier implements ChanceCarrier {
       this.parts.listener.sendEnded(node, token, "dropped");
       return NO_TRANSMISSION;
     }
-    const index = this.pool.take(node, to, frame, token, retries);
-    if (first !== NO_TRANSMISSION) this.pool.follow(index, first);
+    const index = this.pool.allocate(node, to, frame, token, retries);
+    if (first !== NO_TRANSMISSION) this.pool.shareFrame(index, first);
     this.queues.push(node, index);
-    if (this.takesNoTime) this.begin(node, index, repeat);
-    else if (this.busy[node] === 0) this.begin(node, index, 0);
+    if (this.takesNoTime) this.beginTransmission(node, index, repeat);
+    else if (this.busy[node] === 0) this.beginTransmission(node, index, 0);
     return index;
   }
 
   /** Loss and latency at each receiver are drawn now and take effect at arrival. */
-  private begin(node: number, index: number, repeat: number): void {
+  private beginTransmission(node: number, index: number, repeat: number): void {
     const { kernel, ledger, listener } = this.parts;
     const transmission = this.pool.at(index);
     const onAirBytes = transmission.frame.length + this.spec.headerBytes;
@@ -147,7 +147,7 @@ export class LinkCarrier implements ChanceCarrier {
     this.busy[node] = 1;
     if (airtimeUs > 0) {
       listener.beforeLoadChange(node);
-      ledger.setRadio(node, STATE.transmit, kernel.nowUs);
+      ledger.setRadio(node, POWER_STATE.transmit, kernel.nowUs);
       listener.afterLoadChange(node);
     }
     listener.frameOnAir(node, airtimeUs, onAirBytes, transmission.to, transmission.frame);
@@ -163,27 +163,27 @@ export class LinkCarrier implements ChanceCarrier {
    * distinct keys.
    */
   private nextRepeat(node: number): number {
-    return this.takesNoTime ? this.chance.nextRepeat(node) : 0;
+    return this.takesNoTime ? this.random.nextRepeat(node) : 0;
   }
 
   private launchAll(node: number, index: number, transmission: Transmission): void {
-    const { chance } = this;
+    const { random: chance } = this;
     const { to } = transmission;
     if (to !== TO_ALL) {
       const edge = chance.edgeOf(node, to);
       if (edge === NO_EDGE) throw new RangeError(`no link leads from ${node} to ${to}`);
-      chance.setOut(node, edge, 1, transmission.repeat);
+      chance.drawForFrame(node, edge, 1, transmission.repeat);
       this.launch(edge, index, transmission);
       return;
     }
     const first = chance.start[node];
     const end = chance.start[node + 1];
-    chance.setOut(node, first, end - first, transmission.repeat);
+    chance.drawForFrame(node, first, end - first, transmission.repeat);
     for (let edge = first; edge < end; edge++) this.launch(edge, index, transmission);
   }
 
   private launch(edge: number, index: number, transmission: Transmission): void {
-    const { chance } = this;
+    const { random: chance } = this;
     const latencyUs = chance.latencyUs(edge);
     const isLost = chance.isLost(edge);
     this.pool.retain(index);
@@ -196,10 +196,10 @@ export class LinkCarrier implements ChanceCarrier {
   private transmissionEnds(node: number, index: number): void {
     const { kernel, ledger, listener } = this.parts;
     const transmission = this.pool.at(index);
-    const isCurrent = transmission.sender === node && !transmission.cut;
-    if (ledger.isUp(node) && isCurrent && ledger.radio(node) === STATE.transmit) {
+    const isCurrent = transmission.sender === node && !transmission.isAborted;
+    if (ledger.isUp(node) && isCurrent && ledger.radio(node) === POWER_STATE.transmit) {
       listener.beforeLoadChange(node);
-      ledger.setRadio(node, STATE.listen, kernel.nowUs);
+      ledger.setRadio(node, POWER_STATE.listen, kernel.nowUs);
       listener.afterLoadChange(node);
       if (ledger.isUp(node)) this.transmissionOver(node, index, transmission);
     }
@@ -212,12 +212,12 @@ export class LinkCarrier implements ChanceCarrier {
     this.finish(node, index, "sent");
   }
 
-  private arrives(node: number, index: number, isLost: boolean): void {
+  private onArrival(node: number, index: number, isLost: boolean): void {
     const { kernel, ledger, listener } = this.parts;
     const transmission = this.pool.at(index);
     const { sender } = transmission;
     const isUp = ledger.isUp(node);
-    const isCut = transmission.cut;
+    const isCut = transmission.isAborted;
     const received = isUp && !isLost && !isCut;
     if (isUp && !isCut) this.bookReception(node, transmission.endUs - transmission.startUs);
     listener.frameOutcome(
@@ -227,11 +227,11 @@ export class LinkCarrier implements ChanceCarrier {
     );
     if (transmission.to !== TO_ALL && this.spec.retries > 0) {
       this.pool.retain(index);
-      const isAnswered = received && !this.chance.isAnswerLost(node, sender);
-      kernel.after(transmission.latencyUs, sender, this.answerKind, index, isAnswered ? 1 : 0);
+      const isAcknowledged = received && !this.random.isAckLost(node, sender);
+      kernel.after(transmission.latencyUs, sender, this.ackKind, index, isAcknowledged ? 1 : 0);
     }
-    if (received && !transmission.isKnown) {
-      transmission.isKnown = transmission.to !== TO_ALL;
+    if (received && !transmission.isDelivered) {
+      transmission.isDelivered = transmission.to !== TO_ALL;
       listener.frameArrived(node, transmission.frame, sender);
     }
     this.pool.release(index);
@@ -240,21 +240,21 @@ export class LinkCarrier implements ChanceCarrier {
   /** Counts receive time that does not overlap an earlier reception or the node's own transmission. */
   private bookReception(node: number, airtimeUs: number): void {
     const { kernel, ledger } = this.parts;
-    if (ledger.radio(node) !== STATE.listen) return;
+    if (ledger.radio(node) !== POWER_STATE.listen) return;
     const fromUs = Math.max(this.heardUntilUs[node], kernel.nowUs - airtimeUs, ledger.radioSince(node));
     this.receivedUs[node] += Math.max(0, kernel.nowUs - fromUs);
     this.heardUntilUs[node] = kernel.nowUs;
   }
 
   /** Handles a received or missed ACK. */
-  private answered(node: number, index: number, isReceived: boolean): void {
+  private onAck(node: number, index: number, isReceived: boolean): void {
     const transmission = this.pool.at(index);
-    const waits = this.queues.has(node, index) && transmission.sender === node && !transmission.cut;
+    const waits = this.queues.has(node, index) && transmission.sender === node && !transmission.isAborted;
     if (waits) {
       if (isReceived) this.finish(node, index, "acknowledged");
       else if (transmission.retriesLeft > 0) {
         transmission.retriesLeft--;
-        this.begin(node, index, this.nextRepeat(node));
+        this.beginTransmission(node, index, this.nextRepeat(node));
       } else this.finish(node, index, "lost");
     }
     this.pool.release(index);
@@ -266,7 +266,7 @@ export class LinkCarrier implements ChanceCarrier {
     this.queues.drop(node, index);
     this.busy[node] = 0;
     const next = this.queues.first(node);
-    if (next !== NO_TRANSMISSION && !this.takesNoTime) this.begin(node, next, 0);
+    if (next !== NO_TRANSMISSION && !this.takesNoTime) this.beginTransmission(node, next, 0);
     this.parts.listener.sendEnded(node, token, outcome);
   }
 }

@@ -1,10 +1,10 @@
 /** A medium (abstract links or a radio): its static properties, and a factory of its link layer. */
 import type { Board } from "../../models/board/board.ts";
-import type { Keys } from "../base/keys.ts";
+import type { RngKeyArray } from "../base/keys.ts";
 import type { EnergyLedger } from "../energy/ledger.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import type { CarrierListener, ChanceCarrier } from "./carrier.ts";
-import type { Echoes } from "./echoes.ts";
+import type { LinkLayerListener, StochasticLinkLayer } from "./carrier.ts";
+import type { DuplicateFilter } from "./echoes.ts";
 import type { LinkFaults } from "./link-faults.ts";
 import type { Reachability } from "./reachability.ts";
 import type { Routes } from "./routes.ts";
@@ -33,7 +33,7 @@ export interface Medium {
   /** Number of nodes that can receive this one. */
   hearerCount(node: number): number;
   /** Visits each of those nodes with the index of its link. */
-  eachHearer(node: number, tell: (hearer: number, link: number) => void): void;
+  eachHearer(node: number, visit: (hearer: number, link: number) => void): void;
   /** Mean received power of a link; NaN for abstract links. */
   receivedDbm(link: number): number;
   /** Whether a node's receiver is on whenever it does not transmit. */
@@ -48,7 +48,7 @@ export interface Medium {
   checksA(node: number, board: Board): number;
   /** Modelling assumptions common to all protocols, as sentences. */
   assumptions(): readonly string[];
-  carrier(parts: CarrierParts): ChanceCarrier;
+  carrier(parts: LinkLayerParts): StochasticLinkLayer;
 }
 
 /** Limits of a low-rate radio with duty-cycle regulation. */
@@ -62,13 +62,13 @@ export interface SlowRadio {
 }
 
 /** Dependencies of a link layer. */
-export interface CarrierParts {
+export interface LinkLayerParts {
   readonly kernel: Kernel;
   readonly ledger: EnergyLedger;
-  readonly listener: CarrierListener;
-  readonly echoes: Echoes;
+  readonly listener: LinkLayerListener;
+  readonly echoes: DuplicateFilter;
   readonly seed: string;
-  readonly nodeKeys: Keys;
+  readonly nodeKeys: RngKeyArray;
   readonly routes: Routes;
   /** Each node's clock drift; positive if fast. */
   readonly clockDriftPpm: (node: number) => number;

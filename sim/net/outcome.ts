@@ -19,6 +19,6 @@ export const FRAME_OUTCOMES = [
 export type FrameOutcome = (typeof FRAME_OUTCOMES)[number];
 
 /** Returns an outcome's index in {@link FRAME_OUTCOMES}. */
-export function numberOf(outcome: FrameOutcome): number {
+export function frameOutcomeIndex(outcome: FrameOutcome): number {
   return FRAME_OUTCOMES.indexOf(outcome);
 }

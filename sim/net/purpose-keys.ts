@@ -1,10 +1,10 @@
 /** Keys of nodes for random draws, one list for each purpose. */
-import { deriveKeyFrom, keyOf, type Purpose } from "../base/chance.ts";
-import { Keys } from "../base/keys.ts";
-import type { CarrierParts } from "./medium.ts";
+import { deriveKeyFrom, streamKey, type RngPurpose } from "../base/chance.ts";
+import { RngKeyArray } from "../base/keys.ts";
+import type { LinkLayerParts } from "./medium.ts";
 
 /** Derives each node's key for an RNG stream. */
-export function keysOf({ nodeKeys }: Pick<CarrierParts, "nodeKeys">, seed: string, purpose: Purpose): Keys {
-  const key = keyOf(seed, purpose);
-  return new Keys(nodeKeys.length, (node) => deriveKeyFrom(key, nodeKeys.at(node)));
+export function deriveNodeKeys({ nodeKeys }: Pick<LinkLayerParts, "nodeKeys">, seed: string, purpose: RngPurpose): RngKeyArray {
+  const key = streamKey(seed, purpose);
+  return new RngKeyArray(nodeKeys.length, (node) => deriveKeyFrom(key, nodeKeys.at(node)));
 }

@@ -4,11 +4,11 @@ import type { Graph } from "../../models/topology/topology.ts";
 import { exp } from "../base/maths.ts";
 import type { SpreadLayer } from "./air/physical-layer.ts";
 import type { RadioRows } from "./air/radio-rows.ts";
-import { edgeOf } from "./air/rows.ts";
+import { findLink } from "./air/rows.ts";
 import type { LinkLoss } from "./routing.ts";
 
 /** A radio link is usable if the longest frame has at least this reception ratio in both directions, without interference. */
-const WORST_SUCCESS = 0.5;
+const MIN_LINK_PRR = 0.5;
 
 /** The graph of usable links and the mean loss on each. */
 export interface Reachability {
@@ -30,7 +30,7 @@ export interface RadioField {
  */
 export function radioReachability(field: RadioField, loss: LossModel): Reachability {
   const { rows } = field;
-  const noiseLoss: LinkLoss = (from, to) => 1 - successAlone(field, edgeOf(rows, from, to), to);
+  const noiseLoss: LinkLoss = (from, to) => 1 - noiseOnlyPrr(field, findLink(rows, from, to), to);
   const meanLoss: LinkLoss = (from, to) => 1 - (1 - noiseLoss(from, to)) * (1 - loss.meanLoss);
   return { graph: radioGraph(field), meanLoss };
 }
@@ -44,7 +44,7 @@ export function radioNeighbours(field: RadioField, node: number): number[] {
 }
 
 /** Reception probability of the longest frame without interference. */
-function successAlone({ layer, rows }: RadioField, edge: number, receiver: number): number {
+function noiseOnlyPrr({ layer, rows }: RadioField, edge: number, receiver: number): number {
   if (edge < 0) return 0;
   const ratio = rows.power[edge] / rows.noise[receiver];
   return exp(layer.airtimeUs(layer.longestFrameBytes) * layer.success.logPerUs(ratio));
@@ -68,9 +68,9 @@ function radioGraph(field: RadioField): Graph {
 /** Whether a link is usable in both directions. */
 function isUsable(field: RadioField, from: number, edge: number): boolean {
   const to = field.rows.receiver[edge];
-  return reaches(field, edge, to) && reaches(field, edgeOf(field.rows, to, from), from);
+  return reaches(field, edge, to) && reaches(field, findLink(field.rows, to, from), from);
 }
 
 function reaches(field: RadioField, edge: number, to: number): boolean {
-  return edge >= 0 && field.canWake(edge, to) && successAlone(field, edge, to) >= WORST_SUCCESS;
+  return edge >= 0 && field.canWake(edge, to) && noiseOnlyPrr(field, edge, to) >= MIN_LINK_PRR;
 }

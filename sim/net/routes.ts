@@ -8,7 +8,7 @@ import type { Reachability } from "./reachability.ts";
 import { etxTree, type LinkLoss, NO_PARENT } from "./routing.ts";
 import { ADDRESS_MAX } from "./sixlowpan/address.ts";
 
-export interface Waypoint {
+export interface RoutingRole {
   readonly isGateway: boolean;
   /** Whether the node never forwards. Default: false. */
   readonly isLeaf?: boolean;
@@ -18,8 +18,8 @@ export interface Waypoint {
  * Builds a network's routes.
  * @throws RangeError as the {@link Routes} constructor does
  */
-export function routesAmong(
-  nodes: readonly Waypoint[],
+export function buildRoutes(
+  nodes: readonly RoutingRole[],
   { graph, meanLoss }: Reachability,
   isOneNetwork = false,
 ): Routes {
@@ -53,7 +53,7 @@ export class Routes {
   ) {
     const { order } = graph;
     this.parent = etxTree(graph, gateways, linkLoss, isLeaf);
-    this.rootOf = Int32Array.from({ length: order }, (_, node) => this.climb(node));
+    this.rootOf = Int32Array.from({ length: order }, (_, node) => this.findRoot(node));
     this.networkOf = isOneNetwork ? new Int32Array(order) : this.rootOf;
     this.address = new Int32Array(order);
     this.members = new Int32Array(order);
@@ -65,7 +65,7 @@ export class Routes {
         throw new RangeError(`${size} nodes in the network of one gateway; there are ${ADDRESS_MAX} short addresses`);
       this.firstMember[root + 1] += this.firstMember[root];
     }
-    this.giveAddresses();
+    this.assignAddresses();
   }
 
   nextHopToGateway(node: number): number | undefined {
@@ -119,7 +119,7 @@ export class Routes {
   /** Replaces all parents, which must be loop-free. Addresses are kept, so this requires `isOneNetwork`. */
   replan(parents: Int32Array): void {
     this.parent.set(parents);
-    for (let node = 0; node < parents.length; node++) this.rootOf[node] = this.climb(node);
+    for (let node = 0; node < parents.length; node++) this.rootOf[node] = this.findRoot(node);
   }
 
   /** Detaches a node. It and its subtree still belong to their gateway's tree. */
@@ -128,7 +128,7 @@ export class Routes {
   }
 
   /** Numbers each network from 1: roots first, then the other nodes by index. */
-  private giveAddresses(): void {
+  private assignAddresses(): void {
     const given = new Int32Array(this.rootOf.length);
     for (const areRoots of [true, false]) {
       this.rootOf.forEach((root, node) => {
@@ -140,7 +140,7 @@ export class Routes {
     }
   }
 
-  private climb(node: number): number {
+  private findRoot(node: number): number {
     let at = node;
     while (this.parent[at] !== NO_PARENT) at = this.parent[at];
     return at;

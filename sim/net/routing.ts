@@ -24,7 +24,7 @@ export function etxTree(
   linkLoss: LinkLoss,
   isLeaf?: ArrayLike<number>,
 ): Int32Array {
-  const paths = new Paths(graph.order);
+  const paths = new ShortestPaths(graph.order);
   for (const root of roots) {
     if (!(root >= 0 && root < graph.order)) throw new RangeError(`root ${root} is not in the graph`);
     paths.offer(root, 0, 0, NO_PARENT);
@@ -54,14 +54,14 @@ export function expectedTransmissions(from: number, to: number, linkLoss: LinkLo
 }
 
 /** The best known path to each vertex, with a binary heap of the unsettled vertices. */
-class Paths {
+class ShortestPaths {
   readonly cost: Float64Array;
   readonly hops: Int32Array;
   readonly parent: Int32Array;
   /** Vertices, least (cost, hops, index) first. */
   readonly #heap: Int32Array;
   /** −1 before a vertex is offered, −2 once it is settled. */
-  readonly #place: Int32Array;
+  readonly #heapIndex: Int32Array;
   #size = 0;
 
   constructor(order: number) {
@@ -69,11 +69,11 @@ class Paths {
     this.hops = new Int32Array(order);
     this.parent = new Int32Array(order).fill(NO_PARENT);
     this.#heap = new Int32Array(order);
-    this.#place = new Int32Array(order).fill(-1);
+    this.#heapIndex = new Int32Array(order).fill(-1);
   }
 
   isSettled(vertex: number): boolean {
-    return this.#place[vertex] === -2;
+    return this.#heapIndex[vertex] === -2;
   }
 
   /** Relaxes the path to an unsettled vertex. */
@@ -83,16 +83,16 @@ class Paths {
     this.cost[vertex] = cost;
     this.hops[vertex] = hops;
     this.parent[vertex] = parent;
-    this.#rise(this.#place[vertex] >= 0 ? this.#place[vertex] : this.#size++, vertex);
+    this.#siftUp(this.#heapIndex[vertex] >= 0 ? this.#heapIndex[vertex] : this.#size++, vertex);
   }
 
   /** Removes and settles the vertex with the best path; `undefined` if none is left. */
   settle(): number | undefined {
     if (this.#size === 0) return undefined;
     const best = this.#heap[0];
-    this.#place[best] = -2;
+    this.#heapIndex[best] = -2;
     this.#size--;
-    if (this.#size > 0) this.#sink(this.#heap[this.#size]);
+    if (this.#size > 0) this.#siftDown(this.#heap[this.#size]);
     return best;
   }
 
@@ -102,10 +102,10 @@ class Paths {
 
   #put(vertex: number, place: number): void {
     this.#heap[place] = vertex;
-    this.#place[vertex] = place;
+    this.#heapIndex[vertex] = place;
   }
 
-  #rise(place: number, vertex: number): void {
+  #siftUp(place: number, vertex: number): void {
     let at = place;
     while (at > 0) {
       const above = (at - 1) >> 1;
@@ -116,7 +116,7 @@ class Paths {
     this.#put(vertex, at);
   }
 
-  #sink(vertex: number): void {
+  #siftDown(vertex: number): void {
     let at = 0;
     for (;;) {
       let below = 2 * at + 1;

@@ -4,7 +4,7 @@ import type { Kernel } from "../kernel/kernel.ts";
 import type { NetworkListener } from "./network.ts";
 import type { Routes } from "./routes.ts";
 import { NO_TIMER } from "./tcp/connection-port.ts";
-import { TcpStack, type TcpWorld } from "./tcp/stack.ts";
+import { TcpStack, type TcpEnvironment } from "./tcp/stack.ts";
 import type { SegmentSizes } from "./tcp/unsent.ts";
 
 /** A gateway accepts connections from its whole network. */
@@ -14,7 +14,7 @@ const NODE_CONNECTIONS = 10;
 /** ID of a stream that could not be opened; never a valid connection ID. */
 const NO_STREAM: StreamId = 0;
 
-export interface StreamsParts {
+export interface TcpStreamsParts {
   readonly kernel: Kernel;
   readonly routes: Routes;
   readonly segmentSizes: SegmentSizes;
@@ -29,22 +29,22 @@ export interface StreamsParts {
   readonly expectAnswer: (node: number, isExpected: boolean) => void;
 }
 
-export class Streams {
-  private readonly parts: StreamsParts;
+export class TcpStreams {
+  private readonly parts: TcpStreamsParts;
   private readonly stacks: (TcpStack | undefined)[] = [];
-  private readonly world: TcpWorld;
+  private readonly world: TcpEnvironment;
   private readonly timerKind: number;
   private readonly refusedKind: number;
   /** Ports that streams were opened to, on which gateways listen. */
   private readonly ports = new Set<number>();
 
-  constructor(parts: StreamsParts) {
+  constructor(parts: TcpStreamsParts) {
     this.parts = parts;
     this.timerKind = parts.kernel.register("stream timer", (node, id) => this.stacks[node]?.onTimer(id));
     this.refusedKind = parts.kernel.register("stream refused", (node) =>
       parts.listener.streamClosed(node, NO_STREAM, "refused"),
     );
-    this.world = this.worldOf(parts);
+    this.world = this.createEnvironment(parts);
   }
 
   /** Opens a stream to the node's gateway. If no connection is free, it is refused asynchronously. */
@@ -100,7 +100,7 @@ export class Streams {
     return stack;
   }
 
-  private worldOf({ kernel, listener, send, expectAnswer }: StreamsParts): TcpWorld {
+  private createEnvironment({ kernel, listener, send, expectAnswer }: TcpStreamsParts): TcpEnvironment {
     return {
       clockUs: () => kernel.nowUs,
       random: (node) => listener.random(node),

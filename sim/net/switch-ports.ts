@@ -12,7 +12,7 @@ export class SwitchPorts {
   /** Serialisation time of a full packet. */
   private readonly packetUs: number;
   private readonly sharesChannel: boolean;
-  private readonly ownFreeUs: Float64Array;
+  private readonly hostFreeUs: Float64Array;
   private readonly switchFreeUs: Float64Array;
   /** When the switch's backlog for each machine is drained. */
   private readonly heldUntilUs: Float64Array;
@@ -24,8 +24,8 @@ export class SwitchPorts {
     this.usPerByte = (BITS_PER_BYTE * US_PER_S) / bitRate;
     this.bufferUs = switched.bufferBytes * this.usPerByte;
     this.sharesChannel = switched.sharesChannel;
-    this.packetUs = this.takesUs(PACKET_BYTES);
-    this.ownFreeUs = new Float64Array(switched.sharesChannel ? 1 : nodes);
+    this.packetUs = this.serialisationUs(PACKET_BYTES);
+    this.hostFreeUs = new Float64Array(switched.sharesChannel ? 1 : nodes);
     this.switchFreeUs = new Float64Array(nodes);
     this.heldUntilUs = new Float64Array(nodes);
     this.connectionHeldUntilUs = new Float64Array(edges);
@@ -33,36 +33,36 @@ export class SwitchPorts {
   }
 
   /** Time for which a message occupies its sender's port or the shared channel. */
-  takesUs(bytes: number): number {
+  serialisationUs(bytes: number): number {
     return wireBytes(bytes) * this.usPerByte * (this.sharesChannel ? HOPS : 1);
   }
 
   /** Sends a message as soon as the port is free, and returns when its last byte leaves. */
-  leave(node: number, bytes: number, nowUs: number): number {
+  transmit(node: number, bytes: number, nowUs: number): number {
     const port = this.sharesChannel ? 0 : node;
-    this.ownFreeUs[port] = Math.max(this.ownFreeUs[port], nowUs) + this.takesUs(bytes);
-    return this.ownFreeUs[port];
+    this.hostFreeUs[port] = Math.max(this.hostFreeUs[port], nowUs) + this.serialisationUs(bytes);
+    return this.hostFreeUs[port];
   }
 
   /**
    * Forwards a message whose last byte left its sender at `leftUs`.
    * @returns the number of bytes dropped because the output buffer is full
    */
-  pass(to: number, edge: number, bytes: number, leftUs: number): number {
+  forward(to: number, edge: number, bytes: number, leftUs: number): number {
     if (this.sharesChannel) {
       this.switchFreeUs[to] = leftUs;
       return 0;
     }
     // Store and forward per packet, so forwarding starts while the rest is still arriving.
-    const startUs = leftUs - this.takesUs(bytes);
-    const firstUs = startUs + this.takesUs(Math.min(bytes, PACKET_BYTES));
-    const lost = this.lost(to, edge, bytes, startUs, firstUs);
-    if (lost < bytes) this.switchFreeUs[to] = Math.max(this.switchFreeUs[to], firstUs) + this.takesUs(bytes - lost);
+    const startUs = leftUs - this.serialisationUs(bytes);
+    const firstUs = startUs + this.serialisationUs(Math.min(bytes, PACKET_BYTES));
+    const lost = this.droppedBytes(to, edge, bytes, startUs, firstUs);
+    if (lost < bytes) this.switchFreeUs[to] = Math.max(this.switchFreeUs[to], firstUs) + this.serialisationUs(bytes - lost);
     return lost;
   }
 
   /** Only one congestion window per connection can queue in the buffer; the rest is ACK-clocked at the port's rate. */
-  private lost(to: number, edge: number, bytes: number, startUs: number, firstUs: number): number {
+  private droppedBytes(to: number, edge: number, bytes: number, startUs: number, firstUs: number): number {
     const held = startUs < this.connectionHeldUntilUs[edge] ? this.connectionBytes[edge] : 0;
     const burst = Math.min(bytes, WINDOW_BYTES - held);
     if (burst <= 0) return 0;
@@ -71,14 +71,14 @@ export class SwitchPorts {
     // Round to whole packets: neither times nor buffer sizes are more precise.
     const lost = Math.min(burst, Math.max(0, Math.round(excessUs / this.packetUs)) * PACKET_BYTES);
     if (lost === burst) return lost;
-    this.heldUntilUs[to] = waitsUntilUs + this.takesUs(burst - lost);
+    this.heldUntilUs[to] = waitsUntilUs + this.serialisationUs(burst - lost);
     this.connectionHeldUntilUs[edge] = this.heldUntilUs[to];
     this.connectionBytes[edge] = held + burst - lost;
     return lost;
   }
 
   /** When everything forwarded to a machine has arrived. */
-  passedUs(to: number): number {
+  forwardedUs(to: number): number {
     return this.switchFreeUs[to];
   }
 }

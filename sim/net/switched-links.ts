@@ -6,64 +6,64 @@
  */
 
 import { pow } from "../base/maths.ts";
-import { STATE } from "../energy/ledger.ts";
+import { POWER_STATE } from "../energy/ledger.ts";
 import type { Address } from "../host.ts";
-import type { ChanceCarrier } from "./carrier.ts";
-import { LinkChance, NO_EDGE } from "./link-chance.ts";
-import { LinkCounts } from "./link-counts.ts";
+import type { StochasticLinkLayer } from "./carrier.ts";
+import { LinkSampler, NO_EDGE } from "./link-chance.ts";
+import { LinkFrameCounter } from "./link-counts.ts";
 import type { LinkMediumSpec, SwitchedSpec } from "./link-spec.ts";
-import type { CarrierParts } from "./medium.ts";
+import type { LinkLayerParts } from "./medium.ts";
 import type { FrameOutcome } from "./outcome.ts";
 import { SwitchPorts } from "./switch-ports.ts";
 import { NO_TRANSMISSION, TransmissionPool } from "./transmission.ts";
 import { TransmissionQueues } from "./transmission-queues.ts";
-import { packetsOf, WINDOW_BYTES, wireBytes } from "./wire.ts";
+import { countTcpPackets, WINDOW_BYTES, wireBytes } from "./wire.ts";
 
 /** Linux sends a tail loss probe after two RTTs plus two 4 ms ticks (tcp_schedule_loss_probe; RFC 8985, 7). */
 const PROBE_US = 8000;
 /** Linux, TCP_RTO_MAX. */
-const LONGEST_TIMEOUT_US = 120_000_000;
+const MAX_RTO_US = 120_000_000;
 /** Linux, tcp_retries2: after this many tries, the connection closes and its data is lost. */
 const TRIES = 15;
 
 /** Message states. */
-const UNDER_WAY = 0;
+const IN_FLIGHT = 0;
 const LOST = 1;
-const PASSED = 2;
-const THERE = 3;
+const FORWARDED = 2;
+const ARRIVED = 3;
 
-export class SwitchedLinks implements ChanceCarrier {
+export class SwitchedLinks implements StochasticLinkLayer {
   readonly sharedMedium = false;
   readonly mtuBytes = Number.POSITIVE_INFINITY;
   readonly isInstant = false;
   private readonly spec: LinkMediumSpec;
   private readonly switched: SwitchedSpec;
-  private readonly parts: CarrierParts;
+  private readonly parts: LinkLayerParts;
   private readonly pool = new TransmissionPool();
-  private readonly chance: LinkChance;
+  private readonly random: LinkSampler;
   private readonly ports: SwitchPorts;
-  private readonly counts: LinkCounts;
+  private readonly counts: LinkFrameCounter;
   /** Undelivered messages by edge, in sending order. */
   private readonly connections: TransmissionQueues;
   /** By transmission. */
-  private readonly places: number[] = [];
-  private readonly leftBytes: number[] = [];
+  private readonly states: number[] = [];
+  private readonly remainingBytes: number[] = [];
   private readonly leftKind: number;
   private readonly arrivalKind: number;
-  private readonly againKind: number;
+  private readonly retransmitKind: number;
 
-  constructor(spec: LinkMediumSpec, switched: SwitchedSpec, parts: CarrierParts) {
+  constructor(spec: LinkMediumSpec, switched: SwitchedSpec, parts: LinkLayerParts) {
     const { kernel } = parts;
     this.spec = spec;
     this.switched = switched;
     this.parts = parts;
-    this.chance = new LinkChance(spec, parts.kernel, parts.seed, parts.nodeKeys, parts.faults);
-    this.ports = new SwitchPorts(spec.graph.order, this.chance.target.length, spec, switched);
-    this.counts = new LinkCounts(kernel, spec.graph.order);
-    this.connections = new TransmissionQueues(this.chance.target.length, this.pool);
-    this.leftKind = kernel.register("message leaves", (node, index) => this.leaves(node, index));
-    this.arrivalKind = kernel.register("arrival", (node, index) => this.arrives(node, index));
-    this.againKind = kernel.register("sent again", (_, index, tries) => this.sendAgain(index, tries));
+    this.random = new LinkSampler(spec, parts.kernel, parts.seed, parts.nodeKeys, parts.faults);
+    this.ports = new SwitchPorts(spec.graph.order, this.random.target.length, spec, switched);
+    this.counts = new LinkFrameCounter(kernel, spec.graph.order);
+    this.connections = new TransmissionQueues(this.random.target.length, this.pool);
+    this.leftKind = kernel.register("message leaves", (node, index) => this.onDeparture(node, index));
+    this.arrivalKind = kernel.register("arrival", (node, index) => this.onArrival(node, index));
+    this.retransmitKind = kernel.register("sent again", (_, index, tries) => this.retransmit(index, tries));
   }
 
   neighbours(node: number): readonly Address[] {
@@ -76,7 +76,7 @@ export class SwitchedLinks implements ChanceCarrier {
   }
 
   reseed(seed: string): void {
-    this.chance.reseed(seed);
+    this.random.reseed(seed);
   }
 
   buffer(bytes: number): Uint8Array {
@@ -84,23 +84,23 @@ export class SwitchedLinks implements ChanceCarrier {
   }
 
   nodeUp(node: number): void {
-    this.parts.ledger.setRadio(node, STATE.listen, this.parts.kernel.nowUs);
+    this.parts.ledger.setRadio(node, POWER_STATE.listen, this.parts.kernel.nowUs);
   }
 
   /** Discards the machine's messages from the first that has not been forwarded. */
   nodeDown(node: number): void {
-    for (let edge = this.chance.start[node]; edge < this.chance.start[node + 1]; edge++) this.close(edge);
+    for (let edge = this.random.start[node]; edge < this.random.start[node + 1]; edge++) this.close(edge);
   }
 
   send(node: number, to: Address, frame: Uint8Array, token: number): void {
-    const edge = this.chance.edgeOf(node, to);
+    const edge = this.random.edgeOf(node, to);
     if (edge === NO_EDGE) throw new RangeError(`no link leads from ${node} to ${to}`);
     this.enqueue(node, edge, frame, token, NO_TRANSMISSION);
   }
 
   /** Sends one message to each neighbour. */
   broadcast(node: number, frame: Uint8Array, token: number, except: Address | undefined): void {
-    const { start, target } = this.chance;
+    const { start, target } = this.random;
     let first = NO_TRANSMISSION;
     for (let edge = start[node]; edge < start[node + 1]; edge++) {
       if (target[edge] === except) continue;
@@ -110,10 +110,10 @@ export class SwitchedLinks implements ChanceCarrier {
   }
 
   private enqueue(node: number, edge: number, frame: Uint8Array, token: number, first: number): number {
-    const index = this.pool.take(node, this.chance.target[edge], frame, token, TRIES);
-    if (first !== NO_TRANSMISSION) this.pool.follow(index, first);
-    this.places[index] = UNDER_WAY;
-    this.leftBytes[index] = frame.length;
+    const index = this.pool.allocate(node, this.random.target[edge], frame, token, TRIES);
+    if (first !== NO_TRANSMISSION) this.pool.shareFrame(index, first);
+    this.states[index] = IN_FLIGHT;
+    this.remainingBytes[index] = frame.length;
     this.connections.push(edge, index);
     this.begin(index);
     return index;
@@ -123,34 +123,34 @@ export class SwitchedLinks implements ChanceCarrier {
     const { kernel, listener } = this.parts;
     const message = this.pool.at(index);
     const { sender, to, frame } = message;
-    const bytes = this.leftBytes[index];
-    message.endUs = this.ports.leave(sender, bytes, kernel.nowUs);
-    listener.frameOnAir(sender, Math.ceil(this.ports.takesUs(bytes)), wireBytes(bytes), to, frame);
+    const bytes = this.remainingBytes[index];
+    message.endUs = this.ports.transmit(sender, bytes, kernel.nowUs);
+    listener.frameOnAir(sender, Math.ceil(this.ports.serialisationUs(bytes)), wireBytes(bytes), to, frame);
     this.pool.retain(index);
     kernel.after(Math.ceil(message.endUs) - kernel.nowUs, sender, this.leftKind, index);
   }
 
   /** Decides a message's outcome when its last byte leaves the sender. */
-  private leaves(node: number, index: number): void {
+  private onDeparture(node: number, index: number): void {
     const { kernel, listener } = this.parts;
     const message = this.pool.at(index);
-    const { to, token, cut } = message;
-    if (cut) listener.frameOutcome(to, node, this.whyCut(node));
+    const { to, token, isAborted: cut } = message;
+    if (cut) listener.frameOutcome(to, node, this.abortOutcome(node));
     else {
-      const edge = this.chance.edgeOf(node, to);
-      this.chance.setOut(node, edge, 1, this.counts.add(node, to));
+      const edge = this.random.edgeOf(node, to);
+      this.random.drawForFrame(node, edge, 1, this.counts.add(node, to));
       const delayUs = this.delayUs(edge);
-      const bytes = this.leftBytes[index];
-      const isLost = this.chance.isLost(edge);
-      this.leftBytes[index] = isLost ? bytes : this.ports.pass(to, edge, bytes, message.endUs);
-      if (this.leftBytes[index] > 0) {
+      const bytes = this.remainingBytes[index];
+      const isLost = this.random.isLost(edge);
+      this.remainingBytes[index] = isLost ? bytes : this.ports.forward(to, edge, bytes, message.endUs);
+      if (this.remainingBytes[index] > 0) {
         this.lose(edge, index, isLost ? "link-loss" : "switch-full", bytes);
       } else {
-        this.places[index] = PASSED;
+        this.states[index] = FORWARDED;
         this.pool.retain(index);
-        const atUs = Math.ceil(this.ports.passedUs(to) + delayUs);
+        const atUs = Math.ceil(this.ports.forwardedUs(to) + delayUs);
         kernel.after(Math.max(1, atUs - kernel.nowUs), to, this.arrivalKind, index);
-        this.tellOfLoss(edge);
+        this.triggerFastRetransmit(edge);
       }
       // Reported only for the first transmission.
       if (message.retriesLeft === TRIES) listener.sendEnded(node, token, "sent");
@@ -161,7 +161,7 @@ export class SwitchedLinks implements ChanceCarrier {
   /** One-way delay, log-uniform over its range so that long delays are rare. */
   private delayUs(edge: number): number {
     const [shortestUs, longestUs] = this.spec.latencyUs;
-    const delayUs = this.chance.latencyUs(edge);
+    const delayUs = this.random.latencyUs(edge);
     if (shortestUs === longestUs || shortestUs === 0) return delayUs;
     return shortestUs * pow(longestUs / shortestUs, (delayUs - shortestUs) / (longestUs - shortestUs));
   }
@@ -172,21 +172,21 @@ export class SwitchedLinks implements ChanceCarrier {
    */
   private lose(edge: number, index: number, why: FrameOutcome, bytes: number): void {
     const { sender, to, retriesLeft } = this.pool.at(index);
-    this.places[index] = LOST;
+    this.states[index] = LOST;
     this.parts.listener.frameOutcome(to, sender, why);
-    if (this.firstMissing(edge) === index) this.sendLater(index, this.waitUs(index, bytes, TRIES - retriesLeft));
+    if (this.firstMissing(edge) === index) this.scheduleRetransmission(index, this.lossDetectionUs(index, bytes, TRIES - retriesLeft));
   }
 
   /**
    * One RTT if more of the message followed the loss; the probe timeout for the tail of several packets; otherwise the RTO, doubled on each
    * try (RFC 6298, 5.5).
    */
-  private waitUs(index: number, bytes: number, tries: number): number {
+  private lossDetectionUs(index: number, bytes: number, tries: number): number {
     const { timeoutUs } = this.switched;
-    const isPart = this.leftBytes[index] < bytes;
+    const isPart = this.remainingBytes[index] < bytes;
     if (isPart && bytes > WINDOW_BYTES) return this.roundTripUs;
-    if (isPart || (tries === 0 && packetsOf(bytes) > 1)) return Math.min(timeoutUs, 2 * this.roundTripUs + PROBE_US);
-    return Math.min(LONGEST_TIMEOUT_US, timeoutUs * (1 << tries));
+    if (isPart || (tries === 0 && countTcpPackets(bytes) > 1)) return Math.min(timeoutUs, 2 * this.roundTripUs + PROBE_US);
+    return Math.min(MAX_RTO_US, timeoutUs * (1 << tries));
   }
 
   private get roundTripUs(): number {
@@ -194,42 +194,42 @@ export class SwitchedLinks implements ChanceCarrier {
   }
 
   /** After a message gets through, its ACK reveals the first lost one, which is resent one RTT later. */
-  private tellOfLoss(edge: number): void {
+  private triggerFastRetransmit(edge: number): void {
     const missing = this.firstMissing(edge);
-    if (missing !== NO_TRANSMISSION && this.places[missing] === LOST) this.sendLater(missing, this.roundTripUs);
+    if (missing !== NO_TRANSMISSION && this.states[missing] === LOST) this.scheduleRetransmission(missing, this.roundTripUs);
   }
 
   private firstMissing(edge: number): number {
     let index = this.connections.first(edge);
-    while (index !== NO_TRANSMISSION && this.places[index] >= PASSED) index = this.pool.at(index).next;
+    while (index !== NO_TRANSMISSION && this.states[index] >= FORWARDED) index = this.pool.at(index).next;
     return index;
   }
 
-  private sendLater(index: number, waitUs: number): void {
+  private scheduleRetransmission(index: number, waitUs: number): void {
     const { sender, retriesLeft } = this.pool.at(index);
     this.pool.retain(index);
-    this.parts.kernel.after(Math.max(1, waitUs), sender, this.againKind, index, retriesLeft);
+    this.parts.kernel.after(Math.max(1, waitUs), sender, this.retransmitKind, index, retriesLeft);
   }
 
   /** @param retriesLeft its value when this was scheduled, so that only the first of several timers acts */
-  private sendAgain(index: number, retriesLeft: number): void {
+  private retransmit(index: number, retriesLeft: number): void {
     const message = this.pool.at(index);
-    if (!message.cut && this.places[index] === LOST && message.retriesLeft === retriesLeft) {
-      this.places[index] = UNDER_WAY;
+    if (!message.isAborted && this.states[index] === LOST && message.retriesLeft === retriesLeft) {
+      this.states[index] = IN_FLIGHT;
       message.retriesLeft--;
       if (message.retriesLeft > 0) this.begin(index);
-      else this.close(this.chance.edgeOf(message.sender, message.to));
+      else this.close(this.random.edgeOf(message.sender, message.to));
     }
     this.pool.release(index);
   }
 
-  private arrives(node: number, index: number): void {
+  private onArrival(node: number, index: number): void {
     const { ledger, listener } = this.parts;
-    const { sender, to, cut } = this.pool.at(index);
-    const outcome = cut ? this.whyCut(sender) : ledger.isUp(node) ? "received" : "receiver-down";
+    const { sender, to, isAborted: cut } = this.pool.at(index);
+    const outcome = cut ? this.abortOutcome(sender) : ledger.isUp(node) ? "received" : "receiver-down";
     listener.frameOutcome(node, sender, outcome);
-    this.places[index] = THERE;
-    if (!cut) this.deliver(this.chance.edgeOf(sender, to));
+    this.states[index] = ARRIVED;
+    if (!cut) this.deliver(this.random.edgeOf(sender, to));
     this.pool.release(index);
   }
 
@@ -238,7 +238,7 @@ export class SwitchedLinks implements ChanceCarrier {
     const { ledger, listener } = this.parts;
     for (
       let index = this.connections.first(edge);
-      index !== NO_TRANSMISSION && this.places[index] === THERE;
+      index !== NO_TRANSMISSION && this.states[index] === ARRIVED;
       index = this.connections.first(edge)
     ) {
       const { sender, to, frame } = this.pool.at(index);
@@ -248,7 +248,7 @@ export class SwitchedLinks implements ChanceCarrier {
     }
   }
 
-  private whyCut(sender: number): FrameOutcome {
+  private abortOutcome(sender: number): FrameOutcome {
     return this.parts.ledger.isUp(sender) ? "link-loss" : "sender-died";
   }
 
@@ -257,7 +257,7 @@ export class SwitchedLinks implements ChanceCarrier {
     for (let index = this.firstMissing(edge); index !== NO_TRANSMISSION; ) {
       const message = this.pool.at(index);
       const { next } = message;
-      message.cut = true;
+      message.isAborted = true;
       this.connections.remove(edge, index);
       this.pool.release(index);
       index = next;

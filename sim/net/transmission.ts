@@ -1,5 +1,5 @@
 /** Pool and queues of reference-counted transmissions, so that steady state allocates nothing. */
-import { FrameBuffers } from "./frame-buffers.ts";
+import { FrameBufferPool } from "./frame-buffers.ts";
 
 /** One frame, through all its retries. */
 export interface Transmission {
@@ -15,12 +15,12 @@ export interface Transmission {
   /** Index among the transmissions that its sender began at the same instant. */
   repeat: number;
   /** Whether the sender died before the end of the frame. */
-  cut: boolean;
+  isAborted: boolean;
   /** Whether the destination has the frame, so that retries are due to lost ACKs. */
-  isKnown: boolean;
+  isDelivered: boolean;
   references: number;
   /** Whether the frame is in a pooled buffer that is released with it. */
-  isOurs: boolean;
+  ownsBuffer: boolean;
   /** The first transmission of the same frame, or {@link NO_TRANSMISSION}. */
   first: number;
   /** The next in the sender's queue, or {@link NO_TRANSMISSION}. */
@@ -34,7 +34,7 @@ const NO_BYTES = new Uint8Array(0);
 export class TransmissionPool {
   private readonly all: Transmission[] = [];
   private readonly free: number[] = [];
-  private readonly frameBuffers = new FrameBuffers();
+  private readonly frameBuffers = new FrameBufferPool();
 
   /** Lends a frame buffer, which the next transmission must use and which is freed with it. */
   buffer(bytes: number): Uint8Array {
@@ -42,7 +42,7 @@ export class TransmissionPool {
   }
 
   /** Allocates a transmission with one reference, the sender's. */
-  take(sender: number, to: number, frame: Uint8Array, token: number, retriesLeft: number): number {
+  allocate(sender: number, to: number, frame: Uint8Array, token: number, retriesLeft: number): number {
     let index = this.free.pop();
     if (index === undefined) {
       index = this.all.length;
@@ -56,10 +56,10 @@ export class TransmissionPool {
         endUs: -1,
         latencyUs: 0,
         repeat: 0,
-        cut: false,
-        isKnown: false,
+        isAborted: false,
+        isDelivered: false,
         references: 0,
-        isOurs: false,
+        ownsBuffer: false,
         first: NO_TRANSMISSION,
         next: NO_TRANSMISSION,
       });
@@ -72,16 +72,16 @@ export class TransmissionPool {
     transmission.retriesLeft = retriesLeft;
     transmission.startUs = -1;
     transmission.endUs = -1;
-    transmission.cut = false;
-    transmission.isKnown = false;
+    transmission.isAborted = false;
+    transmission.isDelivered = false;
     transmission.references = 1;
-    transmission.isOurs = this.frameBuffers.isGiven(frame);
+    transmission.ownsBuffer = this.frameBuffers.isGiven(frame);
     transmission.first = NO_TRANSMISSION;
     return index;
   }
 
   /** Marks a transmission as sharing the frame of `first`, which it keeps alive. */
-  follow(index: number, first: number): void {
+  shareFrame(index: number, first: number): void {
     this.all[index].first = first;
     this.retain(first);
   }
@@ -98,7 +98,7 @@ export class TransmissionPool {
   release(index: number): void {
     const transmission = this.all[index];
     if (--transmission.references > 0) return;
-    if (transmission.isOurs) this.frameBuffers.takeBack(transmission.frame);
+    if (transmission.ownsBuffer) this.frameBuffers.takeBack(transmission.frame);
     transmission.frame = NO_BYTES;
     this.free.push(index);
     if (transmission.first !== NO_TRANSMISSION) this.release(transmission.first);

@@ -9,11 +9,11 @@ export const PACKET_HEADER_BYTES = 78;
 export const WINDOW_BYTES = 10 * PACKET_BYTES;
 
 /** Returns the number of packets in a message. */
-export function packetsOf(bytes: number): number {
+export function countTcpPackets(bytes: number): number {
   return Math.max(1, Math.ceil(bytes / PACKET_BYTES));
 }
 
 /** Returns a message's size on the wire, including headers and gaps. */
 export function wireBytes(bytes: number): number {
-  return bytes + packetsOf(bytes) * PACKET_HEADER_BYTES;
+  return bytes + countTcpPackets(bytes) * PACKET_HEADER_BYTES;
 }

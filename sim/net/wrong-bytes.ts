@@ -3,12 +3,12 @@
  * Network headers stay intact, since corrupting them would only lose the packet or misroute it to where a checksum fails.
  */
 import { deriveKeyFrom, uniformAt } from "../base/chance.ts";
-import { CurrentFaults, sidesOfStruck } from "../faults/current-faults.ts";
-import { type ChangesBytes, faultsOf, type WorldFault } from "../faults/fault.ts";
+import { ActiveFaults, affectedNodeMask } from "../faults/current-faults.ts";
+import { type CorruptionFault, faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { Address } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import { LinkCounts } from "./link-counts.ts";
-import type { LinkIdentities } from "./link-identities.ts";
+import { LinkFrameCounter } from "./link-counts.ts";
+import type { LinkKeyCache } from "./link-identities.ts";
 import type { NetworkListener } from "./network.ts";
 
 /**
@@ -19,33 +19,33 @@ const CHANGED_BITS = 4;
 /** Draws per message: whether it is affected, and which bits. */
 const DRAWS = 1 + CHANGED_BITS;
 
-interface Parts {
+interface CorruptionParts {
   readonly kernel: Pick<Kernel, "nowUs">;
   readonly nodeKeys: { readonly length: number };
-  readonly tellsWrongBytes: () => boolean;
+  readonly detectsCorruption: () => boolean;
   /** Collects the faults that had an effect. */
-  readonly felt: Set<WorldFault>;
+  readonly effectiveFaults: Set<WorldFault>;
 }
 
 /** Wraps a network listener with the corruption faults, if there are any. */
-export function wrongBytesBefore(
+export function withCorruptionFaults(
   nodes: NetworkListener,
   faults: readonly WorldFault[] | undefined,
-  links: LinkIdentities | undefined,
-  parts: Parts,
+  links: LinkKeyCache | undefined,
+  parts: CorruptionParts,
 ): NetworkListener {
-  const changing = faultsOf(faults, "corrupt");
-  if (links === undefined || changing.length === 0) return nodes;
-  const read = readerOf(changing, links, parts);
+  const corruptionFaults = faultsOfKind(faults, "corrupt");
+  if (links === undefined || corruptionFaults.length === 0) return nodes;
+  const read = createCorrupter(corruptionFaults, links, parts);
   return {
     frameArrived(node, frame, from, sentUs) {
       const bytes = read(node, frame, from);
-      if (bytes === frame || !parts.tellsWrongBytes()) nodes.frameArrived(node, bytes, from, sentUs);
+      if (bytes === frame || !parts.detectsCorruption()) nodes.frameArrived(node, bytes, from, sentUs);
       else nodes.malformed(node);
     },
     datagramArrived(node, datagram, from) {
       const bytes = read(node, datagram, from);
-      if (bytes === datagram || !parts.tellsWrongBytes()) nodes.datagramArrived(node, bytes, from);
+      if (bytes === datagram || !parts.detectsCorruption()) nodes.datagramArrived(node, bytes, from);
       else nodes.malformed(node);
     },
     // Each chunk of a stream counts as a message, and uses the RNG key of the node's link to itself.
@@ -61,25 +61,25 @@ export function wrongBytesBefore(
 }
 
 /** Returns a function that corrupts a copy of a message, or returns the same array if it is unaffected. */
-function readerOf(faults: readonly ChangesBytes[], links: LinkIdentities, parts: Parts) {
+function createCorrupter(faults: readonly CorruptionFault[], links: LinkKeyCache, parts: CorruptionParts) {
   const count = parts.nodeKeys.length;
-  const changing = new CurrentFaults(faults, parts.kernel, (fault) => sidesOfStruck(fault, count));
-  const counts = new LinkCounts(parts.kernel, count);
+  const corruptionFaults = new ActiveFaults(faults, parts.kernel, (fault) => affectedNodeMask(fault, count));
+  const counts = new LinkFrameCounter(parts.kernel, count);
   return (node: number, bytes: Uint8Array, from: Address): Uint8Array => {
-    const current = changing.at(node);
+    const current = corruptionFaults.at(node);
     if (current.length === 0 || bytes.length === 0) return bytes;
     const key = deriveKeyFrom(links.of(from, node).frame, { k0: 3, k1: 0 });
     const first = counts.add(from, node) * DRAWS;
     const draw = (number: number) => uniformAt(key, parts.kernel.nowUs, first + number);
-    const struck = draw(0);
-    const striking = current.filter(({ fault }) => struck < fault.share);
-    if (striking.length === 0) return bytes;
-    for (const { fault } of striking) parts.felt.add(fault);
-    const wrong = bytes.slice();
+    const hitDraw = draw(0);
+    const applicable = current.filter(({ fault }) => hitDraw < fault.share);
+    if (applicable.length === 0) return bytes;
+    for (const { fault } of applicable) parts.effectiveFaults.add(fault);
+    const corrupted = bytes.slice();
     for (let bit = 1; bit <= CHANGED_BITS; bit++) {
-      const at = Math.floor(draw(bit) * wrong.length * 8);
-      wrong[at >> 3] ^= 1 << (at & 7);
+      const at = Math.floor(draw(bit) * corrupted.length * 8);
+      corrupted[at >> 3] ^= 1 << (at & 7);
     }
-    return wrong;
+    return corrupted;
   };
 }

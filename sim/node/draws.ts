@@ -1,16 +1,16 @@
 /** Random numbers for protocol code: an independent stream for each node. */
-import { deriveKeyFrom, type Key, keyOf, uniform } from "../base/chance.ts";
-import type { Keys } from "../base/keys.ts";
+import { deriveKeyFrom, type RngKey, streamKey, uniform } from "../base/chance.ts";
+import type { RngKeyArray } from "../base/keys.ts";
 
-export class Draws {
-  private readonly nodeKeys: Keys;
-  private key: Key;
+export class NodeRng {
+  private readonly nodeKeys: RngKeyArray;
+  private key: RngKey;
   /** Draws made per node; allocated on first use. */
   private counts = new Uint32Array(0);
 
-  constructor(nodeKeys: Keys, seed: string) {
+  constructor(nodeKeys: RngKeyArray, seed: string) {
     this.nodeKeys = nodeKeys;
-    this.key = keyOf(seed, "node");
+    this.key = streamKey(seed, "node");
   }
 
   /** The node's next draw in [0, 1). */
@@ -21,6 +21,6 @@ export class Draws {
 
   /** Switches to another seed for all later draws. */
   reseed(seed: string): void {
-    this.key = keyOf(seed, "node");
+    this.key = streamKey(seed, "node");
   }
 }

@@ -6,7 +6,7 @@ import type { Kernel } from "../kernel/kernel.ts";
 import type { NetworkListener } from "../net/network.ts";
 import type { Clocks } from "./clocks.ts";
 
-export interface NodeEventsParts {
+export interface DispatcherDependencies {
   readonly kernel: Pick<Kernel, "nowUs">;
   readonly clocks: Clocks;
   readonly ledger: Pick<EnergyLedger, "isUp">;
@@ -16,11 +16,11 @@ export interface NodeEventsParts {
   readonly random: (node: number) => number;
 }
 
-export class NodeEvents implements NetworkListener {
-  private readonly parts: NodeEventsParts;
+export class NetworkEventDispatcher implements NetworkListener {
+  private readonly parts: DispatcherDependencies;
   private readonly protocolNodes: readonly ProtocolNode[];
 
-  constructor(parts: NodeEventsParts) {
+  constructor(parts: DispatcherDependencies) {
     this.parts = parts;
     this.protocolNodes = parts.protocolNodes;
   }

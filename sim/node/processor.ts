@@ -6,12 +6,12 @@
 import {
   type ComputingParts,
   type Processor,
-  processorFor,
+  selectProcessor,
   workDurationUs,
 } from "../../models/accelerator/processor.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
-import { cacheLines, LINE_BITS } from "../cache-lines.ts";
-import { Reading } from "../energy/reading.ts";
+import { allocateCacheLines, LINE_BITS } from "../cache-lines.ts";
+import { ChargeReading } from "../energy/reading.ts";
 import type { Work } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 
@@ -24,19 +24,19 @@ export interface ProcessorListener {
 
 // Offsets in a node's cache line. The first four are valid between two samples.
 /** Bounds of that interval (µs), samples taken before it, and when the last one finishes computing (µs). */
-const AFTER = 0;
-const UNTIL = 1;
-const TAKEN = 2;
-const COMPUTED = 3;
+const VALID_AFTER = 0;
+const VALID_UNTIL = 1;
+const SAMPLES_TAKEN = 2;
+const LAST_SAMPLE_DONE = 3;
 /** Total time of completed jobs, and start of the running job or NaN, µs. */
-const DONE = 4;
+const COMPLETED_WORK = 4;
 const RUNNING_SINCE = 5;
 /** Ordinal of the first sample since boot, or `Infinity` while down. */
 const FIRST_ORDINAL = 6;
 /** Index into `kinds`. */
 const KIND = 7;
 
-interface Sensing {
+interface SensorOwner {
   readonly sensor: SensorSeries | undefined;
 }
 
@@ -48,31 +48,31 @@ interface Job {
 export class Processors {
   private readonly kernel: Kernel;
   private readonly listener: ProcessorListener;
-  private readonly nodes: readonly Sensing[];
+  private readonly nodes: readonly SensorOwner[];
   /** Processor types, and the time per sample on each, µs. */
   private readonly kinds: Processor[] = [];
   private readonly kindSampleUs: number[] = [];
   private readonly jobs: (Job[] | undefined)[] = [];
   private readonly doneKind: number;
   /** Power-down count modulo 256; invalidates jobs from before a reboot. */
-  private readonly life: Uint8Array;
+  private readonly bootEpoch: Uint8Array;
   /** One cache line per node: batteries read it at every load change. */
   private readonly lines: Float64Array;
-  private readonly reading = new Reading();
+  private readonly reading = new ChargeReading();
   /** Duration of the job whose completion is being handled, µs; otherwise 0. */
-  private endedUs = 0;
+  private finishedJobUs = 0;
 
   constructor(
     kernel: Kernel,
     processors: readonly Processor[],
-    nodes: readonly Sensing[],
+    nodes: readonly SensorOwner[],
     sampleWork: Work,
     listener: ProcessorListener,
   ) {
     this.kernel = kernel;
     this.listener = listener;
     this.nodes = nodes;
-    this.lines = cacheLines(nodes.length);
+    this.lines = allocateCacheLines(nodes.length);
     // Plain loop: a closure would share its context with the handler below and retain `processors`.
     for (let node = 0; node < nodes.length; node++) {
       if (node === 0 || processors[node] !== processors[node - 1]) {
@@ -84,9 +84,9 @@ export class Processors {
       this.lines[at + FIRST_ORDINAL] = Number.POSITIVE_INFINITY;
       this.lines[at + KIND] = this.kinds.length - 1;
     }
-    this.life = new Uint8Array(nodes.length);
+    this.bootEpoch = new Uint8Array(nodes.length);
     this.doneKind = kernel.register("work done", (node, token, life) => {
-      if (life === this.life[node]) this.jobEnds(node, token);
+      if (life === this.bootEpoch[node]) this.finishJob(node, token);
     });
   }
 
@@ -102,12 +102,12 @@ export class Processors {
 
   /** Processing time behind a message published now, µs: its sample plus any job just finished. */
   encodingUs(node: number): number {
-    return this.sampleUs(node) + this.endedUs;
+    return this.sampleUs(node) + this.finishedJobUs;
   }
 
   /** The processor wake-up part of {@link encodingUs}, µs. */
   wakingUs(node: number): number {
-    return this.of(node).wakeUs * (Math.sign(this.sampleUs(node)) + Math.sign(this.endedUs));
+    return this.of(node).wakeUs * (Math.sign(this.sampleUs(node)) + Math.sign(this.finishedJobUs));
   }
 
   /** Samples count from the node's boot on. */
@@ -116,19 +116,19 @@ export class Processors {
     if (series === undefined) return;
     const at = node << LINE_BITS;
     this.lines[at + FIRST_ORDINAL] = series.countBefore(this.kernel.nowUs);
-    this.lines[at + UNTIL] = Number.NEGATIVE_INFINITY;
+    this.lines[at + VALID_UNTIL] = Number.NEGATIVE_INFINITY;
   }
 
   /** Drops the node's job queue. Busy time so far stays counted. */
   powerDown(node: number): void {
     const nowUs = this.kernel.nowUs;
     const at = node << LINE_BITS;
-    this.lines[at + DONE] = this.busyUs(node, nowUs);
+    this.lines[at + COMPLETED_WORK] = this.busyUs(node, nowUs);
     this.lines[at + FIRST_ORDINAL] = Number.POSITIVE_INFINITY;
-    this.lines[at + UNTIL] = Number.NEGATIVE_INFINITY;
+    this.lines[at + VALID_UNTIL] = Number.NEGATIVE_INFINITY;
     this.lines[at + RUNNING_SINCE] = Number.NaN;
     this.jobs[node] = undefined;
-    this.life[node]++;
+    this.bootEpoch[node]++;
   }
 
   /** Queues a job in addition to the per-sample work. */
@@ -138,7 +138,7 @@ export class Processors {
     if (queue !== undefined && queue.length > 0) queue.push(job);
     else {
       this.jobs[node] = [job];
-      this.begin(node, job);
+      this.startJob(node, job);
     }
   }
 
@@ -159,18 +159,18 @@ export class Processors {
   }
 
   /** Writes the busy time at `reading.atUs` into `reading`. */
-  readBusy(node: number, reading: Reading): void {
+  readBusy(node: number, reading: ChargeReading): void {
     const { atUs } = reading;
     const { lines } = this;
     const at = node << LINE_BITS;
-    let total = lines[at + DONE];
+    let total = lines[at + COMPLETED_WORK];
     const since = lines[at + RUNNING_SINCE];
     if (!Number.isNaN(since)) total += atUs - since;
     const sampleUs = this.kindSampleUs[lines[at + KIND]];
     if (sampleUs > 0) {
-      if (!(atUs > lines[at + AFTER] && atUs <= lines[at + UNTIL])) this.enter(node, atUs);
-      const taken = lines[at + TAKEN];
-      const unfinishedUs = taken > 0 ? Math.max(0, lines[at + COMPUTED] - atUs) : 0;
+      if (!(atUs > lines[at + VALID_AFTER] && atUs <= lines[at + VALID_UNTIL])) this.cacheSampleInterval(node, atUs);
+      const taken = lines[at + SAMPLES_TAKEN];
+      const unfinishedUs = taken > 0 ? Math.max(0, lines[at + LAST_SAMPLE_DONE] - atUs) : 0;
       total = total + taken * sampleUs - unfinishedUs;
     }
     reading.busyUs = total;
@@ -183,56 +183,56 @@ export class Processors {
     if (!Number.isNaN(lines[at + RUNNING_SINCE])) return true;
     if (this.sampleUs(node) === 0) return false;
     const nowUs = this.kernel.nowUs;
-    this.enter(node, nowUs + 1);
-    return lines[at + TAKEN] > 0 && lines[at + COMPUTED] > nowUs;
+    this.cacheSampleInterval(node, nowUs + 1);
+    return lines[at + SAMPLES_TAKEN] > 0 && lines[at + LAST_SAMPLE_DONE] > nowUs;
   }
 
   /** Caches the interval between samples that contains `atUs`. */
-  private enter(node: number, atUs: number): void {
+  private cacheSampleInterval(node: number, atUs: number): void {
     const { lines } = this;
     const at = node << LINE_BITS;
     const series = this.nodes[node].sensor;
     const taken = this.samplesTaken(node, atUs);
     const next = lines[at + FIRST_ORDINAL] + taken;
     const lastUs = taken > 0 ? series!.timeUs(next - 1) : Number.NEGATIVE_INFINITY;
-    lines[at + AFTER] = lastUs;
-    lines[at + UNTIL] = series !== undefined && next < series.count ? series.timeUs(next) : Number.POSITIVE_INFINITY;
-    lines[at + TAKEN] = taken;
-    lines[at + COMPUTED] = lastUs + this.sampleUs(node);
+    lines[at + VALID_AFTER] = lastUs;
+    lines[at + VALID_UNTIL] = series !== undefined && next < series.count ? series.timeUs(next) : Number.POSITIVE_INFINITY;
+    lines[at + SAMPLES_TAKEN] = taken;
+    lines[at + LAST_SAMPLE_DONE] = lastUs + this.sampleUs(node);
   }
 
-  private begin(node: number, job: Job): void {
+  private startJob(node: number, job: Job): void {
     const { nowUs } = this.kernel;
     this.listener.beforeLoadChange(node);
     this.lines[(node << LINE_BITS) + RUNNING_SINCE] = nowUs;
-    this.kernel.after(job.durationUs, node, this.doneKind, job.token, this.life[node]);
+    this.kernel.after(job.durationUs, node, this.doneKind, job.token, this.bootEpoch[node]);
     this.listener.afterLoadChange(node);
   }
 
-  private jobEnds(node: number, token: number): void {
+  private finishJob(node: number, token: number): void {
     const queue = this.jobs[node];
     const { lines } = this;
     const at = node << LINE_BITS;
     if (queue === undefined || Number.isNaN(lines[at + RUNNING_SINCE])) return;
     this.listener.beforeLoadChange(node);
-    lines[at + DONE] += this.kernel.nowUs - lines[at + RUNNING_SINCE];
+    lines[at + COMPLETED_WORK] += this.kernel.nowUs - lines[at + RUNNING_SINCE];
     lines[at + RUNNING_SINCE] = Number.NaN;
     const { durationUs } = queue.shift()!;
-    if (queue.length > 0) this.begin(node, queue[0]);
+    if (queue.length > 0) this.startJob(node, queue[0]);
     else this.listener.afterLoadChange(node);
-    this.endedUs = durationUs;
+    this.finishedJobUs = durationUs;
     this.listener.workDone(node, token);
-    this.endedUs = 0;
+    this.finishedJobUs = 0;
   }
 }
 
 /** Selects each node's processor; consecutive nodes with the same hardware share one object. */
-export function processorsOf(nodes: readonly ComputingParts[], sampleWork: Work): Processor[] {
+export function selectProcessors(nodes: readonly ComputingParts[], sampleWork: Work): Processor[] {
   const processors: Processor[] = [];
   nodes.forEach((node, index) => {
     const before = nodes[index - 1];
     const isAlike = before !== undefined && before.board === node.board && before.accelerator === node.accelerator;
-    processors.push(isAlike ? processors[index - 1] : processorFor(sampleWork, node));
+    processors.push(isAlike ? processors[index - 1] : selectProcessor(sampleWork, node));
   });
   return processors;
 }

@@ -1,15 +1,15 @@
 /** Forwards nodes' wake-up phase and period to observers and to protocol-steered radios. */
-import type { Steering } from "../net/carrier.ts";
-import type { Watch } from "../watch.ts";
+import type { WakeSchedule } from "../net/carrier.ts";
+import type { ObserverHub } from "../watch.ts";
 import type { Clocks } from "./clocks.ts";
 
-export class Rhythms {
+export class WakeSchedules {
   private readonly clocks: Clocks;
-  private readonly watch: Watch;
-  private readonly steering: Steering | undefined;
+  private readonly watch: ObserverHub;
+  private readonly steering: WakeSchedule | undefined;
 
   /** @param steering the protocol-steered radios, if any */
-  constructor(clocks: Clocks, watch: Watch, steering: Steering | undefined) {
+  constructor(clocks: Clocks, watch: ObserverHub, steering: WakeSchedule | undefined) {
     this.clocks = clocks;
     this.watch = watch;
     this.steering = steering;

@@ -3,7 +3,7 @@
  * becomes an event. A change in the protocol's state triggers a rescan.
  */
 
-import type { Measured } from "../faults/measured.ts";
+import type { MeasuredSeries } from "../faults/measured.ts";
 import type { ProtocolNode, SampleBlock } from "../host.ts";
 import { type Kernel, NO_EVENT } from "../kernel/kernel.ts";
 
@@ -13,13 +13,13 @@ const LONGEST_BLOCK = 1024;
 /** Lookahead limit in samples; beyond it, the scan resumes in a later event. */
 const SCAN_AHEAD = 16384;
 
-export interface Sensing {
-  readonly sensor: Measured | undefined;
+export interface SensorOwner {
+  readonly sensor: MeasuredSeries | undefined;
 }
 
-export interface SamplingParts {
+export interface SampleSchedulerDependencies {
   readonly kernel: Kernel;
-  readonly nodes: readonly Sensing[];
+  readonly nodes: readonly SensorOwner[];
   /** Processing time per sample, µs; delays the node's reaction. */
   sampleUs(node: number): number;
   protocolNode(node: number): ProtocolNode;
@@ -33,39 +33,39 @@ export interface SamplingParts {
   afterLoadChange(node: number): void;
 }
 
-export class Sampling {
-  private readonly parts: SamplingParts;
+export class SampleScheduler {
+  private readonly parts: SampleSchedulerDependencies;
   /** The first sample that is not yet scanned. */
   private readonly cursor: Float64Array;
   /** Ordinal of the last sample event plus one; events carry 32-bit ordinals. */
-  private readonly afterTaken: Int32Array;
+  private readonly nextUntaken: Int32Array;
   private readonly blockLength: Uint16Array;
   private readonly pending: Float64Array;
   /** 1 while a sample is being processed. */
   private readonly computing: Uint8Array;
   /** Power-down count modulo 256; invalidates decisions from before a reboot. */
-  private readonly life: Uint8Array;
+  private readonly bootEpoch: Uint8Array;
   /** 1 for nodes whose every sample is an event. */
-  private readonly followed: Uint8Array;
+  private readonly lookaheadDisabled: Uint8Array;
   private readonly block: { firstOrdinal: number; values: Float64Array; labels: Uint8Array };
   private readonly takenKind: number;
   private readonly decideKind: number;
   private readonly scanKind: number;
 
-  constructor(parts: SamplingParts) {
+  constructor(parts: SampleSchedulerDependencies) {
     const nodes = parts.nodes.length;
     this.parts = parts;
     this.cursor = new Float64Array(nodes);
-    this.afterTaken = new Int32Array(nodes);
+    this.nextUntaken = new Int32Array(nodes);
     this.blockLength = new Uint16Array(nodes).fill(SHORTEST_BLOCK);
     this.pending = new Float64Array(nodes).fill(NO_EVENT);
     this.computing = new Uint8Array(nodes);
-    this.life = new Uint8Array(nodes);
-    this.followed = new Uint8Array(nodes).fill(parts.everySampleIsAnEvent ? 1 : 0);
+    this.bootEpoch = new Uint8Array(nodes);
+    this.lookaheadDisabled = new Uint8Array(nodes).fill(parts.everySampleIsAnEvent ? 1 : 0);
     this.block = { firstOrdinal: 0, values: new Float64Array(LONGEST_BLOCK), labels: new Uint8Array(LONGEST_BLOCK) };
-    this.takenKind = parts.kernel.register("sample", (node, ordinal) => this.taken(node, ordinal));
+    this.takenKind = parts.kernel.register("sample", (node, ordinal) => this.onSampleTaken(node, ordinal));
     this.decideKind = parts.kernel.register("decision", (node, ordinal, life) => {
-      if (life === this.life[node]) this.decide(node, ordinal);
+      if (life === this.bootEpoch[node]) this.decide(node, ordinal);
     });
     this.scanKind = parts.kernel.register("scan", (node) => this.scan(node));
   }
@@ -82,7 +82,7 @@ export class Sampling {
   powerDown(node: number): void {
     this.parts.kernel.cancelIn(this.pending, node);
     this.computing[node] = 0;
-    this.life[node]++;
+    this.bootEpoch[node]++;
   }
 
   /** Rescans the samples strictly after the current time. */
@@ -91,25 +91,25 @@ export class Sampling {
   }
 
   /** Rescans after a change of the node's rules, including a sample at the current time. */
-  changeOfMind(node: number): void {
+  invalidateLookahead(node: number): void {
     this.scanFrom(node, this.parts.kernel.nowUs);
   }
 
   /** Makes every further sample an event; used when the battery is nearly empty and every load matters. */
-  followClosely(node: number): void {
-    this.followed[node] = 1;
+  disableLookahead(node: number): void {
+    this.lookaheadDisabled[node] = 1;
     if (this.parts.isUp(node)) this.scanFrom(node, this.parts.kernel.nowUs);
   }
 
-  isFollowed(node: number): boolean {
-    return this.followed[node] === 1;
+  isLookaheadDisabled(node: number): boolean {
+    return this.lookaheadDisabled[node] === 1;
   }
 
   private scanFrom(node: number, fromUs: number): void {
     const series = this.parts.nodes[node].sensor;
     if (series === undefined || this.computing[node] === 1) return;
     this.parts.kernel.cancelIn(this.pending, node);
-    this.cursor[node] = Math.max(this.afterTaken[node], series.countBefore(fromUs));
+    this.cursor[node] = Math.max(this.nextUntaken[node], series.countBefore(fromUs));
     this.scan(node);
   }
 
@@ -120,12 +120,12 @@ export class Sampling {
     this.pending[node] = NO_EVENT;
     while (this.cursor[node] < series.count) {
       const from = this.cursor[node];
-      if (this.followed[node] === 1) {
-        this.plan(node, from, this.takenKind);
+      if (this.lookaheadDisabled[node] === 1) {
+        this.scheduleAtSample(node, from, this.takenKind);
         return;
       }
       if (from >= ahead) {
-        this.plan(node, from, this.scanKind);
+        this.scheduleAtSample(node, from, this.scanKind);
         return;
       }
       const length = Math.min(this.blockLength[node], series.count - from);
@@ -133,7 +133,7 @@ export class Sampling {
       this.cursor[node] = from + found;
       if (found < length) {
         this.blockLength[node] = Math.max(SHORTEST_BLOCK, this.blockLength[node] >> 1);
-        this.plan(node, from + found, this.takenKind);
+        this.scheduleAtSample(node, from + found, this.takenKind);
         return;
       }
       this.blockLength[node] = Math.min(LONGEST_BLOCK, this.blockLength[node] * 2);
@@ -141,33 +141,33 @@ export class Sampling {
   }
 
   /** Schedules an event at a sample's time, or now if the processor lags behind the sensor. */
-  private plan(node: number, ordinal: number, kind: number): void {
+  private scheduleAtSample(node: number, ordinal: number, kind: number): void {
     const { kernel, nodes } = this.parts;
     const afterUs = Math.max(0, nodes[node].sensor!.timeUs(ordinal) - kernel.nowUs);
     kernel.afterInto(this.pending, node, afterUs, node, kind, ordinal | 0);
   }
 
-  private taken(node: number, ordinal: number): void {
+  private onSampleTaken(node: number, ordinal: number): void {
     const { kernel } = this.parts;
     this.pending[node] = NO_EVENT;
     this.computing[node] = 1;
     this.cursor[node] = ordinal + 1;
-    this.afterTaken[node] = ordinal + 1;
-    if (this.followed[node] === 1) {
+    this.nextUntaken[node] = ordinal + 1;
+    if (this.lookaheadDisabled[node] === 1) {
       this.parts.beforeLoadChange(node);
       this.parts.afterLoadChange(node);
       if (!this.parts.isUp(node)) return;
     }
     const sampleUs = this.parts.sampleUs(node);
     if (sampleUs === 0) this.decide(node, ordinal);
-    else kernel.after(sampleUs, node, this.decideKind, ordinal, this.life[node]);
+    else kernel.after(sampleUs, node, this.decideKind, ordinal, this.bootEpoch[node]);
   }
 
   private decide(node: number, ordinal: number): void {
     if (!this.parts.isUp(node)) return;
     const series = this.parts.nodes[node].sensor!;
     const protocolNode = this.parts.protocolNode(node);
-    const isFollowed = this.followed[node] === 1;
+    const isFollowed = this.lookaheadDisabled[node] === 1;
     if (isFollowed) {
       this.parts.beforeLoadChange(node);
       this.parts.afterLoadChange(node);
@@ -182,7 +182,7 @@ export class Sampling {
   }
 
   /** Fills the shared block; it is valid until the next call. */
-  private read(series: Measured, from: number, length: number): SampleBlock {
+  private read(series: MeasuredSeries, from: number, length: number): SampleBlock {
     this.block.firstOrdinal = from;
     series.read(from, from + length, this.block.values, this.block.labels);
     return this.block;

@@ -10,18 +10,18 @@ export class Timers {
   private events = new Float64Array(0);
   private timers = new Int32Array(0);
   /** Events of any further timers. */
-  private readonly others: (Map<number, number> | undefined)[] = [];
+  private readonly overflow: (Map<number, number> | undefined)[] = [];
   private readonly kind: number;
 
   /** @param onExpire called after the expired timer has been cleared */
-  constructor(nodes: number, kernel: Kernel, clocks: Clocks, fires: (node: number, timer: number) => void) {
+  constructor(nodes: number, kernel: Kernel, clocks: Clocks, onExpire: (node: number, timer: number) => void) {
     this.kernel = kernel;
     this.clocks = clocks;
     this.nodes = nodes;
     this.kind = kernel.register("timer", (node, timer) => {
-      if (this.isFirst(node, timer)) this.events[node] = NO_EVENT;
-      else this.others[node]?.delete(timer);
-      fires(node, timer);
+      if (this.isInlineTimer(node, timer)) this.events[node] = NO_EVENT;
+      else this.overflow[node]?.delete(timer);
+      onExpire(node, timer);
     });
   }
 
@@ -41,14 +41,14 @@ export class Timers {
       this.kernel.afterInto(this.events, node, afterUs, node, this.kind, timer);
       return;
     }
-    this.others[node] ??= new Map();
-    this.others[node].set(timer, this.kernel.schedule(this.kernel.nowUs + afterUs, node, this.kind, timer));
+    this.overflow[node] ??= new Map();
+    this.overflow[node].set(timer, this.kernel.schedule(this.kernel.nowUs + afterUs, node, this.kind, timer));
   }
 
   cancel(node: number, timer: number): void {
-    if (this.isFirst(node, timer)) this.kernel.cancelIn(this.events, node);
+    if (this.isInlineTimer(node, timer)) this.kernel.cancelIn(this.events, node);
     else {
-      const others = this.others[node];
+      const others = this.overflow[node];
       this.kernel.cancel(others?.get(timer) ?? NO_EVENT);
       others?.delete(timer);
     }
@@ -58,11 +58,11 @@ export class Timers {
   cancelAll(node: number): void {
     if (this.events.length === 0) return;
     this.kernel.cancelIn(this.events, node);
-    for (const event of this.others[node]?.values() ?? []) this.kernel.cancel(event);
-    this.others[node] = undefined;
+    for (const event of this.overflow[node]?.values() ?? []) this.kernel.cancel(event);
+    this.overflow[node] = undefined;
   }
 
-  private isFirst(node: number, timer: number): boolean {
+  private isInlineTimer(node: number, timer: number): boolean {
     return this.timers[node] === timer && this.events[node] !== NO_EVENT;
   }
 }

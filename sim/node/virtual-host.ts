@@ -3,43 +3,43 @@ import type { LorawanHost, LorawanRadio } from "../base/lorawan-radio.ts";
 import type { EnergyLedger } from "../energy/ledger.ts";
 import type { Address, Fact, PlainData, StreamId, Timing, Work } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import type { ChanceCarrier } from "../net/carrier.ts";
-import type { Echoes } from "../net/echoes.ts";
+import type { StochasticLinkLayer } from "../net/carrier.ts";
+import type { DuplicateFilter } from "../net/echoes.ts";
 import type { Network } from "../net/network.ts";
-import type { Watch } from "../watch.ts";
+import type { ObserverHub } from "../watch.ts";
 import type { WorldSpec } from "../world-spec.ts";
 import type { Backhaul } from "./backhaul.ts";
 import type { Clocks } from "./clocks.ts";
-import type { Draws } from "./draws.ts";
+import type { NodeRng } from "./draws.ts";
 import type { Processors } from "./processor.ts";
-import type { Rhythms } from "./rhythms.ts";
-import type { Sampling } from "./sampling.ts";
+import type { WakeSchedules } from "./rhythms.ts";
+import type { SampleScheduler } from "./sampling.ts";
 import type { Timers } from "./timers.ts";
 
-export interface HostParts {
+export interface HostDependencies {
   readonly spec: WorldSpec;
   readonly kernel: Kernel;
   readonly ledger: EnergyLedger;
   readonly clocks: Clocks;
-  readonly draws: Draws;
-  readonly carrier: ChanceCarrier;
+  readonly draws: NodeRng;
+  readonly carrier: StochasticLinkLayer;
   readonly network: Network;
   readonly backhaul: Backhaul;
-  readonly echoes: Echoes;
+  readonly echoes: DuplicateFilter;
   readonly timers: Timers;
   readonly processors: Processors;
-  readonly rhythms: Rhythms;
-  readonly sampling: Sampling;
-  readonly watch: Watch;
+  readonly rhythms: WakeSchedules;
+  readonly sampling: SampleScheduler;
+  readonly watch: ObserverHub;
   keepAwake(node: number): void;
 }
 
 /** A node that is down may still call its host while pending operations complete, but the calls have no effect. */
 export class VirtualHost implements LorawanHost, Timing {
-  private readonly parts: HostParts;
+  private readonly parts: HostDependencies;
   private readonly node: number;
 
-  constructor(parts: HostParts, node: number) {
+  constructor(parts: HostDependencies, node: number) {
     this.parts = parts;
     this.node = node;
   }
@@ -142,7 +142,7 @@ export class VirtualHost implements LorawanHost, Timing {
     watch.published(spec.nodes[this.node], this.node, ordinal, timestampMs, said);
   }
   stampOf(origin: string, said: number, afterMs: number): number | undefined {
-    return this.parts.watch.said.stampOf(origin, said, afterMs);
+    return this.parts.watch.said.findTimestamp(origin, said, afterMs);
   }
   deliver(origin: string, timestampMs: number, value: number, hops: number, perSample = 0): void {
     this.parts.watch.delivered(this.node, origin, timestampMs, value, hops, perSample);

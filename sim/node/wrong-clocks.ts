@@ -1,35 +1,35 @@
 /** Clock faults. Durations come from the oscillator, which may drift but is never set; the wall-clock time can jump. */
-import { CurrentFaults, sidesOfStruck } from "../faults/current-faults.ts";
-import { faultsOf, type RunsWrongly, type WorldFault } from "../faults/fault.ts";
+import { ActiveFaults, affectedNodeMask } from "../faults/current-faults.ts";
+import { faultsOfKind, type ClockFault, type WorldFault } from "../faults/fault.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import type { WorldSpec } from "../world-spec.ts";
 import { Clocks } from "./clocks.ts";
 
-const PER_MILLION = 1e6;
+const PPM_DIVISOR = 1e6;
 
 /**
  * Creates the clocks of a world.
  * @param effectiveFaults collects the faults that altered a time read by a node
  */
-export function clocksOf(spec: WorldSpec, kernel: Pick<Kernel, "nowUs">, felt: Set<WorldFault>): Clocks {
-  const faults = faultsOf(spec.faults, "clock");
-  return faults.length === 0 ? new Clocks(spec) : new WrongClocks(spec, faults, kernel, felt);
+export function createClocks(spec: WorldSpec, kernel: Pick<Kernel, "nowUs">, effectiveFaults: Set<WorldFault>): Clocks {
+  const faults = faultsOfKind(spec.faults, "clock");
+  return faults.length === 0 ? new Clocks(spec) : new FaultyClocks(spec, faults, kernel, effectiveFaults);
 }
 
 /** Clocks with injected faults. Recent past times are converted with the current clock state. */
-class WrongClocks extends Clocks {
+class FaultyClocks extends Clocks {
   private readonly kernel: Pick<Kernel, "nowUs">;
-  private readonly current: CurrentFaults<RunsWrongly>;
-  private readonly felt: Set<WorldFault>;
+  private readonly current: ActiveFaults<ClockFault>;
+  private readonly effectiveFaults: Set<WorldFault>;
   /** Oscillator offset accumulated by ended faults, µs. */
   private readonly gainedUs: Float64Array;
 
-  constructor(spec: WorldSpec, faults: readonly RunsWrongly[], kernel: Pick<Kernel, "nowUs">, felt: Set<WorldFault>) {
+  constructor(spec: WorldSpec, faults: readonly ClockFault[], kernel: Pick<Kernel, "nowUs">, effectiveFaults: Set<WorldFault>) {
     super(spec);
     this.kernel = kernel;
-    this.felt = felt;
+    this.effectiveFaults = effectiveFaults;
     this.gainedUs = new Float64Array(spec.nodes.length);
-    this.current = new CurrentFaults(faults, kernel, (fault) => sidesOfStruck(fault, spec.nodes.length), {
+    this.current = new ActiveFaults(faults, kernel, (fault) => affectedNodeMask(fault, spec.nodes.length), {
       ended: (fault) => {
         for (const node of fault.nodes) this.gainedUs[node] += gainUs(fault, fault.untilUs);
       },
@@ -41,10 +41,10 @@ class WrongClocks extends Clocks {
   }
 
   override localUs(node: number, atUs: number): number {
-    let aheadUs = (atUs * super.driftPpm(node)) / PER_MILLION;
+    let aheadUs = (atUs * super.driftPpm(node)) / PPM_DIVISOR;
     for (const { fault } of this.current.at(node)) {
       aheadUs += gainUs(fault, atUs);
-      if (fault.driftPpm !== 0) this.felt.add(fault);
+      if (fault.driftPpm !== 0) this.effectiveFaults.add(fault);
     }
     return this.epochUs + atUs + Math.floor(aheadUs + this.gainedUs[node]);
   }
@@ -59,13 +59,13 @@ class WrongClocks extends Clocks {
     let aheadUs = 0;
     for (const { fault } of this.current.at(node)) {
       aheadUs += fault.aheadUs;
-      if (fault.aheadUs !== 0) this.felt.add(fault);
+      if (fault.aheadUs !== 0) this.effectiveFaults.add(fault);
     }
     return localUs + aheadUs - Math.round(this.gainedUs[node]);
   }
 }
 
 /** Oscillator offset caused by a fault up to `untilUs`, fractional µs. */
-function gainUs({ atUs, driftPpm }: RunsWrongly, untilUs: number): number {
-  return (Math.max(0, untilUs - atUs) * driftPpm) / PER_MILLION;
+function gainUs({ atUs, driftPpm }: ClockFault, untilUs: number): number {
+  return (Math.max(0, untilUs - atUs) * driftPpm) / PPM_DIVISOR;
 }

@@ -11,4 +11,4 @@ export { defineRadio } from "./packet/radio.ts";
 export const radioCatalogue = { ieee802154, lora, wifi, ble };
 
 /** Used when nodes have positions and the scenario names no radio. */
-export const USUAL_RADIO: keyof typeof radioCatalogue = "ieee802154";
+export const DEFAULT_RADIO: keyof typeof radioCatalogue = "ieee802154";

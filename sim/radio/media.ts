@@ -19,12 +19,12 @@ export type RadioChoice = {
 const radios: { readonly [kind: string]: RadioModel } = radioCatalogue;
 
 /** Looks up a radio by name; `undefined` for anything else, such as links. */
-export function radioNamed(kind: unknown): RadioModel | undefined {
+export function findRadio(kind: unknown): RadioModel | undefined {
   return typeof kind === "string" && Object.hasOwn(radios, kind) ? radios[kind] : undefined;
 }
 
 /** Creates the medium from its spec. */
-export function mediumOf(spec: MediumSpec): Medium {
+export function createMedium(spec: MediumSpec): Medium {
   return spec.kind === "links" ? linkMedium(spec) : radios[spec.kind].medium(spec);
 }
 

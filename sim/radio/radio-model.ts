@@ -7,7 +7,7 @@ import type { Medium } from "../net/medium.ts";
 import type { RadioSite } from "./radio-site.ts";
 
 /** Settings as written in a scenario file: with units, without defaults. */
-export type Written = { readonly [setting: string]: unknown };
+export type RawRadioSettings = { readonly [setting: string]: unknown };
 
 /** Serialisable description of a radio network. */
 export interface RadioSpec {
@@ -31,7 +31,7 @@ export interface RadioModel<
   /** Display name for these settings: "802.15.4", "LoRa LongFast". */
   nameOf(values: Settings): string;
   /** Default frequency, which determines the path loss at the reference distance. */
-  usualHz(written: Written): number;
+  usualHz(written: RawRadioSettings): number;
   /** Adds this radio to a board. If omitted, only boards that list the radio have it. */
   fitted?(board: Board, values: Settings): Board;
   /**
@@ -46,14 +46,14 @@ export interface RadioModel<
   /** Settings that can reverse a close comparison. */
   readonly decisive: readonly DecisiveSetting[];
   /** How readings reach a gateway. Default: `routes`. */
-  wayToGateway?(values: Settings): WayToGateway;
+  wayToGateway?(values: Settings): UplinkMode;
   /**
    * Adjusts the settings for a network of relays and leaves. Default: unchanged.
    * @param onBatteries whether any relay is battery-powered
    */
-  besideLeaves?(written: Written, onBatteries: boolean): Written;
+  besideLeaves?(written: RawRadioSettings, onBatteries: boolean): RawRadioSettings;
   /** Adjusts the settings for a flooding mesh, in which all relays must listen. Default: unchanged. */
-  besideMeshes?(written: Written): Written;
+  besideMeshes?(written: RawRadioSettings): RawRadioSettings;
   /** Radio-specific hint for reconnecting unreachable nodes: "take a slower radio.preset". */
   moreReach?(values: Settings): string;
   /** Whether nodes wake from deep sleep, and so may boot, for each sample. Default: they sleep with RAM retained. */
@@ -62,7 +62,7 @@ export interface RadioModel<
    * Radio properties exposed to protocols at build time.
    * @throws RadioError
    */
-  toldProtocols?(spec: Spec): ToldProtocols;
+  toldProtocols?(spec: Spec): RadioProtocolHints;
   /**
    * Whether protocols can drive the radio directly, as firmware does. Their frames go on the air unchanged, so they do their own
    * encryption.
@@ -77,11 +77,11 @@ export interface RadioModel<
   /** Reference device for comparing message costs across radios. If omitted, the radio is listed only when a scenario uses it. */
   readonly priced?: PricedDevice;
   /** Use cases with off-the-shelf boards. If omitted, the radio is not compared with others. */
-  readonly ways?: readonly RadioWay[];
+  readonly ways?: readonly RadioUseCase[];
 }
 
 /** One way to send readings from an off-the-shelf board. A radio has several if protocols use it differently. */
-export interface RadioWay {
+export interface RadioUseCase {
   /** Common name: "ESP-NOW". */
   readonly name: string;
   /** Board name as used in scenarios. */
@@ -93,11 +93,11 @@ export interface RadioWay {
   /** Setting for devices that talk only to gateways. If omitted, nodes also relay and can choose a MAC mode. */
   readonly devices?: DeviceSetting;
   /** Influential defaults that users often change. */
-  readonly others?: readonly OtherSetting[];
+  readonly others?: readonly AlternativeSetting[];
 }
 
 /** A setting (path from the scenario root) with its default and an alternative value. */
-export interface OtherSetting {
+export interface AlternativeSetting {
   readonly path: string;
   readonly usual: string;
   readonly value: string;
@@ -117,7 +117,7 @@ export interface DeviceSetting {
  * `routes`: routed over relays. `server`: directly to a gateway with a network server. `flood`: flooded hop by hop, with few bidirectional
  * paths.
  */
-export type WayToGateway = "routes" | "server" | "flood";
+export type UplinkMode = "routes" | "server" | "flood";
 
 /** A star network: devices talk only to gateways, and a server behind them publishes the data. */
 export interface NetworkServer<Spec extends RadioSpec = RadioSpec> {
@@ -127,11 +127,11 @@ export interface NetworkServer<Spec extends RadioSpec = RadioSpec> {
    */
   mediumOf(spec: Spec): Spec;
   /** Selects such a network when all protocols suit it, unless the scenario has chosen otherwise. */
-  settingsFor(written: Written): Written;
+  settingsFor(written: RawRadioSettings): RawRadioSettings;
 }
 
 /** Field names match the protocol build context. */
-export interface ToldProtocols {
+export interface RadioProtocolHints {
   readonly symbolUs?: number;
   readonly hearsAfterSending?: boolean;
   readonly lorawanFrameBytes?: () => number;
@@ -148,7 +148,7 @@ export interface DecisiveSetting {
   readonly change: string;
   readonly favours: string;
   /** The board's default value, with its source; `undefined` if not applicable. */
-  boardsValue?(board: Board, radio: Written): string | undefined;
+  boardsValue?(board: Board, radio: RawRadioSettings): string | undefined;
 }
 
 /** The `favours` text of most decisive radio settings. */
@@ -159,7 +159,7 @@ export interface PricedDevice {
   readonly title: string;
   readonly board: string;
   /** Named variants of the radio's settings, in scenario-file form. */
-  readonly settings: { readonly [name: string]: Written };
+  readonly settings: { readonly [name: string]: RawRadioSettings };
 }
 
 /** Identity function that infers a radio's exact type. */

@@ -5,9 +5,9 @@
  * woke the queue.
  */
 
-import { stored } from "../base/stored.ts";
+import { setAndReturn } from "../base/stored.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import { type Carrier, type CarrierListener, carrierOver } from "../net/carrier.ts";
+import { type LinkLayer, type LinkLayerListener, decorateLinkLayer } from "../net/carrier.ts";
 import { FRAME_OUTCOMES, type FrameOutcome } from "../net/outcome.ts";
 import { NO_ROW, type Trace } from "./trace.ts";
 
@@ -41,8 +41,8 @@ export class FrameTrace {
   }
 
   /** Wraps a link layer to record queued frames. */
-  carrier(inner: Carrier): Carrier {
-    return carrierOver(inner, {
+  carrier(inner: LinkLayer): LinkLayer {
+    return decorateLinkLayer(inner, {
       buffer: (bytes) => {
         const buffer = inner.buffer(bytes);
         // The buffer's previous frame is finished.
@@ -50,26 +50,26 @@ export class FrameTrace {
         return buffer;
       },
       send: (node, to, frame, token) => {
-        this.dueTo(this.queued(node, to, frame), () => inner.send(node, to, frame, token));
+        this.withCause(this.queued(node, to, frame), () => inner.send(node, to, frame, token));
       },
       broadcast: (node, frame, token, except) => {
-        this.dueTo(this.queued(node, TO_ALL, frame), () => inner.broadcast(node, frame, token, except));
+        this.withCause(this.queued(node, TO_ALL, frame), () => inner.broadcast(node, frame, token, except));
       },
     });
   }
 
   /** Wraps a link-layer listener to record each callback first. */
-  listener(inner: CarrierListener): CarrierListener {
+  listener(inner: LinkLayerListener): LinkLayerListener {
     const { trace } = this;
     return {
       frameArrived: (node, frame, from) => {
-        this.dueTo(this.receivedRows[node], () => inner.frameArrived(node, frame, from));
+        this.withCause(this.receivedRows[node], () => inner.frameArrived(node, frame, from));
       },
       echoArrived: (node) => {
-        this.dueTo(this.receivedRows[node], () => inner.echoArrived(node));
+        this.withCause(this.receivedRows[node], () => inner.echoArrived(node));
       },
       sendEnded: (node, token, outcome) => {
-        this.dueTo(trace.currentEvent, () => inner.sendEnded(node, token, outcome));
+        this.withCause(trace.currentEvent, () => inner.sendEnded(node, token, outcome));
       },
       frameOnAir: (node, airtimeUs, bytes, to, frame) => {
         this.onAir(node, airtimeUs, bytes, to, frame);
@@ -94,7 +94,7 @@ export class FrameTrace {
 
   private queued(node: number, to: number, frame: Uint8Array): number {
     const row = this.add(node, this.queuedKind, this.trace.current, to, frame.length, 0);
-    const rows = this.queuedRows.get(frame) ?? stored(this.queuedRows, frame, new Map());
+    const rows = this.queuedRows.get(frame) ?? setAndReturn(this.queuedRows, frame, new Map());
     rows.set(node, row);
     return row;
   }
@@ -110,7 +110,7 @@ export class FrameTrace {
 
   private outcome(receiver: number, transmitter: number, outcome: FrameOutcome): void {
     const kind = this.outcomeKinds.get(outcome) as number;
-    const cause = receiver === transmitter ? this.trace.current : this.transmissionOf(transmitter);
+    const cause = receiver === transmitter ? this.trace.current : this.transmissionRow(transmitter);
     const row = this.add(receiver, kind, cause, transmitter, 0, 0);
     if (outcome === "received") this.receivedRows[receiver] = row;
   }
@@ -119,7 +119,7 @@ export class FrameTrace {
    * The transmission now arriving. On abstract links a node may have several in flight, each causing its own arrival event; a radio has
    * only one.
    */
-  private transmissionOf(transmitter: number): number {
+  private transmissionRow(transmitter: number): number {
     const { trace } = this;
     const cause = trace.currentEvent === NO_ROW ? NO_ROW : trace.row(trace.currentEvent).cause;
     if (cause !== NO_ROW) {
@@ -134,7 +134,7 @@ export class FrameTrace {
   }
 
   /** Runs an action with `row` as the current cause. */
-  private dueTo(row: number, action: () => void): void {
+  private withCause(row: number, action: () => void): void {
     const { trace } = this;
     const before = trace.current;
     trace.current = row;

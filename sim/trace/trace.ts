@@ -3,7 +3,7 @@
  * Rows take 30 bytes in typed columns, allocated in chunks. At the limit recording stops rather than wrapping, so every recorded row keeps
  * its cause; counts by kind continue. If recording starts late, rows with earlier causes have none.
  */
-import { stored } from "../base/stored.ts";
+import { setAndReturn } from "../base/stored.ts";
 
 /** No cause, or a row that was not recorded. */
 export const NO_ROW = -1;
@@ -98,8 +98,8 @@ export class Trace {
 
   /** The index of a message, registered if new. */
   message(origin: string, timestampMs: number): number {
-    const numbers = this.messageNumbers.get(origin) ?? stored(this.messageNumbers, origin, new Map());
-    return numbers.get(timestampMs) ?? stored(numbers, timestampMs, this.messages.push({ origin, timestampMs }) - 1);
+    const numbers = this.messageNumbers.get(origin) ?? setAndReturn(this.messageNumbers, origin, new Map());
+    return numbers.get(timestampMs) ?? setAndReturn(numbers, timestampMs, this.messages.push({ origin, timestampMs }) - 1);
   }
 
   /** Appends a row and returns its index, or {@link NO_ROW} if it is not recorded. Times must not decrease. */

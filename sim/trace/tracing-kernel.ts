@@ -9,13 +9,13 @@ import { NO_ROW, NOBODY, type Trace } from "./trace.ts";
 const STOPPED_CLOCK = (): number => 0;
 const FIRST_CAPACITY = 1024;
 /** Sensor-driven events, which have no cause in the network. */
-const OF_THEMSELVES: ReadonlySet<string> = new Set(["sample", "scan"]);
+const SPONTANEOUS_EVENTS: ReadonlySet<string> = new Set(["sample", "scan"]);
 
 export class TracingKernel extends ProfilingKernel {
   private readonly trace: Trace;
   /** Row kind per event kind; kinds with the same name share one. */
   private readonly rowKinds: number[] = [];
-  private readonly areOfThemselves: boolean[] = [];
+  private readonly isSpontaneous: boolean[] = [];
   /** Cause of the pending event in each slot. */
   private causes = new Int32Array(FIRST_CAPACITY).fill(NO_ROW);
 
@@ -31,7 +31,7 @@ export class TracingKernel extends ProfilingKernel {
   override register(name: string, handler: EventHandler): number {
     const kind = super.register(name, handler);
     this.rowKinds[kind] = this.trace.kind(name, "event");
-    this.areOfThemselves[kind] = OF_THEMSELVES.has(name);
+    this.isSpontaneous[kind] = SPONTANEOUS_EVENTS.has(name);
     return kind;
   }
 
@@ -39,7 +39,7 @@ export class TracingKernel extends ProfilingKernel {
     const handle = super.schedule(timeUs, node, kind, a, b);
     const slot = this.queue.slotOf(handle);
     if (slot >= this.causes.length) this.grow();
-    this.causes[slot] = this.areOfThemselves[kind] ? NO_ROW : this.trace.current;
+    this.causes[slot] = this.isSpontaneous[kind] ? NO_ROW : this.trace.current;
     return handle;
   }
 

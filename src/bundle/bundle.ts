@@ -7,7 +7,7 @@ import type { OutputChunk } from "rolldown";
 /** Left external: native code, and the bundler, which runs only in a clone. */
 const NOT_BUNDLED = [/^@resvg\//, /^rolldown$/];
 const LEGAL = /^(licen[cs]e|copying|notice)(\.md|\.txt)?$/i;
-const ABOUT = /^readme(\.md|\.txt)?$/i;
+const README = /^readme(\.md|\.txt)?$/i;
 const LAST_SECTION = /^[# ]*licen[cs]e\b(?![\s\S]*^[# ]*licen[cs]e\b)[\s\S]*/im;
 
 /**
@@ -27,7 +27,7 @@ export async function bundle(
   const { rolldown } = await import("rolldown");
   const input = Object.fromEntries(programs.map((path) => [basename(path, ".ts"), path]));
   const define = Object.fromEntries(Object.entries(constants).map(([name, text]) => [name, JSON.stringify(text)]));
-  const load = (id: string) => (evaluated.includes(id) ? valuesOf(id) : undefined);
+  const load = (id: string) => (evaluated.includes(id) ? evaluatedModuleSource(id) : undefined);
   const made = await rolldown({
     input,
     platform: "node",
@@ -37,17 +37,17 @@ export async function bundle(
   });
   const { output } = await made.write({ dir: folder, chunkFileNames: "[name]-[hash].js" });
   await made.close();
-  return packagesOf(output.filter((file) => file.type === "chunk"));
+  return bundledPackages(output.filter((file) => file.type === "chunk"));
 }
 
 /** Source that exports a module's values as constants. */
-async function valuesOf(path: string): Promise<string> {
+async function evaluatedModuleSource(path: string): Promise<string> {
   const values = Object.entries(await import(pathToFileURL(path).href));
   return values.map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};\n`).join("");
 }
 
 /** Folders of the packages that went into a bundle. */
-export function packagesOf(chunks: readonly Pick<OutputChunk, "moduleIds">[]): readonly string[] {
+export function bundledPackages(chunks: readonly Pick<OutputChunk, "moduleIds">[]): readonly string[] {
   const inside = `${sep}node_modules${sep}`;
   const folders = new Set<string>();
   for (const id of chunks.flatMap(({ moduleIds }) => moduleIds)) {
@@ -61,21 +61,21 @@ export function packagesOf(chunks: readonly Pick<OutputChunk, "moduleIds">[]): r
 }
 
 /** Licences and notices of the packages, as required for redistribution, without duplicates. */
-export function notices(packages: readonly string[]): string {
+export function licenceNotices(packages: readonly string[]): string {
   const namesOf = new Map<string, string[]>();
   for (const folder of packages) {
     const { name, version, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
-    const text = [`Licence: ${license}`, ...legalTextsOf(folder)].join("\n\n");
+    const text = [`Licence: ${license}`, ...readLicenceTexts(folder)].join("\n\n");
     namesOf.set(text, [...(namesOf.get(text) ?? []), `${name} ${version}`]);
   }
   return [...namesOf].map(([text, names]) => `${names.join(", ")}\n\n${text}\n`).join(`\n${"-".repeat(72)}\n\n`);
 }
 
 /** A package's licence files, or else the licence section of its README. */
-function legalTextsOf(folder: string): readonly string[] {
+function readLicenceTexts(folder: string): readonly string[] {
   const read = (file: string) => readFileSync(join(folder, file), "utf8").trim();
   const files = readdirSync(folder).sort();
   const legal = files.filter((file) => LEGAL.test(file)).map(read);
   if (legal.length > 0) return legal;
-  return files.filter((file) => ABOUT.test(file)).flatMap((file) => LAST_SECTION.exec(read(file)) ?? []);
+  return files.filter((file) => README.test(file)).flatMap((file) => LAST_SECTION.exec(read(file)) ?? []);
 }

@@ -6,7 +6,7 @@ import { threadId } from "node:worker_threads";
 const FOLDER = resolve(import.meta.dirname, "../../node_modules/.cache/resonance-sim");
 
 /** Reads an entry; `undefined` if it is missing or was built from other sources. */
-export function cached<Made>(name: string, sources: string): Made | undefined {
+export function readCache<Made>(name: string, sources: string): Made | undefined {
   try {
     const kept = JSON.parse(readFileSync(join(FOLDER, name), "utf8"));
     return kept.sources === sources ? kept.made : undefined;
@@ -19,7 +19,7 @@ export function cached<Made>(name: string, sources: string): Made | undefined {
  * Writes an entry.
  * @param made JSON-serialisable data
  */
-export function keep(name: string, sources: string, made: unknown): void {
+export function writeCache(name: string, sources: string, made: unknown): void {
   try {
     mkdirSync(FOLDER, { recursive: true });
     const draft = join(FOLDER, `${name}-${process.pid}-${threadId}`);

@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import { digestOfSources } from "./bundled.mjs";
-import { cached, keep } from "./cache.ts";
+import { readCache, writeCache } from "./cache.ts";
 
 /** Substituted by the bundler. */
 declare const BUNDLED_CODE_IDENTITY: string;
@@ -30,12 +30,12 @@ const HEX_DIGITS = 32;
 export async function codeIdentity(): Promise<string> {
   if (typeof BUNDLED_CODE_IDENTITY === "string") return BUNDLED_CODE_IDENTITY;
   const sources = digestOfSources();
-  const identity = cached<string>(CACHE, sources);
+  const identity = readCache<string>(CACHE, sources);
   if (identity !== undefined) return identity;
   const bundler = await import("rolldown").catch(() => undefined);
   if (bundler === undefined) return sources.slice(0, HEX_DIGITS);
-  const computed = await identityBy(bundler);
-  if (digestOfSources() === sources) keep(CACHE, sources, computed); // else the sources changed meanwhile
+  const computed = await hashMinifiedSimulation(bundler);
+  if (digestOfSources() === sources) writeCache(CACHE, sources, computed); // else the sources changed meanwhile
   return computed;
 }
 
@@ -43,7 +43,7 @@ export async function codeIdentity(): Promise<string> {
  * Hashes the minified simulation, without comments, types, variable names or dead code. Import order counts, as it determines execution
  * order.
  */
-async function identityBy({ rolldown }: typeof import("rolldown")): Promise<string> {
+async function hashMinifiedSimulation({ rolldown }: typeof import("rolldown")): Promise<string> {
   const withoutVersion = {
     name: "without-version",
     load: { filter: { id: VERSION }, handler: () => `export const VERSION = "";` },

@@ -6,7 +6,7 @@ const here = (path: string) => resolve(import.meta.dirname, path);
 const WORKER = here("../live/engine/worker.ts");
 
 /** Browser replacements for Node modules. */
-const MODULES: { readonly [module: string]: string } = {
+const NODE_SUBSTITUTES: { readonly [module: string]: string } = {
   "node:buffer": here("../live/engine/node/buffer.ts"),
   "node:crypto": here("../live/engine/node/crypto.ts"),
   "node:fs": here("../live/engine/node/fs.ts"),
@@ -14,7 +14,7 @@ const MODULES: { readonly [module: string]: string } = {
   "node:zlib": here("../live/engine/node/zlib.ts"),
 };
 /** Replacements for our modules that run neural networks or WebAssembly, stream files, wait for threads, or are unused in pages. */
-const SOURCES: { readonly [source: string]: string } = {
+const SOURCE_SUBSTITUTES: { readonly [source: string]: string } = {
   [here("../library/encoder/encoded-texts.ts")]: here("../live/engine/instead/encoded-texts.ts"),
   [here("../library/encoder/model-files.ts")]: here("../live/engine/instead/model-files.ts"),
   [here("../library/own-module/fault.ts")]: here("../live/engine/instead/own-module.ts"),
@@ -28,7 +28,7 @@ const SOURCES: { readonly [source: string]: string } = {
 };
 
 /** Result pages cover only their own scenario, so they omit the log adviser. */
-const OF_RESULTS: typeof SOURCES = {
+const RESULTS_PAGE_SUBSTITUTES: typeof SOURCE_SUBSTITUTES = {
   [here("../live/engine/advise.ts")]: here("../live/engine/instead/advise.ts"),
 };
 
@@ -41,12 +41,12 @@ const PACKAGES: { readonly [name: string]: string } = {
   hysnappy: here("../live/engine/instead/hysnappy.ts"),
 };
 
-const instead = (page: PageKind): Plugin => {
-  const sources = page === "own" ? SOURCES : { ...SOURCES, ...OF_RESULTS };
+const substitutionPlugin = (page: PageKind): Plugin => {
+  const sources = page === "own" ? SOURCE_SUBSTITUTES : { ...SOURCE_SUBSTITUTES, ...RESULTS_PAGE_SUBSTITUTES };
   return {
     name: "instead",
     resolveId(id, importer = "") {
-      if (id.startsWith("node:")) return MODULES[id] ?? missing(id, importer);
+      if (id.startsWith("node:")) return NODE_SUBSTITUTES[id] ?? missing(id, importer);
       if (Object.hasOwn(PACKAGES, id)) return this.resolve(PACKAGES[id]!, importer);
       return id.startsWith(".") ? sources[resolve(importer, "..", id)] : undefined;
     },
@@ -66,7 +66,7 @@ function missing(id: string, importer: string): never {
 export function engineChunk(page: PageKind): Promise<OutputChunk> {
   return classicScript({
     input: WORKER,
-    plugins: [instead(page)],
+    plugins: [substitutionPlugin(page)],
     // Otherwise unused modules are kept because they read properties on load.
     treeshake: { propertyReadSideEffects: false },
   });

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUNDLE, digestOfSources, isToRun } from "./bundled.mjs";
-import { cached, keep } from "./cache.ts";
+import { readCache, writeCache } from "./cache.ts";
 import type { PageParts } from "./make-page-parts.ts";
 
 /** Stored next to the programs of a bundle. */
@@ -15,21 +15,21 @@ let known: Promise<PageParts | string> | undefined;
  * @returns an explanation instead if they cannot be built, e.g. without the bundler
  */
 export function pageParts(): Promise<PageParts | string> {
-  known ??= found();
+  known ??= loadOrBuild();
   return known;
 }
 
-async function found(): Promise<PageParts | string> {
+async function loadOrBuild(): Promise<PageParts | string> {
   const folders = [import.meta.dirname, ...(isToRun(BUNDLE) ? [BUNDLE] : [])];
   const made = folders.map((folder) => join(folder, PARTS_FILE)).find(existsSync);
   if (made !== undefined) return JSON.parse(readFileSync(made, "utf8")) as PageParts;
   const sources = digestOfSources();
-  const before = cached<PageParts>(PARTS_FILE, sources);
+  const before = readCache<PageParts>(PARTS_FILE, sources);
   if (before !== undefined) return before;
   try {
     const { makePageParts } = await import("./make-page-parts.ts");
     const parts = await makePageParts();
-    keep(PARTS_FILE, sources, parts);
+    writeCache(PARTS_FILE, sources, parts);
     return parts;
   } catch (error) {
     // A page without the simulator is better than none.

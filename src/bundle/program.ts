@@ -1,10 +1,10 @@
 /** Builds the bundle of the CLI and the library. */
 import { copyFileSync, writeFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { bundle, notices } from "./bundle.ts";
+import { bundle, licenceNotices } from "./bundle.ts";
 import { STATE, stateOfSources } from "./bundled.mjs";
 import { codeIdentity } from "./code-identity.ts";
-import { passingFolder, replaceFolder } from "./folders.ts";
+import { temporaryFolder, replaceFolder } from "./folders.ts";
 import { makePageParts } from "./make-page-parts.ts";
 import { PARTS_FILE } from "./page-parts.ts";
 
@@ -34,14 +34,14 @@ const here = (path: string) => resolve(import.meta.dirname, path);
 export async function makeProgram(folder: string): Promise<void> {
   // Captured first, so that edits during the build mark the bundle as stale.
   const state = stateOfSources();
-  const made = passingFolder(`${folder}-`);
+  const made = temporaryFolder(`${folder}-`);
   const constants = { BUNDLED_CODE_IDENTITY: await codeIdentity() };
   const packages = await bundle(PROGRAMS.map(here), made, constants, [here(PAGE_SCRIPTS)]);
   // The PDF library's text layout reads this table from next to its code.
   const unicode = packages.find((folder) => basename(folder) === "unicode-properties");
   if (unicode !== undefined) copyFileSync(join(unicode, "data.trie"), join(made, "data.trie"));
   writeFileSync(join(made, PARTS_FILE), JSON.stringify(await makePageParts()));
-  writeFileSync(join(made, "NOTICES.txt"), notices(packages));
+  writeFileSync(join(made, "NOTICES.txt"), licenceNotices(packages));
   writeFileSync(join(made, STATE), state);
   replaceFolder(folder, made);
 }

@@ -12,12 +12,12 @@ const BY_SIGNAL = 128;
 export function exitOnSignals(passOn: (signal: NodeJS.Signals) => boolean = () => false): void {
   for (const signal of SIGNALS) {
     process.on(signal, () => {
-      if (!passOn(signal)) process.exit(exitCodeOf(null, signal));
+      if (!passOn(signal)) process.exit(shellExitCode(null, signal));
     });
   }
 }
 
 /** The exit code of a process, including one killed by a signal. */
-export function exitCodeOf(code: number | null, signal: NodeJS.Signals | null): number {
+export function shellExitCode(code: number | null, signal: NodeJS.Signals | null): number {
   return code ?? BY_SIGNAL + constants.signals[signal!];
 }

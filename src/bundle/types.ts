@@ -4,7 +4,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node
 import { dirname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { passingFolder, replaceFolder } from "./folders.ts";
+import { temporaryFolder, replaceFolder } from "./folders.ts";
 
 const ROOT = resolve(import.meta.dirname, "../..");
 /** Must match `package.json`. */
@@ -23,8 +23,8 @@ const IMPORTED = /(?<=\bfrom |\bimport\(|\bimport )"([^"]+)"/g;
  * @throws Error if the compiler fails
  */
 export async function makeTypes(folder: string): Promise<void> {
-  const all = passingFolder(`${folder}-`);
-  const made = passingFolder(`${folder}-`);
+  const all = temporaryFolder(`${folder}-`);
+  const made = temporaryFolder(`${folder}-`);
   const compiler = fileURLToPath(new URL("bin/tsc", import.meta.resolve("typescript/package.json")));
   // Type checking is left to `npm run check`.
   const options = ["-p", join(ROOT, "tsconfig.build.json"), "--noCheck", "--outDir", all];

@@ -37,10 +37,10 @@ export const advise = Command.make(
   "advise",
   { log, ...flags },
   Effect.fnUntraced(function* ({ log, ...given }) {
-    const { meshFrom } = yield* Effect.promise(() => import("./inspected.ts"));
+    const { readMeshFile: meshFrom } = yield* Effect.promise(() => import("./inspected.ts"));
     const mesh = yield* meshFrom(log);
     if (mesh !== undefined) {
-      const { advisedOfMesh } = yield* Effect.promise(() => import("./advise/advised-mesh.ts"));
+      const { runMeshAdvice: advisedOfMesh } = yield* Effect.promise(() => import("./advise/advised-mesh.ts"));
       return yield* advisedOfMesh(log, mesh, given);
     }
     for (const option of ["places", "gateway"] as const)

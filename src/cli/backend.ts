@@ -4,24 +4,24 @@ import type { Request } from "../library/command.ts";
 import { onBackend } from "../library/encoder/tensorflow.ts";
 import { openRun } from "../library/opened-run.ts";
 import { readScenario } from "../library/scenario-file.ts";
-import { unlessFailing } from "../library/unless-failing.ts";
+import { tryRead } from "../library/unless-failing.ts";
 import { type LoadResult, parseScenario } from "../scenario/load.ts";
 import type { Scenario } from "../scenario/resolved.ts";
-import { samplesOf } from "../scenario/sweep/cells.ts";
+import { sampleCells } from "../scenario/sweep/cells.ts";
 import { loadSweep } from "../scenario/sweep/load.ts";
-import { withoutNeuralEncoder } from "./failure.ts";
+import { noNeuralEncoderError } from "./failure.ts";
 
 type Source = Pick<Request, "file" | "set">;
 
 /** Scenario loaders by command. They return nothing for invalid input, which the command itself reports. */
-const SCENARIOS_OF = {
+const SCENARIO_LOADERS = {
   file: ({ file, set }: Source): readonly Scenario[] => {
     const read = readScenario(file);
     return read.ok ? valid(parseScenario(read.bytes, { file, set })) : [];
   },
   /** Also a result folder or a checkpoint. */
   run: ({ file, set }: Source): readonly Scenario[] => {
-    const last = unlessFailing(() => openRun(file, set))?.parts.at(-1);
+    const last = tryRead(() => openRun(file, set))?.parts.at(-1);
     return last === undefined ? [] : [last.opened.scenario];
   },
   /** One scenario for each swept value. */
@@ -29,11 +29,11 @@ const SCENARIOS_OF = {
     const read = readScenario(file);
     const study = read.ok ? loadSweep(read.bytes, { file, set }) : read;
     if (!study.ok) return [];
-    return [...samplesOf(study.axes, study.except)].flatMap(({ parameters }) => valid(study.scenario(parameters)));
+    return [...sampleCells(study.axes, study.except)].flatMap(({ parameters }) => valid(study.scenario(parameters)));
   },
 };
 
-export type SourceKind = keyof typeof SCENARIOS_OF;
+export type SourceKind = keyof typeof SCENARIO_LOADERS;
 
 const valid = (loaded: LoadResult): readonly Scenario[] => (loaded.ok ? [loaded.scenario] : []);
 
@@ -42,9 +42,9 @@ const valid = (loaded: LoadResult): readonly Scenario[] => (loaded.ok ? [loaded.
  * @throws Failure if no encoder is neural
  */
 export function backendChanges(backend: Backend, source: Source, kind: SourceKind): readonly string[] {
-  const scenarios = SCENARIOS_OF[kind](source);
+  const scenarios = SCENARIO_LOADERS[kind](source);
   const paths = new Set(scenarios.flatMap(neuralEncoders).map(({ path }) => path));
-  if (scenarios.length > 0 && paths.size === 0) throw withoutNeuralEncoder(backend);
+  if (scenarios.length > 0 && paths.size === 0) throw noNeuralEncoderError(backend);
   return [...paths].map((path) => `${path}.backend=${backend}`);
 }
 
@@ -56,7 +56,7 @@ export async function checkSweepBackend(source: Source): Promise<void> {
   const read = readScenario(source.file);
   // Most sweeps need not be parsed twice.
   if (!read.ok || ![read.bytes, ...source.set].some((text) => text.includes("native"))) return;
-  const encoders = SCENARIOS_OF.sweep(source).flatMap(neuralEncoders);
+  const encoders = SCENARIO_LOADERS.sweep(source).flatMap(neuralEncoders);
   if (encoders.some(({ backend }) => backend === "native")) await onBackend("native", async () => {});
 }
 

@@ -6,7 +6,7 @@ const SIGNALS = ["SIGINT", "SIGTERM"] as const;
 /**
  * Runs synchronous work that writes nothing. Signal listeners, which could not run meanwhile, are removed so that Ctrl-C kills the process.
  */
-export function blocking<A>(act: () => A): A {
+export function runBlocking<A>(act: () => A): A {
   // Raw `once` listeners still remove themselves after being re-added with `on`.
   const kept = SIGNALS.map((signal) => ({
     signal,
@@ -21,7 +21,7 @@ export function blocking<A>(act: () => A): A {
 }
 
 /** Runs work with a signal that aborts on timeout or Ctrl-C. */
-export function endedBy<A, E>(
+export function withAbortSignal<A, E>(
   timeS: number | undefined,
   work: (signal: AbortSignal) => Effect.Effect<A, E>,
 ): Effect.Effect<A, E> {

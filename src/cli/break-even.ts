@@ -6,7 +6,7 @@ import type { Request } from "../library/command.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 import { attempt, type Failure, wrongInput } from "./failure.ts";
 import { backend, changesOf, file, json, seed, set, textFlag } from "./scenario-options.ts";
-import { complain, jsonText, print, shown } from "./terminal.ts";
+import { printToStderr, jsonText, print, terminalStyle } from "./terminal.ts";
 
 const out = textFlag(
   "out",
@@ -31,22 +31,22 @@ export const breakEven = Command.make(
         `--out ${path} is not an HTML file.`,
         "Give a file that ends with .html, such as break-even.html.",
       );
-    const study = yield* studyOf(options.batch, { file, set: yield* changesOf(options), seed });
+    const study = yield* runStudy(options.batch, { file, set: yield* changesOf(options), seed });
     if (options.json) yield* print(jsonText(study));
     else {
       const { renderBreakEven } = yield* Effect.promise(() => import("../../reports/break-even/table.ts"));
-      yield* print(renderBreakEven(study, yield* shown));
+      yield* print(renderBreakEven(study, yield* terminalStyle));
     }
     if (path === undefined) {
-      if (!options.json) yield* complain("Other processors and the chart: --out break-even.html, or --json.");
+      if (!options.json) yield* printToStderr("Other processors and the chart: --out break-even.html, or --json.");
       return;
     }
     yield* attempt(async (signal) => {
       const { breakEvenPage } = await import("../../reports/break-even/page.ts");
-      const { writeWhole } = await import("../library/whole-file.ts");
+      const { writeAtomically: writeWhole } = await import("../library/whole-file.ts");
       await writeWhole(path, [await breakEvenPage(study)], signal);
     });
-    yield* complain(`The page is ${path}.`);
+    yield* printToStderr(`The page is ${path}.`);
   }),
 ).pipe(
   Command.withDescription("Find the energy per message above which encoding and comparing each sample saves energy"),
@@ -55,16 +55,16 @@ export const breakEven = Command.make(
 /** Outlasts any scenario: dead nodes send nothing and would make messages look cheap. */
 const BATTERY = "battery={ kind: linear, capacity: 1000000 Ah }";
 /** Minimum messages for a cost estimate. Our choice. */
-const LEAST_MESSAGES = 20;
+const MIN_MESSAGES = 20;
 
 /** Simulates the cost of a message and compares it with the cost of deciding whether to send. */
-const studyOf = Effect.fnUntraced(function* (batch: number, request: Request) {
+const runStudy = Effect.fnUntraced(function* (batch: number, request: Request) {
   const { runInThread } = yield* Effect.promise(() => import("./thread.ts"));
   const { pricedMessages, pricedProtocols } = yield* Effect.promise(
     () => import("../experiment/break-even/messages.ts"),
   );
-  const { breakEvenOf } = yield* Effect.promise(() => import("../experiment/break-even/compute.ts"));
-  const { settings } = yield* scenarioOf(request);
+  const { computeBreakEven: breakEvenOf } = yield* Effect.promise(() => import("../experiment/break-even/compute.ts"));
+  const { settings } = yield* loadRequestedScenario(request);
   const protocols = JSON.stringify(pricedProtocols(settings));
   const job = {
     kind: "run",
@@ -76,18 +76,18 @@ const studyOf = Effect.fnUntraced(function* (batch: number, request: Request) {
     looks: { traceRows: undefined, isProfiled: false },
   } as const;
   const { result } = yield* runInThread(job);
-  if (pricedMessages(result) < LEAST_MESSAGES)
+  if (pricedMessages(result) < MIN_MESSAGES)
     return yield* wrongInput(
       `Suppression can save ${pricedMessages(result)} messages in this scenario, too few to estimate the energy per message.`,
       "Simulate for longer, for example with --set duration=1d.",
     );
   const study = breakEvenOf(result, settings, batch);
   if (study.messages.every(({ from }) => from !== "scenario"))
-    yield* complain("Messages cost no energy in this scenario, which has no radio: only other radios are compared.");
+    yield* printToStderr("Messages cost no energy in this scenario, which has no radio: only other radios are compared.");
   return study;
 });
 
-function scenarioOf(request: Request): Effect.Effect<Scenario, Failure> {
+function loadRequestedScenario(request: Request): Effect.Effect<Scenario, Failure> {
   return attempt(async () => {
     const { loadScenario } = await import("../library/load-scenario.ts");
     return loadScenario(request.file, { set: request.set, ...(request.seed !== undefined && { seed: request.seed }) })

@@ -45,7 +45,7 @@ export type CatalogueName = keyof typeof SINGULARS;
 export const catalogueNames = Object.keys(SINGULARS) as readonly CatalogueName[];
 
 /** Scenario paths of catalogues whose path is not their singular. */
-const PLACES: { readonly [name in CatalogueName]?: string } = {
+const SECTION_PATHS: { readonly [name in CatalogueName]?: string } = {
   scenario: "",
   nodes: "nodes",
   boards: "nodes.board",
@@ -60,14 +60,14 @@ const PLACES: { readonly [name in CatalogueName]?: string } = {
 };
 
 /** The path from the scenario root to a kind's settings; empty for the root and for non-settings. */
-export function placeOf(name: CatalogueName, kind: string): string {
+export function sectionPath(name: CatalogueName, kind: string): string {
   if (name === "protocols") return `protocols.${kind}`;
   if (name === "studies") return kind;
-  return kind === "every topology" ? "topology" : (PLACES[name] ?? SINGULARS[name]);
+  return kind === "every topology" ? "topology" : (SECTION_PATHS[name] ?? SINGULARS[name]);
 }
 
 /** The path from a scenario's root to one of a kind's settings. */
-export function fullPathOf(name: CatalogueName, kind: string, path: string): string {
-  const place = placeOf(name, kind);
+export function fullSettingPath(name: CatalogueName, kind: string, path: string): string {
+  const place = sectionPath(name, kind);
   return place === "" ? path : `${place}.${path}`;
 }

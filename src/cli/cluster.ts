@@ -32,10 +32,10 @@ export const cluster = Command.make(
   "cluster",
   flags,
   Effect.fnUntraced(function* (given) {
-    const { known } = yield* Effect.promise(() => import("./cluster/known.ts"));
+    const { checkClusterNames: known } = yield* Effect.promise(() => import("./cluster/known.ts"));
     yield* known(given);
     if (given.model !== undefined && given.machines !== undefined) beginSweepThread();
-    const { clustered } = yield* Effect.promise(() => import("./cluster/clustered.ts"));
+    const { runCluster: clustered } = yield* Effect.promise(() => import("./cluster/clustered.ts"));
     yield* clustered(given);
   }),
 ).pipe(Command.withDescription("Estimate how fast a cluster runs a language model, compared with a single machine"));

@@ -8,21 +8,21 @@ import * as Effect from "effect/Effect";
 import * as Layer from "effect/Layer";
 import { VERSION } from "../experiment/version.ts";
 import { app } from "./app.ts";
-import { type Failure, fault, wrongInput } from "./failure.ts";
+import { type Failure, toFailure, wrongInput } from "./failure.ts";
 import { presenter } from "./help.ts";
-import { complain } from "./terminal.ts";
+import { printToStderr } from "./terminal.ts";
 
 const config = CliConfig.layer({ builtIns: [GlobalFlag.Help, GlobalFlag.Version, GlobalFlag.Completions] });
 
 /** Runs a command line. A failure is printed to stderr and carries the exit code. */
-export function commandLine(words: readonly string[]): Effect.Effect<void, Failure> {
-  return runWith(app, { version: VERSION })(withValuesBelowZero(words)).pipe(
+export function runCommandLine(words: readonly string[]): Effect.Effect<void, Failure> {
+  return runWith(app, { version: VERSION })(joinNegativeValues(words)).pipe(
     // The presenter has already printed the usage error.
     Effect.catchTag("ShowHelp", () => Effect.fail(wrongInput())),
     Effect.catchCause((cause) =>
-      Cause.hasInterruptsOnly(cause) ? Effect.interrupt : Effect.fail(fault(Cause.squash(cause))),
+      Cause.hasInterruptsOnly(cause) ? Effect.interrupt : Effect.fail(toFailure(Cause.squash(cause))),
     ),
-    Effect.tapError((failure) => complain(...failure.sentences)),
+    Effect.tapError((failure) => printToStderr(...failure.sentences)),
     Effect.provide(Layer.mergeAll(NodeServices.layer, config, presenter)),
   );
 }
@@ -31,7 +31,7 @@ export function commandLine(words: readonly string[]): Effect.Effect<void, Failu
  * Joins a negative value (`--seed -5`, `--at "-5 min"`) to its flag, as the parser would take it for a flag itself. No flag begins with a
  * digit.
  */
-export function withValuesBelowZero(words: readonly string[]): string[] {
+export function joinNegativeValues(words: readonly string[]): string[] {
   const joined: string[] = [];
   for (const word of words) {
     const flag = joined.at(-1);

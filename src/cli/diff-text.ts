@@ -1,18 +1,18 @@
 /** Formats the comparison of two runs as text or JSON. */
 import type { FirstDifference, Pair } from "../experiment/diff/compare.ts";
 import { type Observable, observableDocument } from "../experiment/diff/observable.ts";
-import { wordsOf } from "../experiment/diff/words.ts";
+import { formatObservable } from "../experiment/diff/words.ts";
 import { VERSION } from "../experiment/version.ts";
-import type { Diffed } from "./rerun.ts";
+import type { DiffResult } from "./rerun.ts";
 
 const US_PER_S = 1e6;
 /** Maximum names shown per list. */
 const SHOWN_NAMES = 10;
 
 /** The comparison as a JSON document. */
-export function diffDocument({ comparisons, ...diffed }: Diffed, isSame: boolean): object {
+export function diffDocument({ comparisons, ...diffed }: DiffResult, isSame: boolean): object {
   const plain = (one: Observable | undefined) =>
-    one === undefined ? null : { ...observableDocument(one), words: wordsOf(one) };
+    one === undefined ? null : { ...observableDocument(one), words: formatObservable(one) };
   const pairOf = (pair: Pair<readonly Observable[]>) => pair.map((course) => course.map(plain));
   return {
     same: isSame,
@@ -29,7 +29,7 @@ export function diffDocument({ comparisons, ...diffed }: Diffed, isSame: boolean
 }
 
 /** The comparison as text. */
-export function diffText({ runs, storedBy, changes, drifts, only, comparisons }: Diffed): string {
+export function diffText({ runs, storedBy, changes, drifts, only, comparisons }: DiffResult): string {
   const lines = [...versionLines(runs, storedBy, changes)];
   for (const { run, protocol, stored, found, storedBy } of drifts) {
     lines.push(
@@ -40,9 +40,9 @@ export function diffText({ runs, storedBy, changes, drifts, only, comparisons }:
   for (const comparison of comparisons) {
     const { protocol, digests, first, nodes } = comparison;
     lines.push("", ...onlyLines(["A", "B"], comparison.only, "node"));
-    if (first === undefined) lines.push(`${protocol}: identical (${digestWords(digests)}).`);
+    if (first === undefined) lines.push(`${protocol}: identical (${formatDigests(digests)}).`);
     else {
-      lines.push(`${protocol}: differs (${digestWords(digests)}), affecting ${countOf(nodes)}.`);
+      lines.push(`${protocol}: differs (${formatDigests(digests)}), affecting ${formatNodes(nodes)}.`);
       lines.push(...differenceLines(first));
     }
   }
@@ -69,11 +69,11 @@ function writersText(runs: Pair<string>, [a, b]: Pair<string | null>): string {
   return `The versions differ: ${runs[0]} was written by resonance-sim ${a}, ${runs[1]} by ${b}.`;
 }
 
-function digestWords([a, b]: Pair<string>): string {
+function formatDigests([a, b]: Pair<string>): string {
   return a === b ? `digest ${a}` : `digests ${a} and ${b}`;
 }
 
-function countOf(nodes: readonly string[]): string {
+function formatNodes(nodes: readonly string[]): string {
   return nodes.length === 1 ? nodes[0] : `${nodes.length} nodes`;
 }
 
@@ -87,7 +87,7 @@ function onlyLines(runs: Pair<string>, only: Pair<readonly string[]>, what: stri
 }
 
 function differenceLines({ atUs, node, here, next, before }: FirstDifference): readonly string[] {
-  const line = (mark: string, one: Observable) => `  ${mark}  ${timeText(one.atUs)}  ${one.node}  ${wordsOf(one)}`;
+  const line = (mark: string, one: Observable) => `  ${mark}  ${timeText(one.atUs)}  ${one.node}  ${formatObservable(one)}`;
   return [
     `The first difference is at ${timeText(atUs)}, at ${node}.`,
     ...before.map((one) => line(" ", one)),

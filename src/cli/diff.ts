@@ -3,8 +3,8 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { EXIT, Failure, wrongInput } from "./failure.ts";
-import type { Diffed } from "./rerun.ts";
-import { argument, json, listFlag, textFlag, timeOf } from "./scenario-options.ts";
+import type { DiffResult } from "./rerun.ts";
+import { argument, json, listFlag, textFlag, parseTimeFlag } from "./scenario-options.ts";
 import { jsonText, print } from "./terminal.ts";
 
 const run = (name: string) => argument(name, "A scenario file, a result folder or a checkpoint.json");
@@ -30,7 +30,7 @@ export const diff = Command.make(
     if (!(context >= 0 && context <= CONTEXT_MAX)) {
       return yield* wrongInput(`--context ${context}: expected a number from 0 to ${CONTEXT_MAX}.`);
     }
-    const fromUs = yield* timeOf("--from", from);
+    const fromUs = yield* parseTimeFlag("--from", from);
     const { rerunInThread } = yield* Effect.promise(() => import("./thread.ts"));
     const { diffDocument, diffText } = yield* Effect.promise(() => import("./diff-text.ts"));
     const job = { kind: "diff", runs: [a, b], set: [setA, setB], protocol, context, fromUs } as const;
@@ -43,7 +43,7 @@ export const diff = Command.make(
 ).pipe(Command.withDescription("Find the first difference between two runs; exit code 0 if there is none"));
 
 /** Whether two runs have the same nodes, protocols and behaviour. */
-function areEqual({ only, comparisons }: Diffed): boolean {
+function areEqual({ only, comparisons }: DiffResult): boolean {
   const alone = [...only, ...comparisons.flatMap((one) => one.only)];
   return alone.every((names) => names.length === 0) && comparisons.every(({ first }) => first === undefined);
 }

@@ -4,7 +4,7 @@
  */
 import type { Worker } from "node:worker_threads";
 import { bundledOrSource } from "../bundle/bundled.mjs";
-import { beginThread, beginThreadEarly } from "../library/thread.ts";
+import { startThread, prestartThread } from "../library/thread.ts";
 
 /** Workers that do a command's whole job. */
 export type Program = "run" | "rerun" | "page";
@@ -33,15 +33,15 @@ const PROGRAMS: { readonly [command: string]: keyof typeof FILES } = {
 /** Starts the thread that a command line will need first. */
 export function beginThreadFor([command = "", ...rest]: readonly string[]): void {
   const program = Object.hasOwn(PROGRAMS, command) ? PROGRAMS[command] : undefined;
-  if (program !== undefined && rest.length > 0 && !rest.includes("--help")) beginThreadEarly(FILES[program]);
+  if (program !== undefined && rest.length > 0 && !rest.includes("--help")) prestartThread(FILES[program]);
 }
 
 /** Starts another sweep thread. */
 export function beginSweepThread(): void {
-  beginThreadEarly(FILES.sweep);
+  prestartThread(FILES.sweep);
 }
 
 /** A worker ready for its job: one started early, or a new one. */
-export function threadOf(program: Program): Worker {
-  return beginThread(FILES[program]);
+export function acquireThread(program: Program): Worker {
+  return startThread(FILES[program]);
 }

@@ -28,7 +28,7 @@ export const encoders = Command.make(
   "encoders",
   flags,
   Effect.fnUntraced(function* (asked) {
-    const { encodersMeasured } = yield* Effect.promise(() => import("./encoders-measured.ts"));
+    const { runEncoders: encodersMeasured } = yield* Effect.promise(() => import("./encoders-measured.ts"));
     yield* encodersMeasured(asked);
   }),
 ).pipe(Command.withDescription("Measure text encoders: semantic changes missed, and paraphrases sent"));

@@ -3,13 +3,13 @@ import * as Effect from "effect/Effect";
 import type { ExpectedOutcome } from "../verdict/expectations.ts";
 import { type Failure, wrongResult } from "./failure.ts";
 
-const WORDS = { "not met": "not met", open: "not certain yet" } as const;
+const OUTCOME_LABELS = { "not met": "not met", open: "not certain yet" } as const;
 
 /** Fails unless every expectation is certainly met. The details have already been printed. */
-export function asExpected(outcomes: readonly ExpectedOutcome[]): Effect.Effect<void, Failure> {
+export function requireExpectationsMet(outcomes: readonly ExpectedOutcome[]): Effect.Effect<void, Failure> {
   const told = (["not met", "open"] as const).flatMap((outcome) => {
     const count = outcomes.filter((one) => one === outcome).length;
-    return count === 0 ? [] : [`${count} ${count === 1 ? "is" : "are"} ${WORDS[outcome]}`];
+    return count === 0 ? [] : [`${count} ${count === 1 ? "is" : "are"} ${OUTCOME_LABELS[outcome]}`];
   });
   if (told.length === 0) return Effect.void;
   const many = `${outcomes.length} ${outcomes.length === 1 ? "expectation" : "expectations"}`;

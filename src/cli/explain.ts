@@ -3,11 +3,11 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { readTime } from "../experiment/explain/asked-time.ts";
+import { parseTime } from "../experiment/explain/asked-time.ts";
 import { versionSentence } from "../experiment/result-changes.ts";
 import { attempt } from "./failure.ts";
-import { argument, backend, changesOf, json, set, textFlag, timeOf } from "./scenario-options.ts";
-import { complain, jsonText, print } from "./terminal.ts";
+import { argument, backend, changesOf, json, set, textFlag, parseTimeFlag } from "./scenario-options.ts";
+import { printToStderr, jsonText, print } from "./terminal.ts";
 
 const run = argument("run", "A scenario file, a result folder or a checkpoint.json");
 
@@ -22,13 +22,13 @@ const flags = {
 };
 
 /** The scenario of an `advise` or `sweep` folder, which stores no single run; `undefined` for other paths. */
-async function scenarioOf(folder: string): Promise<string | undefined> {
+async function findStudyScenario(folder: string): Promise<string | undefined> {
   const { RESULTS_FILE } = await import("../experiment/sweep/store-file.ts");
   const { SCENARIO_FILE } = await import("../library/sweep/study-files.ts");
   const own = join(folder, SCENARIO_FILE);
   if (!existsSync(join(folder, RESULTS_FILE)) || !existsSync(own)) return undefined;
-  const { storedStudy } = await import("../library/sweep/sweep.ts");
-  const { scenarioWithLogs } = await import("../library/sweep/study-logs.ts");
+  const { loadStoredStudy: storedStudy } = await import("../library/sweep/sweep.ts");
+  const { locateOriginalScenario: scenarioWithLogs } = await import("../library/sweep/study-logs.ts");
   // The folder's copy names logs relative to the original scenario.
   const first = await scenarioWithLogs(folder, await storedStudy(folder));
   const isThere = first !== undefined && existsSync(first);
@@ -39,13 +39,13 @@ export const explain = Command.make(
   "explain",
   { run, ...flags, set, backend, json },
   Effect.fnUntraced(function* ({ run, event, node, protocol, set, backend, json }) {
-    const atUs = (event !== undefined ? readTime(event) : undefined) ?? (yield* timeOf("--event", event));
+    const atUs = (event !== undefined ? parseTime(event) : undefined) ?? (yield* parseTimeFlag("--event", event));
     const { rerunInThread } = yield* Effect.promise(() => import("./thread.ts"));
-    const { explainedText } = yield* Effect.promise(() => import("./explain-text.ts"));
+    const { formatExplanation: explainedText } = yield* Effect.promise(() => import("./explain-text.ts"));
     const question = { atUs, node };
-    const scenario = yield* attempt(() => scenarioOf(run));
+    const scenario = yield* attempt(() => findStudyScenario(run));
     if (scenario !== undefined)
-      yield* complain(`${run} holds a sweep; explaining a single run of its scenario, ${scenario}.`);
+      yield* printToStderr(`${run} holds a sweep; explaining a single run of its scenario, ${scenario}.`);
     const file = scenario ?? run;
     const changes = yield* changesOf({ file, set, backend }, "run");
     const job = { kind: "explain", run: file, set: changes, protocol, question } as const;
@@ -54,7 +54,7 @@ export const explain = Command.make(
     const { drifted, storedBy } = explained;
     if (drifted.length === 0) return;
     const version = storedBy && versionSentence(run, storedBy);
-    yield* complain(`${drifted.join(", ")}: the digest differs from the stored run's.`, ...(version ? [version] : []));
+    yield* printToStderr(`${drifted.join(", ")}: the digest differs from the stored run's.`, ...(version ? [version] : []));
   }),
 ).pipe(
   Command.withDescription(

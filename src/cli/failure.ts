@@ -31,7 +31,7 @@ export function wrongInput(...sentences: readonly string[]): Failure {
 }
 
 /** A failure for a `--backend` that would have no effect. */
-export function withoutNeuralEncoder(backend: string): Failure {
+export function noNeuralEncoderError(backend: string): Failure {
   return wrongInput(
     `--backend ${backend} applies to neural encoders, and none is selected.`,
     "Select use-lite or a network of your own, or leave out --backend.",
@@ -50,10 +50,10 @@ export function notWritten(error: unknown): Failure {
 }
 
 /** File system errors that the user can fix: protected, full, or not a folder. */
-const REFUSALS = ["EACCES", "EPERM", "EROFS", "ENOSPC", "EDQUOT", "ENOTDIR", "EEXIST", "EISDIR"];
+const FILE_ACCESS_CODES = ["EACCES", "EPERM", "EROFS", "ENOSPC", "EDQUOT", "ENOTDIR", "EEXIST", "EISDIR"];
 
 /** Library errors whose messages describe bad input. */
-const ABOUT_INPUT = [
+const INPUT_ERROR_NAMES = [
   "ScenarioError",
   "SweepStoreError",
   "StoreError",
@@ -65,24 +65,24 @@ const ABOUT_INPUT = [
 ];
 
 /** Classifies an error as bad input, a file system problem, or otherwise a bug. */
-export function fault(error: unknown): Failure {
+export function toFailure(error: unknown): Failure {
   if (error instanceof Failure) return error;
   if (error instanceof EncoderError) return wrongInput(error.message, error.hint);
-  if (error instanceof Error && ABOUT_INPUT.includes(error.name)) return wrongInput(error.message);
+  if (error instanceof Error && INPUT_ERROR_NAMES.includes(error.name)) return wrongInput(error.message);
   const { code = "", path } = (error ?? {}) as NodeJS.ErrnoException;
-  if (path !== undefined && REFUSALS.includes(code)) {
+  if (path !== undefined && FILE_ACCESS_CODES.includes(code)) {
     return wrongInput(`${path} could not be used: ${systemReason(error)}.`);
   }
   const message = error instanceof Error ? error.message : String(error);
   return new Failure({ sentences: [`Internal error, please report it: ${message}`], exitCode: EXIT.fault });
 }
 
-/** Wraps asynchronous work as an effect, converting errors with `failureOf` (default: {@link fault}). */
-export function attempt<A>(act: (signal: AbortSignal) => Promise<A>, failureOf = fault): Effect.Effect<A, Failure> {
+/** Wraps asynchronous work as an effect, converting errors with `failureOf` (default: {@link toFailure}). */
+export function attempt<A>(act: (signal: AbortSignal) => Promise<A>, failureOf = toFailure): Effect.Effect<A, Failure> {
   return Effect.tryPromise({ try: act, catch: failureOf });
 }
 
 /** Like {@link attempt}, for synchronous work. */
-export function tried<A>(act: () => A, failureOf = fault): Effect.Effect<A, Failure> {
+export function attemptSync<A>(act: () => A, failureOf = toFailure): Effect.Effect<A, Failure> {
   return Effect.try({ try: act, catch: failureOf });
 }

@@ -15,7 +15,7 @@ import { wrongInput } from "./failure.ts";
 import { FLAG_BITS } from "./frame-document.ts";
 import { hexBytes } from "./frame-input.ts";
 
-export interface Described {
+export interface FrameDescription {
   readonly frame: Frame;
   readonly zstd: boolean;
 }
@@ -33,29 +33,29 @@ const SLICE_FIELDS = ["dtype", "shape", ...DATA, "dtypeName", "bytes", "sha256"]
  * @param hasKey whether a sealing key was given
  * @throws Failure, or FrameError for an invalid frame
  */
-export function describedFrame(text: string, hasKey: boolean): Described {
-  const fields = requireObject(parsed(text), "The description", FRAME_FIELDS);
-  const flags = flagsOf(fields.flags);
+export function parseFrameDescription(text: string, hasKey: boolean): FrameDescription {
+  const fields = requireObject(parseJson(text), "The description", FRAME_FIELDS);
+  const flags = parseFlags(fields.flags);
   if (((flags & FLAG.xchacha) !== 0) !== hasKey)
     throw wrongInput(
       hasKey ? "--key is given, but flags does not include XCHACHA." : "flags includes XCHACHA: give --key and --salt.",
     );
-  if (fields.version !== undefined && fields.version !== 1) throw wrong("version", fields.version, "1");
+  if (fields.version !== undefined && fields.version !== 1) throw fieldError("version", fields.version, "1");
   const slices = fields.slices ?? [];
-  if (!Array.isArray(slices)) throw wrong("slices", slices, "a list");
+  if (!Array.isArray(slices)) throw fieldError("slices", slices, "a list");
   const frame: Frame = {
-    type: named(fields.type ?? 0, TYPE_NAMES, "type") as Frame["type"],
-    streamId: whole(fields.streamId ?? 0, "streamId"),
-    frameSeq: sequence(fields.frameSeq ?? 0),
-    spaceHash32: whole(fields.spaceHash32 ?? 0, "spaceHash32"),
-    modality: named(fields.modality ?? 0, MODALITY_NAMES, "modality") as Frame["modality"],
+    type: parseEnum(fields.type ?? 0, TYPE_NAMES, "type") as Frame["type"],
+    streamId: parseUint32(fields.streamId ?? 0, "streamId"),
+    frameSeq: parseFrameSeq(fields.frameSeq ?? 0),
+    spaceHash32: parseUint32(fields.spaceHash32 ?? 0, "spaceHash32"),
+    modality: parseEnum(fields.modality ?? 0, MODALITY_NAMES, "modality") as Frame["modality"],
     strongTail: (flags & FLAG.strongTail) !== 0,
-    slices: slices.map((slice, n) => sliceOf(slice, `slices[${n}]`)),
+    slices: slices.map((slice, n) => parseSlice(slice, `slices[${n}]`)),
   };
   return { frame, zstd: (flags & FLAG.zstd) !== 0 };
 }
 
-function parsed(text: string): unknown {
+function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
@@ -63,84 +63,84 @@ function parsed(text: string): unknown {
   }
 }
 
-function sliceOf(given: unknown, path: string): Slice {
+function parseSlice(given: unknown, path: string): Slice {
   const fields = requireObject(given, path, SLICE_FIELDS);
   const data = DATA.filter((name) => fields[name] !== undefined);
   if (data.length !== 1) throw wrongInput(`${path} needs exactly one of ${DATA.join(", ")}; it has ${data.length}.`);
   if (fields.json !== undefined) return jsonSlice(requireObject(fields.json, `${path}.json`) as JsonObject);
-  const dtype = dtypeOf(fields.dtype ?? (fields.text === undefined ? DTYPE.f16 : DTYPE.i8), path);
+  const dtype = parseDtype(fields.dtype ?? (fields.text === undefined ? DTYPE.f16 : DTYPE.i8), path);
   if (fields.values !== undefined) return valuesSlice(dtype, fields.values, fields.shape, path);
-  const payload = payloadOf(fields, path);
-  return { dtype, shape: shapeOf(fields.shape ?? [payload.length], path), payload };
+  const payload = parsePayload(fields, path);
+  return { dtype, shape: parseShape(fields.shape ?? [payload.length], path), payload };
 }
 
 function valuesSlice(dtype: Dtype, values: unknown, shape: unknown, path: string): Slice {
   if (!Array.isArray(values) || !values.every((value) => typeof value === "number"))
-    throw wrong(`${path}.values`, values, "a list of numbers");
+    throw fieldError(`${path}.values`, values, "a list of numbers");
   const make = { [DTYPE.f16]: f16Slice, [DTYPE.i8]: i8Slice, [DTYPE.q4]: q4Slice, [DTYPE.sparseCoo]: sparseSlice };
-  return make[dtype](values, shapeOf(shape ?? [values.length], path));
+  return make[dtype](values, parseShape(shape ?? [values.length], path));
 }
 
-function payloadOf({ text, hex, base64 }: Fields, path: string): Uint8Array {
+function parsePayload({ text, hex, base64 }: Fields, path: string): Uint8Array {
   const [name, given] = text !== undefined ? ["text", text] : hex !== undefined ? ["hex", hex] : ["base64", base64];
-  if (typeof given !== "string") throw wrong(`${path}.${name}`, given, "a string");
+  if (typeof given !== "string") throw fieldError(`${path}.${name}`, given, "a string");
   if (name === "text") return new TextEncoder().encode(given);
   if (name === "hex") return hexBytes(given, `${path}.hex`);
   const bytes = Buffer.from(given, "base64");
   // Node skips invalid base64, so check the round trip.
   if (bytes.toString("base64").replace(/=+$/, "") !== given.replace(/=+$/, ""))
-    throw wrong(`${path}.base64`, given, "base64");
+    throw fieldError(`${path}.base64`, given, "base64");
   return new Uint8Array(bytes);
 }
 
-function dtypeOf(given: unknown, path: string): Dtype {
+function parseDtype(given: unknown, path: string): Dtype {
   const found = Object.entries(DTYPE_NAMES).find(([number, name]) => given === Number(number) || given === name);
-  if (found === undefined) throw wrong(`${path}.dtype`, given, "F16 (1), I8 (2), Q4 (3) or SparseCoo (16)");
+  if (found === undefined) throw fieldError(`${path}.dtype`, given, "F16 (1), I8 (2), Q4 (3) or SparseCoo (16)");
   return Number(found[0]) as Dtype;
 }
 
-function shapeOf(given: unknown, path: string): readonly number[] {
-  if (!Array.isArray(given)) throw wrong(`${path}.shape`, given, "a list of dimensions");
-  return given.map((dimension, n) => whole(dimension, `${path}.shape[${n}]`));
+function parseShape(given: unknown, path: string): readonly number[] {
+  if (!Array.isArray(given)) throw fieldError(`${path}.shape`, given, "a list of dimensions");
+  return given.map((dimension, n) => parseUint32(dimension, `${path}.shape[${n}]`));
 }
 
-function flagsOf(given: unknown): number {
+function parseFlags(given: unknown): number {
   if (given === undefined) return 0;
   if (typeof given === "number" && Number.isInteger(given) && given >= 0 && given < 8) return given;
   const isList =
     Array.isArray(given) && given.every((name) => typeof name === "string" && Object.hasOwn(FLAG_BITS, name));
-  if (!isList) throw wrong("flags", given, `a number below 8, or a list of ${Object.keys(FLAG_BITS).join(", ")}`);
+  if (!isList) throw fieldError("flags", given, `a number below 8, or a list of ${Object.keys(FLAG_BITS).join(", ")}`);
   return given.reduce((flags: number, name: string) => flags | FLAG_BITS[name], 0);
 }
 
 /** Accepts a name or its number. */
-function named(given: unknown, names: readonly string[], path: string): number {
+function parseEnum(given: unknown, names: readonly string[], path: string): number {
   const number = typeof given === "string" ? names.indexOf(given) : given;
   if (typeof number === "number" && names[number] !== undefined) return number;
-  throw wrong(path, given, names.map((name, n) => `${name} (${n})`).join(", "));
+  throw fieldError(path, given, names.map((name, n) => `${name} (${n})`).join(", "));
 }
 
-function sequence(given: unknown): bigint {
+function parseFrameSeq(given: unknown): bigint {
   if (typeof given === "string" && /^\d{1,20}$/.test(given)) return BigInt(given);
   if (typeof given === "number" && Number.isSafeInteger(given) && given >= 0) return BigInt(given);
-  throw wrong("frameSeq", given, "a whole number; one above 2^53 as a string");
+  throw fieldError("frameSeq", given, "a whole number; one above 2^53 as a string");
 }
 
-function whole(given: unknown, path: string): number {
+function parseUint32(given: unknown, path: string): number {
   if (typeof given === "number" && Number.isInteger(given) && given >= 0 && given < 2 ** 32) return given;
-  throw wrong(path, given, "a whole number of 32 bits");
+  throw fieldError(path, given, "a whole number of 32 bits");
 }
 
 /** @param known the permitted fields; default: any */
 function requireObject(given: unknown, path: string, known?: readonly string[]): Fields {
-  if (typeof given !== "object" || given === null || Array.isArray(given)) throw wrong(path, given, "an object");
+  if (typeof given !== "object" || given === null || Array.isArray(given)) throw fieldError(path, given, "an object");
   const unknown = known && Object.keys(given).find((name) => !known.includes(name));
   if (unknown === undefined) return given as Fields;
   const [nearest] = known!.toSorted((a, b) => distance(unknown, a) - distance(unknown, b));
   throw wrongInput(`${path} has an unknown field ${JSON.stringify(unknown)}; did you mean ${nearest}?`);
 }
 
-function wrong(path: string, found: unknown, expected: string) {
+function fieldError(path: string, found: unknown, expected: string) {
   const shown = JSON.stringify(found) ?? String(found);
   return wrongInput(`${path} is ${shown.length > 60 ? `${shown.slice(0, 60)}…` : shown}; expected ${expected}.`);
 }

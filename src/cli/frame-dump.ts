@@ -3,7 +3,7 @@ import { decodeFrame } from "../../sim/protocol/resonance/vframe/decode.ts";
 import type { Slice } from "../../sim/protocol/resonance/vframe/frame.ts";
 import { FrameError } from "../../sim/protocol/resonance/vframe/frame-error.ts";
 import {
-  AT,
+  HEADER_OFFSET,
   CRC_BYTES,
   DIMENSION_BYTES,
   DTYPE_NAMES,
@@ -30,7 +30,7 @@ interface Field {
   readonly meaning?: (view: DataView, offset: number) => string;
 }
 
-export interface Dump {
+export interface FrameDump {
   readonly text: string;
   /** Why the frame is invalid. */
   readonly problem?: string;
@@ -40,11 +40,11 @@ export interface Dump {
  * Dumps a frame's bytes.
  * @param opener decrypts a sealed body; without it the raw bytes are shown, which is not an error
  */
-export function dump(bytes: Uint8Array, opener: Opener | undefined): Dump {
+export function dumpFrame(bytes: Uint8Array, opener: Opener | undefined): FrameDump {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const lines = new Lines(bytes, view);
+  const lines = new DumpLines(bytes, view);
   lines.add(HEAD);
-  const { count, isOpaque } = shapeOf(view);
+  const { count, isOpaque } = bodyLayout(view);
   lines.add(lengthFields(count));
   lines.add([
     { name: "space_hash32", length: 4, meaning: (v, at) => `0x${v.getUint32(at, true).toString(16).padStart(8, "0")}` },
@@ -56,11 +56,11 @@ export function dump(bytes: Uint8Array, opener: Opener | undefined): Dump {
   else for (const [n, length] of lengths.entries()) addSlice(lines, view, end, n, length);
   lines.addTo(end, [{ name: "(not part of any slice)", length: end }]);
   lines.add([{ name: "crc32", length: CRC_BYTES, meaning: (v, at) => `0x${v.getUint32(at, true).toString(16)}` }]);
-  return closing(lines, bytes, opener, isOpaque);
+  return finishDump(lines, bytes, opener, isOpaque);
 }
 
 /** Appends the slices of a compressed or sealed body, and any problems. */
-function closing(lines: Lines, bytes: Uint8Array, opener: Opener | undefined, isOpaque: boolean): Dump {
+function finishDump(lines: DumpLines, bytes: Uint8Array, opener: Opener | undefined, isOpaque: boolean): FrameDump {
   try {
     const { slices, warnings } = decodeFrame(bytes, opener === undefined ? {} : { opener });
     const inside = isOpaque ? ["The body holds:", ...slices.map(sliceLine)] : [];
@@ -88,12 +88,12 @@ const HEAD: readonly Field[] = [
 ];
 
 /** How many slices to show, and whether the body is compressed or sealed. */
-function shapeOf(view: DataView): { readonly count: number; readonly isOpaque: boolean } {
-  if (view.byteLength < AT.sliceLen) return { count: 0, isOpaque: false };
-  const stated = view.getBigUint64(AT.numSlices, true);
+function bodyLayout(view: DataView): { readonly count: number; readonly isOpaque: boolean } {
+  if (view.byteLength < HEADER_OFFSET.sliceLen) return { count: 0, isOpaque: false };
+  const stated = view.getBigUint64(HEADER_OFFSET.numSlices, true);
   const count = stated > BigInt(SHOWN_SLICES) ? SHOWN_SLICES : Number(stated);
-  const room = Math.floor((view.byteLength - AT.sliceLen) / SLICE_LEN_BYTES);
-  const flags = view.getUint16(AT.flags, true);
+  const room = Math.floor((view.byteLength - HEADER_OFFSET.sliceLen) / SLICE_LEN_BYTES);
+  const flags = view.getUint16(HEADER_OFFSET.flags, true);
   const body = headerBytes(Number(stated));
   // A body that is flagged as compressed but is not begins with a dtype.
   const isZstd = (flags & FLAG.zstd) !== 0 && body < view.byteLength && !isDtype(view.getUint8(body));
@@ -101,7 +101,7 @@ function shapeOf(view: DataView): { readonly count: number; readonly isOpaque: b
 }
 
 function lengthAt(view: DataView, n: number): number {
-  return view.getUint32(AT.sliceLen + n * SLICE_LEN_BYTES, true);
+  return view.getUint32(HEADER_OFFSET.sliceLen + n * SLICE_LEN_BYTES, true);
 }
 
 function lengthFields(count: number): readonly Field[] {
@@ -109,7 +109,7 @@ function lengthFields(count: number): readonly Field[] {
   return Array.from({ length: count }, (_, n) => ({ name: `slice_len[${n}]`, length: SLICE_LEN_BYTES, meaning }));
 }
 
-function addSlice(lines: Lines, view: DataView, end: number, n: number, length: number): void {
+function addSlice(lines: DumpLines, view: DataView, end: number, n: number, length: number): void {
   const rank = lines.at + 1 < end ? view.getUint8(lines.at + 1) : 0;
   const dimensions = Array.from({ length: rank }, (_, d) => ({
     name: `slice ${n} shape[${d}]`,
@@ -129,7 +129,7 @@ function dtypeName(dtype: number): string {
 }
 
 /** Accumulates one line per field. */
-class Lines {
+class DumpLines {
   /** Offset of the next field. */
   at = 0;
   readonly #bytes: Uint8Array;

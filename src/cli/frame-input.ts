@@ -2,7 +2,7 @@
 import { closeSync, openSync, readSync, rmSync, writeFileSync } from "node:fs";
 import { FRAME_BYTES_MAX } from "../../sim/protocol/resonance/vframe/layout.ts";
 import { Opener, type SealedSession, Sealer } from "../../sim/protocol/resonance/vframe/seal.ts";
-import { fileText } from "../library/file-text.ts";
+import { decodeText } from "../library/file-text.ts";
 import { systemReason } from "../library/system-reason.ts";
 import { wrongInput } from "./failure.ts";
 
@@ -10,8 +10,8 @@ import { wrongInput } from "./failure.ts";
 const INPUT_BYTES_MAX = 4_194_304;
 
 /** Reads a frame, up to one byte past the maximum length, which suffices to reject it. */
-export async function frameBytes(path: string, isHex: boolean): Promise<Uint8Array> {
-  if (isHex) return hexBytes(await inputText(path), nameOf(path));
+export async function readFrameBytes(path: string, isHex: boolean): Promise<Uint8Array> {
+  if (isHex) return hexBytes(await readInputText(path), inputName(path));
   return inputBytes(path, FRAME_BYTES_MAX + 1);
 }
 
@@ -19,18 +19,18 @@ export async function frameBytes(path: string, isHex: boolean): Promise<Uint8Arr
  * Reads a text file or stdin.
  * @throws Failure if it is unreadable or too long
  */
-export async function inputText(path: string): Promise<string> {
+export async function readInputText(path: string): Promise<string> {
   const bytes = await inputBytes(path, INPUT_BYTES_MAX + 1);
   if (bytes.length > INPUT_BYTES_MAX)
-    throw wrongInput(`${nameOf(path)} is longer than ${INPUT_BYTES_MAX} bytes: no frame is that long.`);
-  return fileText(Buffer.from(bytes));
+    throw wrongInput(`${inputName(path)} is longer than ${INPUT_BYTES_MAX} bytes: no frame is that long.`);
+  return decodeText(Buffer.from(bytes));
 }
 
 /**
  * Writes a file that must not exist yet; a failure leaves no file.
  * @throws Failure
  */
-export function writeNew(path: string, content: string | Uint8Array): void {
+export function writeNewFile(path: string, content: string | Uint8Array): void {
   try {
     writeFileSync(path, content, { flag: "wx" });
   } catch (error) {
@@ -45,7 +45,7 @@ async function inputBytes(path: string, bytesMax: number): Promise<Uint8Array> {
   try {
     return path === "-" ? await stdinBytes(bytesMax) : fileBytes(path, bytesMax);
   } catch (error) {
-    throw wrongInput(`${nameOf(path)} could not be read: ${systemReason(error)}.`);
+    throw wrongInput(`${inputName(path)} could not be read: ${systemReason(error)}.`);
   }
 }
 
@@ -73,11 +73,11 @@ function fileBytes(path: string, bytesMax: number): Uint8Array {
   }
 }
 
-function nameOf(path: string): string {
+function inputName(path: string): string {
   return path === "-" ? "stdin" : path;
 }
 
-export interface SessionOptions {
+export interface SealingOptions {
   readonly key: string | undefined;
   readonly salt: string | undefined;
   readonly direction: string | undefined;
@@ -87,7 +87,7 @@ export interface SessionOptions {
  * Creates an opener if a key is given.
  * @throws Failure or FrameError for invalid options
  */
-export function openerOf(options: SessionOptions): Opener | undefined {
+export function createOpener(options: SealingOptions): Opener | undefined {
   const session = requireSession(options);
   return session && new Opener(session);
 }
@@ -96,12 +96,12 @@ export function openerOf(options: SessionOptions): Opener | undefined {
  * Creates a sealer if a key is given.
  * @throws Failure or FrameError for invalid options
  */
-export function sealerOf(options: SessionOptions): Sealer | undefined {
+export function createSealer(options: SealingOptions): Sealer | undefined {
   const session = requireSession(options);
   return session && new Sealer(session);
 }
 
-function requireSession({ key, salt, direction = "initiator" }: SessionOptions): SealedSession | undefined {
+function requireSession({ key, salt, direction = "initiator" }: SealingOptions): SealedSession | undefined {
   if (direction !== "initiator" && direction !== "responder")
     throw wrongInput(`--direction is initiator or responder, not ${JSON.stringify(direction)}.`);
   if (key === undefined && salt === undefined) return undefined;

@@ -1,9 +1,9 @@
 /** `resonance frame`: encodes, decodes and inspects V-Frames. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { type Failure, fault, wrongInput } from "./failure.ts";
+import { type Failure, toFailure, wrongInput } from "./failure.ts";
 import { argument, json, switchFlag, textFlag } from "./scenario-options.ts";
-import { complain, jsonText, print } from "./terminal.ts";
+import { printToStderr, jsonText, print } from "./terminal.ts";
 
 const frameFile = argument("file", "The file with the frame; - is stdin");
 const hex = switchFlag("hex", "The frame is hexadecimal text; white space is ignored");
@@ -15,8 +15,8 @@ const session = {
 };
 
 const decode = Command.make("decode", { file: frameFile, hex, json, data, ...session }, (options) =>
-  reporting(async () => {
-    const { frameBytes, openerOf } = await import("./frame-input.ts");
+  runAndPrint(async () => {
+    const { readFrameBytes: frameBytes, createOpener: openerOf } = await import("./frame-input.ts");
     const { decodedDocument, decodedText } = await import("./frame-document.ts");
     const { decodeFrame } = await import("../../sim/protocol/resonance/vframe/decode.ts");
     const opener = openerOf(options);
@@ -28,9 +28,9 @@ const decode = Command.make("decode", { file: frameFile, hex, json, data, ...ses
 ).pipe(Command.withDescription("Check a frame and print its content"));
 
 const inspect = Command.make("inspect", { file: frameFile, hex, ...session }, (options) =>
-  reporting(async () => {
-    const { frameBytes, openerOf } = await import("./frame-input.ts");
-    const { dump } = await import("./frame-dump.ts");
+  runAndPrint(async () => {
+    const { readFrameBytes: frameBytes, createOpener: openerOf } = await import("./frame-input.ts");
+    const { dumpFrame: dump } = await import("./frame-dump.ts");
     const { text, problem } = dump(await frameBytes(options.file, options.hex), openerOf(options));
     return { output: text, complaints: [], ...(problem !== undefined && { failure: wrongInput(problem) }) };
   }),
@@ -41,9 +41,9 @@ const out = textFlag("out", "file", "Write the frame to this new file instead of
 const hexOut = switchFlag("hex", "Write the frame as hexadecimal text");
 
 const encode = Command.make("encode", { file: description, out, hex: hexOut, ...session }, (options) =>
-  reporting(async () => {
-    const { describedFrame } = await import("./frame-description.ts");
-    const { inputText, sealerOf, writeNew } = await import("./frame-input.ts");
+  runAndPrint(async () => {
+    const { parseFrameDescription: describedFrame } = await import("./frame-description.ts");
+    const { readInputText: inputText, createSealer: sealerOf, writeNewFile: writeNew } = await import("./frame-input.ts");
     const { encodeFrame } = await import("../../sim/protocol/resonance/vframe/encode.ts");
     if (options.out === undefined && !options.hex && process.stdout.isTTY)
       throw wrongInput("A frame is binary: add --out or --hex.");
@@ -62,7 +62,7 @@ export const frame = Command.make("frame").pipe(
   Command.withSubcommands([encode, decode, inspect]),
 );
 
-interface Report {
+interface CommandOutput {
   readonly output: string | Uint8Array;
   readonly complaints: readonly string[];
   /** Raised after the output is printed. */
@@ -70,14 +70,14 @@ interface Report {
 }
 
 /** Runs the work and prints its output. An invalid frame counts as bad input. */
-const reporting = Effect.fnUntraced(function* (work: () => Promise<Report>) {
+const runAndPrint = Effect.fnUntraced(function* (work: () => Promise<CommandOutput>) {
   const { FrameError } = yield* Effect.promise(() => import("../../sim/protocol/resonance/vframe/frame-error.ts"));
   const { output, complaints, failure } = yield* Effect.tryPromise({
     try: work,
     catch: (error) =>
-      error instanceof FrameError ? wrongInput(`This frame is invalid. ${error.message}`) : fault(error),
+      error instanceof FrameError ? wrongInput(`This frame is invalid. ${error.message}`) : toFailure(error),
   });
   yield* print(output);
-  yield* complain(...complaints);
+  yield* printToStderr(...complaints);
   if (failure !== undefined) return yield* failure;
 });

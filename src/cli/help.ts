@@ -3,7 +3,7 @@
 import * as CliOutput from "effect/cli/CliOutput";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
-import { complain, print } from "./terminal.ts";
+import { printToStderr, print } from "./terminal.ts";
 
 /** Colour always follows stdout's terminal, so piped output has none. */
 export const presenter = CliOutput.layerPresenter({
@@ -13,11 +13,11 @@ export const presenter = CliOutput.layerPresenter({
     switch (event._tag) {
       case "Help": {
         const help = formatter.formatHelpDoc(event.helpDoc);
-        return yield* event.reason === "Requested" ? Effect.orDie(print(`${help}\n`)) : complain(help);
+        return yield* event.reason === "Requested" ? Effect.orDie(print(`${help}\n`)) : printToStderr(help);
       }
       case "InvalidInvocation": {
         const sentences = event.errors.map((error) => formatter.formatCliError(error));
-        return yield* complain(...sentences, "", `Usage: ${event.helpDoc.usage}`, helpHint(event.commandPath));
+        return yield* printToStderr(...sentences, "", `Usage: ${event.helpDoc.usage}`, helpHint(event.commandPath));
       }
       case "Version":
         return yield* Effect.orDie(print(`${event.name} ${event.version}\n`));

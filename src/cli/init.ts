@@ -1,10 +1,10 @@
 /** `resonance init`: drafts a scenario for a user's log. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { tried, wrongInput } from "./failure.ts";
-import { logOptions, wishesOf } from "./log-options.ts";
+import { attemptSync, wrongInput } from "./failure.ts";
+import { logOptions, toLogReadOptions } from "./log-options.ts";
 import { argument, textFlag } from "./scenario-options.ts";
-import { complain, print, programName } from "./terminal.ts";
+import { printToStderr, print, programName } from "./terminal.ts";
 
 const file = argument("file", "A log of readings, such as a CSV file");
 const unit = textFlag("unit", "unit", 'The unit of the readings, e.g. "°C"');
@@ -16,7 +16,7 @@ const alarm = textFlag(
 const out = textFlag("out", "file", "Write the scenario to this file, which must not exist yet, instead of stdout");
 
 /** A command as the user would type it, with npx if necessary. */
-function asTyped(...words: readonly string[]): string {
+function suggestedCommand(...words: readonly string[]): string {
   return [programName(), ...words].join(" ");
 }
 
@@ -24,26 +24,26 @@ export const init = Command.make(
   "init",
   { file, alarm, unit, out, ...logOptions },
   Effect.fnUntraced(function* (options) {
-    const { draftInto } = yield* Effect.promise(() => import("./init/write.ts"));
+    const { draftScenarioFile: draftInto } = yield* Effect.promise(() => import("./init/write.ts"));
     const { file } = options;
-    const { alarmFrom } = yield* Effect.promise(() => import("../library/advise/said.ts"));
-    const { inspectedMesh } = yield* Effect.promise(() => import("./inspected.ts"));
+    const { parseAlarmOption: alarmFrom } = yield* Effect.promise(() => import("../library/advise/said.ts"));
+    const { inspectMeshFile: inspectedMesh } = yield* Effect.promise(() => import("./inspected.ts"));
     const mesh = yield* inspectedMesh(file);
     if (mesh !== undefined) {
       const cause = `${file} holds no readings: it is ${mesh.kind}, with ${mesh.nodes.length} nodes.`;
-      return yield* wrongInput(cause, `${asTyped("advise", file)} answers questions about a mesh.`);
+      return yield* wrongInput(cause, `${suggestedCommand("advise", file)} answers questions about a mesh.`);
     }
     const given = {
-      alarm: yield* tried(() => alarmFrom(options.alarm)),
-      wishes: wishesOf(options),
+      alarm: yield* attemptSync(() => alarmFrom(options.alarm)),
+      wishes: toLogReadOptions(options),
       unit: options.unit,
       out: options.out,
     };
     const { text, sentences } = yield* draftInto(file, given);
-    yield* complain(...sentences);
+    yield* printToStderr(...sentences);
     if (given.out === undefined) return yield* print(text);
-    yield* complain(
-      `${given.out} is a first scenario: look at its comments, then ${asTyped("run", given.out)} --out FOLDER`,
+    yield* printToStderr(
+      `${given.out} is a first scenario: look at its comments, then ${suggestedCommand("run", given.out)} --out FOLDER`,
     );
   }),
 ).pipe(Command.withDescription("Write a first scenario for a log of readings: columns, range, alarm, protocols"));

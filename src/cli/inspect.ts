@@ -1,9 +1,9 @@
 /** `resonance inspect`: shows how a log of readings or a mesh file is interpreted. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { logOptions, wishesOf } from "./log-options.ts";
+import { logOptions, toLogReadOptions } from "./log-options.ts";
 import { argument, json } from "./scenario-options.ts";
-import { complain, jsonText, print } from "./terminal.ts";
+import { printToStderr, jsonText, print } from "./terminal.ts";
 
 const log = argument("log", "A table of readings, such as CSV, or a file that describes a mesh");
 
@@ -11,20 +11,20 @@ export const inspect = Command.make(
   "inspect",
   { log, json, ...logOptions },
   Effect.fnUntraced(function* ({ log, json, ...given }) {
-    const { inspected, inspectedMesh } = yield* Effect.promise(() => import("./inspected.ts"));
+    const { inspectLogFile: inspected, inspectMeshFile: inspectedMesh } = yield* Effect.promise(() => import("./inspected.ts"));
     const mesh = yield* inspectedMesh(log);
     if (mesh !== undefined) {
-      const { meshText } = yield* Effect.promise(() => import("../library/mesh/mesh-summary.ts"));
+      const { formatMeshSummary: meshText } = yield* Effect.promise(() => import("../library/mesh/mesh-summary.ts"));
       return yield* print(json ? jsonText(mesh) : meshText(mesh));
     }
-    const summary = yield* inspected(log, wishesOf(given));
+    const summary = yield* inspected(log, toLogReadOptions(given));
     if ("texts" in summary) {
-      const { textsText } = yield* Effect.promise(() => import("../library/draft/texts-summary.ts"));
+      const { formatTextLogInspection: textsText } = yield* Effect.promise(() => import("../library/draft/texts-summary.ts"));
       return yield* print(json ? jsonText(summary) : textsText(summary));
     }
     if (json) return yield* print(jsonText(summary));
-    yield* complain(...summary.warnings.map((warning) => `Note: ${warning}`));
-    const { inspectedText } = yield* Effect.promise(() => import("../library/draft/inspection.ts"));
+    yield* printToStderr(...summary.warnings.map((warning) => `Note: ${warning}`));
+    const { formatLogInspection: inspectedText } = yield* Effect.promise(() => import("../library/draft/inspection.ts"));
     return yield* print(inspectedText(summary));
   }),
 ).pipe(

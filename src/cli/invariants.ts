@@ -1,11 +1,11 @@
 /** Reports the invariant violations that `--check` found, with commands to investigate them. */
 import * as Effect from "effect/Effect";
-import { clock } from "../experiment/explain/times.ts";
+import { formatClock } from "../experiment/explain/times.ts";
 import { INVARIANTS, type Violation } from "../experiment/invariants/violation.ts";
 import type { RunResult } from "../experiment/result.ts";
-import { commandOf, quoted, type Request } from "../library/command.ts";
+import { formatCommand, shellQuote, type Request } from "../library/command.ts";
 import { type Failure, wrongResult } from "./failure.ts";
-import { complain } from "./terminal.ts";
+import { printToStderr } from "./terminal.ts";
 
 const US_PER_S = 1e6;
 /** The suggested trace starts this long before a violation. Our choice. */
@@ -15,7 +15,7 @@ const NOT_CHECKED =
   "Not checked: airtime where the radio has no limit for it, and memory that a node's snapshot leaves out.";
 
 /** Fails if any protocol violated an invariant; passes if none was checked. */
-export function asItMust(
+export function requireInvariants(
   { protocols }: Pick<RunResult, "protocols">,
   request: Request,
   isResumed: boolean,
@@ -27,31 +27,31 @@ export function asItMust(
   const sentences = checked.flatMap(({ name, violations }) =>
     violations.length === 0
       ? []
-      : [...violations.map((one) => sentenceOf(name, one)), ...waysToLook(name, violations[0], request, isResumed)],
+      : [...violations.map((one) => formatViolation(name, one)), ...debugCommands(name, violations[0], request, isResumed)],
   );
   if (sentences.length > 0) return Effect.fail(wrongResult(...sentences));
-  return complain(`Checked: ${Object.values(INVARIANTS).join("; ")}. ${NOT_CHECKED}`);
+  return printToStderr(`Checked: ${Object.values(INVARIANTS).join("; ")}. ${NOT_CHECKED}`);
 }
 
-function sentenceOf(protocol: string, { invariant, atS, node, what, times }: Violation): string {
+function formatViolation(protocol: string, { invariant, atS, node, what, times }: Violation): string {
   const often = times === 1 ? "" : ` It is the first of ${times} such cases.`;
-  return `${protocol}, ${clock(atS * US_PER_S)}: ${node} ${what}. This violates the invariant that ${INVARIANTS[invariant]}.${often}`;
+  return `${protocol}, ${formatClock(atS * US_PER_S)}: ${node} ${what}. This violates the invariant that ${INVARIANTS[invariant]}.${often}`;
 }
 
 /** Commands that show what led to a violation. */
-function waysToLook(
+function debugCommands(
   protocol: string,
   { atS, node }: Violation,
   request: Request,
   isResumed: boolean,
 ): readonly string[] {
   const { file, seed, set } = request;
-  const from = quoted(`${Math.max(0, Math.floor(atS - BEFORE_S))} s`);
+  const from = shellQuote(`${Math.max(0, Math.floor(atS - BEFORE_S))} s`);
   const changes = seed === undefined ? set : [...set, `seed=${seed}`];
-  const explain = commandOf({ file, seed: undefined, set: changes }, "explain");
-  const run = isResumed ? commandOf(request, "resume") : `${commandOf(request)} --only ${quoted(protocol)}`;
+  const explain = formatCommand({ file, seed: undefined, set: changes }, "explain");
+  const run = isResumed ? formatCommand(request, "resume") : `${formatCommand(request)} --only ${shellQuote(protocol)}`;
   return [
-    `What happened there: ${explain} --protocol ${quoted(protocol)} --node ${quoted(node)} --event ${quoted(clock(atS * US_PER_S))}`,
+    `What happened there: ${explain} --protocol ${shellQuote(protocol)} --node ${shellQuote(node)} --event ${shellQuote(formatClock(atS * US_PER_S))}`,
     `Trace from that time: ${run} --trace --trace-from ${from} --out traced`,
   ];
 }

@@ -6,13 +6,13 @@ import * as Effect from "effect/Effect";
 
 import * as Option from "effect/Option";
 import { isModulePath } from "../../sim/protocol/own/kind.ts";
-import { alternatives } from "../scenario/fault.ts";
-import { type Asked, askedFor, loadCatalogue } from "./asked.ts";
+import { formatAlternatives } from "../scenario/fault.ts";
+import { type ListLookup, lookUp, loadCatalogue } from "./asked.ts";
 import { type Catalogue, type CatalogueName, catalogueNames, SINGULARS } from "./catalogue.ts";
 import { wrongInput } from "./failure.ts";
-import { ownModule } from "./own-module.ts";
+import { loadUserModule } from "./own-module.ts";
 import { json } from "./scenario-options.ts";
-import { print, shown } from "./terminal.ts";
+import { print, terminalStyle } from "./terminal.ts";
 
 const what = Argument.String("what").pipe(
   Argument.withDescription(
@@ -24,7 +24,7 @@ const what = Argument.String("what").pipe(
 export const list = Command.make("list", { what, json }, ({ what, json }) =>
   Option.match(what, {
     onNone: () => listNames(json),
-    onSome: (word) => listAsked(word, json),
+    onSome: (word) => listMatches(word, json),
   }),
 ).pipe(Command.withDescription("List what a scenario can contain: settings, units, defaults and sources"));
 
@@ -40,12 +40,12 @@ const listNames = Effect.fnUntraced(function* (json: boolean) {
   );
 });
 
-const listAsked = Effect.fnUntraced(function* (word: string, json: boolean) {
-  const { listed, listingText, selected, selectedText } = yield* Effect.promise(() => import("./listing.ts"));
-  const asked = isModulePath(word) ? yield* listedModule(word) : yield* Effect.promise(() => askedFor(word));
+const listMatches = Effect.fnUntraced(function* (word: string, json: boolean) {
+  const { listKinds: listed, formatCatalogue: listingText, listMatchingKinds: selected, formatMatchingKinds: selectedText } = yield* Effect.promise(() => import("./listing.ts"));
+  const asked = isModulePath(word) ? yield* listedModule(word) : yield* Effect.promise(() => lookUp(word));
   if (!asked.ok) {
     const hint = asked.hint === undefined ? "" : ` ${asked.hint.replace(/^d/u, "D")}`;
-    const sentence = `There is no ${JSON.stringify(word)} to list, and no name or description contains it; there are ${alternatives(catalogueNames)}, their kinds and their settings.`;
+    const sentence = `There is no ${JSON.stringify(word)} to list, and no name or description contains it; there are ${formatAlternatives(catalogueNames)}, their kinds and their settings.`;
     return yield* wrongInput(sentence + hint);
   }
   const { query } = asked;
@@ -56,7 +56,7 @@ const listAsked = Effect.fnUntraced(function* (word: string, json: boolean) {
     );
     return yield* print(`${JSON.stringify(document, undefined, 2)}\n`);
   }
-  const { width } = yield* shown;
+  const { width } = yield* terminalStyle;
   const texts = catalogues.map(([name, catalogue]) => {
     const text = query ? selectedText(name, catalogue, query, width) : listingText(catalogue, width);
     return `${catalogues.length > 1 || query ? `Of ${name}:\n` : ""}${text}`;
@@ -65,7 +65,7 @@ const listAsked = Effect.fnUntraced(function* (word: string, json: boolean) {
 });
 
 const listedModule = (file: string) =>
-  Effect.map(ownModule(file), ({ name, model: { ownKind, ...entry } }): Asked => {
+  Effect.map(loadUserModule(file), ({ name, model: { ownKind, ...entry } }): ListLookup => {
     const catalogue = catalogueNames.find((one) => SINGULARS[one] === ownKind)!;
     return { ok: true, catalogues: { [catalogue]: { [name]: entry } } };
   });

@@ -2,8 +2,8 @@
 import type { BoardRadios } from "../../models/board/board.ts";
 import { wrap } from "../../reports/text.ts";
 import type { Parameters } from "../../sim/base/parameters.ts";
-import type { Query } from "./asked.ts";
-import { type Catalogue, type CatalogueEntry, type CatalogueName, fullPathOf, placeOf } from "./catalogue.ts";
+import type { ListQuery } from "./asked.ts";
+import { type Catalogue, type CatalogueEntry, type CatalogueName, fullSettingPath, sectionPath } from "./catalogue.ts";
 import { type SettingRow, settingRows } from "./settings.ts";
 
 /** A kind as data. Boards have figures instead of settings. */
@@ -21,7 +21,7 @@ export interface ListedKind {
  * A catalogue as data.
  * @param settingsOf selects settings; default: all
  */
-export function listed(
+export function listKinds(
   catalogue: Catalogue,
   settingsOf: (parameters: Parameters, kind: string) => readonly SettingRow[] = (parameters) => settingRows(parameters),
 ): readonly ListedKind[] {
@@ -30,43 +30,43 @@ export function listed(
     summary: entry.summary,
     ...(entry.source !== undefined && { source: entry.source }),
     settings: settingsOf(entry.parameters ?? {}, kind),
-    figures: figuresOf(entry),
+    figures: entryFigures(entry),
     ...(entry.facts !== undefined && { facts: entry.facts }),
   }));
 }
 
 /** A catalogue as data, with only the settings that a query selects, each with its path from the scenario's root. */
-export function selected(name: CatalogueName, catalogue: Catalogue, query: Query): readonly ListedKind[] {
-  return listed(catalogue, (parameters, kind) =>
+export function listMatchingKinds(name: CatalogueName, catalogue: Catalogue, query: ListQuery): readonly ListedKind[] {
+  return listKinds(catalogue, (parameters, kind) =>
     query
       .rowsOf(parameters)
-      .filter((row) => query.isAsked(name, kind, row))
-      .map((row) => ({ ...row, fullPath: fullPathOf(name, kind, row.path) })),
+      .filter((row) => query.matchesSetting(name, kind, row))
+      .map((row) => ({ ...row, fullPath: fullSettingPath(name, kind, row.path) })),
   );
 }
 
 /** The matches as text; a kind that itself matches is shown with its scenario path and summary. */
-export function selectedText(name: CatalogueName, catalogue: Catalogue, query: Query, width: number): string {
-  const blocks = selected(name, catalogue, query).map(({ kind, summary, settings }) => {
-    const place = placeOf(name, kind);
-    const about = query.isIn(kind, summary)
+export function formatMatchingKinds(name: CatalogueName, catalogue: Catalogue, query: ListQuery, width: number): string {
+  const blocks = listMatchingKinds(name, catalogue, query).map(({ kind, summary, settings }) => {
+    const place = sectionPath(name, kind);
+    const about = query.matchesText(kind, summary)
       ? ["", ...wrap(place === "" ? summary : `${place}: ${summary}`, width - 2, "    ")]
       : [];
-    const lines = [...about, ...settings.flatMap((row) => settingText(narrowed(row, query), width - 2))];
+    const lines = [...about, ...settings.flatMap((row) => settingText(withMatchingChoices(row, query), width - 2))];
     return [kind, ...lines.slice(1).map((line) => `  ${line}`.trimEnd())].join("\n");
   });
   return `${blocks.join("\n\n")}\n`;
 }
 
 /** If some choices match, hides the others. */
-function narrowed(row: SettingRow, query: Query): SettingRow {
-  const choices = row.choices?.filter(({ name, doc = "" }) => query.isIn(name, doc)) ?? [];
+function withMatchingChoices(row: SettingRow, query: ListQuery): SettingRow {
+  const choices = row.choices?.filter(({ name, doc = "" }) => query.matchesText(name, doc)) ?? [];
   return choices.length === 0 ? row : { ...row, choices };
 }
 
 /** A catalogue as text for a terminal of this width, ending with a newline. */
-export function listingText(catalogue: Catalogue, width: number): string {
-  const blocks = listed(catalogue).map((kind) => {
+export function formatCatalogue(catalogue: Catalogue, width: number): string {
+  const blocks = listKinds(catalogue).map((kind) => {
     const source = kind.source === undefined ? [] : wrap(`Source: ${kind.source}`, width - 2, "  ");
     const facts = [...wrap(kind.summary, width - 2), ...source];
     const settings = kind.settings.flatMap((row) => settingText(row, width - 2));
@@ -83,7 +83,7 @@ export function listingText(catalogue: Catalogue, width: number): string {
 
 function settingText(row: SettingRow, width: number): readonly string[] {
   const needed = row.where === undefined ? " (required)" : ` (required where ${row.where})`;
-  const state = row.required ? needed : row.default === undefined ? " (optional)" : ` = ${written(row.default)}`;
+  const state = row.required ? needed : row.default === undefined ? " (optional)" : ` = ${formatValue(row.default)}`;
   const where = row.where === undefined || row.required ? "" : `Where ${row.where}. `;
   const source = row.source === undefined ? "" : ` Source of the default: ${row.source}.`;
   return [
@@ -105,27 +105,27 @@ function sentence(doc: string): string {
 
 /** One line per figure, flattening one level of nesting. */
 function figureLines(name: string, value: unknown): readonly string[] {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return [`${name} = ${written(value)}`];
-  return Object.entries(value).map(([own, one]) => `${name}.${own} = ${written(one)}`);
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return [`${name} = ${formatValue(value)}`];
+  return Object.entries(value).map(([own, one]) => `${name}.${own} = ${formatValue(one)}`);
 }
 
 /** A value in scenario-file syntax. */
-function written(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(written).join(", ")}]`;
+function formatValue(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatValue).join(", ")}]`;
   return typeof value === "object" && value !== null ? JSON.stringify(value) : String(value);
 }
 
 /** The figures of an entry without settings. */
-function figuresOf(entry: CatalogueEntry): { readonly [name: string]: unknown } {
+function entryFigures(entry: CatalogueEntry): { readonly [name: string]: unknown } {
   if (entry.parameters !== undefined) return {};
   const { summary, source, ...figures } = entry;
   return Object.fromEntries(
-    Object.entries(figures).flatMap(([name, value]) => (name === "radios" ? ofRadios(value) : [[name, value]])),
+    Object.entries(figures).flatMap(([name, value]) => (name === "radios" ? radioFigures(value) : [[name, value]])),
   );
 }
 
 /** IEEE 802.15.4 figures are listed with the board's own, others under the radio's name. */
-function ofRadios(radios: unknown): [string, unknown][] {
+function radioFigures(radios: unknown): [string, unknown][] {
   const { ieee802154, ...others } = radios as BoardRadios;
   return [...Object.entries(ieee802154 ?? {}), ...Object.entries(others)];
 }

@@ -1,25 +1,25 @@
 /** Summarises a scenario's sensor log (readings, texts or several quantities) for `validate` and `run`. */
-import { keyOf } from "../../sim/base/chance.ts";
-import { sayingOf } from "../../sim/base/symbols.ts";
+import { streamKey } from "../../sim/base/chance.ts";
+import { formatSampleValue } from "../../sim/base/symbols.ts";
 import type { FileTexts } from "../experiment/build/file-texts.ts";
 import { buildSensor } from "../experiment/build/sensor.ts";
-import { straighten } from "../files/recording/recording.ts";
+import { toRecordings } from "../files/recording/recording.ts";
 import { readRows } from "../files/recording/rows.ts";
 import { baseName } from "../files/recording/windows-file.ts";
 import { defaultFormat } from "../files/table/default-format.ts";
-import { type LogSummary, summaryOf } from "../library/draft/log-summary.ts";
-import type { MessageFacts } from "../library/draft/texts-summary.ts";
+import { type LogSummary, summarizeLog } from "../library/draft/log-summary.ts";
+import type { MessageLogSummary } from "../library/draft/texts-summary.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 
 /** Summary of a CSV file of readings, in the file's own time base. */
-export interface CsvFacts extends LogSummary {
+export interface CsvSummary extends LogSummary {
   /** The same as `min` and `max`. */
   readonly minimum: number;
   readonly maximum: number;
 }
 
 /** Summarises the readings as a run parses them; `undefined` unless the sensor is a CSV file. */
-export function csvFacts({ settings: { sensor }, sensorUnit }: Scenario, text: FileTexts): CsvFacts | undefined {
+export function summariseCsvSensor({ settings: { sensor }, sensorUnit }: Scenario, text: FileTexts): CsvSummary | undefined {
   if (sensor.kind !== "csv") return undefined;
   const fileName = baseName(sensor.file);
   const { timestamp, value, node } = sensor;
@@ -27,7 +27,7 @@ export function csvFacts({ settings: { sensor }, sensorUnit }: Scenario, text: F
   const pieces = text.long?.(sensor.file) ?? [text(sensor.file)];
   const format = sensor.format ?? defaultFormat(pieces, fileName, columns);
   const rows = readRows(pieces, fileName, columns, format);
-  const recordings = straighten(rows, fileName, format);
+  const recordings = toRecordings(rows, fileName, format);
   const known = {
     fileName,
     columns,
@@ -39,15 +39,15 @@ export function csvFacts({ settings: { sensor }, sensorUnit }: Scenario, text: F
     alikeValues: [],
     notes: [],
   };
-  const summary = summaryOf(known);
+  const summary = summarizeLog(known);
   return { ...summary, minimum: summary.min, maximum: summary.max };
 }
 
 /** Summarises a log of texts or quantities; `undefined` if the sensor reads none. */
-export function messageFacts({ settings: { sensor } }: Scenario, text: FileTexts): MessageFacts | undefined {
+export function summariseMessageSensor({ settings: { sensor } }: Scenario, text: FileTexts): MessageLogSummary | undefined {
   if ((sensor.kind !== "text" && sensor.kind !== "quantities") || sensor.file === undefined) return undefined;
   const { nodeNames = [""], durationUs = 0, ...built } = buildSensor(sensor, text);
-  const series = nodeNames.map((name) => built.series(name, 0, keyOf("", "sensor"), 0, durationUs));
+  const series = nodeNames.map((name) => built.series(name, 0, streamKey("", "sensor"), 0, durationUs));
   const value = new Float64Array(1);
   series[0]!.read(0, 1, value, new Uint8Array(1));
   const about = series.map(({ count, subjects }) =>
@@ -59,6 +59,6 @@ export function messageFacts({ settings: { sensor } }: Scenario, text: FileTexts
     nodes: nodeNames.length,
     texts: built.texts?.texts.length ?? null,
     aboutEvents: about[0] === undefined ? null : about.reduce<number>((sum, one) => sum + one!, 0),
-    first: sayingOf(built, value[0]!),
+    first: formatSampleValue(built, value[0]!),
   };
 }

@@ -1,7 +1,7 @@
 /** Flags that resolve ambiguities in a log: columns, date order, time zone and decimals. */
 import * as Flag from "effect/cli/Flag";
-import { DATE_ORDERS, type Wishes } from "../files/log/wishes.ts";
-import { optional, type TypedFor, textFlag } from "./scenario-options.ts";
+import { DATE_ORDERS, type LogHints } from "../files/log/wishes.ts";
+import { optional, type FlagValues, textFlag } from "./scenario-options.ts";
 
 const column = (name: string, description: string) => textFlag(name, "column", description);
 
@@ -25,9 +25,9 @@ export const logOptions = {
   ),
 };
 
-export type GivenLogOptions = TypedFor<typeof logOptions>;
+export type LogFlagValues = FlagValues<typeof logOptions>;
 
-export function wishesOf(given: GivenLogOptions): Wishes {
+export function toLogReadOptions(given: LogFlagValues): LogHints {
   const { timestamp, value, node, event, metric, dateOrder, timezone, decimal } = given;
   return { timestamp, value, node, event, metric, dateOrder: dateOrder && DATE_ORDERS[dateOrder], timezone, decimal };
 }

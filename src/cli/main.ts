@@ -2,14 +2,14 @@
 import * as NodeRuntime from "@effect/platform-node/NodeRuntime";
 import { defaultTeardown } from "effect/Runtime";
 import { endThreads } from "../library/thread.ts";
-import { commandLine } from "./command-line.ts";
+import { runCommandLine } from "./command-line.ts";
 import { tolerateClosedPipes } from "./terminal.ts";
 
 /** The exit code after Ctrl-C. */
 const INTERRUPTED = 130;
 
 tolerateClosedPipes();
-NodeRuntime.runMain(commandLine(process.argv.slice(2)), {
+NodeRuntime.runMain(runCommandLine(process.argv.slice(2)), {
   disableErrorReporting: true,
   teardown: (exit, end) =>
     defaultTeardown(exit, (code) => {

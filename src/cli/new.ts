@@ -2,11 +2,11 @@
 import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { OWN_FAMILIES } from "../../sim/protocol/own/kind.ts";
-import { complain } from "./terminal.ts";
+import { CUSTOM_FAMILIES } from "../../sim/protocol/own/kind.ts";
+import { printToStderr } from "./terminal.ts";
 
-const what = Argument.Literals("what", OWN_FAMILIES).pipe(
-  Argument.withDescription(`One of ${OWN_FAMILIES.join(", ")}`),
+const what = Argument.Literals("what", CUSTOM_FAMILIES).pipe(
+  Argument.withDescription(`One of ${CUSTOM_FAMILIES.join(", ")}`),
 );
 const folder = Argument.String("name").pipe(
   Argument.withDescription("Its name and that of the new folder, such as my-gossip or ../my-gossip"),
@@ -16,10 +16,10 @@ export const create = Command.make(
   "new",
   { what, folder },
   Effect.fnUntraced(function* ({ what, folder }) {
-    const { writeProject } = yield* Effect.promise(() => import("../library/own-module/project.ts"));
-    const { quoted } = yield* Effect.promise(() => import("../library/command.ts"));
+    const { scaffoldProject: writeProject } = yield* Effect.promise(() => import("../library/own-module/project.ts"));
+    const { shellQuote: quoted } = yield* Effect.promise(() => import("../library/command.ts"));
     const [module, ...others] = writeProject(what, folder);
-    yield* complain(
+    yield* printToStderr(
       `${folder} holds the ${what} in ${module}, and ${others.join(", ")}. Next:`,
       `  cd ${quoted(folder)} && npm install`,
       "  npm start    # results and a page",

@@ -1,11 +1,11 @@
 /** Parses the peer addresses of `resonance node`. */
 import { readFileSync } from "node:fs";
-import { sentencesOf } from "../library/scenario-file.ts";
+import { problemLines } from "../library/scenario-file.ts";
 import { systemReason } from "../library/system-reason.ts";
-import { plainValue } from "../scenario/plain-value.ts";
+import { toPlainData } from "../scenario/plain-value.ts";
 import { parseYaml } from "../scenario/yaml-text.ts";
 import type { Peer } from "../transport/links.ts";
-import { type Carriage, type Endpoint, endpointOf, textOf } from "../transport/socket-address.ts";
+import { type SocketTransport, type Endpoint, parseEndpoint, formatEndpoint } from "../transport/socket-address.ts";
 import { type Failure, wrongInput } from "./failure.ts";
 import type { PlannedNode } from "./node-plan.ts";
 
@@ -17,8 +17,8 @@ export type PeerMap = ReadonlyMap<string, Endpoint>;
  * @param carriage the required transport, if any
  * @throws Failure
  */
-export function requireEndpoint(text: string, carriage?: Carriage): Endpoint {
-  const endpoint = endpointOf(text);
+export function requireEndpoint(text: string, carriage?: SocketTransport): Endpoint {
+  const endpoint = parseEndpoint(text);
   const isSuitable = endpoint !== undefined && (carriage === undefined || carriage === endpoint.carriage);
   if (isSuitable) return endpoint;
   const examples = carriage === undefined ? "udp://127.0.0.1:4711 or tcp://[::1]:4711" : `${carriage}://127.0.0.1:4711`;
@@ -29,12 +29,12 @@ export function requireEndpoint(text: string, carriage?: Carriage): Endpoint {
  * Reads peers from a YAML or JSON file.
  * @throws Failure
  */
-export function peersInFile(file: string, names: readonly string[]): PeerMap {
-  const parsed = parseYaml(contents(file), file);
-  if (!parsed.ok) throw wrongInput(...sentencesOf(parsed.problems));
-  const plain = plainValue(parsed.yaml, file);
-  if (!plain.ok) throw wrongInput(...sentencesOf(plain.problems));
-  return peersOf(plain.value, file, names);
+export function readPeersFile(file: string, names: readonly string[]): PeerMap {
+  const parsed = parseYaml(readBytes(file), file);
+  if (!parsed.ok) throw wrongInput(...problemLines(parsed.problems));
+  const plain = toPlainData(parsed.yaml, file);
+  if (!plain.ok) throw wrongInput(...problemLines(plain.problems));
+  return parsePeers(plain.value, file, names);
 }
 
 /**
@@ -42,7 +42,7 @@ export function peersInFile(file: string, names: readonly string[]): PeerMap {
  * @param where names the source in errors
  * @throws Failure
  */
-export function peersOf(document: unknown, where: string, names: readonly string[]): PeerMap {
+export function parsePeers(document: unknown, where: string, names: readonly string[]): PeerMap {
   if (typeof document !== "object" || document === null || Array.isArray(document))
     throw wrongInput(`${where} is not a map of names and addresses, such as node-1: udp://127.0.0.1:4711.`);
   const peers = new Map<string, Endpoint>();
@@ -57,36 +57,36 @@ export function peersOf(document: unknown, where: string, names: readonly string
  * The node's neighbours with their endpoints.
  * @throws Failure if one is missing or unreachable from `own`
  */
-export function neighboursIn(peers: PeerMap, { plan }: PlannedNode, own: Endpoint): readonly Peer[] {
+export function resolveNeighbours(peers: PeerMap, { plan }: PlannedNode, own: Endpoint): readonly Peer[] {
   if (own.isPublished === true)
-    throw wrongInput(`${plan.name} is at ${textOf(own)}: start that program itself, or remove published+.`);
+    throw wrongInput(`${plan.name} is at ${formatEndpoint(own)}: start that program itself, or remove published+.`);
   const missing = plan.neighbours.filter(({ name }) => !peers.has(name)).map(({ name }) => name);
   if (missing.length > 0)
     throw wrongInput(`${plan.name} needs the addresses of its neighbours: ${missing.join(", ")}.`);
   return plan.neighbours.map((neighbour) => {
     const endpoint = peers.get(neighbour.name)!;
-    if (endpoint.carriage !== own.carriage) throw mismatch(neighbour.name, endpoint, own);
+    if (endpoint.carriage !== own.carriage) throw transportMismatchError(neighbour.name, endpoint, own);
     const isReceiver = endpoint.isPublished === true && endpoint.port !== 0;
     const understood = own.carriage === "tcp" ? ["events"] : ["events", "frames"];
-    if (isReceiver && !understood.includes(plan.outlet?.kind ?? "")) throw untold(neighbour.name, own.carriage);
+    if (isReceiver && !understood.includes(plan.outlet?.kind ?? "")) throw incompatiblePeerError(neighbour.name, own.carriage);
     if (endpoint.port === 0 && endpoint.isPublished !== true)
-      throw wrongInput(`${neighbour.name} is at ${textOf(endpoint)}, and nothing is at port 0.`);
+      throw wrongInput(`${neighbour.name} is at ${formatEndpoint(endpoint)}, and nothing is at port 0.`);
     return { ...neighbour, endpoint };
   });
 }
 
-function untold(name: string, carriage: Carriage): Failure {
+function incompatiblePeerError(name: string, carriage: SocketTransport): Failure {
   const latent = carriage === "tcp" ? "" : ", or latent-stream without seal and compress,";
   return wrongInput(
     `${name} is a published program, which reads plain vectors: name a protocol of kind resonance${latent} with --protocol.`,
   );
 }
 
-function mismatch(name: string, endpoint: Endpoint, own: Endpoint): Failure {
-  return wrongInput(`${name} is at ${textOf(endpoint)}, and this node at ${textOf(own)}: one of the two must change.`);
+function transportMismatchError(name: string, endpoint: Endpoint, own: Endpoint): Failure {
+  return wrongInput(`${name} is at ${formatEndpoint(endpoint)}, and this node at ${formatEndpoint(own)}: one of the two must change.`);
 }
 
-function contents(file: string): Uint8Array {
+function readBytes(file: string): Uint8Array {
   try {
     return readFileSync(file);
   } catch (error) {

@@ -1,28 +1,28 @@
 /** Configures one node of a scenario to run on real sockets. */
 import { randomInt } from "node:crypto";
-import { processorFor, workDurationUs } from "../../models/accelerator/processor.ts";
-import { deriveKey, deriveKeyFrom, keyOf, uniform } from "../../sim/base/chance.ts";
-import type { Symbols } from "../../sim/base/symbols.ts";
+import { selectProcessor, workDurationUs } from "../../models/accelerator/processor.ts";
+import { deriveKey, deriveKeyFrom, streamKey, uniform } from "../../sim/base/chance.ts";
+import type { SampleSymbols } from "../../sim/base/symbols.ts";
 import type { Work } from "../../sim/host.ts";
 import type { LinkMediumSpec } from "../../sim/net/link-spec.ts";
-import { routesAmong } from "../../sim/net/routes.ts";
-import { capabilitiesOf } from "../../sim/protocol/resonance/latent/session.ts";
+import { buildRoutes } from "../../sim/net/routes.ts";
+import { latentCapabilities } from "../../sim/protocol/resonance/latent/session.ts";
 import { packings } from "../../sim/protocol/resonance/vector/catalogue.ts";
 import { spaceHash32 } from "../../sim/protocol/resonance/vframe/space-hash.ts";
-import { mediumOf } from "../../sim/radio/media.ts";
+import { createMedium } from "../../sim/radio/media.ts";
 import { withAccelerator } from "../../sim/world-for.ts";
 import type { NodeSpec } from "../../sim/world-spec.ts";
-import { type Built, build } from "../experiment/build/build.ts";
+import { type BuiltScenario, build } from "../experiment/build/build.ts";
 import type { BuiltProtocol } from "../experiment/build/protocol.ts";
 import type { Request } from "../library/command.ts";
-import { openScenario, sentencesOf, setupProblem } from "../library/scenario-file.ts";
+import { openScenario, problemLines, setupProblem } from "../library/scenario-file.ts";
 import type { Scenario, Settings } from "../scenario/resolved.ts";
-import type { Outlet } from "../transport/published/outlet.ts";
+import type { InteropAdapter } from "../transport/published/outlet.ts";
 import type { NodePlan } from "../transport/real-node.ts";
 import { wrongInput } from "./failure.ts";
 
 /** Source of a node's random numbers. */
-export type Chance = "simulated" | "fresh";
+export type RandomSource = "simulated" | "fresh";
 /** Resolution of the runtime's random integers. */
 const FRESH_STEPS = 2 ** 47;
 
@@ -42,7 +42,7 @@ export interface PlannedNode {
   /** The unit of the sensor's values. */
   readonly unit: string | undefined;
   /** Meanings of symbolic values. */
-  readonly symbols: Symbols;
+  readonly symbols: SampleSymbols;
   /** All node names. */
   readonly names: readonly string[];
 }
@@ -53,23 +53,23 @@ export interface PlannedNode {
  * nonce
  * @throws Failure for an invalid scenario or an unknown node or protocol
  */
-export function plannedNode(
+export function planNode(
   request: Request,
   name: string,
   protocolName: string | undefined,
-  chance: Chance = "simulated",
+  chance: RandomSource = "simulated",
 ): PlannedNode {
   const opened = openScenario(request);
-  if (!opened.ok) throw wrongInput(...sentencesOf(opened.problems));
+  if (!opened.ok) throw wrongInput(...problemLines(opened.problems));
   const { scenario } = opened;
-  const built = builtOf(request, scenario, opened.text);
+  const built = buildOrFail(request, scenario, opened.text);
   const { world } = built;
   const { medium } = world;
   if (medium.kind !== "links") throw wrongInput("Sockets act as links: the scenario needs a topology without a radio.");
   const address = world.nodes.findIndex((node) => node.name === name);
   const names = world.nodes.map((node) => node.name);
-  if (address < 0) throw wrongInput(`The scenario has no node ${name}. Its nodes are ${shortened(names)}.`);
-  const one = protocolOf(built.protocols, protocolName);
+  if (address < 0) throw wrongInput(`The scenario has no node ${name}. Its nodes are ${formatNames(names)}.`);
+  const one = selectProtocol(built.protocols, protocolName);
   if (one.protocol.usesDatagrams)
     throw wrongInput(
       `${one.name} sends datagrams over several hops, which nodes on real sockets cannot do yet. Simulate it, or name another protocol with --protocol.`,
@@ -79,9 +79,9 @@ export function plannedNode(
       `${one.name} needs the network server behind its gateways, which real sockets do not have. Simulate it, or name another protocol with --protocol.`,
     );
   const spec = withAccelerator(world.nodes, one.protocol.acceleratorOn)[address];
-  const processor = processorFor(one.protocol.sampleWork, spec);
+  const processor = selectProcessor(one.protocol.sampleWork, spec);
   return {
-    plan: { ...planOf(built, medium, address, one, scenario), random: randomOf(chance, world.seed, spec) },
+    plan: { ...buildNodePlan(built, medium, address, one, scenario), random: createRandom(chance, world.seed, spec) },
     durationUs: world.durationUs,
     stepping: {
       epochMs: world.epochMs,
@@ -95,23 +95,23 @@ export function plannedNode(
   };
 }
 
-function builtOf(request: Request, scenario: Scenario, text: (path: string) => string): Built {
+function buildOrFail(request: Request, scenario: Scenario, text: (path: string) => string): BuiltScenario {
   try {
     return build(scenario, text);
   } catch (error) {
-    throw wrongInput(...sentencesOf([setupProblem(request, scenario, error)]));
+    throw wrongInput(...problemLines([setupProblem(request, scenario, error)]));
   }
 }
 
-function planOf(
-  { world }: Built,
+function buildNodePlan(
+  { world }: BuiltScenario,
   medium: LinkMediumSpec,
   address: number,
   one: BuiltProtocol,
   { settings }: Scenario,
 ): Omit<NodePlan, "random"> {
   const { name, isGateway, bootUs, sensor } = world.nodes[address];
-  const reachability = mediumOf(medium).reachability();
+  const reachability = createMedium(medium).reachability();
   const encoder = settings.protocols[one.name].encoder ?? settings.encoder;
   return {
     name,
@@ -122,21 +122,21 @@ function planOf(
       address: neighbour,
       name: world.nodes[neighbour].name,
     })),
-    nextHopToGateway: routesAmong(world.nodes, reachability).nextHopToGateway(address),
+    nextHopToGateway: buildRoutes(world.nodes, reachability).nextHopToGateway(address),
     space: spaceHash32({ spaceId: world.seed, arch: one.kind, dataSig: JSON.stringify(encoder ?? null) }),
     protocol: one.protocol,
-    outlet: outletOf(one, settings),
+    outlet: createOutlet(one, settings),
     bootUs,
     samples: sensor,
   };
 }
 
 /** How to send the protocol's states to the published programs, which read plain vectors. */
-function outletOf({ name, encoder: built }: BuiltProtocol, settings: Settings): Outlet | undefined {
+function createOutlet({ name, encoder: built }: BuiltProtocol, settings: Settings): InteropAdapter | undefined {
   const own = settings.protocols[name];
   const encoder = own.encoder ?? settings.encoder;
   if (own.kind === "latent-stream" && own.transport === "udp" && own.precision === "f16" && !own.seal && !own.compress)
-    return { kind: "frames", space: capabilitiesOf(own.dimensions, false, false) };
+    return { kind: "frames", space: latentCapabilities(own.dimensions, false, false) };
   // The published programs support neither V-Frames around events nor other embedding spaces.
   if (own.kind === "resonance" && (own.framing !== "protobuf" || own.alignment !== "off")) return undefined;
   if (own.kind !== "resonance" || built === undefined || encoder === undefined) return undefined;
@@ -153,16 +153,16 @@ function outletOf({ name, encoder: built }: BuiltProtocol, settings: Settings): 
   };
 }
 
-function randomOf(chance: Chance, seed: string, { name }: NodeSpec): () => number {
+function createRandom(chance: RandomSource, seed: string, { name }: NodeSpec): () => number {
   if (chance === "fresh") return () => randomInt(FRESH_STEPS) / FRESH_STEPS;
-  const nodeKey = keyOf(seed, "node");
+  const nodeKey = streamKey(seed, "node");
   const key = deriveKeyFrom(nodeKey, deriveKey(nodeKey, name));
   let drawn = 0;
   return () => uniform(key, drawn++);
 }
 
 /** Default: the scenario's first Resonance protocol, else its first protocol. */
-function protocolOf(protocols: readonly BuiltProtocol[], name: string | undefined): BuiltProtocol {
+function selectProtocol(protocols: readonly BuiltProtocol[], name: string | undefined): BuiltProtocol {
   const found =
     name === undefined
       ? (protocols.find(({ kind }) => kind === "resonance") ?? protocols[0])
@@ -173,7 +173,7 @@ function protocolOf(protocols: readonly BuiltProtocol[], name: string | undefine
 }
 
 /** Lists at most ten names. */
-function shortened(names: readonly string[]): string {
+function formatNames(names: readonly string[]): string {
   const shown = names.slice(0, 10).join(", ");
   return names.length > 10 ? `${shown} and ${names.length - 10} more` : shown;
 }

@@ -1,5 +1,5 @@
 /** Output of `resonance node`: text lines or JSON Lines. */
-import { documentOf, isSymbolic, type Symbols, sayingOf } from "../../sim/base/symbols.ts";
+import { sampleValueToJson, isSymbolic, type SampleSymbols, formatSampleValue } from "../../sim/base/symbols.ts";
 import { oneLine, quotedText } from "../../sim/base/texts.ts";
 import type { HostObserver } from "../transport/real-host.ts";
 import type { NodeCounts } from "../transport/real-node.ts";
@@ -8,7 +8,7 @@ import type { NodeCounts } from "../transport/real-node.ts";
 const WAITING_BYTES_MAX = 16_777_216;
 
 /** Maximum length of a notice, which may quote a neighbour. Our choice: a few lines. */
-const TOLD_LETTERS = 400;
+const MAX_NOTICE_CHARS = 400;
 
 /** One line of `--json` output. */
 export type NodeEvent = { readonly event: string } & {
@@ -25,15 +25,15 @@ export interface NodeReport extends Required<Pick<HostObserver, "published" | "d
 }
 
 /** stdout, stderr or a test double. */
-export type Sink = Pick<NodeJS.WriteStream, "write" | "writableLength">;
+export type OutputStream = Pick<NodeJS.WriteStream, "write" | "writableLength">;
 
 /** Writes one JSON document per line. */
 export class JsonReport implements NodeReport {
   leftOut = 0;
-  readonly #out: Sink;
-  readonly #symbols: Symbols;
+  readonly #out: OutputStream;
+  readonly #symbols: SampleSymbols;
 
-  constructor(out: Sink, symbols: Symbols = {}) {
+  constructor(out: OutputStream, symbols: SampleSymbols = {}) {
     this.#out = out;
     this.#symbols = symbols;
   }
@@ -48,7 +48,7 @@ export class JsonReport implements NodeReport {
   }
 
   delivered(origin: string, timestampMs: number, value: number, hops: number, label?: string): void {
-    const told = Number.isNaN(value) ? { value: null } : documentOf(this.#symbols, value);
+    const told = Number.isNaN(value) ? { value: null } : sampleValueToJson(this.#symbols, value);
     this.tell({ event: "delivered", origin, timestampMs, ...told, hops, label });
   }
 
@@ -70,13 +70,13 @@ export class JsonReport implements NodeReport {
 /** Writes publications and deliveries to stdout, and the summary to stderr. */
 export class TextReport implements NodeReport {
   leftOut = 0;
-  readonly #out: Sink;
-  readonly #aside: Sink;
+  readonly #out: OutputStream;
+  readonly #aside: OutputStream;
   readonly #name: string;
   readonly #unit: string;
-  readonly #symbols: Symbols;
+  readonly #symbols: SampleSymbols;
 
-  constructor(out: Sink, aside: Sink, name: string, unit: string | undefined, symbols: Symbols = {}) {
+  constructor(out: OutputStream, aside: OutputStream, name: string, unit: string | undefined, symbols: SampleSymbols = {}) {
     this.#symbols = symbols;
     this.#out = out;
     this.#aside = aside;
@@ -87,19 +87,19 @@ export class TextReport implements NodeReport {
   tell(): void {}
 
   published(ordinal: number, timestampMs: number): void {
-    this.#say(`${timeOf(timestampMs)} ${this.#name} publishes sample ${ordinal + 1}`);
+    this.#say(`${formatTimestamp(timestampMs)} ${this.#name} publishes sample ${ordinal + 1}`);
   }
 
   delivered(origin: string, timestampMs: number, value: number, hops: number, label?: string): void {
     const unknown = label === undefined ? "something" : quotedText(label);
     const what = Number.isNaN(value) ? unknown : this.#saidAs(value);
     const way = hops === 0 ? "" : `, ${hops} ${hops === 1 ? "hop" : "hops"}`;
-    this.#say(`${timeOf(timestampMs)} ${oneLine(origin)}: ${what}${way}`);
+    this.#say(`${formatTimestamp(timestampMs)} ${oneLine(origin)}: ${what}${way}`);
   }
 
   told(about: string, words: string): void {
     const told = oneLine(`${about} ${words}`);
-    this.#say(told.length > TOLD_LETTERS ? `${told.slice(0, TOLD_LETTERS)}…` : `${told}.`);
+    this.#say(told.length > MAX_NOTICE_CHARS ? `${told.slice(0, MAX_NOTICE_CHARS)}…` : `${told}.`);
   }
 
   ended(counts: NodeCounts): void {
@@ -113,7 +113,7 @@ export class TextReport implements NodeReport {
   }
 
   #saidAs(value: number): string {
-    if (isSymbolic(this.#symbols)) return quotedText(sayingOf(this.#symbols, value));
+    if (isSymbolic(this.#symbols)) return quotedText(formatSampleValue(this.#symbols, value));
     return `${Number(value.toPrecision(6))}${this.#unit}`;
   }
 
@@ -126,6 +126,6 @@ export class TextReport implements NodeReport {
 /** Largest timestamp that `Date` supports. */
 const DATE_MAX_MS = 8.64e15;
 
-function timeOf(timestampMs: number): string {
+function formatTimestamp(timestampMs: number): string {
   return Math.abs(timestampMs) > DATE_MAX_MS ? `${timestampMs} ms` : new Date(timestampMs).toISOString();
 }

@@ -1,20 +1,20 @@
 /** Life cycle of a node on real sockets: its clock, peers, stdin commands and output. */
 import { createInterface } from "node:readline";
-import { unlessFailing } from "../library/unless-failing.ts";
-import type { Alarm, Clock } from "../transport/clock/clock.ts";
+import { tryRead } from "../library/unless-failing.ts";
+import type { ClockTimer, Clock } from "../transport/clock/clock.ts";
 import { StepError, SteppedClock } from "../transport/clock/stepped-clock.ts";
 import { WallClock } from "../transport/clock/wall-clock.ts";
 import { ListenError } from "../transport/links.ts";
 import { NoStreamsError } from "../transport/real-host.ts";
-import { type NodeOptions, RealNode } from "../transport/real-node.ts";
-import { type Endpoint, isLoopback, textOf } from "../transport/socket-address.ts";
-import { Stepping } from "../transport/stepping.ts";
-import { type Failure, fault, wrongInput } from "./failure.ts";
-import { neighboursIn, type PeerMap, peersOf } from "./node-peers.ts";
+import { type SocketNodeOptions, SocketNode } from "../transport/real-node.ts";
+import { type Endpoint, isLoopback, formatEndpoint } from "../transport/socket-address.ts";
+import { Lockstep } from "../transport/stepping.ts";
+import { type Failure, toFailure, wrongInput } from "./failure.ts";
+import { resolveNeighbours, type PeerMap, parsePeers } from "./node-peers.ts";
 import type { PlannedNode } from "./node-plan.ts";
 import type { NodeReport } from "./node-report.ts";
 
-export interface SessionOptions {
+export interface NodeSessionOptions {
   readonly planned: PlannedNode;
   readonly endpoint: Endpoint;
   /** `undefined`: read from stdin. */
@@ -32,36 +32,36 @@ export interface SessionOptions {
 const LOOPBACK = { carriage: "tcp", ip: "127.0.0.1" } as const;
 
 /** The clock and, if it is stepped, the buffer that delays frames. */
-interface Time {
+interface TimeSource {
   readonly clock: Clock;
   /** Starts the run's duration, which excludes the wait for peers. */
   readonly begin: () => void;
-  readonly stepping: Stepping | undefined;
-  readonly options: Pick<NodeOptions, "workUs" | "gateway" | "arrived">;
+  readonly stepping: Lockstep | undefined;
+  readonly options: Pick<SocketNodeOptions, "workUs" | "gateway" | "arrived">;
 }
 
 export class NodeSession {
   /** Resolves when the duration ends or on command; rejects with a Failure on error. */
   readonly ended: Promise<void>;
-  readonly #options: SessionOptions;
-  readonly #time: Time;
+  readonly #options: NodeSessionOptions;
+  readonly #time: TimeSource;
   readonly #end: () => void;
   readonly #fail: (error: unknown) => void;
-  #node: RealNode | undefined;
+  #node: SocketNode | undefined;
   #orders: ReturnType<typeof createInterface> | undefined;
-  #durationOver: Alarm | undefined;
+  #durationOver: ClockTimer | undefined;
   #isStarted = false;
   #wasReady = false;
   #wasUnanswered = false;
 
-  constructor(options: SessionOptions) {
+  constructor(options: NodeSessionOptions) {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     // It may reject before it is awaited.
     promise.catch(() => {});
     this.ended = promise;
     this.#options = options;
     this.#end = resolve;
-    this.#fail = (error) => reject(failureOf(error));
+    this.#fail = (error) => reject(toSessionFailure(error));
     this.#time = options.isStepped ? this.#steppedTime() : wallTime();
   }
 
@@ -76,8 +76,8 @@ export class NodeSession {
     const { clock, options } = this.#time;
     // Stop when stdout is closed.
     process.stdout.once("error", this.#end);
-    this.#node = await opened(() =>
-      RealNode.open(plan, {
+    this.#node = await openOrFail(() =>
+      SocketNode.open(plan, {
         endpoint,
         clock,
         ...options,
@@ -95,7 +95,7 @@ export class NodeSession {
     const usual = streamPort === undefined || isStepped ? undefined : { ...LOOPBACK, port: streamPort };
     const served = streams ?? usual;
     if (served !== undefined && plan.isGateway) await this.#listenForStreams(served);
-    const at = textOf(this.#node.endpoint);
+    const at = formatEndpoint(this.#node.endpoint);
     report.tell({ event: "listening", node: plan.name, at });
     say(`${plan.name} listens at ${at}.`);
     if (!isLoopback(endpoint)) say("Other machines can reach it; frames are neither encrypted nor authenticated.");
@@ -113,13 +113,13 @@ export class NodeSession {
     this.#options.report.ended(this.#node.counts);
   }
 
-  #steppedTime(): Time {
+  #steppedTime(): TimeSource {
     const { stepping: known } = this.#options.planned;
     const [shortest, longest] = known.latencyUs;
     if (shortest !== longest) throw wrongInput("A stepped clock needs links of one latency, such as latency: 5 ms.");
     const clock = new SteppedClock(known);
-    const stepping = new Stepping(clock, shortest);
-    const arrived: NodeOptions["arrived"] = (...arrival) => {
+    const stepping = new Lockstep(clock, shortest);
+    const arrived: SocketNodeOptions["arrived"] = (...arrival) => {
       stepping.arrived(...arrival);
       this.#tellStanding();
     };
@@ -129,8 +129,8 @@ export class NodeSession {
 
   async #listenForStreams({ ip, port }: Endpoint): Promise<void> {
     const node = this.#node!;
-    const got = await opened(() => node.host.streams.listen(port, ip));
-    const at = textOf({ carriage: "tcp", ip, port: got });
+    const got = await openOrFail(() => node.host.streams.listen(port, ip));
+    const at = formatEndpoint({ carriage: "tcp", ip, port: got });
     this.#options.report.tell({ event: "serving", at });
     this.#options.say(`${this.#options.planned.plan.name} accepts TCP streams at ${at} (--streams).`);
   }
@@ -150,7 +150,7 @@ export class NodeSession {
     const { planned, isStepped } = this.#options;
     const node = this.#node!;
     if (this.#isStarted) throw wrongInput("On stdin: the peers are known already.");
-    const neighbours = neighboursIn(peers, planned, node.endpoint);
+    const neighbours = resolveNeighbours(peers, planned, node.endpoint);
     this.#isStarted = true;
     this.#time.begin();
     node.start(neighbours);
@@ -168,7 +168,7 @@ export class NodeSession {
     this.#orders = createInterface({ input: process.stdin, crlfDelay: Number.POSITIVE_INFINITY });
     this.#orders.on("line", (line) => {
       try {
-        this.#obey(orderIn(line));
+        this.#obey(parseNodeCommand(line));
       } catch (error) {
         this.#fail(error);
       }
@@ -179,10 +179,10 @@ export class NodeSession {
     });
   }
 
-  #obey(order: NodeOrder): void {
+  #obey(order: NodeCommand): void {
     const { stepping } = this.#time;
     if (order.kind === "end") this.#end();
-    else if (order.kind === "peers") this.#start(peersOf(order.peers, "stdin", this.#options.planned.names));
+    else if (order.kind === "peers") this.#start(parsePeers(order.peers, "stdin", this.#options.planned.names));
     else if (stepping === undefined) throw wrongInput("On stdin: the clock is not stepped; give --stepped.");
     else if (!this.#isStarted) throw wrongInput("On stdin: the peers come before the first step.");
     else {
@@ -200,29 +200,29 @@ export class NodeSession {
   }
 }
 
-function wallTime(): Time {
+function wallTime(): TimeSource {
   const clock = new WallClock();
   return { clock, begin: () => clock.begin(), stepping: undefined, options: {} };
 }
 
 /** @throws Failure if the address is unavailable */
-async function opened<T>(open: () => Promise<T>): Promise<T> {
+async function openOrFail<T>(open: () => Promise<T>): Promise<T> {
   try {
     return await open();
   } catch (error) {
-    throw failureOf(error);
+    throw toSessionFailure(error);
   }
 }
 
-function failureOf(error: unknown): Failure {
+function toSessionFailure(error: unknown): Failure {
   const isTold = error instanceof ListenError || error instanceof NoStreamsError || error instanceof StepError;
-  return isTold ? wrongInput(error.message) : fault(error);
+  return isTold ? wrongInput(error.message) : toFailure(error);
 }
 
 // Commands on stdin, one JSON document per line: `{"peers": {NAME: ADDRESS}}` once, unless a file gave them; `{"stepTo": µs,
 // "framesBefore": n}` with a stepped clock; `{"end": true}` or end of input to stop.
 
-export type NodeOrder =
+export type NodeCommand =
   | { readonly kind: "peers"; readonly peers: object }
   | { readonly kind: "step"; readonly toUs: number; readonly framesBefore: number }
   | { readonly kind: "end" };
@@ -231,9 +231,9 @@ export type NodeOrder =
  * Parses one line of stdin.
  * @throws Failure
  */
-export function orderIn(line: string): NodeOrder {
+export function parseNodeCommand(line: string): NodeCommand {
   const { peers, stepTo, framesBefore, end }: { readonly [name: string]: unknown } =
-    unlessFailing(() => JSON.parse(line)) ?? {};
+    tryRead(() => JSON.parse(line)) ?? {};
   if (typeof peers === "object" && peers !== null) return { kind: "peers", peers };
   if (isCount(stepTo) && isCount(framesBefore)) return { kind: "step", toUs: stepTo, framesBefore };
   if (end === true) return { kind: "end" };
@@ -247,8 +247,8 @@ function isCount(value: unknown): value is number {
 }
 
 /** Characters of a bad line quoted in the error. */
-const EXCERPT_LETTERS = 60;
+const EXCERPT_CHARS = 60;
 
 function excerpt(line: string): string {
-  return JSON.stringify(line.length > EXCERPT_LETTERS ? `${line.slice(0, EXCERPT_LETTERS)}…` : line);
+  return JSON.stringify(line.length > EXCERPT_CHARS ? `${line.slice(0, EXCERPT_CHARS)}…` : line);
 }

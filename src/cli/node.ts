@@ -3,8 +3,8 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { attempt } from "./failure.ts";
-import { backend, changesOf, file, json, set, switchFlag, type TypedFor, textFlag } from "./scenario-options.ts";
-import { complain } from "./terminal.ts";
+import { backend, changesOf, file, json, set, switchFlag, type FlagValues, textFlag } from "./scenario-options.ts";
+import { printToStderr } from "./terminal.ts";
 
 const name = Flag.String("name").pipe(
   Flag.withMetavar("node"),
@@ -37,16 +37,16 @@ const flags = { file, set, backend, json, name, protocol, peers, listen, streams
 
 export const node = Command.make("node", flags, (options) =>
   Effect.acquireUseRelease(
-    Effect.flatMap(changesOf(options), (set) => attempt(() => sessionOf({ ...options, set }))),
+    Effect.flatMap(changesOf(options), (set) => attempt(() => createSession({ ...options, set }))),
     (session) =>
-      attempt(() => session.open().then(() => session.ended)).pipe(Effect.onInterrupt(() => complain("Interrupted."))),
+      attempt(() => session.open().then(() => session.ended)).pipe(Effect.onInterrupt(() => printToStderr("Interrupted."))),
     (session) => Effect.promise(() => session.close()),
   ),
 ).pipe(Command.withDescription("Run one node of a scenario's network on real sockets (UDP or TCP)"));
 
-async function sessionOf(options: TypedFor<typeof flags>) {
-  const { plannedNode } = await import("./node-plan.ts");
-  const { peersInFile, requireEndpoint } = await import("./node-peers.ts");
+async function createSession(options: FlagValues<typeof flags>) {
+  const { planNode: plannedNode } = await import("./node-plan.ts");
+  const { readPeersFile: peersInFile, requireEndpoint } = await import("./node-peers.ts");
   const { JsonReport, TextReport } = await import("./node-report.ts");
   const { NodeSession } = await import("./node-session.ts");
   const { file, set, name } = options;

@@ -1,14 +1,14 @@
 /** `--only`: restricts a scenario to some of its protocols. */
 import { dirname, relative, resolve } from "node:path";
-import { listWords } from "../../reports/protocols/words.ts";
-import { understood } from "../experiment/expect/expected.ts";
+import { joinList } from "../../reports/protocols/words.ts";
+import { parseExpectations } from "../experiment/expect/expected.ts";
 import type { Request } from "../library/command.ts";
 import { readScenario } from "../library/scenario-file.ts";
-import { collectFiles, withFilesAt } from "../scenario/files.ts";
+import { collectFiles, withFilePaths } from "../scenario/files.ts";
 import { parseScenario } from "../scenario/load.ts";
 
 /** Returns the restricted request, or an error message for unknown names. An invalid scenario is left for the run to report. */
-export function withOnly(request: Request, names: readonly string[]): Request | string {
+export function restrictProtocols(request: Request, names: readonly string[]): Request | string {
   const read = readScenario(request.file);
   if (!read.ok) return request;
   const { file, set, seed } = request;
@@ -17,19 +17,19 @@ export function withOnly(request: Request, names: readonly string[]): Request | 
   // Paths in `--set` are relative to the working directory.
   const files = collectFiles(loaded.scenario.settings, resolve(dirname(file)));
   const places = files.map(({ path, absolute }) => ({ path, place: relative(".", absolute) }));
-  const protocols = withFilesAt(loaded.scenario.readable, places).protocols as { readonly [name: string]: unknown };
-  const known = listWords(Object.keys(protocols));
+  const protocols = withFilePaths(loaded.scenario.readable, places).protocols as { readonly [name: string]: unknown };
+  const known = joinList(Object.keys(protocols));
   const unknown = names.filter((name) => !Object.hasOwn(protocols, name));
   if (unknown.length > 0) return `--only ${unknown.join(",")}: not in this scenario, which has ${known}.`;
   const kept = Object.fromEntries(Object.entries(protocols).filter(([name]) => names.includes(name)));
   const { expect } = loaded.scenario.settings;
-  const expected = expect === undefined ? [] : [`expect=${JSON.stringify(expectedOf(names, expect))}`];
+  const expected = expect === undefined ? [] : [`expect=${JSON.stringify(filterExpectations(names, expect))}`];
   return { ...request, set: [...set, `protocols=${JSON.stringify(kept)}`, ...expected] };
 }
 
 /** The expectations that apply to these protocols. */
-function expectedOf(names: readonly string[], texts: readonly string[]): readonly string[] {
-  return understood(texts).flatMap(({ text, about, claim }) => {
+function filterExpectations(names: readonly string[], texts: readonly string[]): readonly string[] {
+  return parseExpectations(texts).flatMap(({ text, about, claim }) => {
     if (about === undefined) return [text];
     const own = about.filter((name) => names.includes(name));
     return own.length === 0 ? [] : [`${own.join(", ")}: ${claim}`];

@@ -4,9 +4,9 @@ import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import type { PlotRequest } from "../features/plot/layout.ts";
 import type { StudyRequest } from "../library/sweep/plan.ts";
-import { attempt, type Failure, fault, wrongInput } from "./failure.ts";
-import { listFlag, optional, type TypedFor, textFlag } from "./scenario-options.ts";
-import { complain, print, shown } from "./terminal.ts";
+import { attempt, type Failure, toFailure, wrongInput } from "./failure.ts";
+import { listFlag, optional, type FlagValues, textFlag } from "./scenario-options.ts";
+import { printToStderr, print, terminalStyle } from "./terminal.ts";
 
 const TABLE_FORMATS = ["table", "markdown", "latex"] as const;
 const FIGURE_FORMATS = ["svg", "png", "pdf", "vega-lite"] as const;
@@ -24,7 +24,7 @@ export const outputFlags = {
 };
 
 /** One metric in any format, or the comparison table. */
-export type Output =
+export type MetricOutput =
   | { readonly plot: PlotRequest; readonly format: Format }
   | { readonly plot: undefined; readonly format: (typeof TABLE_FORMATS)[number] };
 
@@ -34,7 +34,7 @@ export function isFigure(format: Format): format is (typeof FIGURE_FORMATS)[numb
 }
 
 /** The requested output; `undefined` if no flag is given. */
-export function outputOf(flags: TypedFor<typeof outputFlags>): Effect.Effect<Output | undefined, Failure> {
+export function parseOutputFlags(flags: FlagValues<typeof outputFlags>): Effect.Effect<MetricOutput | undefined, Failure> {
   const { metric, by, facet, format } = flags;
   if (metric !== undefined) return Effect.succeed({ plot: { metric, by, facets: facet }, format: format ?? "table" });
   const needsMetric = (flag: string) =>
@@ -44,29 +44,29 @@ export function outputOf(flags: TypedFor<typeof outputFlags>): Effect.Effect<Out
   return Effect.succeed(format && { plot: undefined, format });
 }
 
-const failureOf = (error: unknown): Failure =>
-  error instanceof Error && error.name === "PlotError" ? wrongInput(error.message) : fault(error);
+const toPlotFailure = (error: unknown): Failure =>
+  error instanceof Error && error.name === "PlotError" ? wrongInput(error.message) : toFailure(error);
 
 /** Checks the metric and the parameters against a sweep's plan, before anything is simulated. */
-export function checkOutput(request: StudyRequest, { plot }: Output): Effect.Effect<void, Failure> {
+export function checkOutput(request: StudyRequest, { plot }: MetricOutput): Effect.Effect<void, Failure> {
   if (plot === undefined) return Effect.void;
   return attempt(async () => {
-    const { planOf } = await import("../library/sweep/plan.ts");
-    const { layoutOf } = await import("../features/plot/layout.ts");
+    const { planStudy: planOf } = await import("../library/sweep/plan.ts");
+    const { chooseLayout: layoutOf } = await import("../features/plot/layout.ts");
     layoutOf(planOf(request).varied.axes, plot);
-  }, failureOf);
+  }, toPlotFailure);
 }
 
 /** Prints a table of the results in a folder, or writes a figure there and prints its path. */
-export const printOutput = Effect.fnUntraced(function* (folder: string, { plot: request, format }: Output) {
-  const { folderStudy, writeFigure } = yield* Effect.promise(() => import("../library/figures.ts"));
+export const printOutput = Effect.fnUntraced(function* (folder: string, { plot: request, format }: MetricOutput) {
+  const { loadStudy: folderStudy, writeFigure } = yield* Effect.promise(() => import("../library/figures.ts"));
   const study = yield* attempt(() => folderStudy(folder, request?.metric));
-  const terminal = yield* shown;
+  const terminal = yield* terminalStyle;
   const { text, warnings } = yield* attempt(async () => {
     const plots = await import("../features/plot/plot.ts");
-    const plot = request && plots.plotOf(study, request);
+    const plot = request && plots.buildPlot(study, request);
     if (plot !== undefined && (format === "csv" || isFigure(format))) {
-      const { csvOf } = await import("../../reports/study/csv.ts");
+      const { formatCsv: csvOf } = await import("../../reports/study/csv.ts");
       const text =
         format === "csv" ? csvOf(plots.plotCsv(plot)) : `${join(folder, await writeFigure(folder, plot, format))}\n`;
       return { text, warnings: plots.plotWarnings(plot) };
@@ -78,7 +78,7 @@ export const printOutput = Effect.fnUntraced(function* (folder: string, { plot: 
     const answer = plot === undefined ? comparisonAnswer(study) : plots.plotAnswer(plot);
     const render = format === "latex" ? answerLatex : format === "markdown" ? answerMarkdown : undefined;
     return { text: render?.(answer) ?? answerText(answer, { ...terminal, isFull: true }), warnings: [] };
-  }, failureOf);
-  yield* complain(...warnings.map((warning) => `Warning: ${warning}`));
+  }, toPlotFailure);
+  yield* printToStderr(...warnings.map((warning) => `Warning: ${warning}`));
   yield* print(text);
 });

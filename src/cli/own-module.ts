@@ -5,7 +5,7 @@ import { formatProblem, problemAt } from "../scenario/problem.ts";
 import { wrongInput } from "./failure.ts";
 
 /** Runs the module and returns its definition. */
-export const ownModule = Effect.fnUntraced(function* (file: string) {
+export const loadUserModule = Effect.fnUntraced(function* (file: string) {
   const { loadModule } = yield* Effect.promise(() => import("../library/own-module/load.ts"));
   const own = loadModule(resolve(file));
   if ("model" in own) return own;

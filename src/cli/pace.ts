@@ -1,9 +1,9 @@
 /** Estimates the remaining time of a run from its recent pace. */
 
 /** No estimate during JIT warm-up. Our choice. */
-const SHORTEST_MS = 3000;
+const WARM_UP_MS = 3000;
 /** Maximum ratio between the rates of the last two quarters for the rate to count as steady. Our choice. */
-const STEADY = 1.5;
+const STEADY_RATIO = 1.5;
 /** Minimum samples per quarter. Our choice. */
 const STEPS_MIN = 2;
 /**
@@ -16,7 +16,7 @@ const EXTRAPOLATION_MAX = 10;
  * Estimates a run's remaining time. The rate varies (JIT, alignment phases, different protocols), so only the last half of the elapsed time
  * is used, and only if it was steady.
  */
-export class Pace {
+export class EtaEstimator {
   readonly #startMs: number;
   /** Progress samples in time order. */
   readonly #instantsMs: number[];
@@ -43,14 +43,14 @@ export class Pace {
     const nowMs = this.#instantsMs.at(-1)!;
     const done = this.#done.at(-1)!;
     const quarterMs = (nowMs - this.#startMs) / 4;
-    if (4 * quarterMs < SHORTEST_MS) return undefined;
+    if (4 * quarterMs < WARM_UP_MS) return undefined;
     const end = this.#done.length;
     const middle = this.#firstFrom(nowMs - quarterMs);
     const beginning = this.#firstFrom(nowMs - 2 * quarterMs);
     if (end - middle < STEPS_MIN || middle - beginning < STEPS_MIN) return undefined;
     const earlier = this.#doneBy(nowMs - quarterMs, middle) - this.#doneBy(nowMs - 2 * quarterMs, beginning);
     const later = done - this.#doneBy(nowMs - quarterMs, middle);
-    if (!(later > 0 && later <= STEADY * earlier && earlier <= STEADY * later)) return undefined;
+    if (!(later > 0 && later <= STEADY_RATIO * earlier && earlier <= STEADY_RATIO * later)) return undefined;
     if (1 - done > EXTRAPOLATION_MAX * (earlier + later)) return undefined;
     return ((1 - done) * 2 * quarterMs) / (earlier + later);
   }

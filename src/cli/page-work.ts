@@ -4,11 +4,11 @@ import { join } from "node:path";
 import type { FolderFiles } from "../experiment/store/layout.ts";
 import { openResults, type StoredRun } from "../experiment/store/open-results.ts";
 import { StoreError } from "../experiment/store/store-error.ts";
-import { pageFilesOf } from "../library/page-files.ts";
-import type { PageJob, Tell } from "./port.ts";
+import { renderPageFiles } from "../library/page-files.ts";
+import type { PageJob, PostMessage } from "./port.ts";
 
 /** Reports the page's files, or an error. */
-export async function work({ folder, withPng, withLog }: PageJob, tell: Tell<FolderFiles>): Promise<void> {
+export async function runPageJob({ folder, withPng, withLog }: PageJob, tell: PostMessage<FolderFiles>): Promise<void> {
   let stored: StoredRun;
   try {
     stored = await openResults(folder);
@@ -17,13 +17,13 @@ export async function work({ folder, withPng, withLog }: PageJob, tell: Tell<Fol
     return tell({ kind: "rejected", sentences: [error.message] });
   }
   tell({ kind: "progress", stage: { name: "drawing" } });
-  const inputs = withLog ? copiesIn(folder, stored) : {};
-  const files = await pageFilesOf({ ...stored, inputs }, { withPng, withLog });
+  const inputs = withLog ? readInputCopies(folder, stored) : {};
+  const files = await renderPageFiles({ ...stored, inputs }, { withPng, withLog });
   tell({ kind: "done", answer: files });
 }
 
 /** The folder's copies of the scenario's input files. */
-function copiesIn(folder: string, { manifest }: StoredRun): FolderFiles {
+function readInputCopies(folder: string, { manifest }: StoredRun): FolderFiles {
   const copies = manifest.files.flatMap(({ copy }) => copy ?? []);
   return Object.fromEntries(copies.map((path) => [path, readFileSync(join(folder, path), "utf8")]));
 }

@@ -1,5 +1,5 @@
 /** Worker thread that renders the page for stored results. */
-import { work } from "./page-work.ts";
-import { atWork } from "./tell.ts";
+import { runPageJob } from "./page-work.ts";
+import { serveJob } from "./tell.ts";
 
-await atWork(work);
+await serveJob(runPageJob);

@@ -3,8 +3,8 @@ import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { systemReason } from "../library/system-reason.ts";
-import { fault, wrongInput } from "./failure.ts";
-import { complain } from "./terminal.ts";
+import { toFailure, wrongInput } from "./failure.ts";
+import { printToStderr } from "./terminal.ts";
 
 const file = Argument.String("file").pipe(
   Argument.withDescription("Output file (default: out/resonance.html)"),
@@ -15,17 +15,17 @@ export const page = Command.make(
   "page",
   { file },
   Effect.fnUntraced(function* ({ file }) {
-    const { PageError, writeOwnPage } = yield* Effect.promise(() => import("../library/own-page.ts"));
+    const { PageError, writeStandalonePage: writeOwnPage } = yield* Effect.promise(() => import("../library/own-page.ts"));
     yield* Effect.tryPromise({
       try: () => writeOwnPage(file),
       catch: (error) => {
         if (error instanceof PageError) return wrongInput(error.message);
         const { syscall } = error as NodeJS.ErrnoException;
         return syscall === undefined
-          ? fault(error)
+          ? toFailure(error)
           : wrongInput(`${file} could not be written: ${systemReason(error)}.`);
       },
     });
-    yield* complain(`The page is ${file}: open it in a browser, drop a log on it, or pass it on. It needs no network.`);
+    yield* printToStderr(`The page is ${file}: open it in a browser, drop a log on it, or pass it on. It needs no network.`);
   }),
 ).pipe(Command.withDescription("Write a page that inspects logs, gives advice and simulates in any browser"));

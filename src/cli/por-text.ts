@@ -5,7 +5,7 @@ import type { ChainFigures, ChainStudy, Mean } from "../library/por/chain-study.
 import type { GainStudy } from "../library/por/gain-study.ts";
 import type { Range, VectorStudy } from "../library/por/vector-study.ts";
 
-export interface Answer {
+export interface PorAnswer {
   readonly headline: string;
   readonly sentences: readonly string[];
   /** The first row is the header. */
@@ -15,7 +15,7 @@ export interface Answer {
 const WIDTH = 100;
 
 /** Formats the answer and its table, ending with a newline. */
-export function answerText({ headline, sentences, table }: Answer, { width = WIDTH, colour = false }: TableOptions) {
+export function formatPorAnswer({ headline, sentences, table }: PorAnswer, { width = WIDTH, colour = false }: TableOptions) {
   const style = colour ? COLOURED : PLAIN;
   const prose = (text: string) => wrap(printable(text), Math.min(width, WIDTH));
   const [titles, ...rows] = alignedLines(table, (column) => column > 0);
@@ -30,7 +30,7 @@ const CHAIN_ROWS: readonly (readonly [title: string, name: keyof ChainFigures, s
   ["Distance of the ends from their start", "endsMovedSquared", (square) => Math.sqrt(Math.max(0, square))],
 ];
 
-export function chainAnswer(study: ChainStudy): Answer {
+export function chainAnswer(study: ChainStudy): PorAnswer {
   const { first, halfway, last, growth, lateGrowth, iterations, chains } = study;
   const isSmoother = growth.stability.low > 0;
   const isWalking = lateGrowth.endsMovedSquared.low > 0;
@@ -64,7 +64,7 @@ function interval({ mean, low, high }: Mean, shownAs: (value: number) => number)
   return `${decimals(shownAs(mean))} (${decimals(shownAs(low))} to ${decimals(shownAs(high))})`;
 }
 
-export function vectorAnswer(study: VectorStudy): Answer {
+export function vectorAnswer(study: VectorStudy): PorAnswer {
   const { related, unrelated, isGiven } = study;
   const [before, after] = [
     isApart(related.coherenceBefore, unrelated.coherenceBefore),
@@ -104,7 +104,7 @@ function spread({ lowest, highest }: Range): string {
   return low === high ? low : `${low} to ${high}`;
 }
 
-export function gainAnswer({ tasks, meanGain, meanTotal, withoutTexts }: GainStudy): Answer {
+export function gainAnswer({ tasks, meanGain, meanTotal, withoutTexts }: GainStudy): PorAnswer {
   const [total, emptyTotal] = [decimals(meanTotal), decimals(withoutTexts.meanTotal)];
   const unscored = tasks.filter(({ soloScore }) => soloScore === 0).length;
   const zeros =

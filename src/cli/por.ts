@@ -6,7 +6,7 @@ import * as Effect from "effect/Effect";
 import * as Option from "effect/Option";
 import { type Failure, wrongInput } from "./failure.ts";
 import { argument, json, optional, textFlag } from "./scenario-options.ts";
-import { jsonText, print, shown } from "./terminal.ts";
+import { jsonText, print, terminalStyle } from "./terminal.ts";
 
 const amount = (name: string, description: string) =>
   optional(Flag.Finite(name).pipe(Flag.withMetavar("number")), description);
@@ -22,10 +22,10 @@ const chainFlags = {
 };
 
 const chain = Command.make("chain", { ...chainFlags, json }, ({ json: isJson, ...asked }) =>
-  answering(isJson, async () => {
+  runAndPrint(isJson, async () => {
     const { studyChains } = await import("../library/por/chain-study.ts");
     const { chainAnswer } = await import("./por-text.ts");
-    const study = studyChains(given(asked));
+    const study = studyChains(withoutUndefined(asked));
     return { study, answer: chainAnswer(study) };
   }),
 ).pipe(Command.withDescription("Run the chain engine and check whether it converges"));
@@ -47,12 +47,12 @@ const vectors = Command.make(
   "vectors",
   { file: vectorFile, ...vectorFlags, json },
   ({ file, json: isJson, ...asked }) =>
-    answering(isJson, async () => {
+    runAndPrint(isJson, async () => {
       const { studyVectors } = await import("../library/por/vector-study.ts");
       const { readVectors } = await import("../library/por/read-inputs.ts");
       const { vectorAnswer } = await import("./por-text.ts");
       const pair = file !== undefined ? { pair: readVectors(file) } : {};
-      const study = studyVectors({ ...given(asked), ...pair });
+      const study = studyVectors({ ...withoutUndefined(asked), ...pair });
       return { study, answer: vectorAnswer(study) };
     }),
 ).pipe(Command.withDescription("Align two vectors and check whether their coherence indicates a match"));
@@ -63,9 +63,9 @@ const gainFiles = {
 };
 
 const gain = Command.make("gain", { ...gainFiles, json }, ({ solo, turns, json: isJson }) =>
-  answering(isJson, async () => {
+  runAndPrint(isJson, async () => {
     const { studyGain } = await import("../library/por/gain-study.ts");
-    const { readSolo, readTurns } = await import("../library/por/read-inputs.ts");
+    const { readSoloAnswers: readSolo, readTurnsAnswers: readTurns } = await import("../library/por/read-inputs.ts");
     const { gainAnswer } = await import("./por-text.ts");
     const study = studyGain(readSolo(solo), readTurns(turns));
     return { study, answer: gainAnswer(study) };
@@ -77,15 +77,15 @@ export const por = Command.make("por").pipe(
   Command.withSubcommands([chain, vectors, gain]),
 );
 
-function given<Asked extends object>(asked: Asked) {
+function withoutUndefined<Asked extends object>(asked: Asked) {
   const entries = Object.entries(asked).filter(([, value]) => value !== undefined);
   return Object.fromEntries(entries) as { [Name in keyof Asked]?: NonNullable<Asked[Name]> };
 }
 
 /** Prints the study as JSON or as text. */
-const answering = Effect.fnUntraced(function* (
+const runAndPrint = Effect.fnUntraced(function* (
   isJson: boolean,
-  work: () => Promise<{ readonly study: object; readonly answer: import("./por-text.ts").Answer }>,
+  work: () => Promise<{ readonly study: object; readonly answer: import("./por-text.ts").PorAnswer }>,
 ) {
   const { logFailure } = yield* Effect.promise(() => import("./inspected.ts"));
   const { study, answer } = yield* Effect.tryPromise({
@@ -94,6 +94,6 @@ const answering = Effect.fnUntraced(function* (
       error instanceof Error && error.name === "QuestionError" ? wrongInput(error.message) : logFailure(error),
   });
   if (isJson) return yield* print(jsonText(study));
-  const { answerText } = yield* Effect.promise(() => import("./por-text.ts"));
-  yield* print(answerText(answer, yield* shown));
+  const { formatPorAnswer: answerText } = yield* Effect.promise(() => import("./por-text.ts"));
+  yield* print(answerText(answer, yield* terminalStyle));
 });

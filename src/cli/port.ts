@@ -5,7 +5,7 @@ import type { ProtocolProfile } from "../experiment/trace/profile.ts";
 import type { Request } from "../library/command.ts";
 
 /** Tracing, invariant checks and profiling of a run. */
-export interface Looks {
+export interface DiagnosticOptions {
   /** Row limit of each protocol's trace; `undefined`: no trace. */
   readonly traceRows: number | undefined;
   /** Simulation time at which tracing starts. Default: 0. */
@@ -31,7 +31,7 @@ export interface RunJob {
   readonly withLog?: boolean;
   /** Whether to repeat the run with common faults injected. */
   readonly withFaults?: boolean;
-  readonly looks: Looks;
+  readonly looks: DiagnosticOptions;
 }
 
 /** Stored results whose page is to be rendered again. */
@@ -44,7 +44,7 @@ export interface PageJob {
   readonly withLog: boolean;
 }
 
-export interface Outcome {
+export interface RunOutcome {
   readonly result: RunResult;
   /** Scenario sections that a single run ignores. */
   readonly ignored: readonly string[];
@@ -55,14 +55,14 @@ export interface Outcome {
   /** Notes on truncated traces. */
   readonly traceNotes: readonly string[];
   /** Only with a result folder. */
-  readonly kept: KeptFiles | undefined;
+  readonly kept: RunFolderFiles | undefined;
 }
 
 /** The files of a run's folder, or the error that prevented them. */
-export type KeptFiles = { readonly files: FolderFiles } | { readonly fault: string };
+export type RunFolderFiles = { readonly files: FolderFiles } | { readonly fault: string };
 
 /** Progress of a job: building the network (with its size, if known), simulating, or rendering, which takes about a second. */
-export type Stage =
+export type JobStage =
   | { readonly name: "building"; readonly nodes: number | undefined }
   | { readonly name: "simulating"; readonly done: number; readonly protocol?: ProtocolProgress }
   | { readonly name: "drawing" };
@@ -76,12 +76,12 @@ export interface ProtocolProgress {
 }
 
 /** A message from a worker; `Answer` is the job's result type. */
-export type Report<Answer> =
-  | { readonly kind: "progress"; readonly stage: Stage }
+export type WorkerMessage<Answer> =
+  | { readonly kind: "progress"; readonly stage: JobStage }
   | { readonly kind: "rejected"; readonly sentences: readonly string[] }
   /** A repeated run gave a different result. */
   | { readonly kind: "drifted"; readonly sentences: readonly string[] }
   | { readonly kind: "done"; readonly answer: Answer };
 
 /** Sends a message from a worker. */
-export type Tell<Answer> = (report: Report<Answer>) => void;
+export type PostMessage<Answer> = (report: WorkerMessage<Answer>) => void;

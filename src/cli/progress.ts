@@ -1,7 +1,7 @@
 /** Progress display with time estimates: a self-replacing line on a terminal, occasional lines elsewhere. */
 import { count } from "../../reports/number.ts";
-import { Pace } from "./pace.ts";
-import type { Stage } from "./port.ts";
+import { EtaEstimator } from "./pace.ts";
+import type { JobStage } from "./port.ts";
 
 const CLEAR_LINE = "\r\u001b[K";
 /** Frequent enough to look live, at negligible cost. */
@@ -37,7 +37,7 @@ export function progressLine(stream: Stream = process.stderr, now = () => perfor
 }
 
 export interface Progress {
-  show(stage: Stage): void;
+  show(stage: JobStage): void;
   clear(): void;
 }
 
@@ -45,14 +45,14 @@ export interface Progress {
  * Creates a display of job stages on a stream.
  * @param now any clock, in ms
  */
-export function progressOn(stream: Stream, now: () => number): Progress {
+export function createProgress(stream: Stream, now: () => number): Progress {
   const line = progressLine(stream, now);
-  let pace = new Pace(now());
+  let pace = new EtaEstimator(now());
   let protocol: string | undefined;
-  const show = (stage: Stage): void => {
+  const show = (stage: JobStage): void => {
     if (stage.name === "simulating") {
       // Neither the time spent building nor the pace of one protocol predicts the pace of the next.
-      if (stage.done === 0 || stage.protocol?.name !== protocol) pace = new Pace(now());
+      if (stage.done === 0 || stage.protocol?.name !== protocol) pace = new EtaEstimator(now());
       else pace.note(now(), (stage.protocol ?? stage).done);
       protocol = stage.protocol?.name;
       line.atTimes(() => (stream.isTTY ? stageText(stage, pace.leftMs) : `Done: ${stageText(stage, pace.leftMs)}.`));
@@ -66,7 +66,7 @@ export function progressOn(stream: Stream, now: () => number): Progress {
  * "42 %, about 7 s left".
  * @param leftMs remaining time, if known: of the current protocol, if the stage names one
  */
-export function stageText(stage: Stage, leftMs?: number): string {
+export function stageText(stage: JobStage, leftMs?: number): string {
   if (stage.name === "building")
     return stage.nodes === undefined ? "building the network" : `building a network of ${count(stage.nodes)} nodes`;
   if (stage.name === "drawing") return "rendering the page";

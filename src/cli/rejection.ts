@@ -2,19 +2,19 @@
 import { CheckpointError } from "../experiment/checkpoint/checkpoint.ts";
 import { StoreError } from "../experiment/store/store-error.ts";
 import { type OpenedRun, RunError } from "../library/opened-run.ts";
-import { sentencesOf, setupProblem } from "../library/scenario-file.ts";
-import type { Report } from "./port.ts";
+import { problemLines, setupProblem } from "../library/scenario-file.ts";
+import type { WorkerMessage } from "./port.ts";
 
 /**
  * Converts an input error; other errors are rethrown.
  * @param run the run, if it was opened
  */
-export function rejectionOf(error: unknown, run: OpenedRun | undefined): Report<never> {
+export function errorToMessage(error: unknown, run: OpenedRun | undefined): WorkerMessage<never> {
   if (error instanceof RunError) return { kind: "rejected", sentences: error.sentences };
   if (error instanceof StoreError) return { kind: "rejected", sentences: [error.message] };
   if (error instanceof CheckpointError)
     return { kind: error.isDrift ? "drifted" : "rejected", sentences: [error.message] };
   const last = run?.parts.at(-1);
   if (last === undefined) throw error;
-  return { kind: "rejected", sentences: sentencesOf([setupProblem(last.request, last.opened.scenario, error)]) };
+  return { kind: "rejected", sentences: problemLines([setupProblem(last.request, last.opened.scenario, error)]) };
 }

@@ -4,9 +4,9 @@ import * as Effect from "effect/Effect";
 import { versionSentence } from "../experiment/result-changes.ts";
 import { VERSION } from "../experiment/version.ts";
 import { wrongResult } from "./failure.ts";
-import { differing, type Replayed } from "./rerun.ts";
-import { argument, json, switchFlag, textFlag, timeOf } from "./scenario-options.ts";
-import { complain, jsonText, print } from "./terminal.ts";
+import { differingProtocols, type ReplayResult } from "./rerun.ts";
+import { argument, json, switchFlag, textFlag, parseTimeFlag } from "./scenario-options.ts";
+import { printToStderr, jsonText, print } from "./terminal.ts";
 
 const US_PER_S = 1e6;
 
@@ -18,23 +18,23 @@ export const replay = Command.make(
   "replay",
   { run, until, verify, json },
   Effect.fnUntraced(function* (options) {
-    const untilUs = yield* timeOf("--until", options.until);
+    const untilUs = yield* parseTimeFlag("--until", options.until);
     const { rerunInThread } = yield* Effect.promise(() => import("./thread.ts"));
     const job = { kind: "replay", run: options.run, untilUs, isVerified: options.verify } as const;
     const replayed = yield* rerunInThread(job);
-    const wrong = replayed.expected === undefined ? [] : differing(replayed.expected, replayed.digests);
+    const wrong = replayed.expected === undefined ? [] : differingProtocols(replayed.expected, replayed.digests);
     if (options.json) {
       const document = { run: options.run, version: VERSION, ...replayed, differing: wrong };
       yield* print(jsonText(document));
     } else yield* print(replayText(replayed));
-    yield* complain(...replayed.damages);
+    yield* printToStderr(...replayed.damages);
     if (wrong.length > 0) return yield* wrongResult(...driftSentences(options.run, replayed, wrong));
-    yield* complain(...agreementSentences(options.run, replayed));
+    yield* printToStderr(...agreementSentences(options.run, replayed));
   }),
 ).pipe(Command.withDescription("Repeat a run, and print or verify its digests"));
 
 /** Formats the digests, one line per protocol. */
-export function replayText({ untilUs, digests, expected }: Replayed): string {
+export function replayText({ untilUs, digests, expected }: ReplayResult): string {
   const width = Math.max(0, ...Object.keys(digests).map((name) => name.length));
   const lines = Object.entries(digests).map(([protocol, digest]) => {
     const before = expected?.[protocol];
@@ -44,7 +44,7 @@ export function replayText({ untilUs, digests, expected }: Replayed): string {
   return `Digests of everything before ${untilUs / US_PER_S} s:\n${lines.join("")}`;
 }
 
-function driftSentences(run: string, { storedBy, changes }: Replayed, wrong: readonly string[]): readonly string[] {
+function driftSentences(run: string, { storedBy, changes }: ReplayResult, wrong: readonly string[]): readonly string[] {
   const what = `${wrong.join(", ")} gave a different digest.`;
   if (storedBy === undefined)
     return [what, "The same program gave two results for the same scenario: please report it."];
@@ -58,7 +58,7 @@ function driftSentences(run: string, { storedBy, changes }: Replayed, wrong: rea
 }
 
 /** Notes on a run from another version that matched or was not compared. */
-function agreementSentences(run: string, { storedBy, expected, changes }: Replayed): readonly string[] {
+function agreementSentences(run: string, { storedBy, expected, changes }: ReplayResult): readonly string[] {
   const version = storedBy === undefined ? undefined : versionSentence(run, storedBy);
   if (version === undefined) return [];
   if (expected === undefined) return [version];

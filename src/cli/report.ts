@@ -7,11 +7,11 @@ import * as Effect from "effect/Effect";
 import { REPORT_FILE } from "../experiment/store/layout.ts";
 import type { Study } from "../experiment/sweep/study.ts";
 import { attempt, wrongInput } from "./failure.ts";
-import { withPage } from "./folders.ts";
-import { outputFlags, outputOf, printOutput } from "./output.ts";
+import { replaceFolderPage } from "./folders.ts";
+import { outputFlags, parseOutputFlags, printOutput } from "./output.ts";
 import { argument, switchFlag, withLog } from "./scenario-options.ts";
-import { judged, pageInto, printVerdict } from "./study-page.ts";
-import { complain, print } from "./terminal.ts";
+import { analyseStudy, writeReportPage, printConclusion } from "./study-page.ts";
+import { printToStderr, print } from "./terminal.ts";
 
 const folder = argument("folder", "A result folder, as `run --out` or `sweep` writes it");
 const open = switchFlag("open", "Open the page in a browser");
@@ -21,7 +21,7 @@ export const report = Command.make(
   "report",
   { folder, open, png, withLog, ...outputFlags },
   Effect.fnUntraced(function* ({ folder, open, png, withLog, ...flags }) {
-    const output = yield* outputOf(flags);
+    const output = yield* parseOutputFlags(flags);
     if (output !== undefined) {
       if (open || png || withLog)
         return yield* wrongInput(
@@ -29,49 +29,49 @@ export const report = Command.make(
         );
       return yield* printOutput(folder, output);
     }
-    const { storedStudy, RESULTS_FILE } = yield* Effect.promise(() => import("../library/sweep/sweep.ts"));
+    const { loadStoredStudy: storedStudy, RESULTS_FILE } = yield* Effect.promise(() => import("../library/sweep/sweep.ts"));
     if (existsSync(join(folder, RESULTS_FILE))) {
       const study = yield* attempt(() => storedStudy(folder));
       // Keep an interim page rather than replacing it with an empty one.
       const hasResults = study.arms.some(({ worlds }) => worlds.some((world) => world !== undefined));
       if (hasResults || !existsSync(join(folder, REPORT_FILE))) {
-        const told = yield* judged(folder, study);
-        const logsOf = withLog ? yield* placeOfLogs(folder, study) : undefined;
-        yield* pageInto(folder, told, { logsOf }).pipe(Effect.tapError(() => printVerdict(told)));
+        const told = yield* analyseStudy(folder, study);
+        const logsOf = withLog ? yield* locateLogs(folder, study) : undefined;
+        yield* writeReportPage(folder, told, { logsOf }).pipe(Effect.tapError(() => printConclusion(told)));
       }
-      return yield* shown(folder, open);
+      return yield* showPage(folder, open);
     }
     const { pageInThread } = yield* Effect.promise(() => import("./thread.ts"));
     const job = { kind: "page", folder, withPng: png, withLog } as const;
     const files = yield* pageInThread(job);
-    yield* withPage(folder, files);
-    yield* shown(folder, open);
+    yield* replaceFolderPage(folder, files);
+    yield* showPage(folder, open);
   }),
 ).pipe(
   Command.withDescription("Rebuild the page from the results in a folder, or make a table or figure of any metric"),
 );
 
 /** Finds a sweep's original logs; its folder has no copies. */
-const placeOfLogs = Effect.fnUntraced(function* (folder: string, study: Study) {
-  const { scenarioWithLogs } = yield* Effect.promise(() => import("../library/sweep/study-logs.ts"));
+const locateLogs = Effect.fnUntraced(function* (folder: string, study: Study) {
+  const { locateOriginalScenario: scenarioWithLogs } = yield* Effect.promise(() => import("../library/sweep/study-logs.ts"));
   const place = yield* attempt(() => scenarioWithLogs(folder, study));
   if (place === undefined) {
     const why = "they are no longer where the sweep read them, or have changed";
-    yield* complain(
+    yield* printToStderr(
       `The page asks for the scenario's files: ${why}. Run this in the folder in which the sweep was run.`,
     );
   }
   return place;
 });
 
-const shown = Effect.fnUntraced(function* (folder: string, open: boolean) {
+const showPage = Effect.fnUntraced(function* (folder: string, open: boolean) {
   const page = join(folder, REPORT_FILE);
   yield* print(`${page}\n`);
-  if (open && !(yield* openFile(page))) yield* complain(`No browser could be started; open ${page} in yours.`);
+  if (open && !(yield* openFile(page))) yield* printToStderr(`No browser could be started; open ${page} in yours.`);
 });
 
 /** Some openers run as long as the browser does, so no failure within this time means success. */
-const PATIENCE_MS = 3000;
+const OPENER_TIMEOUT_MS = 3000;
 
 /** Each platform's file opener; the default is freedesktop.org's. */
 const OPENERS: { readonly [platform: string]: readonly [command: string, ...args: string[]] } = {
@@ -87,7 +87,7 @@ function openFile(path: string): Effect.Effect<boolean> {
   const [command, ...args] = OPENERS[process.platform] ?? ["xdg-open"];
   return Effect.callback<boolean>((resume) => {
     const child = spawn(command, [...args, resolve(path)], { detached: true, stdio: "ignore" });
-    const timer = setTimeout(() => end(true), PATIENCE_MS);
+    const timer = setTimeout(() => end(true), OPENER_TIMEOUT_MS);
     const end = (isOpen: boolean) => {
       clearTimeout(timer);
       child.unref();

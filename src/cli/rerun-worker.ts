@@ -1,5 +1,5 @@
 /** Worker thread that repeats runs. */
-import { work } from "./rerun-work.ts";
-import { atWork } from "./tell.ts";
+import { runRerunJob } from "./rerun-work.ts";
+import { serveJob } from "./tell.ts";
 
-await atWork(work);
+await serveJob(runRerunJob);

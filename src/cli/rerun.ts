@@ -1,5 +1,5 @@
 /** Jobs and answers of repeated runs: plain data for a thread. */
-import type { Comparison, Pair } from "../experiment/diff/compare.ts";
+import type { RunComparison, Pair } from "../experiment/diff/compare.ts";
 import type { Explained, Question } from "../experiment/explain/explain.ts";
 
 /** Digests by protocol. */
@@ -18,7 +18,7 @@ export interface ReplayJob {
   readonly isVerified: boolean;
 }
 
-export interface Replayed {
+export interface ReplayResult {
   readonly untilUs: number;
   readonly digests: Digests;
   /** The reference digests, when verifying. */
@@ -46,7 +46,7 @@ export interface DiffJob {
 }
 
 /** A protocol that no longer reproduces its stored digest. */
-export interface Drift {
+export interface DigestDrift {
   readonly run: string;
   readonly protocol: string;
   readonly stored: string;
@@ -55,16 +55,16 @@ export interface Drift {
   readonly storedBy: string;
 }
 
-export interface Diffed {
+export interface DiffResult {
   readonly runs: Pair<string>;
   /** The versions that stored them; `null` for scenario files. */
   readonly storedBy: Pair<string | null>;
   /** Result-affecting changes since the older version. */
   readonly changes: readonly string[];
-  readonly drifts: readonly Drift[];
+  readonly drifts: readonly DigestDrift[];
   /** Protocols present in only one run. */
   readonly only: Pair<readonly string[]>;
-  readonly comparisons: readonly (Comparison & { readonly protocol: string })[];
+  readonly comparisons: readonly (RunComparison & { readonly protocol: string })[];
 }
 
 /** A run to explain. */
@@ -91,13 +91,13 @@ export interface ExplainedRun {
 
 export type RerunJob = ReplayJob | DiffJob | ExplainJob;
 export type RerunAnswer<Job extends RerunJob> = Job extends ReplayJob
-  ? Replayed
+  ? ReplayResult
   : Job extends DiffJob
-    ? Diffed
+    ? DiffResult
     : ExplainedRun;
 
 /** The protocols whose digests differ. */
-export function differing(expected: Digests, found: Digests): readonly string[] {
+export function differingProtocols(expected: Digests, found: Digests): readonly string[] {
   const protocols = new Set([...Object.keys(expected), ...Object.keys(found)]);
   return [...protocols].filter((protocol) => expected[protocol] !== found[protocol]);
 }

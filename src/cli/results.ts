@@ -3,13 +3,13 @@ import { extname, resolve } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
-import type { Form } from "../library/sweep/export/forms.ts";
+import type { ExportFormat } from "../library/sweep/export/forms.ts";
 import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
 import { argument, optional, switchFlag, textFlag } from "./scenario-options.ts";
-import { complain, printAll } from "./terminal.ts";
+import { printToStderr, printAll } from "./terminal.ts";
 
 const folder = argument("folder", "A folder that `resonance sweep` has written");
-const names = ["csv", "json", "parquet"] as const satisfies readonly Form[];
+const names = ["csv", "json", "parquet"] as const satisfies readonly ExportFormat[];
 const format = optional(Flag.Literals("format", names), "Format (default: from the extension of --out, else csv)");
 const out = textFlag("out", "file", "Write to this file instead of stdout");
 const distinct = switchFlag("distinct", "One row per simulation; settings that do not apply to it are left empty");
@@ -22,20 +22,20 @@ export const results = Command.make(
     const form = format ?? ending ?? "csv";
     if (form === "parquet" && file === undefined && process.stdout.isTTY)
       return yield* wrongInput("Parquet is not for terminals: add --out results.parquet.");
-    const { resultsIn } = yield* Effect.promise(() => import("../library/sweep/stored-study.ts"));
+    const { openResults: resultsIn } = yield* Effect.promise(() => import("../library/sweep/stored-study.ts"));
     yield* Effect.acquireUseRelease(
       attempt(() => resultsIn(folder)),
       Effect.fnUntraced(function* (store) {
         const { listResults } = yield* Effect.promise(() => import("../experiment/sweep/result-list.ts"));
-        const { FORMS } = yield* Effect.promise(() => import("../library/sweep/export/forms.ts"));
+        const { EXPORT_FORMATS: FORMS } = yield* Effect.promise(() => import("../library/sweep/export/forms.ts"));
         const list = yield* attempt(async () => listResults(store, distinct));
         const pieces = FORMS[form](list);
         if (file === undefined) yield* printAll(pieces);
         else if (resolve(file) === resolve(store.path))
           return yield* wrongInput(`--out ${file} is the file that holds the results: name another.`);
-        else yield* written(file, pieces);
-        yield* complain(...list.leftOut);
-        if (list.repeats > 0) yield* complain(repeatsNote(list.repeats));
+        else yield* writeAtomically(file, pieces);
+        yield* printToStderr(...list.leftOut);
+        if (list.repeats > 0) yield* printToStderr(repeatsNote(list.repeats));
         if (list.damaged !== undefined) return yield* wrongResult(list.damaged);
       }),
       (store) => Effect.sync(() => store.close()),
@@ -47,9 +47,9 @@ function repeatsNote(rows: number): string {
   return `Repeated rows: ${rows}. A simulation is listed in every cell that it applies to, so standard errors over these rows are too small. Use --distinct, or the column "simulation".`;
 }
 
-function written(file: string, pieces: Iterable<string | Uint8Array>): Effect.Effect<void, Failure> {
+function writeAtomically(file: string, pieces: Iterable<string | Uint8Array>): Effect.Effect<void, Failure> {
   return attempt(async (signal) => {
-    const { writeWhole } = await import("../library/whole-file.ts");
+    const { writeAtomically: writeWhole } = await import("../library/whole-file.ts");
     await writeWhole(file, pieces, signal);
   });
 }

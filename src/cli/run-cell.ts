@@ -3,9 +3,9 @@ import * as Effect from "effect/Effect";
 import { codeIdentity } from "../bundle/code-identity.ts";
 import type { RunResult } from "../experiment/result.ts";
 import type { Request } from "../library/command.ts";
-import { readCell } from "../library/sweep/stored-cell.ts";
+import { readStoredCell } from "../library/sweep/stored-cell.ts";
 import { type Failure, wrongResult } from "./failure.ts";
-import { complain } from "./terminal.ts";
+import { printToStderr } from "./terminal.ts";
 
 /** A run of a sweep, ready to be repeated. */
 export interface RepeatedCell {
@@ -30,7 +30,7 @@ const SAME_CODE =
  * @throws {SweepStoreError | ScenarioError}
  */
 export async function openCell({ file, cell, seed, set, backend }: CellOptions): Promise<RepeatedCell> {
-  const { request, digests, code } = await readCell(file, cell, seed);
+  const { request, digests, code } = await readStoredCell(file, cell, seed);
   const isSameCode = code === (await codeIdentity());
   const flags = [...(set.length > 0 ? ["--set"] : []), ...(backend === undefined ? [] : ["--backend"])];
   const verify = Effect.fnUntraced(function* ({ protocols }: RunResult) {
@@ -38,8 +38,8 @@ export async function openCell({ file, cell, seed, set, backend }: CellOptions):
     const unknown = names.filter((name) => !digests.has(name));
     const same = names.filter((name) => digests.get(name) === protocols[name].digest);
     const differing = names.filter((name) => !unknown.includes(name) && !same.includes(name));
-    if (same.length > 0) yield* complain(`Verified: same digest as in the sweep for ${same.join(", ")}.`);
-    if (unknown.length > 0) yield* complain(`Not verified: the sweep has no valid result for ${unknown.join(", ")}.`);
+    if (same.length > 0) yield* printToStderr(`Verified: same digest as in the sweep for ${same.join(", ")}.`);
+    if (unknown.length > 0) yield* printToStderr(`Not verified: the sweep has no valid result for ${unknown.join(", ")}.`);
     if (differing.length > 0 && flags.length === 0) {
       return yield* wrongResult(
         ...differing.map((name) => `${name}: digest ${protocols[name].digest}, but ${digests.get(name)} in the sweep.`),
@@ -47,10 +47,10 @@ export async function openCell({ file, cell, seed, set, backend }: CellOptions):
       );
     }
     if (differing.length > 0)
-      yield* complain(
+      yield* printToStderr(
         `Not verified: with ${flags.join(" and ")}, the run differs from the sweep's for ${differing.join(", ")}.`,
       );
-    if (!isSameCode) yield* complain(OTHER_CODE);
+    if (!isSameCode) yield* printToStderr(OTHER_CODE);
   });
   return { request: { ...request, set: [...request.set, ...set] }, verify };
 }

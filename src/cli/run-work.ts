@@ -1,25 +1,25 @@
 /** Worker job of `resonance run` and `resume`: simulates a scenario. */
 import { count } from "../../reports/number.ts";
 import { Instruments, type TraceFile } from "../experiment/trace/instruments.ts";
-import { brokenRun } from "../library/broken-run.ts";
-import { summarySentence } from "../library/draft/log-summary.ts";
-import { messageSentence } from "../library/draft/texts-summary.ts";
+import { runWithFaults } from "../library/broken-run.ts";
+import { formatLogSummary } from "../library/draft/log-summary.ts";
+import { formatMessageSummary } from "../library/draft/texts-summary.ts";
 import { type OpenedRun, scenarioRun } from "../library/opened-run.ts";
 import type { PageOptions } from "../library/page-files.ts";
-import { resumedRun } from "../library/resumed-run.ts";
-import { leftAside } from "../library/scenario-file.ts";
-import { type Simulated, type SimulationOptions, simulation, toTheEnd } from "../library/simulation.ts";
-import { csvFacts, messageFacts } from "./log-facts.ts";
-import type { KeptFiles, Looks, Outcome, RunJob, Tell } from "./port.ts";
-import { rejectionOf } from "./rejection.ts";
+import { resumeRun } from "../library/resumed-run.ts";
+import { sweepOnlyKeys } from "../library/scenario-file.ts";
+import { type SimulationOutput, type SimulationOptions, simulation, runToEnd } from "../library/simulation.ts";
+import { summariseCsvSensor, summariseMessageSensor } from "./log-facts.ts";
+import type { RunFolderFiles, DiagnosticOptions, RunOutcome, RunJob, PostMessage } from "./port.ts";
+import { errorToMessage } from "./rejection.ts";
 
 const NS_PER_MS = 1e6;
 
-function runTold(run: OpenedRun, options: SimulationOptions, tell: Tell<Outcome>): Simulated {
+function simulateWithProgress(run: OpenedRun, options: SimulationOptions, tell: PostMessage<RunOutcome>): SimulationOutput {
   const { nodes, protocols } = run.parts[0].opened.scenario.settings;
   tell({ kind: "progress", stage: { name: "building", nodes: nodes.count } });
   const names = Object.keys(protocols);
-  return toTheEnd(simulation(run, options), ({ protocol: name, done }) => {
+  return runToEnd(simulation(run, options), ({ protocol: name, done }) => {
     const protocol = {
       name,
       done: Math.min(1, done * names.length - names.indexOf(name)),
@@ -30,29 +30,29 @@ function runTold(run: OpenedRun, options: SimulationOptions, tell: Tell<Outcome>
 }
 
 /** Reports the run's outcome, or an error. */
-export async function work(job: RunJob, tell: Tell<Outcome>): Promise<void> {
+export async function runScenarioJob(job: RunJob, tell: PostMessage<RunOutcome>): Promise<void> {
   const { request, isResumed, isFresh, saveAtUs, keptIn, withLog = false, looks } = job;
   // Load before simulating: by the end of a long run the program on disk may have changed or gone.
-  const keeping = keptIn !== undefined ? await keepingLoaded(keptIn, { withLog }, tell) : undefined;
-  const instruments = await instrumentsFor(looks);
+  const keeping = keptIn !== undefined ? await loadFolderWriter(keptIn, { withLog }, tell) : undefined;
+  const instruments = await createInstruments(looks);
   let run: OpenedRun | undefined;
-  let simulated: Simulated;
+  let simulated: SimulationOutput;
   try {
-    run = isResumed ? resumedRun(request, isFresh) : scenarioRun(request);
+    run = isResumed ? resumeRun(request, isFresh) : scenarioRun(request);
     const { isChecked } = looks;
-    simulated = runTold(run, { tables: keptIn !== undefined, instruments, saveAtUs, isChecked }, tell);
+    simulated = simulateWithProgress(run, { tables: keptIn !== undefined, instruments, saveAtUs, isChecked }, tell);
     if (job.withFaults) {
-      const broken = brokenRun(run, simulated.result, (other) => runTold(other, {}, tell).result);
+      const broken = runWithFaults(run, simulated.result, (other) => simulateWithProgress(other, {}, tell).result);
       simulated = { ...simulated, result: { ...simulated.result, broken } };
     }
   } catch (error) {
-    return tell(rejectionOf(error, run));
+    return tell(errorToMessage(error, run));
   }
-  const outcome: Outcome = {
+  const outcome: RunOutcome = {
     result: simulated.result,
-    ignored: leftAside(run.parts[0].opened.scenario),
+    ignored: sweepOnlyKeys(run.parts[0].opened.scenario),
     profiles: instruments.profiles,
-    notes: [...(run.notes ?? []), ...readingsOf(run)],
+    notes: [...(run.notes ?? []), ...logSummaries(run)],
     traceNotes: traceNotes(simulated.traces),
     kept: await keeping?.(run, simulated),
   };
@@ -60,23 +60,23 @@ export async function work(job: RunJob, tell: Tell<Outcome>): Promise<void> {
 }
 
 /** Summarises how the sensor log was parsed, so that a misreading shows at once. */
-function readingsOf({ parts }: OpenedRun): readonly string[] {
+function logSummaries({ parts }: OpenedRun): readonly string[] {
   const { scenario, text } = parts[0].opened;
-  const facts = csvFacts(scenario, text);
-  const messages = messageFacts(scenario, text);
+  const facts = summariseCsvSensor(scenario, text);
+  const messages = summariseMessageSensor(scenario, text);
   return [
-    ...(facts === undefined ? [] : [summarySentence(facts)]),
-    ...(messages === undefined ? [] : [messageSentence(messages)]),
+    ...(facts === undefined ? [] : [formatLogSummary(facts)]),
+    ...(messages === undefined ? [] : [formatMessageSummary(messages)]),
   ];
 }
 
 /** The returned function never throws, so that the results are shown in any case. */
-async function keepingLoaded(folder: string, options: PageOptions, tell: Tell<Outcome>) {
-  const { keptRun } = await import("../library/kept-run.ts");
-  const { runFilesOf } = await import("../library/run-files.ts");
-  const { drawing } = await import("../library/page-files.ts");
+async function loadFolderWriter(folder: string, options: PageOptions, tell: PostMessage<RunOutcome>) {
+  const { recordRun: keptRun } = await import("../library/kept-run.ts");
+  const { buildRunFiles: runFilesOf } = await import("../library/run-files.ts");
+  const { loadRenderers: drawing } = await import("../library/page-files.ts");
   await drawing();
-  return async (run: OpenedRun, simulated: Simulated): Promise<KeptFiles> => {
+  return async (run: OpenedRun, simulated: SimulationOutput): Promise<RunFolderFiles> => {
     tell({ kind: "progress", stage: { name: "drawing" } });
     try {
       return { files: await runFilesOf(keptRun(run, simulated), folder, options) };
@@ -87,10 +87,10 @@ async function keepingLoaded(folder: string, options: PageOptions, tell: Tell<Ou
 }
 
 /** Loads the trace writer only if needed. */
-async function instrumentsFor({ traceRows, traceFromUs, isProfiled }: Looks): Promise<Instruments> {
+async function createInstruments({ traceRows, traceFromUs, isProfiled }: DiagnosticOptions): Promise<Instruments> {
   const clockNs = isProfiled ? () => performance.now() * NS_PER_MS : undefined;
   if (traceRows === undefined) return new Instruments({ clockNs });
-  const { parquetOfTrace } = await import("../experiment/trace/write-trace.ts");
+  const { encodeParquetTrace: parquetOfTrace } = await import("../experiment/trace/write-trace.ts");
   return new Instruments({ clockNs, trace: { rows: traceRows, fromUs: traceFromUs, write: parquetOfTrace } });
 }
 

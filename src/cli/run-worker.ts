@@ -1,5 +1,5 @@
 /** Worker thread that simulates a scenario. */
-import { work } from "./run-work.ts";
-import { atWork } from "./tell.ts";
+import { runScenarioJob } from "./run-work.ts";
+import { serveJob } from "./tell.ts";
 
-await atWork(work);
+await serveJob(runScenarioJob);

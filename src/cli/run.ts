@@ -7,13 +7,13 @@ import type { Backend } from "../../models/encoder/text/backend.ts";
 import { REPORT_FILE } from "../experiment/store/layout.ts";
 import { RESULTS_FILE } from "../experiment/sweep/store-file.ts";
 import type { Request } from "../library/command.ts";
-import type { Draft } from "../library/result-folder.ts";
-import { asExpected } from "./expected.ts";
-import { attempt, Failure, fault, wrongInput } from "./failure.ts";
-import { discarded, published, reserved } from "./folders.ts";
-import { asItMust } from "./invariants.ts";
-import type { KeptFiles, Outcome, RunJob } from "./port.ts";
-import { lookFlags, looksOf } from "./profile-options.ts";
+import type { StagingFolder } from "../library/result-folder.ts";
+import { requireExpectationsMet } from "./expected.ts";
+import { attempt, Failure, toFailure, wrongInput } from "./failure.ts";
+import { discardDraft, publishFolder, reserveFolder } from "./folders.ts";
+import { requireInvariants } from "./invariants.ts";
+import type { RunFolderFiles, RunOutcome, RunJob } from "./port.ts";
+import { diagnosticFlags, parseDiagnostics } from "./profile-options.ts";
 import type { RepeatedCell } from "./run-cell.ts";
 import {
   argument,
@@ -24,12 +24,12 @@ import {
   seed,
   set,
   switchFlag,
-  type TypedFor,
+  type FlagValues,
   textFlag,
-  timeOf,
+  parseTimeFlag,
   withLog,
 } from "./scenario-options.ts";
-import { complain, leftAsideSentence, print, shown } from "./terminal.ts";
+import { printToStderr, ignoredSectionsNote, print, terminalStyle } from "./terminal.ts";
 
 const out = textFlag(
   "out",
@@ -53,7 +53,7 @@ const faults = switchFlag(
 
 const BYTES_PER_KIB = 1024;
 
-type Form = "short" | "full" | "json" | "markdown";
+type OutputForm = "short" | "full" | "json" | "markdown";
 
 const saveAt = textFlag(
   "save-at",
@@ -66,8 +66,8 @@ const changes = { seed, set };
 
 export const run = Command.make(
   "run",
-  { file, cell, only, ...changes, backend, faults, ...outputs, ...lookFlags },
-  (options) => lookedAt(options, { isResumed: false, isFresh: false }),
+  { file, cell, only, ...changes, backend, faults, ...outputs, ...diagnosticFlags },
+  (options) => runWithDiagnostics(options, { isResumed: false, isFresh: false }),
 ).pipe(Command.withDescription("Run a scenario once: every protocol on the same network, data and seed"));
 
 const checkpoint = argument("checkpoint", "A checkpoint.json, or the result folder that holds it");
@@ -79,15 +79,15 @@ const fresh = switchFlag(
 
 export const resume = Command.make(
   "resume",
-  { file: checkpoint, ...changes, fresh, ...outputs, ...lookFlags },
-  (options) => lookedAt(options, { isResumed: true, isFresh: options.fresh }),
+  { file: checkpoint, ...changes, fresh, ...outputs, ...diagnosticFlags },
+  (options) => runWithDiagnostics(options, { isResumed: true, isFresh: options.fresh }),
 ).pipe(
   Command.withDescription(
     "Continue from a checkpoint, or fork the run there with another seed, sensor or protocol setting (--seed, --set)",
   ),
 );
 
-interface Asked extends TypedFor<typeof changes & typeof outputs & typeof lookFlags> {
+interface RunFlagValues extends FlagValues<typeof changes & typeof outputs & typeof diagnosticFlags> {
   readonly file: string;
   readonly cell?: string | undefined;
   readonly only?: string | undefined;
@@ -95,25 +95,25 @@ interface Asked extends TypedFor<typeof changes & typeof outputs & typeof lookFl
   readonly faults?: boolean;
 }
 
-type How = Pick<RunJob, "isResumed" | "isFresh" | "looks">;
+type RunMode = Pick<RunJob, "isResumed" | "isFresh" | "looks">;
 
 /** Adds the requested tracing, profiling and checks. */
-const lookedAt = Effect.fnUntraced(function* (options: Asked, how: Omit<How, "looks">) {
+const runWithDiagnostics = Effect.fnUntraced(function* (options: RunFlagValues, how: Omit<RunMode, "looks">) {
   if (options.traceFrom !== undefined && !options.trace) return yield* wrongInput("--trace-from needs --trace.");
-  const looks = looksOf(options);
+  const looks = parseDiagnostics(options);
   if (looks instanceof Failure) return yield* looks;
-  const traceFromUs = yield* timeOf("--trace-from", options.traceFrom);
-  return yield* runAsked(options, { ...how, looks: { ...looks, traceFromUs } });
+  const traceFromUs = yield* parseTimeFlag("--trace-from", options.traceFrom);
+  return yield* runScenario(options, { ...how, looks: { ...looks, traceFromUs } });
 });
 
-const runAsked = Effect.fnUntraced(function* (asked: Asked, how: How) {
+const runScenario = Effect.fnUntraced(function* (asked: RunFlagValues, how: RunMode) {
   if (asked.json && asked.markdown) return yield* wrongInput("--json and --markdown exclude each other.");
   if (asked.saveAt !== undefined && asked.out === undefined) return yield* wrongInput("--save-at needs --out.");
   if (asked.withLog && asked.out === undefined) return yield* wrongInput("--with-log needs --out.");
   const repeated = how.isResumed ? undefined : yield* repeatedCell(asked);
-  const request = yield* requestOf({ ...asked, ...repeated?.request });
+  const request = yield* buildRequest({ ...asked, ...repeated?.request });
   const form = asked.json ? "json" : asked.markdown ? "markdown" : asked.full ? "full" : "short";
-  const saveAtUs = yield* timeOf("--save-at", asked.saveAt);
+  const saveAtUs = yield* parseTimeFlag("--save-at", asked.saveAt);
   const job = {
     kind: "run",
     request,
@@ -122,107 +122,107 @@ const runAsked = Effect.fnUntraced(function* (asked: Asked, how: How) {
     withFaults: asked.faults === true,
     ...how,
   } as const;
-  if (asked.out === undefined) return yield* runOnly(job, form, repeated);
-  return yield* runInto(asked.out, job, form, repeated);
+  if (asked.out === undefined) return yield* runWithoutFolder(job, form, repeated);
+  return yield* runIntoFolder(asked.out, job, form, repeated);
 });
 
 /** The run of a sweep that `--cell` selects; `undefined` for a scenario file. */
-function repeatedCell(asked: Asked): Effect.Effect<RepeatedCell | undefined, Failure> {
+function repeatedCell(asked: RunFlagValues): Effect.Effect<RepeatedCell | undefined, Failure> {
   if (asked.cell === undefined && !existsSync(join(asked.file, RESULTS_FILE))) return Effect.succeed(undefined);
   return attempt(async () => (await import("./run-cell.ts")).openCell(asked));
 }
 
 /** Applies `--set`, `--seed` and `--only`. */
-const requestOf = Effect.fnUntraced(function* (asked: Asked) {
+const buildRequest = Effect.fnUntraced(function* (asked: RunFlagValues) {
   const { file, seed, only } = asked;
   const request: Request = { file, set: yield* changesOf(asked), seed };
   if (only === undefined) return request;
-  const { withOnly } = yield* Effect.promise(() => import("./only.ts"));
+  const { restrictProtocols: withOnly } = yield* Effect.promise(() => import("./only.ts"));
   const names = only.split(",").map((name) => name.trim());
   const changed = withOnly(request, names);
   return typeof changed === "string" ? yield* wrongInput(changed) : changed;
 });
 
-const runOnly = Effect.fnUntraced(function* (job: Omit<RunJob, "keptIn">, form: Form, repeated?: RepeatedCell) {
-  const { show, tellLooks } = yield* Effect.promise(() => tellersFor(job, form));
-  const outcome = yield* simulated({ ...job, keptIn: undefined }, repeated);
+const runWithoutFolder = Effect.fnUntraced(function* (job: Omit<RunJob, "keptIn">, form: OutputForm, repeated?: RepeatedCell) {
+  const { show, tellLooks } = yield* Effect.promise(() => loadPrinters(job, form));
+  const outcome = yield* simulateJob({ ...job, keptIn: undefined }, repeated);
   yield* show(outcome);
   yield* tellLooks(outcome);
   if (form === "short")
-    yield* complain("All metrics: --full. A page: --out FOLDER. Intervals: `resonance sweep FILE --seeds 10`.");
-  if (form === "full") yield* complain("Nothing was written: --out FOLDER adds a page with charts, and tables.");
-  yield* foundRight(job, outcome, repeated);
+    yield* printToStderr("All metrics: --full. A page: --out FOLDER. Intervals: `resonance sweep FILE --seeds 10`.");
+  if (form === "full") yield* printToStderr("Nothing was written: --out FOLDER adds a page with charts, and tables.");
+  yield* checkOutcome(job, outcome, repeated);
 });
 
 /** The folder is reserved before the run, and ends up complete or absent. */
-function runInto(folder: string, job: Omit<RunJob, "keptIn">, form: Form, repeated?: RepeatedCell) {
+function runIntoFolder(folder: string, job: Omit<RunJob, "keptIn">, form: OutputForm, repeated?: RepeatedCell) {
   return Effect.acquireUseRelease(
-    reserved(folder),
+    reserveFolder(folder),
     Effect.fnUntraced(function* (draft) {
-      const { show, tellLooks } = yield* Effect.promise(() => tellersFor(job, form));
-      const outcome = yield* simulated({ ...job, keptIn: draft.target }, repeated);
+      const { show, tellLooks } = yield* Effect.promise(() => loadPrinters(job, form));
+      const outcome = yield* simulateJob({ ...job, keptIn: draft.target }, repeated);
       // Print the results even if the disk is full: the run may have taken an hour.
-      yield* publishedIn(draft, outcome.kept!).pipe(Effect.tapError(() => show(outcome)));
+      yield* publishResults(draft, outcome.kept!).pipe(Effect.tapError(() => show(outcome)));
       const where = `The results are in ${folder}; the page is ${join(folder, REPORT_FILE)}.`;
-      yield* show(outcome).pipe(Effect.ensuring(complain(...outcome.traceNotes, where)));
+      yield* show(outcome).pipe(Effect.ensuring(printToStderr(...outcome.traceNotes, where)));
       yield* tellLooks(outcome);
-      yield* foundRight(job, outcome, repeated);
+      yield* checkOutcome(job, outcome, repeated);
     }),
-    discarded,
+    discardDraft,
   );
 }
 
 /** Fails on a digest mismatch, an invariant violation or an unmet expectation. */
-function foundRight(
+function checkOutcome(
   { request, isResumed }: Omit<RunJob, "keptIn">,
-  { result }: Outcome,
+  { result }: RunOutcome,
   repeated?: RepeatedCell,
 ): Effect.Effect<void, Failure> {
-  const expected = asExpected((result.expectations ?? []).map(({ isMet }) => (isMet ? "met" : "not met")));
+  const expected = requireExpectationsMet((result.expectations ?? []).map(({ isMet }) => (isMet ? "met" : "not met")));
   const verified = repeated?.verify(result) ?? Effect.void;
-  return verified.pipe(Effect.andThen(asItMust(result, request, isResumed)), Effect.andThen(expected));
+  return verified.pipe(Effect.andThen(requireInvariants(result, request, isResumed)), Effect.andThen(expected));
 }
 
 /** Runs the job in a worker, showing progress. */
-const simulated = Effect.fnUntraced(function* (job: RunJob, repeated?: RepeatedCell) {
+const simulateJob = Effect.fnUntraced(function* (job: RunJob, repeated?: RepeatedCell) {
   const { runInThread } = yield* Effect.promise(() => import("./thread.ts"));
   const outcome = yield* runInThread(job);
   if (outcome.ignored.length > 0 && repeated === undefined) {
-    yield* complain(leftAsideSentence(outcome.ignored));
+    yield* printToStderr(ignoredSectionsNote(outcome.ignored));
   }
-  yield* complain(...outcome.notes);
+  yield* printToStderr(...outcome.notes);
   return outcome;
 });
 
-function publishedIn(draft: Draft, kept: KeptFiles): Effect.Effect<void, Failure> {
-  return "files" in kept ? published(draft, kept.files) : Effect.fail(fault(kept.fault));
+function publishResults(draft: StagingFolder, kept: RunFolderFiles): Effect.Effect<void, Failure> {
+  return "files" in kept ? publishFolder(draft, kept.files) : Effect.fail(toFailure(kept.fault));
 }
 
 /** Loaded before simulating: by the end of a long run the program on disk may have changed or gone. */
-async function tellersFor({ looks }: Pick<RunJob, "looks">, form: Form) {
+async function loadPrinters({ looks }: Pick<RunJob, "looks">, form: OutputForm) {
   const { profileText } = looks.isProfiled ? await import("./profile-text.ts") : {};
   return {
-    show: await showerOf(form),
-    tellLooks: ({ profiles }: Outcome) =>
+    show: await loadResultPrinter(form),
+    tellLooks: ({ profiles }: RunOutcome) =>
       profileText === undefined
         ? Effect.void
-        : complain(profileText(profiles, process.resourceUsage().maxRSS * BYTES_PER_KIB)),
+        : printToStderr(profileText(profiles, process.resourceUsage().maxRSS * BYTES_PER_KIB)),
   };
 }
 
-async function showerOf(form: Form) {
+async function loadResultPrinter(form: OutputForm) {
   if (form === "json") {
-    const { jsonDocument } = await import("../experiment/store/result-json.ts");
+    const { formatJsonDocument: jsonDocument } = await import("../experiment/store/result-json.ts");
     const { withComparison } = await import("../study/comparison.ts");
-    return ({ result }: Outcome) => print(jsonDocument(withComparison(result)));
+    return ({ result }: RunOutcome) => print(jsonDocument(withComparison(result)));
   }
-  const { faultText } = await import("../../reports/faults/text.ts");
+  const { renderFaultTable: faultText } = await import("../../reports/faults/text.ts");
   if (form === "markdown") {
     const { renderMarkdown } = await import("../features/compare/run-text.ts");
-    return ({ result }: Outcome) => print(renderMarkdown(result) + faultText(result.broken));
+    return ({ result }: RunOutcome) => print(renderMarkdown(result) + faultText(result.broken));
   }
-  const { renderInShort, renderTable } = await import("../features/compare/run-text.ts");
+  const { renderSummary: renderInShort, renderTable } = await import("../features/compare/run-text.ts");
   const render = form === "full" ? renderTable : renderInShort;
-  return ({ result }: Outcome) =>
-    Effect.flatMap(shown, (terminal) => print(render(result, terminal) + faultText(result.broken)));
+  return ({ result }: RunOutcome) =>
+    Effect.flatMap(terminalStyle, (terminal) => print(render(result, terminal) + faultText(result.broken)));
 }

@@ -9,7 +9,7 @@ import type { SourceKind } from "./backend.ts";
 import { attempt, type Failure, wrongInput } from "./failure.ts";
 
 /** The parsed values of a set of flags and arguments. */
-export type TypedFor<Flags extends Command.Config> = Command.Config.Infer<Flags>;
+export type FlagValues<Flags extends Command.Config> = Command.Config.Infer<Flags>;
 
 /** A required positional argument. */
 export function argument(name: string, description: string) {
@@ -75,7 +75,7 @@ export const seed = textFlag("seed", "seed", "Use this seed instead of the scena
  * Parses a time flag into µs; `undefined` if it is not given.
  * @param flag its name in error messages
  */
-export function timeOf(flag: string, text: string | undefined): Effect.Effect<number | undefined, Failure> {
+export function parseTimeFlag(flag: string, text: string | undefined): Effect.Effect<number | undefined, Failure> {
   if (text === undefined) return Effect.succeed(undefined);
   return Effect.flatMap(
     Effect.promise(() => import("../scenario/quantity.ts")),

@@ -3,7 +3,7 @@
 import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { ownModule } from "./own-module.ts";
+import { loadUserModule } from "./own-module.ts";
 import { print } from "./terminal.ts";
 
 const modules = Argument.String("module").pipe(
@@ -15,7 +15,7 @@ export const schema = Command.make(
   "schema",
   { modules },
   Effect.fnUntraced(function* ({ modules }) {
-    const own = yield* Effect.forEach(modules, (file) => ownModule(file));
+    const own = yield* Effect.forEach(modules, (file) => loadUserModule(file));
     const { scenarioJsonSchema } = yield* Effect.promise(() => import("../scenario/json-schema.ts"));
     const { scenarioDescription } = yield* Effect.promise(() => import("../scenario/description.ts"));
     yield* print(`${JSON.stringify(scenarioJsonSchema(scenarioDescription, own), undefined, 2)}\n`);

@@ -1,12 +1,12 @@
 /** The contents of `resonance list`: model catalogues, and scenario sections without kinds. */
 import type { Board } from "../../models/board/board.ts";
 import type { Group, Parameter, Parameters, Variant } from "../../sim/base/parameters.ts";
-import { struck } from "../scenario/describe-struck.ts";
-import { describeLink, describeShared } from "../scenario/describe-topology.ts";
+import { faultTargetSettings } from "../scenario/describe-struck.ts";
+import { describeLink, describeTopologyShared } from "../scenario/describe-topology.ts";
 import { scenarioDescription } from "../scenario/description.ts";
-import { knownCatalogues } from "../scenario/known-catalogues.ts";
-import { expectedQuantity, unitWords } from "../scenario/quantity.ts";
-import { STUDY_FORMS, STUDY_PARTS } from "../scenario/sweep/describe.ts";
+import { builtInCatalogues } from "../scenario/known-catalogues.ts";
+import { expectedQuantity, acceptedUnits } from "../scenario/quantity.ts";
+import { STUDY_SYNTAX_EXAMPLES, STUDY_SECTION_DOCS } from "../scenario/sweep/describe.ts";
 import { UNITS } from "../scenario/units.ts";
 import type { Catalogue, CatalogueEntry, CatalogueName } from "./catalogue.ts";
 
@@ -18,11 +18,11 @@ function topLevel(): Parameters {
   return Object.fromEntries(Object.entries<Parameter>(settings).filter(isSingle));
 }
 
-function sectionOf(name: string, { doc, members }: Group): Catalogue {
+function groupCatalogue(name: string, { doc, members }: Group): Catalogue {
   return { [name]: { summary: doc, parameters: members } };
 }
 
-function kindsOf({ catalogue }: Variant): Catalogue {
+function variantCatalogue({ catalogue }: Variant): Catalogue {
   return catalogue;
 }
 
@@ -33,20 +33,20 @@ function audience(): Group {
 
 /** Fault kinds, with their shared settings as a separate entry. */
 function faults(): Catalogue {
-  const shared = new Set(Object.keys(struck));
+  const shared = new Set(Object.keys(faultTargetSettings));
   const kinds = Object.entries<CatalogueEntry>(settings.faults.of.catalogue).map(
     ([kind, { summary, parameters = {} }]) => {
       const own = Object.entries(parameters).filter(([name]) => !shared.has(name));
       return [kind, { summary, parameters: Object.fromEntries(own) }];
     },
   );
-  const every = { summary: "Settings common to all faults: the nodes affected, and when.", parameters: struck };
+  const every = { summary: "Settings common to all faults: the nodes affected, and when.", parameters: faultTargetSettings };
   return { "every fault": every, ...Object.fromEntries(kinds) };
 }
 
 /** Sensor boards and computers share one catalogue but are listed separately. */
-function boardsThat(isWanted: (isComputer: boolean) => boolean): Catalogue {
-  const boards = Object.entries<Board>(knownCatalogues.boards);
+function filterBoards(isWanted: (isComputer: boolean) => boolean): Catalogue {
+  const boards = Object.entries<Board>(builtInCatalogues.boards);
   return Object.fromEntries(boards.filter(([, { radios }]) => isWanted(radios.wired !== undefined)));
 }
 
@@ -55,7 +55,7 @@ function units(): Catalogue {
   const sensor = { summary: "A sensor value: any unit or none, consistent throughout the scenario" };
   const others = (Object.keys(UNITS) as (keyof typeof UNITS)[]).map((dimension) => {
     const year = dimension === "time" ? " (a year is 365 d)" : "";
-    return [dimension, { summary: `${expectedQuantity(dimension)}; in ${unitWords(dimension).join(", ")}${year}` }];
+    return [dimension, { summary: `${expectedQuantity(dimension)}; in ${acceptedUnits(dimension).join(", ")}${year}` }];
   });
   return { ...Object.fromEntries(others), sensor };
 }
@@ -63,34 +63,34 @@ function units(): Catalogue {
 /** All catalogues by name. */
 export const sections: { readonly [name in CatalogueName]: Catalogue } = {
   scenario: { scenario: { summary: "The settings at the top of a scenario file.", parameters: topLevel() } },
-  nodes: sectionOf("nodes", settings.nodes),
-  boards: boardsThat((isComputer) => !isComputer),
-  computers: boardsThat((isComputer) => isComputer),
-  accelerators: knownCatalogues.accelerators,
-  parts: knownCatalogues.parts,
-  placements: knownCatalogues.placements,
-  topologies: knownCatalogues.topologies,
+  nodes: groupCatalogue("nodes", settings.nodes),
+  boards: filterBoards((isComputer) => !isComputer),
+  computers: filterBoards((isComputer) => isComputer),
+  accelerators: builtInCatalogues.accelerators,
+  parts: builtInCatalogues.parts,
+  placements: builtInCatalogues.placements,
+  topologies: builtInCatalogues.topologies,
   links: {
     "every topology": {
       summary: "Settings common to all topologies.",
-      parameters: withoutLink(describeShared(knownCatalogues.losses)),
+      parameters: withoutLink(describeTopologyShared(builtInCatalogues.losses)),
     },
-    ...describeLink(knownCatalogues.losses),
+    ...describeLink(builtInCatalogues.losses),
   },
-  losses: knownCatalogues.losses,
-  radios: kindsOf(settings.radio),
-  channel: sectionOf("channel", settings.channel),
-  batteries: knownCatalogues.batteries,
-  sensors: knownCatalogues.sensors,
-  encoders: knownCatalogues.encoders,
-  audience: sectionOf("audience", audience() as Group),
-  reporting: kindsOf(settings.reporting),
+  losses: builtInCatalogues.losses,
+  radios: variantCatalogue(settings.radio),
+  channel: groupCatalogue("channel", settings.channel),
+  batteries: builtInCatalogues.batteries,
+  sensors: builtInCatalogues.sensors,
+  encoders: builtInCatalogues.encoders,
+  audience: groupCatalogue("audience", audience() as Group),
+  reporting: variantCatalogue(settings.reporting),
   faults: faults(),
-  protocols: knownCatalogues.protocols,
-  verdict: sectionOf("verdict", settings.verdict),
+  protocols: builtInCatalogues.protocols,
+  verdict: groupCatalogue("verdict", settings.verdict),
   studies: {
-    sweep: { summary: STUDY_PARTS.sweep, ...STUDY_FORMS.sweep },
-    repeat: { summary: STUDY_PARTS.repeat, ...STUDY_FORMS.repeat },
+    sweep: { summary: STUDY_SECTION_DOCS.sweep, ...STUDY_SYNTAX_EXAMPLES.sweep },
+    repeat: { summary: STUDY_SECTION_DOCS.repeat, ...STUDY_SYNTAX_EXAMPLES.repeat },
   },
   units: units(),
 };

@@ -1,6 +1,6 @@
 /** Flattens setting descriptions into rows for `resonance list`. */
 import type { Group, Parameter, Parameters, Variant } from "../../sim/base/parameters.ts";
-import { expectation } from "../scenario/expectation.ts";
+import { formatExpected } from "../scenario/expectation.ts";
 
 /** One setting, as `resonance list` shows it. */
 export interface SettingRow {
@@ -36,22 +36,22 @@ export function settingRows(parameters: Parameters, prefix = "", where?: string)
     if (parameter.type === "group") {
       return settingRows(parameter.members, `${path}.`, parameter.optional ? `${path} is given` : where);
     }
-    const row = rowOf(path, parameter, where);
-    if (parameter.type === "list" && parameter.of.type === "group") return [row, ...rowsOfEntries(path, parameter.of)];
-    return parameter.type === "variant" ? [row, ...rowsOfKinds(path, parameter)] : [row];
+    const row = toRow(path, parameter, where);
+    if (parameter.type === "list" && parameter.of.type === "group") return [row, ...listEntryRows(path, parameter.of)];
+    return parameter.type === "variant" ? [row, ...variantRows(path, parameter)] : [row];
   });
 }
 
 /** Settings of a list's entries; their kinds are listed separately. */
-function rowsOfEntries(path: string, { members }: Group): readonly SettingRow[] {
+function listEntryRows(path: string, { members }: Group): readonly SettingRow[] {
   return Object.entries(members).flatMap(([name, member]) =>
     member.type === "group"
       ? settingRows(member.members, `${path}.${name}.`, `${path} is given`)
-      : [rowOf(`${path}.${name}`, member, `${path} is given`)],
+      : [toRow(`${path}.${name}`, member, `${path} is given`)],
   );
 }
 
-function rowsOfKinds(path: string, { catalogue }: Variant): readonly SettingRow[] {
+function variantRows(path: string, { catalogue }: Variant): readonly SettingRow[] {
   return Object.entries(catalogue).flatMap(([kind, { parameters }]) =>
     settingRows(parameters, `${path}.`, `${path}.kind = ${kind}`),
   );
@@ -60,7 +60,7 @@ function rowsOfKinds(path: string, { catalogue }: Variant): readonly SettingRow[
 /** The rows that a search covers: also groups themselves, and the settings inside each form of a setting. */
 export function searchableRows(parameters: Parameters, prefix = "", where?: string): readonly SettingRow[] {
   return Object.entries(parameters).flatMap(([name, parameter]) => [
-    rowOf(prefix + name, parameter, where),
+    toRow(prefix + name, parameter, where),
     ...rowsInside(prefix + name, parameter, where),
   ]);
 }
@@ -77,46 +77,46 @@ function rowsInside(path: string, parameter: Parameter, where: string | undefine
     case "one-of":
       return parameter.options.flatMap((option: Parameter) => rowsInside(path, option, given));
     case "list":
-      return parameter.of.type === "group" ? rowsOfEntries(path, parameter.of) : [];
+      return parameter.of.type === "group" ? listEntryRows(path, parameter.of) : [];
     default:
       return [];
   }
 }
 
-function rowOf(path: string, parameter: Parameter, where: string | undefined): SettingRow {
+function toRow(path: string, parameter: Parameter, where: string | undefined): SettingRow {
   // An optional variant's default applies only when settings are given without a kind.
   const isLeftOut = parameter.type === "variant" && parameter.optional === true;
   const fallback = "default" in parameter && !isLeftOut ? parameter.default : undefined;
   return {
     path,
     ...(where !== undefined && { where }),
-    expects: expectation(parameter),
+    expects: formatExpected(parameter),
     ...(fallback !== undefined && { default: fallback }),
     required: fallback === undefined && parameter.optional !== true && parameter.type !== "group",
     doc: parameter.doc,
     ...(parameter.source !== undefined && { source: parameter.source }),
-    ...choicesOf(parameter),
+    ...describeChoices(parameter),
   };
 }
 
-function choicesOf(parameter: Parameter): Pick<SettingRow, "choices"> {
+function describeChoices(parameter: Parameter): Pick<SettingRow, "choices"> {
   switch (parameter.type) {
     case "choice":
       return { choices: parameter.options.map((name) => ({ name })) };
     case "one-of":
-      return { choices: parameter.options.map(formOf) };
+      return { choices: parameter.options.map(describeForm) };
     case "variant":
-      return { choices: kindsOf(parameter.catalogue) };
+      return { choices: describeKinds(parameter.catalogue) };
     default:
       return {};
   }
 }
 
-function formOf(option: Parameter): Choice {
-  return { name: expectation(option), doc: option.doc };
+function describeForm(option: Parameter): Choice {
+  return { name: formatExpected(option), doc: option.doc };
 }
 
-function kindsOf(catalogue: Variant["catalogue"]): readonly Choice[] {
+function describeKinds(catalogue: Variant["catalogue"]): readonly Choice[] {
   return Object.entries(catalogue).map(([name, { summary }]) => ({ name, doc: summary }));
 }
 

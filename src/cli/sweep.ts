@@ -4,12 +4,12 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { count } from "../../reports/number.ts";
-import { cut, widthOf } from "../../reports/text.ts";
+import { truncate, displayWidth } from "../../reports/text.ts";
 import type { SweepOptions, SweepProgress } from "../library/sweep/sweep.ts";
 import type { SweepListeners } from "../library/sweep/swept.ts";
-import { asExpected } from "./expected.ts";
+import { requireExpectationsMet } from "./expected.ts";
 import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
-import { checkOutput, isFigure, outputFlags, outputOf, printOutput } from "./output.ts";
+import { checkOutput, isFigure, outputFlags, parseOutputFlags, printOutput } from "./output.ts";
 import { progressLine } from "./progress.ts";
 import {
   backend,
@@ -22,8 +22,8 @@ import {
   textFlag,
   withLog,
 } from "./scenario-options.ts";
-import { judged, pageInto, printVerdict } from "./study-page.ts";
-import { complain, jsonText, print, stderrColumns } from "./terminal.ts";
+import { analyseStudy, writeReportPage, printConclusion } from "./study-page.ts";
+import { printToStderr, jsonText, print, stderrColumns } from "./terminal.ts";
 
 const set = listFlag(
   "set",
@@ -71,7 +71,7 @@ export const sweep = Command.make(
   { file, set, backend, seed, seeds, workers, out, until, shard, flip, faults, withLog, json, full, ...outputFlags },
   Effect.fnUntraced(function* (asked) {
     const isUntilCertain = asked.until !== undefined;
-    const part = yield* shardOf(asked.shard);
+    const part = yield* parseShard(asked.shard);
     for (const [name, value] of [
       ["--seeds", asked.seeds],
       ["--workers", asked.workers],
@@ -82,7 +82,7 @@ export const sweep = Command.make(
       return yield* wrongInput(
         "--until certain needs all results, and a shard has only some: leave one of the two out.",
       );
-    const output = yield* outputOf(asked);
+    const output = yield* parseOutputFlags(asked);
     if ((output !== undefined || asked.full) && (asked.json || part !== undefined))
       return yield* wrongInput(
         `--metric, --format and --full do not apply with ${asked.json ? "--json" : "--shard"}: run \`resonance report\` on the finished folder.`,
@@ -96,34 +96,34 @@ export const sweep = Command.make(
       ...(asked.workers !== undefined && { workers: asked.workers }),
       ...(part !== undefined && { shard: part }),
     };
-    const { swept, withFaults } = yield* Effect.promise(() => import("../library/sweep/swept.ts"));
-    const outcome = yield* shown((listeners) => swept(request, folder, { ...own, ...listeners, isUntilCertain })).pipe(
+    const { runStudy: swept, addFaultStudy: withFaults } = yield* Effect.promise(() => import("../library/sweep/swept.ts"));
+    const outcome = yield* withProgress((listeners) => swept(request, folder, { ...own, ...listeners, isUntilCertain })).pipe(
       Effect.onInterrupt(() =>
-        complain(`Interrupted. Finished results are in ${folder}; the same command resumes the sweep.`),
+        printToStderr(`Interrupted. Finished results are in ${folder}; the same command resumes the sweep.`),
       ),
     );
     const { study, counts } = outcome;
-    yield* complain(...study.warnings.map((warning) => `Warning: ${warning}`));
+    yield* printToStderr(...study.warnings.map((warning) => `Warning: ${warning}`));
     if (part !== undefined) {
       yield* print(
         `Part ${part.part} of ${part.of} is in ${folder}. When all are done: npx resonance merge FOLDER ${folder} …\n`,
       );
     } else {
-      const calm = yield* judged(folder, study);
+      const calm = yield* analyseStudy(folder, study);
       const told = asked.faults
-        ? yield* shown((listeners) => withFaults(calm, request, folder, { ...own, ...listeners }))
+        ? yield* withProgress((listeners) => withFaults(calm, request, folder, { ...own, ...listeners }))
         : calm;
-      const { resultOf } = yield* Effect.promise(() => import("../library/sweep/told-study.ts"));
+      const { toStudyResult: resultOf } = yield* Effect.promise(() => import("../library/sweep/told-study.ts"));
       if (asked.json) yield* print(jsonText(resultOf(told, study)));
-      else if (output === undefined || isFigure(output.format)) yield* printVerdict(told, { isFull: asked.full });
-      if (outcome.unwritten !== undefined) yield* complain(outcome.unwritten);
-      yield* pageInto(folder, told, {
+      else if (output === undefined || isFigure(output.format)) yield* printConclusion(told, { isFull: asked.full });
+      if (outcome.unwritten !== undefined) yield* printToStderr(outcome.unwritten);
+      yield* writeReportPage(folder, told, {
         logsOf: asked.withLog ? asked.file : undefined,
         hasNewFaults: asked.faults,
       });
-      yield* complain(`The page is ${join(folder, "report.html")}; all results: npx resonance results ${folder}`);
+      yield* printToStderr(`The page is ${join(folder, "report.html")}; all results: npx resonance results ${folder}`);
       if (output !== undefined) yield* printOutput(folder, output);
-      if (counts.failed === 0) yield* asExpected(told.view.expectations.map(({ outcome }) => outcome));
+      if (counts.failed === 0) yield* requireExpectationsMet(told.view.expectations.map(({ outcome }) => outcome));
     }
     if (counts.failed > 0)
       return yield* wrongResult(`${counts.failed} simulations failed; the same command retries them.`);
@@ -135,7 +135,7 @@ export const sweep = Command.make(
 );
 
 /** Shows progress while simulating. Ctrl-C stops the sweep and keeps finished results. */
-function shown<A>(work: (listeners: SweepListeners) => Promise<A>): Effect.Effect<A, Failure> {
+function withProgress<A>(work: (listeners: SweepListeners) => Promise<A>): Effect.Effect<A, Failure> {
   const progress = progressLine();
   const listeners: SweepListeners = {
     onProgress: (done) => progress.atTimes(() => progressText(done, stderrColumns())),
@@ -146,7 +146,7 @@ function shown<A>(work: (listeners: SweepListeners) => Promise<A>): Effect.Effec
 }
 
 /** Parses "3/16". */
-function shardOf(text: string | undefined): Effect.Effect<SweepOptions["shard"], Failure> {
+function parseShard(text: string | undefined): Effect.Effect<SweepOptions["shard"], Failure> {
   if (text === undefined) return Effect.succeed(undefined);
   const [, part = 0, of = 0] = (/^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? []).map(Number);
   if (part >= 1 && part <= of) return Effect.succeed({ part, of });
@@ -165,7 +165,7 @@ export function progressText(progress: SweepProgress, width: number): string {
   const ofSeeds = `${count(seedsDone)} of ${count(seeds)} seeds`;
   const counts = `${ofSeeds}${over}, ${count(simulationsDone)} of ${count(simulations)} simulations${left}`;
   return (
-    [`${counts}${leads}`, `${ofSeeds}${left}${leads}`].find((text) => widthOf(text) <= width) ?? cut(counts, width)
+    [`${counts}${leads}`, `${ofSeeds}${left}${leads}`].find((text) => displayWidth(text) <= width) ?? truncate(counts, width)
   );
 }
 

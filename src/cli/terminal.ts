@@ -3,14 +3,14 @@ import { fstatSync, writeSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
-import { unlessFailing } from "../library/unless-failing.ts";
-import { type Failure, notWritten, tried } from "./failure.ts";
+import { tryRead } from "../library/unless-failing.ts";
+import { type Failure, notWritten, attemptSync } from "./failure.ts";
 
 /** Assumed width of a pipe or file. */
 const PIPE_COLUMNS = 100;
 
 /** Width and colour support of stdout; respects NO_COLOR, FORCE_COLOR and TERM=dumb. */
-export const shown = Effect.map(TerminalCapabilities, ({ canColor }) => ({
+export const terminalStyle = Effect.map(TerminalCapabilities, ({ canColor }) => ({
   colour: canColor,
   width: columns(process.stdout.columns),
 }));
@@ -27,7 +27,7 @@ function columns(terminal: number | undefined): number {
 }
 
 /** The note on scenario sections that a single run ignores. */
-export function leftAsideSentence(parts: readonly string[]): string {
+export function ignoredSectionsNote(parts: readonly string[]): string {
   return `A single run ignores ${parts.join(" and ")} in the scenario.`;
 }
 
@@ -36,28 +36,28 @@ const READER_GONE = ["EPIPE", "ERR_STREAM_DESTROYED"];
 
 /** Writes to stdout and waits for completion. A closed pipe (`| head`) is not a failure; other errors, such as a full disk, are. */
 export function print(text: string | Uint8Array): Effect.Effect<void, Failure> {
-  return Effect.asVoid(printed(text));
+  return Effect.asVoid(printIfOpen(text));
 }
 
 /** Prints pieces until the pipe closes, yielding between them for Ctrl-C. */
 export const printAll = Effect.fnUntraced(function* (pieces: Iterable<string | Uint8Array>) {
   for (const piece of pieces) {
-    const isRead = yield* printed(piece);
+    const isRead = yield* printIfOpen(piece);
     if (!isRead) return;
     yield* Effect.promise(() => setImmediate());
   }
 });
 
 /** @returns whether the pipe is still open */
-function printed(text: string | Uint8Array): Effect.Effect<boolean, Failure> {
+function printIfOpen(text: string | Uint8Array): Effect.Effect<boolean, Failure> {
   return Effect.suspend(() => {
-    if (!unlessFailing(() => fstatSync(process.stdout.fd).isFile())) return printStream(text);
+    if (!tryRead(() => fstatSync(process.stdout.fd).isFile())) return printStream(text);
     return Effect.as(writeFile(process.stdout.fd, text), true);
   });
 }
 
 /** Writes lines to stderr, ignoring errors. */
-export function complain(...sentences: readonly string[]): Effect.Effect<void> {
+export function printToStderr(...sentences: readonly string[]): Effect.Effect<void> {
   return Effect.ignore(write(process.stderr, sentences.map((sentence) => `${sentence}\n`).join("")));
 }
 
@@ -80,7 +80,7 @@ function write(stream: NodeJS.WriteStream, text: string | Uint8Array): Effect.Ef
 
 /** Loops, because on a nearly full disk a write can be silently partial. */
 function writeFile(descriptor: number, text: string | Uint8Array): Effect.Effect<void, Failure> {
-  return tried(() => {
+  return attemptSync(() => {
     const bytes = Buffer.from(text);
     for (let from = 0; from < bytes.length; ) from += writeSync(descriptor, bytes, from);
   }, notWritten);

@@ -3,23 +3,23 @@ import type { Worker } from "node:worker_threads";
 import * as Context from "effect/Context";
 import * as Effect from "effect/Effect";
 import type { FolderFiles } from "../experiment/store/layout.ts";
-import { type Program, threadOf } from "./early-thread.ts";
-import { type Failure, fault, wrongInput, wrongResult } from "./failure.ts";
-import type { Outcome, PageJob, Report, RunJob, Stage } from "./port.ts";
-import { progressOn } from "./progress.ts";
+import { type Program, acquireThread } from "./early-thread.ts";
+import { type Failure, toFailure, wrongInput, wrongResult } from "./failure.ts";
+import type { RunOutcome, PageJob, WorkerMessage, RunJob, JobStage } from "./port.ts";
+import { createProgress } from "./progress.ts";
 import type { RerunAnswer, RerunJob } from "./rerun.ts";
-import { complain } from "./terminal.ts";
+import { printToStderr } from "./terminal.ts";
 
 /** The part of `Worker` that commands use. */
 export type Thread = Pick<Worker, "on" | "postMessage" | "terminate"> & Partial<Pick<Worker, "unref">>;
 
 /** Injectable factory of worker threads. */
 export const Threads = Context.Reference<(program: Program) => Thread>("resonance/Threads", {
-  defaultValue: () => threadOf,
+  defaultValue: () => acquireThread,
 });
 
 /** Runs a scenario. An interruption ends the thread at once. */
-export function runInThread(job: RunJob): Effect.Effect<Outcome, Failure> {
+export function runInThread(job: RunJob): Effect.Effect<RunOutcome, Failure> {
   return inThread("run", job);
 }
 
@@ -36,30 +36,30 @@ export function rerunInThread<Job extends RerunJob>(job: Job): Effect.Effect<Rer
 /** Shows progress on stderr and reports an interruption. */
 function inThread<Answer>(program: Program, job: object): Effect.Effect<Answer, Failure> {
   return Effect.flatMap(Threads, (threadFor) => {
-    const progress = progressOn(process.stderr, () => performance.now());
+    const progress = createProgress(process.stderr, () => performance.now());
     progress.show(program === "page" ? { name: "drawing" } : { name: "building", nodes: undefined });
-    return answered<Answer>(threadFor(program), job, progress.show).pipe(
+    return awaitAnswer<Answer>(threadFor(program), job, progress.show).pipe(
       Effect.ensuring(Effect.sync(progress.clear)),
-      Effect.onInterrupt(() => complain("Interrupted; nothing was written.")),
+      Effect.onInterrupt(() => printToStderr("Interrupted; nothing was written.")),
     );
   });
 }
 
-function answered<Answer>(
+function awaitAnswer<Answer>(
   worker: Thread,
   job: object,
-  onStage: (stage: Stage) => void,
+  onStage: (stage: JobStage) => void,
 ): Effect.Effect<Answer, Failure> {
   return Effect.callback<Answer, Failure>((resume) => {
-    worker.on("message", (report: Report<Answer>) => {
+    worker.on("message", (report: WorkerMessage<Answer>) => {
       if (report.kind === "progress") return onStage(report.stage);
       worker.unref?.(); // timers in user code must not delay the exit
       if (report.kind === "rejected") return resume(Effect.fail(wrongInput(...report.sentences)));
       if (report.kind === "drifted") return resume(Effect.fail(wrongResult(...report.sentences)));
       return resume(Effect.succeed(report.answer));
     });
-    worker.on("error", (error) => resume(Effect.fail(fault(error))));
-    worker.on("exit", (code) => resume(Effect.fail(fault(`the worker exited early (${code})`))));
+    worker.on("error", (error) => resume(Effect.fail(toFailure(error))));
+    worker.on("exit", (code) => resume(Effect.fail(toFailure(`the worker exited early (${code})`))));
     worker.postMessage(job);
     return Effect.promise(() => worker.terminate());
   });

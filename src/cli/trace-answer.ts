@@ -1,14 +1,14 @@
 /** Formats causal chains from a trace for `resonance trace`. */
-import { isSymbolic, sayingOf } from "../../sim/base/symbols.ts";
+import { isSymbolic, formatSampleValue } from "../../sim/base/symbols.ts";
 import { buildWorld } from "../experiment/build/world.ts";
 import { CheckpointError } from "../experiment/checkpoint/checkpoint.ts";
-import { elapsed } from "../experiment/explain/when.ts";
+import { formatElapsedTime } from "../experiment/explain/when.ts";
 import { StoreError } from "../experiment/store/store-error.ts";
-import { chainTo, lastRowOf, rowsOfMessage } from "../experiment/trace/chain.ts";
+import { causeChain, findLastRow, findMessageRows } from "../experiment/trace/chain.ts";
 import type { OpenedTrace } from "../experiment/trace/open-trace.ts";
 import type { StoredTrace } from "../experiment/trace/read-trace.ts";
-import { messageName, sentenceOf } from "../experiment/trace/sentences.ts";
-import { type OpenedRun, openRun, RunError, textOf } from "../library/opened-run.ts";
+import { messageName, formatTraceRow } from "../experiment/trace/sentences.ts";
+import { type OpenedRun, openRun, RunError, runFileTexts } from "../library/opened-run.ts";
 import { parseQuantity } from "../scenario/quantity.ts";
 import { wrongInput } from "./failure.ts";
 
@@ -31,43 +31,43 @@ const CAUSES_MAX = 40;
  * @param said formats samples that are more than one reading
  * @throws {Failure} if the query is invalid or matches nothing
  */
-export function answerTo(
+export function explainTrace(
   { protocol, trace }: OpenedTrace,
   { node, at, message }: TraceQuestion,
-  said?: SaidSample,
+  said?: SampleFormatter,
 ): string {
   if (node !== undefined && !trace.node.includes(node)) {
-    throw wrongInput(`--node ${node}: found no such node in the trace of ${protocol}, expected ${namesIn(trace)}.`);
+    throw wrongInput(`--node ${node}: found no such node in the trace of ${protocol}, expected ${formatNodeNames(trace)}.`);
   }
-  if (message !== undefined && at === undefined) return aboutMessage({ protocol, trace }, message, node, said);
+  if (message !== undefined && at === undefined) return explainMessage({ protocol, trace }, message, node, said);
   if (message !== undefined) throw wrongInput("--at and --message exclude each other.");
   if (node === undefined) throw wrongInput("Ask about --node NAME (--at TIME), or about --message ORIGIN:TIMESTAMP.");
-  const row = lastRowOf(trace, node, at === undefined ? Number.POSITIVE_INFINITY : timeUs(at));
+  const row = findLastRow(trace, node, at === undefined ? Number.POSITIVE_INFINITY : timeUs(at));
   if (row === undefined) {
     // The trace may start later than the run.
     const firstUs = trace.timeUs[trace.node.indexOf(node)]!;
     throw wrongInput(
-      `The trace of ${protocol} has nothing of ${node} by ${at}: it begins there after ${elapsed(firstUs)}.`,
+      `The trace of ${protocol} has nothing of ${node} by ${at}: it begins there after ${formatElapsedTime(firstUs)}.`,
     );
   }
   return [`What led to the last event at ${node}, in ${protocol}:`, ...chainLines(trace, row, said)].join("\n");
 }
 
-function aboutMessage(
+function explainMessage(
   { protocol, trace }: OpenedTrace,
   message: string,
   node: string | undefined,
-  said: SaidSample | undefined,
+  said: SampleFormatter | undefined,
 ): string {
   const [, origin, stamp] = /^(.+):(\d{1,16})$/.exec(message) ?? [];
   if (origin === undefined) throw wrongInput(`--message: found ${message}, expected ORIGIN:TIMESTAMP.`);
   const name = messageName(origin, Number(stamp));
-  const { published, delivered } = rowsOfMessage(trace, origin, Number(stamp));
+  const { published, delivered } = findMessageRows(trace, origin, Number(stamp));
   const shown = node === undefined ? delivered.at(-1) : delivered.find((row) => trace.node[row] === node);
   const row = shown ?? published;
   if (row === undefined) throw wrongInput(`The trace of ${protocol} has no message ${name}.`);
   const others = delivered.filter((other) => other !== row);
-  const learnt = others.map((row) => `  ${sentenceOf(trace, row, said)}`);
+  const learnt = others.map((row) => `  ${formatTraceRow(trace, row, said)}`);
   const heading =
     shown === undefined
       ? `${node ?? "No node"}${node === undefined ? " received" : " did not receive"} ${name} within the trace of ${protocol}. It began like this:`
@@ -75,14 +75,14 @@ function aboutMessage(
   return [heading, ...chainLines(trace, row, said), ...(learnt.length === 0 ? [] : ["Others:", ...learnt])].join("\n");
 }
 
-function chainLines(trace: StoredTrace, row: number, said: SaidSample | undefined): string[] {
-  const chain = chainTo(trace, row);
+function chainLines(trace: StoredTrace, row: number, said: SampleFormatter | undefined): string[] {
+  const chain = causeChain(trace, row);
   const left = chain.length - CAUSES_MAX;
   const before = left > 0 ? [`  (${left} earlier causes)`] : [];
-  return [...before, ...chain.slice(-CAUSES_MAX).map((cause) => `  ${sentenceOf(trace, cause, said)}`)];
+  return [...before, ...chain.slice(-CAUSES_MAX).map((cause) => `  ${formatTraceRow(trace, cause, said)}`)];
 }
 
-function namesIn(trace: StoredTrace): string {
+function formatNodeNames(trace: StoredTrace): string {
   const names = [...new Set(trace.node)].sort();
   const rest = names.length > NAMES_MAX ? ` or one of ${names.length - NAMES_MAX} more` : "";
   return `${names.slice(0, NAMES_MAX).join(", ")}${rest}`;
@@ -98,27 +98,27 @@ function timeUs(text: string): number {
  * Formats a sample.
  * @param ordinal index in the node's own series
  */
-export type SaidSample = (node: string, ordinal: number) => string;
+export type SampleFormatter = (node: string, ordinal: number) => string;
 
 /** Returns `undefined` if samples are single readings, which traces omit, or are no longer readable. */
-export function saidSamples(folder: string): SaidSample | undefined {
+export function loadSampleFormatter(folder: string): SampleFormatter | undefined {
   try {
-    return samplesOf(openRun(folder));
+    return createSampleFormatter(openRun(folder));
   } catch (error) {
     if (error instanceof RunError || error instanceof CheckpointError || error instanceof StoreError) return undefined;
     throw error;
   }
 }
 
-function samplesOf(run: OpenedRun): SaidSample | undefined {
+function createSampleFormatter(run: OpenedRun): SampleFormatter | undefined {
   const { scenario } = run.parts[0]!.opened;
   if (scenario.settings.sensor.kind !== "text" && scenario.settings.sensor.kind !== "quantities") return undefined;
-  const { world, context } = buildWorld(scenario, textOf(run));
+  const { world, context } = buildWorld(scenario, runFileTexts(run));
   if (!isSymbolic(context)) return undefined;
   const sensors = new Map(world.nodes.map(({ name, sensor }) => [name, sensor]));
   return (node, ordinal) => {
     const value = new Float64Array(1);
     sensors.get(node)!.read(ordinal, ordinal + 1, value, new Uint8Array(1));
-    return sayingOf(context, value[0]!);
+    return formatSampleValue(context, value[0]!);
   };
 }

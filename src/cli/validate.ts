@@ -1,10 +1,10 @@
 /** `resonance validate`: checks a scenario without running it. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { blocking } from "./blocking.ts";
+import { runBlocking } from "./blocking.ts";
 import { wrongInput } from "./failure.ts";
 import { backend, changesOf, file, json, set, switchFlag } from "./scenario-options.ts";
-import { complain, jsonText, leftAsideSentence, print } from "./terminal.ts";
+import { printToStderr, jsonText, ignoredSectionsNote, print } from "./terminal.ts";
 
 const resolved = switchFlag("resolved", "Print the scenario with all defaults filled in");
 
@@ -15,32 +15,32 @@ export const validate = Command.make(
     const { file, json, resolved } = options;
     if (json && resolved) return yield* wrongInput("--json and --resolved exclude each other.");
     const set = yield* changesOf(options);
-    const { csvFacts, messageFacts } = yield* Effect.promise(() => import("./log-facts.ts"));
-    const { summarySentence } = yield* Effect.promise(() => import("../library/draft/log-summary.ts"));
-    const { messageSentence } = yield* Effect.promise(() => import("../library/draft/texts-summary.ts"));
-    const { studyFacts, studySentence } = yield* Effect.promise(() => import("./study-facts.ts"));
-    const { checkScenario, leftAside, sentencesOf } = yield* Effect.promise(
+    const { summariseCsvSensor: csvFacts, summariseMessageSensor: messageFacts } = yield* Effect.promise(() => import("./log-facts.ts"));
+    const { formatLogSummary: summarySentence } = yield* Effect.promise(() => import("../library/draft/log-summary.ts"));
+    const { formatMessageSummary: messageSentence } = yield* Effect.promise(() => import("../library/draft/texts-summary.ts"));
+    const { studySize: studyFacts, formatStudySize: studySentence } = yield* Effect.promise(() => import("./study-facts.ts"));
+    const { checkScenario, sweepOnlyKeys: leftAside, problemLines: sentencesOf } = yield* Effect.promise(
       () => import("../library/scenario-file.ts"),
     );
-    const checked = yield* Effect.sync(() => blocking(() => checkScenario({ file, set, seed: undefined })));
+    const checked = yield* Effect.sync(() => runBlocking(() => checkScenario({ file, set, seed: undefined })));
     const problems = checked.ok ? [] : checked.problems;
     const warnings = checked.ok ? checked.warnings : [];
     const ignored = checked.ok ? leftAside(checked.scenario) : [];
-    const readings = checked.ok ? blocking(() => csvFacts(checked.scenario, checked.text)) : undefined;
-    const messages = checked.ok ? blocking(() => messageFacts(checked.scenario, checked.text)) : undefined;
-    const study = checked.ok ? blocking(() => studyFacts(checked.scenario, { file, set })) : undefined;
+    const readings = checked.ok ? runBlocking(() => csvFacts(checked.scenario, checked.text)) : undefined;
+    const messages = checked.ok ? runBlocking(() => messageFacts(checked.scenario, checked.text)) : undefined;
+    const study = checked.ok ? runBlocking(() => studyFacts(checked.scenario, { file, set })) : undefined;
     if (json) {
       const facts = { ...(readings && { readings }), ...(messages && { messages }), ...(study && { study }) };
       const site = checked.ok && checked.site !== undefined ? { site: checked.site } : {};
       const found = { file, valid: checked.ok, problems, warnings, leftAside: ignored, ...site, ...facts };
       yield* print(jsonText(found));
     } else {
-      yield* complain(...sentencesOf(problems), ...warnings.map((warning) => `Warning: ${warning}`));
+      yield* printToStderr(...sentencesOf(problems), ...warnings.map((warning) => `Warning: ${warning}`));
       const problem = (sentence: string): string => `Warning: a sweep cannot start. ${sentence}`;
-      if (study !== undefined) yield* complain(...("runs" in study ? study.notes : study.problems.map(problem)));
+      if (study !== undefined) yield* printToStderr(...("runs" in study ? study.notes : study.problems.map(problem)));
     }
     if (!checked.ok) return yield* wrongInput();
-    if (!json && ignored.length > 0) yield* complain(leftAsideSentence(ignored));
+    if (!json && ignored.length > 0) yield* printToStderr(ignoredSectionsNote(ignored));
     if (resolved) {
       const { stringify } = yield* Effect.promise(() => import("yaml"));
       yield* print(stringify(checked.scenario.readable));

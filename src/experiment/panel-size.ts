@@ -1,9 +1,9 @@
 /** Inputs for estimating a node's lifetime with a scaled solar panel. */
-import { fullState } from "../../models/battery/battery.ts";
+import { createFullState } from "../../models/battery/battery.ts";
 import { S_PER_DAY, US_PER_S } from "../../sim/base/units.ts";
 import type { BuiltWorld } from "./build/world.ts";
 
-export interface Sunless {
+export interface PanelLifetimeOptions {
   /** Lifetime of a full battery without a panel. */
   readonly lifeDays: number;
   /** Time horizon. */
@@ -18,11 +18,11 @@ export interface Sunless {
 export function daysWithPanel(
   { world }: Pick<BuiltWorld, "world">,
   share: number,
-  { lifeDays, days }: Sunless,
+  { lifeDays, days }: PanelLifetimeOptions,
 ): number {
   const { battery, panel } = world.nodes.find(({ isGateway }) => !isGateway)!;
   if (battery === undefined || panel === undefined) throw new Error("A node without a panel was asked about the sun.");
-  const state = fullState(battery);
+  const state = createFullState(battery);
   const drawnA = battery.capacityC / (lifeDays * S_PER_DAY);
   const durationS = panel.stepUs / US_PER_S;
   for (let step = 0; step * durationS < days * S_PER_DAY; step++) {

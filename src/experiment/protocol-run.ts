@@ -1,38 +1,38 @@
 /** Runs one protocol in a built `World` and computes its result. Every command, program and sweep uses this path. */
 import type { Observer } from "../../sim/observer.ts";
 import { World } from "../../sim/world.ts";
-import { BeliefRecord } from "./beliefs/belief-record.ts";
-import { judge } from "./beliefs/judge.ts";
-import { NOT_A_MEMBER } from "./build/audience.ts";
+import { EstimateRecord } from "./beliefs/belief-record.ts";
+import { evaluateEstimates } from "./beliefs/judge.ts";
+import { NOT_A_SUBSCRIBER } from "./build/audience.ts";
 import type { BuiltProtocol } from "./build/protocol.ts";
 import type { BuiltWorld } from "./build/world.ts";
 import { Invariants } from "./invariants/invariants.ts";
 import { AlignmentRecord } from "./metrics/alignment.ts";
 import { CoherenceRecord } from "./metrics/coherence.ts";
-import { computed } from "./metrics/declaration.ts";
-import { ALIGNMENT } from "./metrics/declared/alignment.ts";
-import { COHERENCE } from "./metrics/declared/coherence.ts";
-import { DELIVERY } from "./metrics/declared/delivery.ts";
-import { ENCODING } from "./metrics/declared/encoding.ts";
-import { ENERGY } from "./metrics/declared/energy.ts";
-import { MESSAGES } from "./metrics/declared/messages.ts";
-import { RECOVERY } from "./metrics/declared/recovery.ts";
-import { SET_UP } from "./metrics/declared/set-up.ts";
-import { SILENCE } from "./metrics/declared/silence.ts";
-import { STARTUP } from "./metrics/declared/startup.ts";
-import { TRAFFIC } from "./metrics/declared/traffic.ts";
-import { WRITING } from "./metrics/declared/writing.ts";
-import { drawnSoFarJ } from "./metrics/energy-course.ts";
-import { firstBatteryOf } from "./metrics/first-battery.ts";
-import { baselineOf } from "./metrics/node-energy.ts";
+import { computeMetricGroup } from "./metrics/declaration.ts";
+import { ALIGNMENT_METRICS } from "./metrics/declared/alignment.ts";
+import { COHERENCE_METRICS } from "./metrics/declared/coherence.ts";
+import { DELIVERY_METRICS } from "./metrics/declared/delivery.ts";
+import { ENCODING_METRICS } from "./metrics/declared/encoding.ts";
+import { ENERGY_METRICS } from "./metrics/declared/energy.ts";
+import { DIRECT_MESSAGE_METRICS } from "./metrics/declared/messages.ts";
+import { RECOVERY_METRICS } from "./metrics/declared/recovery.ts";
+import { SET_UP_METRICS } from "./metrics/declared/set-up.ts";
+import { SUPPRESSION_METRICS } from "./metrics/declared/silence.ts";
+import { STARTUP_METRICS } from "./metrics/declared/startup.ts";
+import { TRAFFIC_METRICS } from "./metrics/declared/traffic.ts";
+import { INFERENCE_METRICS } from "./metrics/declared/writing.ts";
+import { totalBatteryEnergyJ } from "./metrics/energy-course.ts";
+import { findFirstDepleted } from "./metrics/first-battery.ts";
+import { snapshotNodeTotals } from "./metrics/node-energy.ts";
 import { RunRecord } from "./metrics/record.ts";
 import { NO_FAULTS, RecoveryRecord } from "./metrics/recovery.ts";
-import { warningsOf } from "./metrics/run-warnings.ts";
-import { seenRun } from "./metrics/seen-run.ts";
+import { collectRunWarnings } from "./metrics/run-warnings.ts";
+import { collectRunTotals } from "./metrics/seen-run.ts";
 import { SetUpRecord } from "./metrics/set-up.ts";
 import { StartupRecord, startupWarnings } from "./metrics/startup.ts";
-import type { ProtocolResult, SeenMetrics } from "./result.ts";
-import { type Instant, inSlices, SLICES } from "./slices.ts";
+import type { ProtocolResult, ObservedMetrics } from "./result.ts";
+import { type TimedCallback, runInSlices, SLICES } from "./slices.ts";
 import type { Tabulation } from "./tables/tabulation.ts";
 import type { Instruments } from "./trace/instruments.ts";
 
@@ -44,17 +44,17 @@ export interface ProtocolRunOptions {
   /** Trace and profile. */
   readonly instruments?: Instruments | undefined;
   /** Times at which to report the digest, ascending and within the run. */
-  readonly marks?: readonly Mark[];
+  readonly marks?: readonly DigestMark[];
   /** Whether to check invariants. */
   readonly isChecked?: boolean | undefined;
   /** Read-only callbacks at given times, ascending. */
-  readonly instants?: readonly Instant[];
+  readonly instants?: readonly TimedCallback[];
   /** Read-only callback after each slice. */
   readonly sliceEnds?: (world: World) => void;
 }
 
 /** A time at which to report a run's digest. */
-export interface Mark {
+export interface DigestMark {
   readonly atUs: number;
   /** Receives the digest of everything before `atUs`. An exception ends the run. */
   reached(protocol: string, digest: string): void;
@@ -70,28 +70,28 @@ export interface ProtocolOutcome {
  * Runs a protocol in slices, yielding the fraction done (0 … 1); the caller may stop at any yield. `built` is not modified and can be
  * reused for other protocols.
  */
-export function* protocolRun(
+export function* runProtocol(
   built: BuiltWorld,
   one: BuiltProtocol,
   { observers = [], tabulation, instruments, marks = [], isChecked, instants = [], sliceEnds }: ProtocolRunOptions = {},
 ): Generator<number, ProtocolOutcome> {
   const { world: spec, members, audience } = built;
   const { nodes, durationUs, warmupUs } = spec;
-  const seen = tabulation?.watch();
+  const seen = tabulation?.createCollector();
   const names = spec.nodes.map(({ name }) => name);
   const gateways = new Set(spec.nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : [])));
-  const record = new RunRecord(names, members, gateways, seen?.learnt, warmupUs);
-  const beliefs = new BeliefRecord(names, audience.judged);
+  const record = new RunRecord(names, members, gateways, seen?.onDelivery, warmupUs);
+  const beliefs = new EstimateRecord(names, audience.judged);
   const coherence = new CoherenceRecord(spec.nodes.length);
   const setUp = new SetUpRecord(spec.nodes.length, one.protocol, warmupUs);
   const alignment = new AlignmentRecord(spec.nodes.length, gateways);
   const startup: StartupRecord = new StartupRecord(alignment, coherence, () => ({
     bytes: (record.warmupTraffic?.bytes ?? 0) + record.traffic.bytes,
-    energyJ: drawnSoFarJ(world),
+    energyJ: totalBatteryEnergyJ(world),
   }));
   const recovery = built.faults && new RecoveryRecord(built.faults, spec, members);
   const more = [seen, recovery].filter((one) => one !== undefined);
-  const isMember = (node: number) => members[node] !== NOT_A_MEMBER;
+  const isMember = (node: number) => members[node] !== NOT_A_SUBSCRIBER;
   const invariants = isChecked === true ? new Invariants(spec, one.protocol, isMember) : undefined;
   const watchers = [
     record,
@@ -116,21 +116,21 @@ export function* protocolRun(
     reached: () => reached(one.name, world.digest.total()),
   }));
   const endWarmup = () => {
-    record.baseline = baselineOf(world);
+    record.baseline = snapshotNodeTotals(world);
     // The residual jitter counts from here on.
     coherence.squaresUs2 = 0;
     coherence.errors = 0;
   };
   const measuring = [
     ...(warmupUs === undefined ? [] : [{ atUs: warmupUs, reached: endWarmup }]),
-    ...record.energyCourse.instants(spec),
+    ...record.energyTimeline.instants(spec),
   ];
   const looks = [...measuring, ...marked, ...instants].sort((a, b) => a.atUs - b.atUs);
-  for (const slice of inSlices(world, spec.durationUs, looks)) {
+  for (const slice of runInSlices(world, spec.durationUs, looks)) {
     coherence.look(world.kernel.nowUs);
     seen?.sliceEnds(slice, world);
     if (slice === SLICES / 2) {
-      invariants?.half(world);
+      invariants?.atMidpoint(world);
       if (startup.isUsed) startup.firstHalf = { ...startup.costSoFar(), endUs: world.kernel.nowUs };
     }
     sliceEnds?.(world);
@@ -140,9 +140,9 @@ export function* protocolRun(
   const { signsOfLife } = one;
   const { diedUs, mortality } = world;
   const outages = (node: number) => mortality.outages.of(node);
-  const judgement = judge(beliefs, { ...audience, nodes, durationUs, warmupUs, signsOfLife, diedUs, outages });
+  const judgement = evaluateEstimates(beliefs, { ...audience, nodes, durationUs, warmupUs, signsOfLife, diedUs, outages });
   if (seen !== undefined) tabulation?.add(one.name, world, { record, seen, judgement, coherence });
-  const firstBattery = built.roles && firstBatteryOf(world, built.roles, record.baseline);
+  const firstBattery = built.roles && findFirstDepleted(world, built.roles, record.baseline);
   return {
     result: {
       kind: one.kind,
@@ -150,20 +150,20 @@ export function* protocolRun(
       ...(one.encoder?.encoder.backend && { encoderBackend: one.encoder.encoder.backend }),
       digest: world.digest.total(),
       metrics: {
-        ...seenMetrics(world, record, members),
+        ...observedMetrics(world, record, members),
         ...judgement.metrics,
-        ...computed(COHERENCE, coherence),
-        ...computed(SET_UP, setUp),
-        ...computed(ALIGNMENT, { alignment, network: world.network }),
-        ...computed(STARTUP, { startup, record }),
-        ...computed(RECOVERY, recovery?.of(world) ?? NO_FAULTS),
+        ...computeMetricGroup(COHERENCE_METRICS, coherence),
+        ...computeMetricGroup(SET_UP_METRICS, setUp),
+        ...computeMetricGroup(ALIGNMENT_METRICS, { alignment, network: world.network }),
+        ...computeMetricGroup(STARTUP_METRICS, { startup, record }),
+        ...computeMetricGroup(RECOVERY_METRICS, recovery?.result(world) ?? NO_FAULTS),
       },
       ...(judgement.alarms && { alarms: judgement.alarms }),
       ...(firstBattery && { firstBattery }),
       ...(invariants && { violations: invariants.end(world) }),
       notes: one.notes,
     },
-    warnings: [...startupWarnings(one.name, startup, spec), ...warningsOf(one.name, world, record)],
+    warnings: [...startupWarnings(one.name, startup, spec), ...collectRunWarnings(one.name, world, record)],
   };
 }
 
@@ -171,15 +171,15 @@ export function* protocolRun(
  * Computes the directly observed metrics.
  * @param members each node's subscriber index, or −1
  */
-export function seenMetrics(world: World, record: RunRecord, members: Int32Array): SeenMetrics {
-  const seen = seenRun(world, record, members);
+export function observedMetrics(world: World, record: RunRecord, members: Int32Array): ObservedMetrics {
+  const seen = collectRunTotals(world, record, members);
   return {
-    ...computed(TRAFFIC, seen),
-    ...computed(DELIVERY, seen),
-    ...computed(ENERGY, seen),
-    ...computed(ENCODING, seen),
-    ...computed(SILENCE, seen),
-    ...computed(WRITING, seen),
-    ...computed(MESSAGES, seen),
+    ...computeMetricGroup(TRAFFIC_METRICS, seen),
+    ...computeMetricGroup(DELIVERY_METRICS, seen),
+    ...computeMetricGroup(ENERGY_METRICS, seen),
+    ...computeMetricGroup(ENCODING_METRICS, seen),
+    ...computeMetricGroup(SUPPRESSION_METRICS, seen),
+    ...computeMetricGroup(INFERENCE_METRICS, seen),
+    ...computeMetricGroup(DIRECT_MESSAGE_METRICS, seen),
   };
 }

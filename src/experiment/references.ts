@@ -1,13 +1,13 @@
 /** Converts a scenario's `references` to metric values. */
 import { US_PER_S } from "../../sim/base/units.ts";
 import type { Settings } from "../scenario/resolved.ts";
-import { boardOf } from "./build/board.ts";
+import { buildBoard } from "./build/board.ts";
 import type { Reference } from "./result.ts";
 
 /** The `references` field of a result or study; absent if the scenario has none. */
-export function referencesIn({ references = [], nodes }: Settings): { readonly references?: readonly Reference[] } {
+export function referenceValues({ references = [], nodes }: Settings): { readonly references?: readonly Reference[] } {
   if (references.length === 0) return {};
-  const { supplyV } = boardOf({ board: nodes.board });
+  const { supplyV } = buildBoard({ board: nodes.board });
   return {
     references: references.map(({ protocol, source, messages, bytes, pdr, latency, charge, lifetime }) => {
       const values = {

@@ -1,8 +1,8 @@
 /** Checks that user code is deterministic: it might read a clock or keep state between runs. */
-import { type OwnUse, ownUsesIn } from "../scenario/own-modules.ts";
-import type { Built } from "./build/build.ts";
+import { type CustomKindUse, findCustomKindUses } from "../scenario/own-modules.ts";
+import type { BuiltScenario } from "./build/build.ts";
 import { SetupError } from "./build/setup-error.ts";
-import { protocolRun } from "./protocol-run.ts";
+import { runProtocol } from "./protocol-run.ts";
 import type { RunResult } from "./result.ts";
 
 /**
@@ -11,28 +11,28 @@ import type { RunResult } from "./result.ts";
  * @returns the result, with the second run's warnings
  * @throws SetupError if the runs differ
  */
-export function* repeated(
+export function* checkDeterminism(
   result: RunResult,
-  first: Built,
-  build: () => Built,
+  first: BuiltScenario,
+  build: () => BuiltScenario,
   watches: boolean,
 ): Generator<string, RunResult> {
   // Boards and batteries are only data.
-  const uses = ownUsesIn(first.scenario.settings).filter(({ model }) => !["board", "battery"].includes(model.ownKind));
+  const uses = findCustomKindUses(first.scenario.settings).filter(({ model }) => !["board", "battery"].includes(model.ownKind));
   if (uses.length === 0) return result;
   const built = build();
   const warnings: string[] = [];
   for (const one of built.protocols) {
     const own = uses.filter(({ path }) => path[0] !== "protocols" || path[1] === one.name);
     if (own.length === 0) continue;
-    const steps = protocolRun(built, one, { isChecked: watches });
+    const steps = runProtocol(built, one, { isChecked: watches });
     let step = steps.next();
     for (; !step.done; step = steps.next()) yield one.name;
     const { digest, metrics, violations = [] } = step.value.result;
     const before = result.protocols[one.name]!;
-    if (digest !== before.digest) throw unrepeatable(own, `two digests (${before.digest}, ${digest})`);
+    if (digest !== before.digest) throw nondeterminismError(own, `two digests (${before.digest}, ${digest})`);
     // Digests do not cover energy.
-    if (JSON.stringify(metrics) !== JSON.stringify(before.metrics)) throw unrepeatable(own, "different metrics");
+    if (JSON.stringify(metrics) !== JSON.stringify(before.metrics)) throw nondeterminismError(own, "different metrics");
     if (before.violations === undefined)
       for (const { node, what } of violations) warnings.push(`${one.name}: ${node} ${what}. --check gives details.`);
   }
@@ -40,8 +40,8 @@ export function* repeated(
 }
 
 /** Warns about possibly nondeterministic code, even if two runs matched, and about protocols that deliver nothing. */
-export function ownCodeWarnings({ scenario }: Built, protocols: RunResult["protocols"]): readonly string[] {
-  const uses = ownUsesIn(scenario.settings);
+export function userCodeWarnings({ scenario }: BuiltScenario, protocols: RunResult["protocols"]): readonly string[] {
+  const uses = findCustomKindUses(scenario.settings);
   const places = new Set(uses.flatMap(({ unsteady }) => unsteady ?? []));
   const unheard = uses.flatMap(({ model, path: [, name] }) => {
     const metrics = model.ownKind === "protocol" ? protocols[name]?.metrics : undefined;
@@ -59,7 +59,7 @@ export function ownCodeWarnings({ scenario }: Built, protocols: RunResult["proto
   ];
 }
 
-function unrepeatable(uses: readonly OwnUse[], found: string): SetupError {
+function nondeterminismError(uses: readonly CustomKindUse[], found: string): SetupError {
   const { path, model, unsteady } = uses.find((use) => use.unsteady !== undefined) ?? uses.at(-1)!;
   const cure =
     model.ownKind === "protocol"

@@ -1,24 +1,24 @@
 /** The result of a run as plain data, for tables, JSON and pages. Undefined quantities are `null`, never zero. */
-import type { LeftOpen } from "../scenario/left-open.ts";
+import type { UnspecifiedInput } from "../scenario/left-open.ts";
 import type { AlarmFate } from "./alarm-fate.ts";
-import type { FaultsTold } from "./common-faults/told.ts";
+import type { FaultImpactReport } from "./common-faults/told.ts";
 import type { DrawnFault } from "./drawn-fault.ts";
 import type { CheckedExpectation } from "./expect/checked.ts";
 import type { Violation } from "./invariants/violation.ts";
 import type { MetricsOf } from "./metrics/declaration.ts";
-import type { ALIGNMENT } from "./metrics/declared/alignment.ts";
-import type { BELIEFS } from "./metrics/declared/beliefs.ts";
-import type { COHERENCE } from "./metrics/declared/coherence.ts";
-import type { DELIVERY } from "./metrics/declared/delivery.ts";
-import type { ENCODING } from "./metrics/declared/encoding.ts";
-import type { ENERGY } from "./metrics/declared/energy.ts";
-import type { MESSAGES } from "./metrics/declared/messages.ts";
-import type { RECOVERY } from "./metrics/declared/recovery.ts";
-import type { SET_UP } from "./metrics/declared/set-up.ts";
-import type { SILENCE } from "./metrics/declared/silence.ts";
-import type { STARTUP } from "./metrics/declared/startup.ts";
-import type { TRAFFIC } from "./metrics/declared/traffic.ts";
-import type { WRITING } from "./metrics/declared/writing.ts";
+import type { ALIGNMENT_METRICS } from "./metrics/declared/alignment.ts";
+import type { ESTIMATION_METRICS } from "./metrics/declared/beliefs.ts";
+import type { COHERENCE_METRICS } from "./metrics/declared/coherence.ts";
+import type { DELIVERY_METRICS } from "./metrics/declared/delivery.ts";
+import type { ENCODING_METRICS } from "./metrics/declared/encoding.ts";
+import type { ENERGY_METRICS } from "./metrics/declared/energy.ts";
+import type { DIRECT_MESSAGE_METRICS } from "./metrics/declared/messages.ts";
+import type { RECOVERY_METRICS } from "./metrics/declared/recovery.ts";
+import type { SET_UP_METRICS } from "./metrics/declared/set-up.ts";
+import type { SUPPRESSION_METRICS } from "./metrics/declared/silence.ts";
+import type { STARTUP_METRICS } from "./metrics/declared/startup.ts";
+import type { TRAFFIC_METRICS } from "./metrics/declared/traffic.ts";
+import type { INFERENCE_METRICS } from "./metrics/declared/writing.ts";
 import type { FirstBattery } from "./metrics/first-battery.ts";
 
 export type { CheckedExpectation, FoundValue } from "./expect/checked.ts";
@@ -28,27 +28,27 @@ export type { ByLayer, EnergyByState, Life, Quantiles, TimeQuantiles } from "./m
  * Accuracy of the subscribers' estimates, aggregated over all evaluated pairs of a sensing node and another subscriber. Ground truth
  * continues after a node dies. Defined in `beliefs/`.
  */
-export interface BeliefMetrics extends MetricsOf<typeof BELIEFS> {}
+export interface BeliefMetrics extends MetricsOf<typeof ESTIMATION_METRICS> {}
 
 /** Directly observed metrics, independent of any subscriber's estimate. */
-export interface SeenMetrics
-  extends MetricsOf<typeof TRAFFIC>,
-    MetricsOf<typeof DELIVERY>,
-    MetricsOf<typeof ENERGY>,
-    MetricsOf<typeof ENCODING>,
-    MetricsOf<typeof SILENCE>,
-    MetricsOf<typeof WRITING>,
-    MetricsOf<typeof MESSAGES> {}
+export interface ObservedMetrics
+  extends MetricsOf<typeof TRAFFIC_METRICS>,
+    MetricsOf<typeof DELIVERY_METRICS>,
+    MetricsOf<typeof ENERGY_METRICS>,
+    MetricsOf<typeof ENCODING_METRICS>,
+    MetricsOf<typeof SUPPRESSION_METRICS>,
+    MetricsOf<typeof INFERENCE_METRICS>,
+    MetricsOf<typeof DIRECT_MESSAGE_METRICS> {}
 
 /** All metrics of one protocol; each is declared with its unit and definition in `metrics/declared/`. */
 export interface Metrics
-  extends SeenMetrics,
+  extends ObservedMetrics,
     BeliefMetrics,
-    MetricsOf<typeof COHERENCE>,
-    MetricsOf<typeof SET_UP>,
-    MetricsOf<typeof ALIGNMENT>,
-    MetricsOf<typeof STARTUP>,
-    MetricsOf<typeof RECOVERY> {}
+    MetricsOf<typeof COHERENCE_METRICS>,
+    MetricsOf<typeof SET_UP_METRICS>,
+    MetricsOf<typeof ALIGNMENT_METRICS>,
+    MetricsOf<typeof STARTUP_METRICS>,
+    MetricsOf<typeof RECOVERY_METRICS> {}
 
 /** One protocol's part of a result. */
 export interface ProtocolResult {
@@ -104,7 +104,7 @@ export interface RunResult {
   /** Present if the alarm limits are unedited examples. */
   readonly hasExampleAlarms?: boolean;
   /** Settings that determine lifetime but that the scenario omits; absent in older results. */
-  readonly leavesOpen?: readonly LeftOpen[];
+  readonly leavesOpen?: readonly UnspecifiedInput[];
   readonly warnings: readonly string[];
   /** The injected faults, as `faults` entries; omitted if there were none. */
   readonly faults?: readonly DrawnFault[];
@@ -113,7 +113,7 @@ export interface RunResult {
   /** Outcomes of the scenario's `expect`, if any. */
   readonly expectations?: readonly CheckedExpectation[];
   /** Each protocol's results under common faults, if tried. */
-  readonly broken?: FaultsTold;
+  readonly broken?: FaultImpactReport;
   /** External values to show next to the results, if any. */
   readonly references?: readonly Reference[];
   /** Modelling assumptions, one sentence each. */

@@ -3,22 +3,22 @@
 import { US_PER_S } from "../../sim/base/units.ts";
 import type { Observer } from "../../sim/observer.ts";
 import { hasExampleAlarms } from "../scenario/example-alarms.ts";
-import { leftOpenIn } from "../scenario/left-open.ts";
+import { findUnspecifiedInputs } from "../scenario/left-open.ts";
 import type { Scenario } from "../scenario/resolved.ts";
-import { aboutParts, assumptionsOf } from "./build/assumptions.ts";
-import type { Built } from "./build/build.ts";
+import { describeParts, describeAssumptions } from "./build/assumptions.ts";
+import type { BuiltScenario } from "./build/build.ts";
 import { decisiveSettings } from "./build/decisive-settings.ts";
 import type { FileTexts } from "./build/file-texts.ts";
 import { buildForked, checkInstant, type Fork } from "./checkpoint/forked.ts";
-import { whatHappened } from "./common-faults/happened.ts";
-import { checked } from "./expect/check.ts";
-import { understood } from "./expect/expected.ts";
+import { describeFaults } from "./common-faults/happened.ts";
+import { checkExpectations } from "./expect/check.ts";
+import { parseExpectations } from "./expect/expected.ts";
 import { idleListeningWarnings } from "./metrics/idle-listening.ts";
-import { type Mark, protocolRun } from "./protocol-run.ts";
-import { referencesIn } from "./references.ts";
-import { ownCodeWarnings, repeated } from "./repeatable.ts";
+import { type DigestMark, runProtocol } from "./protocol-run.ts";
+import { referenceValues } from "./references.ts";
+import { userCodeWarnings, checkDeterminism } from "./repeatable.ts";
 import type { ProtocolResult, RunResult } from "./result.ts";
-import { reported, SLICES } from "./slices.ts";
+import { mapYields, SLICES } from "./slices.ts";
 import type { RunTables } from "./tables/description.ts";
 import { Tabulation } from "./tables/tabulation.ts";
 import type { Instruments } from "./trace/instruments.ts";
@@ -33,13 +33,13 @@ export interface Progress {
 /** Optional outputs and checks. None affects the run. */
 export interface RunOptions {
   /** Creates additional observers for each protocol. */
-  readonly observers?: (protocol: string, built: Built) => readonly Observer[];
+  readonly observers?: (protocol: string, built: BuiltScenario) => readonly Observer[];
   /** Whether to collect tables. */
   readonly tables?: boolean;
   /** Trace and profile. */
   readonly instruments?: Instruments;
   /** Times at which to report each protocol's digest, ascending and within the run. */
-  readonly marks?: readonly Mark[];
+  readonly marks?: readonly DigestMark[];
   /** Whether to check invariants. */
   readonly isChecked?: boolean | undefined;
 }
@@ -80,15 +80,15 @@ export function* runStepwise(
   const built = build();
   const output = yield* runBuilt(built, options);
   if (ownCode === "trusted") return output;
-  const again = repeated(output.result, built, build, ownCode === "watched");
-  return { ...output, result: yield* reported(again, (protocol) => ({ protocol, done: 1 })) };
+  const again = checkDeterminism(output.result, built, build, ownCode === "watched");
+  return { ...output, result: yield* mapYields(again, (protocol) => ({ protocol, done: 1 })) };
 }
 
 /**
  * Runs a scenario that is already built.
  * @throws SetupError if a mark lies outside the run
  */
-export function* runBuilt(built: Built, options: RunOptions = {}): Generator<Progress, RunOutput> {
+export function* runBuilt(built: BuiltScenario, options: RunOptions = {}): Generator<Progress, RunOutput> {
   const { observers, tables, instruments, marks = [], isChecked } = options;
   yield { protocol: built.protocols[0].name, done: 0 };
   for (const { atUs } of marks) checkInstant(atUs, built.world.durationUs);
@@ -98,22 +98,22 @@ export function* runBuilt(built: Built, options: RunOptions = {}): Generator<Pro
   for (const one of built.protocols) {
     const before = results.length / built.protocols.length;
     const observing = observers?.(one.name, built) ?? [];
-    const steps = protocolRun(built, one, { observers: observing, tabulation, instruments, marks, isChecked });
-    const outcome = yield* reported(steps, (share) => ({
+    const steps = runProtocol(built, one, { observers: observing, tabulation, instruments, marks, isChecked });
+    const outcome = yield* mapYields(steps, (share) => ({
       protocol: one.name,
       done: before + share / built.protocols.length,
     }));
     results.push([one.name, outcome.result]);
     warnings.push(...outcome.warnings);
   }
-  return { result: resultOf(built, Object.fromEntries(results), warnings), tables: tabulation?.tables() };
+  return { result: assembleResult(built, Object.fromEntries(results), warnings), tables: tabulation?.tables() };
 }
 
 /**
  * Assembles a run's result from its protocols' results.
  * @param found warnings from the runs
  */
-export function resultOf(built: Built, protocols: RunResult["protocols"], found: readonly string[]): RunResult {
+export function assembleResult(built: BuiltScenario, protocols: RunResult["protocols"], found: readonly string[]): RunResult {
   const { scenario, lastFork, world } = built;
   const { title, seed, expect, radio } = (lastFork ?? scenario).settings;
   const durationS = world.durationUs / US_PER_S;
@@ -128,19 +128,19 @@ export function resultOf(built: Built, protocols: RunResult["protocols"], found:
     sensorUnit: scenario.sensorUnit ?? null,
     protocols,
     ...(hasExampleAlarms(scenario.settings.audience) && { hasExampleAlarms: true }),
-    ...(built.faults && { faults: built.faults, happened: whatHappened(built.faults, durationS) }),
-    ...(expect && { expectations: checked(understood(expect), protocols) }),
-    ...referencesIn((lastFork ?? scenario).settings),
-    leavesOpen: leftOpenIn(scenario.settings),
+    ...(built.faults && { faults: built.faults, happened: describeFaults(built.faults, durationS) }),
+    ...(expect && { expectations: checkExpectations(parseExpectations(expect), protocols) }),
+    ...referenceValues((lastFork ?? scenario).settings),
+    leavesOpen: findUnspecifiedInputs(scenario.settings),
     warnings: [
       ...built.warnings,
-      ...ownCodeWarnings(built, protocols),
+      ...userCodeWarnings(built, protocols),
       ...found,
       ...idleListeningWarnings([Object.values(protocols).map(({ metrics }) => metrics)]),
     ],
     assumptions: [
-      ...aboutParts(world, protocols),
-      ...assumptionsOf(
+      ...describeParts(world, protocols),
+      ...describeAssumptions(
         world,
         built.protocols.map(({ protocol }) => protocol),
       ),

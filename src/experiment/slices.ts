@@ -5,7 +5,7 @@ import type { World } from "../../sim/world.ts";
 export const SLICES = 200;
 
 /** A callback at a simulation time. */
-export interface Instant {
+export interface TimedCallback {
   readonly atUs: number;
   /** Called after all earlier events. An exception ends the run. */
   readonly reached: (world: World) => void;
@@ -15,7 +15,7 @@ export interface Instant {
  * Runs from the start to `untilUs`, yielding each slice's number, 1 … {@link SLICES}.
  * @param instants in time order
  */
-export function* inSlices(world: World, untilUs: number, instants: readonly Instant[] = []): Generator<number, void> {
+export function* runInSlices(world: World, untilUs: number, instants: readonly TimedCallback[] = []): Generator<number, void> {
   let next = 0;
   for (let slice = 1; slice <= SLICES; slice++) {
     const endUs = Math.ceil((untilUs * slice) / SLICES);
@@ -29,7 +29,7 @@ export function* inSlices(world: World, untilUs: number, instants: readonly Inst
 }
 
 /** Maps a generator's yielded values and keeps its return value. */
-export function* reported<Step, Told, T>(steps: Generator<Step, T>, tell: (step: Step) => Told): Generator<Told, T> {
+export function* mapYields<Step, Told, T>(steps: Generator<Step, T>, tell: (step: Step) => Told): Generator<Told, T> {
   for (;;) {
     const step = steps.next();
     if (step.done) return step.value;

@@ -1,7 +1,7 @@
 /** Public API for recommendations. */
 import type { StudyAdvice } from "../../reports/study/advice.ts";
 import type { AdviseOptions, RadioComparison } from "./advise/log-advice.ts";
-import { inFolder } from "./in-folder.ts";
+import { withOutputFolder } from "./in-folder.ts";
 
 /** The return type of `advise`, depending on the `radio` option. */
 export type AdviceOn<Radio extends string> = string extends Radio
@@ -23,6 +23,6 @@ export async function advise<const Radio extends string = "">(
 ): Promise<AdviceOn<Radio>> {
   const startMs = performance.now();
   // Loaded lazily, so that other programs start faster.
-  const { adviceFor } = await import("./advise/log-advice.ts");
-  return (await inFolder(options, (folder) => adviceFor(log, { options, folder, startMs }))) as AdviceOn<Radio>;
+  const { adviseOnLog: adviceFor } = await import("./advise/log-advice.ts");
+  return (await withOutputFolder(options, (folder) => adviceFor(log, { options, folder, startMs }))) as AdviceOn<Radio>;
 }

@@ -3,19 +3,19 @@
 import { namedProtocols } from "../../reports/protocols/names.ts";
 import { buildWorld } from "../experiment/build/world.ts";
 import { commonFaults } from "../experiment/common-faults/faults.ts";
-import { gatewaysIn, relayLoss } from "../experiment/common-faults/relay-loss.ts";
-import type { FaultsTold, HarmedProtocol } from "../experiment/common-faults/told.ts";
+import { countGateways, relayLoss } from "../experiment/common-faults/relay-loss.ts";
+import type { FaultImpactReport, ProtocolFaultImpact } from "../experiment/common-faults/told.ts";
 import type { RunResult } from "../experiment/result.ts";
-import { assignmentOf, writtenOf } from "../scenario/sweep/written.ts";
-import { harmOf } from "../verdict/harm.ts";
-import { studyOfRun } from "../verdict/one-world.ts";
+import { formatAssignment, toSweptValue } from "../scenario/sweep/written.ts";
+import { measureFaultImpact } from "../verdict/harm.ts";
+import { runAsStudy } from "../verdict/one-world.ts";
 import { type OpenedRun, scenarioRun } from "./opened-run.ts";
 import type { OpenedScenario } from "./scenario-file.ts";
 
 /** An override that adds these faults to the scenario's. Recovery is measured only for the added ones. */
-export function withFaults({ scenario }: OpenedScenario, faults: readonly object[]): string {
+export function faultsOverride({ scenario }: OpenedScenario, faults: readonly object[]): string {
   const own = ((scenario.readable.faults ?? []) as readonly object[]).map((one) => ({ ...one, recovery: "ignored" }));
-  return assignmentOf("faults", writtenOf([...own, ...faults]));
+  return formatAssignment("faults", toSweptValue([...own, ...faults]));
 }
 
 /**
@@ -23,25 +23,25 @@ export function withFaults({ scenario }: OpenedScenario, faults: readonly object
  * @param result the baseline without these faults
  * @param simulate runs a simulation to completion
  */
-export function brokenRun(
+export function runWithFaults(
   { parts: [{ opened, request }] }: OpenedRun,
   result: RunResult,
   simulate: (run: OpenedRun) => RunResult,
-): FaultsTold {
+): FaultImpactReport {
   const { world } = buildWorld(opened.scenario, opened.text);
   const loss = relayLoss(world);
-  const gateways = gatewaysIn(world);
-  const { arms, durationS, warmupS = 0, nodes } = studyOfRun(result);
+  const gateways = countGateways(world);
+  const { arms, durationS, warmupS = 0, nodes } = runAsStudy(result);
   const struck = commonFaults(durationS, { gateways, hasRelays: loss.relays > 0 }, warmupS).map(
     ({ name, strikes, faults }) => {
-      const run = scenarioRun({ ...request, set: [...request.set, withFaults(opened, faults)] });
-      return { name, strikes, arms: studyOfRun(simulate(run)).arms };
+      const run = scenarioRun({ ...request, set: [...request.set, faultsOverride(opened, faults)] });
+      return { name, strikes, arms: runAsStudy(simulate(run)).arms };
     },
   );
   const names = namedProtocols(arms);
-  const protocols = arms.map((arm): HarmedProtocol => {
+  const protocols = arms.map((arm): ProtocolFaultImpact => {
     const harms = struck.map(({ name, strikes, arms }) => {
-      return [name, harmOf(arms.find(({ id }) => id === arm.id)!, arm, { strikes, durationS: durationS - warmupS })];
+      return [name, measureFaultImpact(arms.find(({ id }) => id === arm.id)!, arm, { strikes, durationS: durationS - warmupS })];
     });
     return { id: arm.id, label: names.get(arm.protocol)!.name, harms: Object.fromEntries(harms) };
   });

@@ -1,13 +1,13 @@
 /** Formats command lines that reproduce a run. */
 
 /** The POSIX shell command that applies `verb` to a request. */
-export function commandOf({ file, seed, set }: Request, verb = "run"): string {
+export function formatCommand({ file, seed, set }: Request, verb = "run"): string {
   const options = [...(seed === undefined ? [] : ["--seed", seed]), ...set.flatMap((change) => ["--set", change])];
-  return ["resonance", verb, file, ...options].map(quoted).join(" ");
+  return ["resonance", verb, file, ...options].map(shellQuote).join(" ");
 }
 
 /** Quotes a word for a POSIX shell, if necessary. */
-export function quoted(word: string): string {
+export function shellQuote(word: string): string {
   return /^[\w./:=,@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
 

@@ -1,9 +1,9 @@
 /** Public API for explaining events of a run. */
-import { type Explained, explanationOf, type Question, QuestionError } from "../experiment/explain/explain.ts";
-import { type LoadedScenario, settingUp } from "./load-scenario.ts";
-import { runOf } from "./opened-run.ts";
+import { type Explained, explainRun, type Question, QuestionError } from "../experiment/explain/explain.ts";
+import { type LoadedScenario, withSetupErrors } from "./load-scenario.ts";
+import { toOpenedRun } from "./opened-run.ts";
 import type { RunOptions } from "./run.ts";
-import { builtOf, toTheEnd } from "./simulation.ts";
+import { buildRun, runToEnd } from "./simulation.ts";
 
 /** Selects what to explain. */
 export interface ExplainOptions extends Pick<RunOptions, "onProgress"> {
@@ -23,13 +23,13 @@ export interface ExplainOptions extends Pick<RunOptions, "onProgress"> {
 export function explain(loaded: LoadedScenario, options: ExplainOptions = {}): readonly Explained[] {
   const { protocol, node, atS, onProgress } = options;
   const question: Question = { node, atUs: atS === undefined ? undefined : atS * 1e6 };
-  const built = settingUp(loaded.request, loaded.scenario, () => builtOf(runOf(loaded.request, loaded)));
+  const built = withSetupErrors(loaded.request, loaded.scenario, () => buildRun(toOpenedRun(loaded.request, loaded)));
   const chosen = built.protocols.filter(({ name }) => protocol === undefined || name === protocol);
   if (chosen.length === 0) {
     const names = built.protocols.map(({ name }) => name).join(", ");
     throw new QuestionError(`found no protocol ${protocol}, expected one of ${names}.`);
   }
   return chosen.map((one, i) =>
-    toTheEnd(explanationOf(built, one, question), (done) => onProgress?.((i + done) / chosen.length)),
+    runToEnd(explainRun(built, one, question), (done) => onProgress?.((i + done) / chosen.length)),
   );
 }

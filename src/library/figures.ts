@@ -7,10 +7,10 @@ import { RESULTS_FILE } from "../experiment/sweep/store-file.ts";
 import type { Study } from "../experiment/sweep/study.ts";
 import { PlotError } from "../features/plot/layout.ts";
 import { type Plot, plotFigure, plotName } from "../features/plot/plot.ts";
-import { studyOfRun } from "../verdict/one-world.ts";
+import { runAsStudy } from "../verdict/one-world.ts";
 import { makeFolder } from "./make-folder.ts";
-import { writeOwn } from "./own-files.ts";
-import { storedStudy } from "./sweep/stored-study.ts";
+import { writeManaged } from "./own-files.ts";
+import { loadStoredStudy } from "./sweep/stored-study.ts";
 
 const FIGURES_FOLDER = "figures";
 const EXTENSIONS = { svg: "svg", png: "png", pdf: "pdf", "vega-lite": "vl.json" } as const;
@@ -24,9 +24,9 @@ const isSweep = (folder: string) => existsSync(join(folder, RESULTS_FILE));
  * @param metric path of a metric that the study must include
  * @throws {SweepStoreError | StoreError} if results are missing or damaged
  */
-export async function folderStudy(folder: string, metric?: string): Promise<Study> {
-  if (isSweep(folder)) return await storedStudy(folder, metric?.split(".").slice(0, 1));
-  return studyOfRun((await openResults(folder)).result);
+export async function loadStudy(folder: string, metric?: string): Promise<Study> {
+  if (isSweep(folder)) return await loadStoredStudy(folder, metric?.split(".").slice(0, 1));
+  return runAsStudy((await openResults(folder)).result);
 }
 
 /**
@@ -50,6 +50,6 @@ export async function writeFigure(folder: string, plot: Plot, format: keyof type
   };
   const files = { [path]: await content() };
   makeFolder(join(folder, FIGURES_FOLDER));
-  writeOwn(folder, files);
+  writeManaged(folder, files);
   return path;
 }

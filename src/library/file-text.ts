@@ -1,12 +1,12 @@
 /** Decodes files of unknown encoding. */
-import { unicodeText } from "../scenario/unicode-text.ts";
+import { decodeUnicode } from "../scenario/unicode-text.ts";
 
 /**
  * Decodes UTF-16 or UTF-8 (dropping a BOM), and falls back to ISO 8859-1; spreadsheets export all three. Never throws: binary data yields
  * characters such as NUL, which no log contains.
  */
-export function fileText(bytes: Buffer): string {
-  return unicodeText(bytes) ?? mostlyUtf8(bytes) ?? bytes.toString("latin1");
+export function decodeText(bytes: Buffer): string {
+  return decodeUnicode(bytes) ?? mostlyUtf8(bytes) ?? bytes.toString("latin1");
 }
 
 /** Accepts UTF-8 with a few corrupt bytes; ISO 8859-1 would garble all its non-ASCII characters. */

@@ -6,7 +6,7 @@ import { QuestionError } from "../experiment/explain/explain.ts";
 import { FolderError } from "./result-folder.ts";
 
 /** Maps internal error names to public error classes. */
-const TOLD_AS: { readonly [name: string]: new (message: string, options: ErrorOptions) => Error } = {
+const PUBLIC_ERRORS: { readonly [name: string]: new (message: string, options: ErrorOptions) => Error } = {
   SweepStoreError: FolderError,
   SaidError: QuestionError,
   NothingKnownError: QuestionError,
@@ -20,7 +20,7 @@ const FLAG = /(?<![^\s("'])--([a-z]+(?:-[a-z]+)*)/g;
  * Runs `work` in the folder `out`, or in a temporary one that is removed afterwards.
  * @throws a public error class for invalid input; the signal's reason when aborted
  */
-export async function inFolder<A>(
+export async function withOutputFolder<A>(
   { out, signal }: { readonly out?: string | undefined; readonly signal?: AbortSignal | undefined },
   work: (folder: string) => Promise<A>,
 ): Promise<A> {
@@ -31,8 +31,8 @@ export async function inFolder<A>(
   } catch (cause) {
     signal?.throwIfAborted(); // An abort can leave partial results that cause other errors.
     const { name, message } = cause as Error;
-    if (!Object.hasOwn(TOLD_AS, name)) throw cause;
-    throw new TOLD_AS[name]!(withOptionNames(message), { cause });
+    if (!Object.hasOwn(PUBLIC_ERRORS, name)) throw cause;
+    throw new PUBLIC_ERRORS[name]!(withOptionNames(message), { cause });
   } finally {
     if (out === undefined) rmSync(folder, { recursive: true, force: true });
   }

@@ -10,7 +10,7 @@ import { codeOf } from "./own-module/load.ts";
 /** Inputs above this total size are not copied, to keep result folders small. */
 const COPIED_BYTES_MAX = 5_000_000;
 
-export interface Inputs {
+export interface InputCopies {
   /** Content by path in the folder. */
   readonly copies: FolderFiles;
   /** The path of a file's copy, or `null` if it is not copied. */
@@ -18,16 +18,16 @@ export interface Inputs {
 }
 
 /** Copies all files, or none if they are too large. Duplicate names are numbered. */
-export function inputsOf(files: readonly FileReference[], text: FileTexts): Inputs {
+export function copyInputs(files: readonly FileReference[], text: FileTexts): InputCopies {
   const paths = new Map<string, string>();
   const copies: { [path: string]: string | Uint8Array } = {};
   let bytes = 0;
   for (const { path: setting, absolute, written } of files) {
     // A neural network consists of several files, so it is not copied.
-    if (paths.has(absolute) || isNetwork(setting)) continue;
+    if (paths.has(absolute) || isEncoderModel(setting)) continue;
     if (text.long?.(written) !== undefined) return { copies: {}, copyOf: () => null };
     const made: readonly Copy[] = isModulePath(absolute)
-      ? copiesOfCode(absolute, `${INPUTS_FOLDER}/code-${paths.size + 1}`)
+      ? copyModule(absolute, `${INPUTS_FOLDER}/code-${paths.size + 1}`)
       : [[freePath(textName(nameOf(absolute)), copies), text(written)]];
     paths.set(absolute, made[0]![0]);
     for (const [path, content] of made) {
@@ -42,7 +42,7 @@ export function inputsOf(files: readonly FileReference[], text: FileTexts): Inpu
 type Copy = readonly [path: string, content: string | Uint8Array];
 
 /** Copies a module and its imports, keeping their relative layout. */
-function copiesOfCode(module: string, folder: string): readonly Copy[] {
+function copyModule(module: string, folder: string): readonly Copy[] {
   const files = [...codeOf(module).files];
   let common = dirname(files[0]![0]);
   const isOutside = ([file]: Copy) => relative(common, file).split(sep)[0] === "..";
@@ -51,7 +51,7 @@ function copiesOfCode(module: string, folder: string): readonly Copy[] {
 }
 
 /** Whether a setting names an encoder's neural network. */
-export function isNetwork(setting: FileReference["path"]): boolean {
+export function isEncoderModel(setting: FileReference["path"]): boolean {
   return setting.at(-2) === "encoder" && setting.at(-1) === "model";
 }
 

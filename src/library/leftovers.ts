@@ -2,10 +2,10 @@
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { hostname } from "node:os";
 import { basename, dirname, join } from "node:path";
-import { unlessFailing } from "./unless-failing.ts";
+import { tryRead } from "./unless-failing.ts";
 
 /** Name suffix of old results while they are being replaced. */
-export const OLDER = "-old";
+export const OLD_SUFFIX = "-old";
 /** The file that identifies the process using a staging folder. */
 export const OWNER_FILE = ".draft";
 
@@ -31,24 +31,24 @@ export function clearLeftovers(target: string, isOurs: (folder: string) => boole
   const start = `.${basename(target)}-`;
   const drafts = readdirSync(parent).filter((name) => name.startsWith(start));
   const cleared: string[] = [];
-  for (const name of drafts.filter((name) => name.endsWith(OLDER))) {
+  for (const name of drafts.filter((name) => name.endsWith(OLD_SUFFIX))) {
     const older = join(parent, name);
-    const draft = older.slice(0, -OLDER.length);
-    if (!isDead(ownerOf(draft) ?? ownerOf(target)) || !isOurs(older)) continue;
+    const draft = older.slice(0, -OLD_SUFFIX.length);
+    if (!isDead(readOwner(draft) ?? readOwner(target)) || !isOurs(older)) continue;
     if (existsSync(target)) rmSync(older, { recursive: true, force: true });
     else renameSync(older, target);
     cleared.push(name);
   }
-  for (const name of drafts.filter((name) => !name.endsWith(OLDER))) {
-    if (!isDead(ownerOf(join(parent, name)))) continue;
+  for (const name of drafts.filter((name) => !name.endsWith(OLD_SUFFIX))) {
+    if (!isDead(readOwner(join(parent, name)))) continue;
     rmSync(join(parent, name), { recursive: true, force: true });
     cleared.push(name);
   }
   return cleared;
 }
 
-function ownerOf(folder: string): Owner | undefined {
-  return unlessFailing(() => JSON.parse(readFileSync(join(folder, OWNER_FILE), "utf8")) as Owner);
+function readOwner(folder: string): Owner | undefined {
+  return tryRead(() => JSON.parse(readFileSync(join(folder, OWNER_FILE), "utf8")) as Owner);
 }
 
 /** Whether the owner is a process on this host that has exited. */

@@ -3,7 +3,7 @@ import type { ScenarioProblem } from "../scenario/problem.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 import type { Request } from "./command.ts";
 import { changesOf, type GivenProtocols } from "./own-module/given.ts";
-import { type Opened, type OpenedScenario, openScenario, sentencesOf, setupProblem } from "./scenario-file.ts";
+import { type OpenResult, type OpenedScenario, openScenario, problemLines, setupProblem } from "./scenario-file.ts";
 
 /** All problems of a scenario. The message has one per line, each with its location. */
 export class ScenarioError extends Error {
@@ -12,7 +12,7 @@ export class ScenarioError extends Error {
   readonly problems: readonly ScenarioProblem[];
 
   constructor(problems: readonly ScenarioProblem[]) {
-    super(sentencesOf(problems).join("\n"));
+    super(problemLines(problems).join("\n"));
     this.problems = problems;
   }
 }
@@ -40,7 +40,7 @@ export interface LoadedScenario extends OpenedScenario {
  */
 export function loadScenario(file: string, { seed, set = [], protocols }: LoadOptions = {}): LoadedScenario {
   const request: Request = { file, seed, set: [...changesOf(protocols), ...set] };
-  const opened = required(openScenario(request));
+  const opened = requireOpened(openScenario(request));
   return { ...opened, request };
 }
 
@@ -48,7 +48,7 @@ export function loadScenario(file: string, { seed, set = [], protocols }: LoadOp
  * Unwraps an opened scenario.
  * @throws ScenarioError if it has problems
  */
-export function required(opened: Opened): OpenedScenario {
+export function requireOpened(opened: OpenResult): OpenedScenario {
   if (!opened.ok) throw new ScenarioError(opened.problems);
   return opened;
 }
@@ -57,7 +57,7 @@ export function required(opened: Opened): OpenedScenario {
  * Runs `work` and maps setup errors to their location in the scenario.
  * @throws ScenarioError
  */
-export function settingUp<A>(request: Request, scenario: Scenario, work: () => A): A {
+export function withSetupErrors<A>(request: Request, scenario: Scenario, work: () => A): A {
   try {
     return work();
   } catch (error) {

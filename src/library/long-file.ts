@@ -4,50 +4,50 @@ import { createHash } from "node:crypto";
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { StringDecoder } from "node:string_decoder";
 import type { LogText } from "../files/table/sample.ts";
-import { utf16Of } from "../scenario/utf16.ts";
+import { detectUtf16 } from "../scenario/utf16.ts";
 
 /** Files with more bytes are read in chunks. V8's longest string has twice as many characters. */
 export const LONGEST_TEXT = 2 ** 28;
-const PIECE = 2 ** 23;
+const CHUNK_BYTES = 2 ** 23;
 
 type Encoding = "utf8" | "latin1" | "utf16le" | "utf16be";
 
 /** Bytes with random and sequential access. */
-export interface LongBytes {
+export interface ByteSource {
   readonly size: number;
   at(from: number, to: number): Buffer;
   pieces(): Iterable<Buffer>;
 }
 
 /** Opens a file as chunked text. Its length and slice offsets are in bytes. File system errors propagate. */
-export function longText(path: string, pieceBytes = PIECE): LogText {
-  return longTextOf({
+export function chunkedFileText(path: string, pieceBytes = CHUNK_BYTES): LogText {
+  return chunkedText({
     size: statSync(path).size,
     at: (from, to) => fileBytesAt(path, from, to),
-    pieces: () => piecesOf(path, pieceBytes),
+    pieces: () => readChunks(path, pieceBytes),
   });
 }
 
 /** Chunked text over any byte source. */
-export function longTextOf(bytes: LongBytes): LogText {
-  const encoding = encodingOf(bytes.at(0, Math.min(PIECE, bytes.size)));
+export function chunkedText(bytes: ByteSource): LogText {
+  const encoding = detectEncoding(bytes.at(0, Math.min(CHUNK_BYTES, bytes.size)));
   const isWide = encoding.startsWith("utf16");
   const even = (at: number) => (isWide ? at - (at % 2) : at);
   return {
     length: bytes.size,
-    slice: (from, to) => [...decoded([bytes.at(even(from), even(to))], encoding)].join(""),
-    pieces: () => ({ [Symbol.iterator]: () => decoded(bytes.pieces(), encoding) }),
+    slice: (from, to) => [...decodeChunks([bytes.at(even(from), even(to))], encoding)].join(""),
+    pieces: () => ({ [Symbol.iterator]: () => decodeChunks(bytes.pieces(), encoding) }),
   };
 }
 
 /** SHA-256 of a file's bytes, hexadecimal. */
-export function longHash(path: string): string {
+export function hashFile(path: string): string {
   const hash = createHash("sha256");
-  for (const bytes of piecesOf(path)) hash.update(bytes);
+  for (const bytes of readChunks(path)) hash.update(bytes);
   return hash.digest("hex");
 }
 
-function* piecesOf(path: string, pieceBytes = PIECE): Generator<Buffer> {
+function* readChunks(path: string, pieceBytes = CHUNK_BYTES): Generator<Buffer> {
   const file = openSync(path, "r");
   try {
     for (;;) {
@@ -73,14 +73,14 @@ export function fileBytesAt(path: string, from: number, to: number): Buffer {
 }
 
 /** Detects the encoding from the start of the file, like {@link fileText}. Ignores a character cut off at the end. */
-function encodingOf(beginning: Buffer): Encoding {
-  const wide = utf16Of(beginning);
+function detectEncoding(beginning: Buffer): Encoding {
+  const wide = detectUtf16(beginning);
   if (wide !== undefined) return wide;
   const whole = beginning.subarray(0, beginning.lastIndexOf("\n") + 1);
   return isUtf8(whole) ? "utf8" : "latin1";
 }
 
-function* decoded(pieces: Iterable<Buffer>, encoding: Encoding): Generator<string> {
+function* decodeChunks(pieces: Iterable<Buffer>, encoding: Encoding): Generator<string> {
   const decoder = new StringDecoder(encoding === "utf16be" ? "utf16le" : encoding);
   let rest = Buffer.alloc(0);
   for (const piece of pieces) {

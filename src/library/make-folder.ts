@@ -8,7 +8,7 @@ import { dirname, resolve } from "node:path";
  */
 export function makeFolder(path: string): void {
   const missing: string[] = [];
-  let at = linkedPlace(path);
+  let at = resolveLinks(path);
   for (; statSync(at, { throwIfNoEntry: false }) === undefined; at = dirname(at)) missing.push(at);
   if (missing.length === 0) missing.push(at); // Let mkdir report a file of that name.
   for (const folder of missing.reverse()) {
@@ -22,11 +22,11 @@ export function makeFolder(path: string): void {
 }
 
 /** The absolute path, following symbolic links even if their target is missing. */
-export function linkedPlace(path: string): string {
+export function resolveLinks(path: string): string {
   const place = resolve(path);
   statSync(place, { throwIfNoEntry: false }); // Throws on a link cycle.
   const isLink = lstatSync(place, { throwIfNoEntry: false })?.isSymbolicLink() ?? false;
-  return isLink ? linkedPlace(resolve(dirname(place), readlinkSync(place))) : place;
+  return isLink ? resolveLinks(resolve(dirname(place), readlinkSync(place))) : place;
 }
 
 export function replaceFile(file: string, content: string | Uint8Array): void {

@@ -1,12 +1,12 @@
 /** Builds and verifies the manifest of a result folder. */
 import type { RunResult } from "../experiment/result.ts";
 import { RESOLVED_FILE, SCENARIO_FILE } from "../experiment/store/layout.ts";
-import { FORMAT, type Manifest } from "../experiment/store/manifest.ts";
-import { checkedFile } from "../experiment/store/open-results.ts";
+import { RESULT_FOLDER_FORMAT, type Manifest } from "../experiment/store/manifest.ts";
+import { readVerifiedFile } from "../experiment/store/open-results.ts";
 import { StoreError } from "../experiment/store/store-error.ts";
 import type { Request } from "./command.ts";
 
-/** Input of {@link manifestOf}. */
+/** Input of {@link buildManifest}. */
 export interface Provenance extends Pick<Manifest, "command" | "repeat"> {
   readonly request: Request;
   /** Display path of the scenario file. */
@@ -17,11 +17,11 @@ export interface Provenance extends Pick<Manifest, "command" | "repeat"> {
 }
 
 /** Builds a run's manifest, except for the file list. It has no timestamp, so equal runs have equal manifests. */
-export function manifestOf(provenance: Provenance): Omit<Manifest, "contents"> {
+export function buildManifest(provenance: Provenance): Omit<Manifest, "contents"> {
   const { request, path, sha256, files, result, command, repeat } = provenance;
   return {
     kind: "run",
-    format: FORMAT,
+    format: RESULT_FOLDER_FORMAT,
     version: result.version,
     node: process.version,
     platform: `${process.platform}-${process.arch}`,
@@ -37,10 +37,10 @@ export function manifestOf(provenance: Provenance): Omit<Manifest, "contents"> {
 }
 
 /** Checks the files listed in a manifest, and returns one message per missing or changed file. */
-export function damagesIn(folder: string, manifest: Manifest): readonly string[] {
+export function verifyManifest(folder: string, manifest: Manifest): readonly string[] {
   return Object.keys(manifest.contents).flatMap((path) => {
     try {
-      checkedFile(folder, path, manifest);
+      readVerifiedFile(folder, path, manifest);
       return [];
     } catch (error) {
       if (error instanceof StoreError) return [error.message];

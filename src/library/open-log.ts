@@ -1,10 +1,10 @@
 /** Opens a log file as text, unpacking it if necessary. */
 import { readFileSync, statSync } from "node:fs";
 import { LogError } from "../files/log/log-error.ts";
-import { type LogText, textOf } from "../files/table/sample.ts";
-import { fileText } from "./file-text.ts";
-import { LONGEST_TEXT, longText } from "./long-file.ts";
-import { packedText } from "./packed/packed-text.ts";
+import { type LogText, toLogText } from "../files/table/sample.ts";
+import { decodeText } from "./file-text.ts";
+import { LONGEST_TEXT, chunkedFileText } from "./long-file.ts";
+import { readPackedTextSync } from "./packed/packed-text.ts";
 import { systemReason } from "./system-reason.ts";
 
 /**
@@ -14,9 +14,9 @@ import { systemReason } from "./system-reason.ts";
  */
 export function openLog(path: string, what = "a log"): LogText {
   try {
-    const packed = packedText(path)?.text;
-    if (packed !== undefined) return typeof packed === "string" ? textOf(packed) : packed;
-    return statSync(path).size > LONGEST_TEXT ? longText(path) : textOf(fileText(readFileSync(path)));
+    const packed = readPackedTextSync(path)?.text;
+    if (packed !== undefined) return typeof packed === "string" ? toLogText(packed) : packed;
+    return statSync(path).size > LONGEST_TEXT ? chunkedFileText(path) : toLogText(decodeText(readFileSync(path)));
   } catch (error) {
     if (error instanceof LogError) throw error;
     throw new LogError({

@@ -3,13 +3,13 @@ import { readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { EncodeTexts } from "../../models/encoder/encoder-model.ts";
 import type { FileTexts } from "../experiment/build/file-texts.ts";
-import { type Checkpoint, CheckpointError, checkpointFrom } from "../experiment/checkpoint/checkpoint.ts";
+import { type Checkpoint, CheckpointError, parseCheckpoint } from "../experiment/checkpoint/checkpoint.ts";
 import type { Fork } from "../experiment/checkpoint/forked.ts";
 import { CHECKPOINT_FILE, RESOLVED_FILE } from "../experiment/store/layout.ts";
 import type { Manifest } from "../experiment/store/manifest.ts";
-import { checkedFile, readManifest } from "../experiment/store/open-results.ts";
+import { readVerifiedFile, readManifest } from "../experiment/store/open-results.ts";
 import type { Request } from "./command.ts";
-import { type OpenedFile, type OpenedScenario, openScenario, openScenarioText, sentencesOf } from "./scenario-file.ts";
+import { type OpenedFile, type OpenedScenario, openScenario, openScenarioText, problemLines } from "./scenario-file.ts";
 import { systemReason } from "./system-reason.ts";
 
 /** The settings that apply from one instant until the next part. */
@@ -22,7 +22,7 @@ export interface RunPart {
 }
 
 /** How a run was requested. */
-export interface Asked {
+export interface Invocation {
   readonly request: Request;
   /** `resume`: the file is a checkpoint to continue from, or a folder with one. */
   readonly verb: "run" | "resume";
@@ -32,7 +32,7 @@ export interface Asked {
 
 /** A run that is ready to execute. */
 export interface OpenedRun {
-  readonly asked: Asked;
+  readonly asked: Invocation;
   /** At least one. */
   readonly parts: readonly RunPart[];
   readonly checkpoint: Checkpoint | undefined;
@@ -67,23 +67,23 @@ export function openRun(path: string, set: readonly string[] = []): OpenedRun {
     throw new RunError([`${path}: found nothing there, expected ${expected}. Looked for ${resolve(path)}.`]);
   }
   const request = { file: path, set, seed: undefined };
-  if (entry.isDirectory()) return { asked: plainly(request), ...openFolder(path, set) };
-  if (path.endsWith(".json")) return { asked: plainly(request), ...openCheckpoint(path, set) };
+  if (entry.isDirectory()) return { asked: plainInvocation(request), ...openFolder(path, set) };
+  if (path.endsWith(".json")) return { asked: plainInvocation(request), ...openCheckpoint(path, set) };
   return scenarioRun(request);
 }
 
 /** The version that stored a run; `undefined` for a scenario file. */
-export function writerOf({ manifest, checkpoint }: OpenedRun): string | undefined {
+export function storedVersion({ manifest, checkpoint }: OpenedRun): string | undefined {
   return manifest?.version ?? checkpoint?.version;
 }
 
 /** The forks of a run: its parts after the first. */
-export function forksOf({ parts }: OpenedRun): readonly Fork[] {
+export function runForks({ parts }: OpenedRun): readonly Fork[] {
   return parts.slice(1).map(({ fromUs, opened }) => ({ atUs: fromUs, scenario: opened.scenario }));
 }
 
 /** The texts of the input files of all parts. The parts share a folder, so relative paths are unambiguous. */
-export function textOf({ parts }: OpenedRun): FileTexts {
+export function runFileTexts({ parts }: OpenedRun): FileTexts {
   const owners = new Map(parts.flatMap(({ opened }) => opened.files.map((file) => [file.written, opened] as const)));
   const ownerOf = (written: string) => (owners.get(written) ?? parts[0].opened).text;
   return Object.assign((written: string) => ownerOf(written)(written), {
@@ -93,7 +93,7 @@ export function textOf({ parts }: OpenedRun): FileTexts {
 }
 
 /** The input files of all parts of a run. */
-export function filesOfRun({ parts }: OpenedRun): readonly OpenedFile[] {
+export function runInputFiles({ parts }: OpenedRun): readonly OpenedFile[] {
   return parts.flatMap(({ opened }) => opened.files);
 }
 
@@ -101,12 +101,12 @@ function openFolder(folder: string, set: readonly string[]): Stored {
   const manifest = readManifest(folder);
   if (Object.hasOwn(manifest.contents, CHECKPOINT_FILE)) {
     const file = join(folder, CHECKPOINT_FILE);
-    const text = checkedFile(folder, CHECKPOINT_FILE, manifest).toString("utf8");
-    return { ...historyOf(text, file, set), manifest };
+    const text = readVerifiedFile(folder, CHECKPOINT_FILE, manifest).toString("utf8");
+    return { ...parseHistory(text, file, set), manifest };
   }
-  const text = checkedFile(folder, RESOLVED_FILE, manifest).toString("utf8");
-  const only = part(0, { file: join(folder, RESOLVED_FILE), set, seed: undefined }, text);
-  for (const { copy } of manifest.files) if (copy !== null) checkedFile(folder, copy, manifest);
+  const text = readVerifiedFile(folder, RESOLVED_FILE, manifest).toString("utf8");
+  const only = openPart(0, { file: join(folder, RESOLVED_FILE), set, seed: undefined }, text);
+  for (const { copy } of manifest.files) if (copy !== null) readVerifiedFile(folder, copy, manifest);
   return { parts: [only], checkpoint: undefined, manifest };
 }
 
@@ -117,13 +117,13 @@ function openCheckpoint(file: string, set: readonly string[]): Stored {
   } catch (error) {
     throw new CheckpointError(`${file} cannot be read: ${systemReason(error)}.`, false);
   }
-  return { ...historyOf(text, file, set), manifest: undefined };
+  return { ...parseHistory(text, file, set), manifest: undefined };
 }
 
-function historyOf(text: string, file: string, set: readonly string[]): Omit<Stored, "manifest"> {
-  const checkpoint = checkpointFrom(text, file);
+function parseHistory(text: string, file: string, set: readonly string[]): Omit<Stored, "manifest"> {
+  const checkpoint = parseCheckpoint(text, file);
   const parts = checkpoint.history.map(({ fromUs, scenario }, i, { length }) =>
-    part(fromUs, { file, set: i === length - 1 ? set : [], seed: undefined }, scenario),
+    openPart(fromUs, { file, set: i === length - 1 ? set : [], seed: undefined }, scenario),
   );
   const expected = new Map(
     Object.entries(checkpoint.files).map(([path, sha256]) => [resolve(dirname(file), path), sha256]),
@@ -140,16 +140,16 @@ function historyOf(text: string, file: string, set: readonly string[]): Omit<Sto
  * @throws {RunError}
  */
 export function scenarioRun(request: Request): OpenedRun {
-  return runOf(request, part(0, request).opened);
+  return toOpenedRun(request, openPart(0, request).opened);
 }
 
 /** Wraps an opened scenario as a run. */
-export function runOf(request: Request, opened: OpenedScenario): OpenedRun {
+export function toOpenedRun(request: Request, opened: OpenedScenario): OpenedRun {
   const parts = [{ fromUs: 0, opened, request }];
-  return { asked: plainly(request), parts, checkpoint: undefined, manifest: undefined };
+  return { asked: plainInvocation(request), parts, checkpoint: undefined, manifest: undefined };
 }
 
-function plainly(request: Request): Asked {
+function plainInvocation(request: Request): Invocation {
   return { request, verb: "run", isFresh: false };
 }
 
@@ -157,8 +157,8 @@ function plainly(request: Request): Asked {
  * Opens one part of a run from its scenario file, or from `text` if given.
  * @throws {RunError}
  */
-export function part(fromUs: number, request: Request, text?: string): RunPart {
+export function openPart(fromUs: number, request: Request, text?: string): RunPart {
   const opened = text === undefined ? openScenario(request) : openScenarioText(text, request);
-  if (!opened.ok) throw new RunError(sentencesOf(opened.problems));
+  if (!opened.ok) throw new RunError(problemLines(opened.problems));
   return { fromUs, opened, request };
 }

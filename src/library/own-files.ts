@@ -5,16 +5,16 @@
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { join } from "node:path";
 import type { FolderFiles } from "../experiment/store/layout.ts";
-import { sha256Of } from "../experiment/store/sha256.ts";
+import { sha256Hex } from "../experiment/store/sha256.ts";
 import { SweepStoreError } from "../experiment/sweep/store-error.ts";
-import { isByFirstVersions, isStoreFile, RESULTS_FILE } from "../experiment/sweep/store-file.ts";
-import { aboutDamage } from "../experiment/sweep/sums.ts";
+import { isLegacyStore, isStoreFile, RESULTS_FILE } from "../experiment/sweep/store-file.ts";
+import { translateCorruptionError } from "../experiment/sweep/sums.ts";
 import { makeFolder, replaceFile } from "./make-folder.ts";
 import { STUDY_FILES } from "./sweep/study-files.ts";
 import { systemReason } from "./system-reason.ts";
-import { unlessFailing } from "./unless-failing.ts";
+import { tryRead } from "./unless-failing.ts";
 
-const NOTE_FILE = ".resonance.json";
+const LEDGER_FILE = ".resonance.json";
 const ABOUT = "Files here that resonance-sim wrote, with the SHA-256 of their content. It writes over no others.";
 /** Early versions kept no ledger. Their folders are recognised by sweep or `advise` results, and their files by name. */
 const OLDER_RESULTS = [RESULTS_FILE, join("first-look", RESULTS_FILE)];
@@ -22,7 +22,7 @@ const OLDER_RESULTS = [RESULTS_FILE, join("first-look", RESULTS_FILE)];
 const ALL_FILES = [...STUDY_FILES, "first-look.yaml", "what-if.yaml", "advice.json"];
 
 /** Accepted content hashes by relative path. */
-type Own = { readonly [path: string]: readonly string[] };
+type FileHashes = { readonly [path: string]: readonly string[] };
 
 /**
  * Reserves file names in a folder before the work begins, creating the folder if needed.
@@ -30,11 +30,11 @@ type Own = { readonly [path: string]: readonly string[] };
  * @param input an input file, which is left alone even if it has one of these paths
  * @throws {SweepStoreError} before writing anything, if one of them is the user's file
  */
-export function claim(folder: string, paths: readonly string[], input?: string): void {
-  const wanted = [...new Set(paths)].filter((path) => !isSame(join(folder, path), input));
-  const own = ownIn(folder) ?? olderIn(folder, input);
+export function claimFiles(folder: string, paths: readonly string[], input?: string): void {
+  const wanted = [...new Set(paths)].filter((path) => !isSameFile(join(folder, path), input));
+  const own = readLedger(folder) ?? legacyLedger(folder, input);
   const differing = wanted.filter((path) => isForeign(folder, path, own));
-  const foreign = differing.length > 0 && isByFirstVersions(join(folder, RESULTS_FILE)) ? [] : differing;
+  const foreign = differing.length > 0 && isLegacyStore(join(folder, RESULTS_FILE)) ? [] : differing;
   if (foreign.length > 0) {
     const named = foreign.length > 3 ? [...foreign.slice(0, 3), `${foreign.length - 3} more`] : foreign;
     throw new SweepStoreError(
@@ -42,27 +42,27 @@ export function claim(folder: string, paths: readonly string[], input?: string):
     );
   }
   makeFolder(folder);
-  note(folder, { ...own, ...hashesOf(folder, differing) });
+  writeLedger(folder, { ...own, ...hashesOf(folder, differing) });
 }
 
 /**
  * Writes each file atomically, skipping the input file.
- * @throws as {@link claim}
+ * @throws as {@link claimFiles}
  */
-export function writeOwn(folder: string, content: FolderFiles, input?: string): void {
-  const files = Object.fromEntries(Object.entries(content).filter(([path]) => !isSame(join(folder, path), input)));
-  claim(folder, Object.keys(files));
-  const own = ownIn(folder)!;
+export function writeManaged(folder: string, content: FolderFiles, input?: string): void {
+  const files = Object.fromEntries(Object.entries(content).filter(([path]) => !isSameFile(join(folder, path), input)));
+  claimFiles(folder, Object.keys(files));
+  const own = readLedger(folder)!;
   // Record the hashes first, so that the ledger stays valid if the process dies.
   const hashes = Object.entries(files).map(([path, content]) => {
-    return [path, [...new Set([...(own[path] ?? []), sha256Of(content)])]] as const;
+    return [path, [...new Set([...(own[path] ?? []), sha256Hex(content)])]] as const;
   });
-  note(folder, { ...own, ...Object.fromEntries(hashes) });
+  writeLedger(folder, { ...own, ...Object.fromEntries(hashes) });
   for (const [path, content] of Object.entries(files)) replaceFile(join(folder, path), content);
-  note(folder, { ...own, ...Object.fromEntries(hashes.map(([path, known]) => [path, known.slice(-1)])) });
+  writeLedger(folder, { ...own, ...Object.fromEntries(hashes.map(([path, known]) => [path, known.slice(-1)])) });
 }
 
-function isForeign(folder: string, path: string, own: Own): boolean {
+function isForeign(folder: string, path: string, own: FileHashes): boolean {
   const file = join(folder, path);
   if (!existsSync(file)) return false;
   const known = own[path];
@@ -70,44 +70,44 @@ function isForeign(folder: string, path: string, own: Own): boolean {
 }
 
 /** `undefined` if the folder has no readable ledger. */
-function ownIn(folder: string): Own | undefined {
-  const files = unlessFailing(() => JSON.parse(readFileSync(join(folder, NOTE_FILE), "utf8")).files as Own);
+function readLedger(folder: string): FileHashes | undefined {
+  const files = tryRead(() => JSON.parse(readFileSync(join(folder, LEDGER_FILE), "utf8")).files as FileHashes);
   return typeof files === "object" ? files : undefined;
 }
 
 /** Hashes of the files that early versions wrote to a folder. */
-function olderIn(folder: string, input: string | undefined): Own {
+function legacyLedger(folder: string, input: string | undefined): FileHashes {
   const isOlder = OLDER_RESULTS.some((path) => isStoreFile(join(folder, path)));
   return isOlder
     ? hashesOf(
         folder,
-        ALL_FILES.filter((path) => !isSame(join(folder, path), input)),
+        ALL_FILES.filter((path) => !isSameFile(join(folder, path), input)),
       )
     : {};
 }
 
-function hashesOf(folder: string, paths: readonly string[]): Own {
+function hashesOf(folder: string, paths: readonly string[]): FileHashes {
   const there = paths.filter((path) => existsSync(join(folder, path)));
   return Object.fromEntries(there.map((path) => [path, [hashOf(join(folder, path))]]));
 }
 
-function note(folder: string, files: Own): void {
+function writeLedger(folder: string, files: FileHashes): void {
   const text = `${JSON.stringify({ about: ABOUT, files }, undefined, 2)}\n`;
-  const file = join(folder, NOTE_FILE);
+  const file = join(folder, LEDGER_FILE);
   if (!existsSync(file) || readFileSync(file, "utf8") !== text) replaceFile(file, text);
 }
 
 function hashOf(file: string): string {
-  return sha256Of(readFileSync(file));
+  return sha256Hex(readFileSync(file));
 }
 
-function isSame(one: string, other: string | undefined): boolean {
+function isSameFile(one: string, other: string | undefined): boolean {
   return other !== undefined && existsSync(one) && existsSync(other) && realpathSync(one) === realpathSync(other);
 }
 
 /** Converts a file system or SQLite write error to a user-facing one. Other errors pass through. */
-export function aboutWriting(cause: unknown, folder: string): unknown {
-  const error = aboutDamage(cause, folder);
+export function toWriteError(cause: unknown, folder: string): unknown {
+  const error = translateCorruptionError(cause, folder);
   const { syscall, code, message } = error as NodeJS.ErrnoException;
   if (syscall === undefined && code !== "ERR_SQLITE_ERROR") return error;
   const reason = syscall === undefined ? message : systemReason(error);

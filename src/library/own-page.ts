@@ -1,8 +1,8 @@
 /** Builds the standalone simulator page, which holds the package's examples instead of a study. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { type Example, ownPage } from "../../reports/page/own-page.ts";
-import { packed } from "../../reports/page/packed.ts";
+import { type PageExample, renderStandalonePage } from "../../reports/page/own-page.ts";
+import { packForPage } from "../../reports/page/packed.ts";
 import { pageParts } from "../bundle/page-parts.ts";
 import { makeFolder } from "./make-folder.ts";
 import { pageScenario } from "./page-scenario.ts";
@@ -11,7 +11,7 @@ import { pageScenario } from "./page-scenario.ts";
 const SCENARIOS = resolve(import.meta.dirname, "../../scenarios");
 
 /** Examples, and their files below {@link SCENARIOS}. */
-const EXAMPLES: readonly (Example & { readonly file: string })[] = [
+const EXAMPLES: readonly (PageExample & { readonly file: string })[] = [
   {
     part: "pumps",
     label: "The vibration of twelve pumps",
@@ -39,24 +39,24 @@ export class PageError extends Error {
  * Renders the page as one self-contained HTML file.
  * @throws {PageError} if the simulator bundle is missing
  */
-export async function ownPageText(): Promise<string> {
+export async function standaloneHtml(): Promise<string> {
   const parts = await pageParts();
   if (typeof parts === "string") throw new PageError(parts);
   const { starter, own } = parts;
-  const examples = EXAMPLES.map((example) => ({ ...example, files: filesOf(example.file) }));
+  const examples = EXAMPLES.map((example) => ({ ...example, files: exampleFiles(example.file) }));
   const texts = examples.flatMap(({ part, file, files }) => [
     [part, readFileSync(join(SCENARIOS, file), "utf8")] as const,
     ...Object.entries(files),
   ]);
-  const held = Object.fromEntries(texts.map(([name, text]) => [name, packed(text)]));
-  return ownPage(
+  const held = Object.fromEntries(texts.map(([name, text]) => [name, packForPage(text)]));
+  return renderStandalonePage(
     { starter, hashes: [own.hash], packed: { ...own.packed, ...held } },
     examples.map(({ files, ...example }) => ({ ...example, files: Object.keys(files) })),
   );
 }
 
 /** An example's input files, by their names in the page. Logs have none. */
-function filesOf(example: string): { readonly [name: string]: string } {
+function exampleFiles(example: string): { readonly [name: string]: string } {
   if (!example.endsWith(".yaml")) return {};
   const file = join(SCENARIOS, example);
   const request = { file, set: [], seed: undefined };
@@ -67,11 +67,11 @@ function filesOf(example: string): { readonly [name: string]: string } {
  * Writes the page, replacing an earlier generated one.
  * @throws {PageError} if another file has that name
  */
-export async function writeOwnPage(file: string): Promise<void> {
+export async function writeStandalonePage(file: string): Promise<void> {
   if (existsSync(file) && !readFileSync(file, "utf8").includes('<meta name="generator" content="resonance page">')) {
     throw new PageError(`${file} already exists and was not changed. Give another name.`);
   }
-  const text = await ownPageText();
+  const text = await standaloneHtml();
   makeFolder(dirname(resolve(file)));
   writeFileSync(file, text);
 }

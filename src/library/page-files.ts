@@ -5,12 +5,12 @@ import { CHART_IDS } from "../../reports/charts/ids.ts";
 import type { PageScenario } from "../../reports/page/simulator.ts";
 import { pageParts } from "../bundle/page-parts.ts";
 import { CHARTS_FOLDER, type FolderFiles, REPORT_FILE } from "../experiment/store/layout.ts";
-import { pathInWords } from "../scenario/problem.ts";
+import { formatSettingPath } from "../scenario/problem.ts";
 import type { PageSource } from "./kept-run.ts";
-import { hasOwnCode, pageScenario } from "./page-scenario.ts";
-import { NO_FILM_OF_OWN_CODE, pageSimulator } from "./page-simulator.ts";
-import { missedWorld } from "./sweep/missed-world.ts";
-import { unlessFailing } from "./unless-failing.ts";
+import { hasUserCode, pageScenario } from "./page-scenario.ts";
+import { USER_CODE_NOTICE, pageSimulator } from "./page-simulator.ts";
+import { findMissedAlarmScene } from "./sweep/missed-world.ts";
+import { tryRead } from "./unless-failing.ts";
 
 /** All possible chart paths, relative to the folder. */
 export const CHART_FILES: readonly string[] = CHART_IDS.flatMap((id) => [chartFile(id, "svg"), chartFile(id, "png")]);
@@ -27,7 +27,7 @@ export interface PageOptions {
 }
 
 /** Renders the page and each chart as SVG. */
-export async function pageFilesOf(run: PageSource, { withPng, withLog }: PageOptions = {}): Promise<FolderFiles> {
+export async function renderPageFiles(run: PageSource, { withPng, withLog }: PageOptions = {}): Promise<FolderFiles> {
   const charts = await chartsOf(run);
   const files: { [path: string]: string | Uint8Array } = {};
   for (const { chart, svg } of charts) files[chartFile(chart.id, "svg")] = svg;
@@ -35,15 +35,15 @@ export async function pageFilesOf(run: PageSource, { withPng, withLog }: PageOpt
     const { renderPng } = await import("../../reports/render/png.ts");
     for (const { chart, svg } of charts) files[chartFile(chart.id, "png")] = renderPng(svg, PNG_SCALE);
   }
-  return { ...files, [REPORT_FILE]: await pageOf(run, charts, withLog) }; // The page is written last, so its presence implies all other files.
+  return { ...files, [REPORT_FILE]: await renderRunPage(run, charts, withLog) }; // The page is written last, so its presence implies all other files.
 }
 
 /** Loads the rendering code on demand, since it is large. */
-export async function drawing() {
-  const { chartsOf } = await import("../../reports/charts/charts.ts");
+export async function loadRenderers() {
+  const { buildRunCharts: chartsOf } = await import("../../reports/charts/charts.ts");
   const { renderSvg } = await import("../../reports/render/svg.ts");
   const { renderPage } = await import("../../reports/page/page.ts");
-  const { runAnswerOf } = await import("../../reports/verdict/run.ts");
+  const { rankRun: runAnswerOf } = await import("../../reports/verdict/run.ts");
   const { runAnswer } = await import("../features/compare/answer.ts");
   await pageParts();
   return { chartsOf, renderSvg, renderPage, runAnswer, runAnswerOf };
@@ -51,7 +51,7 @@ export async function drawing() {
 
 /** Renders a run's charts as SVG on a light background. */
 export async function chartsOf({ result, tables }: PageSource): Promise<readonly PageChart[]> {
-  const { chartsOf, renderSvg } = await drawing();
+  const { chartsOf, renderSvg } = await loadRenderers();
   const charts: PageChart[] = [];
   for (const chart of chartsOf(result, tables)) charts.push({ chart, svg: await renderSvg(chart, "light") });
   return charts;
@@ -61,19 +61,19 @@ export async function chartsOf({ result, tables }: PageSource): Promise<readonly
  * Renders a run's page with these charts.
  * @param withLog whether to embed the scenario's input files
  */
-export async function pageOf(run: PageSource, charts: readonly PageChart[], withLog = false): Promise<string> {
-  const { renderPage, runAnswer, runAnswerOf } = await drawing();
+export async function renderRunPage(run: PageSource, charts: readonly PageChart[], withLog = false): Promise<string> {
+  const { renderPage, runAnswer, runAnswerOf } = await loadRenderers();
   const { result, manifest, resolvedText } = run;
   const { rows } = runAnswerOf(result);
-  const scenes = rows.flatMap((one) => missedWorld(one, rows, [manifest.seed]) ?? []);
+  const scenes = rows.flatMap((one) => findMissedAlarmScene(one, rows, [manifest.seed]) ?? []);
   const files = manifest.files.map(({ setting, path, sha256, copy }) => ({ setting, path: copy ?? path, sha256 }));
   return renderPage({
     result,
     answer: runAnswer(result),
     charts,
-    simulator: await pageSimulator(scenarioIn(run, withLog), scenes),
+    simulator: await pageSimulator(embeddedScenario(run, withLog), scenes),
     provenance: {
-      description: descriptionIn(resolvedText),
+      description: readDescription(resolvedText),
       resolved: resolvedText,
       command: manifest.repeat,
       scenarioSha256: manifest.scenario.sha256,
@@ -84,15 +84,15 @@ export async function pageOf(run: PageSource, charts: readonly PageChart[], with
 }
 
 /** The scenario for the page's simulator; `undefined` for a resumed run, which no single scenario describes. */
-function scenarioIn(
+function embeddedScenario(
   { scenarioText, inputs = {}, manifest }: PageSource,
   withLog: boolean,
 ): PageScenario | string | undefined {
   const { scenario, overrides, seed, files, repeat } = manifest;
   if (scenarioText === undefined || !repeat.startsWith("resonance run ")) return undefined;
-  if (hasOwnCode(scenarioText, overrides)) return NO_FILM_OF_OWN_CODE;
+  if (hasUserCode(scenarioText, overrides)) return USER_CODE_NOTICE;
   return pageScenario(scenarioText, { file: scenario.path, set: overrides, seed }, ({ path }) => {
-    const copy = withLog ? files.find(({ setting }) => setting === pathInWords(path))?.copy : undefined;
+    const copy = withLog ? files.find(({ setting }) => setting === formatSettingPath(path))?.copy : undefined;
     const content = copy && inputs[copy];
     return typeof content === "string" ? content : undefined;
   });
@@ -103,7 +103,7 @@ function chartFile(id: string, kind: "svg" | "png"): string {
 }
 
 /** The scenario's `description`; "" if it has none or cannot be parsed. */
-function descriptionIn(resolvedText: string): string {
-  const description: unknown = unlessFailing(() => parse(resolvedText).description);
+function readDescription(resolvedText: string): string {
+  const description: unknown = tryRead(() => parse(resolvedText).description);
   return typeof description === "string" ? description : "";
 }

@@ -5,8 +5,8 @@ import type { PageScenario } from "../../reports/page/simulator.ts";
 import { collectFiles, type FileReference } from "../scenario/files.ts";
 import { parseScenario } from "../scenario/load.ts";
 import { applyOverride, readOverrides } from "../scenario/overrides.ts";
-import { namesOwnCode } from "../scenario/own-modules.ts";
-import { plainValue } from "../scenario/plain-value.ts";
+import { usesCustomCode } from "../scenario/own-modules.ts";
+import { toPlainData } from "../scenario/plain-value.ts";
 import { isSettings } from "../scenario/shape.ts";
 import { parseYaml } from "../scenario/yaml-text.ts";
 import type { Request } from "./command.ts";
@@ -44,12 +44,12 @@ export function pageScenario(
 }
 
 /** Whether a scenario with these overrides references user code. Runs none, since rendering a page must not. */
-export function hasOwnCode(text: string, set: readonly string[]): boolean {
+export function hasUserCode(text: string, set: readonly string[]): boolean {
   const yaml = parseYaml(text, "");
-  const plain = yaml.ok ? plainValue(yaml.yaml, "") : yaml;
+  const plain = yaml.ok ? toPlainData(yaml.yaml, "") : yaml;
   if (!plain.ok || !isSettings(plain.value)) return false;
   for (const override of readOverrides(set, undefined).overrides) applyOverride(plain.value, override);
-  return namesOwnCode(plain.value);
+  return usesCustomCode(plain.value);
 }
 
 /** Numbers duplicate file names. */

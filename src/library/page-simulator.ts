@@ -2,7 +2,7 @@ import type { PageScenario, PageScene, PageSimulator } from "../../reports/page/
 import { pageParts } from "../bundle/page-parts.ts";
 
 /** Shown instead of the animation. */
-export const NO_FILM_OF_OWN_CODE = "This page has no animation: its scenario uses custom code, which pages do not run.";
+export const USER_CODE_NOTICE = "This page has no animation: its scenario uses custom code, which pages do not run.";
 
 /**
  * The embedded simulator with its scenario, or the reason why there is none.

@@ -12,21 +12,21 @@ import {
 } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import {
-  ALWAYS_THERE,
+  REQUIRED_FILES,
   CHARTS_FOLDER,
   type FolderFiles,
   INPUTS_FOLDER,
   MANIFEST_FILE,
   REPORT_FILE,
-  SOMETIMES_THERE,
+  OPTIONAL_FILES,
   TRACE_FOLDER,
 } from "../experiment/store/layout.ts";
 import { readManifest } from "../experiment/store/open-results.ts";
-import { clearLeftovers, OLDER, OWNER_FILE, ownerMark } from "./leftovers.ts";
-import { linkedPlace, makeFolder } from "./make-folder.ts";
+import { clearLeftovers, OLD_SUFFIX, OWNER_FILE, ownerMark } from "./leftovers.ts";
+import { resolveLinks, makeFolder } from "./make-folder.ts";
 import { CHART_FILES } from "./page-files.ts";
 import { systemReason } from "./system-reason.ts";
-import { unlessFailing } from "./unless-failing.ts";
+import { tryRead } from "./unless-failing.ts";
 
 /** The result folder is unusable. The message is a full sentence. */
 export class FolderError extends Error {
@@ -34,7 +34,7 @@ export class FolderError extends Error {
 }
 
 /** A temporary folder next to the target. */
-export interface Draft {
+export interface StagingFolder {
   readonly target: string;
   readonly temporary: string;
   /** Names of the leftover folders of killed runs that were removed. */
@@ -45,10 +45,10 @@ export interface Draft {
  * Reserves a result folder before the run, and removes leftovers of killed runs.
  * @throws {FolderError} if it is not writable or holds anything but results
  */
-export function reserve(folder: string): Draft {
+export function reserveFolder(folder: string): StagingFolder {
   if (folder === "") throw new FolderError("Results need a folder: its name is empty.");
-  return drafted(folder, (target) => {
-    const obstacle = obstacleAt(target);
+  return createStaging(folder, (target) => {
+    const obstacle = findObstacle(target);
     if (obstacle !== undefined) throw new FolderError(`Results cannot go to ${folder}: ${obstacle}.`);
   });
 }
@@ -57,8 +57,8 @@ export function reserve(folder: string): Draft {
  * Writes the files and moves the folder into place, replacing older results.
  * @throws {FolderError}
  */
-export function publish({ target, temporary }: Draft, files: FolderFiles): void {
-  const older = `${temporary}${OLDER}`;
+export function publishFolder({ target, temporary }: StagingFolder, files: FolderFiles): void {
+  const older = `${temporary}${OLD_SUFFIX}`;
   try {
     write(temporary, files);
     chmodSync(temporary, 0o777 & ~process.umask()); // Temporary folders are private; results get normal permissions.
@@ -78,7 +78,7 @@ export function publish({ target, temporary }: Draft, files: FolderFiles): void 
  * @throws {FolderError}
  */
 export function replacePage(folder: string, files: FolderFiles): void {
-  const draft = drafted(folder);
+  const draft = createStaging(folder);
   try {
     write(draft.temporary, files);
     makeFolder(join(draft.target, CHARTS_FOLDER));
@@ -89,12 +89,12 @@ export function replacePage(folder: string, files: FolderFiles): void {
   } catch (error) {
     throw new FolderError(`The page could not be written to ${folder}: ${systemReason(error)}.`);
   } finally {
-    discard(draft);
+    discardStaging(draft);
   }
 }
 
 /** Removes a staging folder. */
-export function discard({ temporary }: Draft): void {
+export function discardStaging({ temporary }: StagingFolder): void {
   rmSync(temporary, { recursive: true, force: true });
 }
 
@@ -102,10 +102,10 @@ export function discard({ temporary }: Draft): void {
  * Removes leftovers and creates a staging folder.
  * @param check throws if the target is unusable
  */
-function drafted(folder: string, check: (target: string) => void = () => {}): Draft {
+function createStaging(folder: string, check: (target: string) => void = () => {}): StagingFolder {
   try {
-    const target = linkedPlace(folder);
-    const cleared = clearLeftovers(target, (path) => obstacleAt(path) === undefined);
+    const target = resolveLinks(folder);
+    const cleared = clearLeftovers(target, (path) => findObstacle(path) === undefined);
     check(target);
     makeFolder(dirname(target));
     const temporary = mkdtempSync(join(dirname(target), `.${basename(target)}-`));
@@ -126,14 +126,14 @@ function write(folder: string, files: FolderFiles): void {
 }
 
 /** The reason why the target must not be overwritten, if any. */
-function obstacleAt(target: string): string | undefined {
+function findObstacle(target: string): string | undefined {
   const found = statSync(target, { throwIfNoEntry: false });
   if (found === undefined) return undefined;
   if (!found.isDirectory()) return "it is a file";
   // Without a manifest, a scenario.yaml or report.html belongs to the user.
-  const written = [...ALWAYS_THERE, ...SOMETIMES_THERE, MANIFEST_FILE, REPORT_FILE, ...CHART_FILES];
-  const ours = new Set([OWNER_FILE, ...(isOfRun(target) ? [...written, ...namedIn(target)] : [])]);
-  const foreign = filesIn(target).filter((path) => !ours.has(path));
+  const written = [...REQUIRED_FILES, ...OPTIONAL_FILES, MANIFEST_FILE, REPORT_FILE, ...CHART_FILES];
+  const ours = new Set([OWNER_FILE, ...(isRunFolder(target) ? [...written, ...manifestFiles(target)] : [])]);
+  const foreign = listFiles(target).filter((path) => !ours.has(path));
   if (foreign.length > 0) {
     return `it holds other files (${foreign.slice(0, 3).join(", ")}); name another folder, or move them away`;
   }
@@ -141,21 +141,21 @@ function obstacleAt(target: string): string | undefined {
 }
 
 /** Whether a folder has a run manifest of any version. */
-function isOfRun(target: string): boolean {
-  return unlessFailing(() => JSON.parse(readFileSync(join(target, MANIFEST_FILE), "utf8")).kind) === "run";
+function isRunFolder(target: string): boolean {
+  return tryRead(() => JSON.parse(readFileSync(join(target, MANIFEST_FILE), "utf8")).kind) === "run";
 }
 
 /** Input copies and traces listed in the manifest. Other files belong to the user. */
-function namedIn(target: string): readonly string[] {
+function manifestFiles(target: string): readonly string[] {
   if (![INPUTS_FOLDER, TRACE_FOLDER].some((folder) => existsSync(join(target, folder)))) return [];
-  return unlessFailing(() => Object.keys(readManifest(target).contents)) ?? [];
+  return tryRead(() => Object.keys(readManifest(target).contents)) ?? [];
 }
 
 /** Relative paths of all files and empty folders below a folder. */
-function filesIn(folder: string): readonly string[] {
+function listFiles(folder: string): readonly string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     if (!entry.isDirectory()) return [entry.name];
-    const inner = filesIn(join(folder, entry.name));
+    const inner = listFiles(join(folder, entry.name));
     return inner.length === 0 ? [`${entry.name}/`] : inner.map((path) => `${entry.name}/${path}`);
   });
 }

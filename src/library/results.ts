@@ -1,9 +1,9 @@
 /** Public API for rendering a run's page and charts and writing its result folder. */
 import type { PageSource } from "./kept-run.ts";
-import { chartsOf, pageOf } from "./page-files.ts";
-import { discard, publish, reserve } from "./result-folder.ts";
+import { chartsOf, renderRunPage } from "./page-files.ts";
+import { discardStaging, publishFolder, reserveFolder } from "./result-folder.ts";
 import type { Run } from "./run.ts";
-import { runFilesOf } from "./run-files.ts";
+import { buildRunFiles } from "./run-files.ts";
 
 /** A rendered chart. */
 export interface DrawnChart {
@@ -21,7 +21,7 @@ export interface DrawnChart {
  * @param run a fresh run, or one read from a result folder
  */
 export async function renderPage(run: PageSource): Promise<string> {
-  return pageOf(run, await chartsOf(run));
+  return renderRunPage(run, await chartsOf(run));
 }
 
 /** Renders a run's charts, omitting empty ones. */
@@ -35,10 +35,10 @@ export async function renderCharts(run: PageSource): Promise<readonly DrawnChart
  * @throws {FolderError} if it is not writable or holds anything but results
  */
 export async function writeResults(folder: string, run: Run): Promise<void> {
-  const draft = reserve(folder);
+  const draft = reserveFolder(folder);
   try {
-    publish(draft, await runFilesOf(run, folder));
+    publishFolder(draft, await buildRunFiles(run, folder));
   } finally {
-    discard(draft);
+    discardStaging(draft);
   }
 }

@@ -6,13 +6,13 @@ import type { Checkpoint } from "../experiment/checkpoint/checkpoint.ts";
 import { changesSince, isNewer, versionSentence } from "../experiment/result-changes.ts";
 import { CHECKPOINT_FILE, SCENARIO_FILE } from "../experiment/store/layout.ts";
 import type { Manifest } from "../experiment/store/manifest.ts";
-import { checkedFile, readManifest } from "../experiment/store/open-results.ts";
-import { sha256Of } from "../experiment/store/sha256.ts";
+import { readVerifiedFile, readManifest } from "../experiment/store/open-results.ts";
+import { sha256Hex } from "../experiment/store/sha256.ts";
 import { StoreError } from "../experiment/store/store-error.ts";
 import { VERSION } from "../experiment/version.ts";
 import type { Request } from "./command.ts";
-import { type OpenedRun, openRun, part, RunError } from "./opened-run.ts";
-import { type Opened, openScenarioText, sentencesOf } from "./scenario-file.ts";
+import { type OpenedRun, openRun, openPart, RunError } from "./opened-run.ts";
+import { type OpenResult, openScenarioText, problemLines } from "./scenario-file.ts";
 
 type ResumedRun = OpenedRun & { readonly checkpoint: Checkpoint };
 
@@ -22,7 +22,7 @@ type ResumedRun = OpenedRun & { readonly checkpoint: Checkpoint };
  * @param isFresh accept any version's checkpoint: the part before it need not be reproduced
  * @throws {RunError | CheckpointError | StoreError}
  */
-export function resumedRun(request: Request, isFresh = false): ResumedRun {
+export function resumeRun(request: Request, isFresh = false): ResumedRun {
   const { file, ...changes } = request;
   const opened = openRun(file);
   if (opened.checkpoint === undefined) {
@@ -32,12 +32,12 @@ export function resumedRun(request: Request, isFresh = false): ResumedRun {
   if (!isFresh) checkVersion(file, opened.checkpoint.version);
   const asked = { request, verb: "resume", isFresh } as const;
   const stored = { ...opened, asked, checkpoint: opened.checkpoint };
-  const run = isFresh ? begunAfresh(file, stored) : stored;
+  const run = isFresh ? restartRun(file, stored) : stored;
   if (changes.set.length === 0 && changes.seed === undefined) return run;
   const { checkpoint } = run;
   const last = run.parts.at(-1)!;
   const text = checkpoint.history.at(-1)!.scenario;
-  const forked = part(checkpoint.atUs, { ...changes, file: last.request.file }, text);
+  const forked = openPart(checkpoint.atUs, { ...changes, file: last.request.file }, text);
   // The new settings replace an earlier fork at the same instant.
   const before = run.parts.filter(({ fromUs }) => fromUs < checkpoint.atUs);
   return { ...run, parts: [...before, forked] };
@@ -53,20 +53,20 @@ function checkVersion(file: string, version: string): void {
 }
 
 /** Uses the original scenario if available, so that this version's defaults replace older ones. */
-function begunAfresh(file: string, run: ResumedRun): ResumedRun {
+function restartRun(file: string, run: ResumedRun): ResumedRun {
   const { checkpoint, parts } = run;
-  const given = scenarioAsGiven(file, checkpoint);
+  const given = originalScenario(file, checkpoint);
   if (given === undefined) {
     if (checkpoint.version === VERSION) return run;
     const note = `Settings that the scenario left out keep the defaults of resonance-sim ${checkpoint.version}: ${file} does not distinguish them from explicit settings.`;
     return { ...run, notes: [note] };
   }
-  if (!given.ok) throw new RunError(sentencesOf(given.problems));
+  if (!given.ok) throw new RunError(problemLines(given.problems));
   const scenario = stringify(given.scenario.readable);
   const request = { ...parts[0].request, set: [] };
   return {
     ...run,
-    parts: [part(0, request, scenario)],
+    parts: [openPart(0, request, scenario)],
     checkpoint: { ...checkpoint, history: [{ fromUs: 0, scenario }] },
   };
 }
@@ -77,11 +77,11 @@ function begunAfresh(file: string, run: ResumedRun): ResumedRun {
  * @param path the checkpoint, or its result folder
  * @throws {StoreError} if the folder's copy of the scenario was modified
  */
-function scenarioAsGiven(path: string, { history }: Checkpoint): Opened | undefined {
+function originalScenario(path: string, { history }: Checkpoint): OpenResult | undefined {
   const folder = statSync(path).isDirectory() ? path : dirname(path);
-  const manifest = manifestBeside(path, folder);
+  const manifest = findManifest(path, folder);
   if (manifest === undefined || history.length > 1 || !manifest.command.startsWith("resonance run ")) return undefined;
-  const text = checkedFile(folder, SCENARIO_FILE, manifest);
+  const text = readVerifiedFile(folder, SCENARIO_FILE, manifest);
   const inputs = manifest.files.map(({ setting, path, copy }) => {
     return `${setting}=${JSON.stringify(resolve(folder, copy ?? path))}`;
   });
@@ -90,11 +90,11 @@ function scenarioAsGiven(path: string, { history }: Checkpoint): Opened | undefi
 }
 
 /** The manifest that lists this checkpoint's hash, if any. */
-function manifestBeside(path: string, folder: string): Manifest | undefined {
+function findManifest(path: string, folder: string): Manifest | undefined {
   try {
     const manifest = readManifest(folder);
     const checkpoint = path === folder ? join(folder, CHECKPOINT_FILE) : path;
-    return manifest.contents[CHECKPOINT_FILE] === sha256Of(readFileSync(checkpoint)) ? manifest : undefined;
+    return manifest.contents[CHECKPOINT_FILE] === sha256Hex(readFileSync(checkpoint)) ? manifest : undefined;
   } catch (error) {
     if (error instanceof StoreError) return undefined;
     throw error;

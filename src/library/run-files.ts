@@ -1,24 +1,24 @@
 /** Builds the files of a run's result folder, for both the API and the command line. */
 import { relative, sep } from "node:path";
-import { filesOf, type Kept } from "../experiment/store/folder-files.ts";
+import { serializeRun, type RunArtifacts } from "../experiment/store/folder-files.ts";
 import type { FolderFiles } from "../experiment/store/layout.ts";
-import { linkedPlace } from "./make-folder.ts";
-import { type PageOptions, pageFilesOf } from "./page-files.ts";
+import { resolveLinks } from "./make-folder.ts";
+import { type PageOptions, renderPageFiles } from "./page-files.ts";
 
 /**
  * All files of the result folder, including the page.
  * @param folder where they will be written
  */
-export async function runFilesOf(kept: Kept, folder: string, options?: PageOptions): Promise<FolderFiles> {
-  const placed = placedIn(kept, folder);
-  return { ...filesOf(placed), ...(await pageFilesOf(placed, options)) };
+export async function buildRunFiles(kept: RunArtifacts, folder: string, options?: PageOptions): Promise<FolderFiles> {
+  const placed = withRelativePaths(kept, folder);
+  return { ...serializeRun(placed), ...(await renderPageFiles(placed, options)) };
 }
 
 /** Makes paths of inputs too large to copy relative to the folder, so that both can be moved or shared together. */
-function placedIn(kept: Kept, folder: string): Kept {
+function withRelativePaths(kept: RunArtifacts, folder: string): RunArtifacts {
   const left = kept.manifest.files.filter(({ copy }) => copy === null).map(({ path }) => path);
   if (left.length === 0) return kept;
-  const names = new Map(left.map((path) => [path, relative(linkedPlace(folder), path).split(sep).join("/")]));
+  const names = new Map(left.map((path) => [path, relative(resolveLinks(folder), path).split(sep).join("/")]));
   // Windows backslashes are doubled in JSON and in quoted YAML.
   const inText = (text: string) =>
     [...names]

@@ -1,14 +1,14 @@
 /** Public API for a single run. */
-import type { Kept } from "../experiment/store/folder-files.ts";
-import { keptRun } from "./kept-run.ts";
-import { type LoadedScenario, required, settingUp } from "./load-scenario.ts";
-import { runOf } from "./opened-run.ts";
+import type { RunArtifacts } from "../experiment/store/folder-files.ts";
+import { recordRun } from "./kept-run.ts";
+import { type LoadedScenario, requireOpened, withSetupErrors } from "./load-scenario.ts";
+import { toOpenedRun } from "./opened-run.ts";
 import { changesOf, type GivenProtocols } from "./own-module/given.ts";
 import { openScenarioText } from "./scenario-file.ts";
-import { simulation, toTheEnd } from "./simulation.ts";
+import { simulation, runToEnd } from "./simulation.ts";
 
 /** A finished run: its result, node and time-series tables, and everything needed to reproduce it. */
-export type Run = Kept;
+export type Run = RunArtifacts;
 
 /** Options of {@link run}. */
 export interface RunOptions {
@@ -27,18 +27,18 @@ export interface RunOptions {
  */
 export function run(scenario: LoadedScenario, { onProgress, isChecked, protocols }: RunOptions = {}): Run {
   const loaded = protocols === undefined ? scenario : withProtocols(scenario, protocols);
-  const opened = runOf(loaded.request, loaded);
+  const opened = toOpenedRun(loaded.request, loaded);
   const steps = simulation(opened, { tables: true, isChecked });
-  return settingUp(loaded.request, loaded.scenario, () =>
-    keptRun(
+  return withSetupErrors(loaded.request, loaded.scenario, () =>
+    recordRun(
       opened,
-      toTheEnd(steps, ({ done }) => onProgress?.(done)),
+      runToEnd(steps, ({ done }) => onProgress?.(done)),
     ),
   );
 }
 
 function withProtocols({ scenario, request: before }: LoadedScenario, protocols: GivenProtocols): LoadedScenario {
   const request = { ...before, set: [...before.set, ...changesOf(protocols)] };
-  const opened = required(openScenarioText(scenario.text, request));
+  const opened = requireOpened(openScenarioText(scenario.text, request));
   return { ...opened, request };
 }

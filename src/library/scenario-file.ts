@@ -8,31 +8,31 @@ import { isModulePath } from "../../sim/protocol/own/kind.ts";
 import { build } from "../experiment/build/build.ts";
 import type { FileTexts } from "../experiment/build/file-texts.ts";
 import { SetupError } from "../experiment/build/setup-error.ts";
-import { siteSentence } from "../experiment/build/site-words.ts";
-import { expectationFaults } from "../experiment/expect/expected.ts";
+import { summariseSite } from "../experiment/build/site-words.ts";
+import { expectationErrors } from "../experiment/expect/expected.ts";
 import { LogError } from "../files/log/log-error.ts";
-import { type LogText, textOf as logText } from "../files/table/sample.ts";
+import { type LogText, toLogText as logText } from "../files/table/sample.ts";
 import { collectFiles, type FileReference } from "../scenario/files.ts";
 import { type LoadResult, parseScenario } from "../scenario/load.ts";
-import { Locator } from "../scenario/locate.ts";
-import { readOverrides, saidBy } from "../scenario/overrides.ts";
-import { loadModulesBy, ownUsesIn } from "../scenario/own-modules.ts";
+import { YamlLocator } from "../scenario/locate.ts";
+import { readOverrides, findOverrideOf } from "../scenario/overrides.ts";
+import { setModuleLoader, findCustomKindUses } from "../scenario/own-modules.ts";
 import { formatProblem, problemAt, type ScenarioProblem } from "../scenario/problem.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 import { parseYaml } from "../scenario/yaml-text.ts";
 import type { Request } from "./command.ts";
-import { encodedTexts } from "./encoder/encoded-texts.ts";
-import { networkHash } from "./encoder/model-files.ts";
-import { fileText } from "./file-text.ts";
-import { LONGEST_TEXT, longHash, longText } from "./long-file.ts";
-import { faultIn } from "./own-module/fault.ts";
+import { encodeTextsSync } from "./encoder/encoded-texts.ts";
+import { hashTfjsModel } from "./encoder/model-files.ts";
+import { decodeText } from "./file-text.ts";
+import { LONGEST_TEXT, hashFile, chunkedFileText } from "./long-file.ts";
+import { locateUserError } from "./own-module/fault.ts";
 import { codeOf, loadModule } from "./own-module/load.ts";
-import { packedText } from "./packed/packed-text.ts";
-import { settledMeshes, settledScenario } from "./settled-scenario.ts";
-import { shownPath } from "./shown-path.ts";
+import { readPackedTextSync } from "./packed/packed-text.ts";
+import { normalizeMeshes, resolveLogFormat } from "./settled-scenario.ts";
+import { displayPath } from "./shown-path.ts";
 import { systemReason } from "./system-reason.ts";
 
-loadModulesBy(loadModule);
+setModuleLoader(loadModule);
 
 /** A referenced file that has been read. */
 export interface OpenedFile extends FileReference {
@@ -49,10 +49,10 @@ export interface OpenedScenario {
 }
 
 /** An opened scenario, or all its problems. */
-export type Opened = OpenedScenario | { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
+export type OpenResult = OpenedScenario | { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
 
 /** Reads and validates a scenario file and its referenced files. */
-export function openScenario(request: Request): Opened {
+export function openScenario(request: Request): OpenResult {
   const read = readScenario(request.file);
   return read.ok ? openScenarioText(read.bytes, request) : read;
 }
@@ -60,17 +60,17 @@ export function openScenario(request: Request): Opened {
 /** Reads the bytes of a scenario file. */
 export function readScenario(
   file: string,
-): { readonly ok: true; readonly bytes: Buffer } | Extract<Opened, { readonly ok: false }> {
-  const read = contents(file);
+): { readonly ok: true; readonly bytes: Buffer } | Extract<OpenResult, { readonly ok: false }> {
+  const read = readBytes(file);
   if ("bytes" in read) return { ok: true, bytes: read.bytes };
   const place = { file, line: undefined, column: undefined };
   const absolute = resolve(file);
   const hint = absolute === file ? {} : { hint: `looked for ${absolute}` };
-  return refused(problemAt(place, [], { expected: "a scenario file", ...hint }, read.reason));
+  return failure(problemAt(place, [], { expected: "a scenario file", ...hint }, read.reason));
 }
 
 /** Like {@link openScenario}, for text in memory. `request.file` names it in messages and anchors relative paths. */
-export function openScenarioText(input: string | Uint8Array, request: Request): Opened {
+export function openScenarioText(input: string | Uint8Array, request: Request): OpenResult {
   const { file, set, seed } = request;
   return openLoaded(parseScenario(input, { file, set, ...(seed !== undefined && { seed }) }), request);
 }
@@ -79,46 +79,46 @@ export function openScenarioText(input: string | Uint8Array, request: Request): 
  * Reads the files that a parsed scenario references.
  * @param read returns a file's content, and may cache it
  */
-export function openLoaded(loaded: LoadResult, request: Request, read: ReadFile = readNamed): Opened {
+export function openLoaded(loaded: LoadResult, request: Request, read: ReadFile = readInputFile): OpenResult {
   if (!loaded.ok) return loaded;
   const { scenario } = loaded;
   const texts = new Map<string, string | LogText>();
   const { expect, protocols } = scenario.settings;
-  const problems = expectationFaults(expect, Object.keys(protocols)).map(({ index, ...fault }) =>
-    problemOf(request, scenario, ["expect", index], fault),
+  const problems = expectationErrors(expect, Object.keys(protocols)).map(({ index, ...fault }) =>
+    locateProblem(request, scenario, ["expect", index], fault),
   );
   const files: OpenedFile[] = [];
   for (const named of collectFiles(scenario.settings, resolve(dirname(request.file)))) {
     const content = read(named.absolute);
     if ("reason" in content) {
       const found = `${named.absolute} (${content.reason})`;
-      problems.push(problemOf(request, scenario, named.path, { found, expected: "a file that can be read" }));
+      problems.push(locateProblem(request, scenario, named.path, { found, expected: "a file that can be read" }));
     } else {
       texts.set(named.written, content.text);
       files.push({ ...named, sha256: content.sha256 });
     }
   }
   if (problems.length > 0) return { ok: false, problems };
-  const meshes = settledMeshes(scenario.settings, (path) => {
+  const meshes = normalizeMeshes(scenario.settings, (path) => {
     const content = texts.get(path);
     return typeof content === "string" ? content : undefined;
   });
   for (const [path, table] of meshes) texts.set(path, table);
-  const text = textsOf(texts, files);
+  const text = fileTexts(texts, files);
   const log = (path: string): LogText => {
     const content = texts.get(path)!;
     return typeof content === "string" ? logText(content) : content;
   };
   try {
-    return { ok: true, scenario: settledScenario(scenario, log, files), files, text };
+    return { ok: true, scenario: resolveLogFormat(scenario, log, files), files, text };
   } catch (error) {
     if (!(error instanceof SettingError)) throw error;
     const { found, expected, hint } = error;
-    return refused(problemOf(request, scenario, ["sensor", ...error.path.split(".")], { found, expected, hint }));
+    return failure(locateProblem(request, scenario, ["sensor", ...error.path.split(".")], { found, expected, hint }));
   }
 }
 
-function textsOf(texts: ReadonlyMap<string, string | LogText>, files: readonly OpenedFile[]): FileTexts {
+function fileTexts(texts: ReadonlyMap<string, string | LogText>, files: readonly OpenedFile[]): FileTexts {
   const text = (path: string): string => {
     const content = texts.get(path) ?? missing(path);
     if (typeof content === "string") return content;
@@ -134,7 +134,7 @@ function textsOf(texts: ReadonlyMap<string, string | LogText>, files: readonly O
   };
   const encoded: EncodeTexts = (encoder, some, backend = "wasm") => {
     const file = files.find(({ written }) => written === encoder);
-    return encodedTexts({ encoder: file?.absolute ?? encoder, backend, texts: some }, file?.sha256);
+    return encodeTextsSync({ encoder: file?.absolute ?? encoder, backend, texts: some }, file?.sha256);
   };
   return Object.assign(text, { long, encoded });
 }
@@ -145,68 +145,68 @@ export type ReadFile = (
 ) => { readonly text: string | LogText; readonly sha256: string } | { readonly reason: string };
 
 /** Reads a file from the disk. */
-export const readNamed: ReadFile = (absolute) => {
+export const readInputFile: ReadFile = (absolute) => {
   try {
-    const packed = packedText(absolute);
+    const packed = readPackedTextSync(absolute);
     if (packed !== undefined) return packed;
   } catch (error) {
     if (error instanceof LogError) return { reason: error.message.replace(/\.$/, "") };
     throw error;
   }
   if ((statSync(absolute, { throwIfNoEntry: false })?.size ?? 0) > LONGEST_TEXT) {
-    return { text: longText(absolute), sha256: longHash(absolute) };
+    return { text: chunkedFileText(absolute), sha256: hashFile(absolute) };
   }
-  const read = contents(absolute);
+  const read = readBytes(absolute);
   if ("reason" in read) return read;
-  const text = fileText(read.bytes);
+  const text = decodeText(read.bytes);
   if (isModulePath(absolute)) return { text, sha256: codeOf(absolute).sha256 };
-  return { text, sha256: networkHash(absolute, text) ?? createHash("sha256").update(read.bytes).digest("hex") };
+  return { text, sha256: hashTfjsModel(absolute, text) ?? createHash("sha256").update(read.bytes).digest("hex") };
 };
 
 /** A scenario whose world can be built, with its pre-run warnings; or all its problems. */
-export type Checked =
+export type CheckResult =
   | (OpenedScenario & {
       readonly warnings: readonly string[];
       /** Summary of the site's nodes, if they come from a file. */
       readonly site: string | undefined;
     })
-  | Extract<Opened, { readonly ok: false }>;
+  | Extract<OpenResult, { readonly ok: false }>;
 
 /** The sections of a scenario that a single run ignores. */
-export function leftAside(scenario: Scenario): readonly string[] {
+export function sweepOnlyKeys(scenario: Scenario): readonly string[] {
   return (["sweep", "repeat"] as const).filter((part) => scenario[part] !== undefined);
 }
 
 /** Like {@link openScenario}, but also builds the world and reports its problems. */
-export function checkScenario(request: Request): Checked {
+export function checkScenario(request: Request): CheckResult {
   const opened = openScenario(request);
   if (!opened.ok) return opened;
   try {
     const built = build(opened.scenario, opened.text);
-    return { ...opened, warnings: built.warnings, site: siteSentence(opened.scenario.settings, built) };
+    return { ...opened, warnings: built.warnings, site: summariseSite(opened.scenario.settings, built) };
   } catch (error) {
-    return refused(setupProblem(request, opened.scenario, error));
+    return failure(setupProblem(request, opened.scenario, error));
   }
 }
 
 /** Converts a setup error, or an error in user code, to a problem with a source location. Rethrows other errors. */
 export function setupProblem(request: Request, scenario: Scenario, error: unknown): ScenarioProblem {
-  if (error instanceof SetupError) return problemOf(request, scenario, error.path, error);
-  const uses = ownUsesIn(scenario.settings);
+  if (error instanceof SetupError) return locateProblem(request, scenario, error.path, error);
+  const uses = findCustomKindUses(scenario.settings);
   const [first] = uses;
   if (first === undefined) throw error;
   const found = `an error (${error instanceof Error ? error.message.replace(/\.$/, "") : String(error)})`;
   const expected = "code that runs without an error";
-  const place = faultIn(error);
-  if (place !== undefined) return problemAt({ ...place, file: shownPath(place.file) }, [], { expected }, found);
+  const place = locateUserError(error);
+  if (place !== undefined) return problemAt({ ...place, file: displayPath(place.file) }, [], { expected }, found);
   // For example, an invalid return value.
   const names = [...new Set(uses.map(({ name }) => name))].join(", ");
   const hint = `it names no line of your code (${names}); if the scenario fails without that code too, please report it`;
-  return problemOf(request, scenario, first.path, { found, expected, hint });
+  return locateProblem(request, scenario, first.path, { found, expected, hint });
 }
 
 /** Formats each problem as a line of text. */
-export function sentencesOf(problems: readonly ScenarioProblem[]): readonly string[] {
+export function problemLines(problems: readonly ScenarioProblem[]): readonly string[] {
   return problems.map(formatProblem);
 }
 
@@ -217,7 +217,7 @@ interface Finding {
 }
 
 /** Locates a finding at the override that sets the value, or else at the nearest position in the file. */
-function problemOf(
+function locateProblem(
   request: Request,
   scenario: Scenario,
   path: readonly (string | number)[],
@@ -225,16 +225,16 @@ function problemOf(
 ): ScenarioProblem {
   const fault = { found, expected, ...(hint !== undefined && { hint }) };
   const read = readOverrides(request.set, request.seed);
-  const override = read.ok ? saidBy(read.overrides, path) : undefined;
+  const override = read.ok ? findOverrideOf(read.overrides, path) : undefined;
   if (override !== undefined) {
     return problemAt({ file: override.place, line: undefined, column: undefined }, path, fault, found);
   }
   const yaml = parseYaml(scenario.text, request.file);
-  const { line, column } = yaml.ok ? new Locator(yaml.yaml).locate(path) : { line: 1, column: 1 };
+  const { line, column } = yaml.ok ? new YamlLocator(yaml.yaml).locate(path) : { line: 1, column: 1 };
   return problemAt({ file: request.file, line, column }, path, fault, found);
 }
 
-function contents(path: string): { readonly bytes: Buffer } | { readonly reason: string } {
+function readBytes(path: string): { readonly bytes: Buffer } | { readonly reason: string } {
   try {
     return { bytes: readFileSync(path) };
   } catch (error) {
@@ -242,7 +242,7 @@ function contents(path: string): { readonly bytes: Buffer } | { readonly reason:
   }
 }
 
-function refused(problem: ScenarioProblem): Extract<Opened, { readonly ok: false }> {
+function failure(problem: ScenarioProblem): Extract<OpenResult, { readonly ok: false }> {
   return { ok: false, problems: [problem] };
 }
 

@@ -1,10 +1,10 @@
 /** Resolves a scenario's input files before building: detects the log format and converts mesh exports to plain tables. */
 import { SettingError } from "../../sim/base/setting-error.ts";
 import { LogError } from "../files/log/log-error.ts";
-import { settle } from "../files/log/settle.ts";
-import { withNamesOf } from "../files/mesh/known-names.ts";
-import { type KnownMesh, meshIn } from "../files/mesh/mesh-in.ts";
-import { plainTable } from "../files/mesh/plain-table.ts";
+import { detectLog } from "../files/log/settle.ts";
+import { applyNodeNames } from "../files/mesh/known-names.ts";
+import { type ParsedMesh, parseMesh } from "../files/mesh/mesh-in.ts";
+import { meshToCsv } from "../files/mesh/plain-table.ts";
 import { readRows } from "../files/recording/rows.ts";
 import { baseName } from "../files/recording/windows-file.ts";
 import type { Mesh } from "../files/site/mesh.ts";
@@ -18,13 +18,13 @@ type CsvSettings = Extract<Scenario["settings"]["sensor"], { readonly kind: "csv
 
 /** Cache by file and settings: a sweep opens the same log thousands of times. */
 const found = new Map<string, TableFormat | undefined>();
-const MOST_FOUND = 64;
+const CACHE_MAX = 64;
 
 /**
  * Fills in `sensor.format` from the log, if it is needed and missing.
  * @throws SettingError if the log is unreadable or its format ambiguous
  */
-export function settledScenario(
+export function resolveLogFormat(
   scenario: Scenario,
   log: (path: string) => LogText,
   files: readonly (FileReference & { readonly sha256: string })[],
@@ -36,8 +36,8 @@ export function settledScenario(
   const sha256 = files.find(({ written }) => written === sensor.file)?.sha256;
   const key = JSON.stringify([sha256, timestamp, value, node]);
   if (!found.has(key)) {
-    if (found.size >= MOST_FOUND) found.clear();
-    found.set(key, formatOf(sensor, log(sensor.file)));
+    if (found.size >= CACHE_MAX) found.clear();
+    found.set(key, detectFormat(sensor, log(sensor.file)));
   }
   const format = found.get(key);
   if (format === undefined) return scenario;
@@ -50,7 +50,7 @@ export function settledScenario(
 }
 
 /** A log error may suggest flags, which belong to `init` and not to scenarios. */
-function inScenario({ path, sentences }: LogError): SettingError {
+function toSettingError({ path, sentences }: LogError): SettingError {
   const [cause, cure] = sentences;
   const where = cure.includes("--") ? " These are options of resonance init, which writes sensor.format." : "";
   return new SettingError({
@@ -62,16 +62,16 @@ function inScenario({ path, sentences }: LogError): SettingError {
 }
 
 /** `undefined` if the format is unknown but every cell can be parsed on its own. */
-function formatOf({ file, timestamp, value, node }: CsvSettings, log: LogText): TableFormat | undefined {
+function detectFormat({ file, timestamp, value, node }: CsvSettings, log: LogText): TableFormat | undefined {
   try {
-    return settle(log, baseName(file), { timestamp, value, node: node ?? null, metric: null }).format;
+    return detectLog(log, baseName(file), { timestamp, value, node: node ?? null, metric: null }).format;
   } catch (error) {
     if (!(error instanceof SettingError)) throw error;
     try {
       readRows(log.pieces(), baseName(file), { timestamp, value, node });
       return undefined;
     } catch {
-      throw error instanceof LogError ? inScenario(error) : error;
+      throw error instanceof LogError ? toSettingError(error) : error;
     }
   }
 }
@@ -82,21 +82,21 @@ function formatOf({ file, timestamp, value, node }: CsvSettings, log: LogText): 
  * @returns the changed texts, by path
  * @throws SettingError if a known program's export is unusable
  */
-export function settledMeshes(
+export function normalizeMeshes(
   { nodes, topology }: Settings,
   textOf: (path: string) => string | undefined,
 ): ReadonlyMap<string, string> {
   const [linked, placed] = [topology, nodes.placement].map((one) => (one?.kind === "file" ? one.path : undefined));
-  const read = (path: string | undefined): KnownMesh | undefined => {
+  const read = (path: string | undefined): ParsedMesh | undefined => {
     const text = path === undefined ? undefined : textOf(path);
-    return text === undefined ? undefined : meshIn(text);
+    return text === undefined ? undefined : parseMesh(text);
   };
   const [links, places] = [read(linked), read(placed)];
   const settled = new Map<string, string>();
-  if (placed !== undefined && places !== undefined) settled.set(placed, plainTable(places));
+  if (placed !== undefined && places !== undefined) settled.set(placed, meshToCsv(places));
   if (linked === undefined || linked === placed) return settled;
   const known: Mesh | undefined = links ?? (places === undefined ? undefined : tableOf(textOf(linked), linked));
-  if (known !== undefined) settled.set(linked, plainTable(places === undefined ? known : withNamesOf(places, known)));
+  if (known !== undefined) settled.set(linked, meshToCsv(places === undefined ? known : applyNodeNames(places, known)));
   return settled;
 }
 

@@ -2,7 +2,7 @@
 import { basename, isAbsolute, relative, sep } from "node:path";
 
 /** Makes an absolute path relative to the working directory if it is below it; otherwise keeps only the base name. */
-export function shownPath(path: string): string {
+export function displayPath(path: string): string {
   if (!isAbsolute(path)) return path;
   const below = relative(process.cwd(), path);
   const isBelow = below !== "" && !isAbsolute(below) && below.split(sep)[0] !== "..";
@@ -10,8 +10,8 @@ export function shownPath(path: string): string {
 }
 
 /** Replaces the given absolute paths in a text by their display form. */
-export function withShownPaths(text: string, absolute: readonly string[]): string {
+export function withDisplayPaths(text: string, absolute: readonly string[]): string {
   // Longest first, since one may be a prefix of another.
   const paths = [...absolute].sort((a, b) => b.length - a.length);
-  return paths.reduce((shown, path) => shown.replaceAll(path, shownPath(path)), text);
+  return paths.reduce((shown, path) => shown.replaceAll(path, displayPath(path)), text);
 }

@@ -1,12 +1,12 @@
 /** Executes an opened run. Shared by the command line and the API. */
-import type { Built } from "../experiment/build/build.ts";
-import { type Checkpoint, verify } from "../experiment/checkpoint/checkpoint.ts";
+import type { BuiltScenario } from "../experiment/build/build.ts";
+import { type Checkpoint, verifyCheckpoint } from "../experiment/checkpoint/checkpoint.ts";
 import { buildForked } from "../experiment/checkpoint/forked.ts";
-import type { Mark } from "../experiment/protocol-run.ts";
+import type { DigestMark } from "../experiment/protocol-run.ts";
 import { type Progress, type RunOutput, runStepwise } from "../experiment/run.ts";
 import type { Instruments } from "../experiment/trace/instruments.ts";
 import { VERSION } from "../experiment/version.ts";
-import { forksOf, type OpenedRun, RunError, textOf } from "./opened-run.ts";
+import { runForks, type OpenedRun, RunError, runFileTexts } from "./opened-run.ts";
 
 /** Optional outputs and checks. None affects the run. */
 export interface SimulationOptions {
@@ -20,11 +20,11 @@ export interface SimulationOptions {
 }
 
 /** A run's state digests at one instant. */
-export type Saved = Pick<Checkpoint, "atUs" | "digests">;
+export type SavedState = Pick<Checkpoint, "atUs" | "digests">;
 
-export interface Simulated extends RunOutput {
+export interface SimulationOutput extends RunOutput {
   /** State for the checkpoint, if one was requested. */
-  readonly saved: Saved | undefined;
+  readonly saved: SavedState | undefined;
   /** Trace files by protocol. */
   readonly traces: Instruments["traces"];
 }
@@ -33,43 +33,43 @@ export interface Simulated extends RunOutput {
  * Builds a run's world and protocols.
  * @throws SetupError if settings conflict
  */
-export function builtOf(run: OpenedRun): Built {
-  return buildForked(run.parts[0].opened.scenario, textOf(run), forksOf(run));
+export function buildRun(run: OpenedRun): BuiltScenario {
+  return buildForked(run.parts[0].opened.scenario, runFileTexts(run), runForks(run));
 }
 
 /**
  * Runs in small steps, between which the caller can show progress or stop. The first step builds the world.
  * @throws {RunError | CheckpointError | SetupError}
  */
-export function* simulation(run: OpenedRun, options: SimulationOptions = {}): Generator<Progress, Simulated> {
+export function* simulation(run: OpenedRun, options: SimulationOptions = {}): Generator<Progress, SimulationOutput> {
   const { instruments, saveAtUs = run.asked.isFresh ? run.checkpoint?.atUs : undefined, ...wanted } = options;
   const digests: { [protocol: string]: string } = {};
-  const marks = [...marksOfCheckpoint(run, saveAtUs)];
+  const marks = [...checkpointMarks(run, saveAtUs)];
   if (saveAtUs !== undefined) {
     const reached = (protocol: string, digest: string) => {
       digests[protocol] = digest;
     };
     marks.push({ atUs: saveAtUs, reached });
   }
-  const how = { ...wanted, marks, forks: forksOf(run), ...(instruments && { instruments }) };
-  const output = yield* runStepwise(run.parts[0].opened.scenario, textOf(run), how);
+  const how = { ...wanted, marks, forks: runForks(run), ...(instruments && { instruments }) };
+  const output = yield* runStepwise(run.parts[0].opened.scenario, runFileTexts(run), how);
   const saved = saveAtUs === undefined ? undefined : { atUs: saveAtUs, digests };
   return { ...output, saved, traces: instruments?.traces ?? [] };
 }
 
 /** A resumed run must reproduce its checkpoint's digests; a fresh restart records new ones. */
-function marksOfCheckpoint({ asked, checkpoint }: OpenedRun, saveAtUs: number | undefined): readonly Mark[] {
+function checkpointMarks({ asked, checkpoint }: OpenedRun, saveAtUs: number | undefined): readonly DigestMark[] {
   if (asked.verb !== "resume" || checkpoint === undefined) return [];
   if (saveAtUs !== undefined && saveAtUs < checkpoint.atUs) {
     throw new RunError(["--save-at lies before the checkpoint from which the run continues."]);
   }
   if (asked.isFresh) return [];
-  const reached = (protocol: string, digest: string) => verify(checkpoint, protocol, digest, VERSION);
+  const reached = (protocol: string, digest: string) => verifyCheckpoint(checkpoint, protocol, digest, VERSION);
   return [{ atUs: checkpoint.atUs, reached }];
 }
 
 /** Runs a generator to completion and returns its result. */
-export function toTheEnd<Step, End>(steps: Generator<Step, End>, onStep: (step: Step) => void): End {
+export function runToEnd<Step, End>(steps: Generator<Step, End>, onStep: (step: Step) => void): End {
   let step = steps.next();
   for (; !step.done; step = steps.next()) onStep(step.value);
   return step.value;

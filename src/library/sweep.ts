@@ -1,6 +1,6 @@
 /** Public API for parameter sweeps. */
 import { QuestionError } from "../experiment/explain/explain.ts";
-import { inFolder } from "./in-folder.ts";
+import { withOutputFolder } from "./in-folder.ts";
 import { changesOf, type GivenProtocols } from "./own-module/given.ts";
 import type { SweepProgress } from "./sweep/progress.ts";
 import type { StudyResult } from "./sweep/told-study.ts";
@@ -52,9 +52,9 @@ export async function sweep(file: string, options: SweepOptions = {}): Promise<S
       throw new QuestionError(`${name} has to be a whole number of at least 1.`);
   }
   // Loaded lazily, so that programs without sweeps start faster.
-  const { swept, withFaults } = await import("./sweep/swept.ts");
-  const { resultOf, toldOf } = await import("./sweep/told-study.ts");
-  const { writePageOrTell } = await import("./sweep/write-page.ts");
+  const { runStudy: swept, addFaultStudy: withFaults } = await import("./sweep/swept.ts");
+  const { toStudyResult: resultOf, buildStudyReport: toldOf } = await import("./sweep/told-study.ts");
+  const { writePageOrWarn: writePageOrTell } = await import("./sweep/write-page.ts");
   const note = (sentence: string) => options.onNote?.(sentence);
   const listeners = {
     ...(options.workers !== undefined && { workers: options.workers }),
@@ -64,7 +64,7 @@ export async function sweep(file: string, options: SweepOptions = {}): Promise<S
     onFailure: (sentence: string) => note(`Failed: ${sentence}`),
   };
   const request = { file, seed, set: [...changesOf(options.protocols, true), ...set], seeds, flip };
-  return await inFolder({ out, signal }, async (folder) => {
+  return await withOutputFolder({ out, signal }, async (folder) => {
     const { study, unwritten } = await swept(request, folder, { ...listeners, isUntilCertain: until === "certain" });
     signal?.throwIfAborted();
     const calm = toldOf(folder, study);

@@ -6,22 +6,22 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Worker, workerData } from "node:worker_threads";
 
 /** Polling interval, and the time after which a thread is terminated regardless. Our choices. */
-const LOOK_MS = 5;
-const PATIENCE_MS = 10_000;
+const POLL_MS = 5;
+const TIMEOUT_MS = 10_000;
 /** Thread states, in shared memory. */
 const LOADING = 0;
 const READY = 1;
 
-const living = new Set<Worker>();
+const running = new Set<Worker>();
 /** Prestarted, unclaimed threads by program. */
 const early = new Map<string, Set<Worker>>();
 
 /**
- * Starts a thread before its job is known, so that another core loads its code meanwhile. {@link beginThread} claims it. An unclaimed
+ * Starts a thread before its job is known, so that another core loads its code meanwhile. {@link startThread} claims it. An unclaimed
  * thread does not keep the process alive.
  */
-export function beginThreadEarly(program: URL): void {
-  const worker = begun(program);
+export function prestartThread(program: URL): void {
+  const worker = spawnThread(program);
   const waiting = early.get(program.href) ?? new Set();
   early.set(program.href, waiting.add(worker));
   worker.unref();
@@ -29,37 +29,37 @@ export function beginThreadEarly(program: URL): void {
   worker.once("error", () => waiting.delete(worker));
 }
 
-/** Returns a prestarted or new thread. Its program must call {@link nowLoading} once loaded. */
-export function beginThread(program: URL): Worker {
+/** Returns a prestarted or new thread. Its program must call {@link setLoading} once loaded. */
+export function startThread(program: URL): Worker {
   const [worker] = early.get(program.href) ?? [];
-  if (worker === undefined) return begun(program);
+  if (worker === undefined) return spawnThread(program);
   early.get(program.href)!.delete(worker);
   worker.ref();
   return worker;
 }
 
-function begun(program: URL): Worker {
+function spawnThread(program: URL): Worker {
   const state = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   const worker = new Worker(program, { workerData: { state } });
   const end = worker.terminate.bind(worker);
-  living.add(worker);
-  worker.once("exit", () => living.delete(worker));
+  running.add(worker);
+  worker.once("exit", () => running.delete(worker));
   worker.terminate = async () => {
-    const untilMs = performance.now() + PATIENCE_MS;
-    while (living.has(worker) && Atomics.load(state, 0) === LOADING && performance.now() < untilMs)
-      await sleep(LOOK_MS);
+    const untilMs = performance.now() + TIMEOUT_MS;
+    while (running.has(worker) && Atomics.load(state, 0) === LOADING && performance.now() < untilMs)
+      await sleep(POLL_MS);
     return await end();
   };
   return worker;
 }
 
 /** Called in a worker thread to signal whether it is loading code. */
-export function nowLoading(isLoading: boolean): void {
+export function setLoading(isLoading: boolean): void {
   const { state } = (workerData ?? {}) as { readonly state?: Int32Array };
   if (state !== undefined) Atomics.store(state, 0, isLoading ? LOADING : READY);
 }
 
 /** Terminates all threads, so that the process can exit. */
 export async function endThreads(): Promise<void> {
-  await Promise.all([...living].map((worker) => worker.terminate()));
+  await Promise.all([...running].map((worker) => worker.terminate()));
 }

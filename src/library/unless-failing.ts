@@ -1,5 +1,5 @@
 /** Returns `read()`, or `undefined` if it throws. For files and texts that may be missing or damaged. */
-export function unlessFailing<A>(read: () => A): A | undefined {
+export function tryRead<A>(read: () => A): A | undefined {
   try {
     return read();
   } catch {

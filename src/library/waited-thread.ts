@@ -1,26 +1,26 @@
 /** Runs asynchronous work for a caller that cannot await: a worker thread does it while the caller blocks. */
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker, workerData } from "node:worker_threads";
 
-interface Waited<Job> {
+interface BlockingCall<Job> {
   readonly job: Job;
   readonly port: MessagePort;
   /** Becomes 1 once the answer is on the port. */
   readonly isDone: Int32Array<SharedArrayBuffer>;
 }
 
-type Told<Answer> = { readonly answer: Answer } | { readonly fault: string };
+type Reply<Answer> = { readonly answer: Answer } | { readonly fault: string };
 
 /**
  * Runs a job in a new thread and blocks until it is done.
  * @throws Error with the stack of an exception in the thread
  */
-export function waitedFor<Job, Answer>(program: URL, job: Job): Answer {
+export function callBlocking<Job, Answer>(program: URL, job: Job): Answer {
   const { port1: here, port2: port } = new MessageChannel();
   const isDone = new Int32Array(new SharedArrayBuffer(4));
-  const waited: Waited<Job> = { job, port, isDone };
+  const waited: BlockingCall<Job> = { job, port, isDone };
   new Worker(program, { workerData: waited, transferList: [port] }).unref();
   Atomics.wait(isDone, 0, 0);
-  const told = receiveMessageOnPort(here)?.message as Told<Answer>;
+  const told = receiveMessageOnPort(here)?.message as Reply<Answer>;
   here.close();
   if ("fault" in told) throw new Error(told.fault);
   return told.answer;
@@ -30,11 +30,11 @@ export function waitedFor<Job, Answer>(program: URL, job: Job): Answer {
  * Worker side: runs the job and wakes the caller.
  * @param memoryOf buffers of the answer to transfer instead of copying
  */
-export async function answerWaiting<Job, Answer>(
+export async function serveBlockingCall<Job, Answer>(
   work: (job: Job) => Promise<Answer>,
   memoryOf: (answer: Answer) => ArrayBuffer[] = () => [],
 ): Promise<void> {
-  const { job, port, isDone } = workerData as Waited<Job>;
+  const { job, port, isDone } = workerData as BlockingCall<Job>;
   try {
     const answer = await work(job);
     port.postMessage({ answer }, memoryOf(answer));

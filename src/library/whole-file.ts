@@ -15,7 +15,7 @@ export class FileError extends Error {
  * @param signal aborts, leaving any existing file unchanged
  * @throws {FileError}
  */
-export async function writeWhole(
+export async function writeAtomically(
   file: string,
   pieces: Iterable<string | Uint8Array>,
   signal?: AbortSignal,

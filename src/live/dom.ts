@@ -15,35 +15,35 @@ export function make<Tag extends keyof HTMLElementTagNameMap>(
 }
 
 /** Sets an element's text only if it differs, since screen readers announce every change. */
-export function say(element: Element, text: string): void {
+export function setText(element: Element, text: string): void {
   if (element.textContent !== text) element.textContent = text;
 }
 
 /** Creates a button with a click handler. */
-export function button(text: string, act: () => void, attributes: Attributes = {}): HTMLButtonElement {
+export function button(text: string, onClick: () => void, attributes: Attributes = {}): HTMLButtonElement {
   const made = make("button", { type: "button", ...attributes }, text);
-  made.addEventListener("click", () => act());
+  made.addEventListener("click", () => onClick());
   return made;
 }
 
-const worn = new Set<string>();
+const addedStyles = new Set<string>();
 
 /** Adds a style sheet once. A constructed sheet is not subject to the page's content security policy. */
-export function dress(style: string): void {
-  if (worn.has(style)) return;
-  worn.add(style);
+export function addStyleSheet(style: string): void {
+  if (addedStyles.has(style)) return;
+  addedStyles.add(style);
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(style);
   document.adoptedStyleSheets.push(sheet);
 }
 
 /** Calls `listener` when the element is resized or the colour scheme changes. */
-export function onOtherSurroundings(place: HTMLElement, hear: () => void, signal: AbortSignal): void {
-  const resized = new ResizeObserver(hear);
-  resized.observe(place);
-  const themed = new MutationObserver(hear);
+export function onResizeOrThemeChange(element: HTMLElement, listener: () => void, signal: AbortSignal): void {
+  const resized = new ResizeObserver(listener);
+  resized.observe(element);
+  const themed = new MutationObserver(listener);
   themed.observe(document.documentElement, { attributeFilter: ["data-theme"] });
-  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", hear, { signal });
+  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", listener, { signal });
   signal.addEventListener("abort", () => {
     resized.disconnect();
     themed.disconnect();

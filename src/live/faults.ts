@@ -4,14 +4,14 @@ export interface FaultEntry {
   readonly [setting: string]: unknown;
 }
 
-export interface ShownFault {
+export interface TimedFaultEntry {
   readonly entry: FaultEntry;
   /** Start time; absent for random faults. */
   readonly atUs?: number | undefined;
 }
 
 /** An interval in which a node is down, or is jammed or cut off. */
-export interface Strike {
+export interface FaultInterval {
   readonly what: "down" | "jammed";
   readonly node: number;
   readonly fromUs: number;
@@ -19,8 +19,8 @@ export interface Strike {
   readonly untilUs: number;
 }
 
-export interface FaultsShown {
-  readonly entries: readonly ShownFault[];
+export interface FaultTimeline {
+  readonly entries: readonly TimedFaultEntry[];
   /** The intervals drawn on the map. */
-  readonly strikes: readonly Strike[];
+  readonly strikes: readonly FaultInterval[];
 }

@@ -1,25 +1,25 @@
-import type { Wishes } from "../files/log/wishes.ts";
+import type { LogHints } from "../files/log/wishes.ts";
 
-export interface GivenLog extends GivenText {
+export interface UploadedLog extends UploadedText {
   /** Parsing options, as for `resonance inspect`. */
-  readonly wishes: Wishes;
+  readonly wishes: LogHints;
 }
 
 /** A text file that the user gave to the page. */
-export interface GivenText {
+export interface UploadedText {
   readonly name: string;
   readonly text: string;
 }
 
 /** Files that together describe a mesh: links in one; positions, names and hardware in another. */
-export interface GivenMesh {
-  readonly files: readonly GivenText[];
+export interface UploadedMesh {
+  readonly files: readonly UploadedText[];
   /** Default: from the files, or else the central node. */
   readonly gateway?: string | undefined;
 }
 
 /** How a log was parsed. */
-export interface LogShown {
+export interface LogDescription {
   /** As printed by the command line. */
   readonly text: string;
   /** Warnings. */
@@ -31,7 +31,7 @@ export interface LogShown {
 }
 
 /** A packed file: gzip, zip, a workbook or Parquet. */
-export interface GivenPacked {
+export interface UploadedArchive {
   readonly name: string;
   readonly content: Blob;
   /** The archive member or sheet, if there are several. */
@@ -39,4 +39,4 @@ export interface GivenPacked {
 }
 
 /** The unpacked text in its original encoding, or the parts to choose from. */
-export type Unpacked = { readonly content: Blob } | { readonly parts: readonly string[] };
+export type UnpackResult = { readonly content: Blob } | { readonly parts: readonly string[] };

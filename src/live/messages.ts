@@ -5,11 +5,11 @@
  */
 import type { LogTime } from "../experiment/explain/times.ts";
 import type { RunResult } from "../experiment/result.ts";
-import type { Said } from "../library/advise/said.ts";
+import type { AdviceInput } from "../library/advise/said.ts";
 import type { SweepAnswer, SweepJob } from "../library/sweep/port.ts";
-import type { FaultsShown } from "./faults.ts";
-import type { GivenLog, GivenMesh, GivenPacked, LogShown, Unpacked } from "./given.ts";
-import type { Reel } from "./reel.ts";
+import type { FaultTimeline } from "./faults.ts";
+import type { UploadedLog, UploadedMesh, UploadedArchive, LogDescription, UnpackResult } from "./given.ts";
+import type { TraceChunk } from "./reel.ts";
 
 export * from "./faults.ts";
 export * from "./given.ts";
@@ -18,7 +18,7 @@ export * from "./reel.ts";
 export type { LogTime };
 
 /** What to simulate, like `resonance run FILE --set … --seed …`. */
-export interface Asked {
+export interface RunSpec {
   /** Scenario text. */
   readonly scenario: string;
   /** `--set` overrides: "radio.leaves.pollInterval=5s". */
@@ -35,49 +35,49 @@ export interface Asked {
   readonly unlike?: string;
 }
 
-export interface AdviceWanted {
-  readonly log: GivenLog;
-  readonly said: Said;
+export interface AdviceRequest {
+  readonly log: UploadedLog;
+  readonly said: AdviceInput;
   /** Unit of the readings. */
   readonly unit?: string | undefined;
   /** The engine's script, for starting helper workers. Default: a single worker. */
   readonly script?: string;
 }
 
-export type Request = { readonly id: number } & (
-  | { readonly kind: "open"; readonly asked: Asked }
+export type EngineRequest = { readonly id: number } & (
+  | { readonly kind: "open"; readonly asked: RunSpec }
   /** Lists the adjustable settings. */
-  | { readonly kind: "settings"; readonly asked: Asked }
+  | { readonly kind: "settings"; readonly asked: RunSpec }
   /** Runs every protocol on one seed. */
-  | { readonly kind: "run"; readonly asked: Asked }
+  | { readonly kind: "run"; readonly asked: RunSpec }
   /** Runs one protocol on one seed, with animation data. */
-  | { readonly kind: "film"; readonly asked: Asked; readonly protocol: string }
+  | { readonly kind: "film"; readonly asked: RunSpec; readonly protocol: string }
   /** Runs seeds until the conclusion is certain, at most `worlds`. */
-  | { readonly kind: "judge"; readonly asked: Asked; readonly worlds: number }
+  | { readonly kind: "judge"; readonly asked: RunSpec; readonly worlds: number }
   /** Lists a scenario's input files. */
   | { readonly kind: "files"; readonly scenario: string }
-  | { readonly kind: "unpack"; readonly file: GivenPacked }
+  | { readonly kind: "unpack"; readonly file: UploadedArchive }
   /** Like `resonance inspect LOG`. */
-  | { readonly kind: "inspect"; readonly log: GivenLog }
+  | { readonly kind: "inspect"; readonly log: UploadedLog }
   /** Like `resonance advise MESH-FILE`, without simulation. Only `done` is sent if no file is a mesh. */
-  | { readonly kind: "mesh"; readonly mesh: GivenMesh }
+  | { readonly kind: "mesh"; readonly mesh: UploadedMesh }
   /** Like `resonance advise LOG`. */
-  | ({ readonly kind: "advise" } & AdviceWanted)
+  | ({ readonly kind: "advise" } & AdviceRequest)
   /** A sweep job, delegated to a helper worker. */
-  | { readonly kind: "simulate"; readonly job: SweepJob; readonly files: NonNullable<Asked["files"]> }
+  | { readonly kind: "simulate"; readonly job: SweepJob; readonly files: NonNullable<RunSpec["files"]> }
   /** Cancels the request with this id. */
   | { readonly kind: "stop" }
 );
 
 /** Requests about uploaded files, which are handled asynchronously. */
-export type OnLog = Extract<
-  Request,
+export type UploadRequest = Extract<
+  EngineRequest,
   { readonly kind: "files" | "unpack" | "inspect" | "mesh" | "advise" | "simulate" }
 >;
 
 export type WithoutId<One> = One extends unknown ? Omit<One, "id"> : never;
 /** A request before it gets its id. */
-export type Wanted = Exclude<WithoutId<Request>, { readonly kind: "stop" }>;
+export type RequestBody = Exclude<WithoutId<EngineRequest>, { readonly kind: "stop" }>;
 
 /** The page's interface to the engine. */
 export interface Engine {
@@ -85,28 +85,28 @@ export interface Engine {
    * Sends a request. The last response is `done` or `refused`.
    * @returns a function that cancels the request
    */
-  readonly ask: (wanted: Wanted, onAnswer: (answer: Answer) => void) => () => void;
+  readonly ask: (request: RequestBody, onAnswer: (answer: EngineResponse) => void) => () => void;
 }
 
-export type Answer = { readonly id: number } & (
-  | ({ readonly kind: "site" } & SiteShown)
-  | ({ readonly kind: "settings" } & SettingsShown)
+export type EngineResponse = { readonly id: number } & (
+  | ({ readonly kind: "site" } & SiteLayout)
+  | ({ readonly kind: "settings" } & AdjustableSettings)
   /** Fraction done. */
   | { readonly kind: "progress"; readonly done: number }
-  | ({ readonly kind: "reel" } & Reel)
+  | ({ readonly kind: "reel" } & TraceChunk)
   | { readonly kind: "ran"; readonly result: RunResult }
-  | ({ readonly kind: "judged" } & Judged)
+  | ({ readonly kind: "judged" } & ComparisonUpdate)
   /** The scenario with its file paths reduced to base names, and those names. */
   | { readonly kind: "files"; readonly scenario: string; readonly names: readonly string[] }
-  | ({ readonly kind: "unpacked" } & Unpacked)
-  | ({ readonly kind: "inspected" } & LogShown)
-  | ({ readonly kind: "mesh" } & MeshShown)
+  | ({ readonly kind: "unpacked" } & UnpackResult)
+  | ({ readonly kind: "inspected" } & LogDescription)
+  | ({ readonly kind: "mesh" } & MeshDescription)
   /** Status text. */
   | { readonly kind: "doing"; readonly words: string }
   /** An intermediate finding. */
   | { readonly kind: "found"; readonly words: string }
   /** Sent repeatedly, with increasing confidence. */
-  | ({ readonly kind: "advised" } & AdviceShown)
+  | ({ readonly kind: "advised" } & AdviceView)
   | { readonly kind: "simulated"; readonly answers: readonly SweepAnswer[] }
   | { readonly kind: "done" }
   /** Error messages with remedies, as on the command line. */
@@ -114,7 +114,7 @@ export type Answer = { readonly id: number } & (
 );
 
 /** Analysis of an uploaded mesh. */
-export interface MeshShown {
+export interface MeshDescription {
   /** The assumptions made. */
   readonly taken: string;
   /** Answers derived from the graph. */
@@ -127,14 +127,14 @@ export interface MeshShown {
   /** Whether positions are missing. */
   readonly lacksPlaces: boolean;
   /** A scenario for the mesh, or the reason why there is none. */
-  readonly asked: Asked | string;
+  readonly asked: RunSpec | string;
 }
 
 /** Node positions and roles: the first response to `open` and `film`. */
-export interface SiteShown {
+export interface SiteLayout {
   readonly title: string;
   readonly durationUs: number;
-  readonly nodes: readonly ShownNode[];
+  readonly nodes: readonly SiteNode[];
   /** For topologies defined by links: [from, to, from, to …]. */
   readonly links?: readonly number[];
   /** Typical sampling period, if known. */
@@ -148,13 +148,13 @@ export interface SiteShown {
   /** Whether nodes repair failed routes. */
   readonly seeksRoutes?: boolean;
   /** Injected faults, if any. */
-  readonly faults?: FaultsShown | undefined;
+  readonly faults?: FaultTimeline | undefined;
   /** All protocols run a language model, so tokens matter instead of alarms. */
   readonly writes?: true;
   readonly protocols: readonly { readonly name: string; readonly label: string }[];
 }
 
-export interface ShownNode {
+export interface SiteNode {
   readonly name: string;
   /** Display name of a computer that runs a language model: "Mac mini M4". */
   readonly machine?: string;
@@ -168,11 +168,11 @@ export interface ShownNode {
 }
 
 /** The most influential settings, for sliders and switches. */
-export interface SettingsShown {
+export interface AdjustableSettings {
   /** The scenario's title. */
   readonly title: string;
   /** Most influential first. A setting's overrides precede those of settings that depend on it. */
-  readonly settings: readonly MovableSetting[];
+  readonly settings: readonly AdjustableSetting[];
   /**
    * Command that gives the same digests, with the scenario saved as `scenario.yaml`. Append {@link SettingStep.typed} for each changed
    * setting.
@@ -184,7 +184,7 @@ export interface SettingsShown {
   readonly durationUs: number | null;
 }
 
-export interface MovableSetting {
+export interface AdjustableSetting {
   /** "listening interval" */
   readonly name: string;
   /** Prefix for a step's label: "Listening". Default: `name`. */
@@ -213,13 +213,13 @@ export interface SettingStep {
 /** A run that illustrates a table entry. */
 export interface Scene {
   /** With the run's seed and the table's settings. */
-  readonly asked: Asked;
+  readonly asked: RunSpec;
   /** Shown side by side: the first missed an alarm, the others did better. */
   readonly protocols: readonly string[];
 }
 
 /** A recommendation, worded as on the command line. */
-export interface AdviceShown {
+export interface AdviceView {
   /** Set on the last response only; `false` if the search ended early. */
   readonly isFinal?: boolean;
   readonly headline: string;
@@ -231,11 +231,11 @@ export interface AdviceShown {
   /** What more suppression would miss, with a run that shows it; `null` if unknown. */
   readonly silence: { readonly words: string; readonly scene: Scene } | null;
   /** The underlying scenario with the recommended settings and the log. */
-  readonly asked: Asked;
+  readonly asked: RunSpec;
 }
 
 /** The comparison of protocols after some seeds, worded as on the command line. */
-export interface Judged {
+export interface ComparisonUpdate {
   /** Number of seeds; 0 for a preview from the start of the first run. */
   readonly worlds: number;
   /** Length of each run after warm-up, or of the preview. */
@@ -250,12 +250,12 @@ export interface Judged {
   /** The same for programs. */
   readonly metric: "life" | "energy" | "power" | "bytes" | "speed";
   /** Best first. */
-  readonly rows: readonly JudgedRow[];
+  readonly rows: readonly ComparisonTableRow[];
   /** Digests of the first seed, by protocol. */
   readonly digests: { readonly [protocol: string]: string };
 }
 
-export interface JudgedRow {
+export interface ComparisonTableRow {
   readonly protocol: string;
   readonly label: string;
   readonly missed: string;

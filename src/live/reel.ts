@@ -1,16 +1,16 @@
 /** The trace that the engine streams to a page for animation, as numeric tables. */
 
 /** The trace from the previous chunk up to `untilUs`. Each table is one array in row-major order. */
-export interface Reel {
+export interface TraceChunk {
   readonly untilUs: number;
-  /** See {@link FRAME}. */
+  /** See {@link FRAME_COLUMNS}. */
   readonly frames: Float64Array;
-  /** See {@link OUTCOME}. */
+  /** See {@link OUTCOME_COLUMNS}. */
   readonly outcomes: Float64Array;
-  /** See {@link EVENT}. */
+  /** See {@link EVENT_COLUMNS}. */
   readonly events: Float64Array;
   /** Explanations of the alarms detected or missed in this chunk, if available. */
-  readonly stories?: readonly AlarmStory[];
+  readonly stories?: readonly AlarmExplanation[];
   /** Each node's state of charge at `untilUs`, 0 … 1; NaN without a battery. */
   readonly charge: Float64Array;
   /** Proof-of-Resonance only: each node's phase at `untilUs`, 0 … 1. */
@@ -22,37 +22,37 @@ export interface Reel {
 }
 
 /** Why an alarm was detected or missed, as in `resonance explain`. */
-export interface AlarmStory {
+export interface AlarmExplanation {
   readonly node: number;
   readonly beginUs: number;
   readonly sentences: readonly string[];
 }
 
 /** Columns of `energyJ`: power states, as in the metric `energyOfNode`. */
-export const ENERGY = ["sleep", "cpu", "transmit", "receive", "idleListening", "parts"] as const;
+export const ENERGY_COLUMNS = ["sleep", "cpu", "transmit", "receive", "idleListening", "parts"] as const;
 
 /**
  * Columns of `frames`, one row per transmission. `to` is −1 for a broadcast. `origin` is the source of the reading carried, on any hop; −1
  * if none (ACK, beacon) or unknown.
  */
-export const FRAME = ["startUs", "airtimeUs", "from", "to", "bytes", "origin"] as const;
+export const FRAME_COLUMNS = ["startUs", "airtimeUs", "from", "to", "bytes", "origin"] as const;
 /** Columns of `outcomes`, one row per frame and receiver. `what` is an index into {@link OUTCOME_KINDS}. */
-export const OUTCOME = ["atUs", "receiver", "from", "what"] as const;
+export const OUTCOME_COLUMNS = ["atUs", "receiver", "from", "what"] as const;
 /**
  * "lost": noise or any other cause. "asleep": the receiver's radio was off. At the sender: "given up" after the last retry; "not sent" for
  * lack of queue space, a clear channel or airtime.
  */
-export const OUTCOMES = ["received", "collision", "lost", "asleep", "given up", "not sent"] as const;
+export const OUTCOME_KINDS = ["received", "collision", "lost", "asleep", "given up", "not sent"] as const;
 /**
  * Columns of `events`. `what` is an index into {@link EVENT_KINDS}; `value` is the reading or NaN. For "delivered", `origin` is the
  * reading's source; otherwise −1.
  */
-export const EVENT = ["atUs", "node", "what", "value", "origin"] as const;
+export const EVENT_COLUMNS = ["atUs", "node", "what", "value", "origin"] as const;
 /**
  * "token": a language model generated one. An alarm begins at its first reading. For "heard" and "missed", `value` is the alarm's onset in
  * µs.
  */
-export const EVENTS = [
+export const EVENT_KINDS = [
   "sampled",
   "published",
   "delivered",

@@ -14,24 +14,24 @@ export interface Catalogues {
   readonly protocols: VariantCatalogue;
 }
 
-export type WithMembers<C extends VariantCatalogue, S extends Parameters> = {
+export type WithSharedSettings<C extends VariantCatalogue, S extends Parameters> = {
   readonly [K in keyof C]: { readonly summary: string; readonly parameters: C[K]["parameters"] & S };
 };
 
 /** Appends the same settings to every kind of a catalogue. Throws on a name clash. */
-export function withMembers<C extends VariantCatalogue, S extends Parameters>(
+export function withSharedSettings<C extends VariantCatalogue, S extends Parameters>(
   catalogue: C,
   shared: S,
-): WithMembers<C, S> {
+): WithSharedSettings<C, S> {
   const entries = Object.entries(catalogue).map(([kind, { summary, parameters }]) => {
     const clash = Object.keys(shared).find((name) => Object.hasOwn(parameters, name));
     if (clash !== undefined) throw new Error(`The kind ${kind} has a setting ${clash} of its own.`);
     return [kind, { summary, parameters: { ...parameters, ...shared } }];
   });
-  return Object.fromEntries(entries) as WithMembers<C, S>;
+  return Object.fromEntries(entries) as WithSharedSettings<C, S>;
 }
 
 /** Returns a catalogue's keys, typed. */
-export function names<C extends object>(catalogue: C): readonly (keyof C & string)[] {
+export function catalogueNames<C extends object>(catalogue: C): readonly (keyof C & string)[] {
   return Object.keys(catalogue) as (keyof C & string)[];
 }

@@ -8,9 +8,9 @@ import * as Schema from "effect/Schema";
 import * as SchemaIssue from "effect/SchemaIssue";
 import * as SchemaParser from "effect/SchemaParser";
 import type { Group, Interval, List, OneOf, Parameter, Parameters, Variant } from "../../sim/base/parameters.ts";
-import { type Compiled, delegated, issueOf, optional, required, struct, transformed, withDefault } from "./compiled.ts";
-import { expectation, kindsOf } from "./expectation.ts";
-import { alternatives, didYouMean, type Fault, inWords } from "./fault.ts";
+import { type CompiledSchema, dispatchSchema, toSchemaIssue, optional, required, struct, transformSchema, withDefault } from "./compiled.ts";
+import { formatExpected, formatKinds } from "./expectation.ts";
+import { formatAlternatives, didYouMean, type InvalidValue, describeValue } from "./fault.ts";
 import { decodeLeaf, encodeLeaf, type SensorUnit } from "./leaf.ts";
 import { acceptsDecoded, acceptsShape, isSettings } from "./shape.ts";
 
@@ -18,7 +18,7 @@ import { acceptsDecoded, acceptsShape, isSettings } from "./shape.ts";
  * Compiles one setting.
  * @param unit the sensor unit, shared by all settings of a scenario
  */
-export function compile(parameter: Parameter, unit: SensorUnit): Compiled {
+export function compileSetting(parameter: Parameter, unit: SensorUnit): CompiledSchema {
   switch (parameter.type) {
     case "interval":
       return compileInterval(parameter, unit);
@@ -31,8 +31,8 @@ export function compile(parameter: Parameter, unit: SensorUnit): Compiled {
     case "variant":
       return compileVariant(parameter, unit);
     default:
-      return transformed(
-        (input) => Result.mapError(decodeLeaf(parameter, input, unit), issueOf),
+      return transformSchema(
+        (input) => Result.mapError(decodeLeaf(parameter, input, unit), toSchemaIssue),
         (value) => Result.succeed(encodeLeaf(parameter, value, unit)),
       );
   }
@@ -45,9 +45,9 @@ export function compile(parameter: Parameter, unit: SensorUnit): Compiled {
 export function compileMembers(
   members: Parameters,
   unit: SensorUnit,
-  compileValue = compile,
-): { [name: string]: Compiled } {
-  const fields: { [name: string]: Compiled } = {};
+  compileValue = compileSetting,
+): { [name: string]: CompiledSchema } {
+  const fields: { [name: string]: CompiledSchema } = {};
   for (const [name, parameter] of Object.entries(members)) {
     fields[name] = asMember(parameter, compileValue(parameter, unit));
   }
@@ -55,35 +55,35 @@ export function compileMembers(
 }
 
 /** Returns the default of an omitted setting, if it has one. */
-export function defaultOf(parameter: Parameter): unknown {
+export function settingDefault(parameter: Parameter): unknown {
   if (parameter.optional) return undefined;
   if (parameter.type === "group") return {};
   if (parameter.type === "variant") return parameter.default === undefined ? undefined : { kind: parameter.default };
   return parameter.type === "file" ? undefined : parameter.default;
 }
 
-function asMember(parameter: Parameter, compiled: Compiled): Compiled {
-  const whenLeftOut = defaultOf(parameter);
-  if (whenLeftOut !== undefined) return withDefault(compiled, whenLeftOut);
+function asMember(parameter: Parameter, compiled: CompiledSchema): CompiledSchema {
+  const fallback = settingDefault(parameter);
+  if (fallback !== undefined) return withDefault(compiled, fallback);
   if (parameter.optional) return optional(compiled);
-  return required(compiled, { found: "nothing", expected: expectation(parameter), hint: parameter.doc });
+  return required(compiled, { found: "nothing", expected: formatExpected(parameter), hint: parameter.doc });
 }
 
-function compileGroup(parameter: Group, unit: SensorUnit): Compiled {
+function compileGroup(parameter: Group, unit: SensorUnit): CompiledSchema {
   const inner = struct(compileMembers(parameter.members, unit));
-  return delegated(
+  return dispatchSchema(
     (input) => {
       const settings = input === null ? {} : input;
-      if (!isSettings(settings)) return Result.fail({ expected: expectation(parameter) });
+      if (!isSettings(settings)) return Result.fail({ expected: formatExpected(parameter) });
       return Result.succeed({ schema: inner, input: settings });
     },
     () => inner,
   );
 }
 
-function compileVariant(parameter: Variant, unit: SensorUnit): Compiled {
-  const compiled = new Map<string, Compiled>();
-  const schemaOf = (kind: string): Compiled => {
+function compileVariant(parameter: Variant, unit: SensorUnit): CompiledSchema {
+  const compiled = new Map<string, CompiledSchema>();
+  const schemaOf = (kind: string): CompiledSchema => {
     let schema = compiled.get(kind);
     if (schema === undefined) {
       const fields = compileMembers(parameter.catalogue[kind]!.parameters, unit);
@@ -92,42 +92,42 @@ function compileVariant(parameter: Variant, unit: SensorUnit): Compiled {
     }
     return schema;
   };
-  return delegated(
-    (input) => Result.map(kindOf(parameter, input), ([kind, given]) => ({ schema: schemaOf(kind), input: given })),
+  return dispatchSchema(
+    (input) => Result.map(resolveKind(parameter, input), ([kind, given]) => ({ schema: schemaOf(kind), input: given })),
     (value) => schemaOf((value as { kind: string }).kind),
   );
 }
 
 /** Returns the kind and its settings. A bare word selects a kind with its defaults. */
-function kindOf(parameter: Variant, input: unknown): Result.Result<[string, object], Fault | SchemaIssue.Issue> {
+function resolveKind(parameter: Variant, input: unknown): Result.Result<[string, object], InvalidValue | SchemaIssue.Issue> {
   const kinds = Object.keys(parameter.catalogue);
   if (typeof input === "string") {
     if (Object.hasOwn(parameter.catalogue, input)) return Result.succeed([input, { kind: input }]);
-    return Result.fail(unknownKind(parameter, input));
+    return Result.fail(unknownKindError(parameter, input));
   }
   const settings = input === null ? {} : input;
-  if (!isSettings(settings)) return Result.fail({ expected: expectation(parameter) });
+  if (!isSettings(settings)) return Result.fail({ expected: formatExpected(parameter) });
   const kind = settings.kind ?? parameter.default;
   if (kind === undefined) {
-    return Result.fail({ expected: `a kind: ${kindsOf(parameter.catalogue)}`, hint: `write kind: ${kinds[0]}` });
+    return Result.fail({ expected: `a kind: ${formatKinds(parameter.catalogue)}`, hint: `write kind: ${kinds[0]}` });
   }
   if (typeof kind === "string" && Object.hasOwn(parameter.catalogue, kind))
     return Result.succeed([kind, { ...settings, kind }]);
-  return Result.fail(new SchemaIssue.Pointer(["kind"], issueOf(unknownKind(parameter, kind))));
+  return Result.fail(new SchemaIssue.Pointer(["kind"], toSchemaIssue(unknownKindError(parameter, kind))));
 }
 
-function unknownKind(parameter: Variant, kind: unknown): Fault {
+function unknownKindError(parameter: Variant, kind: unknown): InvalidValue {
   const kinds = Object.keys(parameter.catalogue);
   const hint = typeof kind === "string" ? didYouMean(kind, kinds) : undefined;
-  return { found: `unknown kind ${inWords(kind)}`, expected: kindsOf(parameter.catalogue), ...(hint && { hint }) };
+  return { found: `unknown kind ${describeValue(kind)}`, expected: formatKinds(parameter.catalogue), ...(hint && { hint }) };
 }
 
-function compileInterval(parameter: Interval, unit: SensorUnit): Compiled {
-  const end = compile(parameter.of, unit);
-  const pair = Schema.Tuple([end, end]) as unknown as Compiled;
-  const both = delegated(
+function compileInterval(parameter: Interval, unit: SensorUnit): CompiledSchema {
+  const end = compileSetting(parameter.of, unit);
+  const pair = Schema.Tuple([end, end]) as unknown as CompiledSchema;
+  const both = dispatchSchema(
     (input) => {
-      if (!Array.isArray(input) || input.length !== 2) return Result.fail({ expected: expectation(parameter) });
+      if (!Array.isArray(input) || input.length !== 2) return Result.fail({ expected: formatExpected(parameter) });
       return Result.succeed({ schema: pair, input });
     },
     () => pair,
@@ -137,17 +137,17 @@ function compileInterval(parameter: Interval, unit: SensorUnit): Compiled {
     Schema.makeFilter((value) => {
       const [low, high] = value as [number, number];
       if (low < high || (low === high && !parameter.strict)) return undefined;
-      return issueOf({ expected: `a pair [low, high] with ${order}` });
+      return toSchemaIssue({ expected: `a pair [low, high] with ${order}` });
     }),
-  ) as unknown as Compiled;
+  ) as unknown as CompiledSchema;
 }
 
-function compileList(parameter: List, unit: SensorUnit): Compiled {
-  const entries = Schema.Array(compile(parameter.of, unit)) as unknown as Compiled;
+function compileList(parameter: List, unit: SensorUnit): CompiledSchema {
+  const entries = Schema.Array(compileSetting(parameter.of, unit)) as unknown as CompiledSchema;
   const { minimumLength = 0, maximumLength = Number.POSITIVE_INFINITY } = parameter;
-  return delegated(
+  return dispatchSchema(
     (input) => {
-      if (!Array.isArray(input)) return Result.fail({ expected: expectation(parameter) });
+      if (!Array.isArray(input)) return Result.fail({ expected: formatExpected(parameter) });
       if (input.length < minimumLength) return Result.fail({ expected: `a list of at least ${minimumLength}` });
       if (input.length > maximumLength) return Result.fail({ expected: `a list of at most ${maximumLength}` });
       return Result.succeed({ schema: entries, input });
@@ -156,12 +156,12 @@ function compileList(parameter: List, unit: SensorUnit): Compiled {
   );
 }
 
-function compileOneOf(parameter: OneOf, unit: SensorUnit): Compiled {
+function compileOneOf(parameter: OneOf, unit: SensorUnit): CompiledSchema {
   const options = (parameter.options as readonly Parameter[]).map((option) => ({
     option,
-    schema: compile(option, unit),
+    schema: compileSetting(option, unit),
   }));
-  return transformed(
+  return transformSchema(
     (input, parse) => {
       const fitting = options.filter(({ option }) => acceptsShape(option, input));
       let last: SchemaIssue.Issue | undefined;
@@ -172,7 +172,7 @@ function compileOneOf(parameter: OneOf, unit: SensorUnit): Compiled {
         const isNested = ["group", "variant", "interval", "list"].includes(option.type);
         if (isNested || fitting.length === 1) last = result.failure;
       }
-      return Result.fail(last ?? issueOf(noOption(parameter, input)));
+      return Result.fail(last ?? toSchemaIssue(noMatchingOptionError(parameter, input)));
     },
     (value, parse) => {
       const fitting = options.find(({ option }) => acceptsDecoded(option, value))!;
@@ -182,21 +182,21 @@ function compileOneOf(parameter: OneOf, unit: SensorUnit): Compiled {
 }
 
 /** Suggests the options of a category: "did you mean scd41 or ee895?" for "co2". */
-function ofKind(input: string, options: readonly Parameter[]): string | undefined {
-  const said = input.trim().toLowerCase();
+function suggestByCategory(input: string, options: readonly Parameter[]): string | undefined {
+  const normalized = input.trim().toLowerCase();
   const meant = options.flatMap((option) =>
     option.type === "choice"
-      ? option.options.filter((name) => option.kinds?.[name]?.toLowerCase().split(", ").includes(said))
+      ? option.options.filter((name) => option.kinds?.[name]?.toLowerCase().split(", ").includes(normalized))
       : [],
   );
-  return meant.length === 0 ? undefined : `did you mean ${alternatives(meant)}?`;
+  return meant.length === 0 ? undefined : `did you mean ${formatAlternatives(meant)}?`;
 }
 
-function noOption(parameter: OneOf, input: unknown): Fault {
+function noMatchingOptionError(parameter: OneOf, input: unknown): InvalidValue {
   const options = parameter.options as readonly Parameter[];
   const words = options.flatMap((option) =>
     option.type === "choice" ? option.options : option.type === "variant" ? Object.keys(option.catalogue) : [],
   );
-  const hint = typeof input === "string" ? (ofKind(input, options) ?? didYouMean(input, words)) : undefined;
-  return { expected: expectation(parameter), ...(hint && { hint }) };
+  const hint = typeof input === "string" ? (suggestByCategory(input, options) ?? didYouMean(input, words)) : undefined;
+  return { expected: formatExpected(parameter), ...(hint && { hint }) };
 }

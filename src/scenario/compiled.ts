@@ -6,23 +6,23 @@ import type * as SchemaAST from "effect/SchemaAST";
 import * as SchemaIssue from "effect/SchemaIssue";
 import * as SchemaParser from "effect/SchemaParser";
 import * as SchemaTransformation from "effect/SchemaTransformation";
-import type { Fault } from "./fault.ts";
+import type { InvalidValue } from "./fault.ts";
 
 /** A codec between file values (encoded) and model values (decoded). */
-export type Compiled = Schema.Codec<unknown, unknown>;
+export type CompiledSchema = Schema.Codec<unknown, unknown>;
 
 /** Report all errors and reject unknown keys. */
 export const PARSE_OPTIONS = { errors: "all", onExcessProperty: "error" } as const satisfies SchemaAST.ParseOptions;
 
 /** Wraps a setting error in a schema issue. */
-export function issueOf(fault: Fault): SchemaIssue.Issue {
+export function toSchemaIssue(fault: InvalidValue): SchemaIssue.Issue {
   return new SchemaIssue.InvalidValue({ message: fault.expected, fault });
 }
 
 export type Transform = (input: unknown, options: SchemaAST.ParseOptions) => Result.Result<unknown, SchemaIssue.Issue>;
 
 /** Creates a schema from a decoder and an encoder. */
-export function transformed(decode: Transform, encode: Transform): Compiled {
+export function transformSchema(decode: Transform, encode: Transform): CompiledSchema {
   return Schema.Unknown.pipe(
     Schema.decodeTo(
       Schema.Unknown,
@@ -35,20 +35,20 @@ export function transformed(decode: Transform, encode: Transform): Compiled {
 }
 
 export interface Delegation {
-  readonly schema: Compiled;
+  readonly schema: CompiledSchema;
   readonly input: unknown;
 }
 
 /** Creates a schema that selects another one based on the value. */
-export function delegated(
-  choose: (input: unknown) => Result.Result<Delegation, Fault | SchemaIssue.Issue>,
-  chooseEncoder: (value: unknown) => Compiled,
-): Compiled {
-  return transformed(
+export function dispatchSchema(
+  choose: (input: unknown) => Result.Result<Delegation, InvalidValue | SchemaIssue.Issue>,
+  chooseEncoder: (value: unknown) => CompiledSchema,
+): CompiledSchema {
+  return transformSchema(
     (input, options) => {
       const chosen = choose(input);
       if (Result.isFailure(chosen)) {
-        return Result.fail(SchemaIssue.isIssue(chosen.failure) ? chosen.failure : issueOf(chosen.failure));
+        return Result.fail(SchemaIssue.isIssue(chosen.failure) ? chosen.failure : toSchemaIssue(chosen.failure));
       }
       return SchemaParser.decodeUnknownResult(chosen.success.schema)(chosen.success.input, options);
     },
@@ -57,21 +57,21 @@ export function delegated(
 }
 
 /** Creates an object schema. */
-export function struct(members: { readonly [name: string]: Compiled }): Compiled {
-  return Schema.Struct(members) as unknown as Compiled;
+export function struct(members: { readonly [name: string]: CompiledSchema }): CompiledSchema {
+  return Schema.Struct(members) as unknown as CompiledSchema;
 }
 
 /** Marks a member as required. */
-export function required(schema: Compiled, fault: Fault): Compiled {
-  return schema.pipe(Schema.annotateKey({ fault })) as unknown as Compiled;
+export function required(schema: CompiledSchema, fault: InvalidValue): CompiledSchema {
+  return schema.pipe(Schema.annotateKey({ fault })) as unknown as CompiledSchema;
 }
 
 /** Marks a member as optional. */
-export function optional(schema: Compiled): Compiled {
-  return Schema.optionalKey(schema) as unknown as Compiled;
+export function optional(schema: CompiledSchema): CompiledSchema {
+  return Schema.optionalKey(schema) as unknown as CompiledSchema;
 }
 
 /** Gives a member a default, in encoded form. */
-export function withDefault(schema: Compiled, value: unknown): Compiled {
-  return schema.pipe(Schema.withDecodingDefaultKey(Effect.succeed(value))) as unknown as Compiled;
+export function withDefault(schema: CompiledSchema, value: unknown): CompiledSchema {
+  return schema.pipe(Schema.withDecodingDefaultKey(Effect.succeed(value))) as unknown as CompiledSchema;
 }

@@ -1,7 +1,7 @@
 /** The `audience` section: the subscribers, their tolerance and the alarm rules. */
 import { setting } from "../../sim/base/parameters.ts";
 
-const WHO = "The subscribers: the gateway (sink), every node (all), or this many nodes.";
+const WHO_DOC = "The subscribers: the gateway (sink), every node (all), or this many nodes.";
 
 const everyoneOrSink = setting({ type: "choice", doc: "The gateway, or every node.", options: ["sink", "all"] });
 const someNodes = setting({ type: "integer", doc: "This many nodes.", minimum: 1, maximum: 1_000_000 });
@@ -45,7 +45,7 @@ const alarm = setting({
 });
 
 /** Shared by all protocols of a scenario. */
-export const describedAudience = setting({
+export const audienceSetting = setting({
   type: "one-of",
   doc: "The subscribers of the nodes' states, and their alarm limits and tolerance.",
   options: [
@@ -57,7 +57,7 @@ export const describedAudience = setting({
       members: {
         who: {
           type: "one-of",
-          doc: WHO,
+          doc: WHO_DOC,
           options: [everyoneOrSink, someNodes],
           default: "sink",
           source: "own definition: the case that MQTT is made for",

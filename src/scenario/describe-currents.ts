@@ -1,7 +1,7 @@
 /** `nodes.currents`: overrides for a custom board. */
 import { setting } from "../../sim/base/parameters.ts";
 
-export const describedCurrents = setting({
+export const currentsSetting = setting({
   type: "group",
   doc: "Currents of your own board where they differ from the catalogue; the rest comes from nodes.board.",
   optional: true,

@@ -1,15 +1,15 @@
 /** `nodes.draws`: consumers other than the processor and radio. */
 import { partCatalogue } from "../../models/part/catalogue.ts";
 import { setting } from "../../sim/base/parameters.ts";
-import { names } from "./catalogues.ts";
+import { catalogueNames } from "./catalogues.ts";
 
-const PARTS_MAX = 100;
+const MAX_PARTS = 100;
 
-export const describedDraws = setting({
+export const drawsSetting = setting({
   type: "list",
   doc: 'Loads of sensing nodes other than processor and radio: [bme280, 0.1 mA, { sample: 5 mA, for: 300 ms }]. "resonance list parts" shows the named ones. Left out: nothing.',
   optional: true,
-  maximumLength: PARTS_MAX,
+  maximumLength: MAX_PARTS,
   of: {
     type: "one-of",
     doc: "A part of the node.",
@@ -17,7 +17,7 @@ export const describedDraws = setting({
       {
         type: "choice",
         doc: "A part with its typical currents.",
-        options: names(partCatalogue),
+        options: catalogueNames(partCatalogue),
         kinds: Object.fromEntries(Object.entries(partCatalogue).map(([name, { kind }]) => [name, kind])),
       },
       { type: "quantity", dimension: "current", doc: "A steady current." },

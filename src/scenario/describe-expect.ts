@@ -3,16 +3,16 @@ import { setting } from "../../sim/base/parameters.ts";
 import { isSettings } from "./shape.ts";
 
 /** Our choice. */
-const EXPECTATIONS_MAX = 1000;
+const MAX_EXPECTATIONS = 1000;
 
-export const describedExpect = setting({
+export const expectSetting = setting({
   type: "list",
   doc: "Assertions on the results; if one fails, commands end with exit code 1: [missedAlarms < 1 %, battery life > 2 years].",
   of: {
     type: "text",
     doc: "A metric, a comparison and a value; protocols by name before a colon: `resonance: recovers within 5 min`.",
   },
-  maximumLength: EXPECTATIONS_MAX,
+  maximumLength: MAX_EXPECTATIONS,
   optional: true,
 });
 
@@ -20,14 +20,14 @@ export const describedExpect = setting({
  * Expands short forms: a single sentence becomes a list, and an unquoted `resonance: recovers within 5 min`, which YAML parses as a
  * mapping, becomes a sentence again.
  */
-export function writtenOutExpect(written: unknown): unknown {
+export function expandExpect(written: unknown): unknown {
   if (typeof written === "string") return [written];
-  if (isSettings(written)) return sentencesIn(written) ?? written;
+  if (isSettings(written)) return toSentences(written) ?? written;
   if (!Array.isArray(written)) return written;
-  return written.flatMap((one: unknown): unknown[] => (isSettings(one) ? [...(sentencesIn(one) ?? [one])] : [one]));
+  return written.flatMap((one: unknown): unknown[] => (isSettings(one) ? [...(toSentences(one) ?? [one])] : [one]));
 }
 
-function sentencesIn(settings: { readonly [who: string]: unknown }): readonly string[] | undefined {
+function toSentences(settings: { readonly [who: string]: unknown }): readonly string[] | undefined {
   const entries = Object.entries(settings);
   if (entries.length === 0 || entries.some(([, one]) => typeof one !== "string")) return undefined;
   return entries.map(([who, one]) => `${who}: ${one}`);

@@ -1,15 +1,15 @@
 /** The `faults` section: kinds of injected fault, their targets and timing. They apply to all protocols alike. */
 import { describe, setting } from "../../sim/base/parameters.ts";
-import { withMembers } from "./catalogues.ts";
-import { struck, theseNodes } from "./describe-struck.ts";
+import { withSharedSettings } from "./catalogues.ts";
+import { faultTargetSettings, nodeListSetting } from "./describe-struck.ts";
 
 /** Our choice: one fault an hour for a year. */
-const FAULTS_MAX = 10_000;
+const MAX_FAULTS = 10_000;
 /** Our choice: the time a microcontroller takes to boot and join its network. */
-const SHORTEST_US = 1_000_000;
+const MIN_DOWNTIME_US = 1_000_000;
 
 /** Shared by all kinds except `down` and `added`. */
-const lasting = {
+const faultDuration = {
   type: "quantity",
   dimension: "time",
   doc: "Duration. Left out: until the end of the run.",
@@ -28,7 +28,7 @@ const share = {
 
 const jump = { type: "quantity", dimension: "time", default: "0 s", source: "own choice: none" } as const;
 
-const kinds = {
+const faultKinds = {
   down: {
     summary: "Nodes go down: their firmware crashes, their power fails, or their battery is removed.",
     parameters: describe({
@@ -36,7 +36,7 @@ const kinds = {
         type: "quantity",
         dimension: "time",
         doc: "They reboot after this time. Left out: never.",
-        minimum: SHORTEST_US,
+        minimum: MIN_DOWNTIME_US,
         optional: true,
       },
       memory: {
@@ -57,18 +57,18 @@ const kinds = {
     summary:
       "Jamming or interference, such as a welding machine. Frames to the affected nodes are lost, or fail their checksum.",
     parameters: describe({
-      for: lasting,
+      for: faultDuration,
       share: { ...share, doc: "The share of frames to them that is lost, acknowledgements included." },
     }),
   },
   partition: {
     summary: "Links between the affected nodes and the rest of the network fail or degrade: a wall, a broken antenna.",
     parameters: describe({
-      for: lasting,
+      for: faultDuration,
       from: {
         type: "one-of",
         doc: "The nodes from which they are cut off: all others, or these.",
-        options: [{ type: "choice", doc: "All unaffected nodes.", options: ["others"] }, theseNodes],
+        options: [{ type: "choice", doc: "All unaffected nodes.", options: ["others"] }, nodeListSetting],
         default: "others",
         source: "own definition",
       },
@@ -84,12 +84,12 @@ const kinds = {
   },
   duplicated: {
     summary: "Frames arrive twice.",
-    parameters: describe({ for: lasting, share: { ...share, doc: "The share of frames to them that is duplicated." } }),
+    parameters: describe({ for: faultDuration, share: { ...share, doc: "The share of frames to them that is duplicated." } }),
   },
   delayed: {
     summary: "Frames arrive late, so that later ones overtake them.",
     parameters: describe({
-      for: lasting,
+      for: faultDuration,
       by: {
         type: "quantity",
         dimension: "time",
@@ -105,18 +105,18 @@ const kinds = {
     summary:
       "Undetected corruption: four bits of a received message's payload are flipped; network headers stay intact.",
     parameters: describe({
-      for: lasting,
+      for: faultDuration,
       share: { ...share, doc: "The share of messages to them that is corrupted." },
     }),
   },
   "sensor-stuck": {
     summary: "Sensors are stuck at their last reading. Results are still evaluated against the ground truth.",
-    parameters: describe({ for: lasting }),
+    parameters: describe({ for: faultDuration }),
   },
   "sensor-noise": {
     summary: "Sensors are noisier than usual: a loose contact, a failing supply.",
     parameters: describe({
-      for: lasting,
+      for: faultDuration,
       noise: {
         type: "quantity",
         dimension: "sensor",
@@ -128,7 +128,7 @@ const kinds = {
   "sensor-drift": {
     summary: "Sensors have an offset or gain error: dirt, ageing, miscalibration.",
     parameters: describe({
-      for: lasting,
+      for: faultDuration,
       offset: {
         type: "quantity",
         dimension: "sensor",
@@ -149,7 +149,7 @@ const kinds = {
   babbling: {
     summary: "Nodes continuously transmit invalid frames, which fill the channel and their own queues.",
     parameters: describe({
-      for: lasting,
+      for: faultDuration,
       interval: {
         type: "quantity",
         dimension: "time",
@@ -163,7 +163,7 @@ const kinds = {
   replaying: {
     summary: "Nodes replay frames that they sent or received earlier: a stuck queue, a faulty relay.",
     parameters: describe({
-      for: lasting,
+      for: faultDuration,
       interval: {
         type: "quantity",
         dimension: "time",
@@ -185,7 +185,7 @@ const kinds = {
   clock: {
     summary: "Clocks show a wrong time, and are corrected afterwards.",
     parameters: describe({
-      for: lasting,
+      for: faultDuration,
       ahead: { ...jump, doc: "They jump ahead by this much." },
       behind: { ...jump, doc: "They jump back by this much." },
       drift: {
@@ -199,10 +199,10 @@ const kinds = {
   },
 } as const;
 
-export const describedFaults = setting({
+export const faultsSetting = setting({
   type: "list",
   doc: "Injected faults, the same for all protocols: [{ kind: down, who: gateways, at: 1 h, for: 1 h }].",
-  of: { type: "variant", doc: "A fault.", catalogue: withMembers(kinds, struck), default: "down" },
-  maximumLength: FAULTS_MAX,
+  of: { type: "variant", doc: "A fault.", catalogue: withSharedSettings(faultKinds, faultTargetSettings), default: "down" },
+  maximumLength: MAX_FAULTS,
   optional: true,
 });

@@ -1,10 +1,10 @@
 import { setting, type VariantCatalogue } from "../../sim/base/parameters.ts";
-import { names } from "./catalogues.ts";
-import { describedCurrents } from "./describe-currents.ts";
-import { describedDraws } from "./describe-draws.ts";
+import { catalogueNames } from "./catalogues.ts";
+import { currentsSetting } from "./describe-currents.ts";
+import { drawsSetting } from "./describe-draws.ts";
 
 /** `nodes.groups: [{ machine }]`: a custom computer for language models. */
-const describedMachine = setting({
+const machineSetting = setting({
   type: "group",
   doc: "A computer of your own that runs language models: omitted values come from its board, a computer of the catalogue. With memory and bandwidth, and no board, that is the one whose memory is about as fast.",
   optional: true,
@@ -28,10 +28,10 @@ const describedMachine = setting({
 });
 
 /** Our choice: one per device type and location in a large deployment. */
-const GROUPS_MAX = 1000;
+const MAX_GROUPS = 1000;
 
 /** `board` is a plain name, so a custom board's module path needs its own setting. */
-export const describedBoardFrom = setting({
+export const boardFromSetting = setting({
   type: "file",
   doc: "The module of a board of your own; board: ./my-board.ts fills it in.",
   optional: true,
@@ -47,7 +47,7 @@ export function describeGroups<B extends object, A extends VariantCatalogue, T e
     type: "list",
     doc: "Nodes with different hardware: [{ who: relays, board: telosb }, { who: leaves, battery: { capacity: 220 mAh } }]. Omitted settings are inherited; if groups overlap, the later one wins.",
     optional: true,
-    maximumLength: GROUPS_MAX,
+    maximumLength: MAX_GROUPS,
     of: {
       type: "group",
       doc: "The nodes of the group, and their hardware.",
@@ -69,10 +69,10 @@ export function describeGroups<B extends object, A extends VariantCatalogue, T e
             },
           ],
         },
-        board: { type: "choice", doc: "Their board.", options: names(boards), among: boards, optional: true },
-        boardFrom: describedBoardFrom,
-        currents: describedCurrents,
-        machine: describedMachine,
+        board: { type: "choice", doc: "Their board.", options: catalogueNames(boards), among: boards, optional: true },
+        boardFrom: boardFromSetting,
+        currents: currentsSetting,
+        machine: machineSetting,
         accelerator: {
           type: "variant",
           doc: "Their encoding accelerator.",
@@ -87,7 +87,7 @@ export function describeGroups<B extends object, A extends VariantCatalogue, T e
           default: "linear",
           optional: true,
         },
-        draws: describedDraws,
+        draws: drawsSetting,
         awake: {
           type: "quantity",
           dimension: "time",

@@ -1,13 +1,13 @@
 /** The `nodes` section: number, hardware, power supply, groups and placement. */
 import { setting, type VariantCatalogue } from "../../sim/base/parameters.ts";
-import { names } from "./catalogues.ts";
-import { describedCurrents } from "./describe-currents.ts";
-import { describedDraws } from "./describe-draws.ts";
-import { describedBoardFrom, describeGroups } from "./describe-groups.ts";
+import { catalogueNames } from "./catalogues.ts";
+import { currentsSetting } from "./describe-currents.ts";
+import { drawsSetting } from "./describe-draws.ts";
+import { boardFromSetting, describeGroups } from "./describe-groups.ts";
 
 export const MAXIMUM_NODES = 1_000_000;
 
-const THESE_NODES = {
+const NODE_LIST = {
   type: "list",
   of: { type: "text", names: "node", doc: "A node's name." },
   doc: "These nodes.",
@@ -41,20 +41,20 @@ export function describeNodes<
       board: {
         type: "choice",
         doc: "The board of each node, unless nodes.groups overrides it. With a radio that the default board lacks, the default is rak4631.",
-        options: names(boards),
+        options: catalogueNames(boards),
         among: boards,
         default: "nrf52840" as keyof B & string,
         source: "own definition: the board that IEEE 802.15.4 sensor nodes are commonly built with today",
       },
-      boardFrom: describedBoardFrom,
-      currents: describedCurrents,
+      boardFrom: boardFromSetting,
+      currents: currentsSetting,
       accelerator: {
         type: "variant",
         doc: "The accelerator that a sensing node encodes with; gateways, and all other work, use the board's own processor.",
         catalogue: accelerators,
         default: "cpu",
       },
-      draws: describedDraws,
+      draws: drawsSetting,
       awake: {
         type: "quantity",
         dimension: "time",
@@ -77,14 +77,14 @@ export function describeNodes<
             doc: "None, or each node through which others reach a gateway.",
             options: ["none", "relays"],
           },
-          THESE_NODES,
+          NODE_LIST,
         ],
         optional: true,
       },
       relays: {
         type: "one-of",
         doc: "Which nodes relay on battery power, in addition to mains-powered ones. Left out: none where nodes are mains-powered, else all.",
-        options: [{ type: "choice", doc: "Every node.", options: ["all"] }, THESE_NODES],
+        options: [{ type: "choice", doc: "Every node.", options: ["all"] }, NODE_LIST],
         optional: true,
       },
       groups: describeGroups(boards, accelerators, batteries),

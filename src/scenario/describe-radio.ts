@@ -25,7 +25,7 @@ const radios = {
 } as const;
 
 /** Defaults to `ieee802154` with a placement, otherwise to `link`. */
-export const describedRadio = setting({
+export const radioSetting = setting({
   type: "variant",
   doc: "How frames travel between nodes in range, or between neighbours in a topology.",
   catalogue: radios,
@@ -33,7 +33,7 @@ export const describedRadio = setting({
 });
 
 /** Propagation and loss; requires a placement. */
-export const describedChannel = setting({
+export const channelSetting = setting({
   type: "group",
   doc: "The radio channel between nodes; needs a placement.",
   optional: true,

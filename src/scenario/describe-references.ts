@@ -2,9 +2,9 @@
 import { setting } from "../../sim/base/parameters.ts";
 
 /** Our choice, far more than a table can show. */
-const REFERENCES_MAX = 100;
+const MAX_REFERENCES = 100;
 
-export const describedReferences = setting({
+export const referencesSetting = setting({
   type: "list",
   doc: "Values from elsewhere, which reports show beside the simulated ones. They change no result.",
   of: {
@@ -27,6 +27,6 @@ export const describedReferences = setting({
       lifetime: { type: "quantity", dimension: "age", doc: "Network lifetime.", minimum: 0, optional: true },
     },
   },
-  maximumLength: REFERENCES_MAX,
+  maximumLength: MAX_REFERENCES,
   optional: true,
 });

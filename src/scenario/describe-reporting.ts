@@ -2,7 +2,7 @@
 import { describe, setting } from "../../sim/base/parameters.ts";
 
 /** The two settings with one preset's defaults. */
-function times<const A extends string, const S extends string>(apart: A, silence: S, source: string) {
+function describeIntervals<const A extends string, const S extends string>(apart: A, silence: S, source: string) {
   return describe({
     apart: {
       type: "quantity",
@@ -25,10 +25,10 @@ function times<const A extends string, const S extends string>(apart: A, silence
   });
 }
 
-const reportings = {
+const reportingPresets = {
   own: {
     summary: "Custom intervals.",
-    parameters: times(
+    parameters: describeIntervals(
       "0 s",
       "1 h",
       "own choice: the heartbeat interval is that of Zigbee2MQTT, and changes are sent at once",
@@ -36,11 +36,11 @@ const reportings = {
   },
   zigbee2mqtt: {
     summary: "What Zigbee2MQTT asks of sensors of temperature, humidity, pressure and the like.",
-    parameters: times("10 s", "1 h", "Koenkk/zigbee-herdsman-converters, src/lib/reporting.ts: temperature, humidity"),
+    parameters: describeIntervals("10 s", "1 h", "Koenkk/zigbee-herdsman-converters, src/lib/reporting.ts: temperature, humidity"),
   },
   matter: {
     summary: "What Home Assistant asks of battery-powered devices of Matter.",
-    parameters: times(
+    parameters: describeIntervals(
       "0 s",
       "10 min",
       "home-assistant-libs/python-matter-server, device_controller.py: NODE_SUBSCRIPTION_FLOOR_ICD, NODE_SUBSCRIPTION_CEILING_BATTERY_POWERED",
@@ -49,9 +49,9 @@ const reportings = {
 } as const;
 
 /** Shared by all protocols. */
-export const describedReporting = setting({
+export const reportingSetting = setting({
   type: "variant",
   doc: "Reporting intervals for all protocols: zigbee2mqtt, matter, or { apart: 10 s, silence: 1 h }.",
-  catalogue: reportings,
+  catalogue: reportingPresets,
   default: "own",
 });

@@ -1,17 +1,17 @@
 /** Declarative description of a scenario file, from which validation, defaults, error messages and the JSON Schema are derived. */
 import { describe, setting, type VariantCatalogue } from "../../sim/base/parameters.ts";
-import { type Catalogues, withMembers } from "./catalogues.ts";
-import { describedAudience } from "./describe-audience.ts";
-import { describedExpect } from "./describe-expect.ts";
-import { describedFaults } from "./describe-faults.ts";
+import { type Catalogues, withSharedSettings } from "./catalogues.ts";
+import { audienceSetting } from "./describe-audience.ts";
+import { expectSetting } from "./describe-expect.ts";
+import { faultsSetting } from "./describe-faults.ts";
 import { describeNodes } from "./describe-nodes.ts";
-import { describedChannel, describedRadio } from "./describe-radio.ts";
-import { describedReferences } from "./describe-references.ts";
-import { describedReporting } from "./describe-reporting.ts";
+import { channelSetting, radioSetting } from "./describe-radio.ts";
+import { referencesSetting } from "./describe-references.ts";
+import { reportingSetting } from "./describe-reporting.ts";
 import { describeTopology } from "./describe-topology.ts";
 
 /** `verdict`: the criterion by which a sweep compares protocols. */
-const describedVerdict = setting({
+const verdictSetting = setting({
   type: "group",
   doc: "The criteria by which a sweep compares protocols. They change no simulation, and a single run ignores them.",
   optional: true,
@@ -39,7 +39,7 @@ const describedVerdict = setting({
   },
 });
 
-const describedRouting = setting({
+const routingSetting = setting({
   type: "choice",
   doc: "Routing to the gateway. known: static routes, at no cost; rpl: nodes choose another parent when theirs fails, and RPL's control traffic is counted.",
   options: ["known", "rpl"],
@@ -101,8 +101,8 @@ export function describeScenario<const C extends Catalogues & { readonly boards:
       catalogues.placements as C["placements"],
     ),
     topology: describeTopology(catalogues.topologies, catalogues.losses),
-    radio: describedRadio,
-    channel: describedChannel,
+    radio: radioSetting,
+    channel: channelSetting,
     security: {
       type: "choice",
       doc: "What is encrypted and authenticated, for all protocols alike. link: each frame, on each hop; tls: from end to end, with a handshake before the first message.",
@@ -110,7 +110,7 @@ export function describeScenario<const C extends Catalogues & { readonly boards:
       default: "none",
       source: "own choice: as in the published comparisons; every result lists it as an assumption",
     },
-    routing: describedRouting,
+    routing: routingSetting,
     battery: {
       type: "variant",
       doc: "The battery of each node, unless nodes.groups overrides it; gateways run on mains power.",
@@ -124,12 +124,12 @@ export function describeScenario<const C extends Catalogues & { readonly boards:
       default: "none",
     },
     encoder: describeEncoder(catalogues.encoders as C["encoders"]),
-    audience: describedAudience,
-    reporting: describedReporting,
-    faults: describedFaults,
-    expect: describedExpect,
-    verdict: describedVerdict,
-    references: describedReferences,
+    audience: audienceSetting,
+    reporting: reportingSetting,
+    faults: faultsSetting,
+    expect: expectSetting,
+    verdict: verdictSetting,
+    references: referencesSetting,
   });
 }
 
@@ -148,7 +148,7 @@ export function describeProtocol<P extends VariantCatalogue, E extends VariantCa
   return setting({
     type: "variant",
     doc: "A protocol with its settings; left empty, its defaults apply.",
-    catalogue: withMembers(protocols, describe({ encoder: describeEncoder(encoders), accelerator })),
+    catalogue: withSharedSettings(protocols, describe({ encoder: describeEncoder(encoders), accelerator })),
   });
 }
 

@@ -4,9 +4,9 @@ import { describe } from "../../sim/base/parameters.ts";
 const nodeName = { type: "text", names: "node", doc: "A node's name." } as const;
 const coordinate = { type: "quantity", dimension: "length", doc: "Along x, then along y." } as const;
 
-export const theseNodes = { type: "list", doc: "These nodes.", of: nodeName, minimumLength: 1 } as const;
+export const nodeListSetting = { type: "list", doc: "These nodes.", of: nodeName, minimumLength: 1 } as const;
 
-const PARTS = ["all", "relays", "main-relay", "leaves", "gateways"] as const;
+const NODE_SELECTORS = ["all", "relays", "main-relay", "leaves", "gateways"] as const;
 
 const region = {
   type: "group",
@@ -27,14 +27,14 @@ const region = {
   }),
 } as const;
 
-export const struck = describe({
+export const faultTargetSettings = describe({
   who: {
     type: "one-of",
     doc: "The nodes it may affect: all sensing nodes, relays, the relay on which most nodes depend, leaves, gateways, a list of nodes, one node by name, or all in a region.",
     options: [
-      { type: "choice", doc: "A part of the network.", options: PARTS },
-      theseNodes,
-      { ...nodeName, doc: "This node, by its name.", beside: PARTS },
+      { type: "choice", doc: "A part of the network.", options: NODE_SELECTORS },
+      nodeListSetting,
+      { ...nodeName, doc: "This node, by its name.", beside: NODE_SELECTORS },
       region,
     ],
     default: "all",

@@ -7,7 +7,7 @@ import {
   setting,
   type VariantCatalogue,
 } from "../../sim/base/parameters.ts";
-import { withMembers } from "./catalogues.ts";
+import { withSharedSettings } from "./catalogues.ts";
 import { parseQuantity } from "./quantity.ts";
 
 const LATENCY_SOURCE =
@@ -40,7 +40,7 @@ const header = setting({
 
 const NETWORKS = Object.keys(localNetworks) as (keyof typeof localNetworks)[];
 
-const switched = describe({
+const switchedLinkSettings = describe({
   network: {
     type: "choice",
     doc: "What connects the machines: its round trip, bit rate and buffer.",
@@ -137,7 +137,7 @@ export function describeLink<L extends VariantCatalogue>(losses: L) {
     },
     switched: {
       summary: "A local network on which programs talk over TCP: each message arrives whole and in order.",
-      parameters: switched,
+      parameters: switchedLinkSettings,
     },
   } as const;
 }
@@ -158,7 +158,7 @@ export function changedLinkSettings({ kind, ...values }: { readonly kind: "ideal
 }
 
 /** Describes the settings shared by all topologies. */
-export function describeShared<L extends VariantCatalogue>(losses: L) {
+export function describeTopologyShared<L extends VariantCatalogue>(losses: L) {
   return describe({
     medium: {
       type: "choice",
@@ -188,7 +188,7 @@ export function describeTopology<T extends VariantCatalogue, L extends VariantCa
   return setting({
     type: "variant",
     doc: "The links, as a graph (instead of positions). With a radio, the edges determine which nodes are in range.",
-    catalogue: withMembers(topologies, describeShared(losses)),
+    catalogue: withSharedSettings(topologies, describeTopologyShared(losses)),
     optional: true,
   });
 }

@@ -1,33 +1,33 @@
 /** The scenario description for the built-in catalogues, and the types it decodes to. */
 import type { Value, Values, Variant } from "../../sim/base/parameters.ts";
 import { describeProtocol, describeScenario } from "./describe-scenario.ts";
-import type { describeLink, describeShared } from "./describe-topology.ts";
-import { knownCatalogues } from "./known-catalogues.ts";
+import type { describeLink, describeTopologyShared } from "./describe-topology.ts";
+import { builtInCatalogues } from "./known-catalogues.ts";
 
 export const scenarioDescription = {
-  settings: describeScenario(knownCatalogues),
-  protocol: describeProtocol(knownCatalogues.protocols, knownCatalogues.encoders, knownCatalogues.accelerators),
+  settings: describeScenario(builtInCatalogues),
+  protocol: describeProtocol(builtInCatalogues.protocols, builtInCatalogues.encoders, builtInCatalogues.accelerators),
 } as const;
 
-type Known = typeof knownCatalogues;
+type BuiltInCatalogues = typeof builtInCatalogues;
 type Described = Values<(typeof scenarioDescription)["settings"]>;
 
 /** A decoded link; its latency may still be a single time and its loss a bare fraction. */
-export type DecodedLink = Value<Variant<ReturnType<typeof describeLink<Known["losses"]>>>>;
+export type DecodedLink = Value<Variant<ReturnType<typeof describeLink<BuiltInCatalogues["losses"]>>>>;
 
-export type DecodedShared = Omit<Values<ReturnType<typeof describeShared<Known["losses"]>>>, "link"> & {
+export type DecodedTopologyShared = Omit<Values<ReturnType<typeof describeTopologyShared<BuiltInCatalogues["losses"]>>>, "link"> & {
   readonly link: DecodedLink;
 };
 
 /** The settings of each kind of topology, discriminated by `kind`. */
-export type GraphSettings = Value<Variant<Known["topologies"]>>;
+export type GraphSettings = Value<Variant<BuiltInCatalogues["topologies"]>>;
 
 /** One entry of `protocols`, discriminated by `kind`. */
 export type ProtocolSettings = Value<(typeof scenarioDescription)["protocol"]>;
 
 /** A decoded scenario, before short forms are expanded. */
 export type DecodedScenario = Omit<Described, "topology"> & {
-  readonly topology?: GraphSettings & DecodedShared;
+  readonly topology?: GraphSettings & DecodedTopologyShared;
   readonly protocols: { readonly [name: string]: ProtocolSettings };
   readonly sweep?: FreeSettings;
   readonly repeat?: FreeSettings;

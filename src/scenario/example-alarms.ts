@@ -12,11 +12,11 @@ export function withoutExampleMarks(settings: FreeSettings): FreeSettings {
   const { audience } = settings;
   if (typeof audience !== "object" || audience === null) return settings;
   const { perNode, ...common } = audience as FreeSettings;
-  const own = Array.isArray(perNode) ? { perNode: perNode.map(unmarked) } : {};
-  return { ...settings, audience: { ...unmarked(common), ...own } };
+  const own = Array.isArray(perNode) ? { perNode: perNode.map(withoutMark) } : {};
+  return { ...settings, audience: { ...withoutMark(common), ...own } };
 }
 
-function unmarked(limits: FreeSettings): FreeSettings {
+function withoutMark(limits: FreeSettings): FreeSettings {
   if (typeof limits.alarm !== "object" || limits.alarm === null) return limits;
   const { example, ...alarm } = limits.alarm as FreeSettings;
   return { ...limits, alarm };

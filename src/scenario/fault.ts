@@ -2,7 +2,7 @@
 import { closest, distance } from "fastest-levenshtein";
 
 /** A value that a setting rejects. Each text is a phrase without a full stop. */
-export interface Fault {
+export interface InvalidValue {
   /** What was found, if the raw value is not informative. */
   readonly found?: string;
   readonly expected: string;
@@ -11,7 +11,7 @@ export interface Fault {
 }
 
 /** An invalid value with its path in the settings. `about` selects the key or the value. */
-export interface PlacedFault extends Fault {
+export interface InvalidSetting extends InvalidValue {
   readonly path: readonly (string | number)[];
   readonly about: "key" | "value";
 }
@@ -25,7 +25,7 @@ export function excerpt(text: string): string {
 }
 
 /** Describes a value: `"10 parsecs"`, `10`, `a list of 3`, `settings (kind, every)`, `nothing`. */
-export function inWords(value: unknown): string {
+export function describeValue(value: unknown): string {
   if (value === null || value === undefined) return "nothing";
   if (typeof value === "string") return excerpt(JSON.stringify(value));
   if (Array.isArray(value)) return `a list of ${value.length}`;
@@ -37,12 +37,12 @@ export function inWords(value: unknown): string {
 }
 
 /** Joins words as `a, b or c`. */
-export function alternatives(words: readonly string[]): string {
+export function formatAlternatives(words: readonly string[]): string {
   if (words.length < 2) return words.join("");
   return `${words.slice(0, -1).join(", ")} or ${words[words.length - 1]}`;
 }
 
-const SAME_MEANING: ReadonlyMap<string, readonly string[]> = new Map([
+const SYNONYMS: ReadonlyMap<string, readonly string[]> = new Map([
   ["everyone", ["all"]],
   ["everybody", ["all"]],
   ["everything", ["all"]],
@@ -51,23 +51,23 @@ const SAME_MEANING: ReadonlyMap<string, readonly string[]> = new Map([
   ["broker", ["sink"]],
 ]);
 
-const SHORTEST_BEGINNING = 3;
+const MIN_PREFIX_LENGTH = 3;
 
-function beginningOf(letters: string, known: readonly string[]): string | undefined {
+function findUniqueCompletion(letters: string, known: readonly string[]): string | undefined {
   const longer = known.filter((candidate) => candidate.toLowerCase().startsWith(letters));
-  return letters.length >= SHORTEST_BEGINNING && longer.length === 1 ? longer[0] : undefined;
+  return letters.length >= MIN_PREFIX_LENGTH && longer.length === 1 ? longer[0] : undefined;
 }
 
 /** Returns “did you mean x?” if a known word is close enough. */
 export function didYouMean(word: string, known: readonly string[]): string | undefined {
   if (known.length === 0 || word.length > EXCERPT_CHARACTERS) return undefined;
   const lower = word.toLowerCase();
-  const sameLetters = known.find((candidate) => candidate.toLowerCase() === lower) ?? beginningOf(lower, known);
+  const sameLetters = known.find((candidate) => candidate.toLowerCase() === lower) ?? findUniqueCompletion(lower, known);
   const nearest =
-    sameLetters ?? SAME_MEANING.get(lower)?.find((other) => known.includes(other)) ?? closest(word, known);
+    sameLetters ?? SYNONYMS.get(lower)?.find((other) => known.includes(other)) ?? closest(word, known);
   // A transposition counts as two edits; up to a third of a long word may be wrong.
-  const mostWrong = word.length < 4 ? 1 : Math.max(2, Math.floor(word.length / 3));
-  const isMeant = sameLetters !== undefined || SAME_MEANING.get(lower)?.includes(nearest) === true;
-  const near = isMeant || distance(word, nearest) <= mostWrong;
+  const maxDistance = word.length < 4 ? 1 : Math.max(2, Math.floor(word.length / 3));
+  const isMeant = sameLetters !== undefined || SYNONYMS.get(lower)?.includes(nearest) === true;
+  const near = isMeant || distance(word, nearest) <= maxDistance;
   return near ? `did you mean ${nearest}?` : undefined;
 }

@@ -1,9 +1,9 @@
 /** Finds and rewrites the file paths in a scenario's settings. Does no I/O. */
 import { relative, resolve, sep } from "node:path";
 import type { FreeSettings } from "./description.ts";
-import { type Override, saidBy } from "./overrides.ts";
+import { type Override, findOverrideOf } from "./overrides.ts";
 import type { Settings } from "./resolved.ts";
-import { type Open, type SettingPath, visitSettings } from "./visit.ts";
+import { type SettingsContainer, type SettingPath, visitSettings } from "./visit.ts";
 
 export interface FileReference {
   /** The setting's path: ["sensor", "file"]. */
@@ -27,17 +27,17 @@ export function collectFiles(settings: Settings, directory: string): FileReferen
 }
 
 /** A file setting and its new path. */
-export interface FilePlace {
+export interface FileRelocation {
   readonly path: FileReference["path"];
   readonly place: string;
 }
 
 /** Returns a copy of the settings with these file paths replaced. */
-export function withFilesAt(readable: FreeSettings, files: readonly FilePlace[]): FreeSettings {
+export function withFilePaths(readable: FreeSettings, files: readonly FileRelocation[]): FreeSettings {
   const copy = structuredClone(readable);
   for (const { path, place } of files) {
-    const owner = path.slice(0, -1).reduce<unknown>((at, key) => (at as Open)[key], copy);
-    (owner as Open)[path.at(-1)!] = place;
+    const owner = path.slice(0, -1).reduce<unknown>((at, key) => (at as SettingsContainer)[key], copy);
+    (owner as SettingsContainer)[path.at(-1)!] = place;
   }
   return copy;
 }
@@ -49,7 +49,7 @@ export function rebaseFiles(
   { directory, workingDirectory }: { readonly directory: string; readonly workingDirectory: string },
 ): void {
   visitFiles(settings, (path, written) => {
-    const override = saidBy(overrides, path);
+    const override = findOverrideOf(overrides, path);
     if (override === undefined || override.isInFile) return written;
     return relative(directory, resolve(workingDirectory, written)).split(sep).join("/");
   });
@@ -60,7 +60,7 @@ function visitFiles(settings: object, visit: (path: SettingPath, written: string
   visitSettings(settings, (parameter, path, owner) => {
     if (parameter.type !== "file") return;
     const key = path.at(-1)!;
-    const answer = visit(path, String(owner[key]));
-    if (answer !== owner[key]) owner[key] = answer;
+    const replacement = visit(path, String(owner[key]));
+    if (replacement !== owner[key]) owner[key] = replacement;
   });
 }

@@ -1,48 +1,48 @@
 import type * as SchemaIssue from "effect/SchemaIssue";
-import { alternatives, didYouMean, type Fault, type PlacedFault } from "./fault.ts";
+import { formatAlternatives, didYouMean, type InvalidValue, type InvalidSetting } from "./fault.ts";
 
 type Path = readonly (string | number)[];
 
 /** Flattens a schema issue into errors with their setting paths, in order. */
-export function faultsOf(issue: SchemaIssue.Issue): PlacedFault[] {
-  const faults: PlacedFault[] = [];
-  collect(issue, [], faults);
-  return faults;
+export function flattenIssue(issue: SchemaIssue.Issue): InvalidSetting[] {
+  const errors: InvalidSetting[] = [];
+  collectErrors(issue, [], errors);
+  return errors;
 }
 
-function collect(issue: SchemaIssue.Issue, path: Path, faults: PlacedFault[]): void {
+function collectErrors(issue: SchemaIssue.Issue, path: Path, errors: InvalidSetting[]): void {
   switch (issue._tag) {
     case "Pointer":
-      collect(issue.issue, [...path, ...(issue.path as Path)], faults);
+      collectErrors(issue.issue, [...path, ...(issue.path as Path)], errors);
       return;
     case "Composite":
-      for (const inner of issue.issues) collect(inner, path, faults);
+      for (const inner of issue.issues) collectErrors(inner, path, errors);
       return;
     case "Filter":
     case "Encoding":
-      collect(issue.issue, path, faults);
+      collectErrors(issue.issue, path, errors);
       return;
     case "UnexpectedKey":
-      faults.push({ path, about: "key", ...unknownKey(String(path[path.length - 1]), issue) });
+      errors.push({ path, about: "key", ...unknownKeyError(String(path[path.length - 1]), issue) });
       return;
     case "MissingKey":
     case "InvalidValue":
-      faults.push({ path, about: "value", ...carried(issue.annotations) });
+      errors.push({ path, about: "value", ...attachedError(issue.annotations) });
       return;
     default:
-      faults.push({ path, about: "value", expected: "another value" });
+      errors.push({ path, about: "value", expected: "another value" });
   }
 }
 
 /** Inverse of {@link toSchemaIssue}. */
-function carried(annotations: { readonly [key: string]: unknown } | undefined): Fault {
-  return (annotations?.fault as Fault | undefined) ?? { expected: "another value" };
+function attachedError(annotations: { readonly [key: string]: unknown } | undefined): InvalidValue {
+  return (annotations?.fault as InvalidValue | undefined) ?? { expected: "another value" };
 }
 
-function unknownKey(key: string, issue: SchemaIssue.UnexpectedKey): Fault {
+function unknownKeyError(key: string, issue: SchemaIssue.UnexpectedKey): InvalidValue {
   const known =
     issue.ast._tag === "Objects" ? issue.ast.propertySignatures.map((property) => String(property.name)) : [];
-  const expected = known.length === 0 ? "no settings" : alternatives(known);
+  const expected = known.length === 0 ? "no settings" : formatAlternatives(known);
   const hint = didYouMean(key, known);
   return { found: "an unknown key", expected, ...(hint !== undefined && { hint }) };
 }

@@ -1,9 +1,9 @@
 /** Generates the JSON Schema of scenario files, for editors, from the description that validates them. */
 import type { Numeric, Parameter, Parameters, Quantity, Variant, VariantCatalogue } from "../../sim/base/parameters.ts";
-import { OWN_FAMILIES } from "../../sim/protocol/own/kind.ts";
-import { defaultOf } from "./compile.ts";
-import { type Own, parametersOf } from "./own-kinds.ts";
-import { unitWords } from "./quantity.ts";
+import { CUSTOM_FAMILIES } from "../../sim/protocol/own/kind.ts";
+import { settingDefault } from "./compile.ts";
+import { type CustomKindEntry, allParameters } from "./own-kinds.ts";
+import { acceptedUnits } from "./quantity.ts";
 import { PROTOCOLS_DOC, type ScenarioDescription } from "./schema.ts";
 import { STUDY_SCHEMAS } from "./sweep/describe.ts";
 import { unitsOf } from "./units.ts";
@@ -12,22 +12,22 @@ export type JsonSchema = { readonly [keyword: string]: unknown };
 
 const DIALECT = "https://json-schema.org/draft/2020-12/schema";
 const NUMBER = String.raw`[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?`;
-const MODULE = { type: "string", pattern: String.raw`\.[cm]?[jt]s$` };
+const MODULE_PATH = { type: "string", pattern: String.raw`\.[cm]?[jt]s$` };
 
 /**
  * Builds the JSON Schema (draft 2020-12). It accepts every valid file; cross-setting checks and bounds of quantities are left to `resonance
  * validate`.
  * @param own user modules whose settings are included; other modules may have any settings
  */
-export function scenarioJsonSchema({ settings, protocol }: ScenarioDescription, own: readonly Own[] = []): JsonSchema {
+export function scenarioJsonSchema({ settings, protocol }: ScenarioDescription, own: readonly CustomKindEntry[] = []): JsonSchema {
   const kinds = Object.keys(protocol.catalogue);
   const named = Object.fromEntries(kinds.map((kind) => [kind, orModule(namedProtocol(protocol, kind))]));
   const properties = {
-    ...membersOf(settings),
+    ...propertySchemas(settings),
     // A numeric seed is taken as written.
-    seed: { ...schemaOf(settings.seed!), type: ["string", "number"] },
-    ...(settings.expect && { expect: withShortForms(schemaOf(settings.expect)) }),
-    ...(settings.radio?.type === "variant" && { radio: orModule(ofWhateverKind(settings.radio)) }),
+    seed: { ...settingSchema(settings.seed!), type: ["string", "number"] },
+    ...(settings.expect && { expect: withShortForms(settingSchema(settings.expect)) }),
+    ...(settings.radio?.type === "variant" && { radio: orModule(anyKindSchema(settings.radio)) }),
     protocols: {
       description: PROTOCOLS_DOC,
       type: "object",
@@ -42,13 +42,13 @@ export function scenarioJsonSchema({ settings, protocol }: ScenarioDescription, 
     title: "Scenario of resonance-sim",
     type: "object",
     properties,
-    required: [...requiredOf(settings), "protocols"],
+    required: [...requiredMembers(settings), "protocols"],
     additionalProperties: false,
     $defs: {
-      protocol: orModule(variant(protocol, protocolRef)),
+      protocol: orModule(variantSchema(protocol, protocolRef)),
       module: {
         description: "A module of your own, with its settings.",
-        ...(own.length > 0 && { allOf: own.map(ofModule) }),
+        ...(own.length > 0 && { allOf: own.map(moduleSchema) }),
       },
       ...protocolDefs(protocol.catalogue),
     },
@@ -56,21 +56,21 @@ export function scenarioJsonSchema({ settings, protocol }: ScenarioDescription, 
 }
 
 /** Also allows a module: its path, or settings with the path in `from`. */
-function orModule({ description, default: assumed, ...form }: JsonSchema): JsonSchema {
-  const condition = { anyOf: [MODULE, fromMatches(MODULE.pattern)] };
-  return { description, default: assumed, ...provided(condition, { $ref: "#/$defs/module" }), else: form };
+function orModule({ description, default: defaultValue, ...form }: JsonSchema): JsonSchema {
+  const condition = { anyOf: [MODULE_PATH, fromMatches(MODULE_PATH.pattern)] };
+  return { description, default: defaultValue, ...ifThen(condition, { $ref: "#/$defs/module" }), else: form };
 }
 
-function ofModule({ model, name }: Own): JsonSchema {
-  const file = `(^|[/\\\\])${name.replaceAll("-", ".+")}${MODULE.pattern}`;
-  return provided(fromMatches(file), settingsOf(parametersOf(model), { kind: { type: "string" } }));
+function moduleSchema({ model, name }: CustomKindEntry): JsonSchema {
+  const file = `(^|[/\\\\])${name.replaceAll("-", ".+")}${MODULE_PATH.pattern}`;
+  return ifThen(fromMatches(file), objectSchema(allParameters(model), { kind: { type: "string" } }));
 }
 
 function fromMatches(pattern: string): JsonSchema {
   return { type: "object", required: ["from"], properties: { from: { type: "string", pattern } } };
 }
 
-function provided(condition: JsonSchema, consequence: JsonSchema): JsonSchema {
+function ifThen(condition: JsonSchema, consequence: JsonSchema): JsonSchema {
   // biome-ignore lint/suspicious/noThenProperty: JSON Schema's own keyword
   return { if: condition, then: consequence };
 }
@@ -82,20 +82,20 @@ function withShortForms({ description, items, ...list }: JsonSchema): JsonSchema
   return { description, anyOf: [{ ...list, items: one }, one] };
 }
 
-function schemaOf(parameter: Parameter): JsonSchema {
+function settingSchema(parameter: Parameter): JsonSchema {
   const { doc, source } = parameter;
-  const assumed = parameter.type === "group" ? undefined : defaultOf(parameter);
+  const defaultValue = parameter.type === "group" ? undefined : settingDefault(parameter);
   return {
     description: source === undefined ? doc : `${doc} Source of the default: ${source}.`,
-    ...(assumed !== undefined && { default: assumed }),
-    ...formOf(parameter),
+    ...(defaultValue !== undefined && { default: defaultValue }),
+    ...typeSchema(parameter),
   };
 }
 
-function formOf(parameter: Parameter): JsonSchema {
+function typeSchema(parameter: Parameter): JsonSchema {
   switch (parameter.type) {
     case "quantity":
-      return quantity(parameter);
+      return quantitySchema(parameter);
     case "number":
     case "integer":
       return { type: parameter.type, ...boundsOf(parameter) };
@@ -108,27 +108,27 @@ function formOf(parameter: Parameter): JsonSchema {
     case "choice":
       return { enum: parameter.options };
     case "interval":
-      return { type: "array", items: schemaOf(parameter.of), minItems: 2, maxItems: 2 };
+      return { type: "array", items: settingSchema(parameter.of), minItems: 2, maxItems: 2 };
     case "list":
       return {
         type: "array",
-        items: schemaOf(parameter.of),
+        items: settingSchema(parameter.of),
         ...(parameter.minimumLength !== undefined && { minItems: parameter.minimumLength }),
         ...(parameter.maximumLength !== undefined && { maxItems: parameter.maximumLength }),
       };
     case "one-of":
-      return { anyOf: parameter.options.map(schemaOf) };
+      return { anyOf: parameter.options.map(settingSchema) };
     case "group":
-      return orNothing(settingsOf(parameter.members));
+      return orNull(objectSchema(parameter.members));
     case "variant":
-      return variant(parameter);
+      return variantSchema(parameter);
   }
 }
 
-function quantity({ dimension }: Quantity): JsonSchema {
+function quantitySchema({ dimension }: Quantity): JsonSchema {
   const { example, bare } = unitsOf(dimension);
-  const words = unitWords(dimension);
-  const units = words.length === 0 ? String.raw`\S.*` : words.map(escaped).join("|");
+  const words = acceptedUnits(dimension);
+  const units = words.length === 0 ? String.raw`\S.*` : words.map(escapeRegExp).join("|");
   const optionalUnit = bare ? "?" : "";
   const text = { type: "string", pattern: `^\\s*−?${NUMBER}\\s*(${units})${optionalUnit}\\s*$`, examples: [example] };
   return bare ? { anyOf: [text, { type: "number" }] } : text;
@@ -146,16 +146,16 @@ function boundsOf({ minimum, exclusiveMinimum, maximum }: Numeric): JsonSchema {
  * A kind's bare name, or its settings selected by `kind`.
  * @param ofKind returns the schema of a kind's settings
  */
-function variant(
+function variantSchema(
   parameter: Variant,
-  ofKind: (kind: string) => JsonSchema = (kind) => settingsOfKind(parameter.catalogue, kind),
+  ofKind: (kind: string) => JsonSchema = (kind) => kindSchema(parameter.catalogue, kind),
 ): JsonSchema {
   const { catalogue } = parameter;
   const kinds = Object.keys(catalogue);
   const words = kinds.map((kind) => ({ const: kind, description: catalogue[kind]!.summary }));
   const chosen = kinds.map((kind) =>
-    provided(
-      { type: "object", properties: { kind: { const: kind } }, ...whereKindIsNamed(parameter, kind) },
+    ifThen(
+      { type: "object", properties: { kind: { const: kind } }, ...requireKindUnlessDefault(parameter, kind) },
       ofKind(kind),
     ),
   );
@@ -169,76 +169,76 @@ function variant(
   };
   return parameter.default === undefined
     ? { ...form, anyOf: [form.anyOf[0], { ...form.anyOf[1], required: ["kind"] }] }
-    : orNothing(form);
+    : orNull(form);
 }
 
 /** The default kind depends on other settings (placement or topology), so allow any. */
-function ofWhateverKind(parameter: Variant): JsonSchema {
+function anyKindSchema(parameter: Variant): JsonSchema {
   const kinds = Object.keys(parameter.catalogue);
-  return { description: parameter.doc, anyOf: kinds.map((kind) => variant({ ...parameter, default: kind })) };
+  return { description: parameter.doc, anyOf: kinds.map((kind) => variantSchema({ ...parameter, default: kind })) };
 }
 
-function whereKindIsNamed(parameter: Variant, kind: string): JsonSchema {
+function requireKindUnlessDefault(parameter: Variant, kind: string): JsonSchema {
   return kind === parameter.default ? {} : { required: ["kind"] };
 }
 
 /** An entry of `protocols` that is named after a kind defaults to that kind. */
 function namedProtocol(protocol: Variant, kind: string): JsonSchema {
-  return variant({ ...protocol, default: kind }, protocolRef);
+  return variantSchema({ ...protocol, default: kind }, protocolRef);
 }
 
 /** Any entry can have any kind, so each kind is defined once in `$defs`. */
-const defOf = (kind: string): string => `protocol-${kind}`;
-const protocolRef = (kind: string): JsonSchema => ({ $ref: `#/$defs/${defOf(kind)}` });
+const definitionName = (kind: string): string => `protocol-${kind}`;
+const protocolRef = (kind: string): JsonSchema => ({ $ref: `#/$defs/${definitionName(kind)}` });
 
 /** Definitions of all protocol kinds. The long accelerator schema is shared. */
 function protocolDefs(catalogue: VariantCatalogue): { readonly [name: string]: JsonSchema } {
   const defs: { [name: string]: JsonSchema } = {};
   for (const [kind, { parameters }] of Object.entries(catalogue)) {
     const { accelerator, ...others } = parameters;
-    if (accelerator !== undefined) defs.accelerator ??= membersOf({ accelerator }).accelerator!;
+    if (accelerator !== undefined) defs.accelerator ??= propertySchemas({ accelerator }).accelerator!;
     const shared = accelerator && { accelerator: { $ref: "#/$defs/accelerator" } };
-    defs[defOf(kind)] = settingsOf(others, { kind: { const: kind }, ...shared });
+    defs[definitionName(kind)] = objectSchema(others, { kind: { const: kind }, ...shared });
   }
   return defs;
 }
 
-function settingsOfKind(catalogue: VariantCatalogue, kind: string): JsonSchema {
-  return settingsOf(catalogue[kind]!.parameters, { kind: { const: kind } });
+function kindSchema(catalogue: VariantCatalogue, kind: string): JsonSchema {
+  return objectSchema(catalogue[kind]!.parameters, { kind: { const: kind } });
 }
 
-function settingsOf(members: Parameters, more: { readonly [name: string]: JsonSchema } = {}): JsonSchema {
+function objectSchema(members: Parameters, more: { readonly [name: string]: JsonSchema } = {}): JsonSchema {
   return {
     type: "object",
-    properties: { ...more, ...membersOf(members) },
-    required: requiredOf(members),
+    properties: { ...more, ...propertySchemas(members) },
+    required: requiredMembers(members),
     additionalProperties: false,
   };
 }
 
-function membersOf(members: Parameters): { readonly [name: string]: JsonSchema } {
+function propertySchemas(members: Parameters): { readonly [name: string]: JsonSchema } {
   const schemas = Object.entries(members).map(([name, member]) => {
-    const mayBeOwn = OWN_FAMILIES.some((family) => family === name && family !== "protocol");
-    return [name, mayBeOwn ? orModule(schemaOf(member)) : schemaOf(member)];
+    const mayBeModule = CUSTOM_FAMILIES.some((family) => family === name && family !== "protocol");
+    return [name, mayBeModule ? orModule(settingSchema(member)) : settingSchema(member)];
   });
   return Object.fromEntries(schemas);
 }
 
 /** Members that are neither optional nor fully defaulted. */
-function requiredOf(members: Parameters): string[] {
+function requiredMembers(members: Parameters): string[] {
   return Object.entries(members).flatMap(([name, member]) => (mustBeGiven(member) ? [name] : []));
 }
 
 function mustBeGiven(parameter: Parameter): boolean {
   if (parameter.optional) return false;
-  if (parameter.type === "group") return requiredOf(parameter.members).length > 0;
-  return defaultOf(parameter) === undefined;
+  if (parameter.type === "group") return requiredMembers(parameter.members).length > 0;
+  return settingDefault(parameter) === undefined;
 }
 
-function orNothing(form: JsonSchema): JsonSchema {
+function orNull(form: JsonSchema): JsonSchema {
   return { anyOf: [form, { type: "null" }] };
 }
 
-function escaped(unit: string): string {
+function escapeRegExp(unit: string): string {
   return unit.replace(/[.*+?^${}()|[\]\\/]/gu, String.raw`\$&`);
 }

@@ -12,7 +12,7 @@ import { resonanceProtocols } from "../../sim/protocol/resonance/catalogue.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
 
 /** All built-in catalogues of model kinds. */
-export const knownCatalogues = {
+export const builtInCatalogues = {
   boards: boardCatalogue,
   accelerators: acceleratorCatalogue,
   parts: partCatalogue,

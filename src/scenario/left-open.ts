@@ -2,15 +2,15 @@
 import type { Settings } from "./resolved.ts";
 
 /** Battery cell type, temperature, idle current of peripherals, and processor awake time per message. */
-export type LeftOpen = "cell" | "temperature" | "parts" | "awake";
+export type UnspecifiedInput = "cell" | "temperature" | "parts" | "awake";
 
 /** Lists those that a scenario leaves unspecified for any node. */
-export function leftOpenIn({ battery, nodes }: Pick<Settings, "battery" | "nodes">): readonly LeftOpen[] {
+export function findUnspecifiedInputs({ battery, nodes }: Pick<Settings, "battery" | "nodes">): readonly UnspecifiedInput[] {
   const batteries = [battery, ...(nodes.groups ?? []).flatMap((group) => group.battery ?? [])];
-  const isCold = (one: (typeof batteries)[number]) => !("capacity" in one) && one.temperature === undefined;
+  const lacksTemperature = (one: (typeof batteries)[number]) => !("capacity" in one) && one.temperature === undefined;
   return [
     ...(batteries.some((one) => "capacity" in one) ? (["cell"] as const) : []),
-    ...(batteries.some(isCold) ? (["temperature"] as const) : []),
+    ...(batteries.some(lacksTemperature) ? (["temperature"] as const) : []),
     ...(nodes.draws === undefined ? (["parts"] as const) : []),
     ...(nodes.awake === undefined ? (["awake"] as const) : []),
   ];

@@ -3,34 +3,34 @@ import { createHash } from "node:crypto";
 import { dirname, resolve } from "node:path";
 import * as Result from "effect/Result";
 import type { Parameter } from "../../sim/base/parameters.ts";
-import { checkSettings, checkStructure, epochMsOf, withUnfitEncoders } from "./checks.ts";
+import { checkSettings, checkStructure, parseEpochMs, reportIncompatibleEncoders } from "./checks.ts";
 import { type DecodedScenario, type FreeSettings, scenarioDescription } from "./description.ts";
-import { alternatives, inWords, type PlacedFault } from "./fault.ts";
+import { formatAlternatives, describeValue, type InvalidSetting } from "./fault.ts";
 import { rebaseFiles } from "./files.ts";
-import { Locator } from "./locate.ts";
+import { YamlLocator } from "./locate.ts";
 import {
   applyOverride,
   type Override,
-  ofFormerKind,
-  type ReadOverrides,
+  staleKindHint,
+  type ParsedOverrides,
   readOverrides,
-  saidBy,
-  saidInside,
+  findOverrideOf,
+  findOverrideWithin,
 } from "./overrides.ts";
-import { takeInModules } from "./own-modules.ts";
-import { plainValue } from "./plain-value.ts";
-import { formatProblem, inOrder, type Place, problemAt, type ScenarioProblem } from "./problem.ts";
-import { Recent } from "./recent.ts";
+import { loadCustomModules } from "./own-modules.ts";
+import { toPlainData } from "./plain-value.ts";
+import { formatProblem, sortProblems, type ProblemLocation, problemAt, type ScenarioProblem } from "./problem.ts";
+import { BoundedCache } from "./recent.ts";
 import { deepFreeze, type Scenario, type Settings, type TopologySettings } from "./resolved.ts";
 import { createSchema, type ScenarioSchema } from "./schema.ts";
 import { isSettings } from "./shape.ts";
-import { writeOut } from "./short-forms.ts";
+import { expandScenario } from "./short-forms.ts";
 import { MAXIMUM_PROBLEMS, parseYaml } from "./yaml-text.ts";
 
-const LOG = /\.(csv|tsv)$/i;
+const LOG_EXTENSION = /\.(csv|tsv)$/i;
 
 /** More than the number of values in most sweeps. */
-const MOST_OVERRIDES = 1024;
+const MAX_CACHED_OVERRIDES = 1024;
 
 export interface LoadOptions {
   /** Path shown in messages. Its directory is the base of relative file names. */
@@ -50,7 +50,7 @@ export type LoadResult =
 
 /** Validates scenario text and fills in defaults. Reads no files and never throws. */
 export function parseScenario(input: string | Uint8Array, options: LoadOptions): LoadResult {
-  return new ScenarioFamily(input, options).load();
+  return new ScenarioLoader(input, options).load();
 }
 
 /**
@@ -65,15 +65,15 @@ export function builtInScenario(text: string, set: readonly string[] = []): Scen
 }
 
 /** Parses scenario text once, so that it can be loaded quickly with many different overrides. */
-export class ScenarioFamily {
+export class ScenarioLoader {
   readonly #options: LoadOptions;
-  readonly #read: ReadText;
+  readonly #read: ParsedText;
   readonly #schema = createSchema(scenarioDescription);
-  readonly #overrides = new Recent<ReadOverrides>(MOST_OVERRIDES);
+  readonly #overrides = new BoundedCache<ParsedOverrides>(MAX_CACHED_OVERRIDES);
 
   constructor(input: string | Uint8Array, options: LoadOptions) {
     this.#options = options;
-    this.#read = readText(input, options.file);
+    this.#read = parseText(input, options.file);
   }
 
   /**
@@ -84,48 +84,48 @@ export class ScenarioFamily {
   load(set: readonly string[] = [], seed = this.#options.seed, isInFile?: (text: string) => boolean): LoadResult {
     const { file } = this.#options;
     const { overrides, problems } = this.#overridesOf(set, seed, isInFile);
-    if (!this.#read.ok) return refused([...this.#read.problems, ...problems]);
+    if (!this.#read.ok) return failure([...this.#read.problems, ...problems]);
     const { text, sha256, locator } = this.#read;
-    const { root, blocked } = changed(this.#read.root, overrides);
+    const { root, blocked } = applyOverrides(this.#read.root, overrides);
     const workingDirectory = this.#options.workingDirectory ?? process.cwd();
     const directory = resolve(workingDirectory, dirname(file));
-    const directoryOf = (path: PlacedFault["path"]) => {
-      const override = saidBy(overrides, path);
+    const directoryOf = (path: InvalidSetting["path"]) => {
+      const override = findOverrideOf(overrides, path);
       return override === undefined || override.isInFile ? directory : workingDirectory;
     };
-    const unloaded = takeInModules(root, directoryOf);
-    if (unloaded.length > 0) return refused(unloaded.map((fault) => placed(fault, { root, file, locator, overrides })));
-    writeOut(root);
-    const decoded = checked(root, this.#schema);
-    const faults = [...blocked, ...(Result.isFailure(decoded) ? decoded.failure : [])];
-    const shown = faults.slice(0, MAXIMUM_PROBLEMS); // locating errors is slow, so cap their number
-    const all = problems.concat(shown.map((fault) => placed(fault, { root, file, locator, overrides })));
-    if (Result.isFailure(decoded) || all.length > 0) return refused(all);
+    const moduleErrors = loadCustomModules(root, directoryOf);
+    if (moduleErrors.length > 0) return failure(moduleErrors.map((fault) => toProblem(fault, { root, file, locator, overrides })));
+    expandScenario(root);
+    const decoded = decodeAndCheck(root, this.#schema);
+    const errors = [...blocked, ...(Result.isFailure(decoded) ? decoded.failure : [])];
+    const shown = errors.slice(0, MAXIMUM_PROBLEMS); // locating errors is slow, so cap their number
+    const all = problems.concat(shown.map((fault) => toProblem(fault, { root, file, locator, overrides })));
+    if (Result.isFailure(decoded) || all.length > 0) return failure(all);
     const settings = structuredClone(decoded.success); // the schema caches its result
     rebaseFiles(settings, overrides, { workingDirectory, directory });
     const readable = this.#schema.encode(settings) as FreeSettings;
-    return { ok: true, scenario: finished({ text, sha256 }, settings, readable, this.#schema.unit.word) };
+    return { ok: true, scenario: buildScenario({ text, sha256 }, settings, readable, this.#schema.unit.word) };
   }
 
   /** Returns an unvalidated top-level section, with overrides applied. */
-  part(name: string): unknown {
+  rawSection(name: string): unknown {
     const { overrides } = this.#overridesOf([], this.#options.seed);
-    return this.#read.ok ? changed(this.#read.root, overrides).root[name] : undefined;
+    return this.#read.ok ? applyOverrides(this.#read.root, overrides).root[name] : undefined;
   }
 
   /** Finds where a setting was given: in the file or in an override. */
-  saidAt(path: PlacedFault["path"], about: PlacedFault["about"] = "value"): Said {
+  saidAt(path: InvalidSetting["path"], about: InvalidSetting["about"] = "value"): SettingOrigin {
     const { file } = this.#options;
     const { overrides } = this.#overridesOf([], this.#options.seed);
     if (!this.#read.ok) return { file, line: 1, column: 1, source: undefined };
-    return saidAt({ path, about }, { file, locator: this.#read.locator, overrides });
+    return findOrigin({ path, about }, { file, locator: this.#read.locator, overrides });
   }
 
   #overridesOf(
     set: readonly string[],
     seed: string | undefined,
     isInFile: (text: string) => boolean = () => false,
-  ): Pick<ReadOverrides, "overrides" | "problems"> {
+  ): Pick<ParsedOverrides, "overrides" | "problems"> {
     const recent = (text: string) => this.#overrides.get(text, () => readOverrides([text], undefined));
     const own = (this.#options.set ?? []).map(recent);
     const more = set.map((text) => {
@@ -138,102 +138,102 @@ export class ScenarioFamily {
 }
 
 /** Applies overrides to a copy, and returns those that failed as errors. */
-function changed(root: object, overrides: readonly Override[]): { root: Open; blocked: PlacedFault[] } {
-  const copy = structuredClone(root) as Open;
-  return { root: copy, blocked: overrides.flatMap((override) => applyOverride(copy, fresh(override)) ?? []) };
+function applyOverrides(root: object, overrides: readonly Override[]): { root: MutableSettings; blocked: InvalidSetting[] } {
+  const copy = structuredClone(root) as MutableSettings;
+  return { root: copy, blocked: overrides.flatMap((override) => applyOverride(copy, cloneOverride(override)) ?? []) };
 }
 
-type Open = { [key: string]: unknown };
+type MutableSettings = { [key: string]: unknown };
 
-function fresh(override: Override): Override {
+function cloneOverride(override: Override): Override {
   return typeof override.value === "object" ? structuredClone(override) : override;
 }
 
-type ReadText =
+type ParsedText =
   | {
       readonly ok: true;
       readonly text: string;
       readonly sha256: string;
       readonly root: object;
-      readonly locator: Locator;
+      readonly locator: YamlLocator;
     }
   | { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
 
-function readText(input: string | Uint8Array, file: string): ReadText {
+function parseText(input: string | Uint8Array, file: string): ParsedText {
   const yaml = parseYaml(input, file);
-  const plain = yaml.ok ? plainValue(yaml.yaml, file) : yaml;
+  const plain = yaml.ok ? toPlainData(yaml.yaml, file) : yaml;
   if (!yaml.ok || !plain.ok) return { ok: false, problems: plain.ok ? [] : plain.problems };
   const root = plain.value;
-  const locator = new Locator(yaml.yaml);
+  const locator = new YamlLocator(yaml.yaml);
   if (!isSettings(root)) {
     const { line, column } = locator.locate([]);
-    const hint = LOG.test(file) ? { hint: `For a log of readings, resonance init ${file} writes one.` } : {};
+    const hint = LOG_EXTENSION.test(file) ? { hint: `For a log of readings, resonance init ${file} writes one.` } : {};
     const fault = { expected: "a scenario: settings such as title, nodes, protocols", ...hint };
-    return { ok: false, problems: [problemAt({ file, line, column }, [], fault, inWords(root))] };
+    return { ok: false, problems: [problemAt({ file, line, column }, [], fault, describeValue(root))] };
   }
-  seedAsWritten(root, locator);
+  keepSeedLiteral(root, locator);
   const { text } = yaml.yaml;
   return { ok: true, text, sha256: createHash("sha256").update(text, "utf8").digest("hex"), root, locator };
 }
 
-function checked(
+function decodeAndCheck(
   root: { readonly [key: string]: unknown },
   schema: ScenarioSchema,
-): Result.Result<DecodedScenario, PlacedFault[]> {
+): Result.Result<DecodedScenario, InvalidSetting[]> {
   const structure = checkStructure(root);
   const decoded = schema.decode(root);
-  if (Result.isFailure(decoded)) return Result.fail([...structure, ...withUnfitEncoders(root, decoded.failure)]);
+  if (Result.isFailure(decoded)) return Result.fail([...structure, ...reportIncompatibleEncoders(root, decoded.failure)]);
   const scenario = decoded.success as DecodedScenario;
-  const faults = [...structure, ...checkSettings(scenario)];
-  return faults.length > 0 ? Result.fail(faults) : Result.succeed(scenario);
+  const errors = [...structure, ...checkSettings(scenario)];
+  return errors.length > 0 ? Result.fail(errors) : Result.succeed(scenario);
 }
 
-function refused(problems: readonly ScenarioProblem[]): LoadResult {
-  return { ok: false, problems: inOrder(problems).slice(0, MAXIMUM_PROBLEMS) };
+function failure(problems: readonly ScenarioProblem[]): LoadResult {
+  return { ok: false, problems: sortProblems(problems).slice(0, MAXIMUM_PROBLEMS) };
 }
 
 /** A numeric seed is taken as written: 1e3 is not 1000, and no digit is lost. */
-function seedAsWritten(root: { [key: string]: unknown }, locator: Locator): void {
+function keepSeedLiteral(root: { [key: string]: unknown }, locator: YamlLocator): void {
   if (typeof root.seed === "number") root.seed = locator.locate(["seed"]).source ?? String(root.seed);
 }
 
-interface Sources {
+interface OriginContext {
   readonly file: string;
-  readonly locator: Locator;
+  readonly locator: YamlLocator;
   readonly overrides: readonly Override[];
 }
 
 /** Where a setting was given, with the source text of a scalar value. */
-export interface Said extends Place {
+export interface SettingOrigin extends ProblemLocation {
   readonly source: string | undefined;
 }
 
-function saidAt({ path, about }: Pick<PlacedFault, "path" | "about">, { file, locator, overrides }: Sources): Said {
+function findOrigin({ path, about }: Pick<InvalidSetting, "path" | "about">, { file, locator, overrides }: OriginContext): SettingOrigin {
   const { line, column, isWhole, source } = locator.locate(path, about);
-  const override = saidBy(overrides, path) ?? (isWhole ? undefined : saidInside(overrides, path));
+  const override = findOverrideOf(overrides, path) ?? (isWhole ? undefined : findOverrideWithin(overrides, path));
   if (override === undefined) return { file, line, column, source: isWhole ? source : undefined };
   return { file: override.place, line: undefined, column: undefined, source: undefined };
 }
 
-function placed(fault: PlacedFault, { root, ...sources }: Sources & { readonly root: object }): ScenarioProblem {
-  const { source, ...place } = saidAt(fault, sources);
+function toProblem(fault: InvalidSetting, { root, ...sources }: OriginContext & { readonly root: object }): ScenarioProblem {
+  const { source, ...place } = findOrigin(fault, sources);
   const value = fault.path.reduce<unknown>((at, key) => (at as { [key: string]: unknown } | null)?.[key], root);
-  const found = typeof value === "number" && source !== undefined ? source : inWords(value);
+  const found = typeof value === "number" && source !== undefined ? source : describeValue(value);
   const hint =
-    ofFormerKind(sources.overrides, fault.path) ??
+    staleKindHint(sources.overrides, fault.path) ??
     fault.hint ??
-    (fault.about === "key" ? belongsElsewhere(fault.path) : undefined);
+    (fault.about === "key" ? misplacedKeyHint(fault.path) : undefined);
   return problemAt(place, fault.path, { ...fault, ...(hint !== undefined && { hint }) }, found);
 }
 
-function finished(
+function buildScenario(
   source: Pick<Scenario, "text" | "sha256">,
   decoded: DecodedScenario,
   readable: FreeSettings,
   sensorUnit: string | undefined,
 ): Scenario {
   const { epoch, sweep, repeat, ...rest } = decoded;
-  const settings = { ...rest, epochMs: epochMsOf(epoch), topology: withLatencyPair(decoded.topology) } as Settings;
+  const settings = { ...rest, epochMs: parseEpochMs(epoch), topology: withLatencyPair(decoded.topology) } as Settings;
   return deepFreeze({ ...source, readable, settings, sensorUnit, sweep, repeat });
 }
 
@@ -246,12 +246,12 @@ function withLatencyPair(topology: DecodedScenario["topology"]): TopologySetting
 }
 
 /** Suggests the right place for a key that exists at the top level, in another group or in another protocol. */
-function belongsElsewhere(path: PlacedFault["path"]): string | undefined {
+function misplacedKeyHint(path: InvalidSetting["path"]): string | undefined {
   const key = String(path.at(-1));
   const { settings, protocol } = scenarioDescription;
   if (path[0] === "protocols") {
     const kinds = Object.entries(protocol.catalogue).filter(([, { parameters }]) => Object.hasOwn(parameters, key));
-    if (kinds.length > 0) return `${key} is a setting of ${alternatives(kinds.map(([kind]) => kind))}`;
+    if (kinds.length > 0) return `${key} is a setting of ${formatAlternatives(kinds.map(([kind]) => kind))}`;
   }
   // "nodes" inside nodes is a wrong key, not a misplaced one.
   if (path.length > 1 && key !== path[0] && Object.hasOwn(settings, key)) {
@@ -261,5 +261,5 @@ function belongsElsewhere(path: PlacedFault["path"]): string | undefined {
     ([group, parameter]) =>
       parameter.type === "group" && Object.hasOwn(parameter.members, key) && !(path.length === 2 && path[0] === group),
   );
-  return groups.length === 0 ? undefined : `write it as ${alternatives(groups.map(([group]) => `${group}.${key}`))}`;
+  return groups.length === 0 ? undefined : `write it as ${formatAlternatives(groups.map(([group]) => `${group}.${key}`))}`;
 }

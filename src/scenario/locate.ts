@@ -1,10 +1,10 @@
 /** Finds the line and column of a setting in a YAML document. */
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, type YAMLMap } from "yaml";
-import type { PlacedFault } from "./fault.ts";
-import type { YamlText } from "./yaml-text.ts";
-import { startOf } from "./yaml-text.ts";
+import type { InvalidSetting } from "./fault.ts";
+import type { ParsedYaml } from "./yaml-text.ts";
+import { nodeOffset } from "./yaml-text.ts";
 
-export interface Located {
+export interface YamlLocation {
   readonly line: number;
   readonly column: number;
   /** Whether the whole path exists in the document. */
@@ -14,16 +14,16 @@ export interface Located {
 }
 
 /** Locates settings by path. A missing setting is located at its nearest ancestor. */
-export class Locator {
-  readonly #yaml: YamlText;
+export class YamlLocator {
+  readonly #yaml: ParsedYaml;
   readonly #pairs = new WeakMap<YAMLMap, Map<string, Pair>>();
 
-  constructor(yaml: YamlText) {
+  constructor(yaml: ParsedYaml) {
     this.#yaml = yaml;
   }
 
   /** Locates a setting's value or key. */
-  locate(path: PlacedFault["path"], about: "key" | "value" = "value"): Located {
+  locate(path: InvalidSetting["path"], about: "key" | "value" = "value"): YamlLocation {
     let node = this.#resolved(this.#yaml.document.contents);
     let offset = 0;
     for (const [index, step] of path.entries()) {
@@ -33,7 +33,7 @@ export class Locator {
       node = this.#resolved(value);
       const isWritten = isScalar(node) ? node.value !== null : node !== undefined;
       const shown = key === undefined || (isWritten && index === path.length - 1 && !isKeyMeant) ? value : key;
-      offset = startOf(shown) ?? offset;
+      offset = nodeOffset(shown) ?? offset;
     }
     return this.#at(offset, true, isScalar(node) ? node.source : undefined);
   }
@@ -54,7 +54,7 @@ export class Locator {
     return (isAlias(node) ? node.resolve(this.#yaml.document) : (node as Node | null)) ?? undefined;
   }
 
-  #at(offset: number, isWhole: boolean, source: string | undefined): Located {
+  #at(offset: number, isWhole: boolean, source: string | undefined): YamlLocation {
     const { line, col } = this.#yaml.lines.linePos(offset);
     return { line: Math.max(1, line), column: Math.max(1, col), isWhole, source };
   }

@@ -1,9 +1,9 @@
 /** Parses and applies the overrides `--set path=value` and `--seed`. */
-import { inWords, type PlacedFault } from "./fault.ts";
-import { plainValue } from "./plain-value.ts";
+import { describeValue, type InvalidSetting } from "./fault.ts";
+import { toPlainData } from "./plain-value.ts";
 import type { ScenarioProblem } from "./problem.ts";
 import { isSettings } from "./shape.ts";
-import { longForm } from "./short-forms.ts";
+import { expandShortForm } from "./short-forms.ts";
 import { parseYaml } from "./yaml-text.ts";
 
 /** A parsed override; `place` names it in messages. */
@@ -15,18 +15,18 @@ export interface Override {
   readonly isInFile?: boolean;
 }
 
-export interface ReadOverrides {
+export interface ParsedOverrides {
   readonly ok: boolean;
   readonly overrides: readonly Override[];
   readonly problems: ScenarioProblem[];
 }
 
 /** The deepest real setting is at 7. */
-const MAXIMUM_STEPS = 16;
-const PATH = /^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+|\[\d{1,6}\])*$/u;
+const MAX_PATH_DEPTH = 16;
+const PATH_PATTERN = /^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+|\[\d{1,6}\])*$/u;
 
 /** Parses `path=value` texts, with values in YAML, and a seed. */
-export function readOverrides(assignments: readonly string[], seed: string | undefined): ReadOverrides {
+export function readOverrides(assignments: readonly string[], seed: string | undefined): ParsedOverrides {
   const overrides: Override[] = [];
   const problems: ScenarioProblem[] = [];
   for (const assignment of assignments) {
@@ -43,7 +43,7 @@ export function readOverrides(assignments: readonly string[], seed: string | und
  * `protocols`, where it selects a protocol's defaults.
  * @returns an error if the path is blocked
  */
-export function applyOverride(root: object, { path, value }: Override): PlacedFault | undefined {
+export function applyOverride(root: object, { path, value }: Override): InvalidSetting | undefined {
   let target: unknown = root;
   for (const [index, key] of path.entries()) {
     const isLast = index === path.length - 1;
@@ -54,43 +54,43 @@ export function applyOverride(root: object, { path, value }: Override): PlacedFa
     } else if (!isSettings(target)) {
       const parent = path.slice(0, index);
       const hint = `set ${parent.join(".")} as a whole: --set "${parent.join(".")}={…}"`;
-      return { path: parent, about: "value", found: inWords(target), expected: "settings, to set one of them", hint };
+      return { path: parent, about: "value", found: describeValue(target), expected: "settings, to set one of them", hint };
     }
     const container = target as { [key: string]: unknown };
-    if (isLast && takesOut(container, { path, value })) delete container[key];
+    if (isLast && removesSetting(container, { path, value })) delete container[key];
     else if (isLast) container[key] = value;
     else if (!Object.hasOwn(container, key) || container[key] === null) container[key] = {};
-    else container[key] = longForm(path.slice(0, index + 1), container[key]);
+    else container[key] = expandShortForm(path.slice(0, index + 1), container[key]);
     target = container[key];
   }
   return undefined;
 }
 
-function takesOut(container: object, { path, value }: Pick<Override, "path" | "value">): boolean {
+function removesSetting(container: object, { path, value }: Pick<Override, "path" | "value">): boolean {
   const isProtocol = path.length === 2 && path[0] === "protocols";
   return value === null && !isProtocol && !Array.isArray(container);
 }
 
 /** Returns the last override that set this path or an ancestor. */
-export function saidBy(overrides: readonly Override[], path: PlacedFault["path"]): Override | undefined {
+export function findOverrideOf(overrides: readonly Override[], path: InvalidSetting["path"]): Override | undefined {
   return overrides.findLast((override) => startsWith(path, override.path));
 }
 
 /** Returns the last override that set this path or a descendant. */
-export function saidInside(overrides: readonly Override[], path: PlacedFault["path"]): Override | undefined {
+export function findOverrideWithin(overrides: readonly Override[], path: InvalidSetting["path"]): Override | undefined {
   return overrides.findLast((override) => startsWith(override.path, path));
 }
 
 /** Returns a hint if an override changed a section's `kind` but left the old kind's settings. */
-export function ofFormerKind(overrides: readonly Override[], path: PlacedFault["path"]): string | undefined {
-  if (saidBy(overrides, path) !== undefined) return undefined;
+export function staleKindHint(overrides: readonly Override[], path: InvalidSetting["path"]): string | undefined {
+  if (findOverrideOf(overrides, path) !== undefined) return undefined;
   const changed = overrides.findLast(({ path: set }) => set.at(-1) === "kind" && startsWith(path, set.slice(0, -1)));
   if (changed === undefined) return undefined;
   const part = changed.path.slice(0, -1).join(".");
   return `--set ${part}=${String(changed.value)} takes that kind without the settings of the former one`;
 }
 
-function startsWith(path: PlacedFault["path"], start: PlacedFault["path"]): boolean {
+function startsWith(path: InvalidSetting["path"], start: InvalidSetting["path"]): boolean {
   return start.length <= path.length && start.every((key, index) => String(key) === String(path[index]));
 }
 
@@ -101,16 +101,16 @@ function readAssignment(assignment: string): Override | ScenarioProblem[] {
   const problem = (found: string, expected: string): ScenarioProblem[] => [
     { file: place, line: undefined, column: undefined, path: "", found, expected, hint: undefined },
   ];
-  if (equals === -1) return problem(inWords(assignment), "path=value, such as nodes.count=10");
-  if (!PATH.test(path) || path.includes("__proto__")) {
-    return problem(`the path ${inWords(path)}`, "names joined by dots, such as nodes.count");
+  if (equals === -1) return problem(describeValue(assignment), "path=value, such as nodes.count=10");
+  if (!PATH_PATTERN.test(path) || path.includes("__proto__")) {
+    return problem(`the path ${describeValue(path)}`, "names joined by dots, such as nodes.count");
   }
   const text = assignment.slice(equals + 1);
   const steps = path.split(/[.[]/u).map((step) => (step.endsWith("]") ? Number(step.slice(0, -1)) : step));
-  if (steps.length > MAXIMUM_STEPS) return problem("a path this long", `at most ${MAXIMUM_STEPS} names`);
+  if (steps.length > MAX_PATH_DEPTH) return problem("a path this long", `at most ${MAX_PATH_DEPTH} names`);
   if (text.trim() === "") return { place, path: steps, value: null };
   const yaml = parseYaml(text, place);
-  const plain = yaml.ok ? plainValue(yaml.yaml, place) : yaml;
+  const plain = yaml.ok ? toPlainData(yaml.yaml, place) : yaml;
   if (plain.ok) {
     // As in a file, a numeric seed is taken as written.
     const isSeed = path === "seed" && typeof plain.value === "number";

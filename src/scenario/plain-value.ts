@@ -1,6 +1,6 @@
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair } from "yaml";
 import type { ScenarioProblem } from "./problem.ts";
-import { MAXIMUM_DEPTH, MAXIMUM_PROBLEMS, startOf, tooDeep, type YamlText, yamlProblem } from "./yaml-text.ts";
+import { MAXIMUM_DEPTH, MAXIMUM_PROBLEMS, nodeOffset, nestingProblem, type ParsedYaml, yamlProblem } from "./yaml-text.ts";
 
 /** Stops a “billion laughs” file; no real scenario needs a tenth of this. */
 const MAXIMUM_ALIASED_VALUES = 10_000;
@@ -11,7 +11,7 @@ export type PlainResult =
   | { readonly ok: false; readonly problems: ScenarioProblem[] };
 
 /** Converts a document to plain data, expanding aliases. Rejects duplicate or invalid keys, and dangling or excessive aliases. */
-export function plainValue(yaml: YamlText, file: string): PlainResult {
+export function toPlainData(yaml: ParsedYaml, file: string): PlainResult {
   const reader = new PlainReader(yaml, file);
   const value = reader.read(yaml.document.contents, 0, false);
   return reader.problems.length === 0 ? { ok: true, value } : { ok: false, problems: reader.problems };
@@ -19,19 +19,19 @@ export function plainValue(yaml: YamlText, file: string): PlainResult {
 
 class PlainReader {
   readonly problems: ScenarioProblem[] = [];
-  readonly #yaml: YamlText;
+  readonly #yaml: ParsedYaml;
   readonly #file: string;
   readonly #anchors = new Map<string, Node>();
   #aliased = 0;
 
-  constructor(yaml: YamlText, file: string) {
+  constructor(yaml: ParsedYaml, file: string) {
     this.#yaml = yaml;
     this.#file = file;
   }
 
   read(node: unknown, depth: number, isAliased: boolean): unknown {
     if (depth > MAXIMUM_DEPTH) {
-      this.#add(tooDeep(this.#file, this.#yaml.lines, startOf(node) ?? 0));
+      this.#add(nestingProblem(this.#file, this.#yaml.lines, nodeOffset(node) ?? 0));
       return null;
     }
     if (isAliased && ++this.#aliased > MAXIMUM_ALIASED_VALUES) {
@@ -76,7 +76,7 @@ class PlainReader {
   }
 
   #problem(node: unknown, found: string, expected: string): void {
-    this.#add(yamlProblem(this.#file, this.#yaml.lines, startOf(node) ?? 0, { found, expected }));
+    this.#add(yamlProblem(this.#file, this.#yaml.lines, nodeOffset(node) ?? 0, { found, expected }));
   }
 
   #add(problem: ScenarioProblem): void {

@@ -1,5 +1,5 @@
 /** Scenario errors with their location in a file or an override. */
-import type { Fault, PlacedFault } from "./fault.ts";
+import type { InvalidValue, InvalidSetting } from "./fault.ts";
 
 /** An error in a scenario, as shown to the user. */
 export interface ScenarioProblem {
@@ -15,7 +15,7 @@ export interface ScenarioProblem {
   readonly hint: string | undefined;
 }
 
-export interface Place {
+export interface ProblemLocation {
   readonly file: string;
   readonly line: number | undefined;
   readonly column: number | undefined;
@@ -25,10 +25,10 @@ export interface Place {
  * Combines an error with its location.
  * @param found used unless the error has its own
  */
-export function problemAt(place: Place, path: PlacedFault["path"], fault: Fault, found: string): ScenarioProblem {
+export function problemAt(place: ProblemLocation, path: InvalidSetting["path"], fault: InvalidValue, found: string): ScenarioProblem {
   const { file, line, column } = place;
   const { expected, hint } = fault;
-  return { file, line, column, path: pathInWords(path), found: fault.found ?? found, expected, hint };
+  return { file, line, column, path: formatSettingPath(path), found: fault.found ?? found, expected, hint };
 }
 
 /** Formats `file:line:column path: found …, expected …. Hint.` */
@@ -36,22 +36,22 @@ export function formatProblem(problem: ScenarioProblem): string {
   const { file, line, column, path, found, expected, hint } = problem;
   const place = line === undefined ? file : `${file}:${line}:${column}`;
   const where = path === "" ? place : `${place} ${path}`;
-  return `${where}: found ${found}, expected ${expected}.${hint === undefined ? "" : ` ${sentence(hint)}`}`;
+  return `${where}: found ${found}, expected ${expected}.${hint === undefined ? "" : ` ${toSentence(hint)}`}`;
 }
 
 /** Sorts problems by position in the file, followed by those of overrides in order. */
-export function inOrder(problems: readonly ScenarioProblem[]): ScenarioProblem[] {
+export function sortProblems(problems: readonly ScenarioProblem[]): ScenarioProblem[] {
   return [...problems].sort(
     (a, b) => (a.line ?? Infinity) - (b.line ?? Infinity) || (a.column ?? Infinity) - (b.column ?? Infinity) || 0,
   );
 }
 
 /** Formats a path: `sensor.episode.magnitude[0]`. */
-export function pathInWords(path: PlacedFault["path"]): string {
+export function formatSettingPath(path: InvalidSetting["path"]): string {
   return path.map((key, index) => (typeof key === "number" ? `[${key}]` : index === 0 ? key : `.${key}`)).join("");
 }
 
-function sentence(hint: string): string {
-  const begun = hint.charAt(0).toUpperCase() + hint.slice(1);
-  return /[.?!]$/u.test(begun) ? begun : `${begun}.`;
+function toSentence(hint: string): string {
+  const capitalized = hint.charAt(0).toUpperCase() + hint.slice(1);
+  return /[.?!]$/u.test(capitalized) ? capitalized : `${capitalized}.`;
 }

@@ -1,21 +1,21 @@
 
 /** A memoisation cache that is cleared when it reaches its capacity. */
-export class Recent<A> {
+export class BoundedCache<A> {
   readonly #answers = new Map<string, A>();
   readonly #most: number;
 
-  constructor(most: number) {
-    this.#most = most;
+  constructor(capacity: number) {
+    this.#most = capacity;
   }
 
   /** Returns the cached or newly computed value, which must not be mutated. */
-  get(question: string, answer: () => A): A {
-    let known = this.#answers.get(question);
-    if (known === undefined) {
-      known = answer();
+  get(key: string, compute: () => A): A {
+    let value = this.#answers.get(key);
+    if (value === undefined) {
+      value = compute();
       if (this.#answers.size === this.#most) this.#answers.clear();
-      this.#answers.set(question, known);
+      this.#answers.set(key, value);
     }
-    return known;
+    return value;
   }
 }

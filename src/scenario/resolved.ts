@@ -2,7 +2,7 @@
 import type {
   DecodedLink,
   DecodedScenario,
-  DecodedShared,
+  DecodedTopologyShared,
   FreeSettings,
   GraphSettings,
   ProtocolSettings,
@@ -23,7 +23,7 @@ export type LinkSettings =
   | (Omit<WithLatencyPair<DecodedLossyLink>, "loss"> & { readonly loss: LossSettings });
 
 /** A topology's own and shared settings, discriminated by `kind`. */
-export type TopologySettings = GraphSettings & Omit<DecodedShared, "link"> & { readonly link: LinkSettings };
+export type TopologySettings = GraphSettings & Omit<DecodedTopologyShared, "link"> & { readonly link: LinkSettings };
 
 /** The subscribers, with their tolerance and alarm rules. */
 export type AudienceSettings = DecodedAudience;

@@ -3,21 +3,21 @@ import * as Result from "effect/Result";
 import * as Schema from "effect/Schema";
 import * as SchemaParser from "effect/SchemaParser";
 import type { Parameter, Parameters, Variant } from "../../sim/base/parameters.ts";
-import { compile, compileMembers } from "./compile.ts";
+import { compileSetting, compileMembers } from "./compile.ts";
 import {
-  type Compiled,
-  delegated,
+  type CompiledSchema,
+  dispatchSchema,
   optional,
   PARSE_OPTIONS,
   required,
   struct,
   type Transform,
-  transformed,
+  transformSchema,
 } from "./compiled.ts";
-import { alternatives, didYouMean, type PlacedFault } from "./fault.ts";
-import { faultsOf } from "./issues.ts";
+import { formatAlternatives, didYouMean, type InvalidSetting } from "./fault.ts";
+import { flattenIssue } from "./issues.ts";
 import type { SensorUnit } from "./leaf.ts";
-import { Recent } from "./recent.ts";
+import { BoundedCache } from "./recent.ts";
 import { isSettings } from "./shape.ts";
 
 /** The top-level settings, and the description of an entry of `protocols`. */
@@ -31,7 +31,7 @@ export const PROTOCOLS_DOC =
 
 /** Decodes and encodes a scenario and its variants. Sections are cached, and shared between the results. */
 export interface ScenarioSchema {
-  decode(input: object): Result.Result<unknown, PlacedFault[]>;
+  decode(input: object): Result.Result<unknown, InvalidSetting[]>;
   /** Converts decoded settings back to file form, with all defaults. */
   encode(settings: unknown): unknown;
   /** The sensor unit of the most recently decoded scenario. */
@@ -43,10 +43,10 @@ export function createSchema(description: ScenarioDescription): ScenarioSchema {
   const unit: SensorUnit = { word: undefined };
   const protocols = compileProtocols(description.protocol, unit);
   const schema = struct({
-    ...compileMembers(description.settings, unit, compilePart),
+    ...compileMembers(description.settings, unit, compileCached),
     protocols: required(protocols, { ...noProtocol, found: "nothing" }),
-    sweep: optional(keptAside("settings to vary, such as { protocols.resonance.threshold: [0.1, 0.2] }")),
-    repeat: optional(keptAside("settings (seeds), such as { seeds: 10 }")),
+    sweep: optional(anyMapping("settings to vary, such as { protocols.resonance.threshold: [0.1, 0.2] }")),
+    repeat: optional(anyMapping("settings (seeds), such as { seeds: 10 }")),
   });
   const decode = SchemaParser.decodeUnknownResult(schema);
   const encode = SchemaParser.encodeUnknownSync(schema);
@@ -54,7 +54,7 @@ export function createSchema(description: ScenarioDescription): ScenarioSchema {
     unit,
     decode: (input) => {
       unit.word = undefined;
-      return Result.mapError(decode(input, PARSE_OPTIONS), faultsOf);
+      return Result.mapError(decode(input, PARSE_OPTIONS), flattenIssue);
     },
     encode: (settings) => encode(settings, PARSE_OPTIONS),
   };
@@ -62,15 +62,15 @@ export function createSchema(description: ScenarioDescription): ScenarioSchema {
 
 const noProtocol = { expected: "at least one protocol", hint: PROTOCOLS_DOC };
 
-function compilePart(parameter: Parameter, unit: SensorUnit): Compiled {
-  return remembered(compile(parameter, unit), unit);
+function compileCached(parameter: Parameter, unit: SensorUnit): CompiledSchema {
+  return memoizeSchema(compileSetting(parameter, unit), unit);
 }
 
-function compileProtocols(protocol: Variant, unit: SensorUnit): Compiled {
-  const entry = compilePart(protocol, unit);
+function compileProtocols(protocol: Variant, unit: SensorUnit): CompiledSchema {
+  const entry = compileCached(protocol, unit);
   const kinds = Object.keys(protocol.catalogue);
-  let last: { readonly names: string; readonly schema: Compiled } | undefined;
-  const schemaOf = (entries: object): Compiled => {
+  let last: { readonly names: string; readonly schema: CompiledSchema } | undefined;
+  const schemaOf = (entries: object): CompiledSchema => {
     const names = Object.keys(entries);
     if (last?.names !== names.join("\n")) {
       const schema = struct(Object.fromEntries(names.map((name) => [name, compileNamed(name, entry, kinds)])));
@@ -78,7 +78,7 @@ function compileProtocols(protocol: Variant, unit: SensorUnit): Compiled {
     }
     return last.schema;
   };
-  return delegated(
+  return dispatchSchema(
     (input) => {
       if (!isSettings(input) || Object.keys(input).length === 0) return Result.fail(noProtocol);
       return Result.succeed({ schema: schemaOf(input), input });
@@ -88,26 +88,26 @@ function compileProtocols(protocol: Variant, unit: SensorUnit): Compiled {
 }
 
 /** An entry of `protocols`; its kind defaults to its name. */
-function compileNamed(name: string, entry: Compiled, kinds: readonly string[]): Compiled {
-  return delegated(
+function compileNamed(name: string, entry: CompiledSchema, kinds: readonly string[]): CompiledSchema {
+  return dispatchSchema(
     (input) => {
       const settings = input ?? {};
       const hasKind = !isSettings(settings) || (settings.kind ?? undefined) !== undefined;
       if (hasKind) return Result.succeed({ schema: entry, input: settings });
       if (kinds.includes(name)) return Result.succeed({ schema: entry, input: { ...settings, kind: name } });
-      const meant = didYouMean(name, kinds);
-      const expected = `a kind: ${alternatives(kinds)}`;
+      const suggestion = didYouMean(name, kinds);
+      const expected = `a kind: ${formatAlternatives(kinds)}`;
       return Result.fail({
         expected,
-        hint: `the name is not a kind, so specify one with kind: …${meant ? `; ${meant}` : ""}`,
+        hint: `the name is not a kind, so specify one with kind: …${suggestion ? `; ${suggestion}` : ""}`,
       });
     },
     () => entry,
   );
 }
 
-function keptAside(expected: string): Compiled {
-  return delegated(
+function anyMapping(expected: string): CompiledSchema {
+  return dispatchSchema(
     (input) => {
       if (!isSettings(input)) return Result.fail({ expected });
       return Result.succeed({ schema: Schema.Unknown, input });
@@ -117,23 +117,23 @@ function keptAside(expected: string): Compiled {
 }
 
 /** Per schema and direction; enough for two axes of sixteen values. */
-const MOST = 256;
+const CACHE_SIZE = 256;
 
 /**
  * Caches a schema's results, which are shared and must not be mutated.
  * @param unit read and written by decoding, so it is cached too
  */
-function remembered(schema: Compiled, unit: SensorUnit): Compiled {
-  return transformed(
-    remembering(SchemaParser.decodeUnknownResult(schema), unit),
-    remembering(SchemaParser.encodeUnknownResult(schema), unit),
+function memoizeSchema(schema: CompiledSchema, unit: SensorUnit): CompiledSchema {
+  return transformSchema(
+    memoizeTransform(SchemaParser.decodeUnknownResult(schema), unit),
+    memoizeTransform(SchemaParser.encodeUnknownResult(schema), unit),
   );
 }
 
-function remembering(transform: Transform, unit: SensorUnit): Transform {
-  const recent = new Recent<{ readonly result: ReturnType<Transform>; readonly word: string | undefined }>(MOST);
+function memoizeTransform(transform: Transform, unit: SensorUnit): Transform {
+  const cache = new BoundedCache<{ readonly result: ReturnType<Transform>; readonly word: string | undefined }>(CACHE_SIZE);
   return (value, options) => {
-    const { result, word } = recent.get(`${JSON.stringify(unit.word)} ${textOf(value)}`, () => {
+    const { result, word } = cache.get(`${JSON.stringify(unit.word)} ${cacheKey(value)}`, () => {
       return { result: transform(value, options), word: unit.word };
     });
     unit.word = word;
@@ -142,12 +142,12 @@ function remembering(transform: Transform, unit: SensorUnit): Transform {
 }
 
 /** JSON, but with non-finite numbers distinct from null. */
-function textOf(value: unknown): string {
+function cacheKey(value: unknown): string {
   const text = JSON.stringify(value) ?? "";
-  return text.includes("null") ? JSON.stringify(value, withOddNumbers) : text;
+  return text.includes("null") ? JSON.stringify(value, tagNonFinite) : text;
 }
 
 /** No key of a scenario has a control character. */
-function withOddNumbers(_: string, value: unknown): unknown {
+function tagNonFinite(_: string, value: unknown): unknown {
   return typeof value === "number" && !Number.isFinite(value) ? { "\0": String(value) } : value;
 }

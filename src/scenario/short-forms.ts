@@ -3,9 +3,9 @@ import type { Board } from "../../models/board/board.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
 import { BAND_HZ, defaultReferenceLoss } from "../../models/channel/path-loss.ts";
 import type { Parameter, Parameters, VariantCatalogue } from "../../sim/base/parameters.ts";
-import { USUAL_RADIO } from "../../sim/radio/catalogue.ts";
-import { radioNamed } from "../../sim/radio/media.ts";
-import { writtenOutExpect } from "./describe-expect.ts";
+import { DEFAULT_RADIO } from "../../sim/radio/catalogue.ts";
+import { findRadio } from "../../sim/radio/media.ts";
+import { expandExpect } from "./describe-expect.ts";
 import { scenarioDescription } from "./description.ts";
 import { parseQuantity } from "./quantity.ts";
 import { isSettings } from "./shape.ts";
@@ -14,67 +14,67 @@ import { isSettings } from "./shape.ts";
  * Expands the short form at a path (`audience: sink`, a fraction as loss, a bare kind), so that its members can be set. Other values are
  * unchanged.
  */
-export function longForm(path: readonly (string | number)[], value: unknown): unknown {
+export function expandShortForm(path: readonly (string | number)[], value: unknown): unknown {
   if (typeof value !== "string" && typeof value !== "number") return value;
   if (path.length === 1 && path[0] === "audience") return { who: value };
   const holder = { loss: value };
-  if (path.join(".") === "topology.link.loss") writeOutLoss(holder);
+  if (path.join(".") === "topology.link.loss") expandLoss(holder);
   if (holder.loss !== value) return holder.loss;
-  return typeof value === "string" && comesInKinds(path) ? { kind: value } : value;
+  return typeof value === "string" && isVariantPath(path) ? { kind: value } : value;
 }
 
-function comesInKinds(path: readonly (string | number)[]): boolean {
+function isVariantPath(path: readonly (string | number)[]): boolean {
   const [first, ...rest] = path;
-  if (first !== "protocols") return leadsToKinds(scenarioDescription.settings, path);
+  if (first !== "protocols") return leadsToVariant(scenarioDescription.settings, path);
   const { protocol } = scenarioDescription;
-  return rest.length === 1 || leadsToKinds({ protocol }, ["protocol", ...rest.slice(1)]);
+  return rest.length === 1 || leadsToVariant({ protocol }, ["protocol", ...rest.slice(1)]);
 }
 
-function leadsToKinds(members: Parameters, [name, ...rest]: readonly (string | number)[]): boolean {
+function leadsToVariant(members: Parameters, [name, ...rest]: readonly (string | number)[]): boolean {
   const own = name !== undefined && Object.hasOwn(members, name) ? members[name]! : undefined;
   const forms: readonly Parameter[] = own?.type === "one-of" ? own.options : own === undefined ? [] : [own];
   return forms.some((form) => {
-    if (form.type === "group") return leadsToKinds(form.members, rest);
+    if (form.type === "group") return leadsToVariant(form.members, rest);
     if (form.type !== "variant") return false;
     const kinds = Object.values<VariantCatalogue[string]>(form.catalogue);
-    return rest.length === 0 || kinds.some(({ parameters }) => leadsToKinds(parameters, rest));
+    return rest.length === 0 || kinds.some(({ parameters }) => leadsToVariant(parameters, rest));
   });
 }
 
-type Open = { [key: string]: unknown };
+type MutableSettings = { [key: string]: unknown };
 
 /** Expands short forms and fills in defaults that depend on other settings (gateways, radio, board, reference loss), in place. */
-export function writeOut(root: Open): void {
+export function expandScenario(root: MutableSettings): void {
   const { audience, topology } = root;
   // Without a sensor, no gateway is needed.
   if (audience === undefined || audience === null) root.audience = root.sensor === undefined ? { who: "all" } : {};
   if (typeof audience === "string" || typeof audience === "number") root.audience = { who: audience };
   if (isSettings(topology) && isSettings(topology.link)) {
-    writeOutLoss(topology.link);
-    if (topology.link.loss !== undefined) (topology.link as Open).kind ??= "lossy";
+    expandLoss(topology.link);
+    if (topology.link.loss !== undefined) (topology.link as MutableSettings).kind ??= "lossy";
   }
-  if (isSettings(root.channel)) writeOutLoss(root.channel);
-  if (root.expect !== undefined) root.expect = writtenOutExpect(root.expect);
-  writeOutGateways(root);
-  writeOutRadio(root);
-  writeOutBoard(root);
-  writeOutServer(root);
-  writeOutListening(root);
-  if (isSettings(root.channel)) writeOutReferenceLoss(root.channel, root.radio);
+  if (isSettings(root.channel)) expandLoss(root.channel);
+  if (root.expect !== undefined) root.expect = expandExpect(root.expect);
+  inferGateways(root);
+  inferRadio(root);
+  inferBoard(root);
+  inferNetworkMode(root);
+  inferListening(root);
+  if (isSettings(root.channel)) inferReferenceLoss(root.channel, root.radio);
 }
 
 /** A placement implies a radio and a channel. */
-function writeOutRadio(root: Open): void {
+function inferRadio(root: MutableSettings): void {
   const { nodes } = root;
   const hasPlacement = isSettings(nodes) && nodes.placement !== undefined && nodes.placement !== null;
   if (!hasPlacement || root.topology !== undefined) return;
   const radio = root.radio ?? {};
-  if (isSettings(radio)) root.radio = { ...radio, kind: radio.kind ?? USUAL_RADIO };
+  if (isSettings(radio)) root.radio = { ...radio, kind: radio.kind ?? DEFAULT_RADIO };
   root.channel ??= {};
 }
 
 /** If the default board lacks the radio, use the first catalogue board that has it. */
-function writeOutBoard(root: Open): void {
+function inferBoard(root: MutableSettings): void {
   const { nodes, radio } = root;
   const kind = isSettings(radio) ? radio.kind : radio;
   if (!isSettings(nodes) || nodes.board !== undefined || typeof kind !== "string") return;
@@ -85,34 +85,34 @@ function writeOutBoard(root: Open): void {
 }
 
 /** Protocols that suit a network server behind the gateways, and protocols that always form a mesh. */
-const FOR_SERVERS = ["mqtt", "mqtt-deadband", "lorawan"];
-const MESHES = ["meshtastic", "meshcore", "bluetooth-mesh"];
+const SERVER_PROTOCOLS = ["mqtt", "mqtt-deadband", "lorawan"];
+const MESH_PROTOCOLS = ["meshtastic", "meshcore", "bluetooth-mesh"];
 
 /** Configures a radio that supports both for mesh or server operation. Any mesh protocol takes precedence. */
-function writeOutServer(root: Open): void {
+function inferNetworkMode(root: MutableSettings): void {
   const { radio, protocols } = root;
   const settings = isSettings(radio) ? radio : { kind: radio };
-  const { server, besideMeshes } = radioNamed(settings.kind) ?? {};
+  const { server, besideMeshes } = findRadio(settings.kind) ?? {};
   if (!isSettings(protocols)) return;
   const kinds = Object.entries(protocols).map(([name, one]) => (isSettings(one) && one.kind) || name);
   const isAmong = (known: readonly string[]) => kinds.some((kind) => known.includes(String(kind)));
-  const isMesh = isAmong(MESHES);
+  const isMesh = isAmong(MESH_PROTOCOLS);
   if (isMesh && besideMeshes !== undefined) root.radio = besideMeshes(settings);
-  if (!isMesh && server !== undefined && root.topology === undefined && isAmong(FOR_SERVERS))
+  if (!isMesh && server !== undefined && root.topology === undefined && isAmong(SERVER_PROTOCOLS))
     root.radio = server.settingsFor(settings);
 }
 
 /** If only some nodes relay, the others need not listen for neighbours. */
-function writeOutListening(root: Open): void {
+function inferListening(root: MutableSettings): void {
   const { nodes, radio } = root;
   const { mains = "none", relays } = isSettings(nodes) ? nodes : {};
   const hasLeaves = relays === undefined ? (mains ?? "none") !== "none" : relays !== "all";
   const settings = isSettings(radio) ? radio : { kind: radio };
-  const model = radioNamed(settings.kind);
+  const model = findRadio(settings.kind);
   if (hasLeaves && model?.besideLeaves !== undefined) root.radio = model.besideLeaves(settings, relays !== undefined);
 }
 
-function writeOutLoss(link: Open): void {
+function expandLoss(link: MutableSettings): void {
   const { loss } = link;
   const isFraction = (typeof loss === "string" || typeof loss === "number") && parseQuantity("fraction", loss).ok;
   if (isFraction) link.loss = { kind: "bernoulli", rate: loss };
@@ -122,31 +122,31 @@ function writeOutLoss(link: Open): void {
  * The default is free-space loss at the radio's frequency and the reference distance. The setting's static default covers only 1 m at the
  * default frequency.
  */
-function writeOutReferenceLoss(channel: Open, radio: unknown): void {
+function inferReferenceLoss(channel: MutableSettings, radio: unknown): void {
   const { pathLoss } = channel;
   const written = isSettings(pathLoss) ? pathLoss : typeof pathLoss === "string" ? { kind: pathLoss } : undefined;
   if (written?.referenceLoss !== undefined || (written === undefined && pathLoss !== undefined)) return;
-  const frequencyHz = frequencyOf(isSettings(radio) ? radio : { kind: radio });
+  const frequencyHz = radioFrequencyHz(isSettings(radio) ? radio : { kind: radio });
   const distance = written?.referenceDistance;
-  const distanceM = distance === undefined ? 1 : lengthOf(distance);
+  const distanceM = distance === undefined ? 1 : parseLengthM(distance);
   if (distanceM === undefined || (distance === undefined && frequencyHz === BAND_HZ)) return;
   channel.pathLoss = { ...written, referenceLoss: defaultReferenceLoss(distanceM, frequencyHz) };
 }
 
 /** `undefined` unless it is a positive length. */
-function lengthOf(written: unknown): number | undefined {
+function parseLengthM(written: unknown): number | undefined {
   const read = typeof written === "string" ? parseQuantity("length", written) : undefined;
   return read?.ok && read.value > 0 ? read.value : undefined;
 }
 
-function frequencyOf(radio: Open): number {
+function radioFrequencyHz(radio: MutableSettings): number {
   const { kind, frequency } = radio;
   const read = typeof frequency === "string" ? parseQuantity("frequency", frequency) : undefined;
-  return read?.ok ? read.value : (radioNamed(kind)?.usualHz(radio) ?? BAND_HZ);
+  return read?.ok ? read.value : (findRadio(kind)?.usualHz(radio) ?? BAND_HZ);
 }
 
 /** One gateway if the audience is the sink (the default), otherwise none. */
-function writeOutGateways(root: Open): void {
+function inferGateways(root: MutableSettings): void {
   const nodes = root.nodes ?? {};
   if (!isSettings(nodes)) return;
   const { audience } = root;

@@ -1,20 +1,20 @@
 /** Decodes the bytes of user files to text. */
 import { isUtf8 } from "node:buffer";
-import { utf16Of } from "./utf16.ts";
+import { detectUtf16 } from "./utf16.ts";
 
 /** Decodes UTF-16 or UTF-8, without the byte order mark; `undefined` for other bytes. */
-export function unicodeText(bytes: Uint8Array): string | undefined {
+export function decodeUnicode(bytes: Uint8Array): string | undefined {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const wide = utf16Of(bytes);
-  if (wide !== undefined) return withoutMark((wide === "utf16le" ? buffer : swapped(buffer)).toString("utf16le"));
-  return isUtf8(bytes) ? withoutMark(buffer.toString("utf8")) : undefined;
+  const wide = detectUtf16(bytes);
+  if (wide !== undefined) return stripBom((wide === "utf16le" ? buffer : swapBytePairs(buffer)).toString("utf16le"));
+  return isUtf8(bytes) ? stripBom(buffer.toString("utf8")) : undefined;
 }
 
 /** Returns a copy; an odd last byte is dropped. */
-function swapped(bytes: Buffer): Buffer {
+function swapBytePairs(bytes: Buffer): Buffer {
   return Buffer.from(bytes.subarray(0, bytes.length - (bytes.length % 2))).swap16();
 }
 
-function withoutMark(text: string): string {
+function stripBom(text: string): string {
   return text.startsWith("\uFEFF") ? text.slice(1) : text;
 }

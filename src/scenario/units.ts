@@ -27,12 +27,12 @@ export const MAXIMUM_TIME_US = 3653 * 86_400_000_000;
 /** Limit for all other quantities. */
 const MAXIMUM = Number.MAX_SAFE_INTEGER;
 
-const plain = { bare: false, whole: false, minimum: 0, maximum: MAXIMUM } as const;
+const DEFAULTS = { bare: false, whole: false, minimum: 0, maximum: MAXIMUM } as const;
 
 /** All dimensions except `sensor`, whose unit the scenario defines. */
 export const UNITS: { readonly [D in Exclude<Dimension, "sensor">]: DimensionUnits } = {
   time: {
-    ...plain,
+    ...DEFAULTS,
     noun: "a time",
     example: "10 s",
     factors: {
@@ -66,45 +66,45 @@ export const UNITS: { readonly [D in Exclude<Dimension, "sensor">]: DimensionUni
   },
   /** For spans longer than any run, such as a shelf life of twenty years. */
   age: {
-    ...plain,
+    ...DEFAULTS,
     noun: "an age",
     example: "10 y",
     factors: { d: "1", day: "1", days: "1", y: "365", year: "365", years: "365" },
     printed: ["y", "d"],
   },
   frequency: {
-    ...plain,
+    ...DEFAULTS,
     noun: "a frequency",
     example: "1 Hz",
     factors: { mHz: "0.001", Hz: "1", kHz: "1000", MHz: "1000000", GHz: "1000000000" },
     printed: ["GHz", "MHz", "kHz", "Hz"],
   },
   length: {
-    ...plain,
+    ...DEFAULTS,
     noun: "a length",
     example: "35 m",
     factors: { mm: "0.001", cm: "0.01", m: "1", km: "1000" },
     printed: ["km", "m", "cm", "mm"],
   },
-  power: { ...plain, noun: "a power", example: "0 dBm", factors: { dBm: "1" }, printed: ["dBm"], minimum: -MAXIMUM },
-  decibel: { ...plain, noun: "a ratio", example: "4 dB", factors: { dB: "1" }, printed: ["dB"], minimum: -MAXIMUM },
+  power: { ...DEFAULTS, noun: "a power", example: "0 dBm", factors: { dBm: "1" }, printed: ["dBm"], minimum: -MAXIMUM },
+  decibel: { ...DEFAULTS, noun: "a ratio", example: "4 dB", factors: { dB: "1" }, printed: ["dB"], minimum: -MAXIMUM },
   current: {
-    ...plain,
+    ...DEFAULTS,
     noun: "a current",
     example: "3.3 mA",
     factors: { nA: "1e-9", uA: "1e-6", µA: "1e-6", μA: "1e-6", mA: "0.001", A: "1" },
     printed: ["A", "mA", "uA", "nA"],
   },
   charge: {
-    ...plain,
+    ...DEFAULTS,
     noun: "a charge",
     example: "2000 mAh",
     factors: { mAh: "3.6", Ah: "3600", C: "1", As: "1", mC: "0.001" },
     printed: ["mAh", "C"],
   },
-  voltage: { ...plain, noun: "a voltage", example: "3 V", factors: { mV: "0.001", V: "1" }, printed: ["V", "mV"] },
+  voltage: { ...DEFAULTS, noun: "a voltage", example: "3 V", factors: { mV: "0.001", V: "1" }, printed: ["V", "mV"] },
   fraction: {
-    ...plain,
+    ...DEFAULTS,
     noun: "a fraction",
     example: "2 %",
     factors: { "%": "0.01", "‰": "0.001" },
@@ -113,7 +113,7 @@ export const UNITS: { readonly [D in Exclude<Dimension, "sensor">]: DimensionUni
     maximum: 1,
   },
   "data-rate": {
-    ...plain,
+    ...DEFAULTS,
     noun: "a data rate",
     example: "250 kbit/s",
     factors: {
@@ -132,7 +132,7 @@ export const UNITS: { readonly [D in Exclude<Dimension, "sensor">]: DimensionUni
     printed: ["Gbit/s", "Mbit/s", "kbit/s", "bit/s"],
   },
   size: {
-    ...plain,
+    ...DEFAULTS,
     noun: "a size",
     example: "17 B",
     factors: {
@@ -150,26 +150,26 @@ export const UNITS: { readonly [D in Exclude<Dimension, "sensor">]: DimensionUni
     whole: true,
   },
   watts: {
-    ...plain,
+    ...DEFAULTS,
     noun: "an electric power",
     example: "1 W",
     factors: { mW: "0.001", W: "1", Wp: "1", kW: "1000" },
     printed: ["kW", "W", "mW"],
   },
   temperature: {
-    ...plain,
+    ...DEFAULTS,
     noun: "a temperature",
     example: "20 °C",
     factors: { "°C": "1", C: "1" },
     printed: ["°C"],
     minimum: -273,
   },
-  drift: { ...plain, noun: "a clock drift", example: "20 ppm", factors: { ppm: "1" }, printed: ["ppm"] },
+  drift: { ...DEFAULTS, noun: "a clock drift", example: "20 ppm", factors: { ppm: "1" }, printed: ["ppm"] },
 };
 
 /** Sensor values accept any unit, or none. */
 export const SENSOR_UNITS: DimensionUnits = {
-  ...plain,
+  ...DEFAULTS,
   noun: "a sensor value",
   example: "50 Hz",
   factors: {},

@@ -5,34 +5,34 @@ import { acceptsDecoded } from "./shape.ts";
 
 /** From the scenario's root: ["sensor", "file"]. */
 export type SettingPath = readonly (string | number)[];
-export type Open = { [key: string | number]: unknown };
+export type SettingsContainer = { [key: string | number]: unknown };
 /** Receives a setting's description, its path, and the mapping or list that holds it. */
-type Visit = (parameter: Parameter, path: SettingPath, owner: Open) => void;
+type Visitor = (parameter: Parameter, path: SettingPath, owner: SettingsContainer) => void;
 
 /** Visits every leaf setting that has a value, in order. */
-export function visitSettings(settings: object, visit: Visit): void {
-  const root = settings as Open & { protocols: Open };
+export function visitSettings(settings: object, visit: Visitor): void {
+  const root = settings as SettingsContainer & { protocols: SettingsContainer };
   visitMembers(scenarioDescription.settings, root, [], visit);
   for (const name of Object.keys(root.protocols))
     visitMember(scenarioDescription.protocol, { owner: root.protocols, key: name, outer: ["protocols"] }, visit);
 }
 
-function visitMembers(members: Parameters, owner: Open, outer: SettingPath, visit: Visit): void {
+function visitMembers(members: Parameters, owner: SettingsContainer, outer: SettingPath, visit: Visitor): void {
   for (const [key, parameter] of Object.entries(members)) {
     if (owner[key] !== undefined) visitMember(parameter, { owner, key, outer }, visit);
   }
 }
 
 interface Slot {
-  readonly owner: Open;
+  readonly owner: SettingsContainer;
   readonly key: string | number;
   /** The owner's own path. */
   readonly outer: SettingPath;
 }
 
-function visitMember(parameter: Parameter, slot: Slot, visit: Visit): void {
+function visitMember(parameter: Parameter, slot: Slot, visit: Visitor): void {
   const { owner, key, outer } = slot;
-  const value = owner[key] as Open & { kind: string };
+  const value = owner[key] as SettingsContainer & { kind: string };
   const path = [...outer, key];
   if (parameter.type === "group") {
     visitMembers(parameter.members, value, path, visit);

@@ -2,7 +2,7 @@
 import { Composer, type Document, Lexer, LineCounter, Parser } from "yaml";
 import { excerpt } from "./fault.ts";
 import type { ScenarioProblem } from "./problem.ts";
-import { unicodeText } from "./unicode-text.ts";
+import { decodeUnicode } from "./unicode-text.ts";
 
 /** Far above any readable scenario, far below what exhausts memory. */
 export const MAXIMUM_BYTES = 4 * 1024 * 1024;
@@ -11,14 +11,14 @@ export const MAXIMUM_BYTES = 4 * 1024 * 1024;
 export const MAXIMUM_DEPTH = 64;
 
 /** A parsed document with its line index. */
-export interface YamlText {
+export interface ParsedYaml {
   readonly text: string;
   readonly document: Document;
   readonly lines: LineCounter;
 }
 
 export type YamlResult =
-  | { readonly ok: true; readonly yaml: YamlText }
+  | { readonly ok: true; readonly yaml: ParsedYaml }
   | { readonly ok: false; readonly problems: ScenarioProblem[] };
 
 /** Maximum number of problems reported for one text. */
@@ -30,7 +30,7 @@ const CONTROL_CHARACTER = /[\0-\x08\x0B\x0C\x0E-\x1F]/u;
 /** A Markdown code fence. Indented ones may be part of a scenario's strings. */
 const FENCE = /^(?:```|~~~)/mu;
 /** Non-ASCII spaces around a key, as pasted from web pages and chats. */
-const ODD_BLANKS = /^[ \u00A0\u202F\u3000]+|:[\u00A0\u202F\u3000]/gmu;
+const UNICODE_SPACES = /^[ \u00A0\u202F\u3000]+|:[\u00A0\u202F\u3000]/gmu;
 
 /**
  * Parses YAML 1.2 (core schema): one document, string keys, no tags.
@@ -44,19 +44,19 @@ export function parseYaml(input: string | Uint8Array, file: string): YamlResult 
   if (input.length > MAXIMUM_BYTES) {
     return refused(`${Math.ceil(input.length / 2 ** 20)} MiB`, "a scenario of at most 4 MiB");
   }
-  const decoded = typeof input === "string" ? input : unicodeText(input);
-  if (decoded === undefined) return { ok: false, problems: [otherEncoding(input as Uint8Array, file)] };
-  if (CONTROL_CHARACTER.test(decoded)) return refused("control characters", TEXT, IS_SCENARIO);
-  const text = withUsualBlanks(decoded);
+  const decoded = typeof input === "string" ? input : decodeUnicode(input);
+  if (decoded === undefined) return { ok: false, problems: [encodingProblem(input as Uint8Array, file)] };
+  if (CONTROL_CHARACTER.test(decoded)) return refused("control characters", EXPECTED_TEXT, WRONG_FILE_HINT);
+  const text = normalizeWhitespace(decoded);
   const lines = new LineCounter();
   let documents: Document[];
   try {
     documents = compose(text, lines);
   } catch (error) {
-    if (!(error instanceof TooDeep)) throw error;
-    return { ok: false, problems: [tooDeep(file, lines, error.offset)] };
+    if (!(error instanceof NestingError)) throw error;
+    return { ok: false, problems: [nestingProblem(file, lines, error.offset)] };
   }
-  const problems = problemsOf(documents, { text, file, lines });
+  const problems = collectProblems(documents, { text, file, lines });
   if (problems.length > 0) return { ok: false, problems };
   const document = documents[0]!; // the composer always yields one
   if (document.contents === null) return refused("nothing", "a scenario");
@@ -64,7 +64,7 @@ export function parseYaml(input: string | Uint8Array, file: string): YamlResult 
 }
 
 /** Creates the problem for excessive nesting. */
-export function tooDeep(file: string, lines: LineCounter, offset: number): ScenarioProblem {
+export function nestingProblem(file: string, lines: LineCounter, offset: number): ScenarioProblem {
   const expected = `at most ${MAXIMUM_DEPTH} levels of nesting`;
   return yamlProblem(file, lines, offset, { found: "deeper nesting", expected });
 }
@@ -80,7 +80,7 @@ export function yamlProblem(
   return { file, line: Math.max(1, line), column: Math.max(1, col), path: "", found, expected, hint };
 }
 
-class TooDeep extends Error {
+class NestingError extends Error {
   readonly offset: number;
   constructor(offset: number) {
     super("nested too deeply");
@@ -113,14 +113,14 @@ function* tokens(text: string, lines: LineCounter): ReturnType<Parser["parse"]> 
   lines.addNewLine(0);
   const parser = new Parser(lines.addNewLine);
   for (const lexeme of new Lexer().lex(text)) {
-    if (parser.stack.length > MAXIMUM_DEPTH) throw new TooDeep(parser.offset);
+    if (parser.stack.length > MAXIMUM_DEPTH) throw new NestingError(parser.offset);
     yield* parser.next(lexeme);
   }
   yield* parser.end();
 }
 
 /** Reports only the first syntax error, since it causes many more. */
-function problemsOf(
+function collectProblems(
   [first, second]: readonly Document[],
   { text, file, lines }: { readonly text: string; readonly file: string; readonly lines: LineCounter },
 ): ScenarioProblem[] {
@@ -145,11 +145,11 @@ function problemsOf(
   return problems;
 }
 
-const TEXT = "YAML text in UTF-8";
-const IS_SCENARIO = "is this a scenario file?";
+const EXPECTED_TEXT = "YAML text in UTF-8";
+const WRONG_FILE_HINT = "is this a scenario file?";
 
 /** For a legacy encoding or a binary file. */
-function otherEncoding(bytes: Uint8Array, file: string): ScenarioProblem {
+function encodingProblem(bytes: Uint8Array, file: string): ScenarioProblem {
   const before = new TextDecoder().decode(bytes).split("\uFFFD", 1)[0]!;
   const isText = !CONTROL_CHARACTER.test(Buffer.from(bytes).toString("latin1"));
   return {
@@ -158,18 +158,18 @@ function otherEncoding(bytes: Uint8Array, file: string): ScenarioProblem {
     column: before.length - before.lastIndexOf("\n"),
     path: "",
     found: "bytes that are not UTF-8",
-    expected: TEXT,
-    hint: isText ? "save the file again with the encoding UTF-8 (in PowerShell: -Encoding utf8)" : IS_SCENARIO,
+    expected: EXPECTED_TEXT,
+    hint: isText ? "save the file again with the encoding UTF-8 (in PowerShell: -Encoding utf8)" : WRONG_FILE_HINT,
   };
 }
 
 /** Normalises spaces and line ends, preserving offsets. */
-function withUsualBlanks(text: string): string {
+function normalizeWhitespace(text: string): string {
   const lines = text.includes("\n") ? text : text.replaceAll("\r", "\n");
-  return lines.replace(ODD_BLANKS, (blanks) => (blanks.startsWith(":") ? ": " : " ".repeat(blanks.length)));
+  return lines.replace(UNICODE_SPACES, (blanks) => (blanks.startsWith(":") ? ": " : " ".repeat(blanks.length)));
 }
 
 /** Returns the offset at which a YAML node begins. */
-export function startOf(node: unknown): number | undefined {
+export function nodeOffset(node: unknown): number | undefined {
   return (node as { range?: readonly number[] } | null)?.range?.[0];
 }

@@ -1,13 +1,13 @@
 /** A cause of the difference between MQTT and Resonance, isolated by the intermediate protocols. */
 import type { Arm, Measures } from "../experiment/sweep/study.ts";
-import { simulatedOf } from "../verdict/spread.ts";
+import { completedRuns } from "../verdict/spread.ts";
 import type { Estimate, IntervalMethod } from "./estimate.ts";
-import { ratioOf } from "./quantity.ts";
+import { estimateRatio } from "./quantity.ts";
 
 export type Cause = "filtering" | "transport" | "payload" | "routing";
 
 /** From one protocol to the next. The ratios of all steps multiply to that of the two ends, where all have the same seeds. */
-export interface Step {
+export interface AttributionStep {
   /** Ids of the two arms. */
   readonly from: string;
   readonly to: string;
@@ -17,13 +17,13 @@ export interface Step {
 }
 
 /** Message counts that differ by more than this factor indicate different filtering, not noise. Our choice. */
-const DIFFERENT = 1.25;
+const FILTERING_FACTOR = 1.25;
 /** Forwarding counts that differ by this factor indicate different routing, such as a flood against a tree. Our choice. */
-const OTHER_ROUTE = 2;
+const ROUTING_FACTOR = 2;
 
 /** Messages per run, and transmissions and payload bytes per message, over all seeds. */
-function traitsOf(arm: Arm) {
-  const seeds = simulatedOf(arm);
+function trafficProfile(arm: Arm) {
+  const seeds = completedRuns(arm);
   const sum = (of: (measures: Measures) => number | undefined) => seeds.reduce((all, one) => all + (of(one) ?? 0), 0);
   const messages = sum(({ transmissions }) => transmissions);
   const passes = 1 + sum(({ forwards }) => forwards) / messages;
@@ -41,14 +41,14 @@ const factorBetween = (a: number, b: number): number => Math.max(a, b) / Math.mi
  * of them was not run, a step has several causes.
  * @param arms those with the same factors
  */
-export function stepsBetween(
+export function attributionSteps(
   mqtt: Arm,
   resonance: Arm,
   arms: readonly Arm[],
   metric: string,
   method: IntervalMethod,
-): readonly Step[] {
-  const traits = new Map(arms.map((arm) => [arm, traitsOf(arm)]));
+): readonly AttributionStep[] {
+  const traits = new Map(arms.map((arm) => [arm, trafficProfile(arm)]));
   const [start, end] = [traits.get(mqtt)!, traits.get(resonance)!];
   const distance = (arm: Arm) => factorBetween(traits.get(arm)!.messages, end.messages);
   /** The arms of a kind whose message count is closest to Resonance's. */
@@ -69,20 +69,20 @@ export function stepsBetween(
       resonance,
     ]),
   ];
-  const steps = chain.slice(1).flatMap((to, i): Step[] => {
+  const steps = chain.slice(1).flatMap((to, i): AttributionStep[] => {
     const from = chain[i];
     const [a, b] = [traits.get(from)!, traits.get(to)!];
     const isMqtt = ({ kind }: Arm) => kind === "mqtt" || kind === "mqtt-deadband";
     const startsFiltering = from.kind === "mqtt" && to.kind !== "mqtt";
     const differs: { readonly [cause in Cause]: boolean } = {
-      filtering: startsFiltering || factorBetween(a.messages, b.messages) > DIFFERENT,
+      filtering: startsFiltering || factorBetween(a.messages, b.messages) > FILTERING_FACTOR,
       transport: to.kind !== "mqtt-deadband" && (isMqtt(from) || from === mqtt),
       payload: to === resonance || from.kind === to.kind || (from === mqtt && !isMqtt(to)),
       // MQTT's relays forward below the application, uncounted, so only datagram protocols can be compared.
-      routing: !isMqtt(from) && factorBetween(a.passes, b.passes) > OTHER_ROUTE,
+      routing: !isMqtt(from) && factorBetween(a.passes, b.passes) > ROUTING_FACTOR,
     };
     const causes = (Object.keys(differs) as Cause[]).filter((cause) => differs[cause]);
-    const ratio = ratioOf(to, from, metric, method);
+    const ratio = estimateRatio(to, from, metric, method);
     return ratio === undefined ? [] : [{ from: from.id, to: to.id, causes, ratio }];
   });
   return steps.length === chain.length - 1 ? steps : [];

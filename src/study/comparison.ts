@@ -1,14 +1,14 @@
 /** The comparison of a study's protocols, as data: estimates for each arm, ratios to MQTT, and what causes them. */
 import type { RunResult } from "../experiment/result.ts";
 import type { Arm, Parameters, Study } from "../experiment/sweep/study.ts";
-import { familyOf } from "../verdict/contest.ts";
-import { type Kind, kindOf } from "../verdict/need.ts";
-import { studyOfRun } from "../verdict/one-world.ts";
-import { bestOf, type Failing, failingOf, serviceIn } from "../verdict/service.ts";
-import { simulatedOf } from "../verdict/spread.ts";
-import { type Step, stepsBetween } from "./attribution.ts";
-import { type Estimate, type IntervalMethod, methodOf } from "./estimate.ts";
-import { estimateOf, MISSED_ALARMS, ratioOf } from "./quantity.ts";
+import { protocolFamily } from "../verdict/contest.ts";
+import { type CostMetric, chooseCostMetric } from "../verdict/need.ts";
+import { runAsStudy } from "../verdict/one-world.ts";
+import { bestReliability, type TargetFailure, checkReliabilityTarget, sumReliability } from "../verdict/service.ts";
+import { completedRuns } from "../verdict/spread.ts";
+import { type AttributionStep, attributionSteps } from "./attribution.ts";
+import { type Estimate, type IntervalMethod, intervalMethod } from "./estimate.ts";
+import { estimateMetric, MISSED_ALARMS, estimateRatio } from "./quantity.ts";
 
 /** Estimates by the path of their metric; a metric that is not defined is left out. */
 export type Estimates = { readonly [metric: string]: Estimate | undefined };
@@ -24,7 +24,7 @@ export interface ComparedArm {
   readonly n: number;
   readonly estimates: Estimates;
   /** Why it misses the reliability target, by its totals; `oracle`: it reads the ground truth. Left out where it meets it. */
-  readonly failing?: Failing | "oracle";
+  readonly failing?: TargetFailure | "oracle";
 }
 
 /** One arm divided by another, paired by seed. */
@@ -43,7 +43,7 @@ export interface ComparedGroup {
   /** Resonance against MQTT, its best arm first; where either is missing, the best arm against the second. */
   readonly pairs: readonly ComparedPair[];
   /** From MQTT to Resonance's best arm; empty where either is missing. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly AttributionStep[];
 }
 
 export interface StudyComparison {
@@ -62,7 +62,7 @@ const TRAFFIC = ["transmissions", "bytesOnAir", "deliveryRatio", "latencyS.p50"]
 const INFERENCE = ["tokensPerS", "firstTokenS.p50", "answerS", "answerTokenJ"];
 
 /** With `power`, nodes died during the run, so energy would mislead: dead nodes draw none. */
-const PRIMARY: { readonly [kind in Kind]: string } = {
+const PRIMARY: { readonly [kind in CostMetric]: string } = {
   firstBattery: LIFETIME,
   batteries: LIFETIME,
   power: LIFETIME,
@@ -76,8 +76,8 @@ const PAIRS_MAX = 3;
 
 /** Compares all arms of a study that have results. No seed is set aside for choosing settings. */
 export function compareStudy(study: Study): StudyComparison {
-  const method = methodOf(study);
-  const kind = kindOf(study);
+  const method = intervalMethod(study);
+  const kind = chooseCostMetric(study);
   const primary = PRIMARY[kind];
   const isMoreBetter = primary === LIFETIME || primary === "tokensPerS";
   // Links on which transmissions take no time cost no energy.
@@ -88,14 +88,14 @@ export function compareStudy(study: Study): StudyComparison {
       metrics.flatMap((metric) => [[metric, of(metric)] as const].filter(([, one]) => one !== undefined)),
     );
 
-  const groups = groupsOf(study).map(({ factors, arms }): ComparedGroup => {
-    const services = new Map(arms.map((arm) => [arm, serviceIn(arm)]));
-    const best = bestOf(arms.filter(({ readsTruth }) => !readsTruth).map((arm) => services.get(arm)!));
+  const groups = groupArms(study).map(({ factors, arms }): ComparedGroup => {
+    const services = new Map(arms.map((arm) => [arm, sumReliability(arm)]));
+    const best = bestReliability(arms.filter(({ readsTruth }) => !readsTruth).map((arm) => services.get(arm)!));
     const compared = new Map(
       arms.map((arm): [Arm, ComparedArm] => {
-        const failing = arm.readsTruth ? "oracle" : failingOf(services.get(arm)!, best, study.verdict?.mayMiss);
+        const failing = arm.readsTruth ? "oracle" : checkReliabilityTarget(services.get(arm)!, best, study.verdict?.mayMiss);
         const settings = Object.fromEntries(Object.entries(parametersOf(arm)).filter(([path]) => !(path in factors)));
-        const own = estimates((metric) => estimateOf(arm, metric, method));
+        const own = estimates((metric) => estimateMetric(arm, metric, method));
         const { id, protocol, kind } = arm;
         return [
           arm,
@@ -104,7 +104,7 @@ export function compareStudy(study: Study): StudyComparison {
             protocol,
             kind,
             settings,
-            n: simulatedOf(arm).length,
+            n: completedRuns(arm).length,
             estimates: own,
             ...(failing && { failing }),
           },
@@ -118,8 +118,8 @@ export function compareStudy(study: Study): StudyComparison {
       return [standing, value === undefined ? Number.POSITIVE_INFINITY : isMoreBetter ? -value : value] as const;
     };
     const ranked = arms.toSorted((a, b) => rank(a)[0] - rank(b)[0] || rank(a)[1] - rank(b)[1] || 0);
-    const mqtt = baselineIn(arms, ranked);
-    const resonances = ranked.filter(({ kind }) => familyOf(kind) === "Resonance");
+    const mqtt = findBaseline(arms, ranked);
+    const resonances = ranked.filter(({ kind }) => protocolFamily(kind) === "Resonance");
     const isVersus = mqtt !== undefined && resonances.length > 0;
     const pairs = isVersus
       ? resonances.slice(0, resonances.length > PAIRS_MAX ? 1 : PAIRS_MAX).map((arm) => [arm, mqtt])
@@ -133,9 +133,9 @@ export function compareStudy(study: Study): StudyComparison {
       pairs: pairs.map(([arm, baseline]) => ({
         arm: arm.id,
         baseline: baseline.id,
-        ratios: estimates((metric) => ratioOf(arm, baseline, metric, method)),
+        ratios: estimates((metric) => estimateRatio(arm, baseline, metric, method)),
       })),
-      steps: isVersus ? stepsBetween(mqtt, resonances[0], arms, primary, method) : [],
+      steps: isVersus ? attributionSteps(mqtt, resonances[0], arms, primary, method) : [],
     };
   });
   const isDefined = (metric: string) => groups.some(({ arms }) => arms.some(({ estimates }) => metric in estimates));
@@ -144,12 +144,12 @@ export function compareStudy(study: Study): StudyComparison {
 
 /** A run's result with its comparison: what `resonance run --json` prints. */
 export function withComparison(result: RunResult): RunResult & { readonly comparison: StudyComparison } {
-  return { ...result, comparison: compareStudy(studyOfRun(result)) };
+  return { ...result, comparison: compareStudy(runAsStudy(result)) };
 }
 
 /** The scenario's first MQTT protocol that sends every reading, else its first of any kind; at its best setting. */
-function baselineIn(arms: readonly Arm[], ranked: readonly Arm[]): Arm | undefined {
-  const first = arms.find(({ kind }) => kind === "mqtt") ?? arms.find(({ kind }) => familyOf(kind) === "MQTT");
+function findBaseline(arms: readonly Arm[], ranked: readonly Arm[]): Arm | undefined {
+  const first = arms.find(({ kind }) => kind === "mqtt") ?? arms.find(({ kind }) => protocolFamily(kind) === "MQTT");
   return ranked.find(({ protocol }) => protocol === first?.protocol);
 }
 
@@ -162,11 +162,11 @@ export function parametersOf({ circumstances, choices }: Pick<Arm, "circumstance
  * Factors are the swept settings that all protocols share. Where one protocol is compared with itself, there are none: its
  * settings are the rows.
  */
-function groupsOf({
+function groupArms({
   arms: all,
   axes,
 }: Study): readonly { readonly factors: Parameters; readonly arms: readonly Arm[] }[] {
-  const arms = all.filter((arm) => simulatedOf(arm).length > 0);
+  const arms = all.filter((arm) => completedRuns(arm).length > 0);
   const protocols = [...new Set(all.map(({ protocol }) => protocol))];
   const paths = axes
     .filter(({ steps }) => steps.length > 1)

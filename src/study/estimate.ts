@@ -2,7 +2,7 @@
 import tQuantile from "@stdlib/stats-base-dists-t-quantile";
 import { exp } from "../../sim/base/maths.ts";
 import { logRatios } from "../experiment/statistics/comparison.ts";
-import { type Interval, intervalOf, sampleOf } from "../experiment/statistics/interval.ts";
+import { type Interval, anytimeValidInterval, summarizeSample } from "../experiment/statistics/interval.ts";
 import type { Study } from "../experiment/sweep/study.ts";
 
 const ALPHA = 0.05;
@@ -22,7 +22,7 @@ export interface Estimate {
 }
 
 /** The method that holds for a study. Older folders record their stopping rule only by the protocols that it eliminated. */
-export function methodOf({ seeds, arms, isUntilCertain }: Study): IntervalMethod {
+export function intervalMethod({ seeds, arms, isUntilCertain }: Study): IntervalMethod {
   if (seeds.length < 2) return "none";
   return isUntilCertain === true || arms.some(({ droppedAfter }) => droppedAfter !== undefined)
     ? "anytime-valid"
@@ -31,14 +31,14 @@ export function methodOf({ seeds, arms, isUntilCertain }: Study): IntervalMethod
 
 /** The mean of per-seed values; `undefined` if there are none. */
 export function meanEstimate(bySeed: readonly (number | undefined)[], method: IntervalMethod): Estimate | undefined {
-  const sample = sampleOf(bySeed.filter((value) => value !== undefined));
+  const sample = summarizeSample(bySeed.filter((value) => value !== undefined));
   const { mean, deviation } = sample;
   const n = sample.sorted.length;
   if (n === 0 || Number.isNaN(mean)) return undefined;
   if (n < 2 || method === "none" || !Number.isFinite(mean)) return { mean, n };
   // `deviation` uses the divisor n, so the standard error is deviation / √(n − 1).
   const radius = (tQuantile(1 - ALPHA / 2, n - 1) * deviation) / Math.sqrt(n - 1);
-  const interval = method === "student" ? { low: mean - radius, high: mean + radius } : intervalOf(sample, ALPHA);
+  const interval = method === "student" ? { low: mean - radius, high: mean + radius } : anytimeValidInterval(sample, ALPHA);
   return Number.isFinite(interval.high) ? { mean, interval, n } : { mean, n };
 }
 

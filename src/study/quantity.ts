@@ -1,6 +1,6 @@
 import type { Arm, Measures } from "../experiment/sweep/study.ts";
-import { missedBy } from "../verdict/alarms.ts";
-import { missesOf } from "../verdict/misses.ts";
+import { missStatistics } from "../verdict/alarms.ts";
+import { countRunMisses } from "../verdict/misses.ts";
 import { type Estimate, type IntervalMethod, meanEstimate, ratioEstimate } from "./estimate.ts";
 
 /** The share of the alarms that were missed. It is no column of the results: it is pooled over the seeds. */
@@ -12,9 +12,9 @@ export function isShare(metric: string): boolean {
 }
 
 /** @param metric its path, such as "latencyS.p50" */
-function valueIn(measures: Measures, metric: string): number | undefined {
+function metricValue(measures: Measures, metric: string): number | undefined {
   if (metric === MISSED_ALARMS) {
-    const misses = missesOf(measures);
+    const misses = countRunMisses(measures);
     return misses === null ? undefined : misses.missed / misses.of;
   }
   const [name, ...rest] = metric.split(".");
@@ -26,17 +26,17 @@ function valueIn(measures: Measures, metric: string): number | undefined {
 }
 
 /** A metric's value by the position of the seed; `undefined` where it was not simulated, or is not defined. */
-export function valuesOf({ worlds }: Pick<Arm, "worlds">, metric: string): readonly (number | undefined)[] {
-  return worlds.map((measures) => measures && valueIn(measures, metric));
+export function valuesBySeed({ worlds }: Pick<Arm, "worlds">, metric: string): readonly (number | undefined)[] {
+  return worlds.map((measures) => measures && metricValue(measures, metric));
 }
 
 /** An arm's mean. Missed alarms are pooled, with Wilson's interval widened by the design effect of the seeds. */
-export function estimateOf(arm: Arm, metric: string, method: IntervalMethod): Estimate | undefined {
-  const values = valuesOf(arm, metric);
+export function estimateMetric(arm: Arm, metric: string, method: IntervalMethod): Estimate | undefined {
+  const values = valuesBySeed(arm, metric);
   const estimate = meanEstimate(values, method);
   if (estimate === undefined) return undefined;
   if (metric === MISSED_ALARMS) {
-    const missed = missedBy(arm);
+    const missed = missStatistics(arm);
     const interval = estimate.n < 2 ? undefined : missed?.interval;
     return missed && { mean: missed.share, ...(interval && { interval }), n: estimate.n };
   }
@@ -47,9 +47,9 @@ export function estimateOf(arm: Arm, metric: string, method: IntervalMethod): Es
 }
 
 /** One arm's metric divided by another's, paired by seed. */
-export function ratioOf(arm: Arm, baseline: Arm, metric: string, method: IntervalMethod): Estimate | undefined {
-  const denominators = valuesOf(baseline, metric);
+export function estimateRatio(arm: Arm, baseline: Arm, metric: string, method: IntervalMethod): Estimate | undefined {
+  const denominators = valuesBySeed(baseline, metric);
   if (metric === MISSED_ALARMS || denominators.some((value) => value === 0 || value === Number.POSITIVE_INFINITY))
     return undefined;
-  return ratioEstimate(valuesOf(arm, metric), denominators, method);
+  return ratioEstimate(valuesBySeed(arm, metric), denominators, method);
 }

@@ -3,8 +3,8 @@ import { METRICS } from "../experiment/metrics/catalogue.ts";
 import { metricColumn } from "../experiment/metrics/columns.ts";
 import type { Arm, Parameters, Study, SweptAxis } from "../experiment/sweep/study.ts";
 import { parametersOf } from "./comparison.ts";
-import { type Estimate, type IntervalMethod, methodOf } from "./estimate.ts";
-import { estimateOf, valuesOf } from "./quantity.ts";
+import { type Estimate, type IntervalMethod, intervalMethod } from "./estimate.ts";
+import { estimateMetric, valuesBySeed } from "./quantity.ts";
 
 export interface SeriesPoint {
   readonly protocol: string;
@@ -24,7 +24,7 @@ export interface Series {
 }
 
 /** Every combination of the axes' steps; the last axis varies fastest. */
-export function combinationsOf(axes: readonly SweptAxis[]): readonly Parameters[] {
+export function axisCombinations(axes: readonly SweptAxis[]): readonly Parameters[] {
   return axes.reduce<readonly Parameters[]>(
     (before, { paths, steps }) =>
       before.flatMap((one) =>
@@ -35,26 +35,26 @@ export function combinationsOf(axes: readonly SweptAxis[]): readonly Parameters[
 }
 
 /** A key for the values of some parameters. */
-export function keyOf(parameters: Parameters, paths: readonly string[]): string {
+export function parameterKey(parameters: Parameters, paths: readonly string[]): string {
   return JSON.stringify(paths.map((path) => (path in parameters ? [parameters[path]] : [])));
 }
 
 /** Estimates a metric everywhere. A protocol has the same estimate at all values of a parameter that it does not read. */
-export function seriesOf(study: Study, metric: string): Series {
-  const method = methodOf(study);
+export function buildSeries(study: Study, metric: string): Series {
+  const method = intervalMethod(study);
   const swept = study.axes.flatMap(({ paths }) => paths);
-  const combinations = combinationsOf(study.axes);
+  const combinations = axisCombinations(study.axes);
   const pathsOf = (arm: Arm) => swept.filter((path) => path in parametersOf(arm));
   const byProtocol = Map.groupBy(withZeroCounts(study.arms, metric), ({ protocol }) => protocol);
   const points = [...byProtocol].flatMap(([protocol, arms]) => {
-    const entries = arms.map((arm) => ({ read: parametersOf(arm), estimate: estimateOf(arm, metric, method) }));
-    const byKey = new Map(entries.map((entry) => [keyOf(entry.read, swept), entry]));
+    const entries = arms.map((arm) => ({ read: parametersOf(arm), estimate: estimateMetric(arm, metric, method) }));
+    const byKey = new Map(entries.map((entry) => [parameterKey(entry.read, swept), entry]));
     // Which parameters a protocol reads may depend on the value of another: the most specific arm counts.
     const pathSets = [...new Map(arms.map(pathsOf).map((paths) => [paths.join(), paths])).values()];
     pathSets.sort((a, b) => b.length - a.length);
     return combinations.flatMap((parameters) => {
       const entry = pathSets
-        .map((paths) => byKey.get(keyOf(Object.fromEntries(paths.map((path) => [path, parameters[path]])), swept)))
+        .map((paths) => byKey.get(parameterKey(Object.fromEntries(paths.map((path) => [path, parameters[path]])), swept)))
         .find((one) => one !== undefined);
       return entry === undefined ? [] : [{ protocol, parameters, ...entry }];
     });
@@ -66,10 +66,10 @@ export function seriesOf(study: Study, metric: string): Series {
 function withZeroCounts(arms: readonly Arm[], metric: string): readonly Arm[] {
   const group = metricColumn(metric)?.metric;
   if (group === undefined || METRICS[group].type !== "counts") return arms;
-  if (!arms.some((arm) => valuesOf(arm, metric).some((value) => value !== undefined))) return arms;
+  if (!arms.some((arm) => valuesBySeed(arm, metric).some((value) => value !== undefined))) return arms;
   const name = metric.slice(group.length + 1);
   return arms.map((arm) => {
-    const values = valuesOf(arm, metric);
+    const values = valuesBySeed(arm, metric);
     return { ...arm, worlds: arm.worlds.map((one, i) => one && { ...one, [group]: { [name]: values[i] ?? 0 } }) };
   });
 }

@@ -1,9 +1,9 @@
 /** Interface of socket-based links to neighbours, implemented for UDP and TCP. */
 import { type EventEmitter, once } from "node:events";
 import type { Address } from "../../sim/host.ts";
-import type { Heard } from "./published/heard.ts";
-import type { Outlet } from "./published/outlet.ts";
-import { type Endpoint, textOf } from "./socket-address.ts";
+import type { InteropMessage } from "./published/heard.ts";
+import type { InteropAdapter } from "./published/outlet.ts";
+import { type Endpoint, formatEndpoint } from "./socket-address.ts";
 
 export interface Peer {
   readonly address: Address;
@@ -11,7 +11,7 @@ export interface Peer {
   readonly endpoint: Endpoint;
 }
 
-export type Handover =
+export type SendResult =
   | "sent"
   | "waited-for-link" // queued until the link is up
   | "too-long"
@@ -20,15 +20,15 @@ export type Handover =
   | "unlinked"; // no such link
 
 /** Options for interoperating with the published reference programs. */
-export interface PublishedOptions {
+export interface InteropOptions {
   /** Only gateways accept messages from reference senders. */
   readonly isGateway?: boolean;
   /** Absent if no peer is a reference program. */
-  readonly outlet?: Outlet | undefined;
+  readonly outlet?: InteropAdapter | undefined;
 }
 
 /** Why incoming data was rejected. */
-export type LinkFault =
+export type RejectReason =
   | "stranger" // not from a neighbour
   | "malformed" // not a valid frame
   | "too-long"; // the announced length exceeded the limit; the stream was closed
@@ -36,9 +36,9 @@ export type LinkFault =
 export interface LinkListener {
   /** The listener owns the array. */
   frame(frame: Uint8Array, from: Address): void;
-  refused(fault: LinkFault): void;
+  refused(fault: RejectReason): void;
   /** A message from a reference program, or from a neighbour with another embedding space. */
-  heard(what: Heard): void;
+  heard(what: InteropMessage): void;
   /** A link went up or down; never called for UDP. */
   changed(): void;
 }
@@ -63,12 +63,12 @@ export interface Links {
   /** Sets the neighbours. Call once, before sending. */
   linkTo(peers: readonly Peer[]): void;
   /** Sends a frame, which must not be modified afterwards. */
-  send(to: Address, frame: Uint8Array): Handover;
+  send(to: Address, frame: Uint8Array): SendResult;
   /** Closes all sockets; no callbacks follow. */
   stop(): Promise<void>;
 }
 
-export function noCounts(): LinkCounts {
+export function zeroLinkCounts(): LinkCounts {
   return { framesSent: 0, bytesSent: 0, framesReceived: 0, bytesReceived: 0 };
 }
 
@@ -95,6 +95,6 @@ const REASONS: { readonly [code: string]: string } = {
  * Waits until a server or socket is listening.
  * @throws ListenError
  */
-export async function listening(socket: EventEmitter, endpoint: Endpoint): Promise<void> {
-  await once(socket, "listening").catch((error) => Promise.reject(new ListenError(textOf(endpoint), error)));
+export async function waitUntilListening(socket: EventEmitter, endpoint: Endpoint): Promise<void> {
+  await once(socket, "listening").catch((error) => Promise.reject(new ListenError(formatEndpoint(endpoint), error)));
 }

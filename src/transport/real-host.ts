@@ -3,9 +3,9 @@
  * from a {@link Clock}.
  */
 import type { Address, Fact, ProtocolNode, StreamId, Work } from "../../sim/host.ts";
-import type { WatchedHost } from "../../sim/protocol/resonance/handshake/port.ts";
-import type { Alarm, Clock } from "./clock/clock.ts";
-import type { Handover, Links } from "./links.ts";
+import type { ReportingHost } from "../../sim/protocol/resonance/handshake/port.ts";
+import type { ClockTimer, Clock } from "./clock/clock.ts";
+import type { SendResult, Links } from "./links.ts";
 import { type StreamTarget, TcpStreams } from "./tcp/tcp-streams.ts";
 
 /** Callbacks for a node's activity. */
@@ -15,7 +15,7 @@ export interface HostObserver {
   delivered?(origin: string, timestampMs: number, value: number, hops: number, label?: string): void;
   noted?(fact: Fact): void;
   /** A notice about a neighbour, phrased to follow its name. It may contain text from that neighbour. */
-  told?(about: string, words: string): void;
+  told?(about: string, message: string): void;
   /** A stream to the gateway's address failed to connect. */
   unanswered?(at: string): void;
 }
@@ -27,7 +27,7 @@ export interface Neighbourhood {
   readonly nextHopToGateway: Address | undefined;
 }
 
-export interface RealHostOptions {
+export interface SocketHostOptions {
   readonly name: string;
   readonly isGateway?: boolean;
   readonly isLeaf?: boolean;
@@ -54,18 +54,18 @@ export class NoStreamsError extends Error {
   }
 }
 
-export class RealHost implements WatchedHost {
+export class SocketHost implements ReportingHost {
   readonly name: string;
   readonly isGateway: boolean;
   readonly isLeaf: boolean;
   /** Socket links are point-to-point. */
   readonly sharedMedium = false;
   readonly streams: TcpStreams;
-  readonly #options: RealHostOptions;
-  readonly #timers = new Map<number, Alarm>();
+  readonly #options: SocketHostOptions;
+  readonly #timers = new Map<number, ClockTimer>();
   #node: ProtocolNode | undefined;
 
-  constructor(options: RealHostOptions) {
+  constructor(options: SocketHostOptions) {
     this.#options = options;
     this.name = options.name;
     this.isGateway = options.isGateway ?? false;
@@ -131,8 +131,8 @@ export class RealHost implements WatchedHost {
   /** Sends a copy on each link. Counts as sent if any link accepts it, or there is none. */
   broadcast(frame: Uint8Array, token: number, except?: Address): void {
     const to = this.neighbours().filter((neighbour) => neighbour !== except);
-    const handovers = to.map((neighbour) => this.#handOver(neighbour, frame));
-    this.#tell(token, handovers.length === 0 && this.#options.mesh !== undefined ? ["sent"] : handovers);
+    const results = to.map((neighbour) => this.#handOver(neighbour, frame));
+    this.#tell(token, results.length === 0 && this.#options.mesh !== undefined ? ["sent"] : results);
   }
 
   /** @throws NoStreamsError */
@@ -180,22 +180,22 @@ export class RealHost implements WatchedHost {
     this.#options.observer?.noted?.(fact);
   }
 
-  tell(about: Address, words: string): void {
-    this.#options.observer?.told?.(this.#options.nameOf?.(about) ?? `node ${about}`, words);
+  tell(about: Address, message: string): void {
+    this.#options.observer?.told?.(this.#options.nameOf?.(about) ?? `node ${about}`, message);
   }
 
   /** Samples are scanned one at a time, so there is nothing to rescan. */
   rescanSamples(): void {}
 
-  #handOver(to: Address, frame: Uint8Array): Handover {
-    const handover = this.#options.mesh?.links.send(to, frame) ?? "unlinked";
-    if (handover !== "sent" && handover !== "unlinked") this.note(handover);
-    return handover;
+  #handOver(to: Address, frame: Uint8Array): SendResult {
+    const result = this.#options.mesh?.links.send(to, frame) ?? "unlinked";
+    if (result !== "sent" && result !== "unlinked") this.note(result);
+    return result;
   }
 
   /** There are no link-layer ACKs: a frame accepted by a socket counts as sent. */
-  #tell(token: number, handovers: readonly Handover[]): void {
-    const isSent = handovers.includes("sent") || handovers.includes("waited-for-link");
+  #tell(token: number, results: readonly SendResult[]): void {
+    const isSent = results.includes("sent") || results.includes("waited-for-link");
     const outcome = isSent ? "sent" : "dropped";
     this.#options.clock.after(0, () => this.react((node) => node.onSendOutcome(token, outcome)));
   }

@@ -1,19 +1,19 @@
 /** A mesh node on real sockets: owns its host, links and sampler from start to stop. */
 import { US_PER_MS } from "../../sim/base/units.ts";
 import type { Address, Fact, Protocol } from "../../sim/host.ts";
-import { otherSpace } from "../../sim/protocol/resonance/handshake/port.ts";
-import type { Alarm } from "./clock/clock.ts";
-import type { LinkCounts, LinkFault, LinkListener, Links, Peer } from "./links.ts";
-import type { Heard } from "./published/heard.ts";
-import type { Outlet } from "./published/outlet.ts";
-import { type HostObserver, RealHost, type RealHostOptions } from "./real-host.ts";
+import { formatSpaceMismatch } from "../../sim/protocol/resonance/handshake/port.ts";
+import type { ClockTimer } from "./clock/clock.ts";
+import type { LinkCounts, RejectReason, LinkListener, Links, Peer } from "./links.ts";
+import type { InteropMessage } from "./published/heard.ts";
+import type { InteropAdapter } from "./published/outlet.ts";
+import { type HostObserver, SocketHost, type SocketHostOptions } from "./real-host.ts";
 import { Sampler, type SampleSource } from "./sampler.ts";
 import type { Endpoint } from "./socket-address.ts";
 import { TcpLinks } from "./tcp/tcp-links.ts";
 import { UdpLinks } from "./udp/udp-links.ts";
 
 /** A node's identity, neighbours and protocol. */
-export interface NodePlan extends Pick<RealHostOptions, "name" | "random"> {
+export interface NodePlan extends Pick<SocketHostOptions, "name" | "random"> {
   readonly address: Address;
   readonly isGateway: boolean;
   /** A leaf does not forward. Default: false. */
@@ -25,17 +25,17 @@ export interface NodePlan extends Pick<RealHostOptions, "name" | "random"> {
   readonly space: number;
   readonly protocol: Protocol;
   /** Translation for the reference programs, if the protocol has one. */
-  readonly outlet?: Outlet | undefined;
+  readonly outlet?: InteropAdapter | undefined;
 
   /** Boot time since the start of the run. */
   readonly bootUs: number;
   readonly samples: SampleSource | undefined;
 }
 
-export interface NodeOptions extends Pick<RealHostOptions, "clock" | "gateway" | "workUs" | "observer"> {
+export interface SocketNodeOptions extends Pick<SocketHostOptions, "clock" | "gateway" | "workUs" | "observer"> {
   readonly endpoint: Endpoint;
   /** Intercepts incoming frames. Default: deliver at once. */
-  readonly arrived?: (frame: Uint8Array, from: Address, hear: (frame: Uint8Array, from: Address) => void) => void;
+  readonly arrived?: (frame: Uint8Array, from: Address, deliver: (frame: Uint8Array, from: Address) => void) => void;
   /** Called when a link goes up or down. */
   readonly linksChanged?: () => void;
   /** Receives exceptions from the node's handlers. */
@@ -47,24 +47,24 @@ export interface NodeCounts extends LinkCounts {
   readonly delivered: number;
   readonly facts: ReadonlyMap<Fact, number>;
   /** Rejected input, by reason. */
-  readonly refused: ReadonlyMap<LinkFault, number>;
+  readonly refused: ReadonlyMap<RejectReason, number>;
 }
 
-export class RealNode {
-  readonly host: RealHost;
+export class SocketNode {
+  readonly host: SocketHost;
   readonly #plan: NodePlan;
-  readonly #options: NodeOptions;
+  readonly #options: SocketNodeOptions;
   readonly #links: Links;
   readonly #sampler: Sampler | undefined;
   readonly #observer: HostObserver;
   readonly #facts = new Map<Fact, number>();
-  readonly #refused: Map<LinkFault, number>;
-  #boots: Alarm | undefined;
+  readonly #refused: Map<RejectReason, number>;
+  #boots: ClockTimer | undefined;
   #lastTold = "";
   #published = 0;
   #delivered = 0;
 
-  private constructor(plan: NodePlan, options: NodeOptions, links: Links, refused: Map<LinkFault, number>) {
+  private constructor(plan: NodePlan, options: SocketNodeOptions, links: Links, refused: Map<RejectReason, number>) {
     const { clock, workUs } = options;
     const { name, isGateway, isLeaf = false, random, nextHopToGateway, samples, protocol } = plan;
     const neighbours = plan.neighbours.map(({ address }) => address);
@@ -73,7 +73,7 @@ export class RealNode {
     this.#links = links;
     this.#refused = refused;
     this.#observer = this.#counting(options.observer);
-    this.host = new RealHost({
+    this.host = new SocketHost({
       ...options,
       name,
       isGateway,
@@ -92,14 +92,14 @@ export class RealNode {
    * Opens the sockets without sending.
    * @throws ListenError
    */
-  static async open(plan: NodePlan, options: NodeOptions): Promise<RealNode> {
-    const refused = new Map<LinkFault, number>();
-    let node: RealNode | undefined;
-    const hear = (frame: Uint8Array, from: Address) =>
+  static async open(plan: NodePlan, options: SocketNodeOptions): Promise<SocketNode> {
+    const refused = new Map<RejectReason, number>();
+    let node: SocketNode | undefined;
+    const deliver = (frame: Uint8Array, from: Address) =>
       node?.host.react((protocolNode) => protocolNode.onFrame(frame, from));
-    const { arrived = (frame: Uint8Array, from: Address) => hear(frame, from) } = options;
+    const { arrived = (frame: Uint8Array, from: Address) => deliver(frame, from) } = options;
     const listener: LinkListener = {
-      frame: (frame, from) => arrived(frame, from, hear),
+      frame: (frame, from) => arrived(frame, from, deliver),
       refused: (fault) => {
         refused.set(fault, (refused.get(fault) ?? 0) + 1);
         if (fault !== "stranger") node?.host.note("malformed");
@@ -113,7 +113,7 @@ export class RealNode {
     const links = await (endpoint.carriage === "udp"
       ? UdpLinks.open({ ...plan, endpoint }, listener)
       : TcpLinks.open({ ...plan, endpoint }, listener));
-    node = new RealNode(plan, options, links, refused);
+    node = new SocketNode(plan, options, links, refused);
     return node;
   }
 
@@ -161,41 +161,41 @@ export class RealNode {
   }
 
   /** Messages from outside the protocol go straight to the observer. */
-  #hear(heard: Heard): void {
-    if (heard.kind === "greeting") return;
-    const { source } = heard;
-    if (heard.kind === "state") {
-      const timestampMs = heard.timestampMs ?? Math.floor(this.host.clockUs() / US_PER_MS);
-      this.#observer.delivered?.(source, timestampMs, Number.NaN, 1, heard.label);
-    } else if (heard.kind === "critique") {
+  #hear(incoming: InteropMessage): void {
+    if (incoming.kind === "greeting") return;
+    const { source } = incoming;
+    if (incoming.kind === "state") {
+      const timestampMs = incoming.timestampMs ?? Math.floor(this.host.clockUs() / US_PER_MS);
+      this.#observer.delivered?.(source, timestampMs, Number.NaN, 1, incoming.label);
+    } else if (incoming.kind === "critique") {
       this.host.note("critique");
-      this.#observer.told?.(source, `sends a critique: ${heard.explanation}`);
+      this.#observer.told?.(source, `sends a critique: ${incoming.explanation}`);
     } else {
       this.host.note("space-mismatch");
-      const words = otherSpace(heard.theirs, this.host.name, heard.own);
+      const message = formatSpaceMismatch(incoming.theirs, this.host.name, incoming.own);
       // Suppress repeats of the same notice.
-      if (`${source} ${words}` !== this.#lastTold) this.#observer.told?.(source, words);
-      this.#lastTold = `${source} ${words}`;
+      if (`${source} ${message}` !== this.#lastTold) this.#observer.told?.(source, message);
+      this.#lastTold = `${source} ${message}`;
     }
   }
 
   /** Wraps an observer with the node's counters. */
-  #counting(watching: HostObserver = {}): HostObserver {
+  #counting(observer: HostObserver = {}): HostObserver {
     return {
       published: (...what) => {
         this.#published++;
-        watching.published?.(...what);
+        observer.published?.(...what);
       },
       delivered: (...what) => {
         this.#delivered++;
-        watching.delivered?.(...what);
+        observer.delivered?.(...what);
       },
       noted: (fact) => {
         this.#facts.set(fact, (this.#facts.get(fact) ?? 0) + 1);
-        watching.noted?.(fact);
+        observer.noted?.(fact);
       },
-      told: (...what) => watching.told?.(...what),
-      unanswered: (at) => watching.unanswered?.(at),
+      told: (...what) => observer.told?.(...what),
+      unanswered: (at) => observer.unanswered?.(at),
     };
   }
 }

@@ -1,6 +1,6 @@
 /** Feeds a sensor's samples to a node as they become due. */
 import type { ProtocolNode, SampleBlock } from "../../sim/host.ts";
-import type { Alarm, Clock } from "./clock/clock.ts";
+import type { ClockTimer, Clock } from "./clock/clock.ts";
 
 /** A node's samples in time order, as provided by a sensor model. */
 export interface SampleSource {
@@ -13,7 +13,7 @@ export interface SampleSource {
   read(from: number, to: number, values: Float64Array, labels: Uint8Array): void;
 }
 
-export interface SamplerParts {
+export interface SamplerOptions {
   readonly clock: Clock;
   readonly source: SampleSource;
   /** Extra processing delay per sample. */
@@ -22,11 +22,11 @@ export interface SamplerParts {
 }
 
 export class Sampler {
-  readonly #parts: SamplerParts;
-  #next: Alarm | undefined;
+  readonly #parts: SamplerOptions;
+  #next: ClockTimer | undefined;
 
-  constructor(parts: SamplerParts) {
-    this.#parts = parts;
+  constructor(options: SamplerOptions) {
+    this.#parts = options;
   }
 
   start(): void {

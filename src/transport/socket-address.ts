@@ -4,10 +4,10 @@
  */
 import { BlockList, isIP, isIPv6, SocketAddress } from "node:net";
 
-export type Carriage = "udp" | "tcp";
+export type SocketTransport = "udp" | "tcp";
 
 export interface Endpoint {
-  readonly carriage: Carriage;
+  readonly carriage: SocketTransport;
   /** An IP address, without brackets. */
   readonly ip: string;
   /** When listening, 0 selects any free port. */
@@ -16,22 +16,22 @@ export interface Endpoint {
   readonly isPublished?: true;
 }
 
-const FORM = /^(published\+)?(udp|tcp):\/\/(?:\[([^\]]+)\]|([^:[\]]+)):(\d{1,5})$/;
-const PORT_MAX = 65_535;
+const ENDPOINT_PATTERN = /^(published\+)?(udp|tcp):\/\/(?:\[([^\]]+)\]|([^:[\]]+)):(\d{1,5})$/;
+const MAX_PORT = 65_535;
 
 /** Parses an endpoint; `undefined` if invalid. */
-export function endpointOf(text: string): Endpoint | undefined {
-  const [, published, carriage, six, four, digits] = FORM.exec(text) ?? [];
-  const ip = six ?? four;
+export function parseEndpoint(text: string): Endpoint | undefined {
+  const [, published, carriage, ipv6, ipv4, digits] = ENDPOINT_PATTERN.exec(text) ?? [];
+  const ip = ipv6 ?? ipv4;
   const port = Number(digits);
-  if (ip === undefined || isIP(ip) !== (six === undefined ? 4 : 6) || !(port <= PORT_MAX)) return undefined;
+  if (ip === undefined || isIP(ip) !== (ipv6 === undefined ? 4 : 6) || !(port <= MAX_PORT)) return undefined;
   // Canonicalise, so that equal addresses compare equal.
-  const { address } = new SocketAddress({ address: ip, family: six === undefined ? "ipv4" : "ipv6" });
-  return { carriage: carriage as Carriage, ip: address, port, ...(published !== undefined && { isPublished: true }) };
+  const { address } = new SocketAddress({ address: ip, family: ipv6 === undefined ? "ipv4" : "ipv6" });
+  return { carriage: carriage as SocketTransport, ip: address, port, ...(published !== undefined && { isPublished: true }) };
 }
 
 /** Formats an endpoint. */
-export function textOf({ carriage, ip, port, isPublished }: Endpoint): string {
+export function formatEndpoint({ carriage, ip, port, isPublished }: Endpoint): string {
   return `${isPublished === true ? "published+" : ""}${carriage}://${isIPv6(ip) ? `[${ip}]` : ip}:${port}`;
 }
 

@@ -6,16 +6,16 @@
 import type { Address } from "../../sim/host.ts";
 import type { SteppedClock } from "./clock/stepped-clock.ts";
 
-interface Waiting {
+interface PendingFrame {
   readonly from: Address;
-  readonly hear: () => void;
+  readonly deliver: () => void;
 }
 
-export class Stepping {
+export class Lockstep {
   readonly #clock: SteppedClock;
   readonly #latencyUs: number;
   /** In arrival order. */
-  #waiting: Waiting[] = [];
+  #waiting: PendingFrame[] = [];
   #arrived = 0;
 
   /** @param latencyUs delay from sending to delivery */
@@ -26,16 +26,16 @@ export class Stepping {
 
   /** Run time of this node's next event; `undefined` if there is none. */
   get nextUs(): number | undefined {
-    const heardUs = this.#clock.runUs() + this.#latencyUs;
+    const deliveryUs = this.#clock.runUs() + this.#latencyUs;
     const { nextUs } = this.#clock;
     if (this.#waiting.length === 0) return nextUs;
-    return nextUs === undefined ? heardUs : Math.min(nextUs, heardUs);
+    return nextUs === undefined ? deliveryUs : Math.min(nextUs, deliveryUs);
   }
 
   /** Queues a frame for a later step. */
   arrived(frame: Uint8Array, from: Address, hear: (frame: Uint8Array, from: Address) => void): void {
     this.#arrived++;
-    this.#waiting.push({ from, hear: () => hear(frame, from) });
+    this.#waiting.push({ from, deliver: () => hear(frame, from) });
   }
 
   /**
@@ -45,10 +45,10 @@ export class Stepping {
    * @throws StepError if the instant is past or not an integer
    */
   stepTo(runUs: number, framesBefore = this.#arrived): void {
-    const heardUs = this.#clock.runUs() + this.#latencyUs;
+    const deliveryUs = this.#clock.runUs() + this.#latencyUs;
     const early = Math.max(0, this.#arrived - framesBefore);
     const heard = this.#waiting.splice(0, this.#waiting.length - early).sort((a, b) => a.from - b.from);
-    for (const { hear } of heard) this.#clock.at(heardUs, hear);
+    for (const { deliver: hear } of heard) this.#clock.at(deliveryUs, hear);
     this.#clock.stepTo(runUs);
   }
 }

@@ -1,6 +1,6 @@
 /** A chart of a model's rows: ours ÷ published, where 1 is agreement. */
 import type { Chart } from "../../reports/charts/chart.ts";
-import { specOf } from "../../reports/charts/parts.ts";
+import { vegaLiteSpec } from "../../reports/charts/parts.ts";
 import { INK, SOFT_INK } from "../../reports/charts/theme.ts";
 import { wrap } from "../../reports/text.ts";
 import type { Comparison } from "./compare.ts";
@@ -79,7 +79,7 @@ function chartOf(title: string, compared: readonly Comparison[], { width, from, 
     description: `Relative errors of ${compared.length} rows, ${missed} of them missed; the table has the numbers.`,
     signals: {},
     width,
-    spec: specOf({
+    spec: vegaLiteSpec({
       data: { values },
       height: { step: textPx + DOT },
       layer: [

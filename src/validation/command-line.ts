@@ -6,9 +6,9 @@ import { runWith } from "effect/cli/Command";
 import * as GlobalFlag from "effect/cli/GlobalFlag";
 import * as Effect from "effect/Effect";
 import * as Layer from "effect/Layer";
-import { Failure, fault, wrongInput } from "../cli/failure.ts";
+import { Failure, toFailure, wrongInput } from "../cli/failure.ts";
 import { presenter } from "../cli/help.ts";
-import { complain } from "../cli/terminal.ts";
+import { printToStderr } from "../cli/terminal.ts";
 import { VERSION } from "../experiment/version.ts";
 import { validation } from "./command.ts";
 
@@ -21,9 +21,9 @@ export function commandLine(words: readonly string[]): Effect.Effect<void, Failu
     Effect.catchCause((cause) => {
       const error = Cause.squash(cause);
       if (Cause.hasInterruptsOnly(cause)) return Effect.interrupt;
-      return Effect.fail(error instanceof Failure ? error : fault(error));
+      return Effect.fail(error instanceof Failure ? error : toFailure(error));
     }),
-    Effect.tapError((failure) => complain(...failure.sentences)),
+    Effect.tapError((failure) => printToStderr(...failure.sentences)),
     Effect.provide(Layer.mergeAll(NodeServices.layer, config, presenter)),
   );
 }

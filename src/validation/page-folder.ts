@@ -6,7 +6,7 @@ import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import * as Option from "effect/Option";
 import { wrongInput } from "../cli/failure.ts";
-import { complain } from "../cli/terminal.ts";
+import { printToStderr } from "../cli/terminal.ts";
 import { systemReason } from "../library/system-reason.ts";
 
 const PAGE = "report.html";
@@ -31,7 +31,7 @@ export const prepared = Effect.fnUntraced(function* (usual: string, out: Option.
 export const written = Effect.fnUntraced(function* (folder: string, page: string) {
   const path = join(folder, PAGE);
   yield* attempt(path, () => writeFileSync(path, page));
-  yield* complain(`The page is ${path}.`);
+  yield* printToStderr(`The page is ${path}.`);
 });
 
 function attempt(path: string, act: () => void) {

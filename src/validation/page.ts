@@ -1,7 +1,7 @@
 /** The validation page. */
-import { type Html, html, tight } from "../../reports/page/html.ts";
-import { plainPage } from "../../reports/page/plain-page.ts";
-import { PICTURE_STYLE, pictureOf } from "../../reports/render/picture.ts";
+import { type Html, html, keepUnitsTogether } from "../../reports/page/html.ts";
+import { renderStaticPage } from "../../reports/page/plain-page.ts";
+import { PICTURE_STYLE, renderStaticChart } from "../../reports/render/picture.ts";
 import { errorChart, phoneChart } from "./chart.ts";
 import { type Comparison, type KindSummary, MISSED_FROM, missesOf, summaries } from "./compare.ts";
 import type { PublishedModel } from "./published.ts";
@@ -34,7 +34,7 @@ export interface ComparedModel {
 export async function renderValidation(models: readonly ComparedModel[]): Promise<string> {
   const sections: Html[] = [];
   for (const one of models) sections.push(await sectionOf(one));
-  return plainPage(
+  return renderStaticPage(
     "How far off the models are",
     html`resonance-sim · validation`,
     PICTURE_STYLE + VALIDATION_STYLE,
@@ -48,7 +48,7 @@ function overview(models: readonly ComparedModel[]): Html {
   const compared = models.flatMap((one) => one.compared);
   const misses = missesOf(compared);
   return html`<section class="verdict" aria-labelledby="overview"><h2 id="overview">In short</h2>
-<p class="headline">${tight(openingOf(compared))}</p>
+<p class="headline">${keepUnitsTogether(openingOf(compared))}</p>
 ${kindTable(summaries(compared))}
 ${misses.length === 0 ? "" : html`<h3>The worst miss of each model</h3><ul>${worstOfEach(models, misses)}</ul>`}
 </section>`;
@@ -60,7 +60,7 @@ function worstOfEach(models: readonly ComparedModel[], misses: readonly Comparis
     const { title } = models.find(({ model }) => model.name === name)!.model;
     const [worst, ...others] = misses.filter((one) => one.model === name);
     const more = others.length === 0 ? "" : ` (${others.length} more)`;
-    return html`<li><a href="#${name}">${title.replace(/:.*/, "")}</a>: ${tight(missText(worst!))}${more}</li>`;
+    return html`<li><a href="#${name}">${title.replace(/:.*/, "")}</a>: ${keepUnitsTogether(missText(worst!))}${more}</li>`;
   });
 }
 
@@ -79,8 +79,8 @@ async function sectionOf({ model, compared }: ComparedModel): Promise<Html> {
   const { name, title, about } = model;
   const sources = [...new Set(compared.map(({ source }) => source))];
   return html`<section aria-labelledby="${name}"><h2 id="${name}">${title}</h2>
-<p>${tight(about)}</p>
-${await pictureOf(errorChart(title, compared), phoneChart(title, compared))}
+<p>${keepUnitsTogether(about)}</p>
+${await renderStaticChart(errorChart(title, compared), phoneChart(title, compared))}
 <div class="scroll" tabindex="0" role="region" aria-label="${title}"><table>
 <thead><tr><th scope="col">Value</th><th scope="col">Published</th><th scope="col">Ours</th><th scope="col">Error</th><td>Kind</td><td>Source</td></tr></thead>
 <tbody>${compared.map((one) => rowOf(one, sources))}</tbody></table></div>
@@ -102,5 +102,5 @@ function rowOf(one: Comparison, sources: readonly string[]): Html {
 function reasonsOf(compared: readonly Comparison[]): Html {
   const reasons = new Set(missesOf(compared).flatMap(({ reason }) => (reason === undefined ? [] : [reason])));
   if (reasons.size === 0) return html``;
-  return html`<h3>Why rows are missed</h3><ul>${[...reasons].map((reason) => html`<li>${tight(reason)}</li>`)}</ul>`;
+  return html`<h3>Why rows are missed</h3><ul>${[...reasons].map((reason) => html`<li>${keepUnitsTogether(reason)}</li>`)}</ul>`;
 }

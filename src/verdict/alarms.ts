@@ -1,10 +1,10 @@
 /** Statistics of an arm's missed alarms. A logged alarm counts once, however many nodes and runs replay it. */
 import type { Interval } from "../experiment/statistics/interval.ts";
-import { type Counted, shareInterval } from "../experiment/statistics/share.ts";
+import { type HitCount, wilsonInterval } from "../experiment/statistics/share.ts";
 import type { Arm } from "../experiment/sweep/study.ts";
-import { isWriter } from "./contest.ts";
-import { missesOf } from "./misses.ts";
-import { type Spread, simulatedOf, spreadOf, typicalOf } from "./spread.ts";
+import { isInference } from "./contest.ts";
+import { countRunMisses } from "./misses.ts";
+import { type Spread, completedRuns, quartiles, medianOverRuns } from "./spread.ts";
 
 /** One alarm of a log, aggregated over nodes and runs. */
 export interface LoggedAlarm {
@@ -22,7 +22,7 @@ export interface LoggedAlarm {
 }
 
 /** Missed alarms over all runs of an arm. */
-export interface Missed {
+export interface MissStatistics {
   /** Counted per node, subscriber and run. */
   readonly missed: number;
   readonly events: number;
@@ -38,28 +38,28 @@ export interface Missed {
 }
 
 /** Computes the statistics; `undefined` without events, and for language models. */
-export function missedBy(arm: Arm): Missed | undefined {
-  if (isWriter(arm)) return undefined;
-  const counts = simulatedOf(arm).flatMap((world) => missesOf(world) ?? []);
-  const spread = spreadOf(counts.map(({ missed, of }) => missed / of));
+export function missStatistics(arm: Arm): MissStatistics | undefined {
+  if (isInference(arm)) return undefined;
+  const counts = completedRuns(arm).flatMap((world) => countRunMisses(world) ?? []);
+  const spread = quartiles(counts.map(({ missed, of }) => missed / of));
   if (spread === undefined) return undefined;
   const missed = counts.reduce((sum, one) => sum + one.missed, 0);
   const events = counts.reduce((sum, one) => sum + one.of, 0);
   const share = missed / events;
-  const logged = loggedAlarms(arm);
+  const logged = aggregateLoggedAlarms(arm);
   if (logged.length > 0) {
-    const cases = logged.map((one): Counted => ({ hits: one.missed / one.times, of: 1 }));
+    const cases = logged.map((one): HitCount => ({ hits: one.missed / one.times, of: 1 }));
     const everMissed = logged.filter((one) => one.missed > 0).length;
-    return { missed, events, share, spread, alarms: logged.length, everMissed, interval: shareInterval(cases) };
+    return { missed, events, share, spread, alarms: logged.length, everMissed, interval: wilsonInterval(cases) };
   }
-  const cases = counts.map(({ missed, of, each }): Counted => ({ hits: missed / each, of: of / each }));
+  const cases = counts.map(({ missed, of, each }): HitCount => ({ hits: missed / each, of: of / each }));
   const alarms = Math.round(cases.reduce((sum, { of }) => sum + of, 0));
-  const interval = counts.length < 2 ? undefined : shareInterval(cases);
+  const interval = counts.length < 2 ? undefined : wilsonInterval(cases);
   return { missed, events, share, spread, alarms, everMissed: undefined, interval };
 }
 
 /** Returns a log's distinct alarms in time order; empty for synthetic sensors. */
-export function loggedAlarms({ fates = [] }: Pick<Arm, "fates">): readonly LoggedAlarm[] {
+export function aggregateLoggedAlarms({ fates = [] }: Pick<Arm, "fates">): readonly LoggedAlarm[] {
   const all = fates.flatMap((world) => world ?? []);
   const byAlarm = Map.groupBy(all, ({ source, startMs }) => `${startMs} ${source}`);
   const worst = (values: readonly (number | null)[]) => {
@@ -77,6 +77,6 @@ export function loggedAlarms({ fates = [] }: Pick<Arm, "fates">): readonly Logge
 }
 
 /** Median over runs of the longest time that the sink's estimate stayed in alarm after one ended, if known. */
-export function staleS(arm: Arm): number | undefined {
-  return typicalOf(arm, ({ staleAlarmS }) => staleAlarmS?.max);
+export function typicalStaleS(arm: Arm): number | undefined {
+  return medianOverRuns(arm, ({ staleAlarmS }) => staleAlarmS?.max);
 }

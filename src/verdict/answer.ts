@@ -2,18 +2,18 @@
  * Turns a finding into a recommendation and claims with confidence intervals. Text is generated from the claims, and `npm run
  * check:answers` tests them on unseen seeds.
  */
-import { quotientsOf } from "../experiment/statistics/comparison.ts";
-import { type Interval, intervalOf, sampleOf } from "../experiment/statistics/interval.ts";
+import { toRatioInterval } from "../experiment/statistics/comparison.ts";
+import { type Interval, anytimeValidInterval, summarizeSample } from "../experiment/statistics/interval.ts";
 import type { Arm } from "../experiment/sweep/study.ts";
-import { missedBy } from "./alarms.ts";
+import { missStatistics } from "./alarms.ts";
 import type { Answer, Claim, ClaimedQuantity } from "./claim.ts";
 import type { Finding } from "./finding.ts";
-import { halfLifeYears, LIFE_TOLD_MAX, lifeYears, MARGIN } from "./need.ts";
-import { spreadOf } from "./spread.ts";
-import { ERROR_MAX, isSettled } from "./verdict.ts";
+import { halfLifeYears, LIFE_HORIZON_YEARS, lifeYears, EQUIVALENCE_MARGIN } from "./need.ts";
+import { quartiles } from "./spread.ts";
+import { STUDY_ALPHA, isSettled } from "./verdict.ts";
 
 /** Builds the answer for one factor combination. */
-export function answerOf(finding: Finding): Answer {
+export function buildAnswer(finding: Finding): Answer {
   const { kind, rivals, third, comparison } = finding;
   const arms = [...rivals.map(({ arm }) => arm), ...(third === undefined ? [] : [third.arm])];
   const needs = [
@@ -21,22 +21,22 @@ export function answerOf(finding: Finding): Answer {
     ...(third === undefined ? [] : [{ ...third, against: rivals.find(({ state }) => state === "counts")!.arm }]),
   ];
   return {
-    recommended: recommendedIn(finding).map(({ id }) => id),
+    recommended: recommendedArms(finding).map(({ id }) => id),
     isSettled: isSettled(finding),
     claims: [
       ...needs.flatMap(({ arm, against, comparison: { mean, interval, worlds } }): readonly Claim[] => {
-        const range = forOtherLogs(quotientsOf(interval), arm);
+        const range = widenForLogs(toRatioInterval(interval), arm);
         if (!Number.isFinite(range.high)) return [];
         const value = Math.exp(mean);
-        return [{ arm: arm.id, against: against.id, quantity: "need", kind, value, range, error: ERROR_MAX, worlds }];
+        return [{ arm: arm.id, against: against.id, quantity: "need", kind, value, range, error: STUDY_ALPHA, worlds }];
       }),
-      ...arms.flatMap((arm) => claimsOf(arm, finding.judging)),
+      ...arms.flatMap((arm) => armClaims(arm, finding.judging)),
     ],
   };
 }
 
 /** Returns the best arm, or several equivalent ones; none while the comparison is open. */
-export function recommendedIn({ outcome, rivals, third }: Finding): readonly Arm[] {
+export function recommendedArms({ outcome, rivals, third }: Finding): readonly Arm[] {
   if (outcome === "open" || outcome === "undecided" || outcome === "none") return [];
   const [less, more] = rivals;
   const best =
@@ -50,15 +50,15 @@ export function recommendedIn({ outcome, rivals, third }: Finding): readonly Arm
 }
 
 /** Claims about one arm's lifetime and miss rate. */
-function claimsOf(arm: Arm, positions: readonly number[]): readonly Claim[] {
-  const worlds = positions.flatMap((position) => arm.worlds[position] ?? []);
+function armClaims(arm: Arm, seedIndices: readonly number[]): readonly Claim[] {
+  const worlds = seedIndices.flatMap((seedIndex) => arm.worlds[seedIndex] ?? []);
   const lives = (quantity: ClaimedQuantity, of: typeof lifeYears): readonly Claim[] => {
-    const range = lifeRange(arm, positions, of);
-    const value = spreadOf(worlds.flatMap((world) => of(world) ?? []))?.median;
+    const range = lifetimeInterval(arm, seedIndices, of);
+    const value = quartiles(worlds.flatMap((world) => of(world) ?? []))?.median;
     if (range === undefined || value === undefined) return [];
-    return [{ arm: arm.id, quantity, value, range, error: ERROR_MAX, worlds: worlds.length }];
+    return [{ arm: arm.id, quantity, value, range, error: STUDY_ALPHA, worlds: worlds.length }];
   };
-  const missed = missedBy(arm);
+  const missed = missStatistics(arm);
   return [
     ...lives("life", lifeYears),
     ...lives("halfLife", halfLifeYears),
@@ -70,7 +70,7 @@ function claimsOf(arm: Arm, positions: readonly number[]): readonly Claim[] {
             quantity: "missed" as const,
             value: missed.share,
             range: missed.interval,
-            error: ERROR_MAX,
+            error: STUDY_ALPHA,
             worlds: arm.worlds.filter((world) => world !== undefined).length,
           },
         ]),
@@ -80,19 +80,19 @@ function claimsOf(arm: Arm, positions: readonly number[]): readonly Claim[] {
 /**
  * Confidence interval of the typical lifetime in years, unbounded above if it reaches the planning horizon; `undefined` with too few runs.
  */
-export function lifeRange(
+export function lifetimeInterval(
   arm: Arm,
-  positions: readonly number[],
+  seedIndices: readonly number[],
   of: typeof lifeYears = lifeYears,
 ): Interval | undefined {
-  const worlds = positions.flatMap((position) => arm.worlds[position] ?? []);
-  const years = worlds.flatMap((world) => of(world) ?? []).map((life) => Math.min(life, LIFE_TOLD_MAX));
-  const { low, high } = forOtherLogs(intervalOf(sampleOf(years), ERROR_MAX), arm);
+  const worlds = seedIndices.flatMap((seedIndex) => arm.worlds[seedIndex] ?? []);
+  const years = worlds.flatMap((world) => of(world) ?? []).map((life) => Math.min(life, LIFE_HORIZON_YEARS));
+  const { low, high } = widenForLogs(anytimeValidInterval(summarizeSample(years), STUDY_ALPHA), arm);
   if (years.length === 0 || !Number.isFinite(high)) return undefined;
-  return { low: Math.max(0, low), high: high >= LIFE_TOLD_MAX ? Number.POSITIVE_INFINITY : high };
+  return { low: Math.max(0, low), high: high >= LIFE_HORIZON_YEARS ? Number.POSITIVE_INFINITY : high };
 }
 
 /** All runs replay the same log but future data will differ, so widen by the margin. */
-function forOtherLogs({ low, high }: Interval, { fates }: Arm): Interval {
-  return fates === undefined ? { low, high } : { low: low * (1 - MARGIN), high: high * (1 + MARGIN) };
+function widenForLogs({ low, high }: Interval, { fates }: Arm): Interval {
+  return fates === undefined ? { low, high } : { low: low * (1 - EQUIVALENCE_MARGIN), high: high * (1 + EQUIVALENCE_MARGIN) };
 }

@@ -1,17 +1,17 @@
 /** Early elimination: finds arms so clearly beaten that more seeds would change neither the conclusion nor a reported figure. */
-import { isFarMore } from "../experiment/statistics/far-more.ts";
+import { isClearlyWorse } from "../experiment/statistics/far-more.ts";
 import type { Arm, Study } from "../experiment/sweep/study.ts";
-import type { ChoiceRule } from "./choice.ts";
-import { comparable } from "./comparable.ts";
-import { type Contest, contestOf } from "./contest.ts";
-import { ratiosOf } from "./finding.ts";
-import { groupsOf } from "./groups.ts";
-import { type Kind, kindOf, meanNeedOf } from "./need.ts";
-import { type Best, bestOf, failingOf, type MayMiss, missedShare, type Service, serviceIn } from "./service.ts";
-import { silenceMapOf } from "./silence-map.ts";
+import type { TuningRule } from "./choice.ts";
+import { toComparableStudy } from "./comparable.ts";
+import { type Contest, defineContest } from "./contest.ts";
+import { logCostRatios } from "./finding.ts";
+import { groupByFactors } from "./groups.ts";
+import { type CostMetric, chooseCostMetric, meanCost } from "./need.ts";
+import { type BestReliability, bestReliability, checkReliabilityTarget, type MayMiss, pooledMissRate, type ReliabilityTotals, sumReliability } from "./service.ts";
+import { buildSuppressionMap } from "./silence-map.ts";
 
-const PERFECT: Best = { delivered: 1, missed: 0 };
-const COMPARED = 2;
+const PERFECT: BestReliability = { delivered: 1, missed: 0 };
+const CONTESTANTS_COMPARED = 2;
 
 /**
  * Returns the ids of arms that need no more seeds.
@@ -20,54 +20,54 @@ const COMPARED = 2;
  * change which others meet the target.
  * Empty if the study reports figures for every arm: expectations, sensitivity analysis or a suppression map.
  */
-export function beatenIn(study: Study, worlds: number): ReadonlySet<string> {
-  const isOfFigures = study.expect !== undefined || study.flip !== undefined || silenceMapOf(study) !== undefined;
-  if (isOfFigures) return new Set();
-  const kind = kindOf(study);
-  const groups = groupsOf(comparable(study).arms.filter(({ readsTruth }) => !readsTruth));
+export function findBeatenArms(study: Study, worlds: number): ReadonlySet<string> {
+  const needsAllArms = study.expect !== undefined || study.flip !== undefined || buildSuppressionMap(study) !== undefined;
+  if (needsAllArms) return new Set();
+  const kind = chooseCostMetric(study);
+  const groups = groupByFactors(toComparableStudy(study).arms.filter(({ readsTruth }) => !readsTruth));
   return new Set(groups.flatMap((arms) => beatenAmong(arms, { kind, worlds, mayMiss: study.verdict?.mayMiss })));
 }
 
-interface Rule extends ChoiceRule {
+interface EliminationRule extends TuningRule {
   readonly worlds: number;
 }
 
-function beatenAmong(arms: readonly Arm[], { kind, worlds, mayMiss }: Rule): readonly string[] {
-  const contest = contestOf(arms);
-  const able = arms.filter((arm) => failingOf(serviceIn(arm), PERFECT, mayMiss) === undefined);
-  const best = bestOfEach(able, contest, kind);
+function beatenAmong(arms: readonly Arm[], { kind, worlds, mayMiss }: EliminationRule): readonly string[] {
+  const contest = defineContest(arms);
+  const eligible = arms.filter((arm) => checkReliabilityTarget(sumReliability(arm), PERFECT, mayMiss) === undefined);
+  const best = bestPerContestant(eligible, contest, kind);
   const isOutclassed = (arm: Arm): boolean => {
     const own = contest.of(arm);
-    const isBetter = (other: Arm) => isFarMore(ratiosOf(arm, other, [...arm.worlds.keys()], kind), worlds);
+    const isBetter = (other: Arm) => isClearlyWorse(logCostRatios(arm, other, [...arm.worlds.keys()], kind), worlds);
     if (best.some((other) => contest.of(other) === own && isBetter(other))) return true;
     // MQTT and Resonance are compared however far apart they are.
     if (contest.isOfSides && own !== "other") return false;
-    const rivals = best.filter((other) => contest.of(other) !== own).slice(0, COMPARED);
-    return rivals.length === COMPARED && rivals.every(isBetter);
+    const rivals = best.filter((other) => contest.of(other) !== own).slice(0, CONTESTANTS_COMPARED);
+    return rivals.length === CONTESTANTS_COMPARED && rivals.every(isBetter);
   };
   const beaten = new Set(arms.filter(isOutclassed));
-  const left = arms.filter((arm) => !beaten.has(arm));
-  if (!isMeasuredAlike(left, mayMiss)) return [];
-  return [...beaten].filter((arm) => left.some((other) => isAsAttentive(other, arm))).map(({ id }) => id);
+  const remaining = arms.filter((arm) => !beaten.has(arm));
+  if (!isEligibilityStable(remaining, mayMiss)) return [];
+  return [...beaten].filter((arm) => remaining.some((other) => missesNoMore(other, arm))).map(({ id }) => id);
 }
 
 /** Whether the same arms would meet the target if a perfect arm were added. */
-function isMeasuredAlike(arms: readonly Arm[], mayMiss: MayMiss): boolean {
-  const services = arms.map((arm) => serviceIn(arm));
-  const best = bestOf(services);
-  const isAble = (service: Service, beside: Best) => failingOf(service, beside, mayMiss) === undefined;
-  return services.every((service) => isAble(service, best) === isAble(service, PERFECT));
+function isEligibilityStable(arms: readonly Arm[], mayMiss: MayMiss): boolean {
+  const services = arms.map((arm) => sumReliability(arm));
+  const best = bestReliability(services);
+  const isEligible = (service: ReliabilityTotals, beside: BestReliability) => checkReliabilityTarget(service, beside, mayMiss) === undefined;
+  return services.every((service) => isEligible(service, best) === isEligible(service, PERFECT));
 }
 
 /** Compared on the seeds of `other`. */
-function isAsAttentive(one: Arm, other: Arm): boolean {
+function missesNoMore(one: Arm, other: Arm): boolean {
   const positions = [...other.worlds.keys()].filter((position) => other.worlds[position] !== undefined);
-  return missedShare(serviceIn(one, positions)) <= missedShare(serviceIn(other, positions));
+  return pooledMissRate(sumReliability(one, positions)) <= pooledMissRate(sumReliability(other, positions));
 }
 
 /** The cheapest arm of each contestant, cheapest first. */
-function bestOfEach(arms: readonly Arm[], { of }: Contest, kind: Kind): readonly Arm[] {
-  const needs = arms.map((arm) => ({ arm, need: meanNeedOf(arm, kind) }));
+function bestPerContestant(arms: readonly Arm[], { of }: Contest, kind: CostMetric): readonly Arm[] {
+  const needs = arms.map((arm) => ({ arm, need: meanCost(arm, kind) }));
   const sorted = needs.toSorted((a, b) => a.need - b.need).map(({ arm }) => arm);
   return [...Map.groupBy(sorted, of).values()].map(([first]) => first!);
 }

@@ -1,23 +1,23 @@
 /** Chooses each contestant's best setting on tuning seeds that are separate from the evaluation seeds. */
-import { isChoosing, partOfLast, worldsUntil } from "../experiment/statistics/choosing.ts";
+import { isTuningSeed, alphaShareOfLastChoice, seedsNeededForEvaluation } from "../experiment/statistics/choosing.ts";
 import type { Arm } from "../experiment/sweep/study.ts";
 import type { Contest } from "./contest.ts";
-import { type Kind, needOf } from "./need.ts";
-import { bestOf, deliveredShare, failingOf, type MayMiss, missedShare, type Service, Tally } from "./service.ts";
+import { type CostMetric, runCost } from "./need.ts";
+import { bestReliability, pooledPdr, checkReliabilityTarget, type MayMiss, pooledMissRate, type ReliabilityTotals, ReliabilityAccumulator } from "./service.ts";
 
 /** Each contestant's best arm, and the reference arms for the reliability target. */
-export interface Choice {
+export interface TuningChoice {
   /** Per contestant, best first: its cheapest arm that meets the target, or else the one closest to it. */
   readonly chosen: ReadonlyMap<string, Arm>;
-  readonly attentive: Arm;
-  readonly reliable: Arm;
+  readonly fewestMisses: Arm;
+  readonly bestDelivery: Arm;
 }
 
 /** The tuning result for one factor combination. */
-export interface Judged {
+export interface TuningResult {
   readonly contest: Contest;
   /** The choice after each tuning seed; the last is current. Empty until a seed is complete. */
-  readonly choices: readonly Choice[];
+  readonly choices: readonly TuningChoice[];
   /** Whether tuning is needed, so that seeds are split into tuning and evaluation. */
   readonly hasSettings: boolean;
   /** Indices of the evaluation seeds; all seeds without tuning. */
@@ -25,36 +25,36 @@ export interface Judged {
 }
 
 /** Sums over the tuning seeds. */
-interface Record {
+interface ArmTotals {
   readonly arm: Arm;
   readonly need: number;
-  readonly service: Service;
+  readonly service: ReliabilityTotals;
 }
 
-export interface ChoiceRule {
-  readonly kind: Kind;
+export interface TuningRule {
+  readonly kind: CostMetric;
   readonly mayMiss: MayMiss;
 }
 
 /** Up to this many contestants, or three sides, need no selection. */
-const COMPARED = 2;
+const CONTESTANTS_COMPARED = 2;
 
-export function judgedOf(arms: readonly Arm[], contest: Contest, rule: ChoiceRule): Judged {
-  const honest = arms.filter(({ readsTruth }) => !readsTruth);
-  const run = honest.filter((arm) => isRunning(arm) && arm.worlds.some((world) => world !== undefined));
-  const positions = [...Array(Math.max(0, ...run.map(({ worlds }) => worlds.length))).keys()];
-  const isWhole = (position: number) => run.every(({ worlds }) => worlds[position] !== undefined);
+export function tuneContestants(arms: readonly Arm[], contest: Contest, rule: TuningRule): TuningResult {
+  const realisable = arms.filter(({ readsTruth }) => !readsTruth);
+  const run = realisable.filter((arm) => isRunning(arm) && arm.worlds.some((world) => world !== undefined));
+  const seedIndices = [...Array(Math.max(0, ...run.map(({ worlds }) => worlds.length))).keys()];
+  const isComplete = (seedIndex: number) => run.every(({ worlds }) => worlds[seedIndex] !== undefined);
   const { contestants, isOfSides } = contest;
-  if (honest.length === contestants.length && (isOfSides || contestants.length <= COMPARED)) {
-    const whole = positions.filter(isWhole);
-    const choices = choicesOf(run, whole, { ...rule, contest }, whole.length - 1);
-    return { contest, choices, hasSettings: false, judging: positions };
+  if (realisable.length === contestants.length && (isOfSides || contestants.length <= CONTESTANTS_COMPARED)) {
+    const complete = seedIndices.filter(isComplete);
+    const choices = choicesAfterEachSeed(run, complete, { ...rule, contest }, complete.length - 1);
+    return { contest, choices, hasSettings: false, judging: seedIndices };
   }
   return {
     contest,
-    choices: choicesOf(run, positions.filter(isChoosing).filter(isWhole), { ...rule, contest }),
+    choices: choicesAfterEachSeed(run, seedIndices.filter(isTuningSeed).filter(isComplete), { ...rule, contest }),
     hasSettings: true,
-    judging: positions.filter((position) => !isChoosing(position)),
+    judging: seedIndices.filter((seedIndex) => !isTuningSeed(seedIndex)),
   };
 }
 
@@ -62,15 +62,15 @@ export function judgedOf(arms: readonly Arm[], contest: Contest, rule: ChoiceRul
  * Returns the share of the error probability allotted to the latest choice, among all choices made.
  * @param nameOf identifies the aspect of a choice that is tested
  */
-export function partOf({ choices, hasSettings }: Judged, nameOf: (choice: Choice) => string): number {
-  return hasSettings ? partOfLast(choices.map(nameOf)) : 1;
+export function alphaShare({ choices, hasSettings }: TuningResult, nameOf: (choice: TuningChoice) => string): number {
+  return hasSettings ? alphaShareOfLastChoice(choices.map(nameOf)) : 1;
 }
 
 /** Returns how many seeds must run to gain `judging` more evaluation seeds. */
-export function worldsFor(judging: number, { judging: positions, hasSettings }: Judged, arms: readonly Arm[]): number {
+export function seedsNeededFor(judging: number, { judging: seedIndices, hasSettings }: TuningResult, arms: readonly Arm[]): number {
   if (!hasSettings) return judging;
-  const last = positions.findLast((position) => arms.every(({ worlds }) => worlds[position] !== undefined));
-  return worldsUntil(judging, (last ?? 0) + 1);
+  const last = seedIndices.findLast((seedIndex) => arms.every(({ worlds }) => worlds[seedIndex] !== undefined));
+  return seedsNeededForEvaluation(judging, (last ?? 0) + 1);
 }
 
 /** Whether an arm has not been eliminated. */
@@ -78,56 +78,56 @@ export function isRunning({ droppedAfter }: Arm): boolean {
   return droppedAfter === undefined;
 }
 
-interface ContestRule extends ChoiceRule {
+interface ContestRule extends TuningRule {
   readonly contest: Contest;
 }
 
 /** @param from index of the first choice wanted */
-function choicesOf(arms: readonly Arm[], positions: readonly number[], rule: ContestRule, from = 0): readonly Choice[] {
-  const records = arms.map((arm) => ({ arm, need: 0, service: new Tally(arm) }));
-  return positions.flatMap((position, i) => {
+function choicesAfterEachSeed(arms: readonly Arm[], seedIndices: readonly number[], rule: ContestRule, from = 0): readonly TuningChoice[] {
+  const records = arms.map((arm) => ({ arm, need: 0, service: new ReliabilityAccumulator(arm) }));
+  return seedIndices.flatMap((seedIndex, i) => {
     for (const record of records) {
-      const world = record.arm.worlds[position]!;
-      record.need += needOf(world, rule.kind);
+      const world = record.arm.worlds[seedIndex]!;
+      record.need += runCost(world, rule.kind);
       record.service.add(world);
     }
-    return i < from ? [] : choiceOf(records, rule);
+    return i < from ? [] : chooseArms(records, rule);
   });
 }
 
 /** Settings within this factor of the cheapest are tied, and the one with the fewest misses wins. Our choice. */
-export const AS_LITTLE = 1.02;
+export const COST_TIE_FACTOR = 1.02;
 
-function choiceOf(records: readonly Record[], { contest, mayMiss }: ContestRule): Choice {
-  const best = bestOf(records.map(({ service }) => service));
-  const able = new Set(records.filter(({ service }) => failingOf(service, best, mayMiss) === undefined));
+function chooseArms(records: readonly ArmTotals[], { contest, mayMiss }: ContestRule): TuningChoice {
+  const best = bestReliability(records.map(({ service }) => service));
+  const eligible = new Set(records.filter(({ service }) => checkReliabilityTarget(service, best, mayMiss) === undefined));
   const members = Map.groupBy(records, ({ arm }) => contest.of(arm));
-  const chosen = [...members].map(([contestant, own]) => [contestant, standIn(own, able)] as const);
-  const order = (a: Record, b: Record) => {
-    if (able.has(a) !== able.has(b)) return able.has(a) ? -1 : 1;
-    return able.has(a) ? a.need - b.need : shortfall(a.service) - shortfall(b.service);
+  const chosen = [...members].map(([contestant, own]) => [contestant, representative(own, eligible)] as const);
+  const order = (a: ArmTotals, b: ArmTotals) => {
+    if (eligible.has(a) !== eligible.has(b)) return eligible.has(a) ? -1 : 1;
+    return eligible.has(a) ? a.need - b.need : shortfall(a.service) - shortfall(b.service);
   };
   return {
     chosen: new Map(chosen.toSorted(([, a], [, b]) => order(a, b)).map(([contestant, { arm }]) => [contestant, arm])),
-    attentive: leastBy(records, ({ service }) => missedShare(service)).arm,
-    reliable: leastBy(records, ({ service }) => -deliveredShare(service)).arm,
+    fewestMisses: minBy(records, ({ service }) => pooledMissRate(service)).arm,
+    bestDelivery: minBy(records, ({ service }) => -pooledPdr(service)).arm,
   };
 }
 
-function standIn(members: readonly Record[], able: ReadonlySet<Record>): Record {
-  const own = members.filter((one) => able.has(one));
-  if (own.length === 0) return leastBy(members, ({ service }) => shortfall(service));
-  const { need } = leastBy(own, (one) => one.need);
-  const least = own.filter((one) => one.need <= AS_LITTLE * need).toSorted((a, b) => a.need - b.need);
-  return leastBy(least, ({ service }) => missedShare(service));
+function representative(members: readonly ArmTotals[], eligible: ReadonlySet<ArmTotals>): ArmTotals {
+  const own = members.filter((one) => eligible.has(one));
+  if (own.length === 0) return minBy(members, ({ service }) => shortfall(service));
+  const { need } = minBy(own, (one) => one.need);
+  const least = own.filter((one) => one.need <= COST_TIE_FACTOR * need).toSorted((a, b) => a.need - b.need);
+  return minBy(least, ({ service }) => pooledMissRate(service));
 }
 
 /** Distance from perfect delivery and detection. */
-function shortfall(service: Service): number {
-  return missedShare(service) + 1 - deliveredShare(service);
+function shortfall(service: ReliabilityTotals): number {
+  return pooledMissRate(service) + 1 - pooledPdr(service);
 }
 
 /** The first of equals wins. */
-function leastBy(list: readonly Record[], value: (one: Record) => number): Record {
+function minBy(list: readonly ArmTotals[], value: (one: ArmTotals) => number): ArmTotals {
   return list.reduce((least, one) => (value(one) < value(least) ? one : least));
 }

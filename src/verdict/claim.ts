@@ -1,5 +1,5 @@
 import type { Interval } from "../experiment/statistics/interval.ts";
-import type { Kind } from "./need.ts";
+import type { CostMetric } from "./need.ts";
 
 /**
  * The quantity claimed, as a median over runs:
@@ -17,7 +17,7 @@ export interface Claim {
   readonly against?: string;
   readonly quantity: ClaimedQuantity;
   /** The cost metric of a `need`. */
-  readonly kind?: Kind;
+  readonly kind?: CostMetric;
   readonly value: number;
   /** In JSON, `null` is an infinite bound. */
   readonly range: Interval;

@@ -2,28 +2,28 @@
 import type { Arm } from "../experiment/sweep/study.ts";
 
 /** The two sides of "MQTT or Resonance?". */
-export type Family = "MQTT" | "Resonance";
+export type ProtocolFamily = "MQTT" | "Resonance";
 
-export type Side = Family | "other";
+export type Side = ProtocolFamily | "other";
 
-export function familyOf(kind: string): Family | undefined {
+export function protocolFamily(kind: string): ProtocolFamily | undefined {
   // A LoRaWAN network server publishes readings by MQTT.
   if (["mqtt", "mqtt-deadband", "mqtt-sn", "lorawan"].includes(kind)) return "MQTT";
   return ["resonance", "resonance-por", "resonance-aligned"].includes(kind) ? "Resonance" : undefined;
 }
 
 /** Names the events that a protocol kind is evaluated on. */
-export function eventsOf(kind: string): "alarms" | "questions" {
+export function eventNoun(kind: string): "alarms" | "questions" {
   return kind === "asking" ? "questions" : "alarms";
 }
 
 /** Whether a kind runs a language model, and so is evaluated by tokens instead of messages and alarms. */
-export function isWriter({ kind }: Pick<Arm, "kind">): boolean {
+export function isInference({ kind }: Pick<Arm, "kind">): boolean {
   return kind === "inference";
 }
 
 export function sideOf({ kind }: Pick<Arm, "kind">): Side {
-  return familyOf(kind) ?? "other";
+  return protocolFamily(kind) ?? "other";
 }
 
 export interface Contest {
@@ -35,9 +35,9 @@ export interface Contest {
 }
 
 /** Chooses the contestants: sides if there are several, else protocols, else settings. */
-export function contestOf(arms: readonly Arm[]): Contest {
-  const honest = arms.filter(({ readsTruth }) => !readsTruth);
-  const of = [sideOf, ({ protocol }: Arm) => protocol].find((name) => new Set(honest.map(name)).size > 1);
+export function defineContest(arms: readonly Arm[]): Contest {
+  const realisable = arms.filter(({ readsTruth }) => !readsTruth);
+  const of = [sideOf, ({ protocol }: Arm) => protocol].find((name) => new Set(realisable.map(name)).size > 1);
   const named = of ?? (({ id }) => id);
-  return { isOfSides: of === sideOf, of: named, contestants: [...new Set(honest.map(named))] };
+  return { isOfSides: of === sideOf, of: named, contestants: [...new Set(realisable.map(named))] };
 }

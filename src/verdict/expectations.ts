@@ -1,13 +1,13 @@
 /** Tests a scenario's `expect` assertions statistically over a study's runs. */
-import { found } from "../experiment/expect/check.ts";
+import { evaluateExpectation } from "../experiment/expect/check.ts";
 import type { Expectation } from "../experiment/expect/expectation.ts";
-import { understood } from "../experiment/expect/expected.ts";
-import { firstWhere } from "../experiment/statistics/bisect.ts";
+import { parseExpectations } from "../experiment/expect/expected.ts";
+import { bisectFirst } from "../experiment/statistics/bisect.ts";
 import type { Interval } from "../experiment/statistics/interval.ts";
-import { type BoundErrors, shareBounds } from "../experiment/statistics/share-sequence.ts";
+import { type BoundErrors, proportionBounds } from "../experiment/statistics/share-sequence.ts";
 import type { Arm, Parameters, Study } from "../experiment/sweep/study.ts";
-import { simulatedOf, spreadOf } from "./spread.ts";
-import { ERROR_MAX } from "./verdict.ts";
+import { completedRuns, quartiles } from "./spread.ts";
+import { STUDY_ALPHA } from "./verdict.ts";
 
 /** `open`: not yet certain. */
 export type ExpectedOutcome = "met" | "not met" | "open";
@@ -46,51 +46,51 @@ export interface StudyExpectation {
 }
 
 /** Evaluates each expectation. It is met only if met by every arm that it applies to. */
-export function expectationsOf({ expect, arms }: Pick<Study, "expect" | "arms">): readonly StudyExpectation[] {
-  return understood(expect).flatMap((one) => {
+export function evaluateExpectations({ expect, arms }: Pick<Study, "expect" | "arms">): readonly StudyExpectation[] {
+  return parseExpectations(expect).flatMap((one) => {
     const own = arms.filter(({ protocol }) => one.about?.includes(protocol) ?? true);
     if (own.length === 0) return [];
     // A false "met" needs an error in one particular arm; a false "not met" can come from any, hence the Bonferroni correction.
-    const errors = { low: ERROR_MAX, high: ERROR_MAX / own.length };
-    const protocols = own.map((arm) => ofArm(one, arm, errors));
+    const errors = { low: STUDY_ALPHA, high: STUDY_ALPHA / own.length };
+    const protocols = own.map((arm) => evaluateArm(one, arm, errors));
     const { text, worlds: wanted, limit, unit } = one;
-    const outcome = outcomeOf(protocols);
-    return [{ text, outcome, wanted, limit, unit: unit.word, error: ERROR_MAX, protocols }];
+    const outcome = combineOutcomes(protocols);
+    return [{ text, outcome, wanted, limit, unit: unit.word, error: STUDY_ALPHA, protocols }];
   });
 }
 
 /** Whether no expectation is open. */
-export function areDecided(expectations: readonly StudyExpectation[]): boolean {
+export function areExpectationsDecided(expectations: readonly StudyExpectation[]): boolean {
   return expectations.every(({ outcome }) => outcome !== "open");
 }
 
-const FORESEEN_MAX = 10_000;
+const MAX_FORECAST_SEEDS = 10_000;
 
 /** Minimum number of further seeds to settle an expectation, if it holds in all of them; `undefined` if it is settled or needs too many. */
-export function worldsLeft({ outcome, wanted, error, protocols }: StudyExpectation): number | undefined {
+export function seedsToDecide({ outcome, wanted, error, protocols }: StudyExpectation): number | undefined {
   if (outcome !== "open") return undefined;
   const isMet = (more: number) =>
     protocols.every(({ holds, worlds }) => {
       const held = { holds: holds + more, worlds: worlds + more };
-      return shareBounds(held, { low: error, high: error }).low >= wanted;
+      return proportionBounds(held, { low: error, high: error }).low >= wanted;
     });
   let enough = 1;
   while (!isMet(enough)) {
     enough *= 2;
-    if (enough > FORESEEN_MAX) return undefined;
+    if (enough > MAX_FORECAST_SEEDS) return undefined;
   }
-  return firstWhere(Math.floor(enough / 2), enough, isMet);
+  return bisectFirst(Math.floor(enough / 2), enough, isMet);
 }
 
-function outcomeOf(arms: readonly ExpectedOfArm[]): ExpectedOutcome {
+function combineOutcomes(arms: readonly ExpectedOfArm[]): ExpectedOutcome {
   if (arms.some(({ outcome }) => outcome === "not met")) return "not met";
   return arms.every(({ outcome }) => outcome === "met") ? "met" : "open";
 }
 
-function ofArm(expected: Expectation, arm: Arm, errors: BoundErrors): ExpectedOfArm {
-  const values = simulatedOf(arm).map((world) => found(expected, world));
+function evaluateArm(expected: Expectation, arm: Arm, errors: BoundErrors): ExpectedOfArm {
+  const values = completedRuns(arm).map((world) => evaluateExpectation(expected, world));
   const held = { holds: values.filter(({ isMet }) => isMet).length, worlds: values.length };
-  const share = shareBounds(held, errors);
+  const share = proportionBounds(held, errors);
   const { worlds: wanted } = expected;
   const why = values.find((one) => one.why !== undefined)?.why;
   return {
@@ -99,7 +99,7 @@ function ofArm(expected: Expectation, arm: Arm, errors: BoundErrors): ExpectedOf
     outcome: share.low >= wanted ? "met" : share.high < wanted ? "not met" : "open",
     ...held,
     share,
-    typical: spreadOf(values.flatMap(({ value }) => value ?? []))?.median ?? null,
+    typical: quartiles(values.flatMap(({ value }) => value ?? []))?.median ?? null,
     ...(values.some(({ isAtWorst }) => isAtWorst) && { isAtWorst: true as const }),
     ...(why !== undefined && { why }),
   };

@@ -2,15 +2,15 @@
 import {
   type Comparison,
   type ComparisonRule,
-  compare,
+  comparePaired,
   logRatios,
-  worldsMissing,
+  forecastExtraSeeds,
 } from "../experiment/statistics/comparison.ts";
 import type { Arm, Measures, Parameters } from "../experiment/sweep/study.ts";
-import { type Choice, type ChoiceRule, type Judged, judgedOf, partOf, worldsFor } from "./choice.ts";
-import { type Contest, contestOf, type Side, sideOf } from "./contest.ts";
-import { type Kind, MARGIN, needOf, quietNeedOf } from "./need.ts";
-import { type Standing, standingOf } from "./standing.ts";
+import { type TuningChoice, type TuningRule, type TuningResult, tuneContestants, alphaShare, seedsNeededFor } from "./choice.ts";
+import { type Contest, defineContest, type Side, sideOf } from "./contest.ts";
+import { type CostMetric, EQUIVALENCE_MARGIN, runCost, offPeakCost } from "./need.ts";
+import { type Standing, testEligibility } from "./standing.ts";
 
 /**
  * A side that is cheaper (`other` is neither MQTT nor Resonance), or: `equal` within the margin; `alone`, only one meets the target;
@@ -28,7 +28,7 @@ export interface Rival extends Standing {
 export interface Finding {
   readonly circumstances: Parameters;
   /** The cost metric. */
-  readonly kind: Kind;
+  readonly kind: CostMetric;
   readonly outcome: Outcome;
   /** The two compared arms, the cheaper so far first. */
   readonly rivals: readonly Rival[];
@@ -48,7 +48,7 @@ export interface Finding {
   readonly third: { readonly arm: Arm; readonly comparison: Comparison } | undefined;
 }
 
-export interface FindingRule extends ChoiceRule {
+export interface FindingRule extends TuningRule {
   /** Error probability for each of two questions: which is cheaper, and which fails the target. */
   readonly alpha: number;
   /** No more seeds will follow. */
@@ -59,26 +59,26 @@ export interface FindingRule extends ChoiceRule {
  * Computes the finding. If times to first node death are equal, median battery life decides.
  * @param contest default: from {@link defineContest}
  */
-export function findingOf(arms: readonly Arm[], rule: FindingRule, contest: Contest = contestOf(arms)): Finding {
-  const judged = judgedOf(arms, contest, rule);
-  if (rule.kind !== "firstBattery") return comparedBy(rule.kind, { arms, judged, rule, share: 1 });
-  const asked = { arms, judged, rule, share: 1 / 2 };
-  const first = comparedBy("firstBattery", asked);
-  return first.outcome === "equal" ? comparedBy("batteries", asked) : first;
+export function computeFinding(arms: readonly Arm[], rule: FindingRule, contest: Contest = defineContest(arms)): Finding {
+  const judged = tuneContestants(arms, contest, rule);
+  if (rule.kind !== "firstBattery") return compareByMetric(rule.kind, { arms, judged, rule, share: 1 });
+  const input = { arms, judged, rule, share: 1 / 2 };
+  const first = compareByMetric("firstBattery", input);
+  return first.outcome === "equal" ? compareByMetric("batteries", input) : first;
 }
 
-interface Asked {
+interface ComparisonInput {
   readonly arms: readonly Arm[];
-  readonly judged: Judged;
+  readonly judged: TuningResult;
   readonly rule: FindingRule;
   /** This comparison's share of the error probability. */
   readonly share: number;
 }
 
-function comparedBy(kind: Kind, { arms, judged, rule, share }: Asked): Finding {
+function compareByMetric(kind: CostMetric, { arms, judged, rule, share }: ComparisonInput): Finding {
   const { circumstances } = arms[0]!;
   const { judging } = judged;
-  const nothing = {
+  const empty = {
     circumstances,
     kind,
     rivals: [],
@@ -90,28 +90,28 @@ function comparedBy(kind: Kind, { arms, judged, rule, share }: Asked): Finding {
     moreWorlds: undefined,
     third: undefined,
   };
-  if (judged.contest.contestants.length < 2) return { ...nothing, outcome: "none" };
+  if (judged.contest.contestants.length < 2) return { ...empty, outcome: "none" };
   const choice = judged.choices.at(-1);
   const unsettled = rule.isSpent ? "undecided" : "open";
-  const [a, b] = pairOf(choice, judged.contest);
-  if (a === undefined || b === undefined) return { ...nothing, outcome: unsettled };
+  const [a, b] = comparedPair(choice, judged.contest);
+  if (a === undefined || b === undefined) return { ...empty, outcome: unsettled };
 
-  const partOfPair = partOf(judged, (one) =>
-    pairOf(one, judged.contest)
+  const pairAlphaShare = alphaShare(judged, (one) =>
+    comparedPair(one, judged.contest)
       .map((arm) => arm?.id)
       .join(" "),
   );
-  const pairRule: ComparisonRule = { alpha: rule.alpha * share * partOfPair, margin: MARGIN };
-  const forward = ratiosOf(a, b, judging, kind);
-  const isFirstLess = compare(forward, pairRule).mean <= 0;
+  const pairRule: ComparisonRule = { alpha: rule.alpha * share * pairAlphaShare, margin: EQUIVALENCE_MARGIN };
+  const forward = logCostRatios(a, b, judging, kind);
+  const isFirstLess = comparePaired(forward, pairRule).mean <= 0;
   const [less, more] = isFirstLess ? [a, b] : [b, a];
-  const ratios = isFirstLess ? forward : ratiosOf(b, a, judging, kind);
-  const comparison = compare(ratios, pairRule);
+  const ratios = isFirstLess ? forward : logCostRatios(b, a, judging, kind);
+  const comparison = comparePaired(ratios, pairRule);
   // Split alpha, since either rival may be wrongly excluded.
   const half = { ...rule, alpha: rule.alpha / 2 };
-  const rivals = [less, more].map((arm) => ({ side: sideOf(arm), arm, ...standingOf(arm, judged, half) }));
-  const outcome = outcomeOf(rivals, comparison) ?? unsettled;
-  const missing = outcome === unsettled ? worldsMissing(ratios, pairRule) : undefined;
+  const rivals = [less, more].map((arm) => ({ side: sideOf(arm), arm, ...testEligibility(arm, judged, half) }));
+  const outcome = decideOutcome(rivals, comparison) ?? unsettled;
+  const missing = outcome === unsettled ? forecastExtraSeeds(ratios, pairRule) : undefined;
   const finding: Finding = {
     circumstances,
     kind,
@@ -119,35 +119,35 @@ function comparedBy(kind: Kind, { arms, judged, rule, share }: Asked): Finding {
     rivals,
     comparison,
     ratios,
-    quietRatios: ratiosOf(less, more, judging, kind, quietNeedOf),
+    quietRatios: logCostRatios(less, more, judging, kind, offPeakCost),
     judging,
     choosingWorlds: judged.hasSettings ? judged.choices.length : 0,
     // With 0 missing, only the reliability target is open, which cannot be forecast.
-    moreWorlds: missing ? worldsFor(missing, judged, [a, b]) : undefined,
-    third: thirdOf(choice!, rivals, judged, { ...rule, kind }),
+    moreWorlds: missing ? seedsNeededFor(missing, judged, [a, b]) : undefined,
+    third: compareThird(choice!, rivals, judged, { ...rule, kind }),
   };
-  return outcome === unsettled ? finding : (againstThird(finding, judged, { ...half, kind }) ?? finding);
+  return outcome === unsettled ? finding : (reopenForThird(finding, judged, { ...half, kind }) ?? finding);
 }
 
 /** If a third arm may beat both, recommend neither and make it the open question. */
-function againstThird(finding: Finding, judged: Judged, rule: FindingRule): Finding | undefined {
+function reopenForThird(finding: Finding, judged: TuningResult, rule: FindingRule): Finding | undefined {
   const { third, rivals, judging, kind } = finding;
-  if (third?.comparison.outcome !== "open" || !(third.comparison.mean < -MARGIN)) return undefined;
+  if (third?.comparison.outcome !== "open" || !(third.comparison.mean < -EQUIVALENCE_MARGIN)) return undefined;
   const { arm, comparison } = third;
   const best = rivals.find(({ state }) => state === "counts")!;
   return {
     ...finding,
     outcome: rule.isSpent ? "undecided" : "open",
-    rivals: [{ side: "other", arm, ...standingOf(arm, judged, rule) }, best],
+    rivals: [{ side: "other", arm, ...testEligibility(arm, judged, rule) }, best],
     comparison,
-    ratios: ratiosOf(arm, best.arm, judging, kind),
-    quietRatios: ratiosOf(arm, best.arm, judging, kind, quietNeedOf),
+    ratios: logCostRatios(arm, best.arm, judging, kind),
+    quietRatios: logCostRatios(arm, best.arm, judging, kind, offPeakCost),
     third: undefined,
   };
 }
 
 /** Returns MQTT and Resonance, with `other` replacing an absent side; without sides, the two best. */
-export function pairOf(choice: Choice | undefined, { isOfSides }: Contest): readonly (Arm | undefined)[] {
+export function comparedPair(choice: TuningChoice | undefined, { isOfSides }: Contest): readonly (Arm | undefined)[] {
   if (choice === undefined) return [];
   const { chosen } = choice;
   if (!isOfSides) return [...chosen.values()].slice(0, 2);
@@ -155,7 +155,7 @@ export function pairOf(choice: Choice | undefined, { isOfSides }: Contest): read
 }
 
 /** `undefined` while open. */
-function outcomeOf([less, more]: readonly Rival[], { outcome }: Comparison): Outcome | undefined {
+function decideOutcome([less, more]: readonly Rival[], { outcome }: Comparison): Outcome | undefined {
   if (less!.state === "out" && more!.state === "out") return "none";
   if (less!.state === "out") return more!.state === "counts" ? "alone" : undefined;
   if (more!.state === "out") return less!.state === "counts" ? "alone" : undefined;
@@ -165,31 +165,31 @@ function outcomeOf([less, more]: readonly Rival[], { outcome }: Comparison): Out
 }
 
 /** Returns ln(cost of a / cost of b) for each seed that both have. */
-export function ratiosOf(
+export function logCostRatios(
   a: Arm,
   b: Arm,
-  positions: readonly number[],
-  kind: Kind,
-  need: (world: Measures, kind: Kind) => number | undefined = needOf,
+  seedIndices: readonly number[],
+  kind: CostMetric,
+  need: (world: Measures, kind: CostMetric) => number | undefined = runCost,
 ): readonly number[] {
   const needs = ({ worlds }: Arm) =>
-    positions.map((position) => {
-      const world = worlds[position];
+    seedIndices.map((seedIndex) => {
+      const world = worlds[seedIndex];
       return world === undefined ? undefined : need(world, kind);
     });
   return logRatios(needs(a), needs(b));
 }
 
-function thirdOf({ chosen }: Choice, rivals: readonly Rival[], judged: Judged, rule: FindingRule) {
+function compareThird({ chosen }: TuningChoice, rivals: readonly Rival[], judged: TuningResult, rule: FindingRule) {
   const { kind, alpha } = rule;
   const arm = judged.contest.isOfSides ? chosen.get("other") : undefined;
   const best = rivals.find(({ state }) => state === "counts")?.arm;
   if (arm === undefined || best === undefined || rivals.some((rival) => rival.arm === arm)) return undefined;
-  if (standingOf(arm, judged, rule).state !== "counts") return undefined;
-  const part = partOf(judged, (one) => `${one.chosen.get("other")?.id} ${one.chosen.get(sideOf(best))?.id}`);
+  if (testEligibility(arm, judged, rule).state !== "counts") return undefined;
+  const part = alphaShare(judged, (one) => `${one.chosen.get("other")?.id} ${one.chosen.get(sideOf(best))?.id}`);
   // Alpha is halved, since it may be compared with either rival.
   return {
     arm,
-    comparison: compare(ratiosOf(arm, best, judged.judging, kind), { alpha: (alpha * part) / 2, margin: MARGIN }),
+    comparison: comparePaired(logCostRatios(arm, best, judged.judging, kind), { alpha: (alpha * part) / 2, margin: EQUIVALENCE_MARGIN }),
   };
 }

@@ -1,11 +1,11 @@
 /** The leading arm of a running study, by mean cost ratio and without a significance test. */
 import type { Arm, Study } from "../experiment/sweep/study.ts";
-import { judgedOf } from "./choice.ts";
-import { comparable } from "./comparable.ts";
-import { contestOf } from "./contest.ts";
-import { pairOf, ratiosOf } from "./finding.ts";
-import { groupsOf } from "./groups.ts";
-import { kindOf } from "./need.ts";
+import { tuneContestants } from "./choice.ts";
+import { toComparableStudy } from "./comparable.ts";
+import { defineContest } from "./contest.ts";
+import { comparedPair, logCostRatios } from "./finding.ts";
+import { groupByFactors } from "./groups.ts";
+import { chooseCostMetric } from "./need.ts";
 
 /** The cheaper and the costlier arm for one factor combination. */
 export interface Lead {
@@ -16,13 +16,13 @@ export interface Lead {
 }
 
 /** Returns a lead for each factor combination with a complete seed. */
-export function leadsIn(study: Study): readonly Lead[] {
-  const kind = kindOf(study);
-  return groupsOf(comparable(study).arms).flatMap((arms) => {
-    const contest = contestOf(arms);
-    const [a, b] = pairOf(judgedOf(arms, contest, { kind, mayMiss: study.verdict?.mayMiss }).choices.at(-1), contest);
+export function currentLeads(study: Study): readonly Lead[] {
+  const kind = chooseCostMetric(study);
+  return groupByFactors(toComparableStudy(study).arms).flatMap((arms) => {
+    const contest = defineContest(arms);
+    const [a, b] = comparedPair(tuneContestants(arms, contest, { kind, mayMiss: study.verdict?.mayMiss }).choices.at(-1), contest);
     if (a === undefined || b === undefined || a === b) return [];
-    const ratios = ratiosOf(a, b, [...study.seeds.keys()], kind);
+    const ratios = logCostRatios(a, b, [...study.seeds.keys()], kind);
     const mean = ratios.reduce((sum, ratio) => sum + ratio, 0) / ratios.length;
     return [mean <= 0 ? { less: a, more: b, mean } : { less: b, more: a, mean: -mean }];
   });

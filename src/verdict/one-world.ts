@@ -1,13 +1,13 @@
 /** Wraps a single run as a study, so that the same rules evaluate both. */
 import type { RunResult } from "../experiment/result.ts";
 import type { Arm, Study } from "../experiment/sweep/study.ts";
-import { eventsOf } from "./contest.ts";
+import { eventNoun } from "./contest.ts";
 
 /** Returns a one-seed study whose arm ids are the protocol names. */
-export function studyOfRun(result: RunResult): Study {
+export function runAsStudy(result: RunResult): Study {
   const { scenario, seed, version, sensorUnit, nodes, durationS, warnings, assumptions } = result;
   const { hasExampleAlarms, leavesOpen, warmupS, references, radio } = result;
-  const isAsked = Object.values(result.protocols).every(({ kind }) => eventsOf(kind) === "questions");
+  const isQuestionAnswering = Object.values(result.protocols).every(({ kind }) => eventNoun(kind) === "questions");
   return {
     title: scenario,
     description: undefined,
@@ -33,7 +33,7 @@ export function studyOfRun(result: RunResult): Study {
       }),
     ),
     // No protocol answers every question correctly, so the target is relative to the best.
-    ...(isAsked && { verdict: { by: "energy", mayMiss: "as-the-best" } }),
+    ...(isQuestionAnswering && { verdict: { by: "energy", mayMiss: "as-the-best" } }),
     failures: [],
     warnings,
     ...(hasExampleAlarms === true && { hasExampleAlarms }),

@@ -1,12 +1,12 @@
 /** The order of arms in all answers, tables and charts. */
 import type { Arm } from "../experiment/sweep/study.ts";
-import { recommendedIn } from "./answer.ts";
+import { recommendedArms } from "./answer.ts";
 import type { Finding } from "./finding.ts";
-import { type Kind, needOf } from "./need.ts";
-import { bestOf, type Failing, failingOf, type MayMiss, missedShare, serviceIn } from "./service.ts";
-import { typicalOf } from "./spread.ts";
+import { type CostMetric, runCost } from "./need.ts";
+import { bestReliability, type TargetFailure, checkReliabilityTarget, type MayMiss, pooledMissRate, sumReliability } from "./service.ts";
+import { medianOverRuns } from "./spread.ts";
 
-export interface OrderRule {
+export interface RankingRule {
   readonly finding: Finding | undefined;
   readonly mayMiss: MayMiss;
 }
@@ -15,17 +15,17 @@ export interface OrderRule {
  * Ranks recommended arms first, then those that meet the reliability target by cost, then the rest by miss rate.
  * @param arms with results and the same factors
  */
-export function inOrder(arms: readonly Arm[], kind: Kind, { finding, mayMiss }: OrderRule): readonly Arm[] {
-  const recommended = new Set(finding === undefined ? [] : recommendedIn(finding));
-  const failures = failuresIn(arms, mayMiss);
-  const kinds: readonly Kind[] = kind === "firstBattery" ? ["firstBattery", "batteries"] : [kind];
-  const placed = arms.map((arm) => ({
+export function rankArms(arms: readonly Arm[], kind: CostMetric, { finding, mayMiss }: RankingRule): readonly Arm[] {
+  const recommended = new Set(finding === undefined ? [] : recommendedArms(finding));
+  const failures = findIneligibleArms(arms, mayMiss);
+  const kinds: readonly CostMetric[] = kind === "firstBattery" ? ["firstBattery", "batteries"] : [kind];
+  const entries = arms.map((arm) => ({
     arm,
     isAble: !failures.has(arm),
-    needs: kinds.map((one) => typicalOf(arm, (world) => needOf(world, one)) ?? Number.POSITIVE_INFINITY),
-    missed: missedShare(serviceIn(arm)),
+    needs: kinds.map((one) => medianOverRuns(arm, (world) => runCost(world, one)) ?? Number.POSITIVE_INFINITY),
+    missed: pooledMissRate(sumReliability(arm)),
   }));
-  return placed
+  return entries
     .toSorted((a, b) => {
       const first = Number(recommended.has(b.arm)) - Number(recommended.has(a.arm));
       if (first !== 0 || a.isAble !== b.isAble) return first || Number(b.isAble) - Number(a.isAble);
@@ -35,18 +35,18 @@ export function inOrder(arms: readonly Arm[], kind: Kind, { finding, mayMiss }: 
     .map(({ arm }) => arm);
 }
 
-export type Unable = Failing | "reads truth";
+export type IneligibleReason = TargetFailure | "reads truth";
 
 /**
  * Maps the arms that fail the target on their pooled results to the reason.
  * @param arms with the same factors
  */
-export function failuresIn(arms: readonly Arm[], mayMiss: MayMiss): ReadonlyMap<Arm, Unable> {
-  const services = arms.map((arm) => ({ arm, service: serviceIn(arm) }));
-  const best = bestOf(services.flatMap(({ arm, service }) => (arm.readsTruth ? [] : [service])));
+export function findIneligibleArms(arms: readonly Arm[], mayMiss: MayMiss): ReadonlyMap<Arm, IneligibleReason> {
+  const services = arms.map((arm) => ({ arm, service: sumReliability(arm) }));
+  const best = bestReliability(services.flatMap(({ arm, service }) => (arm.readsTruth ? [] : [service])));
   return new Map(
     services.flatMap(({ arm, service }) => {
-      const failure = arm.readsTruth ? "reads truth" : failingOf(service, best, mayMiss);
+      const failure = arm.readsTruth ? "reads truth" : checkReliabilityTarget(service, best, mayMiss);
       return failure === undefined ? [] : [[arm, failure]];
     }),
   );

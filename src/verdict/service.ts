@@ -3,20 +3,20 @@
  * reported with the conclusion.
  */
 import type { Arm, Measures } from "../experiment/sweep/study.ts";
-import { isWriter } from "./contest.ts";
-import { missesOf } from "./misses.ts";
+import { isInference } from "./contest.ts";
+import { countRunMisses } from "./misses.ts";
 
 /** Minimum PDR relative to the best: what an engineer would still call the same service. */
-export const DELIVERED_MIN = 0.95;
+export const MIN_RELATIVE_PDR = 0.95;
 /** Allowed miss rate above that of the best protocol. */
-export const MISSED_MORE_MAX = 0.02;
+export const MAX_EXTRA_MISS_RATE = 0.02;
 /** This many extra misses are tolerated as noise, unless they are half of all events or more. */
 export const FEW_EVENTS = 2;
 /** Absolute limit, even if all protocols miss as much. Our choice. */
-export const MISSED_MAX = 0.1;
+export const MAX_MISS_RATE = 0.1;
 
 /** Sums over runs. */
-export interface Service {
+export interface ReliabilityTotals {
   /** No activity in any run. */
   readonly isSilent: boolean;
   readonly deliveries: number;
@@ -28,7 +28,7 @@ export interface Service {
 }
 
 /** Accumulates totals incrementally, since a study sums its runs many times. */
-export class Tally implements Service {
+export class ReliabilityAccumulator implements ReliabilityTotals {
   isSilent = true;
   deliveries = 0;
   expectedDeliveries = 0;
@@ -43,11 +43,11 @@ export class Tally implements Service {
   }
 
   add(measures: Measures): void {
-    this.isSilent &&= isSilentIn(this.#arm, measures);
-    if (isWriter(this.#arm)) return;
+    this.isSilent &&= isSilentRun(this.#arm, measures);
+    if (isInference(this.#arm)) return;
     this.deliveries += measures.deliveries;
     this.expectedDeliveries += measures.expectedDeliveries;
-    const misses = missesOf(measures);
+    const misses = countRunMisses(measures);
     if (misses === null) return;
     this.missed += misses.missed;
     this.events += misses.of;
@@ -56,40 +56,40 @@ export class Tally implements Service {
 }
 
 /** Whether an arm sent nothing in a run or, for a language model, generated nothing. */
-export function isSilentIn(arm: Pick<Arm, "kind">, { transmissions, tokensPerS }: Measures): boolean {
-  return isWriter(arm) ? !tokensPerS : transmissions === 0;
+export function isSilentRun(arm: Pick<Arm, "kind">, { transmissions, tokensPerS }: Measures): boolean {
+  return isInference(arm) ? !tokensPerS : transmissions === 0;
 }
 
 /** Sums an arm's results over the given seeds, by default all. */
-export function serviceIn(arm: Arm, positions: Iterable<number> = arm.worlds.keys()): Service {
-  const tally = new Tally(arm);
-  for (const position of positions) if (arm.worlds[position] !== undefined) tally.add(arm.worlds[position]);
+export function sumReliability(arm: Arm, seedIndices: Iterable<number> = arm.worlds.keys()): ReliabilityTotals {
+  const tally = new ReliabilityAccumulator(arm);
+  for (const seedIndex of seedIndices) if (arm.worlds[seedIndex] !== undefined) tally.add(arm.worlds[seedIndex]);
   return tally;
 }
 
 /** The best PDR and miss rate over all arms. */
-export interface Best {
+export interface BestReliability {
   readonly delivered: number;
   readonly missed: number;
 }
 
 /** Why an arm fails the target. */
-export type Failing = "silent" | "undelivered" | "missed";
+export type TargetFailure = "silent" | "undelivered" | "missed";
 
-export function deliveredShare({ deliveries, expectedDeliveries }: Service): number {
+export function pooledPdr({ deliveries, expectedDeliveries }: ReliabilityTotals): number {
   return expectedDeliveries === 0 ? 0 : deliveries / expectedDeliveries;
 }
 
 /** Returns 0 if there were no events. */
-export function missedShare({ missed, events }: Service): number {
+export function pooledMissRate({ missed, events }: ReliabilityTotals): number {
   return events === 0 ? 0 : missed / events;
 }
 
-export function bestOf(services: readonly Service[]): Best {
-  const known = services.filter(({ events }) => events > 0);
+export function bestReliability(allTotals: readonly ReliabilityTotals[]): BestReliability {
+  const known = allTotals.filter(({ events }) => events > 0);
   return {
-    delivered: Math.max(0, ...services.map(deliveredShare)),
-    missed: known.length === 0 ? 0 : Math.min(...known.map(missedShare)),
+    delivered: Math.max(0, ...allTotals.map(pooledPdr)),
+    missed: known.length === 0 ? 0 : Math.min(...known.map(pooledMissRate)),
   };
 }
 
@@ -97,31 +97,31 @@ export function bestOf(services: readonly Service[]): Best {
 export type MayMiss = number | "as-the-best" | undefined;
 
 /** Returns why pooled totals fail the target, without a significance test; `undefined` if they meet it. */
-export function failingOf(service: Service, best: Best, mayMiss: MayMiss): Failing | undefined {
-  if (service.isSilent) return "silent";
-  if (deliveredShare(service) < DELIVERED_MIN * best.delivered) return "undelivered";
-  const most = mostMissed(service, best, mayMiss);
-  if (most !== undefined) return missedShare(service) > most ? "missed" : undefined;
-  return missesMore(service, best) ? "missed" : undefined;
+export function checkReliabilityTarget(totals: ReliabilityTotals, best: BestReliability, mayMiss: MayMiss): TargetFailure | undefined {
+  if (totals.isSilent) return "silent";
+  if (pooledPdr(totals) < MIN_RELATIVE_PDR * best.delivered) return "undelivered";
+  const most = absoluteMissLimit(totals, best, mayMiss);
+  if (most !== undefined) return pooledMissRate(totals) > most ? "missed" : undefined;
+  return missesMoreThanBest(totals, best) ? "missed" : undefined;
 }
 
 /**
  * Returns the absolute limit on the miss rate, if one applies: the scenario's, or {@link MAX_MISS_RATE} if the best misses about as much.
  */
-export function mostMissed(service: Service, best: Best, mayMiss: MayMiss): number | undefined {
+export function absoluteMissLimit(totals: ReliabilityTotals, best: BestReliability, mayMiss: MayMiss): number | undefined {
   if (mayMiss === "as-the-best") return undefined;
   if (mayMiss !== undefined) return mayMiss;
-  const isFew = service.missed <= FEW_EVENTS * copies(service) && service.missed < service.events / 2;
-  return missedShare(service) > MISSED_MAX && !isFew && !missesMore(service, best) ? MISSED_MAX : undefined;
+  const isFew = totals.missed <= FEW_EVENTS * countsPerEvent(totals) && totals.missed < totals.events / 2;
+  return pooledMissRate(totals) > MAX_MISS_RATE && !isFew && !missesMoreThanBest(totals, best) ? MAX_MISS_RATE : undefined;
 }
 
-function missesMore(service: Service, best: Best): boolean {
-  const { missed, events } = service;
+function missesMoreThanBest(totals: ReliabilityTotals, best: BestReliability): boolean {
+  const { missed, events } = totals;
   const more = missed - best.missed * events;
-  const isFew = more <= FEW_EVENTS * copies(service) && more < events / 2;
-  return more > MISSED_MORE_MAX * events && !isFew;
+  const isFew = more <= FEW_EVENTS * countsPerEvent(totals) && more < events / 2;
+  return more > MAX_EXTRA_MISS_RATE * events && !isFew;
 }
 
-function copies({ events, distinct }: Service): number {
+function countsPerEvent({ events, distinct }: ReliabilityTotals): number {
   return distinct === 0 ? 1 : events / distinct;
 }

@@ -9,7 +9,7 @@ export interface Spread {
 }
 
 /** Returns the median and quartiles; `undefined` for no values. Infinite values count as the largest. */
-export function spreadOf(values: readonly number[]): Spread | undefined {
+export function quartiles(values: readonly number[]): Spread | undefined {
   if (values.length === 0) return undefined;
   const sorted = [...values].sort((a, b) => (a === b ? 0 : a - b));
   return { median: quantile(sorted, 0.5), low: quantile(sorted, 0.25), high: quantile(sorted, 0.75) };
@@ -23,11 +23,11 @@ function quantile(sorted: readonly number[], share: number): number {
 }
 
 /** Returns the results of an arm's simulated seeds. */
-export function simulatedOf({ worlds }: Pick<Arm, "worlds">): readonly Measures[] {
+export function completedRuns({ worlds }: Pick<Arm, "worlds">): readonly Measures[] {
   return worlds.filter((world) => world !== undefined);
 }
 
 /** Returns a metric's median over the runs that have it, if any. */
-export function typicalOf(arm: Pick<Arm, "worlds">, of: (world: Measures) => number | null | undefined) {
-  return spreadOf(simulatedOf(arm).flatMap((world) => of(world) ?? []))?.median;
+export function medianOverRuns(arm: Pick<Arm, "worlds">, of: (world: Measures) => number | null | undefined) {
+  return quartiles(completedRuns(arm).flatMap((world) => of(world) ?? []))?.median;
 }

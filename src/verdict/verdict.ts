@@ -3,17 +3,17 @@
  * valid when evaluated after every seed.
  */
 import type { Arm, Study } from "../experiment/sweep/study.ts";
-import { comparable } from "./comparable.ts";
-import { type Finding, findingOf } from "./finding.ts";
-import { groupsOf } from "./groups.ts";
-import { type Kind, kindOf } from "./need.ts";
+import { toComparableStudy } from "./comparable.ts";
+import { type Finding, computeFinding } from "./finding.ts";
+import { groupByFactors } from "./groups.ts";
+import { type CostMetric, chooseCostMetric } from "./need.ts";
 
 /** Anytime-valid error probability per question, over all factor combinations. */
-export const ERROR_MAX = 0.05;
+export const STUDY_ALPHA = 0.05;
 
 export interface Verdict {
   /** The cost metric. */
-  readonly kind: Kind;
+  readonly kind: CostMetric;
   /** One per factor combination, in the order of the arms. */
   readonly circumstances: readonly Finding[];
   /** Whether all findings are settled. */
@@ -22,19 +22,19 @@ export interface Verdict {
   readonly missing?: string;
 }
 
-export interface VerdictOptions {
+export interface ConclusionOptions {
   /** No more seeds will follow, so open findings become undecided. Default: once the last seed has a result. */
   readonly isSpent?: boolean;
 }
 
 /** Computes the conclusion from the results so far. */
-export function verdictOfStudy(study: Study, { isSpent }: VerdictOptions = {}): Verdict {
-  const { arms, seeds, missing, verdict } = comparable(study);
-  const kind = kindOf(study);
-  const groups = groupsOf(arms);
-  const rule = { kind, mayMiss: verdict?.mayMiss, alpha: ERROR_MAX / groups.length };
+export function concludeStudy(study: Study, { isSpent }: ConclusionOptions = {}): Verdict {
+  const { arms, seeds, missing, verdict } = toComparableStudy(study);
+  const kind = chooseCostMetric(study);
+  const groups = groupByFactors(arms);
+  const rule = { kind, mayMiss: verdict?.mayMiss, alpha: STUDY_ALPHA / groups.length };
   const circumstances = groups.map((own) =>
-    findingOf(own, { ...rule, isSpent: missing === undefined && (isSpent ?? hasLast(own, seeds.length)) }),
+    computeFinding(own, { ...rule, isSpent: missing === undefined && (isSpent ?? hasLastSeed(own, seeds.length)) }),
   );
   return {
     kind,
@@ -49,6 +49,6 @@ export function isSettled({ outcome }: Finding): boolean {
   return outcome !== "open" && outcome !== "undecided";
 }
 
-function hasLast(arms: readonly Arm[], seeds: number): boolean {
+function hasLastSeed(arms: readonly Arm[], seeds: number): boolean {
   return arms.some(({ worlds }) => seeds > 0 && worlds[seeds - 1] !== undefined);
 }

@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Arm, Study } from "../../src/experiment/sweep/study.ts";
-import { RESULTS_FILE, storedStudy } from "../../src/library/sweep/sweep.ts";
+import { RESULTS_FILE, loadStoredStudy } from "../../src/library/sweep/sweep.ts";
 import type { Answer } from "../../src/verdict/claim.ts";
 import type { Need } from "./fresh.ts";
 
@@ -37,7 +37,7 @@ export async function advised(
   const named = armsIn(known(answer));
   for (const [results, file] of PLACES) {
     const [place, scenario] = [join(folder, results), join(folder, file)];
-    const study = existsSync(join(place, RESULTS_FILE)) ? await storedStudy(place) : undefined;
+    const study = existsSync(join(place, RESULTS_FILE)) ? await loadStoredStudy(place) : undefined;
     if (study === undefined || !named.every((id) => study.arms.some((arm) => arm.id === id))) continue;
     return { said: [{ headline, answer: known(answer), needs: LIVES, arms: study.arms }], study, scenario };
   }

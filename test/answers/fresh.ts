@@ -1,6 +1,6 @@
 /** What worlds that an answer never saw say about one of its claims, with 95 %. */
 import type { Interval } from "../../src/experiment/statistics/interval.ts";
-import { shareInterval } from "../../src/experiment/statistics/share.ts";
+import { wilsonInterval } from "../../src/experiment/statistics/share.ts";
 import type { Measures } from "../../src/experiment/sweep/study.ts";
 import type { ClaimedQuantity } from "../../src/verdict/claim.ts";
 
@@ -108,6 +108,6 @@ function shareOf(worlds: readonly Counted[], different?: number): Estimate | und
   const cases = worlds.reduce((sum, one) => sum + one.of, 0);
   if (cases === 0 || different === 0) return undefined;
   const value = hits / cases;
-  const interval = shareInterval(different === undefined ? worlds : [{ hits: value * different, of: different }]);
+  const interval = wilsonInterval(different === undefined ? worlds : [{ hits: value * different, of: different }]);
   return interval && { value, ...interval };
 }

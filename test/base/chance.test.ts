@@ -4,9 +4,9 @@ import {
   bits32,
   deriveKey,
   deriveKeyFrom,
-  type Key,
-  keyOf,
-  type Purpose,
+  type RngKey,
+  streamKey,
+  type RngPurpose,
   setupStream,
   uniform,
   uniformAt,
@@ -14,7 +14,7 @@ import {
   uniformsAt,
 } from "../../sim/base/chance.ts";
 
-const PURPOSES: readonly Purpose[] = [
+const PURPOSES: readonly RngPurpose[] = [
   "topology",
   "placement",
   "shadowing",
@@ -55,24 +55,24 @@ const CHI_SQUARE_LIMIT = 126;
 /** Five standard errors of the correlation of {@link DRAWS} independent pairs. */
 const CORRELATION_LIMIT = 5 / Math.sqrt(DRAWS);
 
-const show = (key: Key) => `${key.k0},${key.k1}`;
+const show = (key: RngKey) => `${key.k0},${key.k1}`;
 
 describe("draws", () => {
   it("are uniform, whatever the purpose", () => {
     for (const purpose of PURPOSES) {
-      const key = keyOf("chance", purpose);
+      const key = streamKey("chance", purpose);
       expect(chiSquare((i) => uniform(key, i))).toBeLessThan(CHI_SQUARE_LIMIT);
       expect(chiSquare((i) => bits32(key, i) / 4294967296)).toBeLessThan(CHI_SQUARE_LIMIT);
     }
   });
 
   it("would be caught if they leaned", () => {
-    const key = keyOf("chance", "node");
+    const key = streamKey("chance", "node");
     expect(chiSquare((i) => uniform(key, i) * 0.98)).toBeGreaterThan(CHI_SQUARE_LIMIT);
   });
 
   it("of two purposes have nothing to do with each other", () => {
-    const keys = PURPOSES.map((purpose) => keyOf("chance", purpose));
+    const keys = PURPOSES.map((purpose) => streamKey("chance", purpose));
     expect(new Set(keys.map(show)).size).toBe(PURPOSES.length);
     for (let i = 1; i < keys.length; i++) {
       const r = correlation(
@@ -84,13 +84,13 @@ describe("draws", () => {
   });
 
   it("would be caught if two purposes shared a key", () => {
-    const key = keyOf("chance", "sensor");
+    const key = streamKey("chance", "sensor");
     const draw = (n: number) => uniform(key, n);
     expect(correlation(draw, draw)).toBeGreaterThan(CORRELATION_LIMIT);
   });
 
   it("of neighbouring ordinals have nothing to do with each other", () => {
-    const key = keyOf("chance", "link-loss");
+    const key = streamKey("chance", "link-loss");
     const r = correlation(
       (n) => uniform(key, n),
       (n) => uniform(key, n + 1),
@@ -99,7 +99,7 @@ describe("draws", () => {
   });
 
   it("lie in [0, 1), repeat, and tell apart ordinals beyond 32 bits", () => {
-    const key = keyOf("chance", "boot");
+    const key = streamKey("chance", "boot");
     fc.assert(
       fc.property(fc.nat({ max: Number.MAX_SAFE_INTEGER }), (ordinal) => {
         const u = uniform(key, ordinal);
@@ -113,18 +113,18 @@ describe("draws", () => {
   });
 
   it("below a bound are integers below it, and reach each", () => {
-    const key = keyOf("chance", "faults");
+    const key = streamKey("chance", "faults");
     const seen = new Set(Array.from({ length: 500 }, (_, i) => uniformBelow(key, i, 7)));
     expect([...seen].sort()).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
 });
 
 describe("draws of several things at one instant", () => {
-  const key = keyOf("chance", "link-loss");
+  const key = streamKey("chance", "link-loss");
   const instants = fc.nat({ max: Number.MAX_SAFE_INTEGER });
 
   /** Draws of the first few things at many instants, ten years and the end of exact times among them. */
-  function drawsOf(draw: (key: Key, timeUs: number, repeat: number) => number): number[] {
+  function drawsOf(draw: (key: RngKey, timeUs: number, repeat: number) => number): number[] {
     const corners = [2 ** 32 - 1, 2 ** 32, 3653 * 86_400_000_000, Number.MAX_SAFE_INTEGER];
     const times = [...Array.from({ length: 1000 }, (_, i) => i), ...corners];
     return times.flatMap((timeUs) => [0, 1, 2, 511, 512, 2 ** 31].map((repeat) => draw(key, timeUs, repeat)));
@@ -147,7 +147,7 @@ describe("draws of several things at one instant", () => {
   const someKeys = fc.array(fc.record({ k0: word, k1: word }), { minLength: 1, maxLength: 100 });
 
   /** Whether draws under keys side by side are those under each key, from the `from`-th on. */
-  function areThoseOfEach(keys: readonly Key[], from: number, timeUs: number, repeat: number, at: number): boolean {
+  function areThoseOfEach(keys: readonly RngKey[], from: number, timeUs: number, repeat: number, at: number): boolean {
     const draws = new Float64Array(keys.length - from);
     const columns = Int32Array.from(keys.flatMap(({ k0, k1 }) => [k0, k1]));
     uniformsAt(columns, from, draws.length, at | 0, Math.floor(at / 2 ** 32), repeat, draws);
@@ -187,14 +187,14 @@ describe("draws of several things at one instant", () => {
 
 describe("keys", () => {
   it("depend on seed and purpose", () => {
-    expect(keyOf("a", "node")).toEqual(keyOf("a", "node"));
-    expect(keyOf("a", "node")).not.toEqual(keyOf("b", "node"));
-    expect(keyOf("a", "node")).not.toEqual(keyOf("a", "boot"));
+    expect(streamKey("a", "node")).toEqual(streamKey("a", "node"));
+    expect(streamKey("a", "node")).not.toEqual(streamKey("b", "node"));
+    expect(streamKey("a", "node")).not.toEqual(streamKey("a", "boot"));
   });
 
   it("differ wherever seeds do, in letters beyond ASCII too", () => {
     const seed = fc.string({ unit: "binary" });
-    const areApart = (one: string, other: string) => show(keyOf(one, "node")) !== show(keyOf(other, "node"));
+    const areApart = (one: string, other: string) => show(streamKey(one, "node")) !== show(streamKey(other, "node"));
     expect(areApart("Gdańsk", "GdaDsk")).toBe(true);
     fc.assert(fc.property(seed, seed, (one, other) => areApart(one, other) === (one !== other)));
     // Letters 256 apart share the byte that seedrandom keeps.
@@ -207,13 +207,13 @@ describe("keys", () => {
   });
 
   it("of ASCII seeds are those of every version", () => {
-    expect(keyOf("hall-1", "node")).toEqual({ k0: 1162162079, k1: 1071028083 });
-    expect(keyOf("1", "boot")).toEqual({ k0: 1812190404, k1: 829061778 });
+    expect(streamKey("hall-1", "node")).toEqual({ k0: 1162162079, k1: 1071028083 });
+    expect(streamKey("1", "boot")).toEqual({ k0: 1812190404, k1: 829061778 });
     expect(setupStream("hall-1", "placement")()).toBe(0.6889451467947385);
   });
 
   it("of names that begin alike, or differ only in trailing zeros, differ", () => {
-    const parent = keyOf("chance", "node");
+    const parent = streamKey("chance", "node");
     fc.assert(
       fc.property(fc.string(), fc.string({ minLength: 1 }), (name, more) => {
         expect(deriveKey(parent, name)).not.toEqual(deriveKey(parent, name + more));
@@ -228,12 +228,12 @@ describe("keys", () => {
     // The same eight-byte word: without its length, "a" and "a\0" could not be told apart.
     const padded = (name: string) => new TextEncoder().encode(name.padEnd(8, "\0")).join();
     expect(padded("a")).toBe(padded("a\0"));
-    const parent = keyOf("chance", "node");
+    const parent = streamKey("chance", "node");
     expect(deriveKey(parent, "a")).not.toEqual(deriveKey(parent, "a\0"));
   });
 
   it("do not come apart as concatenations: a key of (a, b) is none of (ab)", () => {
-    const parent = keyOf("chance", "node");
+    const parent = streamKey("chance", "node");
     fc.assert(
       fc.property(fc.string({ minLength: 1 }), fc.string({ minLength: 1 }), (a, b) => {
         expect(deriveKey(deriveKey(parent, a), b)).not.toEqual(deriveKey(parent, a + b));
@@ -242,7 +242,7 @@ describe("keys", () => {
   });
 
   it("of a pair depend on the order", () => {
-    const parent = keyOf("chance", "link-loss");
+    const parent = streamKey("chance", "link-loss");
     const [a, b] = [deriveKey(parent, "n1"), deriveKey(parent, "n2")];
     expect(deriveKeyFrom(a, b)).not.toEqual(deriveKeyFrom(b, a));
   });
@@ -250,7 +250,7 @@ describe("keys", () => {
 
 describe("the set-up stream", () => {
   it("repeats under one seed and purpose, and differs under others", () => {
-    const take = (seed: string, purpose: Purpose) => {
+    const take = (seed: string, purpose: RngPurpose) => {
       const next = setupStream(seed, purpose);
       return Array.from({ length: 5 }, () => next());
     };

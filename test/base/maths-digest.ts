@@ -3,11 +3,11 @@
  * Run as a child process: a C library picks its routines when a process starts.
  */
 import { createHash } from "node:crypto";
-import { bits32, keyOf, uniform } from "../../sim/base/chance.ts";
+import { bits32, streamKey, uniform } from "../../sim/base/chance.ts";
 import * as maths from "../../sim/base/maths.ts";
 
 const COUNT = 20_000;
-const key = keyOf("maths", "node");
+const key = streamKey("maths", "node");
 const ours = new Float64Array(COUNT * 11);
 const engine = new Float64Array(COUNT);
 

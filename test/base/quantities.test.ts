@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { mostSteps, Quantities } from "../../sim/base/quantities.ts";
+import { maxStepsPerQuantity, PackedQuantities } from "../../sim/base/quantities.ts";
 
 const quantity = fc.record({
   name: fc.constant("q"),
@@ -11,7 +11,7 @@ const quantity = fc.record({
 });
 const several = fc
   .array(quantity, { minLength: 1, maxLength: 8 })
-  .map((all) => new Quantities(all.map((one) => ({ ...one, range: [one.low, one.low + one.step * one.steps] }))));
+  .map((all) => new PackedQuantities(all.map((one) => ({ ...one, range: [one.low, one.low + one.step * one.steps] }))));
 
 describe("several quantities as one number", () => {
   it("are told apart by it, to the last step", () => {
@@ -29,7 +29,7 @@ describe("several quantities as one number", () => {
   });
 
   it("differ by the largest change, each as a share of its range", () => {
-    const quantities = new Quantities([
+    const quantities = new PackedQuantities([
       { name: "a", unit: "°C", range: [0, 10], low: -5, step: 1, steps: 21 },
       { name: "b", unit: "", range: [0, 100], low: 0, step: 1, steps: 101 },
     ]);
@@ -41,11 +41,11 @@ describe("several quantities as one number", () => {
 
   it("are refused where one number cannot hold them", () => {
     for (const count of [1, 2, 3, 6, 8]) {
-      const steps = mostSteps(count);
+      const steps = maxStepsPerQuantity(count);
       const of = (many) =>
         Array.from({ length: count }, () => ({ name: "q", unit: "", range: [0, 1], low: 0, step: 1, steps: many }));
-      expect(new Quantities(of(steps)).all).toHaveLength(count);
-      if (count > 1) expect(() => new Quantities(of(steps + 1))).toThrow("cannot tell");
+      expect(new PackedQuantities(of(steps)).all).toHaveLength(count);
+      if (count > 1) expect(() => new PackedQuantities(of(steps + 1))).toThrow("cannot tell");
     }
   });
 });

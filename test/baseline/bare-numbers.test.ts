@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../models/link/bernoulli.ts";
-import { SaidValues } from "../../sim/node/said-values.ts";
-import { stampFor } from "../../sim/protocol/baseline/stamp-for.ts";
+import { PublishedValues } from "../../sim/node/said-values.ts";
+import { recoverTimestamp } from "../../sim/protocol/baseline/stamp-for.ts";
 import { FakeHost } from "../support/fake-host.ts";
 import { runText } from "../support/scenarios.ts";
 import { tallied } from "../support/tally.ts";
@@ -54,26 +54,26 @@ describe("a reading sent as a bare number", () => {
 
   it("is from now where nobody keeps a record, and each later than the one before", () => {
     const host = new FakeHost();
-    expect(stampFor(host, "a", 1, 0)).toBe(host.nowUs / 1000);
-    expect(stampFor(host, "a", 1, host.nowUs)).toBe(host.nowUs + 1);
+    expect(recoverTimestamp(host, "a", 1, 0)).toBe(host.nowUs / 1000);
+    expect(recoverTimestamp(host, "a", 1, host.nowUs)).toBe(host.nowUs + 1);
   });
 });
 
 describe("what was said without a time", () => {
   it("is found from the last one known on, and a loss is made up for as soon as values change", () => {
-    const said = new SaidValues();
+    const said = new PublishedValues();
     for (const [i, value] of [7, 7, 7, 8, 7].entries()) said.add("a", 10 + i, value);
-    expect(said.stampOf("a", 7, 0)).toBe(10);
-    expect(said.stampOf("a", 7, 10)).toBe(11);
+    expect(said.findTimestamp("a", 7, 0)).toBe(10);
+    expect(said.findTimestamp("a", 7, 10)).toBe(11);
     // The one at 12 was lost.
-    expect(said.stampOf("a", 8, 11)).toBe(13);
-    expect(said.stampOf("a", 7, 13)).toBe(14);
-    expect([said.stampOf("a", 7, 14), said.stampOf("b", 7, 0)]).toEqual([undefined, undefined]);
+    expect(said.findTimestamp("a", 8, 11)).toBe(13);
+    expect(said.findTimestamp("a", 7, 13)).toBe(14);
+    expect([said.findTimestamp("a", 7, 14), said.findTimestamp("b", 7, 0)]).toEqual([undefined, undefined]);
   });
 
   it("is forgotten in time", () => {
-    const said = new SaidValues();
+    const said = new PublishedValues();
     for (let i = 1; i <= 10_000; i++) said.add("a", i, i);
-    expect([said.stampOf("a", 1, 0), said.stampOf("a", 9999, 0)]).toEqual([undefined, 9999]);
+    expect([said.findTimestamp("a", 1, 0), said.findTimestamp("a", 9999, 0)]).toEqual([undefined, 9999]);
   });
 });

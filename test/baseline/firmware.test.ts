@@ -1,6 +1,6 @@
 /** Boards draw what they do under the firmware of the mesh that runs on them. */
 import { describe, expect, it } from "vitest";
-import { worldFor } from "../../sim/world-for.ts";
+import { adaptWorldToProtocol } from "../../sim/world-for.ts";
 import { build } from "../../src/experiment/build/build.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
@@ -24,7 +24,7 @@ protocols:
 function listeningMa(name: string, ...set: string[]): readonly (readonly [number, boolean])[] {
   const { world, protocols } = build(scenarioOf(FIELD, set), () => "");
   const { protocol } = protocols.find((one) => one.name === name)!;
-  return worldFor(world, protocol)
+  return adaptWorldToProtocol(world, protocol)
     .nodes.filter(({ isGateway }) => !isGateway)
     .map(({ board, awake }) => [Number((board.radios.lora!.receiveA * 1e3).toFixed(2)), awake !== undefined]);
 }

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { isNews } from "../../sim/protocol/baseline/news.ts";
+import { isNewerReading } from "../../sim/protocol/baseline/news.ts";
 
 it("newer readings are news, copies and older ones are not, unless what is known was from the future", () => {
   const nowMs = 1_767_225_600_000;
-  const isNewsNow = (timestampMs: number, newestMs: number) => isNews(timestampMs, newestMs, nowMs * 1000);
+  const isNewsNow = (timestampMs: number, newestMs: number) => isNewerReading(timestampMs, newestMs, nowMs * 1000);
   expect(isNewsNow(nowMs, nowMs - 1)).toBe(true);
   expect(isNewsNow(nowMs, nowMs)).toBe(false);
   expect(isNewsNow(nowMs - 1, nowMs)).toBe(false);

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { Quantities } from "../../sim/base/quantities.ts";
+import { PackedQuantities } from "../../sim/base/quantities.ts";
 import { TextTable } from "../../sim/base/texts.ts";
 import { decodeReadings, encodeReadings } from "../../sim/protocol/baseline/payload.ts";
-import { CodeForm, QuantitiesForm, TextForm } from "../../sim/protocol/baseline/sample-form.ts";
+import { TextIndexCodec, QuantitiesCodec, TextCodec } from "../../sim/protocol/baseline/sample-form.ts";
 
 const texts = new TextTable(["All well", 'He said "=1+1",\n<b>', "\ufeffÖl läuft aus", "", "7"]);
-const samples = new TextForm(texts);
+const samples = new TextCodec(texts);
 const forms = ["json", "compact", "value", "binary"] as const;
 const said = (payload: Uint8Array) => new TextDecoder().decode(payload);
 
@@ -48,24 +48,24 @@ describe("a payload of codes", () => {
       [256, 1],
       [257, 2],
     ]) {
-      const coded = new CodeForm(new TextTable(Array.from({ length: count }, (_, i) => `Cycle ${i}`)));
+      const coded = new TextIndexCodec(new TextTable(Array.from({ length: count }, (_, i) => `Cycle ${i}`)));
       const readings = [0, 7, count - 1].map((value, i) => ({ origin: "n", timestampMs: 7 + i, value }));
       const payload = encodeReadings(readings, { form: "binary", decimals: 2, unit: "", samples: coded });
       const decoded = (sent) => decodeReadings(sent, { form: "binary", samples: coded }, "n", () => 0);
       expect(payload).toHaveLength(3 * (6 + bytes));
       expect(decoded(payload)).toEqual(readings);
       expect(decoded(payload.subarray(0, -1))).toBeUndefined();
-      expect(new CodeForm(texts).fromBytes(Uint8Array.of(5))).toEqual({ value: undefined, length: 1 });
+      expect(new TextIndexCodec(texts).fromBytes(Uint8Array.of(5))).toEqual({ value: undefined, length: 1 });
     }
   });
 });
 
 describe("a payload of several quantities", () => {
-  const quantities = new Quantities([
+  const quantities = new PackedQuantities([
     { name: "temperature", unit: "°C", range: [20, 80], low: -20, step: 0.25, steps: 400 },
     { name: "humidity", unit: "%", range: [0, 100], low: 0, step: 1, steps: 101 },
   ]);
-  const samples = new QuantitiesForm(quantities, 2);
+  const samples = new QuantitiesCodec(quantities, 2);
   const value = quantities.numberOf([21.5, 40]);
 
   it("says each of them, by name or in its order", () => {

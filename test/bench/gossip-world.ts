@@ -7,7 +7,7 @@ import { levelHdc } from "../../models/encoder/level-hdc.ts";
 import { createBernoulli } from "../../models/link/bernoulli.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
 import type { Graph } from "../../models/topology/topology.ts";
-import { keyOf, setupStream } from "../../sim/base/chance.ts";
+import { streamKey, setupStream } from "../../sim/base/chance.ts";
 import type { Protocol } from "../../sim/host.ts";
 import { resonance } from "../../sim/protocol/resonance/resonance.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
@@ -68,7 +68,7 @@ export function gossipWorld({ nodes, messages, seed }: GossipSettings): WorldSpe
 export function gossipProtocol(seed: string): Protocol {
   const encoder = levelHdc.build(
     { dimensions: 384, range: [20, 80], levels: undefined },
-    { key: keyOf(seed, "encoder"), earlyRange: undefined },
+    { key: streamKey(seed, "encoder"), earlyRange: undefined },
   );
   return resonance.build(
     {

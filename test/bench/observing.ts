@@ -8,7 +8,7 @@ import { dirname, resolve } from "node:path";
 import { World } from "../../sim/world.ts";
 import { build } from "../../src/experiment/build/build.ts";
 import { Instruments } from "../../src/experiment/trace/instruments.ts";
-import { parquetOfTrace } from "../../src/experiment/trace/write-trace.ts";
+import { encodeParquetTrace } from "../../src/experiment/trace/write-trace.ts";
 import { SHIPPED, scenarioOf } from "../support/scenarios.ts";
 import { cpuSeconds, memoryMb } from "./measure.ts";
 import { choiceOf, optionsOf } from "./options.ts";
@@ -37,7 +37,7 @@ if (values.protocol !== undefined) {
   );
 }
 const instruments = new Instruments({
-  ...(values.trace && { trace: { rows: TRACE_ROWS, write: values.write ? parquetOfTrace : () => new Uint8Array(0) } }),
+  ...(values.trace && { trace: { rows: TRACE_ROWS, write: values.write ? encodeParquetTrace : () => new Uint8Array(0) } }),
   ...(values.profile && { clockNs: () => performance.now() * NS_PER_MS }),
 });
 

@@ -7,8 +7,8 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { bundle } from "../../src/bundle/bundle.ts";
-import { passingFolder } from "../../src/bundle/folders.ts";
-import { exitCodeOf, exitOnSignals } from "../../src/bundle/signals.ts";
+import { temporaryFolder } from "../../src/bundle/folders.ts";
+import { shellExitCode, exitOnSignals } from "../../src/bundle/signals.ts";
 
 const WRONG_USAGE = 2;
 const [name = "", ...words] = process.argv.slice(2);
@@ -22,9 +22,9 @@ let bench: ChildProcess | undefined;
 // A signal ends the bench first, if it has begun: what it says then is still heard. Before there is a folder to leave behind.
 exitOnSignals((signal) => bench?.kill(signal) ?? false);
 // Two folders below the root, as its source is: benches look for scenarios from there.
-const folder = passingFolder(resolve(import.meta.dirname, "../../dist/bench-"));
+const folder = temporaryFolder(resolve(import.meta.dirname, "../../dist/bench-"));
 await bundle([source], folder);
 bench = spawn(process.execPath, [...process.execArgv, join(folder, `${name}.js`), ...words], { stdio: "inherit" });
 bench.on("close", (code, signal) => {
-  process.exitCode = exitCodeOf(code, signal);
+  process.exitCode = shellExitCode(code, signal);
 });

@@ -4,7 +4,7 @@
  */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { plannedIn } from "../../src/experiment/sweep/planned.ts";
+import { readPlanIdentity } from "../../src/experiment/sweep/planned.ts";
 import { SweepStore } from "../../src/experiment/sweep/store.ts";
 import { madeCells, madeResult, madeSeeds, PLANNED } from "../support/made-sweep.ts";
 
@@ -12,12 +12,12 @@ const [, folder = "", seedCount, armsMax] = process.argv.slice(2);
 const seeds = madeSeeds(Number(seedCount));
 mkdirSync(folder, { recursive: true });
 const store = await SweepStore.open(join(folder, "results.sqlite"));
-if (plannedIn(store) === undefined) store.plan(madeCells(5), PLANNED);
+if (readPlanIdentity(store) === undefined) store.plan(madeCells(5), PLANNED);
 let { done } = store.counts(PLANNED.code, seeds);
 process.stdout.write(`${done}\n`);
 for (const { seed, arms } of store.missing(PLANNED.code, seeds, Number(armsMax))) {
   const results = arms.map((arm) => madeResult(arm, seed, { deliveries: 1 }));
-  store.keep(PLANNED.code, "1", results, { nodes: 1 });
+  store.saveResults(PLANNED.code, "1", results, { nodes: 1 });
   done += results.length;
   process.stdout.write(`${done}\n`);
 }

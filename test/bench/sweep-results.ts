@@ -6,10 +6,10 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { plannedIn } from "../../src/experiment/sweep/planned.ts";
+import { readPlanIdentity } from "../../src/experiment/sweep/planned.ts";
 import { listResults } from "../../src/experiment/sweep/result-list.ts";
 import { SweepStore } from "../../src/experiment/sweep/store.ts";
-import { FORMS, type Form } from "../../src/library/sweep/export/forms.ts";
+import { EXPORT_FORMATS, type ExportFormat } from "../../src/library/sweep/export/forms.ts";
 import { mqttMetrics } from "../reports/sample.ts";
 import { madeCells, madeSeeds, madeStore, PLANNED } from "../support/made-sweep.ts";
 import { numberOf, optionsOf } from "./options.ts";
@@ -32,7 +32,7 @@ const PARTS: { readonly [name: string]: () => Promise<number> } = {
   },
   plan: async () => {
     const store = await SweepStore.open(values.file);
-    store.plan(madeCells(cells, ["resonance"]), plannedIn(store)!);
+    store.plan(madeCells(cells, ["resonance"]), readPlanIdentity(store)!);
     store.close();
     return cells;
   },
@@ -48,10 +48,10 @@ const PARTS: { readonly [name: string]: () => Promise<number> } = {
   parquet: () => listed("parquet"),
 };
 
-async function listed(form: Form): Promise<number> {
+async function listed(form: ExportFormat): Promise<number> {
   const store = await SweepStore.open(values.file, "read");
   let bytes = 0;
-  for (const piece of FORMS[form](listResults(store))) bytes += piece.length;
+  for (const piece of EXPORT_FORMATS[form](listResults(store))) bytes += piece.length;
   store.close();
   return bytes > 0 ? cells * seeds.length : 0;
 }

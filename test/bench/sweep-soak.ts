@@ -13,11 +13,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import seedrandom from "seedrandom";
 import { bundle } from "../../src/bundle/bundle.ts";
 import { codeIdentity } from "../../src/bundle/code-identity.ts";
-import { passingFolder } from "../../src/bundle/folders.ts";
+import { temporaryFolder } from "../../src/bundle/folders.ts";
 import { exitOnSignals } from "../../src/bundle/signals.ts";
 import { listResults } from "../../src/experiment/sweep/result-list.ts";
-import { csvOfResults } from "../../src/library/sweep/export/forms.ts";
-import { resultsIn } from "../../src/library/sweep/stored-study.ts";
+import { exportCsv } from "../../src/library/sweep/export/forms.ts";
+import { openResults } from "../../src/library/sweep/stored-study.ts";
 import { choiceOf, numberOf, optionsOf } from "./options.ts";
 
 const values = optionsOf({
@@ -52,7 +52,7 @@ const folder = mkdtempSync(join(tmpdir(), "resonance-soak-"));
 const scenario = join(folder, "tiny.yaml");
 writeFileSync(scenario, SCENARIO);
 const root = resolve(import.meta.dirname, "../..");
-const programs = passingFolder(join(root, "dist/bench-"));
+const programs = temporaryFolder(join(root, "dist/bench-"));
 await bundle(
   [join(import.meta.dirname, `${what}-soak-process.ts`), join(root, "src/library/sweep/sweep-worker.ts")],
   programs,
@@ -114,7 +114,7 @@ class Sweeping {
 
 /** How many results a folder holds, each once, in a store that is not damaged. */
 async function countIn(out: string): Promise<number> {
-  const store = await resultsIn(out);
+  const store = await openResults(out);
   try {
     const [check] = store.statement("PRAGMA integrity_check").all();
     if (check!.integrity_check !== "ok") throw new Error(`the store is damaged: ${JSON.stringify(check)}`);
@@ -130,8 +130,8 @@ async function countIn(out: string): Promise<number> {
 }
 
 async function listIn(out: string): Promise<string> {
-  const store = await resultsIn(out);
-  const text = [...csvOfResults(listResults(store))].join("");
+  const store = await openResults(out);
+  const text = [...exportCsv(listResults(store))].join("");
   store.close();
   return text;
 }

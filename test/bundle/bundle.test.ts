@@ -14,7 +14,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { bundle, notices } from "../../src/bundle/bundle.ts";
+import { bundle, licenceNotices } from "../../src/bundle/bundle.ts";
 import { root } from "../house/project.ts";
 
 let folder = "";
@@ -66,7 +66,7 @@ describe("a bundle", () => {
       "node_modules/@much/ado",
       "node_modules/thrice",
     ]);
-    expect(notices(packages)).toMatch(
+    expect(licenceNotices(packages)).toMatch(
       /^@much\/ado 1\.0\.0\n\nLicence: ISC\n\n## License \(ISC\)\n\nAs you like it\.\n\n-+\n\nthrice 1\.2\.3\n\nLicence: MIT\n\nDo as you like\.\n\nBy many\.\n$/,
     );
   });

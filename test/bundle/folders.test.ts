@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { exitCodeOf } from "../../src/bundle/signals.ts";
+import { shellExitCode } from "../../src/bundle/signals.ts";
 import { root } from "../house/project.ts";
 
 let home = "";
@@ -24,7 +24,7 @@ function begun(code: string) {
   writeFileSync(path, IMPORTS.join("") + code);
   const child = spawn(process.execPath, [path], { cwd: home, stdio: ["ignore", "pipe", "inherit"] });
   const said = new Promise((resolve) => child.stdout.once("data", resolve));
-  const ended = new Promise((resolve) => child.on("close", (code, signal) => resolve(exitCodeOf(code, signal))));
+  const ended = new Promise((resolve) => child.on("close", (code, signal) => resolve(shellExitCode(code, signal))));
   return { child, said, ended };
 }
 

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { describe, expect, it } from "vitest";
-import { blocking } from "../../src/cli/blocking.ts";
+import { runBlocking } from "../../src/cli/blocking.ts";
 
 const source = new URL("../../src/cli/blocking.ts", import.meta.url).href;
 /** A program that listens to signals, and is busy for ever. */
@@ -20,12 +20,12 @@ describe("work that keeps the thread busy", () => {
     const listener = () => undefined;
     process.once("SIGTERM", listener);
     try {
-      expect(blocking(() => process.listenerCount("SIGTERM"))).toBe(0);
+      expect(runBlocking(() => process.listenerCount("SIGTERM"))).toBe(0);
       expect(process.listeners("SIGTERM")).toContain(listener);
       const failing = () => {
         throw new Error("no");
       };
-      expect(() => blocking(failing)).toThrow("no");
+      expect(() => runBlocking(failing)).toThrow("no");
       expect(process.listeners("SIGTERM")).toContain(listener);
     } finally {
       process.removeListener("SIGTERM", listener);

@@ -9,7 +9,7 @@ import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
 import * as Exit from "effect/Exit";
 import { vi } from "vitest";
-import { commandLine } from "../../src/cli/command-line.ts";
+import { runCommandLine } from "../../src/cli/command-line.ts";
 import { Failure } from "../../src/cli/failure.ts";
 import { type Thread, Threads } from "../../src/cli/thread.ts";
 import { threadHere } from "../support/threads-here.ts";
@@ -40,7 +40,7 @@ export async function calledIn(folder: string, ...words: readonly string[]): Pro
 
 function calledWith(terminal: typeof PIPE, words: readonly string[]): Promise<Ended> {
   return outcomeOf(
-    commandLine(words).pipe(
+    runCommandLine(words).pipe(
       Effect.provideService(TerminalCapabilities, terminal),
       Effect.provideService(Threads, threadFor),
     ),

@@ -1,6 +1,6 @@
 import { Worker } from "node:worker_threads";
 import { describe, expect, it } from "vitest";
-import { beginThreadFor, threadOf } from "../../src/cli/early-thread.ts";
+import { beginThreadFor, acquireThread } from "../../src/cli/early-thread.ts";
 import { poolThreads } from "../../src/library/sweep/pool.ts";
 
 /** What a thread says of results that are not there. */
@@ -28,7 +28,7 @@ describe("a thread begun early", () => {
 
   it("does the first job, and others get one of their own", async () => {
     beginThreadFor(["report", "nowhere"]);
-    const workers = [threadOf("page"), threadOf("page")];
+    const workers = [acquireThread("page"), acquireThread("page")];
     expect(workers[0].threadId).toBeLessThan(workers[1].threadId);
     for (const worker of workers) expect(await answerOf(worker)).toEqual(refusal);
   });
@@ -47,6 +47,6 @@ describe("a thread begun early", () => {
     beginThreadFor(["validate", "nowhere"]);
     beginThreadFor(["report", "--help"]);
     beginThreadFor(["toString", "nowhere"]);
-    expect(await answerOf(threadOf("page"))).toEqual(refusal);
+    expect(await answerOf(acquireThread("page"))).toEqual(refusal);
   });
 });

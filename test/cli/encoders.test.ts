@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { requireFreeFor } from "../../src/library/sweep/page-folder.ts";
+import { requirePageFolderFree } from "../../src/library/sweep/page-folder.ts";
 import { called } from "./call.ts";
 import { temporaryFolder } from "./temporary.ts";
 
@@ -46,7 +46,7 @@ describe("resonance encoders", () => {
     expect(readFileSync(join(out, "data", "encoders.csv"), "utf8")).toMatch(
       /^encoder,vector,threshold,changesMissed,repeatsSent\r\n/,
     );
-    expect(() => requireFreeFor(["report.html", "data/encoders.csv", "charts/encoders.svg"], out)).not.toThrow();
+    expect(() => requirePageFolderFree(["report.html", "data/encoders.csv", "charts/encoders.svg"], out)).not.toThrow();
   });
 
   it("puts its page in the place of no other file", async () => {

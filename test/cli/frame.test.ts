@@ -5,10 +5,10 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { decodeFrame } from "../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../sim/protocol/resonance/vframe/encode.ts";
 import { Sealer } from "../../sim/protocol/resonance/vframe/seal.ts";
-import { describedFrame } from "../../src/cli/frame-description.ts";
+import { parseFrameDescription } from "../../src/cli/frame-description.ts";
 import { decodedDocument } from "../../src/cli/frame-document.ts";
-import { dump } from "../../src/cli/frame-dump.ts";
-import { openerOf } from "../../src/cli/frame-input.ts";
+import { dumpFrame } from "../../src/cli/frame-dump.ts";
+import { createOpener } from "../../src/cli/frame-input.ts";
 import { called } from "./call.ts";
 import { resonance } from "./launch.ts";
 import { type Temporary, temporaryFolder } from "./temporary.ts";
@@ -31,7 +31,7 @@ const key = "11".repeat(32);
 const salt = "22".repeat(12);
 
 const described = (fields: object, hasKey = false) =>
-  describedFrame(JSON.stringify({ ...DESCRIPTION, ...fields }), hasKey);
+  parseFrameDescription(JSON.stringify({ ...DESCRIPTION, ...fields }), hasKey);
 const bytesOf = (fields: object) => encodeFrame(described(fields).frame);
 const PAYLOAD = Uint8Array.of(0, 0x3c, 0, 0xc0);
 
@@ -106,7 +106,7 @@ describe("a description", () => {
     ];
     const bytes = bytesOf({ type: 4, flags: 4, modality: "audio", slices });
     const document = decodedDocument(decodeFrame(bytes), true);
-    const again = describedFrame(JSON.stringify(document), false);
+    const again = parseFrameDescription(JSON.stringify(document), false);
     expect(encodeFrame(again.frame)).toEqual(bytes);
   });
 
@@ -134,7 +134,7 @@ describe("a description", () => {
     const text = typeof given === "string" ? given : JSON.stringify({ ...DESCRIPTION, ...given });
     const complaint = () => {
       try {
-        describedFrame(text, false);
+        parseFrameDescription(text, false);
         return "none";
       } catch (error) {
         const { sentences, message } = error as { sentences?: readonly string[]; message: string };
@@ -149,7 +149,7 @@ describe("a dump", () => {
   it("shows every byte of a plain frame once, however many of them there are", () => {
     const whole = bytesOf({});
     for (let length = 0; length <= whole.length; length++) {
-      const { text, problem } = dump(whole.subarray(0, length), undefined);
+      const { text, problem } = dumpFrame(whole.subarray(0, length), undefined);
       const shown = [...text.matchAll(/^ *\d+ {2}((?:[0-9a-f]{2} )+)/gm)].map((match) => match[1]!.trim());
       expect(shown.join(" ").replaceAll(" ", "")).toBe(Buffer.from(whole.subarray(0, length)).toString("hex"));
       expect(problem === undefined).toBe(length === whole.length);
@@ -164,10 +164,10 @@ describe("a dump", () => {
       direction: "initiator",
     });
     const bytes = encodeFrame(described({ flags: 2 }, true).frame, { sealer });
-    expect(dump(bytes, undefined)).toEqual({ text: expect.stringContaining("give --key and --salt to open it") });
-    expect(dump(bytes, openerOf(session))).toEqual({
+    expect(dumpFrame(bytes, undefined)).toEqual({ text: expect.stringContaining("give --key and --salt to open it") });
+    expect(dumpFrame(bytes, createOpener(session))).toEqual({
       text: expect.stringContaining("F16 [1, 2], 4 bytes: 00 3c 00 c0"),
     });
-    expect(dump(bytes, openerOf({ ...session, direction: "responder" })).problem).toContain("bad-seal");
+    expect(dumpFrame(bytes, createOpener({ ...session, direction: "responder" })).problem).toContain("bad-seal");
   });
 });

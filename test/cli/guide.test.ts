@@ -3,7 +3,7 @@ import { chmodSync, copyFileSync, existsSync, mkdirSync, readFileSync, symlinkSy
 import { basename, delimiter, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { RunResult } from "../../src/experiment/result.ts";
-import { checkScenario, sentencesOf } from "../../src/library/scenario-file.ts";
+import { checkScenario, problemLines } from "../../src/library/scenario-file.ts";
 import { projectFiles, read, root } from "../house/project.ts";
 import { sweepHere } from "../support/threads-here.ts";
 import { called } from "./call.ts";
@@ -118,7 +118,7 @@ describe.skipIf(process.platform === "win32")("the guide from a log to a decisio
     const text = readFileSync(file, "utf8");
     const problems = (set: readonly string[], scenario = file) => {
       const checked = checkScenario({ file: scenario, set, seed: undefined });
-      return checked.ok ? [] : sentencesOf(checked.problems);
+      return checked.ok ? [] : problemLines(checked.problems);
     };
     const alarms = ["below: 60", "outside: [60, 98]", "rate: { change: 10, within: 15 min }"];
     const lines = yamlOf(guide).flatMap((line) => [line, ...alarms.map((one) => line.replace("above: 98", one))]);

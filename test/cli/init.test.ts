@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { SettingError } from "../../sim/base/setting-error.ts";
-import { alarmOf } from "../../src/library/draft/alarm.ts";
+import { parseAlarmOption } from "../../src/library/draft/alarm.ts";
 import { type DraftOptions, draftScenario } from "../../src/library/draft/draft.ts";
-import { suggest } from "../../src/library/draft/suggest.ts";
+import { suggestSettings } from "../../src/library/draft/suggest.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { called } from "./call.ts";
 
@@ -39,7 +39,7 @@ function refusal(text: string): SettingError {
 describe("a first scenario for a log", () => {
   it("takes no limit for texts", () => {
     const text = log("time,message", (time, i) => `${time},the valve leaks ${i % 5}`);
-    expect(() => drafted(text, { alarm: alarmOf(">62 °C")! })).toThrow("my log.csv holds texts. Name the column");
+    expect(() => drafted(text, { alarm: parseAlarmOption(">62 °C")! })).toThrow("my log.csv holds texts. Name the column");
     expect(drafted(text).settings.sensor.kind).toBe("text");
   });
 
@@ -57,14 +57,14 @@ describe("a first scenario for a log", () => {
 
   it("has the alarm that was given, in the unit of the log", () => {
     const text = log("time,temperature (°C)", (time, i) => `${time},${20 + (i % 5)}`);
-    const alarm = alarmOf(">22 °C")!;
+    const alarm = parseAlarmOption(">22 °C")!;
     const { settings, scenario } = drafted(text, { alarm });
     expect(settings.audience).toMatchObject({ alarm: { above: 22 } });
     expect(scenario).toContain("alarm: { above: 22 °C } # as given");
-    expect(() => drafted(text, { alarm: alarmOf(">72 °F")! })).toThrow(
+    expect(() => drafted(text, { alarm: parseAlarmOption(">72 °F")! })).toThrow(
       expect.objectContaining({ sentences: expect.arrayContaining(["--alarm is in °F, the log in °C."]) }),
     );
-    expect(drafted(text, { alarm: alarmOf("3 °C in 2 min")! }).scenario).toContain(
+    expect(drafted(text, { alarm: parseAlarmOption("3 °C in 2 min")! }).scenario).toContain(
       "rate: { change: 3 °C, within: 2 min }",
     );
   });
@@ -147,7 +147,7 @@ describe("what a log suggests", () => {
     fc.assert(
       fc.property(fc.array(series, { minLength: 1, maxLength: 4 }), (lists) => {
         const recordings = lists.map((one) => Float64Array.from(one));
-        const { common, perNode, range, tolerance, threshold } = suggest(recordings);
+        const { common, perNode, range, tolerance, threshold } = suggestSettings(recordings);
         const judged =
           common === undefined
             ? recordings.map((values, node) => ({ values, limits: perNode![node]! }))
@@ -169,7 +169,7 @@ describe("what a log suggests", () => {
 
   it("by hand: a level with noise, and two failures", () => {
     const values = Float64Array.from({ length: 1000 }, (_, i) => 50 + (i % 2) + (i % 500 >= 490 ? 40 : 0));
-    const { common, range, tolerance, dimensions } = suggest([values]);
+    const { common, range, tolerance, dimensions } = suggestSettings([values]);
     // Steps are of 1, but for four. 2 % of the readings are from 90 on, and a round limit below them is 51.
     expect(common).toEqual({ tolerance: 1.5, above: 51, share: 0.98, events: 2, heard: 2 });
     expect({ range, tolerance, dimensions }).toEqual({ range: [45, 96], tolerance: 1.5, dimensions: undefined });
@@ -177,7 +177,7 @@ describe("what a log suggests", () => {
 
   it("leaves a thermometer at rest silent, which goes up and down by its last digit", () => {
     const resting = Float64Array.from({ length: 60 }, (_, i) => (i % 3 === 0 ? 20.6 : 20.5));
-    const { common } = suggest([resting]);
+    const { common } = suggestSettings([resting]);
     expect(common).toEqual({ tolerance: 0.15, above: 20.75, share: 1, events: 0, heard: 0 });
   });
 

@@ -1,7 +1,7 @@
 /** What `run --check` says of a protocol that breaks an invariant. That each is found is tested with the invariants. */
 import * as Effect from "effect/Effect";
 import { expect, it } from "vitest";
-import { asItMust } from "../../src/cli/invariants.ts";
+import { requireInvariants } from "../../src/cli/invariants.ts";
 import type { ProtocolResult } from "../../src/experiment/result.ts";
 
 const request = { file: "my mesh.yaml", seed: "7", set: ["duration=1 h"] };
@@ -10,7 +10,7 @@ const resultOf = (violations?: ProtocolResult["violations"]) =>
   ({ protocols: { mine: { violations } as ProtocolResult } }) as const;
 
 it("names the instant, the node, and how to look at it, with exit code 1", () => {
-  const failure = Effect.runSync(Effect.flip(asItMust(resultOf([twice]), request, false)));
+  const failure = Effect.runSync(Effect.flip(requireInvariants(resultOf([twice]), request, false)));
   expect(failure.exitCode).toBe(1);
   expect(failure.sentences).toEqual([
     "mine, 03:12: node-3 was handed X twice. This violates the invariant that nothing is delivered, or sent, twice. It is the first of 17 such cases.",
@@ -20,5 +20,5 @@ it("names the instant, the node, and how to look at it, with exit code 1", () =>
 });
 
 it("passes where nothing was broken, or nobody asked", () => {
-  expect(Effect.runSync(asItMust(resultOf(), request, false))).toBeUndefined();
+  expect(Effect.runSync(requireInvariants(resultOf(), request, false))).toBeUndefined();
 });

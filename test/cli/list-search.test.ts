@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { describe as described } from "../../sim/base/parameters.ts";
-import { catalogueNames, placeOf } from "../../src/cli/catalogue.ts";
+import { catalogueNames, sectionPath } from "../../src/cli/catalogue.ts";
 import type { ListedKind } from "../../src/cli/listing.ts";
 import { sections } from "../../src/cli/sections.ts";
 import { searchableRows } from "../../src/cli/settings.ts";
@@ -62,7 +62,7 @@ describe("list WORD", () => {
     const real = new Set(searchableRows(scenarioDescription.settings).map(({ path }) => path));
     const places = catalogueNames
       .filter((name) => name !== "protocols" && name !== "studies")
-      .flatMap((name) => Object.keys(sections[name]).map((kind) => placeOf(name, kind)));
+      .flatMap((name) => Object.keys(sections[name]).map((kind) => sectionPath(name, kind)));
     expect(places.filter((place) => place !== "" && !real.has(place))).toEqual([]);
   });
 });

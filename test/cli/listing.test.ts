@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { describe as described } from "../../sim/base/parameters.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
-import { askedFor, loadCatalogue } from "../../src/cli/asked.ts";
+import { lookUp, loadCatalogue } from "../../src/cli/asked.ts";
 import { type Catalogue, type CatalogueName, catalogueNames } from "../../src/cli/catalogue.ts";
-import { listed, listingText, selected } from "../../src/cli/listing.ts";
+import { listKinds, formatCatalogue, listMatchingKinds } from "../../src/cli/listing.ts";
 import { settingRows } from "../../src/cli/settings.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
-import { knownCatalogues } from "../../src/scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../src/scenario/known-catalogues.ts";
 
 const parameters = described({
   period: { type: "quantity", dimension: "time", doc: "How often.", default: "10 s", source: "own definition" },
@@ -58,7 +58,7 @@ describe("a listing", () => {
   const catalogue: Catalogue = { thing: { summary: "A thing.", source: "own definition", parameters } };
 
   it("can be read by people", () => {
-    const text = listingText(catalogue, 60);
+    const text = formatCatalogue(catalogue, 60);
     expect(text).toContain("period = 10 s: a time such as 10 s");
     expect(text).toContain("count (required): a whole number of at least 1");
     expect(text).toContain("loss.rate (required where loss.kind = some): a fraction");
@@ -67,40 +67,40 @@ describe("a listing", () => {
   });
 
   it("says what each form and kind of a setting means, in sentences", () => {
-    const text = listingText(catalogue, 200);
+    const text = formatCatalogue(catalogue, 200);
     expect(text).toContain("        none: Nothing.\n        some: Some.\n");
     const terse = described({ rate: { type: "integer", doc: "how many", default: 1, source: "own choice" } });
-    expect(listingText({ thing: { summary: "A thing.", parameters: terse } }, 200)).toContain(
+    expect(formatCatalogue({ thing: { summary: "A thing.", parameters: terse } }, 200)).toContain(
       "How many. Source of the default:",
     );
   });
 
   it("shows the figures of what has no settings", () => {
     const board = { summary: "A board.", source: "a datasheet", supplyV: 3 };
-    expect(listed({ board })[0]!.figures).toEqual({ supplyV: 3 });
-    expect(listingText({ board }, 60)).toContain("supplyV = 3");
+    expect(listKinds({ board })[0]!.figures).toEqual({ supplyV: 3 });
+    expect(formatCatalogue({ board }, 60)).toContain("supplyV = 3");
   });
 
   it("exists for every catalogue", async () => {
-    expect(catalogueNames).toEqual(expect.arrayContaining(Object.keys(knownCatalogues)));
+    expect(catalogueNames).toEqual(expect.arrayContaining(Object.keys(builtInCatalogues)));
     for (const name of catalogueNames) {
       const real = await loadCatalogue(name);
-      expect(listed(real).length).toBeGreaterThan(0);
-      expect(listingText(real, 80)).not.toMatch(/undefined|\[object/);
+      expect(listKinds(real).length).toBeGreaterThan(0);
+      expect(formatCatalogue(real, 80)).not.toMatch(/undefined|\[object/);
     }
   });
 });
 
 describe("a word", () => {
   const namesOf = async (word: string) => {
-    const asked = await askedFor(word);
+    const asked = await lookUp(word);
     return asked.ok ? Object.entries(asked.catalogues).map(([name, kinds]) => [name, Object.keys(kinds)]) : asked.hint;
   };
 
   it("may be a catalogue in plural or singular, a section of a scenario, or one kind", async () => {
     expect(await namesOf("losses")).toEqual(await namesOf("loss"));
     expect(await namesOf("csv")).toEqual([["sensors", ["csv"]]]);
-    expect(await namesOf("sensor")).toEqual([["sensors", Object.keys(knownCatalogues.sensors)]]);
+    expect(await namesOf("sensor")).toEqual([["sensors", Object.keys(builtInCatalogues.sensors)]]);
     expect(await namesOf("grid")).toEqual([
       ["placements", ["grid"]],
       ["topologies", ["grid"]],
@@ -115,10 +115,10 @@ describe("a word", () => {
 
   it("may be a setting, with or without its place, or what a setting can be", async () => {
     const pathsOf = async (word: string) => {
-      const asked = await askedFor(word);
+      const asked = await lookUp(word);
       if (!asked.ok) return asked.hint;
       return Object.entries(asked.catalogues).flatMap(([name, catalogue]) =>
-        selected(name as CatalogueName, catalogue, asked.query!).flatMap(({ kind, settings }) =>
+        listMatchingKinds(name as CatalogueName, catalogue, asked.query!).flatMap(({ kind, settings }) =>
           settings.map(({ path }) => `${kind}.${path}`),
         ),
       );
@@ -141,7 +141,7 @@ describe("a word", () => {
   });
 
   it("lists every setting of every fault", async () => {
-    const own = listed(await loadCatalogue("faults")).map(({ kind, settings }) => [
+    const own = listKinds(await loadCatalogue("faults")).map(({ kind, settings }) => [
       kind,
       settings.map(({ path }) => path),
     ]);
@@ -155,7 +155,7 @@ describe("a word", () => {
 
   it("lists every setting of a scenario, and every unit", async () => {
     const names = async (word: "scenario" | "nodes" | "audience") =>
-      listed(await loadCatalogue(word))[0]!.settings.map(({ path }) => path);
+      listKinds(await loadCatalogue(word))[0]!.settings.map(({ path }) => path);
     const settings = ["title", "description", "seed", "duration", "warmup", "epoch", "digestWindow", "tieShuffle"];
     expect((await names("scenario")).filter((path) => !path.startsWith("references."))).toEqual([
       ...settings,
@@ -167,7 +167,7 @@ describe("a word", () => {
     ]);
     expect(await names("nodes")).toEqual(expect.arrayContaining(["count", "board", "clockDrift", "placement"]));
     expect(await names("audience")).toEqual(expect.arrayContaining(["who", "tolerance", "alarm.outside", "grace"]));
-    expect(listingText(await loadCatalogue("units"), 200)).toMatch(
+    expect(formatCatalogue(await loadCatalogue("units"), 200)).toMatch(
       /time\n {2}a time such as 10 s; in us, .*, w, .*, y,/,
     );
   });

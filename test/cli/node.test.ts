@@ -1,9 +1,9 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { Failure } from "../../src/cli/failure.ts";
-import { neighboursIn, peersInFile, peersOf, requireEndpoint } from "../../src/cli/node-peers.ts";
-import { plannedNode } from "../../src/cli/node-plan.ts";
+import { resolveNeighbours, readPeersFile, parsePeers, requireEndpoint } from "../../src/cli/node-peers.ts";
+import { planNode } from "../../src/cli/node-plan.ts";
 import { JsonReport, TextReport } from "../../src/cli/node-report.ts";
-import { orderIn } from "../../src/cli/node-session.ts";
+import { parseNodeCommand } from "../../src/cli/node-session.ts";
 import { Mesh } from "../transport/mesh.ts";
 import { type Temporary, temporaryFolder } from "./temporary.ts";
 
@@ -50,7 +50,7 @@ function mesh(names: readonly string[], ...args: readonly string[]): Mesh {
 }
 
 function planned(name: string, protocol?: string, scenario = file) {
-  return plannedNode({ file: scenario, set: [], seed: undefined }, name, protocol);
+  return planNode({ file: scenario, set: [], seed: undefined }, name, protocol);
 }
 
 /** What is complained of. */
@@ -121,7 +121,7 @@ describe("a node's plan", () => {
 
   it("draws as in the simulation only where that is asked for: salts of a restarted process are others", () => {
     const drawn = (chance: "simulated" | "fresh") => {
-      const { random } = plannedNode({ file, set: [], seed: undefined }, "node-1", undefined, chance).plan;
+      const { random } = planNode({ file, set: [], seed: undefined }, "node-1", undefined, chance).plan;
       return Array.from({ length: 6 }, random);
     };
     expect(drawn("simulated")).toEqual(drawn("simulated"));
@@ -159,41 +159,41 @@ describe("the map of peers", () => {
 
   it("is read from YAML", () => {
     const path = temporary.write("peers.yaml", "node-1: udp://127.0.0.1:4001\ngateway: 'udp://[::1]:4002'\n");
-    const peers = peersInFile(path, names);
-    expect(neighboursIn(peers, planned("node-1"), udp)).toMatchObject([
+    const peers = readPeersFile(path, names);
+    expect(resolveNeighbours(peers, planned("node-1"), udp)).toMatchObject([
       { name: "gateway", endpoint: { carriage: "udp", ip: "::1", port: 4002 } },
     ]);
   });
 
   it.each([
-    ["no file", () => peersInFile("nowhere.yaml", names), "nowhere.yaml cannot be read: no such file or directory."],
-    ["no YAML", () => peersInFile(temporary.write("bad.yaml", "{"), names), "bad.yaml"],
-    ["no map", () => peersOf(["udp://127.0.0.1:1"], "peers", names), "not a map of names and addresses"],
-    ["no node", () => peersOf({ "node-9": "udp://127.0.0.1:1" }, "peers", names), "names node-9"],
-    ["no address", () => peersOf({ gateway: 4711 }, "peers", names), '"4711" is not an address such as'],
+    ["no file", () => readPeersFile("nowhere.yaml", names), "nowhere.yaml cannot be read: no such file or directory."],
+    ["no YAML", () => readPeersFile(temporary.write("bad.yaml", "{"), names), "bad.yaml"],
+    ["no map", () => parsePeers(["udp://127.0.0.1:1"], "peers", names), "not a map of names and addresses"],
+    ["no node", () => parsePeers({ "node-9": "udp://127.0.0.1:1" }, "peers", names), "names node-9"],
+    ["no address", () => parsePeers({ gateway: 4711 }, "peers", names), '"4711" is not an address such as'],
     ["UDP for streams", () => requireEndpoint("udp://127.0.0.1:1", "tcp"), "such as tcp://127.0.0.1:4711"],
-    ["nobody", () => neighboursIn(new Map(), planned("node-1"), udp), "addresses of its neighbours: gateway."],
+    ["nobody", () => resolveNeighbours(new Map(), planned("node-1"), udp), "addresses of its neighbours: gateway."],
     [
       "two carriages",
-      () => neighboursIn(peersOf({ gateway: "tcp://127.0.0.1:1" }, "peers", names), planned("node-1"), udp),
+      () => resolveNeighbours(parsePeers({ gateway: "tcp://127.0.0.1:1" }, "peers", names), planned("node-1"), udp),
       "one of the two must change",
     ],
     ...["udp", "tcp"].map((carriage): [string, () => unknown, string] => [
       `a published ${carriage} program that has to understand MQTT`,
       () => {
-        const peers = peersOf({ gateway: `published+${carriage}://127.0.0.1:1` }, "peers", names);
-        return neighboursIn(peers, planned("node-1", "mqtt"), requireEndpoint(`${carriage}://127.0.0.1:2`));
+        const peers = parsePeers({ gateway: `published+${carriage}://127.0.0.1:1` }, "peers", names);
+        return resolveNeighbours(peers, planned("node-1", "mqtt"), requireEndpoint(`${carriage}://127.0.0.1:2`));
       },
       "gateway is a published program, which reads plain vectors: name a protocol of kind resonance",
     ]),
     [
       "to be a published program itself",
-      () => neighboursIn(new Map(), planned("node-1"), requireEndpoint("published+udp://127.0.0.1:1")),
+      () => resolveNeighbours(new Map(), planned("node-1"), requireEndpoint("published+udp://127.0.0.1:1")),
       "start that program itself, or remove published+",
     ],
     [
       "port 0",
-      () => neighboursIn(peersOf({ gateway: "udp://127.0.0.1:0" }, "peers", names), planned("node-1"), udp),
+      () => resolveNeighbours(parsePeers({ gateway: "udp://127.0.0.1:0" }, "peers", names), planned("node-1"), udp),
       "nothing is at port 0",
     ],
   ])("is refused in a sentence: %s", (_what, act, sentence) => {
@@ -203,15 +203,15 @@ describe("the map of peers", () => {
 
 describe("orders on stdin", () => {
   it("are understood", () => {
-    expect(orderIn('{"peers":{"a":"b"}}')).toEqual({ kind: "peers", peers: { a: "b" } });
-    expect(orderIn('{"stepTo":5,"framesBefore":0}')).toEqual({ kind: "step", toUs: 5, framesBefore: 0 });
-    expect(orderIn('{"end":true}')).toEqual({ kind: "end" });
+    expect(parseNodeCommand('{"peers":{"a":"b"}}')).toEqual({ kind: "peers", peers: { a: "b" } });
+    expect(parseNodeCommand('{"stepTo":5,"framesBefore":0}')).toEqual({ kind: "step", toUs: 5, framesBefore: 0 });
+    expect(parseNodeCommand('{"end":true}')).toEqual({ kind: "end" });
   });
 
   it.each(["", "{", "null", "[]", '"end"', '{"stepTo":5}', '{"stepTo":-1,"framesBefore":0}', `"${"x".repeat(500)}`])(
     "or refused in a short sentence: %j",
     (line) => {
-      const said = sentences(() => orderIn(line));
+      const said = sentences(() => parseNodeCommand(line));
       expect(said).toContain("is not a command such as");
       expect(said.length).toBeLessThan(200);
     },

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { Pace } from "../../src/cli/pace.ts";
+import { EtaEstimator } from "../../src/cli/pace.ts";
 
 /** A stretch of a run: its share of the whole, and how long each of its steps takes. */
 interface Stretch {
@@ -9,10 +9,10 @@ interface Stretch {
 }
 
 /** What is told after each step of a run of such stretches, ms, beside what is true. */
-function told(stretches: readonly Stretch[], leftMs: (pace: Pace, nowMs: number, done: number) => number | undefined) {
+function told(stretches: readonly Stretch[], leftMs: (pace: EtaEstimator, nowMs: number, done: number) => number | undefined) {
   const steps = stretches.flatMap(({ steps, stepMs }) => Array.from({ length: steps }, () => stepMs));
   const wholeMs = steps.reduce((sum, one) => sum + one, 0);
-  const pace = new Pace(1000);
+  const pace = new EtaEstimator(1000);
   let nowMs = 1000;
   return steps.map((stepMs, i) => {
     nowMs += stepMs;
@@ -82,7 +82,7 @@ describe("the time that is left", () => {
   });
 
   it("is not told where nothing is done", () => {
-    const pace = new Pace(0);
+    const pace = new EtaEstimator(0);
     for (let nowMs = 1000; nowMs <= 60_000; nowMs += 1000) pace.note(nowMs, 0.25);
     expect(pace.leftMs).toBeUndefined();
   });

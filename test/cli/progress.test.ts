@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { progressOn, stageText } from "../../src/cli/progress.ts";
+import { createProgress, stageText } from "../../src/cli/progress.ts";
 import { progressText } from "../../src/cli/sweep.ts";
 
 function terminal(isTTY: boolean) {
@@ -14,7 +14,7 @@ describe("progress", () => {
   it("is a line every 30 s where stderr is no terminal, none in a short run", () => {
     const { stream, written } = terminal(false);
     let nowMs = 5000;
-    const progress = progressOn(stream, () => nowMs);
+    const progress = createProgress(stream, () => nowMs);
     for (; nowMs < 34_900; nowMs += 100) progress.show(at(nowMs / 80_000));
     expect(written).toEqual([]);
     for (; nowMs < 70_000; nowMs += 100) progress.show(at(nowMs / 80_000));
@@ -26,7 +26,7 @@ describe("progress", () => {
   it("replaces its line, not too often, and clears it", () => {
     const { stream, written } = terminal(true);
     let nowMs = 0;
-    const progress = progressOn(stream, () => nowMs);
+    const progress = createProgress(stream, () => nowMs);
     for (; nowMs < 1000; nowMs += 10) progress.show(at(nowMs / 1000));
     progress.show({ name: "drawing" });
     progress.clear();
@@ -39,7 +39,7 @@ describe("progress", () => {
   it("says what is built: on a terminal always, in a log where it takes long", () => {
     const shownOn = (isTTY: boolean, nodes: number | undefined) => {
       const { stream, written } = terminal(isTTY);
-      progressOn(stream, () => 0).show({ name: "building", nodes });
+      createProgress(stream, () => 0).show({ name: "building", nodes });
       return written.join("");
     };
     expect(shownOn(true, undefined)).toBe("\r\u001b[Kbuilding the network");
@@ -52,7 +52,7 @@ describe("progress", () => {
   it.each([true, false])("does not take the time of building for that of the runs (terminal: %s)", (isTTY) => {
     const { stream, written } = terminal(isTTY);
     let nowMs = 0;
-    const progress = progressOn(stream, () => nowMs);
+    const progress = createProgress(stream, () => nowMs);
     progress.show({ name: "building", nodes: 10 });
     for (nowMs = 300_000; nowMs <= 340_000; nowMs += 1000) progress.show(at((nowMs - 300_000) / 80_000));
     expect(written.at(-1)).toMatch(isTTY ? /50 %, about 40 s left$/ : /37 %, about 50 s left\.\n$/);
@@ -61,7 +61,7 @@ describe("progress", () => {
   it("estimates each protocol from its own pace", () => {
     const { stream, written } = terminal(true);
     let nowMs = 0;
-    const progress = progressOn(stream, () => nowMs);
+    const progress = createProgress(stream, () => nowMs);
     const halfway = [10_000, 200].map((stepMs, index) => {
       for (let step = index; step <= 100; step++) {
         nowMs += stepMs;

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { METRICS } from "../../src/experiment/metrics/catalogue.ts";
-import { checkScenario, sentencesOf } from "../../src/library/scenario-file.ts";
+import { checkScenario, problemLines } from "../../src/library/scenario-file.ts";
 import { loadSweep } from "../../src/scenario/sweep/load.ts";
 import { read, root } from "../house/project.ts";
 import { called } from "./call.ts";
@@ -40,7 +40,7 @@ describe("the page on scenarios", () => {
 
   it("shows a scenario that can be run", () => {
     const checked = checkScenario({ file: temporary.write("readme.yaml", scenario), set: [], seed: undefined });
-    expect(checked.ok ? [] : sentencesOf(checked.problems)).toEqual([]);
+    expect(checked.ok ? [] : problemLines(checked.problems)).toEqual([]);
     const broken = checkScenario({
       file: temporary.write("broken.yaml", scenario.replace("nodes", "nods")),
       set: [],

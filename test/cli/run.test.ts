@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from "node:
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { RunResult } from "../../src/experiment/result.ts";
-import { jsonDocument } from "../../src/experiment/store/result-json.ts";
+import { formatJsonDocument } from "../../src/experiment/store/result-json.ts";
 import { loadScenario } from "../../src/library/load-scenario.ts";
 import { writeResults } from "../../src/library/results.ts";
 import { run } from "../../src/library/run.ts";
@@ -22,8 +22,8 @@ afterAll(() => temporary.remove());
 
 /** What `run FILE --json` prints, by the library: to have a run again takes no process. */
 /** What `result.json` holds of the printed document. */
-const stored = (stdout: string) => jsonDocument({ ...JSON.parse(stdout), comparison: undefined });
-const again = (path: string) => jsonDocument(run(loadScenario(path)).result);
+const stored = (stdout: string) => formatJsonDocument({ ...JSON.parse(stdout), comparison: undefined });
+const again = (path: string) => formatJsonDocument(run(loadScenario(path)).result);
 const result = (stdout: string) => JSON.parse(stdout) as RunResult;
 const digests = (stdout: string) => Object.values(result(stdout).protocols).map(({ digest }) => digest);
 

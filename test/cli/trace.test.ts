@@ -2,9 +2,9 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Failure } from "../../src/cli/failure.ts";
-import { looksOf } from "../../src/cli/profile-options.ts";
-import { answerTo } from "../../src/cli/trace-answer.ts";
-import { jsonDocument } from "../../src/experiment/store/result-json.ts";
+import { parseDiagnostics } from "../../src/cli/profile-options.ts";
+import { explainTrace } from "../../src/cli/trace-answer.ts";
+import { formatJsonDocument } from "../../src/experiment/store/result-json.ts";
 import { openTrace } from "../../src/experiment/trace/open-trace.ts";
 import { runText } from "../support/scenarios.ts";
 import { called } from "./call.ts";
@@ -31,12 +31,12 @@ describe("run --trace --profile", () => {
     expect(traced.stderr).toMatch(/Profile of send-all: 10 min simulated in [\d.]+ s/);
     expect(traced.stderr).toMatch(/^ {2}event +count +ms +of real time\n(.+\n)* {2}sample +\d+/m);
     expect(traced.stderr).toMatch(/Peak memory of the program: [\d,]+ MB\.\n$/);
-    expect(jsonDocument({ ...JSON.parse(traced.stdout), comparison: undefined })).toBe(jsonDocument(runText(SCENARIO)));
+    expect(formatJsonDocument({ ...JSON.parse(traced.stdout), comparison: undefined })).toBe(formatJsonDocument(runText(SCENARIO)));
   });
 
   it("is refused where a flag misses another", () => {
     const out = "out";
-    const refused = (options: Parameters<typeof looksOf>[0]) => (looksOf(options) as Failure).sentences;
+    const refused = (options: Parameters<typeof parseDiagnostics>[0]) => (parseDiagnostics(options) as Failure).sentences;
     expect(refused({ trace: true, traceLimit: undefined, profile: false, out: undefined })).toEqual([
       "--trace needs --out FOLDER for the trace.",
     ]);
@@ -45,7 +45,7 @@ describe("run --trace --profile", () => {
       const limited = { trace: true, traceLimit: rows, profile: false, out };
       expect(refused(limited)).toEqual([`--trace-limit: found ${rows}, expected a whole number from 1 to 20000000.`]);
     }
-    expect(looksOf({ trace: true, traceLimit: undefined, profile: false, out })).toMatchObject({
+    expect(parseDiagnostics({ trace: true, traceLimit: undefined, profile: false, out })).toMatchObject({
       traceRows: 1_000_000,
     });
   });
@@ -94,6 +94,6 @@ describe("trace", () => {
   ])("cannot answer %j", async (asked, sentence) => {
     const opened = await openTrace(out, "deadband");
     const question = { node: undefined, at: undefined, message: undefined, ...asked };
-    expect(() => answerTo(opened, question)).toThrow(expect.objectContaining({ sentences: [sentence] }));
+    expect(() => explainTrace(opened, question)).toThrow(expect.objectContaining({ sentences: [sentence] }));
   });
 });

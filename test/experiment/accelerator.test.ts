@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../models/battery/linear.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
-import { STATE } from "../../sim/energy/ledger.ts";
+import { POWER_STATE } from "../../sim/energy/ledger.ts";
 import { World } from "../../sim/world.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
 import { silent } from "../support/toy-protocols.ts";
@@ -119,9 +119,9 @@ describe("energy on an accelerator", () => {
   it("is Σ residency × current", () => {
     const run = runOf(7200);
     // 100 s asleep with the receiver on, and 100 samples of 10 ms wake-up and 10 ms computing
-    expect(run.stateChargeC(1, STATE.cpu, 100_000_000)).toBeCloseTo(100 * 0.02 * 0.02, 12);
+    expect(run.stateChargeC(1, POWER_STATE.cpu, 100_000_000)).toBeCloseTo(100 * 0.02 * 0.02, 12);
     expect(run.chargeC(1, 100_000_000)).toBeCloseTo(100 * (receiveA + 5e-6) + 100 * 0.02 * 0.02, 9);
-    expect(run.stateChargeC(0, STATE.cpu, 100_000_000)).toBe(0); // the gateway
+    expect(run.stateChargeC(0, POWER_STATE.cpu, 100_000_000)).toBe(0); // the gateway
   });
 
   it("ends a battery at the instant that summing every load gives", () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Processor } from "../../models/accelerator/processor.ts";
-import { breakEvenOf } from "../../src/experiment/break-even/compute.ts";
-import { decidingJ } from "../../src/experiment/break-even/deciding.ts";
+import { computeBreakEven } from "../../src/experiment/break-even/compute.ts";
+import { decisionEnergyJ } from "../../src/experiment/break-even/deciding.ts";
 import { pricedProtocols } from "../../src/experiment/break-even/messages.ts";
 import { run } from "../../src/experiment/run.ts";
 import { scenarioOf } from "../support/scenarios.ts";
@@ -11,17 +11,17 @@ describe("the energy of deciding", () => {
   const work = { operations: 500, bytes: 1 };
 
   it("is a call, and sleep until the next", () => {
-    expect(decidingJ(work, by, 3, 10_000)).toBeCloseTo(3 * (0.1 * 1.5e-3 + 1e-3 * 10e-3), 12);
+    expect(decisionEnergyJ(work, by, 3, 10_000)).toBeCloseTo(3 * (0.1 * 1.5e-3 + 1e-3 * 10e-3), 12);
   });
 
   it("is less where several samples share a wake-up", () => {
     const each = 3 * (0.1 * (1e-3 / 10 + 0.5e-3) + 1e-3 * 10e-3);
-    expect(decidingJ(work, by, 3, 10_000, 10)).toBeCloseTo(each, 12);
+    expect(decisionEnergyJ(work, by, 3, 10_000, 10)).toBeCloseTo(each, 12);
   });
 
   it("is that of staying awake where samples come faster than it wakes up, and none where it is too slow", () => {
-    expect(decidingJ(work, by, 3, 1400)).toBeCloseTo(3 * 0.101 * 1.4e-3, 12);
-    expect(decidingJ(work, by, 3, 499)).toBeUndefined();
+    expect(decisionEnergyJ(work, by, 3, 1400)).toBeCloseTo(3 * 0.101 * 1.4e-3, 12);
+    expect(decisionEnergyJ(work, by, 3, 499)).toBeUndefined();
   });
 });
 
@@ -58,7 +58,7 @@ function priced(text: string) {
 function studyOf(text: string) {
   const scenario = priced(text);
   const { result } = run(scenario, () => "");
-  return { result, study: breakEvenOf(result, scenario.settings) };
+  return { result, study: computeBreakEven(result, scenario.settings) };
 }
 
 describe("a study of thinking", () => {

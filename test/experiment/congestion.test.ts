@@ -1,6 +1,6 @@
 /** A field of sleepers that talk through each other: hidden senders collide now and then, and the field has to calm down. */
 import { expect, it, vi } from "vitest";
-import { Contacts } from "../../sim/radio/ieee802154/contacts.ts";
+import { AckHistory } from "../../sim/radio/ieee802154/contacts.ts";
 import { runText } from "../support/scenarios.ts";
 
 const FIELD = `
@@ -29,7 +29,7 @@ it("collisions of hidden senders do not turn into congestion", () => {
 });
 
 it("they would, if senders never learnt when their neighbours wake up", () => {
-  const note = vi.spyOn(Contacts.prototype, "note").mockImplementation(() => {});
+  const note = vi.spyOn(AckHistory.prototype, "note").mockImplementation(() => {});
   const [load] = course();
   note.mockRestore();
   expect(load).toBeGreaterThan(0.1);

@@ -1,7 +1,7 @@
 /** A plant whose relays and leaves are of different makes, from its file to the answer. */
 import { describe, expect, it } from "vitest";
 import { run } from "../../src/experiment/run.ts";
-import { renderInShort } from "../../src/features/compare/run-text.ts";
+import { renderSummary } from "../../src/features/compare/run-text.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
 /** Relays on large batteries check the channel; leaves on coin cells sleep, and measure CO2. */
@@ -30,7 +30,7 @@ describe("a mixed plant", () => {
     const { metrics, firstBattery } = result.protocols.mqtt!;
     expect(firstBattery).toMatchObject({ among: "leaves" });
     expect(metrics.deliveryRatio).toBeGreaterThan(0.95);
-    const text = renderInShort(result).replace(/\s+/gu, " ");
+    const text = renderSummary(result).replace(/\s+/gu, " ");
     expect(text).toContain("The battery of a leaf is empty first. Sensors and other parts (nodes.draws) take");
     expect(result.assumptions.join("\n")).toContain("2 relays (board, battery); 2 leaves (battery, draws)");
     expect(result.assumptions.join("\n")).toContain("2 of 4 battery-powered nodes have none that are counted");
@@ -39,8 +39,8 @@ describe("a mixed plant", () => {
   it("turns round where relays have the small cells", () => {
     const result = resultOf(plant(`[{ who: relays, battery: cr2032 }, { who: leaves, battery: { capacity: 19 Ah } }]`));
     expect(result.protocols.mqtt!.firstBattery).toMatchObject({ among: "relays" });
-    expect(renderInShort(result)).toContain("The battery of a relay is empty first.");
-    expect(renderInShort(result)).not.toContain("nodes.draws");
+    expect(renderSummary(result)).toContain("The battery of a relay is empty first.");
+    expect(renderSummary(result)).not.toContain("nodes.draws");
   });
 
   it("draws asleep what each board does", () => {

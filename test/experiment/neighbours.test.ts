@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import { build } from "../../src/experiment/build/build.ts";
 import type { BuiltProtocol } from "../../src/experiment/build/protocol.ts";
 import type { BuiltWorld } from "../../src/experiment/build/world.ts";
-import { protocolRun } from "../../src/experiment/protocol-run.ts";
+import { runProtocol } from "../../src/experiment/protocol-run.ts";
 import type { ProtocolResult } from "../../src/experiment/result.ts";
 import { RANDOM_WORLDS, type RandomWorld } from "../support/random-worlds.ts";
 import { scenarioOf } from "../support/scenarios.ts";
@@ -18,7 +18,7 @@ const builtOf = (scenario: RandomWorld["scenario"], protocols: Protocols) =>
   build(scenarioOf(JSON.stringify({ ...scenario, protocols })), () => "");
 
 function resultOf(world: BuiltWorld, one: BuiltProtocol): ProtocolResult {
-  const steps = protocolRun(world, one);
+  const steps = runProtocol(world, one);
   for (;;) {
     const step = steps.next();
     if (step.done) return step.value.result;

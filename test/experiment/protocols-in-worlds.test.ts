@@ -4,7 +4,7 @@ import { describe, expect, it, test } from "vitest";
 import type { Protocol } from "../../sim/host.ts";
 import { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
-import { knownCatalogues } from "../../src/scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../src/scenario/known-catalogues.ts";
 import { alive } from "../bench/measure.ts";
 import { violationsOf } from "../support/invariants.ts";
 import { PROTOCOLS } from "../support/protocols.ts";
@@ -16,11 +16,11 @@ const RUNS = { numRuns: 15 };
 function chains(spec: WorldSpec, protocol: Protocol, noted = new Set<string>()): string[] {
   const world = new World(spec, protocol, [{ noted: (_node, fact) => noted.add(fact) }]);
   world.run();
-  return spec.nodes.map((_, node) => world.digest.ofNode(node));
+  return spec.nodes.map((_, node) => world.digest.nodeDigest(node));
 }
 
 describe.each(Object.entries(PROTOCOLS))("%s, in any small world", (name, protocol) => {
-  const { facts } = Object.entries(knownCatalogues.protocols).find(([kind]) => kind === name.split(",")[0])![1];
+  const { facts } = Object.entries(builtInCatalogues.protocols).find(([kind]) => kind === name.split(",")[0])![1];
 
   it("delivers only what was sent, once; does the same next to a stranger and with every sample an event; notes what it declares", () => {
     const noted = new Set<string>();
@@ -29,7 +29,7 @@ describe.each(Object.entries(PROTOCOLS))("%s, in any small world", (name, protoc
         const spec = worldOf(recipe);
         const checked: World[] = [];
         expect(violationsOf(spec, protocol, (world) => checked.push(world))).toEqual([]);
-        const first = spec.nodes.map((_, node) => checked[0].digest.ofNode(node));
+        const first = spec.nodes.map((_, node) => checked[0].digest.nodeDigest(node));
         // Neither could be the same where not even the same world does the same again.
         expect(chains(worldOf(recipe, true), protocol).slice(0, recipe.nodes)).toEqual(first);
         expect(chains({ ...spec, everySampleIsAnEvent: true }, protocol, noted)).toEqual(first);

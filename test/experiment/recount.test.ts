@@ -2,14 +2,14 @@
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { figuresOf } from "../../models/board/board.ts";
-import { STATE, type State } from "../../sim/energy/ledger.ts";
+import { radioFiguresForMedium } from "../../models/board/board.ts";
+import { POWER_STATE, type PowerState } from "../../sim/energy/ledger.ts";
 import type { Protocol } from "../../sim/host.ts";
 import type { LinkMediumSpec } from "../../sim/net/link-spec.ts";
 import { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
 import { RunRecord } from "../../src/experiment/metrics/record.ts";
-import { seenMetrics } from "../../src/experiment/protocol-run.ts";
+import { observedMetrics } from "../../src/experiment/protocol-run.ts";
 import { protocol as mqtt } from "../baseline/mqtt/support.ts";
 import { radioRecipe, radioWorldOf } from "../support/radio-worlds.ts";
 import { AirDiary, lockedUs, measure, type Span } from "../support/recount.ts";
@@ -38,14 +38,14 @@ function disagreements(spec: WorldSpec, world: World, diary: AirDiary): string[]
   const transmittedUs = diary.transmittedUs();
   return spec.nodes.flatMap(({ name }, node) => {
     const { fromUs, toUs } = diary.aliveOf(node);
-    const of = (state: State) => world.ledger.residency(node, state, world.kernel.nowUs);
+    const of = (state: PowerState) => world.ledger.residency(node, state, world.kernel.nowUs);
     const expected = {
       sleep: toUs - fromUs,
       transmit: transmittedUs[node],
       listen: toUs - fromUs - transmittedUs[node],
     };
     return (["sleep", "transmit", "listen"] as const).flatMap((state) =>
-      of(STATE[state]) === expected[state] ? [] : [`${name} ${state} ${of(STATE[state])}, seen ${expected[state]}`],
+      of(POWER_STATE[state]) === expected[state] ? [] : [`${name} ${state} ${of(POWER_STATE[state])}, seen ${expected[state]}`],
     );
   });
 }
@@ -76,8 +76,8 @@ describe("transmitting, listening and being alive", () => {
   it("would be seen to differ by a microsecond", () => {
     const spec = radioWorldOf({ ...fc.sample(alwaysOn, { seed: 1, numRuns: 1 })[0], samples: 5, capacityC: 7200 });
     const { world, diary } = observe(spec, PROTOCOLS[0]);
-    world.ledger.book(1, STATE.transmit, 1);
-    world.ledger.book(1, STATE.listen, -1);
+    world.ledger.book(1, POWER_STATE.transmit, 1);
+    world.ledger.book(1, POWER_STATE.listen, -1);
     expect(disagreements(spec, world, diary)).toHaveLength(2);
   });
 });
@@ -91,7 +91,7 @@ describe("receiving", () => {
         const { world, diary } = observe(spec, run);
         lockedUs(spec, diary).forEach((us, node) => {
           locks += us;
-          expect(world.receivingChargeC(node)).toBe(world.ledger.chargeOfC(node, STATE.listen, us));
+          expect(world.receivingChargeC(node)).toBe(world.ledger.chargeOfC(node, POWER_STATE.listen, us));
         });
       }),
       RUNS,
@@ -111,7 +111,7 @@ describe("receiving", () => {
           const own = diary.sent().filter((sent) => sent.node === node);
           const { fromUs } = diary.aliveOf(node);
           const trueUs = measure(arrivals, [...own, { fromUs: 0, toUs: fromUs }]);
-          const receivingUs = (world.receivingChargeC(node) / world.ledger.chargeOfC(node, STATE.listen, 1)) | 0;
+          const receivingUs = (world.receivingChargeC(node) / world.ledger.chargeOfC(node, POWER_STATE.listen, 1)) | 0;
           const bound = overlapUs(arrivals, own);
           if (bound === 0) exact++;
           else overlapped++;
@@ -144,15 +144,15 @@ describe("the energy of a run", () => {
       fc.property(fc.boolean(), worldRecipe, alwaysOn, protocol, (isRadio, recipe, radio, run) => {
         const spec = isRadio ? radioWorldOf(radio) : worldOf(recipe);
         const { world, diary, record } = observe(spec, run);
-        const metrics = seenMetrics(world, record, new Int32Array(spec.nodes.length).fill(-1));
+        const metrics = observedMetrics(world, record, new Int32Array(spec.nodes.length).fill(-1));
         const transmittedUs = diary.transmittedUs();
         let totalJ = 0;
         let aliveUs = 0;
         spec.nodes.forEach(({ board, battery }, node) => {
           const { fromUs, toUs } = diary.aliveOf(node);
-          const { transmitA, receiveA } = figuresOf(board, spec.medium.kind);
+          const { transmitA, receiveA } = radioFiguresForMedium(board, spec.medium.kind);
           const sendA = transmitA.find(([dbm]) => dbm >= spec.medium.transmitPowerDbm)![1];
-          const computedUs = world.ledger.residency(node, STATE.cpu, toUs) + world.processors.busyUs(node, toUs);
+          const computedUs = world.ledger.residency(node, POWER_STATE.cpu, toUs) + world.processors.busyUs(node, toUs);
           const listenedUs = toUs - fromUs - transmittedUs[node];
           const chargeC =
             (listenedUs * receiveA + transmittedUs[node] * sendA + computedUs * (board.cpuA - board.sleepA)) / 1e6;

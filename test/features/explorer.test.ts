@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { plotFigure, plotOf } from "../../src/features/plot/plot.ts";
-import { outliersOf } from "../../src/features/plot/runs.ts";
+import { plotFigure, buildPlot } from "../../src/features/plot/plot.ts";
+import { findOutliers } from "../../src/features/plot/runs.ts";
 import { runCommandsIn } from "../../src/library/sweep/run-commands.ts";
-import { readCell } from "../../src/library/sweep/stored-cell.ts";
-import { swept } from "../../src/library/sweep/swept.ts";
+import { readStoredCell } from "../../src/library/sweep/stored-cell.ts";
+import { runStudy } from "../../src/library/sweep/swept.ts";
 import { exploredView, LARGE } from "../reports/study/cases.ts";
 import { circumstancesOf, madeUp } from "../support/made-studies.ts";
 import { studyOf } from "../verdict/made-study.ts";
@@ -19,7 +19,7 @@ describe("the explorer", () => {
   it("begins with the marks of `report --metric`", () => {
     const { places, panels, lines } = views[0];
     const { estimates } = metrics.find(({ path }) => path === "energyJ")!;
-    const { marks } = plotFigure(plotOf(study, { metric: "energyJ", facets: [] }));
+    const { marks } = plotFigure(buildPlot(study, { metric: "energyJ", facets: [] }));
     const shown = places.map(([arm, panel, line, x]) => [panels[panel], lines[line], x, ...estimates[arm]]);
     const rounded = (value?: number) => Number(value!.toPrecision(5));
     expect(shown).toEqual(
@@ -54,11 +54,11 @@ describe("outliers", () => {
 
   it("are runs far from the other seeds", () => {
     const study = withFifth(3000);
-    expect(outliersOf(study, ["transmissions"])).toMatchObject([{ seed: study.seeds[4], ratio: 3 }]);
+    expect(findOutliers(study, ["transmissions"])).toMatchObject([{ seed: study.seeds[4], ratio: 3 }]);
   });
 
   it("are not small differences between seeds that agree", () => {
-    expect(outliersOf(withFifth(1010), ["transmissions"])).toEqual([]);
+    expect(findOutliers(withFifth(1010), ["transmissions"])).toEqual([]);
   });
 });
 
@@ -80,12 +80,12 @@ sweep:
   except: [nodes.count > 3 and nodes.count < 5]
 `,
   );
-  const { study } = await swept({ file, seed: undefined, set: [], seeds: 1 }, out, {
+  const { study } = await runStudy({ file, seed: undefined, set: [], seeds: 1 }, out, {
     workers: 1,
     isUntilCertain: false,
   });
   const { cells } = runCommandsIn(out);
-  const repeated = study.arms.map(({ id }) => readCell(out, String(cells.get(id)), study.seeds[0]));
+  const repeated = study.arms.map(({ id }) => readStoredCell(out, String(cells.get(id)), study.seeds[0]));
   expect((await Promise.all(repeated)).map(({ request }) => request.set)).toEqual([
     ["nodes.count=3"],
     ["nodes.count=5"],

@@ -2,14 +2,14 @@
 import { describe, expect, it } from "vitest";
 import { figureSpec } from "../../reports/figure/spec.ts";
 import { renderSpec } from "../../reports/render/svg.ts";
-import type { Measures, Study, SweptAxis, Written } from "../../src/experiment/sweep/study.ts";
-import { layoutOf, PlotError, positionsOf } from "../../src/features/plot/layout.ts";
-import { plotCsv, plotFigure, plotOf } from "../../src/features/plot/plot.ts";
+import type { Measures, Study, SweptAxis, SweptValue } from "../../src/experiment/sweep/study.ts";
+import { chooseLayout, PlotError, numericSteps } from "../../src/features/plot/layout.ts";
+import { plotCsv, plotFigure, buildPlot } from "../../src/features/plot/plot.ts";
 import { studyOf } from "../verdict/made-study.ts";
 
 const THRESHOLD = "protocols.resonance.threshold";
 const TOPOLOGY = "topology.kind";
-const axis = (path: string, ...values: Written[]): SweptAxis => ({
+const axis = (path: string, ...values: SweptValue[]): SweptAxis => ({
   paths: [path],
   steps: values.map((value) => [value]),
   isChoice: path === THRESHOLD,
@@ -36,7 +36,7 @@ const request = { metric: "transmissions", facets: [] };
 
 describe("a plot", () => {
   it("has a CSV row for each protocol and combination, with Student's interval", () => {
-    const { columns, rows } = plotCsv(plotOf(study, request));
+    const { columns, rows } = plotCsv(buildPlot(study, request));
     expect(columns).toEqual(["protocol", TOPOLOGY, THRESHOLD, "metric", "mean", "low", "high", "n", "method"]);
     expect(rows.map((row) => row[4])).toEqual([100, 100, 101, 101, 20, 10, 21, 11]);
     const radius = 4.3027 / Math.sqrt(3); // t(0.975, 2) · s / √n
@@ -45,12 +45,12 @@ describe("a plot", () => {
   });
 
   it("counts a counter that a seed omits as zero", () => {
-    const { points } = plotOf(study, { metric: "losses.collision", facets: [] });
+    const { points } = buildPlot(study, { metric: "losses.collision", facets: [] });
     expect(points[0].estimate).toMatchObject({ mean: 2, n: 3 });
   });
 
   it("puts the numeric parameter on the x axis, and a protocol that does not read it on a horizontal line", () => {
-    const { x, panels, marks } = plotFigure(plotOf(study, request));
+    const { x, panels, marks } = plotFigure(buildPlot(study, request));
     expect(x).toMatchObject({ values: [0.1, 0.2] });
     expect(panels).toHaveLength(2);
     const first = marks.filter(({ panel }) => panel === panels[0]);
@@ -59,18 +59,18 @@ describe("a plot", () => {
 
   it("gives a line to each value of a parameter that is neither on the axis nor a panel", () => {
     const axes = [...study.axes, axis("nodes.count", 5, 9)];
-    const layout = layoutOf(axes, { ...request, by: "nodes.count", facets: [TOPOLOGY] });
+    const layout = chooseLayout(axes, { ...request, by: "nodes.count", facets: [TOPOLOGY] });
     expect(layout).toMatchObject({ panels: [axes[0]], lines: [axes[1]] });
   });
 
   it("converts mixed units, and takes other values for categories", () => {
-    expect(positionsOf(axis("a", "500 ms", "2 s"), "a")).toEqual({ unit: "ms", values: [500, 2000] });
-    expect(positionsOf(axis("a", "500 ms", null), "a")).toBeUndefined();
+    expect(numericSteps(axis("a", "500 ms", "2 s"), "a")).toEqual({ unit: "ms", values: [500, 2000] });
+    expect(numericSteps(axis("a", "500 ms", null), "a")).toBeUndefined();
   });
 
   it.each([{ metric: "energy" }, { metric: "tokensPerS" }, { by: "threshold" }, { by: TOPOLOGY, facets: [TOPOLOGY] }])(
     "refuses %j",
-    (wrong) => expect(() => plotOf(study, { ...request, ...wrong })).toThrow(PlotError),
+    (wrong) => expect(() => buildPlot(study, { ...request, ...wrong })).toThrow(PlotError),
   );
 
   it("labels ticks with the swept values, unrounded", async () => {
@@ -86,7 +86,7 @@ describe("a plot", () => {
     [TOPOLOGY, 0],
   ])("is drawn by %s with %i bands and without a warning", async (by, bands) => {
     const warnings: string[] = [];
-    const spec = figureSpec(plotFigure(plotOf(study, { ...request, by })));
+    const spec = figureSpec(plotFigure(buildPlot(study, { ...request, by })));
     const svg = await renderSpec(spec, { warn: (one) => warnings.push(one) });
     expect(warnings).toEqual([]);
     expect(svg.match(/class="mark-area/g) ?? []).toHaveLength(bands);

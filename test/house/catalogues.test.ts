@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Parameter, Parameters, VariantCatalogue } from "../../sim/base/parameters.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
-import { knownCatalogues } from "../../src/scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../src/scenario/known-catalogues.ts";
 
 interface Entry {
   readonly summary?: unknown;
@@ -47,7 +47,7 @@ function unsaid(catalogue: { readonly [kind: string]: Entry }): readonly string[
 }
 
 describe("a catalogue", () => {
-  it.each(Object.entries(knownCatalogues))("says what everything is, and where it comes from: %s", (_, catalogue) => {
+  it.each(Object.entries(builtInCatalogues))("says what everything is, and where it comes from: %s", (_, catalogue) => {
     expect(Object.keys(catalogue).length).toBeGreaterThan(0);
     expect(unsaid(catalogue)).toEqual([]);
   });

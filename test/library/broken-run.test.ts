@@ -1,16 +1,16 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { viewOf } from "../../reports/study/view.ts";
-import { work as drawAgain } from "../../src/cli/page-work.ts";
-import { work as run } from "../../src/cli/run-work.ts";
-import { brokenRun } from "../../src/library/broken-run.ts";
+import { buildStudyView } from "../../reports/study/view.ts";
+import { runPageJob as drawAgain } from "../../src/cli/page-work.ts";
+import { runScenarioJob as run } from "../../src/cli/run-work.ts";
+import { runWithFaults } from "../../src/library/broken-run.ts";
 import { scenarioRun } from "../../src/library/opened-run.ts";
 import { simulation } from "../../src/library/simulation.ts";
-import { brokenStudy } from "../../src/library/sweep/broken-study.ts";
-import { faultsIn, keepFaults } from "../../src/library/sweep/kept-faults.ts";
+import { runFaultStudy } from "../../src/library/sweep/broken-study.ts";
+import { loadFaultSummary, saveFaultSummary } from "../../src/library/sweep/kept-faults.ts";
 import { sweep } from "../../src/library/sweep/sweep.ts";
-import { verdictOfStudy } from "../../src/verdict/verdict.ts";
+import { concludeStudy } from "../../src/verdict/verdict.ts";
 import { temporaryFolder } from "../cli/temporary.ts";
 import { sweepHere } from "../support/threads-here.ts";
 
@@ -70,7 +70,7 @@ it("tells it on the page of a run, and of one that is opened again", async () =>
 describe("a run with common faults", () => {
   const opened = scenarioRun({ file: written("line.yaml", SCENARIO), set: [], seed: undefined });
   const seen = [];
-  const told = brokenRun(opened, resultOf(opened), (other) => {
+  const told = runWithFaults(opened, resultOf(opened), (other) => {
     const result = resultOf(other);
     seen.push(result);
     return result;
@@ -98,16 +98,16 @@ it.each(["2", "[hall, yard]"])("a sweep compares worlds with themselves: seeds %
   const folder = join(temporary.folder, `swept-${seeds.length}`);
   const request = { file, seed: undefined, set: [], seeds: undefined };
   const { study } = await sweep(request, folder, "1");
-  const view = viewOf(study, verdictOfStudy(study, { isSpent: true }));
-  const broken = await brokenStudy(view, request, { folder, code: "1" });
+  const view = buildStudyView(study, concludeStudy(study, { isSpent: true }));
+  const broken = await runFaultStudy(view, request, { folder, code: "1" });
   const { protocols } = broken;
-  keepFaults(folder, { code: "1", broken });
-  expect(faultsIn(folder, view)).toEqual(JSON.parse(JSON.stringify(broken)));
-  expect(faultsIn(folder, { ...view, study: { ...study, code: "2" } })).toBeUndefined();
-  expect(faultsIn(folder, { ...view, sites: [{ best: view.sites[0].best.slice(1) }] })).toBeUndefined();
+  saveFaultSummary(folder, { code: "1", broken });
+  expect(loadFaultSummary(folder, view)).toEqual(JSON.parse(JSON.stringify(broken)));
+  expect(loadFaultSummary(folder, { ...view, study: { ...study, code: "2" } })).toBeUndefined();
+  expect(loadFaultSummary(folder, { ...view, sites: [{ best: view.sites[0].best.slice(1) }] })).toBeUndefined();
   for (const { harms } of protocols) expect(harms.relay.strikes).toBe(2);
   const others = { ...study, seeds: study.seeds.map((seed) => `not ${seed}`) };
-  const unpaired = await brokenStudy({ ...view, study: others }, request, { folder, code: "1" });
+  const unpaired = await runFaultStudy({ ...view, study: others }, request, { folder, code: "1" });
   for (const { harms } of unpaired.protocols) expect(harms).toEqual({});
 });
 
@@ -134,7 +134,7 @@ it("a sweep tries each protocol with the radio that it chose", async () => {
     ["0 dBm", "-8 dBm"],
     ["-8 dBm", "-8 dBm"],
   ]) {
-    const { protocols } = await brokenStudy({ study, sites: [{ best: bestWith(...powers) }] }, request, {
+    const { protocols } = await runFaultStudy({ study, sites: [{ best: bestWith(...powers) }] }, request, {
       folder,
       code: "1",
     });

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { commandOf } from "../../src/library/command.ts";
-import { inputsOf } from "../../src/library/inputs.ts";
+import { formatCommand } from "../../src/library/command.ts";
+import { copyInputs } from "../../src/library/inputs.ts";
 
 const file = (absolute: string) => ({ path: ["sensor", "file"], written: absolute, absolute });
 
 describe("copies of inputs", () => {
   it("tell files of one name apart, and copy a file once", () => {
     const files = ["/a/x.csv", "/b/x.csv", "/a/x.csv", "/b/y"].map(file);
-    const { copies, copyOf } = inputsOf(files, (path) => `of ${path}`);
+    const { copies, copyOf } = copyInputs(files, (path) => `of ${path}`);
     expect(copies).toEqual({ "inputs/x.csv": "of /a/x.csv", "inputs/x-2.csv": "of /b/x.csv", "inputs/y": "of /b/y" });
     expect(files.map(copyOf)).toEqual(["inputs/x.csv", "inputs/x-2.csv", "inputs/x.csv", "inputs/y"]);
   });
@@ -16,7 +16,7 @@ describe("copies of inputs", () => {
     const files = ["/a/log.csv.gz", "/a/log.zip", "/a/book.xlsx#May", "/a/two.zip#in/x.csv", "/a/two.zip#y.csv"].map(
       file,
     );
-    expect(Object.keys(inputsOf(files, () => "").copies)).toEqual([
+    expect(Object.keys(copyInputs(files, () => "").copies)).toEqual([
       "inputs/log.csv",
       "inputs/log.zip.csv",
       "inputs/book.xlsx-May.csv",
@@ -28,8 +28,8 @@ describe("copies of inputs", () => {
   it("are all there, or none where they are large", () => {
     const files = ["/a/small.csv", "/a/large.csv"].map(file);
     const text = (bytes: number) => (path: string) => (path === "/a/small.csv" ? "1" : "é".repeat(bytes / 2));
-    expect(Object.keys(inputsOf(files, text(4_999_998)).copies)).toHaveLength(2);
-    const { copies, copyOf } = inputsOf(files, text(5_000_000));
+    expect(Object.keys(copyInputs(files, text(4_999_998)).copies)).toHaveLength(2);
+    const { copies, copyOf } = copyInputs(files, text(5_000_000));
     expect([copies, files.map(copyOf)]).toEqual([{}, [null, null]]);
   });
 });
@@ -37,7 +37,7 @@ describe("copies of inputs", () => {
 describe("a command line", () => {
   it("is what a shell reads as the request", () => {
     const set = ["nodes.count=4", "audience={ who: all }", "title=it's"];
-    expect(commandOf({ file: "a b.yaml", seed: "$x", set })).toBe(
+    expect(formatCommand({ file: "a b.yaml", seed: "$x", set })).toBe(
       `resonance run 'a b.yaml' --seed '$x' --set nodes.count=4 --set 'audience={ who: all }' --set 'title=it'\\''s'`,
     );
   });

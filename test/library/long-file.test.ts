@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
-import { sha256Of } from "../../src/experiment/store/sha256.ts";
-import { settle } from "../../src/files/log/settle.ts";
-import { summaryOf } from "../../src/library/draft/log-summary.ts";
-import { fileText } from "../../src/library/file-text.ts";
-import { longHash, longText } from "../../src/library/long-file.ts";
+import { sha256Hex } from "../../src/experiment/store/sha256.ts";
+import { detectLog } from "../../src/files/log/settle.ts";
+import { summarizeLog } from "../../src/library/draft/log-summary.ts";
+import { decodeText } from "../../src/library/file-text.ts";
+import { hashFile, chunkedFileText } from "../../src/library/long-file.ts";
 import { temporaryFolder } from "../cli/temporary.ts";
 
 const temporary = temporaryFolder();
@@ -32,9 +32,9 @@ describe("a file that is read in pieces", () => {
         (text, name, size) => {
           const path = temporary.write("long.txt", ENCODINGS[name]!(`${text}\n`));
           const bytes = readFileSync(path);
-          const joined = [...longText(path, size).pieces()].join("").replace(/^\ufeff/, "");
-          expect(joined).toBe(fileText(bytes));
-          expect(longHash(path)).toBe(sha256Of(bytes));
+          const joined = [...chunkedFileText(path, size).pieces()].join("").replace(/^\ufeff/, "");
+          expect(joined).toBe(decodeText(bytes));
+          expect(hashFile(path)).toBe(sha256Hex(bytes));
         },
       ),
       { numRuns: 60 },
@@ -44,7 +44,7 @@ describe("a file that is read in pieces", () => {
   it("is understood as the same log", () => {
     const rows = Array.from({ length: 60_000 }, (_, i) => `${1_773_493_200 + 10 * i},${20 + (i % 7)}.5`);
     const text = ["time,temp", ...rows, ""].join("\n");
-    const log = summaryOf(settle(longText(temporary.write("long.csv", text), 70_001), "long.csv"));
+    const log = summarizeLog(detectLog(chunkedFileText(temporary.write("long.csv", text), 70_001), "long.csv"));
     expect([log.rows, log.periodS, log.leftOut]).toEqual([60_000, 10, 0]);
     expect(log.last).toEqual({ time: "2026-03-21T11:39:50Z", value: 22.5, node: null });
   });
@@ -52,6 +52,6 @@ describe("a file that is read in pieces", () => {
   it("is refused by its size where it has far too many rows", () => {
     const line = "2026-03-14 13:00:00,21.5\n";
     const endless = { length: 200_000_000 * line.length, slice: () => line.repeat(9999), pieces: () => [line] };
-    expect(() => settle(endless, "endless.csv")).toThrow(/endless\.csv has some 200 million rows/);
+    expect(() => detectLog(endless, "endless.csv")).toThrow(/endless\.csv has some 200 million rows/);
   });
 });

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { SweepStore } from "../../src/experiment/sweep/store.ts";
-import { claim, writeOwn } from "../../src/library/own-files.ts";
-import { noteHeader } from "../../src/library/sweep/header.ts";
+import { claimFiles, writeManaged } from "../../src/library/own-files.ts";
+import { saveStudyHeader } from "../../src/library/sweep/header.ts";
 
 let base = "";
 beforeEach(() => {
@@ -20,75 +20,75 @@ describe("files in a folder that may hold others", () => {
   it("take no place of somebody's own; nothing is written then", () => {
     write("report.html", "precious");
     write("notes.txt", "precious");
-    expect(() => claim(base, NAMES)).toThrow(/replace report\.html there.* Name another folder with --out/);
-    expect(() => writeOwn(base, { "scenario.yaml": "1", "report.html": "1" })).toThrow("report.html");
+    expect(() => claimFiles(base, NAMES)).toThrow(/replace report\.html there.* Name another folder with --out/);
+    expect(() => writeManaged(base, { "scenario.yaml": "1", "report.html": "1" })).toThrow("report.html");
     expect(readdirSync(base).sort()).toEqual(["notes.txt", "report.html"]);
     expect(read("report.html")).toBe("precious");
   });
 
   it("are replaced again and again, until somebody changes them", () => {
     write("notes.txt", "precious");
-    claim(base, NAMES);
+    claimFiles(base, NAMES);
     for (const mark of ["1", "2", "1"]) {
-      writeOwn(base, { "scenario.yaml": mark, "data/settings.csv": mark });
+      writeManaged(base, { "scenario.yaml": mark, "data/settings.csv": mark });
       expect([read("scenario.yaml"), read("data/settings.csv")]).toEqual([mark, mark]);
-      claim(base, NAMES);
+      claimFiles(base, NAMES);
     }
     write("scenario.yaml", "1, and my remarks");
-    expect(() => claim(base, NAMES)).toThrow("replace scenario.yaml there");
-    expect(() => writeOwn(base, { "scenario.yaml": "3" })).toThrow("replace scenario.yaml there");
-    writeOwn(base, { "report.html": "3" });
+    expect(() => claimFiles(base, NAMES)).toThrow("replace scenario.yaml there");
+    expect(() => writeManaged(base, { "scenario.yaml": "3" })).toThrow("replace scenario.yaml there");
+    writeManaged(base, { "report.html": "3" });
     expect([read("scenario.yaml"), read("report.html")]).toEqual(["1, and my remarks", "3"]);
   });
 
   it("leave the file that is read as it is, and do not take it for theirs", () => {
     write("scenario.yaml", "mine");
     const input = join(base, ".", "scenario.yaml");
-    claim(base, NAMES, input);
-    writeOwn(base, { "scenario.yaml": "not mine" }, input);
+    claimFiles(base, NAMES, input);
+    writeManaged(base, { "scenario.yaml": "not mine" }, input);
     expect(read("scenario.yaml")).toBe("mine");
-    expect(() => claim(base, NAMES)).toThrow("scenario.yaml");
+    expect(() => claimFiles(base, NAMES)).toThrow("scenario.yaml");
   });
 
   it("are known in folders of versions that made no note", async () => {
     mkdirSync(join(base, "data"));
     for (const name of NAMES) write(name, "older");
     write("results.sqlite", "somebody's own");
-    expect(() => claim(base, NAMES)).toThrow("data/settings.csv");
+    expect(() => claimFiles(base, NAMES)).toThrow("data/settings.csv");
     rmSync(join(base, "results.sqlite"));
     (await SweepStore.open(join(base, "results.sqlite"))).close();
-    claim(base, NAMES);
-    writeOwn(base, { "report.html": "newer" });
+    claimFiles(base, NAMES);
+    writeManaged(base, { "report.html": "newer" });
     write("data/settings.csv", "mine");
-    expect(() => claim(base, NAMES)).toThrow("data/settings.csv");
+    expect(() => claimFiles(base, NAMES)).toThrow("data/settings.csv");
   });
 
   it("stay known where a version that makes no notes has gone on with the folder", async () => {
     const store = await SweepStore.open(join(base, "results.sqlite"));
-    noteHeader(store, { seeds: [] } as never);
-    writeOwn(base, { "report.html": "newer" });
+    saveStudyHeader(store, { seeds: [] } as never);
+    writeManaged(base, { "report.html": "newer" });
     write("report.html", "older");
-    expect(() => claim(base, NAMES)).toThrow("report.html");
+    expect(() => claimFiles(base, NAMES)).toThrow("report.html");
     store.note("study", JSON.stringify({ seeds: [] }));
     store.close();
-    claim(base, NAMES);
-    writeOwn(base, { "report.html": "newer" });
+    claimFiles(base, NAMES);
+    writeManaged(base, { "report.html": "newer" });
   });
 
   it("stay known where their folder is copied", () => {
-    writeOwn(join(base, "one"), { "report.html": "1" });
+    writeManaged(join(base, "one"), { "report.html": "1" });
     cpSync(join(base, "one"), join(base, "two"), { recursive: true });
-    writeOwn(join(base, "two"), { "report.html": "2" });
+    writeManaged(join(base, "two"), { "report.html": "2" });
     expect([read("one/report.html"), read("two/report.html")]).toEqual(["1", "2"]);
   });
 
   it("are whole or as before where one cannot be written", () => {
-    writeOwn(base, { "report.html": "1" });
+    writeManaged(base, { "report.html": "1" });
     write("data", "in the way");
-    expect(() => writeOwn(base, { "data/settings.csv": "2", "report.html": "2" })).toThrow();
+    expect(() => writeManaged(base, { "data/settings.csv": "2", "report.html": "2" })).toThrow();
     expect(read("report.html")).toBe("1");
     rmSync(join(base, "data"));
-    writeOwn(base, { "data/settings.csv": "2", "report.html": "2" });
+    writeManaged(base, { "data/settings.csv": "2", "report.html": "2" });
     expect([read("report.html"), existsSync(join(base, "data/settings.csv.part"))]).toEqual(["2", false]);
   });
 });

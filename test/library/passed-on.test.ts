@@ -12,8 +12,8 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { storedStudy } from "../../src/library/sweep/stored-study.ts";
-import { scenarioWithLogs } from "../../src/library/sweep/study-logs.ts";
+import { loadStoredStudy } from "../../src/library/sweep/stored-study.ts";
+import { locateOriginalScenario } from "../../src/library/sweep/study-logs.ts";
 import { called } from "../cli/call.ts";
 import { sweepHere } from "../support/threads-here.ts";
 
@@ -86,9 +86,9 @@ describe("a folder that is passed on", () => {
     expect([code, stderr]).toEqual([0, expect.not.stringMatching(/changed|Failed/)]);
     expect((await called("report", join(moved, "out"))).code).toBe(0);
     expect(telling(join(moved, "out"))).toEqual([]);
-    const study = await storedStudy(join(moved, "out"));
-    expect(await scenarioWithLogs(join(moved, "out"), study)).toBe(join(moved, "log.yaml"));
+    const study = await loadStoredStudy(join(moved, "out"));
+    expect(await locateOriginalScenario(join(moved, "out"), study)).toBe(join(moved, "log.yaml"));
     writeFileSync(join(moved, "data/log.csv"), "time,value\n2024-03-04 00:00:00,1\n2024-03-04 00:01:00,2\n");
-    expect(await scenarioWithLogs(join(moved, "out"), study)).toBeUndefined();
+    expect(await locateOriginalScenario(join(moved, "out"), study)).toBeUndefined();
   });
 });

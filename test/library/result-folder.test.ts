@@ -15,9 +15,9 @@ import {
 import { hostname, tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { ALWAYS_THERE } from "../../src/experiment/store/layout.ts";
+import { REQUIRED_FILES } from "../../src/experiment/store/layout.ts";
 import { ownerMark } from "../../src/library/leftovers.ts";
-import { discard, FolderError, publish, replacePage, reserve } from "../../src/library/result-folder.ts";
+import { discardStaging, FolderError, publishFolder, replacePage, reserveFolder } from "../../src/library/result-folder.ts";
 
 let base = "";
 beforeEach(() => {
@@ -26,7 +26,7 @@ beforeEach(() => {
 afterEach(() => rmSync(base, { recursive: true }));
 
 const files = (mark: string) => ({
-  ...Object.fromEntries(ALWAYS_THERE.map((name) => [name, mark])),
+  ...Object.fromEntries(REQUIRED_FILES.map((name) => [name, mark])),
   "inputs/readings.csv": mark,
   "manifest.json": JSON.stringify({
     kind: "run",
@@ -66,17 +66,17 @@ function failureOf(act: () => unknown): string | undefined {
 describe("a result folder", () => {
   it("is there when complete, and nothing beside it", () => {
     const target = join(base, "deep", "out");
-    const draft = reserve(target);
+    const draft = reserveFolder(target);
     expect(existsSync(target)).toBe(false);
-    publish(draft, files("1"));
-    discard(draft);
+    publishFolder(draft, files("1"));
+    discardStaging(draft);
     const there = readdirSync(target, { recursive: true }).filter((name) => String(name).includes("."));
     expect(there.sort()).toEqual(Object.keys(files("1")).sort());
     expect(readdirSync(join(base, "deep"))).toEqual(["out"]);
   });
 
   it("leaves nothing behind when it is given up", () => {
-    discard(reserve(join(base, "out")));
+    discardStaging(reserveFolder(join(base, "out")));
     expect(readdirSync(base)).toEqual([]);
   });
 
@@ -84,9 +84,9 @@ describe("a result folder", () => {
     const target = join(base, "out");
     mkdirSync(target);
     for (const mark of ["1", "2"]) {
-      const draft = reserve(target);
-      publish(draft, files(mark));
-      discard(draft);
+      const draft = reserveFolder(target);
+      publishFolder(draft, files(mark));
+      discardStaging(draft);
       expect(readFileSync(join(target, "result.json"), "utf8")).toBe(mark);
     }
     expect(readdirSync(base)).toEqual(["out"]);
@@ -97,7 +97,7 @@ describe("a result folder", () => {
     mkdirSync(target);
     writeFileSync(join(target, "result.json"), "1");
     writeFileSync(join(target, "thesis.tex"), "precious");
-    const failure = failureOf(() => reserve(target));
+    const failure = failureOf(() => reserveFolder(target));
     expect(failure).toMatch(
       /^Results cannot go to .*: it holds other files \(result\.json, thesis\.tex\); name another/,
     );
@@ -106,25 +106,25 @@ describe("a result folder", () => {
   });
 
   it("is never the folder of whoever calls, where the name is empty", () => {
-    expect(failureOf(() => reserve(""))).toBe("Results need a folder: its name is empty.");
+    expect(failureOf(() => reserveFolder(""))).toBe("Results need a folder: its name is empty.");
   });
 
   it("never takes the place of inputs that no run copied, nor of files among the tables", () => {
     const target = join(base, "out");
-    publish(reserve(target), files("1"));
+    publishFolder(reserveFolder(target), files("1"));
     for (const own of ["inputs/mine.csv", "tables/mine.parquet"]) {
       writeFileSync(join(target, own), "precious");
-      expect(failureOf(() => reserve(target))).toContain(`it holds other files (${own})`);
+      expect(failureOf(() => reserveFolder(target))).toContain(`it holds other files (${own})`);
       rmSync(join(target, own));
     }
-    discard(reserve(target));
+    discardStaging(reserveFolder(target));
     rmSync(join(target, "manifest.json"));
-    expect(failureOf(() => reserve(target))).toContain("(inputs/readings.csv, ");
+    expect(failureOf(() => reserveFolder(target))).toContain("(inputs/readings.csv, ");
   });
 
   it("takes a page and pictures, and another page in their stead, nothing else being touched", () => {
     const target = join(base, "out");
-    publish(reserve(target), { ...files("1"), "report.html": "1", "charts/map.svg": "1", "charts/map.png": "1" });
+    publishFolder(reserveFolder(target), { ...files("1"), "report.html": "1", "charts/map.svg": "1", "charts/map.png": "1" });
     mkdirSync(join(target, "mine"));
     for (const own of ["mine/thesis.tex", "charts/mine.svg"]) writeFileSync(join(target, own), "precious");
     const filesIn = () => readdirSync(target, { recursive: true }).map(String);
@@ -140,12 +140,12 @@ describe("a result folder", () => {
       "precious",
     ]);
     expect(readdirSync(base)).toEqual(["out"]);
-    expect(failureOf(() => reserve(target))).toMatch(/it holds other files \(.*mine/);
+    expect(failureOf(() => reserveFolder(target))).toMatch(/it holds other files \(.*mine/);
   });
 
   it("keeps the page that it has where another cannot be written", () => {
     const target = join(base, "out");
-    publish(reserve(target), { ...files("1"), "report.html": "1" });
+    publishFolder(reserveFolder(target), { ...files("1"), "report.html": "1" });
     writeFileSync(join(target, "charts"), "in the way");
     expect(failureOf(() => replacePage(target, { "charts/map.svg": "2", "report.html": "2" }))).toMatch(
       /^The page could not be written to /,
@@ -156,7 +156,7 @@ describe("a result folder", () => {
 
   it("never takes the place of a scenario that lies alone in its folder", () => {
     writeFileSync(join(base, "scenario.yaml"), "precious");
-    expect(failureOf(() => reserve(base))).toContain("it holds other files (scenario.yaml)");
+    expect(failureOf(() => reserveFolder(base))).toContain("it holds other files (scenario.yaml)");
     expect(readFileSync(join(base, "scenario.yaml"), "utf8")).toBe("precious");
   });
 
@@ -165,28 +165,28 @@ describe("a result folder", () => {
       if (there === "there") mkdirSync(join(base, there));
       const link = join(base, `link-to-${basename(there)}`);
       symlinkSync(there, link);
-      for (const mark of ["1", "2"]) publish(reserve(link), files(mark));
+      for (const mark of ["1", "2"]) publishFolder(reserveFolder(link), files(mark));
       expect(lstatSync(link).isSymbolicLink()).toBe(true);
       expect(readFileSync(join(base, there, "result.json"), "utf8")).toBe("2");
     }
   });
 
   it.runIf(existsSync("/proc/self"))("is refused at once where the system has no folders to give", () => {
-    for (const place of ["/proc/out", "/proc/deeper/out"]) expect(failureOf(() => reserve(place))).toMatch(/no such/);
+    for (const place of ["/proc/out", "/proc/deeper/out"]) expect(failureOf(() => reserveFolder(place))).toMatch(/no such/);
   });
 
   it("can be read by whoever may read files that one writes", () => {
     const target = join(base, "out");
-    publish(reserve(target), files("1"));
+    publishFolder(reserveFolder(target), files("1"));
     mkdirSync(join(base, "plain"));
     expect(statSync(target).mode).toBe(statSync(join(base, "plain")).mode);
   });
 
   it("must be possible", () => {
     writeFileSync(join(base, "file"), "");
-    expect(failureOf(() => reserve(join(base, "file")))).toMatch(/it is a file\./);
-    expect(failureOf(() => reserve(join(base, "file", "out")))).toMatch(/^Results cannot go to .*file/);
-    expect(failureOf(() => reserve(join(base, "fine")))).toBeUndefined();
+    expect(failureOf(() => reserveFolder(join(base, "file")))).toMatch(/it is a file\./);
+    expect(failureOf(() => reserveFolder(join(base, "file", "out")))).toMatch(/^Results cannot go to .*file/);
+    expect(failureOf(() => reserveFolder(join(base, "fine")))).toBeUndefined();
   });
 });
 
@@ -199,9 +199,9 @@ describe("what a killed run left", () => {
 
   it("goes when the next run comes, which says so", () => {
     draftBy(deadMark());
-    const draft = reserve(join(base, "out"));
+    const draft = reserveFolder(join(base, "out"));
     expect(draft.cleared).toEqual([".out-abc123"]);
-    discard(draft);
+    discardStaging(draft);
     expect(readdirSync(base)).toEqual([]);
   });
 
@@ -212,34 +212,34 @@ describe("what a killed run left", () => {
     ["with a mark that says nothing", "{"],
   ])("stays where the process is %s", (_, mark) => {
     draftBy(mark);
-    const draft = reserve(join(base, "out"));
+    const draft = reserveFolder(join(base, "out"));
     expect(draft.cleared).toEqual([]);
-    discard(draft);
+    discardStaging(draft);
     expect(readdirSync(base)).toEqual([".out-abc123"]);
   });
 
   it("stays where it belongs to another place", () => {
     draftBy(deadMark(), ".outer-abc123");
-    discard(reserve(join(base, "out")));
+    discardStaging(reserveFolder(join(base, "out")));
     expect(readdirSync(base)).toEqual([".outer-abc123"]);
   });
 
   it("in the middle of replacing older results is undone: these are back", () => {
     draftBy(deadMark());
-    publish(reserve(join(base, "was")), files("older"));
+    publishFolder(reserveFolder(join(base, "was")), files("older"));
     renameSync(join(base, "was"), join(base, ".out-abc123-old"));
-    const draft = reserve(join(base, "out"));
+    const draft = reserveFolder(join(base, "out"));
     expect(readFileSync(join(base, "out", "result.json"), "utf8")).toBe("older");
-    discard(draft);
+    discardStaging(draft);
     expect(readdirSync(base)).toEqual(["out"]);
   });
 
   it("just after replacing older results is cleared: the newer ones stand", () => {
-    publish(reserve(join(base, "out")), files("newer"));
+    publishFolder(reserveFolder(join(base, "out")), files("newer"));
     writeFileSync(join(base, "out", ".draft"), deadMark());
-    publish(reserve(join(base, "was")), files("older"));
+    publishFolder(reserveFolder(join(base, "was")), files("older"));
     renameSync(join(base, "was"), join(base, ".out-abc123-old"));
-    discard(reserve(join(base, "out")));
+    discardStaging(reserveFolder(join(base, "out")));
     expect(readFileSync(join(base, "out", "result.json"), "utf8")).toBe("newer");
     expect(readdirSync(base)).toEqual(["out"]);
   });

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { checkScenario, openScenario, sentencesOf } from "../../src/library/scenario-file.ts";
+import { checkScenario, openScenario, problemLines } from "../../src/library/scenario-file.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "../cli/temporary.ts";
 
 let temporary: Temporary;
@@ -15,7 +15,7 @@ afterAll(() => temporary.remove());
 /** What is said about a scenario with these changes; nothing where it can be run. */
 function complaints(...set: string[]): string {
   const checked = checkScenario({ file, set, seed: undefined });
-  return checked.ok ? "" : sentencesOf(checked.problems).join("\n");
+  return checked.ok ? "" : problemLines(checked.problems).join("\n");
 }
 
 describe("a scenario from the disk", () => {
@@ -43,7 +43,7 @@ describe("a scenario from the disk", () => {
     const wrong = SCENARIO.replace("10 min", "10 parsecs").replace("count: 3", "cuont: 3");
     const path = temporary.write("wrong.yaml", wrong);
     const checked = checkScenario({ file: path, set: [], seed: undefined });
-    const sentences = checked.ok ? [] : sentencesOf(checked.problems);
+    const sentences = checked.ok ? [] : problemLines(checked.problems);
     expect(sentences[0]).toContain(`${path}:3:11 duration: found "10 parsecs", expected a time`);
     expect(sentences.join()).toContain(`${path}:4:10 nodes.cuont`);
   });
@@ -51,7 +51,7 @@ describe("a scenario from the disk", () => {
   it("is refused at its place when only building the world tells", () => {
     const path = temporary.write("crowd.yaml", `${SCENARIO}audience: 50\n`);
     const checked = checkScenario({ file: path, set: [], seed: undefined });
-    expect(checked.ok ? "" : sentencesOf(checked.problems)[0]).toContain(`${path}:11:1 audience`);
+    expect(checked.ok ? "" : problemLines(checked.problems)[0]).toContain(`${path}:11:1 audience`);
   });
 
   it.each(["utf16le", "latin1"] as const)("reads a log in %s as its names are said in the scenario", (encoding) => {
@@ -61,12 +61,12 @@ describe("a scenario from the disk", () => {
     const sensor = '{ kind: csv, file: log.csv, timestamp: Zeit, value: "Ger\u00E4t \u00B0C" }';
     const path = temporary.write("log.yaml", SCENARIO.replace("{ kind: vibration }", sensor));
     const checked = checkScenario({ file: path, set: [], seed: undefined });
-    expect(checked.ok ? [] : sentencesOf(checked.problems)).toEqual([]);
+    expect(checked.ok ? [] : problemLines(checked.problems)).toEqual([]);
   });
 
   it("is refused where there is none", () => {
     const opened = openScenario({ file: "no.yaml", set: [], seed: undefined });
-    expect(opened.ok ? [] : sentencesOf(opened.problems)).toEqual([
+    expect(opened.ok ? [] : problemLines(opened.problems)).toEqual([
       `no.yaml: found no such file or directory, expected a scenario file. Looked for ${resolve("no.yaml")}.`,
     ]);
   });

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { Worker } from "node:worker_threads";
 import { afterAll, describe, expect, it } from "vitest";
-import { beginThread, endThreads } from "../../src/library/thread.ts";
+import { startThread, endThreads } from "../../src/library/thread.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-thread-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -28,7 +28,7 @@ await new Promise((resolve) => setTimeout(resolve, 60_000));`,
 describe("a thread", () => {
   it("ends once its program is loaded, not before", async () => {
     const ours = slowProgram("ours");
-    await beginThread(ours.program).terminate();
+    await startThread(ours.program).terminate();
     expect(ours.isLoaded()).toBe(true);
     const plain = slowProgram("plain");
     await new Worker(plain.program).terminate();
@@ -37,7 +37,7 @@ describe("a thread", () => {
 
   it("is ended with all others before the process is", async () => {
     const programs = ["one", "two"].map(slowProgram);
-    const codes = programs.map(({ program }) => new Promise((resolve) => beginThread(program).once("exit", resolve)));
+    const codes = programs.map(({ program }) => new Promise((resolve) => startThread(program).once("exit", resolve)));
     await endThreads();
     expect(programs.map(({ isLoaded }) => isLoaded())).toEqual([true, true]);
     expect(await Promise.all(codes)).toEqual([1, 1]);

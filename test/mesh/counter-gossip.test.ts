@@ -24,7 +24,7 @@ test("a copy is passed on unless its own message was heard often enough meanwhil
         if (i === at)
           relay = new CounterGossip(host, codec, { ...settings, threshold }, structuredClone(relay.snapshot()));
         if (numbers.indexOf(number) === i) relay.pass(messageOf(number), 7);
-        else relay.heardAgain(messageOf(number));
+        else relay.onDuplicate(messageOf(number));
       });
       host.advance(1000, { onTimer: (timer: number) => relay.onTimer(timer) } as never);
       const copiesOf = (number: number) => numbers.filter((one) => one === number).length;

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { coinFlipping, flooding, sampling } from "../../sim/protocol/mesh/forwarding.ts";
+import { probabilisticForwarding, flooding, fanoutForwarding } from "../../sim/protocol/mesh/forwarding.ts";
 import { Gossip } from "../../sim/protocol/mesh/gossip.ts";
 import type { Message, MessageCodec } from "../../sim/protocol/mesh/message.ts";
 import { FakeHost } from "../support/fake-host.ts";
@@ -19,7 +19,7 @@ describe("a copy for so many neighbours", () => {
         fc.nat(50),
         (all, peers, draws, from) => {
           const host = new FakeHost({ neighbours: all, draws });
-          sampling(peers).send(host, frame, from);
+          fanoutForwarding(peers).send(host, frame, from);
           const to = host.sent.map((one) => one.to!);
           const candidates = all.filter((neighbour) => neighbour !== from);
           expect(new Set(to).size).toBe(to.length);
@@ -37,7 +37,7 @@ describe("a copy for so many neighbours", () => {
     for (let a = 0; a < steps; a++)
       for (let b = 0; b < steps; b++) {
         const host = new FakeHost({ neighbours: [1, 3, 4, 6, 9], draws: [(a + 0.5) / steps, (b + 0.5) / steps] });
-        sampling(2).send(host, frame, 4);
+        fanoutForwarding(2).send(host, frame, 4);
         for (const { to } of host.sent) counts.set(to!, (counts.get(to!) ?? 0) + 1);
       }
     expect(Object.fromEntries(counts)).toEqual({ 1: 288, 3: 288, 6: 288, 9: 288 });
@@ -50,7 +50,7 @@ describe("a coin", () => {
 
   it("decides of every copy of others, and of none of one's own", () => {
     const host = new FakeHost({ draws: [0.3, 0.31, 0.29] });
-    const relay = new Gossip(host, codec, { ttl: 3, jitter: 0 }, coinFlipping(0.3));
+    const relay = new Gossip(host, codec, { ttl: 3, jitter: 0 }, probabilisticForwarding(0.3));
     relay.originate(frame);
     expect([host.sent.length, host.notes]).toEqual([1, []]);
     for (let copy = 0; copy < 3; copy++) relay.pass(message, 5);

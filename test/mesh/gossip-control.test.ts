@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EventError } from "../../sim/protocol/mesh/event-error.ts";
-import { encodeControl, type GossipControl, isControl, lookAtControl } from "../../sim/protocol/mesh/gossip-control.ts";
+import { encodeControl, type GossipControl, isControl, decodeControlOrError } from "../../sim/protocol/mesh/gossip-control.ts";
 import { encodeEvent } from "../../sim/protocol/resonance/semantic-event.ts";
 
 const message = fc.record({
@@ -19,7 +19,7 @@ describe("what relays tell each other", () => {
       fc.property(control, (said) => {
         const frame = encodeControl(said);
         expect(isControl(frame)).toBe(true);
-        expect(lookAtControl(frame)).toEqual(said);
+        expect(decodeControlOrError(frame)).toEqual(said);
       }),
     );
     expect([...encodeControl({ kind: "prune" })]).toEqual([0, 0x08, 3]);
@@ -31,7 +31,7 @@ describe("what relays tell each other", () => {
     const event = encodeEvent({ nodeId: "a", timestampMs: 1, vector: Uint8Array.of(1), dimensions: 4, ttl: 2 });
     expect(isControl(event)).toBe(false);
     expect(isControl(new Uint8Array(0))).toBe(false);
-    expect(lookAtControl(event)).toBeInstanceOf(EventError);
+    expect(decodeControlOrError(event)).toBeInstanceOf(EventError);
   });
 
   it("is something else, or nothing, where bytes are changed: never another error", () => {
@@ -40,7 +40,7 @@ describe("what relays tell each other", () => {
       fc.property(fc.oneof(fc.uint8Array({ maxLength: 40 }), control.map(encodeControl)), changes, (frame, all) => {
         const bytes = frame.slice();
         for (const [at, value] of all) if (bytes.length > 0) bytes[at % bytes.length] = value;
-        const heard = lookAtControl(bytes);
+        const heard = decodeControlOrError(bytes);
         if (!(heard instanceof EventError)) expect(["ihave", "graft", "prune"]).toContain(heard.kind);
       }),
       { numRuns: 1000 },

@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import { FORWARD_TIMER, ForwardQueue } from "../../sim/protocol/mesh/forward-queue.ts";
 import { flooding } from "../../sim/protocol/mesh/forwarding.ts";
 import { Gossip } from "../../sim/protocol/mesh/gossip.ts";
-import { Hearing } from "../../sim/protocol/mesh/hearing.ts";
-import { IdentityNumbers } from "../../sim/protocol/mesh/identity-numbers.ts";
+import { DuplicateFilter } from "../../sim/protocol/mesh/hearing.ts";
+import { MessageIdTable } from "../../sim/protocol/mesh/identity-numbers.ts";
 import type { Message, MessageCodec } from "../../sim/protocol/mesh/message.ts";
 import { protocolOf } from "../protocol/support.ts";
 import { FakeHost } from "../support/fake-host.ts";
@@ -18,10 +18,10 @@ const codec: MessageCodec<Message> = {
 };
 
 function gossip(host: FakeHost, jitterUs: number) {
-  const hearing = new Hearing(host, codec, { seenCache: 8, identities: new IdentityNumbers() });
+  const hearing = new DuplicateFilter(host, codec, { seenCache: 8, identities: new MessageIdTable() });
   const relay = new Gossip(host, codec, { ttl: 3, jitter: jitterUs }, flooding);
   const receive = (number: number, ttl: number, from: number) => {
-    const message = hearing.hear(Uint8Array.of(number, ttl), from);
+    const message = hearing.receive(Uint8Array.of(number, ttl), from);
     if (message === undefined) return;
     hearing.remember(message);
     relay.pass(message, from);
@@ -106,7 +106,7 @@ describe("jitter", () => {
     const left: Uint8Array[] = [];
     const forwarder = { host: new FakeHost(), forward: (_copy: unknown, bytes: Uint8Array) => void left.push(bytes) };
     const queue = new ForwardQueue<{ dueUs: number; frame: Uint8Array; from: number }>();
-    queue.wait({ dueUs: forwarder.host.nowUs, frame, from: 2 }, forwarder);
+    queue.enqueue({ dueUs: forwarder.host.nowUs, frame, from: 2 }, forwarder);
     const [shown] = queue.pending;
     queue.onTimer(forwarder);
     expect([left, shown.frame, queue.spare!.frame.length, queue.size]).toEqual([[frame], frame, 0, 0]);

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { NO_CHUNK, NOT_HELD, NumberChunks } from "../../sim/protocol/mesh/number-chunks.ts";
+import { NO_CHUNK, NOT_FOUND, ChunkedIntLists } from "../../sim/protocol/mesh/number-chunks.ts";
 
 const LISTS = 3;
 
@@ -14,7 +14,7 @@ const step = fc.record({
 test("lists side by side do what arrays do", () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 300, size: "max" }), (steps) => {
-      const chunks = new NumberChunks();
+      const chunks = new ChunkedIntLists();
       const models: number[][] = Array.from({ length: LISTS }, () => []);
       const heads = new Array<number>(LISTS).fill(NO_CHUNK);
       for (const { list, what, number } of steps) {
@@ -28,7 +28,7 @@ test("lists side by side do what arrays do", () => {
           if (what === "forget") expect(chunks.oldest(heads[list])).toBe(asked);
           const left = chunks.remove(heads[list], model.length, asked);
           const place = model.indexOf(asked);
-          expect(left === NOT_HELD).toBe(place < 0);
+          expect(left === NOT_FOUND).toBe(place < 0);
           if (place >= 0) {
             model.splice(place, 1);
             heads[list] = left;
@@ -47,7 +47,7 @@ test("lists side by side do what arrays do", () => {
 });
 
 test("chunks that were given up are used again, however long this goes on", () => {
-  const chunks = new NumberChunks();
+  const chunks = new ChunkedIntLists();
   let highest = 0;
   for (let round = 0; round < 100; round++) {
     let head = NO_CHUNK;
@@ -60,7 +60,7 @@ test("chunks that were given up are used again, however long this goes on", () =
 });
 
 test("would take ever more chunks, were none given up", () => {
-  const chunks = new NumberChunks();
+  const chunks = new ChunkedIntLists();
   const heads = Array.from({ length: 2000 }, (_, i) => chunks.push(NO_CHUNK, 0, i + 1));
   expect(Math.max(...heads)).toBeGreaterThanOrEqual(2000);
   heads.forEach((head, i) => {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { NumberQueue } from "../../sim/protocol/mesh/number-queue.ts";
+import { OrderedIntSet } from "../../sim/protocol/mesh/number-queue.ts";
 
 const step = fc.oneof(
   { weight: 4, arbitrary: fc.record({ kind: fc.constant("push" as const), number: fc.integer({ min: 1, max: 400 }) }) },
@@ -14,7 +14,7 @@ const step = fc.oneof(
 test("does what an array does", () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 400, size: "max" }), (steps) => {
-      const queue = new NumberQueue();
+      const queue = new OrderedIntSet();
       let model: number[] = [];
       for (const { kind, number } of steps) {
         if (kind === "push" && !model.includes(number)) {
@@ -33,7 +33,7 @@ test("does what an array does", () => {
 });
 
 test("goes round for ever, and what is used again and again becomes the youngest", () => {
-  const queue = new NumberQueue();
+  const queue = new OrderedIntSet();
   for (let number = 1; number <= 100; number++) queue.push(number);
   for (let turn = 0; turn < 20_000; turn++) {
     const number = 1 + ((turn * 7) % 100);
@@ -50,7 +50,7 @@ test("goes round for ever, and what is used again and again becomes the youngest
 });
 
 test("two that outgrow their first room by turns keep to their own numbers", () => {
-  const queues = [new NumberQueue(), new NumberQueue()];
+  const queues = [new OrderedIntSet(), new OrderedIntSet()];
   for (let number = 1; number <= 2000; number++) {
     queues.forEach((queue, i) => {
       queue.push(2 * number + i);
@@ -62,5 +62,5 @@ test("two that outgrow their first room by turns keep to their own numbers", () 
 });
 
 test("an empty one has no oldest", () => {
-  expect(() => new NumberQueue().shift()).toThrow(RangeError);
+  expect(() => new OrderedIntSet().shift()).toThrow(RangeError);
 });

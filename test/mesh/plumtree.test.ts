@@ -1,9 +1,9 @@
 /** Plumtree against a model of one node that is as simple as it can be, and in small networks that break. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { encodeControl, type GossipControl, lookAtControl } from "../../sim/protocol/mesh/gossip-control.ts";
-import { Hearing } from "../../sim/protocol/mesh/hearing.ts";
-import { IdentityNumbers } from "../../sim/protocol/mesh/identity-numbers.ts";
+import { encodeControl, type GossipControl, decodeControlOrError } from "../../sim/protocol/mesh/gossip-control.ts";
+import { DuplicateFilter } from "../../sim/protocol/mesh/hearing.ts";
+import { MessageIdTable } from "../../sim/protocol/mesh/identity-numbers.ts";
 import type { Message, MessageCodec } from "../../sim/protocol/mesh/message.ts";
 import { GRAFT_TIMER, Plumtree, type PlumtreeSettings } from "../../sim/protocol/mesh/plumtree.ts";
 import { protocolOf } from "../protocol/support.ts";
@@ -24,7 +24,7 @@ const NEIGHBOURS = [1, 2, 3, 4];
 function worded(to: number, frame: Uint8Array): string {
   const message = codec.decode(frame);
   if (message !== undefined) return `${to}:message ${message.timestampMs}/${message.ttl}`;
-  const control = lookAtControl(frame) as GossipControl;
+  const control = decodeControlOrError(frame) as GossipControl;
   return `${to}:${control.kind}${control.kind === "prune" ? "" : ` ${control.message.timestampMs}`}`;
 }
 
@@ -106,13 +106,13 @@ function said(
   make = (...parts: ConstructorParameters<typeof Plumtree<Message>>) => new Plumtree(...parts),
 ) {
   const host = new FakeHost({ neighbours: NEIGHBOURS, sharedMedium: false });
-  const remembering = { seenCache: 64, identities: new IdentityNumbers() };
+  const remembering = { seenCache: 64, identities: new MessageIdTable() };
   let relay = make(host, codec, SETTINGS);
-  let hearing = new Hearing(host, codec, remembering, relay.overhears);
+  let hearing = new DuplicateFilter(host, codec, remembering, relay.overhears);
   steps.forEach((one, i) => {
     if (one.do === "wait") host.advance(one.us, { onTimer: (timer: number) => relay.onTimer(timer) } as never);
     else {
-      const message = hearing.hear(frameOf(one), one.from);
+      const message = hearing.receive(frameOf(one), one.from);
       if (message !== undefined) {
         hearing.remember(message);
         relay.pass(message, one.from);
@@ -121,7 +121,7 @@ function said(
     if (i % 5 !== 4) return;
     const [tree, seen] = [structuredClone(relay.snapshot()), hearing.identities];
     relay = make(host, codec, SETTINGS, tree);
-    hearing = new Hearing(host, codec, remembering, relay.overhears, seen);
+    hearing = new DuplicateFilter(host, codec, remembering, relay.overhears, seen);
     host.timers.delete(GRAFT_TIMER);
     relay.start();
   });
@@ -153,7 +153,7 @@ describe("a node", () => {
 
   it("would be caught if it did not make the sender of a copy lazy, or forgot to ask", () => {
     class Eager extends Plumtree<Message> {
-      override heardAgain(): void {}
+      override onDuplicate(): void {}
     }
     class Patient extends Plumtree<Message> {
       override onTimer(): void {}
@@ -171,11 +171,11 @@ describe("a node", () => {
     const nothing = { knows: () => false };
     for (let n = 0; n < 500; n++) {
       const message = { nodeId: `n${n}`, timestampMs: n };
-      relay.hearControl(encodeControl({ kind: "ihave", message }), 1 + (n % 4), nothing);
+      relay.handleControl(encodeControl({ kind: "ihave", message }), 1 + (n % 4), nothing);
       relay.originate(Uint8Array.of(9, n % 256, 1), n);
     }
     for (let stranger = 0; stranger < 500; stranger++)
-      relay.hearControl(encodeControl({ kind: "prune" }), stranger, nothing);
+      relay.handleControl(encodeControl({ kind: "prune" }), stranger, nothing);
     const { lazy, kept, missing } = relay.snapshot();
     expect([lazy, kept.length, missing.length]).toEqual([NEIGHBOURS, 3, 64]);
   });

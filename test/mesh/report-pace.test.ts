@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type AlarmLimits, ReportPace } from "../../sim/protocol/mesh/report-pace.ts";
+import { type AlarmLimits, ReportRateLimiter } from "../../sim/protocol/mesh/report-pace.ts";
 
 const S = 1e6;
 const LIMITS: AlarmLimits = { low: 40, high: 60 };
@@ -8,10 +8,10 @@ const RATE: AlarmLimits = { change: 10, withinUs: 60 * S };
 
 /** How readings, one every second, would go if each were reported that may. */
 function hastes(values: readonly number[], { apartUs = 0, limits = undefined as AlarmLimits | undefined } = {}) {
-  const pace = new ReportPace({ apartUs, alarmOf: () => limits }, "n");
+  const pace = new ReportRateLimiter({ apartUs, alarmOf: () => limits }, "n");
   let lastMs = Number.NEGATIVE_INFINITY;
   return values.map((value, i) => {
-    const haste = pace.look(value, i * S, lastMs);
+    const haste = pace.classify(value, i * S, lastMs);
     if (haste === "later") return haste;
     pace.reported();
     lastMs = i * 1000;
@@ -23,7 +23,7 @@ describe("the pace of reports", () => {
   it("is that of the node where nothing is asked of it", () => {
     expect(hastes([50, 70, 50])).toEqual(["soon", "soon", "soon"]);
     // The last time stamp may be ahead of the clock.
-    expect(new ReportPace({ apartUs: 0 }, "n").look(50, 0, 1)).toBe("soon");
+    expect(new ReportRateLimiter({ apartUs: 0 }, "n").classify(50, 0, 1)).toBe("soon");
   });
 
   it("keeps reports apart, but none by which an alarm begins or ends", () => {
@@ -45,8 +45,8 @@ describe("the pace of reports", () => {
   });
 
   it("takes the audience for ignorant once a report was dropped", () => {
-    const pace = new ReportPace({ apartUs: 0, alarmOf: () => LIMITS }, "n");
-    const looks = () => pace.look(50, 0, 0);
+    const pace = new ReportRateLimiter({ apartUs: 0, alarmOf: () => LIMITS }, "n");
+    const looks = () => pace.classify(50, 0, 0);
     looks();
     pace.reported();
     expect(looks()).toBe("soon");
@@ -59,11 +59,11 @@ describe("the pace of reports", () => {
     fc.assert(
       fc.property(steps, fc.constantFrom(LIMITS, RATE), (list, limits) => {
         const settings = { apartUs: 2 * S, alarmOf: () => limits };
-        const whole = new ReportPace(settings, "n");
-        let restored = new ReportPace(settings, "n");
+        const whole = new ReportRateLimiter(settings, "n");
+        let restored = new ReportRateLimiter(settings, "n");
         for (const [i, { value, isReported }] of list.entries()) {
-          restored = new ReportPace(settings, "n", JSON.parse(JSON.stringify(restored.snapshot())));
-          expect(restored.look(value, i * S, 0)).toBe(whole.look(value, i * S, 0));
+          restored = new ReportRateLimiter(settings, "n", JSON.parse(JSON.stringify(restored.snapshot())));
+          expect(restored.classify(value, i * S, 0)).toBe(whole.classify(value, i * S, 0));
           if (!isReported) continue;
           whole.reported();
           restored.reported();

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { IdentityNumbers } from "../../sim/protocol/mesh/identity-numbers.ts";
+import { MessageIdTable } from "../../sim/protocol/mesh/identity-numbers.ts";
 import { SeenCache } from "../../sim/protocol/mesh/seen-cache.ts";
 
 /** The obvious cache: an array, most recently used last. */
@@ -28,7 +28,7 @@ const told = (lists: readonly (readonly string[])[]) => lists.map((list) => list
 
 /** Two nodes of one network against two models; each cache is taken out and put back at every seventh step. */
 function follow(capacity: number, all: readonly { node: number; asks: boolean; identity: string }[]): void {
-  const numbers = new IdentityNumbers();
+  const numbers = new MessageIdTable();
   const models = [new Model(capacity), new Model(capacity)];
   const caches = models.map(() => new SeenCache({ seenCache: capacity, identities: numbers }));
   all.forEach(({ node, asks, identity }, i) => {
@@ -51,7 +51,7 @@ test("does what the obvious cache does, beside another of its network", () => {
 });
 
 test("the comparison would notice a cache that forgets the oldest instead of the least recently used", () => {
-  const cache = new SeenCache({ seenCache: 2, identities: new IdentityNumbers() });
+  const cache = new SeenCache({ seenCache: 2, identities: new MessageIdTable() });
   for (const identity of ["a", "b"]) cache.add(identity);
   cache.has("a");
   cache.add("c");
@@ -60,12 +60,12 @@ test("the comparison would notice a cache that forgets the oldest instead of the
 });
 
 test("a cache of nothing is refused", () => {
-  expect(() => new SeenCache({ seenCache: 0, identities: new IdentityNumbers() })).toThrow(RangeError);
+  expect(() => new SeenCache({ seenCache: 0, identities: new MessageIdTable() })).toThrow(RangeError);
 });
 
 describe("the numbers of a network", () => {
   test("are as many as identities that some cache remembers, however many come by", () => {
-    const numbers = new IdentityNumbers();
+    const numbers = new MessageIdTable();
     const caches = [
       new SeenCache({ seenCache: 3, identities: numbers }),
       new SeenCache({ seenCache: 5, identities: numbers }),
@@ -76,23 +76,23 @@ describe("the numbers of a network", () => {
     }
     caches[0].add("other");
     expect(numbers.size).toBe(6);
-    expect(Math.max(numbers.hold("yet another"), numbers.hold("and another"))).toBeLessThan(10);
+    expect(Math.max(numbers.acquire("yet another"), numbers.acquire("and another"))).toBeLessThan(10);
   });
 
   test("would be ever more, were nothing released", () => {
-    const numbers = new IdentityNumbers();
-    for (let i = 0; i < 1000; i++) numbers.hold(`m${i}`);
+    const numbers = new MessageIdTable();
+    for (let i = 0; i < 1000; i++) numbers.acquire(`m${i}`);
     expect(numbers.size).toBe(1000);
   });
 
   test("one held twice keeps its number until it is released twice", () => {
-    const numbers = new IdentityNumbers();
-    const number = numbers.hold("a");
-    expect(numbers.hold("a")).toBe(number);
+    const numbers = new MessageIdTable();
+    const number = numbers.acquire("a");
+    expect(numbers.acquire("a")).toBe(number);
     numbers.release(number);
     expect(numbers.find("a")).toBe(number);
     numbers.release(number);
     expect(numbers.find("a")).toBe(0);
-    expect(numbers.identityOf(numbers.hold("b"))).toBe("b");
+    expect(numbers.identityOf(numbers.acquire("b"))).toBe("b");
   });
 });

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { cosineDistance } from "../../sim/base/cosine.ts";
 import type { Codeword, Encoder } from "../../sim/base/encoder.ts";
-import { firstNews, isNear, isNews, type NewsRule } from "../../sim/protocol/mesh/semantic-filter.ts";
+import { findFirstChange, isWithinThreshold, exceedsThreshold, type SemanticFilterRule } from "../../sim/protocol/mesh/semantic-filter.ts";
 
 /** Two components, straight from the value: −4 … 4 by rounding, and 1; 0 has no direction at all. */
 const encoder: Encoder = {
@@ -32,12 +32,12 @@ class Model {
 const values = fc.array(fc.integer({ min: -4, max: 4 }), { maxLength: 40 });
 const threshold = fc.constantFrom(0, 0.1, 0.35, 1, 1.5, 2);
 
-function sentBy(rule: NewsRule, samples: readonly number[]): number[] {
+function sentBy(rule: SemanticFilterRule, samples: readonly number[]): number[] {
   const block = { firstOrdinal: 0, values: Float64Array.from(samples), labels: new Uint8Array(samples.length) };
   const sent: number[] = [];
   let last: Codeword | undefined;
   for (let from = 0; ; from = sent[sent.length - 1] + 1) {
-    const at = firstNews(rule, block, from, samples.length, last);
+    const at = findFirstChange(rule, block, from, samples.length, last);
     if (at === samples.length) return sent;
     sent.push(at);
     last = encoder.encode(samples[at], 0);
@@ -58,16 +58,16 @@ test("exactly at the threshold is silence, and is not near either", () => {
   const at = (components: readonly number[]) => ({ components: Int8Array.from(components) });
   const rule = { encoder, threshold: 0.5 };
   const last = at([1, 1, 1, 1]);
-  expect(isNews(rule, at([1, 1, 1, -1]), last)).toBe(false);
-  expect(isNear(rule, at([1, 1, 1, -1]), last)).toBe(false);
-  expect(isNews(rule, at([1, 1, -1, -1]), last)).toBe(true);
-  expect(isNear(rule, at([1, 1, 1, 1]), last)).toBe(true);
+  expect(exceedsThreshold(rule, at([1, 1, 1, -1]), last)).toBe(false);
+  expect(isWithinThreshold(rule, at([1, 1, 1, -1]), last)).toBe(false);
+  expect(exceedsThreshold(rule, at([1, 1, -1, -1]), last)).toBe(true);
+  expect(isWithinThreshold(rule, at([1, 1, 1, 1]), last)).toBe(true);
 });
 
 test("the first state is always news and never near, even at a threshold that nothing exceeds", () => {
   const rule = { encoder, threshold: 2 };
-  expect(isNews(rule, encoder.encode(0, 0), undefined)).toBe(true);
-  expect(isNear(rule, encoder.encode(0, 0), undefined)).toBe(false);
+  expect(exceedsThreshold(rule, encoder.encode(0, 0), undefined)).toBe(true);
+  expect(isWithinThreshold(rule, encoder.encode(0, 0), undefined)).toBe(false);
   expect(sentBy(rule, [1, -4, 4])).toEqual([0]);
 });
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { hashOfName } from "../../sim/base/name-index.ts";
+import { hashName } from "../../sim/base/name-index.ts";
 import { decodeEvent, encodeEvent } from "../../sim/protocol/resonance/semantic-event.ts";
 import { packings } from "../../sim/protocol/resonance/vector/catalogue.ts";
 import { EPOCH_US, FakeHost } from "../support/fake-host.ts";
@@ -95,7 +95,7 @@ describe("what others say", () => {
 
   test("is news from a node of another name, whose hash is that of one's own", () => {
     const [name, other] = ["costarring", "liquid"];
-    expect(hashOfName(other)).toBe(hashOfName(name));
+    expect(hashName(other)).toBe(hashName(name));
     const host = new FakeHost({ name });
     const node = protocolOf().create(host);
     node.onFrame(eventOf(50, other), 4);

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { levelHdc } from "../../models/encoder/level-hdc.ts";
 import { oracleLabel } from "../../models/encoder/oracle-label.ts";
 import { publishedSamples } from "../../models/sensor/published-vibration.ts";
-import { keyOf } from "../../sim/base/chance.ts";
+import { streamKey } from "../../sim/base/chance.ts";
 import type { Encoder } from "../../sim/base/encoder.ts";
 import type { SampleBlock } from "../../sim/host.ts";
 import { ProtocolSettingError } from "../../sim/protocol/mesh/protocol-model.ts";
@@ -10,7 +10,7 @@ import { resonance } from "../../sim/protocol/resonance/resonance.ts";
 import { EPOCH_US, FakeHost } from "../support/fake-host.ts";
 import { context, defaults, encoder } from "./support.ts";
 
-const key = keyOf("tests", "encoder");
+const key = streamKey("tests", "encoder");
 
 describe("on the data of the published benchmark, θ = 0.35", () => {
   const { values, labels } = publishedSamples(12_000);

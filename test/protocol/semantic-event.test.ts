@@ -8,7 +8,7 @@ import {
   type EventContent,
   encodeEvent,
   forwardedCopy,
-  lookAtEvent,
+  decodeEventOrError,
 } from "../../sim/protocol/resonance/semantic-event.ts";
 
 /** The published schemas, read by protobufjs's own reflection: an implementation to compare with. */
@@ -119,11 +119,11 @@ describe("sep.SemanticEvent", () => {
   test("the same bytes object is decoded once, and gives the same error again", () => {
     const bytes = encodeEvent({ nodeId: "n", timestampMs: 1, vector: new Uint8Array(3), dimensions: 0, ttl: 1 });
     const first = decodeEvent(bytes);
-    expect(lookAtEvent(Uint8Array.of(1))).toBeInstanceOf(EventError);
+    expect(decodeEventOrError(Uint8Array.of(1))).toBeInstanceOf(EventError);
     expect(decodeEvent(bytes)).toBe(first);
     expect(decodeEvent(bytes.slice())).not.toBe(first);
     const broken = Uint8Array.of(0xff);
-    expect(lookAtEvent(broken)).toBe(lookAtEvent(broken));
+    expect(decodeEventOrError(broken)).toBe(decodeEventOrError(broken));
   });
 
   test("a forwarded copy has one hop less, is shared, and decodes to what it is known to say", () => {

@@ -8,7 +8,7 @@ import { decodeFrame } from "../../sim/protocol/resonance/vframe/decode.ts";
 import { DTYPE, TYPE } from "../../sim/protocol/resonance/vframe/layout.ts";
 import { World } from "../../sim/world.ts";
 import { build } from "../../src/experiment/build/build.ts";
-import { protocolRun } from "../../src/experiment/protocol-run.ts";
+import { runProtocol } from "../../src/experiment/protocol-run.ts";
 import { runShipped, runText, scenarioOf } from "../support/scenarios.ts";
 
 const BASE = {
@@ -59,7 +59,7 @@ function watched(text: string, change = (protocol: Protocol) => protocol) {
       if (!(Math.abs(value - sent.get(`${origin}/${timestampMs}`)) <= HALF_LEVEL_HZ)) found.misread++;
     },
   };
-  const steps = protocolRun(
+  const steps = runProtocol(
     built,
     { ...one, protocol: change(one.protocol) },
     { observers: [observer], isChecked: true },

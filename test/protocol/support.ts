@@ -1,6 +1,6 @@
 /** Ready-made Resonance for tests. */
 import { levelHdc } from "../../models/encoder/level-hdc.ts";
-import { keyOf } from "../../sim/base/chance.ts";
+import { streamKey } from "../../sim/base/chance.ts";
 import type { Values } from "../../sim/base/parameters.ts";
 import type { Protocol, SampleBlock } from "../../sim/host.ts";
 import { resonance } from "../../sim/protocol/resonance/resonance.ts";
@@ -9,7 +9,7 @@ export type Settings = Values<typeof resonance.parameters>;
 
 export const encoder = levelHdc.build(
   { dimensions: 384, range: [20, 80], levels: undefined },
-  { key: keyOf("tests", "encoder"), earlyRange: undefined },
+  { key: streamKey("tests", "encoder"), earlyRange: undefined },
 );
 
 export const defaults: Settings = {

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { breakEvenChart, phoneChart } from "../../reports/break-even/chart.ts";
-import { findingOf } from "../../reports/break-even/finding.ts";
+import { formatBreakEvenFindings } from "../../reports/break-even/finding.ts";
 import { breakEvenPage } from "../../reports/break-even/page.ts";
 import { renderBreakEven } from "../../reports/break-even/table.ts";
 import { energyText, rangeText, shareText } from "../../reports/break-even/words.ts";
 import type { Chart } from "../../reports/charts/chart.ts";
 import { renderSvg } from "../../reports/render/svg.ts";
-import type { BreakEven, ThinkingEncoder } from "../../src/experiment/break-even/study.ts";
+import type { BreakEven, EncoderCost } from "../../src/experiment/break-even/study.ts";
 
-const encoder = (name: string, energyJ: number | null): ThinkingEncoder => ({
+const encoder = (name: string, energyJ: number | null): EncoderCost => ({
   ...{ name, about: "", operations: 1, bytes: 1, modelBytes: 0 },
   decisions: [{ processor: "cpu", power: "package", isHypothetical: false, energyJ: [energyJ, 2] }],
 });
@@ -39,7 +39,7 @@ describe("words for energies and shares", () => {
 
 describe("what a study of thinking says", () => {
   it("names the radios on which each encoder pays, and those on which it never does", () => {
-    expect(findingOf(study)).toEqual([
+    expect(formatBreakEvenFindings(study)).toEqual([
       "Signs: filtering saves energy on every radio once it suppresses 1 % of all messages.",
       "A network: filtering breaks even at 200 mJ per message if it suppresses half of all messages, as on dear. On cheap it never breaks even.",
       "A mast: filtering saves energy on no radio here, however many messages it suppresses.",

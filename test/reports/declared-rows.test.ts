@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { compare } from "../../reports/rows.ts";
+import { buildComparison } from "../../reports/rows.ts";
 import { METRICS } from "../../src/experiment/metrics/catalogue.ts";
 import type { Metrics, RunResult } from "../../src/experiment/result.ts";
 import { root } from "../house/project.ts";
@@ -68,7 +68,7 @@ const everything: Metrics = {
 
 /** Titles, and below them the rows: label, unit, and a value a protocol. */
 const textOf = (result: RunResult) =>
-  compare(result).sections.flatMap(({ title, rows }) => [
+  buildComparison(result).sections.flatMap(({ title, rows }) => [
     title,
     ...rows.map(({ label, unit, shown }) => `  ${label}${unit && `, ${unit}`}: ${shown.join(" | ")}`),
   ]);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { expectationLines, studyExpectationLines } from "../../reports/expectations.ts";
-import { SettingWords } from "../../reports/study/settings.ts";
-import { expectationsOf } from "../../src/verdict/expectations.ts";
+import { SettingNames } from "../../reports/study/settings.ts";
+import { evaluateExpectations } from "../../src/verdict/expectations.ts";
 import { studyOf } from "../verdict/made-study.ts";
 
 const line = (limit: number, unit: string, protocols: object) => {
@@ -38,14 +38,14 @@ describe("the sentence on an expectation of a study", () => {
     ];
     const lines = (worlds: number, text: string) => {
       const study = { ...studyOf(arms, worlds), expect: [text] };
-      return studyExpectationLines(expectationsOf(study), new SettingWords(study))[0];
+      return studyExpectationLines(evaluateExpectations(study), new SettingNames(study))[0];
     };
     expect(lines(8, "missedAlarms = 0")).toBe(
       "Not certain yet in 90 % of seeds: missedAlarms = 0 (8 of 8 with mqtt (keep alive 1 min) and coap, so 66 to 100 % of all, typically 0). If it holds in all others, too, 32 seeds make it certain: --seeds 32.",
     );
-    const [first, ...others] = expectationsOf({ ...studyOf(arms, 8), expect: ["missedAlarms = 0"] });
+    const [first, ...others] = evaluateExpectations({ ...studyOf(arms, 8), expect: ["missedAlarms = 0"] });
     const failed = { ...first!, protocols: first!.protocols.map((one) => ({ ...one, holds: one.worlds - 1 })) };
-    expect(studyExpectationLines([failed, ...others], new SettingWords(studyOf(arms, 8)))[0]).not.toContain("--seeds");
+    expect(studyExpectationLines([failed, ...others], new SettingNames(studyOf(arms, 8)))[0]).not.toContain("--seeds");
     expect(lines(8, "coap: missedAlarms > 0")).toMatch(/^Not met in 90 % of seeds: .* \(0 of 8 with coap, so 0 to /);
   });
 });

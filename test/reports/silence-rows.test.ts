@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { compare } from "../../reports/rows.ts";
+import { buildComparison } from "../../reports/rows.ts";
 import type { BeliefMetrics, RunResult } from "../../src/experiment/result.ts";
 import { mqttMetrics, sample } from "./sample.ts";
 
@@ -27,7 +27,7 @@ const resultOf = (beliefs: Partial<BeliefMetrics>, deaths = 0): RunResult => ({
 });
 
 const labels = (result: RunResult, title: string) =>
-  compare(result)
+  buildComparison(result)
     .sections.find((section) => section.title === title)!
     .rows.map(({ label }) => label);
 

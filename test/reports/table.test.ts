@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { compare } from "../../reports/rows.ts";
-import { widthOf } from "../../reports/text.ts";
+import { buildComparison } from "../../reports/rows.ts";
+import { displayWidth } from "../../reports/text.ts";
 import type { Metrics, RunResult } from "../../src/experiment/result.ts";
 import { runAnswer } from "../../src/features/compare/answer.ts";
 import { renderTable } from "../../src/features/compare/run-text.ts";
@@ -158,7 +158,7 @@ function withProtocols(count: number): RunResult {
   return { ...sample, protocols: Object.fromEntries(protocols) };
 }
 
-const longest = (text: string) => Math.max(...text.split("\n").map(widthOf));
+const longest = (text: string) => Math.max(...text.split("\n").map(displayWidth));
 
 describe("the width", () => {
   it("is kept from 60 columns on, however many protocols there are", () => {
@@ -201,7 +201,7 @@ describe("colour", () => {
 describe("the reference", () => {
   const reference = (...names: string[]) => {
     const protocols = Object.fromEntries(names.map((name) => [name, sample.protocols.mqtt!]));
-    const comparison = compare({ ...sample, protocols });
+    const comparison = buildComparison({ ...sample, protocols });
     return comparison.protocols[comparison.reference];
   };
 

@@ -1,10 +1,10 @@
 import { Result, SchemaParser } from "effect";
 import { describe, expect, it } from "vitest";
 import type { Parameter, Parameters } from "../../sim/base/parameters.ts";
-import { compile, compileMembers } from "../../src/scenario/compile.ts";
+import { compileSetting, compileMembers } from "../../src/scenario/compile.ts";
 import { PARSE_OPTIONS, struct } from "../../src/scenario/compiled.ts";
-import { faultsOf } from "../../src/scenario/issues.ts";
-import { pathInWords } from "../../src/scenario/problem.ts";
+import { flattenIssue } from "../../src/scenario/issues.ts";
+import { formatSettingPath } from "../../src/scenario/problem.ts";
 
 const time: Parameter = { type: "quantity", dimension: "time", doc: "A time.", minimum: 1 };
 const celsius: Parameter = { type: "quantity", dimension: "sensor", doc: "A reading." };
@@ -16,14 +16,14 @@ const shapes = {
 
 function run(parameter: Parameter, input: unknown) {
   const unit = { word: undefined };
-  const schema = compile(parameter, unit);
+  const schema = compileSetting(parameter, unit);
   const result = SchemaParser.decodeUnknownResult(schema)(input, PARSE_OPTIONS);
   if (Result.isSuccess(result)) {
     const value = result.success;
     return { value, readable: SchemaParser.encodeUnknownSync(schema)(value, PARSE_OPTIONS) };
   }
-  const faults = faultsOf(result.failure).map(({ path, found, expected, hint }) => {
-    const told = [pathInWords(path), found, expected, hint].filter((part) => part !== undefined && part !== "");
+  const faults = flattenIssue(result.failure).map(({ path, found, expected, hint }) => {
+    const told = [formatSettingPath(path), found, expected, hint].filter((part) => part !== undefined && part !== "");
     return told.join(" | ");
   });
   return { faults };
@@ -192,7 +192,7 @@ describe("the sensor's unit", () => {
     const value = Result.getOrThrow(decode({ a: 20, b: "21 °C", c: "22.5" }, PARSE_OPTIONS));
     expect(SchemaParser.encodeUnknownSync(schema)(value)).toEqual({ a: "20 °C", b: "21 °C", c: "22.5 °C" });
     const conflict = decode({ a: 20, b: "21 °C", c: "22.5 K" }, PARSE_OPTIONS);
-    expect(Result.isFailure(conflict) && faultsOf(conflict.failure)).toMatchObject([
+    expect(Result.isFailure(conflict) && flattenIssue(conflict.failure)).toMatchObject([
       { path: ["c"], expected: "a sensor value in °C" },
     ]);
   });

@@ -1,11 +1,11 @@
 import { Result, SchemaParser } from "effect";
 import { describe, expect, it } from "vitest";
 import type { Parameter, Parameters } from "../../sim/base/parameters.ts";
-import { withMembers } from "../../src/scenario/catalogues.ts";
-import { compile, defaultOf } from "../../src/scenario/compile.ts";
+import { withSharedSettings } from "../../src/scenario/catalogues.ts";
+import { compileSetting, settingDefault } from "../../src/scenario/compile.ts";
 import { PARSE_OPTIONS } from "../../src/scenario/compiled.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
-import { expectation } from "../../src/scenario/expectation.ts";
+import { formatExpected } from "../../src/scenario/expectation.ts";
 
 /** Every setting of a description with its path, kinds included. */
 function* everySetting(parameters: Parameters, path = ""): Generator<readonly [string, Parameter]> {
@@ -45,18 +45,18 @@ describe("the description of scenario files", () => {
 
   it.each(all)("%s: says what it is, and its default has a source and is right", (_path, parameter) => {
     expect(parameter.doc.trim()).not.toBe("");
-    expect(expectation(parameter)).not.toMatch(/undefined|NaN/);
-    const assumed = defaultOf(parameter);
+    expect(formatExpected(parameter)).not.toMatch(/undefined|NaN/);
+    const assumed = settingDefault(parameter);
     if (assumed === undefined || parameter.type === "group") return;
     const needsSource = parameter.type !== "variant";
     if (needsSource) expect(parameter.source?.trim()).toBeTruthy();
-    const decoded = SchemaParser.decodeUnknownResult(compile(parameter, { word: undefined }))(assumed, PARSE_OPTIONS);
+    const decoded = SchemaParser.decodeUnknownResult(compileSetting(parameter, { word: undefined }))(assumed, PARSE_OPTIONS);
     expect(Result.isSuccess(decoded)).toBe(true);
   });
 
   it("has no word of one catalogue hide another's setting", () => {
     const own = { a: { summary: "A.", parameters: { size: { type: "integer", doc: "Own." } } } } as const;
     const shared = { size: { type: "integer", doc: "Shared." } } as const;
-    expect(() => withMembers(own, shared)).toThrow("The kind a has a setting size of its own.");
+    expect(() => withSharedSettings(own, shared)).toThrow("The kind a has a setting size of its own.");
   });
 });

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { parseScenario, ScenarioFamily } from "../../src/scenario/load.ts";
+import { parseScenario, ScenarioLoader } from "../../src/scenario/load.ts";
 import { scenarios } from "./arbitrary.ts";
 
 /** Changes of every sort: right ones, wrong ones, short forms, whole settings, files, units that disagree. */
@@ -49,7 +49,7 @@ describe("a family of scenarios", () => {
       fc.property(scenarios(), changes, variants, (scenario, set, asked) => {
         const text = JSON.stringify(scenario);
         const file = "scenarios/hall.yaml";
-        const family = new ScenarioFamily(text, { file, set });
+        const family = new ScenarioLoader(text, { file, set });
         const alone = asked.map(([more, seed]) =>
           parseScenario(text, { file, set: [...set, ...more], ...(seed !== undefined && { seed }) }),
         );
@@ -63,7 +63,7 @@ describe("a family of scenarios", () => {
 
   it("keeps nothing that its scenarios share", () => {
     const text = "{title: a, topology: ring, sensor: {kind: csv, file: a.csv}, protocols: {send-all: }}";
-    const family = new ScenarioFamily(text, { file: "scenarios/a.yaml", workingDirectory: "/work" });
+    const family = new ScenarioLoader(text, { file: "scenarios/a.yaml", workingDirectory: "/work" });
     const fileOf = (set: readonly string[]) => {
       const result = family.load(set);
       return result.ok && result.scenario.readable.sensor;

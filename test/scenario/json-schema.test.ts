@@ -5,7 +5,7 @@ import gossip from "../../scenarios/own/my-protocol.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
 import { type JsonSchema, scenarioJsonSchema } from "../../src/scenario/json-schema.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
-import { STUDY_FORMS } from "../../src/scenario/sweep/describe.ts";
+import { STUDY_SYNTAX_EXAMPLES } from "../../src/scenario/sweep/describe.ts";
 import { readSweep } from "../../src/scenario/sweep/read.ts";
 import { readRepeat } from "../../src/scenario/sweep/seeds.ts";
 import { scenarios } from "./arbitrary.ts";
@@ -123,9 +123,9 @@ describe("the JSON Schema of scenario files", () => {
   });
 
   it("accepts each form of sweep and repeat that people are shown, as sweeps do", () => {
-    const sweep = parse(Object.values(STUDY_FORMS.sweep).join("\n"));
+    const sweep = parse(Object.values(STUDY_SYNTAX_EXAMPLES.sweep).join("\n"));
     expect(readSweep(sweep)).toMatchObject({ ok: true, axes: { length: 5 }, except: { length: 1 } });
-    for (const seeds of Object.values(STUDY_FORMS.repeat)) {
+    for (const seeds of Object.values(STUDY_SYNTAX_EXAMPLES.repeat)) {
       expect(accepts(schema, { ...parse(RIGHT), sweep, repeat: parse(seeds) })).toBe(true);
       expect(readRepeat(parse(seeds))).not.toHaveProperty("expected");
     }

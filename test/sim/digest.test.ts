@@ -2,15 +2,15 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { deriveKey } from "../../sim/base/chance.ts";
-import { Keys } from "../../sim/base/keys.ts";
+import { RngKeyArray } from "../../sim/base/keys.ts";
 import { NameIndex } from "../../sim/base/name-index.ts";
 import { Digest } from "../../sim/digest.ts";
 import { FRAME_OUTCOMES } from "../../sim/net/outcome.ts";
 import type { Observer } from "../../sim/observer.ts";
-import { Watch } from "../../sim/watch.ts";
+import { ObserverHub } from "../../sim/watch.ts";
 
 const NAMES = ["a", "b", "c"];
-const KEYS = new Keys(NAMES.length, (node) => deriveKey({ k0: 1, k1: 2 }, NAMES[node]));
+const KEYS = new RngKeyArray(NAMES.length, (node) => deriveKey({ k0: 1, k1: 2 }, NAMES[node]));
 const INDEX = NameIndex.of(NAMES.length, (node) => NAMES[node]);
 const WINDOW_US = 1000;
 const END_US = 10_000;
@@ -40,7 +40,7 @@ const course = fc.array(seen, { minLength: 1, maxLength: 12 });
 function digestOf(all: readonly Seen[]): Digest {
   const clock = { nowUs: 0 };
   const digest = new Digest(KEYS, WINDOW_US, END_US);
-  const watch = new Watch(clock, digest, KEYS, INDEX, []);
+  const watch = new ObserverHub(clock, digest, KEYS, INDEX, []);
   for (const one of all) {
     clock.nowUs = one.atUs;
     tell(watch, one);
@@ -48,7 +48,7 @@ function digestOf(all: readonly Seen[]): Digest {
   return digest;
 }
 
-function tell(watch: Watch, { node, what, other, bytes, number, value }: Seen): void {
+function tell(watch: ObserverHub, { node, what, other, bytes, number, value }: Seen): void {
   if (what === "frame") watch.frameOnAir(node, 1, number, other, Uint8Array.from(bytes));
   else if (what === "copies") watch.copiesOnAir(node, number, number, number);
   else if (what === "outcome") watch.frameOutcome(node, other, number % 2 === 0 ? "received" : "link-loss");
@@ -57,7 +57,7 @@ function tell(watch: Watch, { node, what, other, bytes, number, value }: Seen): 
 }
 
 const inOrder = (all: readonly Seen[]) => all.toSorted((x, y) => x.atUs - y.atUs);
-const windowsOf = (digest: Digest) => Array.from({ length: digest.windows }, (_, window) => digest.ofWindow(window));
+const windowsOf = (digest: Digest) => Array.from({ length: digest.windows }, (_, window) => digest.windowDigest(window));
 
 /** Each way in which one thing may be seen otherwise. */
 const CHANGES: { readonly [way: string]: (one: Seen) => Seen } = {
@@ -85,9 +85,9 @@ describe("the digest", () => {
   });
 
   it("covers the hops of a delivery, the bytes that layers add, and what is left out", () => {
-    const one = (tellIt: (watch: Watch) => void) => {
+    const one = (tellIt: (watch: ObserverHub) => void) => {
       const digest = new Digest(KEYS, WINDOW_US, END_US);
-      tellIt(new Watch({ nowUs: 5 }, digest, KEYS, INDEX, []));
+      tellIt(new ObserverHub({ nowUs: 5 }, digest, KEYS, INDEX, []));
       return digest.total();
     };
     const frame = Uint8Array.of(1, 2, 3);
@@ -105,7 +105,7 @@ describe("the digest", () => {
     const shown = (first: Uint8Array, second: (before: Uint8Array) => Uint8Array) => {
       const clock = { nowUs: 5 };
       const digest = new Digest(KEYS, WINDOW_US, END_US);
-      const watch = new Watch(clock, digest, KEYS, INDEX, []);
+      const watch = new ObserverHub(clock, digest, KEYS, INDEX, []);
       watch.frameOnAir(0, 0, 3, 1, first);
       clock.nowUs = 6;
       watch.frameOnAir(0, 0, 3, 1, second(first));
@@ -122,7 +122,7 @@ describe("the digest", () => {
         const apart = { ...y, atUs: 5, node: 1 };
         expect(digestOf([first, apart]).total()).toBe(digestOf([apart, first]).total());
         const second = { ...y, atUs: 5, node: 0 };
-        fc.pre(digestOf([first]).ofNode(0) !== digestOf([second]).ofNode(0));
+        fc.pre(digestOf([first]).nodeDigest(0) !== digestOf([second]).nodeDigest(0));
         expect(digestOf([first, second]).total()).not.toBe(digestOf([second, first]).total());
       }),
     );
@@ -132,11 +132,11 @@ describe("the digest", () => {
     const outcome = fc.record({ node: fc.nat(2), number: fc.nat(FRAME_OUTCOMES.length - 1) });
     fc.assert(
       fc.property(fc.array(outcome), fc.nat(2), fc.nat(END_US - 1), (outcomes, from, nowUs) => {
-        const shown = (tellThem: (watch: Watch) => void) => {
+        const shown = (tellThem: (watch: ObserverHub) => void) => {
           const digest = new Digest(KEYS, WINDOW_US, END_US);
           const told: unknown[] = [];
           const observer: Observer = { frameOutcome: (...words) => told.push(words) };
-          tellThem(new Watch({ nowUs }, digest, KEYS, INDEX, [observer]));
+          tellThem(new ObserverHub({ nowUs }, digest, KEYS, INDEX, [observer]));
           return [digest.total(), windowsOf(digest), told];
         };
         const receivers = Int32Array.from(outcomes, ({ node }) => node);

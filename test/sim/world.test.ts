@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { STATE, STATES, type State } from "../../sim/energy/ledger.ts";
+import { POWER_STATE, POWER_STATE_COUNT, type PowerState } from "../../sim/energy/ledger.ts";
 import type { Protocol } from "../../sim/host.ts";
 import type { Observer } from "../../sim/observer.ts";
 import { World } from "../../sim/world.ts";
@@ -36,10 +36,10 @@ describe("every world", () => {
         spec.nodes.forEach((node, index) => {
           const endUs = Math.min(world.diedUs[index], world.kernel.nowUs);
           const aliveUs = Math.max(0, endUs - node.bootUs);
-          const of = (state: State) => world.ledger.residency(index, state, endUs);
-          expect(of(STATE.sleep)).toBe(aliveUs);
-          expect(of(STATE.listen) + of(STATE.sample) + of(STATE.transmit)).toBe(aliveUs);
-          for (let state = 0; state < STATES; state++) expect(of(state as State)).toBeGreaterThanOrEqual(0);
+          const of = (state: PowerState) => world.ledger.residency(index, state, endUs);
+          expect(of(POWER_STATE.sleep)).toBe(aliveUs);
+          expect(of(POWER_STATE.listen) + of(POWER_STATE.sample) + of(POWER_STATE.transmit)).toBe(aliveUs);
+          for (let state = 0; state < POWER_STATE_COUNT; state++) expect(of(state as PowerState)).toBeGreaterThanOrEqual(0);
           if (node.battery !== undefined) {
             const drawnC = world.chargeC(index, endUs);
             expect(drawnC).toBeLessThanOrEqual(node.battery.capacityC + 1e-7);
@@ -58,7 +58,7 @@ describe("every world", () => {
         const counting: Observer = { frameOnAir: () => {}, delivered: () => {}, noted: () => {}, died: () => {} };
         const digests = [[], [], [counting], [counting, counting]].map((observers) => {
           const world = run(spec, flooder(LIMIT), observers);
-          return [world.digest.total(), ...spec.nodes.map((_, node) => world.digest.ofNode(node))];
+          return [world.digest.total(), ...spec.nodes.map((_, node) => world.digest.nodeDigest(node))];
         });
         for (const digest of digests) expect(digest).toEqual(digests[0]);
       }),
@@ -72,7 +72,7 @@ describe("every world", () => {
         const alone = run(worldOf(recipe), flooder(LIMIT));
         const joined = run(worldOf(recipe, true), flooder(LIMIT));
         for (let node = 0; node < recipe.nodes; node++)
-          expect(joined.digest.ofNode(node)).toBe(alone.digest.ofNode(node));
+          expect(joined.digest.nodeDigest(node)).toBe(alone.digest.nodeDigest(node));
       }),
       RUNS,
     );
@@ -110,12 +110,12 @@ describe("the checks themselves", () => {
 
   it("notice a ledger that loses time", () => {
     const world = run(spec, flooder(LIMIT));
-    world.ledger.book(1, STATE.listen, -1);
+    world.ledger.book(1, POWER_STATE.listen, -1);
     const endUs = world.kernel.nowUs;
-    const radioUs = [STATE.listen, STATE.sample, STATE.transmit].reduce(
+    const radioUs = [POWER_STATE.listen, POWER_STATE.sample, POWER_STATE.transmit].reduce(
       (sum, state) => sum + world.ledger.residency(1, state, endUs),
       0,
     );
-    expect(radioUs).not.toBe(world.ledger.residency(1, STATE.sleep, endUs));
+    expect(radioUs).not.toBe(world.ledger.residency(1, POWER_STATE.sleep, endUs));
   });
 });

@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { digitsOf } from "../../reports/answer/cells.ts";
+import { formatMeasured } from "../../reports/answer/cells.ts";
 import { answerLatex } from "../../reports/answer/latex.ts";
 import { answerMarkdown } from "../../reports/answer/markdown.ts";
 import { answerText } from "../../reports/answer/terminal.ts";
 import { comparisonAnswer } from "../../src/features/compare/answer.ts";
 import { compareStudy, LIFETIME } from "../../src/study/comparison.ts";
-import { meanEstimate, methodOf, ratioEstimate } from "../../src/study/estimate.ts";
-import { studyOfRun } from "../../src/verdict/one-world.ts";
+import { meanEstimate, intervalMethod, ratioEstimate } from "../../src/study/estimate.ts";
+import { runAsStudy } from "../../src/verdict/one-world.ts";
 import { CASES } from "../reports/study/cases.ts";
 import { circumstancesOf, madeUp } from "../support/made-studies.ts";
 import { runShipped } from "../support/scenarios.ts";
@@ -27,7 +27,7 @@ describe("an estimate over seeds", () => {
       meanEstimate(values, "student").interval.high,
     );
     const study = madeUp();
-    expect([madeUp({ worlds: 1 }), study, { ...study, isUntilCertain: true }].map(methodOf)).toEqual([
+    expect([madeUp({ worlds: 1 }), study, { ...study, isUntilCertain: true }].map(intervalMethod)).toEqual([
       "none",
       "student",
       "anytime-valid",
@@ -45,7 +45,7 @@ describe("an estimate over seeds", () => {
     fc.assert(
       fc.property(size, fc.double({ min: 0.001, max: 0.9, noNaN: true }), (value, part) => {
         const [low, high] = [value * (1 - part), value * (1 + part)];
-        const shown = digitsOf({ value, low, high });
+        const shown = formatMeasured({ value, low, high });
         expect(read(shown.low)).toBeLessThanOrEqual(low * (1 + 1e-5));
         expect(read(shown.high)).toBeGreaterThanOrEqual(high * (1 - 1e-5));
       }),
@@ -67,7 +67,7 @@ describe("the comparison of a study", () => {
 
   it("splits Resonance ÷ MQTT into steps whose product it is", () => {
     const [{ pairs, steps }] = compareStudy(
-      studyOfRun(runShipped("factory-hall", ["duration=5 min", "nodes.count=10"])),
+      runAsStudy(runShipped("factory-hall", ["duration=5 min", "nodes.count=10"])),
     ).groups;
     expect(steps.map(({ to }) => to).slice(0, 3)).toEqual(["mqtt-deadband", "mqtt-deadband-compact", "deadband"]);
     expect(steps.map(({ causes }) => causes).slice(0, 3)).toEqual([["filtering"], ["payload"], ["transport"]]);
@@ -79,7 +79,7 @@ describe("the comparison of a study", () => {
 
   it("shows reference values in their own units", () => {
     const result = runShipped("studies/published-claims", ["duration=1 min"]);
-    const { groups } = comparisonAnswer(studyOfRun(result)).tables.find(({ id }) => id === "references");
+    const { groups } = comparisonAnswer(runAsStudy(result)).tables.find(({ id }) => id === "references");
     const values = groups[0].rows.map(({ cells }) => cells.map(({ value }) => Number(value.toPrecision(4))));
     expect(values.slice(0, 2)).toEqual([
       [12000, 1500, 75, 1.1],

@@ -26,7 +26,7 @@ export function violationsOf(spec: WorldSpec, protocol: Protocol, meddle: (world
   invariants.begin(world);
   meddle(world);
   world.runUntil(Math.floor(spec.durationUs / 2));
-  invariants.half(world);
+  invariants.atMidpoint(world);
   world.run();
   return [
     ...time.violations,

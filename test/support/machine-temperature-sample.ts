@@ -3,7 +3,7 @@
  * five minutes, with a slow drift, a daily cycle, noise that remembers, two failures and one clock that was set back.
  * Nothing in it was measured.
  */
-import { deriveKey, keyOf, uniform } from "../../sim/base/chance.ts";
+import { deriveKey, streamKey, uniform } from "../../sim/base/chance.ts";
 import { normalFromUniforms, sin, TWO_PI } from "../../sim/base/maths.ts";
 
 const ROWS = 2016;
@@ -30,7 +30,7 @@ const FAILURES: readonly Failure[] = [
 
 /** The texts of both files. */
 export function machineTemperatureSample(): { readonly csv: string; readonly windows: string } {
-  const key = deriveKey(keyOf("machine-temperature-sample", "sensor"), "noise");
+  const key = deriveKey(streamKey("machine-temperature-sample", "sensor"), "noise");
   const lines = ["timestamp,value"];
   let noise = 0;
   for (let k = 0; k < ROWS; k++) {

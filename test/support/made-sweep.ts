@@ -1,5 +1,5 @@
 /** Stores of sweeps with made-up results: no simulation, any number, in any order of arrival. */
-import type { Finished, PlannedCell } from "../../src/experiment/sweep/store.ts";
+import type { SimulationOutcome, PlannedCell } from "../../src/experiment/sweep/store.ts";
 import { SweepStore } from "../../src/experiment/sweep/store.ts";
 
 export const PLANNED = { fingerprint: "plan", code: "code" };
@@ -35,7 +35,7 @@ export function madeResult(
   arm: { readonly id: number; readonly entry: string },
   seed: string,
   metrics: object,
-): Finished {
+): SimulationOutcome {
   let hash = 2166136261; // FNV-1a
   for (const letter of arm.entry + seed) hash = Math.imul(hash ^ letter.charCodeAt(0), 16777619) >>> 0;
   const energyJ = 100 + hash / 2 ** 32;
@@ -53,7 +53,7 @@ export async function madeStore(
   const store = await SweepStore.open(path);
   store.plan(cells, PLANNED);
   for (const { seed, arms } of store.missing(PLANNED.code, seeds, 1000)) {
-    store.keep(
+    store.saveResults(
       PLANNED.code,
       "1",
       arms.map((arm) => madeResult(arm, seed, metrics)),

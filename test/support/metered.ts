@@ -1,5 +1,5 @@
 /** Memory and numbers that tell how often they are used: a second witness beside the counts of a kernel. */
-import type { Memory } from "../../models/encoder/kernels/tally.ts";
+import type { NumericArray } from "../../models/encoder/kernels/tally.ts";
 
 /** What was seen from outside. */
 export class Meter {
@@ -10,7 +10,7 @@ export class Meter {
 }
 
 /** An array whose elements count when they are read, written or used in arithmetic. */
-export function metered(array: Int8Array | Int32Array | Uint32Array, meter: Meter): Memory {
+export function metered(array: Int8Array | Int32Array | Uint32Array, meter: Meter): NumericArray {
   const element = (value: number) => ({
     valueOf() {
       meter.uses++;
@@ -28,5 +28,5 @@ export function metered(array: Int8Array | Int32Array | Uint32Array, meter: Mete
       meter.bytes += target.BYTES_PER_ELEMENT;
       return Reflect.set(target, name, Number(value));
     },
-  }) as unknown as Memory;
+  }) as unknown as NumericArray;
 }

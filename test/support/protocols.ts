@@ -1,25 +1,25 @@
 /** Every protocol, set so that it acts often in the small worlds of `worlds.ts`. */
-import { keyOf } from "../../sim/base/chance.ts";
+import { streamKey } from "../../sim/base/chance.ts";
 import { TextTable } from "../../sim/base/texts.ts";
 import type { Protocol } from "../../sim/host.ts";
-import { knownCatalogues } from "../../src/scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../src/scenario/known-catalogues.ts";
 import { defaultsOf } from "./defaults.ts";
 
-const encoder = knownCatalogues.encoders["level-hdc"].build(
+const encoder = builtInCatalogues.encoders["level-hdc"].build(
   { dimensions: 384, range: [0, 100], levels: undefined },
-  { key: keyOf("test", "encoder"), earlyRange: undefined },
+  { key: streamKey("test", "encoder"), earlyRange: undefined },
 );
 const context = { encoder, epochMs: 1_767_225_600_000, audience: "all" as const };
 /** Of few dimensions, so that many sensors can be aligned. */
-const small = knownCatalogues.encoders["level-hdc"].build(
+const small = builtInCatalogues.encoders["level-hdc"].build(
   { dimensions: 8, range: [0, 100], levels: undefined },
-  { key: keyOf("test", "encoder"), earlyRange: undefined },
+  { key: streamKey("test", "encoder"), earlyRange: undefined },
 );
 const flood = { forward: { kind: "flood" as const }, ttl: 4, jitter: 20_000, seenCache: 64, heartbeat: "off" as const };
-const { resonance, "resonance-por": resonancePor, por, deadband, "send-all": sendAll } = knownCatalogues.protocols;
-const { lorawan } = knownCatalogues.protocols;
-const { asking, inference } = knownCatalogues.protocols;
-const latentStream = knownCatalogues.protocols["latent-stream"];
+const { resonance, "resonance-por": resonancePor, por, deadband, "send-all": sendAll } = builtInCatalogues.protocols;
+const { lorawan } = builtInCatalogues.protocols;
+const { asking, inference } = builtInCatalogues.protocols;
+const latentStream = builtInCatalogues.protocols["latent-stream"];
 const resonant = {
   threshold: 0.3,
   vector: "trit5",
@@ -39,7 +39,7 @@ const phase = {
   period: 125_000,
 } as const;
 
-const resonanceAligned = knownCatalogues.protocols["resonance-aligned"];
+const resonanceAligned = builtInCatalogues.protocols["resonance-aligned"];
 const alignment = {
   with: "gateway",
   encoders: undefined,
@@ -88,7 +88,7 @@ const observed = {
 
 /** Everyone talks often, in each role. */
 function meshtasticOf(report: object): Protocol {
-  const { meshtastic } = knownCatalogues.protocols;
+  const { meshtastic } = builtInCatalogues.protocols;
   const roles = { router: 0.2, routerLate: 0.2, repeater: 0.1, clientMute: 0.1, sensor: 0.1, clientBase: 0.1 };
   const every = { nodeInfo: 20_000_000, position: "once", deviceMetrics: 15_000_000, text: 10_000_000 };
   const settings = defaultsOf(meshtastic.parameters, {
@@ -160,7 +160,7 @@ export const PROTOCOLS: { readonly [name: string]: Protocol } = {
     context,
   ),
   deadband: deadband.build({ delta: 20, ...flood, route: "tree" }, { ...context, audience: "sink" }),
-  prediction: knownCatalogues.protocols.prediction.build(
+  prediction: builtInCatalogues.protocols.prediction.build(
     { delta: 20, patience: 1, window: 4, edge: 1, ...flood, route: "flood", heartbeat: 3_000_000 },
     context,
   ),
@@ -208,8 +208,8 @@ export const PROTOCOLS: { readonly [name: string]: Protocol } = {
   ...Object.fromEntries(
     (["gateway", "channel"] as const).map((to) => [
       `meshcore, ${to}`,
-      knownCatalogues.protocols.meshcore.build(
-        defaultsOf(knownCatalogues.protocols.meshcore.parameters, {
+      builtInCatalogues.protocols.meshcore.build(
+        defaultsOf(builtInCatalogues.protocols.meshcore.parameters, {
           to,
           repeaters: 0.7,
           report: { kind: "change", delta: 20, heartbeat: 9_000_000 },
@@ -219,14 +219,14 @@ export const PROTOCOLS: { readonly [name: string]: Protocol } = {
       ),
     ]),
   ),
-  "bluetooth-mesh": knownCatalogues.protocols["bluetooth-mesh"].build(
-    defaultsOf(knownCatalogues.protocols["bluetooth-mesh"].parameters, {
+  "bluetooth-mesh": builtInCatalogues.protocols["bluetooth-mesh"].build(
+    defaultsOf(builtInCatalogues.protocols["bluetooth-mesh"].parameters, {
       relays: 0.7,
       report: { kind: "change", delta: 20, heartbeat: 9_000_000 },
     }),
     { ...context, audience: "sink" },
   ),
-  "mqtt-sn": knownCatalogues.protocols["mqtt-sn"].build(
+  "mqtt-sn": builtInCatalogues.protocols["mqtt-sn"].build(
     {
       qos: 1,
       delta: 10,
@@ -247,7 +247,7 @@ export const PROTOCOLS: { readonly [name: string]: Protocol } = {
   ...Object.fromEntries(
     [true, false].map((confirmable) => [
       `coap, ${confirmable ? "confirmable" : "not confirmable"}`,
-      knownCatalogues.protocols.coap.build({ ...observed, confirmable }, { ...context, audience: "sink" }),
+      builtInCatalogues.protocols.coap.build({ ...observed, confirmable }, { ...context, audience: "sink" }),
     ]),
   ),
   ...Object.fromEntries(

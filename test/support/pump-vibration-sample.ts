@@ -3,7 +3,7 @@
  * level of its own, drift and noise; now and then one cavitates, and vibrates much more at once, or its load grows, and it creeps up.
  * Nothing in it was measured.
  */
-import { deriveKey, keyOf, uniform } from "../../sim/base/chance.ts";
+import { deriveKey, streamKey, uniform } from "../../sim/base/chance.ts";
 import { normalFromUniforms } from "../../sim/base/maths.ts";
 
 const PUMPS = 12;
@@ -36,7 +36,7 @@ export function pumpVibrationSample(): string {
 }
 
 function vibrationOf(pump: number): readonly number[] {
-  const key = deriveKey(keyOf("pump-vibration-sample", "sensor"), `pump-${pump}`);
+  const key = deriveKey(streamKey("pump-vibration-sample", "sensor"), `pump-${pump}`);
   let drawn = 0;
   const draw = ([from, to]: readonly [number, number]) => from + (to - from) * uniform(key, drawn++);
   const normal = () => normalFromUniforms(draw([0, 1]), draw([0, 1]));

@@ -4,13 +4,13 @@ import fc from "fast-check";
 import { logDistance } from "../../models/channel/path-loss.ts";
 import { createBernoulli } from "../../models/link/bernoulli.ts";
 import type { Position } from "../../models/placement/placement.ts";
-import { deriveKey, keyOf } from "../../sim/base/chance.ts";
-import { rowsOfField } from "../../sim/net/air/field.ts";
+import { deriveKey, streamKey } from "../../sim/base/chance.ts";
+import { buildRowsFromPositions } from "../../sim/net/air/field.ts";
 import { aboveNoiseDb, noiseFloorDbm } from "../../sim/net/air/physical-layer.ts";
 import { Routes } from "../../sim/net/routes.ts";
 import { layer } from "../../sim/radio/ieee802154/layer.ts";
 import type { Ieee802154Spec, ListeningSpec } from "../../sim/radio/ieee802154/spec.ts";
-import { mediumOf } from "../../sim/radio/media.ts";
+import { createMedium } from "../../sim/radio/media.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
 import { nodeOf, PLAIN, type WorldRecipe } from "./worlds.ts";
 
@@ -59,7 +59,7 @@ export function radioWorldOf(recipe: RadioRecipe, unconnected = false): WorldSpe
     ...(unconnected ? [nodeOf(common, "a-stranger", false)] : []),
   ];
   const positions = [{ x: 0, y: 0 }, ...recipe.positions, ...(unconnected ? [FAR] : [])];
-  const shadowing = keyOf(recipe.seed, "shadowing");
+  const shadowing = streamKey(recipe.seed, "shadowing");
   const path = {
     exponent: 3,
     referenceLoss: 46.6777,
@@ -69,7 +69,7 @@ export function radioWorldOf(recipe: RadioRecipe, unconnected = false): WorldSpe
   };
   const medium: Ieee802154Spec = {
     kind: "ieee802154",
-    rows: rowsOfField({
+    rows: buildRowsFromPositions({
       positions,
       pathLoss: logDistance.build(path, { nodeKeys: nodes.map(({ name }) => deriveKey(shadowing, name)) }),
       transmitPowerDbm: 0,
@@ -131,7 +131,7 @@ function listeningOf(recipe: RadioRecipe, medium: Ieee802154Spec, hasStranger: b
   };
   // As if everybody slept, so that whoever does can be woken by its parent.
   const asleep = medium.listening.map((policy, node) => (node === 0 ? policy : lpl));
-  const { graph, meanLoss } = mediumOf({ ...medium, listening: asleep }).reachability();
+  const { graph, meanLoss } = createMedium({ ...medium, listening: asleep }).reachability();
   const routes = new Routes(graph, [0], meanLoss);
   const parents = new Set(Array.from({ length: count }, (_, node) => routes.nextHopToGateway(node)));
   const policies = Array.from({ length: count }, (_, node): ListeningSpec => {

@@ -1,6 +1,6 @@
 /** Studies for tests: small scenarios run over some seeds and thresholds, and made-up ones of any size. */
 import type { Metrics } from "../../src/experiment/result.ts";
-import type { Arm, Measures, Parameters, Study, SweptAxis, Written } from "../../src/experiment/sweep/study.ts";
+import type { Arm, Measures, Parameters, Study, SweptAxis, SweptValue } from "../../src/experiment/sweep/study.ts";
 import { VERSION } from "../../src/experiment/version.ts";
 import { runText } from "./scenarios.ts";
 
@@ -37,7 +37,7 @@ export function measuresOf(metrics: Metrics): Measures {
 }
 
 /** An axis of one path. */
-export function axisOf(path: string, values: readonly Written[], isChoice: boolean): SweptAxis {
+export function axisOf(path: string, values: readonly SweptValue[], isChoice: boolean): SweptAxis {
   return { paths: [path], steps: values.map((value) => [value]), isChoice };
 }
 

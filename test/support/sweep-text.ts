@@ -1,11 +1,11 @@
 /** What `resonance sweep` prints of a study. */
 import { answerText } from "../../reports/answer/terminal.ts";
-import { viewOf } from "../../reports/study/view.ts";
+import { buildStudyView } from "../../reports/study/view.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import { sweepAnswer } from "../../src/features/compare/sweep-answer.ts";
-import { verdictOfStudy } from "../../src/verdict/verdict.ts";
+import { concludeStudy } from "../../src/verdict/verdict.ts";
 
 export function sweepText(study: Study): string {
-  const verdict = verdictOfStudy(study);
-  return answerText(sweepAnswer(study, verdict, viewOf(study, verdict)));
+  const verdict = concludeStudy(study);
+  return answerText(sweepAnswer(study, verdict, buildStudyView(study, verdict)));
 }

@@ -7,7 +7,7 @@ import { syncBuiltinESMExports } from "node:module";
 import threads, { type WorkerOptions } from "node:worker_threads";
 import { afterAll, beforeAll, vi } from "vitest";
 import { poolThreads } from "../../src/library/sweep/pool.ts";
-import { simulate } from "../../src/library/sweep/sweep-work.ts";
+import { simulateJob } from "../../src/library/sweep/sweep-work.ts";
 
 /** Like a thread that does jobs, one by one. Jobs and what is told are copied. */
 export function threadHere(work: (job: never, tell: (message: unknown) => void) => unknown) {
@@ -55,8 +55,8 @@ export function sweepHere(): void {
   beforeAll(() => {
     useAsWorker(workerUnlessOfSweep);
     vi.spyOn(poolThreads, "begin").mockImplementation(() =>
-      threadHere((job: Parameters<typeof simulate>[0], tell) => {
-        simulate(job, job.arms, tell);
+      threadHere((job: Parameters<typeof simulateJob>[0], tell) => {
+        simulateJob(job, job.arms, tell);
         tell({ kind: "idle", memoryBytes: 1 });
       }),
     );

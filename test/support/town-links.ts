@@ -3,7 +3,7 @@
  * their number and the spread of their signal-to-noise ratios are those of a real town (meshtastic/Meshtasticator,
  * docs/batumi_radio_calibration.md, commit cc27875: 296 directed links in 30 days).
  */
-import { deriveKey, keyOf, uniform } from "../../sim/base/chance.ts";
+import { deriveKey, streamKey, uniform } from "../../sim/base/chance.ts";
 import { log10, normalFromUniforms } from "../../sim/base/maths.ts";
 
 const NODES = 92;
@@ -43,7 +43,7 @@ interface Heard {
 
 /** The text of the file. */
 export function townLinks(): string {
-  const key = deriveKey(keyOf("town-links", "field"), "gain");
+  const key = deriveKey(streamKey("town-links", "field"), "gain");
   let drawn = 0;
   const normal = () => normalFromUniforms(uniform(key, drawn++), uniform(key, drawn++));
   const nodes = Array.from({ length: NODES }, () => ({

@@ -4,7 +4,7 @@ import { createLinearBattery } from "../../models/battery/linear.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
 import { createBernoulli } from "../../models/link/bernoulli.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
-import { deriveKey, keyOf, uniform } from "../../sim/base/chance.ts";
+import { deriveKey, streamKey, uniform } from "../../sim/base/chance.ts";
 import type { NodeSpec, WorldSpec } from "../../sim/world-spec.ts";
 
 /** What a random world is made of; printed by fast-check where a property fails. */
@@ -93,7 +93,7 @@ export function worldOf(recipe: WorldRecipe, unconnected = false): WorldSpec {
 
 /** A node with the sensor, battery, clock and boot time that its name draws. */
 export function nodeOf(recipe: WorldRecipe, name: string, isGateway: boolean): NodeSpec {
-  const draw = (purpose: "boot" | "clock") => uniform(deriveKey(keyOf(recipe.seed, purpose), name), 0);
+  const draw = (purpose: "boot" | "clock") => uniform(deriveKey(streamKey(recipe.seed, purpose), name), 0);
   const bootUs = Math.floor(draw("boot") * recipe.bootSpreadUs);
   return {
     name,
@@ -108,7 +108,7 @@ export function nodeOf(recipe: WorldRecipe, name: string, isGateway: boolean): N
 
 /** Uniform values in [0, 100), anomalous above 90, every `periodUs` from the boot on. */
 function randomSeries(recipe: WorldRecipe, name: string, bootUs: number): SensorSeries {
-  const key = deriveKey(keyOf(recipe.seed, "sensor"), name);
+  const key = deriveKey(streamKey(recipe.seed, "sensor"), name);
   return {
     count: recipe.samples,
     timeUs: (ordinal) => bootUs + ordinal * recipe.periodUs,

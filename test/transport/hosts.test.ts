@@ -3,12 +3,12 @@ import type { Host, Protocol, ProtocolNode } from "../../sim/host.ts";
 import type { VirtualHost } from "../../sim/node/virtual-host.ts";
 import { build } from "../../src/experiment/build/build.ts";
 import { openScenario } from "../../src/library/scenario-file.ts";
-import { knownCatalogues } from "../../src/scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../src/scenario/known-catalogues.ts";
 import { SteppedClock } from "../../src/transport/clock/stepped-clock.ts";
-import { NoStreamsError, RealHost } from "../../src/transport/real-host.ts";
+import { NoStreamsError, SocketHost } from "../../src/transport/real-host.ts";
 import { type Temporary, temporaryFolder } from "../cli/temporary.ts";
 
-type All = typeof knownCatalogues.protocols;
+type All = typeof builtInCatalogues.protocols;
 /** What a protocol's factory takes. */
 type HostFor<P extends Pick<Protocol, "create">> = Parameters<P["create"]>[0];
 /** The protocols that do not run on a host of this type. */
@@ -20,16 +20,16 @@ type Greedy = { create: (host: Host & { reboot(): void }) => ProtocolNode };
 
 describe("the two hosts, as the compiler sees them,", () => {
   it("both keep the contract", () => {
-    expectTypeOf<RealHost>().toExtend<Host>();
+    expectTypeOf<SocketHost>().toExtend<Host>();
     expectTypeOf<VirtualHost>().toExtend<Host>();
-    expectTypeOf<Omit<RealHost, "clockUs">>().not.toExtend<Host>();
+    expectTypeOf<Omit<SocketHost, "clockUs">>().not.toExtend<Host>();
   });
 
   it("both take every protocol", () => {
-    expectTypeOf<Refusing<RealHost>>().toBeNever();
+    expectTypeOf<Refusing<SocketHost>>().toBeNever();
     expectTypeOf<Refusing<VirtualHost>>().toBeNever();
-    expectTypeOf<Refusing<Omit<RealHost, "clockUs">>>().not.toBeNever();
-    expectTypeOf<RealHost>().not.toExtend<HostFor<Greedy>>();
+    expectTypeOf<Refusing<Omit<SocketHost, "clockUs">>>().not.toBeNever();
+    expectTypeOf<SocketHost>().not.toExtend<HostFor<Greedy>>();
   });
 });
 
@@ -54,7 +54,7 @@ describe("a host on real sockets", () => {
 
   it("runs every protocol that reports readings, on a clock of its own", () => {
     // Who asks needs a sensor that gives questions.
-    const kinds = Object.keys(knownCatalogues.protocols).filter((kind) => kind !== "asking");
+    const kinds = Object.keys(builtInCatalogues.protocols).filter((kind) => kind !== "asking");
     const settings = kinds.map((kind) => `  ${kind}:${/deadband|prediction/.test(kind) ? " { delta: 5 Hz }" : ""}\n`);
     const file = temporary.write("each.yaml", SCENARIO + settings.join(""));
     const opened = openScenario({ file, set: [], seed: undefined });
@@ -79,7 +79,7 @@ function framesOf(protocol: Protocol): number {
       return "sent" as const;
     },
   };
-  const host = new RealHost({
+  const host = new SocketHost({
     name: "node-1",
     clock,
     random: () => 0.25,

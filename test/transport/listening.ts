@@ -1,25 +1,25 @@
 /** Keeps what links tell of, and lets a test wait for it. */
 
 import { trit5 } from "../../sim/protocol/resonance/vector/trit5.ts";
-import type { LinkFault, LinkListener, Peer } from "../../src/transport/links.ts";
-import type { Heard } from "../../src/transport/published/heard.ts";
-import type { EventOutlet } from "../../src/transport/published/outlet.ts";
-import { PUBLISHED } from "../../src/transport/published/plain-frames.ts";
+import type { RejectReason, LinkListener, Peer } from "../../src/transport/links.ts";
+import type { InteropMessage } from "../../src/transport/published/heard.ts";
+import type { EventAdapter } from "../../src/transport/published/outlet.ts";
+import { REFERENCE_CAPABILITIES } from "../../src/transport/published/plain-frames.ts";
 import type { Endpoint } from "../../src/transport/socket-address.ts";
 
 export class Listening implements LinkListener {
   readonly frames: (readonly [from: number, frame: Uint8Array])[] = [];
-  readonly faults: LinkFault[] = [];
-  readonly said: Heard[] = [];
+  readonly faults: RejectReason[] = [];
+  readonly said: InteropMessage[] = [];
   changes = 0;
 
   frame(frame: Uint8Array, from: number): void {
     this.frames.push([from, frame]);
   }
-  refused(fault: LinkFault): void {
+  refused(fault: RejectReason): void {
     this.faults.push(fault);
   }
-  heard(what: Heard): void {
+  heard(what: InteropMessage): void {
     this.said.push(what);
   }
   changed(): void {
@@ -28,10 +28,10 @@ export class Listening implements LinkListener {
 }
 
 /** What a node of this many dimensions tells published programs, and neighbours of another space. */
-export function outletOf(dimensions: number): EventOutlet {
+export function outletOf(dimensions: number): EventAdapter {
   return {
     kind: "events",
-    space: { ...PUBLISHED, spaceId: "levels", dModel: dimensions, spaceHash32: 7 },
+    space: { ...REFERENCE_CAPABILITIES, spaceId: "levels", dModel: dimensions, spaceHash32: 7 },
     vectorOf: ({ vector }) => trit5.decode(vector, dimensions),
   };
 }

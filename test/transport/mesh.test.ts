@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { World } from "../../sim/world.ts";
 import { build } from "../../src/experiment/build/build.ts";
-import { layersOf } from "../../src/experiment/metrics/layers.ts";
+import { splitFrameByLayer } from "../../src/experiment/metrics/layers.ts";
 import { openScenario } from "../../src/library/scenario-file.ts";
 import { type Temporary, temporaryFolder } from "../cli/temporary.ts";
 import { type Heard, Mesh } from "./mesh.ts";
@@ -75,7 +75,7 @@ function simulated(set: readonly string[] = [], scenario = file): Happened {
         // JSON, which processes speak, knows no NaN.
         heard.push({ node: names[node], origin, timestampMs, value: JSON.parse(JSON.stringify(value)), hops, atUs }),
       frameOnAir: (node, _startUs, _airtimeUs, onAirBytes, _to, bytes) => {
-        bytesSent[names[node]] += layersOf(bytes, onAirBytes).application;
+        bytesSent[names[node]] += splitFrameByLayer(bytes, onAirBytes).application;
       },
       noted: (node, fact) => {
         facts[names[node]][fact] = (facts[names[node]][fact] ?? 0) + 1;

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { endpointOf, isLoopback, textOf } from "../../src/transport/socket-address.ts";
+import { parseEndpoint, isLoopback, formatEndpoint } from "../../src/transport/socket-address.ts";
 
 const endpoints = fc.record({
   carriage: fc.constantFrom("udp" as const, "tcp" as const),
@@ -12,19 +12,19 @@ describe("an endpoint", () => {
   it("is read from its own text", () => {
     fc.assert(
       fc.property(endpoints, (written) => {
-        const endpoint = endpointOf(textOf(written))!;
+        const endpoint = parseEndpoint(formatEndpoint(written))!;
         expect(endpoint).toMatchObject({ carriage: written.carriage, port: written.port });
-        expect(endpointOf(textOf(endpoint))).toEqual(endpoint);
+        expect(parseEndpoint(formatEndpoint(endpoint))).toEqual(endpoint);
       }),
     );
-    expect(endpointOf("tcp://[0:0:0:0:0:0:0:1]:9")).toEqual({ carriage: "tcp", ip: "::1", port: 9 });
+    expect(parseEndpoint("tcp://[0:0:0:0:0:0:0:1]:9")).toEqual({ carriage: "tcp", ip: "::1", port: 9 });
   });
 
   it("is read from no other text, whatever that is", () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
-        const endpoint = endpointOf(text);
-        expect(endpoint === undefined || textOf(endpoint).length > 0).toBe(true);
+        const endpoint = parseEndpoint(text);
+        expect(endpoint === undefined || formatEndpoint(endpoint).length > 0).toBe(true);
       }),
     );
   });
@@ -42,7 +42,7 @@ describe("an endpoint", () => {
     "udp://::1:1",
     "udp://127.0.0.1:1 ",
   ])("is not %j", (text) => {
-    expect(endpointOf(text)).toBeUndefined();
+    expect(parseEndpoint(text)).toBeUndefined();
   });
 
   it("is of this machine alone, or not", () => {

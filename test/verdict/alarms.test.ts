@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { AlarmFate } from "../../src/experiment/alarm-fate.ts";
 import type { Arm } from "../../src/experiment/sweep/study.ts";
-import { loggedAlarms, missedBy } from "../../src/verdict/alarms.ts";
+import { aggregateLoggedAlarms, missStatistics } from "../../src/verdict/alarms.ts";
 import { studyOf } from "./made-study.ts";
 
 const fate = (node: string, startMs: number, delayS: number | null): AlarmFate => ({
@@ -31,19 +31,19 @@ function armOf(missing: (world: number, node: number) => boolean): Arm {
 
 describe("alarms of a log", () => {
   it("count once, however many nodes and worlds have a copy", () => {
-    const none = missedBy(armOf(() => false))!;
+    const none = missStatistics(armOf(() => false))!;
     expect(none).toMatchObject({ missed: 0, events: 160, alarms: 2, everMissed: 0 });
     // Two alarms tell next to nothing of the next ones; 160 copies would seem to.
     expect(none.interval!.high).toBeGreaterThan(0.6);
-    expect(missedBy({ ...armOf(() => false), fates: [] })!.interval!.high).toBeLessThan(0.03);
+    expect(missStatistics({ ...armOf(() => false), fates: [] })!.interval!.high).toBeLessThan(0.03);
   });
 
   it("are told with their worst delay, and how often they were missed", () => {
     const arm = armOf((world, node) => world === 3 && node === 2);
-    expect(loggedAlarms(arm)).toEqual([
+    expect(aggregateLoggedAlarms(arm)).toEqual([
       { source: "", startMs: 1000, lastsS: 60, times: 80, missed: 0, delayS: 3, staleS: 5 },
       { source: "", startMs: 2000, lastsS: 60, times: 80, missed: 1, delayS: 7, staleS: 5 },
     ]);
-    expect(missedBy(arm)).toMatchObject({ missed: 1, alarms: 2, everMissed: 1 });
+    expect(missStatistics(arm)).toMatchObject({ missed: 1, alarms: 2, everMissed: 1 });
   });
 });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { viewOf } from "../../reports/study/view.ts";
-import { FAR_WORLDS } from "../../src/experiment/statistics/far-more.ts";
+import { buildStudyView } from "../../reports/study/view.ts";
+import { ELIMINATION_MIN_SEEDS } from "../../src/experiment/statistics/far-more.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
-import { beatenIn } from "../../src/verdict/beaten.ts";
-import { verdictOfStudy } from "../../src/verdict/verdict.ts";
+import { findBeatenArms } from "../../src/verdict/beaten.ts";
+import { concludeStudy } from "../../src/verdict/verdict.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 
 const loud: MadeArm = { protocol: "mqtt", energyJ: 30 };
@@ -11,18 +11,18 @@ const quiet: MadeArm = { protocol: "mqtt-deadband", energyJ: 10 };
 const resonance: MadeArm = { protocol: "resonance", energyJ: 10.1 };
 const deaf = () => ({ missedEvents: 100, events: 1000, trueEvents: 1000 });
 
-function namesOf(study: Study, worlds = FAR_WORLDS): readonly string[] {
-  const beaten = beatenIn(study, worlds);
+function namesOf(study: Study, worlds = ELIMINATION_MIN_SEEDS): readonly string[] {
+  const beaten = findBeatenArms(study, worlds);
   return study.arms.filter(({ id }) => beaten.has(id)).map(({ protocol }) => protocol);
 }
 
 /** The study as a sweep leaves it: beaten arms have no further worlds. */
 function withDrops(study: Study): Study {
-  const beaten = beatenIn(study, FAR_WORLDS);
+  const beaten = findBeatenArms(study, ELIMINATION_MIN_SEEDS);
   const arms = study.arms.map((arm) => {
     if (!beaten.has(arm.id)) return arm;
-    const worlds = arm.worlds.map((world, place) => (place < FAR_WORLDS ? world : undefined));
-    return { ...arm, worlds, droppedAfter: FAR_WORLDS };
+    const worlds = arm.worlds.map((world, place) => (place < ELIMINATION_MIN_SEEDS ? world : undefined));
+    return { ...arm, worlds, droppedAfter: ELIMINATION_MIN_SEEDS };
   });
   return { ...study, arms };
 }
@@ -65,9 +65,9 @@ describe("a protocol that is clearly beaten", () => {
     const whole = studyOf([loud, quiet, resonance, { protocol: "deadband", energyJ: 12 }], 12);
     const short = withDrops(whole);
     expect(short).not.toEqual(whole);
-    const [all, few] = [whole, short].map((study) => verdictOfStudy(study));
+    const [all, few] = [whole, short].map((study) => concludeStudy(study));
     expect(few!.circumstances).toEqual(all!.circumstances);
-    const [before, now] = [whole, short].map((study) => viewOf(study, verdictOfStudy(study)));
+    const [before, now] = [whole, short].map((study) => buildStudyView(study, concludeStudy(study)));
     expect(now!.answer.headline).toBe(before!.answer.headline);
     expect(now!.savings.map(({ part, from, to }) => [part, from, to])).toEqual(
       before!.savings.map(({ part, from, to }) => [part, from, to]),

@@ -1,9 +1,9 @@
 /** Whether many settings win by luck: the whole verdict, asked for after each world. */
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import { compare, logRatios } from "../../src/experiment/statistics/comparison.ts";
+import { comparePaired, logRatios } from "../../src/experiment/statistics/comparison.ts";
 import type { Arm, Study } from "../../src/experiment/sweep/study.ts";
-import { verdictOfStudy } from "../../src/verdict/verdict.ts";
+import { concludeStudy } from "../../src/verdict/verdict.ts";
 import { studyOf } from "./made-study.ts";
 
 const SETTINGS = 30;
@@ -39,7 +39,7 @@ function wrong(isWon: (study: Study) => boolean): number {
 describe("many settings", () => {
   it("win no more often than one", () => {
     const isWon = (study: Study) => {
-      const { outcome } = verdictOfStudy(study).circumstances[0]!;
+      const { outcome } = concludeStudy(study).circumstances[0]!;
       return outcome === "MQTT" || outcome === "Resonance";
     };
     expect(wrong(isWon)).toBeLessThanOrEqual(0.05);
@@ -49,7 +49,7 @@ describe("many settings", () => {
     const needs = ({ worlds }: Arm) => worlds.map((world) => world?.energyJ);
     const isWon = ({ arms: [mqtt, ...settings] }: Study) => {
       const compared = settings.map((arm) =>
-        compare(logRatios(needs(arm), needs(mqtt!)), { alpha: 0.05, margin: 0.05 }),
+        comparePaired(logRatios(needs(arm), needs(mqtt!)), { alpha: 0.05, margin: 0.05 }),
       );
       return compared.toSorted((a, b) => a.mean - b.mean)[0]!.outcome === "first";
     };

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { viewOf } from "../../reports/study/view.ts";
+import { buildStudyView } from "../../reports/study/view.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
-import { answerOf, recommendedIn } from "../../src/verdict/answer.ts";
-import { verdictOfStudy } from "../../src/verdict/verdict.ts";
+import { buildAnswer, recommendedArms } from "../../src/verdict/answer.ts";
+import { concludeStudy } from "../../src/verdict/verdict.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 
-const recommended = (study: Study) => recommendedIn(verdictOfStudy(study).circumstances[0]);
+const recommended = (study: Study) => recommendedArms(concludeStudy(study).circumstances[0]);
 const delivering = (share: number) => () => ({ deliveries: 12_000 * share, deliveryRatio: share });
 
 describe("a study of one protocol", () => {
@@ -38,7 +38,7 @@ describe("a study of one protocol", () => {
       energyJ,
     });
     const study = studyOf([lossy(0, 10), lossy(0.2, 20)], 8);
-    const verdict = verdictOfStudy(study);
+    const verdict = concludeStudy(study);
     expect(verdict.circumstances).toHaveLength(1);
     expect(recommended(study).map(({ choices }) => choices)).toEqual([{ "channel.loss": 0 }]);
   });
@@ -67,7 +67,7 @@ describe("what an answer claims", () => {
   );
 
   it("is who is better, by how much, and what each comes to", () => {
-    const { recommended, isSettled, claims } = answerOf(verdictOfStudy(study).circumstances[0]!);
+    const { recommended, isSettled, claims } = buildAnswer(concludeStudy(study).circumstances[0]!);
     expect([recommended, isSettled]).toEqual([[study.arms[1]!.id], true]);
     const need = claims.find(({ quantity }) => quantity === "need")!;
     expect(need).toMatchObject({ arm: study.arms[1]!.id, against: study.arms[0]!.id, worlds: 8 });
@@ -81,7 +81,7 @@ describe("what an answer claims", () => {
 
   it("names nobody while that is open", () => {
     const early = { ...study, arms: study.arms.map((arm) => ({ ...arm, worlds: arm.worlds.slice(0, 3) })) };
-    expect(answerOf(verdictOfStudy(early).circumstances[0]!)).toMatchObject({ recommended: [], isSettled: false });
+    expect(buildAnswer(concludeStudy(early).circumstances[0]!)).toMatchObject({ recommended: [], isSettled: false });
   });
 });
 
@@ -96,7 +96,7 @@ describe("the order of protocols", () => {
       ],
       12,
     );
-    const { sites } = viewOf(study, verdictOfStudy(study));
+    const { sites } = buildStudyView(study, concludeStudy(study));
     expect(sites[0]!.best.map(({ arm }) => arm.protocol)).toEqual(["resonance-tree", "mqtt-sn", "mqtt", "resonance"]);
     expect(recommended(study).map(({ protocol }) => protocol)).toEqual(["resonance-tree", "mqtt-sn"]);
   });

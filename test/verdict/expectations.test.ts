@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { areDecided, expectationsOf, worldsLeft } from "../../src/verdict/expectations.ts";
+import { areExpectationsDecided, evaluateExpectations, seedsToDecide } from "../../src/verdict/expectations.ts";
 import { studyOf } from "./made-study.ts";
 
 const missing = (share: number) => (position: number) => ({
@@ -11,14 +11,14 @@ const judged = (worlds: number, share: number, text = "missedAlarms = 0") => {
     { protocol: "mqtt", energyJ: 1 },
     { protocol: "resonance", energyJ: 1, world: missing(share) },
   ];
-  const expectations = expectationsOf({ ...studyOf(arms, worlds), expect: [text] });
-  return { expectations, one: expectations[0]!, isDecided: areDecided(expectations) };
+  const expectations = evaluateExpectations({ ...studyOf(arms, worlds), expect: [text] });
+  return { expectations, one: expectations[0]!, isDecided: areExpectationsDecided(expectations) };
 };
 
 describe("an expectation over worlds", () => {
   it("is met once it holds in enough of them, and open before", () => {
     expect(judged(31, 0)).toMatchObject({ one: { outcome: "open" }, isDecided: false });
-    expect(worldsLeft(judged(10, 0).one)).toBe(22);
+    expect(seedsToDecide(judged(10, 0).one)).toBe(22);
     expect(judged(32, 0)).toMatchObject({ one: { outcome: "met", wanted: 0.9 }, isDecided: true });
     expect(judged(0, 0).one.outcome).toBe("open");
   });
@@ -40,7 +40,7 @@ describe("an expectation over worlds", () => {
 
   it("does not hold in worlds in which it is not known", () => {
     const arm = { protocol: "mqtt", energyJ: 1, world: () => ({ events: 0, missedEvents: 0 }) };
-    const [one] = expectationsOf({ ...studyOf([arm], 5), expect: ["missedAlarms = 0"] });
+    const [one] = evaluateExpectations({ ...studyOf([arm], 5), expect: ["missedAlarms = 0"] });
     expect(one).toMatchObject({
       outcome: "not met",
       protocols: [{ holds: 0, typical: null, why: "no alarm happened" }],

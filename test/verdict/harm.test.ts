@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { harmOf } from "../../src/verdict/harm.ts";
+import { measureFaultImpact } from "../../src/verdict/harm.ts";
 
 const DAY_S = 86_400;
 const fate = (node, startMs, delayS) => ({ node, source: "", startMs, lastsS: 60, delayS, staleS: null });
@@ -27,7 +27,7 @@ const OPTIONS = { strikes: 2, durationS: DAY_S };
 
 describe("what a fault did", () => {
   it("is what differs between the same worlds with it and without it", () => {
-    const harm = harmOf(STRUCK, CALM, OPTIONS);
+    const harm = measureFaultImpact(STRUCK, CALM, OPTIONS);
     expect(harm).toMatchObject({ strikes: 4, missed: 1, late: 1, heardAgainS: 90, unheard: 0 });
     // A tenth more energy for two strikes in a day.
     expect(harm.energyS).toBeCloseTo(0.05 * DAY_S);
@@ -35,18 +35,18 @@ describe("what a fault did", () => {
 
   it("would be another where worlds were not paired by their seeds", () => {
     const mixed = { worlds: CALM.worlds.toReversed(), fates: CALM.fates.toReversed() };
-    expect(harmOf(STRUCK, mixed, OPTIONS).missed).not.toBe(1);
+    expect(measureFaultImpact(STRUCK, mixed, OPTIONS).missed).not.toBe(1);
   });
 
   it("is nothing without a fault, and not known where a side is missing", () => {
-    expect(harmOf(CALM, CALM, OPTIONS)).toMatchObject({ missed: 0, late: 0, energyS: 0, heardAgainS: undefined });
-    expect(harmOf({ worlds: [undefined, STRUCK.worlds[1]] }, { worlds: [CALM.worlds[0]] }, OPTIONS)).toBeUndefined();
+    expect(measureFaultImpact(CALM, CALM, OPTIONS)).toMatchObject({ missed: 0, late: 0, energyS: 0, heardAgainS: undefined });
+    expect(measureFaultImpact({ worlds: [undefined, STRUCK.worlds[1]] }, { worlds: [CALM.worlds[0]] }, OPTIONS)).toBeUndefined();
   });
 
   it("counts alarms without names, and says that it does not know which were late", () => {
-    expect(harmOf({ worlds: STRUCK.worlds }, { worlds: CALM.worlds }, OPTIONS)).toMatchObject({ missed: 1 });
-    expect(harmOf({ worlds: STRUCK.worlds }, { worlds: CALM.worlds }, OPTIONS).late).toBeUndefined();
+    expect(measureFaultImpact({ worlds: STRUCK.worlds }, { worlds: CALM.worlds }, OPTIONS)).toMatchObject({ missed: 1 });
+    expect(measureFaultImpact({ worlds: STRUCK.worlds }, { worlds: CALM.worlds }, OPTIONS).late).toBeUndefined();
     const silent = { worlds: [{ energyJ: 1, events: null, missedEvents: null }] };
-    expect(harmOf(silent, silent, OPTIONS).missed).toBeUndefined();
+    expect(measureFaultImpact(silent, silent, OPTIONS).missed).toBeUndefined();
   });
 });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { leaderOf } from "../../reports/study/first-look.ts";
-import { worded } from "../../reports/verdict/worded.ts";
+import { leaderText } from "../../reports/study/first-look.ts";
+import { describeTestResult } from "../../reports/verdict/worded.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
-import { verdictOfStudy as judgedStudy, type VerdictOptions } from "../../src/verdict/verdict.ts";
+import { concludeStudy as judgedStudy, type ConclusionOptions } from "../../src/verdict/verdict.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 
-const verdictOfStudy = (study: Study, options?: VerdictOptions) => worded(study, judgedStudy(study, options));
+const verdictOfStudy = (study: Study, options?: ConclusionOptions) => describeTestResult(study, judgedStudy(study, options));
 const mqtt: MadeArm = { protocol: "mqtt", energyJ: 100 };
 const resonance: MadeArm = { protocol: "resonance", energyJ: 80 };
 const only = (arms: readonly MadeArm[], worlds: number, seeds?: number) =>
@@ -216,8 +216,8 @@ describe("several sets of circumstances", () => {
   });
 
   it("have a leader while they are under way", () => {
-    expect(leaderOf(studyOf(losses, 1, 8))).toBe("Resonance leads in 2 of 3");
-    expect(leaderOf(studyOf([mqtt, resonance], 1, 8))).toMatch(/^Resonance .* 0\.(79|80).* MQTT$/);
-    expect(leaderOf(studyOf([mqtt, resonance], 0, 8))).toBeUndefined();
+    expect(leaderText(studyOf(losses, 1, 8))).toBe("Resonance leads in 2 of 3");
+    expect(leaderText(studyOf([mqtt, resonance], 1, 8))).toMatch(/^Resonance .* 0\.(79|80).* MQTT$/);
+    expect(leaderText(studyOf([mqtt, resonance], 0, 8))).toBeUndefined();
   });
 });

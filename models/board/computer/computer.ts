@@ -8,7 +8,7 @@ import type { Board } from "../board.ts";
 /** Arbitrary, since only power matters. Our choice: the usual internal supply voltage. */
 const SUPPLY_V = 12;
 
-export interface Computer {
+export interface ComputerFigures {
   readonly name: string;
   /** One-line description, with a full stop. */
   readonly summary: string;
@@ -31,7 +31,7 @@ export interface Computer {
 const GIB = 1_073_741_824;
 
 /** Platform that determines the usable share of memory. A graphics card comes in one size only. */
-type MemoryOf = "macos" | "linux" | "graphics card";
+type MemoryPlatform = "macos" | "linux" | "graphics card";
 
 /**
  * Returns how much of the installed memory a model can use, bytes.
@@ -39,28 +39,28 @@ type MemoryOf = "macos" | "linux" | "graphics card";
  * leaves all but 1 GiB (785 MiB idle on a Raspberry Pi 500+: geerlingguy/sbc-reviews, issue 81). Our choice: a display takes about as much
  * of a graphics card.
  */
-export function modelBytes(memoryOf: MemoryOf, installedGib: number): number {
+export function usableMemoryBytes(memoryOf: MemoryPlatform, installedGib: number): number {
   if (memoryOf === "macos") return (installedGib >= 128 ? 0.84 : 0.75) * installedGib * GIB;
   return Math.max(0, installedGib - 1) * GIB;
 }
 
 /** A commercially available computer. */
-export interface KnownComputer extends Board {
+export interface CatalogueComputer extends Board {
   /** Installed memory. */
   readonly memoryGib: number;
-  readonly memoryOf: MemoryOf;
+  readonly memoryOf: MemoryPlatform;
 }
 
 /** Creates the board of a catalogue computer from its installed memory. */
-export function knownComputer(
-  computer: Omit<Computer, "memoryBytes"> & Pick<KnownComputer, "memoryGib" | "memoryOf">,
-): KnownComputer {
+export function defineCatalogueComputer(
+  computer: Omit<ComputerFigures, "memoryBytes"> & Pick<CatalogueComputer, "memoryGib" | "memoryOf">,
+): CatalogueComputer {
   const { memoryGib, memoryOf } = computer;
-  return { ...defineComputer({ ...computer, memoryBytes: modelBytes(memoryOf, memoryGib) }), memoryGib, memoryOf };
+  return { ...defineComputer({ ...computer, memoryBytes: usableMemoryBytes(memoryOf, memoryGib) }), memoryGib, memoryOf };
 }
 
 /** Creates a board from a computer's figures. */
-export function defineComputer(computer: Computer): Board {
+export function defineComputer(computer: ComputerFigures): Board {
   const { name, summary, source, memoryBytes, bandwidthBytesPerS, layerUs, operationsPerS, idleW, busyW } = computer;
   const idleA = idleW / SUPPLY_V;
   return {

@@ -1,17 +1,17 @@
 /** Apple silicon computers: CPU and GPU share unified memory, both at full bandwidth. */
-import { type Computer, type KnownComputer, knownComputer } from "./computer.ts";
+import { type ComputerFigures, type CatalogueComputer, defineCatalogueComputer } from "./computer.ts";
 
 const BAGDAER = "bagdaer1/mac-llm-calculator";
 const GEERLING = "geerlingguy/ai-benchmarks";
 const DAI = "XiongjieDai/GPU-Benchmarks-on-LLM-Inference, README";
 const DISK = "disk assumed to be as fast as a Mac mini's";
 
-interface Mac extends Omit<Computer, "summary" | "memoryBytes" | "diskBytesPerS"> {
+interface Mac extends Omit<ComputerFigures, "summary" | "memoryBytes" | "diskBytesPerS"> {
   readonly memoryGib: number;
 }
 
-const mac = (figures: Mac): KnownComputer =>
-  knownComputer({
+const mac = (figures: Mac): CatalogueComputer =>
+  defineCatalogueComputer({
     ...figures,
     summary: `Computer for language models: ${figures.name} with ${figures.memoryGib} GB.`,
     memoryOf: "macos",
@@ -128,4 +128,4 @@ export const macs = {
     idleW: 7,
     busyW: 119,
   }),
-} satisfies Readonly<Record<string, KnownComputer>>;
+} satisfies Readonly<Record<string, CatalogueComputer>>;

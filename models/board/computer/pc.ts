@@ -1,18 +1,18 @@
 /** Computers with AMD, Intel or NVIDIA CPUs and GPUs. */
-import { type Computer, type KnownComputer, knownComputer } from "./computer.ts";
+import { type ComputerFigures, type CatalogueComputer, defineCatalogueComputer } from "./computer.ts";
 
 const GEERLING = "geerlingguy/ai-benchmarks";
 const NORMIEBENCH = "brand-o/normiebench";
 const DISK = "disk assumed: a usual SSD";
 
-interface Pc extends Omit<Computer, "summary" | "memoryBytes" | "diskBytesPerS"> {
+interface Pc extends Omit<ComputerFigures, "summary" | "memoryBytes" | "diskBytesPerS"> {
   readonly memoryGib: number;
   /** Default: Linux. */
   readonly memoryOf?: "graphics card";
 }
 
-const pc = (figures: Pc): KnownComputer =>
-  knownComputer({
+const pc = (figures: Pc): CatalogueComputer =>
+  defineCatalogueComputer({
     memoryOf: "linux",
     ...figures,
     summary: `Computer for language models: ${figures.name}, ${figures.memoryGib} GB.`,
@@ -105,4 +105,4 @@ export const pcs = {
     idleW: 20,
     busyW: 60,
   }),
-} satisfies Readonly<Record<string, KnownComputer>>;
+} satisfies Readonly<Record<string, CatalogueComputer>>;

@@ -1,9 +1,9 @@
 /** The kernels of hypervectors for single values: make a vector, and compare it with the last one. */
 import type { Work } from "../../../sim/host.ts";
-import { type Memory, Tally } from "./tally.ts";
+import { type NumericArray, WorkCounter } from "./tally.ts";
 
 /** Computes a dot product: one multiply-accumulate per component. */
-export function dotProduct(a: Memory, b: Memory, tally: Tally): number {
+export function dotProduct(a: NumericArray, b: NumericArray, tally: WorkCounter): number {
   let sum = 0;
   for (let i = 0; i < a.length; i++) {
     sum += a[i] * b[i];
@@ -15,13 +15,13 @@ export function dotProduct(a: Memory, b: Memory, tally: Tally): number {
 
 /** Returns the cost of comparing two vectors at one byte per component. */
 export function comparisonWork(dimensions: number): Work {
-  const tally = new Tally();
+  const tally = new WorkCounter();
   dotProduct(new Int8Array(dimensions), new Int8Array(dimensions), tally);
   return tally.work;
 }
 
 /** Precomputed mapping: level = (value − low) × levels per unit. */
-export interface Scale {
+export interface LevelScale {
   readonly low: number;
   readonly levelsAUnit: number;
   readonly flipsALevel: number;
@@ -36,11 +36,11 @@ export interface Scale {
  */
 export function encodeAndCompare(
   value: number,
-  { low, levelsAUnit, flipsALevel }: Scale,
-  base: Memory,
-  last: Memory,
-  made: Memory,
-  tally: Tally,
+  { low, levelsAUnit, flipsALevel }: LevelScale,
+  base: NumericArray,
+  last: NumericArray,
+  output: NumericArray,
+  tally: WorkCounter,
 ): number {
   const level = Math.floor((value - low) * levelsAUnit + 0.5);
   tally.operations += 3;
@@ -49,10 +49,10 @@ export function encodeAndCompare(
   for (let i = 0; i < base.length; i++) {
     // One conditional negation (counted even if the sign stays) and one multiply-accumulate.
     const component = i < flipped ? -base[i] : +base[i];
-    made[i] = component;
+    output[i] = component;
     sum += component * last[i];
     tally.operations += 3;
-    tally.bytes += base.BYTES_PER_ELEMENT + last.BYTES_PER_ELEMENT + made.BYTES_PER_ELEMENT;
+    tally.bytes += base.BYTES_PER_ELEMENT + last.BYTES_PER_ELEMENT + output.BYTES_PER_ELEMENT;
   }
   return sum;
 }

@@ -4,7 +4,7 @@
  */
 import type { Work } from "../../../sim/host.ts";
 
-export class Tally {
+export class WorkCounter {
   /** Arithmetic operations; a multiply-accumulate is two. */
   operations = 0;
   /** Bytes loaded from and stored to memory. */
@@ -16,7 +16,7 @@ export class Tally {
 }
 
 /** A typed array or an equivalent. */
-export interface Memory {
+export interface NumericArray {
   readonly length: number;
   readonly BYTES_PER_ELEMENT: number;
   [index: number]: number;

@@ -4,7 +4,7 @@
  * inputs are exact and therefore identical on every machine.
  * Source: S. Ma et al., "The Era of 1-bit LLMs", arXiv 2402.17764, 2024.
  */
-import type { Memory, Tally } from "./tally.ts";
+import type { NumericArray, WorkCounter } from "./tally.ts";
 
 const BITS = 32;
 const WORD_BYTES = 4;
@@ -13,8 +13,8 @@ const HIGHEST_BIT = 31;
 export class TernaryMatrix {
   readonly rows: number;
   /** Row-major pairs of 32-weight words: the +1 mask, then the −1 mask. */
-  readonly planes: Memory;
-  readonly wordsARow: number;
+  readonly planes: NumericArray;
+  readonly wordsPerRow: number;
   /** Number of non-zero weights, i.e. additions per product. */
   readonly additions: number;
 
@@ -26,15 +26,15 @@ export class TernaryMatrix {
     if (weights.length !== rows * columns)
       throw new RangeError(`${rows} × ${columns} weights are ${rows * columns}, not ${weights.length}.`);
     this.rows = rows;
-    this.wordsARow = Math.ceil(columns / BITS);
-    const planes = new Uint32Array(2 * rows * this.wordsARow);
+    this.wordsPerRow = Math.ceil(columns / BITS);
+    const planes = new Uint32Array(2 * rows * this.wordsPerRow);
     let additions = 0;
     for (let row = 0; row < rows; row++) {
       for (let column = 0; column < columns; column++) {
         const weight = weights[row * columns + column];
         if (weight === 0) continue;
         if (weight !== 1 && weight !== -1) throw new RangeError(`A ternary weight is −1, 0 or 1, not ${weight}.`);
-        const word = 2 * (row * this.wordsARow + Math.floor(column / BITS)) + (weight === 1 ? 0 : 1);
+        const word = 2 * (row * this.wordsPerRow + Math.floor(column / BITS)) + (weight === 1 ? 0 : 1);
         planes[word] |= 1 << (column % BITS);
         additions++;
       }
@@ -54,8 +54,8 @@ export class TernaryMatrix {
  * Each non-zero weight costs three operations: find its bit, clear it, and add or subtract the input. Ternary hardware needs only the last
  * ({@link TernaryMatrix.additions}).
  */
-export function multiply(matrix: Omit<TernaryMatrix, "bytes">, input: Memory, output: Memory, tally: Tally): void {
-  const { planes, wordsARow, rows } = matrix;
+export function multiplyTernary(matrix: Omit<TernaryMatrix, "bytes">, input: NumericArray, output: NumericArray, tally: WorkCounter): void {
+  const { planes, wordsPerRow: wordsARow, rows } = matrix;
   for (let row = 0; row < rows; row++) {
     let sum = 0;
     for (let word = 0; word < wordsARow; word++) {

@@ -5,15 +5,15 @@
  * Halseth, P. Kanerva, "Language geometry using random indexing", QI 2016.
  */
 import type { Work } from "../../../sim/host.ts";
-import { Tally } from "../kernels/tally.ts";
+import { WorkCounter } from "../kernels/tally.ts";
 import type { MeaningEncoder } from "./text-encoder.ts";
 
-const LETTERS = 3;
+const GRAM_LENGTH = 3;
 const ENTRIES = 2;
 
 /** Hash bits per entry: 15 select the component, one the sign. */
-const BITS_AN_ENTRY = 16;
-const DIMENSIONS_MAX = 1 << (BITS_AN_ENTRY - 1);
+const BITS_PER_ENTRY = 16;
+const DIMENSIONS_MAX = 1 << (BITS_PER_ENTRY - 1);
 
 /** A component has two bytes, a letter one. */
 const COMPONENT_BYTES = 2;
@@ -34,27 +34,27 @@ export class LetterGrams implements MeaningEncoder {
   }
 
   /** Encodes one text; all zeros if it has no letters. */
-  vectorOf(text: string, tally = new Tally()): Float32Array {
+  vectorOf(text: string, tally = new WorkCounter()): Float32Array {
     const vector = new Float32Array(this.dimensions);
-    const letters = lettersOf(text);
-    for (let first = 0; first + LETTERS <= letters.length; first++) {
+    const letters = normalisedCodePoints(text);
+    for (let first = 0; first + GRAM_LENGTH <= letters.length; first++) {
       tally.bytes++; // only the trigram's newest letter is loaded
-      this.#add(hashOf(letters, first, tally), vector, tally);
+      this.#add(hashTrigram(letters, first, tally), vector, tally);
     }
     return vector;
   }
 
   workOf(text: string): Work {
-    const tally = new Tally();
+    const tally = new WorkCounter();
     this.vectorOf(text, tally);
     return tally.work;
   }
 
-  #add(hash: number, vector: Float32Array, tally: Tally): void {
+  #add(hash: number, vector: Float32Array, tally: WorkCounter): void {
     for (let entry = 0; entry < ENTRIES; entry++) {
-      const bits = (hash >>> (entry * BITS_AN_ENTRY)) & 0xffff;
+      const bits = (hash >>> (entry * BITS_PER_ENTRY)) & 0xffff;
       const sign = (bits & 1) === 0 ? 1 : -1;
-      vector[((bits >>> 1) * this.dimensions) >>> (BITS_AN_ENTRY - 1)] += sign;
+      vector[((bits >>> 1) * this.dimensions) >>> (BITS_PER_ENTRY - 1)] += sign;
       // Two to extract the entry, two for the sign, three for the index, one to add.
       tally.operations += 8;
       tally.bytes += 2 * COMPONENT_BYTES;
@@ -63,7 +63,7 @@ export class LetterGrams implements MeaningEncoder {
 }
 
 /** Code points in lower case and NFC, with a single space between words and at both ends. */
-function lettersOf(text: string): readonly number[] {
+function normalisedCodePoints(text: string): readonly number[] {
   const words = text
     .normalize("NFC")
     .toLowerCase()
@@ -73,9 +73,9 @@ function lettersOf(text: string): readonly number[] {
 }
 
 /** FNV-1a (http://www.isthe.com/chongo/tech/comp/fnv/) followed by MurmurHash3's finaliser, since FNV's high bits mix poorly. */
-function hashOf(letters: readonly number[], first: number, tally: Tally): number {
+function hashTrigram(letters: readonly number[], first: number, tally: WorkCounter): number {
   let hash = 0x811c9dc5;
-  for (let i = first; i < first + LETTERS; i++) {
+  for (let i = first; i < first + GRAM_LENGTH; i++) {
     hash = Math.imul(hash ^ letters[i], 0x01000193);
     tally.operations += 2;
   }

@@ -3,18 +3,18 @@
  * inputs. Angles are preserved up to noise, which falls as the dimension grows; no information is added.
  * Source: D. Achlioptas, "Database-friendly random projections", Journal of Computer and System Sciences 66(4), 2003.
  */
-import { bits32, type Key, keyOf } from "../../../sim/base/chance.ts";
+import { bits32, type RngKey, streamKey } from "../../../sim/base/chance.ts";
 import type { Work } from "../../../sim/host.ts";
-import { Tally } from "../kernels/tally.ts";
-import { multiply, TernaryMatrix } from "../kernels/ternary-matrix.ts";
+import { WorkCounter } from "../kernels/tally.ts";
+import { multiplyTernary, TernaryMatrix } from "../kernels/ternary-matrix.ts";
 import type { Backend } from "./backend.ts";
 import { quantise } from "./quantise.ts";
 import type { MeaningEncoder } from "./text-encoder.ts";
 
 /** All nodes of all networks share one projection. */
-const KEY = keyOf("projection", "encoder");
+const KEY = streamKey("projection", "encoder");
 
-export class Projected implements MeaningEncoder {
+export class ProjectedEncoder implements MeaningEncoder {
   readonly name: string;
   readonly backend: Backend | undefined;
   readonly dimensions: number;
@@ -28,14 +28,14 @@ export class Projected implements MeaningEncoder {
     this.dimensions = dimensions;
     this.#encoder = encoder;
     this.#matrix = new TernaryMatrix(randomTrits(KEY, dimensions * encoder.dimensions), dimensions, encoder.dimensions);
-    const tally = new Tally();
+    const tally = new WorkCounter();
     this.#project(new Float32Array(encoder.dimensions), tally);
     this.#work = tally.work;
   }
 
   async vectorsOf(texts: readonly string[]): Promise<readonly Float32Array[]> {
     const vectors = await this.#encoder.vectorsOf(texts);
-    return vectors.map((vector) => this.#project(vector, new Tally()));
+    return vectors.map((vector) => this.#project(vector, new WorkCounter()));
   }
 
   workOf(text: string): Work {
@@ -49,15 +49,15 @@ export class Projected implements MeaningEncoder {
   }
 
   /** Quantises first, because integer sums are exact in any order. */
-  #project(vector: Float32Array, tally: Tally): Float32Array {
+  #project(vector: Float32Array, tally: WorkCounter): Float32Array {
     const output = new Int32Array(this.dimensions);
-    multiply(this.#matrix, quantise(vector, { kind: "steps" }), output, tally);
+    multiplyTernary(this.#matrix, quantise(vector, { kind: "steps" }), output, tally);
     return Float32Array.from(output);
   }
 }
 
 /** −1 and 1 with probability 1/6 each, otherwise 0. */
-function randomTrits(key: Key, count: number): Int8Array {
+function randomTrits(key: RngKey, count: number): Int8Array {
   return Int8Array.from({ length: count }, (_, i) => {
     const draw = bits32(key, i) % 6;
     return draw === 0 ? -1 : draw === 1 ? 1 : 0;

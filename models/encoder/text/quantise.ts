@@ -12,13 +12,13 @@ export type Quantisation =
   /** 1 if positive, otherwise −1. For `binary`. */
   | { readonly kind: "binary" };
 
-const LARGEST = 127;
+const INT8_MAX = 127;
 
 /** Quantises a vector to codeword components. */
 export function quantise(vector: ArrayLike<number>, quantisation: Quantisation): Int8Array {
   switch (quantisation.kind) {
     case "steps":
-      return inSteps(vector);
+      return quantiseToInt8(vector);
     case "ternary-deviation":
       return quantiseByDeviation(vector, quantisation.k);
     case "ternary-quantile":
@@ -28,9 +28,9 @@ export function quantise(vector: ArrayLike<number>, quantisation: Quantisation):
   }
 }
 
-function inSteps(vector: ArrayLike<number>): Int8Array {
+function quantiseToInt8(vector: ArrayLike<number>): Int8Array {
   let largest = 0;
   for (let i = 0; i < vector.length; i++) largest = Math.max(largest, Math.abs(vector[i]));
   if (largest === 0) return new Int8Array(vector.length);
-  return Int8Array.from(vector, (component) => Math.round((component / largest) * LARGEST));
+  return Int8Array.from(vector, (component) => Math.round((component / largest) * INT8_MAX));
 }

@@ -7,7 +7,7 @@ import { comparisonWork } from "../kernels/comparison.ts";
 import type { Backend } from "./backend.ts";
 
 /** A vector at least this far from every codeword matches no text. */
-const UNRELATED = 1;
+const ORTHOGONAL_DISTANCE = 1;
 
 export class TextCodebook implements Encoder {
   readonly dimensions: number;
@@ -16,7 +16,7 @@ export class TextCodebook implements Encoder {
   readonly backend: Backend | undefined;
   readonly #codewords: readonly Codeword[];
   /** Fast path for exact matches, the usual case; holds the first text with these components. */
-  readonly #numbers = new Map<string, number>();
+  readonly #indexByComponents = new Map<string, number>();
 
   /**
    * @param components each text's codeword, by text index
@@ -30,8 +30,8 @@ export class TextCodebook implements Encoder {
     this.dimensions = components[0].length;
     this.#codewords = components.map((one) => ({ components: one }));
     components.forEach((one, number) => {
-      const key = keyOf(one);
-      if (!this.#numbers.has(key)) this.#numbers.set(key, number);
+      const key = componentsKey(one);
+      if (!this.#indexByComponents.has(key)) this.#indexByComponents.set(key, number);
     });
     this.work = meanWork(works, comparisonWork(this.dimensions));
   }
@@ -47,7 +47,7 @@ export class TextCodebook implements Encoder {
   /** Returns the index of the nearest text (the first on ties). */
   decode(components: Int8Array): number {
     if (components.length !== this.dimensions) return Number.NaN;
-    return this.#numbers.get(keyOf(components)) ?? this.#nearest(components);
+    return this.#indexByComponents.get(componentsKey(components)) ?? this.#nearest(components);
   }
 
   recognise(components: Int8Array): Codeword {
@@ -61,7 +61,7 @@ export class TextCodebook implements Encoder {
 
   #nearest(components: Int8Array): number {
     let nearest = Number.NaN;
-    let least = UNRELATED;
+    let least = ORTHOGONAL_DISTANCE;
     this.#codewords.forEach((codeword, number) => {
       const distance = cosineDistance(codeword.components, components);
       if (distance >= least) return;
@@ -73,7 +73,7 @@ export class TextCodebook implements Encoder {
 }
 
 /** Map key with one character per component. */
-function keyOf(components: Int8Array): string {
+function componentsKey(components: Int8Array): string {
   let key = "";
   for (const component of components) key += String.fromCharCode(component + 128);
   return key;

@@ -44,12 +44,12 @@ const backend = setting({
   source: "own choice: reproducible results",
 });
 
-function meant(texts: readonly string[], hasNumbers: boolean | undefined): readonly string[] {
+function preprocessTexts(texts: readonly string[], hasNumbers: boolean | undefined): readonly string[] {
   return hasNumbers === false ? texts.map(withoutNumbers) : texts;
 }
 
 /** Limit on the components of all texts together. Our choice: half a gigabyte. */
-const MOST_COMPONENTS = 500_000_000;
+const MAX_COMPONENTS = 500_000_000;
 
 export const letterGrams = defineModel({
   summary: "Encodes texts by their letters, three in a row: few operations, and no sense of synonyms",
@@ -67,12 +67,12 @@ export const letterGrams = defineModel({
     numbers,
   },
   build({ dimensions, form, numbers }, context: EncoderContext): TextCodebook {
-    const texts = meant(requireTexts(context).texts, numbers);
-    if (texts.length * dimensions > MOST_COMPONENTS)
+    const texts = preprocessTexts(requireTexts(context).texts, numbers);
+    if (texts.length * dimensions > MAX_COMPONENTS)
       throw new EncoderError(
         `${texts.length} texts of ${dimensions} dimensions would take more than half a gigabyte.`,
         ["dimensions"],
-        `Use at most ${Math.floor(MOST_COMPONENTS / texts.length)}.`,
+        `Use at most ${Math.floor(MAX_COMPONENTS / texts.length)}.`,
       );
     const letters = new LetterGrams(dimensions);
     return new TextCodebook(
@@ -87,7 +87,7 @@ export const useLite = defineModel({
   source: "D. Cer et al., Universal Sentence Encoder, arXiv 1803.11175, 2018",
   parameters: { form, projection, numbers, backend },
   build: ({ form, projection, numbers, backend }, context: EncoderContext) =>
-    byNetwork(projected("use-lite", projection), { form, numbers, backend, language: "English" }, context),
+    buildNeuralCodebook(projectedEncoderName("use-lite", projection), { form, numbers, backend, language: "English" }, context),
 });
 
 export const network = defineModel({
@@ -104,11 +104,11 @@ export const network = defineModel({
     backend,
   },
   build: ({ model, form, projection, numbers, backend }, context: EncoderContext) =>
-    byNetwork(projected(model, projection), { form, numbers, backend }, context),
+    buildNeuralCodebook(projectedEncoderName(model, projection), { form, numbers, backend }, context),
 });
 
 /** Appends the projection's dimension to an encoder name, in the library's syntax. */
-function projected(encoder: string, dimensions: number | undefined): string {
+function projectedEncoderName(encoder: string, dimensions: number | undefined): string {
   return dimensions === undefined ? encoder : `${encoder}:${dimensions}`;
 }
 
@@ -120,12 +120,12 @@ interface NetworkSettings {
   readonly language?: string;
 }
 
-function byNetwork(
+function buildNeuralCodebook(
   encoder: string,
   { form, numbers, backend, language }: NetworkSettings,
   context: EncoderContext,
 ): TextCodebook {
-  const texts = meant(requireTexts(context).texts, numbers);
+  const texts = preprocessTexts(requireTexts(context).texts, numbers);
   if (context.encoded === undefined) throw new Error("Networks are opened by the library, which was not asked.");
   const encoded = context.encoded(encoder, texts, backend);
   return new TextCodebook(

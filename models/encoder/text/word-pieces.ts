@@ -4,12 +4,12 @@
  */
 
 /** Maps a text to its token IDs. */
-export type Cut = (text: string) => readonly number[];
+export type Tokeniser = (text: string) => readonly number[];
 
 /** SentencePiece's marker for a space. */
 const BLANK = "\u2581";
 /** The first pieces are control tokens, such as end of sentence, and never match text. */
-const MARKS = 6;
+const CONTROL_TOKENS = 6;
 const UNKNOWN_PIECE = 0;
 const UNKNOWN_WORD = 1;
 
@@ -17,12 +17,12 @@ const UNKNOWN_WORD = 1;
  * Creates a unigram tokeniser.
  * @param pieces each with its log probability; the first is the unknown token
  */
-export function cutIntoPieces(pieces: readonly (readonly [piece: string, score: number])[]): Cut {
-  const known = new Map(pieces.slice(MARKS).map(([piece, score], at) => [piece, { number: at + MARKS, score }]));
+export function createUnigramTokeniser(pieces: readonly (readonly [piece: string, score: number])[]): Tokeniser {
+  const vocabulary = new Map(pieces.slice(CONTROL_TOKENS).map(([piece, score], at) => [piece, { number: at + CONTROL_TOKENS, score }]));
   const longest = pieces.reduce((most, [piece]) => Math.max(most, piece.length), 0);
   return (text) => {
     const plain = text.normalize("NFKC");
-    return plain === "" ? [] : likeliest(BLANK + plain.replaceAll(" ", BLANK), known, longest);
+    return plain === "" ? [] : viterbiTokens(BLANK + plain.replaceAll(" ", BLANK), vocabulary, longest);
   };
 }
 
@@ -32,41 +32,41 @@ interface Piece {
 }
 
 /** The best path to a position in the text. */
-interface Way extends Piece {
+interface Path extends Piece {
   /** Start of its last piece. */
   readonly from: number;
 }
 
 /** Finds the piece sequence with the highest total score. A character that starts no piece becomes the unknown token. */
-function likeliest(text: string, known: ReadonlyMap<string, Piece>, longest: number): readonly number[] {
-  const ways: (Way | undefined)[] = new Array(text.length + 1);
+function viterbiTokens(text: string, vocabulary: ReadonlyMap<string, Piece>, longest: number): readonly number[] {
+  const paths: (Path | undefined)[] = new Array(text.length + 1);
   for (let from = 0; from < text.length; from++) {
-    const before = from === 0 ? 0 : ways[from]?.score;
+    const before = from === 0 ? 0 : paths[from]?.score;
     if (before === undefined) continue;
     let isKnown = false;
     for (let to = from + 1; to <= Math.min(text.length, from + longest); to++) {
-      const piece = known.get(text.slice(from, to));
+      const piece = vocabulary.get(text.slice(from, to));
       if (piece === undefined) continue;
       isKnown = true;
-      reach(ways, to, { from, number: piece.number, score: before + piece.score });
+      relax(paths, to, { from, number: piece.number, score: before + piece.score });
     }
     const next = from + (text.codePointAt(from)! > 0xffff ? 2 : 1);
-    if (!isKnown) reach(ways, next, { from, number: UNKNOWN_PIECE, score: before });
+    if (!isKnown) relax(paths, next, { from, number: UNKNOWN_PIECE, score: before });
   }
-  return numbersOf(ways);
+  return backtrack(paths);
 }
 
 /** On ties, the shorter last piece wins, as in the reference implementation. */
-function reach(ways: (Way | undefined)[], to: number, way: Way): void {
-  const best = ways[to];
-  if (best === undefined || way.score >= best.score) ways[to] = way;
+function relax(paths: (Path | undefined)[], to: number, path: Path): void {
+  const best = paths[to];
+  if (best === undefined || path.score >= best.score) paths[to] = path;
 }
 
 /** Consecutive unknown characters collapse into one token. */
-function numbersOf(ways: readonly (Way | undefined)[]): readonly number[] {
+function backtrack(paths: readonly (Path | undefined)[]): readonly number[] {
   const numbers: number[] = [];
-  for (let at = ways.length - 1; at > 0; at = ways[at]!.from) {
-    const { number } = ways[at]!;
+  for (let at = paths.length - 1; at > 0; at = paths[at]!.from) {
+    const { number } = paths[at]!;
     if (number !== UNKNOWN_PIECE || numbers.at(-1) !== UNKNOWN_PIECE) numbers.push(number);
   }
   return numbers.reverse();
@@ -76,7 +76,7 @@ function numbersOf(ways: readonly (Way | undefined)[]): readonly number[] {
  * Creates a whole-word tokeniser.
  * @param words the first is padding, the second the unknown token
  */
-export function cutIntoWords(words: readonly string[]): Cut {
+export function createWordTokeniser(words: readonly string[]): Tokeniser {
   const numbers = new Map(words.map((word, number) => [word, number]));
   return (text) =>
     text

@@ -3,9 +3,9 @@
 import type { Recordings } from "../../../src/files/recording/recording.ts";
 import type { Rows } from "../../../src/files/recording/rows.ts";
 import { LineTally } from "../../../src/files/table/line-tally.ts";
-import { listed, quoted } from "../../../src/files/table/names.ts";
+import { quotedList, quoted } from "../../../src/files/table/names.ts";
 import { timestampText } from "../../../src/files/table/timestamp.ts";
-import type { Window } from "../windows.ts";
+import type { TimeWindow } from "../windows.ts";
 import { firstNotBefore, type Trace } from "./trace.ts";
 
 /** Gaps in a recording. */
@@ -16,7 +16,7 @@ export interface Gaps {
 }
 
 /** Finds intervals between a node's samples that exceed `absentAfterUs`, in log time. */
-export function gapsOf({ nodes }: Pick<Recordings, "nodes">, absentAfterUs: number): Gaps {
+export function findGaps({ nodes }: Pick<Recordings, "nodes">, absentAfterUs: number): Gaps {
   const tally = new LineTally();
   let longestUs = 0;
   for (const { timesUs, lines } of nodes) {
@@ -34,10 +34,10 @@ export function gapsOf({ nodes }: Pick<Recordings, "nodes">, absentAfterUs: numb
 export interface ListedWindows {
   readonly fileName: string;
   /** In the recordings' time, [startUs, endUs), sorted and disjoint. */
-  readonly windows: readonly Window[];
+  readonly windows: readonly TimeWindow[];
 }
 
-export interface TraceFacts {
+export interface TraceWarningInput {
   readonly fileName: string;
   readonly rows: Rows;
   readonly recordings: Recordings;
@@ -51,11 +51,11 @@ export interface TraceFacts {
 }
 
 /** Returns one warning per kind of irregularity, with its count and first line numbers. */
-export function traceWarnings(facts: TraceFacts): string[] {
-  return [...rowWarnings(facts), ...(facts.noun === "reading" ? readingWarnings(facts) : [])];
+export function traceWarnings(input: TraceWarningInput): string[] {
+  return [...rowWarnings(input), ...(input.noun === "reading" ? readingWarnings(input) : [])];
 }
 
-function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceFacts): string[] {
+function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceWarningInput): string[] {
   const { outOfOrder, alike, restarts } = recordings;
   const warnings: string[] = [];
   const { skipped, emptyCount } = rows;
@@ -65,19 +65,19 @@ function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceFacts): 
   }
   const many = (outOfOrder.count + alike.count) * 10 > rows.timesUs.length;
   const isUnexplained = many && rows.nodes === undefined && rows.likelyNodeColumn === undefined;
-  const ask = isUnexplained ? " If the file holds several nodes, node: names the column that identifies them." : "";
+  const hint = isUnexplained ? " If the file holds several nodes, node: names the column that identifies them." : "";
   if (restarts.count > 0)
     warnings.push(
       `${fileName}: the time begins again at ${restarts}, as after a restart of the logger; it goes on from the ${noun} before.`,
     );
   if (outOfOrder.count > 0) {
     warnings.push(
-      `${fileName}: ${counted(outOfOrder.count, noun)} with times that the log had reached before (${outOfOrder}), as after a clock was set back; kept in the file's order, 1 µs apart.${ask}`,
+      `${fileName}: ${counted(outOfOrder.count, noun)} with times that the log had reached before (${outOfOrder}), as after a clock was set back; kept in the file's order, 1 µs apart.${hint}`,
     );
   }
   if (alike.count > 0) {
     warnings.push(
-      `${fileName}: ${counted(alike.count, noun)} stamped like the one before (${alike}); spread evenly until the next possible timestamp.${ask}`,
+      `${fileName}: ${counted(alike.count, noun)} stamped like the one before (${alike}); spread evenly until the next possible timestamp.${hint}`,
     );
   }
   if (rows.likelyNodeColumn !== undefined) {
@@ -86,13 +86,13 @@ function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceFacts): 
       `${fileName}: the column ${quoted(name)} seems to identify ${texts} nodes, and all rows are taken for one node's; if so, write sensor.node: ${name}.`,
     );
   }
-  const unheard = rows.nodeNames?.filter((_, n) => traces[n]?.timesUs.length === 0) ?? [];
-  if (unheard.length > 0)
-    warnings.push(`${fileName}: no ${noun} of ${listed(unheard)} in the parts of the log that are simulated.`);
+  const nodesWithoutRows = rows.nodeNames?.filter((_, n) => traces[n]?.timesUs.length === 0) ?? [];
+  if (nodesWithoutRows.length > 0)
+    warnings.push(`${fileName}: no ${noun} of ${quotedList(nodesWithoutRows)} in the parts of the log that are simulated.`);
   return warnings;
 }
 
-function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: TraceFacts): string[] {
+function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: TraceWarningInput): string[] {
   const warnings: string[] = [];
   const first = rows.values[0]!;
   if (rows.values.every((value) => value === first))

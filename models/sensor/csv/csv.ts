@@ -1,16 +1,16 @@
 /** Sensor that replays a CSV file. Ground truth comes from labelled windows or a state-change rule. */
 import { defineModel, describe, type Values } from "../../../sim/base/parameters.ts";
 import { SettingError } from "../../../sim/base/setting-error.ts";
-import { type Recording, type Recordings, straighten } from "../../../src/files/recording/recording.ts";
+import { type Recording, type Recordings, toRecordings } from "../../../src/files/recording/recording.ts";
 import { readRows } from "../../../src/files/recording/rows.ts";
 import { baseName, readWindows } from "../../../src/files/recording/windows-file.ts";
 import { formatParameters } from "../../../src/files/table/format.ts";
 import type { Sensor, SensorContext } from "../sensor.ts";
-import { mergeWindows, type Window } from "../windows.ts";
+import { mergeWindows, type TimeWindow } from "../windows.ts";
 import type { ListedWindows } from "./csv-warnings.ts";
 import { ABSENT_PERIODS, logSensor } from "./log-sensor.ts";
 import { partsParameter } from "./parts.ts";
-import { stateChanges } from "./state-changes.ts";
+import { detectStateChanges } from "./state-changes.ts";
 
 const NAB = "column names of the Numenta Anomaly Benchmark (A. Lavin, S. Ahmad, IEEE ICMLA 2015)";
 
@@ -92,21 +92,21 @@ export const csv = defineModel({
       { timestamp, value, node },
       format,
     );
-    const recordings = straighten(rows, fileName, format);
-    const listed = listedWindows(settings, context, recordings);
-    const windowsOf = truthOf(settings, listed, recordings, ABSENT_PERIODS * recordings.periodUs);
-    const toldOf = (_recording: Recording, n: number) => ({ windows: windowsOf(n) });
-    return logSensor({ fileName, rows, recordings, toldOf, speedup, parts, listed, noun: "reading" });
+    const recordings = toRecordings(rows, fileName, format);
+    const listed = readListedWindows(settings, context, recordings);
+    const windowsOf = groundTruthWindows(settings, listed, recordings, ABSENT_PERIODS * recordings.periodUs);
+    const annotate = (_recording: Recording, n: number) => ({ windows: windowsOf(n) });
+    return logSensor({ fileName, rows, recordings, toldOf: annotate, speedup, parts, listed, noun: "reading" });
   },
 });
 
 /** Returns a function from node index to its windows [start, end) in log time, or to `undefined` without ground truth. */
-function truthOf(
+function groundTruthWindows(
   { truth }: CsvSettings,
   listed: ListedWindows | undefined,
   { nodes }: Recordings,
   absentAfterUs: number,
-): (n: number) => readonly Window[] | undefined {
+): (n: number) => readonly TimeWindow[] | undefined {
   if (listed !== undefined && truth !== undefined) {
     throw new SettingError({
       path: "truth",
@@ -116,13 +116,13 @@ function truthOf(
   }
   if (truth !== undefined) {
     const rule = { change: truth.change, holdUs: truth.hold, absentAfterUs };
-    return (n) => stateChanges(nodes[n]!.timesUs, nodes[n]!.values, rule);
+    return (n) => detectStateChanges(nodes[n]!.timesUs, nodes[n]!.values, rule);
   }
   return () => listed?.windows;
 }
 
 /** Reads the windows file, if any, and converts it to log time. */
-function listedWindows(
+function readListedWindows(
   { file, windows, format }: CsvSettings,
   context: SensorContext,
   { originUs }: Recordings,
@@ -132,6 +132,6 @@ function listedWindows(
   const listed = readWindows(context.text(windows), fileName, baseName(file), format);
   return {
     fileName,
-    windows: mergeWindows(listed.map(([start, end]): Window => [start - originUs, end - originUs + 1])),
+    windows: mergeWindows(listed.map(([start, end]): TimeWindow => [start - originUs, end - originUs + 1])),
   };
 }

@@ -2,67 +2,67 @@
 
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import type { Recording, Recordings } from "../../../src/files/recording/recording.ts";
-import { didYouMean, listed as listedNames, quoted } from "../../../src/files/table/names.ts";
-import type { LogPlace, Sensor, SensorSeries } from "../sensor.ts";
+import { didYouMean, quotedList as listedNames, quoted } from "../../../src/files/table/names.ts";
+import type { LogMapping, Sensor, SensorSeries } from "../sensor.ts";
 import { lazily } from "../windows.ts";
-import { gapsOf, type TraceFacts, traceWarnings } from "./csv-warnings.ts";
-import { checkParts, lengthOf, type Parts, recordingIn, rowFinder, toldIn } from "./parts.ts";
-import { evenShare, type Told, type Trace, traceOf, traceSeries } from "./trace.ts";
+import { findGaps, type TraceWarningInput, traceWarnings } from "./csv-warnings.ts";
+import { checkParts, totalExcerptUs, type LogExcerpts, excerptRecording, createRowMapper, excerptAnnotations } from "./parts.ts";
+import { vanDerCorput, type RecordingAnnotations, type Trace, createTrace, traceSeries } from "./trace.ts";
 
 /** A gap of more than this many periods counts as sensor absence. Our choice. */
 export const ABSENT_PERIODS = 3;
 
 /** A parsed log with its replay settings. */
-export interface Log extends Pick<TraceFacts, "fileName" | "rows" | "recordings" | "listed" | "noun"> {
+export interface ReplayLog extends Pick<TraceWarningInput, "fileName" | "rows" | "recordings" | "listed" | "noun"> {
   /** Returns a recording's ground truth. */
-  readonly toldOf: (recording: Recording, node: number) => Told;
+  readonly toldOf: (recording: Recording, node: number) => RecordingAnnotations;
   readonly speedup: number;
   /** `undefined` replays the whole log. */
-  readonly parts: Parts | undefined;
+  readonly parts: LogExcerpts | undefined;
 }
 
 /**
  * Creates a sensor that replays a log. The earliest row is at time 0, and each node's samples are delayed by its sampling phase. The
  * duration is the file's plus one period, or the sum of the parts. Nodes without their own rows share the file: for node n, samples and
- * ground truth are rotated by {@link evenShare}(n) of its length.
+ * ground truth are rotated by {@link vanDerCorput}(n) of its length.
  * @throws SettingError if the speedup or the parts do not fit the log
  */
-export function logSensor(log: Log): Sensor {
+export function logSensor(log: ReplayLog): Sensor {
   const { fileName, rows, recordings, toldOf, speedup, parts, listed, noun } = log;
   const periodUs = scaledPeriod(recordings, speedup);
   if (parts !== undefined) checkParts(parts, recordings, fileName);
-  const played = parts === undefined ? recordings.nodes : recordings.nodes.map((one) => recordingIn(one, parts));
+  const played = parts === undefined ? recordings.nodes : recordings.nodes.map((one) => excerptRecording(one, parts));
   const traces = recordings.nodes.map((recording, n): Trace => {
-    const told = toldOf(recording, n);
-    const { windows, messages } = parts === undefined ? told : toldIn(recording, told, parts);
-    return { ...traceOf(played[n]!, speedup, windows), messages, log: placeIn(log, recording, told, n) };
+    const annotations = toldOf(recording, n);
+    const { windows, messages } = parts === undefined ? annotations : excerptAnnotations(recording, annotations, parts);
+    return { ...createTrace(played[n]!, speedup, windows), messages, log: createLogMapping(log, recording, annotations, n) };
   });
   const lastUs = traces.reduce((latest, { timesUs }) => Math.max(latest, timesUs.at(-1) ?? 0), 0);
-  const lengthUs = parts === undefined ? lastUs + periodUs : Math.max(lastUs + 1, Math.ceil(lengthOf(parts) / speedup));
-  const gaps = gapsOf({ nodes: played }, ABSENT_PERIODS * recordings.periodUs);
+  const lengthUs = parts === undefined ? lastUs + periodUs : Math.max(lastUs + 1, Math.ceil(totalExcerptUs(parts) / speedup));
+  const gaps = findGaps({ nodes: played }, ABSENT_PERIODS * recordings.periodUs);
   return {
     durationUs: lengthUs,
     nodeNames: rows.nodeNames,
     periodUs,
     earlyRange: noun === "reading" ? earlyRange(traces) : undefined,
     warnings: traceWarnings({ fileName, rows, recordings, gaps, listed, traces, noun }),
-    assumptions: (sensingNodes) => (rows.nodeNames === undefined && sensingNodes > 1 ? [sharedLog(sensingNodes)] : []),
+    assumptions: (sensingNodes) => (rows.nodeNames === undefined && sensingNodes > 1 ? [sharedLogAssumption(sensingNodes)] : []),
     series(nodeName, nodeIndex, _key, phaseUs, durationUs): SensorSeries {
-      const { trace, aheadUs } = placeOf(nodeName, nodeIndex);
+      const { trace, aheadUs } = traceAndOffset(nodeName, nodeIndex);
       return traceSeries(trace, { lengthUs, shiftUs: (phaseUs + lengthUs - aheadUs) % lengthUs, durationUs });
     },
   };
 
-  function placeOf(nodeName: string, nodeIndex: number): { readonly trace: Trace; readonly aheadUs: number } {
+  function traceAndOffset(nodeName: string, nodeIndex: number): { readonly trace: Trace; readonly aheadUs: number } {
     if (rows.nodeNames === undefined)
-      return { trace: traces[0]!, aheadUs: Math.floor(lengthUs * evenShare(nodeIndex)) };
+      return { trace: traces[0]!, aheadUs: Math.floor(lengthUs * vanDerCorput(nodeIndex)) };
     const index = rows.nodeNames.indexOf(nodeName);
-    if (index < 0) throw unknownNode(nodeName, rows.nodeNames, fileName);
+    if (index < 0) throw unknownNodeError(nodeName, rows.nodeNames, fileName);
     return { trace: traces[index]!, aheadUs: 0 };
   }
 }
 
-function placeIn({ rows, recordings, speedup, parts }: Log, recording: Recording, told: Told, node: number): LogPlace {
+function createLogMapping({ rows, recordings, speedup, parts }: ReplayLog, recording: Recording, annotations: RecordingAnnotations, node: number): LogMapping {
   const { originUs, periodUs } = recordings;
   // Destructured so that the closure does not retain the line numbers.
   const { timesUs, values } = recording;
@@ -73,10 +73,10 @@ function placeIn({ rows, recordings, speedup, parts }: Log, recording: Recording
     speedup,
     whole: lazily(() => {
       const lengthUs = timesUs.at(-1)! + periodUs;
-      const trace = { ...traceOf({ timesUs, values }, 1, told.windows), messages: told.messages };
+      const trace = { ...createTrace({ timesUs, values }, 1, annotations.windows), messages: annotations.messages };
       return traceSeries(trace, { lengthUs, shiftUs: 0, durationUs: lengthUs });
     }),
-    ordinalOf: parts === undefined ? (row) => row : rowFinder(timesUs, parts),
+    ordinalOf: parts === undefined ? (row) => row : createRowMapper(timesUs, parts),
   };
 }
 
@@ -105,11 +105,11 @@ function earlyRange(traces: readonly Trace[]): readonly [number, number] {
   return [low, high];
 }
 
-function sharedLog(sensingNodes: number): string {
+function sharedLogAssumption(sensingNodes: number): string {
   return `${sensingNodes} nodes read the same log, each from another offset: the first as it is, the others cyclically, its beginning after its end; a window that this turn cuts becomes two.`;
 }
 
-function unknownNode(nodeName: string, nodeNames: readonly string[], fileName: string): SettingError {
+function unknownNodeError(nodeName: string, nodeNames: readonly string[], fileName: string): SettingError {
   return new SettingError({
     path: "node",
     found: `no rows of a node ${quoted(nodeName)} in ${fileName}, whose nodes are ${listedNames(nodeNames)}`,

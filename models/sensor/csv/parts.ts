@@ -2,11 +2,11 @@
 import { setting } from "../../../sim/base/parameters.ts";
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import type { Recording, Recordings } from "../../../src/files/recording/recording.ts";
-import type { Window } from "../windows.ts";
-import { firstNotBefore, type Told } from "./trace.ts";
+import type { TimeWindow } from "../windows.ts";
+import { firstNotBefore, type RecordingAnnotations } from "./trace.ts";
 
 /** Sorted, disjoint intervals [from, to) in µs since the log's first row. */
-export type Parts = readonly Window[];
+export type LogExcerpts = readonly TimeWindow[];
 
 export const partsParameter = setting({
   type: "list",
@@ -25,53 +25,53 @@ export const partsParameter = setting({
  * Validates the excerpts.
  * @throws SettingError if they overlap, extend beyond the log or contain no rows
  */
-export function checkParts(parts: Parts, { nodes, periodUs }: Recordings, fileName: string): void {
+export function checkParts(parts: LogExcerpts, { nodes, periodUs }: Recordings, fileName: string): void {
   const lengthUs = nodes.reduce((longest, { timesUs }) => Math.max(longest, timesUs.at(-1)!), 0) + periodUs;
   parts.forEach(([from, to], i) => {
-    const part = `the part from ${inWords(from)} to ${inWords(to)}`;
+    const part = `the part from ${formatDuration(from)} to ${formatDuration(to)}`;
     if (from < (parts[i - 1]?.[1] ?? 0))
-      throw trouble(
-        `${part} after one that ends at ${inWords(parts[i - 1]![1])}`,
+      throw partsError(
+        `${part} after one that ends at ${formatDuration(parts[i - 1]![1])}`,
         "parts in the order of time, none of which overlap",
       );
-    if (to > lengthUs) throw trouble(part, `parts within the ${inWords(lengthUs)} that ${fileName} lasts`);
+    if (to > lengthUs) throw partsError(part, `parts within the ${formatDuration(lengthUs)} that ${fileName} lasts`);
     if (nodes.every(({ timesUs }) => firstNotBefore(timesUs, from) === firstNotBefore(timesUs, to)))
-      throw trouble(`${part}, in which ${fileName} has no row`, "parts with at least one row each");
+      throw partsError(`${part}, in which ${fileName} has no row`, "parts with at least one row each");
   });
 }
 
-function trouble(found: string, expected: string): SettingError {
+function partsError(found: string, expected: string): SettingError {
   return new SettingError({ path: "parts", found, expected });
 }
 
 /** Returns the total duration of the excerpts. */
-export function lengthOf(parts: Parts): number {
+export function totalExcerptUs(parts: LogExcerpts): number {
   return parts.reduce((sum, [from, to]) => sum + to - from, 0);
 }
 
 /** Cuts the excerpts from a recording and concatenates them in time. */
-export function recordingIn({ timesUs, values, lines }: Recording, parts: Parts): Recording {
-  const rows = rowsOf(timesUs, parts);
-  const times = cellsOf(timesUs, rows);
+export function excerptRecording({ timesUs, values, lines }: Recording, parts: LogExcerpts): Recording {
+  const rows = rowRanges(timesUs, parts);
+  const times = sliceColumn(timesUs, rows);
   let filled = 0;
-  let laterUs = 0;
+  let offsetUs = 0;
   rows.forEach(([first, end], part) => {
     const [from, to] = parts[part]!;
-    for (const until = filled + end - first; filled < until; filled++) times[filled]! += laterUs - from;
-    laterUs += to - from;
+    for (const until = filled + end - first; filled < until; filled++) times[filled]! += offsetUs - from;
+    offsetUs += to - from;
   });
-  return { timesUs: times, values: cellsOf(values, rows), lines: cellsOf(lines, rows) };
+  return { timesUs: times, values: sliceColumn(values, rows), lines: sliceColumn(lines, rows) };
 }
 
 /** Cuts the excerpts from a recording's annotations. */
-export function toldIn({ timesUs }: Recording, { windows, messages }: Told, parts: Parts): Told {
-  const subjects = messages?.subjects && cellsOf(messages.subjects, rowsOf(timesUs, parts));
-  return { windows: windows && windowsIn(windows, parts), messages: messages && { ...messages, subjects } };
+export function excerptAnnotations({ timesUs }: Recording, { windows, messages }: RecordingAnnotations, parts: LogExcerpts): RecordingAnnotations {
+  const subjects = messages?.subjects && sliceColumn(messages.subjects, rowRanges(timesUs, parts));
+  return { windows: windows && excerptWindows(windows, parts), messages: messages && { ...messages, subjects } };
 }
 
 /** Returns a mapping from row indices in the excerpts to those in the recording. */
-export function rowFinder(timesUs: Float64Array, parts: Parts): (row: number) => number {
-  const rows = rowsOf(timesUs, parts);
+export function createRowMapper(timesUs: Float64Array, parts: LogExcerpts): (row: number) => number {
+  const rows = rowRanges(timesUs, parts);
   return (row) => {
     let left = row;
     for (const [first, end] of rows) {
@@ -83,11 +83,11 @@ export function rowFinder(timesUs: Float64Array, parts: Parts): (row: number) =>
 }
 
 /** Each excerpt's rows as [first, end). */
-function rowsOf(timesUs: Float64Array, parts: Parts): readonly Window[] {
+function rowRanges(timesUs: Float64Array, parts: LogExcerpts): readonly TimeWindow[] {
   return parts.map(([from, to]) => [firstNotBefore(timesUs, from), firstNotBefore(timesUs, to)]);
 }
 
-function cellsOf<Column extends Float64Array | Uint32Array>(column: Column, rows: readonly Window[]): Column {
+function sliceColumn<Column extends Float64Array | Uint32Array>(column: Column, rows: readonly TimeWindow[]): Column {
   const count = rows.reduce((sum, [first, end]) => sum + end - first, 0);
   const cells = column.slice(0, count) as Column;
   let filled = 0;
@@ -98,13 +98,13 @@ function cellsOf<Column extends Float64Array | Uint32Array>(column: Column, rows
   return cells;
 }
 
-function windowsIn(windows: readonly Window[], parts: Parts): Window[] {
-  let laterUs = 0;
+function excerptWindows(windows: readonly TimeWindow[], parts: LogExcerpts): TimeWindow[] {
+  let offsetUs = 0;
   return parts.flatMap(([from, to]) => {
-    const shiftUs = laterUs - from;
-    laterUs += to - from;
+    const shiftUs = offsetUs - from;
+    offsetUs += to - from;
     const within = windows.filter(([start, end]) => start < to && end > from);
-    return within.map(([start, end]): Window => [shiftUs + Math.max(start, from), shiftUs + Math.min(end, to)]);
+    return within.map(([start, end]): TimeWindow => [shiftUs + Math.max(start, from), shiftUs + Math.min(end, to)]);
   });
 }
 
@@ -115,7 +115,7 @@ const UNITS = [
 ] as const;
 
 /** "2.5 d", "30 s". */
-function inWords(us: number): string {
+function formatDuration(us: number): string {
   const [unit, unitUs] = UNITS.find(([, size]) => us >= size) ?? ["s", 1e6];
   return `${Number((us / unitUs).toPrecision(6))} ${unit}`;
 }

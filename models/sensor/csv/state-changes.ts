@@ -1,5 +1,5 @@
 /** Derives ground truth for unlabelled series by detecting changes of state. */
-import type { Window } from "../windows.ts";
+import type { TimeWindow } from "../windows.ts";
 
 /** Times are in log time. */
 export interface ChangeRule {
@@ -20,9 +20,9 @@ export interface ChangeRule {
  * A change's window spans the first to the confirming sample, inclusive; staying in the new state is not an alarm.
  * @returns windows [start, end) in time order, each ending 1 µs after the confirming sample
  */
-export function stateChanges(timesUs: Float64Array, values: Float64Array, rule: ChangeRule): Window[] {
+export function detectStateChanges(timesUs: Float64Array, values: Float64Array, rule: ChangeRule): TimeWindow[] {
   const { change, holdUs, absentAfterUs } = rule;
-  const windows: Window[] = [];
+  const windows: TimeWindow[] = [];
   let held = values[0] ?? 0;
   let side = 0;
   let beganUs = 0;

@@ -1,10 +1,10 @@
 /** A recording with its ground truth in simulation time. Traces are rotated so that nodes sharing a file are not synchronised. */
 
-import type { Quantities } from "../../../sim/base/quantities.ts";
+import type { PackedQuantities } from "../../../sim/base/quantities.ts";
 import type { TextTable } from "../../../sim/base/texts.ts";
 import type { Recording } from "../../../src/files/recording/recording.ts";
-import type { LogPlace, SensorSeries, Subjects } from "../sensor.ts";
-import { clipWindows, mergeWindows, type Window } from "../windows.ts";
+import type { LogMapping, SensorSeries, Subjects } from "../sensor.ts";
+import { clipWindows, mergeWindows, type TimeWindow } from "../windows.ts";
 
 /** One node's samples from time 0. Times are strictly increasing integers. */
 export interface Trace {
@@ -13,24 +13,24 @@ export interface Trace {
   /** 1 = inside a window. */
   readonly labels: Uint8Array;
   /** Sorted and disjoint; `undefined` without ground truth. */
-  readonly windows: readonly Window[] | undefined;
+  readonly windows: readonly TimeWindow[] | undefined;
   /** Set if the values are not scalar readings. */
-  readonly messages?: Messages | undefined;
+  readonly messages?: SampleSemantics | undefined;
   /** Maps trace indices back to the log. */
-  readonly log?: LogPlace | undefined;
+  readonly log?: LogMapping | undefined;
 }
 
 /** Ground truth and semantics of a recording, in log time. */
-export interface Told {
+export interface RecordingAnnotations {
   /** [startUs, endUs); `undefined` without ground truth. */
-  readonly windows: readonly Window[] | undefined;
-  readonly messages?: Messages | undefined;
+  readonly windows: readonly TimeWindow[] | undefined;
+  readonly messages?: SampleSemantics | undefined;
 }
 
 /** Interpretation of a trace whose values encode texts or several quantities. */
-export interface Messages {
+export interface SampleSemantics {
   readonly texts?: TextTable;
-  readonly quantities?: Quantities;
+  readonly quantities?: PackedQuantities;
   /** Each sample's subject, if labelled. */
   readonly subjects: Uint32Array | undefined;
   readonly meanings: Pick<Subjects, "isAbout" | "nameOf">;
@@ -40,20 +40,20 @@ export interface Messages {
  * Divides time by `speedup` and labels the samples inside the windows. Samples that would share a microsecond are spaced 1 µs apart.
  * @param windows [startUs, endUs) in log time
  */
-export function traceOf(
+export function createTrace(
   recording: Pick<Recording, "timesUs" | "values">,
   speedup: number,
-  windows: readonly Window[] | undefined,
+  windows: readonly TimeWindow[] | undefined,
 ): Trace {
-  const timesUs = speedup === 1 ? recording.timesUs : fasterTimes(recording.timesUs, speedup);
+  const timesUs = speedup === 1 ? recording.timesUs : scaleTimes(recording.timesUs, speedup);
   const scaled = windows?.map(
-    ([start, end]): Window => [Math.floor(start / speedup), Math.floor((end - 1) / speedup) + 1],
+    ([start, end]): TimeWindow => [Math.floor(start / speedup), Math.floor((end - 1) / speedup) + 1],
   );
   const merged = scaled && mergeWindows(scaled);
   return { timesUs, values: recording.values, labels: labelsInside(timesUs, merged ?? []), windows: merged };
 }
 
-function fasterTimes(recordedUs: Float64Array, speedup: number): Float64Array {
+function scaleTimes(recordedUs: Float64Array, speedup: number): Float64Array {
   let lastUs = -1;
   return recordedUs.map((us) => {
     lastUs = Math.max(lastUs + 1, Math.floor(us / speedup));
@@ -61,7 +61,7 @@ function fasterTimes(recordedUs: Float64Array, speedup: number): Float64Array {
   });
 }
 
-function labelsInside(timesUs: Float64Array, windows: readonly Window[]): Uint8Array {
+function labelsInside(timesUs: Float64Array, windows: readonly TimeWindow[]): Uint8Array {
   const labels = new Uint8Array(timesUs.length);
   for (const [start, end] of windows) labels.fill(1, firstNotBefore(timesUs, start), firstNotBefore(timesUs, end));
   return labels;
@@ -79,7 +79,7 @@ export function firstNotBefore(timesUs: Float64Array, timeUs: number): number {
   return low;
 }
 
-interface Turn {
+interface Rotation {
   /** Period of the rotation. */
   readonly lengthUs: number;
   /** In [0, lengthUs): time t maps to (t + shift) mod length. */
@@ -92,7 +92,7 @@ interface Turn {
  * and do not change when nodes are added.
  * Source: J. G. van der Corput, "Verteilungsfunktionen", 1935.
  */
-export function evenShare(nodeIndex: number): number {
+export function vanDerCorput(nodeIndex: number): number {
   let share = 0;
   let weight = 0.5;
   for (let rest = nodeIndex; rest > 0; rest = Math.floor(rest / 2)) {
@@ -103,7 +103,7 @@ export function evenShare(nodeIndex: number): number {
 }
 
 /** Returns a rotated view of a trace, without copying. A run longer than the trace continues without samples. */
-export function traceSeries(trace: Trace, { lengthUs, shiftUs, durationUs }: Turn): SensorSeries {
+export function traceSeries(trace: Trace, { lengthUs, shiftUs, durationUs }: Rotation): SensorSeries {
   const { timesUs: traceUs, values: traceValues, labels: traceLabels } = trace;
   const total = traceUs.length;
   const first = firstNotBefore(traceUs, lengthUs - shiftUs);
@@ -135,7 +135,7 @@ export function traceSeries(trace: Trace, { lengthUs, shiftUs, durationUs }: Tur
         labels.set(traceLabels.subarray(start, end), at);
       }
     },
-    windows: trace.windows && clipWindows(turnWindows(trace.windows, lengthUs, shiftUs), durationUs),
+    windows: trace.windows && clipWindows(rotateWindows(trace.windows, lengthUs, shiftUs), durationUs),
     ...(messages?.texts && { texts: messages.texts }),
     ...(messages?.quantities && { quantities: messages.quantities }),
     ...(log && { log: { ...log, ordinalOf: (ordinal) => log.ordinalOf((first + ordinal) % total) } }),
@@ -145,13 +145,13 @@ export function traceSeries(trace: Trace, { lengthUs, shiftUs, durationUs }: Tur
 }
 
 /** A window that wraps around the end is split in two. */
-function turnWindows(windows: readonly Window[], lengthUs: number, shiftUs: number): Window[] {
-  const turned: Window[] = [];
+function rotateWindows(windows: readonly TimeWindow[], lengthUs: number, shiftUs: number): TimeWindow[] {
+  const rotated: TimeWindow[] = [];
   for (const [start, end] of clipWindows(windows, lengthUs)) {
     const from = (start + shiftUs) % lengthUs;
     const to = from + end - start;
-    turned.push([from, Math.min(to, lengthUs)]);
-    if (to > lengthUs) turned.push([0, to - lengthUs]);
+    rotated.push([from, Math.min(to, lengthUs)]);
+    if (to > lengthUs) rotated.push([0, to - lengthUs]);
   }
-  return mergeWindows(turned);
+  return mergeWindows(rotated);
 }

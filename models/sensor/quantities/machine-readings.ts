@@ -1,14 +1,14 @@
 /** Synthetic machines with several measured quantities: Gaussian noise, plus anomalies that shift one quantity or all of them. */
-import { deriveKey, type Key, normal, uniform, uniformBelow } from "../../../sim/base/chance.ts";
+import { deriveKey, type RngKey, normal, uniform, uniformBelow } from "../../../sim/base/chance.ts";
 import { describe, type Values } from "../../../sim/base/parameters.ts";
-import { Quantities } from "../../../sim/base/quantities.ts";
-import { drawEpisodes, type Episodes, episodeAt, faultTimes, unseenWarning } from "../episode-process.ts";
+import { PackedQuantities } from "../../../sim/base/quantities.ts";
+import { drawEpisodes, type Episodes, episodeAt, episodeTimingSettings, missedEpisodeWarnings } from "../episode-process.ts";
 import { periodicTimes } from "../periodic-times.ts";
 import type { Sensor, SensorSeries, Subjects } from "../sensor.ts";
 import { clipWindows } from "../windows.ts";
 import { finestSteps } from "./steps.ts";
 
-export const machineParameters = describe({
+export const syntheticReadingParameters = describe({
   every: { type: "quantity", dimension: "time", minimum: 1, doc: "Interval between samples." },
   noise: {
     type: "number",
@@ -22,7 +22,7 @@ export const machineParameters = describe({
     type: "group",
     doc: "When faults begin, how long they last, and what they shift.",
     members: {
-      ...faultTimes,
+      ...episodeTimingSettings,
       shift: {
         type: "interval",
         of: { type: "number", minimum: 0, doc: "A share of the range." },
@@ -42,45 +42,45 @@ export const machineParameters = describe({
   },
 });
 
-type MachineSettings = Values<typeof machineParameters>;
+type MachineSettings = Values<typeof syntheticReadingParameters>;
 
 /** A quantity as declared in the scenario. */
-export interface Measured {
+export interface QuantitySpec {
   readonly name: string;
   readonly unit: string | undefined;
   readonly range: readonly [number, number];
 }
 
 /** Readings are resolved up to this fraction of the range beyond either end. */
-const BEYOND = 0.25;
+const RANGE_MARGIN = 0.25;
 
-export function machineReadings(measured: readonly Measured[], settings: MachineSettings): Sensor {
-  const quantities = new Quantities(
+export function createSyntheticReadingSensor(measured: readonly QuantitySpec[], settings: MachineSettings): Sensor {
+  const quantities = new PackedQuantities(
     measured.map(({ name, unit = "", range }) => {
-      const beyond = BEYOND * (range[1] - range[0]);
+      const beyond = RANGE_MARGIN * (range[1] - range[0]);
       return { name, unit, range, ...finestSteps(range[0] - beyond, range[1] + beyond, measured.length) };
     }),
   );
   return {
     periodUs: settings.every,
     quantities,
-    warnings: unseenWarning(settings.every, settings.fault.lasts, "faults"),
+    warnings: missedEpisodeWarnings(settings.every, settings.fault.lasts, "faults"),
     series: (_nodeName, _nodeIndex, key, phaseUs, durationUs) =>
-      readingsOf(settings, quantities, key, { phaseUs, durationUs }),
+      createSeries(settings, quantities, key, { phaseUs, durationUs }),
   };
 }
 
-function readingsOf(
+function createSeries(
   settings: MachineSettings,
-  quantities: Quantities,
-  key: Key,
+  quantities: PackedQuantities,
+  key: RngKey,
   { phaseUs, durationUs }: { readonly phaseUs: number; readonly durationUs: number },
 ): SensorSeries {
   const { every, fault } = settings;
   const times = periodicTimes({ periodUs: every, phaseUs, durationUs });
-  const course = { gapUs: fault.every, lastsUs: fault.lasts, magnitude: fault.shift };
-  const episodes = drawEpisodes(deriveKey(key, "faults"), course, durationUs);
-  const machine = machineOf(settings, quantities, key, episodes);
+  const episodeProcess = { gapUs: fault.every, lastsUs: fault.lasts, magnitude: fault.shift };
+  const episodes = drawEpisodes(deriveKey(key, "faults"), episodeProcess, durationUs);
+  const machine = createSampleGenerator(settings, quantities, key, episodes);
   const subjects: Subjects = {
     at: (ordinal) => machine.subjectOf(episodeAt(episodes, times.timeUs(ordinal))),
     nameOf: (subject) => (subject === 1 ? "all together" : (quantities.all[subject - 2]?.name ?? "")),
@@ -101,7 +101,7 @@ function readingsOf(
   };
 }
 
-function machineOf(settings: MachineSettings, quantities: Quantities, key: Key, episodes: Episodes) {
+function createSampleGenerator(settings: MachineSettings, quantities: PackedQuantities, key: RngKey, episodes: Episodes) {
   const keysOf = (purpose: string) => quantities.all.map(({ name }) => deriveKey(deriveKey(key, purpose), name));
   const [noiseKeys, signKeys] = [keysOf("noise"), keysOf("sign")];
   const [togetherKey, whichKey] = [deriveKey(key, "together"), deriveKey(key, "which")];

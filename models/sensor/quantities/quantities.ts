@@ -1,9 +1,9 @@
 /** Sensor of several quantities at once, such as temperature, humidity and vibration bands. */
 import { defineModel, describe, type Values } from "../../../sim/base/parameters.ts";
-import { mostSteps, Quantities } from "../../../sim/base/quantities.ts";
+import { maxStepsPerQuantity, PackedQuantities } from "../../../sim/base/quantities.ts";
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { EventColumn, eventWindows } from "../../../src/files/recording/event-column.ts";
-import { type Recording, straighten } from "../../../src/files/recording/recording.ts";
+import { type Recording, toRecordings } from "../../../src/files/recording/recording.ts";
 import { type CellReader, readRows } from "../../../src/files/recording/rows.ts";
 import { baseName } from "../../../src/files/recording/windows-file.ts";
 import { defaultFormat } from "../../../src/files/table/default-format.ts";
@@ -12,17 +12,17 @@ import { numberReader } from "../../../src/files/table/number.ts";
 import { csvParameters } from "../csv/csv.ts";
 import { logSensor } from "../csv/log-sensor.ts";
 import type { Sensor, SensorContext } from "../sensor.ts";
-import { type Measured, machineParameters, machineReadings } from "./machine-readings.ts";
-import { Extent } from "./steps.ts";
+import { type QuantitySpec, syntheticReadingParameters, createSyntheticReadingSensor } from "./machine-readings.ts";
+import { ReadingRange } from "./steps.ts";
 
 /** With this many quantities packed into one number, each has 90 steps, about 1 % of its range. */
-const MOST_QUANTITIES = 8;
+const MAX_QUANTITIES = 8;
 
 const parameters = describe({
   quantities: {
     type: "list",
     minimumLength: 2,
-    maximumLength: MOST_QUANTITIES,
+    maximumLength: MAX_QUANTITIES,
     doc: "What is measured: [{ name: temperature, unit: °C, range: [20, 100] }, …].",
     of: {
       type: "group",
@@ -54,7 +54,7 @@ const parameters = describe({
     type: "group",
     optional: true,
     doc: "Machines that are made up, instead of a log: each quantity is noise in the middle of its range, until a fault shifts one or all.",
-    members: machineParameters,
+    members: syntheticReadingParameters,
   },
 });
 
@@ -66,8 +66,8 @@ export const quantities = defineModel({
   source: "own definition; what counts as an event as documented with its settings",
   parameters,
   build({ file, machine, ...settings }, context: SensorContext): Sensor {
-    if (file !== undefined && machine === undefined) return logOf(file, settings, context);
-    if (machine !== undefined && file === undefined) return machineReadings(settings.quantities, machine);
+    if (file !== undefined && machine === undefined) return createLogSensor(file, settings, context);
+    if (machine !== undefined && file === undefined) return createSyntheticReadingSensor(settings.quantities, machine);
     throw new SettingError({
       path: file === undefined ? "file" : "machine",
       found: file === undefined ? "neither a log nor a machine" : "a machine beside a log",
@@ -77,7 +77,7 @@ export const quantities = defineModel({
 });
 
 /** See {@link logSensor}. */
-function logOf(file: string, settings: LogSettings, context: SensorContext): Sensor {
+function createLogSensor(file: string, settings: LogSettings, context: SensorContext): Sensor {
   const { timestamp, event, node, speedup, parts } = settings;
   const fileName = baseName(file);
   const pieces = context.long?.(file) ?? [context.text(file)];
@@ -86,7 +86,7 @@ function logOf(file: string, settings: LogSettings, context: SensorContext): Sen
   const format = settings.format ?? defaultFormat(pieces, fileName, columns);
   const read = new RowCollector(settings.quantities, numberReader({ ...format, isGrouped: format.grouped }));
   const rows = readRows(pieces, fileName, columns, format, read.row);
-  const straight = straighten(rows, fileName, format);
+  const straight = toRecordings(rows, fileName, format);
   const quantities = read.quantities();
   const readings = read.readings();
   const count = settings.quantities.length;
@@ -94,26 +94,26 @@ function logOf(file: string, settings: LogSettings, context: SensorContext): Sen
   const numbered = straight.nodes.map((recording) => ({ ...recording, values: recording.values.map(numberOf) }));
   const recordings = { ...straight, nodes: numbered };
   const meanings = { nameOf: read.events.nameOf, isAbout: () => true };
-  const toldOf = (recording: Recording) => {
+  const annotate = (recording: Recording) => {
     const subjects = event === undefined ? undefined : read.events.subjectsOf(recording);
     const windows = subjects && eventWindows(recording, subjects, recordings.periodUs);
     return { windows, messages: { quantities, subjects, meanings } };
   };
-  const log = { fileName, rows, recordings, toldOf, speedup, parts, listed: undefined, noun: "message" } as const;
+  const log = { fileName, rows, recordings, toldOf: annotate, speedup, parts, listed: undefined, noun: "message" } as const;
   return { ...logSensor(log), quantities };
 }
 
 /** Collects each row's readings. A row's value is its index until all ranges are known. */
 class RowCollector {
   readonly events = new EventColumn();
-  readonly #measured: readonly Measured[];
-  readonly #extents: readonly Extent[];
+  readonly #measured: readonly QuantitySpec[];
+  readonly #extents: readonly ReadingRange[];
   readonly #readings = new GrowingArray((length) => new Float64Array(length));
   readonly #numberOf: (cell: string) => number;
 
-  constructor(measured: readonly Measured[], numberOf: (cell: string) => number) {
+  constructor(measured: readonly QuantitySpec[], numberOf: (cell: string) => number) {
     this.#measured = measured;
-    this.#extents = measured.map(() => new Extent());
+    this.#extents = measured.map(() => new ReadingRange());
     this.#numberOf = numberOf;
   }
 
@@ -122,7 +122,7 @@ class RowCollector {
     const readings = [cell, ...others].map(this.#numberOf);
     if (readings.some(Number.isNaN)) return Number.NaN;
     readings.forEach((reading, i) => {
-      this.#extents[i]!.take(reading);
+      this.#extents[i]!.add(reading);
       this.#readings.push(reading);
     });
     this.events.take(event, line);
@@ -134,9 +134,9 @@ class RowCollector {
     return this.#readings.values();
   }
 
-  quantities(): Quantities {
-    const most = mostSteps(this.#measured.length);
-    return new Quantities(
+  quantities(): PackedQuantities {
+    const most = maxStepsPerQuantity(this.#measured.length);
+    return new PackedQuantities(
       this.#measured.map(({ name, unit = "", range }, i) => ({ name, unit, range, ...this.#extents[i]!.steps(most) })),
     );
   }

@@ -1,20 +1,20 @@
 /** Synthetic machine log messages: mostly routine status in varying wording, with occasional machine faults. */
 
-import { deriveKey, type Key, uniform, uniformBelow } from "../../../sim/base/chance.ts";
+import { deriveKey, type RngKey, uniform, uniformBelow } from "../../../sim/base/chance.ts";
 import { describe, type Values } from "../../../sim/base/parameters.ts";
 import { TextTable } from "../../../sim/base/texts.ts";
-import { drawEpisodes, episodeAt, faultTimes, unseenWarning } from "../episode-process.ts";
+import { drawEpisodes, episodeAt, episodeTimingSettings, missedEpisodeWarnings } from "../episode-process.ts";
 import { periodicTimes } from "../periodic-times.ts";
 import type { Sensor, SensorSeries, Subjects } from "../sensor.ts";
 import { clipWindows } from "../windows.ts";
-import { faults, type Matter, routineMatters } from "./machine-phrases.ts";
+import { faultTopics, type MessageTopic, routineTopics } from "./machine-phrases.ts";
 
-export const machineParameters = describe({
+export const machineMessageParameters = describe({
   every: { type: "quantity", dimension: "time", minimum: 1, doc: "Interval between messages of a machine." },
   fault: {
     type: "group",
     doc: "When faults begin and how long they last. All messages of that time are about the fault.",
-    members: faultTimes,
+    members: episodeTimingSettings,
   },
   matter: {
     type: "quantity",
@@ -34,39 +34,39 @@ export const machineParameters = describe({
   },
 });
 
-type MachineSettings = Values<typeof machineParameters>;
+type MachineSettings = Values<typeof machineMessageParameters>;
 
-const matters: readonly Matter[] = [...routineMatters, ...faults];
-const texts = new TextTable(matters.flatMap(({ wordings }) => wordings.flat()));
+const topics: readonly MessageTopic[] = [...routineTopics, ...faultTopics];
+const texts = new TextTable(topics.flatMap(({ wordings }) => wordings.flat()));
 /** Each text's 1-based fault index, or 0 for routine texts. */
-const aboutText = matters.flatMap(({ wordings }, matter) =>
-  wordings.flat().map(() => Math.max(0, matter - routineMatters.length + 1)),
+const subjectByText = topics.flatMap(({ wordings }, matter) =>
+  wordings.flat().map(() => Math.max(0, matter - routineTopics.length + 1)),
 );
 /** Text indices by topic and wording. */
-const numbersOf = matters.map(({ wordings }) => wordings.map((one) => one.map((text) => texts.numberOf(text)!)));
+const textIndices = topics.map(({ wordings }) => wordings.map((one) => one.map((text) => texts.numberOf(text)!)));
 
-export function machineMessages(settings: MachineSettings): Sensor {
+export function createMachineMessageSensor(settings: MachineSettings): Sensor {
   return {
     periodUs: settings.every,
     texts,
-    warnings: unseenWarning(settings.every, settings.fault.lasts, "faults"),
+    warnings: missedEpisodeWarnings(settings.every, settings.fault.lasts, "faults"),
     assumptions: () => [
-      `Machines write ${texts.texts.length} different texts about ${routineMatters.length} routine matters and ${faults.length} faults; the sentences are made up.`,
+      `Machines write ${texts.texts.length} different texts about ${routineTopics.length} routine matters and ${faultTopics.length} faults; the sentences are made up.`,
     ],
-    series: (_nodeName, _nodeIndex, key, phaseUs, durationUs) => messagesOf(settings, key, phaseUs, durationUs),
+    series: (_nodeName, _nodeIndex, key, phaseUs, durationUs) => createSeries(settings, key, phaseUs, durationUs),
   };
 }
 
-function messagesOf(settings: MachineSettings, key: Key, phaseUs: number, durationUs: number): SensorSeries {
+function createSeries(settings: MachineSettings, key: RngKey, phaseUs: number, durationUs: number): SensorSeries {
   const { every, fault } = settings;
   const times = periodicTimes({ periodUs: every, phaseUs, durationUs });
-  const course = { gapUs: fault.every, lastsUs: fault.lasts, magnitude: [0, 0] } as const;
-  const episodes = drawEpisodes(deriveKey(key, "faults"), course, durationUs);
-  const words = wordsOf(settings, key);
+  const episodeProcess = { gapUs: fault.every, lastsUs: fault.lasts, magnitude: [0, 0] } as const;
+  const episodes = drawEpisodes(deriveKey(key, "faults"), episodeProcess, durationUs);
+  const words = createMessageGenerator(settings, key);
   const subjects: Subjects = {
     at: (ordinal) => words.faultOf(episodeAt(episodes, times.timeUs(ordinal))),
-    nameOf: (subject) => faults[subject - 1]?.name ?? "",
-    isAbout: (text, subject) => aboutText[text] === subject,
+    nameOf: (subject) => faultTopics[subject - 1]?.name ?? "",
+    isAbout: (text, subject) => subjectByText[text] === subject,
   };
   return {
     ...times,
@@ -85,15 +85,15 @@ function messagesOf(settings: MachineSettings, key: Key, phaseUs: number, durati
 }
 
 /** Each draw is keyed by message, fault or time slot, so texts are independent of one another. */
-function wordsOf(settings: MachineSettings, key: Key) {
+function createMessageGenerator(settings: MachineSettings, key: RngKey) {
   const purposes = ["fault", "matter", "first-wording", "reworded", "wording", "number"];
   const [faultKey, matterKey, firstKey, rewordedKey, wordingKey, numberKey] = purposes.map((name) =>
     deriveKey(key, name),
   );
-  const faultOf = (episode: number) => (episode < 0 ? 0 : 1 + uniformBelow(faultKey, episode, faults.length));
+  const faultOf = (episode: number) => (episode < 0 ? 0 : 1 + uniformBelow(faultKey, episode, faultTopics.length));
   /** @param occasion unique index of the fault or time slot */
   const text = (matter: number, occasion: number, ordinal: number) => {
-    const wordings = numbersOf[matter]!;
+    const wordings = textIndices[matter]!;
     const isReworded = uniform(rewordedKey, ordinal) < settings.reworded;
     const [choiceKey, draw] = isReworded ? [wordingKey, ordinal] : [firstKey, occasion];
     const withNumbers = wordings[uniformBelow(choiceKey, draw, wordings.length)]!;
@@ -102,10 +102,10 @@ function wordsOf(settings: MachineSettings, key: Key) {
   return {
     faultOf,
     fault: (episode: number, ordinal: number) =>
-      text(routineMatters.length + faultOf(episode) - 1, 2 * episode + 1, ordinal),
+      text(routineTopics.length + faultOf(episode) - 1, 2 * episode + 1, ordinal),
     routine(timeUs: number, ordinal: number): number {
       const stretch = Math.floor(timeUs / settings.matter);
-      return text(uniformBelow(matterKey, stretch, routineMatters.length), 2 * stretch, ordinal);
+      return text(uniformBelow(matterKey, stretch, routineTopics.length), 2 * stretch, ordinal);
     },
   };
 }

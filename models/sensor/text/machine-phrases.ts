@@ -1,7 +1,7 @@
 /** Corpus of machine log messages, with several wordings per topic. A language model wrote them in the style of maintenance logs. */
 
 /** Replaced by each of {@link NUMBERS}. */
-const SLOT = "#";
+const NUMBER_PLACEHOLDER = "#";
 /** Degrees, seconds or parts. */
 const NUMBERS = Array.from({ length: 20 }, (_, i) => String(40 + i));
 
@@ -42,27 +42,27 @@ controller lost: No connection to the controller | Controller cannot be reached 
 water: Water below the machine | Machine is standing in water | Water leak at the cooling line | Cooling line is dripping`;
 
 /** A topic with the texts of each wording; a wording with a placeholder has one text per number. */
-export interface Matter {
+export interface MessageTopic {
   readonly name: string;
   readonly wordings: readonly (readonly string[])[];
 }
 
-export const routineMatters: readonly Matter[] = linesOf(ROUTINE).map((line) => ({
+export const routineTopics: readonly MessageTopic[] = linesOf(ROUTINE).map((line) => ({
   name: "",
-  wordings: wordingsOf(line),
+  wordings: parseWordings(line),
 }));
 
-export const faults: readonly Matter[] = linesOf(FAULTS).map((line) => {
+export const faultTopics: readonly MessageTopic[] = linesOf(FAULTS).map((line) => {
   const colon = line.indexOf(": ");
-  return { name: line.slice(0, colon), wordings: wordingsOf(line.slice(colon + 2)) };
+  return { name: line.slice(0, colon), wordings: parseWordings(line.slice(colon + 2)) };
 });
 
 function linesOf(text: string): readonly string[] {
   return text.trim().split("\n");
 }
 
-function wordingsOf(line: string): readonly (readonly string[])[] {
+function parseWordings(line: string): readonly (readonly string[])[] {
   return line
     .split(" | ")
-    .map((wording) => (wording.includes(SLOT) ? NUMBERS.map((number) => wording.replace(SLOT, number)) : [wording]));
+    .map((wording) => (wording.includes(NUMBER_PLACEHOLDER) ? NUMBERS.map((number) => wording.replace(NUMBER_PLACEHOLDER, number)) : [wording]));
 }

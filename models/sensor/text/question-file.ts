@@ -1,10 +1,10 @@
 /** Questions of one's own: a table of texts, each with its topic and maybe its answer. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
-import { type ColumnWords, readNamedTable } from "../../../src/files/site/named-columns.ts";
-import type { QuestionMatter } from "./question-phrases.ts";
+import { type ColumnAliases, readNamedTable } from "../../../src/files/site/named-columns.ts";
+import type { QuestionIntent } from "./question-phrases.ts";
 
 /** Accepted column names. Our choice. */
-const WORDS: ColumnWords<"text" | "topic" | "answer"> = {
+const COLUMN_ALIASES: ColumnAliases<"text" | "topic" | "answer"> = {
   text: ["text", "question", "message", "sentence", "subject", "frage", "nachricht"],
   topic: ["topic", "team", "category", "queue", "department", "genre", "thema", "kategorie"],
   answer: ["answer", "intent", "solution", "matter", "antwort"],
@@ -15,8 +15,8 @@ const WORDS: ColumnWords<"text" | "topic" | "answer"> = {
  * alternate between the training and the test set.
  * @throws SettingError if columns are missing or no test texts remain
  */
-export function mattersIn(content: string, path: string): readonly QuestionMatter[] {
-  const table = readNamedTable(content, path, WORDS);
+export function readIntents(content: string, path: string): readonly QuestionIntent[] {
+  const table = readNamedTable(content, path, COLUMN_ALIASES);
   if (table === undefined || !table.columns.has("text") || !table.columns.has("topic"))
     throw new SettingError({
       path: "questions.file",

@@ -30,7 +30,7 @@ stuck window: The window does not close | The window in room 4 is jammed | The h
 broken chair: My chair is broken | The desk wobbles | A leg of the table has come off | The armrest of my chair is loose | I need a new office chair | The drawer of my desk is stuck | The shelf has fallen off the wall | The seat of my chair sinks down | The cupboard door hangs loose | We need four more chairs in the meeting room | The table in the kitchen is scratched and wobbly | Please carry the old desk to the cellar | The wheels of my chair are stuck | The coat rack has fallen over | My back hurts from sitting on this thing`;
 
 /** An intent with its responsible trade and its wordings. */
-export interface QuestionMatter {
+export interface QuestionIntent {
   /** Index of the trade. */
   readonly topic: number;
   readonly name: string;
@@ -44,15 +44,15 @@ const trades = PHRASES.split("\n# ").slice(1);
 /** Trade names: "plumber" … */
 export const topics: readonly string[] = trades.map((trade) => trade.split("\n")[0]);
 
-export const questionMatters: readonly QuestionMatter[] = trades.flatMap((trade, topic) =>
+export const builtInIntents: readonly QuestionIntent[] = trades.flatMap((trade, topic) =>
   trade
     .trim()
     .split("\n")
     .slice(1)
-    .map((line) => matterOf(line, topic)),
+    .map((line) => parseIntent(line, topic)),
 );
 
-function matterOf(line: string, topic: number): QuestionMatter {
+function parseIntent(line: string, topic: number): QuestionIntent {
   const colon = line.indexOf(": ");
   const wordings = line.slice(colon + 2).split(" | ");
   const every = (rest: number) => wordings.filter((_, i) => i % 2 === rest);

@@ -1,11 +1,11 @@
 /** Sensor that produces people's questions. Each question is one event, detected once it is answered correctly. */
-import { deriveKey, type Key, uniformBelow } from "../../../sim/base/chance.ts";
+import { deriveKey, type RngKey, uniformBelow } from "../../../sim/base/chance.ts";
 import { describe, type Values } from "../../../sim/base/parameters.ts";
 import { TextTable } from "../../../sim/base/texts.ts";
 import { periodicTimes } from "../periodic-times.ts";
 import type { Sensor, SensorContext, SensorSeries, Subjects } from "../sensor.ts";
-import { mattersIn } from "./question-file.ts";
-import { type QuestionMatter, questionMatters } from "./question-phrases.ts";
+import { readIntents } from "./question-file.ts";
+import { type QuestionIntent, builtInIntents } from "./question-phrases.ts";
 
 export const questionParameters = describe({
   every: { type: "quantity", dimension: "time", minimum: 1, doc: "Interval between questions of a node." },
@@ -25,8 +25,8 @@ export const questionParameters = describe({
 
 type QuestionSettings = Values<typeof questionParameters>;
 
-interface Questions {
-  readonly matters: readonly QuestionMatter[];
+interface QuestionSet {
+  readonly matters: readonly QuestionIntent[];
   readonly texts: TextTable;
   /** Each text's intent index. */
   readonly answers: readonly number[];
@@ -34,7 +34,7 @@ interface Questions {
   readonly asked: readonly number[];
 }
 
-function questionsAbout(matters: readonly QuestionMatter[]): Questions {
+function buildQuestionSet(matters: readonly QuestionIntent[]): QuestionSet {
   const all = matters.flatMap(({ taught, asked }, answer) => [
     ...taught.map((text) => ({ text, answer, isTaught: true })),
     ...asked.map((text) => ({ text, answer, isTaught: false })),
@@ -54,24 +54,24 @@ function questionsAbout(matters: readonly QuestionMatter[]): Questions {
   };
 }
 
-const own = questionsAbout(questionMatters);
+const builtInQuestions = buildQuestionSet(builtInIntents);
 
-export function questions(settings: QuestionSettings, context: SensorContext): Sensor {
+export function createQuestionSensor(settings: QuestionSettings, context: SensorContext): Sensor {
   const { file, every } = settings;
-  const about = file === undefined ? own : questionsAbout(mattersIn(context.text(file), file));
+  const about = file === undefined ? builtInQuestions : buildQuestionSet(readIntents(context.text(file), file));
   return {
     periodUs: every,
     texts: about.texts,
     warnings: [],
     assumptions: () => [
-      ...aboutQuestions(about),
+      ...describeQuestionSet(about),
       ...(file === undefined ? ["The questions are made up: a language model wrote them."] : []),
     ],
-    series: (_nodeName, _nodeIndex, key, phaseUs, durationUs) => questionsOf(settings, about, key, phaseUs, durationUs),
+    series: (_nodeName, _nodeIndex, key, phaseUs, durationUs) => createSeries(settings, about, key, phaseUs, durationUs),
   };
 }
 
-function aboutQuestions({ matters, texts, asked }: Questions): readonly string[] {
+function describeQuestionSet({ matters, texts, asked }: QuestionSet): readonly string[] {
   const topics = new Set(matters.map(({ topic }) => topic)).size;
   // 95 % margin of a proportion, at its worst case of one half.
   const margin = Math.ceil(196 * Math.sqrt(0.25 / asked.length));
@@ -81,10 +81,10 @@ function aboutQuestions({ matters, texts, asked }: Questions): readonly string[]
   ];
 }
 
-function questionsOf(
+function createSeries(
   { every, right }: QuestionSettings,
-  { matters, texts, answers, asked }: Questions,
-  key: Key,
+  { matters, texts, answers, asked }: QuestionSet,
+  key: RngKey,
   phaseUs: number,
   durationUs: number,
 ): SensorSeries {

@@ -2,15 +2,15 @@
 import { defineModel, describe, type Values } from "../../../sim/base/parameters.ts";
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { eventWindows } from "../../../src/files/recording/event-column.ts";
-import { type Recording, straighten } from "../../../src/files/recording/recording.ts";
+import { type Recording, toRecordings } from "../../../src/files/recording/recording.ts";
 import { readRows } from "../../../src/files/recording/rows.ts";
 import { TextCollector } from "../../../src/files/recording/text-log.ts";
 import { baseName } from "../../../src/files/recording/windows-file.ts";
 import { csvParameters } from "../csv/csv.ts";
 import { logSensor } from "../csv/log-sensor.ts";
 import type { Sensor, SensorContext } from "../sensor.ts";
-import { machineMessages, machineParameters } from "./machine-messages.ts";
-import { questionParameters, questions } from "./questions.ts";
+import { createMachineMessageSensor, machineMessageParameters } from "./machine-messages.ts";
+import { questionParameters, createQuestionSensor } from "./questions.ts";
 
 const OWN = "own choice: a plain name";
 
@@ -41,7 +41,7 @@ const parameters = describe({
     type: "group",
     optional: true,
     doc: "Machines that are made up, instead of a log: they write about themselves, with paraphrases, repeats and rare faults.",
-    members: machineParameters,
+    members: machineMessageParameters,
   },
   questions: {
     type: "group",
@@ -68,13 +68,13 @@ export const text = defineModel({
         expected:
           "one of these: file, machine: { every: 10 min, fault: { every: 7 d, lasts: 2 h } }, or questions: { every: 10 min }",
       });
-    if (machine !== undefined) return machineMessages(machine);
-    return asked === undefined ? logOf(file!, columns, context) : questions(asked, context);
+    if (machine !== undefined) return createMachineMessageSensor(machine);
+    return asked === undefined ? createLogSensor(file!, columns, context) : createQuestionSensor(asked, context);
   },
 });
 
 /** See {@link logSensor}. */
-function logOf(
+function createLogSensor(
   file: string,
   settings: Omit<TextSettings, "file" | "machine" | "questions">,
   context: SensorContext,
@@ -85,13 +85,13 @@ function logOf(
   const pieces = context.long?.(file) ?? [context.text(file)];
   const columns = { timestamp, value: text, valueSetting: "text", node, event } as const;
   const rows = readRows(pieces, fileName, columns, format, collected.read);
-  const recordings = straighten(rows, fileName, format);
+  const recordings = toRecordings(rows, fileName, format);
   const texts = collected.texts();
-  const toldOf = (recording: Recording) => {
+  const annotate = (recording: Recording) => {
     const subjects = event === undefined ? undefined : collected.events.subjectsOf(recording);
     const windows = subjects && eventWindows(recording, subjects, recordings.periodUs);
     return { windows, messages: { texts, subjects, meanings: collected.meanings } };
   };
-  const log = { fileName, rows, recordings, toldOf, speedup, parts, listed: undefined, noun: "message" } as const;
+  const log = { fileName, rows, recordings, toldOf: annotate, speedup, parts, listed: undefined, noun: "message" } as const;
   return { ...logSensor(log), texts };
 }

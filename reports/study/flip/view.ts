@@ -3,20 +3,20 @@ import type { Study } from "../../../src/experiment/sweep/study.ts";
 import type { Verdict } from "../../../src/verdict/verdict.ts";
 import { armNames } from "../../protocols/arm-names.ts";
 import { type CsvTable, csvTable } from "../csv.ts";
-import { type FlipVerdict, flipVerdictOf, isTurned } from "./judge.ts";
-import type { FlipView } from "./section.ts";
-import { flipWords } from "./words.ts";
+import { type Sensitivity, analyseSensitivity, changesResult } from "./judge.ts";
+import type { SensitivityView } from "./section.ts";
+import { sensitivityText } from "./words.ts";
 
 /** Builds the view; `undefined` if no setting was varied alone. */
-export function flipViewOf(study: Study, verdict: Verdict): FlipView | undefined {
-  const found = flipVerdictOf(study, verdict);
+export function sensitivityView(study: Study, verdict: Verdict): SensitivityView | undefined {
+  const found = analyseSensitivity(study, verdict);
   if (found === undefined) return undefined;
   const arms = [...study.arms, ...(study.flip?.arms ?? [])];
-  return { verdict: found, words: flipWords(found, armNames({ arms, axes: study.axes })), table: tableOf(found) };
+  return { verdict: found, words: sensitivityText(found, armNames({ arms, axes: study.axes })), table: sensitivityCsv(found) };
 }
 
 /** The view as plain data, for JSON output. */
-export function flipData({ verdict, words }: FlipView) {
+export function sensitivityData({ verdict, words }: SensitivityView) {
   const { ranges, winner, isCertain, comparisons } = verdict;
   return {
     ...words,
@@ -38,14 +38,14 @@ export function flipData({ verdict, words }: FlipView) {
   };
 }
 
-function tableOf({ ranges, winner }: FlipVerdict): CsvTable {
+function sensitivityCsv({ ranges, winner }: Sensitivity): CsvTable {
   const all = ranges.flatMap(({ name, steps }) => steps.map((step) => ({ name, step, ...step.finding })));
   const bound = (value: number | undefined) => (Number.isFinite(value) ? Math.exp(value!) : undefined);
   return csvTable(all, {
     setting: ({ name }) => name,
     value: ({ step }) => step.value,
     isOwn: ({ step }) => step.isOwn,
-    turns: ({ step }) => isTurned(step, winner, true),
+    turns: ({ step }) => changesResult(step, winner, true),
     outcome: ({ outcome }) => outcome,
     first: ({ rivals }) => rivals[0]?.arm.protocol,
     second: ({ rivals }) => rivals[1]?.arm.protocol,

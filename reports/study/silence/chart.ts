@@ -1,10 +1,10 @@
-import { LIFE_TOLD_MAX } from "../../../src/verdict/need.ts";
+import { LIFE_HORIZON_YEARS } from "../../../src/verdict/need.ts";
 import type { SilenceCell, SilenceMap } from "../../../src/verdict/silence-map.ts";
 import type { Chart } from "../../charts/chart.ts";
-import { specOf, tips } from "../../charts/parts.ts";
-import { sentences } from "../../charts/prose.ts";
-import { RANGE, SOFT_INK } from "../../charts/theme.ts";
-import { rounded } from "../../charts/values.ts";
+import { vegaLiteSpec, tooltipEntries } from "../../charts/parts.ts";
+import { joinSentences } from "../../charts/prose.ts";
+import { COLOUR_RANGE, SOFT_INK } from "../../charts/theme.ts";
+import { roundSignificant } from "../../charts/values.ts";
 import { short } from "../../protocols/gauge.ts";
 import type { NamedAxis } from "../settings.ts";
 
@@ -19,7 +19,7 @@ const REACH_MIN = 2;
 /** Dark on every colour of the ramp, in both themes. */
 const TEXT = "#16181d";
 
-export function silenceChart({ cells }: SilenceMap, [x, y]: readonly [NamedAxis, NamedAxis]): Chart {
+export function gainChart({ cells }: SilenceMap, [x, y]: readonly [NamedAxis, NamedAxis]): Chart {
   const reach = Math.log(Math.max(REACH_MIN, ...cells.map(({ factor }) => Math.max(factor, 1 / factor))));
   const place = (field: "across" | "up", { title, steps }: NamedAxis) => ({
     field,
@@ -36,13 +36,13 @@ export function silenceChart({ cells }: SilenceMap, [x, y]: readonly [NamedAxis,
   return {
     id: "silence",
     title: TITLE,
-    description: descriptionOf(cells),
+    description: chartDescription(cells),
     isWide: true,
     signals: {},
-    spec: specOf({
+    spec: vegaLiteSpec({
       title: TITLE,
       height: { step: ROW },
-      data: { values: cells.map(drawnOf) },
+      data: { values: cells.map(chartCell) },
       transform: [{ calculate: `room / ${x.steps.length + 1} < ${COLUMN_MIN} ? '' : datum.lives`, as: "shownLives" }],
       encoding: { x: place("across", x), y: place("up", y) },
       layer: [
@@ -57,11 +57,11 @@ export function silenceChart({ cells }: SilenceMap, [x, y]: readonly [NamedAxis,
             color: {
               field: "log",
               type: "quantitative",
-              scale: { domain: [-reach, reach], range: RANGE.ramp, interpolate: "lab", nice: false },
+              scale: { domain: [-reach, reach], range: COLOUR_RANGE.ramp, interpolate: "lab", nice: false },
               legend: null,
             },
             tooltip: [
-              ...tips({ factor: "times as long", lives: "every reading → only changes" }),
+              ...tooltipEntries({ factor: "times as long", lives: "every reading → only changes" }),
               { field: "worlds", type: "quantitative", title: "seeds" },
             ],
           },
@@ -77,25 +77,25 @@ export function silenceChart({ cells }: SilenceMap, [x, y]: readonly [NamedAxis,
   };
 }
 
-function drawnOf({ across, up, factor, effect, isAgreed, failing, worlds, ...years }: SilenceCell) {
+function chartCell({ across, up, factor, effect, isAgreed, failing, worlds, ...years }: SilenceCell) {
   return {
     across,
     up,
     // Differences within the margin get the neutral colour.
-    log: failing !== undefined ? null : effect === "same" ? 0 : rounded(Math.log(factor)),
-    factor: failing === undefined ? `${factorWords(factor)}${isAgreed ? "" : " ?"}` : "unfair",
-    lives: livesWords(years),
+    log: failing !== undefined ? null : effect === "same" ? 0 : roundSignificant(Math.log(factor)),
+    factor: failing === undefined ? `${formatGain(factor)}${isAgreed ? "" : " ?"}` : "unfair",
+    lives: formatLifetimes(years),
     worlds,
   };
 }
 
 /** "1.0 ×", "1.8 ×", "12 ×". */
-export function factorWords(factor: number): string {
+export function formatGain(factor: number): string {
   return `${inTenths(factor)} ×`;
 }
 
 /** "3.2 → 5.8 y". */
-function livesWords({
+function formatLifetimes({
   yearsWithAll,
   yearsWithChanges,
 }: Pick<SilenceCell, "yearsWithAll" | "yearsWithChanges">): string {
@@ -103,7 +103,7 @@ function livesWords({
 }
 
 function shortYears(years: number): string {
-  return inTenths(Math.min(years, LIFE_TOLD_MAX));
+  return inTenths(Math.min(years, LIFE_HORIZON_YEARS));
 }
 
 /** "1.0", "4.6", "12": one decimal below 10, so that values align. */
@@ -111,8 +111,8 @@ function inTenths(value: number): string {
   return value < 9.95 ? value.toFixed(1) : short(value);
 }
 
-function descriptionOf(cells: readonly SilenceCell[]): string {
-  return sentences(
+function chartDescription(cells: readonly SilenceCell[]): string {
+  return joinSentences(
     "Each cell gives the ratio of network lifetimes, and below it the years without and with filtering.",
     "Blue: filtering extends the lifetime. Pale: no practical difference.",
     cells.some(({ effect }) => effect === "costs") ? "Orange: filtering shortens it." : "",

@@ -1,38 +1,38 @@
 /** The lifetime gain from report by exception over two swept settings, as sentences, a heat map and a table. */
 import type { Study } from "../../../src/experiment/sweep/study.ts";
-import { type SilenceMap, silenceMapOf } from "../../../src/verdict/silence-map.ts";
+import { type SilenceMap, buildSuppressionMap } from "../../../src/verdict/silence-map.ts";
 import { type Html, html, line } from "../../page/html.ts";
 import type { CsvTable } from "../csv.ts";
 import type { StudyChart } from "../data-figure.ts";
-import type { NamedAxis, SettingWords } from "../settings.ts";
-import { factorWords, silenceChart } from "./chart.ts";
-import { type SilenceWords, silenceMapWords } from "./words.ts";
+import type { NamedAxis, SettingNames } from "../settings.ts";
+import { formatGain, gainChart } from "./chart.ts";
+import { type SuppressionText, suppressionText } from "./words.ts";
 
-export interface SilenceView {
+export interface SuppressionView {
   readonly map: SilenceMap;
-  readonly words: SilenceWords;
+  readonly words: SuppressionText;
   readonly chart: StudyChart;
 }
 
 /** Builds the view; `undefined` if the study does not measure this gain. */
-export function silenceViewOf(study: Study, words: SettingWords): SilenceView | undefined {
-  const map = silenceMapOf(study);
+export function suppressionView(study: Study, words: SettingNames): SuppressionView | undefined {
+  const map = buildSuppressionMap(study);
   if (map === undefined) return undefined;
   const axes = [words.axis(map.across), words.axis(map.up)] as const;
   return {
     map,
-    words: silenceMapWords(map, axes),
+    words: suppressionText(map, axes),
     chart: {
-      chart: silenceChart(map, axes),
+      chart: gainChart(map, axes),
       file: "silence.csv",
-      table: dataOf(map),
+      table: gainCsv(map),
       leftOut: [],
-      more: tableOf(map, axes),
+      more: gainTable(map, axes),
     },
   };
 }
 
-function dataOf({ across, up, cells }: SilenceMap): CsvTable {
+function gainCsv({ across, up, cells }: SilenceMap): CsvTable {
   const plain = ["factor", "effect", "isAgreed", "worlds", "yearsWithAll", "yearsWithChanges"] as const;
   return {
     columns: [across.paths[0]!, up.paths[0]!, ...plain, "failing"],
@@ -46,11 +46,11 @@ function dataOf({ across, up, cells }: SilenceMap): CsvTable {
 }
 
 /** The heat map as a table, for screen readers. */
-function tableOf({ cells }: SilenceMap, [x, y]: readonly [NamedAxis, NamedAxis]): Html {
+function gainTable({ cells }: SilenceMap, [x, y]: readonly [NamedAxis, NamedAxis]): Html {
   const caption = `Gain in network lifetime from send-on-delta, by ${x.title} and ${y.title}`;
   const rows = y.steps.map((step, up) => {
     const own = x.steps.map((_, across) => cells.find((cell) => cell.across === across && cell.up === up));
-    return html`<tr><th scope="row">${line(step)}</th>${own.map((cell) => html`<td>${cell === undefined ? "n/a" : factorWords(cell.factor)}</td>`)}</tr>`;
+    return html`<tr><th scope="row">${line(step)}</th>${own.map((cell) => html`<td>${cell === undefined ? "n/a" : formatGain(cell.factor)}</td>`)}</tr>`;
   });
   return html`<details><summary>The map as a table</summary><div class="scroll" tabindex="0" role="region" aria-label="${caption}"><table>
 <caption><span>${caption}.</span></caption>

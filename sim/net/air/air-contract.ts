@@ -1,26 +1,26 @@
 /** Types shared by the wireless channel and the MAC layers. */
 
-import type { Keys } from "../../base/keys.ts";
+import type { RngKeyArray } from "../../base/keys.ts";
 import type { FrameOutcome } from "../outcome.ts";
-import type { Finished } from "./finished.ts";
+import type { EndedReceptions } from "./finished.ts";
 import type { SpreadLayer } from "./physical-layer.ts";
 import type { RadioRows } from "./radio-rows.ts";
 
 /** Radio modes. Only a listening radio can lock on a frame; its MAC may wake a sleeping one. */
-export const MODE = { down: 0, asleep: 1, listening: 2, receiving: 3, turning: 4, transmitting: 5 } as const;
-export type Mode = (typeof MODE)[keyof typeof MODE];
+export const RADIO_MODE = { down: 0, asleep: 1, listening: 2, receiving: 3, turning: 4, transmitting: 5 } as const;
+export type RadioMode = (typeof RADIO_MODE)[keyof typeof RADIO_MODE];
 
 /** The broadcast destination. */
 export const TO_ALL = -1;
 /** Outcome at a receiver that the frame was not meant for. */
-export const NOT_TOLD = -1;
-export interface AirOptions {
+export const NOT_REPORTED = -1;
+export interface WirelessChannelOptions {
   readonly layer: SpreadLayer;
   readonly rows: RadioRows;
   /** The simulation clock; read where needed, since a double passed between functions would be boxed. */
   readonly clock: { readonly nowUs: number };
   /** Each node's key for the "frame-error" RNG stream. */
-  readonly frameErrorKeys: Keys;
+  readonly frameErrorKeys: RngKeyArray;
   readonly lockThresholdDb: number;
   /** CCA energy threshold. */
   readonly ccaAboveNoiseDb: number;
@@ -36,9 +36,9 @@ export interface AirOptions {
 /**
  * Callbacks from the channel to the MAC. `ended` may act immediately; `missed` may be called while a row of receivers is being iterated.
  */
-export interface AirListener {
+export interface WirelessChannelListener {
   /** A transmission has ended, with the receptions [from, to) of `finished`. */
-  ended(transmitter: number, finished: Finished, from: number, to: number): void;
+  ended(transmitter: number, finished: EndedReceptions, from: number, to: number): void;
   /** A receiver missed a frame addressed to it, or a broadcast that it could have received without interference. */
   missed(receiver: number, transmitter: number, outcome: FrameOutcome): void;
 }

@@ -6,30 +6,30 @@
  * A node sends one frame at a time, so a transmission is identified by its transmitter.
  */
 
-import type { Keys } from "../../base/keys.ts";
+import type { RngKeyArray } from "../../base/keys.ts";
 import { fromDecibel } from "../../base/maths.ts";
-import { type FrameOutcome, numberOf } from "../outcome.ts";
-import { type AirListener, type AirOptions, MODE, NOT_TOLD, TO_ALL } from "./air-contract.ts";
-import { type Finished, roomForFinished } from "./finished.ts";
-import { FrameChance } from "./frame-chance.ts";
+import { type FrameOutcome, frameOutcomeIndex } from "../outcome.ts";
+import { type WirelessChannelListener, type WirelessChannelOptions, RADIO_MODE, NOT_REPORTED, TO_ALL } from "./air-contract.ts";
+import { type EndedReceptions, allocateEndedReceptions } from "./finished.ts";
+import { FrameErrorModel } from "./frame-chance.ts";
 import type { Interference } from "./interference.ts";
-import { PairInterference } from "./pair-interference.ts";
-import { PairPowers } from "./pair-powers.ts";
+import { DenseInterference } from "./pair-interference.ts";
+import { PowerMatrix } from "./pair-powers.ts";
 import type { RadioRows } from "./radio-rows.ts";
-import { Reach } from "./reach.ts";
+import { PowerThresholds } from "./reach.ts";
 import { NOBODY } from "./receiver-state.ts";
 import { Receptions } from "./receptions.ts";
-import { RowInterference } from "./row-interference.ts";
+import { SparseInterference } from "./row-interference.ts";
 import { longestRow, NOISE_UNITS } from "./rows.ts";
-import { Undisturbed } from "./undisturbed.ts";
+import { InterferenceFreePath } from "./undisturbed.ts";
 
-const RECEIVED = numberOf("received");
-const LINK_LOSS = numberOf("link-loss");
-const SENDER_DIED = numberOf("sender-died");
-const COLLISION = numberOf("collision");
-const BELOW_SENSITIVITY = numberOf("below-sensitivity");
+const RECEIVED = frameOutcomeIndex("received");
+const LINK_LOSS = frameOutcomeIndex("link-loss");
+const SENDER_DIED = frameOutcomeIndex("sender-died");
+const COLLISION = frameOutcomeIndex("collision");
+const BELOW_SENSITIVITY = frameOutcomeIndex("below-sensitivity");
 
-export class Air {
+export class WirelessChannel {
   readonly rows: RadioRows;
   /** CCA threshold in power units. */
   readonly ccaUnits: number;
@@ -37,66 +37,66 @@ export class Air {
   /** Destination of each node's transmission, or {@link TO_ALL}. */
   readonly destination: Int32Array;
   readonly startUs: Float64Array;
-  private readonly clock: AirOptions["clock"];
-  private readonly listener: AirListener;
-  private readonly chance: FrameChance;
-  private readonly isTaken: AirOptions["isTaken"];
+  private readonly clock: WirelessChannelOptions["clock"];
+  private readonly listener: WirelessChannelListener;
+  private readonly errorModel: FrameErrorModel;
+  private readonly isFrameLost: WirelessChannelOptions["isTaken"];
   private readonly creditsEnds: boolean;
   /** Length of each node's frame, up to 65,535 bytes. */
   readonly frameBytes: Uint16Array;
   private readonly interference: Interference;
   private readonly receptions: Receptions;
-  readonly reach: Reach;
-  readonly undisturbed: Undisturbed;
+  readonly reach: PowerThresholds;
+  readonly undisturbed: InterferenceFreePath;
   /** Number of ongoing transmissions, excluding the interference-free fast path. */
   private onAir = 0;
   /** Links over which the starting frame is missed. */
-  private readonly passed: Int32Array;
+  private readonly missedLinks: Int32Array;
   /** Stack of the receptions of ending transmissions, whose handling may nest. No node is locked on two. */
-  private finished = roomForFinished(0);
+  private finished = allocateEndedReceptions(0);
   /** Indices of the lost receptions. */
   private readonly lost: Int32Array;
-  private readonly longest: number;
+  private readonly maxReceivers: number;
   private finishedTop = 0;
 
-  constructor(options: AirOptions, listener: AirListener) {
+  constructor(options: WirelessChannelOptions, listener: WirelessChannelListener) {
     const { nodes } = options.rows;
     this.rows = options.rows;
     this.listener = listener;
-    this.isTaken = options.isTaken;
-    this.chance = new FrameChance(options.layer, options.rows, options.frameErrorKeys);
+    this.isFrameLost = options.isTaken;
+    this.errorModel = new FrameErrorModel(options.layer, options.rows, options.frameErrorKeys);
     this.ccaUnits = fromDecibel(options.ccaAboveNoiseDb) * NOISE_UNITS;
     this.creditsEnds = options.errorRule === "physical";
     this.destination = new Int32Array(nodes).fill(TO_ALL);
     this.startUs = new Float64Array(nodes);
     this.frameBytes = new Uint16Array(nodes);
-    this.reach = new Reach(options.layer);
-    this.interference = interferenceOf(options);
+    this.reach = new PowerThresholds(options.layer);
+    this.interference = createInterference(options);
     this.receptions = new Receptions(options, this.interference, this.reach);
-    this.undisturbed = new Undisturbed(options, this.chance, this.receptions);
+    this.undisturbed = new InterferenceFreePath(options, this.errorModel, this.receptions);
     this.mode = this.receptions.mode;
     this.clock = options.clock;
-    this.longest = longestRow(options.rows);
-    this.passed = new Int32Array(this.longest);
-    this.lost = new Int32Array(this.longest + 1);
-    this.makeRoom();
+    this.maxReceivers = longestRow(options.rows);
+    this.missedLinks = new Int32Array(this.maxReceivers);
+    this.lost = new Int32Array(this.maxReceivers + 1);
+    this.ensureCapacity();
   }
 
   /** Switches the frame-error draws to new per-node keys. */
-  rekey(keys: Keys): void {
-    this.chance.rekey(keys);
+  rekey(keys: RngKeyArray): void {
+    this.errorModel.rekey(keys);
   }
 
   /** Starts a frame. Receivers lock on it if they can; intended receivers that cannot are reported as having missed it. */
   begin(transmitter: number, frameBytes: number, destination: number): void {
-    const { receptions, listener, passed } = this;
+    const { receptions, listener, missedLinks: passed } = this;
     const { receiver, power } = this.rows;
-    this.open(transmitter, frameBytes, destination);
+    this.startInterfering(transmitter, frameBytes, destination);
     const reach = this.reach.withinUnits(frameBytes);
     const missing = receptions.lockAll(transmitter, frameBytes, destination, passed);
     for (let i = 0; i < missing; i++) {
       const node = receiver[passed[i]];
-      listener.missed(node, transmitter, this.reasonDeaf(node, power[passed[i]] >= reach));
+      listener.missed(node, transmitter, this.missReason(node, power[passed[i]] >= reach));
     }
   }
 
@@ -104,13 +104,13 @@ export class Air {
   beginUndisturbed(transmitter: number, frameBytes: number, destination: number): boolean {
     if (this.onAir > 0 || !this.undisturbed.reaches(transmitter, destination, frameBytes)) return false;
     this.undisturbed.transmitter = transmitter;
-    this.announce(transmitter, frameBytes, destination);
+    this.recordTransmission(transmitter, frameBytes, destination);
     return true;
   }
 
   /** Starts a train of copies. Receivers lock on it only through {@link catchCopy}. */
   beginTrain(transmitter: number, frameBytes: number, destination: number): void {
-    this.open(transmitter, frameBytes, destination);
+    this.startInterfering(transmitter, frameBytes, destination);
   }
 
   /** Locks a listening receiver on a copy that starts now within a train. Returns whether it locked. */
@@ -120,13 +120,13 @@ export class Air {
 
   /** Ends the copy that a receiver caught, and decides its outcome. */
   endCopy(node: number): void {
-    this.makeRoom();
+    this.ensureCapacity();
     const { receptions, finished, finishedTop } = this;
     const transmitter = receptions.lockedOn(node);
     finished.nodes[finishedTop] = node;
     finished.links[finishedTop] = receptions.linkOf(node);
     receptions.release(transmitter, finished, finishedTop, finishedTop + 1);
-    this.judge(transmitter, finishedTop, finishedTop + 1, true);
+    this.decideReceptions(transmitter, finishedTop, finishedTop + 1, true);
   }
 
   /**
@@ -141,14 +141,14 @@ export class Air {
       return;
     }
     this.onAir--;
-    this.makeRoom();
+    this.ensureCapacity();
     const { receptions, finished } = this;
     const base = this.finishedTop;
     const top = receptions.findLocked(transmitter, finished, base);
     // Release these locks before the other receivers' chunks are closed.
     receptions.release(transmitter, finished, base, top);
     this.interference.end(transmitter, this.creditsEnds);
-    this.judge(transmitter, base, top, isWhole);
+    this.decideReceptions(transmitter, base, top, isWhole);
   }
 
   /** The transmitter that a receiver is locked on, or −1. */
@@ -176,7 +176,7 @@ export class Air {
     const { receptions } = this;
     const transmitter = receptions.lockedOn(node);
     if (transmitter === NOBODY) return;
-    this.makeRoom();
+    this.ensureCapacity();
     const { finished, finishedTop } = this;
     finished.nodes[finishedTop] = node;
     receptions.release(transmitter, finished, finishedTop, finishedTop + 1);
@@ -194,49 +194,49 @@ export class Air {
   }
 
   /** Ensures space for the receivers of one more ending transmission. Outer calls keep their old arrays. */
-  private makeRoom(): void {
-    const least = this.finishedTop + this.longest + 1;
-    if (this.finished.nodes.length < least) this.finished = roomForFinished(least);
+  private ensureCapacity(): void {
+    const least = this.finishedTop + this.maxReceivers + 1;
+    if (this.finished.nodes.length < least) this.finished = allocateEndedReceptions(least);
   }
 
-  private open(transmitter: number, frameBytes: number, destination: number): void {
-    this.announce(transmitter, frameBytes, destination);
+  private startInterfering(transmitter: number, frameBytes: number, destination: number): void {
+    this.recordTransmission(transmitter, frameBytes, destination);
     this.onAir++;
     this.interference.begin(transmitter);
   }
 
-  private announce(transmitter: number, frameBytes: number, destination: number): void {
-    this.mode[transmitter] = MODE.transmitting;
+  private recordTransmission(transmitter: number, frameBytes: number, destination: number): void {
+    this.mode[transmitter] = RADIO_MODE.transmitting;
     this.frameBytes[transmitter] = frameBytes;
     this.destination[transmitter] = destination;
     this.startUs[transmitter] = this.clock.nowUs;
   }
 
   /** Why a node cannot lock on a frame that begins now. */
-  reasonDeaf(node: number, isInReach: boolean): FrameOutcome {
+  missReason(node: number, isInReach: boolean): FrameOutcome {
     const mode = this.mode[node];
-    if (mode === MODE.down) return "receiver-down";
+    if (mode === RADIO_MODE.down) return "receiver-down";
     if (!isInReach) return "below-sensitivity";
-    if (mode === MODE.asleep) return "not-listening";
-    if (mode === MODE.receiving) return "receiver-busy";
-    return mode === MODE.listening && !this.receptions.isDeaf(node) ? "collision" : "half-duplex";
+    if (mode === RADIO_MODE.asleep) return "not-listening";
+    if (mode === RADIO_MODE.receiving) return "receiver-busy";
+    return mode === RADIO_MODE.listening && !this.receptions.isDeaf(node) ? "collision" : "half-duplex";
   }
 
   /** Decides and reports the outcome at each listed receiver. */
-  private judge(transmitter: number, base: number, top: number, isWhole: boolean): void {
+  private decideReceptions(transmitter: number, base: number, top: number, isWhole: boolean): void {
     const { finished } = this;
     this.finishedTop = top;
-    if (isWhole) this.chance.judge(transmitter, finished, base, top);
+    if (isWhole) this.errorModel.decideAll(transmitter, finished, base, top);
     else finished.isClear.fill(0, base, top);
-    const lost = this.sort(transmitter, finished, base, top, isWhole ? COLLISION : SENDER_DIED);
-    if (isWhole) this.blame(transmitter, finished, lost);
-    if (this.isTaken !== undefined) this.take(transmitter, base, top, this.isTaken);
+    const lost = this.classifyOutcomes(transmitter, finished, base, top, isWhole ? COLLISION : SENDER_DIED);
+    if (isWhole) this.attributeToNoise(transmitter, finished, lost);
+    if (this.isFrameLost !== undefined) this.applyExtraLoss(transmitter, base, top, this.isFrameLost);
     this.listener.ended(transmitter, finished, base, top);
     this.finishedTop = base;
   }
 
   /** Writes each intended receiver's outcome, collects the failures in `lost` and returns their count. */
-  private sort(transmitter: number, finished: Finished, base: number, top: number, outcome: number): number {
+  private classifyOutcomes(transmitter: number, finished: EndedReceptions, base: number, top: number, outcome: number): number {
     const { lost } = this;
     const { nodes, links, isClear, outcomes } = finished;
     const { power } = this.rows;
@@ -247,8 +247,8 @@ export class Air {
     for (let i = base; i < top; i++) {
       const isDestination = nodes[i] === destination;
       const isMissing = isClear[i] === 0 && (power[links[i]] >= reach || isDestination);
-      const isGot = isClear[i] === 1 && (isForAll || isDestination);
-      outcomes[i] = isGot ? RECEIVED : isMissing ? outcome : NOT_TOLD;
+      const isReceived = isClear[i] === 1 && (isForAll || isDestination);
+      outcomes[i] = isReceived ? RECEIVED : isMissing ? outcome : NOT_REPORTED;
       lost[count] = i;
       if (isMissing) count++;
     }
@@ -256,22 +256,22 @@ export class Air {
   }
 
   /** A frame that the same draw would have lost without interference counts as lost to noise. */
-  private blame(transmitter: number, finished: Finished, count: number): void {
-    const { lost, chance } = this;
+  private attributeToNoise(transmitter: number, finished: EndedReceptions, count: number): void {
+    const { lost, errorModel: chance } = this;
     const frameBytes = this.frameBytes[transmitter];
     for (let i = 0; i < count; i++) {
-      if (!chance.arrivesAlone(transmitter, finished, lost[i], frameBytes))
+      if (!chance.survivesNoiseAlone(transmitter, finished, lost[i], frameBytes))
         finished.outcomes[lost[i]] = BELOW_SENSITIVITY;
     }
   }
 
   /** Applies the loss model and faults to received frames; only intended receivers report the loss. */
-  private take(transmitter: number, base: number, top: number, isTaken: NonNullable<AirOptions["isTaken"]>): void {
+  private applyExtraLoss(transmitter: number, base: number, top: number, isTaken: NonNullable<WirelessChannelOptions["isTaken"]>): void {
     const { nodes, links, sinceUs, outcomes } = this.finished;
     for (let i = base; i < top; i++) {
       const node = nodes[i];
       if (outcomes[i] === RECEIVED && isTaken(transmitter, node, sinceUs[i]))
-        outcomes[i] = this.isMeantFor(node, transmitter, links[i]) ? LINK_LOSS : NOT_TOLD;
+        outcomes[i] = this.isMeantFor(node, transmitter, links[i]) ? LINK_LOSS : NOT_REPORTED;
     }
   }
 
@@ -282,7 +282,7 @@ export class Air {
   }
 }
 
-function interferenceOf(options: AirOptions): Interference {
-  const pairs = PairPowers.of(options.rows);
-  return pairs === undefined ? new RowInterference(options) : new PairInterference(options, pairs);
+function createInterference(options: WirelessChannelOptions): Interference {
+  const pairs = PowerMatrix.of(options.rows);
+  return pairs === undefined ? new SparseInterference(options) : new DenseInterference(options, pairs);
 }

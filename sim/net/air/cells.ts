@@ -2,7 +2,7 @@
 import type { Position } from "../../../models/placement/placement.ts";
 
 /** Square cells whose side is the cut-off distance, so that all nodes within it are in the same or an adjacent cell. */
-export class Cells {
+export class SpatialGrid {
   readonly sideM: number;
   private readonly columns: number;
   private readonly rows: number;
@@ -29,10 +29,10 @@ export class Cells {
   }
 
   /** Nodes in the same and adjacent cells, ascending and including `node`. */
-  around(node: number): Int32Array {
+  nearbyNodes(node: number): Int32Array {
     const cell = this.cellOf[node];
-    const known = this.aroundCell[cell];
-    if (known !== undefined) return known;
+    const cached = this.aroundCell[cell];
+    if (cached !== undefined) return cached;
     const column = cell % this.columns;
     const row = (cell - column) / this.columns;
     const found: number[] = [];
@@ -45,10 +45,10 @@ export class Cells {
   }
 
   /** Total power from all non-adjacent cells, using the distance between cell centres. */
-  beyond(node: number, meanMw: (distanceM: number) => number): number {
+  farFieldMw(node: number, meanMw: (distanceM: number) => number): number {
     const cell = this.cellOf[node];
-    const known = this.beyondMw.get(cell);
-    if (known !== undefined) return known;
+    const cached = this.beyondMw.get(cell);
+    if (cached !== undefined) return cached;
     const column = cell % this.columns;
     const row = (cell - column) / this.columns;
     const farMw = this.farMw(meanMw);

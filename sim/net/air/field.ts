@@ -4,11 +4,11 @@
  * channel activity, to each receiver's noise.
  */
 
-import { byDistance } from "../../../models/channel/by-distance.ts";
+import { memoiseByDistance } from "../../../models/channel/by-distance.ts";
 import type { PathLoss } from "../../../models/channel/path-loss.ts";
 import { distanceM, type Position } from "../../../models/placement/placement.ts";
 import { fromDecibel } from "../../base/maths.ts";
-import { Cells } from "./cells.ts";
+import { SpatialGrid } from "./cells.ts";
 import type { RadioRows } from "./radio-rows.ts";
 import { buildRows, type RowSource } from "./rows.ts";
 
@@ -23,7 +23,7 @@ export type Culling =
       readonly activity: number;
     };
 
-export interface Field {
+export interface PositionedField {
   readonly positions: readonly Position[];
   readonly pathLoss: PathLoss;
   readonly transmitPowerDbm: number;
@@ -43,24 +43,24 @@ const LARGEST_DISTANCE_M = 1e6;
 const NO_LINK = Number.NEGATIVE_INFINITY;
 
 /** Builds the rows of a field. */
-export function rowsOfField(field: Field): RadioRows {
+export function buildRowsFromPositions(field: PositionedField): RadioRows {
   const { positions, noiseDbm, lockThresholdDb, culling } = field;
   const common = { nodes: positions.length, noiseDbm: (node: number) => noiseDbm[node], lockThresholdDb };
   if (culling.kind === "none") return buildRows({ ...common, pairsOf: everyPair(field) });
   const { pathLoss, transmitPowerDbm } = field;
   const quietest = noiseDbm.reduce((least, value) => Math.min(least, value), Number.POSITIVE_INFINITY);
   const budgetDb = transmitPowerDbm - (quietest - culling.belowNoiseDb) + FADE_DEVIATIONS * pathLoss.fadeDb;
-  const cells = new Cells(positions, distanceOfLoss(pathLoss, budgetDb));
+  const cells = new SpatialGrid(positions, distanceAtLoss(pathLoss, budgetDb));
   const farMw = new Float64Array(positions.length);
-  const meanMw = byDistance((distance) => fromDecibel(transmitPowerDbm - pathLoss.meanLossDb(distance)));
+  const meanMw = memoiseByDistance((distance) => fromDecibel(transmitPowerDbm - pathLoss.meanLossDb(distance)));
   return buildRows({
     ...common,
     pairsOf: pairsNearby(field, culling.belowNoiseDb, { cells, meanMw, farMw }),
-    farFieldMw: (node) => culling.activity * (farMw[node] + cells.beyond(node, meanMw)),
+    farFieldMw: (node) => culling.activity * (farMw[node] + cells.farFieldMw(node, meanMw)),
   });
 }
 
-function everyPair({ positions, pathLoss, transmitPowerDbm }: Field): RowSource["pairsOf"] {
+function everyPair({ positions, pathLoss, transmitPowerDbm }: PositionedField): RowSource["pairsOf"] {
   return (node, add) => {
     for (let other = node + 1; other < positions.length; other++) {
       const distance = distanceM(positions[node], positions[other]);
@@ -72,17 +72,17 @@ function everyPair({ positions, pathLoss, transmitPowerDbm }: Field): RowSource[
 }
 
 /** The grid, the mean power by distance, and each node's sum of omitted power. */
-interface Nearby {
-  readonly cells: Cells;
+interface CullingState {
+  readonly cells: SpatialGrid;
   readonly meanMw: (distanceM: number) => number;
   readonly farMw: Float64Array;
 }
 
 /** Enumerates pairs in adjacent cells. Omitted power is added to each node's `farMw` in ascending order of the other node. */
-function pairsNearby(field: Field, belowNoiseDb: number, { cells, meanMw, farMw }: Nearby): RowSource["pairsOf"] {
+function pairsNearby(field: PositionedField, belowNoiseDb: number, { cells, meanMw, farMw }: CullingState): RowSource["pairsOf"] {
   const { positions, pathLoss, transmitPowerDbm, noiseDbm } = field;
   return (node, add) => {
-    const around = cells.around(node);
+    const around = cells.nearbyNodes(node);
     for (let i = around.indexOf(node) + 1; i < around.length; i++) {
       const other = around[i];
       const distance = distanceM(positions[node], positions[other]);
@@ -108,7 +108,7 @@ function pairsNearby(field: Field, belowNoiseDb: number, { cells, meanMw, farMw 
 }
 
 /** The distance at which the mean loss reaches `lossDb`, by bisection. */
-function distanceOfLoss(pathLoss: PathLoss, lossDb: number): number {
+function distanceAtLoss(pathLoss: PathLoss, lossDb: number): number {
   let near = 1;
   let far = LARGEST_DISTANCE_M;
   for (let i = 0; i < 60; i++) {

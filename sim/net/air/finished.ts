@@ -1,5 +1,5 @@
 /** Receptions that have ended and await reporting, as parallel arrays. */
-export interface Finished {
+export interface EndedReceptions {
   /** The receiver, its link, and the start of its lock. */
   readonly nodes: Int32Array;
   readonly links: Int32Array;
@@ -13,13 +13,13 @@ export interface Finished {
 }
 
 /** Allocates the arrays. */
-export function roomForFinished(places: number): Finished {
+export function allocateEndedReceptions(capacity: number): EndedReceptions {
   return {
-    nodes: new Int32Array(places),
-    links: new Int32Array(places),
-    sinceUs: new Float64Array(places),
-    logs: new Float64Array(places),
-    isClear: new Uint8Array(places),
-    outcomes: new Int8Array(places),
+    nodes: new Int32Array(capacity),
+    links: new Int32Array(capacity),
+    sinceUs: new Float64Array(capacity),
+    logs: new Float64Array(capacity),
+    isClear: new Uint8Array(capacity),
+    outcomes: new Int8Array(capacity),
   };
 }

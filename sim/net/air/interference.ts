@@ -5,10 +5,10 @@
  * time.
  * CCAs need no events: while one is pending, the peak power at its node is updated whenever a transmission begins or ends.
  */
-import type { AirOptions } from "./air-contract.ts";
-import type { Finished } from "./finished.ts";
+import type { WirelessChannelOptions } from "./air-contract.ts";
+import type { EndedReceptions } from "./finished.ts";
 import type { RadioRows } from "./radio-rows.ts";
-import { LIMIT, LOCK_BITS, NEVER, NO_LIMIT, NOBODY, NUMBER_BITS, WATCHES_FROM } from "./receiver-state.ts";
+import { ERROR_FREE_LIMIT, LOCK_BITS, NEVER, NO_LIMIT, NOBODY, NUMBER_BITS, CCA_FROM } from "./receiver-state.ts";
 
 export abstract class Interference {
   /** Per-node records; see {@link NUMBER_BITS} and {@link LOCK_BITS}. */
@@ -26,7 +26,7 @@ export abstract class Interference {
   readonly steps: number;
 
   /** @param capacity maximum number of open and starting receptions */
-  constructor({ rows, clock, layer: { success } }: AirOptions, places: number) {
+  constructor({ rows, clock, layer: { success } }: WirelessChannelOptions, capacity: number) {
     const { nodes } = rows;
     this.rows = rows;
     this.clock = clock;
@@ -35,18 +35,18 @@ export abstract class Interference {
     this.locks = new Int32Array(nodes << LOCK_BITS);
     this.state = new Float64Array(nodes << NUMBER_BITS);
     this.received = new Float64Array(nodes);
-    this.open = new Int32Array(places);
+    this.open = new Int32Array(capacity);
     for (let node = 0; node < nodes; node++) {
       this.locks[node << LOCK_BITS] = NOBODY;
-      this.state[(node << NUMBER_BITS) | LIMIT] = NO_LIMIT;
-      this.state[(node << NUMBER_BITS) | WATCHES_FROM] = NEVER;
+      this.state[(node << NUMBER_BITS) | ERROR_FREE_LIMIT] = NO_LIMIT;
+      this.state[(node << NUMBER_BITS) | CCA_FROM] = NEVER;
     }
   }
 
   /** Total received power at a node, in units. */
   abstract powerAt(node: number): number;
   /** Writes the power of all other transmitters at the receivers of the first `count` links. */
-  abstract hearOthers(transmitter: number, links: Int32Array, count: number, heard: Float64Array): void;
+  abstract sumInterference(transmitter: number, links: Int32Array, count: number, interferenceUnits: Float64Array): void;
   /** Adds a transmission's power, ending the chunks of the receivers that it disturbs. */
   abstract begin(transmitter: number): void;
   /**
@@ -61,14 +61,14 @@ export abstract class Interference {
   /** Registers the entries of {@link open} from {@link openCount} up to `count` as newly opened. */
   abstract opened(count: number): void;
   /** Unregisters the receptions [from, to). */
-  abstract closed(finished: Finished, from: number, to: number): void;
+  abstract closed(finished: EndedReceptions, from: number, to: number): void;
 }
 
 /**
  * Returns a chunk's contribution to the log success probability. Kept small so that V8 inlines it.
  * @param units total received power, including the frame's own
  */
-export function chunkLog(
+export function chunkLogSuccess(
   successes: Float64Array,
   steps: number,
   wanted: number,

@@ -14,7 +14,7 @@ export interface MeasuredField {
   readonly lockThresholdDb: number;
 }
 
-export function rowsOfLinks({ graph, receivedDbm, noiseDbm, lockThresholdDb }: MeasuredField): RadioRows {
+export function buildRowsFromLinks({ graph, receivedDbm, noiseDbm, lockThresholdDb }: MeasuredField): RadioRows {
   // Nodes are visited in order and neighbour lists ascend, so a counter finds the reverse edge without a search.
   const reverse = new Int32Array(graph.order);
   return buildRows({

@@ -5,11 +5,11 @@ import type { RadioRows } from "./radio-rows.ts";
  * Collects node pairs, sorted by lower and then higher node, and distributes their two directions into rows. A direction with zero power is
  * no link.
  */
-export class PairColumns {
+export class RowAssembler {
   private length = 0;
   private later = new Int32Array(1024);
-  private there = new Float32Array(1024);
-  private back = new Float32Array(1024);
+  private forward = new Float32Array(1024);
+  private reverse = new Float32Array(1024);
   /** The pairs of node i end at end[i]. */
   private readonly end: Int32Array;
   /** Per transmitter: number of links that can lock, and of all links. */
@@ -30,14 +30,14 @@ export class PairColumns {
     if (this.length === this.later.length) this.grow();
     const at = this.length++;
     this.later[at] = later;
-    this.there[at] = there;
-    this.back[at] = back;
+    this.forward[at] = there;
+    this.reverse[at] = back;
     this.count(earlier, there);
     this.count(later, back);
   }
 
   /** Marks the end of a node's pairs. */
-  endOf(node: number): void {
+  endNode(node: number): void {
     this.end[node] = this.length;
   }
 
@@ -61,8 +61,8 @@ export class PairColumns {
     let pair = 0;
     for (let earlier = 0; earlier < nodes; earlier++) {
       for (; pair < this.end[earlier]; pair++) {
-        put(earlier, this.later[pair], this.there[pair]);
-        put(this.later[pair], earlier, this.back[pair]);
+        put(earlier, this.later[pair], this.forward[pair]);
+        put(this.later[pair], earlier, this.reverse[pair]);
       }
     }
     return { start, split, receiver, power };
@@ -75,13 +75,13 @@ export class PairColumns {
 
   private grow(): void {
     const size = this.length * 2;
-    this.later = copied(this.later, new Int32Array(size));
-    this.there = copied(this.there, new Float32Array(size));
-    this.back = copied(this.back, new Float32Array(size));
+    this.later = copyInto(this.later, new Int32Array(size));
+    this.forward = copyInto(this.forward, new Float32Array(size));
+    this.reverse = copyInto(this.reverse, new Float32Array(size));
   }
 }
 
-function copied<T extends Int32Array | Float32Array>(from: T, to: T): T {
+function copyInto<T extends Int32Array | Float32Array>(from: T, to: T): T {
   to.set(from);
   return to;
 }

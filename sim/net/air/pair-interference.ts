@@ -1,50 +1,50 @@
 /** Interference model for fully connected fields, where power sums are computed on demand. */
-import type { AirOptions } from "./air-contract.ts";
+import type { WirelessChannelOptions } from "./air-contract.ts";
 import { HOPELESS_LOG } from "./frame-chance.ts";
-import { chunkLog, Interference } from "./interference.ts";
-import type { PairPowers } from "./pair-powers.ts";
-import { PairWatch } from "./pair-watch.ts";
-import { LIMIT, LOG_SUCCESS, NO_LIMIT, NUMBER_BITS, SINCE, WANTED } from "./receiver-state.ts";
+import { chunkLogSuccess, Interference } from "./interference.ts";
+import type { PowerMatrix } from "./pair-powers.ts";
+import { DenseCcaTracker } from "./pair-watch.ts";
+import { ERROR_FREE_LIMIT, LOG_SUCCESS, NO_LIMIT, NUMBER_BITS, CHUNK_START, SIGNAL_POWER } from "./receiver-state.ts";
 
 /** Keeps an unordered list of open receptions, which may include some that have become hopeless since a lock last ended. */
-export class PairInterference extends Interference {
-  private readonly pairs: PairPowers;
-  private readonly pairWatch: PairWatch;
+export class DenseInterference extends Interference {
+  private readonly pairs: PowerMatrix;
+  private readonly ccaTracker: DenseCcaTracker;
 
-  constructor(options: AirOptions, pairs: PairPowers) {
+  constructor(options: WirelessChannelOptions, pairs: PowerMatrix) {
     const { nodes } = options.rows;
     super(options, nodes);
     this.pairs = pairs;
-    this.pairWatch = new PairWatch(pairs, nodes, options.clock);
+    this.ccaTracker = new DenseCcaTracker(pairs, nodes, options.clock);
   }
 
   powerAt(node: number): number {
     return this.pairs.at(node);
   }
 
-  hearOthers(transmitter: number, links: Int32Array, count: number, heard: Float64Array): void {
-    this.pairs.hearOthers(transmitter, this.rows.receiver, links, count, heard);
+  sumInterference(transmitter: number, links: Int32Array, count: number, heard: Float64Array): void {
+    this.pairs.sumInterference(transmitter, this.rows.receiver, links, count, heard);
   }
 
   begin(transmitter: number): void {
     this.change(transmitter, 1);
     this.pairs.add(transmitter);
-    this.pairWatch.note();
+    this.ccaTracker.note();
   }
 
   end(transmitter: number, isCredited: boolean): void {
-    this.pairWatch.note();
+    this.ccaTracker.note();
     if (isCredited) this.change(transmitter, -1);
-    else this.take(transmitter);
-    this.pairs.take(transmitter);
+    else this.subtractPower(transmitter);
+    this.pairs.remove(transmitter);
   }
 
   watch(node: number, afterUs: number): void {
-    this.pairWatch.begin(node, afterUs);
+    this.ccaTracker.begin(node, afterUs);
   }
 
   unwatch(node: number): number {
-    return this.pairWatch.end(node);
+    return this.ccaTracker.end(node);
   }
 
   opened(count: number): void {
@@ -58,7 +58,7 @@ export class PairInterference extends Interference {
     for (let i = 0; i < openCount; i++) {
       const node = open[i];
       open[kept] = node;
-      if (state[(node << NUMBER_BITS) | LIMIT] !== NO_LIMIT) kept++;
+      if (state[(node << NUMBER_BITS) | ERROR_FREE_LIMIT] !== NO_LIMIT) kept++;
     }
     this.openCount = kept;
   }
@@ -75,21 +75,21 @@ export class PairInterference extends Interference {
       const units = received[node];
       const changed = units + sign * table[row + node];
       const noiseUnits = noise[node];
-      const isDisturbed = units > state[at | LIMIT];
+      const isDisturbed = units > state[at | ERROR_FREE_LIMIT];
       if (node === transmitter) continue;
       if (isDisturbed) {
-        const lastedUs = nowUs - state[at | SINCE];
+        const lastedUs = nowUs - state[at | CHUNK_START];
         const log =
-          state[at | LOG_SUCCESS] + chunkLog(successes, steps, state[at | WANTED], noiseUnits, units, lastedUs);
+          state[at | LOG_SUCCESS] + chunkLogSuccess(successes, steps, state[at | SIGNAL_POWER], noiseUnits, units, lastedUs);
         state[at | LOG_SUCCESS] = log;
-        if (log <= HOPELESS_LOG) state[at | LIMIT] = NO_LIMIT;
+        if (log <= HOPELESS_LOG) state[at | ERROR_FREE_LIMIT] = NO_LIMIT;
       }
       received[node] = changed;
-      state[at | SINCE] = nowUs;
+      state[at | CHUNK_START] = nowUs;
     }
   }
 
-  private take(transmitter: number): void {
+  private subtractPower(transmitter: number): void {
     const { received, open, openCount } = this;
     const { table } = this.pairs;
     const row = transmitter * open.length;

@@ -4,7 +4,7 @@
  */
 import type { RadioRows } from "./radio-rows.ts";
 
-export class PairPowers {
+export class PowerMatrix {
   /** In units, one row per transmitter; the diagonal is zero. */
   readonly table: Float32Array;
   private readonly nodes: number;
@@ -22,8 +22,8 @@ export class PairPowers {
   }
 
   /** Returns `undefined` unless the rows contain all pairs. */
-  static of(rows: RadioRows): PairPowers | undefined {
-    return rows.receiver.length === rows.nodes * (rows.nodes - 1) ? new PairPowers(rows) : undefined;
+  static of(rows: RadioRows): PowerMatrix | undefined {
+    return rows.receiver.length === rows.nodes * (rows.nodes - 1) ? new PowerMatrix(rows) : undefined;
   }
 
   /** Total received power at a node, in units. */
@@ -35,17 +35,17 @@ export class PairPowers {
   }
 
   /** Writes the power of all other transmitters at the receivers of the first `count` links. */
-  hearOthers(
+  sumInterference(
     transmitter: number,
     receiver: RadioRows["receiver"],
     links: Int32Array,
     count: number,
-    heard: Float64Array,
+    interferenceUnits: Float64Array,
   ): void {
     const { table, nodes, onAir, onAirCount } = this;
-    for (let i = 0; i < count; i++) heard[i] = 0;
+    for (let i = 0; i < count; i++) interferenceUnits[i] = 0;
     for (let place = 0; place < onAirCount; place++) {
-      if (onAir[place] !== transmitter) addRow(table, onAir[place] * nodes, receiver, links, count, heard);
+      if (onAir[place] !== transmitter) addRow(table, onAir[place] * nodes, receiver, links, count, interferenceUnits);
     }
   }
 
@@ -53,7 +53,7 @@ export class PairPowers {
     this.onAir[this.onAirCount++] = transmitter;
   }
 
-  take(transmitter: number): void {
+  remove(transmitter: number): void {
     let place = 0;
     while (this.onAir[place] !== transmitter) place++;
     this.onAir[place] = this.onAir[--this.onAirCount];
@@ -66,7 +66,7 @@ function addRow(
   receiver: RadioRows["receiver"],
   links: Int32Array,
   count: number,
-  heard: Float64Array,
+  interferenceUnits: Float64Array,
 ): void {
-  for (let i = 0; i < count; i++) heard[i] += table[row + receiver[links[i]]];
+  for (let i = 0; i < count; i++) interferenceUnits[i] += table[row + receiver[links[i]]];
 }

@@ -1,10 +1,10 @@
 /** Peak power of pending CCAs. In a fully connected field, every transmission affects all of them. */
-import type { PairPowers } from "./pair-powers.ts";
+import type { PowerMatrix } from "./pair-powers.ts";
 
 const NOT_WATCHING = -1;
 
-export class PairWatch {
-  private readonly powers: PairPowers;
+export class DenseCcaTracker {
+  private readonly powers: PowerMatrix;
   private readonly clock: { readonly nowUs: number };
   private count = 0;
   /** Nodes with a pending CCA, unordered; `place` is each node's index here. */
@@ -13,7 +13,7 @@ export class PairWatch {
   private readonly fromUs: Float64Array;
   private readonly peakUnits: Float64Array;
 
-  constructor(powers: PairPowers, nodes: number, clock: { readonly nowUs: number }) {
+  constructor(powers: PowerMatrix, nodes: number, clock: { readonly nowUs: number }) {
     this.powers = powers;
     this.clock = clock;
     this.nodes = new Int32Array(nodes);

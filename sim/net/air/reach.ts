@@ -8,9 +8,9 @@ import { NOISE_UNITS } from "./rows.ts";
 /** Success probability from which a receiver counts as in range. */
 const WITHIN_REACH = 0.5;
 
-const HOPELESS = exp(HOPELESS_LOG);
+const HOPELESS_PROBABILITY = exp(HOPELESS_LOG);
 
-export class Reach {
+export class PowerThresholds {
   private readonly layer: SpreadLayer;
   /** Caches by frame length; NaN until computed. */
   private readonly reaches: Float64Array;
@@ -29,14 +29,14 @@ export class Reach {
 
   /** The power below which a frame of this length is lost even without interference. */
   hopelessUnits(frameBytes: number): number {
-    return this.unitsForSuccess(HOPELESS, frameBytes, this.hopes);
+    return this.unitsForSuccess(HOPELESS_PROBABILITY, frameBytes, this.hopes);
   }
 
-  private unitsForSuccess(probability: number, frameBytes: number, known: Float64Array): number {
-    if (Number.isNaN(known[frameBytes])) {
+  private unitsForSuccess(probability: number, frameBytes: number, cache: Float64Array): number {
+    if (Number.isNaN(cache[frameBytes])) {
       const { success } = this.layer;
-      known[frameBytes] = success.ratioFor(this.layer.airtimeUs(frameBytes), probability) * NOISE_UNITS;
+      cache[frameBytes] = success.ratioFor(this.layer.airtimeUs(frameBytes), probability) * NOISE_UNITS;
     }
-    return known[frameBytes];
+    return cache[frameBytes];
   }
 }

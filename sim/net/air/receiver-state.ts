@@ -1,16 +1,16 @@
 /** Layout of a receiver's state in one cache line: node i's fields start at i << {@link NUMBER_BITS}. */
 export const NUMBER_BITS = 3;
 /** Total received power up to which the locked frame has no errors, in units. */
-export const LIMIT = 0;
+export const ERROR_FREE_LIMIT = 0;
 /** Start of the current chunk, µs. */
-export const SINCE = 1;
+export const CHUNK_START = 1;
 /** Start of the last lock (µs), and the locked frame's power (units). */
 export const LOCKED_FROM = 2;
-export const WANTED = 3;
+export const SIGNAL_POWER = 3;
 /** Natural logarithm of the frame's success probability so far. */
 export const LOG_SUCCESS = 4;
 /** Start of the node's CCA (µs), and the peak power since (units). */
-export const WATCHES_FROM = 5;
+export const CCA_FROM = 5;
 export const PEAK = 6;
 /** End of the TX-to-RX turnaround, µs. */
 export const DEAF_UNTIL = 7;
@@ -20,7 +20,7 @@ export const LOCK_BITS = 2;
 /** The link of its last lock. */
 export const LINK = 1;
 /** Number of receivers locked on this node. */
-export const FOLLOWERS = 2;
+export const LOCKED_COUNT = 2;
 
 export const NOBODY = -1;
 /** Limit of a receiver that is unlocked or whose frame is hopeless, so that no chunks are counted. */

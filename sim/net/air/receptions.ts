@@ -4,15 +4,15 @@
  */
 
 import { fromDecibel } from "../../base/maths.ts";
-import { type AirOptions, MODE, TO_ALL } from "./air-contract.ts";
-import type { Finished } from "./finished.ts";
-import { chunkLog, type Interference } from "./interference.ts";
+import { type WirelessChannelOptions, RADIO_MODE, TO_ALL } from "./air-contract.ts";
+import type { EndedReceptions } from "./finished.ts";
+import { chunkLogSuccess, type Interference } from "./interference.ts";
 import type { RadioRows } from "./radio-rows.ts";
-import type { Reach } from "./reach.ts";
+import type { PowerThresholds } from "./reach.ts";
 import {
   DEAF_UNTIL,
-  FOLLOWERS,
-  LIMIT,
+  LOCKED_COUNT,
+  ERROR_FREE_LIMIT,
   LINK,
   LOCK_BITS,
   LOCKED_FROM,
@@ -20,8 +20,8 @@ import {
   NO_LIMIT,
   NOBODY,
   NUMBER_BITS,
-  SINCE,
-  WANTED,
+  CHUNK_START,
+  SIGNAL_POWER,
 } from "./receiver-state.ts";
 import { longestRow } from "./rows.ts";
 
@@ -32,36 +32,36 @@ export class Receptions {
   private readonly interference: Interference;
   private readonly rows: RadioRows;
   private readonly clock: { readonly nowUs: number };
-  private readonly reach: Reach;
+  private readonly reach: PowerThresholds;
   /** Excludes the current lock. */
-  private readonly total: Float64Array;
+  private readonly totalLockedUs: Float64Array;
   /** Linear SINR above which a receiver locks. */
   private readonly lockRatio: number;
   /** Inverse of the SINR above which there are no errors. */
-  private readonly perCertain: number;
+  private readonly inverseCertainRatio: number;
   /** Links whose receivers may lock on the starting frame, and the interference at each. */
-  private readonly found: Int32Array;
-  private readonly heard: Float64Array;
+  private readonly candidateLinks: Int32Array;
+  private readonly interferenceUnits: Float64Array;
   /** Links whose SINR is below the lock threshold. */
-  private readonly drowned: Int32Array;
+  private readonly jammedLinks: Int32Array;
   /** Latest end of any radio's TX-to-RX turnaround. */
   private deafUntilUs = 0.5; // fractional, so that V8 stores the field as a double from the start
   /** By transmitter: the receivers that can lock without interference; computed lazily. */
   private readonly audible: (Int32Array | undefined)[];
   private readonly airtimeUs: (frameBytes: number) => number;
 
-  constructor({ rows, clock, layer, lockThresholdDb }: AirOptions, interference: Interference, reach: Reach) {
+  constructor({ rows, clock, layer, lockThresholdDb }: WirelessChannelOptions, interference: Interference, reach: PowerThresholds) {
     this.rows = rows;
     this.clock = clock;
     this.interference = interference;
     this.reach = reach;
     this.mode = new Uint8Array(rows.nodes);
-    this.total = new Float64Array(rows.nodes);
+    this.totalLockedUs = new Float64Array(rows.nodes);
     this.lockRatio = fromDecibel(lockThresholdDb);
-    this.perCertain = 1 / layer.success.certainRatio;
-    this.found = new Int32Array(longestRow(rows));
-    this.heard = new Float64Array(this.found.length);
-    this.drowned = new Int32Array(this.found.length);
+    this.inverseCertainRatio = 1 / layer.success.certainRatio;
+    this.candidateLinks = new Int32Array(longestRow(rows));
+    this.interferenceUnits = new Float64Array(this.candidateLinks.length);
+    this.jammedLinks = new Int32Array(this.candidateLinks.length);
     this.deafUntilUs = 0;
     this.audible = new Array(rows.nodes).fill(undefined);
     this.airtimeUs = layer.airtimeUs;
@@ -96,15 +96,15 @@ export class Receptions {
 
   /** Total time that a node was locked on frames, excluding the current lock. */
   lockedUs(node: number): number {
-    return this.total[node];
+    return this.totalLockedUs[node];
   }
 
   /**
    * Locks all idle listeners with sufficient SINR on a starting frame. Writes the links of the intended receivers that miss it to
    * `missedLinks`, and returns their number.
    */
-  lockAll(transmitter: number, frameBytes: number, destination: number, passed: Int32Array): number {
-    const { mode, found, drowned } = this;
+  lockAll(transmitter: number, frameBytes: number, destination: number, missedLinks: Int32Array): number {
+    const { mode, candidateLinks: found, jammedLinks: drowned } = this;
     const { state } = this.interference;
     const { receiver, power, start, split } = this.rows;
     const { nowUs } = this.clock;
@@ -115,14 +115,14 @@ export class Receptions {
     for (let link = start[transmitter]; link < to; link++) {
       const node = receiver[link];
       found[count] = link;
-      if (mode[node] === MODE.listening && state[(node << NUMBER_BITS) | DEAF_UNTIL] <= nowUs) count++;
-      else if (power[link] >= reach || node === destination) passed[missing++] = link;
+      if (mode[node] === RADIO_MODE.listening && state[(node << NUMBER_BITS) | DEAF_UNTIL] <= nowUs) count++;
+      else if (power[link] >= reach || node === destination) missedLinks[missing++] = link;
     }
-    this.interference.hearOthers(transmitter, found, count, this.heard);
+    this.interference.sumInterference(transmitter, found, count, this.interferenceUnits);
     const locking = this.lock(transmitter, frameBytes, destination, count);
     for (let i = 0; i < count - locking; i++) {
       const link = drowned[i];
-      if (power[link] >= reach || receiver[link] === destination) passed[missing++] = link;
+      if (power[link] >= reach || receiver[link] === destination) missedLinks[missing++] = link;
     }
     return missing;
   }
@@ -130,9 +130,9 @@ export class Receptions {
   /** Like `lockAll` for one receiver. Returns whether it locks. */
   lockOne(transmitter: number, frameBytes: number, link: number): boolean {
     const node = this.rows.receiver[link];
-    if (this.mode[node] !== MODE.listening || this.isDeaf(node)) return false;
-    this.found[0] = link;
-    this.heard[0] = this.interference.powerAt(node) - this.rows.power[link];
+    if (this.mode[node] !== RADIO_MODE.listening || this.isDeaf(node)) return false;
+    this.candidateLinks[0] = link;
+    this.interferenceUnits[0] = this.interference.powerAt(node) - this.rows.power[link];
     return this.lock(transmitter, frameBytes, TO_ALL, 1) === 1;
   }
 
@@ -141,7 +141,7 @@ export class Receptions {
    * number locked. A node that overhears a unicast frame is busy, but its reception is not evaluated.
    */
   private lock(transmitter: number, frameBytes: number, destination: number, count: number): number {
-    const { interference, mode, found, heard, drowned, lockRatio, perCertain } = this;
+    const { interference, mode, candidateLinks: found, interferenceUnits: heard, jammedLinks: drowned, lockRatio, inverseCertainRatio: perCertain } = this;
     const { state, received, locks, open } = interference;
     const { receiver, power, noise } = this.rows;
     const { nowUs } = this.clock;
@@ -152,50 +152,50 @@ export class Receptions {
     for (let i = 0; i < count; i++) {
       const link = found[i];
       const node = receiver[link];
-      const wanted = power[link];
+      const signal = power[link];
       const othersUnits = heard[i];
       const noiseUnits = noise[node];
       const at = node << NUMBER_BITS;
-      const isAudible = wanted > lockRatio * (noiseUnits + othersUnits);
-      const canArrive = isAudible && wanted >= hopeless && (isForAll || node === destination);
+      const isAudible = signal > lockRatio * (noiseUnits + othersUnits);
+      const canArrive = isAudible && signal >= hopeless && (isForAll || node === destination);
       locks[node << LOCK_BITS] = isAudible ? transmitter : NOBODY;
       locks[(node << LOCK_BITS) | LINK] = link;
-      mode[node] = isAudible ? MODE.receiving : MODE.listening;
+      mode[node] = isAudible ? RADIO_MODE.receiving : RADIO_MODE.listening;
       state[at | LOCKED_FROM] = nowUs;
-      state[at | SINCE] = nowUs;
-      state[at | WANTED] = wanted;
+      state[at | CHUNK_START] = nowUs;
+      state[at | SIGNAL_POWER] = signal;
       state[at | LOG_SUCCESS] = canArrive ? 0 : IMPOSSIBLE;
       // Solves signal / (noise + power − signal) = certainRatio; exact, since powers have 24 significant bits.
-      state[at | LIMIT] = canArrive ? wanted + wanted * perCertain - noiseUnits : NO_LIMIT;
-      received[node] = othersUnits + wanted;
+      state[at | ERROR_FREE_LIMIT] = canArrive ? signal + signal * perCertain - noiseUnits : NO_LIMIT;
+      received[node] = othersUnits + signal;
       open[end] = node;
       drowned[lost] = link;
       if (canArrive) end++;
       if (!isAudible) lost++;
     }
-    locks[(transmitter << LOCK_BITS) | FOLLOWERS] += count - lost;
+    locks[(transmitter << LOCK_BITS) | LOCKED_COUNT] += count - lost;
     interference.opened(end);
     return count - lost;
   }
 
   /** Log success probability of a frame over a link, without interference. */
-  logAlone(link: number, frameBytes: number): number {
+  noiseOnlyLogSuccess(link: number, frameBytes: number): number {
     const { successes, steps } = this.interference;
-    const wanted = this.rows.power[link];
+    const signal = this.rows.power[link];
     const noise = this.rows.noise[this.rows.receiver[link]];
-    if (wanted <= this.lockRatio * noise || wanted < this.reach.hopelessUnits(frameBytes)) return IMPOSSIBLE;
-    if (wanted * this.perCertain >= noise) return 0;
-    return chunkLog(successes, steps, wanted, noise, wanted, this.airtimeUs(frameBytes));
+    if (signal <= this.lockRatio * noise || signal < this.reach.hopelessUnits(frameBytes)) return IMPOSSIBLE;
+    if (signal * this.inverseCertainRatio >= noise) return 0;
+    return chunkLogSuccess(successes, steps, signal, noise, signal, this.airtimeUs(frameBytes));
   }
 
   /** Adds an interference-free transmission's duration to all listeners in range. */
-  keepBusy(transmitter: number, durationUs: number): void {
-    const { mode, total } = this;
+  addLockedTime(transmitter: number, durationUs: number): void {
+    const { mode, totalLockedUs: total } = this;
     const audible = this.audible[transmitter] ?? this.audibleFrom(transmitter);
     const count = audible.length;
     for (let i = 0; i < count; i++) {
       const node = audible[i];
-      total[node] += mode[node] === MODE.listening ? durationUs : 0;
+      total[node] += mode[node] === RADIO_MODE.listening ? durationUs : 0;
     }
   }
 
@@ -212,11 +212,11 @@ export class Receptions {
   }
 
   /** Lists the receivers locked on a transmission, with their links, from index `base`. Returns the end index. */
-  findLocked(transmitter: number, { nodes, links }: Finished, base: number): number {
+  findLocked(transmitter: number, { nodes, links }: EndedReceptions, base: number): number {
     const { locks } = this.interference;
     const { receiver, start, split } = this.rows;
     const to = split[transmitter];
-    const all = base + locks[(transmitter << LOCK_BITS) | FOLLOWERS];
+    const all = base + locks[(transmitter << LOCK_BITS) | LOCKED_COUNT];
     let top = base;
     for (let link = start[transmitter]; link < to && top < all; link++) {
       const node = receiver[link];
@@ -231,9 +231,9 @@ export class Receptions {
    * Ends the listed receivers' locks and current chunks, and returns them to listening. Writes each lock's start time and log success
    * probability to `finished`.
    */
-  release(transmitter: number, finished: Finished, from: number, to: number): void {
+  release(transmitter: number, finished: EndedReceptions, from: number, to: number): void {
     const { nodes, sinceUs, logs } = finished;
-    const { interference, total, mode } = this;
+    const { interference, totalLockedUs: total, mode } = this;
     const { state, received, locks, successes, steps } = interference;
     const { noise } = this.rows;
     const { nowUs } = this.clock;
@@ -242,19 +242,19 @@ export class Receptions {
       const at = node << NUMBER_BITS;
       const units = received[node];
       const noiseUnits = noise[node];
-      const isDisturbed = units > state[at | LIMIT];
+      const isDisturbed = units > state[at | ERROR_FREE_LIMIT];
       const lockedFromUs = state[at | LOCKED_FROM];
       const log = state[at | LOG_SUCCESS];
       sinceUs[i] = lockedFromUs;
       total[node] += nowUs - lockedFromUs;
       locks[node << LOCK_BITS] = NOBODY;
-      mode[node] = MODE.listening;
+      mode[node] = RADIO_MODE.listening;
       logs[i] = log;
-      state[at | LIMIT] = NO_LIMIT;
+      state[at | ERROR_FREE_LIMIT] = NO_LIMIT;
       if (isDisturbed)
-        logs[i] = log + chunkLog(successes, steps, state[at | WANTED], noiseUnits, units, nowUs - state[at | SINCE]);
+        logs[i] = log + chunkLogSuccess(successes, steps, state[at | SIGNAL_POWER], noiseUnits, units, nowUs - state[at | CHUNK_START]);
     }
-    locks[(transmitter << LOCK_BITS) | FOLLOWERS] -= to - from;
+    locks[(transmitter << LOCK_BITS) | LOCKED_COUNT] -= to - from;
     interference.closed(finished, from, to);
   }
 }

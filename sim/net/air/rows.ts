@@ -5,7 +5,7 @@
  */
 
 import { fromDecibel, toDecibel } from "../../base/maths.ts";
-import { PairColumns } from "./pair-columns.ts";
+import { RowAssembler } from "./pair-columns.ts";
 import type { RadioRows } from "./radio-rows.ts";
 
 /** A receiver's noise floor in power units. */
@@ -14,7 +14,7 @@ export const NOISE_UNITS = 16777216;
  * Cap of 2⁴⁷ units (69 dB above noise), so that 63 such signals still sum exactly below 2⁵³. A neighbour within a metre or two may exceed
  * it, which makes no difference to the error model.
  */
-const LARGEST_UNITS = 140737488355328;
+const MAX_LINK_UNITS = 140737488355328;
 
 /** Adds a pair: mean power received at the other node and at this one; −∞ for no link. */
 export type AddPair = (other: number, thereDbm: number, backDbm: number) => void;
@@ -37,27 +37,27 @@ export function buildRows(source: RowSource): RadioRows {
   const { nodes } = source;
   const noiseDbm = Float64Array.from({ length: nodes }, (_, node) => source.noiseDbm(node));
   const lockUnits = fromDecibel(source.lockThresholdDb) * NOISE_UNITS;
-  const columns = new PairColumns(nodes, lockUnits);
+  const columns = new RowAssembler(nodes, lockUnits);
   for (let node = 0; node < nodes; node++) {
     source.pairsOf(node, (other, thereDbm, backDbm) => {
-      const there = unitsOf(thereDbm - noiseDbm[other]);
+      const there = toPowerUnits(thereDbm - noiseDbm[other]);
       const isAlike = backDbm === thereDbm && noiseDbm[node] === noiseDbm[other];
-      const back = isAlike ? there : unitsOf(backDbm - noiseDbm[node]);
+      const back = isAlike ? there : toPowerUnits(backDbm - noiseDbm[node]);
       if (there > 0 || back > 0) columns.push(node, other, there, back);
     });
-    columns.endOf(node);
+    columns.endNode(node);
   }
   const noise = new Float64Array(nodes);
   for (let node = 0; node < nodes; node++) {
     const farMw = source.farFieldMw?.(node) ?? 0;
-    noise[node] = NOISE_UNITS + (farMw > 0 ? unitsOf(toDecibel(farMw) - noiseDbm[node]) : 0);
+    noise[node] = NOISE_UNITS + (farMw > 0 ? toPowerUnits(toDecibel(farMw) - noiseDbm[node]) : 0);
   }
   return { nodes, noise, noiseDbm, ...columns.rows() };
 }
 
 /** Converts an SNR in dB to the nearest integer number of units that a float32 can hold. */
-export function unitsOf(aboveNoiseDb: number): number {
-  return Math.fround(Math.min(LARGEST_UNITS, Math.round(fromDecibel(aboveNoiseDb) * NOISE_UNITS)));
+export function toPowerUnits(aboveNoiseDb: number): number {
+  return Math.fround(Math.min(MAX_LINK_UNITS, Math.round(fromDecibel(aboveNoiseDb) * NOISE_UNITS)));
 }
 
 /** Mean received power of a link, dBm. */
@@ -66,12 +66,12 @@ export function receivedDbm(rows: RadioRows, edge: number): number {
 }
 
 /** Implements a medium's receiver queries on the rows. */
-export function hearersIn(rows: RadioRows) {
+export function receiverQueries(rows: RadioRows) {
   const { start, split, receiver } = rows;
   return {
     hearerCount: (node: number) => split[node] - start[node],
-    eachHearer(node: number, tell: (hearer: number, link: number) => void): void {
-      for (let link = start[node]; link < split[node]; link++) tell(receiver[link], link);
+    eachHearer(node: number, visit: (hearer: number, link: number) => void): void {
+      for (let link = start[node]; link < split[node]; link++) visit(receiver[link], link);
     },
     receivedDbm: (link: number) => receivedDbm(rows, link),
   };
@@ -83,12 +83,12 @@ export function reportedDbm(rows: RadioRows, edge: number): number {
 }
 
 /** The link from a transmitter to a receiver that can lock on it, or −1. */
-export function edgeOf(rows: RadioRows, transmitter: number, receiver: number): number {
-  return edgeAmong(rows, receiver, rows.start[transmitter], rows.split[transmitter]);
+export function findLink(rows: RadioRows, transmitter: number, receiver: number): number {
+  return findLinkInRange(rows, receiver, rows.start[transmitter], rows.split[transmitter]);
 }
 
 /** Binary search for a receiver among the links [from, to) of one part of a row; −1 if absent. */
-export function edgeAmong(rows: RadioRows, receiver: number, from: number, to: number): number {
+export function findLinkInRange(rows: RadioRows, receiver: number, from: number, to: number): number {
   let low = from;
   let high = to;
   while (low < high) {

@@ -59,8 +59,8 @@ export class SuccessTable {
   }
 
   private entryOf(step: number): number {
-    const known = this.entries[step];
-    if (!Number.isNaN(known)) return known;
+    const cached = this.entries[step];
+    if (!Number.isNaN(cached)) return cached;
     const ratio = step / this.stepsPerUnit;
     this.entries[step] = ratio < this.certainRatio ? this.curve.logPerUs(ratio) : 0;
     return this.entries[step];

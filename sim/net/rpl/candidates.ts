@@ -4,22 +4,22 @@
  */
 
 /** An ETX of 1; also the rank of a gateway. */
-export const ONE_TRANSMISSION = 128;
+export const ETX_UNIT = 128;
 /** The rank of a node without a route. */
 export const INFINITE_RANK = 0xffff;
 /** Costlier links and paths are not used. */
-const LINK_COST_MAX = 4 * ONE_TRANSMISSION;
-const WAY_COST_MAX = 32_768;
+const LINK_COST_MAX = 4 * ETX_UNIT;
+const PATH_COST_MAX = 32_768;
 /** RPL_MAX_RANKINC: limit on a node's rank above its lowest so far, which bounds count-to-infinity. */
-const RANK_INCREASE_MAX = 8 * ONE_TRANSMISSION;
+const RANK_INCREASE_MAX = 8 * ETX_UNIT;
 /** A new parent is chosen at once if it is better by this much, or else after being better for this long. */
 const HYSTERESIS = 192;
 const HYSTERESIS_US = 600_000_000;
 /** A failed frame counts as eight transmissions (CSMA_CONF_MAX_FRAME_RETRIES) plus a penalty of twelve. */
 const LOST_TRANSMISSIONS = 8;
-const LOST_COST = (LOST_TRANSMISSIONS + 12) * ONE_TRANSMISSION;
+const LOST_COST = (LOST_TRANSMISSIONS + 12) * ETX_UNIT;
 /** Weight of the latest frame in a link's cost, for fresh and stale statistics. */
-const LATEST = { fresh: 10, stale: 25 };
+const EWMA_WEIGHT_PERCENT = { fresh: 10, stale: 25 };
 /** Statistics are fresh with a count of four transmissions (halved every 15 minutes), the last within 10 minutes. */
 const FRESH = 4;
 const FRESH_MAX = 16;
@@ -36,7 +36,7 @@ interface Candidate {
   betterSinceUs: number;
 }
 
-export class Candidates {
+export class ParentCandidates {
   private readonly all = new Map<number, Candidate>();
   /** The node's lowest rank since the table was last cleared. */
   private lowestRank = INFINITE_RANK;
@@ -45,9 +45,9 @@ export class Candidates {
    * Records a neighbour's advertised rank.
    * @param linkCost initial link cost, used for a new neighbour
    */
-  heard(neighbour: number, rank: number, linkCost: number): void {
-    const known = this.all.get(neighbour);
-    if (known !== undefined) known.rank = rank;
+  updateRank(neighbour: number, rank: number, linkCost: number): void {
+    const entry = this.all.get(neighbour);
+    if (entry !== undefined) entry.rank = rank;
     else if (linkCost <= LINK_COST_MAX) {
       const { NEGATIVE_INFINITY: usedUs, POSITIVE_INFINITY: betterSinceUs } = Number;
       this.all.set(neighbour, { rank, linkCost, usedUs, transmissions: 0, betterSinceUs });
@@ -56,36 +56,36 @@ export class Candidates {
 
   /** Updates a link's cost after an acknowledged or failed frame. Returns whether it changed. */
   frameEnded(neighbour: number, isAcknowledged: boolean, nowUs: number): boolean {
-    const known = this.all.get(neighbour);
-    if (known === undefined) return false;
-    const before = known.linkCost;
-    const latest = isAcknowledged ? ONE_TRANSMISSION : LOST_COST;
-    const transmissions = remembered(known, nowUs) + (isAcknowledged ? 1 : LOST_TRANSMISSIONS);
-    known.transmissions = Math.min(FRESH_MAX, transmissions);
-    known.usedUs = nowUs;
-    const weight = LATEST[isFresh(known, nowUs) ? "fresh" : "stale"];
-    known.linkCost = Math.floor((before * (100 - weight) + latest * weight) / 100);
-    return known.linkCost !== before;
+    const entry = this.all.get(neighbour);
+    if (entry === undefined) return false;
+    const before = entry.linkCost;
+    const latest = isAcknowledged ? ETX_UNIT : LOST_COST;
+    const transmissions = freshnessCount(entry, nowUs) + (isAcknowledged ? 1 : LOST_TRANSMISSIONS);
+    entry.transmissions = Math.min(FRESH_MAX, transmissions);
+    entry.usedUs = nowUs;
+    const weight = EWMA_WEIGHT_PERCENT[isFresh(entry, nowUs) ? "fresh" : "stale"];
+    entry.linkCost = Math.floor((before * (100 - weight) + latest * weight) / 100);
+    return entry.linkCost !== before;
   }
 
-  forget(): void {
+  clear(): void {
     this.all.clear();
     this.lowestRank = INFINITE_RANK;
   }
 
   /** The node's rank with this parent. */
   rankThrough(parent: number): number {
-    const known = this.all.get(parent);
-    return known === undefined ? INFINITE_RANK : this.costOf(known);
+    const entry = this.all.get(parent);
+    return entry === undefined ? INFINITE_RANK : this.costOf(entry);
   }
 
   /** Chooses a stale link to probe: the parent's, otherwise the best or the least recently used. `undefined` if all are fresh. */
-  leastKnown(parent: number | undefined, nowUs: number, isForBest: boolean): number | undefined {
+  probingTarget(parent: number | undefined, nowUs: number, isForBest: boolean): number | undefined {
     const stale = [...this.all].filter(([, candidate]) => !isFresh(candidate, nowUs));
-    const worthOf = ([neighbour, { rank, linkCost, usedUs }]: (typeof stale)[number]) =>
+    const priorityOf = ([neighbour, { rank, linkCost, usedUs }]: (typeof stale)[number]) =>
       neighbour === parent ? Number.NEGATIVE_INFINITY : isForBest ? rank + linkCost : Math.max(0, usedUs);
     let least = stale[0];
-    for (const one of stale) if (worthOf(one) < worthOf(least)) least = one;
+    for (const one of stale) if (priorityOf(one) < priorityOf(least)) least = one;
     return least?.[0];
   }
 
@@ -93,7 +93,7 @@ export class Candidates {
    * Keeps the current parent unless another is sufficiently better; `undefined` if no candidate has a route.
    * @param isDescendant whether a neighbour's route leads through this node
    */
-  choose(parent: number | undefined, nowUs: number, isBehind: (neighbour: number) => boolean): number | undefined {
+  chooseParent(parent: number | undefined, nowUs: number, isDescendant: (neighbour: number) => boolean): number | undefined {
     const before = parent === undefined ? INFINITE_RANK : this.rankThrough(parent);
     let best = before === INFINITE_RANK ? undefined : parent;
     let bestCost = INFINITE_RANK;
@@ -102,7 +102,7 @@ export class Candidates {
       candidate.betterSinceUs = cost < before ? Math.min(candidate.betterSinceUs, nowUs) : Number.POSITIVE_INFINITY;
       if (neighbour === parent || cost > bestCost || cost === INFINITE_RANK) continue;
       if (cost + HYSTERESIS > before && nowUs - candidate.betterSinceUs <= HYSTERESIS_US) continue;
-      if (cost >= before || (cost === bestCost && neighbour > best!) || isBehind(neighbour)) continue;
+      if (cost >= before || (cost === bestCost && neighbour > best!) || isDescendant(neighbour)) continue;
       best = neighbour;
       bestCost = cost;
     }
@@ -112,17 +112,17 @@ export class Candidates {
 
   private costOf({ rank, linkCost }: Candidate): number {
     const cost = rank + linkCost;
-    const costMax = Math.min(WAY_COST_MAX, this.lowestRank + RANK_INCREASE_MAX);
+    const costMax = Math.min(PATH_COST_MAX, this.lowestRank + RANK_INCREASE_MAX);
     return linkCost > LINK_COST_MAX || cost > costMax ? INFINITE_RANK : cost;
   }
 }
 
 /** A neighbour's transmission count after decay. */
-function remembered({ usedUs, transmissions }: Candidate, nowUs: number): number {
+function freshnessCount({ usedUs, transmissions }: Candidate, nowUs: number): number {
   const halvings = Math.floor(nowUs / HALF_LIFE_US) - Math.floor(usedUs / HALF_LIFE_US);
   return transmissions >> Math.min(halvings, FRESH_MAX);
 }
 
 function isFresh(candidate: Candidate, nowUs: number): boolean {
-  return nowUs - candidate.usedUs < FRESH_US && remembered(candidate, nowUs) >= FRESH;
+  return nowUs - candidate.usedUs < FRESH_US && freshnessCount(candidate, nowUs) >= FRESH;
 }

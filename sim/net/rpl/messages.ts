@@ -8,7 +8,7 @@ import { INITIAL_HOP_LIMIT, type Packet, UDP_PORT_BASE, type UdpPacket } from ".
 const RPL_PORT = UDP_PORT_BASE + 2;
 
 /** ICMPv6 codes. */
-export const RPL = {
+export const RPL_CODE = {
   /** DIS: solicits the neighbours' ranks. */
   solicitation: 0,
   /** DIO: advertises the sender's rank. */
@@ -21,10 +21,10 @@ export const RPL = {
 /** Length after the ICMPv6 header, by code. A DIO includes configuration and prefix, a DAO target and parent. */
 const BODY_BYTES = [2, 24 + 16 + 32, 4 + 20 + 22, 4];
 /** The rank follows the instance ID and version. */
-const RANK_AT = 1 + 2;
+const RANK_OFFSET = 1 + 2;
 
 /** Creates a message with a zeroed body. */
-export function messageOf(code: number): Uint8Array {
+export function createRplMessage(code: number): Uint8Array {
   const message = new Uint8Array(1 + BODY_BYTES[code]);
   message[0] = code;
   return message;
@@ -34,24 +34,24 @@ export function messageOf(code: number): Uint8Array {
  * Creates a DIO.
  * @param rank an integer from 0 to 65535
  */
-export function informationOf(rank: number): Uint8Array {
-  const message = messageOf(RPL.information);
-  message[RANK_AT] = rank >>> 8;
-  message[RANK_AT + 1] = rank;
+export function createDio(rank: number): Uint8Array {
+  const message = createRplMessage(RPL_CODE.information);
+  message[RANK_OFFSET] = rank >>> 8;
+  message[RANK_OFFSET + 1] = rank;
   return message;
 }
 
 /** Returns the rank in a DIO. */
-export function rankIn(message: Uint8Array): number {
-  return message[RANK_AT] * 256 + message[RANK_AT + 1];
+export function readDioRank(message: Uint8Array): number {
+  return message[RANK_OFFSET] * 256 + message[RANK_OFFSET + 1];
 }
 
 /** Wraps a message in a packet between two short addresses. */
-export function packetOf(source: number, destination: number, payload: Uint8Array): UdpPacket {
+export function createRplPacket(source: number, destination: number, payload: Uint8Array): UdpPacket {
   const ports = { sourcePort: RPL_PORT, destinationPort: RPL_PORT };
   return { kind: "udp", source, destination, hopLimit: INITIAL_HOP_LIMIT, ...ports, payload };
 }
 
-export function isOfRpl(packet: Packet): boolean {
+export function isRplPacket(packet: Packet): boolean {
   return packet.kind === "udp" && packet.destinationPort === RPL_PORT;
 }

@@ -4,13 +4,13 @@
  */
 import { type Kernel, NO_EVENT } from "../../kernel/kernel.ts";
 
-const SHORTEST_US = 4_096_000;
-const LONGEST_US = SHORTEST_US * 256;
+const INTERVAL_MIN_US = 4_096_000;
+const INTERVAL_MAX_US = INTERVAL_MIN_US * 256;
 
 export class Trickle {
   private readonly kernel: Kernel;
   private readonly random: (node: number) => number;
-  private readonly tell: (node: number) => void;
+  private readonly transmit: (node: number) => void;
   /** Each node's current interval; 0 if stopped. */
   private readonly intervalUs: Float64Array;
   /** Rest of the interval after the pending transmission; 0 once it is sent. */
@@ -21,11 +21,11 @@ export class Trickle {
   constructor(kernel: Kernel, nodes: number, random: (node: number) => number, tell: (node: number) => void) {
     this.kernel = kernel;
     this.random = random;
-    this.tell = tell;
+    this.transmit = tell;
     this.intervalUs = new Float64Array(nodes);
     this.restUs = new Float64Array(nodes);
     this.pending = new Float64Array(nodes).fill(NO_EVENT);
-    this.kind = kernel.register("rpl information", (node) => this.fires(node));
+    this.kind = kernel.register("rpl information", (node) => this.onTimer(node));
   }
 
   isOn(node: number): boolean {
@@ -33,31 +33,31 @@ export class Trickle {
   }
 
   /** Starts the minimum interval, unless it is already running. */
-  begin(node: number): void {
-    if (this.intervalUs[node] !== SHORTEST_US) this.beginInterval(node, SHORTEST_US);
+  reset(node: number): void {
+    if (this.intervalUs[node] !== INTERVAL_MIN_US) this.beginInterval(node, INTERVAL_MIN_US);
   }
 
-  end(node: number): void {
+  stop(node: number): void {
     this.kernel.cancelIn(this.pending, node);
     this.intervalUs[node] = 0;
   }
 
   private beginInterval(node: number, intervalUs: number): void {
-    const tellUs = Math.floor((intervalUs / 2) * (1 + this.random(node)));
+    const transmitUs = Math.floor((intervalUs / 2) * (1 + this.random(node)));
     this.intervalUs[node] = intervalUs;
-    this.restUs[node] = intervalUs - tellUs;
-    this.wait(node, tellUs);
+    this.restUs[node] = intervalUs - transmitUs;
+    this.wait(node, transmitUs);
   }
 
-  private fires(node: number): void {
+  private onTimer(node: number): void {
     const restUs = this.restUs[node];
     if (restUs === 0) {
-      this.beginInterval(node, Math.min(LONGEST_US, 2 * this.intervalUs[node]));
+      this.beginInterval(node, Math.min(INTERVAL_MAX_US, 2 * this.intervalUs[node]));
       return;
     }
     this.restUs[node] = 0;
     this.wait(node, restUs);
-    this.tell(node);
+    this.transmit(node);
   }
 
   private wait(node: number, delayUs: number): void {

@@ -35,81 +35,81 @@ export class DtlsAssociations {
    * Client state by node, and the nodes whose third flight has reached the gateway. Our choice: a gateway keeps its associations across
    * restarts, since nodes would not detect their loss (RFC 9147 §4.5.2: invalid records are dropped silently).
    */
-  private readonly own: (Association | undefined)[] = [];
-  private readonly known = new Set<number>();
+  private readonly associations: (Association | undefined)[] = [];
+  private readonly authenticatedNodes = new Set<number>();
   private readonly timerKind: number;
 
   constructor(port: DtlsPort) {
     this.port = port;
-    this.timerKind = port.kernel.register("datagram handshake", (node) => this.repeat(node));
+    this.timerKind = port.kernel.register("datagram handshake", (node) => this.retransmit(node));
   }
 
   send(node: number, to: Address | undefined, datagram: Uint8Array): void {
     if (to !== undefined) {
-      this.port.send(node, to, recordOf(datagram));
+      this.port.send(node, to, createRecord(datagram));
       return;
     }
     const association = this.associationOf(node);
-    if (association.phase === "done" || association.phase === "finishing") this.port.send(node, to, recordOf(datagram));
+    if (association.phase === "done" || association.phase === "finishing") this.port.send(node, to, createRecord(datagram));
     else {
       association.waiting.push(datagram);
       if (association.waiting.length > WAITING_MAX) association.waiting.shift();
-      if (association.phase === "idle") this.greet(node, association);
+      if (association.phase === "idle") this.startHandshake(node, association);
     }
   }
 
   received(node: number, datagram: Uint8Array, from: Address): void {
     switch (datagram[0]) {
       case 0:
-        this.port.send(node, from, flightOf(1));
+        this.port.send(node, from, createFlight(1));
         break;
       case 1:
-        this.finish(node);
+        this.sendFinished(node);
         break;
       case 2:
-        this.known.add(from);
-        this.port.send(node, from, tagged(ACKNOWLEDGEMENT, DTLS.acknowledgementBytes));
+        this.authenticatedNodes.add(from);
+        this.port.send(node, from, createTaggedDatagram(ACKNOWLEDGEMENT, DTLS.acknowledgementBytes));
         break;
       case ACKNOWLEDGEMENT:
-        this.settle(node);
+        this.completeHandshake(node);
         break;
       default:
-        this.take(node, datagram, from);
+        this.receiveRecord(node, datagram, from);
     }
   }
 
   nodeDown(node: number): void {
-    const timer = this.own[node]?.timer;
+    const timer = this.associations[node]?.timer;
     if (timer !== undefined) this.port.kernel.cancel(timer);
-    this.own[node] = undefined;
-    this.known.delete(node);
+    this.associations[node] = undefined;
+    this.authenticatedNodes.delete(node);
   }
 
   private associationOf(node: number): Association {
-    this.own[node] ??= { phase: "idle", waitUs: DTLS.firstWaitUs, timer: undefined, waiting: [] };
-    return this.own[node];
+    this.associations[node] ??= { phase: "idle", waitUs: DTLS.firstWaitUs, timer: undefined, waiting: [] };
+    return this.associations[node];
   }
 
-  private greet(node: number, association: Association): void {
+  private startHandshake(node: number, association: Association): void {
     association.phase = "greeting";
-    this.port.send(node, undefined, flightOf(0));
-    this.wait(node, association);
+    this.port.send(node, undefined, createFlight(0));
+    this.startTimer(node, association);
   }
 
-  private finish(node: number): void {
-    const association = this.own[node];
+  private sendFinished(node: number): void {
+    const association = this.associations[node];
     if (association === undefined || association.phase === "idle" || association.phase === "done") return;
-    this.port.send(node, undefined, flightOf(2));
+    this.port.send(node, undefined, createFlight(2));
     if (association.phase === "finishing") return;
     association.phase = "finishing";
     association.waitUs = DTLS.firstWaitUs;
-    this.wait(node, association);
-    for (const datagram of association.waiting) this.port.send(node, undefined, recordOf(datagram));
+    this.startTimer(node, association);
+    for (const datagram of association.waiting) this.port.send(node, undefined, createRecord(datagram));
     association.waiting = [];
   }
 
-  private settle(node: number): void {
-    const association = this.own[node];
+  private completeHandshake(node: number): void {
+    const association = this.associations[node];
     if (association?.phase !== "finishing") return;
     association.phase = "done";
     if (association.timer !== undefined) this.port.kernel.cancel(association.timer);
@@ -118,8 +118,8 @@ export class DtlsAssociations {
   }
 
   /** The gateway cannot decrypt a node's data before its handshake is complete. */
-  private take(node: number, record: Uint8Array, from: Address): void {
-    const isReadable = this.own[node] !== undefined || this.known.has(from);
+  private receiveRecord(node: number, record: Uint8Array, from: Address): void {
+    const isReadable = this.associations[node] !== undefined || this.authenticatedNodes.has(from);
     if (!isReadable || record[0] !== DATA || record.length < DTLS.recordBytes) this.port.malformed(node);
     else {
       const end = record.length - (DTLS.recordBytes - DTLS.headBytes);
@@ -127,34 +127,34 @@ export class DtlsAssociations {
     }
   }
 
-  private wait(node: number, association: Association): void {
+  private startTimer(node: number, association: Association): void {
     const { kernel } = this.port;
     this.port.expectAnswer(node, true);
     if (association.timer !== undefined) kernel.cancel(association.timer);
     association.timer = kernel.schedule(kernel.nowUs + association.waitUs, node, this.timerKind);
   }
 
-  private repeat(node: number): void {
-    const association = this.own[node];
+  private retransmit(node: number): void {
+    const association = this.associations[node];
     if (association === undefined) return;
     association.timer = undefined;
     if (association.phase !== "greeting" && association.phase !== "finishing") return;
     association.waitUs = Math.min(2 * association.waitUs, DTLS.lastWaitUs);
-    this.port.send(node, undefined, flightOf(association.phase === "greeting" ? 0 : 2));
-    this.wait(node, association);
+    this.port.send(node, undefined, createFlight(association.phase === "greeting" ? 0 : 2));
+    this.startTimer(node, association);
   }
 }
 
-const flightOf = (flight: 0 | 1 | 2): Uint8Array => tagged(flight, DTLS.flights[flight]);
+const createFlight = (flight: 0 | 1 | 2): Uint8Array => createTaggedDatagram(flight, DTLS.flights[flight]);
 
-function tagged(tag: number, bytes: number): Uint8Array {
+function createTaggedDatagram(tag: number, bytes: number): Uint8Array {
   const datagram = new Uint8Array(bytes);
   datagram[0] = tag;
   return datagram;
 }
 
-function recordOf(datagram: Uint8Array): Uint8Array {
-  const record = tagged(DATA, DTLS.recordBytes + datagram.length);
+function createRecord(datagram: Uint8Array): Uint8Array {
+  const record = createTaggedDatagram(DATA, DTLS.recordBytes + datagram.length);
   record.set(datagram, DTLS.headBytes);
   return record;
 }

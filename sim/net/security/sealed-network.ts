@@ -9,7 +9,7 @@ import type { Network, NetworkListener } from "../network.ts";
 import { DtlsAssociations } from "./dtls-associations.ts";
 import { TlsStream } from "./tls-stream.ts";
 
-export class SealedNetwork implements Network, NetworkListener {
+export class TlsNetwork implements Network, NetworkListener {
   /** The underlying network, assigned later because this object is its listener. */
   inner!: Network;
   private readonly listener: NetworkListener;
@@ -33,13 +33,13 @@ export class SealedNetwork implements Network, NetworkListener {
     return this.inner.nextHopToGateway(node);
   }
   send(node: number, to: Address, frame: Uint8Array, token: number): void {
-    this.inner.send(node, to, this.sealed(frame), token);
+    this.inner.send(node, to, this.seal(frame), token);
   }
   broadcast(node: number, frame: Uint8Array, token: number, except: Address | undefined): void {
-    this.inner.broadcast(node, this.sealed(frame), token, except);
+    this.inner.broadcast(node, this.seal(frame), token, except);
   }
   broadcastTimed(node: number, frame: Uint8Array, token: number): void {
-    this.inner.broadcastTimed(node, this.sealed(frame), token);
+    this.inner.broadcastTimed(node, this.seal(frame), token);
   }
   withdraw(node: number, token: number): boolean {
     return this.inner.withdraw(node, token);
@@ -113,7 +113,7 @@ export class SealedNetwork implements Network, NetworkListener {
     if (one === undefined || one.isOpen || !one.isIncoming) this.listener.streamClosed(node, stream, why);
   }
 
-  private sealed(frame: Uint8Array): Uint8Array {
+  private seal(frame: Uint8Array): Uint8Array {
     const sealed = new Uint8Array(frame.length + DTLS.recordBytes);
     sealed.set(frame);
     this.plain.set(sealed, frame);

@@ -2,13 +2,13 @@
 import { LINK_SECURITY_BYTES } from "../../../models/security/security.ts";
 import { arenaBytes } from "../../base/arena.ts";
 import type { Address, SendOutcome } from "../../host.ts";
-import type { Carrier, FrameReceiver } from "../carrier.ts";
-import { shareMemo } from "../packet-memo.ts";
+import type { LinkLayer, FrameReceiver } from "../carrier.ts";
+import { copyCachedPacket } from "../packet-memo.ts";
 
-export class SecureCarrier implements Carrier {
-  private readonly inner: Carrier;
+export class SecureLinkLayer implements LinkLayer {
+  private readonly inner: LinkLayer;
 
-  constructor(inner: Carrier) {
+  constructor(inner: LinkLayer) {
     this.inner = inner;
   }
 
@@ -29,10 +29,10 @@ export class SecureCarrier implements Carrier {
     return arenaBytes(bytes);
   }
   send(node: number, to: Address, frame: Uint8Array, token: number): void {
-    this.inner.send(node, to, this.secured(frame), token);
+    this.inner.send(node, to, this.addSecurityOverhead(frame), token);
   }
   broadcast(node: number, frame: Uint8Array, token: number, except: Address | undefined): void {
-    this.inner.broadcast(node, this.secured(frame), token, except);
+    this.inner.broadcast(node, this.addSecurityOverhead(frame), token, except);
   }
   nodeUp(node: number): void {
     this.inner.nodeUp(node);
@@ -41,11 +41,11 @@ export class SecureCarrier implements Carrier {
     this.inner.nodeDown(node);
   }
 
-  private secured(frame: Uint8Array): Uint8Array {
+  private addSecurityOverhead(frame: Uint8Array): Uint8Array {
     const secured = this.inner.buffer(frame.length + LINK_SECURITY_BYTES);
     secured.set(frame);
     secured.fill(0, frame.length);
-    shareMemo(frame, secured);
+    copyCachedPacket(frame, secured);
     return secured;
   }
 }
@@ -60,7 +60,7 @@ export class SecureReceiver implements FrameReceiver {
 
   frameArrived(node: number, frame: Uint8Array, from: Address): void {
     const plain = frame.subarray(0, frame.length - LINK_SECURITY_BYTES);
-    shareMemo(frame, plain);
+    copyCachedPacket(frame, plain);
     this.above.frameArrived(node, plain, from);
   }
   sendEnded(node: number, token: number, outcome: SendOutcome): void {

@@ -1,7 +1,7 @@
 /** One end of a TLS 1.3 connection. Message sizes and order are realistic; cryptographic fields are zeros. */
 
 import { TLS } from "../../../models/security/security.ts";
-import { joinedBytes } from "../../base/bytes.ts";
+import { concatBytes } from "../../base/bytes.ts";
 
 const HANDSHAKE = 22;
 const APPLICATION = 23;
@@ -39,7 +39,7 @@ export class TlsStream {
   write(bytes: Uint8Array): number {
     if (!this.isOpen || this.waiting.length > 0) return 0;
     const part = bytes.subarray(0, RECORD_MAX);
-    this.send(recordOf(APPLICATION, TLS.recordBytes + part.length, part));
+    this.send(createRecord(APPLICATION, TLS.recordBytes + part.length, part));
     return part.length;
   }
 
@@ -50,19 +50,19 @@ export class TlsStream {
   }
 
   received(bytes: Uint8Array): void {
-    this.incoming = this.incoming.length === 0 ? bytes : joinedBytes([this.incoming, bytes]);
+    this.incoming = this.incoming.length === 0 ? bytes : concatBytes([this.incoming, bytes]);
     for (;;) {
       const length = TLS.headBytes + ((this.incoming[3] << 8) | this.incoming[4]);
       if (this.incoming.length < TLS.headBytes || this.incoming.length < length) return;
       const record = this.incoming.subarray(0, length);
       this.incoming = this.incoming.slice(length);
-      if (record[0] === HANDSHAKE) this.proceed();
+      if (record[0] === HANDSHAKE) this.advanceHandshake();
       else this.port.data(record.slice(TLS.headBytes, length - (TLS.recordBytes - TLS.headBytes)));
     }
   }
 
   /** Handles a flight: the server answers the first and opens on the third; the client answers the second and opens. */
-  private proceed(): void {
+  private advanceHandshake(): void {
     if (this.isIncoming && !this.hasAnswered) {
       this.hasAnswered = true;
       this.sendFlight(1);
@@ -74,16 +74,16 @@ export class TlsStream {
   }
 
   private sendFlight(flight: 0 | 1 | 2): void {
-    this.send(recordOf(HANDSHAKE, TLS.flights[flight], NO_BYTES));
+    this.send(createRecord(HANDSHAKE, TLS.flights[flight], NO_BYTES));
   }
 
   private send(record: Uint8Array): void {
     const accepted = this.port.write(record);
-    if (accepted < record.length) this.waiting = joinedBytes([this.waiting, record.subarray(accepted)]);
+    if (accepted < record.length) this.waiting = concatBytes([this.waiting, record.subarray(accepted)]);
   }
 }
 
-function recordOf(type: number, bytes: number, content: Uint8Array): Uint8Array {
+function createRecord(type: number, bytes: number, content: Uint8Array): Uint8Array {
   const record = new Uint8Array(bytes);
   const length = bytes - TLS.headBytes;
   record.set([type, VERSION, VERSION, length >>> 8, length & 0xff]);

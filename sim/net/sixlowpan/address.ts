@@ -33,7 +33,7 @@ export function wordSum(bytes: Uint8Array, from: number, to: number): number {
 }
 
 /** Folds and complements a sum into the Internet checksum (RFC 1071). */
-export function checksumOf(sum: number): number {
+export function internetChecksum(sum: number): number {
   let folded = sum;
   while (folded > 0xffff) folded = (folded % 0x10000) + Math.floor(folded / 0x10000);
   return 0xffff - folded;

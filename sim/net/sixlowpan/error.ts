@@ -1,5 +1,5 @@
 /** Reasons why a 6LoWPAN packet cannot be decoded or encoded. */
-import { FaultError } from "../../base/errors.ts";
+import { CodedError } from "../../base/errors.ts";
 export type SixlowpanErrorKind =
   | "truncated" // ends within the header
   | "unsupported" // valid, but not a form that these nodes use
@@ -7,6 +7,6 @@ export type SixlowpanErrorKind =
   | "bad-fragment" // invalid fragment offset or size
   | "too-long"; // longer than the MTU
 
-export class SixlowpanError extends FaultError<SixlowpanErrorKind> {
+export class SixlowpanError extends CodedError<SixlowpanErrorKind> {
   override readonly name = "SixlowpanError";
 }

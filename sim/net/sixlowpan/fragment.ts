@@ -17,9 +17,9 @@ const FRAG1 = 0xc0;
 const FRAGN = 0xe0;
 const DISPATCH_MASK = 0xf8;
 
-const CUT_FROM = Symbol("cut from");
+const SOURCE_PACKET = Symbol("cut from");
 
-type Cut = Uint8Array & { [CUT_FROM]?: Uint8Array };
+type FragmentFrame = Uint8Array & { [SOURCE_PACKET]?: Uint8Array };
 
 /**
  * Splits a compressed packet into frame payloads. If it is fragmented, it must not be modified afterwards.
@@ -33,8 +33,8 @@ export function fragment(packet: Uint8Array, maxBytes: number, tag: number): rea
   const size = uncompressed + data;
   if (size > MTU_BYTES) throw new SixlowpanError("too-long", `A packet of ${size} bytes exceeds the MTU.`);
   if (packet.length <= maxBytes) return [packet];
-  const firstData = wholeUnits(maxBytes - FRAG1_BYTES - compressed);
-  const nextData = wholeUnits(maxBytes - FRAGN_BYTES);
+  const firstData = floorToOffsetUnit(maxBytes - FRAG1_BYTES - compressed);
+  const nextData = floorToOffsetUnit(maxBytes - FRAGN_BYTES);
   if (maxBytes < FRAG1_BYTES + compressed || nextData <= 0)
     throw new SixlowpanError("too-long", `Frames of ${maxBytes} bytes cannot carry a fragment.`);
   const frames = [join([FRAG1 | (size >>> 8), size & 0xff, tag >>> 8, tag & 0xff], packet, 0, compressed + firstData)];
@@ -43,13 +43,13 @@ export function fragment(packet: Uint8Array, maxBytes: number, tag: number): rea
     const header = [FRAGN | (size >>> 8), size & 0xff, tag >>> 8, tag & 0xff, offset];
     frames.push(join(header, packet, from, Math.min(packet.length, from + nextData)));
   }
-  for (const frame of frames as Cut[]) frame[CUT_FROM] = packet;
+  for (const frame of frames as FragmentFrame[]) frame[SOURCE_PACKET] = packet;
   return frames;
 }
 
 /** Returns the packet from which {@link fragment} created this frame; `undefined` for other frames, including copies. */
-export function cutFrom(frame: Uint8Array): Uint8Array | undefined {
-  return (frame as Cut)[CUT_FROM];
+export function sourcePacket(frame: Uint8Array): Uint8Array | undefined {
+  return (frame as FragmentFrame)[SOURCE_PACKET];
 }
 
 /** A parsed fragment. */
@@ -72,7 +72,7 @@ export function parseFragment(frame: Uint8Array): Fragment | undefined {
   if (header === 0) return undefined;
   const isFirst = header === FRAG1_BYTES;
   const tag = (frame[2] << 8) | frame[3];
-  return { size: sizeIn(frame), tag, offset: isFirst ? 0 : frame[4], isFirst, data: frame.subarray(header) };
+  return { size: readDatagramSize(frame), tag, offset: isFirst ? 0 : frame[4], isFirst, data: frame.subarray(header) };
 }
 
 /**
@@ -84,19 +84,19 @@ export function fragmentHeaderBytes(frame: Uint8Array): number {
   if (dispatch !== FRAG1 && dispatch !== FRAGN) return 0;
   const bytes = dispatch === FRAG1 ? FRAG1_BYTES : FRAGN_BYTES;
   if (frame.length <= bytes) throw new SixlowpanError("truncated", "A fragment carries nothing.");
-  const size = sizeIn(frame);
+  const size = readDatagramSize(frame);
   if (size > MTU_BYTES) throw new SixlowpanError("too-long", `A fragment belongs to a packet of ${size} bytes.`);
   if (dispatch === FRAGN && frame[4] === 0)
     throw new SixlowpanError("bad-fragment", "A later fragment claims the first place.");
   return bytes;
 }
 
-function sizeIn(frame: Uint8Array): number {
+function readDatagramSize(frame: Uint8Array): number {
   return ((frame[0] & 7) << 8) | frame[1];
 }
 
 /** Rounds down to a multiple of 8 bytes, as required for all but the last fragment. */
-export function wholeUnits(bytes: number): number {
+export function floorToOffsetUnit(bytes: number): number {
   return bytes - (bytes % OFFSET_UNIT_BYTES);
 }
 

@@ -6,7 +6,7 @@
  * than 1, 64 or 255 adds one.
  */
 import { arenaBytes } from "../../base/arena.ts";
-import { ALL_NODES, checksumOf, NEXT_HEADER, pseudoHeaderSum, wordSum } from "./address.ts";
+import { ALL_NODES, internetChecksum, NEXT_HEADER, pseudoHeaderSum, wordSum } from "./address.ts";
 import { SixlowpanError } from "./error.ts";
 
 /** An uncompressed packet. */
@@ -44,7 +44,7 @@ export const UDP_PORT_BASE = 0xf0b0;
 export const SERVICE_PORT = UDP_PORT_BASE + 1;
 
 /** Whether a packet is a protocol's own frame to its neighbours. All other packets may be routed. */
-export function isBetweenNeighbours(packet: Packet): boolean {
+export function isSingleHop(packet: Packet): boolean {
   return packet.kind === "udp" && packet.destinationPort === UDP_PORT_BASE;
 }
 
@@ -139,7 +139,7 @@ export function compress(
  * @throws SixlowpanError only
  */
 export function decompress(bytes: Uint8Array, from = UNKNOWN, to = UNKNOWN): Packet {
-  const { isUdp, addressing, hopLimitCode, compressed } = readForm(bytes);
+  const { isUdp, addressing, hopLimitCode, compressed } = parseIphcHeader(bytes);
   let at = isUdp ? 2 : 3;
   const hopLimit = hopLimitCode === 0 ? bytes[at++] : HOP_LIMITS[hopLimitCode];
   let source = from;
@@ -173,10 +173,10 @@ export function decompress(bytes: Uint8Array, from = UNKNOWN, to = UNKNOWN): Pac
  * Parses a packet without its MAC header, skipping the addresses and the checksum that covers them.
  * @throws SixlowpanError only
  */
-export function withoutAddresses(
+export function decompressWithoutAddresses(
   bytes: Uint8Array,
 ): Omit<UdpPacket, keyof Addressed> | Omit<TcpPacket, keyof Addressed> {
-  const { isUdp, compressed } = readForm(bytes);
+  const { isUdp, compressed } = parseIphcHeader(bytes);
   const payload = bytes.subarray(compressed);
   return isUdp ? { kind: "udp", ...portsIn(bytes[compressed - 3]), payload } : { kind: "tcp", payload };
 }
@@ -186,7 +186,7 @@ export function withoutAddresses(
  * @throws SixlowpanError only
  */
 export function headerLengths(bytes: Uint8Array): HeaderLengths {
-  const { isUdp, compressed } = readForm(bytes);
+  const { isUdp, compressed } = parseIphcHeader(bytes);
   return { compressed, uncompressed: IPV6_HEADER_BYTES + (isUdp ? UDP_HEADER_BYTES : 0) };
 }
 
@@ -197,11 +197,11 @@ export function uncompressedBytes(packet: Uint8Array): number {
 }
 
 /** Whether bytes start with the IPHC dispatch. This rejects other frames, such as data requests, without the cost of an exception. */
-export function beginsAsPacket(bytes: Uint8Array): boolean {
+export function hasIphcDispatch(bytes: Uint8Array): boolean {
   return bytes.length >= 2 && (bytes[0] & DISPATCH_MASK) === DISPATCH;
 }
 
-function readForm(bytes: Uint8Array) {
+function parseIphcHeader(bytes: Uint8Array) {
   if (bytes.length < 2) throw new SixlowpanError("truncated", "A packet is shorter than the IPHC encoding.");
   const [first, second] = bytes;
   if ((first & DISPATCH_MASK) !== DISPATCH || (first & TF_ELIDED) !== TF_ELIDED)
@@ -239,12 +239,12 @@ function portBits(port: number): number {
 }
 
 /** Maximum UDP length (RFC 768). Only LAN messages, which stand for streams, are longer; a prefix suffices for them. */
-const LONGEST_BYTES = 0xffff;
+const MAX_CHECKSUMMED_BYTES = 0xffff;
 
 /** RFC 768, with the pseudo-header of IPv6; zero is sent as all ones. */
 function udpChecksum({ source, destination, sourcePort, destinationPort, payload }: UdpPacket): number {
   const length = UDP_HEADER_BYTES + payload.length;
   const header = pseudoHeaderSum(source, destination, length, NEXT_HEADER.udp) + sourcePort + destinationPort + length;
-  const checksum = checksumOf(header + wordSum(payload, 0, Math.min(payload.length, LONGEST_BYTES)));
+  const checksum = internetChecksum(header + wordSum(payload, 0, Math.min(payload.length, MAX_CHECKSUMMED_BYTES)));
   return checksum === 0 ? 0xffff : checksum;
 }

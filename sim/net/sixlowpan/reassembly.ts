@@ -1,9 +1,9 @@
 /** Limits of reassembly (RFC 4944 §5.3), which accepts fragments in any order and with duplicates, in bounded memory. */
 
 import { arenaBytes } from "../../base/arena.ts";
-import { joinedBytes } from "../../base/bytes.ts";
+import { concatBytes } from "../../base/bytes.ts";
 import { SixlowpanError } from "./error.ts";
-import { cutFrom, type Fragment, OFFSET_UNIT_BYTES, parseFragment } from "./fragment.ts";
+import { sourcePacket, type Fragment, OFFSET_UNIT_BYTES, parseFragment } from "./fragment.ts";
 import { headerLengths } from "./iphc.ts";
 
 export interface ReassemblyLimits {
@@ -26,7 +26,7 @@ interface Piece {
   readonly data: Uint8Array;
 }
 
-interface Partial {
+interface PartialPacket {
   readonly from: number;
   readonly size: number;
   readonly tag: number;
@@ -40,7 +40,7 @@ interface Partial {
 
 export class Reassembler {
   readonly #limits: ReassemblyLimits;
-  #partials: Partial[] = [];
+  #partials: PartialPacket[] = [];
 
   constructor(limits: ReassemblyLimits = REASSEMBLY_DEFAULTS) {
     this.#limits = limits;
@@ -60,21 +60,21 @@ export class Reassembler {
     if (frame.length === 0) throw new SixlowpanError("truncated", "A frame is empty.");
     const fragment = parseFragment(frame);
     if (fragment === undefined) return frame;
-    const source = cutFrom(frame);
+    const source = sourcePacket(frame);
     // Frame buffers are reused, so copy the data unless the frame came directly from `fragment`.
-    const piece = place(fragment, source === undefined);
+    const piece = toPiece(fragment, source === undefined);
     const partial = this.#partialOf(from, fragment, nowUs, source);
     if (partial === undefined) return undefined;
-    if (!add(partial, piece, source)) {
+    if (!addPiece(partial, piece, source)) {
       // An inconsistent overlap discards the earlier fragments and starts again (RFC 4944 §5.3).
       this.#remove(partial);
       const fresh = this.#partialOf(from, fragment, nowUs, source);
-      if (fresh !== undefined) add(fresh, piece, source);
+      if (fresh !== undefined) addPiece(fresh, piece, source);
       return undefined;
     }
     if (partial.received < partial.size) return undefined;
     this.#remove(partial);
-    return whole(partial);
+    return assemblePacket(partial);
   }
 
   /** Discards packets that have timed out. */
@@ -88,21 +88,21 @@ export class Reassembler {
     { size, tag }: Fragment,
     nowUs: number,
     source: Uint8Array | undefined,
-  ): Partial | undefined {
+  ): PartialPacket | undefined {
     for (const p of this.#partials) if (p.from === from && p.tag === tag && p.size === size) return p;
     this.expire(nowUs);
     if (this.#partials.length >= this.#limits.packets) return undefined;
-    const fresh: Partial = { from, size, tag, startedUs: nowUs, pieces: [], received: 0, source };
+    const fresh: PartialPacket = { from, size, tag, startedUs: nowUs, pieces: [], received: 0, source };
     this.#partials.push(fresh);
     return fresh;
   }
 
-  #remove(partial: Partial): void {
+  #remove(partial: PartialPacket): void {
     this.#partials.splice(this.#partials.indexOf(partial), 1);
   }
 }
 
-function place({ size, offset, isFirst, data }: Fragment, isCopied: boolean): Piece {
+function toPiece({ size, offset, isFirst, data }: Fragment, isCopied: boolean): Piece {
   const { compressed, uncompressed } = isFirst ? headerLengths(data) : { compressed: 0, uncompressed: 0 };
   const start = offset * OFFSET_UNIT_BYTES;
   const end = start + uncompressed + data.length - compressed;
@@ -112,7 +112,7 @@ function place({ size, offset, isFirst, data }: Fragment, isCopied: boolean): Pi
 }
 
 /** Returns false if the piece overlaps a different one. Duplicates are ignored. */
-function add(partial: Partial, piece: Piece, source: Uint8Array | undefined): boolean {
+function addPiece(partial: PartialPacket, piece: Piece, source: Uint8Array | undefined): boolean {
   const { start, end } = piece;
   for (const other of partial.pieces) {
     if (other.start === start && other.end === end) return true;
@@ -125,8 +125,8 @@ function add(partial: Partial, piece: Piece, source: Uint8Array | undefined): bo
 }
 
 /** The first piece starts with the compressed header, so concatenation gives the packet. */
-function whole({ pieces, source }: Partial): Uint8Array {
+function assemblePacket({ pieces, source }: PartialPacket): Uint8Array {
   if (source !== undefined) return source;
   const inOrder = pieces.sort((a, b) => a.start - b.start).map(({ data }) => data);
-  return joinedBytes(inOrder, arenaBytes);
+  return concatBytes(inOrder, arenaBytes);
 }

@@ -2,16 +2,16 @@
 import type { Security } from "../../../models/security/security.ts";
 import { framePayloadBytes } from "../datagram-frames.ts";
 import type { Medium } from "../medium.ts";
-import { FRAG1_BYTES, FRAGN_BYTES, wholeUnits } from "../sixlowpan/fragment.ts";
+import { FRAG1_BYTES, FRAGN_BYTES, floorToOffsetUnit } from "../sixlowpan/fragment.ts";
 import { COMPRESSED_BYTES } from "../sixlowpan/iphc.ts";
 import { DEFAULT_MSS } from "./connection.ts";
 import { HEADER_BYTES } from "./segment.ts";
 import type { SegmentSizes } from "./unsent.ts";
 
 /** Segment data in the first fragment and in each later one. */
-function fragmentBytes(payloadBytes: number): readonly [first: number, next: number] {
-  const first = wholeUnits(payloadBytes - FRAG1_BYTES - COMPRESSED_BYTES.tcpRelayed) - HEADER_BYTES;
-  return [first, wholeUnits(payloadBytes - FRAGN_BYTES)];
+function dataPerFragment(payloadBytes: number): readonly [first: number, next: number] {
+  const first = floorToOffsetUnit(payloadBytes - FRAG1_BYTES - COMPRESSED_BYTES.tcpRelayed) - HEADER_BYTES;
+  return [first, floorToOffsetUnit(payloadBytes - FRAGN_BYTES)];
 }
 
 /**
@@ -19,14 +19,14 @@ function fragmentBytes(payloadBytes: number): readonly [first: number, next: num
  * queue with one slot to spare, so the MSS is capped accordingly.
  * @param longest the scenario's MSS
  */
-export function segmentSizesOf(
+export function computeSegmentSizes(
   medium: Pick<Medium, "payloadBytes" | "queueFrames">,
   longest = DEFAULT_MSS,
   security?: Security,
 ): SegmentSizes {
   const payloadBytes = framePayloadBytes(medium, security);
   if (payloadBytes === Number.POSITIVE_INFINITY) return { longest, framed: payloadBytes };
-  const [first, next] = fragmentBytes(payloadBytes);
+  const [first, next] = dataPerFragment(payloadBytes);
   const framed = payloadBytes - COMPRESSED_BYTES.tcpRelayed - HEADER_BYTES;
   const fragments = medium.queueFrames - 1;
   const queued = fragments < 2 ? framed : first + (fragments - 1) * next;
@@ -34,21 +34,21 @@ export function segmentSizesOf(
 }
 
 /** Segments and frames needed for one write. */
-export interface Carriage {
+export interface TcpWriteCost {
   /** Each is acknowledged before the next is sent. */
   readonly segments: number;
   /** On a hop between two relays, where headers are longest. */
   readonly frames: number;
 }
 
-export function carriageOf(bytes: number, { longest, framed }: SegmentSizes): Carriage {
+export function tcpWriteCost(bytes: number, { longest, framed }: SegmentSizes): TcpWriteCost {
   const segments = Math.ceil(bytes / longest);
   const last = bytes - (segments - 1) * longest;
-  return { segments, frames: (segments - 1) * framesOf(longest, framed) + framesOf(last, framed) };
+  return { segments, frames: (segments - 1) * framesPerSegment(longest, framed) + framesPerSegment(last, framed) };
 }
 
-function framesOf(bytes: number, framed: number): number {
+function framesPerSegment(bytes: number, framed: number): number {
   if (bytes <= framed) return 1;
-  const [first, next] = fragmentBytes(framed + COMPRESSED_BYTES.tcpRelayed + HEADER_BYTES);
+  const [first, next] = dataPerFragment(framed + COMPRESSED_BYTES.tcpRelayed + HEADER_BYTES);
   return 1 + Math.ceil((bytes - first) / next);
 }

@@ -2,12 +2,12 @@
 import type { Segment } from "./segment.ts";
 
 /** Why the peer or the network ended a connection. */
-export type Closure = "closed" | "reset" | "timed-out" | "refused";
+export type TcpCloseReason = "closed" | "reset" | "timed-out" | "refused";
 
 export const NO_TIMER = -1;
 
 /** A connection's identity in its stack. */
-export interface Peer {
+export interface TcpPeer {
   readonly id: number;
   /** Remote short address and port. */
   readonly address: number;
@@ -22,14 +22,14 @@ export interface Peer {
 /** A connection's interface to its stack, shared by all of the stack's connections. */
 export interface ConnectionPort {
   clockUs(): number;
-  emit(peer: Peer, segment: Segment): void;
+  emit(peer: TcpPeer, segment: Segment): void;
   /** (Re)starts the connection's only timer. */
-  setTimer(peer: Peer, delayUs: number): void;
-  cancelTimer(peer: Peer): void;
-  opened(peer: Peer): void;
-  data(peer: Peer, bytes: Uint8Array): void;
+  setTimer(peer: TcpPeer, delayUs: number): void;
+  cancelTimer(peer: TcpPeer): void;
+  opened(peer: TcpPeer): void;
+  data(peer: TcpPeer, bytes: Uint8Array): void;
   /** The buffer has space again after a short write. */
-  writable(peer: Peer): void;
+  writable(peer: TcpPeer): void;
   /** The peer or the network ended the connection. Called once, and never after a local close. */
-  closed(peer: Peer, why: Closure): void;
+  closed(peer: TcpPeer, why: TcpCloseReason): void;
 }

@@ -1,12 +1,12 @@
 /** The state of one end of a TCP connection, as plain data. */
 import { INITIAL_RTO, type RtoState } from "./retransmission-timeout.ts";
-import type { Unsent } from "./unsent.ts";
+import type { SendBuffer } from "./unsent.ts";
 
 /**
  * The states of RFC 9293 §3.3.2 in five phases. `open` covers ESTABLISHED to LAST-ACK, distinguished by the flags of
  * {@link ConnectionState} (FIN-WAIT-1: finSent; FIN-WAIT-2: finAcknowledged; CLOSE-WAIT, CLOSING, LAST-ACK: finReceived).
  */
-export type Phase = "syn-sent" | "syn-received" | "open" | "time-wait" | "closed";
+export type TcpPhase = "syn-sent" | "syn-received" | "open" | "time-wait" | "closed";
 
 /** The single unacknowledged segment. */
 export interface InFlight {
@@ -17,7 +17,7 @@ export interface InFlight {
 }
 
 export interface ConnectionState {
-  phase: Phase;
+  phase: TcpPhase;
   /** SND.UNA. */
   sendUnacknowledged: number;
   /** RCV.NXT. */
@@ -25,13 +25,13 @@ export interface ConnectionState {
   /** The peer's receive window and MSS, bytes. */
   peerWindow: number;
   peerMss: number;
-  unsent: Unsent;
+  unsent: SendBuffer;
   inFlight: InFlight | undefined;
   rto: RtoState;
   /** The application closed its side. */
   isClosing: boolean;
   /** A write found the buffer full. */
-  isShort: boolean;
+  hadShortWrite: boolean;
   finSent: boolean;
   finAcknowledged: boolean;
   finReceived: boolean;
@@ -41,7 +41,7 @@ export interface ConnectionState {
   isWaiting: boolean;
 }
 
-export function freshState(phase: Phase, initialSequence: number, mss: number): ConnectionState {
+export function initialConnectionState(phase: TcpPhase, initialSequence: number, mss: number): ConnectionState {
   return {
     phase,
     sendUnacknowledged: initialSequence,
@@ -52,7 +52,7 @@ export function freshState(phase: Phase, initialSequence: number, mss: number): 
     inFlight: undefined,
     rto: INITIAL_RTO,
     isClosing: false,
-    isShort: false,
+    hadShortWrite: false,
     finSent: false,
     finAcknowledged: false,
     finReceived: false,

@@ -3,11 +3,11 @@
  * flight, immediate or piggybacked ACKs, out-of-order segments dropped, RTO per RFC 6298, reset after eight retransmissions. Performs no
  * I/O itself.
  */
-import type { Closure, ConnectionPort, Peer } from "./connection-port.ts";
-import { type ConnectionState, freshState, type InFlight } from "./connection-state.ts";
-import { afterLostSyn, backedOff, measured } from "./retransmission-timeout.ts";
+import type { TcpCloseReason, ConnectionPort, TcpPeer } from "./connection-port.ts";
+import { type ConnectionState, initialConnectionState, type InFlight } from "./connection-state.ts";
+import { rtoAfterLostSyn, backOffRto, updateRto } from "./retransmission-timeout.ts";
 import { FLAG, type Segment, seqAdd, seqDiff, sequenceLength } from "./segment.ts";
-import { nextData, type SegmentSizes, unsentBytes } from "./unsent.ts";
+import { takeSegmentPayload, type SegmentSizes, unsentBytes } from "./unsent.ts";
 
 /** Retransmissions of one segment before the connection is reset: UIP_MAXRTX (Contiki-NG, uipopt.h). */
 export const RETRIES_MAX = 8;
@@ -20,17 +20,17 @@ export const TIME_WAIT_US = 60_000_000;
 /** Default MSS over IPv6: the MTU of 1280 minus headers of 40 and 20 bytes (RFC 9293 §3.7.1). */
 export const DEFAULT_MSS = 1220;
 
-const NOTHING = new Uint8Array(0);
+const EMPTY_PAYLOAD = new Uint8Array(0);
 
 export class TcpConnection {
   readonly #port: ConnectionPort;
-  readonly #peer: Peer;
+  readonly #peer: TcpPeer;
   readonly #sizes: SegmentSizes;
   readonly #s: ConnectionState;
   /** True during an application callback; output is deferred until it returns. */
-  #isTelling = false;
+  #inCallback = false;
 
-  private constructor(sizes: SegmentSizes, peer: Peer, port: ConnectionPort, state: ConnectionState) {
+  private constructor(sizes: SegmentSizes, peer: TcpPeer, port: ConnectionPort, state: ConnectionState) {
     this.#sizes = sizes;
     this.#peer = peer;
     this.#port = port;
@@ -38,9 +38,9 @@ export class TcpConnection {
   }
 
   /** Active open: sends SYN. */
-  static open(sizes: SegmentSizes, initialSequence: number, peer: Peer, port: ConnectionPort): TcpConnection {
-    const connection = new TcpConnection(sizes, peer, port, freshState("syn-sent", initialSequence, sizes.longest));
-    connection.#launch(FLAG.syn, NOTHING);
+  static open(sizes: SegmentSizes, initialSequence: number, peer: TcpPeer, port: ConnectionPort): TcpConnection {
+    const connection = new TcpConnection(sizes, peer, port, initialConnectionState("syn-sent", initialSequence, sizes.longest));
+    connection.#sendReliably(FLAG.syn, EMPTY_PAYLOAD);
     return connection;
   }
 
@@ -49,12 +49,12 @@ export class TcpConnection {
     sizes: SegmentSizes,
     initialSequence: number,
     syn: Segment,
-    peer: Peer,
+    peer: TcpPeer,
     port: ConnectionPort,
   ): TcpConnection {
-    const connection = new TcpConnection(sizes, peer, port, freshState("syn-received", initialSequence, sizes.longest));
-    connection.#meet(syn);
-    connection.#launch(FLAG.syn | FLAG.ack, NOTHING);
+    const connection = new TcpConnection(sizes, peer, port, initialConnectionState("syn-received", initialSequence, sizes.longest));
+    connection.#processSyn(syn);
+    connection.#sendReliably(FLAG.syn | FLAG.ack, EMPTY_PAYLOAD);
     return connection;
   }
 
@@ -68,7 +68,7 @@ export class TcpConnection {
     if (s.phase === "closed" || s.isClosing || s.finReceived) return 0;
     const held = unsentBytes(s.unsent) + (s.inFlight?.payload.length ?? 0);
     const accepted = Math.min(bytes.length, SOCKET_BUFFER_BYTES - held);
-    if (accepted < bytes.length) s.isShort = true;
+    if (accepted < bytes.length) s.hadShortWrite = true;
     if (accepted > 0) s.unsent = [...s.unsent, accepted < bytes.length ? bytes.subarray(0, accepted) : bytes];
     this.#output(false);
     return accepted;
@@ -88,17 +88,17 @@ export class TcpConnection {
       this.#end();
       return;
     }
-    const flying = s.inFlight;
-    if (flying === undefined) return;
-    if (flying.retries >= ((flying.flags & FLAG.syn) === 0 ? RETRIES_MAX : SYN_RETRIES_MAX)) {
+    const pending = s.inFlight;
+    if (pending === undefined) return;
+    if (pending.retries >= ((pending.flags & FLAG.syn) === 0 ? RETRIES_MAX : SYN_RETRIES_MAX)) {
       // This sequence number is in the peer's window whether or not the pending segment arrived.
-      this.#emit(FLAG.rst | FLAG.ack, NOTHING, seqAdd(s.sendUnacknowledged, lengthOf(flying)));
+      this.#emit(FLAG.rst | FLAG.ack, EMPTY_PAYLOAD, seqAdd(s.sendUnacknowledged, inFlightLength(pending)));
       this.#fail("timed-out");
       return;
     }
-    s.rto = backedOff(s.rto);
-    s.inFlight = { ...flying, retries: flying.retries + 1 };
-    this.#emit(flying.flags, flying.payload);
+    s.rto = backOffRto(s.rto);
+    s.inFlight = { ...pending, retries: pending.retries + 1 };
+    this.#emit(pending.flags, pending.payload);
     this.#port.setTimer(this.#peer, s.rto.timeoutUs);
   }
 
@@ -111,21 +111,21 @@ export class TcpConnection {
   #handshake(segment: Segment): void {
     const s = this.#s;
     const isAck = (segment.flags & FLAG.ack) !== 0;
-    const isMine = isAck && segment.ack === seqAdd(s.sendUnacknowledged, 1);
+    const acksOurSyn = isAck && segment.ack === seqAdd(s.sendUnacknowledged, 1);
     if ((segment.flags & FLAG.rst) !== 0) {
-      if (isMine) this.#fail("refused");
+      if (acksOurSyn) this.#fail("refused");
       return;
     }
-    if (isAck && !isMine) {
+    if (isAck && !acksOurSyn) {
       // Half-open connection from before a restart: reset it (RFC 9293 §3.5.2).
-      this.#emit(FLAG.rst, NOTHING, segment.ack);
+      this.#emit(FLAG.rst, EMPTY_PAYLOAD, segment.ack);
       return;
     }
     if (!isAck || (segment.flags & FLAG.syn) === 0) return;
-    this.#meet(segment);
+    this.#processSyn(segment);
     this.#acknowledge(segment.ack);
     s.phase = "open";
-    this.#tellOpened();
+    this.#notifyOpened();
     this.#output(true);
   }
 
@@ -138,64 +138,64 @@ export class TcpConnection {
     }
     if ((segment.flags & FLAG.syn) !== 0) {
       // Duplicate SYN or restarted peer: our ACK lets the peer distinguish the two.
-      this.#emit(s.phase === "syn-received" ? FLAG.syn | FLAG.ack : FLAG.ack, NOTHING);
+      this.#emit(s.phase === "syn-received" ? FLAG.syn | FLAG.ack : FLAG.ack, EMPTY_PAYLOAD);
       return;
     }
     if ((segment.flags & FLAG.ack) === 0) return;
-    const isNews = this.#acknowledge(segment.ack);
+    const isNewAck = this.#acknowledge(segment.ack);
     s.peerWindow = segment.window;
     if (s.phase === "syn-received") {
-      if (!isNews) return;
+      if (!isNewAck) return;
       s.phase = "open";
-      this.#tellOpened();
+      this.#notifyOpened();
     }
     const hasSequence = sequenceLength(segment) > 0;
-    if (hasSequence) this.#take(segment, -distance);
-    if (s.isShort && isNews && !s.isClosing && !s.finReceived) {
-      s.isShort = false;
-      this.#isTelling = true;
+    if (hasSequence) this.#acceptData(segment, -distance);
+    if (s.hadShortWrite && isNewAck && !s.isClosing && !s.finReceived) {
+      s.hadShortWrite = false;
+      this.#inCallback = true;
       this.#port.writable(this.#peer);
-      this.#isTelling = false;
+      this.#inCallback = false;
     }
     this.#output(hasSequence);
   }
 
   /** Accepts in-order data, skipping bytes already received. Drops out-of-order segments. */
-  #take(segment: Segment, known: number): void {
+  #acceptData(segment: Segment, duplicateBytes: number): void {
     const s = this.#s;
-    if (known < 0 || known >= sequenceLength(segment) || s.finReceived) return;
-    const bytes = known === 0 ? segment.payload : segment.payload.subarray(known);
+    if (duplicateBytes < 0 || duplicateBytes >= sequenceLength(segment) || s.finReceived) return;
+    const bytes = duplicateBytes === 0 ? segment.payload : segment.payload.subarray(duplicateBytes);
     const isLast = (segment.flags & FLAG.fin) !== 0;
     s.receiveNext = seqAdd(s.receiveNext, bytes.length + (isLast ? 1 : 0));
     // After a local close, incoming data is acknowledged and discarded.
-    this.#isTelling = true;
+    this.#inCallback = true;
     if (bytes.length > 0 && !s.isClosing) this.#port.data(this.#peer, bytes);
-    this.#isTelling = false;
+    this.#inCallback = false;
     if (!isLast) return;
     s.finReceived = true;
     // There is no half-close: the peer has stopped reading, so drop unsent data.
     s.unsent = [];
     if (s.isClosing) return;
-    this.#isTelling = true;
+    this.#inCallback = true;
     this.#port.closed(this.#peer, "closed");
-    this.#isTelling = false;
+    this.#inCallback = false;
   }
 
   /** True where `ack` acknowledges the segment in flight. */
   #acknowledge(ack: number): boolean {
     const s = this.#s;
-    const flying = s.inFlight;
-    if (flying === undefined || ack !== seqAdd(s.sendUnacknowledged, lengthOf(flying))) return false;
+    const pending = s.inFlight;
+    if (pending === undefined || ack !== seqAdd(s.sendUnacknowledged, inFlightLength(pending))) return false;
     s.sendUnacknowledged = ack;
     s.inFlight = undefined;
     this.#port.cancelTimer(this.#peer);
-    if (flying.retries === 0) s.rto = measured(s.rto, this.#port.clockUs() - flying.sentAtUs);
-    else if ((flying.flags & FLAG.syn) !== 0) s.rto = afterLostSyn(s.rto);
-    if ((flying.flags & FLAG.fin) !== 0) s.finAcknowledged = true;
+    if (pending.retries === 0) s.rto = updateRto(s.rto, this.#port.clockUs() - pending.sentAtUs);
+    else if ((pending.flags & FLAG.syn) !== 0) s.rto = rtoAfterLostSyn(s.rto);
+    if ((pending.flags & FLAG.fin) !== 0) s.finAcknowledged = true;
     return true;
   }
 
-  #meet(syn: Segment): void {
+  #processSyn(syn: Segment): void {
     this.#s.receiveNext = seqAdd(syn.seq, 1);
     this.#s.peerMss = syn.mss > 0 ? syn.mss : DEFAULT_MSS;
     this.#s.peerWindow = syn.window;
@@ -204,30 +204,30 @@ export class TcpConnection {
   /** Sends data if possible, else FIN, else an ACK if one is due. */
   #output(ackDue: boolean): void {
     const s = this.#s;
-    if (this.#isTelling || s.phase === "closed") return;
+    if (this.#inCallback || s.phase === "closed") return;
     let isAckDue = ackDue;
     if (s.phase === "open" && s.inFlight === undefined && !s.finSent) {
       // A window of zero is probed with single bytes.
       const { longest, framed } = this.#sizes;
       const room = Math.max(1, Math.min(longest, s.peerMss, s.peerWindow));
       if (s.unsent.length > 0) {
-        const [payload, left] = nextData(s.unsent, { longest: room, framed });
+        const [payload, left] = takeSegmentPayload(s.unsent, { longest: room, framed });
         s.unsent = left;
-        this.#launch(FLAG.psh | FLAG.ack, payload);
+        this.#sendReliably(FLAG.psh | FLAG.ack, payload);
         isAckDue = false;
       } else if (s.isClosing || s.finReceived) {
         s.finSent = true;
         s.closedFirst = !s.finReceived;
-        this.#launch(FLAG.fin | FLAG.ack, NOTHING);
+        this.#sendReliably(FLAG.fin | FLAG.ack, EMPTY_PAYLOAD);
         isAckDue = false;
       }
     }
-    if (isAckDue) this.#emit(FLAG.ack, NOTHING);
-    this.#conclude();
+    if (isAckDue) this.#emit(FLAG.ack, EMPTY_PAYLOAD);
+    this.#finishClose();
   }
 
   /** The side that closed first enters TIME-WAIT in case its last ACK is lost. */
-  #conclude(): void {
+  #finishClose(): void {
     const s = this.#s;
     if (s.phase !== "open" || !s.finAcknowledged) return;
     if (s.finReceived && !s.closedFirst) this.#end();
@@ -238,7 +238,7 @@ export class TcpConnection {
     }
   }
 
-  #launch(flags: number, payload: Uint8Array): void {
+  #sendReliably(flags: number, payload: Uint8Array): void {
     const inFlight: InFlight = { flags, payload, sentAtUs: this.#port.clockUs(), retries: 0 };
     this.#s.inFlight = inFlight;
     this.#emit(flags, payload);
@@ -249,7 +249,7 @@ export class TcpConnection {
   #emit(flags: number, payload: Uint8Array, seq?: number): void {
     const s = this.#s;
     const isBare = payload.length === 0 && (flags & (FLAG.syn | FLAG.fin | FLAG.rst)) === 0;
-    const next = isBare && s.inFlight !== undefined ? lengthOf(s.inFlight) : 0;
+    const next = isBare && s.inFlight !== undefined ? inFlightLength(s.inFlight) : 0;
     this.#port.emit(this.#peer, {
       sourcePort: this.#peer.localPort,
       destinationPort: this.#peer.port,
@@ -262,12 +262,12 @@ export class TcpConnection {
     });
   }
 
-  #fail(why: Closure): void {
+  #fail(why: TcpCloseReason): void {
     const s = this.#s;
     const isKnown = s.phase === "open" || s.phase === "syn-sent";
-    const isNews = isKnown && !s.isClosing && !s.finReceived;
+    const shouldNotify = isKnown && !s.isClosing && !s.finReceived;
     this.#end();
-    if (isNews) this.#port.closed(this.#peer, why);
+    if (shouldNotify) this.#port.closed(this.#peer, why);
   }
 
   #end(): void {
@@ -277,13 +277,13 @@ export class TcpConnection {
     this.#s.unsent = [];
   }
 
-  #tellOpened(): void {
-    this.#isTelling = true;
+  #notifyOpened(): void {
+    this.#inCallback = true;
     this.#port.opened(this.#peer);
-    this.#isTelling = false;
+    this.#inCallback = false;
   }
 }
 
-function lengthOf({ flags, payload }: InFlight): number {
+function inFlightLength({ flags, payload }: InFlight): number {
   return payload.length + ((flags & (FLAG.syn | FLAG.fin)) === 0 ? 0 : 1);
 }

@@ -24,7 +24,7 @@ export interface RtoState {
 export const INITIAL_RTO: RtoState = { smoothedUs: -1, variationUs: 0, timeoutUs: RTO_INITIAL_US };
 
 /** Updates the RTO from the RTT of a segment that was not retransmitted (Karn's algorithm, §3). */
-export function measured({ smoothedUs, variationUs }: RtoState, roundTripUs: number): RtoState {
+export function updateRto({ smoothedUs, variationUs }: RtoState, roundTripUs: number): RtoState {
   const isFirst = smoothedUs < 0;
   const variation = isFirst ? roundTripUs / 2 : (1 - BETA) * variationUs + BETA * Math.abs(smoothedUs - roundTripUs);
   const smoothed = isFirst ? roundTripUs : (1 - ALPHA) * smoothedUs + ALPHA * roundTripUs;
@@ -37,11 +37,11 @@ export function measured({ smoothedUs, variationUs }: RtoState, roundTripUs: num
 }
 
 /** §5.5: doubles the RTO after a timeout, until the next RTT sample. */
-export function backedOff(state: RtoState): RtoState {
+export function backOffRto(state: RtoState): RtoState {
   return { ...state, timeoutUs: Math.min(RTO_MAX_US, state.timeoutUs * 2) };
 }
 
 /** §5.7: the RTO after a handshake with a retransmitted SYN. */
-export function afterLostSyn(state: RtoState): RtoState {
+export function rtoAfterLostSyn(state: RtoState): RtoState {
   return { ...state, timeoutUs: Math.max(RTO_AFTER_LOST_SYN_US, state.timeoutUs) };
 }

@@ -1,8 +1,8 @@
 /** TCP segment codec (RFC 9293 §3.1) for IPv6. */
 
 import { arenaBytes } from "../../base/arena.ts";
-import { FaultError } from "../../base/errors.ts";
-import { checksumOf, NEXT_HEADER, pseudoHeaderSum, wordSum } from "../sixlowpan/address.ts";
+import { CodedError } from "../../base/errors.ts";
+import { internetChecksum, NEXT_HEADER, pseudoHeaderSum, wordSum } from "../sixlowpan/address.ts";
 
 export const FLAG = { fin: 1, syn: 2, rst: 4, psh: 8, ack: 16 } as const;
 
@@ -22,7 +22,7 @@ export interface Segment {
 }
 
 /** A malformed segment. */
-export class TcpError extends FaultError<"truncated" | "bad-checksum"> {
+export class TcpError extends CodedError<"truncated" | "bad-checksum"> {
   override readonly name = "TcpError";
 }
 
@@ -65,14 +65,14 @@ export function decodeSegment(bytes: Uint8Array, source: number, destination: nu
   // A valid segment, checksum included, sums to all ones.
   if (bytes.length >= HEADER_BYTES && checksum(bytes, source, destination) !== 0)
     throw new TcpError("bad-checksum", "A segment's checksum is wrong.");
-  return lookAtSegment(bytes);
+  return decodeSegmentUnchecked(bytes);
 }
 
 /**
  * Decodes without verifying the checksum, for callers that lack the IP addresses.
  * @throws TcpError and nothing else
  */
-export function lookAtSegment(bytes: Uint8Array): Segment {
+export function decodeSegmentUnchecked(bytes: Uint8Array): Segment {
   if (bytes.length < HEADER_BYTES) throw new TcpError("truncated", "A segment is shorter than its header.");
   const headerBytes = (bytes[12] >>> 4) * 4;
   if (headerBytes < HEADER_BYTES || headerBytes > bytes.length)
@@ -116,7 +116,7 @@ function get16(bytes: Uint8Array, at: number): number {
 
 function checksum(bytes: Uint8Array, source: number, destination: number): number {
   const pseudo = pseudoHeaderSum(source, destination, bytes.length, NEXT_HEADER.tcp);
-  return checksumOf(pseudo + wordSum(bytes, 0, bytes.length));
+  return internetChecksum(pseudo + wordSum(bytes, 0, bytes.length));
 }
 
 function announcedMss(bytes: Uint8Array, headerBytes: number): number {

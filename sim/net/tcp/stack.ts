@@ -1,9 +1,9 @@
 /** A node's TCP stack: listening ports, connections and segment demultiplexing. */
-import { unless } from "../../base/errors.ts";
+import { catchExpected } from "../../base/errors.ts";
 import { TcpConnection } from "./connection.ts";
-import { type Closure, type ConnectionPort, NO_TIMER, type Peer } from "./connection-port.ts";
+import { type TcpCloseReason, type ConnectionPort, NO_TIMER, type TcpPeer } from "./connection-port.ts";
 import type { ConnectionState } from "./connection-state.ts";
-import { ConnectionTable, type Entry } from "./connection-table.ts";
+import { ConnectionTable, type ConnectionEntry } from "./connection-table.ts";
 import {
   decodeSegment,
   encodeSegment,
@@ -17,7 +17,7 @@ import {
 import type { SegmentSizes } from "./unsent.ts";
 
 /** Simulator services and application callbacks, shared by the stacks of all nodes. */
-export interface TcpWorld {
+export interface TcpEnvironment {
   clockUs(node: number): number;
   /** Uniform in [0, 1) from the node's RNG stream. */
   random(node: number): number;
@@ -36,7 +36,7 @@ export interface TcpWorld {
   data(node: number, id: number, bytes: Uint8Array): void;
   writable(node: number, id: number): void;
   /** A connection ended. Not called after {@link TcpStack.close}. */
-  closed(node: number, id: number, why: Closure): void;
+  closed(node: number, id: number, why: TcpCloseReason): void;
 }
 
 export interface TcpOptions {
@@ -49,27 +49,27 @@ export interface TcpOptions {
 }
 
 /** The ephemeral ports (RFC 6335 §6). */
-const FIRST_PORT = 49_152;
-const PORTS = 16_384;
+const FIRST_EPHEMERAL_PORT = 49_152;
+const EPHEMERAL_PORT_COUNT = 16_384;
 const TWO_POW_32 = 4_294_967_296;
 
 /** Caches the segment on its immutable encoded bytes, so that a receiver of the same array skips decoding. See `packet-memo.ts`. */
 const SEGMENT = Symbol("segment");
 
-type Remembering = Uint8Array & { [SEGMENT]?: Segment };
+type BytesWithSegment = Uint8Array & { [SEGMENT]?: Segment };
 
 export class TcpStack implements ConnectionPort {
   readonly #options: TcpOptions;
-  readonly #world: TcpWorld;
+  readonly #environment: TcpEnvironment;
   readonly #listening: number[] = [];
   readonly #connections = new ConnectionTable();
   #lastId = 0;
   /** −1: not drawn yet. */
   #nextPort = -1;
 
-  constructor(options: TcpOptions, world: TcpWorld) {
+  constructor(options: TcpOptions, world: TcpEnvironment) {
     this.#options = options;
-    this.#world = world;
+    this.#environment = world;
   }
 
   /** Number of connections not yet closed. */
@@ -102,23 +102,23 @@ export class TcpStack implements ConnectionPort {
     const entry = this.#connections.byId(id);
     if (entry === undefined) return;
     entry.connection.close();
-    this.#tidy(entry);
+    this.#removeIfClosed(entry);
   }
 
   /** Handles a received segment. */
   onDatagram(from: number, bytes: Uint8Array): void {
     const segment =
-      (bytes as Remembering)[SEGMENT] ?? unless([TcpError], () => decodeSegment(bytes, from, this.#options.address));
+      (bytes as BytesWithSegment)[SEGMENT] ?? catchExpected([TcpError], () => decodeSegment(bytes, from, this.#options.address));
     if (segment === undefined) return;
-    const entry = this.#connections.between(from, segment.sourcePort, segment.destinationPort);
-    if (entry !== undefined && !isNewcomer(entry.connection.state, segment)) {
+    const entry = this.#connections.byEndpoints(from, segment.sourcePort, segment.destinationPort);
+    if (entry !== undefined && !reopensFromTimeWait(entry.connection.state, segment)) {
       entry.connection.onSegment(segment);
-      if (entry.connection.state.inFlight === undefined) this.#world.expectAnswer(this.#options.node, false);
-      this.#tidy(entry);
+      if (entry.connection.state.inFlight === undefined) this.#environment.expectAnswer(this.#options.node, false);
+      this.#removeIfClosed(entry);
       return;
     }
-    if (entry !== undefined) this.#forget(entry);
-    this.#meet(from, segment);
+    if (entry !== undefined) this.#remove(entry);
+    this.#handleUnmatched(from, segment);
   }
 
   onTimer(id: number): void {
@@ -126,7 +126,7 @@ export class TcpStack implements ConnectionPort {
     if (entry === undefined) return;
     entry.peer.timer = NO_TIMER;
     entry.connection.onTimer();
-    this.#tidy(entry);
+    this.#removeIfClosed(entry);
   }
 
   /** Cancels all connection timers when the node goes down. */
@@ -136,41 +136,41 @@ export class TcpStack implements ConnectionPort {
 
   /** {@link ConnectionPort} implementation. */
   clockUs(): number {
-    return this.#world.clockUs(this.#options.node);
+    return this.#environment.clockUs(this.#options.node);
   }
 
-  emit({ address }: Peer, segment: Segment): void {
-    if (sequenceLength(segment) > 0) this.#world.expectAnswer(this.#options.node, true);
+  emit({ address }: TcpPeer, segment: Segment): void {
+    if (sequenceLength(segment) > 0) this.#environment.expectAnswer(this.#options.node, true);
     this.#send(address, segment);
   }
 
-  setTimer(peer: Peer, delayUs: number): void {
-    peer.timer = this.#world.setTimer(this.#options.node, peer.id, delayUs, peer.timer);
+  setTimer(peer: TcpPeer, delayUs: number): void {
+    peer.timer = this.#environment.setTimer(this.#options.node, peer.id, delayUs, peer.timer);
   }
 
-  cancelTimer(peer: Peer): void {
-    this.#world.cancelTimer(this.#options.node, peer.id, peer.timer);
+  cancelTimer(peer: TcpPeer): void {
+    this.#environment.cancelTimer(this.#options.node, peer.id, peer.timer);
     peer.timer = NO_TIMER;
   }
 
-  opened({ id, isIncoming }: Peer): void {
-    this.#world.opened(this.#options.node, id, isIncoming);
+  opened({ id, isIncoming }: TcpPeer): void {
+    this.#environment.opened(this.#options.node, id, isIncoming);
   }
 
-  data({ id }: Peer, bytes: Uint8Array): void {
-    this.#world.data(this.#options.node, id, bytes);
+  data({ id }: TcpPeer, bytes: Uint8Array): void {
+    this.#environment.data(this.#options.node, id, bytes);
   }
 
-  writable({ id }: Peer): void {
-    this.#world.writable(this.#options.node, id);
+  writable({ id }: TcpPeer): void {
+    this.#environment.writable(this.#options.node, id);
   }
 
-  closed({ id }: Peer, why: Closure): void {
-    this.#world.closed(this.#options.node, id, why);
+  closed({ id }: TcpPeer, why: TcpCloseReason): void {
+    this.#environment.closed(this.#options.node, id, why);
   }
 
   /** Handles a segment with no connection: accepts a SYN to a listening port, resets anything else (RFC 9293 §3.10.7.1). */
-  #meet(from: number, segment: Segment): void {
+  #handleUnmatched(from: number, segment: Segment): void {
     if ((segment.flags & FLAG.rst) !== 0) return;
     const isSyn = (segment.flags & (FLAG.syn | FLAG.ack)) === FLAG.syn;
     const hasRoom = this.#connections.size < this.#options.connectionsMax;
@@ -205,38 +205,38 @@ export class TcpStack implements ConnectionPort {
   }
 
   #send(to: number, segment: Segment): void {
-    const bytes: Remembering = encodeSegment(segment, this.#options.address, to);
+    const bytes: BytesWithSegment = encodeSegment(segment, this.#options.address, to);
     bytes[SEGMENT] = segment;
-    this.#world.sendDatagram(this.#options.node, to, bytes);
+    this.#environment.sendDatagram(this.#options.node, to, bytes);
   }
 
-  #tidy(entry: Entry): void {
-    if (entry.connection.state.phase === "closed") this.#forget(entry);
+  #removeIfClosed(entry: ConnectionEntry): void {
+    if (entry.connection.state.phase === "closed") this.#remove(entry);
   }
 
-  #forget(entry: Entry): void {
+  #remove(entry: ConnectionEntry): void {
     if (this.#connections.byId(entry.peer.id) !== entry) return;
     this.cancelTimer(entry.peer);
     this.#connections.remove(entry);
   }
 
   #initialSequence(): number {
-    return Math.floor(this.#world.random(this.#options.node) * TWO_POW_32);
+    return Math.floor(this.#environment.random(this.#options.node) * TWO_POW_32);
   }
 
   /** Starts at a random port, so that a rebooted node does not reuse its old connections' ports. */
   #ephemeralPort(address: number, port: number): number {
-    if (this.#nextPort < 0) this.#nextPort = Math.floor(this.#world.random(this.#options.node) * PORTS);
+    if (this.#nextPort < 0) this.#nextPort = Math.floor(this.#environment.random(this.#options.node) * EPHEMERAL_PORT_COUNT);
     let localPort: number;
     do {
-      localPort = FIRST_PORT + this.#nextPort;
-      this.#nextPort = (this.#nextPort + 1) % PORTS;
-    } while (this.#connections.between(address, port, localPort) !== undefined);
+      localPort = FIRST_EPHEMERAL_PORT + this.#nextPort;
+      this.#nextPort = (this.#nextPort + 1) % EPHEMERAL_PORT_COUNT;
+    } while (this.#connections.byEndpoints(address, port, localPort) !== undefined);
     return localPort;
   }
 }
 
 /** A SYN with a higher sequence number reopens a connection in TIME-WAIT (RFC 9293 §3.6.1). */
-function isNewcomer({ phase, receiveNext }: Readonly<ConnectionState>, { flags, seq }: Segment): boolean {
+function reopensFromTimeWait({ phase, receiveNext }: Readonly<ConnectionState>, { flags, seq }: Segment): boolean {
   return phase === "time-wait" && (flags & (FLAG.syn | FLAG.ack)) === FLAG.syn && seqDiff(seq, receiveNext) > 0;
 }

@@ -1,10 +1,10 @@
 /** TCP send buffer and its segmentation. */
 
 import { arenaBytes } from "../../base/arena.ts";
-import { joinedBytes } from "../../base/bytes.ts";
+import { concatBytes } from "../../base/bytes.ts";
 
 /** Unsent writes in order; their bytes are immutable. */
-export type Unsent = readonly Uint8Array[];
+export type SendBuffer = readonly Uint8Array[];
 
 /** Segment payload limits, bytes. */
 export interface SegmentSizes {
@@ -14,7 +14,7 @@ export interface SegmentSizes {
   readonly framed: number;
 }
 
-export function unsentBytes(unsent: Unsent): number {
+export function unsentBytes(unsent: SendBuffer): number {
   let bytes = 0;
   for (const write of unsent) bytes += write.length;
   return bytes;
@@ -24,18 +24,18 @@ export function unsentBytes(unsent: Unsent): number {
  * Returns the next segment's payload and the remaining buffer. Writes are coalesced up to one frame. Only a longer single write is
  * fragmented, since one lost fragment loses the segment. (Contiki-NG's MQTT client never coalesces messages.)
  */
-export function nextData(unsent: Unsent, { longest, framed }: SegmentSizes): readonly [Uint8Array, Unsent] {
-  const most = Math.min(longest, Math.max(unsent[0].length, framed));
-  if (unsent.length === 1 && unsent[0].length <= most) return [unsent[0], []];
+export function takeSegmentPayload(unsent: SendBuffer, { longest, framed }: SegmentSizes): readonly [Uint8Array, SendBuffer] {
+  const limit = Math.min(longest, Math.max(unsent[0].length, framed));
+  if (unsent.length === 1 && unsent[0].length <= limit) return [unsent[0], []];
   const parts: Uint8Array[] = [];
   let bytes = 0;
-  for (let i = 0; i < unsent.length && bytes < most; i++) {
-    parts.push(unsent[i].subarray(0, most - bytes));
+  for (let i = 0; i < unsent.length && bytes < limit; i++) {
+    parts.push(unsent[i].subarray(0, limit - bytes));
     bytes += parts[i].length;
   }
   const last = parts.length - 1;
   const others = unsent.slice(parts.length);
   const isCut = parts[last].length < unsent[last].length;
-  const data = last === 0 ? parts[0] : joinedBytes(parts, arenaBytes);
+  const data = last === 0 ? parts[0] : concatBytes(parts, arenaBytes);
   return [data, isCut ? [unsent[last].subarray(parts[last].length), ...others] : others];
 }

@@ -3,8 +3,8 @@
 import { isSymbolic } from "../../base/symbols.ts";
 import { US_PER_S } from "../../base/units.ts";
 import { type ProtocolContext, ProtocolSettingError, type SignOfLife } from "../mesh/protocol-model.ts";
-import { BATCH_BYTES_MAX, tellsTime } from "./payload.ts";
-import { formOf, type PayloadChoice } from "./written-as.ts";
+import { BATCH_BYTES_MAX, hasTimestamp } from "./payload.ts";
+import { toPayloadForm, type PayloadChoice } from "./written-as.ts";
 
 /** `off`, or the age of the oldest reading at which a batch is sent, µs. */
 export type Batch = "off" | number;
@@ -20,7 +20,7 @@ export function batchUs({
   readonly batch: Batch;
   readonly payload: PayloadChoice;
 }): number | undefined {
-  if (batch !== "off" && !tellsTime(formOf(payload)))
+  if (batch !== "off" && !hasTimestamp(toPayloadForm(payload)))
     throw new ProtocolSettingError(
       "batched readings need timestamps, and a bare number has none",
       ["batch"],
@@ -30,7 +30,7 @@ export function batchUs({
 }
 
 /** Longest gap between messages of a node that sends every sample: twice the batching delay. */
-export function everySampleSign(batch: Batch): SignOfLife {
+export function everySampleHeartbeat(batch: Batch): SignOfLife {
   return { everyUs: batch === "off" ? "sample" : 2 * batch, carriedBy: "messages" };
 }
 

@@ -1,8 +1,8 @@
 /** A setting that selects nodes for a role: by name, or as a random fraction of all nodes. */
-import { deriveKey, type Key, keyOf, uniform } from "../../base/chance.ts";
+import { deriveKey, type RngKey, streamKey, uniform } from "../../base/chance.ts";
 import { setting, type Value } from "../../base/parameters.ts";
 
-export function chosenNodes<const D extends string>(doc: string, usual: D, source: string) {
+export function nodeSelectionSetting<const D extends string>(doc: string, defaultValue: D, source: string) {
   return setting({
     type: "one-of",
     doc,
@@ -21,20 +21,20 @@ export function chosenNodes<const D extends string>(doc: string, usual: D, sourc
         minimumLength: 1,
       },
     ],
-    default: usual,
+    default: defaultValue,
     source,
   });
 }
 
-export type ChosenNodes = Value<ReturnType<typeof chosenNodes>>;
+export type NodeSelection = Value<ReturnType<typeof nodeSelectionSetting>>;
 
 /**
  * Returns a function that gives a node's role, or `undefined`. Explicit names take precedence over the random draw.
  * @param choices in allocation order; fractions sum to at most 1
  */
-export function choiceOf<N extends string>(
-  choices: { readonly [name in N]: ChosenNodes },
-  networkKey: Key = keyOf("mesh", "encoder"),
+export function createRoleAssigner<N extends string>(
+  choices: { readonly [name in N]: NodeSelection },
+  networkKey: RngKey = streamKey("mesh", "encoder"),
 ): (node: string) => N | undefined {
   const key = deriveKey(networkKey, "mesh/roles");
   const names = Object.keys(choices) as N[];
@@ -52,6 +52,6 @@ export function choiceOf<N extends string>(
   };
 }
 
-function isNamed(nodes: ChosenNodes, node: string): boolean {
+function isNamed(nodes: NodeSelection, node: string): boolean {
   return typeof nodes !== "number" && nodes.includes(node);
 }

@@ -1,19 +1,19 @@
 /** `deadband` (send-on-delta): sends a sample when it differs enough from the last one sent. */
 
 import { describe } from "../../base/parameters.ts";
-import { FORWARDING_FACTS } from "../mesh/facts.ts";
-import { heartbeatSigns } from "../mesh/flood-parameters.ts";
+import { FORWARDING_COUNTERS } from "../mesh/facts.ts";
+import { meshHeartbeats } from "../mesh/flood-parameters.ts";
 import { defineProtocol } from "../mesh/protocol-model.ts";
 import { routeWarnings } from "../mesh/route.ts";
 import { batchNotes } from "./batch.ts";
 import { MQTT_PARAMETERS } from "./mqtt/settings.ts";
-import { unitOf } from "./report-rule.ts";
+import { unitSuffix } from "./report-rule.ts";
 import { BATCH_READINGS_MAX } from "./scalar-node.ts";
 import { ValueRule } from "./scalar-rule.ts";
-import { scalarNotes, scalarParameters, scalarProtocol } from "./scalar-settings.ts";
+import { scalarNotes, scalarParameters, buildScalarProtocol } from "./scalar-settings.ts";
 
 /** One subtraction, one absolute value and one comparison of two single-precision numbers. */
-const SAMPLE_WORK = { operations: 3, bytes: 8 };
+const DEADBAND_SAMPLE_WORK = { operations: 3, bytes: 8 };
 
 export const deadband = defineProtocol({
   summary: "Sends a sample as a binary value when it differs from the last one sent by more than delta.",
@@ -29,15 +29,15 @@ export const deadband = defineProtocol({
     ...scalarParameters,
   }),
   build: (settings, context) =>
-    scalarProtocol(settings, (state) => new ValueRule(settings.delta, state), SAMPLE_WORK, context, {
+    buildScalarProtocol(settings, (state) => new ValueRule(settings.delta, state), DEADBAND_SAMPLE_WORK, context, {
       batch: settings.batch,
     }),
   notes: (settings, context) => [
-    `A sample is sent when it differs from the last one sent by more than ${settings.delta}${unitOf(context)}.`,
+    `A sample is sent when it differs from the last one sent by more than ${settings.delta}${unitSuffix(context)}.`,
     ...batchNotes(settings.batch, context, { readings: BATCH_READINGS_MAX }),
     ...scalarNotes(settings, context),
   ],
   warnings: routeWarnings,
-  signsOfLife: heartbeatSigns,
-  facts: FORWARDING_FACTS,
+  signsOfLife: meshHeartbeats,
+  facts: FORWARDING_COUNTERS,
 });

@@ -1,17 +1,17 @@
 /** Direct text messages from users to one node: settings, traffic source and counters. */
-import type { Key } from "../../base/chance.ts";
+import type { RngKey } from "../../base/chance.ts";
 import { describe, setting, type Values } from "../../base/parameters.ts";
 import type { Host, PlainData } from "../../host.ts";
 import { ProtocolSettingError } from "../mesh/protocol-model.ts";
-import { choiceOf, chosenNodes } from "./chosen-nodes.ts";
-import { Recurrence, randomGap } from "./recurrence.ts";
+import { createRoleAssigner, nodeSelectionSetting } from "./chosen-nodes.ts";
+import { PeriodicTimer, exponentialGap } from "./recurrence.ts";
 
-const OWN = "own choice: user messages are not part of a comparison unless requested";
+const DEFAULT_SOURCE = "own choice: user messages are not part of a comparison unless requested";
 
 /** Settings shared by all mesh protocols. */
 export const MESSAGE_PARAMETERS = describe({
   to: { type: "text", names: "node", optional: true, doc: "The node that the messages are for." },
-  from: chosenNodes("Nodes at which users write them.", "100 %", OWN),
+  from: nodeSelectionSetting("Nodes at which users write them.", "100 %", DEFAULT_SOURCE),
   every: setting({
     type: "one-of",
     doc: "How often each of them sends one.",
@@ -20,7 +20,7 @@ export const MESSAGE_PARAMETERS = describe({
       { type: "quantity", dimension: "time", doc: "The mean time between two, which is random.", exclusiveMinimum: 0 },
     ],
     default: "off",
-    source: OWN,
+    source: DEFAULT_SOURCE,
   }),
   bytes: {
     type: "integer",
@@ -34,7 +34,7 @@ export const MESSAGE_PARAMETERS = describe({
 
 export type MessageSettings = Values<typeof MESSAGE_PARAMETERS>;
 
-export const MESSAGE_FACTS = {
+export const DIRECT_MESSAGE_COUNTERS = {
   "message-sent": "a direct message was written",
   "message-arrived": "a direct message came to the node that it was for",
   "message-repeated": "the sender of a direct message sent it once more",
@@ -43,37 +43,37 @@ export const MESSAGE_FACTS = {
 
 const US_PER_S = 1e6;
 /** Our choice: beyond this many unacknowledged messages, the oldest is forgotten. */
-const AWAITED_MAX = 8;
+const PENDING_ACKS_MAX = 8;
 
-interface MessagesState {
+interface DirectMessageSourceState {
   readonly recurrence: PlainData;
   readonly awaited: readonly (readonly [number, number])[];
 }
 
-export class Messages {
+export class DirectMessageSource {
   readonly #host: Host;
-  readonly #recurrence: Recurrence;
+  readonly #recurrence: PeriodicTimer;
   readonly #bytes: number;
   /** Send time by ACK ID, µs; oldest first. */
-  readonly #awaited: Map<number, number>;
+  readonly #pendingAcks: Map<number, number>;
 
   /** @param timer ID of the node timer reserved for this source */
   constructor(host: Host, timer: number, everyUs: number, bytes: number, state?: PlainData) {
-    const saved = state as unknown as MessagesState | undefined;
+    const saved = state as unknown as DirectMessageSourceState | undefined;
     this.#host = host;
-    this.#recurrence = new Recurrence(host, timer, () => everyUs, saved?.recurrence);
+    this.#recurrence = new PeriodicTimer(host, timer, () => everyUs, saved?.recurrence);
     this.#bytes = bytes;
-    this.#awaited = new Map(saved?.awaited);
+    this.#pendingAcks = new Map(saved?.awaited);
   }
 
   start(): void {
-    this.#recurrence.start(randomGap);
+    this.#recurrence.start(exponentialGap);
   }
 
   /** Returns the next text if one is due. It starts with the send time, for measuring latency. */
   onTimer(): Uint8Array | undefined {
     if (!this.#recurrence.isDue()) return undefined;
-    this.#recurrence.restart(randomGap(this.#host.random()));
+    this.#recurrence.restart(exponentialGap(this.#host.random()));
     this.#host.note("message-sent");
     const text = new Uint8Array(this.#bytes);
     new DataView(text.buffer).setFloat64(0, this.#host.clockUs());
@@ -81,32 +81,32 @@ export class Messages {
   }
 
   /** Records a sent message by the ID that its ACK will carry. */
-  awaits(answer: number): void {
-    this.#awaited.set(answer, this.#host.clockUs());
-    if (this.#awaited.size > AWAITED_MAX) this.#awaited.delete(this.#awaited.keys().next().value!);
+  expectAck(ackId: number): void {
+    this.#pendingAcks.set(ackId, this.#host.clockUs());
+    if (this.#pendingAcks.size > PENDING_ACKS_MAX) this.#pendingAcks.delete(this.#pendingAcks.keys().next().value!);
   }
 
   /** Handles an ACK; ignores unknown IDs. */
-  answered(answer: number): void {
-    const sentUs = this.#awaited.get(answer);
+  onAck(ackId: number): void {
+    const sentUs = this.#pendingAcks.get(ackId);
     if (sentUs === undefined) return;
-    this.#awaited.delete(answer);
+    this.#pendingAcks.delete(ackId);
     this.#host.note("message-acknowledged", (this.#host.clockUs() - sentUs) / US_PER_S);
   }
 
   snapshot(): PlainData {
-    return { recurrence: this.#recurrence.snapshot(), awaited: [...this.#awaited] } as unknown as PlainData;
+    return { recurrence: this.#recurrence.snapshot(), awaited: [...this.#pendingAcks] } as unknown as PlainData;
   }
 }
 
 /** Records the arrival and latency of a text at its destination. */
-export function noteArrival(host: Host, text: Uint8Array): void {
+export function countDirectMessageArrival(host: Host, text: Uint8Array): void {
   const sentUs = new DataView(text.buffer, text.byteOffset, text.length).getFloat64(0);
   host.note("message-arrived", Math.max(0, host.clockUs() - sentUs) / US_PER_S);
 }
 
 /** Direct-message traffic of a network. */
-export interface Correspondence {
+export interface DirectMessageTraffic {
   readonly to: string;
   readonly everyUs: number;
   readonly bytes: number;
@@ -117,10 +117,10 @@ export interface Correspondence {
  * Resolves the settings; `undefined` if there is no such traffic.
  * @throws ProtocolSettingError if only one of `to` and `every` is set
  */
-export function correspondenceOf(
+export function resolveDirectMessageTraffic(
   { to, from, every, bytes }: MessageSettings,
-  networkKey: Key | undefined,
-): Correspondence | undefined {
+  networkKey: RngKey | undefined,
+): DirectMessageTraffic | undefined {
   if (every === "off") {
     if (to === undefined) return undefined;
     throw new ProtocolSettingError(
@@ -135,6 +135,6 @@ export function correspondenceOf(
       ["messages"],
       "name a node: { to: roof, every: 1 h }",
     );
-  const choose = choiceOf({ from }, networkKey);
+  const choose = createRoleAssigner({ from }, networkKey);
   return { to, everyUs: every, bytes, writes: (node) => node !== to && choose(node) !== undefined };
 }

@@ -1,10 +1,10 @@
 /** Maps names to numeric IDs for use on the air. IDs are hashed from names, so they do not depend on boot order. */
-import { deriveKey, keyOf, uniform } from "../../base/chance.ts";
+import { deriveKey, streamKey, uniform } from "../../base/chance.ts";
 
 /** Any fixed hash key works. */
-const KEY = keyOf("mqtt-sn", "encoder");
+const KEY = streamKey("mqtt-sn", "encoder");
 
-export class NameNumbers {
+export class NumericIds {
   readonly #highest: number;
   readonly #nameOf = new Map<number, string>();
 

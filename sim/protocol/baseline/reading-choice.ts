@@ -2,10 +2,10 @@
 import type { Codeword } from "../../base/encoder.ts";
 import type { PlainData, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../mesh/comparing.ts";
-import { isNews, type NewsRule } from "../mesh/semantic-filter.ts";
+import { exceedsThreshold, type SemanticFilterRule } from "../mesh/semantic-filter.ts";
 
 /** Change detector: a `ReportRule` with a deadband, or a {@link SemanticChangeFilter}. */
-export interface NewsFilter {
+export interface ChangeFilter {
   /** Whether the reading has changed enough to report. Pure. */
   isDue(value: number, label: number): boolean;
   /** See {@link Comparing.compare}. */
@@ -15,18 +15,18 @@ export interface NewsFilter {
 }
 
 /** Resonance's filter: passes a value whose embedding is far enough from the last one reported. */
-export class MeaningFilter implements NewsFilter {
-  readonly #rule: NewsRule;
+export class SemanticChangeFilter implements ChangeFilter {
+  readonly #rule: SemanticFilterRule;
   #last: Codeword | undefined;
 
-  constructor(rule: NewsRule, state?: PlainData) {
+  constructor(rule: SemanticFilterRule, state?: PlainData) {
     this.#rule = rule;
     const components = state as Uint8Array | null | undefined;
     this.#last = components ? rule.encoder.recognise(Int8Array.from(components)) : undefined;
   }
 
   isDue(value: number, label: number): boolean {
-    return Number.isFinite(value) && isNews(this.#rule, this.#rule.encoder.encode(value, label), this.#last);
+    return Number.isFinite(value) && exceedsThreshold(this.#rule, this.#rule.encoder.encode(value, label), this.#last);
   }
   compare(value: number, label: number): Comparison | undefined {
     const { encoder, threshold } = this.#rule;
@@ -41,51 +41,51 @@ export class MeaningFilter implements NewsFilter {
   }
 }
 
-type ChoiceState = {
+type SelectorState = {
   readonly isAwaited: boolean;
   readonly filter: PlainData;
 };
 
-export class ReadingChoice {
-  readonly #filter: NewsFilter | undefined;
+export class ReadingSelector {
+  readonly #filter: ChangeFilter | undefined;
   /** Whether the next reading is due regardless of value. */
-  #isAwaited: boolean;
+  #isForced: boolean;
 
   /** @param filter builds the filter from its snapshot; without one, only {@link forceNext} makes a reading due */
-  constructor(filter: ((state?: PlainData) => NewsFilter) | undefined, state?: PlainData) {
-    const saved = state as ChoiceState | undefined;
+  constructor(filter: ((state?: PlainData) => ChangeFilter) | undefined, state?: PlainData) {
+    const saved = state as SelectorState | undefined;
     this.#filter = filter?.(saved?.filter);
-    this.#isAwaited = saved?.isAwaited ?? true;
+    this.#isForced = saved?.isAwaited ?? true;
   }
 
   /** See {@link ProtocolNode.scanSamples}. */
   scan({ values, labels }: SampleBlock, from: number, to: number): number {
-    if (!this.#isAwaited && this.#filter === undefined) return to;
+    if (!this.#isForced && this.#filter === undefined) return to;
     for (let i = from; i < to; i++)
-      if (this.#isAwaited ? Number.isFinite(values[i]) : this.#filter!.isDue(values[i], labels[i])) return i;
+      if (this.#isForced ? Number.isFinite(values[i]) : this.#filter!.isDue(values[i], labels[i])) return i;
     return to;
   }
 
   /** See {@link Comparing.compare}. */
   compare(value: number, label: number): Comparison | undefined {
-    return this.#isAwaited ? undefined : this.#filter?.compare(value, label);
+    return this.#isForced ? undefined : this.#filter?.compare(value, label);
   }
 
   isDue(block: SampleBlock, index: number): boolean {
     return this.scan(block, index, index + 1) === index;
   }
 
-  reported({ values, labels }: SampleBlock, index: number): void {
-    this.#isAwaited = false;
+  markReported({ values, labels }: SampleBlock, index: number): void {
+    this.#isForced = false;
     this.#filter?.published(values[index], labels[index]);
   }
 
   /** Makes the next reading due regardless of value. The caller must rescan the samples. */
-  strike(): void {
-    this.#isAwaited = true;
+  forceNext(): void {
+    this.#isForced = true;
   }
 
   snapshot(): PlainData {
-    return { isAwaited: this.#isAwaited, filter: this.#filter?.snapshot() ?? null } satisfies ChoiceState;
+    return { isAwaited: this.#isForced, filter: this.#filter?.snapshot() ?? null } satisfies SelectorState;
   }
 }

@@ -2,7 +2,7 @@
 import { exponentialFromUniform } from "../../base/maths.ts";
 import type { Host, PlainData } from "../../host.ts";
 
-type RecurrenceState = {
+type PeriodicTimerState = {
   readonly sinceUs: number;
   readonly share: number;
 };
@@ -11,11 +11,11 @@ type RecurrenceState = {
  * Exponential inter-arrival time with mean 1.
  * @param draw in [0, 1)
  */
-export function randomGap(draw: number): number {
+export function exponentialGap(draw: number): number {
   return exponentialFromUniform(draw, 1);
 }
 
-export class Recurrence {
+export class PeriodicTimer {
   readonly #host: Host;
   readonly #timer: number;
   readonly #intervalUs: () => number;
@@ -25,7 +25,7 @@ export class Recurrence {
 
   /** @param timer ID of the node timer to use */
   constructor(host: Host, timer: number, intervalUs: () => number, state?: PlainData) {
-    const saved = state as RecurrenceState | undefined;
+    const saved = state as PeriodicTimerState | undefined;
     this.#host = host;
     this.#timer = timer;
     this.#intervalUs = intervalUs;
@@ -39,13 +39,13 @@ export class Recurrence {
    */
   start(shareOf = (draw: number) => draw): void {
     if (this.#share === 0) this.restart(shareOf(this.#host.random()));
-    else this.#wait();
+    else this.#arm();
   }
 
   /** Call on expiry. Re-arms and returns false if the interval has grown meanwhile. */
   isDue(): boolean {
     const isDue = this.#remainingUs() <= 0;
-    if (!isDue) this.#wait();
+    if (!isDue) this.#arm();
     return isDue;
   }
 
@@ -56,15 +56,15 @@ export class Recurrence {
   restart(share = 1): void {
     this.#sinceUs = this.#host.clockUs();
     this.#share = Math.max(share, Number.MIN_VALUE);
-    this.#wait();
+    this.#arm();
   }
 
   /** Restarts from the time at which it was due, so that delays (waiting for a sample) do not accumulate. Missed intervals are skipped. */
-  keepPace(): void {
+  restartInPhase(): void {
     const lateUs = Math.max(0, -this.#remainingUs());
     this.#sinceUs = this.#host.clockUs() - (lateUs % this.#intervalUs());
     this.#share = 1;
-    this.#wait();
+    this.#arm();
   }
 
   /** Fires again after a failed attempt. */
@@ -73,14 +73,14 @@ export class Recurrence {
   }
 
   snapshot(): PlainData {
-    return { sinceUs: this.#sinceUs, share: this.#share } satisfies RecurrenceState;
+    return { sinceUs: this.#sinceUs, share: this.#share } satisfies PeriodicTimerState;
   }
 
   #remainingUs(): number {
     return Math.ceil(this.#sinceUs + this.#share * this.#intervalUs() - this.#host.clockUs());
   }
 
-  #wait(): void {
+  #arm(): void {
     this.#host.setTimer(this.#timer, Math.max(0, this.#remainingUs()));
   }
 }

@@ -1,6 +1,6 @@
 /** Rules that select the samples to publish (all, or by deadband), and their processing cost. */
 
-import type { Symbols } from "../../base/symbols.ts";
+import type { SampleSymbols } from "../../base/symbols.ts";
 import type { PlainData, Work } from "../../host.ts";
 import type { Comparison } from "../mesh/comparing.ts";
 import type { ProtocolContext } from "../mesh/protocol-model.ts";
@@ -20,7 +20,7 @@ const HASH_OPERATIONS = 2;
  * Per-sample cost of the deadband check. Texts are compared by hash, costed at the mean text length.
  * @param delta the deadband, if any
  */
-export function deadbandWork(delta: number | undefined, { texts, quantities }: Symbols = {}): Work {
+export function deadbandWork(delta: number | undefined, { texts, quantities }: SampleSymbols = {}): Work {
   if (delta === undefined) return NO_WORK;
   if (texts === undefined) {
     const count = quantities?.all.length ?? 1;
@@ -31,8 +31,8 @@ export function deadbandWork(delta: number | undefined, { texts, quantities }: S
 }
 
 /** Adds the cost of checking alarm limits, if there are any and the node may defer reports. */
-export function watchfulWork(work: Work, keepsBack: boolean, { alarmOf }: Pick<ProtocolContext, "alarmOf">): Work {
-  if (!keepsBack || alarmOf === undefined) return work;
+export function withAlarmCheckWork(work: Work, defersReports: boolean, { alarmOf }: Pick<ProtocolContext, "alarmOf">): Work {
+  if (!defersReports || alarmOf === undefined) return work;
   const { operations, bytes } = LIMITS_WORK;
   return { ...work, operations: work.operations + operations, bytes: work.bytes + bytes };
 }
@@ -42,14 +42,14 @@ export function reportingWork(
   { delta, batch }: { readonly delta: number | undefined; readonly batch: Batch },
   context: ProtocolContext,
 ): Work {
-  const isHeldApart = delta !== undefined && (context.reportTimes?.apartUs ?? 0) > 0;
-  return watchfulWork(deadbandWork(delta, context), batch !== "off" || isHeldApart, context);
+  const isRateLimited = delta !== undefined && (context.reportTimes?.apartUs ?? 0) > 0;
+  return withAlarmCheckWork(deadbandWork(delta, context), batch !== "off" || isRateLimited, context);
 }
 
 /** Describes the deadband, if any, for the user. */
 export function deadbandNotes(
   delta: number | undefined,
-  { sensorUnit, texts, quantities }: Symbols & Pick<ProtocolContext, "sensorUnit">,
+  { sensorUnit, texts, quantities }: SampleSymbols & Pick<ProtocolContext, "sensorUnit">,
 ): readonly string[] {
   if (delta === undefined) return [];
   if (texts !== undefined) return ["A text is published when its hash differs from that of the last one published."];
@@ -62,12 +62,12 @@ export function deadbandNotes(
     ];
   }
   return [
-    `A sample is published when it differs from the last one published by more than ${delta}${unitOf({ sensorUnit })}.`,
+    `A sample is published when it differs from the last one published by more than ${delta}${unitSuffix({ sensorUnit })}.`,
   ];
 }
 
 /** The sensor's unit with a leading space, or "". */
-export function unitOf({ sensorUnit }: { readonly sensorUnit?: string | undefined }): string {
+export function unitSuffix({ sensorUnit }: { readonly sensorUnit?: string | undefined }): string {
   return sensorUnit === undefined ? "" : ` ${sensorUnit}`;
 }
 

@@ -2,13 +2,13 @@
 
 import { describe, type Quantity, type Values } from "../../base/parameters.ts";
 import type { PlainData, Work } from "../../host.ts";
-import { floodParameters, heartbeatSigns, heartbeatUs } from "../mesh/flood-parameters.ts";
+import { floodParameters, meshHeartbeats, heartbeatUs } from "../mesh/flood-parameters.ts";
 import type { ProtocolContext, SignOfLife } from "../mesh/protocol-model.ts";
 import { requireEncoder, THRESHOLD_PARAMETER, thresholdNotes } from "../mesh/threshold.ts";
 import { DELTA_PARAMETER } from "./mqtt/settings.ts";
-import { MeaningFilter, type NewsFilter } from "./reading-choice.ts";
-import { deadbandWork, ReportRule, unitOf } from "./report-rule.ts";
-import { timeWords } from "./time-words.ts";
+import { SemanticChangeFilter, type ChangeFilter } from "./reading-choice.ts";
+import { deadbandWork, ReportRule, unitSuffix } from "./report-rule.ts";
+import { formatInterval } from "./time-words.ts";
 
 const heartbeat = {
   ...floodParameters.heartbeat,
@@ -19,7 +19,7 @@ const heartbeat = {
  * Variants of the `report` setting.
  * @param intervalDefault the firmware's default interval and its source
  */
-export function reportCatalogue<const U extends Partial<Quantity>>(usual: U) {
+export function reportCatalogue<const U extends Partial<Quantity>>(intervalDefault: U) {
   return {
     clock: {
       summary: "The newest reading is sent periodically, whatever its value, as the firmware does.",
@@ -29,7 +29,7 @@ export function reportCatalogue<const U extends Partial<Quantity>>(usual: U) {
           dimension: "time",
           doc: "The time between two reports.",
           exclusiveMinimum: 0,
-          ...usual,
+          ...intervalDefault,
         },
       }),
     },
@@ -47,16 +47,16 @@ export function reportCatalogue<const U extends Partial<Quantity>>(usual: U) {
 type Catalogue = ReturnType<typeof reportCatalogue>;
 
 /** The parsed `report` setting. */
-export type Report =
+export type ReportSetting =
   | { readonly kind: "clock"; readonly interval: number | undefined }
   | {
       [K in "change" | "semantic"]: { readonly kind: K } & Values<Catalogue[K]["parameters"]>;
     }["change" | "semantic"];
 
 /** Report selection and its cost, shared by all nodes. */
-export interface Reporting {
+export interface ReportingPolicy {
   /** `undefined` for periodic reports. */
-  readonly filter: ((state?: PlainData) => NewsFilter) | undefined;
+  readonly filter: ((state?: PlainData) => ChangeFilter) | undefined;
   /** Maximum time between reports, µs; `undefined` for no limit. */
   readonly silenceUs: number | undefined;
   readonly sampleWork: Work;
@@ -66,7 +66,7 @@ export interface Reporting {
  * Builds the policy for a `report` setting.
  * @throws ProtocolSettingError for `semantic` without an encoder
  */
-export function reportingOf(report: Report, context: ProtocolContext): Reporting {
+export function resolveReportingPolicy(report: ReportSetting, context: ProtocolContext): ReportingPolicy {
   if (report.kind === "clock")
     return { filter: undefined, silenceUs: report.interval, sampleWork: deadbandWork(undefined) };
   const silenceUs = heartbeatUs(report, context);
@@ -75,20 +75,20 @@ export function reportingOf(report: Report, context: ProtocolContext): Reporting
     return { filter: (state) => new ReportRule(delta, state), silenceUs, sampleWork: deadbandWork(delta) };
   }
   const rule = { encoder: requireEncoder("A semantic filter", context), threshold: report.threshold };
-  return { filter: (state) => new MeaningFilter(rule, state), silenceUs, sampleWork: rule.encoder.work };
+  return { filter: (state) => new SemanticChangeFilter(rule, state), silenceUs, sampleWork: rule.encoder.work };
 }
 
 /** Describes the setting for the user. */
-export function reportNotes(report: Report, context: ProtocolContext): readonly string[] {
+export function reportNotes(report: ReportSetting, context: ProtocolContext): readonly string[] {
   if (report.kind === "clock") return [];
   if (report.kind === "semantic")
     return thresholdNotes(report.threshold, requireEncoder("A semantic filter", context), context);
-  return [`A reading is sent when it differs from the last one sent by more than ${report.delta}${unitOf(context)}.`];
+  return [`A reading is sent when it differs from the last one sent by more than ${report.delta}${unitSuffix(context)}.`];
 }
 
 /** Warns if the report interval is shorter than the sampling period. */
-export function repeatWarnings(everyUs: number, { samplePeriodUs = 0 }: ProtocolContext): string[] {
-  const [asked, read] = [everyUs, samplePeriodUs].map(timeWords);
+export function reportIntervalWarnings(everyUs: number, { samplePeriodUs = 0 }: ProtocolContext): string[] {
+  const [asked, read] = [everyUs, samplePeriodUs].map(formatInterval);
   if (everyUs >= samplePeriodUs || asked === read) return [];
   return [
     `the sensor is read every ${read}, and each reading is sent once: nodes report every ${read}, not every ${asked}. To hear more, read it more often (sensor.every).`,
@@ -96,6 +96,6 @@ export function repeatWarnings(everyUs: number, { samplePeriodUs = 0 }: Protocol
 }
 
 /** Heartbeat guarantees. Periodic reports give none: a busy channel or large mesh delays them. */
-export function reportSigns(report: Report, context: ProtocolContext): readonly SignOfLife[] {
-  return report.kind === "clock" ? [] : heartbeatSigns(report, context);
+export function reportHeartbeats(report: ReportSetting, context: ProtocolContext): readonly SignOfLife[] {
+  return report.kind === "clock" ? [] : meshHeartbeats(report, context);
 }

@@ -1,15 +1,15 @@
 /** Codecs for texts and multi-quantity samples. */
-import { writtenDigits } from "../../base/digits.ts";
-import type { Quantities } from "../../base/quantities.ts";
+import { roundForText } from "../../base/digits.ts";
+import type { PackedQuantities } from "../../base/quantities.ts";
 import type { TextTable } from "../../base/texts.ts";
 
 /** Decoders return `undefined` for malformed input and never throw. */
-export interface SampleForm {
+export interface SampleCodec {
   /** JSON key that replaces `value` and `unit`, such as "text". */
   readonly member: string;
   /** @param isShort omit names */
   json(value: number, isShort: boolean): unknown;
-  fromJson(said: unknown): number | undefined;
+  fromJson(encoded: unknown): number | undefined;
   /** Self-delimiting binary form. */
   bytes(value: number): Uint8Array;
   fromBytes(bytes: Uint8Array): { readonly value: number | undefined; readonly length: number } | undefined;
@@ -25,12 +25,12 @@ export interface SampleForm {
 
 const utf8 = new TextEncoder();
 /** Preserves a byte order mark. */
-const exactly = new TextDecoder("utf-8", { ignoreBOM: true });
+const exactUtf8 = new TextDecoder("utf-8", { ignoreBOM: true });
 const LENGTH_BYTES = 2;
-const FLOAT_BYTES = 4;
+const FLOAT32_BYTES = 4;
 
 /** UTF-8 text, with a 2-byte length prefix where more may follow. */
-export class TextForm implements SampleForm {
+export class TextCodec implements SampleCodec {
   readonly member = "text";
   readonly #texts: TextTable;
 
@@ -41,8 +41,8 @@ export class TextForm implements SampleForm {
   json(value: number): string {
     return this.#texts.textOf(value);
   }
-  fromJson(said: unknown): number | undefined {
-    return typeof said === "string" ? this.#texts.numberOf(said) : undefined;
+  fromJson(encoded: unknown): number | undefined {
+    return typeof encoded === "string" ? this.#texts.numberOf(encoded) : undefined;
   }
   bytes(value: number): Uint8Array {
     const text = this.alone(value);
@@ -60,7 +60,7 @@ export class TextForm implements SampleForm {
     return utf8.encode(this.#texts.textOf(value));
   }
   fromAlone(bytes: Uint8Array): number | undefined {
-    return this.#texts.numberOf(exactly.decode(bytes));
+    return this.#texts.numberOf(exactUtf8.decode(bytes));
   }
   change(a: number, b: number): number {
     return a === b ? 0 : 1;
@@ -71,7 +71,7 @@ export class TextForm implements SampleForm {
 const BYTE_CODES = 256;
 
 /** A text as its index in a table shared by nodes and gateway, like a hand-written status code. */
-export class CodeForm extends TextForm {
+export class TextIndexCodec extends TextCodec {
   readonly #count: number;
 
   constructor(texts: TextTable) {
@@ -95,45 +95,45 @@ export class CodeForm extends TextForm {
 }
 
 /** Quantities as numbers: by name, in their order, or as single-precision floats. */
-export class QuantitiesForm implements SampleForm {
+export class QuantitiesCodec implements SampleCodec {
   readonly member = "values";
-  readonly #quantities: Quantities;
+  readonly #quantities: PackedQuantities;
   readonly #decimals: number | undefined;
 
-  /** @param decimals decimal places in text forms; for the default see {@link writtenDigits} */
-  constructor(quantities: Quantities, decimals?: number) {
+  /** @param decimals decimal places in text forms; for the default see {@link roundForText} */
+  constructor(quantities: PackedQuantities, decimals?: number) {
     this.#quantities = quantities;
     this.#decimals = decimals;
   }
 
   json(value: number, isShort: boolean): unknown {
-    const said = this.#said(value);
-    return isShort ? said : Object.fromEntries(this.#quantities.all.map(({ name }, i) => [name, said[i]]));
+    const encoded = this.#rounded(value);
+    return isShort ? encoded : Object.fromEntries(this.#quantities.all.map(({ name }, i) => [name, encoded[i]]));
   }
-  fromJson(said: unknown): number | undefined {
-    if (typeof said !== "object" || said === null) return undefined;
-    const members = said as { readonly [name: string]: unknown };
-    return this.#numberOf(this.#quantities.all.map(({ name }, i) => members[Array.isArray(said) ? i : name]));
+  fromJson(encoded: unknown): number | undefined {
+    if (typeof encoded !== "object" || encoded === null) return undefined;
+    const members = encoded as { readonly [name: string]: unknown };
+    return this.#numberOf(this.#quantities.all.map(({ name }, i) => members[Array.isArray(encoded) ? i : name]));
   }
   bytes(value: number): Uint8Array {
     const readings = this.#quantities.readingsOf(value);
-    const view = new DataView(new ArrayBuffer(FLOAT_BYTES * readings.length));
-    for (const [i, reading] of readings.entries()) view.setFloat32(FLOAT_BYTES * i, reading);
+    const view = new DataView(new ArrayBuffer(FLOAT32_BYTES * readings.length));
+    for (const [i, reading] of readings.entries()) view.setFloat32(FLOAT32_BYTES * i, reading);
     return new Uint8Array(view.buffer);
   }
   fromBytes(bytes: Uint8Array) {
-    const length = FLOAT_BYTES * this.#quantities.all.length;
+    const length = FLOAT32_BYTES * this.#quantities.all.length;
     if (bytes.length < length) return undefined;
     const view = new DataView(bytes.buffer, bytes.byteOffset);
-    return { value: this.#numberOf(this.#quantities.all.map((_, i) => view.getFloat32(FLOAT_BYTES * i))), length };
+    return { value: this.#numberOf(this.#quantities.all.map((_, i) => view.getFloat32(FLOAT32_BYTES * i))), length };
   }
   alone(value: number, isText: boolean): Uint8Array {
-    return isText ? utf8.encode(this.#said(value).join()) : this.bytes(value);
+    return isText ? utf8.encode(this.#rounded(value).join()) : this.bytes(value);
   }
   fromAlone(bytes: Uint8Array, isText: boolean): number | undefined {
     if (isText)
       return this.#numberOf(
-        exactly
+        exactUtf8
           .decode(bytes)
           .split(",")
           .map((part) => (part === "" ? undefined : Number(part))),
@@ -147,8 +147,8 @@ export class QuantitiesForm implements SampleForm {
     return this.#quantities.largestChange(a, b);
   }
 
-  #said(value: number): readonly number[] {
-    return Array.from(this.#quantities.readingsOf(value), (one) => writtenDigits(one, this.#decimals));
+  #rounded(value: number): readonly number[] {
+    return Array.from(this.#quantities.readingsOf(value), (one) => roundForText(one, this.#decimals));
   }
 
   #numberOf(readings: readonly unknown[]): number | undefined {

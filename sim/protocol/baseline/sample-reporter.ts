@@ -2,16 +2,16 @@
 
 import type { Host, PlainData, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../mesh/comparing.ts";
-import { FrameNode } from "../mesh/frame-node.ts";
-import { type PaceSettings, ReportPace } from "../mesh/report-pace.ts";
-import { TimeStamps } from "../mesh/time-stamps.ts";
+import { BaseNode } from "../mesh/frame-node.ts";
+import { type RateLimitSettings, ReportRateLimiter } from "../mesh/report-pace.ts";
+import { TimestampGenerator } from "../mesh/time-stamps.ts";
 import {
   BATCH_BYTES_MAX,
   encodeReadings,
   type PayloadFormat,
   type Reading,
-  saidWithoutTime,
-  tellsTime,
+  untimedPayloadValue,
+  hasTimestamp,
 } from "./payload.ts";
 import { ReportRule } from "./report-rule.ts";
 
@@ -26,16 +26,16 @@ export interface SampleReporterSettings {
   /** Idle time after which the last reading is republished, µs; omit if the protocol has its own keep-alive. */
   readonly silenceUs?: number | undefined;
   /** Rate limit and alarm priority; none by default. */
-  readonly pace?: PaceSettings;
+  readonly pace?: RateLimitSettings;
   /** Payload size limit, bytes. Batches are also sent on reaching 512 bytes. */
   readonly payloadBytes?: number | undefined;
 }
 
 /** Timer IDs reserved on every reporting node. */
 export const BATCH_TIMER = 9;
-const SILENCE_TIMER = 10;
+const HEARTBEAT_TIMER = 10;
 
-export interface PayloadOutlet {
+export interface PayloadSink {
   hasRoom(): boolean;
   publish(payload: Uint8Array): void;
 }
@@ -45,18 +45,18 @@ type SampleReporterState = {
   readonly lastOrdinal: number;
   readonly lastTimestampMs: number;
   readonly saidMs?: number;
-  readonly batch: readonly Collected[];
+  readonly batch: readonly PendingReading[];
   readonly pace?: PlainData;
 };
 
 /** Sink for a sensor on the gateway itself, which needs no transmission. */
-export const NOWHERE: PayloadOutlet = { hasRoom: () => true, publish: () => {} };
+export const NULL_SINK: PayloadSink = { hasRoom: () => true, publish: () => {} };
 
-function changeOf({ samples }: PayloadFormat): ((a: number, b: number) => number) | undefined {
+function sampleDistance({ samples }: PayloadFormat): ((a: number, b: number) => number) | undefined {
   return samples && ((a, b) => samples.change(a, b));
 }
 
-type Collected = Reading & {
+type PendingReading = Reading & {
   readonly ordinal: number;
 };
 
@@ -64,20 +64,20 @@ export class SampleReporter {
   readonly #host: Host;
   readonly #settings: SampleReporterSettings;
   readonly #rule: ReportRule;
-  readonly #pace: ReportPace;
+  readonly #pace: ReportRateLimiter;
   #lastOrdinal: number;
-  readonly #stamps: TimeStamps;
-  #batch: Collected[];
+  readonly #stamps: TimestampGenerator;
+  #batch: PendingReading[];
 
   constructor(host: Host, settings: SampleReporterSettings, state?: PlainData) {
     this.#host = host;
     this.#settings = settings;
     const saved = state as SampleReporterState | undefined;
-    this.#rule = new ReportRule(settings.delta, saved?.last, changeOf(settings.format));
-    this.#pace = new ReportPace(settings.pace ?? { apartUs: 0 }, host.name, saved?.pace);
+    this.#rule = new ReportRule(settings.delta, saved?.last, sampleDistance(settings.format));
+    this.#pace = new ReportRateLimiter(settings.pace ?? { apartUs: 0 }, host.name, saved?.pace);
     this.#lastOrdinal = saved?.lastOrdinal ?? 0;
     // Wall-clock errors are irrelevant if payloads carry no timestamp.
-    this.#stamps = new TimeStamps(tellsTime(settings.format.form) ? host : {}, saved?.lastTimestampMs, saved?.saidMs);
+    this.#stamps = new TimestampGenerator(hasTimestamp(settings.format.form) ? host : {}, saved?.lastTimestampMs, saved?.saidMs);
     this.#batch = [...(saved?.batch ?? [])];
   }
 
@@ -101,11 +101,11 @@ export class SampleReporter {
    * Publishes or batches a sample that is due. An alarm's start or end flushes the batch. If the queue is full, the sample is counted as
    * overflow.
    */
-  report(block: SampleBlock, index: number, takenAtUs: number, outlet: PayloadOutlet): void {
+  report(block: SampleBlock, index: number, takenAtUs: number, outlet: PayloadSink): void {
     const value = block.values[index];
     if (!this.#isDue(value)) return;
-    const haste = this.#pace.look(value, takenAtUs, this.#stamps.saidMs);
-    if (haste === "later") return;
+    const urgency = this.#pace.classify(value, takenAtUs, this.#stamps.lastMonotonicMs);
+    if (urgency === "later") return;
     const { batchUs } = this.#settings;
     if (batchUs === undefined && !outlet.hasRoom()) {
       this.#host.note("overflow");
@@ -116,33 +116,33 @@ export class SampleReporter {
     this.#lastOrdinal = block.firstOrdinal + index;
     const reading = this.#stamp(value, takenAtUs);
     if (batchUs === undefined) this.#publish([reading], outlet);
-    else this.#collect(reading, batchUs, haste === "now", outlet);
+    else this.#collect(reading, batchUs, urgency === "now", outlet);
   }
 
   /** Restarts the timers at boot. */
   start(): void {
     const { batchUs } = this.#settings;
     if (this.#batch.length > 0 && batchUs !== undefined) this.#host.setTimer(BATCH_TIMER, batchUs);
-    if (this.#rule.last !== undefined) this.#awaitSilence();
+    if (this.#rule.last !== undefined) this.#armHeartbeat();
   }
 
   /** Republishes the last reading, which subscribers may have missed. Unnecessary if every sample is reported. */
-  renew(outlet: PayloadOutlet): void {
+  republishLast(outlet: PayloadSink): void {
     const { delta, batchUs } = this.#settings;
-    if (delta !== undefined && batchUs === undefined && this.#rule.last !== undefined) this.repeat(outlet);
+    if (delta !== undefined && batchUs === undefined && this.#rule.last !== undefined) this.sendHeartbeat(outlet);
   }
 
   /** Handles the reporter's timers and ignores others. */
-  onTimer(timer: number, outlet: PayloadOutlet): void {
+  onTimer(timer: number, outlet: PayloadSink): void {
     if (timer === BATCH_TIMER) this.#sendBatch(outlet);
-    else if (timer === SILENCE_TIMER && this.#rule.last !== undefined) {
+    else if (timer === HEARTBEAT_TIMER && this.#rule.last !== undefined) {
       // Queued messages serve as a heartbeat too.
-      if (outlet.hasRoom()) this.repeat(outlet);
-      else this.#awaitSilence();
+      if (outlet.hasRoom()) this.sendHeartbeat(outlet);
+      else this.#armHeartbeat();
     }
   }
 
-  #sendBatch(outlet: PayloadOutlet): void {
+  #sendBatch(outlet: PayloadSink): void {
     const readings = this.#batch;
     this.#batch = [];
     if (readings.length === 0) return;
@@ -156,7 +156,7 @@ export class SampleReporter {
   }
 
   /** Sends the pending batch, or else the last value with a new timestamp. One of the two must exist. */
-  repeat(outlet: PayloadOutlet): void {
+  sendHeartbeat(outlet: PayloadSink): void {
     this.#host.cancelTimer(BATCH_TIMER);
     if (this.#batch.length === 0) this.#publish([this.#stamp(this.#rule.last!, this.#host.clockUs())], outlet);
     else this.#sendBatch(outlet);
@@ -167,18 +167,18 @@ export class SampleReporter {
       last: this.#rule.snapshot(),
       lastOrdinal: this.#lastOrdinal,
       lastTimestampMs: this.#stamps.lastMs,
-      saidMs: this.#stamps.saidMs,
+      saidMs: this.#stamps.lastMonotonicMs,
       batch: [...this.#batch],
       pace: this.#pace.snapshot(),
     } satisfies SampleReporterState;
   }
 
-  #stamp(value: number, timeUs: number): Collected {
+  #stamp(value: number, timeUs: number): PendingReading {
     return { ordinal: this.#lastOrdinal, origin: this.#host.name, timestampMs: this.#stamps.next(timeUs), value };
   }
 
   /** Adds to the batch, which is sent when its oldest reading times out or an urgent one arrives. */
-  #collect(reading: Collected, batchUs: number, isUrgent: boolean, outlet: PayloadOutlet): void {
+  #collect(reading: PendingReading, batchUs: number, isUrgent: boolean, outlet: PayloadSink): void {
     const { payloadBytes = Number.POSITIVE_INFINITY, format } = this.#settings;
     if (this.#batch.length > 0 && encodeReadings([...this.#batch, reading], format).length > payloadBytes)
       this.#sendBatch(outlet);
@@ -189,25 +189,25 @@ export class SampleReporter {
     this.#sendBatch(outlet);
   }
 
-  #publish(readings: readonly Collected[], outlet: PayloadOutlet): void {
+  #publish(readings: readonly PendingReading[], outlet: PayloadSink): void {
     for (const { ordinal, timestampMs, value } of readings) {
-      this.#host.published(ordinal, timestampMs, saidWithoutTime(value, this.#settings.format));
+      this.#host.published(ordinal, timestampMs, untimedPayloadValue(value, this.#settings.format));
     }
     outlet.publish(encodeReadings(readings, this.#settings.format));
-    this.#awaitSilence();
+    this.#armHeartbeat();
   }
 
-  #awaitSilence(): void {
+  #armHeartbeat(): void {
     const { silenceUs } = this.#settings;
-    if (silenceUs !== undefined) this.#host.setTimer(SILENCE_TIMER, silenceUs);
+    if (silenceUs !== undefined) this.#host.setTimer(HEARTBEAT_TIMER, silenceUs);
   }
 }
 
 /** Base class for nodes that publish through a {@link SampleReporter}. */
-export abstract class ReportingNode<H extends Host = Host> extends FrameNode {
+export abstract class ReportingNode<H extends Host = Host> extends BaseNode {
   protected readonly host: H;
   protected readonly reporter: SampleReporter;
-  protected abstract readonly outlet: PayloadOutlet;
+  protected abstract readonly outlet: PayloadSink;
 
   /** @param state the reporter's snapshot; `null` or omitted for a first boot */
   constructor(host: H, settings: SampleReporterSettings, state?: PlainData) {

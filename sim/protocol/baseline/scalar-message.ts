@@ -12,9 +12,9 @@
  *
  * Batched readings follow, oldest first, each as a 4-byte age in ms and a value.
  */
-import { FaultError } from "../../base/errors.ts";
-import { FrameMemo } from "../mesh/frame-memo.ts";
-import { identityOf, type Message, type MessageCodec } from "../mesh/message.ts";
+import { CodedError } from "../../base/errors.ts";
+import { DecodeCache } from "../mesh/frame-memo.ts";
+import { messageIdentity, type Message, type MessageCodec } from "../mesh/message.ts";
 
 /** Bytes beside the name: its length, time, ttl, value. */
 const FIXED_BYTES = 1 + 6 + 1 + 4;
@@ -27,13 +27,13 @@ const TTL_MAX = 255;
 const TIME_LIMIT = 281_474_976_710_656;
 const TWO_POW_32 = 4_294_967_296;
 
-export type ScalarFault =
+export type ScalarErrorCode =
   | "wrong-length" // size does not match the name length
   | "bad-name" // name is empty, too long or not UTF-8
   | "out-of-range"; // value is not a finite float32, or time or ttl overflows
 
 /** The only error that encoding and decoding throw. */
-export class ScalarMessageError extends FaultError<ScalarFault> {
+export class ScalarMessageError extends CodedError<ScalarErrorCode> {
   override readonly name = "ScalarMessageError";
 }
 
@@ -52,7 +52,7 @@ export interface EarlierReading {
   readonly value: number;
 }
 
-const NONE: readonly EarlierReading[] = Object.freeze([]);
+const NO_READINGS: readonly EarlierReading[] = Object.freeze([]);
 
 const toUtf8 = new TextEncoder();
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
@@ -65,8 +65,8 @@ type Draft = Omit<ScalarMessage, "identity" | "perSample" | "earlier"> &
  * Encoded size of a node's message.
  * @param earlier number of batched readings
  */
-export function scalarBytes(node: string, saysChange: boolean, earlier: number): number {
-  return FIXED_BYTES + toUtf8.encode(node).length + (saysChange ? CHANGE_BYTES : 0) + earlier * EARLIER_BYTES;
+export function scalarBytes(node: string, hasSlope: boolean, earlier: number): number {
+  return FIXED_BYTES + toUtf8.encode(node).length + (hasSlope ? CHANGE_BYTES : 0) + earlier * EARLIER_BYTES;
 }
 
 /** @throws ScalarMessageError `bad-name` or `out-of-range` */
@@ -74,7 +74,7 @@ export function encodeScalar(message: Draft): Uint8Array {
   const name = toUtf8.encode(message.nodeId);
   if (name.length === 0 || name.length > NAME_BYTES_MAX || !message.nodeId.isWellFormed())
     throw new ScalarMessageError("bad-name", `A name takes 1 to ${NAME_BYTES_MAX} bytes of UTF-8.`);
-  const { timestampMs, ttl, value, perSample = 0, earlier = NONE } = message;
+  const { timestampMs, ttl, value, perSample = 0, earlier = NO_READINGS } = message;
   if (!(Number.isInteger(timestampMs) && timestampMs >= 0 && timestampMs < TIME_LIMIT))
     throw new ScalarMessageError("out-of-range", `The time ${timestampMs} does not fit 48 bits.`);
   if (!(Number.isInteger(ttl) && ttl >= 0 && ttl <= TTL_MAX))
@@ -111,21 +111,21 @@ export function decodeScalar(frame: Uint8Array): ScalarMessage {
   if (nameBytes === 0) throw new ScalarMessageError("bad-name", "The message names no node.");
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
   const time = 1 + nameBytes;
-  const nodeId = nameOf(frame.subarray(1, time));
+  const nodeId = decodeName(frame.subarray(1, time));
   const timestampMs = view.getUint16(time) * TWO_POW_32 + view.getUint32(time + 2);
   const value = view.getFloat32(time + 7);
   const perSample = isChanging ? view.getFloat32(time + 11) : 0;
   if (!(Number.isFinite(value) && Number.isFinite(perSample)))
     throw new ScalarMessageError("out-of-range", "The value is not a finite number.");
   if (isChanging && perSample === 0) throw new ScalarMessageError("out-of-range", "A change of nothing is left out.");
-  const earlier = earlierIn(view, FIXED_BYTES + nameBytes + (isChanging ? CHANGE_BYTES : 0));
-  const identity = identityOf(nodeId, timestampMs);
+  const earlier = decodeEarlierReadings(view, FIXED_BYTES + nameBytes + (isChanging ? CHANGE_BYTES : 0));
+  const identity = messageIdentity(nodeId, timestampMs);
   return { nodeId, timestampMs, ttl: view.getUint8(time + 6), value, perSample, earlier, identity };
 }
 
 /** @throws ScalarMessageError if a value is not finite or the readings are out of order */
-function earlierIn(view: DataView, from: number): readonly EarlierReading[] {
-  if (from === view.byteLength) return NONE;
+function decodeEarlierReadings(view: DataView, from: number): readonly EarlierReading[] {
+  if (from === view.byteLength) return NO_READINGS;
   const earlier: EarlierReading[] = [];
   for (let at = from; at < view.byteLength; at += EARLIER_BYTES)
     earlier.push({ agoMs: view.getUint32(at), value: view.getFloat32(at + 4) });
@@ -135,7 +135,7 @@ function earlierIn(view: DataView, from: number): readonly EarlierReading[] {
   return earlier;
 }
 
-function nameOf(bytes: Uint8Array): string {
+function decodeName(bytes: Uint8Array): string {
   try {
     return fromUtf8.decode(bytes);
   } catch {
@@ -143,12 +143,12 @@ function nameOf(bytes: Uint8Array): string {
   }
 }
 
-const memo = new FrameMemo(decodeScalar, ScalarMessageError);
+const memo = new DecodeCache(decodeScalar, ScalarMessageError);
 const copies = new WeakMap<ScalarMessage, Uint8Array>();
 
 /** Each frame is decoded once, and each message copied once, however many nodes hear and forward it. */
 export const scalarCodec: MessageCodec<ScalarMessage> = {
-  decode: (frame) => memo.messageIn(frame),
+  decode: (frame) => memo.tryDecode(frame),
   forwardedCopy(message) {
     const before = copies.get(message);
     if (before !== undefined) return before;
@@ -156,7 +156,7 @@ export const scalarCodec: MessageCodec<ScalarMessage> = {
     const next = { ...message, ttl: message.ttl - 1 };
     const copy = encodeScalar(next);
     copies.set(message, copy);
-    memo.teach(copy, next);
+    memo.prime(copy, next);
     return copy;
   },
 };

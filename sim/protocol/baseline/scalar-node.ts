@@ -1,27 +1,27 @@
 /** A node that sends plain sensor values (all, or only changes) over the same mesh as Resonance. */
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../mesh/comparing.ts";
-import { type FloodSettings, relayFor } from "../mesh/flood-parameters.ts";
-import { FrameNode } from "../mesh/frame-node.ts";
-import { Hearing } from "../mesh/hearing.ts";
-import type { IdentityNumbers } from "../mesh/identity-numbers.ts";
-import { hopsOf, type Relay } from "../mesh/message.ts";
-import { type Haste, type PaceSettings, ReportPace } from "../mesh/report-pace.ts";
-import { TimeStamps } from "../mesh/time-stamps.ts";
+import { type FloodSettings, createRelay } from "../mesh/flood-parameters.ts";
+import { BaseNode } from "../mesh/frame-node.ts";
+import { DuplicateFilter } from "../mesh/hearing.ts";
+import type { MessageIdTable } from "../mesh/identity-numbers.ts";
+import { hopCount, type Relay } from "../mesh/message.ts";
+import { type Urgency, type RateLimitSettings, ReportRateLimiter } from "../mesh/report-pace.ts";
+import { TimestampGenerator } from "../mesh/time-stamps.ts";
 import { BATCH_TIMER } from "./sample-reporter.ts";
 import { encodeScalar, type ScalarMessage, scalarCodec } from "./scalar-message.ts";
-import type { Report, ScalarRule } from "./scalar-rule.ts";
+import type { ScalarReport, ScalarRule } from "./scalar-rule.ts";
 
 /** Configuration shared by all nodes. */
 export interface ScalarNetwork extends FloodSettings {
   /** Idle time after which the last state is resent, µs; `undefined` for never. */
   readonly heartbeatUs: number | undefined;
   readonly route: "flood" | "tree";
-  readonly identities: IdentityNumbers;
+  readonly identities: MessageIdTable;
   /** Creates a node's report rule, optionally from its snapshot. */
   readonly rule: (state?: PlainData) => ScalarRule;
   /** Rate limit and alarm priority. */
-  readonly pace: PaceSettings;
+  readonly pace: RateLimitSettings;
   /** Maximum batching delay, µs; `undefined` disables batching. */
   readonly batchUs: number | undefined;
 }
@@ -33,30 +33,30 @@ export type ScalarState = {
   readonly rule: PlainData;
   readonly lastStampMs: number;
   readonly saidMs?: number;
-  readonly batch: readonly Waiting[];
+  readonly batch: readonly PendingReading[];
   readonly pace?: PlainData;
   readonly seen: readonly string[];
   readonly relay: PlainData;
 };
 
-type Waiting = { readonly value: number; readonly ordinal: number; readonly timestampMs: number };
+type PendingReading = { readonly value: number; readonly ordinal: number; readonly timestampMs: number };
 
 /** A full batch takes six IEEE 802.15.4 frames, of the eight that a node can queue. */
 export const BATCH_READINGS_MAX = 60;
 /** Heartbeat timer ID; gossip uses another. */
 export const HEARTBEAT_TIMER = 2;
 
-export class ScalarNode extends FrameNode {
+export class ScalarNode extends BaseNode {
   readonly #host: Host;
   readonly #network: ScalarNetwork;
   readonly #rule: ScalarRule;
-  readonly #pace: ReportPace;
-  readonly #hearing: Hearing<ScalarMessage>;
+  readonly #pace: ReportRateLimiter;
+  readonly #hearing: DuplicateFilter<ScalarMessage>;
   readonly #relay: Relay<ScalarMessage>;
   /** The last sample sent; heartbeats repeat it. */
   #sentOrdinal: number | undefined;
-  readonly #stamps: TimeStamps;
-  #batch: Waiting[];
+  readonly #stamps: TimestampGenerator;
+  #batch: PendingReading[];
 
   /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: ScalarNetwork, state?: ScalarState) {
@@ -64,11 +64,11 @@ export class ScalarNode extends FrameNode {
     this.#host = host;
     this.#network = network;
     this.#rule = network.rule(state?.rule);
-    this.#pace = new ReportPace(network.pace, host.name, state?.pace);
-    this.#relay = relayFor(network.route, network, host, scalarCodec, state?.relay);
-    this.#hearing = new Hearing(host, scalarCodec, network, this.#relay.overhears, state?.seen);
+    this.#pace = new ReportRateLimiter(network.pace, host.name, state?.pace);
+    this.#relay = createRelay(network.route, network, host, scalarCodec, state?.relay);
+    this.#hearing = new DuplicateFilter(host, scalarCodec, network, this.#relay.overhears, state?.seen);
     this.#sentOrdinal = state?.sentOrdinal ?? undefined;
-    this.#stamps = new TimeStamps(host, state?.lastStampMs, state?.saidMs);
+    this.#stamps = new TimestampGenerator(host, state?.lastStampMs, state?.saidMs);
     this.#batch = [...(state?.batch ?? [])];
   }
 
@@ -89,20 +89,20 @@ export class ScalarNode extends FrameNode {
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
     const value = block.values[index];
-    let haste = "soon" as Haste;
+    let urgency = "soon" as Urgency;
     const report = this.#rule.take(value, () => {
-      haste = this.#pace.look(value, takenAtUs, this.#stamps.saidMs);
-      return haste !== "later";
+      urgency = this.#pace.classify(value, takenAtUs, this.#stamps.lastMonotonicMs);
+      return urgency !== "later";
     });
     if (report === undefined) return;
     this.#pace.reported();
     const ordinal = block.firstOrdinal + index;
     if (this.#network.batchUs === undefined) this.#transmit(report, ordinal, takenAtUs);
-    else this.#collect(report.value, ordinal, takenAtUs, haste === "now");
+    else this.#collect(report.value, ordinal, takenAtUs, urgency === "now");
   }
 
   override onFrame(frame: Uint8Array, from: Address): void {
-    const message = this.#hearing.hear(frame, from);
+    const message = this.#hearing.receive(frame, from);
     if (message === undefined) return;
     this.#hearing.remember(message);
     if (this.#relay.deliversHere) this.#deliver(message);
@@ -128,7 +128,7 @@ export class ScalarNode extends FrameNode {
       sentOrdinal: this.#sentOrdinal ?? null,
       rule: this.#rule.snapshot(),
       lastStampMs: this.#stamps.lastMs,
-      saidMs: this.#stamps.saidMs,
+      saidMs: this.#stamps.lastMonotonicMs,
       batch: [...this.#batch],
       pace: this.#pace.snapshot(),
       seen: this.#hearing.identities,
@@ -137,7 +137,7 @@ export class ScalarNode extends FrameNode {
   }
 
   #deliver({ nodeId, timestampMs, value, perSample, earlier, ...message }: ScalarMessage): void {
-    const hops = hopsOf({ nodeId, timestampMs, ...message }, this.#relay.firstTtl);
+    const hops = hopCount({ nodeId, timestampMs, ...message }, this.#relay.firstTtl);
     for (const one of earlier) this.#host.deliver(nodeId, timestampMs - one.agoMs, one.value, hops);
     this.#host.deliver(nodeId, timestampMs, value, hops, perSample);
   }
@@ -162,7 +162,7 @@ export class ScalarNode extends FrameNode {
     this.#send(ordinal, { timestampMs, value, earlier });
   }
 
-  #transmit({ value, perSample }: Report, ordinal: number, timeUs: number): void {
+  #transmit({ value, perSample }: ScalarReport, ordinal: number, timeUs: number): void {
     const timestampMs = this.#stamps.next(timeUs);
     this.#host.published(ordinal, timestampMs);
     this.#send(ordinal, { timestampMs, value, perSample });
@@ -170,11 +170,11 @@ export class ScalarNode extends FrameNode {
 
   #send(
     ordinal: number,
-    said: Pick<ScalarMessage, "timestampMs" | "value"> & Partial<Pick<ScalarMessage, "perSample" | "earlier">>,
+    fields: Pick<ScalarMessage, "timestampMs" | "value"> & Partial<Pick<ScalarMessage, "perSample" | "earlier">>,
   ): void {
     this.#sentOrdinal = ordinal;
-    const message = { nodeId: this.#host.name, ttl: this.#relay.firstTtl, ...said };
-    this.#relay.originate(encodeScalar(message), said.timestampMs);
+    const message = { nodeId: this.#host.name, ttl: this.#relay.firstTtl, ...fields };
+    this.#relay.originate(encodeScalar(message), fields.timestampMs);
     this.#setHeartbeat();
   }
 

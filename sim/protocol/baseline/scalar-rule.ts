@@ -3,7 +3,7 @@ import type { PlainData, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../mesh/comparing.ts";
 import { ReportRule } from "./report-rule.ts";
 
-export type Report = {
+export type ScalarReport = {
   readonly value: number;
   /** Estimated slope per sample; 0 if constant. */
   readonly perSample: number;
@@ -18,9 +18,9 @@ export interface ScalarRule {
    * Processes a sample and returns the report to send, if any.
    * @param isAllowed rate-limit check, called once if a report is due
    */
-  take(value: number, mayGo: () => boolean): Report | undefined;
+  take(value: number, isAllowed: () => boolean): ScalarReport | undefined;
   /** The receivers' current estimate, for heartbeats. */
-  current(): Report | undefined;
+  current(): ScalarReport | undefined;
   snapshot(): PlainData;
 }
 
@@ -30,12 +30,12 @@ export class ValueRule extends ReportRule implements ScalarRule {
     for (let i = from; i < to; i++) if (this.isDue(block.values[i])) return i;
     return to;
   }
-  take(value: number, mayGo: () => boolean): Report | undefined {
-    if (!this.isDue(value) || !mayGo()) return undefined;
+  take(value: number, isAllowed: () => boolean): ScalarReport | undefined {
+    if (!this.isDue(value) || !isAllowed()) return undefined;
     this.published(value);
     return { value, perSample: 0 };
   }
-  current(): Report | undefined {
+  current(): ScalarReport | undefined {
     return this.last === undefined ? undefined : { value: this.last, perSample: 0 };
   }
 }

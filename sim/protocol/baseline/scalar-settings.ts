@@ -2,12 +2,12 @@
 import { describe, type Values } from "../../base/parameters.ts";
 import type { PlainData, Protocol, Work } from "../../host.ts";
 import { checkForward, floodParameters, heartbeatUs, identityReader } from "../mesh/flood-parameters.ts";
-import { IdentityNumbers } from "../mesh/identity-numbers.ts";
+import { MessageIdTable } from "../mesh/identity-numbers.ts";
 import type { ProtocolContext } from "../mesh/protocol-model.ts";
-import { paceOf } from "../mesh/report-pace.ts";
-import { ROUTE_PARAMETER, routeFor, routeNote } from "../mesh/route.ts";
+import { rateLimitSettings } from "../mesh/report-pace.ts";
+import { ROUTE_PARAMETER, resolveRoute, routeNote } from "../mesh/route.ts";
 import type { Batch } from "./batch.ts";
-import { watchfulWork } from "./report-rule.ts";
+import { withAlarmCheckWork } from "./report-rule.ts";
 import { scalarBytes, scalarCodec } from "./scalar-message.ts";
 import { BATCH_READINGS_MAX, ScalarNode, type ScalarState } from "./scalar-node.ts";
 import type { ScalarRule } from "./scalar-rule.ts";
@@ -20,7 +20,7 @@ export const scalarParameters = describe({
 export type ScalarSettings = Values<typeof scalarParameters>;
 
 /** By default each changed reading is sent at once. */
-interface ScalarHabits {
+interface ScalarProtocolOptions {
   readonly batch?: Batch;
   readonly reports?: "changes" | "samples";
   /** Whether messages include the slope. */
@@ -32,16 +32,16 @@ interface ScalarHabits {
  * @param rule creates a node's report rule, optionally from its snapshot
  * @param sampleWork cost of evaluating one sample
  */
-export function scalarProtocol(
+export function buildScalarProtocol(
   settings: ScalarSettings,
   rule: (state?: PlainData) => ScalarRule,
   sampleWork: Work,
   context: ProtocolContext,
-  { batch = "off", reports = "changes", saysChange = false }: ScalarHabits = {},
+  { batch = "off", reports = "changes", saysChange = false }: ScalarProtocolOptions = {},
 ): Protocol {
-  const route = routeFor(settings.route, context);
+  const route = resolveRoute(settings.route, context);
   checkForward(route, settings, context);
-  const pace = paceOf(context, reports);
+  const pace = rateLimitSettings(context, reports);
   const network = {
     ...settings,
     heartbeatUs: heartbeatUs(settings, context),
@@ -49,10 +49,10 @@ export function scalarProtocol(
     rule,
     pace,
     batchUs: batch === "off" ? undefined : batch,
-    identities: new IdentityNumbers(),
+    identities: new MessageIdTable(),
   };
   return {
-    sampleWork: watchfulWork(sampleWork, batch !== "off" || pace.apartUs > 0, context),
+    sampleWork: withAlarmCheckWork(sampleWork, batch !== "off" || pace.apartUs > 0, context),
     ...identityReader(scalarCodec, route, settings),
     messageBytesOf: (node) => scalarBytes(node, saysChange, batch === "off" ? 0 : BATCH_READINGS_MAX - 1),
     create: (host) => new ScalarNode(host, network),

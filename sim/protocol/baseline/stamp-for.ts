@@ -7,7 +7,7 @@ import type { Host } from "../../host.ts";
  * `afterMs` is a duplicate and gets `afterMs`.
  * @param afterMs timestamp of the origin's newest reading
  */
-export function stampFor(host: Host, origin: string, value: number, afterMs: number): number {
+export function recoverTimestamp(host: Host, origin: string, value: number, afterMs: number): number {
   if (host.stampOf === undefined) return Math.max(afterMs + 1, Math.floor(host.clockUs() / US_PER_MS));
   return host.stampOf(origin, value, afterMs) ?? afterMs;
 }

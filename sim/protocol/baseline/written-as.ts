@@ -1,12 +1,12 @@
 /** From a protocol's settings to how its payloads are written, and a sample like most for sentences about them. */
 import { type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-model.ts";
 import type { PayloadForm, PayloadFormat, Reading } from "./payload.ts";
-import { CodeForm, QuantitiesForm, type SampleForm, TextForm } from "./sample-form.ts";
+import { TextIndexCodec, QuantitiesCodec, type SampleCodec, TextCodec } from "./sample-form.ts";
 
 /** The `payload` setting; `code` is binary with each text replaced by its index. */
 export type PayloadChoice = PayloadForm | "code";
 
-export function formOf(payload: PayloadChoice): PayloadForm {
+export function toPayloadForm(payload: PayloadChoice): PayloadForm {
   return payload === "code" ? "binary" : payload;
 }
 
@@ -22,7 +22,7 @@ interface PayloadSettings {
  * Builds the payload format from the settings.
  * @throws ProtocolSettingError for a nonzero deadband on texts, or `code` without texts
  */
-export function writtenAs(settings: PayloadSettings, context: ProtocolContext): PayloadFormat {
+export function resolvePayloadFormat(settings: PayloadSettings, context: ProtocolContext): PayloadFormat {
   const { sensorUnit, texts } = context;
   if (texts !== undefined && (settings.delta ?? 0) !== 0)
     throw new ProtocolSettingError(
@@ -37,24 +37,24 @@ export function writtenAs(settings: PayloadSettings, context: ProtocolContext): 
       ["payload"],
       "write payload: binary",
     );
-  const samples = payload === "code" && texts !== undefined ? new CodeForm(texts) : samplesOf(context, decimals);
-  return { form: formOf(payload), decimals, unit: settings.unit ?? sensorUnit ?? "", samples };
+  const samples = payload === "code" && texts !== undefined ? new TextIndexCodec(texts) : createSampleCodec(context, decimals);
+  return { form: toPayloadForm(payload), decimals, unit: settings.unit ?? sensorUnit ?? "", samples };
 }
 
 /** `undefined` for scalar samples. */
-function samplesOf({ texts, quantities }: ProtocolContext, decimals: number | undefined): SampleForm | undefined {
-  if (texts !== undefined) return new TextForm(texts);
-  return quantities && new QuantitiesForm(quantities, decimals);
+function createSampleCodec({ texts, quantities }: ProtocolContext, decimals: number | undefined): SampleCodec | undefined {
+  if (texts !== undefined) return new TextCodec(texts);
+  return quantities && new QuantitiesCodec(quantities, decimals);
 }
 
 /** A typical reading for size estimates: a text of median length, or quantities at mid-range. */
-export function usualReading({ epochMs, texts, quantities, usualValue }: ProtocolContext): Reading {
+export function typicalReading({ epochMs, texts, quantities, usualValue }: ProtocolContext): Reading {
   const middle = quantities?.numberOf(quantities.all.map(({ range }) => range[0] + 0.5023 * (range[1] - range[0])));
-  const value = texts === undefined ? (middle ?? usualValue?.() ?? 50.23) : middleOf(texts.texts);
+  const value = texts === undefined ? (middle ?? usualValue?.() ?? 50.23) : medianLengthIndex(texts.texts);
   return { origin: "node-10", timestampMs: epochMs, value };
 }
 
-function middleOf(texts: readonly string[]): number {
+function medianLengthIndex(texts: readonly string[]): number {
   const byLength = texts.map((text, number) => ({ length: text.length, number })).sort((a, b) => a.length - b.length);
   return byLength[byLength.length >>> 1].number;
 }

@@ -5,9 +5,9 @@
  */
 import type { Address, Host } from "../../host.ts";
 import { FORWARD_TIMER, type Forwarder, ForwardQueue } from "./forward-queue.ts";
-import type { Message, MessageCodec, Overhearing, PendingForward, Relay } from "./message.ts";
+import type { Message, MessageCodec, OverhearingHooks, PendingForward, Relay } from "./message.ts";
 
-export interface CounterSettings {
+export interface CounterGossipSettings {
   /** Hop limit of originated messages, at least 1. */
   readonly ttl: number;
   /** Copies heard, including the first, that suppress forwarding; at least 2. */
@@ -19,16 +19,16 @@ export interface CounterSettings {
 /** A pending forward, with the number of copies heard so far. */
 export type CountedForward = PendingForward & { readonly identity: string; copies: number };
 
-export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<CountedForward>, Overhearing<M> {
+export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<CountedForward>, OverhearingHooks<M> {
   readonly firstTtl: number;
   readonly deliversHere = true;
   readonly host: Host;
   readonly #codec: MessageCodec<M>;
-  readonly #settings: CounterSettings;
+  readonly #settings: CounterGossipSettings;
   readonly #queue: ForwardQueue<CountedForward>;
 
   /** @param pending a {@link snapshot} to restore */
-  constructor(host: Host, codec: MessageCodec<M>, settings: CounterSettings, pending: readonly CountedForward[] = []) {
+  constructor(host: Host, codec: MessageCodec<M>, settings: CounterGossipSettings, pending: readonly CountedForward[] = []) {
     this.firstTtl = settings.ttl - 1;
     this.host = host;
     this.#codec = codec;
@@ -36,7 +36,7 @@ export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<Cou
     this.#queue = new ForwardQueue(pending);
   }
 
-  get overhears(): Overhearing<M> {
+  get overhears(): OverhearingHooks<M> {
     return this;
   }
 
@@ -55,19 +55,19 @@ export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<Cou
     }
     const dueUs = this.host.clockUs() + Math.floor(this.host.random() * this.#settings.backoff);
     const { identity } = message;
-    this.#queue.wait({ dueUs, frame: this.#codec.forwardedCopy(message), from, identity, copies: 1 }, this);
+    this.#queue.enqueue({ dueUs, frame: this.#codec.forwardedCopy(message), from, identity, copies: 1 }, this);
   }
 
-  heardAgain({ identity }: M): void {
-    for (let place = 0; place < this.#queue.size; place++) {
-      const copy = this.#queue.at(place);
+  onDuplicate({ identity }: M): void {
+    for (let index = 0; index < this.#queue.size; index++) {
+      const copy = this.#queue.at(index);
       if (copy.identity === identity) copy.copies++;
     }
   }
 
-  heardFirst(): void {}
+  onFirstCopy(): void {}
 
-  hearControl(): boolean {
+  handleControl(): boolean {
     return false;
   }
 

@@ -2,7 +2,7 @@
 export type Facts = { readonly [fact: string]: string };
 
 /** Counters of all forwarding protocols. */
-export const FORWARDING_FACTS = {
+export const FORWARDING_COUNTERS = {
   duplicate: "a message seen before was heard again",
   forwarded: "a message was forwarded",
   malformed: "bytes arrived that do not decode",
@@ -12,14 +12,14 @@ export const FORWARDING_FACTS = {
 } as const satisfies Facts;
 
 /** For bounded queues. */
-export const OVERFLOW_FACT = { overflow: "a message was dropped because a queue was full" } as const satisfies Facts;
+export const OVERFLOW_COUNTER = { overflow: "a message was dropped because a queue was full" } as const satisfies Facts;
 
 /** For messages already counted as published, which `overflow` would count as due a second time. */
-export const CROWDED_OUT_FACT = {
+export const CROWDED_OUT_COUNTER = {
   "crowded-out": "a message that waited at its node was dropped because the queue was full",
 } as const satisfies Facts;
 
 /** Counted by the network layer for every protocol. */
-export const NETWORK_FACTS = {
+export const NETWORK_COUNTERS = {
   "too-long": "a message was dropped because it does not fit into a packet",
 } as const satisfies Facts;

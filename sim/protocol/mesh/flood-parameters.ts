@@ -2,13 +2,13 @@
 import { describe, type Values } from "../../base/parameters.ts";
 import type { Host, PlainData, Protocol } from "../../host.ts";
 import { type CountedForward, CounterGossip } from "./counter-gossip.ts";
-import { forwardCatalogue, OVER_LINKS_ONLY } from "./forward-catalogue.ts";
-import { coinFlipping, type Forwarding, flooding, sampling } from "./forwarding.ts";
+import { forwardCatalogue, UNICAST_STRATEGIES } from "./forward-catalogue.ts";
+import { probabilisticForwarding, type ForwardingStrategy, flooding, fanoutForwarding } from "./forwarding.ts";
 import { Gossip } from "./gossip.ts";
 import type { Message, MessageCodec, PendingForward, Relay } from "./message.ts";
 import { Plumtree, type PlumtreeState } from "./plumtree.ts";
 import { type ProtocolContext, ProtocolSettingError, type SignOfLife } from "./protocol-model.ts";
-import { silenceUsOf } from "./report-pace.ts";
+import { defaultHeartbeatUs } from "./report-pace.ts";
 import { TreeRoute } from "./tree-route.ts";
 
 export const floodParameters = describe({
@@ -59,12 +59,12 @@ export type FloodSettings = Omit<Settings, "heartbeat">;
 
 /** Idle time after which a node resends its last state, µs; `undefined` for never. */
 export function heartbeatUs({ heartbeat }: Pick<Settings, "heartbeat">, context: ProtocolContext): number | undefined {
-  if (heartbeat === undefined) return silenceUsOf(context);
+  if (heartbeat === undefined) return defaultHeartbeatUs(context);
   return heartbeat === "off" ? undefined : heartbeat;
 }
 
 /** The heartbeat guarantee, if heartbeats are on. */
-export function heartbeatSigns(settings: Pick<Settings, "heartbeat">, context: ProtocolContext): SignOfLife[] {
+export function meshHeartbeats(settings: Pick<Settings, "heartbeat">, context: ProtocolContext): SignOfLife[] {
   const everyUs = heartbeatUs(settings, context);
   return everyUs === undefined ? [] : [{ everyUs, carriedBy: "messages" }];
 }
@@ -78,7 +78,7 @@ export function checkForward(
   { forward }: Pick<Settings, "forward">,
   { sharedMedium }: ProtocolContext,
 ): void {
-  if (route === "tree" || sharedMedium !== true || !OVER_LINKS_ONLY.includes(forward.kind)) return;
+  if (route === "tree" || sharedMedium !== true || !UNICAST_STRATEGIES.includes(forward.kind)) return;
   throw new ProtocolSettingError(
     `${forward.kind} sends to single neighbours, and here one transmission reaches all of them`,
     ["forward", "kind"],
@@ -97,7 +97,7 @@ export function identityReader(
 }
 
 /** Creates the configured relay, optionally from a snapshot. */
-export function relayFor<M extends Message>(
+export function createRelay<M extends Message>(
   route: "flood" | "tree",
   settings: FloodSettings,
   host: Host,
@@ -112,10 +112,10 @@ export function relayFor<M extends Message>(
   }
   if (forward.kind === "plumtree")
     return new Plumtree(host, codec, { ...forward, ttl, jitter }, state as PlumtreeState | undefined);
-  return new Gossip(host, codec, settings, forwardingOf(forward), state as PendingForward[] | undefined);
+  return new Gossip(host, codec, settings, selectForwarding(forward), state as PendingForward[] | undefined);
 }
 
-function forwardingOf(forward: Exclude<Settings["forward"], { readonly kind: "counter" | "plumtree" }>): Forwarding {
-  if (forward.kind === "probabilistic") return coinFlipping(forward.probability);
-  return forward.kind === "fanout" ? sampling(forward.peers) : flooding;
+function selectForwarding(forward: Exclude<Settings["forward"], { readonly kind: "counter" | "plumtree" }>): ForwardingStrategy {
+  if (forward.kind === "probabilistic") return probabilisticForwarding(forward.probability);
+  return forward.kind === "fanout" ? fanoutForwarding(forward.peers) : flooding;
 }

@@ -82,4 +82,4 @@ export const forwardCatalogue = {
 } as const;
 
 /** Strategies that unicast, and so save nothing on a shared medium. */
-export const OVER_LINKS_ONLY: readonly string[] = ["fanout", "plumtree"];
+export const UNICAST_STRATEGIES: readonly string[] = ["fanout", "plumtree"];

@@ -27,7 +27,7 @@ export class ForwardQueue<P extends PendingForward> {
 
   /** @param pending a saved {@link pending} to restore */
   constructor(pending: readonly P[] = []) {
-    this.#copies = pending.map(copyOf);
+    this.#copies = pending.map(clone);
     this.#size = pending.length;
   }
 
@@ -35,13 +35,13 @@ export class ForwardQueue<P extends PendingForward> {
     return this.#size;
   }
 
-  at(place: number): P {
-    return this.#copies[place];
+  at(index: number): P {
+    return this.#copies[index];
   }
 
   /** Copies of the queued entries, earliest first. */
   get pending(): readonly P[] {
-    return this.#copies.slice(0, this.#size).map(copyOf);
+    return this.#copies.slice(0, this.#size).map(clone);
   }
 
   /** A spent entry that can be refilled and queued again, if any. */
@@ -54,14 +54,14 @@ export class ForwardQueue<P extends PendingForward> {
     if (this.#size > 0) host.setTimer(FORWARD_TIMER, Math.max(0, this.#copies[0].dueUs - host.clockUs()));
   }
 
-  wait(copy: P, forwarder: Forwarder<P>): void {
+  enqueue(copy: P, forwarder: Forwarder<P>): void {
     const copies = this.#copies;
     const full = this.#size === PENDING_MAX;
     if (full) this.#forwardFirst(forwarder);
-    let place = this.#size++;
-    for (; place > 0 && copies[place - 1].dueUs > copy.dueUs; place--) copies[place] = copies[place - 1];
-    copies[place] = copy;
-    if (place === 0 || full) this.start(forwarder);
+    let index = this.#size++;
+    for (; index > 0 && copies[index - 1].dueUs > copy.dueUs; index--) copies[index] = copies[index - 1];
+    copies[index] = copy;
+    if (index === 0 || full) this.start(forwarder);
   }
 
   /** Forwards all due entries. */
@@ -78,7 +78,7 @@ export class ForwardQueue<P extends PendingForward> {
     const copies = this.#copies;
     const first = copies[0];
     this.#size--;
-    for (let place = 0; place < this.#size; place++) copies[place] = copies[place + 1];
+    for (let index = 0; index < this.#size; index++) copies[index] = copies[index + 1];
     copies[this.#size] = first;
     const leaving: { frame: Uint8Array } = first;
     const { frame } = leaving;
@@ -87,6 +87,6 @@ export class ForwardQueue<P extends PendingForward> {
   }
 }
 
-function copyOf<P extends PendingForward>(copy: P): P {
+function clone<P extends PendingForward>(copy: P): P {
   return { ...copy };
 }

@@ -1,17 +1,17 @@
 /** A cache that decodes each frame once, however many nodes receive it. */
 
 /** Keys under which the cache and its result are stored on a frame. */
-const BY = Symbol("memo");
-const ANSWER = Symbol("answer");
+const CACHE_OWNER = Symbol("memo");
+const CACHED_RESULT = Symbol("answer");
 
-type Remembering = Uint8Array & { [BY]?: object; [ANSWER]?: unknown };
+type CachingBytes = Uint8Array & { [CACHE_OWNER]?: object; [CACHED_RESULT]?: unknown };
 type ErrorKind<E> = new (...values: never[]) => E;
 
 /**
  * Stores the decoder's result as a property of the immutable frame. That is several times faster than a WeakMap and adds no GC work.
  * Results are the same as without the cache.
  */
-export class FrameMemo<M extends object, E extends Error> {
+export class DecodeCache<M extends object, E extends Error> {
   readonly #decode: (frame: Uint8Array) => M;
   readonly #errorKind: ErrorKind<E>;
 
@@ -22,24 +22,24 @@ export class FrameMemo<M extends object, E extends Error> {
   }
 
   /** The decoded frame, or the decoding error. */
-  look(frame: Uint8Array): M | E {
-    const remembering: Remembering = frame;
-    if (remembering[BY] === this) return remembering[ANSWER] as M | E;
-    const answer = this.#decodeOnce(frame);
-    this.teach(frame, answer);
-    return answer;
+  decodeOrError(frame: Uint8Array): M | E {
+    const bytes: CachingBytes = frame;
+    if (bytes[CACHE_OWNER] === this) return bytes[CACHED_RESULT] as M | E;
+    const result = this.#decodeOnce(frame);
+    this.prime(frame, result);
+    return result;
   }
 
   /** The decoded frame; `undefined` on error. */
-  messageIn(frame: Uint8Array): M | undefined {
-    const answer = this.look(frame);
-    return answer instanceof Error ? undefined : answer;
+  tryDecode(frame: Uint8Array): M | undefined {
+    const result = this.decodeOrError(frame);
+    return result instanceof Error ? undefined : result;
   }
 
   /** Stores a known result for a frame. */
-  teach(frame: Remembering, answer: M | E): void {
-    frame[BY] = this;
-    frame[ANSWER] = answer;
+  prime(frame: CachingBytes, result: M | E): void {
+    frame[CACHE_OWNER] = this;
+    frame[CACHED_RESULT] = result;
   }
 
   #decodeOnce(frame: Uint8Array): M | E {

@@ -9,7 +9,7 @@ import type {
   StreamId,
 } from "../../host.ts";
 
-export abstract class FrameNode implements ProtocolNode {
+export abstract class BaseNode implements ProtocolNode {
   abstract snapshot(): PlainData;
   start(): void {}
   scanSamples(_block: SampleBlock, _from: number, to: number): number {

@@ -5,20 +5,20 @@
  * zero: protobuf has no field 0, and scalar messages have nonempty names.
  */
 import { EventError } from "./event-error.ts";
-import { FrameMemo } from "./frame-memo.ts";
+import { DecodeCache } from "./frame-memo.ts";
 import {
   LENGTH_DELIMITED,
   readFields,
   readInt64,
-  requireSafe,
-  requireText,
-  tagOf,
+  requireSafeInteger,
+  requireWellFormed,
+  fieldTag,
   VARINT,
-  written,
+  writeMessage,
 } from "./protobuf-fields.ts";
 
 /** Identifies a message by origin and timestamp. */
-export interface MessageName {
+export interface MessageId {
   /** Never empty. */
   readonly nodeId: string;
   /** ms since the Unix epoch, a safe integer. */
@@ -27,43 +27,43 @@ export interface MessageName {
 
 export type GossipControl =
   /** Announces a message. */
-  | { readonly kind: "ihave"; readonly message: MessageName }
+  | { readonly kind: "ihave"; readonly message: MessageId }
   /** Requests a message and makes the link eager. */
-  | { readonly kind: "graft"; readonly message: MessageName }
+  | { readonly kind: "graft"; readonly message: MessageId }
   /** Makes the link lazy. */
   | { readonly kind: "prune" };
 
-const MARK = 0;
-const KIND = tagOf(1, VARINT);
-const NODE_ID = tagOf(2, LENGTH_DELIMITED);
-const TIMESTAMP = tagOf(3, VARINT);
+const CONTROL_MARKER = 0;
+const KIND = fieldTag(1, VARINT);
+const NODE_ID = fieldTag(2, LENGTH_DELIMITED);
+const TIMESTAMP = fieldTag(3, VARINT);
 const CODES = { ihave: 1, graft: 2, prune: 3 } as const;
 
 /** @throws EventError `too-long`, `no-identity`, `out-of-range`, or `malformed` (ill-formed text) */
 export function encodeControl(control: GossipControl): Uint8Array {
-  return written((writer) => {
-    writer.uint32(MARK).uint32(KIND).uint32(CODES[control.kind]);
+  return writeMessage((writer) => {
+    writer.uint32(CONTROL_MARKER).uint32(KIND).uint32(CODES[control.kind]);
     if (control.kind === "prune") return;
     const { nodeId, timestampMs } = control.message;
     if (nodeId === "") throw new EventError("no-identity", "A message must name its node.");
-    writer.uint32(NODE_ID).string(requireText(nodeId));
-    if (timestampMs !== 0) writer.uint32(TIMESTAMP).int64(requireSafe(timestampMs));
+    writer.uint32(NODE_ID).string(requireWellFormed(nodeId));
+    if (timestampMs !== 0) writer.uint32(TIMESTAMP).int64(requireSafeInteger(timestampMs));
   });
 }
 
 /** Whether a frame starts with the control marker. */
 export function isControl(frame: Uint8Array): boolean {
-  return frame.length > 0 && frame[0] === MARK;
+  return frame.length > 0 && frame[0] === CONTROL_MARKER;
 }
 
-const memo = new FrameMemo(decode, EventError);
+const memo = new DecodeCache(decodeControl, EventError);
 
 /** The decoded control frame or the error; cached per frame. */
-export function lookAtControl(frame: Uint8Array): GossipControl | EventError {
-  return memo.look(frame);
+export function decodeControlOrError(frame: Uint8Array): GossipControl | EventError {
+  return memo.decodeOrError(frame);
 }
 
-function decode(frame: Uint8Array): GossipControl {
+function decodeControl(frame: Uint8Array): GossipControl {
   if (!isControl(frame)) throw new EventError("malformed", "A control frame begins with a zero byte.");
   let code = 0;
   let nodeId = "";

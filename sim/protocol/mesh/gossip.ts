@@ -5,7 +5,7 @@
  */
 import type { Address, Host } from "../../host.ts";
 import { FORWARD_TIMER, type Forwarder, ForwardQueue } from "./forward-queue.ts";
-import type { Forwarding } from "./forwarding.ts";
+import type { ForwardingStrategy } from "./forwarding.ts";
 import type { Message, MessageCodec, PendingForward, Relay } from "./message.ts";
 
 export interface GossipSettings {
@@ -15,18 +15,18 @@ export interface GossipSettings {
   readonly jitter: number;
 }
 
-type Copy = { -readonly [key in keyof PendingForward]: PendingForward[key] };
+type ReusableForward = { -readonly [key in keyof PendingForward]: PendingForward[key] };
 
 /** Pool of empty queues, shared by all nodes. */
-const idleQueues: ForwardQueue<Copy>[] = [];
+const idleQueues: ForwardQueue<ReusableForward>[] = [];
 
-export class Gossip<M extends Message> implements Relay<M>, Forwarder<Copy> {
+export class Gossip<M extends Message> implements Relay<M>, Forwarder<ReusableForward> {
   readonly host: Host;
   private readonly codec: MessageCodec<M>;
   private readonly settings: GossipSettings;
-  private readonly forwarding: Forwarding;
+  private readonly forwarding: ForwardingStrategy;
   /** Held only while frames wait, to save memory with up to a million nodes. */
-  private queue: ForwardQueue<Copy> | undefined;
+  private queue: ForwardQueue<ReusableForward> | undefined;
 
   /**
    * @param settings shared by all nodes
@@ -36,7 +36,7 @@ export class Gossip<M extends Message> implements Relay<M>, Forwarder<Copy> {
     host: Host,
     codec: MessageCodec<M>,
     settings: GossipSettings,
-    forwarding: Forwarding,
+    forwarding: ForwardingStrategy,
     pending: readonly PendingForward[] = [],
   ) {
     this.host = host;
@@ -69,9 +69,9 @@ export class Gossip<M extends Message> implements Relay<M>, Forwarder<Copy> {
   pass(message: M, from: Address): void {
     const host = this.host;
     if (message.ttl === 0) host.note("ttl-expired");
-    else if (!this.forwarding.admits(host)) host.note("withheld");
+    else if (!this.forwarding.shouldForward(host)) host.note("withheld");
     else if (this.settings.jitter === 0) this.send(this.codec.forwardedCopy(message), from);
-    else this.wait(this.codec.forwardedCopy(message), from);
+    else this.enqueue(this.codec.forwardedCopy(message), from);
   }
 
   onTimer(timer: number): void {
@@ -86,18 +86,18 @@ export class Gossip<M extends Message> implements Relay<M>, Forwarder<Copy> {
     return this.queue?.pending ?? [];
   }
 
-  forward({ from }: Copy, frame: Uint8Array): void {
+  forward({ from }: ReusableForward, frame: Uint8Array): void {
     this.send(frame, from);
   }
 
-  private wait(frame: Uint8Array, from: Address): void {
+  private enqueue(frame: Uint8Array, from: Address): void {
     const dueUs = this.host.clockUs() + Math.floor(this.host.random() * this.settings.jitter);
     this.queue ??= idleQueues.pop() ?? new ForwardQueue();
     const copy = this.queue.spare ?? { dueUs, frame, from };
     copy.dueUs = dueUs;
     copy.frame = frame;
     copy.from = from;
-    this.queue.wait(copy, this);
+    this.queue.enqueue(copy, this);
   }
 
   private send(frame: Uint8Array, from: Address): void {

@@ -1,14 +1,14 @@
 /** First stage of a node's receive path: decodes frames and drops duplicates. */
-import { hashOfName } from "../../base/name-index.ts";
+import { hashName } from "../../base/name-index.ts";
 import type { Address, Host } from "../../host.ts";
-import { identityOf, type Message, type MessageCodec, type MessageMemory, type Overhearing } from "./message.ts";
-import { type Remembering, SeenCache } from "./seen-cache.ts";
+import { messageIdentity, type Message, type MessageCodec, type SeenMessages, type OverhearingHooks } from "./message.ts";
+import { type SeenCacheSettings, SeenCache } from "./seen-cache.ts";
 
 /** Extends SeenCache instead of holding one, which saves an object on each of up to a million nodes. */
-export class Hearing<M extends Message> extends SeenCache implements MessageMemory {
+export class DuplicateFilter<M extends Message> extends SeenCache implements SeenMessages {
   private readonly host: Host;
   private readonly codec: MessageCodec<M>;
-  private readonly overhears: Overhearing<M> | undefined;
+  private readonly overhears: OverhearingHooks<M> | undefined;
   /** Hash of the host's name, cached for memory locality. */
   private readonly nameHash: number;
 
@@ -19,13 +19,13 @@ export class Hearing<M extends Message> extends SeenCache implements MessageMemo
   constructor(
     host: Host,
     codec: MessageCodec<M>,
-    remembering: Remembering,
-    overhears?: Overhearing<M>,
+    cacheSettings: SeenCacheSettings,
+    overhears?: OverhearingHooks<M>,
     seen?: readonly string[],
   ) {
-    super(remembering, seen);
+    super(cacheSettings, seen);
     this.host = host;
-    this.nameHash = hashOfName(host.name);
+    this.nameHash = hashName(host.name);
     this.codec = codec;
     this.overhears = overhears;
   }
@@ -34,36 +34,36 @@ export class Hearing<M extends Message> extends SeenCache implements MessageMemo
    * Returns the frame's message if it is new. Malformed frames and duplicates, including the node's own messages, are counted and give
    * `undefined`. Call {@link remember} to accept the message.
    */
-  hear(frame: Uint8Array, from: Address): M | undefined {
-    if (this.overhears?.hearControl(frame, from, this) === true) return undefined;
+  receive(frame: Uint8Array, from: Address): M | undefined {
+    if (this.overhears?.handleControl(frame, from, this) === true) return undefined;
     const message = this.codec.decode(frame);
     if (message === undefined) {
       this.host.note("malformed");
       return undefined;
     }
-    if (this.has(message.identity)) this.heardLast(message.identity);
+    if (this.has(message.identity)) this.muteDuplicates(message.identity);
     else if (!this.isOwnName(message.nodeId)) return message;
     this.host.note("duplicate");
-    this.overhears?.heardAgain(message, from);
+    this.overhears?.onDuplicate(message, from);
     return undefined;
   }
 
   /** Marks a message as seen. */
   remember(message: M): void {
     this.add(message.identity);
-    this.heardLast(message.identity);
-    this.overhears?.heardFirst(message);
+    this.muteDuplicates(message.identity);
+    this.overhears?.onFirstCopy(message);
   }
 
   /**
    * Without an overhearing relay, further copies of the latest message have no effect, not even on LRU order, so the host may skip them.
    */
-  private heardLast(identity: string): void {
+  private muteDuplicates(identity: string): void {
     if (this.overhears === undefined) this.host.ignoreCopiesOf?.(identity);
   }
 
   knows(nodeId: string, timestampMs: number): boolean {
-    return this.isOwnName(nodeId) || this.has(identityOf(nodeId, timestampMs));
+    return this.isOwnName(nodeId) || this.has(messageIdentity(nodeId, timestampMs));
   }
 
   private isOwnName(name: string): boolean {

@@ -27,7 +27,7 @@ export interface Relay<M extends Message> {
   /** Whether received messages go to this node's application. */
   readonly deliversHere: boolean;
   /** Set if the relay also needs duplicates or control frames. */
-  readonly overhears: Overhearing<M> | undefined;
+  readonly overhears: OverhearingHooks<M> | undefined;
   /** Restarts pending timers at boot. */
   start(): void;
   /** Sends a locally originated message. */
@@ -40,15 +40,15 @@ export interface Relay<M extends Message> {
 }
 
 /** Optional relay callbacks for duplicates and control frames. */
-export interface Overhearing<M extends Message> {
-  heardAgain(message: M, from: Address): void;
+export interface OverhearingHooks<M extends Message> {
+  onDuplicate(message: M, from: Address): void;
   /** Called when a message is marked as seen, whether or not it is forwarded. */
-  heardFirst(message: M): void;
+  onFirstCopy(message: M): void;
   /** Handles a control frame; returns false for any other frame. */
-  hearControl(frame: Uint8Array, from: Address, memory: MessageMemory): boolean;
+  handleControl(frame: Uint8Array, from: Address, memory: SeenMessages): boolean;
 }
 
-export interface MessageMemory {
+export interface SeenMessages {
   knows(nodeId: string, timestampMs: number): boolean;
 }
 
@@ -62,11 +62,11 @@ export type PendingForward = {
 };
 
 /** A message's identity string, from its origin and timestamp. */
-export function identityOf(nodeId: string, timestampMs: number): string {
+export function messageIdentity(nodeId: string, timestampMs: number): string {
   return `${timestampMs}/${nodeId}`;
 }
 
 /** Hops that a received message has travelled; 0 if its TTL exceeds this network's. */
-export function hopsOf(message: Message, firstTtl: number): number {
+export function hopCount(message: Message, firstTtl: number): number {
   return Math.max(0, firstTtl - message.ttl + 1);
 }

@@ -1,6 +1,6 @@
 /** Announced messages that have not arrived, with their GRAFT schedule. */
 import type { Address } from "../../host.ts";
-import type { MessageName } from "./gossip-control.ts";
+import type { MessageId } from "./gossip-control.ts";
 
 /** Our choice: far above the messages in flight. On overflow, the oldest is requested at once. */
 const MISSING_MAX = 64;
@@ -13,8 +13,8 @@ export type MissingMessage = {
   readonly announcers: readonly Address[];
 };
 
-export interface Question {
-  readonly message: MessageName;
+export interface GraftRequest {
+  readonly message: MessageId;
   readonly announcer: Address;
 }
 
@@ -44,7 +44,7 @@ export class MissingMessages {
    * @param dueUs when to request it, unless already scheduled
    * @returns a request to send at once if the list overflowed
    */
-  announced(message: MessageName, announcer: Address, dueUs: number): Question | undefined {
+  onAnnounced(message: MessageId, announcer: Address, dueUs: number): GraftRequest | undefined {
     const at = this.#indexOf(message);
     if (at >= 0) {
       const { announcers } = this.#missing[at];
@@ -59,7 +59,7 @@ export class MissingMessages {
     return { message: first.message, announcer: first.announcers[0] };
   }
 
-  came(message: MessageName): void {
+  onReceived(message: MessageId): void {
     const at = this.#indexOf(message);
     if (at >= 0) this.#missing.splice(at, 1);
   }
@@ -68,8 +68,8 @@ export class MissingMessages {
    * Returns the due requests. A message is forgotten once its last announcer is asked.
    * @param retryUs delay before asking the next announcer
    */
-  due(nowUs: number, retryUs: number): readonly Question[] {
-    const questions: Question[] = [];
+  takeDue(nowUs: number, retryUs: number): readonly GraftRequest[] {
+    const requests: GraftRequest[] = [];
     const left: MissingMessage[] = [];
     for (const one of this.#missing) {
       if (one.dueUs > nowUs) {
@@ -77,14 +77,14 @@ export class MissingMessages {
         continue;
       }
       const [announcer, ...announcers] = one.announcers;
-      questions.push({ message: one.message, announcer });
+      requests.push({ message: one.message, announcer });
       if (announcers.length > 0) left.push({ message: one.message, dueUs: nowUs + retryUs, announcers });
     }
     this.#missing = left;
-    return questions;
+    return requests;
   }
 
-  #indexOf({ nodeId, timestampMs }: MessageName): number {
+  #indexOf({ nodeId, timestampMs }: MessageId): number {
     return this.#missing.findIndex(({ message }) => message.nodeId === nodeId && message.timestampMs === timestampMs);
   }
 }

@@ -5,18 +5,18 @@
  */
 
 export const NO_CHUNK = 0;
-/** Returned by {@link NumberChunks.remove} if the number is absent. */
-export const NOT_HELD = -1;
+/** Returned by {@link ChunkedIntLists.remove} if the number is absent. */
+export const NOT_FOUND = -1;
 
 const WORDS = 8;
 const WORDS_BITS = 3;
 /** Numbers in a chunk; its first word is the link. */
-const FULL = WORDS - 1;
+const CHUNK_CAPACITY = WORDS - 1;
 /** Our choice: 32 KB pages. */
 const PAGE_BITS = 10;
 const PAGE = 1 << PAGE_BITS;
 
-export class NumberChunks {
+export class ChunkedIntLists {
   readonly #pages: Int32Array[] = [];
   /** Chunk 0 is reserved. */
   #used = 1;
@@ -27,27 +27,27 @@ export class NumberChunks {
    * @returns the list's newest chunk
    */
   push(chunk: number, length: number, number: number): number {
-    const filled = length % FULL;
-    const youngest = filled === 0 ? this.#take(chunk) : chunk;
+    const filled = length % CHUNK_CAPACITY;
+    const youngest = filled === 0 ? this.#allocate(chunk) : chunk;
     this.#pageOf(youngest)[startOf(youngest) + filled + 1] = number;
     return youngest;
   }
 
   /**
    * Removes a number.
-   * @returns the list's newest chunk, or {@link NOT_HELD}
+   * @returns the list's newest chunk, or {@link NOT_FOUND}
    */
   remove(chunk: number, length: number, number: number): number {
-    if (!this.#holds(chunk, length, number)) return NOT_HELD;
+    if (!this.#contains(chunk, length, number)) return NOT_FOUND;
     // Shift the newer numbers down by one.
-    const filled = filledOf(length);
+    const filled = headChunkLength(length);
     let younger = 0;
-    for (let at = chunk, place = filled; ; at = this.#olderThan(at), place = FULL) {
+    for (let at = chunk, index = filled; ; at = this.#olderThan(at), index = CHUNK_CAPACITY) {
       const page = this.#pageOf(at);
       const start = startOf(at);
-      for (; place > 0; place--) {
-        const here = page[start + place];
-        page[start + place] = younger;
+      for (; index > 0; index--) {
+        const here = page[start + index];
+        page[start + index] = younger;
         if (here === number) return filled > 1 ? chunk : this.#release(chunk);
         younger = here;
       }
@@ -64,8 +64,8 @@ export class NumberChunks {
   /** All numbers, oldest first. */
   numbers(chunk: number, length: number): number[] {
     const found: number[] = [];
-    for (let at = chunk, place = filledOf(length); at !== NO_CHUNK; at = this.#olderThan(at), place = FULL) {
-      for (; place > 0; place--) found.push(this.#pageOf(at)[startOf(at) + place]);
+    for (let at = chunk, index = headChunkLength(length); at !== NO_CHUNK; at = this.#olderThan(at), index = CHUNK_CAPACITY) {
+      for (; index > 0; index--) found.push(this.#pageOf(at)[startOf(at) + index]);
     }
     return found.reverse();
   }
@@ -76,16 +76,16 @@ export class NumberChunks {
   }
 
   /** A plain loop is several times faster than the built-in search. */
-  #holds(chunk: number, length: number, number: number): boolean {
-    for (let at = chunk, place = filledOf(length); at !== NO_CHUNK; at = this.#olderThan(at), place = FULL) {
+  #contains(chunk: number, length: number, number: number): boolean {
+    for (let at = chunk, index = headChunkLength(length); at !== NO_CHUNK; at = this.#olderThan(at), index = CHUNK_CAPACITY) {
       const page = this.#pageOf(at);
       const start = startOf(at);
-      for (; place > 0; place--) if (page[start + place] === number) return true;
+      for (; index > 0; index--) if (page[start + index] === number) return true;
     }
     return false;
   }
 
-  #take(older: number): number {
+  #allocate(older: number): number {
     let chunk = this.#free;
     if (chunk === NO_CHUNK) {
       chunk = this.#used++;
@@ -116,6 +116,6 @@ function startOf(chunk: number): number {
   return (chunk & (PAGE - 1)) << WORDS_BITS;
 }
 
-function filledOf(length: number): number {
-  return length === 0 ? 0 : ((length - 1) % FULL) + 1;
+function headChunkLength(length: number): number {
+  return length === 0 ? 0 : ((length - 1) % CHUNK_CAPACITY) + 1;
 }

@@ -8,9 +8,9 @@
 import type { Address, Host } from "../../host.ts";
 import { EventError } from "./event-error.ts";
 import { FORWARD_TIMER, type Forwarder, ForwardQueue } from "./forward-queue.ts";
-import { encodeControl, isControl, lookAtControl, type MessageName } from "./gossip-control.ts";
-import type { Message, MessageCodec, MessageMemory, Overhearing, PendingForward, Relay } from "./message.ts";
-import { type MissingMessage, MissingMessages, type Question } from "./missing-messages.ts";
+import { encodeControl, isControl, decodeControlOrError, type MessageId } from "./gossip-control.ts";
+import type { Message, MessageCodec, SeenMessages, OverhearingHooks, PendingForward, Relay } from "./message.ts";
+import { type MissingMessage, MissingMessages, type GraftRequest } from "./missing-messages.ts";
 
 export interface PlumtreeSettings {
   /** Hop limit of originated messages, at least 1. */
@@ -28,17 +28,17 @@ export interface PlumtreeSettings {
 /** GRAFT timer ID, distinct from those of {@link ForwardQueue} and the heartbeat. */
 export const GRAFT_TIMER = 3;
 
-type KeptMessage = { readonly nodeId: string; readonly timestampMs: number; readonly frame: Uint8Array };
+type CachedMessage = { readonly nodeId: string; readonly timestampMs: number; readonly frame: Uint8Array };
 type PlumtreeForward = PendingForward & { readonly nodeId: string; readonly timestampMs: number };
 
 export type PlumtreeState = {
   readonly lazy: readonly Address[];
-  readonly kept: readonly KeptMessage[];
+  readonly kept: readonly CachedMessage[];
   readonly missing: readonly MissingMessage[];
   readonly pending: readonly PlumtreeForward[];
 };
 
-export class Plumtree<M extends Message> implements Relay<M>, Forwarder<PlumtreeForward>, Overhearing<M> {
+export class Plumtree<M extends Message> implements Relay<M>, Forwarder<PlumtreeForward>, OverhearingHooks<M> {
   readonly firstTtl: number;
   readonly deliversHere = true;
   readonly host: Host;
@@ -49,7 +49,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
   /** Neighbours that get announcements; all others get messages. */
   readonly #lazy: Set<Address>;
   /** Oldest first. */
-  readonly #kept: KeptMessage[];
+  readonly #cache: CachedMessage[];
 
   /** @param state a {@link snapshot} to restore */
   constructor(host: Host, codec: MessageCodec<M>, settings: PlumtreeSettings, state?: PlumtreeState) {
@@ -60,10 +60,10 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
     this.#queue = new ForwardQueue(state?.pending);
     this.#missing = new MissingMessages(state?.missing);
     this.#lazy = new Set(state?.lazy);
-    this.#kept = [...(state?.kept ?? [])];
+    this.#cache = [...(state?.kept ?? [])];
   }
 
-  get overhears(): Overhearing<M> {
+  get overhears(): OverhearingHooks<M> {
     return this;
   }
 
@@ -74,7 +74,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
 
   originate(frame: Uint8Array, timestampMs: number): void {
     const message = { nodeId: this.host.name, timestampMs, frame };
-    this.#keep(message);
+    this.#store(message);
     this.#push(message, undefined);
   }
 
@@ -86,37 +86,37 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
     }
     const { nodeId, timestampMs } = message;
     const frame = this.#codec.forwardedCopy(message);
-    this.#keep({ nodeId, timestampMs, frame });
+    this.#store({ nodeId, timestampMs, frame });
     const { jitter } = this.#settings;
     const dueUs = jitter === 0 ? 0 : this.host.clockUs() + Math.floor(this.host.random() * jitter);
     const copy = { dueUs, frame, from, nodeId, timestampMs };
     if (jitter === 0) this.forward(copy, frame);
-    else this.#queue.wait(copy, this);
+    else this.#queue.enqueue(copy, this);
   }
 
-  heardAgain(_message: M, from: Address): void {
+  onDuplicate(_message: M, from: Address): void {
     this.#makeLazy(from);
     this.host.send(from, encodeControl({ kind: "prune" }), 0);
   }
 
-  heardFirst(message: M): void {
-    this.#missing.came(message);
+  onFirstCopy(message: M): void {
+    this.#missing.onReceived(message);
   }
 
-  hearControl(frame: Uint8Array, from: Address, memory: MessageMemory): boolean {
+  handleControl(frame: Uint8Array, from: Address, memory: SeenMessages): boolean {
     if (!isControl(frame)) return false;
-    const control = lookAtControl(frame);
+    const control = decodeControlOrError(frame);
     if (control instanceof EventError) this.host.note("malformed");
     else if (control.kind === "prune") this.#makeLazy(from);
-    else if (control.kind === "graft") this.#graft(control.message, from);
-    else if (!memory.knows(control.message.nodeId, control.message.timestampMs)) this.#wants(control.message, from);
+    else if (control.kind === "graft") this.#onGraft(control.message, from);
+    else if (!memory.knows(control.message.nodeId, control.message.timestampMs)) this.#onIhave(control.message, from);
     return true;
   }
 
   onTimer(timer: number): void {
     if (timer === FORWARD_TIMER) this.#queue.onTimer(this);
     if (timer !== GRAFT_TIMER) return;
-    for (const question of this.#missing.due(this.host.clockUs(), this.#settings.graftRetry)) this.#ask(question);
+    for (const request of this.#missing.takeDue(this.host.clockUs(), this.#settings.graftRetry)) this.#sendGraft(request);
     this.#setTimer();
   }
 
@@ -127,14 +127,14 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
   snapshot(): PlumtreeState {
     return {
       lazy: [...this.#lazy].sort((a, b) => a - b),
-      kept: [...this.#kept],
+      kept: [...this.#cache],
       missing: [...this.#missing.all],
       pending: this.#queue.pending,
     };
   }
 
   /** The message to eager neighbours, an announcement to lazy ones. */
-  #push({ nodeId, timestampMs, frame }: KeptMessage, from: Address | undefined): void {
+  #push({ nodeId, timestampMs, frame }: CachedMessage, from: Address | undefined): void {
     const others = this.host.neighbours().filter((neighbour) => neighbour !== from);
     const eager = others.filter((neighbour) => !this.#lazy.has(neighbour));
     if (from !== undefined && eager.length > 0) this.host.note("forwarded");
@@ -144,20 +144,20 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
     for (const neighbour of others) if (this.#lazy.has(neighbour)) this.host.send(neighbour, announcement, 0);
   }
 
-  #wants(message: MessageName, from: Address): void {
-    const question = this.#missing.announced(message, from, this.host.clockUs() + this.#settings.graftAfter);
-    if (question !== undefined) this.#ask(question);
+  #onIhave(message: MessageId, from: Address): void {
+    const request = this.#missing.onAnnounced(message, from, this.host.clockUs() + this.#settings.graftAfter);
+    if (request !== undefined) this.#sendGraft(request);
     this.#setTimer();
   }
 
-  #ask({ message, announcer }: Question): void {
+  #sendGraft({ message, announcer }: GraftRequest): void {
     this.#lazy.delete(announcer);
     this.host.send(announcer, encodeControl({ kind: "graft", message }), 0);
   }
 
-  #graft({ nodeId, timestampMs }: MessageName, from: Address): void {
+  #onGraft({ nodeId, timestampMs }: MessageId, from: Address): void {
     this.#lazy.delete(from);
-    const kept = this.#kept.find((one) => one.nodeId === nodeId && one.timestampMs === timestampMs);
+    const kept = this.#cache.find((one) => one.nodeId === nodeId && one.timestampMs === timestampMs);
     if (kept !== undefined) this.host.send(from, kept.frame, 0);
   }
 
@@ -166,9 +166,9 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
     if (this.host.neighbours().includes(from)) this.#lazy.add(from);
   }
 
-  #keep({ nodeId, timestampMs, frame }: KeptMessage): void {
-    if (this.#kept.length === this.#settings.keep) this.#kept.shift();
-    this.#kept.push({ nodeId, timestampMs, frame });
+  #store({ nodeId, timestampMs, frame }: CachedMessage): void {
+    if (this.#cache.length === this.#settings.keep) this.#cache.shift();
+    this.#cache.push({ nodeId, timestampMs, frame });
   }
 
   #setTimer(): void {

@@ -15,7 +15,7 @@ export type Reader = protobuf.Reader;
 export type Writer = protobuf.Writer;
 
 /** The tag that begins a field. */
-export function tagOf(field: number, wireType: number): number {
+export function fieldTag(field: number, wireType: number): number {
   return field * 8 + wireType;
 }
 
@@ -23,11 +23,11 @@ export function tagOf(field: number, wireType: number): number {
 export function readInt64(reader: Reader): number {
   // Declared as an empty type; a Long where the `long` package is there, else a plain number.
   const read = reader.int64() as unknown as number | { toNumber(): number };
-  return requireSafe(typeof read === "number" ? read : read.toNumber());
+  return requireSafeInteger(typeof read === "number" ? read : read.toNumber());
 }
 
 /** @throws EventError `out-of-range` unless a double holds the integer exactly */
-export function requireSafe(integer: number): number {
+export function requireSafeInteger(integer: number): number {
   if (!Number.isSafeInteger(integer)) throw new EventError("out-of-range", `${integer} is not an exact integer.`);
   return integer;
 }
@@ -40,26 +40,26 @@ export function requireUint32(count: number): number {
 }
 
 /** @throws EventError `malformed` for a lone surrogate, which UTF-8 cannot encode */
-export function requireText(text: string): string {
+export function requireWellFormed(text: string): string {
   if (!text.isWellFormed()) throw new EventError("malformed", "A text holds half a surrogate pair.");
   return text;
 }
 
 /** Reusable writer; unset during a write, so that a failed one is discarded. */
-let atHand: Writer | undefined;
+let idleWriter: Writer | undefined;
 
 /**
  * Runs `write` and returns the bytes in a new array.
  * @throws EventError `too-long`
  */
-export function written(write: (writer: Writer) => void): Uint8Array {
-  const writer = atHand?.reset() ?? protobuf.Writer.create();
-  atHand = undefined;
+export function writeMessage(write: (writer: Writer) => void): Uint8Array {
+  const writer = idleWriter?.reset() ?? protobuf.Writer.create();
+  idleWriter = undefined;
   write(writer);
   if (writer.pos > EVENT_BYTES_MAX) throw tooLong(writer.pos);
   // `finish` would return a view into a shared pool.
   const bytes = writer.finishInto(new Uint8Array(writer.pos));
-  atHand = writer;
+  idleWriter = writer;
   return bytes;
 }
 

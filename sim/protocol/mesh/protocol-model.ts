@@ -1,21 +1,21 @@
 /** The interface of protocol definitions: a settings schema and a factory for a {@link Protocol}. */
 
-import type { Key } from "../../base/chance.ts";
+import type { RngKey } from "../../base/chance.ts";
 import type { Encoder } from "../../base/encoder.ts";
 import type { Model, Parameters, Values } from "../../base/parameters.ts";
 import { ModelError } from "../../base/setting-error.ts";
-import type { Symbols } from "../../base/symbols.ts";
+import type { SampleSymbols } from "../../base/symbols.ts";
 import type { Protocol } from "../../host.ts";
-import { type Facts, NETWORK_FACTS } from "./facts.ts";
+import { type Facts, NETWORK_COUNTERS } from "./facts.ts";
 import type { Machine } from "./machine.ts";
 import type { AlarmLimits, ReportTimes } from "./report-pace.ts";
 
 /** Scenario information available while building a protocol. */
-export interface ProtocolContext extends Symbols {
+export interface ProtocolContext extends SampleSymbols {
   /** The network's sample encoder, if any. */
   readonly encoder: Encoder | undefined;
   /** Key shared by all nodes; defaults to a fixed one. */
-  readonly networkKey?: Key;
+  readonly networkKey?: RngKey;
   /** ms since the Unix epoch at the start of the run. */
   readonly epochMs: number;
   /** The subscribers: the gateway, every node, or this many nodes. */
@@ -71,7 +71,7 @@ export interface SignOfLife {
 }
 
 /** Workload of a language model: concurrent users and tokens per answer. */
-export interface AskedAnswers {
+export interface InferenceWorkload {
   readonly users: number;
   readonly tokens: number;
 }
@@ -85,7 +85,7 @@ export interface ProtocolModel<G extends Parameters> extends Model<G, ProtocolCo
   /** Heartbeat guarantees; empty if there are none. */
   signsOfLife(values: Values<G>, context: ProtocolContext): readonly SignOfLife[];
   /** The workload, for language-model protocols. */
-  answers?(values: Values<G>): AskedAnswers;
+  answers?(values: Values<G>): InferenceWorkload;
   /** Whether messages can also carry texts and multi-quantity samples. */
   readonly carriesTexts?: true;
   /** Whether its nodes run without a sensor or subscribers. */
@@ -96,7 +96,7 @@ export interface ProtocolModel<G extends Parameters> extends Model<G, ProtocolCo
 
 /** Defines a protocol, preserving its exact type and adding the network layer's counters. */
 export function defineProtocol<const G extends Parameters>(model: ProtocolModel<G>): ProtocolModel<G> {
-  return { ...model, facts: { ...model.facts, ...NETWORK_FACTS } };
+  return { ...model, facts: { ...model.facts, ...NETWORK_COUNTERS } };
 }
 
 /** Settings that cannot be satisfied together. `path` is relative to the protocol's settings. */

@@ -17,7 +17,7 @@ type RouteSetting = Value<typeof ROUTE_PARAMETER>;
  * Resolves the route; the default is a tree if the gateway is the only subscriber.
  * @throws ProtocolSettingError for a tree with other subscribers or no gateway
  */
-export function routeFor(route: RouteSetting, context: ProtocolContext): Route {
+export function resolveRoute(route: RouteSetting, context: ProtocolContext): Route {
   const chosen = route ?? (context.audience === "sink" ? "tree" : "flood");
   if (chosen === "tree" && context.audience !== "sink") {
     throw new ProtocolSettingError(
@@ -45,7 +45,7 @@ export function routeNote(
   { route, ttl }: { readonly route: RouteSetting; readonly ttl: number },
   context: ProtocolContext,
 ): string {
-  const isTree = routeFor(route, context) === "tree";
+  const isTree = resolveRoute(route, context) === "tree";
   const way = isTree ? "go hop by hop to the gateway" : `are flooded over ${ttl} hops`;
   if (route !== undefined) return `${what} ${way}.`;
   return `${what} ${way}, since ${isTree ? "it alone listens" : "others than the gateway listen"} (route).`;
@@ -57,7 +57,7 @@ export function routeWarnings(
   context: ProtocolContext,
 ): string[] {
   const { sleepingMembers = 0, nodes } = context;
-  if (routeFor(route, context) === "flood")
+  if (resolveRoute(route, context) === "flood")
     return sleepingMembers === 0
       ? []
       : [

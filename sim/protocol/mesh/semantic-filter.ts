@@ -2,14 +2,14 @@
 import type { Codeword, Encoder } from "../../base/encoder.ts";
 import type { SampleBlock } from "../../host.ts";
 
-export interface NewsRule {
+export interface SemanticFilterRule {
   readonly encoder: Encoder;
   /** θ, a cosine distance in [0, 2]. */
   readonly threshold: number;
 }
 
 /** Whether to transmit a local state: it is the first, or farther than θ from the last one transmitted (or, with mesh scope, accepted). */
-export function isNews({ encoder, threshold }: NewsRule, state: Codeword, last: Codeword | undefined): boolean {
+export function exceedsThreshold({ encoder, threshold }: SemanticFilterRule, state: Codeword, last: Codeword | undefined): boolean {
   if (last === undefined) return true;
   // Codewords are interned, and distance 0 never exceeds θ.
   if (state === last) return false;
@@ -17,18 +17,18 @@ export function isNews({ encoder, threshold }: NewsRule, state: Codeword, last: 
 }
 
 /** Whether a received state is within θ of the last one, and so rejected with mesh scope. */
-export function isNear({ encoder, threshold }: NewsRule, state: Codeword, last: Codeword | undefined): boolean {
+export function isWithinThreshold({ encoder, threshold }: SemanticFilterRule, state: Codeword, last: Codeword | undefined): boolean {
   return last !== undefined && encoder.distance(state, last) < threshold;
 }
 
 /** Index in [from, to) of the first sample to transmit, or `to`. Pure. */
-export function firstNews(
-  rule: NewsRule,
+export function findFirstChange(
+  rule: SemanticFilterRule,
   { values, labels }: SampleBlock,
   from: number,
   to: number,
   last: Codeword | undefined,
 ): number {
-  for (let i = from; i < to; i++) if (isNews(rule, rule.encoder.encode(values[i], labels[i]), last)) return i;
+  for (let i = from; i < to; i++) if (exceedsThreshold(rule, rule.encoder.encode(values[i], labels[i]), last)) return i;
   return to;
 }

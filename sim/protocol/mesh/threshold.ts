@@ -17,16 +17,16 @@ export const THRESHOLD_PARAMETER = setting({
  * @param subject starts the error message
  * @throws ProtocolSettingError if there is none
  */
-export function requireEncoder(who: string, context: ProtocolContext): Encoder {
+export function requireEncoder(subject: string, context: ProtocolContext): Encoder {
   if (context.encoder !== undefined) return context.encoder;
   throw new ProtocolSettingError(
-    `${who} compares meanings, and the scenario has no encoder that gives samples one.`,
+    `${subject} compares meanings, and the scenario has no encoder that gives samples one.`,
     [],
-    `Add an encoder, for example \`encoder: ${exampleFor(context)}\`.`,
+    `Add an encoder, for example \`encoder: ${exampleEncoder(context)}\`.`,
   );
 }
 
-function exampleFor({ texts, quantities }: ProtocolContext): string {
+function exampleEncoder({ texts, quantities }: ProtocolContext): string {
   if (texts !== undefined) return "{ kind: letter-grams }";
   return quantities === undefined ? "{ kind: level-hdc, range: [20 Hz, 80 Hz] }" : "{ kind: level-bundle }";
 }
@@ -53,7 +53,7 @@ export function thresholdNotes(
   if (Number.isNaN(deadband)) return [];
   const unit = sensorUnit ? ` ${sensorUnit}` : "";
   const amount = `${Number(deadband.toPrecision(6))}${unit}`;
-  const inLevels = levelsInWords(deadband, encoder.levelWidth, unit);
+  const inLevels = formatQuantisation(deadband, encoder.levelWidth, unit);
   return [
     `θ = ${threshold} is ${amount} here: on a scalar the semantic filter is a deadband${inLevels}.`,
     // Opposite ends of the encoder's range are at distance 1, and no two values are farther apart.
@@ -66,7 +66,7 @@ function percent(share: number): number {
 }
 
 /** Describes the mean effective deadband, since quantisation shifts it by up to half a level. */
-function levelsInWords(deadband: number, levelWidth: number | undefined, unit: string): string {
+function formatQuantisation(deadband: number, levelWidth: number | undefined, unit: string): string {
   if (levelWidth === undefined) return "";
   const levels = Math.floor(deadband / levelWidth + 1e-9) + 1;
   const mean = (levels - 0.5) * levelWidth;

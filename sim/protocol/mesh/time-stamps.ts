@@ -2,10 +2,10 @@
 import { US_PER_MS } from "../../base/units.ts";
 import type { Host } from "../../host.ts";
 
-export class TimeStamps {
+export class TimestampGenerator {
   readonly #host: Pick<Host, "timeOfDayUs">;
   #lastMs: number;
-  #saidMs: number;
+  #lastMonotonicMs: number;
 
   /**
    * @param lastMs the last wall-clock timestamp, when restoring
@@ -14,7 +14,7 @@ export class TimeStamps {
   constructor(host: Pick<Host, "timeOfDayUs">, lastMs = 0, saidMs = lastMs) {
     this.#host = host;
     this.#lastMs = lastMs;
-    this.#saidMs = saidMs;
+    this.#lastMonotonicMs = saidMs;
   }
 
   /** The last timestamp as sent, ms since the Unix epoch. */
@@ -23,8 +23,8 @@ export class TimeStamps {
   }
 
   /** The same on {@link Host.clockUs}, which never jumps; use it for intervals. */
-  get saidMs(): number {
-    return this.#saidMs;
+  get lastMonotonicMs(): number {
+    return this.#lastMonotonicMs;
   }
 
   /**
@@ -32,8 +32,8 @@ export class TimeStamps {
    * @param clockUs the message's time on {@link Host.clockUs}
    */
   next(clockUs: number): number {
-    this.#saidMs = following(this.#saidMs, clockUs);
-    this.#lastMs = following(this.#lastMs, timeOfDayUs(this.#host, clockUs));
+    this.#lastMonotonicMs = nextTimestamp(this.#lastMonotonicMs, clockUs);
+    this.#lastMs = nextTimestamp(this.#lastMs, timeOfDayUs(this.#host, clockUs));
     return this.#lastMs;
   }
 }
@@ -43,6 +43,6 @@ export function timeOfDayUs(host: Pick<Host, "timeOfDayUs">, clockUs: number): n
   return host.timeOfDayUs?.(clockUs) ?? clockUs;
 }
 
-function following(lastMs: number, timeUs: number): number {
+function nextTimestamp(lastMs: number, timeUs: number): number {
   return Math.max(lastMs + 1, Math.floor(timeUs / US_PER_MS));
 }

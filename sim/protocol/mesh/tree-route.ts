@@ -30,13 +30,13 @@ export class TreeRoute<M extends Message> implements Relay<M> {
   start(): void {}
 
   originate(frame: Uint8Array): void {
-    this.sendOn(frame);
+    this.sendToParent(frame);
   }
 
   pass(message: M): void {
     if (this.host.isGateway) return;
     if (message.ttl === 0) this.host.note("ttl-expired");
-    else if (this.sendOn(this.codec.forwardedCopy(message))) this.host.note("forwarded");
+    else if (this.sendToParent(this.codec.forwardedCopy(message))) this.host.note("forwarded");
   }
 
   onTimer(): void {}
@@ -45,7 +45,7 @@ export class TreeRoute<M extends Message> implements Relay<M> {
     return null;
   }
 
-  private sendOn(frame: Uint8Array): boolean {
+  private sendToParent(frame: Uint8Array): boolean {
     if (this.host.isGateway) return false;
     const next = this.host.nextHopToGateway();
     if (next === undefined) this.host.note("not-routed");

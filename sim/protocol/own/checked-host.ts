@@ -5,7 +5,7 @@ import type { Host, Work } from "../../host.ts";
 const TIMERS_AT_ONCE_MAX = 100_000;
 
 /** Valid ranges of arguments. */
-export interface Bounds {
+export interface HostBounds {
   /** Addresses are below this. */
   readonly nodes: number;
   /** The ordinal of the node's latest sample. */
@@ -13,11 +13,11 @@ export interface Bounds {
 }
 
 /** Wraps a host with argument checks. Frames are copied, so the caller may reuse its buffers. */
-export function checkedHost(host: Host, bounds: Bounds): Host {
+export function createCheckedHost(host: Host, bounds: HostBounds): Host {
   const calls: { [name: PropertyKey]: unknown } = {
-    ...sending(host, bounds),
-    ...timing(host),
-    ...recording(host, bounds),
+    ...checkedSendCalls(host, bounds),
+    ...checkedTimerCalls(host),
+    ...checkedRecordCalls(host, bounds),
   };
   return new Proxy(host, {
     get(_, name) {
@@ -29,55 +29,55 @@ export function checkedHost(host: Host, bounds: Bounds): Host {
   });
 }
 
-function sending(host: Host, { nodes }: Bounds): Pick<Host, "send" | "broadcast" | "neighbours"> {
+function checkedSendCalls(host: Host, { nodes }: HostBounds): Pick<Host, "send" | "broadcast" | "neighbours"> {
   const copyOf = (call: string, frame: Uint8Array) => {
-    need(frame instanceof Uint8Array && frame.length > 0, call, "a frame of one or more bytes in a Uint8Array", frame);
+    requireArgument(frame instanceof Uint8Array && frame.length > 0, call, "a frame of one or more bytes in a Uint8Array", frame);
     return new Uint8Array(frame);
   };
   return {
     neighbours: () => [...host.neighbours()], // copied, since the list is shared
     send(to, frame, token = 0) {
-      need(isCount(to) && to < nodes, "send", "the address of a neighbour", to);
+      requireArgument(isCount(to) && to < nodes, "send", "the address of a neighbour", to);
       host.send(to, copyOf("send", frame), token);
     },
     broadcast: (frame, token = 0, except) => host.broadcast(copyOf("broadcast", frame), token, except),
   };
 }
 
-function timing(host: Host): Pick<Host, "setTimer" | "work"> {
+function checkedTimerCalls(host: Host): Pick<Host, "setTimer" | "work"> {
   let lastUs = -1;
   let atOnce = 0;
   return {
     setTimer(timer, delayUs) {
-      need(isCount(timer) && timer === (timer | 0), "setTimer", "a timer's number, a whole one from 0 on", timer);
-      need(Number.isFinite(delayUs) && delayUs >= 0, "setTimer", "a delay in µs, 0 or more", delayUs);
+      requireArgument(isCount(timer) && timer === (timer | 0), "setTimer", "a timer's number, a whole one from 0 on", timer);
+      requireArgument(Number.isFinite(delayUs) && delayUs >= 0, "setTimer", "a delay in µs, 0 or more", delayUs);
       const nowUs = host.clockUs();
       atOnce = nowUs === lastUs ? atOnce + 1 : 1;
       lastUs = nowUs;
-      need(atOnce <= TIMERS_AT_ONCE_MAX, "setTimer", "a delay that lets time pass in a loop of timers", delayUs);
+      requireArgument(atOnce <= TIMERS_AT_ONCE_MAX, "setTimer", "a delay that lets time pass in a loop of timers", delayUs);
       host.setTimer(timer, delayUs);
     },
     work(work, token = 0) {
-      need(isWork(work), "work", "{ operations, bytes }, each 0 or more", work);
+      requireArgument(isWork(work), "work", "{ operations, bytes }, each 0 or more", work);
       host.work(work, token);
     },
   };
 }
 
-function recording(host: Host, bounds: Bounds): Pick<Host, "published" | "deliver"> {
+function checkedRecordCalls(host: Host, bounds: HostBounds): Pick<Host, "published" | "deliver"> {
   const STAMP = "a time stamp in whole ms";
   return {
     published(ordinal, timestampMs, said) {
       const isTaken = isCount(ordinal) && ordinal <= bounds.lastOrdinal;
-      need(isTaken, "published", "the sample's ordinal, block.firstOrdinal + index", ordinal);
-      need(isCount(timestampMs), "published", STAMP, timestampMs);
+      requireArgument(isTaken, "published", "the sample's ordinal, block.firstOrdinal + index", ordinal);
+      requireArgument(isCount(timestampMs), "published", STAMP, timestampMs);
       host.published(ordinal, timestampMs, said);
     },
     deliver(origin, timestampMs, value, hops = 0, perSample) {
-      need(typeof origin === "string", "deliver", "the name of the node that measured", origin);
-      need(isCount(timestampMs), "deliver", STAMP, timestampMs);
-      need(typeof value === "number", "deliver", "a number as the value", value);
-      need(isCount(hops), "deliver", "a whole number of hops, 0 if not known", hops);
+      requireArgument(typeof origin === "string", "deliver", "the name of the node that measured", origin);
+      requireArgument(isCount(timestampMs), "deliver", STAMP, timestampMs);
+      requireArgument(typeof value === "number", "deliver", "a number as the value", value);
+      requireArgument(isCount(hops), "deliver", "a whole number of hops, 0 if not known", hops);
       host.deliver(origin, timestampMs, value, hops, perSample);
     },
   };
@@ -92,8 +92,8 @@ function isCount(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0;
 }
 
-function need(holds: boolean, call: string, expected: string, found: unknown): void {
+function requireArgument(holds: boolean, call: string, expected: string, found: unknown): void {
   if (holds) return;
-  const words = typeof found === "object" && found !== null ? `this ${found.constructor?.name}` : String(found);
-  throw new Error(`host.${call}() takes ${expected}, not ${typeof found === "string" ? "a text" : words}`);
+  const description = typeof found === "object" && found !== null ? `this ${found.constructor?.name}` : String(found);
+  throw new Error(`host.${call}() takes ${expected}, not ${typeof found === "string" ? "a text" : description}`);
 }

@@ -1,7 +1,7 @@
 /** Recognises the exports of user modules: custom protocols and component models. */
 
 /** The settings that accept a user module. */
-export const OWN_FAMILIES = [
+export const CUSTOM_FAMILIES = [
   "protocol",
   "board",
   "sensor",
@@ -13,16 +13,16 @@ export const OWN_FAMILIES = [
   "radio",
 ] as const;
 
-export type OwnFamily = (typeof OWN_FAMILIES)[number];
+export type CustomFamily = (typeof CUSTOM_FAMILIES)[number];
 
 /** Tag on a user module's export. */
-export interface OwnKind<F extends OwnFamily = OwnFamily> {
+export interface CustomKind<F extends CustomFamily = CustomFamily> {
   readonly ownKind: F;
 }
 
 /** Whether a value is a custom protocol or model. */
-export function isOwnKind(exported: unknown): exported is OwnKind {
-  return OWN_FAMILIES.includes((exported as Partial<OwnKind> | null | undefined)?.ownKind as OwnFamily);
+export function isCustomKind(exported: unknown): exported is CustomKind {
+  return CUSTOM_FAMILIES.includes((exported as Partial<CustomKind> | null | undefined)?.ownKind as CustomFamily);
 }
 
 /** Whether a setting's value is the path of a module. */

@@ -3,8 +3,8 @@ import type { Parameters, Values } from "../../base/parameters.ts";
 import type { Host, PlainData, Protocol, ProtocolNode } from "../../host.ts";
 import type { ProtocolContext, ProtocolModel } from "../mesh/protocol-model.ts";
 import * as model from "../mesh/protocol-model.ts";
-import { type Bounds, checkedHost, isWork } from "./checked-host.ts";
-import type { OwnKind } from "./kind.ts";
+import { type HostBounds, createCheckedHost, isWork } from "./checked-host.ts";
+import type { CustomKind } from "./kind.ts";
 
 /** A node's event handlers. Omitted ones do nothing; without `scanSamples`, every sample is passed to `onSample`. */
 export interface NodeReactions extends Partial<ProtocolNode> {
@@ -27,7 +27,7 @@ export interface ProtocolDefinition<G extends Parameters>
 }
 
 /** A protocol that scenarios can name by file path, and programs can pass to `run` and `sweep`. */
-export interface OwnProtocol<G extends Parameters = Parameters> extends ProtocolModel<G>, OwnKind<"protocol"> {
+export interface OwnProtocol<G extends Parameters = Parameters> extends ProtocolModel<G>, CustomKind<"protocol"> {
   /** Stack trace of the definition, from which worker threads locate its file. */
   readonly definedAt: string;
 }
@@ -50,14 +50,14 @@ export function defineProtocol<const G extends Parameters = Record<never, never>
   const build = (settings: Values<G>, context: ProtocolContext): Protocol => {
     const make = (host: Host, state?: PlainData) => {
       const bounds = { nodes: context.nodes ?? Infinity, lastOrdinal: state === undefined ? -1 : Infinity };
-      const node = protocol.node(checkedHost(host, bounds), settings, context);
-      const wrong = wrongIn(node, state !== undefined);
-      if (wrong !== undefined) throw misdefined(wrong, definedAt);
+      const node = protocol.node(createCheckedHost(host, bounds), settings, context);
+      const wrong = validateHandlers(node, state !== undefined);
+      if (wrong !== undefined) throw definitionError(wrong, definedAt);
       if (state !== undefined) node.restore!(state);
-      return completed(node, bounds, definedAt);
+      return withDefaultHandlers(node, bounds, definedAt);
     };
     const traits = { sampleWork: { operations: 0, bytes: 0 }, ...protocol.traits?.(settings, context) };
-    if (!isWork(traits.sampleWork)) throw misdefined("sampleWork is { operations, bytes }, each 0 or more", definedAt);
+    if (!isWork(traits.sampleWork)) throw definitionError("sampleWork is { operations, bytes }, each 0 or more", definedAt);
     return { ...traits, create: (host) => make(host), restore: make };
   };
   const parameters = protocol.parameters ?? ({} as G);
@@ -68,34 +68,34 @@ export function defineProtocol<const G extends Parameters = Record<never, never>
   };
 }
 
-const nothing = () => {};
+const noop = () => {};
 
-const IDLE: Required<ProtocolNode> = {
-  start: nothing,
+const DEFAULT_HANDLERS: Required<ProtocolNode> = {
+  start: noop,
   scanSamples: (_, from) => from,
-  onSample: nothing,
-  onFrame: nothing,
-  onDatagram: nothing,
-  onBackhaul: nothing,
-  onSendOutcome: nothing,
-  onTimer: nothing,
-  onWorkDone: nothing,
-  onStreamOpen: nothing,
-  onStreamData: nothing,
-  onStreamWritable: nothing,
-  onStreamClosed: nothing,
+  onSample: noop,
+  onFrame: noop,
+  onDatagram: noop,
+  onBackhaul: noop,
+  onSendOutcome: noop,
+  onTimer: noop,
+  onWorkDone: noop,
+  onStreamOpen: noop,
+  onStreamData: noop,
+  onStreamWritable: noop,
+  onStreamClosed: noop,
   snapshot: () => null,
 };
 
-const REACTIONS = Object.keys(IDLE) as (keyof ProtocolNode)[];
+const HANDLER_NAMES = Object.keys(DEFAULT_HANDLERS) as (keyof ProtocolNode)[];
 
 /** Run-time type check of a node's handlers; returns the problem, if any. */
-function wrongIn(node: NodeReactions, isRestored: boolean): string | undefined {
+function validateHandlers(node: NodeReactions, isRestored: boolean): string | undefined {
   if (typeof node !== "object" || node === null || "then" in node)
     return "node() has to return the node's reactions at once: { onSample, onFrame, … }";
-  const unknown = Object.keys(node).find((name) => /^on[A-Z]/.test(name) && !(name in IDLE));
-  if (unknown !== undefined) return `${unknown} is never called; the reactions are ${REACTIONS.join(", ")}`;
-  const late = REACTIONS.find((name) => node[name]?.constructor.name === "AsyncFunction");
+  const unknown = Object.keys(node).find((name) => /^on[A-Z]/.test(name) && !(name in DEFAULT_HANDLERS));
+  if (unknown !== undefined) return `${unknown} is never called; the reactions are ${HANDLER_NAMES.join(", ")}`;
+  const late = HANDLER_NAMES.find((name) => node[name]?.constructor.name === "AsyncFunction");
   if (late !== undefined) return `${late} is async, but a node waits by host.setTimer() only`;
   if (isRestored && (node.snapshot === undefined || node.restore === undefined))
     return "a node needs snapshot() and restore(state) to keep its memory through a fault or a change of settings";
@@ -103,13 +103,13 @@ function wrongIn(node: NodeReactions, isRestored: boolean): string | undefined {
 }
 
 /** No user code is on the stack, so the error points at the definition. */
-function misdefined(message: string, definedAt: string): Error {
+function definitionError(message: string, definedAt: string): Error {
   return Object.assign(new Error(message), { stack: definedAt });
 }
 
 /** Fills in missing handlers. Frames are copied, since the engine reuses its buffers. */
-function completed(node: NodeReactions, bounds: Bounds, definedAt: string): ProtocolNode {
-  const all = Object.fromEntries(REACTIONS.map((name) => [name, node[name]?.bind(node) ?? IDLE[name]])) as typeof IDLE;
+function withDefaultHandlers(node: NodeReactions, bounds: HostBounds, definedAt: string): ProtocolNode {
+  const all = Object.fromEntries(HANDLER_NAMES.map((name) => [name, node[name]?.bind(node) ?? DEFAULT_HANDLERS[name]])) as typeof DEFAULT_HANDLERS;
   return {
     ...all,
     ...(node.compare && { compare: node.compare.bind(node) }),
@@ -123,7 +123,7 @@ function completed(node: NodeReactions, bounds: Bounds, definedAt: string): Prot
     scanSamples(block, from, to) {
       const found = all.scanSamples(block, from, to);
       if (Number.isInteger(found) && found >= from && found <= to) return found;
-      throw misdefined(`scanSamples() has to return an index from ${from} to ${to}, not ${found}`, definedAt);
+      throw definitionError(`scanSamples() has to return an index from ${from} to ${to}, not ${found}`, definedAt);
     },
   };
 }

@@ -16,8 +16,8 @@ export interface Reading {
  * Encodes a reading in 12 bytes plus the node's name, as `send-all` does.
  * @throws Error if a field does not fit
  */
-export function encodeReading({ node, hopsLeft, ...said }: Reading): Uint8Array {
-  return encodeScalar({ ...said, nodeId: node, ttl: hopsLeft });
+export function encodeReading({ node, hopsLeft, ...fields }: Reading): Uint8Array {
+  return encodeScalar({ ...fields, nodeId: node, ttl: hopsLeft });
 }
 
 /** Decodes a reading; `undefined` if malformed. */

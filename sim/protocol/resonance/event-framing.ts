@@ -1,8 +1,8 @@
 /** Wire framing of semantic events: bare protobuf, or the single I8 slice of a Think V-Frame. */
 import { EventError } from "../mesh/event-error.ts";
-import { FrameMemo } from "../mesh/frame-memo.ts";
+import { DecodeCache } from "../mesh/frame-memo.ts";
 import type { MessageCodec } from "../mesh/message.ts";
-import { forwardedCopy, lookAtEvent, type SemanticEvent } from "./semantic-event.ts";
+import { forwardedCopy, decodeEventOrError, type SemanticEvent } from "./semantic-event.ts";
 import { STREAM } from "./streams.ts";
 import { decodeFrame } from "./vframe/decode.ts";
 import { encodeFrame } from "./vframe/encode.ts";
@@ -24,8 +24,8 @@ export interface EventFraming extends MessageCodec<FramedEvent> {
 
 const protobuf: EventFraming = {
   decode(frame) {
-    const answer = lookAtEvent(frame);
-    return answer instanceof EventError ? undefined : answer;
+    const result = decodeEventOrError(frame);
+    return result instanceof EventError ? undefined : result;
   },
   forwardedCopy,
   wrap: (event) => event,
@@ -50,10 +50,10 @@ function unwrap(bytes: Uint8Array): Unwrapped {
   return { ...bare, spaceHash32, bare };
 }
 
-const memo = new FrameMemo(unwrap, FrameError);
+const memo = new DecodeCache(unwrap, FrameError);
 
 const vFrame: EventFraming = {
-  decode: (frame) => memo.messageIn(frame),
+  decode: (frame) => memo.tryDecode(frame),
   forwardedCopy(event: Unwrapped) {
     event.copy ??= wrap(forwardedCopy(event.bare), event.spaceHash32!);
     return event.copy;

@@ -1,9 +1,9 @@
 /** Base class for a protocol layer that wraps another node and delegates the events that it does not handle. */
 import type { Address, ProtocolNode, SampleBlock, SendOutcome } from "../../host.ts";
 import type { Comparing, Comparison } from "../mesh/comparing.ts";
-import { FrameNode } from "../mesh/frame-node.ts";
+import { BaseNode } from "../mesh/frame-node.ts";
 
-export abstract class NodeLayer<Inner extends ProtocolNode = ProtocolNode> extends FrameNode {
+export abstract class NodeLayer<Inner extends ProtocolNode = ProtocolNode> extends BaseNode {
   protected abstract readonly inner: Inner;
 
   override scanSamples(block: SampleBlock, from: number, to: number): number {

@@ -10,11 +10,11 @@ import {
   LENGTH_DELIMITED,
   readFields,
   readInt64,
-  requireSafe,
-  requireText,
-  tagOf,
+  requireSafeInteger,
+  requireWellFormed,
+  fieldTag,
   VARINT,
-  written,
+  writeMessage,
 } from "../mesh/protobuf-fields.ts";
 
 export interface PointEvent {
@@ -26,23 +26,23 @@ export interface PointEvent {
   readonly debugLabel: string;
 }
 
-const SOURCE_ID = tagOf(1, LENGTH_DELIMITED);
-const CREATED_AT = tagOf(2, VARINT);
-const EMBEDDING_PACKED = tagOf(3, LENGTH_DELIMITED);
-const EMBEDDING_SINGLE = tagOf(3, FIXED_32);
-const DEBUG_LABEL = tagOf(4, LENGTH_DELIMITED);
+const SOURCE_ID = fieldTag(1, LENGTH_DELIMITED);
+const CREATED_AT = fieldTag(2, VARINT);
+const EMBEDDING_PACKED = fieldTag(3, LENGTH_DELIMITED);
+const EMBEDDING_SINGLE = fieldTag(3, FIXED_32);
+const DEBUG_LABEL = fieldTag(4, LENGTH_DELIMITED);
 
 /** @throws EventError `too-long`, `no-identity`, `out-of-range` or `malformed` (ill-formed text) */
 export function encodePointEvent(event: PointEvent): Uint8Array {
   if (event.sourceId === "") throw new EventError("no-identity", "An event must name its source.");
-  return written((writer) => {
-    writer.uint32(SOURCE_ID).string(requireText(event.sourceId));
-    if (event.createdAtS !== 0) writer.uint32(CREATED_AT).int64(requireSafe(event.createdAtS));
+  return writeMessage((writer) => {
+    writer.uint32(SOURCE_ID).string(requireWellFormed(event.sourceId));
+    if (event.createdAtS !== 0) writer.uint32(CREATED_AT).int64(requireSafeInteger(event.createdAtS));
     if (event.embedding.length > 0) {
       writer.uint32(EMBEDDING_PACKED).uint32(event.embedding.length * 4);
       for (const component of event.embedding) writer.float(component);
     }
-    if (event.debugLabel !== "") writer.uint32(DEBUG_LABEL).string(requireText(event.debugLabel));
+    if (event.debugLabel !== "") writer.uint32(DEBUG_LABEL).string(requireWellFormed(event.debugLabel));
   });
 }
 

@@ -4,14 +4,14 @@
 import type { Codeword, Encoder } from "../../base/encoder.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../mesh/comparing.ts";
-import { type FloodSettings, relayFor } from "../mesh/flood-parameters.ts";
-import { FrameNode } from "../mesh/frame-node.ts";
-import { Hearing } from "../mesh/hearing.ts";
-import type { IdentityNumbers } from "../mesh/identity-numbers.ts";
-import { hopsOf, type Relay } from "../mesh/message.ts";
-import { type PaceSettings, ReportPace } from "../mesh/report-pace.ts";
-import { firstNews, isNear, isNews } from "../mesh/semantic-filter.ts";
-import { TimeStamps } from "../mesh/time-stamps.ts";
+import { type FloodSettings, createRelay } from "../mesh/flood-parameters.ts";
+import { BaseNode } from "../mesh/frame-node.ts";
+import { DuplicateFilter } from "../mesh/hearing.ts";
+import type { MessageIdTable } from "../mesh/identity-numbers.ts";
+import { hopCount, type Relay } from "../mesh/message.ts";
+import { type RateLimitSettings, ReportRateLimiter } from "../mesh/report-pace.ts";
+import { findFirstChange, isWithinThreshold, exceedsThreshold } from "../mesh/semantic-filter.ts";
+import { TimestampGenerator } from "../mesh/time-stamps.ts";
 import type { EventFraming, FramedEvent } from "./event-framing.ts";
 import { encodeEvent } from "./semantic-event.ts";
 import type { StateCodec } from "./state-vectors.ts";
@@ -23,10 +23,10 @@ export interface ResonanceNetwork extends FloodSettings {
   readonly heartbeatUs: number | undefined;
   readonly encoder: Encoder;
   /** Rate limit and alarm priority. */
-  readonly pace: PaceSettings;
+  readonly pace: RateLimitSettings;
   readonly vectors: StateCodec;
   readonly framing: EventFraming;
-  readonly identities: IdentityNumbers;
+  readonly identities: MessageIdTable;
   /** θ, a cosine distance. */
   readonly threshold: number;
   readonly route: "flood" | "tree";
@@ -51,15 +51,15 @@ export type ResonanceState = {
 
 /** Heartbeat timer ID; {@link Gossip} uses another. */
 export const HEARTBEAT_TIMER = 2;
-const NONE: readonly Codeword[] = [];
+const NO_CODEWORDS: readonly Codeword[] = [];
 
-export class ResonanceNode extends FrameNode {
+export class ResonanceNode extends BaseNode {
   private readonly host: Host;
   private readonly network: ResonanceNetwork;
   /** The filter's reference: the last state transmitted or, with mesh scope, accepted. */
   private last: Codeword | undefined;
-  private readonly pace: ReportPace;
-  private readonly hearing: Hearing<FramedEvent>;
+  private readonly pace: ReportRateLimiter;
+  private readonly duplicates: DuplicateFilter<FramedEvent>;
   private readonly relay: Relay<FramedEvent>;
   /** The last local state transmitted; heartbeats repeat it. */
   private sent: Codeword | undefined;
@@ -67,25 +67,25 @@ export class ResonanceNode extends FrameNode {
   private sentOrdinal: number;
   /** Whether that state is held back until the node is aligned. */
   private isHeld: boolean;
-  private readonly stamps: TimeStamps;
+  private readonly stamps: TimestampGenerator;
   /** Semantic dedup history, oldest first; `undefined` if disabled. */
   private readonly accepted: Codeword[] | undefined;
 
   /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: ResonanceNetwork, state?: ResonanceState) {
     super();
-    const recall = (components: Uint8Array) => network.encoder.recognise(Int8Array.from(components));
+    const restoreCodeword = (components: Uint8Array) => network.encoder.recognise(Int8Array.from(components));
     this.host = host;
     this.network = network;
-    this.last = state?.last ? recall(state.last) : undefined;
-    this.pace = new ReportPace(network.pace, host.name, state?.pace);
-    this.relay = relayFor(network.route, network, host, network.framing, state?.relay);
-    this.hearing = new Hearing(host, network.framing, network, this.relay.overhears, state?.seen);
-    this.sent = state?.sent ? recall(state.sent.components) : undefined;
+    this.last = state?.last ? restoreCodeword(state.last) : undefined;
+    this.pace = new ReportRateLimiter(network.pace, host.name, state?.pace);
+    this.relay = createRelay(network.route, network, host, network.framing, state?.relay);
+    this.duplicates = new DuplicateFilter(host, network.framing, network, this.relay.overhears, state?.seen);
+    this.sent = state?.sent ? restoreCodeword(state.sent.components) : undefined;
     this.sentOrdinal = state?.sent?.ordinal ?? 0;
     this.isHeld = state?.isHeld ?? false;
-    this.stamps = new TimeStamps(host, state?.lastStampMs, state?.saidMs);
-    this.accepted = network.dedupDepth === 0 ? undefined : (state?.accepted ?? []).map(recall);
+    this.stamps = new TimestampGenerator(host, state?.lastStampMs, state?.saidMs);
+    this.accepted = network.dedupDepth === 0 ? undefined : (state?.accepted ?? []).map(restoreCodeword);
   }
 
   override start(): void {
@@ -94,64 +94,64 @@ export class ResonanceNode extends FrameNode {
   }
 
   override scanSamples(block: SampleBlock, from: number, to: number): number {
-    return firstNews(this.network, block, from, to, this.last);
+    return findFirstChange(this.network, block, from, to, this.last);
   }
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
     const state = this.network.encoder.encode(block.values[index], block.labels[index]);
-    if (!isNews(this.network, state, this.last)) return;
-    if (this.pace.look(block.values[index], takenAtUs, this.stamps.saidMs) === "later") return;
+    if (!exceedsThreshold(this.network, state, this.last)) return;
+    if (this.pace.classify(block.values[index], takenAtUs, this.stamps.lastMonotonicMs) === "later") return;
     this.pace.reported();
     this.last = state;
     this.transmit(state, block.firstOrdinal + index, takenAtUs);
   }
 
   override onFrame(frame: Uint8Array, from: Address): void {
-    const event = this.hearing.hear(frame, from);
+    const event = this.duplicates.receive(frame, from);
     if (event === undefined) return;
     const { vectors } = this.network;
     if (event.spaceHash32 !== undefined && event.spaceHash32 !== vectors.spaceHash32 && !vectors.acceptsAnySpace) {
       this.host.note("unknown-space");
       return;
     }
-    const understood = vectors.understand(event);
-    if (understood instanceof VectorError) {
+    const decoded = vectors.unpack(event);
+    if (decoded instanceof VectorError) {
       // Not marked as seen, since an intact copy may still arrive.
       this.host.note("malformed");
       return;
     }
-    this.hearing.remember(event);
-    if (understood !== undefined && !this.accepts(understood.state)) return;
-    if (understood !== undefined && this.relay.deliversHere)
-      this.host.deliver(event.nodeId, event.timestampMs, understood.value, hopsOf(event, this.relay.firstTtl));
+    this.duplicates.remember(event);
+    if (decoded !== undefined && !this.accepts(decoded.state)) return;
+    if (decoded !== undefined && this.relay.deliversHere)
+      this.host.deliver(event.nodeId, event.timestampMs, decoded.value, hopCount(event, this.relay.firstTtl));
     if (this.host.isLeaf !== true) this.relay.pass(event, from);
   }
 
   override onTimer(timer: number): void {
     if (timer !== HEARTBEAT_TIMER) this.relay.onTimer(timer);
-    else this.repeat();
+    else this.resendLast();
   }
 
   knows({ nodeId, timestampMs }: FramedEvent): boolean {
-    return this.hearing.knows(nodeId, timestampMs);
+    return this.duplicates.knows(nodeId, timestampMs);
   }
 
   /** Retransmits the last state, as for a heartbeat. */
-  repeat(): void {
+  resendLast(): void {
     if (this.sent !== undefined) this.transmit(this.sent, this.sentOrdinal, this.host.clockUs());
   }
 
   snapshot(): ResonanceState {
     const last = this.last;
     return {
-      last: last === undefined ? null : plain(last),
-      sent: this.sent === undefined ? null : { components: plain(this.sent), ordinal: this.sentOrdinal },
+      last: last === undefined ? null : toBytes(last),
+      sent: this.sent === undefined ? null : { components: toBytes(this.sent), ordinal: this.sentOrdinal },
       ...(this.isHeld && { isHeld: true }),
       lastStampMs: this.stamps.lastMs,
-      saidMs: this.stamps.saidMs,
-      seen: this.hearing.identities,
+      saidMs: this.stamps.lastMonotonicMs,
+      seen: this.duplicates.identities,
       relay: this.relay.snapshot(),
-      accepted: (this.accepted ?? []).map(plain),
+      accepted: (this.accepted ?? []).map(toBytes),
       pace: this.pace.snapshot(),
     };
   }
@@ -184,13 +184,13 @@ export class ResonanceNode extends FrameNode {
   /** Applies semantic dedup and the mesh-scope filter to a received state, and counts rejections. */
   private accepts(state: Codeword): boolean {
     const { encoder, threshold } = this.network;
-    const repeated = this.repeatedAt(state);
+    const repeated = this.duplicateDistance(state);
     if (repeated < threshold) {
       this.host.note("suppressed", repeated, threshold);
       return false;
     }
     if (this.network.scope === "mesh") {
-      if (isNear(this.network, state, this.last)) {
+      if (isWithinThreshold(this.network, state, this.last)) {
         this.host.note("not-accepted", encoder.distance(state, this.last!), threshold);
         return false;
       }
@@ -202,9 +202,9 @@ export class ResonanceNode extends FrameNode {
   }
 
   /** Distance to the first state in the dedup history within θ; `Infinity` if none. */
-  private repeatedAt(state: Codeword): number {
+  private duplicateDistance(state: Codeword): number {
     const { encoder, threshold } = this.network;
-    for (const accepted of this.accepted ?? NONE) {
+    for (const accepted of this.accepted ?? NO_CODEWORDS) {
       const distance = encoder.distance(state, accepted);
       if (distance < threshold) return distance;
     }
@@ -223,6 +223,6 @@ export class ResonanceNode extends FrameNode {
   }
 }
 
-function plain(state: Codeword): Uint8Array {
+function toBytes(state: Codeword): Uint8Array {
   return Uint8Array.from(state.components);
 }

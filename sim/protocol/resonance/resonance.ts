@@ -7,27 +7,27 @@ import { xxh3Hex } from "../../base/hashes.ts";
 import { describe, type Values } from "../../base/parameters.ts";
 import type { Protocol } from "../../host.ts";
 import { EVENT_BYTES_MAX } from "../mesh/event-error.ts";
-import { type Facts, FORWARDING_FACTS } from "../mesh/facts.ts";
+import { type Facts, FORWARDING_COUNTERS } from "../mesh/facts.ts";
 import {
   checkForward,
   floodParameters,
-  heartbeatSigns,
+  meshHeartbeats,
   heartbeatUs,
   identityReader,
 } from "../mesh/flood-parameters.ts";
-import { IdentityNumbers } from "../mesh/identity-numbers.ts";
+import { MessageIdTable } from "../mesh/identity-numbers.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-model.ts";
-import { paceOf } from "../mesh/report-pace.ts";
-import { ROUTE_PARAMETER, routeFor, routeNote, routeWarnings } from "../mesh/route.ts";
+import { rateLimitSettings } from "../mesh/report-pace.ts";
+import { ROUTE_PARAMETER, resolveRoute, routeNote, routeWarnings } from "../mesh/route.ts";
 import { requireEncoder, THRESHOLD_PARAMETER, thresholdNotes } from "../mesh/threshold.ts";
-import { SPACE_KEY, spaceWord } from "./alignment/dialect-vectors.ts";
-import { ALIGNMENT_FACTS, alignedNodes, alignmentNotes, alignmentParameters } from "./alignment/settings.ts";
+import { SPACE_KEY, formatSpaceHash } from "./alignment/dialect-vectors.ts";
+import { ALIGNMENT_COUNTERS, alignedNodeFactory, alignmentNotes, alignmentParameters } from "./alignment/settings.ts";
 import { framings } from "./event-framing.ts";
-import { locked } from "./por/locked-node.ts";
-import { PHASE_FACTS, phaseNetworkOf, phaseNotes, phaseParameters } from "./por/settings.ts";
+import { withPhaseLock } from "./por/locked-node.ts";
+import { PHASE_COUNTERS, buildPhaseNetwork, phaseNotes, phaseParameters } from "./por/settings.ts";
 import { type ResonanceNetwork, ResonanceNode, type ResonanceState } from "./resonance-node.ts";
 import { encodeEvent } from "./semantic-event.ts";
-import { StateVectors } from "./state-vectors.ts";
+import { SharedSpaceCodec } from "./state-vectors.ts";
 import { packings } from "./vector/catalogue.ts";
 import { UINT32_MAX } from "./vframe/layout.ts";
 import { spaceHash32 } from "./vframe/space-hash.ts";
@@ -111,12 +111,12 @@ function isAlignedAtGateway({ alignment }: Settings): boolean {
   return alignment !== "off" && alignment.with === "gateway";
 }
 
-function packingOf(settings: Settings): Settings["vector"] {
+function effectivePacking(settings: Settings): Settings["vector"] {
   return isAlignedAtGateway(settings) && !REAL_PACKINGS.includes(settings.vector) ? "i8" : settings.vector;
 }
 
 /** Hashes the embedding space; one codeword stands in for the whole codebook. */
-function spaceOf(encoder: Encoder, packing: string): number {
+function computeSpaceHash(encoder: Encoder, packing: string): number {
   const codeword = xxh3Hex([Uint8Array.from(encoder.encode(0, 0).components)]);
   const dataSig = `${packing}/${encoder.range ?? ""}/${codeword}`;
   return spaceHash32({ spaceId: "common", arch: `${encoder.dimensions}`, dataSig });
@@ -126,9 +126,9 @@ function spaceOf(encoder: Encoder, packing: string): number {
  * Builds the configuration shared by all nodes.
  * @throws ProtocolSettingError
  */
-export function networkOf(settings: Settings, context: ProtocolContext): ResonanceNetwork {
+export function buildResonanceNetwork(settings: Settings, context: ProtocolContext): ResonanceNetwork {
   const encoder = requireEncoder("Resonance", context);
-  const vector = packingOf(settings);
+  const vector = effectivePacking(settings);
   const packing = packings[vector];
   const bytes = packing.byteLength(encoder.dimensions, encoder.dimensions);
   if (bytes > EVENT_BYTES_MAX - ENVELOPE_BYTES)
@@ -137,7 +137,7 @@ export function networkOf(settings: Settings, context: ProtocolContext): Resonan
       ["vector"],
       "Use a denser packing, such as trit5, or fewer dimensions.",
     );
-  const route = routeFor(settings.route, context);
+  const route = resolveRoute(settings.route, context);
   checkForward(route, settings, context);
   return {
     ttl: settings.ttl,
@@ -146,12 +146,12 @@ export function networkOf(settings: Settings, context: ProtocolContext): Resonan
     seenCache: settings.seenCache,
     heartbeatUs: heartbeatUs(settings, context),
     // The two alarm comparisons are negligible beside encoding and are not charged.
-    pace: paceOf(context, "changes"),
+    pace: rateLimitSettings(context, "changes"),
     encoder,
     // Bare events carry no space hash.
-    vectors: new StateVectors(encoder, packing, settings.framing === "v-frame" ? spaceOf(encoder, vector) : 0),
+    vectors: new SharedSpaceCodec(encoder, packing, settings.framing === "v-frame" ? computeSpaceHash(encoder, vector) : 0),
     framing: framings[settings.framing],
-    identities: new IdentityNumbers(),
+    identities: new MessageIdTable(),
     threshold: settings.threshold,
     route,
     scope: settings.filter.scope,
@@ -160,19 +160,19 @@ export function networkOf(settings: Settings, context: ProtocolContext): Resonan
 }
 
 /** An event from a node with an eight-character name, for size estimates. */
-function usualEvent(settings: Settings, dimensions: number, epochMs: number): Uint8Array {
-  const vector = new Uint8Array(packings[packingOf(settings)].byteLength(dimensions, dimensions));
-  const meta = isAlignedAtGateway(settings) ? [[SPACE_KEY, spaceWord(UINT32_MAX)] as const] : [];
+function typicalEvent(settings: Settings, dimensions: number, epochMs: number): Uint8Array {
+  const vector = new Uint8Array(packings[effectivePacking(settings)].byteLength(dimensions, dimensions));
+  const meta = isAlignedAtGateway(settings) ? [[SPACE_KEY, formatSpaceHash(UINT32_MAX)] as const] : [];
   const event = encodeEvent({ nodeId: "node-100", timestampMs: epochMs, vector, dimensions, ttl: settings.ttl, meta });
   return framings[settings.framing].wrap(event, 0);
 }
 
 function build(settings: Settings, context: ProtocolContext): Protocol {
-  const network = networkOf(settings, context);
+  const network = buildResonanceNetwork(settings, context);
   const { alignment, phase } = settings;
   const common = {
     sampleWork: network.encoder.work,
-    messageBytes: usualEvent(settings, network.encoder.dimensions, context.epochMs).length,
+    messageBytes: typicalEvent(settings, network.encoder.dimensions, context.epochMs).length,
   };
   const protocol: Protocol =
     alignment === "off"
@@ -182,17 +182,17 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
           create: (host) => new ResonanceNode(host, network),
           restore: (host, state) => new ResonanceNode(host, network, state as ResonanceState),
         }
-      : { ...common, ...alignedNodes(alignment, network, packings[packingOf(settings)], context) };
-  return phase === "off" ? protocol : locked(protocol, phaseNetworkOf(phase));
+      : { ...common, ...alignedNodeFactory(alignment, network, packings[effectivePacking(settings)], context) };
+  return phase === "off" ? protocol : withPhaseLock(protocol, buildPhaseNetwork(phase));
 }
 
 function notes(settings: Settings, context: ProtocolContext): string[] {
   const encoder = requireEncoder("Resonance", context);
   const { dimensions } = encoder;
   const { alignment, phase, framing, semanticDedup } = settings;
-  const vector = packingOf(settings);
+  const vector = effectivePacking(settings);
   const most = vector === "sparse" ? "at most " : "";
-  const eventBytes = usualEvent(settings, dimensions, context.epochMs).length;
+  const eventBytes = typicalEvent(settings, dimensions, context.epochMs).length;
   const frames = context.datagramFrames?.(eventBytes) ?? 1;
   return [
     `A state travels as a vector of ${most}${packings[vector].byteLength(dimensions, dimensions)} bytes (${vector}).`,
@@ -210,7 +210,7 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
 function warnings(settings: Settings, context: ProtocolContext): string[] {
   const { alignment, phase, vector } = settings;
   const found = routeWarnings(settings, context);
-  if (packingOf(settings) !== vector)
+  if (effectivePacking(settings) !== vector)
     found.push(
       `with \`alignment.with: gateway\`, vectors are sent rotated, which ${vector} cannot carry, so i8 is used. Write \`vector: i8\`, f16 or float32.`,
     );
@@ -226,7 +226,7 @@ function warnings(settings: Settings, context: ProtocolContext): string[] {
 }
 
 /** Counters of the semantic filter. */
-export const FILTER_FACTS = {
+export const FILTER_COUNTERS = {
   "not-accepted": "a state was within the filter's distance of the last accepted one (filter scope `mesh`)",
   suppressed: "semantic dedup dropped a message of another node",
 } as const satisfies Facts;
@@ -235,13 +235,13 @@ const stack = {
   build,
   notes,
   warnings,
-  signsOfLife: heartbeatSigns,
+  signsOfLife: meshHeartbeats,
   carriesTexts: true,
   facts: {
-    ...FORWARDING_FACTS,
-    ...FILTER_FACTS,
-    ...ALIGNMENT_FACTS,
-    ...PHASE_FACTS,
+    ...FORWARDING_COUNTERS,
+    ...FILTER_COUNTERS,
+    ...ALIGNMENT_COUNTERS,
+    ...PHASE_COUNTERS,
     "unknown-space": "a V-Frame was rejected, because it names an embedding space that the receiver does not know",
   },
 } as const;

@@ -6,20 +6,20 @@
  * canonical. Unknown fields are skipped and not forwarded.
  */
 import { EventError } from "../mesh/event-error.ts";
-import { FrameMemo } from "../mesh/frame-memo.ts";
-import { identityOf } from "../mesh/message.ts";
+import { DecodeCache } from "../mesh/frame-memo.ts";
+import { messageIdentity } from "../mesh/message.ts";
 import {
   LENGTH_DELIMITED,
   type Reader,
   readFields,
   readInt64,
-  requireSafe,
-  requireText,
+  requireSafeInteger,
+  requireWellFormed,
   requireUint32,
-  tagOf,
+  fieldTag,
   VARINT,
   type Writer,
-  written,
+  writeMessage,
 } from "../mesh/protobuf-fields.ts";
 
 /** An event's fields. */
@@ -44,15 +44,15 @@ export interface SemanticEvent extends Required<EventContent> {
   readonly identity: string;
 }
 
-const NODE_ID = tagOf(1, LENGTH_DELIMITED);
-const TIMESTAMP = tagOf(2, VARINT);
-const HDC_VECTOR = tagOf(3, LENGTH_DELIMITED);
-const DIMENSIONS = tagOf(4, VARINT);
-const TTL = tagOf(5, VARINT);
-const LABEL = tagOf(6, LENGTH_DELIMITED);
-const META = tagOf(7, LENGTH_DELIMITED);
-const META_KEY = tagOf(1, LENGTH_DELIMITED);
-const META_VALUE = tagOf(2, LENGTH_DELIMITED);
+const NODE_ID = fieldTag(1, LENGTH_DELIMITED);
+const TIMESTAMP = fieldTag(2, VARINT);
+const HDC_VECTOR = fieldTag(3, LENGTH_DELIMITED);
+const DIMENSIONS = fieldTag(4, VARINT);
+const TTL = fieldTag(5, VARINT);
+const LABEL = fieldTag(6, LENGTH_DELIMITED);
+const META = fieldTag(7, LENGTH_DELIMITED);
+const META_KEY = fieldTag(1, LENGTH_DELIMITED);
+const META_VALUE = fieldTag(2, LENGTH_DELIMITED);
 
 /**
  * Encodes an event.
@@ -63,13 +63,13 @@ export function encodeEvent(event: EventContent): Uint8Array {
   const meta = sortedByKey(event.meta ?? NO_META);
   for (let i = 1; i < meta.length; i++)
     if (meta[i][0] === meta[i - 1][0]) throw new EventError("malformed", `The key "${meta[i][0]}" is given twice.`);
-  return written((writer) => {
-    writer.uint32(NODE_ID).string(requireText(event.nodeId));
-    if (event.timestampMs !== 0) writer.uint32(TIMESTAMP).int64(requireSafe(event.timestampMs));
+  return writeMessage((writer) => {
+    writer.uint32(NODE_ID).string(requireWellFormed(event.nodeId));
+    if (event.timestampMs !== 0) writer.uint32(TIMESTAMP).int64(requireSafeInteger(event.timestampMs));
     if (event.vector.length > 0) writer.uint32(HDC_VECTOR).bytes(event.vector);
     if (event.dimensions !== 0) writer.uint32(DIMENSIONS).uint32(requireUint32(event.dimensions));
     if (event.ttl !== 0) writer.uint32(TTL).uint32(requireUint32(event.ttl));
-    if (event.label !== undefined && event.label !== "") writer.uint32(LABEL).string(requireText(event.label));
+    if (event.label !== undefined && event.label !== "") writer.uint32(LABEL).string(requireWellFormed(event.label));
     for (const [key, value] of meta) writeMetaEntry(writer, key, value);
   });
 }
@@ -77,29 +77,29 @@ export function encodeEvent(event: EventContent): Uint8Array {
 /** A map entry is a message of its own; its key and value are always written. */
 function writeMetaEntry(writer: Writer, key: string, value: string): void {
   writer.uint32(META).fork();
-  writer.uint32(META_KEY).string(requireText(key));
-  writer.uint32(META_VALUE).string(requireText(value));
+  writer.uint32(META_KEY).string(requireWellFormed(key));
+  writer.uint32(META_VALUE).string(requireWellFormed(value));
   writer.ldelim();
 }
 
 type Meta = readonly (readonly [key: string, value: string])[];
 const NO_META: Meta = Object.freeze([]);
 
-const memo = new FrameMemo(decode, EventError);
+const memo = new DecodeCache(decode, EventError);
 
 /**
  * Decodes an event. Cached per frame, whose bytes must not change.
  * @throws EventError and nothing else
  */
 export function decodeEvent(frame: Uint8Array): SemanticEvent {
-  const answer = lookAtEvent(frame);
-  if (answer instanceof EventError) throw answer;
-  return answer;
+  const result = decodeEventOrError(frame);
+  if (result instanceof EventError) throw result;
+  return result;
 }
 
 /** Like {@link decodeEvent}, but returns the error; for hot paths. */
-export function lookAtEvent(frame: Uint8Array): SemanticEvent | EventError {
-  return memo.look(frame);
+export function decodeEventOrError(frame: Uint8Array): SemanticEvent | EventError {
+  return memo.decodeOrError(frame);
 }
 
 function decode(frame: Uint8Array): SemanticEvent {
@@ -142,7 +142,7 @@ function readMetaEntry(reader: Reader, meta: Map<string, string>): void {
 function freeze(event: Required<EventContent>): SemanticEvent {
   for (const entry of event.meta) Object.freeze(entry);
   Object.freeze(event.meta);
-  return Object.freeze({ ...event, identity: identityOf(event.nodeId, event.timestampMs) });
+  return Object.freeze({ ...event, identity: messageIdentity(event.nodeId, event.timestampMs) });
 }
 
 /**
@@ -169,7 +169,7 @@ export function forwardedCopy(event: SemanticEvent): Uint8Array {
   const copy = encodeEvent(content);
   vector[COPIES] = { of: event, bytes: copy, next: vector[COPIES] };
   // Prime the cache so that receivers skip decoding. The vector object is shared.
-  memo.teach(copy, Object.freeze(content));
+  memo.prime(copy, Object.freeze(content));
   return copy;
 }
 

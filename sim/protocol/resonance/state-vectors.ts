@@ -4,7 +4,7 @@ import type { SemanticEvent } from "./semantic-event.ts";
 import { type Packing, VectorError } from "./vector/packing.ts";
 
 /** An event's vector as decoded by the network's encoder. */
-export interface Understood {
+export interface DecodedState {
   readonly state: Codeword;
   /** The sensor value, or NaN if the encoder cannot recover it. */
   readonly value: number;
@@ -22,13 +22,13 @@ export interface StateCodec {
   /** @throws VectorError where the packing cannot carry the state */
   pack(state: Codeword): Uint8Array;
   /** Decodes an event's vector; `undefined` if it is only to be forwarded. */
-  understand(event: SemanticEvent): Understood | VectorError | undefined;
+  unpack(event: SemanticEvent): DecodedState | VectorError | undefined;
 }
 
 /** Keys under which the decoding is cached on the immutable vector. */
-const BY = Symbol("understood by");
-const ANSWER = Symbol("understood as");
-type Understandable = Uint8Array & { [BY]?: StateVectors; [ANSWER]?: Understood | VectorError };
+const CACHE_OWNER = Symbol("understood by");
+const CACHED_RESULT = Symbol("understood as");
+type CachingVector = Uint8Array & { [CACHE_OWNER]?: SharedSpaceCodec; [CACHED_RESULT]?: DecodedState | VectorError };
 
 /** The largest magnitude that a component of a codeword can have. */
 const COMPONENT_MAX = 127;
@@ -37,7 +37,7 @@ const COMPONENT_MAX = 127;
  * The codec for a network with one embedding space. Each codeword is packed once and each received vector decoded once, however many nodes
  * receive it.
  */
-export class StateVectors implements StateCodec {
+export class SharedSpaceCodec implements StateCodec {
   readonly spaceHash32: number;
   readonly #encoder: Encoder;
   readonly #packing: Packing;
@@ -58,21 +58,21 @@ export class StateVectors implements StateCodec {
     return packed;
   }
 
-  understand(event: SemanticEvent): Understood | VectorError {
-    const vector: Understandable = event.vector;
-    if (vector[BY] === this) return vector[ANSWER]!;
-    const answer = this.#recognise(event);
-    vector[BY] = this;
-    vector[ANSWER] = answer;
-    return answer;
+  unpack(event: SemanticEvent): DecodedState | VectorError {
+    const vector: CachingVector = event.vector;
+    if (vector[CACHE_OWNER] === this) return vector[CACHED_RESULT]!;
+    const result = this.#recognise(event);
+    vector[CACHE_OWNER] = this;
+    vector[CACHED_RESULT] = result;
+    return result;
   }
 
-  #recognise(event: SemanticEvent): Understood | VectorError {
+  #recognise(event: SemanticEvent): DecodedState | VectorError {
     const { dimensions } = this.#encoder;
     if (event.dimensions !== dimensions)
       return new VectorError("wrong-length", `The network uses ${dimensions} dimensions, not ${event.dimensions}.`);
     try {
-      const components = asBytes(this.#packing.decode(event.vector, dimensions));
+      const components = roundToInt8(this.#packing.decode(event.vector, dimensions));
       return { state: this.#encoder.recognise(components), value: this.#encoder.decode(components) };
     } catch (error) {
       if (error instanceof VectorError) return error;
@@ -82,7 +82,7 @@ export class StateVectors implements StateCodec {
 }
 
 /** Rounds real-valued packings back to a codeword's small integers. */
-function asBytes(components: Int8Array | Float32Array): Int8Array {
+function roundToInt8(components: Int8Array | Float32Array): Int8Array {
   if (components instanceof Int8Array) return components;
   return Int8Array.from(components, (component, i) => {
     const nearest = Math.round(component);

@@ -7,7 +7,7 @@ const LENGTH_BYTES = 4;
  * Prefixes an event with its length.
  * @throws EventError `too-long`
  */
-export function framed(event: Uint8Array): Uint8Array {
+export function withLengthPrefix(event: Uint8Array): Uint8Array {
   if (event.length > EVENT_BYTES_MAX) throw tooLong(event.length);
   const bytes = new Uint8Array(LENGTH_BYTES + event.length);
   new DataView(bytes.buffer).setUint32(0, event.length);
@@ -46,9 +46,9 @@ export class StreamParser {
   #append(bytes: Uint8Array): void {
     const length = this.#length + bytes.length;
     if (length > this.#pending.length) {
-      const roomier = new Uint8Array(Math.max(length, 2 * this.#pending.length));
-      roomier.set(this.#pending.subarray(0, this.#length));
-      this.#pending = roomier;
+      const grown = new Uint8Array(Math.max(length, 2 * this.#pending.length));
+      grown.set(this.#pending.subarray(0, this.#length));
+      this.#pending = grown;
     }
     this.#pending.set(bytes, this.#length);
     this.#length = length;

@@ -1,5 +1,5 @@
 /** V-Frame stream IDs, by which a node dispatches frames to its layers. */
-import { AT, VERSION } from "./vframe/layout.ts";
+import { HEADER_OFFSET, VERSION } from "./vframe/layout.ts";
 
 export const STREAM = {
   /** Phase beacons and, in an envelope, gateway alignment control. */
@@ -15,9 +15,9 @@ export const STREAM = {
 } as const;
 
 /** A V-Frame's stream ID, without validation; −1 for other bytes. No protobuf message starts with the version byte. */
-export function streamOf(frame: Uint8Array): number {
+export function peekStreamId(frame: Uint8Array): number {
   if (frame[0] !== VERSION) return -1;
-  const at = AT.streamId;
+  const at = HEADER_OFFSET.streamId;
   return (frame[at] | (frame[at + 1] << 8) | (frame[at + 2] << 16) | (frame[at + 3] << 24)) >>> 0;
 }
 

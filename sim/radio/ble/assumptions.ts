@@ -3,7 +3,7 @@ import { US_PER_MS } from "../../base/units.ts";
 import { type BleSpec, SCAN } from "./spec.ts";
 import { BEACON_BYTES } from "./standard.ts";
 
-export function aboutBle(spec: BleSpec): string[] {
+export function describeBleAssumptions(spec: BleSpec): string[] {
   const { events, intervalUs, scans, scanWindowUs, scanIntervalUs, transmitPowerDbm, loss } = spec;
   const share = Math.round((100 * scanWindowUs) / scanIntervalUs);
   const scanning = scans.filter((scan) => scan === SCAN.always).length;

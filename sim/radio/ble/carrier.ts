@@ -1,65 +1,65 @@
 /** Bluetooth LE link layer: carries frames in advertisements and records radio states in the energy ledger. */
-import type { Purpose } from "../../base/chance.ts";
-import type { Keys } from "../../base/keys.ts";
-import { STATE, type State } from "../../energy/ledger.ts";
+import type { RngPurpose } from "../../base/chance.ts";
+import type { RngKeyArray } from "../../base/keys.ts";
+import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
-import { MODE, NOT_TOLD, TO_ALL } from "../../net/air/air-contract.ts";
-import type { Finished } from "../../net/air/finished.ts";
+import { RADIO_MODE, NOT_REPORTED, TO_ALL } from "../../net/air/air-contract.ts";
+import type { EndedReceptions } from "../../net/air/finished.ts";
 import type { RadioRows } from "../../net/air/radio-rows.ts";
-import { edgeOf, longestRow } from "../../net/air/rows.ts";
-import { AirCarrier } from "../../net/air-carrier.ts";
-import type { ChanceCarrier } from "../../net/carrier.ts";
-import type { CarrierParts } from "../../net/medium.ts";
-import { numberOf } from "../../net/outcome.ts";
-import { keysOf } from "../../net/purpose-keys.ts";
+import { findLink, longestRow } from "../../net/air/rows.ts";
+import { BaseRadioLinkLayer } from "../../net/air-carrier.ts";
+import type { StochasticLinkLayer } from "../../net/carrier.ts";
+import type { LinkLayerParts } from "../../net/medium.ts";
+import { frameOutcomeIndex } from "../../net/outcome.ts";
+import { deriveNodeKeys } from "../../net/purpose-keys.ts";
 import type { Transmission } from "../../net/transmission.ts";
-import { Channels } from "./channels.ts";
-import { type EventListener, Events } from "./events.ts";
+import { AdvertisingChannels } from "./channels.ts";
+import { type AdvertiserListener, Advertiser } from "./events.ts";
 import { bleNeighbours } from "./reach.ts";
 import { type BleSpec, SCAN } from "./spec.ts";
 import { airtimeUs, BEACON_BYTES, ELEMENT_PAYLOAD_BYTES, frameBytes } from "./standard.ts";
 
-const RECEIVED = numberOf("received");
+const RECEIVED = frameOutcomeIndex("received");
 /** The receiver has seen no packet of the message. */
-const NOTHING = -1;
+const NO_OUTCOME = -1;
 
-export class BleCarrier extends AirCarrier<BleSpec> implements ChanceCarrier, EventListener {
-  private readonly channels: Channels;
-  private readonly events: Events;
+export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements StochasticLinkLayer, AdvertiserListener {
+  private readonly channels: AdvertisingChannels;
+  private readonly events: Advertiser;
   /** Links to nodes that scan. */
-  private readonly heard: RadioRows;
-  /** Per link: outcome code of the message being advertised, or {@link NOTHING}. */
+  private readonly scannerLinks: RadioRows;
+  /** Per link: outcome code of the message being advertised, or {@link NO_OUTCOME}. */
   private readonly outcomes: Int8Array;
   /** Scratch buffers: receivers that missed a whole message, and the reasons. */
   private readonly lostAt: Int32Array;
   private readonly lostBy: Int32Array;
 
-  constructor(spec: BleSpec, parts: CarrierParts) {
+  constructor(spec: BleSpec, parts: LinkLayerParts) {
     super(spec, parts, (node) => bleNeighbours(spec, node));
     const { kernel } = parts;
-    const keysFor = (purpose: Purpose) => keysOf(parts, parts.seed, purpose);
+    const keysFor = (purpose: RngPurpose) => deriveNodeKeys(parts, parts.seed, purpose);
     const { scans, queueFrames } = spec;
-    const rows = heardRows(spec.rows, scans);
-    this.heard = rows;
-    this.outcomes = new Int8Array(rows.receiver.length).fill(NOTHING);
+    const rows = scannerRows(spec.rows, scans);
+    this.scannerLinks = rows;
+    this.outcomes = new Int8Array(rows.receiver.length).fill(NO_OUTCOME);
     this.lostAt = new Int32Array(longestRow(rows));
     this.lostBy = new Int32Array(longestRow(rows));
-    this.channels = new Channels(
+    this.channels = new AdvertisingChannels(
       {
         spec: { ...spec, rows },
         clock: kernel,
         frameErrorKeys: keysFor("frame-error"),
         phaseKeys: keysFor("listening-phase"),
         clockDriftPpm: parts.clockDriftPpm,
-        isTaken: this.isTaken,
+        isTaken: this.isFrameLost,
       },
       {
-        ended: (from, finished, at, to) => this.judged(from, finished, at, to),
-        missed: (node, from, why) => this.note(edgeOf(rows, from, node), numberOf(why)),
+        ended: (from, finished, at, to) => this.onPacketsDecoded(from, finished, at, to),
+        missed: (node, from, why) => this.note(findLink(rows, from, node), frameOutcomeIndex(why)),
       },
     );
     const eventParts = { kernel, channels: this.channels, delayKeys: keysFor("mac-backoff"), queueFrames };
-    this.events = new Events(rows.nodes, eventParts, spec, this);
+    this.events = new Advertiser(rows.nodes, eventParts, spec, this);
   }
 
   get mtuBytes(): number {
@@ -90,35 +90,35 @@ export class BleCarrier extends AirCarrier<BleSpec> implements ChanceCarrier, Ev
   }
 
   nodeUp(node: number): void {
-    this.channels.set(node, MODE.listening);
-    this.turn(node, this.restState(node));
+    this.channels.set(node, RADIO_MODE.listening);
+    this.setRadioState(node, this.restState(node));
   }
 
   nodeDown(node: number): void {
     this.events.clear(node);
-    this.channels.set(node, MODE.down, "receiver-down");
-    this.turn(node, STATE.off);
-    this.forget(node);
+    this.channels.set(node, RADIO_MODE.down, "receiver-down");
+    this.setRadioState(node, POWER_STATE.off);
+    this.clearOutcomes(node);
   }
 
   /** Switches the receiver of a node that scans on demand; no effect on other nodes. */
   listen(node: number, isOn: boolean): void {
     if (this.spec.scans[node] !== SCAN.told) return;
-    this.channels.tell(node, isOn);
-    if (this.parts.ledger.radio(node) !== STATE.transmit) this.turn(node, this.restState(node));
+    this.channels.setScanning(node, isOn);
+    if (this.parts.ledger.radio(node) !== POWER_STATE.transmit) this.setRadioState(node, this.restState(node));
   }
 
   receivingUs(node: number): number {
     return this.channels.lockedUs(node);
   }
 
-  protected rekey(frameError: Keys, backoff: Keys): void {
+  protected rekey(frameError: RngKeyArray, backoff: RngKeyArray): void {
     this.channels.rekey(frameError);
     this.events.rekey(backoff);
   }
 
   transmits(node: number, isOn: boolean, isFirst = false): void {
-    this.turn(node, isOn ? STATE.transmit : this.restState(node), isFirst);
+    this.setRadioState(node, isOn ? POWER_STATE.transmit : this.restState(node), isFirst);
   }
 
   packetOnAir(node: number, { to, frame }: Transmission, bytes: number, count: number): void {
@@ -131,38 +131,38 @@ export class BleCarrier extends AirCarrier<BleSpec> implements ChanceCarrier, Ev
 
   /** Reports the last packet's outcome for each intended receiver that missed the whole message. */
   over(node: number, { to }: Transmission): void {
-    const { start, split, receiver } = this.heard;
+    const { start, split, receiver } = this.scannerLinks;
     const { lostAt, lostBy } = this;
     let count = 0;
     for (let link = start[node]; link < split[node]; link++) {
       const outcome = this.outcomes[link];
-      if (outcome === NOTHING || outcome === RECEIVED || !this.heeds(receiver[link], to)) continue;
+      if (outcome === NO_OUTCOME || outcome === RECEIVED || !this.accepts(receiver[link], to)) continue;
       lostAt[count] = receiver[link];
       lostBy[count++] = outcome;
     }
     this.parts.listener.frameOutcomes(lostAt, node, lostBy, count);
-    this.forget(node);
+    this.clearOutcomes(node);
   }
 
-  private forget(node: number): void {
-    const { start, split } = this.heard;
-    this.outcomes.fill(NOTHING, start[node], split[node]);
+  private clearOutcomes(node: number): void {
+    const { start, split } = this.scannerLinks;
+    this.outcomes.fill(NO_OUTCOME, start[node], split[node]);
   }
 
-  private judged(from: number, { nodes, links, outcomes }: Finished, at: number, to: number): void {
-    const addressee = this.events.at(from).to;
+  private onPacketsDecoded(from: number, { nodes, links, outcomes }: EndedReceptions, at: number, to: number): void {
+    const addressee = this.events.currentMessage(from).to;
     for (let i = at; i < to; i++) {
-      if (outcomes[i] === NOT_TOLD || !this.heeds(nodes[i], addressee)) continue;
+      if (outcomes[i] === NOT_REPORTED || !this.accepts(nodes[i], addressee)) continue;
       const isNew = this.outcomes[links[i]] !== RECEIVED;
       this.note(links[i], outcomes[i]);
       if (!isNew || outcomes[i] !== RECEIVED) continue;
       this.parts.listener.frameOutcome(nodes[i], from, "received");
-      this.parts.listener.frameArrived(nodes[i], this.events.at(from).frame, from);
+      this.parts.listener.frameArrived(nodes[i], this.events.currentMessage(from).frame, from);
     }
   }
 
   /** A node that scans on demand is waiting for a reply and ignores broadcasts. */
-  private heeds(node: number, to: number): boolean {
+  private accepts(node: number, to: number): boolean {
     return to !== TO_ALL || this.spec.scans[node] !== SCAN.told;
   }
 
@@ -171,10 +171,10 @@ export class BleCarrier extends AirCarrier<BleSpec> implements ChanceCarrier, Ev
     if (this.outcomes[link] !== RECEIVED) this.outcomes[link] = outcome;
   }
 
-  private restState(node: number): State {
+  private restState(node: number): PowerState {
     const { scans, scanIntervalUs, scanWindowUs } = this.spec;
-    if (!this.channels.listens(node)) return STATE.off;
-    return scanWindowUs < scanIntervalUs && scans[node] === SCAN.always ? STATE.sample : STATE.listen;
+    if (!this.channels.listens(node)) return POWER_STATE.off;
+    return scanWindowUs < scanIntervalUs && scans[node] === SCAN.always ? POWER_STATE.sample : POWER_STATE.listen;
   }
 }
 
@@ -182,7 +182,7 @@ export class BleCarrier extends AirCarrier<BleSpec> implements ChanceCarrier, Ev
  * Drops links to nodes that never scan (most nodes): neither signal nor interference matters to them.
  * @param scans per node, 0 if it never scans
  */
-function heardRows(rows: RadioRows, scans: Uint8Array): RadioRows {
+function scannerRows(rows: RadioRows, scans: Uint8Array): RadioRows {
   const { nodes, start, split, receiver, power } = rows;
   let kept = 0;
   for (const node of receiver) if (scans[node] !== SCAN.never) kept++;

@@ -1,73 +1,73 @@
 /** The three Bluetooth LE advertising channels, each a separate `Air`, and the scanners' hopping between them. */
 import { uniformBelow } from "../../base/chance.ts";
-import type { Keys } from "../../base/keys.ts";
-import { Air } from "../../net/air/air.ts";
-import { type AirListener, type AirOptions, MODE, type Mode } from "../../net/air/air-contract.ts";
+import type { RngKeyArray } from "../../base/keys.ts";
+import { WirelessChannel } from "../../net/air/air.ts";
+import { type WirelessChannelListener, type WirelessChannelOptions, RADIO_MODE, type RadioMode } from "../../net/air/air-contract.ts";
 import type { FrameOutcome } from "../../net/outcome.ts";
 import { layer } from "./layer.ts";
 import { type BleSpec, SCAN } from "./spec.ts";
 import { CHANNELS } from "./standard.ts";
 
-const NOBODY = -1;
+const NO_LOCK = -1;
 /** A scanner's mode on a channel. Index: 1 if tuned to it, plus 2 if locked on any channel. */
-const SCANNING = Uint8Array.of(MODE.asleep, MODE.listening, MODE.receiving, MODE.receiving);
+const SCANNING = Uint8Array.of(RADIO_MODE.asleep, RADIO_MODE.listening, RADIO_MODE.receiving, RADIO_MODE.receiving);
 
-export interface ChannelParts extends Pick<AirOptions, "clock" | "frameErrorKeys" | "isTaken"> {
+export interface AdvertisingChannelOptions extends Pick<WirelessChannelOptions, "clock" | "frameErrorKeys" | "isTaken"> {
   /** Its rows contain only scanning nodes. */
   readonly spec: BleSpec;
   /** The first draw of each node's key is its scan phase. */
-  readonly phaseKeys: Keys;
+  readonly phaseKeys: RngKeyArray;
   /** Positive if the clock runs fast. */
   readonly clockDriftPpm: (node: number) => number;
 }
 
-export class Channels {
-  private readonly airs: readonly Air[];
+export class AdvertisingChannels {
+  private readonly airs: readonly WirelessChannel[];
   private readonly spec: BleSpec;
-  private readonly clock: ChannelParts["clock"];
+  private readonly clock: AdvertisingChannelOptions["clock"];
   private readonly phaseUs: Float64Array;
-  private readonly pace: Float64Array;
+  private readonly clockRate: Float64Array;
   /** Per node: listening, transmitting or down. */
   private readonly mode: Uint8Array;
   /** Current scan window per node; 0 if not scanning. */
   private readonly windowUs: Float64Array;
 
   /** @param listener gets misses on the last channel only: the last packet determines the loss reason */
-  constructor({ spec, phaseKeys, clockDriftPpm, ...air }: ChannelParts, listener: AirListener) {
+  constructor({ spec, phaseKeys, clockDriftPpm, ...air }: AdvertisingChannelOptions, listener: WirelessChannelListener) {
     const { rows, scanIntervalUs } = spec;
     const options = { ...air, rows, layer, errorRule: "physical" } as const;
     const thresholds = { lockThresholdDb: layer.captureDb, ccaAboveNoiseDb: layer.captureDb };
     this.spec = spec;
     this.clock = air.clock;
-    const unheeded = { ...listener, missed: () => {} };
+    const ignoringMisses = { ...listener, missed: () => {} };
     this.airs = Array.from(
       { length: CHANNELS },
-      (_, channel) => new Air({ ...options, ...thresholds }, channel === CHANNELS - 1 ? listener : unheeded),
+      (_, channel) => new WirelessChannel({ ...options, ...thresholds }, channel === CHANNELS - 1 ? listener : ignoringMisses),
     );
     this.phaseUs = Float64Array.from({ length: rows.nodes }, (_, node) =>
       uniformBelow(phaseKeys.at(node), 0, CHANNELS * scanIntervalUs),
     );
-    this.pace = Float64Array.from({ length: rows.nodes }, (_, node) => 1 + clockDriftPpm(node) / 1e6);
+    this.clockRate = Float64Array.from({ length: rows.nodes }, (_, node) => 1 + clockDriftPpm(node) / 1e6);
     this.mode = new Uint8Array(rows.nodes);
     this.windowUs = Float64Array.from(spec.scans, (scan) => (scan === SCAN.always ? spec.scanWindowUs : 0));
   }
 
   /** Replaces the RNG keys for frame errors. */
-  rekey(keys: Keys): void {
+  rekey(keys: RngKeyArray): void {
     for (const air of this.airs) air.rekey(keys);
   }
 
   /** Sets a node's mode. Transmitting or going down aborts any reception, with reason `why`. */
-  set(node: number, mode: typeof MODE.listening): void;
-  set(node: number, mode: typeof MODE.transmitting | typeof MODE.down, why: FrameOutcome): void;
-  set(node: number, mode: Mode, why?: FrameOutcome): void {
+  set(node: number, mode: typeof RADIO_MODE.listening): void;
+  set(node: number, mode: typeof RADIO_MODE.transmitting | typeof RADIO_MODE.down, why: FrameOutcome): void;
+  set(node: number, mode: RadioMode, why?: FrameOutcome): void {
     this.mode[node] = mode;
-    if (mode === MODE.down && this.spec.scans[node] === SCAN.told) this.windowUs[node] = 0;
+    if (mode === RADIO_MODE.down && this.spec.scans[node] === SCAN.told) this.windowUs[node] = 0;
     if (why !== undefined && this.spec.scans[node] !== SCAN.never) this.drop(node, why);
   }
 
   /** Starts or stops on-demand scanning. */
-  tell(node: number, isOn: boolean): void {
+  setScanning(node: number, isOn: boolean): void {
     this.windowUs[node] = isOn ? this.spec.scanIntervalUs : 0;
     if (!isOn) this.drop(node, "not-listening");
   }
@@ -105,7 +105,7 @@ export class Channels {
    * loop avoids branches, which would be unpredictable.
    */
   private tune(transmitter: number, channel: number): void {
-    const { airs, mode, pace, phaseUs, windowUs } = this;
+    const { airs, mode, clockRate: pace, phaseUs, windowUs } = this;
     const { scanIntervalUs, rows } = this.spec;
     const { start, split, receiver } = rows;
     const { nowUs } = this.clock;
@@ -117,8 +117,8 @@ export class Channels {
       // Avoids `%`, which is a function call for non-integers.
       const sinceUs = clockUs - Math.floor(clockUs / roundUs) * roundUs - channel * scanIntervalUs;
       const isTuned = Number(sinceUs >= 0) & Number(sinceUs < windowUs[node]);
-      const isBusy = Number((air.lockOf(node) & second.lockOf(node) & third.lockOf(node)) !== NOBODY);
-      air.mode[node] = mode[node] === MODE.listening ? SCANNING[2 * isBusy + isTuned] : mode[node];
+      const isBusy = Number((air.lockOf(node) & second.lockOf(node) & third.lockOf(node)) !== NO_LOCK);
+      air.mode[node] = mode[node] === RADIO_MODE.listening ? SCANNING[2 * isBusy + isTuned] : mode[node];
     }
   }
 }

@@ -3,17 +3,17 @@
  * and no acknowledgement.
  */
 import { uniformBelow } from "../../base/chance.ts";
-import type { Keys } from "../../base/keys.ts";
+import type { RngKeyArray } from "../../base/keys.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
-import { MODE } from "../../net/air/air-contract.ts";
+import { RADIO_MODE } from "../../net/air/air-contract.ts";
 import { type Transmission, TransmissionPool } from "../../net/transmission.ts";
 import { TransmissionQueues } from "../../net/transmission-queues.ts";
-import type { Channels } from "./channels.ts";
+import type { AdvertisingChannels } from "./channels.ts";
 import { airtimeUs, CHANNELS, frameBytes, LONGEST_DELAY_US } from "./standard.ts";
 
 /** Gap between the packets of an event (T_IFS). The standard allows up to 10 ms. */
-export const GAP_US = 150;
+export const INTER_FRAME_SPACE_US = 150;
 
 /** Advertising events per message, and their interval. */
 export interface Repetition {
@@ -21,14 +21,14 @@ export interface Repetition {
   readonly intervalUs: number;
 }
 
-export interface EventParts {
+export interface AdvertiserOptions {
   readonly kernel: Kernel;
-  readonly channels: Channels;
-  readonly delayKeys: Keys;
+  readonly channels: AdvertisingChannels;
+  readonly delayKeys: RngKeyArray;
   readonly queueFrames: number;
 }
 
-export interface EventListener {
+export interface AdvertiserListener {
   /**
    * A node starts or stops transmitting.
    * @param isFirst whether an event begins
@@ -45,12 +45,12 @@ export interface EventListener {
   sendEnded(node: number, token: number, outcome: SendOutcome): void;
 }
 
-export class Events {
+export class Advertiser {
   /** Whether the protocol schedules transmissions: each message is then sent once, with its own AD type. */
   isDriven = false;
-  private readonly parts: EventParts;
+  private readonly parts: AdvertiserOptions;
   private readonly repetition: Repetition;
-  private readonly listener: EventListener;
+  private readonly listener: AdvertiserListener;
   private readonly pool = new TransmissionPool();
   private readonly queues: TransmissionQueues;
   /** Per node: packets sent of the current message. */
@@ -59,11 +59,11 @@ export class Events {
   /** Per node: generation counter that invalidates stale events. */
   private readonly serial: Int32Array;
   private readonly draws: Uint32Array;
-  private delayKeys: Keys;
+  private delayKeys: RngKeyArray;
   private readonly beginKind: number;
   private readonly endKind: number;
 
-  constructor(nodes: number, parts: EventParts, repetition: Repetition, listener: EventListener) {
+  constructor(nodes: number, parts: AdvertiserOptions, repetition: Repetition, listener: AdvertiserListener) {
     this.parts = parts;
     this.repetition = repetition;
     this.listener = listener;
@@ -81,7 +81,7 @@ export class Events {
     this.endKind = planned("advertisement ends", (node) => this.end(node));
   }
 
-  rekey(delayKeys: Keys): void {
+  rekey(delayKeys: RngKeyArray): void {
     this.delayKeys = delayKeys;
   }
 
@@ -89,7 +89,7 @@ export class Events {
     return this.pool.buffer(bytes);
   }
 
-  at(node: number): Transmission {
+  currentMessage(node: number): Transmission {
     return this.pool.at(this.queues.first(node));
   }
 
@@ -97,7 +97,7 @@ export class Events {
   push(node: number, to: number, frame: Uint8Array, token: number): boolean {
     const waiting = this.queues.length(node);
     if (waiting >= this.parts.queueFrames) return false;
-    this.queues.push(node, this.pool.take(node, to, frame, token, 0));
+    this.queues.push(node, this.pool.allocate(node, to, frame, token, 0));
     if (waiting === 0) this.begin(node);
     return true;
   }
@@ -113,11 +113,11 @@ export class Events {
 
   private begin(node: number): void {
     const { channels, kernel } = this.parts;
-    const message = this.at(node);
+    const message = this.currentMessage(node);
     const serial = ++this.serial[node];
     const count = this.sent[node];
     const bytes = frameBytes(message.frame.length, this.isDriven);
-    channels.set(node, MODE.transmitting, "half-duplex");
+    channels.set(node, RADIO_MODE.transmitting, "half-duplex");
     this.listener.transmits(node, true, count % CHANNELS === 0);
     // The battery may have run out.
     if (serial !== this.serial[node]) return;
@@ -133,27 +133,27 @@ export class Events {
     const channel = count % CHANNELS;
     const serial = ++this.serial[node];
     const isLast = channel === CHANNELS - 1;
-    this.listener.packetOver(node, airtimeUs(frameBytes(this.at(node).frame.length, this.isDriven)), count);
+    this.listener.packetOver(node, airtimeUs(frameBytes(this.currentMessage(node).frame.length, this.isDriven)), count);
     this.listener.transmits(node, false);
     if (serial !== this.serial[node]) return;
     this.isOnAir[node] = 0;
-    if (isLast) channels.set(node, MODE.listening);
+    if (isLast) channels.set(node, RADIO_MODE.listening);
     channels.end(node, channel, true);
     if (serial !== this.serial[node]) return;
     this.sent[node]++;
-    if (isLast) this.follow(node);
-    else kernel.after(GAP_US, node, this.beginKind, serial);
+    if (isLast) this.scheduleNextEvent(node);
+    else kernel.after(INTER_FRAME_SPACE_US, node, this.beginKind, serial);
   }
 
   /** After an event: repeats the message up to the limit, unless a newer one is waiting. */
-  private follow(node: number): void {
+  private scheduleNextEvent(node: number): void {
     const { events, intervalUs } = this.repetition;
     const isDone = this.isDriven || this.sent[node] >= CHANNELS * events || this.queues.length(node) > 1;
     const serial = this.serial[node];
     if (isDone) this.finish(node);
     if (serial !== this.serial[node] || this.queues.length(node) === 0) return;
     const delayUs = uniformBelow(this.delayKeys.at(node), this.draws[node]++, LONGEST_DELAY_US + 1);
-    this.parts.kernel.after(this.isDriven ? GAP_US : intervalUs + delayUs, node, this.beginKind, serial);
+    this.parts.kernel.after(this.isDriven ? INTER_FRAME_SPACE_US : intervalUs + delayUs, node, this.beginKind, serial);
   }
 
   private finish(node: number): void {

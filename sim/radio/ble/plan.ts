@@ -1,5 +1,5 @@
 /** From the settings of Bluetooth LE to a medium. */
-import { radioOf } from "../../../models/board/board.ts";
+import { boardRadio } from "../../../models/board/board.ts";
 import type { Values } from "../../base/parameters.ts";
 import { noiseFloorDbm } from "../../net/air/physical-layer.ts";
 import { RadioError, type RadioSite } from "../radio-site.ts";
@@ -24,7 +24,7 @@ export function planBle(radio: Values<typeof parameters>, site: RadioSite): BleS
   }
   const rows = site.rowsOf({
     transmitPowerDbm: radio.txPower,
-    noiseDbm: (vertex) => noiseFloorDbm(layer, radioOf(boards[vertex], "ble").sensitivityDbm),
+    noiseDbm: (vertex) => noiseFloorDbm(layer, boardRadio(boards[vertex], "ble").sensitivityDbm),
     lockThresholdDb: layer.captureDb,
     faint: FAINT,
   });

@@ -3,7 +3,7 @@ import { type RadioField, type Reachability, radioNeighbours, radioReachability 
 import { layer } from "./layer.ts";
 import { type BleSpec, SCAN } from "./spec.ts";
 
-const fieldOf = ({ rows }: Pick<BleSpec, "rows">): RadioField => ({ layer, rows, canWake: () => true });
+const radioField = ({ rows }: Pick<BleSpec, "rows">): RadioField => ({ layer, rows, canWake: () => true });
 
 /**
  * Computes the connectivity graph.
@@ -14,17 +14,17 @@ export function bleReachability({
   loss,
   scans,
 }: Pick<BleSpec, "rows" | "loss"> & Partial<BleSpec>): Reachability {
-  const { graph, meanLoss } = radioReachability(fieldOf({ rows }), loss);
+  const { graph, meanLoss } = radioReachability(radioField({ rows }), loss);
   if (scans === undefined) return { graph, meanLoss };
-  const neighbours = graph.neighbours.map((others, node) => heeding(scans, node, others));
+  const neighbours = graph.neighbours.map((others, node) => withScanningEnd(scans, node, others));
   return { graph: { ...graph, neighbours }, meanLoss };
 }
 
 /** A node's neighbours in either direction, ascending. */
 export function bleNeighbours(spec: BleSpec, node: number): readonly number[] {
-  return heeding(spec.scans, node, radioNeighbours(fieldOf(spec), node));
+  return withScanningEnd(spec.scans, node, radioNeighbours(radioField(spec), node));
 }
 
-function heeding(scans: Uint8Array, node: number, others: readonly number[]): number[] {
+function withScanningEnd(scans: Uint8Array, node: number, others: readonly number[]): number[] {
   return others.filter((other) => scans[node] === SCAN.always || scans[other] === SCAN.always);
 }

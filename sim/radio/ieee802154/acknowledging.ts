@@ -4,41 +4,41 @@
  */
 
 import type { Kernel } from "../../kernel/kernel.ts";
-import type { Air } from "../../net/air/air.ts";
-import { MODE } from "../../net/air/air-contract.ts";
+import type { WirelessChannel } from "../../net/air/air.ts";
+import { RADIO_MODE } from "../../net/air/air-contract.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
 import type { FrameQueue } from "./frame-queue.ts";
-import type { Service } from "./service.ts";
+import type { MacState } from "./service.ts";
 import * as phy from "./standard.ts";
 import type { Strobing } from "./strobing.ts";
-import type { Transmissions } from "./transmissions.ts";
+import type { Transmitter } from "./transmissions.ts";
 
 const NO_PAYLOAD = new Uint8Array(0);
 
-export interface AcknowledgingParts {
+export interface AckSenderOptions {
   readonly kernel: Kernel;
-  readonly air: Air;
-  readonly transmissions: Transmissions;
+  readonly air: WirelessChannel;
+  readonly transmissions: Transmitter;
   readonly strobing: Strobing;
   readonly listener: RadioListener;
   readonly queue: FrameQueue;
-  readonly service: Service;
+  readonly service: MacState;
   /** Switches a node to receive after transmitting. */
   turnToListening(node: number): void;
   /** Puts a duty-cycled radio back to sleep if it is idle. */
   rest(node: number): void;
 }
 
-export class Acknowledging {
+export class AckSender {
   /** Per node: whether an ACK is pending or on the air. */
   readonly active: Uint8Array;
-  private readonly parts: AcknowledgingParts;
+  private readonly parts: AckSenderOptions;
   /** Per node: ordinal of the frame most recently acknowledged. */
   private readonly ordinal: Int32Array;
   private readonly sendKind: number;
   private readonly endKind: number;
 
-  constructor(parts: AcknowledgingParts) {
+  constructor(parts: AckSenderOptions) {
     const { nodes } = parts.air.rows;
     this.parts = parts;
     this.active = new Uint8Array(nodes);
@@ -52,7 +52,7 @@ export class Acknowledging {
     const { air, kernel, queue, service } = this.parts;
     this.active[node] = 1;
     this.ordinal[node] = service.ordinal[from];
-    air.mode[node] = MODE.turning;
+    air.mode[node] = RADIO_MODE.turning;
     kernel.after(phy.TURNAROUND_US, node, this.sendKind, from);
     return queue.deliver(service.slot[from]);
   }
@@ -88,6 +88,6 @@ export class Acknowledging {
     air.end(node, true);
     this.active[node] = 0;
     rest(node);
-    strobing.rested(node, to);
+    strobing.onAckSent(node, to);
   }
 }

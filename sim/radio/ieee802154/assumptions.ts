@@ -4,7 +4,7 @@ import type { Ieee802154Spec, ListeningSpec } from "./spec.ts";
 import { MAX_FRAME_RETRIES } from "./standard.ts";
 
 /** Lists the IEEE 802.15.4 modelling assumptions that affect all protocols. */
-export function aboutIeee802154({
+export function describeIeee802154Assumptions({
   access,
   errorRule,
   listening,
@@ -14,7 +14,7 @@ export function aboutIeee802154({
 }: Ieee802154Spec): string[] {
   return [
     `IEEE 802.15.4 at 2.4 GHz, ${transmitPowerDbm} dBm, ${access === "csma-ca" ? "unslotted CSMA-CA" : "pure ALOHA"}; unicast frames are acknowledged on the air and repeated up to ${retries} times, broadcasts are not.`,
-    ...aboutListening(listening),
+    ...describeListening(listening),
     ...(loss.meanLoss > 0
       ? [
           `Beside noise and interference, ${percent(loss.meanLoss)} % of all frames are lost on their way (channel.loss or topology.link.loss).`,
@@ -36,7 +36,7 @@ const BROADCAST_REPEATED = {
     "for a whole interval, or around one check where the protocol keeps nodes phase-locked, whose beacons are on the air and counted; time stamps of beacons err by no more than the clocks do",
 } as const;
 
-function aboutListening(policies: readonly ListeningSpec[]): string[] {
+function describeListening(policies: readonly ListeningSpec[]): string[] {
   const sampling = policies.find((policy) => policy.kind === "lpl");
   return [
     "Energy and life are shown with and without idle listening.",
@@ -51,11 +51,11 @@ function aboutListening(policies: readonly ListeningSpec[]): string[] {
           "Sleepy leaves hear no broadcasts; they poll their parent for waiting frames, each 188 ms while they expect an answer.",
         ]
       : []),
-    ...aboutWindows(policies.find((policy) => policy.kind === "csl")),
+    ...describeCsl(policies.find((policy) => policy.kind === "csl")),
   ];
 }
 
-function aboutWindows(policy: Extract<ListeningSpec, { readonly kind: "csl" }> | undefined): string[] {
+function describeCsl(policy: Extract<ListeningSpec, { readonly kind: "csl" }> | undefined): string[] {
   if (policy === undefined) return [];
   const { periodUs, timeoutUs } = policy;
   return [

@@ -1,7 +1,7 @@
 /** Charges listening time to sleeping radios retroactively, without counting any instant twice. */
 import type { RadioListener } from "../../net/air/radio-listener.ts";
 
-export class AwakeAccount {
+export class ListenTimeAccount {
   private readonly clock: { readonly nowUs: number };
   private readonly listener: Pick<RadioListener, "book">;
   /** Per node: time up to which energy is already accounted for. */

@@ -1,26 +1,26 @@
 /** Random back-off, drawn from a counter-based RNG stream per node. */
 
-import { type Key, uniform, uniformBelow } from "../../base/chance.ts";
-import type { Keys } from "../../base/keys.ts";
+import { type RngKey, uniform, uniformBelow } from "../../base/chance.ts";
+import type { RngKeyArray } from "../../base/keys.ts";
 import * as phy from "./standard.ts";
 
 /** Contiki 3.0, core/net/mac/csma.c: CSMA_MAX_BACKOFF_EXPONENT. */
 const MAX_STROBE_EXPONENT = 3;
 
 export class Backoff {
-  private keys: Keys;
+  private keys: RngKeyArray;
   /** Reused to avoid allocation. */
   private readonly key = { k0: 0, k1: 0 };
   private readonly draws: Uint32Array;
 
   /** @param keys each node's "mac-backoff" key */
-  constructor(keys: Keys) {
+  constructor(keys: RngKeyArray) {
     this.keys = keys;
     this.draws = new Uint32Array(keys.length);
   }
 
   /** Replaces the RNG keys. */
-  rekey(keys: Keys): void {
+  rekey(keys: RngKeyArray): void {
     this.keys = keys;
   }
 
@@ -31,7 +31,7 @@ export class Backoff {
   }
 
   /** Takes back a node's last draw, which was not used. */
-  putBack(node: number): void {
+  undoDraw(node: number): void {
     this.draws[node]--;
   }
 
@@ -44,7 +44,7 @@ export class Backoff {
     return Math.floor(intervalUs * (1 + uniform(this.keyOf(node), this.draws[node]++) * most));
   }
 
-  private keyOf(node: number): Key {
+  private keyOf(node: number): RngKey {
     const { key } = this;
     const { words } = this.keys;
     key.k0 = words[2 * node];

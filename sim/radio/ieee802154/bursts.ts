@@ -12,7 +12,7 @@ export class Bursts {
   /** Keeps a receiver on, or releases it. */
   private readonly hold: (node: number, isHeld: boolean) => void;
   /** Per sender: the frame-pending bit of its current frame. */
-  private readonly announced: Uint8Array;
+  private readonly framePending: Uint8Array;
   /** Per sender: repetition deadline of the current burst frame; 0 outside a burst. */
   private readonly untilUs: Float64Array;
   /** Per receiver: the timeout event. */
@@ -22,18 +22,18 @@ export class Bursts {
   constructor(nodes: number, kernel: Kernel, hold: (node: number, isHeld: boolean) => void) {
     this.kernel = kernel;
     this.hold = hold;
-    this.announced = new Uint8Array(nodes);
+    this.framePending = new Uint8Array(nodes);
     this.untilUs = new Float64Array(nodes);
     this.wait = new Float64Array(nodes).fill(NO_EVENT);
     this.waitKind = kernel.register("burst: wait ends", (node) => hold(node, false));
   }
 
-  announce(node: number, isMore: boolean): void {
-    this.announced[node] = isMore ? 1 : 0;
+  setFramePending(node: number, isMore: boolean): void {
+    this.framePending[node] = isMore ? 1 : 0;
   }
 
-  isAnnounced(node: number): boolean {
-    return this.announced[node] === 1;
+  isFramePending(node: number): boolean {
+    return this.framePending[node] === 1;
   }
 
   /** Starts the next frame of a burst after `afterUs`. */
@@ -56,7 +56,7 @@ export class Bursts {
 
   /** Keeps the receiver on if the frame-pending bit is set. */
   received(node: number, from: number): void {
-    const isMore = this.isAnnounced(from);
+    const isMore = this.isFramePending(from);
     this.kernel.cancelIn(this.wait, node);
     if (isMore) this.kernel.afterInto(this.wait, node, BURST_WAIT_US, node, this.waitKind);
     this.hold(node, isMore);

@@ -6,7 +6,7 @@ import { MISSES_MAX, MISSING_MAX_US } from "./low-power-listening.ts";
 
 const NOBODY = -1;
 
-export class Contacts {
+export class AckHistory {
   private readonly clock: { readonly nowUs: number };
   private readonly first: Int32Array;
   private readonly firstUs: Float64Array;
@@ -44,7 +44,7 @@ export class Contacts {
   }
 
   /** Forgets the contact after too many misses, or after missing for too long. */
-  miss(transmitter: number, receiver: number): void {
+  recordMiss(transmitter: number, receiver: number): void {
     if (this.agoUs(transmitter, receiver) === undefined) return;
     const pair = transmitter * this.nodes + receiver;
     const { nowUs } = this.clock;

@@ -11,7 +11,7 @@ const AHEAD_US = 104;
 /** Window length right after a contact, with no clock drift. */
 export const SHORTEST_WINDOW_US: number = 2 * UNCERTAINTY_US + AHEAD_US;
 /** A leaf polls this long before its timeout, and this long after a failed poll (MAC_RETX_POLL_PERIOD). */
-export const POLL_AGAIN_US = 1_000_000;
+export const POLL_RETRY_US = 1_000_000;
 /** Consecutive failed polls that are retried this fast (FAILED_CHILD_TRANSMISSIONS). */
 export const FAILED_POLLS = 4;
 /** Windows that a parent tries after the first (kMaxCslTriggeredTxAttempts, 4 in total). */

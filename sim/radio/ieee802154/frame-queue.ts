@@ -5,7 +5,7 @@
  * CSL leaves listen so rarely that their frames would fill the queue, so each has its own quota, as in a Thread router (OpenThread,
  * OPENTHREAD_CONFIG_DEFAULT_SED_BUFFER_SIZE).
  */
-import { FrameBuffers } from "../../net/frame-buffers.ts";
+import { FrameBufferPool } from "../../net/frame-buffers.ts";
 
 const NO_BYTES = new Uint8Array(0);
 export const NO_FRAME = -1;
@@ -29,7 +29,7 @@ export class FrameQueue {
   private readonly token: number[] = [];
   private readonly frame: Uint8Array[] = [];
   /** Whether the frame's buffer comes from {@link frameBuffers}. */
-  private readonly isOurs: boolean[] = [];
+  private readonly isPooled: boolean[] = [];
   private readonly isHead: boolean[] = [];
   private readonly ordinal: number[] = [];
   private readonly isDelivered: boolean[] = [];
@@ -39,7 +39,7 @@ export class FrameQueue {
   readonly busyAttempts: number[] = [];
   /** Per slot: start of the next attempt's CCA. */
   readonly attemptUs: number[] = [];
-  private readonly frameBuffers = new FrameBuffers();
+  private readonly frameBuffers = new FrameBufferPool();
   private free = NO_FRAME;
 
   constructor(capacity: Uint16Array, hasOwnRoom?: Uint8Array) {
@@ -64,15 +64,15 @@ export class FrameQueue {
 
   /** Appends a frame. Returns false if the queue is full. */
   push(node: number, to: number, frame: Uint8Array, token: number): boolean {
-    const isApart = this.isApart(to);
+    const isApart = this.hasSeparateQuota(to);
     const capacity = this.capacity[node];
     if (isApart ? this.holdsFor(node, to, capacity) : this.length[node] === capacity) return false;
-    const slot = this.take();
+    const slot = this.allocateSlot();
     this.to[slot] = to;
     this.token[slot] = token;
     this.frame[slot] = frame;
-    this.isOurs[slot] = this.frameBuffers.isGiven(frame);
-    this.isHead[slot] = this.following(this.first[node], to) === NO_FRAME;
+    this.isPooled[slot] = this.frameBuffers.isGiven(frame);
+    this.isHead[slot] = this.findFrom(this.first[node], to) === NO_FRAME;
     this.ordinal[slot] = ++this.ordinals[node];
     this.isDelivered[slot] = false;
     this.misses[slot] = 0;
@@ -105,12 +105,12 @@ export class FrameQueue {
 
   /** The next frame for the same neighbour, or {@link NO_FRAME}. */
   successor(slot: number): number {
-    return this.following(this.next[slot], this.to[slot]);
+    return this.findFrom(this.next[slot], this.to[slot]);
   }
 
   /** Whether at least `count` frames are queued for a neighbour. */
   holdsFor(node: number, to: number, count: number): boolean {
-    let slot = this.following(this.first[node], to);
+    let slot = this.findFrom(this.first[node], to);
     for (let found = 1; found < count && slot !== NO_FRAME; found++) slot = this.successor(slot);
     return slot !== NO_FRAME;
   }
@@ -142,7 +142,7 @@ export class FrameQueue {
 
   /** Removes a frame that is no longer on the air, and recycles its buffer. */
   remove(node: number, slot: number): void {
-    if (this.isOurs[slot]) this.frameBuffers.takeBack(this.frame[slot]);
+    if (this.isPooled[slot]) this.frameBuffers.takeBack(this.frame[slot]);
     this.drop(node, slot);
   }
 
@@ -151,12 +151,12 @@ export class FrameQueue {
     while (this.first[node] !== NO_FRAME) this.drop(node, this.first[node]);
   }
 
-  private isApart(to: number): boolean {
+  private hasSeparateQuota(to: number): boolean {
     return this.hasOwnRoom !== undefined && to >= 0 && this.hasOwnRoom[to] === 1;
   }
 
   /** The first frame for a neighbour at or after slot `from`, or {@link NO_FRAME}. */
-  private following(from: number, to: number): number {
+  private findFrom(from: number, to: number): number {
     let slot = from;
     while (slot !== NO_FRAME && this.to[slot] !== to) slot = this.next[slot];
     return slot;
@@ -171,13 +171,13 @@ export class FrameQueue {
     else this.next[previous] = next;
     if (next === NO_FRAME) this.last[node] = previous;
     else this.previous[next] = previous;
-    if (!this.isApart(this.to[slot])) this.length[node]--;
+    if (!this.hasSeparateQuota(this.to[slot])) this.length[node]--;
     this.frame[slot] = NO_BYTES;
     this.next[slot] = this.free;
     this.free = slot;
   }
 
-  private take(): number {
+  private allocateSlot(): number {
     const slot = this.free;
     if (slot === NO_FRAME) {
       this.next.push(NO_FRAME);

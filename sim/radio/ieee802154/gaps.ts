@@ -4,20 +4,20 @@
  */
 
 import type { Kernel } from "../../kernel/kernel.ts";
-import type { Air } from "../../net/air/air.ts";
-import { MODE } from "../../net/air/air-contract.ts";
+import type { WirelessChannel } from "../../net/air/air.ts";
+import { RADIO_MODE } from "../../net/air/air-contract.ts";
 import { COPY_GAP_US } from "./low-power-listening.ts";
 import { TURNAROUND_US } from "./standard.ts";
-import type { Trains } from "./trains.ts";
+import type { StrobeTable } from "./trains.ts";
 
-export class Gaps {
+export class StrobeGaps {
   private readonly kernel: Kernel;
-  private readonly air: Air;
-  private readonly trains: Trains;
+  private readonly air: WirelessChannel;
+  private readonly trains: StrobeTable;
   private readonly listenKind: number;
   private readonly leaveKind: number;
 
-  constructor(kernel: Kernel, air: Air, trains: Trains) {
+  constructor(kernel: Kernel, air: WirelessChannel, trains: StrobeTable) {
     this.kernel = kernel;
     this.air = air;
     this.trains = trains;
@@ -32,13 +32,13 @@ export class Gaps {
 
   /** Resumes an unfinished strobe after the sender's reception ends. */
   released(node: number): void {
-    if (this.trains.release(node) && this.air.mode[node] === MODE.listening) this.air.mode[node] = MODE.transmitting;
+    if (this.trains.release(node) && this.air.mode[node] === RADIO_MODE.listening) this.air.mode[node] = RADIO_MODE.transmitting;
   }
 
   private listen(node: number, serial: number): void {
     const { air, kernel, trains } = this;
     if (trains.serial(node) !== serial || !trains.isActive(node) || trains.leftUs(node) <= 0) return;
-    air.mode[node] = MODE.listening;
+    air.mode[node] = RADIO_MODE.listening;
     air.deafen(node, TURNAROUND_US);
     // Latest turnaround for the next copy; an ACK would have begun by then.
     kernel.after(COPY_GAP_US - TURNAROUND_US, node, this.leaveKind, serial);
@@ -47,7 +47,7 @@ export class Gaps {
   private leave(node: number, serial: number): void {
     const { air, trains } = this;
     if (trains.serial(node) !== serial || !trains.isActive(node)) return;
-    if (air.mode[node] === MODE.listening) air.mode[node] = MODE.transmitting;
+    if (air.mode[node] === RADIO_MODE.listening) air.mode[node] = RADIO_MODE.transmitting;
     else trains.hold(node);
   }
 }

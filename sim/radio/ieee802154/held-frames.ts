@@ -5,7 +5,7 @@
  * the leaf times out, the parent drops all its frames.
  */
 
-import { stored } from "../../base/stored.ts";
+import { setAndReturn } from "../../base/stored.ts";
 import type { SendOutcome } from "../../host.ts";
 import { type Kernel, NO_EVENT } from "../../kernel/kernel.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
@@ -17,7 +17,7 @@ const POLLS_MAX = 4;
 const FIRST_TOKEN = -3;
 
 /** Whether the token marks an indirect frame, which is sent once and whose outcome is handled here. */
-export function isForPoll(token: number): boolean {
+export function isIndirectToken(token: number): boolean {
   return token <= FIRST_TOKEN;
 }
 
@@ -29,13 +29,13 @@ interface HeldFrame {
 }
 
 /** Frames buffered for one leaf, oldest first. */
-interface Kept {
+interface LeafQueue {
   readonly parent: number;
   readonly waiting: HeldFrame[];
   sending: HeldFrame | undefined;
 }
 
-export interface HeldFramesParts {
+export interface IndirectQueueOptions {
   readonly kernel: Kernel;
   readonly queue: FrameQueue;
   readonly listener: RadioListener;
@@ -45,15 +45,15 @@ export interface HeldFramesParts {
   timeoutUs(leaf: number): number;
 }
 
-export class HeldFrames {
-  private readonly parts: HeldFramesParts;
+export class IndirectQueue {
+  private readonly parts: IndirectQueueOptions;
   /** Keyed by leaf. */
-  private readonly kept = new Map<number, Kept>();
+  private readonly kept = new Map<number, LeafQueue>();
   private readonly heardUs: Float64Array;
   private readonly giveUpStep: Float64Array;
   private readonly giveUpKind: number;
 
-  constructor(nodes: number, parts: HeldFramesParts) {
+  constructor(nodes: number, parts: IndirectQueueOptions) {
     this.parts = parts;
     this.heardUs = new Float64Array(nodes);
     this.giveUpStep = new Float64Array(nodes).fill(NO_EVENT);
@@ -63,7 +63,7 @@ export class HeldFrames {
   /** Buffers a frame until the leaf polls. Each leaf has its own quota, as CSL leaves do. */
   hold(parent: number, leaf: number, frame: Uint8Array, token: number): void {
     const { queue, listener } = this.parts;
-    const kept = this.kept.get(leaf) ?? stored(this.kept, leaf, { parent, waiting: [], sending: undefined });
+    const kept = this.kept.get(leaf) ?? setAndReturn(this.kept, leaf, { parent, waiting: [], sending: undefined });
     if (kept.waiting.length >= queue.capacity[parent]) {
       listener.outcomeAt(parent, parent, "queue-full");
       listener.sendEnded(parent, token, "dropped");

@@ -1,7 +1,7 @@
 /** Each node's duty-cycling policy and wake-up times. Wake-ups are computed, so an idle one needs no event. */
 
 import { uniformBelow } from "../../base/chance.ts";
-import type { Keys } from "../../base/keys.ts";
+import type { RngKeyArray } from "../../base/keys.ts";
 import { CHECK_ON_US } from "./low-power-listening.ts";
 
 /** A node's MAC mode. */
@@ -40,14 +40,14 @@ export type ListeningPolicy =
     };
 
 /** Policy as one byte, because it is read for every frame and receiver. */
-const MANNER = { "always-on": 0, "sleepy-leaf": 1, lpl: 2, csl: 3 } as const;
-const { lpl: SAMPLER, "always-on": ALWAYS_ON } = MANNER;
+const POLICY_CODE = { "always-on": 0, "sleepy-leaf": 1, lpl: 2, csl: 3 } as const;
+const { lpl: SAMPLER, "always-on": ALWAYS_ON } = POLICY_CODE;
 /** The protocol has declared no guard time. */
 const NO_GUARD = -1;
 const PER_MILLION = 1e6;
 
 /** Check schedules and guard times set by protocols. Only with `steered` phases. */
-interface Rhythms {
+interface SteeredSchedules {
   /** Nominal check interval. */
   readonly checkIntervalUs: number;
   /** Check interval by each node's clock, including gateways, which track the schedule without checking. */
@@ -58,25 +58,25 @@ interface Rhythms {
   readonly movedUs: Float64Array;
 }
 
-export class Listening {
+export class WakeSchedule {
   readonly policies: readonly ListeningPolicy[];
   /** Whether any node has to be strobed. */
-  readonly hasSamplers: boolean;
+  readonly hasLplNodes: boolean;
   private readonly phaseUs: Float64Array;
   /** Each node's {@link POLICY_CODE}. */
-  private readonly manner: Uint8Array;
+  private readonly policyCode: Uint8Array;
   /** Check interval: one number if common to all, else per node. */
   private readonly intervalUs: number | Float64Array;
-  private readonly rhythms: Rhythms | undefined;
+  private readonly rhythms: SteeredSchedules | undefined;
 
   /**
    * @param keys each node's "listening-phase" key
    * @param clockDriftPpm positive if the clock runs fast; used for steered phases
    */
-  constructor(policies: readonly ListeningPolicy[], keys: Keys, clockDriftPpm?: (node: number) => number) {
+  constructor(policies: readonly ListeningPolicy[], keys: RngKeyArray, clockDriftPpm?: (node: number) => number) {
     this.policies = policies;
-    this.hasSamplers = policies.some(({ kind }) => kind === "lpl");
-    this.manner = Uint8Array.from(policies, ({ kind }) => MANNER[kind]);
+    this.hasLplNodes = policies.some(({ kind }) => kind === "lpl");
+    this.policyCode = Uint8Array.from(policies, ({ kind }) => POLICY_CODE[kind]);
     this.phaseUs = new Float64Array(policies.length);
     policies.forEach((policy, node) => {
       if (policy.kind === "csl") this.phaseUs[node] = uniformBelow(keys.at(node), 0, policy.periodUs);
@@ -86,8 +86,8 @@ export class Listening {
       const rangeUs = policy.phase === "locked" ? policy.spreadUs + 1 : policy.intervalUs;
       this.phaseUs[node] = uniformBelow(keys.at(node), 0, rangeUs);
     });
-    this.rhythms = rhythmsOf(policies, clockDriftPpm);
-    this.intervalUs = intervalsOf(policies, this.rhythms);
+    this.rhythms = createSteeredSchedules(policies, clockDriftPpm);
+    this.intervalUs = checkIntervals(policies, this.rhythms);
   }
 
   /** Check interval of steered nodes, in local time; `undefined` if there are none. */
@@ -126,7 +126,7 @@ export class Listening {
 
   /** The first check of a node's steered schedule at or after `fromUs`. */
   nextBeatUs(node: number, fromUs: number): number {
-    return nextOf(this.rhythms!.intervalUs[node], this.rhythms!.phaseUs[node], fromUs);
+    return nextPeriodicUs(this.rhythms!.intervalUs[node], this.rhythms!.phaseUs[node], fromUs);
   }
 
   /** The longest check interval of any node; 0 if none checks. */
@@ -135,23 +135,23 @@ export class Listening {
     return typeof intervalUs === "number" ? intervalUs : intervalUs.reduce((most, each) => Math.max(most, each), 0);
   }
 
-  isSampler(node: number): boolean {
-    return this.manner[node] === SAMPLER;
+  isLpl(node: number): boolean {
+    return this.policyCode[node] === SAMPLER;
   }
 
   /** Whether the node uses LPL checks or CSL windows. */
-  samples(node: number): boolean {
-    return this.manner[node] >= SAMPLER;
+  wakesPeriodically(node: number): boolean {
+    return this.policyCode[node] >= SAMPLER;
   }
 
   /** Whether the receiver is off while the node is idle. */
-  rests(node: number): boolean {
-    return this.manner[node] !== ALWAYS_ON;
+  isDutyCycled(node: number): boolean {
+    return this.policyCode[node] !== ALWAYS_ON;
   }
 
   /** A node's check interval; 0 if it makes no checks. */
   intervalOf(node: number): number {
-    const { manner, intervalUs } = this;
+    const { policyCode: manner, intervalUs } = this;
     if (manner[node] !== SAMPLER) return 0;
     return typeof intervalUs === "number" ? intervalUs : intervalUs[node];
   }
@@ -164,13 +164,13 @@ export class Listening {
 
   /** The first wake-up of an LPL node at or after `fromUs`. */
   nextWakeUs(node: number, fromUs: number): number {
-    return nextOf(this.intervalOf(node), this.phaseUs[node], fromUs);
+    return nextPeriodicUs(this.intervalOf(node), this.phaseUs[node], fromUs);
   }
 
   /** The first window of a CSL leaf at or after `fromUs`. */
   nextWindowUs(leaf: number, fromUs: number): number {
     const policy = this.policies[leaf];
-    return nextOf(policy.kind === "csl" ? policy.periodUs : 0, this.phaseUs[leaf], fromUs);
+    return nextPeriodicUs(policy.kind === "csl" ? policy.periodUs : 0, this.phaseUs[leaf], fromUs);
   }
 
   /** Time since an LPL node's last wake-up. */
@@ -182,12 +182,12 @@ export class Listening {
 }
 
 /** Rounded up to whole µs. */
-function nextOf(interval: number, phase: number, fromUs: number): number {
+function nextPeriodicUs(interval: number, phase: number, fromUs: number): number {
   return Math.ceil(phase + Math.max(0, Math.ceil((fromUs - phase) / interval)) * interval);
 }
 
 /** Nominal intervals, or local-clock intervals for steered nodes. */
-function intervalsOf(policies: readonly ListeningPolicy[], rhythms: Rhythms | undefined): number | Float64Array {
+function checkIntervals(policies: readonly ListeningPolicy[], rhythms: SteeredSchedules | undefined): number | Float64Array {
   const intervalUs = Float64Array.from(policies, (policy, node) => {
     if (policy.kind !== "lpl") return 0;
     return policy.phase === "steered" ? rhythms!.intervalUs[node] : policy.intervalUs;
@@ -197,10 +197,10 @@ function intervalsOf(policies: readonly ListeningPolicy[], rhythms: Rhythms | un
 }
 
 /** @throws RangeError if steered intervals differ, which scenario validation should have rejected */
-function rhythmsOf(
+function createSteeredSchedules(
   policies: readonly ListeningPolicy[],
   clockDriftPpm: ((node: number) => number) | undefined,
-): Rhythms | undefined {
+): SteeredSchedules | undefined {
   const steered = policies.filter((policy) => policy.kind === "lpl" && policy.phase === "steered");
   const intervals = new Set(steered.map((policy) => (policy.kind === "lpl" ? policy.intervalUs : 0)));
   if (intervals.size > 1) throw new RangeError("checks that follow their nodes have one interval");

@@ -1,14 +1,14 @@
 /** The IEEE 802.15.4 medium: reachability, listening costs, modelling assumptions and link layer. */
 import type { Board } from "../../../models/board/board.ts";
 import { fromDecibel } from "../../base/maths.ts";
-import { hearersIn, NOISE_UNITS } from "../../net/air/rows.ts";
+import { receiverQueries, NOISE_UNITS } from "../../net/air/rows.ts";
 import type { Medium } from "../../net/medium.ts";
 import { type RadioField, radioReachability } from "../../net/reachability.ts";
-import { aboutIeee802154 } from "./assumptions.ts";
+import { describeIeee802154Assumptions } from "./assumptions.ts";
 import { SHORTEST_WINDOW_US } from "./csl.ts";
 import { layer } from "./layer.ts";
 import { ASSESSMENT_PAUSE_US } from "./low-power-listening.ts";
-import { RadioCarrier } from "./radio-carrier.ts";
+import { RadioLinkLayer } from "./radio-carrier.ts";
 import type { Ieee802154Spec, ListeningSpec } from "./spec.ts";
 import { MAX_PAYLOAD_BYTES, MIN_BACKOFF_EXPONENT, UNIT_BACKOFF_US } from "./standard.ts";
 import { checkC, emptyWindowC, frameWakeC } from "./wake-up.ts";
@@ -19,7 +19,7 @@ const MEAN_BACKOFF_US = (((1 << MIN_BACKOFF_EXPONENT) - 1) * UNIT_BACKOFF_US) / 
 
 export function ieee802154Medium(spec: Ieee802154Spec): Medium {
   const { rows, listening, loss } = spec;
-  const field = fieldOf(spec);
+  const field = radioField(spec);
   return {
     isShared: true,
     takesTime: true,
@@ -27,13 +27,13 @@ export function ieee802154Medium(spec: Ieee802154Spec): Medium {
     payloadBytes: MAX_PAYLOAD_BYTES,
     queueFrames: spec.queueFrames,
     reachability: () => radioReachability(field, loss),
-    ...hearersIn(rows),
+    ...receiverQueries(rows),
     isAlwaysOn: (node) => listening[node].kind === "always-on",
     hearsBroadcasts: (node) => listening[node].kind === "always-on" || listening[node].kind === "lpl",
     wakeC: (node, board) => wakeC(listening[node], board),
     checksA: (node, board) => checksA(listening[node], board),
-    assumptions: () => aboutIeee802154(spec),
-    carrier: (parts) => new RadioCarrier(spec, field, parts),
+    assumptions: () => describeIeee802154Assumptions(spec),
+    carrier: (parts) => new RadioLinkLayer(spec, field, parts),
   };
 }
 
@@ -41,7 +41,7 @@ export function ieee802154Medium(spec: Ieee802154Spec): Medium {
  * With LPL, a link to a duty-cycled node is usable only if it exceeds the CCA threshold. This applies to all duty-cycled nodes, because LPL
  * and polling roles are assigned later, from this graph.
  */
-function fieldOf({ rows, listening, ccaAboveNoiseDb }: Ieee802154Spec): RadioField {
+function radioField({ rows, listening, ccaAboveNoiseDb }: Ieee802154Spec): RadioField {
   const ccaUnits = fromDecibel(ccaAboveNoiseDb) * NOISE_UNITS;
   const hasSamplers = listening.some(({ kind }) => kind === "lpl");
   const canWake = (edge: number, to: number) =>

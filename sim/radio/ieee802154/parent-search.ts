@@ -14,7 +14,7 @@ const FAILED_FRAMES = 4;
 const SHORTEST_PAUSE_US = 251_000;
 const LONGEST_PAUSE_US = 1_200_000_000;
 /** How long one attempt listens for parents: kParentRequestRouterTimeout and kParentRequestReedTimeout. */
-export const ATTEMPT_US: number = 750_000 + 1_250_000;
+export const ATTACH_ATTEMPT_US: number = 750_000 + 1_250_000;
 
 export class ParentSearch {
   /** Per leaf: consecutive lost frames, and attach attempts (0 while attached). */
@@ -26,26 +26,26 @@ export class ParentSearch {
     this.attempts = new Uint8Array(nodes);
   }
 
-  isOn(leaf: number): boolean {
+  isSearching(leaf: number): boolean {
     return this.attempts[leaf] > 0;
   }
 
   /** Records the outcome of a frame to the parent. Returns whether a search starts or ends. */
-  learn(leaf: number, outcome: SendOutcome): boolean {
+  recordOutcome(leaf: number, outcome: SendOutcome): boolean {
     if (outcome === "acknowledged") return this.end(leaf);
     // Channel access failures do not count.
-    if (outcome !== "lost" || this.isOn(leaf) || ++this.lost[leaf] < FAILED_FRAMES) return false;
+    if (outcome !== "lost" || this.isSearching(leaf) || ++this.lost[leaf] < FAILED_FRAMES) return false;
     this.attempts[leaf] = 1;
     return true;
   }
 
-  goOn(leaf: number): void {
+  recordFailedAttempt(leaf: number): void {
     if (this.pauseUs(leaf) < LONGEST_PAUSE_US) this.attempts[leaf]++;
   }
 
   /** Resets the leaf after an answer or a power-down. Returns whether it was searching. */
   end(leaf: number): boolean {
-    const wasOn = this.isOn(leaf);
+    const wasOn = this.isSearching(leaf);
     this.lost[leaf] = 0;
     this.attempts[leaf] = 0;
     return wasOn;

@@ -3,7 +3,7 @@ import type { SendOutcome } from "../../host.ts";
 import type { RadioListener, RadioState } from "../../net/air/radio-listener.ts";
 import type { FrameOutcome } from "../../net/outcome.ts";
 
-export class PassingListener implements RadioListener {
+export class ForwardingListener implements RadioListener {
   protected readonly listener: RadioListener;
 
   constructor(listener: RadioListener) {

@@ -1,5 +1,5 @@
 /** Builds an IEEE 802.15.4 network spec from the settings: received powers and each node's MAC mode. */
-import { type Board, radioOf } from "../../../models/board/board.ts";
+import { type Board, boardRadio } from "../../../models/board/board.ts";
 import type { Values } from "../../base/parameters.ts";
 import { aboveNoiseDb, noiseFloorDbm } from "../../net/air/physical-layer.ts";
 import type { Reachability } from "../../net/reachability.ts";
@@ -38,12 +38,12 @@ export function planIeee802154(radio: RadioSettings, site: RadioSite): Ieee80215
   const rows = site.rowsOf({
     transmitPowerDbm: radio.txPower,
     noiseDbm: (vertex) =>
-      noiseFloorDbm(layer, radio.sensitivity ?? radioOf(boards[vertex], "ieee802154").sensitivityDbm),
+      noiseFloorDbm(layer, radio.sensitivity ?? boardRadio(boards[vertex], "ieee802154").sensitivityDbm),
     lockThresholdDb: radio.lockThreshold,
     faint: { belowNoiseDb: Math.max(CUT_OFF_BELOW_NOISE_DB, -radio.lockThreshold), activity: ACTIVITY },
   });
   const samples = radio.listening.kind === "lpl" ? radio.listening : radio.leaves;
-  const provisional = samples?.kind === "lpl" ? lplOf(samples, site, boards[0]) : ALWAYS_ON;
+  const provisional = samples?.kind === "lpl" ? lplSpec(samples, site, boards[0]) : ALWAYS_ON;
   const spec: Ieee802154Spec = {
     kind: "ieee802154",
     rows,
@@ -54,7 +54,7 @@ export function planIeee802154(radio: RadioSettings, site: RadioSite): Ieee80215
     loss,
     errorRule: radio.errorRule,
     access: "csma-ca",
-    retries: radio.retries ?? usualRetries(radio),
+    retries: radio.retries ?? defaultRetries(radio),
     queueFrames: radio.queue,
     queueFramesOf: vertices.map(({ isGateway }) =>
       isGateway ? Math.max(GATEWAY_QUEUE_FRAMES, radio.queue) : radio.queue,
@@ -66,7 +66,7 @@ export function planIeee802154(radio: RadioSettings, site: RadioSite): Ieee80215
 }
 
 /** The default of the stack that the MAC mode comes from; the standard's for comparisons with ns-3. */
-function usualRetries({ listening, leaves, errorRule }: RadioSettings): number {
+function defaultRetries({ listening, leaves, errorRule }: RadioSettings): number {
   if (errorRule === "ns3") return MAX_FRAME_RETRIES;
   return listening.kind === "lpl" || leaves?.kind === "lpl" ? CONTIKI_RETRIES : OPENTHREAD_RETRIES;
 }
@@ -78,15 +78,15 @@ function listeningByRole(radio: RadioSettings, site: RadioSite, reachability: Re
   const roles = site.rolesIn(reachability);
   const leaves = roles?.isLeaf;
   const areAllOnMains = roles?.isLeaf.every((isLeaf, vertex) => isLeaf !== roles.isOnMains[vertex]);
-  if (areAllOnMains && radio.listening.kind !== "always-on") throw sleepingOnMains(radio);
+  if (areAllOnMains && radio.listening.kind !== "always-on") throw sleepingOnMainsError(radio);
   const gateways = vertices.flatMap(({ isGateway }, vertex) => (isGateway ? [vertex] : []));
   const tree = etxTree(graph, gateways, meanLoss, leaves);
   const parents = new Set(tree);
   checkSteering(radio);
   const sampling = new Map<LplSettings, Map<Board, ListeningSpec>>();
-  const sharedLplOf = (settings: LplSettings, board: Board): ListeningSpec => {
+  const sharedLplSpec = (settings: LplSettings, board: Board): ListeningSpec => {
     const byBoard = sampling.get(settings) ?? new Map<Board, ListeningSpec>();
-    const known = byBoard.get(board) ?? lplOf(settings, site, board);
+    const known = byBoard.get(board) ?? lplSpec(settings, site, board);
     sampling.set(settings, byBoard.set(board, known));
     return known;
   };
@@ -113,17 +113,17 @@ function listeningByRole(radio: RadioSettings, site: RadioSite, reachability: Re
     if (settings.kind === "csl") {
       const parent = vertices[tree[vertex]];
       const isAwake = parent.isGateway || roles?.isOnMains[tree[vertex]] === 1;
-      if (!isAwake && radio.listening.kind !== "always-on") throw sleepingParent(name, parent.name, radio);
-      return cslOf(settings, role, site);
+      if (!isAwake && radio.listening.kind !== "always-on") throw sleepingParentError(name, parent.name, radio);
+      return cslSpec(settings, role, site);
     }
     if (settings.kind === "sleepy-leaf") return { kind: "sleepy-leaf", pollIntervalUs: settings.pollInterval };
     checkSpread(settings, role);
-    return sharedLplOf(settings, site.boards[vertex]);
+    return sharedLplSpec(settings, site.boards[vertex]);
   });
 }
 
 /** A sleeping relay keeps its neighbours waiting, which drains their batteries only to save mains power. */
-function sleepingOnMains({ listening, leaves }: RadioSettings): RadioError {
+function sleepingOnMainsError({ listening, leaves }: RadioSettings): RadioError {
   const ofLeaves = listening.kind === "lpl" ? (leaves?.kind ?? "sleepy-leaf") : listening.kind;
   return new RadioError(
     ["listening"],
@@ -136,7 +136,7 @@ function sleepingOnMains({ listening, leaves }: RadioSettings): RadioError {
 type CslSettings = Extract<RadioSettings["listening"], { readonly kind: "csl" }>;
 
 /** A sleeping parent would miss most of its leaves' unscheduled frames. */
-function sleepingParent(leaf: string, parent: string, { listening }: RadioSettings): RadioError {
+function sleepingParentError(leaf: string, parent: string, { listening }: RadioSettings): RadioError {
   return new RadioError(
     ["leaves"],
     `csl, while ${parent}, the parent of ${leaf}, listens as ${listening.kind}`,
@@ -146,7 +146,7 @@ function sleepingParent(leaf: string, parent: string, { listening }: RadioSettin
 }
 
 /** @throws RadioError if windows would overlap before the leaf polls */
-function cslOf(
+function cslSpec(
   { period, timeout }: CslSettings,
   role: "listening" | "leaves",
   { clockTolerancePpm }: RadioSite,
@@ -165,7 +165,7 @@ function cslOf(
 
 type LplSettings = Extract<RadioSettings["listening"], { readonly kind: "lpl" }>;
 
-function lplOf(
+function lplSpec(
   { interval, check, guard, phase, spread }: LplSettings,
   { clockTolerancePpm }: RadioSite,
   board: Board,

@@ -7,16 +7,16 @@
 
 import type { SendOutcome } from "../../host.ts";
 import { type Kernel, NO_EVENT } from "../../kernel/kernel.ts";
-import type { Air } from "../../net/air/air.ts";
-import { MODE } from "../../net/air/air-contract.ts";
+import type { WirelessChannel } from "../../net/air/air.ts";
+import { RADIO_MODE } from "../../net/air/air-contract.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
-import { FAILED_POLLS, POLL_AGAIN_US } from "./csl.ts";
+import { FAILED_POLLS, POLL_RETRY_US } from "./csl.ts";
 import { dataRequest } from "./data-request.ts";
 import type { FrameQueue } from "./frame-queue.ts";
-import { HeldFrames, isForPoll } from "./held-frames.ts";
-import type { Listening } from "./listening.ts";
-import { ATTEMPT_US, ParentSearch } from "./parent-search.ts";
-import { PassingListener } from "./passing-listener.ts";
+import { IndirectQueue, isIndirectToken } from "./held-frames.ts";
+import type { WakeSchedule } from "./listening.ts";
+import { ATTACH_ATTEMPT_US, ParentSearch } from "./parent-search.ts";
+import { ForwardingListener } from "./passing-listener.ts";
 import { ACKNOWLEDGED_AFTER_US } from "./quiet-exchange.ts";
 import * as phy from "./standard.ts";
 
@@ -41,11 +41,11 @@ const QUICK_POLLS = 5;
 const CHILD_TIMEOUT_US = 240_000_000;
 
 /** Dependencies shared by polling and CSL leaves. */
-export interface LeafParts {
+export interface LeafOptions {
   readonly kernel: Kernel;
-  readonly air: Air;
+  readonly air: WirelessChannel;
   readonly queue: FrameQueue;
-  readonly listening: Listening;
+  readonly listening: WakeSchedule;
   readonly listener: RadioListener;
   /** Triggers the MAC to serve a node's queue. */
   wake(node: number): void;
@@ -57,16 +57,16 @@ export interface LeafParts {
   readonly parentSought?: ((leaf: number) => void) | undefined;
 }
 
-export interface PollingParts extends LeafParts {
+export interface PollingOptions extends LeafOptions {
   /** Positive if the clock runs fast. Default: 0. */
   readonly clockDriftPpm?: ((node: number) => number) | undefined;
   /** Optional fast path: see {@link QuietExchange.play}. */
   readonly playAtOnce?: ((leaf: number, to: number, frame: Uint8Array) => boolean) | undefined;
 }
 
-export class Polling extends PassingListener {
-  private readonly parts: PollingParts;
-  private readonly held: HeldFrames;
+export class Polling extends ForwardingListener {
+  private readonly parts: PollingOptions;
+  private readonly held: IndirectQueue;
   private readonly search: ParentSearch;
   private readonly request: Uint8Array;
   /** Poll interval by each leaf's own clock, so that simultaneous polls drift apart. */
@@ -74,20 +74,20 @@ export class Polling extends PassingListener {
   /** Each leaf's parent; {@link NOBODY} for other nodes. */
   private readonly parentOf: Int32Array;
   /** Per leaf: whether a poll is in progress, and whether the parent had a frame for it. */
-  private readonly isAsking: Uint8Array;
-  private readonly isPromised: Uint8Array;
+  private readonly isPollPending: Uint8Array;
+  private readonly isFrameExpected: Uint8Array;
   /** Per leaf: the frame-pending bit in the ACK of its last frame. */
   private readonly isMoreWaiting: Uint8Array;
   /** Consecutive polls whose pending frame did not arrive. */
   private readonly timeouts: Uint8Array;
   private readonly fastPollsLeft: Uint8Array;
-  private readonly askedUs: Float64Array;
+  private readonly lastPollUs: Float64Array;
   private readonly pollStep: Float64Array;
   private readonly waitStep: Float64Array;
   private readonly pollKind: number;
   private readonly waitKind: number;
 
-  constructor(parts: PollingParts) {
+  constructor(parts: PollingOptions) {
     super(parts.listener);
     const { policies } = parts.listening;
     const flags = (): Uint8Array => new Uint8Array(policies.length);
@@ -98,29 +98,29 @@ export class Polling extends PassingListener {
       return policy.kind === "sleepy-leaf" ? Math.round(policy.pollIntervalUs / rate) : 0;
     });
     this.parentOf = Int32Array.from(policies, (policy) => (policy.kind === "sleepy-leaf" ? policy.parent : NOBODY));
-    this.isAsking = flags();
-    this.isPromised = flags();
+    this.isPollPending = flags();
+    this.isFrameExpected = flags();
     this.isMoreWaiting = flags();
     this.timeouts = flags();
     this.fastPollsLeft = flags();
-    this.askedUs = new Float64Array(policies.length);
+    this.lastPollUs = new Float64Array(policies.length);
     this.pollStep = new Float64Array(policies.length).fill(NO_EVENT);
     this.waitStep = new Float64Array(policies.length).fill(NO_EVENT);
-    this.pollKind = parts.kernel.register("poll", (leaf) => this.ask(leaf, true));
-    this.waitKind = parts.kernel.register("poll: wait ends", (leaf) => this.waitInVain(leaf));
+    this.pollKind = parts.kernel.register("poll", (leaf) => this.sendPoll(leaf, true));
+    this.waitKind = parts.kernel.register("poll: wait ends", (leaf) => this.onFrameWaitTimeout(leaf));
     // A leaf that polls less often than the default timeout has to request a longer one.
     const timeoutUs = (leaf: number) =>
-      Math.max(CHILD_TIMEOUT_US, this.intervalUs[leaf] + FAILED_POLLS * POLL_AGAIN_US);
+      Math.max(CHILD_TIMEOUT_US, this.intervalUs[leaf] + FAILED_POLLS * POLL_RETRY_US);
     this.search = new ParentSearch(policies.length);
-    this.held = new HeldFrames(policies.length, { ...parts, timeoutUs });
+    this.held = new IndirectQueue(policies.length, { ...parts, timeoutUs });
   }
 
   /** Starts periodic polling at power-up. */
   start(node: number): void {
     if (this.parentOf[node] === NOBODY) return;
     this.held.heard(node);
-    this.askedUs[node] = this.parts.kernel.nowUs;
-    this.planPoll(node);
+    this.lastPollUs[node] = this.parts.kernel.nowUs;
+    this.schedulePoll(node);
   }
 
   /** Clears a node's state at power-down. */
@@ -129,7 +129,7 @@ export class Polling extends PassingListener {
     this.held.stop(node);
     kernel.cancelIn(this.pollStep, node);
     kernel.cancelIn(this.waitStep, node);
-    for (const flags of [this.isAsking, this.isPromised, this.isMoreWaiting, this.timeouts]) flags[node] = 0;
+    for (const flags of [this.isPollPending, this.isFrameExpected, this.isMoreWaiting, this.timeouts]) flags[node] = 0;
     this.search.end(node);
     this.fastPollsLeft[node] = 0;
   }
@@ -149,12 +149,12 @@ export class Polling extends PassingListener {
     if (this.parentOf[node] === NOBODY) return;
     const wasFast = this.fastPollsLeft[node] > 0;
     this.fastPollsLeft[node] = isExpected ? FAST_POLLS : 0;
-    if (wasFast !== isExpected) this.planPoll(node);
+    if (wasFast !== isExpected) this.schedulePoll(node);
   }
 
   /** Keeps a leaf awake for one attach attempt. */
   seekParent(leaf: number): void {
-    this.stayOn(leaf, ATTEMPT_US);
+    this.stayOn(leaf, ATTACH_ATTEMPT_US);
     this.parts.parentSought?.(leaf);
   }
 
@@ -170,68 +170,68 @@ export class Polling extends PassingListener {
     if (this.parentOf[from] === receiver) {
       this.held.heard(from);
       if (frame === this.request) {
-        this.isPromised[from] = this.held.release(from) ? 1 : 0;
+        this.isFrameExpected[from] = this.held.release(from) ? 1 : 0;
         return;
       }
       this.isMoreWaiting[from] = this.held.isAnyFor(from) ? 1 : 0;
     } else if (
       this.parentOf[receiver] === from &&
       this.parts.air.destination[from] === receiver &&
-      !this.fetched(receiver)
+      !this.onIndirectFrame(receiver)
     )
       return;
     this.listener.deliver(receiver, frame, from);
   }
 
   override sendEnded(node: number, token: number, outcome: SendOutcome): void {
-    if (isForPoll(token)) this.held.ended(node, token, outcome);
-    else if (token === POLL_TOKEN) this.asked(node, outcome);
+    if (isIndirectToken(token)) this.held.ended(node, token, outcome);
+    else if (token === POLL_TOKEN) this.onPollEnded(node, outcome);
     else {
-      if (this.parentOf[node] !== NOBODY && this.search.learn(node, outcome)) this.planPoll(node);
-      if (outcome === "acknowledged" && this.isMoreWaiting[node] === 1) this.ask(node);
+      if (this.parentOf[node] !== NOBODY && this.search.recordOutcome(node, outcome)) this.schedulePoll(node);
+      if (outcome === "acknowledged" && this.isMoreWaiting[node] === 1) this.sendPoll(node);
       this.listener.sendEnded(node, token, outcome);
     }
   }
 
   /** @param isAlone whether this is the event's only action */
-  private ask(leaf: number, isAlone = false): void {
+  private sendPoll(leaf: number, isAlone = false): void {
     const { kernel, queue, wake, air } = this.parts;
-    if (air.mode[leaf] === MODE.down) return;
-    this.askedUs[leaf] = kernel.nowUs;
-    this.planPoll(leaf);
+    if (air.mode[leaf] === RADIO_MODE.down) return;
+    this.lastPollUs[leaf] = kernel.nowUs;
+    this.schedulePoll(leaf);
     this.isMoreWaiting[leaf] = 0;
-    if (isAlone && this.asksInVain(leaf)) return;
-    if (this.isAsking[leaf] === 1 || !queue.push(leaf, this.parentOf[leaf], this.request, POLL_TOKEN)) return;
-    this.isAsking[leaf] = 1;
-    this.isPromised[leaf] = 0;
+    if (isAlone && this.tryEmptyPollFastPath(leaf)) return;
+    if (this.isPollPending[leaf] === 1 || !queue.push(leaf, this.parentOf[leaf], this.request, POLL_TOKEN)) return;
+    this.isPollPending[leaf] = 1;
+    this.isFrameExpected[leaf] = 0;
     wake(leaf);
   }
 
   /** Completes an empty poll in one step if nothing can interfere. Returns whether it did. */
-  private asksInVain(leaf: number): boolean {
+  private tryEmptyPollFastPath(leaf: number): boolean {
     const { playAtOnce } = this.parts;
-    if (playAtOnce === undefined || this.isAsking[leaf] === 1 || !this.held.hasNoneFor(leaf)) return false;
+    if (playAtOnce === undefined || this.isPollPending[leaf] === 1 || !this.held.hasNoneFor(leaf)) return false;
     if (!playAtOnce(leaf, this.parentOf[leaf], this.request)) return false;
-    this.isPromised[leaf] = 0;
+    this.isFrameExpected[leaf] = 0;
     this.held.heard(leaf, ACKNOWLEDGED_AFTER_US);
-    this.asked(leaf, "acknowledged");
+    this.onPollEnded(leaf, "acknowledged");
     return true;
   }
 
-  private asked(leaf: number, outcome: SendOutcome): void {
-    this.isAsking[leaf] = 0;
-    if (outcome === "lost" && this.search.isOn(leaf)) {
-      this.search.goOn(leaf);
+  private onPollEnded(leaf: number, outcome: SendOutcome): void {
+    this.isPollPending[leaf] = 0;
+    if (outcome === "lost" && this.search.isSearching(leaf)) {
+      this.search.recordFailedAttempt(leaf);
       this.seekParent(leaf);
     }
-    const isChanged = this.search.learn(leaf, outcome);
+    const isChanged = this.search.recordOutcome(leaf, outcome);
     if (outcome !== "acknowledged") {
-      this.planPoll(leaf, POLL_AGAIN_US);
+      this.schedulePoll(leaf, POLL_RETRY_US);
       return;
     }
     const wasLastFast = this.fastPollsLeft[leaf] > 0 && --this.fastPollsLeft[leaf] === 0;
-    if (isChanged || wasLastFast) this.planPoll(leaf);
-    if (this.isPromised[leaf] === 1) this.stayOn(leaf, FRAME_WAIT_US);
+    if (isChanged || wasLastFast) this.schedulePoll(leaf);
+    if (this.isFrameExpected[leaf] === 1) this.stayOn(leaf, FRAME_WAIT_US);
   }
 
   private stayOn(leaf: number, durationUs: number): void {
@@ -242,32 +242,32 @@ export class Polling extends PassingListener {
   }
 
   /** Polls for the next buffered frame, if any. Returns false for a duplicate. */
-  private fetched(leaf: number): boolean {
+  private onIndirectFrame(leaf: number): boolean {
     const { kernel, hold } = this.parts;
-    this.isPromised[leaf] = 0;
+    this.isFrameExpected[leaf] = 0;
     this.timeouts[leaf] = 0;
     kernel.cancelIn(this.waitStep, leaf);
     hold(leaf, false);
     const isNew = this.held.arrived(leaf);
-    if (this.held.isAnyFor(leaf)) this.ask(leaf);
+    if (this.held.isAnyFor(leaf)) this.sendPoll(leaf);
     return isNew;
   }
 
-  private waitInVain(leaf: number): void {
+  private onFrameWaitTimeout(leaf: number): void {
     this.parts.hold(leaf, false);
-    if (this.search.isOn(leaf)) return;
+    if (this.search.isSearching(leaf)) return;
     this.timeouts[leaf] = (this.timeouts[leaf] + 1) % QUICK_POLLS;
-    if (this.timeouts[leaf] > 0) this.ask(leaf);
+    if (this.timeouts[leaf] > 0) this.sendPoll(leaf);
   }
 
   /** @param atMostUs upper bound on the poll period */
-  private planPoll(leaf: number, atMostUs = this.intervalUs[leaf]): void {
+  private schedulePoll(leaf: number, atMostUs = this.intervalUs[leaf]): void {
     const { kernel } = this.parts;
-    const periodUs = this.search.isOn(leaf)
-      ? ATTEMPT_US + this.search.pauseUs(leaf)
+    const periodUs = this.search.isSearching(leaf)
+      ? ATTACH_ATTEMPT_US + this.search.pauseUs(leaf)
       : Math.min(this.intervalUs[leaf], atMostUs, this.fastPollsLeft[leaf] > 0 ? FAST_POLL_US : atMostUs);
     kernel.cancelIn(this.pollStep, leaf);
-    const afterUs = Math.max(Math.min(SOONEST_POLL_US, periodUs), this.askedUs[leaf] + periodUs - kernel.nowUs);
+    const afterUs = Math.max(Math.min(SOONEST_POLL_US, periodUs), this.lastPollUs[leaf] + periodUs - kernel.nowUs);
     kernel.afterInto(this.pollStep, leaf, afterUs, leaf, this.pollKind);
   }
 }

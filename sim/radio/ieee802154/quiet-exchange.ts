@@ -5,13 +5,13 @@
  * instants.
  */
 import type { Kernel } from "../../kernel/kernel.ts";
-import type { Air } from "../../net/air/air.ts";
-import { MODE } from "../../net/air/air-contract.ts";
+import type { WirelessChannel } from "../../net/air/air.ts";
+import { RADIO_MODE } from "../../net/air/air-contract.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
-import type { AwakeAccount } from "./awake-account.ts";
+import type { ListenTimeAccount } from "./awake-account.ts";
 import type { Backoff } from "./backoff.ts";
 import type { FrameQueue } from "./frame-queue.ts";
-import type { Listening } from "./listening.ts";
+import type { WakeSchedule } from "./listening.ts";
 import * as phy from "./standard.ts";
 
 const NO_PAYLOAD = new Uint8Array(0);
@@ -21,22 +21,22 @@ export const ACKNOWLEDGED_AFTER_US: number = phy.TURNAROUND_US + ACK_AIRTIME_US;
 /** Any transmission in progress ends within this time. */
 const LONGEST_FRAME_US = phy.airtimeUs(phy.MAX_MPDU_BYTES);
 
-export interface QuietExchangeParts {
+export interface PollFastPathOptions {
   readonly kernel: Kernel;
-  readonly air: Air;
+  readonly air: WirelessChannel;
   readonly queue: FrameQueue;
-  readonly listening: Listening;
+  readonly listening: WakeSchedule;
   readonly listener: RadioListener;
-  readonly account: AwakeAccount;
+  readonly account: ListenTimeAccount;
   readonly backoff: Backoff;
   /** Per node: end of the interframe spacing. */
   readonly readyUs: Float64Array;
 }
 
-export class QuietExchange {
-  private readonly parts: QuietExchangeParts;
+export class PollFastPath {
+  private readonly parts: PollFastPathOptions;
 
-  constructor(parts: QuietExchangeParts) {
+  constructor(parts: PollFastPathOptions) {
     this.parts = parts;
   }
 
@@ -50,7 +50,7 @@ export class QuietExchange {
     const mpduBytes = frame.length + phy.MAC_OVERHEAD_BYTES;
     const lookedUs = Math.max(0, readyUs[leaf] - kernel.nowUs) + backoff.unslottedUs(leaf, 0) + phy.CCA_US;
     if (!this.isCertain(leaf, to, lookedUs + phy.TURNAROUND_US, mpduBytes)) {
-      backoff.putBack(leaf);
+      backoff.undoDraw(leaf);
       return false;
     }
     kernel.pass(lookedUs);
@@ -71,7 +71,7 @@ export class QuietExchange {
     listener.frameOnAir(leaf, airtimeUs, mpduBytes + phy.PHY_OVERHEAD_BYTES, to, frame);
     kernel.pass(airtimeUs);
     listener.radioState(leaf, "listen");
-    air.mode[leaf] = MODE.listening;
+    air.mode[leaf] = RADIO_MODE.listening;
     air.undisturbed.keepBusy(leaf, airtimeUs);
     listener.outcomeAt(to, leaf, "received");
   }
@@ -90,7 +90,7 @@ export class QuietExchange {
 
   private rest(leaf: number): void {
     const { air, listener, account } = this.parts;
-    air.mode[leaf] = MODE.asleep;
+    air.mode[leaf] = RADIO_MODE.asleep;
     account.rests(leaf);
     listener.radioState(leaf, "off");
   }
@@ -98,8 +98,8 @@ export class QuietExchange {
   /** Whether both nodes are idle. */
   private isFree(leaf: number, to: number): boolean {
     const { air, queue, listening, listener } = this.parts;
-    const isIdle = air.mode[leaf] === MODE.asleep && queue.size(leaf) === 0;
-    if (!isIdle || air.mode[to] !== MODE.listening || listening.rests(to)) return false;
+    const isIdle = air.mode[leaf] === RADIO_MODE.asleep && queue.size(leaf) === 0;
+    if (!isIdle || air.mode[to] !== RADIO_MODE.listening || listening.isDutyCycled(to)) return false;
     return listener.isNearEnd?.(leaf) !== true && listener.isNearEnd?.(to) !== true;
   }
 

@@ -1,15 +1,15 @@
 /** IEEE 802.15.4 link layer: adapts the radio network to the network layer and the energy ledger. */
 
-import type { Purpose } from "../../base/chance.ts";
-import type { Keys } from "../../base/keys.ts";
-import { STATE, type State } from "../../energy/ledger.ts";
+import type { RngPurpose } from "../../base/chance.ts";
+import type { RngKeyArray } from "../../base/keys.ts";
+import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
 import type { RadioListener, RadioState } from "../../net/air/radio-listener.ts";
-import { AirCarrier } from "../../net/air-carrier.ts";
-import type { ChanceCarrier, Steering } from "../../net/carrier.ts";
-import type { CarrierParts } from "../../net/medium.ts";
+import { BaseRadioLinkLayer } from "../../net/air-carrier.ts";
+import type { StochasticLinkLayer, WakeSchedule } from "../../net/carrier.ts";
+import type { LinkLayerParts } from "../../net/medium.ts";
 import type { FrameOutcome } from "../../net/outcome.ts";
-import { keysOf } from "../../net/purpose-keys.ts";
+import { deriveNodeKeys } from "../../net/purpose-keys.ts";
 import { type RadioField, radioNeighbours } from "../../net/reachability.ts";
 import type { Routes } from "../../net/routes.ts";
 import type { ListeningPolicy } from "./listening.ts";
@@ -17,15 +17,15 @@ import { RadioNetwork } from "./radio-network.ts";
 import type { Ieee802154Spec, ListeningSpec } from "./spec.ts";
 import { MAX_PAYLOAD_BYTES } from "./standard.ts";
 
-export class RadioCarrier extends AirCarrier<Ieee802154Spec> implements ChanceCarrier, RadioListener {
+export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implements StochasticLinkLayer, RadioListener {
   readonly mtuBytes = MAX_PAYLOAD_BYTES;
   private readonly medium: RadioNetwork;
-  readonly steering: Steering | undefined;
+  readonly steering: WakeSchedule | undefined;
   parentSought: ((leaf: number) => void) | undefined;
 
-  constructor(spec: Ieee802154Spec, field: RadioField, parts: CarrierParts) {
+  constructor(spec: Ieee802154Spec, field: RadioField, parts: LinkLayerParts) {
     super(spec, parts, (node) => radioNeighbours(field, node));
-    const keysFor = (purpose: Purpose) => keysOf(parts, parts.seed, purpose);
+    const keysFor = (purpose: RngPurpose) => deriveNodeKeys(parts, parts.seed, purpose);
     this.medium = new RadioNetwork({
       ...spec,
       kernel: parts.kernel,
@@ -34,9 +34,9 @@ export class RadioCarrier extends AirCarrier<Ieee802154Spec> implements ChanceCa
         backoff: keysFor("mac-backoff"),
         listeningPhase: keysFor("listening-phase"),
       },
-      listening: policiesOf(spec.listening, parts.routes),
+      listening: resolvePolicies(spec.listening, parts.routes),
       listener: this,
-      isTaken: this.isTaken,
+      isTaken: this.isFrameLost,
       queueFramesOf: spec.queueFramesOf && Uint16Array.from(spec.queueFramesOf),
       clockDriftPpm: parts.clockDriftPpm,
       endUs: parts.endUs,
@@ -66,11 +66,11 @@ export class RadioCarrier extends AirCarrier<Ieee802154Spec> implements ChanceCa
   }
 
   seekParent(leaf: number): void {
-    this.medium.parentsOf(leaf)?.seekParent(leaf);
+    this.medium.leafManager(leaf)?.seekParent(leaf);
   }
 
   changeParent(leaf: number, parent: number): boolean {
-    const parents = this.medium.parentsOf(leaf);
+    const parents = this.medium.leafManager(leaf);
     parents?.changeParent(leaf, parent);
     return parents !== undefined;
   }
@@ -91,14 +91,14 @@ export class RadioCarrier extends AirCarrier<Ieee802154Spec> implements ChanceCa
     return this.medium.longerWindowsUs(node);
   }
 
-  protected rekey(frameError: Keys, backoff: Keys): void {
+  protected rekey(frameError: RngKeyArray, backoff: RngKeyArray): void {
     this.medium.rekey({ frameError, backoff });
   }
 
   radioState(node: number, state: RadioState, hasWoken = false): void {
     const { kernel, ledger, listener } = this.parts;
     if (!ledger.isUp(node)) return;
-    const next = ledgerStateOf(state);
+    const next = toLedgerState(state);
     listener.beforeLoadChange(node);
     if (!hasWoken && isResting(ledger.radio(node)) && !isResting(next)) ledger.bookWakeUp(node);
     ledger.setRadio(node, next, kernel.nowUs);
@@ -108,9 +108,9 @@ export class RadioCarrier extends AirCarrier<Ieee802154Spec> implements ChanceCa
   book(node: number, state: Exclude<RadioState, "off">, durationUs: number): void {
     const { ledger, listener } = this.parts;
     listener.beforeLoadChange(node);
-    ledger.book(node, ledgerStateOf(state), durationUs);
+    ledger.book(node, toLedgerState(state), durationUs);
     // Subtract this time from the sampling state, to avoid counting it twice.
-    if (ledger.radio(node) === STATE.sample) ledger.book(node, STATE.sample, -durationUs);
+    if (ledger.radio(node) === POWER_STATE.sample) ledger.book(node, POWER_STATE.sample, -durationUs);
     listener.afterLoadChange(node);
   }
 
@@ -135,9 +135,9 @@ export class RadioCarrier extends AirCarrier<Ieee802154Spec> implements ChanceCa
  * Fills in the parents of sleeping leaves; copies the list only if there are any.
  * @throws RangeError if one has no parent
  */
-function policiesOf(listening: readonly ListeningSpec[], routes: Routes): readonly ListeningPolicy[] {
+function resolvePolicies(listening: readonly ListeningSpec[], routes: Routes): readonly ListeningPolicy[] {
   if (listening.every(isComplete)) return listening;
-  return listening.map((policy, node) => policyOf(policy, node, routes));
+  return listening.map((policy, node) => resolvePolicy(policy, node, routes));
 }
 
 function isComplete(policy: ListeningSpec): policy is Exclude<ListeningSpec, { readonly kind: "sleepy-leaf" | "csl" }> {
@@ -145,7 +145,7 @@ function isComplete(policy: ListeningSpec): policy is Exclude<ListeningSpec, { r
 }
 
 /** @throws RangeError for a leaf without a parent, which scenario validation should have rejected */
-function policyOf(policy: ListeningSpec, node: number, routes: Routes): ListeningPolicy {
+function resolvePolicy(policy: ListeningSpec, node: number, routes: Routes): ListeningPolicy {
   if (isComplete(policy)) return policy;
   const parent = routes.nextHopToGateway(node);
   if (parent === undefined) throw new RangeError(`the sleeping leaf ${node} has no parent`);
@@ -153,12 +153,12 @@ function policyOf(policy: ListeningSpec, node: number, routes: Routes): Listenin
 }
 
 /** Hot path: comparisons are faster than a table lookup by name. */
-function ledgerStateOf(state: RadioState): State {
-  if (state === "listen") return STATE.listen;
-  if (state === "transmit") return STATE.transmit;
-  return state === "sampling" ? STATE.sample : STATE.off;
+function toLedgerState(state: RadioState): PowerState {
+  if (state === "listen") return POWER_STATE.listen;
+  if (state === "transmit") return POWER_STATE.transmit;
+  return state === "sampling" ? POWER_STATE.sample : POWER_STATE.off;
 }
 
-function isResting(state: State): boolean {
-  return state === STATE.off || state === STATE.sample;
+function isResting(state: PowerState): boolean {
+  return state === POWER_STATE.off || state === POWER_STATE.sample;
 }

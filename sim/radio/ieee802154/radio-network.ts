@@ -4,36 +4,36 @@
  * {@link RadioListener}. Nodes are indices, each with its own RNG keys.
  */
 
-import type { Keys } from "../../base/keys.ts";
+import type { RngKeyArray } from "../../base/keys.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
-import { Air } from "../../net/air/air.ts";
-import { type AirListener, type AirOptions, MODE, NOT_TOLD, TO_ALL } from "../../net/air/air-contract.ts";
-import type { Finished } from "../../net/air/finished.ts";
+import { WirelessChannel } from "../../net/air/air.ts";
+import { type WirelessChannelListener, type WirelessChannelOptions, RADIO_MODE, NOT_REPORTED, TO_ALL } from "../../net/air/air-contract.ts";
+import type { EndedReceptions } from "../../net/air/finished.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
 import { longestRow } from "../../net/air/rows.ts";
-import { FRAME_OUTCOMES, type FrameOutcome, numberOf } from "../../net/outcome.ts";
-import { AwakeAccount } from "./awake-account.ts";
+import { FRAME_OUTCOMES, type FrameOutcome, frameOutcomeIndex } from "../../net/outcome.ts";
+import { ListenTimeAccount } from "./awake-account.ts";
 import { Backoff } from "./backoff.ts";
 import { FrameQueue } from "./frame-queue.ts";
 import { layer } from "./layer.ts";
-import { Listening, type ListeningPolicy } from "./listening.ts";
+import { WakeSchedule, type ListeningPolicy } from "./listening.ts";
 import { Mac } from "./mac.ts";
 import { Polling } from "./polling.ts";
-import { QuietExchange } from "./quiet-exchange.ts";
-import { SampleWindows } from "./sample-windows.ts";
+import { PollFastPath } from "./quiet-exchange.ts";
+import { CslWindows } from "./sample-windows.ts";
 import { MAX_FRAME_RETRIES, MAX_PAYLOAD_BYTES } from "./standard.ts";
 import { Strobing } from "./strobing.ts";
-import { Transmissions } from "./transmissions.ts";
+import { Transmitter } from "./transmissions.ts";
 
 /** Per-node RNG keys for "frame-error", "mac-backoff" and "listening-phase". */
 export interface RadioKeys {
-  readonly frameError: Keys;
-  readonly backoff: Keys;
-  readonly listeningPhase: Keys;
+  readonly frameError: RngKeyArray;
+  readonly backoff: RngKeyArray;
+  readonly listeningPhase: RngKeyArray;
 }
 
 export interface RadioNetworkOptions
-  extends Pick<AirOptions, "rows" | "lockThresholdDb" | "ccaAboveNoiseDb" | "errorRule" | "isTaken"> {
+  extends Pick<WirelessChannelOptions, "rows" | "lockThresholdDb" | "ccaAboveNoiseDb" | "errorRule" | "isTaken"> {
   readonly kernel: Kernel;
   readonly keys: RadioKeys;
   /** Each node's MAC mode. */
@@ -57,48 +57,48 @@ export interface RadioNetworkOptions
   readonly parentSought?: ((leaf: number) => void) | undefined;
 }
 
-const RECEIVED = numberOf("received");
+const RECEIVED = frameOutcomeIndex("received");
 
-export class RadioNetwork implements AirListener {
-  private readonly air: Air;
+export class RadioNetwork implements WirelessChannelListener {
+  private readonly air: WirelessChannel;
   private readonly mac: Mac;
   private readonly backoff: Backoff;
-  private readonly listening: Listening;
+  private readonly listening: WakeSchedule;
   private readonly queue: FrameQueue;
   private readonly strobing: Strobing;
   private readonly polling: Polling | undefined;
-  private readonly windows: SampleWindows | undefined;
-  private readonly quiet: QuietExchange | undefined;
-  private readonly account: AwakeAccount;
+  private readonly windows: CslWindows | undefined;
+  private readonly quiet: PollFastPath | undefined;
+  private readonly account: ListenTimeAccount;
   private readonly listener: RadioListener;
   /** Receives delivered frames. */
-  private readonly above: RadioListener;
+  private readonly upperListener: RadioListener;
   /** Scratch buffers: a broadcast's receivers and their outcomes. */
-  private readonly told: Int32Array;
-  private readonly toldOutcomes: Int32Array;
+  private readonly broadcastReceivers: Int32Array;
+  private readonly broadcastOutcomes: Int32Array;
   private readonly kernel: Kernel;
   /** Per node: whether the end of a reception may put it to sleep or resume its strobe. */
-  private readonly heedsRelease: Uint8Array;
+  private readonly needsRelease: Uint8Array;
 
   constructor(options: RadioNetworkOptions) {
     const { kernel, keys, rows, listener } = options;
     this.kernel = kernel;
     this.listener = listener;
-    this.listening = new Listening(options.listening, keys.listeningPhase, options.clockDriftPpm);
-    const { hasSamplers } = this.listening;
-    this.heedsRelease = Uint8Array.from(options.listening, ({ kind }) => (hasSamplers || kind !== "always-on" ? 1 : 0));
+    this.listening = new WakeSchedule(options.listening, keys.listeningPhase, options.clockDriftPpm);
+    const { hasLplNodes: hasSamplers } = this.listening;
+    this.needsRelease = Uint8Array.from(options.listening, ({ kind }) => (hasSamplers || kind !== "always-on" ? 1 : 0));
     const hasWindows = options.listening.some(({ kind }) => kind === "csl");
     const isLeaf = hasWindows ? Uint8Array.from(options.listening, ({ kind }) => (kind === "csl" ? 1 : 0)) : undefined;
     const capacity = options.queueFramesOf ?? new Uint16Array(rows.nodes).fill(options.queueFrames);
     this.queue = new FrameQueue(capacity, isLeaf);
-    this.air = new Air({ ...options, layer, clock: kernel, frameErrorKeys: keys.frameError }, this);
+    this.air = new WirelessChannel({ ...options, layer, clock: kernel, frameErrorKeys: keys.frameError }, this);
     const common = { kernel, air: this.air, listening: this.listening, queue: this.queue };
-    this.account = new AwakeAccount(rows.nodes, kernel, listener);
+    this.account = new ListenTimeAccount(rows.nodes, kernel, listener);
     this.strobing = new Strobing({
       ...common,
       listener,
       account: this.account,
-      rest: (node) => this.mac.rest(node),
+      rest: (node) => this.mac.sleepIfIdle(node),
       isHeld: (node) => this.mac.heldAwake[node] === 1,
     });
     this.backoff = new Backoff(keys.backoff);
@@ -110,17 +110,17 @@ export class RadioNetwork implements AirListener {
     const playAtOnce = (leaf: number, to: number, frame: Uint8Array) => this.quiet?.play(leaf, to, frame) ?? false;
     this.polling = hasLeaves ? new Polling({ ...common, ...leafParts, listener, parentSought, playAtOnce }) : undefined;
     const below = { ...common, ...leafParts, listener: this.polling ?? listener, endUs, parentSought };
-    this.windows = hasWindows ? new SampleWindows(below) : undefined;
-    this.above = this.windows ?? below.listener;
-    this.told = new Int32Array(longestRow(rows) + 1);
-    this.toldOutcomes = new Int32Array(this.told.length);
+    this.windows = hasWindows ? new CslWindows(below) : undefined;
+    this.upperListener = this.windows ?? below.listener;
+    this.broadcastReceivers = new Int32Array(longestRow(rows) + 1);
+    this.broadcastOutcomes = new Int32Array(this.broadcastReceivers.length);
     this.mac = new Mac({
       ...common,
-      transmissions: new Transmissions(kernel, this.air, !hasSamplers && !hasWindows),
+      transmissions: new Transmitter(kernel, this.air, !hasSamplers && !hasWindows),
       strobing: this.strobing,
       windows: this.windows,
       account: this.account,
-      listener: this.above,
+      listener: this.upperListener,
       backoff: this.backoff,
       access: options.access,
       retries: options.retries ?? MAX_FRAME_RETRIES,
@@ -128,7 +128,7 @@ export class RadioNetwork implements AirListener {
     // No fast path with LPL or CSL, which occupy the channel or keep nodes awake beyond one exchange.
     if (hasLeaves && !hasSamplers && !hasWindows && options.access === "csma-ca") {
       const { account, backoff, mac } = this;
-      this.quiet = new QuietExchange({ ...common, listener, account, backoff, readyUs: mac.contention.agenda.readyUs });
+      this.quiet = new PollFastPath({ ...common, listener, account, backoff, readyUs: mac.csma.scheduler.notBeforeUs });
     }
   }
 
@@ -164,7 +164,7 @@ export class RadioNetwork implements AirListener {
   }
 
   /** The component that tracks a leaf's parent. */
-  parentsOf(leaf: number): Polling | SampleWindows | undefined {
+  leafManager(leaf: number): Polling | CslWindows | undefined {
     return this.windows?.isLeaf(leaf) === true ? this.windows : this.polling;
   }
 
@@ -173,17 +173,17 @@ export class RadioNetwork implements AirListener {
     return this.listening.checkIntervalUs;
   }
 
-  /** Sets a steered node's check schedule: see {@link Listening.keepRhythm}. */
+  /** Sets a steered node's check schedule: see {@link WakeSchedule.keepRhythm}. */
   keepRhythm(node: number, beatUs: number, guardUs: number | undefined): void {
     this.listening.keepRhythm(node, beatUs, guardUs, this.kernel.nowUs);
   }
 
   /** Starts a node in its MAC mode. */
   powerUp(node: number): void {
-    const rests = this.listening.rests(node);
-    this.air.mode[node] = rests ? MODE.asleep : MODE.listening;
+    const rests = this.listening.isDutyCycled(node);
+    this.air.mode[node] = rests ? RADIO_MODE.asleep : RADIO_MODE.listening;
     this.account.rests(node);
-    const state = this.listening.samples(node) ? "sampling" : rests ? "off" : "listen";
+    const state = this.listening.wakesPeriodically(node) ? "sampling" : rests ? "off" : "listen";
     this.listener.radioState(node, state);
     this.polling?.start(node);
     this.windows?.start(node);
@@ -207,9 +207,9 @@ export class RadioNetwork implements AirListener {
     return this.windows?.longerUs(node) ?? 0;
   }
 
-  ended(transmitter: number, finished: Finished, from: number, to: number): void {
-    const { mac, heedsRelease, air, strobing } = this;
-    const frame = mac.frameOf(transmitter);
+  ended(transmitter: number, finished: EndedReceptions, from: number, to: number): void {
+    const { mac, needsRelease: heedsRelease, air, strobing } = this;
+    const frame = mac.frameOnAir(transmitter);
     if (frame !== undefined && air.destination[transmitter] === TO_ALL && !strobing.isStrobing(transmitter)) {
       this.broadcastEnded(transmitter, frame, finished, from, to);
       return;
@@ -219,20 +219,20 @@ export class RadioNetwork implements AirListener {
       const node = nodes[i];
       const outcome = outcomes[i];
       if (outcome === RECEIVED) mac.received(node, transmitter, frame);
-      else if (outcome !== NOT_TOLD) this.missed(node, transmitter, FRAME_OUTCOMES[outcome]);
+      else if (outcome !== NOT_REPORTED) this.missed(node, transmitter, FRAME_OUTCOMES[outcome]);
       if (heedsRelease[node] === 1) this.released(node);
     }
   }
 
   /** Broadcast receivers act independently, so all outcomes are reported in one batch before delivery. */
-  private broadcastEnded(transmitter: number, frame: Uint8Array, finished: Finished, from: number, to: number): void {
+  private broadcastEnded(transmitter: number, frame: Uint8Array, finished: EndedReceptions, from: number, to: number): void {
     const { nodes, outcomes } = finished;
-    const { above, told, toldOutcomes, heedsRelease } = this;
+    const { upperListener: above, broadcastReceivers: told, broadcastOutcomes: toldOutcomes, needsRelease: heedsRelease } = this;
     let count = 0;
     for (let i = from; i < to; i++) {
       told[count] = nodes[i];
       toldOutcomes[count] = outcomes[i];
-      if (outcomes[i] !== NOT_TOLD) count++;
+      if (outcomes[i] !== NOT_REPORTED) count++;
     }
     above.outcomesAt(told, transmitter, toldOutcomes, count);
     for (let i = from; i < to; i++) {
@@ -249,6 +249,6 @@ export class RadioNetwork implements AirListener {
   /** Called when a reception ends, whatever its outcome. */
   private released(receiver: number): void {
     this.strobing.gaps.released(receiver);
-    this.mac.rest(receiver);
+    this.mac.sleepIfIdle(receiver);
   }
 }

@@ -38,7 +38,7 @@ const decisive: readonly DecisiveSetting[] = [
 ];
 
 /** Defaults the leaves' MAC mode to `sleepy-leaf`. */
-function sleeping(leaves: unknown): unknown {
+function leafSettings(leaves: unknown): unknown {
   if (typeof leaves !== "object") return leaves ?? "sleepy-leaf";
   return { kind: "sleepy-leaf", ...leaves };
 }
@@ -54,7 +54,7 @@ export const ieee802154 = defineRadio({
   besideLeaves: ({ leaves, ...written }, onBatteries) => ({
     ...(!onBatteries && { listening: "always-on" }),
     ...written,
-    leaves: sleeping(leaves),
+    leaves: leafSettings(leaves),
   }),
   plan: planIeee802154,
   toldProtocols: ({ listening }) => ({

@@ -8,42 +8,42 @@
 
 import type { SendOutcome } from "../../host.ts";
 import { NO_EVENT } from "../../kernel/kernel.ts";
-import { MODE } from "../../net/air/air-contract.ts";
+import { RADIO_MODE } from "../../net/air/air-contract.ts";
 import * as csl from "./csl.ts";
 import { dataRequest } from "./data-request.ts";
 import type { ListeningPolicy } from "./listening.ts";
-import { ATTEMPT_US, ParentSearch } from "./parent-search.ts";
-import { PassingListener } from "./passing-listener.ts";
-import { FRAME_WAIT_US, type LeafParts } from "./polling.ts";
+import { ATTACH_ATTEMPT_US, ParentSearch } from "./parent-search.ts";
+import { ForwardingListener } from "./passing-listener.ts";
+import { FRAME_WAIT_US, type LeafOptions } from "./polling.ts";
 import * as phy from "./standard.ts";
-import { WindowWidths } from "./window-widths.ts";
+import { WindowWidening } from "./window-widths.ts";
 
 /** Distinct from sender tokens and from that of `polling.ts`. */
 const POLL_TOKEN = -2;
 const NOBODY = -1;
 /** No window is open. */
-const SHUT = -1;
+const CLOSED = -1;
 /** From the start of the parent's CCA to the first bit on the air. */
-const LOOK_US = phy.CCA_US + phy.TURNAROUND_US;
+const CCA_LEAD_US = phy.CCA_US + phy.TURNAROUND_US;
 /** From the end of the CCA to the frame header, the reference point of a window. */
 const UNTIL_HEADER_US = phy.TURNAROUND_US + phy.PHY_OVERHEAD_BYTES * phy.BYTE_US;
 
-type Leaf = Extract<ListeningPolicy, { readonly kind: "csl" }>;
+type CslPolicy = Extract<ListeningPolicy, { readonly kind: "csl" }>;
 
-export interface SampleWindowsParts extends LeafParts {
+export interface CslWindowsOptions extends LeafOptions {
   /** End of the run, up to which windows are charged. Default: up to the last contact. */
   readonly endUs?: number | undefined;
 }
 
-export class SampleWindows extends PassingListener {
-  private readonly parts: SampleWindowsParts;
+export class CslWindows extends ForwardingListener {
+  private readonly parts: CslWindowsOptions;
   private readonly request: Uint8Array;
   /** Each CSL leaf's parent; {@link NOBODY} for other nodes. */
   private readonly parentOf: Int32Array;
   /** Per leaf: whether it has polled and stays on for a pending frame. */
   private readonly isAwake: Uint8Array;
   private readonly search: ParentSearch;
-  private readonly widths: WindowWidths;
+  private readonly widths: WindowWidening;
   /** Per leaf: when its parent last received a frame from it. */
   private readonly heardUs: Float64Array;
   /** Per leaf: when its window was opened for a frame, and the time then remaining. */
@@ -54,7 +54,7 @@ export class SampleWindows extends PassingListener {
   private readonly pollKind: number;
   private readonly shutKind: number;
 
-  constructor(parts: SampleWindowsParts) {
+  constructor(parts: CslWindowsOptions) {
     super(parts.listener);
     const { policies } = parts.listening;
     const { kernel, endUs } = parts;
@@ -64,14 +64,14 @@ export class SampleWindows extends PassingListener {
     this.parentOf = Int32Array.from(policies, (policy) => (policy.kind === "csl" ? policy.parent : NOBODY));
     this.isAwake = new Uint8Array(policies.length);
     this.search = new ParentSearch(policies.length);
-    this.widths = new WindowWidths(parts);
+    this.widths = new WindowWidening(parts);
     this.heardUs = column();
-    this.openedUs = column().fill(SHUT);
+    this.openedUs = column().fill(CLOSED);
     this.leftUs = column();
     this.pollStep = column().fill(NO_EVENT);
     this.shutStep = column().fill(NO_EVENT);
     this.pollKind = kernel.register("sampled listening: poll", (leaf) => this.poll(leaf));
-    this.shutKind = kernel.register("sampled listening: window ends", (leaf) => this.shut(leaf));
+    this.shutKind = kernel.register("sampled listening: window ends", (leaf) => this.closeWindow(leaf));
     const settleKind = kernel.register("sampled listening: run ends", (leaf) => this.widths.settle(leaf));
     if (endUs === undefined) return;
     for (let leaf = 0; leaf < policies.length; leaf++)
@@ -84,7 +84,7 @@ export class SampleWindows extends PassingListener {
     const { nowUs } = this.parts.kernel;
     this.widths.start(node);
     this.heardUs[node] = nowUs;
-    this.planPoll(node, this.silenceUs(node));
+    this.schedulePoll(node, this.keepAliveUs(node));
   }
 
   /** Clears a node's state at power-down. */
@@ -94,23 +94,23 @@ export class SampleWindows extends PassingListener {
     kernel.cancelIn(this.shutStep, node);
     this.search.end(node);
     this.isAwake[node] = 0;
-    this.openedUs[node] = SHUT;
+    this.openedUs[node] = CLOSED;
   }
 
   /** Keeps a leaf awake for one attach attempt. */
   seekParent(leaf: number): void {
     this.parts.hold(leaf, true);
-    this.planShut(leaf, ATTEMPT_US);
+    this.scheduleClose(leaf, ATTACH_ATTEMPT_US);
     this.parts.parentSought?.(leaf);
   }
 
   /** Re-parents a leaf and synchronises it with the new parent. */
   changeParent(leaf: number, parent: number): void {
-    this.shut(leaf);
+    this.closeWindow(leaf);
     this.widths.settle(leaf);
     this.stop(leaf);
     this.parentOf[leaf] = parent;
-    if (this.parts.air.mode[leaf] !== MODE.down) this.start(leaf);
+    if (this.parts.air.mode[leaf] !== RADIO_MODE.down) this.start(leaf);
   }
 
   /** Whether the destination is a CSL leaf. */
@@ -124,24 +124,24 @@ export class SampleWindows extends PassingListener {
   }
 
   /** Delay, at least `afterUs`, until the CCA for the leaf's next window. */
-  untilLookUs(leaf: number, afterUs: number): number {
+  untilCcaUs(leaf: number, afterUs: number): number {
     const { kernel, listening } = this.parts;
-    return listening.nextWindowUs(leaf, kernel.nowUs + afterUs + LOOK_US) - LOOK_US - kernel.nowUs;
+    return listening.nextWindowUs(leaf, kernel.nowUs + afterUs + CCA_LEAD_US) - CCA_LEAD_US - kernel.nowUs;
   }
 
   /** Opens the leaf's window after the parent's successful CCA; the leaf listens until it ends. */
   open(leaf: number): void {
     const { kernel, air, hold, listener } = this.parts;
-    if (air.mode[leaf] === MODE.down) return;
+    if (air.mode[leaf] === RADIO_MODE.down) return;
     const leftUs = Math.round(UNTIL_HEADER_US + csl.UNCERTAINTY_US + this.widths.driftUs(leaf));
-    if (air.mode[leaf] === MODE.asleep) {
-      air.mode[leaf] = MODE.listening;
+    if (air.mode[leaf] === RADIO_MODE.asleep) {
+      air.mode[leaf] = RADIO_MODE.listening;
       listener.radioState(leaf, "listen", true);
       this.openedUs[leaf] = kernel.nowUs;
       this.leftUs[leaf] = leftUs;
     }
     hold(leaf, true);
-    this.planShut(leaf, leftUs);
+    this.scheduleClose(leaf, leftUs);
   }
 
   /** A node's total window time beyond the shortest window. */
@@ -151,43 +151,43 @@ export class SampleWindows extends PassingListener {
 
   override deliver(receiver: number, frame: Uint8Array, from: number): void {
     const isUnicast = this.parts.air.destination[from] === receiver;
-    if (isUnicast && this.parentOf[from] === receiver) this.heard(from);
+    if (isUnicast && this.parentOf[from] === receiver) this.onFrameFromLeaf(from);
     if (frame === this.request) {
-      this.answer(receiver, from);
+      this.onPollReceived(receiver, from);
       return;
     }
-    if (isUnicast && this.parentOf[receiver] === from) this.reached(receiver, from);
+    if (isUnicast && this.parentOf[receiver] === from) this.onFrameFromParent(receiver, from);
     this.listener.deliver(receiver, frame, from);
   }
 
   override sendEnded(node: number, token: number, outcome: SendOutcome): void {
-    if (token === POLL_TOKEN) this.polled(node, outcome);
+    if (token === POLL_TOKEN) this.onPollEnded(node, outcome);
     else {
-      if (this.isLeaf(node) && this.search.learn(node, outcome)) this.planNext(node, outcome);
+      if (this.isLeaf(node) && this.search.recordOutcome(node, outcome)) this.scheduleNextPoll(node, outcome);
       this.listener.sendEnded(node, token, outcome);
     }
   }
 
   /** The frame and its ACK resynchronise both nodes. */
-  private heard(leaf: number): void {
+  private onFrameFromLeaf(leaf: number): void {
     this.widths.settle(leaf);
     this.heardUs[leaf] = this.parts.kernel.nowUs;
   }
 
-  private reached(leaf: number, parent: number): void {
-    this.shut(leaf);
+  private onFrameFromParent(leaf: number, parent: number): void {
+    this.closeWindow(leaf);
     this.widths.settle(leaf);
-    if (this.parts.queue.holdsFor(parent, leaf, 2)) this.ask(leaf);
+    if (this.parts.queue.holdsFor(parent, leaf, 2)) this.sendPoll(leaf);
   }
 
   /** Sends a keep-alive poll before the parent's timeout. */
   private poll(leaf: number): void {
-    const dueUs = this.heardUs[leaf] + this.silenceUs(leaf) - this.parts.kernel.nowUs;
-    if (dueUs > 0 && !this.search.isOn(leaf)) this.planPoll(leaf, dueUs);
-    else if (!this.ask(leaf)) this.planPoll(leaf, csl.POLL_AGAIN_US);
+    const dueUs = this.heardUs[leaf] + this.keepAliveUs(leaf) - this.parts.kernel.nowUs;
+    if (dueUs > 0 && !this.search.isSearching(leaf)) this.schedulePoll(leaf, dueUs);
+    else if (!this.sendPoll(leaf)) this.schedulePoll(leaf, csl.POLL_RETRY_US);
   }
 
-  private ask(leaf: number): boolean {
+  private sendPoll(leaf: number): boolean {
     const { queue, wake } = this.parts;
     const isQueued = queue.push(leaf, this.parentOf[leaf], this.request, POLL_TOKEN);
     if (isQueued) wake(leaf);
@@ -195,62 +195,62 @@ export class SampleWindows extends PassingListener {
   }
 
   /** Sends buffered frames without waiting for a window. */
-  private answer(parent: number, leaf: number): void {
+  private onPollReceived(parent: number, leaf: number): void {
     const { queue, wake } = this.parts;
     if (!queue.holdsFor(parent, leaf, 1)) return;
     this.isAwake[leaf] = 1;
     wake(parent);
   }
 
-  private polled(leaf: number, outcome: SendOutcome): void {
-    if (outcome === "lost" && this.search.isOn(leaf)) {
-      this.search.goOn(leaf);
+  private onPollEnded(leaf: number, outcome: SendOutcome): void {
+    if (outcome === "lost" && this.search.isSearching(leaf)) {
+      this.search.recordFailedAttempt(leaf);
       this.seekParent(leaf);
     }
-    this.search.learn(leaf, outcome);
-    this.planNext(leaf, outcome);
+    this.search.recordOutcome(leaf, outcome);
+    this.scheduleNextPoll(leaf, outcome);
     if (outcome !== "acknowledged") this.isAwake[leaf] = 0;
     if (this.isAwake[leaf] === 0) return;
     this.parts.hold(leaf, true);
-    this.planShut(leaf, FRAME_WAIT_US);
+    this.scheduleClose(leaf, FRAME_WAIT_US);
   }
 
   /** Called after each frame to the parent. */
-  private planNext(leaf: number, outcome: SendOutcome): void {
-    const usualUs = outcome === "acknowledged" ? this.silenceUs(leaf) : csl.POLL_AGAIN_US;
+  private scheduleNextPoll(leaf: number, outcome: SendOutcome): void {
+    const usualUs = outcome === "acknowledged" ? this.keepAliveUs(leaf) : csl.POLL_RETRY_US;
     this.parts.kernel.cancelIn(this.pollStep, leaf);
-    this.planPoll(leaf, this.search.isOn(leaf) ? ATTEMPT_US + this.search.pauseUs(leaf) : usualUs);
+    this.schedulePoll(leaf, this.search.isSearching(leaf) ? ATTACH_ATTEMPT_US + this.search.pauseUs(leaf) : usualUs);
   }
 
-  private planPoll(leaf: number, afterUs: number): void {
+  private schedulePoll(leaf: number, afterUs: number): void {
     this.parts.kernel.afterInto(this.pollStep, leaf, afterUs, leaf, this.pollKind);
   }
 
-  private planShut(leaf: number, afterUs: number): void {
+  private scheduleClose(leaf: number, afterUs: number): void {
     const { kernel } = this.parts;
     kernel.cancelIn(this.shutStep, leaf);
     kernel.afterInto(this.shutStep, leaf, afterUs, leaf, this.shutKind);
   }
 
   /** Called when the expected frame has arrived or timed out. */
-  private shut(leaf: number): void {
+  private closeWindow(leaf: number): void {
     const { kernel, hold } = this.parts;
     kernel.cancelIn(this.shutStep, leaf);
     this.isAwake[leaf] = 0;
-    if (this.openedUs[leaf] !== SHUT) {
+    if (this.openedUs[leaf] !== CLOSED) {
       const spentUs = Math.min(kernel.nowUs - this.openedUs[leaf], this.leftUs[leaf]);
       this.widths.cut(leaf, spentUs, this.leftUs[leaf]);
-      this.openedUs[leaf] = SHUT;
+      this.openedUs[leaf] = CLOSED;
     }
     hold(leaf, false);
   }
 
   /** Longest time that a leaf may go without sending. */
-  private silenceUs(leaf: number): number {
-    return this.policyOf(leaf).timeoutUs - csl.POLL_AGAIN_US;
+  private keepAliveUs(leaf: number): number {
+    return this.policyOf(leaf).timeoutUs - csl.POLL_RETRY_US;
   }
 
-  private policyOf(leaf: number): Leaf {
-    return this.parts.listening.policies[leaf] as Leaf;
+  private policyOf(leaf: number): CslPolicy {
+    return this.parts.listening.policies[leaf] as CslPolicy;
   }
 }

@@ -8,7 +8,7 @@ import { type FrameQueue, NO_FRAME } from "./frame-queue.ts";
  */
 export const PHASE = { idle: 0, waiting: 1, contending: 2, turning: 3, sending: 4, awaiting: 5 } as const;
 
-export class Service {
+export class MacState {
   readonly phase: Uint8Array;
   /** Queue slot of the current frame, or {@link NO_FRAME}. */
   readonly slot: Int32Array;
@@ -38,16 +38,16 @@ export class Service {
     });
   }
 
-  plan(node: number, kind: number, afterUs: number): void {
+  schedule(node: number, kind: number, afterUs: number): void {
     this.kernel.after(afterUs, node, kind, this.serial[node]);
   }
 
-  callOff(node: number): void {
+  cancelPending(node: number): void {
     this.serial[node]++;
     this.kernel.cancelIn(this.step, node);
   }
 
-  take(node: number, slot: number): void {
+  setCurrent(node: number, slot: number): void {
     this.slot[node] = slot;
     this.ordinal[node] = this.queue.ordinalOf(slot);
   }

@@ -7,18 +7,18 @@
  */
 
 import type { Kernel } from "../../kernel/kernel.ts";
-import type { Air } from "../../net/air/air.ts";
-import { MODE, TO_ALL } from "../../net/air/air-contract.ts";
+import type { WirelessChannel } from "../../net/air/air.ts";
+import { RADIO_MODE, TO_ALL } from "../../net/air/air-contract.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
-import { edgeOf } from "../../net/air/rows.ts";
+import { findLink } from "../../net/air/rows.ts";
 import type { FrameOutcome } from "../../net/outcome.ts";
-import type { AwakeAccount } from "./awake-account.ts";
-import { Gaps } from "./gaps.ts";
-import type { Listening } from "./listening.ts";
+import type { ListenTimeAccount } from "./awake-account.ts";
+import { StrobeGaps } from "./gaps.ts";
+import type { WakeSchedule } from "./listening.ts";
 import * as lpl from "./low-power-listening.ts";
 import * as phy from "./standard.ts";
-import { NO_EDGE, Trains } from "./trains.ts";
-import { UNKNOWN, WakeKnowledge } from "./wake-knowledge.ts";
+import { NO_EDGE, StrobeTable } from "./trains.ts";
+import { UNKNOWN, WakePredictor } from "./wake-knowledge.ts";
 
 /**
  * A receiver's event packs its index in the transmitter's row (up to 2^20) and the low bits of the strobe's serial number into one word,
@@ -29,12 +29,12 @@ const SERIAL_MASK = (1 << SERIAL_BITS) - 1;
 /** From the end of a sender's backoff to its first copy. */
 const PREPARATION_US = lpl.SENDER_CHECK_US + phy.TURNAROUND_US;
 
-export interface StrobingParts {
+export interface StrobingOptions {
   readonly kernel: Kernel;
-  readonly air: Air;
-  readonly listening: Listening;
+  readonly air: WirelessChannel;
+  readonly listening: WakeSchedule;
   readonly listener: RadioListener;
-  readonly account: AwakeAccount;
+  readonly account: ListenTimeAccount;
   /** Puts a duty-cycled radio back to sleep if it is idle. */
   rest(node: number): void;
   /** Whether a duty-cycled radio is kept on for an expected frame. */
@@ -42,32 +42,32 @@ export interface StrobingParts {
 }
 
 export class Strobing {
-  readonly gaps: Gaps;
-  private readonly parts: StrobingParts;
-  private readonly trains: Trains;
-  private readonly knowledge: WakeKnowledge;
+  readonly gaps: StrobeGaps;
+  private readonly parts: StrobingOptions;
+  private readonly trains: StrobeTable;
+  private readonly predictor: WakePredictor;
   private readonly catchKind: number;
   private readonly caughtKind: number;
 
-  constructor(parts: StrobingParts) {
+  constructor(parts: StrobingOptions) {
     const { rows } = parts.air;
     const { listening, kernel } = parts;
     this.parts = parts;
-    this.knowledge = new WakeKnowledge(kernel, rows, listening, parts.air.ccaUnits);
-    this.trains = new Trains(rows.nodes, kernel);
+    this.predictor = new WakePredictor(kernel, rows, listening, parts.air.ccaUnits);
+    this.trains = new StrobeTable(rows.nodes, kernel);
     this.catchKind = kernel.register("strobe caught", (node, from, copy) => this.catchCopy(node, from, copy));
     this.caughtKind = kernel.register("strobe ends", (node, from, copy) => this.endCopy(node, from, copy));
-    this.gaps = new Gaps(kernel, parts.air, this.trains);
+    this.gaps = new StrobeGaps(kernel, parts.air, this.trains);
   }
 
   /** Whether a frame has to be strobed to reach its addressee(s). */
   isNeeded(node: number, to: number): boolean {
-    return this.parts.listening.hasSamplers && this.intervalUs(node, to) > 0;
+    return this.parts.listening.hasLplNodes && this.intervalUs(node, to) > 0;
   }
 
   /** The longest wake interval among the frame's receivers; 0 if none sleeps. */
   intervalUs(node: number, to: number): number {
-    return this.knowledge.intervalUs(node, to);
+    return this.predictor.intervalUs(node, to);
   }
 
   isStrobing(node: number): boolean {
@@ -79,10 +79,10 @@ export class Strobing {
    * small integers and need no allocation.
    */
   contentionDelayUs(node: number, to: number, afterUs: number): number {
-    const uncertaintyUs = this.knowledge.uncertaintyUs(node, to, afterUs);
+    const uncertaintyUs = this.predictor.uncertaintyUs(node, to, afterUs);
     if (uncertaintyUs === UNKNOWN) return afterUs;
-    const advanceUs = this.knowledge.leadUs(node, to, uncertaintyUs) + PREPARATION_US;
-    return this.knowledge.untilWakeUs(node, to, afterUs + advanceUs) - advanceUs;
+    const advanceUs = this.predictor.leadUs(node, to, uncertaintyUs) + PREPARATION_US;
+    return this.predictor.untilWakeUs(node, to, afterUs + advanceUs) - advanceUs;
   }
 
   /** Starts a strobe and schedules each receiver's copy. Returns its maximum duration. */
@@ -91,13 +91,13 @@ export class Strobing {
     const { rows } = air;
     const copyUs = phy.airtimeUs(mpduBytes);
     const periodUs = copyUs + lpl.COPY_GAP_US;
-    const edge = to === TO_ALL ? NO_EDGE : edgeOf(rows, node, to);
+    const edge = to === TO_ALL ? NO_EDGE : findLink(rows, node, to);
     const copies = Math.ceil((this.strobeUs(node, to, copyUs) + lpl.COPY_GAP_US) / periodUs);
     const lastsUs = copies * periodUs - lpl.COPY_GAP_US;
     this.trains.begin(node, copyUs, lastsUs, edge);
     air.beginTrain(node, mpduBytes, to);
-    if (edge !== NO_EDGE) this.plan(node, edge);
-    if (to === TO_ALL) for (let e = rows.start[node]; e < rows.split[node]; e++) this.plan(node, e);
+    if (edge !== NO_EDGE) this.scheduleReception(node, edge);
+    if (to === TO_ALL) for (let e = rows.start[node]; e < rows.split[node]; e++) this.scheduleReception(node, e);
     return lastsUs;
   }
 
@@ -116,8 +116,8 @@ export class Strobing {
     // Refund first, so that the battery is never charged twice for the gaps.
     listener.book(node, "transmit", -gapsUs);
     // A broadcast expects no ACK, so a duty-cycled radio is off between copies.
-    if (air.destination[node] !== TO_ALL || !listening.rests(node)) listener.book(node, "listen", gapsUs);
-    else if (listening.samples(node)) listener.book(node, "sampling", gapsUs);
+    if (air.destination[node] !== TO_ALL || !listening.isDutyCycled(node)) listener.book(node, "listen", gapsUs);
+    else if (listening.wakesPeriodically(node)) listener.book(node, "sampling", gapsUs);
     listener.copiesOnAir?.(node, lastedUs, Math.max(0, copies - 1), Math.max(0, sentUs - copyUs));
     if (air.destination[node] !== TO_ALL) this.bookOverhearing(node);
   }
@@ -130,50 +130,50 @@ export class Strobing {
 
   /** Records an ACK, which reveals a sleeping destination's phase. */
   learn(node: number, to: number): void {
-    if (this.isNeeded(node, to)) this.knowledge.learn(node, to);
+    if (this.isNeeded(node, to)) this.predictor.learn(node, to);
   }
 
   /** Records a missing ACK. */
   miss(node: number, to: number): void {
-    if (this.isNeeded(node, to)) this.knowledge.miss(node, to);
+    if (this.isNeeded(node, to)) this.predictor.miss(node, to);
   }
 
   /** The destination sleeps again after its ACK; if the strobe continues, it may catch another copy. */
-  rested(node: number, transmitter: number): void {
+  onAckSent(node: number, transmitter: number): void {
     const { trains } = this;
     const { air } = this.parts;
     const edge = trains.targetEdge(transmitter);
     if (!trains.isActive(transmitter) || edge === NO_EDGE || air.rows.receiver[edge] !== node) return;
     const afterUs = this.untilCaughtUs(transmitter, edge, lpl.CHECK_US - lpl.ASSESSMENT_US);
-    if (trains.holdsCopy(transmitter, afterUs)) this.planAfter(afterUs, node, transmitter, edge);
+    if (trains.fitsCopy(transmitter, afterUs)) this.scheduleCopy(afterUs, node, transmitter, edge);
   }
 
   /** After a corrupted copy: returns whether the receiver stays on for the next one. */
   staysFor(node: number, transmitter: number, outcome: FrameOutcome): boolean {
     if (!this.trains.isActive(transmitter) || outcome === "sender-died") return false;
-    if (!this.trains.holdsCopy(transmitter, lpl.COPY_GAP_US) || !this.isPatient(node, lpl.COPY_GAP_US)) return false;
-    this.planAfter(lpl.COPY_GAP_US, node, transmitter, this.parts.air.lastEdge(node));
+    if (!this.trains.fitsCopy(transmitter, lpl.COPY_GAP_US) || !this.isStillListening(node, lpl.COPY_GAP_US)) return false;
+    this.scheduleCopy(lpl.COPY_GAP_US, node, transmitter, this.parts.air.lastEdge(node));
     return true;
   }
 
   private strobeUs(node: number, to: number, copyUs: number): number {
     const wholeUs = this.intervalUs(node, to) + lpl.STROBE_EXTRA_US;
-    const uncertaintyUs = this.knowledge.uncertaintyUs(node, to, 0);
+    const uncertaintyUs = this.predictor.uncertaintyUs(node, to, 0);
     if (uncertaintyUs === UNKNOWN) return wholeUs;
     // Cover the wake-up's uncertainty on both sides, plus one whole copy for the last receiver.
-    const leadUs = this.knowledge.leadUs(node, to, uncertaintyUs);
+    const leadUs = this.predictor.leadUs(node, to, uncertaintyUs);
     const spanUs = leadUs + uncertaintyUs + lpl.CHECK_US + 2 * copyUs + lpl.COPY_GAP_US;
     return to === TO_ALL ? spanUs : Math.min(wholeUs, Math.max(lpl.LOCKED_STROBE_US, spanUs));
   }
 
   /** Schedules the copy that a receiver will catch, or reports a miss. */
-  private plan(transmitter: number, edge: number): void {
+  private scheduleReception(transmitter: number, edge: number): void {
     const { air } = this.parts;
     const node = air.rows.receiver[edge];
     const afterUs = this.untilCaughtUs(transmitter, edge, 0);
-    if (this.trains.holdsCopy(transmitter, afterUs) && air.mode[node] !== MODE.down)
-      this.planAfter(afterUs, node, transmitter, edge);
-    else this.report(node, transmitter, edge, air.mode[node] === MODE.down ? "receiver-down" : "not-listening");
+    if (this.trains.fitsCopy(transmitter, afterUs) && air.mode[node] !== RADIO_MODE.down)
+      this.scheduleCopy(afterUs, node, transmitter, edge);
+    else this.report(node, transmitter, edge, air.mode[node] === RADIO_MODE.down ? "receiver-down" : "not-listening");
   }
 
   /**
@@ -188,14 +188,14 @@ export class Strobing {
     const copyUs = this.trains.copyUs(transmitter);
     const periodUs = copyUs + lpl.COPY_GAP_US;
     let noticedUs = fromUs;
-    if (listening.isSampler(node) && !this.parts.isHeld(node)) {
-      if (!this.knowledge.canWake(edge)) return Number.POSITIVE_INFINITY;
+    if (listening.isLpl(node) && !this.parts.isHeld(node)) {
+      if (!this.predictor.canWake(edge)) return Number.POSITIVE_INFINITY;
       // A check's second CCA detects a strobe that began after the first.
       const wakeUs = listening.nextWakeUs(node, fromUs - lpl.CHECK_US + lpl.ASSESSMENT_US);
       const intoPeriodUs = (wakeUs - startUs) % periodUs;
       const isFirstInGap = wakeUs < startUs || (intoPeriodUs >= copyUs && intoPeriodUs + lpl.ASSESSMENT_US <= periodUs);
       noticedUs = wakeUs + (isFirstInGap ? lpl.CHECK_US : lpl.ASSESSMENT_US);
-    } else if (listening.rests(node) && !listening.isSampler(node)) return Number.POSITIVE_INFINITY;
+    } else if (listening.isDutyCycled(node) && !listening.isLpl(node)) return Number.POSITIVE_INFINITY;
     return startUs + Math.ceil((noticedUs - startUs) / periodUs) * periodUs - kernel.nowUs;
   }
 
@@ -203,10 +203,10 @@ export class Strobing {
   private catchCopy(node: number, transmitter: number, copy: number): void {
     const { trains } = this;
     const { air, kernel, listener, account } = this.parts;
-    if (!this.isOfStrobe(transmitter, copy) || !trains.isActive(transmitter)) return;
+    if (!this.isFromCurrentStrobe(transmitter, copy) || !trains.isActive(transmitter)) return;
     const edge = air.rows.start[transmitter] + (copy >>> SERIAL_BITS);
-    if (air.mode[node] === MODE.asleep) {
-      air.mode[node] = MODE.listening;
+    if (air.mode[node] === RADIO_MODE.asleep) {
+      air.mode[node] = RADIO_MODE.listening;
       account.book(node, this.sinceWakeUs(node, 0));
       listener.radioState(node, "listen");
     }
@@ -217,27 +217,27 @@ export class Strobing {
       return;
     }
     const retryUs = copyUs + lpl.COPY_GAP_US;
-    if (trains.holdsCopy(transmitter, retryUs) && this.isPatient(node, retryUs)) {
+    if (trains.fitsCopy(transmitter, retryUs) && this.isStillListening(node, retryUs)) {
       kernel.after(retryUs, node, this.catchKind, transmitter, copy);
       return;
     }
-    this.report(node, transmitter, edge, air.reasonDeaf(node, true));
+    this.report(node, transmitter, edge, air.missReason(node, true));
     this.parts.rest(node);
   }
 
   private endCopy(node: number, transmitter: number, copy: number): void {
     const { air } = this.parts;
-    if (this.isOfStrobe(transmitter, copy) && air.lockOf(node) === transmitter) air.endCopy(node);
+    if (this.isFromCurrentStrobe(transmitter, copy) && air.lockOf(node) === transmitter) air.endCopy(node);
   }
 
-  private planAfter(delayUs: number, node: number, transmitter: number, edge: number): void {
+  private scheduleCopy(delayUs: number, node: number, transmitter: number, edge: number): void {
     const { kernel, air } = this.parts;
     const place = edge - air.rows.start[transmitter];
     const copy = (place << SERIAL_BITS) | (this.trains.serial(transmitter) & SERIAL_MASK);
     kernel.after(delayUs, node, this.catchKind, transmitter, copy);
   }
 
-  private isOfStrobe(transmitter: number, copy: number): boolean {
+  private isFromCurrentStrobe(transmitter: number, copy: number): boolean {
     return ((this.trains.serial(transmitter) ^ copy) & SERIAL_MASK) === 0;
   }
 
@@ -246,8 +246,8 @@ export class Strobing {
     return this.parts.listening.sinceWakeUs(node, this.parts.kernel.nowUs + afterUs);
   }
 
-  private isPatient(node: number, afterUs: number): boolean {
-    return !this.parts.listening.isSampler(node) || this.sinceWakeUs(node, afterUs) <= lpl.LISTEN_AFTER_WAKE_US;
+  private isStillListening(node: number, afterUs: number): boolean {
+    return !this.parts.listening.isLpl(node) || this.sinceWakeUs(node, afterUs) <= lpl.LISTEN_AFTER_WAKE_US;
   }
 
   private report(node: number, transmitter: number, edge: number, outcome: FrameOutcome): void {
@@ -266,7 +266,7 @@ export class Strobing {
     const targetEdge = this.trains.targetEdge(transmitter);
     for (let edge = rows.start[transmitter]; edge < rows.split[transmitter]; edge++) {
       const node = rows.receiver[edge];
-      if (edge === targetEdge || !listening.isSampler(node) || air.mode[node] !== MODE.asleep) continue;
+      if (edge === targetEdge || !listening.isLpl(node) || air.mode[node] !== RADIO_MODE.asleep) continue;
       const caughtAgoUs = -copyUs - this.untilCaughtUs(transmitter, edge, -sinceStartUs);
       if (caughtAgoUs < 0) continue;
       account.book(node, copyUs + this.sinceWakeUs(node, -caughtAgoUs - copyUs), caughtAgoUs);

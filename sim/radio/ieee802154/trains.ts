@@ -2,7 +2,7 @@
  * State of each node's strobe, packed into half a cache line: in a large network it is evicted between one receiver's wake-up and the next.
  */
 
-import { cacheLines } from "../../cache-lines.ts";
+import { allocateCacheLines } from "../../cache-lines.ts";
 import { COPY_GAP_US } from "./low-power-listening.ts";
 import { TURNAROUND_US } from "./standard.ts";
 
@@ -26,7 +26,7 @@ const COPY_BITS = 2;
 const ACTIVE = 1;
 const HELD = 2;
 
-export class Trains {
+export class StrobeTable {
   private readonly clock: { readonly nowUs: number };
   private readonly times: Float64Array;
   /** Integer view of the same memory. */
@@ -34,7 +34,7 @@ export class Trains {
 
   constructor(nodes: number, clock: { readonly nowUs: number }) {
     this.clock = clock;
-    const times = cacheLines(nodes, 1 << TIME_BITS);
+    const times = allocateCacheLines(nodes, 1 << TIME_BITS);
     this.times = times;
     this.words = new Int32Array(times.buffer, times.byteOffset);
     for (let node = 0; node < nodes; node++) this.words[(node << WORD_BITS) | TARGET] = NO_EDGE;
@@ -87,7 +87,7 @@ export class Trains {
   }
 
   /** Whether a copy starting in `afterUs` ends before the strobe does. */
-  holdsCopy(node: number, afterUs: number): boolean {
+  fitsCopy(node: number, afterUs: number): boolean {
     return afterUs + this.copyUs(node) <= this.leftUs(node);
   }
 

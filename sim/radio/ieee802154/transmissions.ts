@@ -3,36 +3,36 @@
  * frame is then not tracked at each receiver.
  */
 import type { Kernel } from "../../kernel/kernel.ts";
-import type { Air } from "../../net/air/air.ts";
+import type { WirelessChannel } from "../../net/air/air.ts";
 import { TO_ALL } from "../../net/air/air-contract.ts";
 import * as phy from "./standard.ts";
 
-export class Transmissions {
+export class Transmitter {
   private readonly kernel: Kernel;
-  private readonly air: Air;
+  private readonly air: WirelessChannel;
   /** False with LPL or CSL, where the next event is usually too close. */
-  private readonly isSteady: boolean;
+  private readonly canFastForward: boolean;
 
-  constructor(kernel: Kernel, air: Air, isSteady: boolean) {
+  constructor(kernel: Kernel, air: WirelessChannel, isSteady: boolean) {
     this.kernel = kernel;
     this.air = air;
-    this.isSteady = isSteady;
+    this.canFastForward = isSteady;
   }
 
   /** See {@link Kernel.skip}. */
   skip(delayUs: number): boolean {
-    return this.isSteady && this.kernel.skip(delayUs);
+    return this.canFastForward && this.kernel.skip(delayUs);
   }
 
   /**
-   * Starts a transmission; must be the event's last action. Returns true if the clock was advanced to its end, so that {@link Air.end} is
+   * Starts a transmission; must be the event's last action. Returns true if the clock was advanced to its end, so that {@link WirelessChannel.end} is
    * due; otherwise the caller schedules the end.
    */
   begin(node: number, mpduBytes: number, to: number): boolean {
     const { kernel, air } = this;
     const airtimeUs = phy.airtimeUs(mpduBytes);
     // A CCA that ends just after the frame still overlaps it.
-    const isQuiet = this.isSteady && kernel.isQuietFor(airtimeUs + phy.CCA_US);
+    const isQuiet = this.canFastForward && kernel.isQuietFor(airtimeUs + phy.CCA_US);
     const isUndisturbed = isQuiet && to !== TO_ALL && air.beginUndisturbed(node, mpduBytes, to);
     if (!isUndisturbed) air.begin(node, mpduBytes, to);
     if (isQuiet) kernel.pass(airtimeUs);

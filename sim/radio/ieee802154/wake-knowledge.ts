@@ -9,9 +9,9 @@
 
 import { TO_ALL } from "../../net/air/air-contract.ts";
 import type { RadioRows } from "../../net/air/radio-rows.ts";
-import { edgeOf } from "../../net/air/rows.ts";
-import { Contacts } from "./contacts.ts";
-import type { Listening } from "./listening.ts";
+import { findLink } from "../../net/air/rows.ts";
+import { AckHistory } from "./contacts.ts";
+import type { WakeSchedule } from "./listening.ts";
 import { MIN_BACKOFF_EXPONENT, UNIT_BACKOFF_US } from "./standard.ts";
 
 /** The phase is unknown, so the sender strobes for a whole interval. */
@@ -21,7 +21,7 @@ export const LONGEST_BACKOFF_US: number = ((1 << MIN_BACKOFF_EXPONENT) - 1) * UN
 const MILLION = 1_000_000;
 
 /** Summary of the LPL receivers that a transmitter can wake. */
-interface Audience {
+interface LplNeighbourhood {
   /** Their longest check interval and guard time; 0 if there are none. */
   readonly intervalUs: number;
   readonly guardUs: number;
@@ -30,28 +30,28 @@ interface Audience {
   readonly isSteered: boolean;
 }
 
-const NOBODY_TO_WAKE: Audience = { intervalUs: 0, guardUs: 0, isLocked: false, isSteered: false };
+const NO_LPL_NEIGHBOURS: LplNeighbourhood = { intervalUs: 0, guardUs: 0, isLocked: false, isSteered: false };
 
-export class WakeKnowledge {
+export class WakePredictor {
   private readonly clock: { readonly nowUs: number };
   private readonly rows: RadioRows;
-  private readonly listening: Listening;
+  private readonly listening: WakeSchedule;
   private readonly ccaUnits: number;
   /** Per transmitter: index into the few distinct neighbourhoods, one per mix of policies. */
-  private readonly audienceOf: Int32Array;
-  private readonly audiences: Audience[] = [];
-  private readonly contacts: Contacts;
+  private readonly neighbourhoodIndex: Int32Array;
+  private readonly neighbourhoods: LplNeighbourhood[] = [];
+  private readonly contacts: AckHistory;
   /** Links that missed an ACK within the declared guard time. */
   private readonly distrusted = new Set<number>();
 
   /** @param ccaUnits the CCA threshold */
-  constructor(clock: { readonly nowUs: number }, rows: RadioRows, listening: Listening, ccaUnits: number) {
+  constructor(clock: { readonly nowUs: number }, rows: RadioRows, listening: WakeSchedule, ccaUnits: number) {
     this.clock = clock;
     this.rows = rows;
     this.listening = listening;
     this.ccaUnits = ccaUnits;
-    this.contacts = new Contacts(rows.nodes, clock);
-    this.audienceOf = this.survey();
+    this.contacts = new AckHistory(rows.nodes, clock);
+    this.neighbourhoodIndex = this.indexNeighbourhoods();
   }
 
   /** Whether a check can detect a signal on this link. */
@@ -61,7 +61,7 @@ export class WakeKnowledge {
 
   /** The wake interval that a strobe must cover; 0 if no receiver sleeps. */
   intervalUs(node: number, to: number): number {
-    if (to === TO_ALL) return this.audience(node).intervalUs;
+    if (to === TO_ALL) return this.neighbourhood(node).intervalUs;
     return to === node ? 0 : this.listening.intervalOf(to);
   }
 
@@ -69,7 +69,7 @@ export class WakeKnowledge {
   untilWakeUs(node: number, to: number, afterUs: number): number {
     const { nowUs } = this.clock;
     const fromUs = nowUs + afterUs;
-    if (this.promiseUs(node, to) !== undefined) return this.listening.nextBeatUs(node, fromUs) - nowUs;
+    if (this.declaredGuardUs(node, to) !== undefined) return this.listening.nextBeatUs(node, fromUs) - nowUs;
     if (to !== TO_ALL && this.phaseOf(to) !== "locked") return this.listening.nextWakeUs(to, fromUs) - nowUs;
     const intervalUs = this.intervalUs(node, to);
     return Math.ceil(fromUs / intervalUs) * intervalUs - nowUs;
@@ -78,17 +78,17 @@ export class WakeKnowledge {
   /** How long before the expected wake-up the sender starts. Requires a known uncertainty. */
   leadUs(node: number, to: number, uncertaintyUs: number): number {
     const policy = to === TO_ALL ? undefined : this.listening.policies[to];
-    if (policy?.kind !== "lpl" || policy.phase === "locked" || this.promiseUs(node, to) !== undefined)
+    if (policy?.kind !== "lpl" || policy.phase === "locked" || this.declaredGuardUs(node, to) !== undefined)
       return uncertaintyUs + LONGEST_BACKOFF_US;
     return Math.max(policy.guardUs, uncertaintyUs + LONGEST_BACKOFF_US);
   }
 
   /** Uncertainty, on each side, of the wake-up expected in `afterUs`, or {@link UNKNOWN}. */
   uncertaintyUs(node: number, to: number, afterUs: number): number {
-    const promiseUs = this.promiseUs(node, to);
+    const promiseUs = this.declaredGuardUs(node, to);
     if (promiseUs !== undefined) return promiseUs;
     if (to === TO_ALL) {
-      const { isLocked, guardUs } = this.audience(node);
+      const { isLocked, guardUs } = this.neighbourhood(node);
       return isLocked ? guardUs : UNKNOWN;
     }
     const policy = this.listening.policies[to];
@@ -103,13 +103,13 @@ export class WakeKnowledge {
   /** Records an acknowledged strobe. */
   learn(node: number, to: number): void {
     this.contacts.note(node, to);
-    if (this.distrusted.size > 0) this.distrusted.delete(edgeOf(this.rows, node, to));
+    if (this.distrusted.size > 0) this.distrusted.delete(findLink(this.rows, node, to));
   }
 
   /** Records a missing ACK: distrusts the declared guard, and counts towards forgetting the phase. */
   miss(node: number, to: number): void {
-    this.contacts.miss(node, to);
-    if (this.listening.checkIntervalUs !== undefined) this.distrusted.add(edgeOf(this.rows, node, to));
+    this.contacts.recordMiss(node, to);
+    if (this.listening.checkIntervalUs !== undefined) this.distrusted.add(findLink(this.rows, node, to));
   }
 
   private phaseOf(node: number): "independent" | "locked" | "steered" | undefined {
@@ -123,23 +123,23 @@ export class WakeKnowledge {
   }
 
   /** Maximum offset of the receivers' checks from the sender's own, as declared by its protocol. */
-  private promiseUs(node: number, to: number): number | undefined {
+  private declaredGuardUs(node: number, to: number): number | undefined {
     const guardUs = this.listening.promisedGuardUs(node);
     if (guardUs === undefined || 2 * guardUs > this.listening.checkIntervalUs!) return undefined;
-    if (to === TO_ALL) return this.audience(node).isSteered ? guardUs : undefined;
-    if (this.phaseOf(to) !== "steered" || this.distrusted.has(edgeOf(this.rows, node, to))) return undefined;
+    if (to === TO_ALL) return this.neighbourhood(node).isSteered ? guardUs : undefined;
+    if (this.phaseOf(to) !== "steered" || this.distrusted.has(findLink(this.rows, node, to))) return undefined;
     return guardUs;
   }
 
-  private audience(node: number): Audience {
-    return this.audiences[this.audienceOf[node]];
+  private neighbourhood(node: number): LplNeighbourhood {
+    return this.neighbourhoods[this.neighbourhoodIndex[node]];
   }
 
-  private survey(): Int32Array {
-    const { rows, listening, audiences } = this;
+  private indexNeighbourhoods(): Int32Array {
+    const { rows, listening, neighbourhoods: audiences } = this;
     const known = new Map<string, number>();
     return Int32Array.from({ length: rows.nodes }, (_, node) => {
-      const audience = listening.hasSamplers ? this.audienceIn(node) : NOBODY_TO_WAKE;
+      const audience = listening.hasLplNodes ? this.summariseNeighbours(node) : NO_LPL_NEIGHBOURS;
       const kind = Object.values(audience).join();
       const number = known.get(kind) ?? audiences.push(audience) - 1;
       known.set(kind, number);
@@ -147,7 +147,7 @@ export class WakeKnowledge {
     });
   }
 
-  private audienceIn(node: number): Audience {
+  private summariseNeighbours(node: number): LplNeighbourhood {
     const { start, split, receiver } = this.rows;
     let intervalUs = 0;
     let guardUs = 0;

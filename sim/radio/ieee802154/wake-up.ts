@@ -1,5 +1,5 @@
 /** Charge needed to wake a sleeping board's IEEE 802.15.4 radio. */
-import { type Board, radioOf } from "../../../models/board/board.ts";
+import { type Board, boardRadio } from "../../../models/board/board.ts";
 
 const US_PER_S = 1e6;
 /** A channel check is two clear-channel assessments (A. Dunkels, SICS T2011:13). */
@@ -7,14 +7,14 @@ const ASSESSMENTS = 2;
 
 /** Receiver on-time of an idle channel check. */
 export function checkOnUs(board: Board): number {
-  const { rampUpUs, assessmentUs } = radioOf(board, "ieee802154");
+  const { rampUpUs, assessmentUs } = boardRadio(board, "ieee802154");
   return ASSESSMENTS * (rampUpUs + assessmentUs);
 }
 
 /** Charge of an idle channel check, above sleep: crystal start-up, the CCAs, the pause between them with the crystal on, and CPU time. */
 export function checkC(board: Board, pauseUs: number, receiverOnUs: number = checkOnUs(board)): number {
   const { sleepA, cpuA } = board;
-  const { crystalA, receiveA, crystalStartUs, assessmentWorkUs } = radioOf(board, "ieee802154");
+  const { crystalA, receiveA, crystalStartUs, assessmentWorkUs } = boardRadio(board, "ieee802154");
   const crystalUs = crystalStartUs + pauseUs;
   const workUs = ASSESSMENTS * assessmentWorkUs;
   return (crystalUs * (crystalA - sleepA) + receiverOnUs * (receiveA - sleepA) + workUs * (cpuA - sleepA)) / US_PER_S;
@@ -22,7 +22,7 @@ export function checkC(board: Board, pauseUs: number, receiverOnUs: number = che
 
 /** Charge of an empty CSL window, above sleep. */
 export function emptyWindowC(board: Board, receiverOnUs: number): number {
-  return frameWakeC(board, 0) + (receiverOnUs * (radioOf(board, "ieee802154").receiveA - board.sleepA)) / US_PER_S;
+  return frameWakeC(board, 0) + (receiverOnUs * (boardRadio(board, "ieee802154").receiveA - board.sleepA)) / US_PER_S;
 }
 
 /**
@@ -31,7 +31,7 @@ export function emptyWindowC(board: Board, receiverOnUs: number): number {
  */
 export function frameWakeC(board: Board, backoffUs: number): number {
   const { sleepA, cpuA } = board;
-  const { crystalA, receiveA, rampUpUs, frameWorkUs, crystalStartUs } = radioOf(board, "ieee802154");
+  const { crystalA, receiveA, rampUpUs, frameWorkUs, crystalStartUs } = boardRadio(board, "ieee802154");
   const crystalUs = crystalStartUs + backoffUs;
   return (crystalUs * (crystalA - sleepA) + rampUpUs * (receiveA - sleepA) + frameWorkUs * (cpuA - sleepA)) / US_PER_S;
 }

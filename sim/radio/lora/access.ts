@@ -5,17 +5,17 @@
  */
 
 import { uniformBelow } from "../../base/chance.ts";
-import type { Keys } from "../../base/keys.ts";
+import type { RngKeyArray } from "../../base/keys.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { NO_TRANSMISSION, TransmissionPool } from "../../net/transmission.ts";
 import { TransmissionQueues } from "../../net/transmission-queues.ts";
-import { detectionUs, slotUs, windowByNodes, windowByUse } from "./activity-detection.ts";
+import { detectionUs, slotUs, backoffExponentByNodes, backoffExponentByUtilisation } from "./activity-detection.ts";
 import type { LoraAir } from "./air.ts";
 import { airtimeUs, MAX_PAYLOAD_BYTES } from "./airtime.ts";
 import { LOCKING_SYMBOLS } from "./capture.ts";
-import { dutyCycleOf } from "./duty-cycle.ts";
-import type { Sending } from "./flight.ts";
+import { createDutyCycle } from "./duty-cycle.ts";
+import type { LoraTxParameters } from "./flight.ts";
 import { SPREADING_FACTORS, symbolUs } from "./modulation.ts";
 import { MODE } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
@@ -25,7 +25,7 @@ export interface Channel {
   readonly band: number;
 }
 
-export interface AccessOptions
+export interface LoraMacOptions
   extends Pick<LoraSpec, "modulation" | "access" | "shares" | "dutyRule" | "isPatient" | "queueFrames"> {
   readonly kernel: Kernel;
   readonly air: LoraAir;
@@ -39,14 +39,14 @@ export interface AccessOptions
   /** A node uses the first n channels; `undefined`: all. */
   channelsOf(node: number): number | undefined;
   /** Transmission parameters for a frame on a channel. */
-  sendingOf(node: number, channel: number, bytes: number): Sending;
+  sendingOf(node: number, channel: number, bytes: number): LoraTxParameters;
   /** Each node's "mac-backoff" key. */
-  readonly backoffKeys: Keys;
+  readonly backoffKeys: RngKeyArray;
 }
 
-export interface AccessListener {
+export interface LoraMacListener {
   /** A frame may be sent now. */
-  goAhead(node: number, index: number, sending: Sending, airtimeUs: number): void;
+  goAhead(node: number, index: number, sending: LoraTxParameters, airtimeUs: number): void;
   /** A frame is dropped before transmission. */
   refused(node: number, why: "queue-full" | "duty-cycle"): void;
   sendEnded(node: number, token: number, outcome: SendOutcome): void;
@@ -56,12 +56,12 @@ const TO_ALL = -1;
 /** `held`: until the node's receive windows end, or an ACK arrives or times out. */
 const PHASE = { idle: 0, waiting: 1, sending: 2, held: 3 } as const;
 
-export class Access {
+export class LoraMac {
   readonly pool = new TransmissionPool();
-  private readonly options: AccessOptions;
-  private readonly listener: AccessListener;
+  private readonly options: LoraMacOptions;
+  private readonly listener: LoraMacListener;
   private readonly queues: TransmissionQueues;
-  private readonly duty: ReturnType<typeof dutyCycleOf>;
+  private readonly duty: ReturnType<typeof createDutyCycle>;
   private readonly phase: Uint8Array;
   /** Per node: channel of the next frame. */
   private readonly channel: Uint8Array;
@@ -72,25 +72,25 @@ export class Access {
   private readonly airtimesUs = new Float64Array((SPREADING_FACTORS.most + 1) * (MAX_PAYLOAD_BYTES + 1));
   private readonly detectionUs: number;
   /** From the start of a frame until its preamble is detected. */
-  private readonly noticingUs: number;
+  private readonly preambleDetectUs: number;
   private readonly slotUs: number;
-  private backoffKeys: Keys;
+  private backoffKeys: RngKeyArray;
   private readonly attemptKind: number;
 
-  constructor(options: AccessOptions, listener: AccessListener) {
+  constructor(options: LoraMacOptions, listener: LoraMacListener) {
     const { kernel, air, modulation } = options;
     const { nodes } = air.rows;
     this.options = options;
     this.listener = listener;
     this.queues = new TransmissionQueues(nodes, this.pool);
-    this.duty = dutyCycleOf(options.dutyRule, nodes, options.shares);
+    this.duty = createDutyCycle(options.dutyRule, nodes, options.shares);
     this.phase = new Uint8Array(nodes);
     this.channel = new Uint8Array(nodes);
     this.serial = new Int32Array(nodes);
     this.draws = new Uint32Array(nodes);
     this.backoffKeys = options.backoffKeys;
     this.detectionUs = Math.ceil(detectionUs(modulation));
-    this.noticingUs = Math.ceil(LOCKING_SYMBOLS * symbolUs(modulation));
+    this.preambleDetectUs = Math.ceil(LOCKING_SYMBOLS * symbolUs(modulation));
     this.slotUs = Math.ceil(slotUs(modulation));
     this.attemptKind = kernel.register("attempt to send", (node, serial) => {
       if (serial === this.serial[node]) this.attempt(node);
@@ -98,7 +98,7 @@ export class Access {
   }
 
   /** Replaces the RNG keys. */
-  rekey(backoffKeys: Keys): void {
+  rekey(backoffKeys: RngKeyArray): void {
     this.backoffKeys = backoffKeys;
   }
 
@@ -120,17 +120,17 @@ export class Access {
       this.listener.sendEnded(node, token, "dropped");
       return;
     }
-    this.queues.push(node, this.pool.take(node, to, frame, token, this.options.retries));
+    this.queues.push(node, this.pool.allocate(node, to, frame, token, this.options.retries));
     if (this.phase[node] === PHASE.idle) this.next(node);
   }
 
   /** Whether a node is receiving or would detect a frame. */
   isBusy(node: number): boolean {
     const { air, access } = this.options;
-    const { taken, mode } = air.receivers;
+    const { lockCount: taken, mode } = air.receivers;
     if (taken[node] > 0) return true;
     if (access !== "receiving") return air.detects(node, this.detectionUs);
-    return mode[node] === MODE.listening && air.detects(node, this.noticingUs, true);
+    return mode[node] === MODE.listening && air.detects(node, this.preambleDetectUs, true);
   }
 
   /** Cancels a queued frame. Returns false if it is not waiting. */
@@ -189,10 +189,10 @@ export class Access {
     this.phase[node] = PHASE.idle;
     const { isPatient, kernel } = this.options;
     for (let index = this.queues.first(node); index !== NO_TRANSMISSION; index = this.queues.first(node)) {
-      const opensUs = this.choose(node, this.airtimeUs(node, this.pool.at(index).frame.length));
+      const opensUs = this.chooseChannel(node, this.airtimeUs(node, this.pool.at(index).frame.length));
       const isOpen = opensUs <= kernel.nowUs;
       if (isOpen || (isPatient && opensUs < Number.POSITIVE_INFINITY)) {
-        this.plan(node, Math.max(0, opensUs - kernel.nowUs), this.options.isPrompt() && isOpen);
+        this.scheduleAttempt(node, Math.max(0, opensUs - kernel.nowUs), this.options.isPrompt() && isOpen);
         return;
       }
       const { token } = this.pool.at(index);
@@ -204,7 +204,7 @@ export class Access {
   }
 
   /** Picks a random channel among those available first, and returns when it is available. */
-  private choose(node: number, durationUs: number): number {
+  private chooseChannel(node: number, durationUs: number): number {
     const { channels, kernel } = this.options;
     const known = this.options.channelsOf(node) ?? channels.length;
     if (known === 1) return this.duty.opensUs(node, channels[0].band, durationUs, kernel.nowUs);
@@ -231,22 +231,22 @@ export class Access {
   }
 
   /** Schedules an attempt after `waitUs`, plus a random back-off with `cad`. */
-  private plan(node: number, waitUs: number, isPrompt: boolean): void {
+  private scheduleAttempt(node: number, waitUs: number, isPrompt: boolean): void {
     const { access, kernel } = this.options;
     this.phase[node] = PHASE.waiting;
     let afterUs = waitUs;
     if (access === "cad")
-      afterUs += (isPrompt ? 0 : this.draw(node, this.slots(node))) * this.slotUs + this.detectionUs;
+      afterUs += (isPrompt ? 0 : this.draw(node, this.contentionSlots(node))) * this.slotUs + this.detectionUs;
     kernel.after(afterUs, node, this.attemptKind, this.serial[node]);
   }
 
   /** Contention window. Larger for broadcasts, which neighbours may be sending at the same time. */
-  private slots(node: number): number {
+  private contentionSlots(node: number): number {
     const { air, kernel } = this.options;
-    const byUse = windowByUse(air.receivers.use.share(node, kernel.nowUs));
+    const byUse = backoffExponentByUtilisation(air.receivers.use.share(node, kernel.nowUs));
     if (this.pool.at(this.queues.first(node)).to !== TO_ALL) return 1 << byUse;
     const { start, split } = air.rows;
-    return 1 << Math.max(byUse, windowByNodes(split[node] - start[node]));
+    return 1 << Math.max(byUse, backoffExponentByNodes(split[node] - start[node]));
   }
 
   private attempt(node: number): void {
@@ -254,7 +254,7 @@ export class Access {
     // A gateway may be sending a reply.
     const isSending = air.receivers.mode[node] === MODE.transmitting;
     if (isSending || (access === "cad" && this.isBusy(node))) {
-      this.plan(node, isSending ? this.slotUs : 0, false);
+      this.scheduleAttempt(node, isSending ? this.slotUs : 0, false);
       return;
     }
     const index = this.queues.first(node);

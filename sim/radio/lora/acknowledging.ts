@@ -5,15 +5,15 @@
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { NO_TRANSMISSION, type TransmissionPool } from "../../net/transmission.ts";
-import type { Flight } from "./flight.ts";
+import type { LoraTransmission } from "./flight.ts";
 
 /** One payload byte, because some chips hang on an empty frame (RadioHead, `acknowledge`). */
 export const ACKNOWLEDGEMENT_BYTES = 1;
 /** Minimum timeout in frame airtimes: RadioHead's 200 ms is about three at its default data rate. */
-const PATIENCE = 3;
+const ACK_TIMEOUT_FRAMES = 3;
 const NO_PAYLOAD = new Uint8Array(0);
 
-export interface AcknowledgingParts {
+export interface LoraArqOptions {
   readonly kernel: Kernel;
   readonly pool: TransmissionPool;
   readonly nodes: number;
@@ -30,8 +30,8 @@ export interface AcknowledgingParts {
   draw(node: number, bound: number): number;
 }
 
-export class Acknowledging {
-  private readonly parts: AcknowledgingParts;
+export class LoraArq {
+  private readonly parts: LoraArqOptions;
   /** Per node: the frame awaiting an ACK. */
   private readonly expected: Int32Array;
   /** Per node: generation counter that invalidates stale timeouts. */
@@ -39,7 +39,7 @@ export class Acknowledging {
   private readonly missKind: number;
   private readonly sendKind: number;
 
-  constructor(parts: AcknowledgingParts) {
+  constructor(parts: LoraArqOptions) {
     const { kernel, nodes, pool } = parts;
     this.parts = parts;
     this.expected = new Int32Array(nodes).fill(NO_TRANSMISSION);
@@ -48,7 +48,7 @@ export class Acknowledging {
       if (serial === this.serial[node]) this.miss(node);
     });
     this.sendKind = kernel.register("acknowledge", (node, to) =>
-      parts.acknowledge(node, pool.take(node, to, NO_PAYLOAD, 0, 0)),
+      parts.acknowledge(node, pool.allocate(node, to, NO_PAYLOAD, 0, 0)),
     );
   }
 
@@ -59,12 +59,12 @@ export class Acknowledging {
     if (length === 0) return;
     hold(node);
     this.expected[node] = index;
-    const leastUs = PATIENCE * airtimeUs(node, length);
+    const leastUs = ACK_TIMEOUT_FRAMES * airtimeUs(node, length);
     kernel.after(leastUs + draw(node, leastUs), node, this.missKind, ++this.serial[node]);
   }
 
   /** Handles a received unicast frame. Returns false for an ACK or a duplicate. */
-  isNew(node: number, { transmitter, frame }: Flight): boolean {
+  isNew(node: number, { transmitter, frame }: LoraTransmission): boolean {
     const { kernel, pool } = this.parts;
     const sent = pool.at(frame);
     if (sent.frame.length === 0) {

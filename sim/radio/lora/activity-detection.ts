@@ -26,7 +26,7 @@ export function slotUs(modulation: Modulation): number {
 const WINDOW = { least: 3, most: 8 } as const;
 
 /** Contention window exponent for a channel utilisation (Meshtastic, `getTxDelayMsec`). */
-export function windowByUse(channelUtilisation: number): number {
+export function backoffExponentByUtilisation(channelUtilisation: number): number {
   return WINDOW.least + Math.floor((WINDOW.most - WINDOW.least) * Math.min(1, channelUtilisation));
 }
 
@@ -34,7 +34,7 @@ export function windowByUse(channelUtilisation: number): number {
  * Contention window exponent when all neighbours may send at once, as in flooding. Our choice: about one slot per node, which avoids most
  * collisions with little delay.
  */
-export function windowByNodes(nodes: number): number {
+export function backoffExponentByNodes(nodes: number): number {
   return Math.min(WINDOW.most, Math.max(WINDOW.least, Math.ceil(log2(nodes))));
 }
 

@@ -39,7 +39,7 @@ export function airtimeUs(modulation: Modulation, payloadBytes: number, format: 
 export function symbolsOnAir(modulation: Modulation, payloadBytes: number, format: FrameFormat = {}): number {
   const { spreadingFactor, codingRate, preambleSymbols } = modulation;
   const { hasHeader = true, hasChecksum = true, chip = "sx126x" } = format;
-  const { isOptimised = isOptimisationDue(modulation) } = format;
+  const { isOptimised = needsLowDataRateOptimisation(modulation) } = format;
   const isLong = chip === "sx126x" && spreadingFactor <= 6;
   const bits =
     8 * payloadBytes -
@@ -54,6 +54,6 @@ export function symbolsOnAir(modulation: Modulation, payloadBytes: number, forma
 }
 
 /** Whether symbols are long enough for clock drift within a frame to matter. */
-export function isOptimisationDue(modulation: Modulation): boolean {
+export function needsLowDataRateOptimisation(modulation: Modulation): boolean {
   return symbolUs(modulation) > OPTIMISED_FROM_US;
 }

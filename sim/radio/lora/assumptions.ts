@@ -3,15 +3,15 @@ import { captureRules } from "./capture.ts";
 import type { LoraSpec } from "./spec.ts";
 
 /** Lists the LoRa modelling assumptions that affect all protocols. */
-export function aboutLora(spec: LoraSpec): string[] {
+export function describeLoraAssumptions(spec: LoraSpec): string[] {
   const { modulation, transmitPowerDbm, access, capture, loss } = spec;
   const { bandwidthHz, codingRate } = modulation;
   return [
-    `LoRa with spreading factor ${factorsOf(spec)}, ${bandwidthHz / 1000} kHz and coding rate 4/${codingRate}, ${transmitPowerDbm} dBm; ${ACCESS[access]}. ${aboutRepeats(spec)}`,
-    ...aboutRates(spec),
-    ...aboutDutyCycle(spec),
-    `Of frames at once those survive that stand high enough above the others (radio.capture ${nameOf(capture)}).`,
-    ...aboutListening(spec),
+    `LoRa with spreading factor ${formatSpreadingFactors(spec)}, ${bandwidthHz / 1000} kHz and coding rate 4/${codingRate}, ${transmitPowerDbm} dBm; ${ACCESS[access]}. ${describeRetries(spec)}`,
+    ...describeRates(spec),
+    ...describeDutyCycle(spec),
+    `Of frames at once those survive that stand high enough above the others (radio.capture ${captureRuleName(capture)}).`,
+    ...describeListening(spec),
     ...(loss.meanLoss > 0
       ? [
           `Beside noise and interference, ${Number((loss.meanLoss * 100).toPrecision(2))} % of all frames are lost on their way (channel.loss or topology.link.loss).`,
@@ -20,12 +20,12 @@ export function aboutLora(spec: LoraSpec): string[] {
   ];
 }
 
-function aboutRepeats({ retries }: LoraSpec): string {
+function describeRetries({ retries }: LoraSpec): string {
   if (retries === undefined) return "Frames are not acknowledged.";
   return `Frames to one node are acknowledged, and repeated up to ${retries} times.`;
 }
 
-function aboutRates({ rateRange }: LoraSpec): string[] {
+function describeRates({ rateRange }: LoraSpec): string[] {
   if (rateRange === undefined) return [];
   const { slowest } = rateRange;
   return [
@@ -33,12 +33,12 @@ function aboutRates({ rateRange }: LoraSpec): string[] {
   ];
 }
 
-function factorsOf({ spreadingFactors }: LoraSpec): string {
+function formatSpreadingFactors({ spreadingFactors }: LoraSpec): string {
   const used = [...new Set(spreadingFactors)].sort((a, b) => a - b);
   return used.length === 1 ? `${used[0]}` : `${used[0]} to ${used[used.length - 1]}`;
 }
 
-function aboutListening({ downlink }: LoraSpec): string[] {
+function describeListening({ downlink }: LoraSpec): string[] {
   const shown = "energy and life are shown with and without idle listening.";
   if (downlink === undefined) return [`Receivers are always on; ${shown}`];
   return [
@@ -61,7 +61,7 @@ const DUTY_RULE = {
   silence: "of the time, by an off time after each frame",
 } as const;
 
-function aboutDutyCycle({ dutyRule, shares, isPatient }: LoraSpec): string[] {
+function describeDutyCycle({ dutyRule, shares, isPatient }: LoraSpec): string[] {
   const limited = shares.filter((share) => share < 1);
   if (dutyRule === "none" || limited.length === 0) return ["Nodes may send for as long as they like."];
   const percent = limited.map((share) => `${share * 100} %`).join(" and ");
@@ -70,6 +70,6 @@ function aboutDutyCycle({ dutyRule, shares, isPatient }: LoraSpec): string[] {
   ];
 }
 
-function nameOf(capture: LoraSpec["capture"]): string {
+function captureRuleName(capture: LoraSpec["capture"]): string {
   return Object.entries(captureRules).find(([, rule]) => rule === capture)?.[0] ?? "of its own";
 }

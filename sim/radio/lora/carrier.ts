@@ -1,55 +1,55 @@
 /** LoRa link layer: adapts the channel and the MAC to the network layer and the energy ledger. */
 
-import type { Keys } from "../../base/keys.ts";
+import type { RngKeyArray } from "../../base/keys.ts";
 import type { LorawanRadio } from "../../base/lorawan-radio.ts";
-import { STATE, type State } from "../../energy/ledger.ts";
+import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
 import type { Address, SendOutcome } from "../../host.ts";
-import { edgeOf } from "../../net/air/rows.ts";
-import { AirCarrier } from "../../net/air-carrier.ts";
-import type { ChanceCarrier } from "../../net/carrier.ts";
-import type { CarrierParts } from "../../net/medium.ts";
-import { keysOf } from "../../net/purpose-keys.ts";
-import { Access, type AccessListener } from "./access.ts";
-import { ACKNOWLEDGEMENT_BYTES, Acknowledging } from "./acknowledging.ts";
+import { findLink } from "../../net/air/rows.ts";
+import { BaseRadioLinkLayer } from "../../net/air-carrier.ts";
+import type { StochasticLinkLayer } from "../../net/carrier.ts";
+import type { LinkLayerParts } from "../../net/medium.ts";
+import { deriveNodeKeys } from "../../net/purpose-keys.ts";
+import { LoraMac, type LoraMacListener } from "./access.ts";
+import { ACKNOWLEDGEMENT_BYTES, LoraArq } from "./acknowledging.ts";
 import { LoraAir, type LoraAirListener } from "./air.ts";
-import { Downlinks, type Uplink } from "./downlinks.ts";
-import type { Flight, Sending } from "./flight.ts";
-import { NodeRates } from "./node-rates.ts";
-import { loraNeighbours, reportedRatioDb } from "./reach.ts";
+import { DownlinkScheduler, type Uplink } from "./downlinks.ts";
+import type { LoraTransmission, LoraTxParameters } from "./flight.ts";
+import { AdrState } from "./node-rates.ts";
+import { loraNeighbours, reportedSnrDb } from "./reach.ts";
 import { MODE } from "./receivers.ts";
-import { answerTo, sendingOf } from "./sending.ts";
+import { downlinkParameters, txParameters } from "./sending.ts";
 import type { LoraSpec } from "./spec.ts";
-import { tuneAll, Windows } from "./windows.ts";
+import { tuneAll, ReceiveWindows } from "./windows.ts";
 
 const TO_ALL = -1;
 
-export class LoraCarrier extends AirCarrier<LoraSpec> implements ChanceCarrier, LoraAirListener, AccessListener {
+export class LoraLinkLayer extends BaseRadioLinkLayer<LoraSpec> implements StochasticLinkLayer, LoraAirListener, LoraMacListener {
   isDriven = false;
   private readonly air: LoraAir;
-  private readonly access: Access;
+  private readonly access: LoraMac;
   /** Class A only: receive windows and the gateways' downlink queues. */
-  private readonly windows: Windows | undefined;
-  private readonly downlinks: Downlinks | undefined;
+  private readonly windows: ReceiveWindows | undefined;
+  private readonly downlinks: DownlinkScheduler | undefined;
   /** Only with link-layer acknowledgements. */
-  private readonly acknowledging: Acknowledging | undefined;
+  private readonly arq: LoraArq | undefined;
   /** Only with adaptive data rate (ADR). */
-  private readonly rates: NodeRates | undefined;
+  private readonly rates: AdrState | undefined;
 
-  constructor(spec: LoraSpec, parts: CarrierParts) {
+  constructor(spec: LoraSpec, parts: LinkLayerParts) {
     super(spec, parts, (node) => loraNeighbours(spec, node));
     const { kernel } = parts;
     this.air = new LoraAir(
       {
         kernel,
         ...spec,
-        frameErrorKeys: keysOf(parts, parts.seed, "frame-error"),
-        isTaken: this.isTaken,
+        frameErrorKeys: deriveNodeKeys(parts, parts.seed, "frame-error"),
+        isTaken: this.isFrameLost,
       },
       this,
     );
     tuneAll(this.air.receivers, spec);
-    if (spec.rateRange !== undefined) this.rates = new NodeRates(spec.rateRange, spec.spreadingFactors, parts.ledger);
-    this.access = new Access(
+    if (spec.rateRange !== undefined) this.rates = new AdrState(spec.rateRange, spec.spreadingFactors, parts.ledger);
+    this.access = new LoraMac(
       {
         kernel,
         air: this.air,
@@ -58,14 +58,14 @@ export class LoraCarrier extends AirCarrier<LoraSpec> implements ChanceCarrier, 
         headerBytes: () => this.headerBytes,
         isPrompt: () => this.isDriven,
         channelsOf: (node) => this.windows?.channelsOf(node),
-        sendingOf: (node, channel, bytes) => sendingOf(spec, this.rates, node, channel, bytes),
-        backoffKeys: keysOf(parts, parts.seed, "mac-backoff"),
+        sendingOf: (node, channel, bytes) => txParameters(spec, this.rates, node, channel, bytes),
+        backoffKeys: deriveNodeKeys(parts, parts.seed, "mac-backoff"),
       },
       this,
     );
     const { downlink, modulation, queueFrames, retries } = spec;
     if (retries !== undefined)
-      this.acknowledging = new Acknowledging({
+      this.arq = new LoraArq({
         ...{ kernel, pool: this.access.pool, nodes: spec.rows.nodes },
         airtimeUs: (node, frameBytes) => this.access.airtimeUs(node, frameBytes),
         acknowledge: (node, index) => this.acknowledge(node, index),
@@ -76,20 +76,20 @@ export class LoraCarrier extends AirCarrier<LoraSpec> implements ChanceCarrier, 
       });
     const { receivers } = this.air;
     if (downlink?.deviceClass !== "A") return;
-    this.windows = new Windows({
+    this.windows = new ReceiveWindows({
       ...{ kernel, receivers, modulation, plan: downlink },
       listen: (node, isOn) => this.listen(node, isOn),
       over: (node) => this.access.resume(node),
     });
-    this.downlinks = new Downlinks({
+    this.downlinks = new DownlinkScheduler({
       ...{ kernel, queueFrames, windows: this.windows },
       isFleeting: () => this.isDriven,
-      quality: (gateway, device) => spec.rows.power[edgeOf(spec.rows, device, gateway)],
+      quality: (gateway, device) => spec.rows.power[findLink(spec.rows, device, gateway)],
       drop: (gateway, index, isRedundant) => {
         if (!isRedundant) this.refused(gateway, "duty-cycle");
-        this.answered(index, "dropped");
+        this.finishDownlink(index, "dropped");
       },
-      answer: (gateway, index, uplink, secondFactor) => this.answer(gateway, index, uplink, secondFactor),
+      answer: (gateway, index, uplink, secondFactor) => this.sendDownlink(gateway, index, uplink, secondFactor),
     });
   }
 
@@ -102,11 +102,11 @@ export class LoraCarrier extends AirCarrier<LoraSpec> implements ChanceCarrier, 
   }
 
   signalToNoiseDb(node: number, from: Address): number | undefined {
-    return reportedRatioDb(this.spec, node, from, this.rates?.belowFullDb(from));
+    return reportedSnrDb(this.spec, node, from, this.rates?.belowFullDb(from));
   }
 
   lorawan(node: number): LorawanRadio | undefined {
-    return this.isDriven ? this.rates?.of(node) : undefined;
+    return this.isDriven ? this.rates?.radioFor(node) : undefined;
   }
 
   setServer(node: number, name: string | undefined): void {
@@ -135,11 +135,11 @@ export class LoraCarrier extends AirCarrier<LoraSpec> implements ChanceCarrier, 
 
   send(node: number, to: Address, frame: Uint8Array, token: number): void {
     const { downlinks, access } = this;
-    if (downlinks === undefined || !this.sleeps(to)) {
+    if (downlinks === undefined || !this.isClassADevice(to)) {
       access.send(node, to, frame, token);
       return;
     }
-    const index = access.pool.take(node, to, frame, token, 0);
+    const index = access.pool.allocate(node, to, frame, token, 0);
     if (downlinks.hold(node, to, index)) return;
     access.pool.release(index);
     this.refused(node, "queue-full");
@@ -148,7 +148,7 @@ export class LoraCarrier extends AirCarrier<LoraSpec> implements ChanceCarrier, 
 
   /** Gateways drop broadcasts, which class A devices would miss (LoRaWAN 1.0.4: multicast is for classes B and C). */
   override broadcast(node: number, frame: Uint8Array, token: number): void {
-    if (this.windows === undefined || this.sleeps(node)) this.access.send(node, TO_ALL, frame, token);
+    if (this.windows === undefined || this.isClassADevice(node)) this.access.send(node, TO_ALL, frame, token);
     else this.sendEnded(node, token, "dropped");
   }
 
@@ -157,14 +157,14 @@ export class LoraCarrier extends AirCarrier<LoraSpec> implements ChanceCarrier, 
   }
 
   nodeUp(node: number): void {
-    this.listen(node, !this.sleeps(node));
+    this.listen(node, !this.isClassADevice(node));
   }
 
   nodeDown(node: number): void {
     this.windows?.forget(node);
-    this.acknowledging?.forget(node);
+    this.arq?.forget(node);
     this.access.clear(node);
-    if (!this.sleeps(node)) this.downlinks?.forget(node, (index) => this.access.pool.release(index));
+    if (!this.isClassADevice(node)) this.downlinks?.forget(node, (index) => this.access.pool.release(index));
     this.air.setMode(node, MODE.down);
   }
 
@@ -172,17 +172,17 @@ export class LoraCarrier extends AirCarrier<LoraSpec> implements ChanceCarrier, 
     return this.air.receivers.lockedUs(node);
   }
 
-  protected rekey(frameError: Keys, backoff: Keys): void {
+  protected rekey(frameError: RngKeyArray, backoff: RngKeyArray): void {
     this.air.rekey(frameError);
     this.access.rekey(backoff);
   }
 
-  goAhead(node: number, index: number, sending: Sending, airtimeUs: number): void {
+  goAhead(node: number, index: number, sending: LoraTxParameters, airtimeUs: number): void {
     const { ledger, listener } = this.parts;
     const { pool } = this.access;
     const { to, frame } = pool.at(index);
-    if (!sending.isDownlink) this.rates?.sending(node, sending.spreadingFactor, airtimeUs);
-    this.radioState(node, STATE.transmit);
+    if (!sending.isDownlink) this.rates?.recordUplink(node, sending.spreadingFactor, airtimeUs);
+    this.radioState(node, POWER_STATE.transmit);
     if (!ledger.isUp(node)) return;
     pool.retain(index);
     listener.frameOnAir(node, airtimeUs, (frame.length || ACKNOWLEDGEMENT_BYTES) + this.headerBytes, to, frame);
@@ -197,10 +197,10 @@ export class LoraCarrier extends AirCarrier<LoraSpec> implements ChanceCarrier, 
     this.parts.listener.frameOutcomes(receivers, transmitter, outcomes, count);
   }
 
-  arrived(receiver: number, flight: Flight): void {
-    if (this.sleeps(receiver)) this.windows!.got(receiver);
-    else if (this.sleeps(flight.transmitter)) this.downlinks!.heard(receiver, flight);
-    else if (this.isAcknowledged(flight) && !this.acknowledging!.isNew(receiver, flight)) return;
+  arrived(receiver: number, flight: LoraTransmission): void {
+    if (this.isClassADevice(receiver)) this.windows!.onFrameReceived(receiver);
+    else if (this.isClassADevice(flight.transmitter)) this.downlinks!.onUplink(receiver, flight);
+    else if (this.isAcknowledged(flight) && !this.arq!.isNew(receiver, flight)) return;
     this.parts.listener.frameArrived(receiver, this.access.pool.at(flight.frame).frame, flight.transmitter);
   }
 
@@ -208,37 +208,37 @@ export class LoraCarrier extends AirCarrier<LoraSpec> implements ChanceCarrier, 
     this.windows?.released(node);
   }
 
-  ended(flight: Flight, isWhole: boolean): void {
+  ended(flight: LoraTransmission, isWhole: boolean): void {
     const { transmitter, frame } = flight;
-    const isAsleep = this.sleeps(transmitter);
+    const isAsleep = this.isClassADevice(transmitter);
     if (isWhole) this.listen(transmitter, !isAsleep);
     if (isWhole && this.parts.ledger.isUp(transmitter)) {
-      if (isAsleep) this.windows!.follow(flight);
-      if (this.sleeps(flight.to)) this.answered(frame, "sent");
-      else if (this.isAcknowledged(flight)) this.acknowledging!.sent(transmitter, frame);
+      if (isAsleep) this.windows!.onUplinkEnded(flight);
+      if (this.isClassADevice(flight.to)) this.finishDownlink(frame, "sent");
+      else if (this.isAcknowledged(flight)) this.arq!.sent(transmitter, frame);
       else this.access.finish(transmitter, isAsleep);
-    } else if (this.sleeps(flight.to)) this.access.pool.release(frame);
+    } else if (this.isClassADevice(flight.to)) this.access.pool.release(frame);
     this.access.pool.release(frame);
   }
 
   /** Whether a frame requires an ACK or is one. */
-  private isAcknowledged({ to }: Flight): boolean {
-    return this.acknowledging !== undefined && to >= 0 && !this.isDriven;
+  private isAcknowledged({ to }: LoraTransmission): boolean {
+    return this.arq !== undefined && to >= 0 && !this.isDriven;
   }
 
-  private sleeps(node: number): boolean {
+  private isClassADevice(node: number): boolean {
     return this.windows !== undefined && node >= 0 && this.spec.isDevice![node] === 1;
   }
 
   listen(node: number, isOn: boolean): void {
     this.air.setMode(node, isOn ? MODE.listening : MODE.asleep);
-    this.radioState(node, isOn ? STATE.listen : STATE.off);
+    this.radioState(node, isOn ? POWER_STATE.listen : POWER_STATE.off);
   }
 
   /** Sends a downlink as a receive window opens. Returns false if the gateway cannot. */
-  private answer(gateway: number, index: number, uplink: Uplink, secondFactor?: number) {
+  private sendDownlink(gateway: number, index: number, uplink: Uplink, secondFactor?: number) {
     const bytes = this.access.pool.at(index).frame.length + this.headerBytes;
-    const { sending, band, durationUs } = answerTo(this.spec, uplink, secondFactor, bytes);
+    const { sending, band, durationUs } = downlinkParameters(this.spec, uplink, secondFactor, bytes);
     if (this.air.receivers.mode[gateway] === MODE.transmitting || !this.access.claim(gateway, band, durationUs))
       return false;
     this.goAhead(gateway, index, sending, durationUs);
@@ -250,21 +250,21 @@ export class LoraCarrier extends AirCarrier<LoraSpec> implements ChanceCarrier, 
     const durationUs = access.airtimeUs(node, ACKNOWLEDGEMENT_BYTES);
     const isFree = air.receivers.mode[node] === MODE.listening;
     if (isFree && access.claim(node, spec.channels[0].band, durationUs))
-      this.goAhead(node, index, sendingOf(spec, undefined, node, 0, ACKNOWLEDGEMENT_BYTES), durationUs);
+      this.goAhead(node, index, txParameters(spec, undefined, node, 0, ACKNOWLEDGEMENT_BYTES), durationUs);
     access.pool.release(index);
   }
 
-  private answered(index: number, outcome: SendOutcome): void {
+  private finishDownlink(index: number, outcome: SendOutcome): void {
     const { sender, token } = this.access.pool.at(index);
     this.access.pool.release(index);
     this.sendEnded(sender, token, outcome);
   }
 
-  private radioState(node: number, state: State): void {
+  private radioState(node: number, state: PowerState): void {
     const { kernel, ledger, listener } = this.parts;
     if (!ledger.isUp(node)) return;
     listener.beforeLoadChange(node);
-    if (ledger.radio(node) === STATE.off && state !== STATE.off) ledger.bookWakeUp(node);
+    if (ledger.radio(node) === POWER_STATE.off && state !== POWER_STATE.off) ledger.bookWakeUp(node);
     ledger.setRadio(node, state, kernel.nowUs);
     listener.afterLoadChange(node);
   }

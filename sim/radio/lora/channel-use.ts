@@ -3,23 +3,23 @@
  * (airtime.cpp).
  */
 
-const PART_US = 10_000_000;
-const PARTS = 6;
+const BUCKET_US = 10_000_000;
+const BUCKETS = 6;
 
-export class ChannelUse {
+export class ChannelUtilisation {
   /** Per node and bucket: the bucket's absolute index, and its busy time. */
   private readonly parts: Int32Array;
   private readonly usedUs: Float64Array;
 
   constructor(nodes: number) {
-    this.parts = new Int32Array(nodes * PARTS).fill(-PARTS);
-    this.usedUs = new Float64Array(nodes * PARTS);
+    this.parts = new Int32Array(nodes * BUCKETS).fill(-BUCKETS);
+    this.usedUs = new Float64Array(nodes * BUCKETS);
   }
 
   /** Records a frame that has just been sent or received. */
   add(node: number, durationUs: number, nowUs: number): void {
-    const part = Math.floor(nowUs / PART_US);
-    const place = node * PARTS + (part % PARTS);
+    const part = Math.floor(nowUs / BUCKET_US);
+    const place = node * BUCKETS + (part % BUCKETS);
     if (this.parts[place] !== part) {
       this.parts[place] = part;
       this.usedUs[place] = 0;
@@ -29,10 +29,10 @@ export class ChannelUse {
 
   /** 0 to 1. */
   share(node: number, nowUs: number): number {
-    const part = Math.floor(nowUs / PART_US);
+    const part = Math.floor(nowUs / BUCKET_US);
     let usedUs = 0;
-    for (let place = node * PARTS; place < (node + 1) * PARTS; place++)
-      if (this.parts[place] > part - PARTS) usedUs += this.usedUs[place];
-    return Math.min(1, usedUs / (PARTS * PART_US));
+    for (let place = node * BUCKETS; place < (node + 1) * BUCKETS; place++)
+      if (this.parts[place] > part - BUCKETS) usedUs += this.usedUs[place];
+    return Math.min(1, usedUs / (BUCKETS * BUCKET_US));
   }
 }

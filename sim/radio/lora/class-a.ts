@@ -5,7 +5,7 @@
  */
 
 /** LoRaWAN downlink parameters. */
-export interface Downlink {
+export interface DownlinkConfig {
   /** `A`: devices listen only in RX1 and RX2. `C`: always, with RX2 parameters. */
   readonly deviceClass: "A" | "C";
   /** RX1 bandwidth; the spreading factor is that of the uplink. */
@@ -22,21 +22,21 @@ export interface Downlink {
 }
 
 /** From the end of an uplink to RX1 and RX2 (LoRaMac-node, RegionEU868.h: RECEIVE_DELAY1 and 2). */
-export const ANSWER_AFTER_US = [1_000_000, 2_000_000] as const;
+export const RECEIVE_DELAYS_US = [1_000_000, 2_000_000] as const;
 /** Additional delay of a join accept (RegionCommon.h: JOIN_ACCEPT_DELAY1 and 2). */
-export const JOIN_LATER_US = 4_000_000;
+export const JOIN_ACCEPT_EXTRA_US = 4_000_000;
 const LEAST_SYMBOLS = 6;
 const PREAMBLE_SYMBOLS = 8;
 const ERROR_US = 10_000;
 
 /** A receive window, relative to the start of the downlink. */
-export interface Window {
+export interface ReceiveWindow {
   readonly opensAfterUs: number;
   readonly lengthUs: number;
 }
 
 /** The receive window for a symbol duration. */
-export function windowFor(symbolUs: number): Window {
+export function receiveWindow(symbolUs: number): ReceiveWindow {
   const lengthUs = Math.max((2 * LEAST_SYMBOLS - PREAMBLE_SYMBOLS) * symbolUs + 2 * ERROR_US, LEAST_SYMBOLS * symbolUs);
   return { opensAfterUs: Math.floor((PREAMBLE_SYMBOLS / 2) * symbolUs - lengthUs / 2), lengthUs: Math.ceil(lengthUs) };
 }

@@ -3,17 +3,17 @@
  * uplink. If several gateways have a frame, the one with the best link sends it, as a network server would choose.
  */
 
-import { stored } from "../../base/stored.ts";
+import { setAndReturn } from "../../base/stored.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
-import { ANSWER_AFTER_US } from "./class-a.ts";
-import type { Flight, Sending } from "./flight.ts";
-import type { Windows } from "./windows.ts";
+import { RECEIVE_DELAYS_US } from "./class-a.ts";
+import type { LoraTransmission, LoraTxParameters } from "./flight.ts";
+import type { ReceiveWindows } from "./windows.ts";
 
 /** Parameters of a device's last uplink. */
-export type Uplink = Pick<Sending, "spreadingFactor" | "channel">;
+export type Uplink = Pick<LoraTxParameters, "spreadingFactor" | "channel">;
 
 /** A gateway's queue for one device, and that device's last uplink. */
-interface Line {
+interface DownlinkQueue {
   readonly gateway: number;
   readonly device: number;
   /** Frame indices, oldest first. */
@@ -25,11 +25,11 @@ interface Line {
   isPlanned: boolean;
 }
 
-export interface DownlinkParts {
+export interface DownlinkSchedulerOptions {
   readonly kernel: Kernel;
   /** Queue capacity per device. */
   readonly queueFrames: number;
-  readonly windows: Pick<Windows, "laterUs" | "secondFactorOf">;
+  readonly windows: Pick<ReceiveWindows, "laterUs" | "secondFactorOf">;
   /** Whether a frame is dropped if it misses the next windows. */
   isFleeting(): boolean;
   /** Link quality, in any unit. */
@@ -46,30 +46,30 @@ export interface DownlinkParts {
   drop(gateway: number, index: number, isRedundant: boolean): void;
 }
 
-export class Downlinks {
-  private readonly parts: DownlinkParts;
+export class DownlinkScheduler {
+  private readonly parts: DownlinkSchedulerOptions;
   /** By device, then by gateway. */
-  private readonly lines = new Map<number, Map<number, Line>>();
+  private readonly queues = new Map<number, Map<number, DownlinkQueue>>();
   private readonly answerKind: number;
 
-  constructor(parts: DownlinkParts) {
+  constructor(parts: DownlinkSchedulerOptions) {
     this.parts = parts;
     this.answerKind = parts.kernel.register("answer in a window", (gateway, device, window) => {
-      this.answer(this.lineOf(gateway, device), window);
+      this.answer(this.queueFor(gateway, device), window);
     });
   }
 
   /** Queues a frame. Returns false if the queue is full. */
   hold(gateway: number, device: number, index: number): boolean {
-    const line = this.lineOf(gateway, device);
+    const line = this.queueFor(gateway, device);
     if (line.waiting.length >= this.parts.queueFrames) return false;
     line.waiting.push(index);
     this.plan(line);
     return true;
   }
 
-  heard(gateway: number, { transmitter, endUs, spreadingFactor, channel }: Flight): void {
-    const line = this.lineOf(gateway, transmitter);
+  onUplink(gateway: number, { transmitter, endUs, spreadingFactor, channel }: LoraTransmission): void {
+    const line = this.queueFor(gateway, transmitter);
     line.heardUs = endUs + this.parts.windows.laterUs(transmitter);
     line.spreadingFactor = spreadingFactor;
     line.channel = channel;
@@ -82,7 +82,7 @@ export class Downlinks {
    * @param release called for each frame
    */
   forget(gateway: number, release: (index: number) => void): void {
-    for (const ofDevice of this.lines.values()) {
+    for (const ofDevice of this.queues.values()) {
       const line = ofDevice.get(gateway);
       if (line === undefined) continue;
       for (const index of line.waiting) release(index);
@@ -91,38 +91,38 @@ export class Downlinks {
   }
 
   /** Schedules the next remaining window if a frame is waiting. */
-  private plan(line: Line): void {
+  private plan(line: DownlinkQueue): void {
     const { kernel } = this.parts;
     if (line.isPlanned || line.waiting.length === 0) return;
-    const window = ANSWER_AFTER_US.findIndex((afterUs) => line.heardUs + afterUs >= kernel.nowUs);
+    const window = RECEIVE_DELAYS_US.findIndex((afterUs) => line.heardUs + afterUs >= kernel.nowUs);
     if (window >= 0) this.expectWindow(line, window);
   }
 
-  private expectWindow(line: Line, window: number): void {
+  private expectWindow(line: DownlinkQueue, window: number): void {
     const { kernel } = this.parts;
     line.isPlanned = true;
-    const afterUs = line.heardUs + ANSWER_AFTER_US[window] - kernel.nowUs;
+    const afterUs = line.heardUs + RECEIVE_DELAYS_US[window] - kernel.nowUs;
     kernel.after(afterUs, line.gateway, this.answerKind, line.device, window);
   }
 
-  private answer(line: Line, window: number): void {
+  private answer(line: DownlinkQueue, window: number): void {
     const { kernel, isFleeting, answer, drop, windows } = this.parts;
     const { gateway, waiting } = line;
-    const isDue = line.heardUs + ANSWER_AFTER_US[window] === kernel.nowUs;
+    const isDue = line.heardUs + RECEIVE_DELAYS_US[window] === kernel.nowUs;
     if (waiting.length === 0 || !isDue) return;
     const secondFactor = window === 0 ? undefined : windows.secondFactorOf(line.device);
     if (this.isRedundant(line)) drop(gateway, waiting.shift()!, true);
     else if (answer(gateway, waiting[0], line, secondFactor)) waiting.shift();
-    else if (window + 1 < ANSWER_AFTER_US.length) this.expectWindow(line, window + 1);
+    else if (window + 1 < RECEIVE_DELAYS_US.length) this.expectWindow(line, window + 1);
     else if (isFleeting()) drop(gateway, waiting.shift()!, false);
     else line.isPlanned = false;
   }
 
   /** Whether a gateway with a better link answers the same uplink. */
-  private isRedundant({ gateway, device, heardUs }: Line): boolean {
+  private isRedundant({ gateway, device, heardUs }: DownlinkQueue): boolean {
     const { quality } = this.parts;
     const own = quality(gateway, device);
-    for (const other of this.lines.get(device)!.values()) {
+    for (const other of this.queues.get(device)!.values()) {
       if (other.gateway === gateway || other.heardUs !== heardUs || !other.isPlanned) continue;
       const better = quality(other.gateway, device) - own || gateway - other.gateway;
       if (better > 0) return true;
@@ -130,8 +130,8 @@ export class Downlinks {
     return false;
   }
 
-  private lineOf(gateway: number, device: number): Line {
-    const ofDevice = this.lines.get(device) ?? stored(this.lines, device, new Map());
+  private queueFor(gateway: number, device: number): DownlinkQueue {
+    const ofDevice = this.queues.get(device) ?? setAndReturn(this.queues, device, new Map());
     let line = ofDevice.get(gateway);
     if (line === undefined) {
       const never = Number.NEGATIVE_INFINITY;

@@ -2,7 +2,7 @@
  * Regulatory duty-cycle limits: an hourly allowance (LoRaWAN), a sliding hour (meshes), or an off-time proportional to each frame (older
  * LoRaWAN).
  */
-import { OBSERVATION_US, silenceUs } from "./regions.ts";
+import { OBSERVATION_US, offTimeUs } from "./regions.ts";
 
 /** `allowance`: an hourly budget. `silence`: off-time after each frame. `hour`: a sliding hour. `none`: no limit. */
 export type DutyRule = "allowance" | "silence" | "hour" | "none";
@@ -23,10 +23,10 @@ export interface DutyCycle {
  * Creates the limiter for a rule.
  * @param shares permitted duty cycle per band
  */
-export function dutyCycleOf(rule: DutyRule, nodes: number, shares: readonly number[]): DutyCycle {
+export function createDutyCycle(rule: DutyRule, nodes: number, shares: readonly number[]): DutyCycle {
   if (rule === "none" || shares.every((share) => share >= 1)) return { opensUs: () => 0, sent() {}, forget() {} };
   if (rule === "allowance") return new Allowance(nodes, shares);
-  return rule === "silence" ? new Silence(nodes, shares) : new HourlyBudget(nodes, shares);
+  return rule === "silence" ? new OffTime(nodes, shares) : new HourlyBudget(nodes, shares);
 }
 
 /**
@@ -68,7 +68,7 @@ class Allowance implements DutyCycle {
   }
 }
 
-class Silence implements DutyCycle {
+class OffTime implements DutyCycle {
   private readonly shares: readonly number[];
   private readonly closedUntilUs: Float64Array;
 
@@ -83,7 +83,7 @@ class Silence implements DutyCycle {
 
   sent(node: number, band: number, airtimeUs: number, nowUs: number): void {
     const place = node * this.shares.length + band;
-    this.closedUntilUs[place] = nowUs + airtimeUs + silenceUs(airtimeUs, this.shares[band]);
+    this.closedUntilUs[place] = nowUs + airtimeUs + offTimeUs(airtimeUs, this.shares[band]);
   }
 
   forget(node: number): void {

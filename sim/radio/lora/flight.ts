@@ -1,7 +1,7 @@
 /** A LoRa transmission: its parameters, timing and locked receivers. */
 
 /** Radio parameters of one transmission. */
-export interface Sending {
+export interface LoraTxParameters {
   readonly spreadingFactor: number;
   readonly bandwidthHz: number;
   readonly channel: number;
@@ -13,7 +13,7 @@ export interface Sending {
 
 const NONE: Int32Array = new Int32Array(0);
 
-export class Flight implements Sending {
+export class LoraTransmission implements LoraTxParameters {
   transmitter = -1;
   /** The destination, or −1 for broadcast. */
   to = -1;
@@ -31,35 +31,35 @@ export class Flight implements Sending {
   isOver = true;
   /** Links to the locked receivers, and each receiver's epoch at lock time. */
   links: Int32Array = NONE;
-  lives: Int32Array = NONE;
+  epochs: Int32Array = NONE;
   locked = 0;
 }
 
 /** Pool of the transmissions that are on the air or overlap one that is. Allocation-free once warm. */
-export class Flights {
+export class LoraTransmissionPool {
   /** In order of start time. */
-  readonly known: Flight[] = [];
-  private readonly free: Flight[] = [];
+  readonly active: LoraTransmission[] = [];
+  private readonly free: LoraTransmission[] = [];
 
   /**
    * Returns a transmission to fill in.
    * @param receivers maximum number of locked receivers
    */
-  take(receivers: number): Flight {
-    const flight = this.free.pop() ?? new Flight();
+  take(receivers: number): LoraTransmission {
+    const flight = this.free.pop() ?? new LoraTransmission();
     if (flight.links.length < receivers) {
       flight.links = new Int32Array(receivers);
-      flight.lives = new Int32Array(receivers);
+      flight.epochs = new Int32Array(receivers);
     }
     flight.locked = 0;
     flight.isOver = false;
-    this.known.push(flight);
+    this.active.push(flight);
     return flight;
   }
 
   /** Recycles finished transmissions that overlap no ongoing one. */
-  tidy(): void {
-    const { known, free } = this;
+  prune(): void {
+    const { active: known, free } = this;
     let firstUs = Number.POSITIVE_INFINITY;
     for (let i = 0; i < known.length; i++) if (!known[i].isOver) firstUs = Math.min(firstUs, known[i].startUs);
     let kept = 0;

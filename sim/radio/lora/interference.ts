@@ -3,7 +3,7 @@
 import { fromDecibel } from "../../base/maths.ts";
 import type { RadioRows } from "../../net/air/radio-rows.ts";
 import { type CaptureRule, captureRatioDb } from "./capture.ts";
-import type { Flight } from "./flight.ts";
+import type { LoraTransmission } from "./flight.ts";
 import type { LinkPowers } from "./link-powers.ts";
 import { SPREADING_FACTORS } from "./modulation.ts";
 
@@ -13,14 +13,14 @@ const FACTORS = LAST - FIRST + 1;
 export class Interference {
   private readonly rows: RadioRows;
   private readonly powers: LinkPowers;
-  private readonly isWhole: boolean;
+  private readonly usesPeakPower: boolean;
   private readonly sparesPreamble: boolean;
   /** Minimum linear SIR, by wanted and then interfering spreading factor. */
   private readonly ratios: Float64Array;
   /** Per receiver of the current frame: interference power of one spreading factor. */
   private readonly sums: Float64Array;
   /** Overlapping frames and their power weights. */
-  private readonly others: Flight[] = [];
+  private readonly others: LoraTransmission[] = [];
   private readonly weights: number[] = [];
   /** 1 where the frame is lost. */
   readonly isLost: Uint8Array;
@@ -28,7 +28,7 @@ export class Interference {
   constructor(rows: RadioRows, powers: LinkPowers, rule: CaptureRule, longestRow: number) {
     this.rows = rows;
     this.powers = powers;
-    this.isWhole = rule.weighs !== "energy";
+    this.usesPeakPower = rule.weighs !== "energy";
     this.sparesPreamble = rule.weighs === "overlap";
     this.ratios = Float64Array.from({ length: FACTORS * FACTORS }, (_, i) =>
       fromDecibel(captureRatioDb(rule, FIRST + Math.floor(i / FACTORS), FIRST + (i % FACTORS))),
@@ -38,7 +38,7 @@ export class Interference {
   }
 
   /** Fills {@link isLost} for all locked receivers, in the order of the frame's links. */
-  judge(flight: Flight, known: readonly Flight[]): void {
+  evaluate(flight: LoraTransmission, known: readonly LoraTransmission[]): void {
     const { isLost, others, weights } = this;
     isLost.fill(0, 0, flight.locked);
     let count = 0;
@@ -51,12 +51,12 @@ export class Interference {
       factors |= 1 << known[i].spreadingFactor;
     }
     for (let factor = FIRST; factor <= LAST; factor++)
-      if ((factors & (1 << factor)) !== 0) this.judgeAgainst(flight, factor, count);
+      if ((factors & (1 << factor)) !== 0) this.evaluateFactor(flight, factor, count);
   }
 
   /** Interference of one spreading factor, from the first `count` of {@link others}. */
-  private judgeAgainst(flight: Flight, factor: number, count: number): void {
-    const { sums, isLost, others, weights, powers, isWhole } = this;
+  private evaluateFactor(flight: LoraTransmission, factor: number, count: number): void {
+    const { sums, isLost, others, weights, powers, usesPeakPower: isWhole } = this;
     const { power } = this.rows;
     const { links, locked } = flight;
     const ratio = this.ratios[(flight.spreadingFactor - FIRST) * FACTORS + factor - FIRST] / flight.strength;
@@ -70,12 +70,12 @@ export class Interference {
   }
 
   /** The fraction of another frame's power that counts as interference. */
-  private weight(flight: Flight, other: Flight): number {
+  private weight(flight: LoraTransmission, other: LoraTransmission): number {
     if (other === flight || other.channel !== flight.channel) return 0;
     const fromUs = Math.max(flight.startUs, other.startUs);
     const toUs = Math.min(flight.endUs, other.endUs);
     if (toUs <= fromUs) return 0;
-    if (!this.isWhole) return (toUs - fromUs) / (flight.endUs - flight.startUs);
+    if (!this.usesPeakPower) return (toUs - fromUs) / (flight.endUs - flight.startUs);
     // As in LoRaSim, neither frame is lost if the later one keeps enough preamble.
     const neededUs = other.startUs > flight.startUs ? other.lockUs : flight.lockUs;
     return this.sparesPreamble && toUs <= neededUs ? 0 : 1;

@@ -3,11 +3,11 @@ import type { PhysicalLayer } from "../../net/air/physical-layer.ts";
 import { airtimeUs } from "./airtime.ts";
 import { type CaptureRule, captureRatioDb } from "./capture.ts";
 import { chanceInNoise, noiseFloorDbm, sensitivityDbm } from "./demodulation.ts";
-import type { LoraPlan } from "./radio-plan.ts";
+import type { LoraConfig } from "./radio-plan.ts";
 
-type Radios = Pick<LoraPlan, "modulation" | "channelsHz" | "longestFrameBytes">;
+type PhyConfig = Pick<LoraConfig, "modulation" | "channelsHz" | "longestFrameBytes">;
 
-export function layerOf({ modulation, channelsHz, longestFrameBytes }: Radios, capture: CaptureRule): PhysicalLayer {
+export function createLoraPhy({ modulation, channelsHz, longestFrameBytes }: PhyConfig, capture: CaptureRule): PhysicalLayer {
   const { spreadingFactor, bandwidthHz } = modulation;
   return {
     frequencyHz: channelsHz[0],

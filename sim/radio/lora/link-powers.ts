@@ -1,7 +1,7 @@
 /** Received power by node pair, for the random access that interference calculation needs. */
 
 import type { RadioRows } from "../../net/air/radio-rows.ts";
-import { edgeAmong, edgeOf } from "../../net/air/rows.ts";
+import { findLinkInRange, findLink } from "../../net/air/rows.ts";
 
 /** Above this, a table of all pairs would exceed 64 MB, so the rows are searched instead. Our choice. */
 const TABULATED_NODES = 4096;
@@ -25,8 +25,8 @@ export class LinkPowers {
     const { table, rows } = this;
     if (table !== undefined) return table[transmitter * rows.nodes + receiver];
     const { start, split, power } = rows;
-    const link = edgeOf(rows, transmitter, receiver);
-    const other = link < 0 ? edgeAmong(rows, receiver, split[transmitter], start[transmitter + 1]) : link;
+    const link = findLink(rows, transmitter, receiver);
+    const other = link < 0 ? findLinkInRange(rows, receiver, split[transmitter], start[transmitter + 1]) : link;
     return other < 0 ? 0 : power[other];
   }
 

@@ -3,7 +3,7 @@ import type { Values } from "../../base/parameters.ts";
 import type { NetworkServer } from "../radio-model.ts";
 import { LORAWAN_DBM } from "./power.ts";
 import { type Preset, type PresetName, presetsByRegion } from "./presets.ts";
-import { bandOf, type RegionName, regions } from "./regions.ts";
+import { findBand, type RegionName, regions } from "./regions.ts";
 import type { parameters } from "./settings.ts";
 import type { LoraSpec } from "./spec.ts";
 
@@ -45,13 +45,13 @@ export function payloadsByFactor(region: RegionName, bandwidthHz: number): Reado
 }
 
 /** Converts mesh settings to LoRaWAN with ADR. Region, receivers and transmit power are kept, the last up to the legal limit. */
-export function lorawanBeside(settings: Settings): Settings {
+export function toLorawanSettings(settings: Settings): Settings {
   const name = settings.region === "none" ? "eu868" : settings.region;
   const { bandwidthHz } = presetsByRegion[name].DR0;
   const allowedDbm =
     settings.region === "none"
       ? Number.POSITIVE_INFINITY
-      : bandOf(regions[name], regions[name].lorawanHz[0], bandwidthHz)!.mostDbm;
+      : findBand(regions[name], regions[name].lorawanHz[0], bandwidthHz)!.mostDbm;
   return {
     ...settings,
     preset: FASTEST[name],

@@ -1,12 +1,12 @@
 /** Creates the LoRa medium: reachability, airtime limits and link layer. */
 
-import { type Board, radioOf } from "../../../models/board/board.ts";
+import { type Board, boardRadio } from "../../../models/board/board.ts";
 import { US_PER_S } from "../../base/units.ts";
-import { hearersIn } from "../../net/air/rows.ts";
+import { receiverQueries } from "../../net/air/rows.ts";
 import type { Medium, SlowRadio } from "../../net/medium.ts";
 import { airtimeUs } from "./airtime.ts";
-import { aboutLora } from "./assumptions.ts";
-import { LoraCarrier } from "./carrier.ts";
+import { describeLoraAssumptions } from "./assumptions.ts";
+import { LoraLinkLayer } from "./carrier.ts";
 import { loraReachability } from "./reach.ts";
 import { OBSERVATION_US } from "./regions.ts";
 import type { LoraSpec } from "./spec.ts";
@@ -22,14 +22,14 @@ export function loraMedium(spec: LoraSpec): Medium {
     ...hourlyAirtime(spec),
     queueFrames: spec.queueFrames,
     reachability: () => loraReachability(spec),
-    ...hearersIn(rows),
+    ...receiverQueries(rows),
     // Empty receive windows count as idle listening too.
     isAlwaysOn: () => true,
     sleepsUnasked: (node) => spec.isDevice?.[node] === 1 && spec.downlink?.deviceClass === "A",
     wakeC: (_, board) => wakeC(board),
     checksA: () => 0,
-    assumptions: () => aboutLora(spec),
-    carrier: (parts) => new LoraCarrier(spec, parts),
+    assumptions: () => describeLoraAssumptions(spec),
+    carrier: (parts) => new LoraLinkLayer(spec, parts),
   };
 }
 
@@ -54,6 +54,6 @@ function hourlyAirtime({ dutyRule, channels, shares, downlink }: LoraSpec): Pick
 
 /** Charge from sleep to standby. Always-on radios wake only once. */
 function wakeC(board: Board): number {
-  const { standbyA, wakeUs } = radioOf(board, "lora");
+  const { standbyA, wakeUs } = boardRadio(board, "lora");
   return ((standbyA - board.sleepA) * wakeUs) / US_PER_S;
 }

@@ -19,17 +19,17 @@ export interface RateRange {
 /** Transmit power step (LoRaWAN Regional Parameters 1.0.3, TXPower). */
 const POWER_STEP_DB = 2;
 
-export class NodeRates {
-  private readonly told: DataRates;
+export class AdrState {
+  private readonly dataRates: DataRates;
   private readonly range: RateRange;
   private readonly ledger: Pick<EnergyLedger, "setPowerBelowFull">;
   private readonly factors: Uint8Array;
   private readonly powers: Uint8Array;
   /** Per node: spreading factor of its last frame. */
-  private readonly sentWith: Uint8Array;
+  private readonly lastFactor: Uint8Array;
   private readonly isJoining: Uint8Array;
   /** Per node: the fastest data rate commanded, and the fastest used. */
-  private readonly toldRates: Uint8Array;
+  private readonly commandedRates: Uint8Array;
   private readonly sentRates: Uint8Array;
   /** Per node: frames and airtime since reaching that rate. */
   private readonly frames: Uint32Array;
@@ -44,16 +44,16 @@ export class NodeRates {
     this.range = range;
     this.ledger = ledger;
     this.factors = factors.slice();
-    this.sentWith = factors.slice();
+    this.lastFactor = factors.slice();
     this.powers = new Uint8Array(factors.length);
     this.isJoining = new Uint8Array(factors.length);
-    this.toldRates = new Uint8Array(factors.length);
+    this.commandedRates = new Uint8Array(factors.length);
     this.sentRates = new Uint8Array(factors.length);
     this.frames = new Uint32Array(factors.length);
     this.airtimesUs = new Float64Array(factors.length);
     this.earlierFrames = new Uint32Array(factors.length);
     this.earlierUs = new Float64Array(factors.length);
-    this.told = {
+    this.dataRates = {
       thresholdsDb: Array.from({ length: slowest - fastest + 1 }, (_, rate) => demodulationThresholdDb(slowest - rate)),
       weakestPower,
       joinShares: joinShares?.slice(0, slowest - fastest + 1),
@@ -61,11 +61,11 @@ export class NodeRates {
   }
 
   /** The interface that a node's protocol uses. */
-  of(node: number): LorawanRadio {
+  radioFor(node: number): LorawanRadio {
     return {
-      dataRates: this.told,
+      dataRates: this.dataRates,
       set: (dataRate, power, isToJoin = false) => this.set(node, dataRate, power, isToJoin),
-      dataRateOf: (from) => this.range.slowest - this.sentWith[from],
+      dataRateOf: (from) => this.range.slowest - this.lastFactor[from],
     };
   }
 
@@ -74,7 +74,7 @@ export class NodeRates {
     this.factors[node] = Math.max(fastest, slowest - dataRate);
     this.powers[node] = Math.min(weakestPower, power);
     this.isJoining[node] = isToJoin ? 1 : 0;
-    if (!isToJoin) this.toldRates[node] = Math.max(this.toldRates[node], dataRate);
+    if (!isToJoin) this.commandedRates[node] = Math.max(this.commandedRates[node], dataRate);
   }
 
   /** The node's spreading factor, or the slowest one that fits the frame. */
@@ -85,22 +85,22 @@ export class NodeRates {
     return factor;
   }
 
-  sending(node: number, spreadingFactor: number, airtimeUs: number): void {
-    this.sentWith[node] = spreadingFactor;
+  recordUplink(node: number, spreadingFactor: number, airtimeUs: number): void {
+    this.lastFactor[node] = spreadingFactor;
     this.ledger.setPowerBelowFull(node, this.belowFullDb(node));
     if (this.isJoining[node] === 1) {
       // Only the first join is a one-off cost; rejoins may recur.
       if (this.frames[node] === 0) this.earlierUs[node] += airtimeUs;
       return;
     }
-    if (this.toldRates[node] > this.sentRates[node]) this.settle(node);
+    if (this.commandedRates[node] > this.sentRates[node]) this.settle(node);
     this.frames[node]++;
     this.airtimesUs[node] += airtimeUs;
   }
 
   /** Records a new fastest rate. Servers converge in several steps. */
   private settle(node: number): void {
-    this.sentRates[node] = this.toldRates[node];
+    this.sentRates[node] = this.commandedRates[node];
     this.earlierFrames[node] += this.frames[node];
     this.earlierUs[node] += this.airtimesUs[node];
     this.frames[node] = 0;

@@ -6,11 +6,11 @@ import type { RadioRows } from "../../net/air/radio-rows.ts";
 import type { RadioSite } from "../radio-site.ts";
 import { captureRules } from "./capture.ts";
 import { DEMODULATION_WIDTH_DB, demodulationThresholdDb, noiseFloorDbm } from "./demodulation.ts";
-import { lorawanBeside, payloadsByFactor } from "./lorawan.ts";
+import { toLorawanSettings, payloadsByFactor } from "./lorawan.ts";
 import { loraMedium } from "./medium.ts";
 import type { RateRange } from "./node-rates.ts";
-import { usualPowerDbm } from "./power.ts";
-import { type LoraPlan, planOf } from "./radio-plan.ts";
+import { defaultPowerDbm } from "./power.ts";
+import { type LoraConfig, resolveLoraConfig } from "./radio-plan.ts";
 import { type Region, regions } from "./regions.ts";
 import type { parameters } from "./settings.ts";
 import type { LoraSpec } from "./spec.ts";
@@ -30,22 +30,22 @@ const MARGIN_DB = 15;
  * @throws RadioError for inconsistent settings
  */
 export function planLora(radio: Settings, site: RadioSite): LoraSpec {
-  const plan = planOf(radio);
-  const spec = specOf(radio, plan, site);
+  const plan = resolveLoraConfig(radio);
+  const spec = buildSpec(radio, plan, site);
   site.checkReach(loraMedium(spec).reachability());
   if (plan.network === "lorawan") return spec;
   let beside: LoraSpec | undefined;
   return {
     ...spec,
     lorawan: () => {
-      const settings = lorawanBeside(radio);
-      beside ??= specOf(settings, planOf(settings), site);
+      const settings = toLorawanSettings(radio);
+      beside ??= buildSpec(settings, resolveLoraConfig(settings), site);
       return beside;
     },
   };
 }
 
-function specOf(radio: Settings, plan: LoraPlan, site: RadioSite): LoraSpec {
+function buildSpec(radio: Settings, plan: LoraConfig, site: RadioSite): LoraSpec {
   const { vertices, loss } = site;
   const { modulation } = plan;
   const isLorawan = plan.network === "lorawan";
@@ -53,7 +53,7 @@ function specOf(radio: Settings, plan: LoraPlan, site: RadioSite): LoraSpec {
   const slowest = isLorawan && radio.adaptive ? Math.max(...payloads.keys()) : modulation.spreadingFactor;
   const lockThresholdDb = demodulationThresholdDb(slowest) - DEMODULATION_WIDTH_DB;
   const noiseDbm = noiseFloorDbm(modulation.bandwidthHz, radio.noiseFigure);
-  const transmitPowerDbm = radio.txPower ?? usualPowerDbm(plan, site.boards);
+  const transmitPowerDbm = radio.txPower ?? defaultPowerDbm(plan, site.boards);
   const rows = site.rowsOf({
     transmitPowerDbm,
     noiseDbm: () => noiseDbm,
@@ -66,7 +66,7 @@ function specOf(radio: Settings, plan: LoraPlan, site: RadioSite): LoraSpec {
   return {
     kind: "lora",
     rows,
-    ...rolesOf(plan, vertices),
+    ...nodeRoles(plan, vertices),
     modulation,
     downlink: plan.downlink,
     spreadingFactors,
@@ -90,7 +90,7 @@ function specOf(radio: Settings, plan: LoraPlan, site: RadioSite): LoraSpec {
 /** From the slowest data rate that devices may use to the preset's. */
 function rateRange(
   { region }: Settings,
-  { modulation, headerBytes }: LoraPlan,
+  { modulation, headerBytes }: LoraConfig,
   payloads: ReadonlyMap<number, number>,
 ): RateRange {
   const longestFrameBytes: number[] = [];
@@ -126,8 +126,8 @@ function adaptedFactors(
 }
 
 /** In LoRaWAN gateways receive several frames at once, and devices hear only gateways. */
-function rolesOf(
-  { network, gatewayDemodulators }: LoraPlan,
+function nodeRoles(
+  { network, gatewayDemodulators }: LoraConfig,
   vertices: RadioSite["vertices"],
 ): Pick<LoraSpec, "demodulators" | "isDevice"> {
   return {

@@ -103,7 +103,7 @@ export const PRESET_NAMES = [
 export type PresetName = (typeof PRESET_NAMES)[number];
 
 /** Looks up a preset; `undefined` if the region lacks it. */
-export function presetIn(region: RegionName, name: PresetName): Preset | undefined {
+export function findPreset(region: RegionName, name: PresetName): Preset | undefined {
   const presets: { readonly [name in PresetName]?: Preset } = presetsByRegion[region];
   return presets[name];
 }

@@ -2,17 +2,17 @@
 import type { Values } from "../../base/parameters.ts";
 import { RadioError } from "../radio-site.ts";
 import { airtimeUs, MAX_PAYLOAD_BYTES } from "./airtime.ts";
-import type { Downlink } from "./class-a.ts";
+import type { DownlinkConfig } from "./class-a.ts";
 import type { DutyRule } from "./duty-cycle.ts";
 import { BANDWIDTHS_HZ, type Modulation } from "./modulation.ts";
-import { type Preset, presetIn, presetsByRegion } from "./presets.ts";
-import { bandOf, type Region, regions, type SubBand } from "./regions.ts";
+import { type Preset, findPreset, presetsByRegion } from "./presets.ts";
+import { findBand, type Region, regions, type SubBand } from "./regions.ts";
 import { GATEWAY_DEMODULATORS, LORAWAN_HEADER_BYTES, MESH_HEADER_BYTES, type parameters } from "./settings.ts";
 
 type Settings = Values<typeof parameters>;
 
 /** Resolved configuration of a LoRa network. */
-export interface LoraPlan {
+export interface LoraConfig {
   readonly network: Preset["network"];
   readonly modulation: Modulation;
   /** Channel frequencies and their band indices; with region `none`, all share one unlimited band. */
@@ -26,7 +26,7 @@ export interface LoraPlan {
   readonly isPatient: boolean;
   readonly access: "aloha" | "cad";
   /** LoRaWAN only. */
-  readonly downlink: Downlink | undefined;
+  readonly downlink: DownlinkConfig | undefined;
   /** How many frames a gateway can receive at once. */
   readonly gatewayDemodulators: number;
   readonly headerBytes: number;
@@ -45,16 +45,16 @@ const MHZ = 1e6;
  * Resolves the settings.
  * @throws RadioError if the region lacks the preset or forbids the settings
  */
-export function planOf(settings: Settings): LoraPlan {
+export function resolveLoraConfig(settings: Settings): LoraConfig {
   const { region: name } = settings;
   const regionName = name === "none" ? "eu868" : name;
   const region: Region = regions[regionName];
-  const preset = presetIn(regionName, settings.preset);
+  const preset = findPreset(regionName, settings.preset);
   if (preset === undefined) {
     const known = Object.keys(presetsByRegion[regionName]).join(", ");
     throw new RadioError(["preset"], `${settings.preset} in ${regionName}`, `one of ${known}`);
   }
-  const modulation = modulationOf(settings, preset);
+  const modulation = resolveModulation(settings, preset);
   const isMesh = preset.network === "mesh";
   if (isMesh && settings.listening === "windows") {
     const hint = "take a preset of LoRaWAN, such as DR5";
@@ -69,10 +69,10 @@ export function planOf(settings: Settings): LoraPlan {
       hint,
     );
   }
-  const channelsHz = channelsOf(settings, region, isMesh);
-  const bands = channelsHz.map((hertz) => (name === "none" ? NO_LIMIT : bandFor(region, hertz, modulation, settings)));
+  const channelsHz = resolveChannels(settings, region, isMesh);
+  const bands = channelsHz.map((hertz) => (name === "none" ? NO_LIMIT : requireBand(region, hertz, modulation, settings)));
   const { secondWindow } = region;
-  const secondBand = name === "none" ? NO_LIMIT : bandOf(region, secondWindow.frequencyHz, secondWindow.bandwidthHz)!;
+  const secondBand = name === "none" ? NO_LIMIT : findBand(region, secondWindow.frequencyHz, secondWindow.bandwidthHz)!;
   const distinct = [...new Set(isMesh ? bands : [...bands, secondBand])];
   const headerBytes = isMesh ? MESH_HEADER_BYTES : LORAWAN_HEADER_BYTES;
   const longestFrameBytes = preset.payloadBytes === undefined ? MAX_PAYLOAD_BYTES : preset.payloadBytes + headerBytes;
@@ -115,7 +115,7 @@ function checkDwell({ dwellUs }: Region, modulation: Modulation, frameBytes: num
   );
 }
 
-function modulationOf(settings: Settings, preset: Preset): Modulation {
+function resolveModulation(settings: Settings, preset: Preset): Modulation {
   const { spreadingFactor, bandwidth, codingRate, preamble } = settings;
   if (bandwidth !== undefined && !BANDWIDTHS_HZ.includes(bandwidth)) {
     const known = BANDWIDTHS_HZ.map((hertz) => hertz / KHZ).join(", ");
@@ -129,13 +129,13 @@ function modulationOf(settings: Settings, preset: Preset): Modulation {
   };
 }
 
-function channelsOf({ frequency }: Settings, region: Region, isMesh: boolean): readonly number[] {
+function resolveChannels({ frequency }: Settings, region: Region, isMesh: boolean): readonly number[] {
   if (frequency !== undefined) return [frequency];
   return isMesh ? [region.meshHz] : region.lorawanHz;
 }
 
-function bandFor(region: Region, hertz: number, { bandwidthHz }: Modulation, settings: Settings): SubBand {
-  const band = bandOf(region, hertz, bandwidthHz);
+function requireBand(region: Region, hertz: number, { bandwidthHz }: Modulation, settings: Settings): SubBand {
+  const band = findBand(region, hertz, bandwidthHz);
   const channel = `${bandwidthHz / KHZ} kHz around ${hertz / MHZ} MHz`;
   if (band === undefined) {
     const bands = region.bands.map(({ fromHz, toHz }) => `${fromHz / MHZ} to ${toHz / MHZ}`).join(", ");

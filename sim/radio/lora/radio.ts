@@ -1,13 +1,13 @@
 /** The LoRa radio model: its entry in the radio catalogue. */
-import { USUAL_FIRMWARE } from "../../../models/board/under-firmware.ts";
+import { DEFAULT_MESH_FIRMWARE } from "../../../models/board/under-firmware.ts";
 import { defineRadio } from "../radio-model.ts";
 import { captureRules } from "./capture.ts";
-import { layerOf } from "./layer.ts";
+import { createLoraPhy } from "./layer.ts";
 import { isLorawan, lorawanServer } from "./lorawan.ts";
 import { loraMedium } from "./medium.ts";
 import { symbolUs } from "./modulation.ts";
 import { planLora } from "./plan.ts";
-import { planOf } from "./radio-plan.ts";
+import { resolveLoraConfig } from "./radio-plan.ts";
 import { regions } from "./regions.ts";
 import { parameters } from "./settings.ts";
 import type { LoraSpec } from "./spec.ts";
@@ -18,7 +18,7 @@ export const lora = defineRadio({
   source:
     "Semtech AN1200.13 and SX1276 data sheet; Semtech's SX126x driver; ns-3, module lorawan; Meshtastic's firmware; LoRaMac-node",
   parameters,
-  build: (values) => layerOf(planOf(values), captureRules[values.capture]),
+  build: (values) => createLoraPhy(resolveLoraConfig(values), captureRules[values.capture]),
   nameOf: ({ preset }) => `LoRa ${preset}`,
   usualHz: ({ region }) => regions[region === "us915" ? "us915" : "eu868"].meshHz,
   plan: planLora,
@@ -41,7 +41,7 @@ export const lora = defineRadio({
   underFirmware: (spec, { detectsFrames }): LoraSpec =>
     detectsFrames === false && spec.isAccessLeft ? { ...spec, access: "receiving" } : spec,
   // LoRaWAN devices, including their processors, sleep between messages.
-  usualFirmware: ({ downlink }) => (downlink === undefined ? USUAL_FIRMWARE : undefined),
+  usualFirmware: ({ downlink }) => (downlink === undefined ? DEFAULT_MESH_FIRMWARE : undefined),
   server: lorawanServer,
   priced: {
     title: "one device of LoRaWAN on a RAK4631",

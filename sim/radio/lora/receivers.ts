@@ -1,29 +1,29 @@
 /** Receiver state of each LoRa radio: mode, tuning, locks, receive time and channel utilisation. */
 import type { Kernel } from "../../kernel/kernel.ts";
-import { numberOf } from "../../net/outcome.ts";
-import { ChannelUse } from "./channel-use.ts";
+import { frameOutcomeIndex } from "../../net/outcome.ts";
+import { ChannelUtilisation } from "./channel-use.ts";
 
 /** Radio modes. */
 export const MODE = { down: 0, asleep: 1, listening: 2, transmitting: 3 } as const;
 export type Mode = (typeof MODE)[keyof typeof MODE];
 
-const RECEIVER_DOWN = numberOf("receiver-down");
-const HALF_DUPLEX = numberOf("half-duplex");
-const NOT_LISTENING = numberOf("not-listening");
-const RECEIVER_BUSY = numberOf("receiver-busy");
+const RECEIVER_DOWN = frameOutcomeIndex("receiver-down");
+const HALF_DUPLEX = frameOutcomeIndex("half-duplex");
+const NOT_LISTENING = frameOutcomeIndex("not-listening");
+const RECEIVER_BUSY = frameOutcomeIndex("receiver-busy");
 
-export class Receivers {
+export class LoraReceivers {
   readonly mode: Uint8Array;
-  readonly use: ChannelUse;
+  readonly use: ChannelUtilisation;
   /** Tuning of nodes with a single demodulator. */
   readonly spreadingFactor: Uint8Array;
   readonly channel: Uint8Array;
   /** Per node: number of frames locked on to. */
-  readonly taken: Uint8Array;
+  readonly lockCount: Uint8Array;
   /** Incremented at every mode change, which invalidates receptions in progress. */
-  readonly life: Int32Array;
+  readonly epoch: Int32Array;
   /** Outcome code for receptions aborted by a mode change. */
-  readonly lifeEnd: Uint8Array;
+  readonly abortReason: Uint8Array;
   private readonly clock: Pick<Kernel, "nowUs">;
   /** Per node: start of the current lock, and total locked time before it. */
   private readonly sinceUs: Float64Array;
@@ -32,46 +32,46 @@ export class Receivers {
   constructor(nodes: number, clock: Pick<Kernel, "nowUs">, spreadingFactor: number) {
     this.clock = clock;
     this.mode = new Uint8Array(nodes);
-    this.use = new ChannelUse(nodes);
+    this.use = new ChannelUtilisation(nodes);
     this.spreadingFactor = new Uint8Array(nodes).fill(spreadingFactor);
     this.channel = new Uint8Array(nodes);
-    this.taken = new Uint8Array(nodes);
-    this.life = new Int32Array(nodes);
-    this.lifeEnd = new Uint8Array(nodes);
+    this.lockCount = new Uint8Array(nodes);
+    this.epoch = new Int32Array(nodes);
+    this.abortReason = new Uint8Array(nodes);
     this.sinceUs = new Float64Array(nodes);
     this.receivedUs = new Float64Array(nodes);
   }
 
   lock(node: number): void {
-    if (this.taken[node]++ === 0) this.sinceUs[node] = this.clock.nowUs;
+    if (this.lockCount[node]++ === 0) this.sinceUs[node] = this.clock.nowUs;
   }
 
   release(node: number): void {
-    if (--this.taken[node] === 0) this.book(node);
+    if (--this.lockCount[node] === 0) this.book(node);
   }
 
   /** Changes a node's mode, aborting any reception. */
-  turn(node: number, mode: Mode): void {
-    if (this.taken[node] > 0) this.book(node);
-    this.taken[node] = 0;
-    this.life[node]++;
+  setMode(node: number, mode: Mode): void {
+    if (this.lockCount[node] > 0) this.book(node);
+    this.lockCount[node] = 0;
+    this.epoch[node]++;
     this.mode[node] = mode;
     // Keep the reason: a node may be listening again before the missed frame ends.
-    if (mode !== MODE.listening) this.lifeEnd[node] = this.reasonDeaf(node);
+    if (mode !== MODE.listening) this.abortReason[node] = this.missReason(node);
   }
 
   /** Total time that a node has been locked on to frames. */
   lockedUs(node: number): number {
-    const presentUs = this.taken[node] > 0 ? this.clock.nowUs - this.sinceUs[node] : 0;
+    const presentUs = this.lockCount[node] > 0 ? this.clock.nowUs - this.sinceUs[node] : 0;
     return this.receivedUs[node] + presentUs;
   }
 
   /** Outcome code for a node that fails to lock on to an audible frame. */
-  reasonDeaf(node: number): number {
+  missReason(node: number): number {
     const mode = this.mode[node];
     if (mode === MODE.down) return RECEIVER_DOWN;
     if (mode === MODE.transmitting) return HALF_DUPLEX;
-    return mode === MODE.asleep || this.taken[node] === 0 ? NOT_LISTENING : RECEIVER_BUSY;
+    return mode === MODE.asleep || this.lockCount[node] === 0 ? NOT_LISTENING : RECEIVER_BUSY;
   }
 
   private book(node: number): void {

@@ -101,12 +101,12 @@ export const regions = {
 export type RegionName = keyof typeof regions;
 
 /** The sub-band that contains the whole signal, or `undefined`. */
-export function bandOf(region: Region, frequencyHz: number, bandwidthHz: number): SubBand | undefined {
+export function findBand(region: Region, frequencyHz: number, bandwidthHz: number): SubBand | undefined {
   const half = bandwidthHz / 2;
   return region.bands.find(({ fromHz, toHz }) => frequencyHz - half >= fromHz && frequencyHz + half <= toHz);
 }
 
 /** A LoRaWAN device's off-time in a band after a frame (LoRaMac-node, RegionCommon.c). */
-export function silenceUs(airtimeUs: number, share: number): number {
+export function offTimeUs(airtimeUs: number, share: number): number {
   return Math.ceil(airtimeUs / share) - airtimeUs;
 }

@@ -1,27 +1,27 @@
 /** How nodes send: in a mesh all alike, in LoRaWAN by what they are and, at gateways, by what they answer. */
 import { airtimeUs } from "./airtime.ts";
-import type { Sending } from "./flight.ts";
-import type { NodeRates } from "./node-rates.ts";
+import type { LoraTxParameters } from "./flight.ts";
+import type { AdrState } from "./node-rates.ts";
 import type { LoraSpec } from "./spec.ts";
-import { firstChannel, SECOND_CHANNEL } from "./windows.ts";
+import { rx1Channel, RX2_CHANNEL } from "./windows.ts";
 
 /**
  * A node's transmission parameters. LoRaWAN gateways use those of RX2, to which class C devices listen.
  * @param rates only with ADR
  */
-export function sendingOf(
+export function txParameters(
   spec: LoraSpec,
-  rates: NodeRates | undefined,
+  rates: AdrState | undefined,
   node: number,
   channel: number,
   bytes: number,
-): Sending {
+): LoraTxParameters {
   const { downlink, isDevice, spreadingFactors, modulation } = spec;
   if (downlink !== undefined && isDevice?.[node] === 0)
     return {
       spreadingFactor: downlink.second.spreadingFactor,
       bandwidthHz: downlink.second.bandwidthHz,
-      channel: SECOND_CHANNEL,
+      channel: RX2_CHANNEL,
       isDownlink: true,
     };
   const { bandwidthHz } = modulation;
@@ -34,18 +34,18 @@ export function sendingOf(
  * Parameters, band and airtime of a downlink in a receive window.
  * @param secondFactor the RX2 spreading factor; `undefined` for RX1
  */
-export function answerTo(
+export function downlinkParameters(
   { downlink, modulation, channels }: LoraSpec,
-  uplink: Pick<Sending, "spreadingFactor" | "channel">,
+  uplink: Pick<LoraTxParameters, "spreadingFactor" | "channel">,
   secondFactor: number | undefined,
   bytes: number,
-): { readonly sending: Sending; readonly band: number; readonly durationUs: number } {
+): { readonly sending: LoraTxParameters; readonly band: number; readonly durationUs: number } {
   const { firstBandwidthHz, second } = downlink!;
   const isFirst = secondFactor === undefined;
   const sending = {
     spreadingFactor: secondFactor ?? uplink.spreadingFactor,
     bandwidthHz: isFirst ? firstBandwidthHz : second.bandwidthHz,
-    channel: isFirst ? firstChannel(downlink!, modulation, uplink.channel) : SECOND_CHANNEL,
+    channel: isFirst ? rx1Channel(downlink!, modulation, uplink.channel) : RX2_CHANNEL,
     isDownlink: true,
   };
   const { band } = isFirst ? channels[uplink.channel] : second;

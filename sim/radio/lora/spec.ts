@@ -2,7 +2,7 @@
 import type { LossModel } from "../../../models/link/link.ts";
 import type { RadioRows } from "../../net/air/radio-rows.ts";
 import type { CaptureRule } from "./capture.ts";
-import type { Downlink } from "./class-a.ts";
+import type { DownlinkConfig } from "./class-a.ts";
 import type { DutyRule } from "./duty-cycle.ts";
 import type { Modulation } from "./modulation.ts";
 import type { RateRange } from "./node-rates.ts";
@@ -28,7 +28,7 @@ export interface LoraSpec {
   /** LoRaWAN only: 1 for devices, which communicate only with gateways. */
   readonly isDevice?: Uint8Array | undefined;
   /** LoRaWAN only. */
-  readonly downlink?: Downlink | undefined;
+  readonly downlink?: DownlinkConfig | undefined;
   /** Each channel's band. Nodes pick a random channel per frame. */
   readonly channels: readonly { readonly band: number }[];
   /** Permitted duty cycle per band. */

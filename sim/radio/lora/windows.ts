@@ -1,37 +1,37 @@
 /** Receive windows of LoRaWAN class A devices: RX1 after each uplink, then RX2 if RX1 was empty. */
 
 import type { Kernel } from "../../kernel/kernel.ts";
-import { ANSWER_AFTER_US, type Downlink, JOIN_LATER_US, windowFor } from "./class-a.ts";
-import type { Flight } from "./flight.ts";
+import { RECEIVE_DELAYS_US, type DownlinkConfig, JOIN_ACCEPT_EXTRA_US, receiveWindow } from "./class-a.ts";
+import type { LoraTransmission } from "./flight.ts";
 import { type Modulation, symbolUs } from "./modulation.ts";
-import type { Receivers } from "./receivers.ts";
+import type { LoraReceivers } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
 
 /** Channel number of RX2. Dedicated RX1 channels are numbered above it. */
-export const SECOND_CHANNEL = 64;
-const FIRST_CHANNELS = 65;
+export const RX2_CHANNEL = 64;
+const RX1_CHANNEL_BASE = 65;
 
 /** The RX1 channel for an uplink channel. */
-export function firstChannel(plan: Downlink, { bandwidthHz }: Modulation, channel: number): number {
-  return plan.firstBandwidthHz === bandwidthHz ? channel : FIRST_CHANNELS + channel;
+export function rx1Channel(plan: DownlinkConfig, { bandwidthHz }: Modulation, channel: number): number {
+  return plan.firstBandwidthHz === bandwidthHz ? channel : RX1_CHANNEL_BASE + channel;
 }
 
 /** Sets all nodes' initial tuning; class C devices listen with RX2 parameters. */
-export function tuneAll(receivers: Receivers, { spreadingFactors, downlink, isDevice }: LoraSpec): void {
+export function tuneAll(receivers: LoraReceivers, { spreadingFactors, downlink, isDevice }: LoraSpec): void {
   receivers.spreadingFactor.set(spreadingFactors);
   if (downlink?.deviceClass !== "C") return;
   isDevice?.forEach((is, node) => {
     if (is === 0) return;
     receivers.spreadingFactor[node] = downlink.second.spreadingFactor;
-    receivers.channel[node] = SECOND_CHANNEL;
+    receivers.channel[node] = RX2_CHANNEL;
   });
 }
 
-export interface WindowParts {
+export interface ReceiveWindowOptions {
   readonly kernel: Kernel;
-  readonly receivers: Receivers;
+  readonly receivers: LoraReceivers;
   readonly modulation: Modulation;
-  readonly plan: Downlink;
+  readonly plan: DownlinkConfig;
   /** Switches a device's receiver on or off. */
   listen(node: number, isOn: boolean): void;
   /** A device's last window has ended. */
@@ -42,8 +42,8 @@ const NONE = 0;
 const FIRST = 1;
 const SECOND = 2;
 
-export class Windows {
-  private readonly parts: WindowParts;
+export class ReceiveWindows {
+  private readonly parts: ReceiveWindowOptions;
   /** Per device: the current or next window. */
   private readonly window: Uint8Array;
   /** Per device: generation counter that invalidates stale events. */
@@ -53,11 +53,11 @@ export class Windows {
   private readonly isJoining: Uint8Array;
   private readonly secondFactors: Uint8Array;
   private readonly isClosed: Uint8Array;
-  private readonly hasGot: Uint8Array;
+  private readonly hasReceived: Uint8Array;
   private readonly openKind: number;
   private readonly closeKind: number;
 
-  constructor(parts: WindowParts) {
+  constructor(parts: ReceiveWindowOptions) {
     const nodes = parts.receivers.mode.length;
     this.parts = parts;
     this.window = new Uint8Array(nodes);
@@ -66,7 +66,7 @@ export class Windows {
     this.isJoining = new Uint8Array(nodes);
     this.secondFactors = new Uint8Array(nodes).fill(parts.plan.second.spreadingFactor);
     this.isClosed = new Uint8Array(nodes);
-    this.hasGot = new Uint8Array(nodes);
+    this.hasReceived = new Uint8Array(nodes);
     this.openKind = parts.kernel.register("receive window opens", (node, serial) => {
       if (serial === this.serial[node]) this.open(node);
     });
@@ -94,16 +94,16 @@ export class Windows {
 
   /** Additional receive delay while a device is joining. */
   laterUs(node: number): number {
-    return this.isJoining[node] === 1 ? JOIN_LATER_US : 0;
+    return this.isJoining[node] === 1 ? JOIN_ACCEPT_EXTRA_US : 0;
   }
 
-  follow({ transmitter, spreadingFactor, channel, endUs }: Flight): void {
+  onUplinkEnded({ transmitter, spreadingFactor, channel, endUs }: LoraTransmission): void {
     const { receivers, plan, modulation } = this.parts;
     this.serial[transmitter]++;
     this.sentUs[transmitter] = endUs + this.laterUs(transmitter);
-    this.hasGot[transmitter] = 0;
+    this.hasReceived[transmitter] = 0;
     receivers.spreadingFactor[transmitter] = spreadingFactor;
-    receivers.channel[transmitter] = firstChannel(plan, modulation, channel);
+    receivers.channel[transmitter] = rx1Channel(plan, modulation, channel);
     this.expectWindow(transmitter, FIRST);
   }
 
@@ -113,36 +113,36 @@ export class Windows {
     this.window[node] = NONE;
   }
 
-  got(node: number): void {
-    this.hasGot[node] = 1;
+  onFrameReceived(node: number): void {
+    this.hasReceived[node] = 1;
   }
 
   /** Called when a device's lock ends. */
   released(node: number): void {
-    if (this.window[node] !== NONE && (this.isClosed[node] === 1 || this.hasGot[node] === 1)) this.leave(node);
+    if (this.window[node] !== NONE && (this.isClosed[node] === 1 || this.hasReceived[node] === 1)) this.leave(node);
   }
 
-  private windowOf(node: number, window: number): ReturnType<typeof windowFor> {
+  private windowTiming(node: number, window: number): ReturnType<typeof receiveWindow> {
     const { plan, receivers, modulation } = this.parts;
     const isFirst = window === FIRST;
     const spreadingFactor = isFirst ? receivers.spreadingFactor[node] : this.secondFactors[node];
     const bandwidthHz = isFirst ? plan.firstBandwidthHz : plan.second.bandwidthHz;
-    return windowFor(symbolUs({ ...modulation, spreadingFactor, bandwidthHz }));
+    return receiveWindow(symbolUs({ ...modulation, spreadingFactor, bandwidthHz }));
   }
 
   private expectWindow(node: number, window: number): void {
     const { kernel } = this.parts;
     this.window[node] = window;
-    const opensUs = this.sentUs[node] + ANSWER_AFTER_US[window - 1] + this.windowOf(node, window).opensAfterUs;
+    const opensUs = this.sentUs[node] + RECEIVE_DELAYS_US[window - 1] + this.windowTiming(node, window).opensAfterUs;
     kernel.after(Math.max(0, opensUs - kernel.nowUs), node, this.openKind, this.serial[node]);
   }
 
   private open(node: number): void {
     const { kernel, receivers, listen } = this.parts;
-    const { lengthUs } = this.windowOf(node, this.window[node]);
+    const { lengthUs } = this.windowTiming(node, this.window[node]);
     if (this.window[node] === SECOND) {
       receivers.spreadingFactor[node] = this.secondFactors[node];
-      receivers.channel[node] = SECOND_CHANNEL;
+      receivers.channel[node] = RX2_CHANNEL;
     }
     this.isClosed[node] = 0;
     kernel.after(lengthUs, node, this.closeKind, this.serial[node]);
@@ -152,11 +152,11 @@ export class Windows {
   /** A reception in progress keeps the receiver on. */
   private close(node: number): void {
     this.isClosed[node] = 1;
-    if (this.parts.receivers.taken[node] === 0) this.leave(node);
+    if (this.parts.receivers.lockCount[node] === 0) this.leave(node);
   }
 
   private leave(node: number): void {
-    const isLast = this.window[node] === SECOND || this.hasGot[node] === 1;
+    const isLast = this.window[node] === SECOND || this.hasReceived[node] === 1;
     this.forget(node);
     if (isLast) this.parts.over(node);
     else this.expectWindow(node, SECOND);

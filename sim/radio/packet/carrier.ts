@@ -3,17 +3,17 @@
  * an ACK cancels that step, and the node then restarts its own frame.
  */
 import { uniform } from "../../base/chance.ts";
-import type { Keys } from "../../base/keys.ts";
-import { STATE } from "../../energy/ledger.ts";
+import type { RngKeyArray } from "../../base/keys.ts";
+import { POWER_STATE } from "../../energy/ledger.ts";
 import type { SendOutcome } from "../../host.ts";
-import { Air } from "../../net/air/air.ts";
-import { MODE, type Mode, NOT_TOLD, TO_ALL } from "../../net/air/air-contract.ts";
-import type { Finished } from "../../net/air/finished.ts";
-import { AirCarrier } from "../../net/air-carrier.ts";
-import type { ChanceCarrier } from "../../net/carrier.ts";
-import type { CarrierParts } from "../../net/medium.ts";
+import { WirelessChannel } from "../../net/air/air.ts";
+import { RADIO_MODE, type RadioMode, NOT_REPORTED, TO_ALL } from "../../net/air/air-contract.ts";
+import type { EndedReceptions } from "../../net/air/finished.ts";
+import { BaseRadioLinkLayer } from "../../net/air-carrier.ts";
+import type { StochasticLinkLayer } from "../../net/carrier.ts";
+import type { LinkLayerParts } from "../../net/medium.ts";
 import { FRAME_OUTCOMES, type FrameOutcome } from "../../net/outcome.ts";
-import { keysOf } from "../../net/purpose-keys.ts";
+import { deriveNodeKeys } from "../../net/purpose-keys.ts";
 import { type RadioField, radioNeighbours } from "../../net/reachability.ts";
 import type { PacketSpec } from "./definition.ts";
 
@@ -43,29 +43,29 @@ class Station {
   draws = 0;
 }
 
-export class PacketCarrier extends AirCarrier<PacketSpec> implements ChanceCarrier {
+export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements StochasticLinkLayer {
   readonly mtuBytes: number;
-  private readonly air: Air;
+  private readonly air: WirelessChannel;
   private readonly stations: readonly Station[];
   private readonly stepKind: number;
-  private backoffKeys: Keys;
+  private backoffKeys: RngKeyArray;
 
-  constructor(spec: PacketSpec, field: RadioField, parts: CarrierParts) {
+  constructor(spec: PacketSpec, field: RadioField, parts: LinkLayerParts) {
     super(spec, parts, (node) => radioNeighbours(field, node));
     const { layer, rows, captureDb } = spec;
     const { kernel, listener, seed } = parts;
     this.mtuBytes = spec.longestFrameBytes - spec.headerBytes;
-    this.backoffKeys = keysOf(parts, seed, "mac-backoff");
+    this.backoffKeys = deriveNodeKeys(parts, seed, "mac-backoff");
     this.stations = Array.from({ length: rows.nodes }, () => new Station());
     this.stepKind = kernel.register("step of a packet radio", (node, serial) => {
       if (serial === this.stations[node].serial) this.stations[node].step();
     });
-    const { isTaken } = this;
+    const { isFrameLost: isTaken } = this;
     const rules = { lockThresholdDb: captureDb, ccaAboveNoiseDb: captureDb, errorRule: "physical", isTaken } as const;
-    this.air = new Air(
-      { layer, rows, clock: kernel, frameErrorKeys: keysOf(parts, seed, "frame-error"), ...rules },
+    this.air = new WirelessChannel(
+      { layer, rows, clock: kernel, frameErrorKeys: deriveNodeKeys(parts, seed, "frame-error"), ...rules },
       {
-        ended: (from, finished, at, to) => this.judged(from, finished, at, to),
+        ended: (from, finished, at, to) => this.onFramesDecoded(from, finished, at, to),
         missed: (node, from, why) => this.stations[from].onAir!.answers ?? listener.frameOutcome(node, from, why),
       },
     );
@@ -93,21 +93,21 @@ export class PacketCarrier extends AirCarrier<PacketSpec> implements ChanceCarri
 
   nodeUp(node: number): void {
     Object.assign(this.stations[node], { queue: [], isBusy: false, expectsAnswer: false });
-    this.enter(node, this.spec.sleeps?.[node] === 1 ? MODE.asleep : MODE.listening);
+    this.setMode(node, this.spec.sleeps?.[node] === 1 ? RADIO_MODE.asleep : RADIO_MODE.listening);
   }
 
   nodeDown(node: number): void {
-    this.callOff(node);
-    if (this.air.mode[node] === MODE.transmitting) this.air.end(node, false);
+    this.cancelStep(node);
+    if (this.air.mode[node] === RADIO_MODE.transmitting) this.air.end(node, false);
     this.air.dropLock(node, "receiver-down");
-    this.enter(node, MODE.down);
+    this.setMode(node, RADIO_MODE.down);
   }
 
   receivingUs(node: number): number {
     return this.air.lockedUs(node);
   }
 
-  protected rekey(frameError: Keys, backoff: Keys): void {
+  protected rekey(frameError: RngKeyArray, backoff: RngKeyArray): void {
     this.air.rekey(frameError);
     this.backoffKeys = backoff;
   }
@@ -117,15 +117,15 @@ export class PacketCarrier extends AirCarrier<PacketSpec> implements ChanceCarri
     const { acknowledgements, listenBeforeTalk, sleeps, settings, wakeUs } = this.spec;
     const station = this.stations[node];
     const [first] = station.queue;
-    const isAsleep = this.air.mode[node] === MODE.asleep;
-    if (this.air.mode[node] === MODE.down) return;
+    const isAsleep = this.air.mode[node] === RADIO_MODE.asleep;
+    if (this.air.mode[node] === RADIO_MODE.down) return;
     station.isBusy = first !== undefined;
     if (first === undefined) {
       const listensUs = Math.max(settings.linger, station.expectsAnswer || station.isPending ? settings.answerWait : 0);
-      if (sleeps?.[node] === 1 && !isAsleep) this.plan(node, listensUs, () => this.sleep(node));
-    } else if (isAsleep) this.plan(node, wakeUs, () => this.enter(node, MODE.listening) && this.proceed(node));
+      if (sleeps?.[node] === 1 && !isAsleep) this.schedule(node, listensUs, () => this.sleep(node));
+    } else if (isAsleep) this.schedule(node, wakeUs, () => this.setMode(node, RADIO_MODE.listening) && this.proceed(node));
     else if (first.transmissions > (acknowledgements?.retries ?? 0)) this.finish(node, "lost", "no-acknowledgement");
-    else if (listenBeforeTalk !== undefined) this.assess(node, listenBeforeTalk.attempts);
+    else if (listenBeforeTalk !== undefined) this.performCca(node, listenBeforeTalk.attempts);
     else this.transmit(node, first);
   }
 
@@ -134,18 +134,18 @@ export class PacketCarrier extends AirCarrier<PacketSpec> implements ChanceCarri
     const { air } = this;
     const from = air.lockOf(node);
     const endUs = from < 0 ? 0 : air.startUs[from] + this.spec.layer.airtimeUs(air.frameBytes[from]) + 1;
-    if (from < 0) this.enter(node, MODE.asleep);
-    else this.plan(node, endUs - this.parts.kernel.nowUs, () => this.sleep(node));
+    if (from < 0) this.setMode(node, RADIO_MODE.asleep);
+    else this.schedule(node, endUs - this.parts.kernel.nowUs, () => this.sleep(node));
   }
 
-  private assess(node: number, attempts: number): void {
+  private performCca(node: number, attempts: number): void {
     const { backoffUs, listenUs } = this.spec.listenBeforeTalk!;
     const station = this.stations[node];
     const waitUs = this.drawUs(node, backoffUs);
-    this.plan(node, waitUs + listenUs, () => {
+    this.schedule(node, waitUs + listenUs, () => {
       station.isAssessing = false;
       if (!this.air.endAssessment(node)) this.transmit(node, station.queue[0]);
-      else if (attempts > 1) this.assess(node, attempts - 1);
+      else if (attempts > 1) this.performCca(node, attempts - 1);
       else this.finish(node, "lost", "channel-access-failure");
     });
     station.isAssessing = true;
@@ -156,21 +156,21 @@ export class PacketCarrier extends AirCarrier<PacketSpec> implements ChanceCarri
     const { layer, headerBytes, turnaroundUs } = this.spec;
     const bytes = headerBytes + frame.bytes.length;
     this.air.dropLock(node, "half-duplex");
-    this.air.mode[node] = MODE.turning;
-    this.plan(node, turnaroundUs, () => {
-      if (!this.enter(node, MODE.turning)) return;
+    this.air.mode[node] = RADIO_MODE.turning;
+    this.schedule(node, turnaroundUs, () => {
+      if (!this.setMode(node, RADIO_MODE.turning)) return;
       this.stations[node].onAir = frame;
       frame.transmissions++;
       this.parts.listener.frameOnAir(node, layer.airtimeUs(bytes), bytes, frame.to, frame.bytes);
       this.air.begin(node, bytes, frame.to);
-      this.plan(node, layer.airtimeUs(bytes), () => this.transmitted(node, frame));
+      this.schedule(node, layer.airtimeUs(bytes), () => this.transmitted(node, frame));
     });
   }
 
   private transmitted(node: number, frame: Frame): void {
     const { layer, headerBytes, acknowledgements } = this.spec;
     const turnaroundUs = Math.ceil(this.spec.turnaroundUs);
-    const isUp = this.enter(node, MODE.listening);
+    const isUp = this.setMode(node, RADIO_MODE.listening);
     this.air.deafen(node, turnaroundUs);
     this.air.end(node, true);
     if (!isUp) return;
@@ -182,14 +182,14 @@ export class PacketCarrier extends AirCarrier<PacketSpec> implements ChanceCarri
         sent > 0 && sent <= acknowledgements.retries ? this.drawUs(node, acknowledgements.backoffUs) : 0;
       // Time out 1 µs after the ACK would have ended.
       const waitUs = frame.answers === undefined ? turnaroundUs + layer.airtimeUs(headerBytes) + 1 : 0;
-      this.plan(node, waitUs + backoffUs, () => this.proceed(node));
+      this.schedule(node, waitUs + backoffUs, () => this.proceed(node));
     }
   }
 
-  private judged(from: number, { nodes, outcomes }: Finished, at: number, to: number): void {
+  private onFramesDecoded(from: number, { nodes, outcomes }: EndedReceptions, at: number, to: number): void {
     const frame = this.stations[from].onAir!;
     for (let i = at; i < to; i++) {
-      if (outcomes[i] === NOT_TOLD) continue;
+      if (outcomes[i] === NOT_REPORTED) continue;
       const outcome = FRAME_OUTCOMES[outcomes[i]];
       if (frame.answers === undefined) this.parts.listener.frameOutcome(nodes[i], from, outcome);
       if (outcome === "received") this.received(nodes[i], from, frame);
@@ -214,7 +214,7 @@ export class PacketCarrier extends AirCarrier<PacketSpec> implements ChanceCarri
 
   private finish(node: number, outcome: SendOutcome, why?: FrameOutcome): void {
     const { token } = this.stations[node].queue.shift()!;
-    this.callOff(node);
+    this.cancelStep(node);
     if (why !== undefined) this.parts.listener.frameOutcome(node, node, why);
     this.parts.listener.sendEnded(node, token, outcome);
     this.proceed(node);
@@ -225,13 +225,13 @@ export class PacketCarrier extends AirCarrier<PacketSpec> implements ChanceCarri
   }
 
   /** Replaces the pending step. */
-  private plan(node: number, afterUs: number, step: () => void): void {
-    this.callOff(node);
+  private schedule(node: number, afterUs: number, step: () => void): void {
+    this.cancelStep(node);
     this.stations[node].step = step;
     this.parts.kernel.after(Math.ceil(afterUs), node, this.stepKind, this.stations[node].serial);
   }
 
-  private callOff(node: number): void {
+  private cancelStep(node: number): void {
     const station = this.stations[node];
     if (station.isAssessing) this.air.endAssessment(node);
     station.isAssessing = false;
@@ -239,13 +239,13 @@ export class PacketCarrier extends AirCarrier<PacketSpec> implements ChanceCarri
   }
 
   /** @returns whether the node is still up; any load change may empty its battery */
-  private enter(node: number, mode: Mode): boolean {
-    const wakes = this.air.mode[node] === MODE.asleep && mode === MODE.listening;
+  private setMode(node: number, mode: RadioMode): boolean {
+    const wakes = this.air.mode[node] === RADIO_MODE.asleep && mode === RADIO_MODE.listening;
     // `Air` sets the transmitting mode itself when the frame starts.
-    const state = mode === MODE.turning ? STATE.transmit : mode === MODE.listening ? STATE.listen : STATE.off;
+    const state = mode === RADIO_MODE.turning ? POWER_STATE.transmit : mode === RADIO_MODE.listening ? POWER_STATE.listen : POWER_STATE.off;
     this.air.mode[node] = mode;
     if (wakes) this.stations[node].isPending = false;
-    this.turn(node, state, wakes);
+    this.setRadioState(node, state, wakes);
     return this.parts.ledger.isUp(node);
   }
 }

@@ -55,30 +55,30 @@ const TIME = is.between(0, 1e9, " µs");
 const LEVEL = is.between(-200, 0, " dBm");
 const BACKOFF = is.list(TIME, "[shortest, longest]", 2);
 
-export const FIXED = {
+export const FIXED_FIGURE_RULES = {
   frequencyHz: is.between(1e5, 1e12, " Hz: 868 MHz is 868e6"),
   transmitA: is.curve("[dBm, A]", CURRENT),
-  airtimeUs: is.code("(frameBytes, settings) => µs"),
+  airtimeUs: is.callback("(frameBytes, settings) => µs"),
 };
 
-export const VARYING = {
-  longestFrameBytes: is.whole(1, 8192),
-  headerBytes: is.whole(0, 8192),
+export const VARYING_FIGURE_RULES = {
+  longestFrameBytes: is.integer(1, 8192),
+  headerBytes: is.integer(0, 8192),
   sensitivityDbm: is.optional(LEVEL),
-  bitErrors: is.optional(is.group({ noiseDbm: LEVEL, rateAt: is.code("(snrDb) => share of wrong bits") })),
+  bitErrors: is.optional(is.group({ noiseDbm: LEVEL, rateAt: is.callback("(snrDb) => share of wrong bits") })),
   captureDb: is.between(-30, 30, " dB"),
   receiveA: CURRENT,
   sleepA: CURRENT,
   wakeUs: TIME,
   wakeA: CURRENT,
   turnaroundUs: TIME,
-  listenBeforeTalk: is.optional(is.group({ backoffUs: BACKOFF, listenUs: TIME, attempts: is.whole(1, 1000) })),
-  acknowledgements: is.optional(is.group({ backoffUs: BACKOFF, retries: is.whole(0, 1000) })),
+  listenBeforeTalk: is.optional(is.group({ backoffUs: BACKOFF, listenUs: TIME, attempts: is.integer(1, 1000) })),
+  acknowledgements: is.optional(is.group({ backoffUs: BACKOFF, retries: is.integer(0, 1000) })),
 };
 
 const time = { type: "quantity", dimension: "time", maximum: 1e9 } as const;
 
-export const SHARED = describe({
+export const PACKET_RADIO_SETTINGS = describe({
   txPower: { type: "quantity", dimension: "power", doc: "Transmit power; left out: the highest.", optional: true },
   frequency: {
     type: "quantity",
@@ -113,7 +113,7 @@ export const SHARED = describe({
 /** A network of packet radios. */
 export interface PacketSpec extends PacketFigures, Pick<RadioField, "layer" | "rows"> {
   readonly kind: string;
-  readonly settings: Values<typeof SHARED>;
+  readonly settings: Values<typeof PACKET_RADIO_SETTINGS>;
   readonly transmitPowerDbm: number;
   readonly loss: LossModel;
   /** Per node: 1 if it sleeps between frames; `undefined` if none does. */
@@ -121,4 +121,4 @@ export interface PacketSpec extends PacketFigures, Pick<RadioField, "layer" | "r
 }
 
 /** Headers of a packet's first fragment, with link-layer security. */
-export const LEAST_PAYLOAD_BYTES = FRAG1_BYTES + COMPRESSED_BYTES.udpRelayed + LINK_SECURITY_BYTES;
+export const MIN_PAYLOAD_BYTES = FRAG1_BYTES + COMPRESSED_BYTES.udpRelayed + LINK_SECURITY_BYTES;

@@ -1,8 +1,8 @@
 /** Packet radios as a medium. */
-import { hearersIn } from "../../net/air/rows.ts";
+import { receiverQueries } from "../../net/air/rows.ts";
 import type { Medium } from "../../net/medium.ts";
 import { radioReachability } from "../../net/reachability.ts";
-import { PacketCarrier } from "./carrier.ts";
+import { PacketLinkLayer } from "./carrier.ts";
 import type { PacketSpec } from "./definition.ts";
 
 const US_PER_S = 1e6;
@@ -18,18 +18,18 @@ export function packetMedium(spec: PacketSpec): Medium {
     payloadBytes: spec.longestFrameBytes - spec.headerBytes,
     queueFrames: spec.settings.queue,
     reachability: () => radioReachability(field, spec.loss),
-    ...hearersIn(rows),
+    ...receiverQueries(rows),
     isAlwaysOn,
     hearsBroadcasts: isAlwaysOn,
     sleepsUnasked: (node) => !isAlwaysOn(node),
     wakeC: (node) => (isAlwaysOn(node) ? 0 : (wakeUs * Math.max(0, wakeA - sleepA)) / US_PER_S),
     checksA: () => 0,
-    assumptions: () => assumptionsOf(spec),
-    carrier: (parts) => new PacketCarrier(spec, field, parts),
+    assumptions: () => describeAssumptions(spec),
+    carrier: (parts) => new PacketLinkLayer(spec, field, parts),
   };
 }
 
-function assumptionsOf(spec: PacketSpec): readonly string[] {
+function describeAssumptions(spec: PacketSpec): readonly string[] {
   const { kind, layer, longestFrameBytes, sensitivityDbm, captureDb, listenBeforeTalk, acknowledgements } = spec;
   const sleeping = spec.sleeps?.filter(Boolean).length ?? 0;
   return [

@@ -9,18 +9,18 @@ import { SuccessTable } from "../../net/air/success-table.ts";
 import { FEWER_FRAMES, type RadioModel } from "../radio-model.ts";
 import type { RadioSite } from "../radio-site.ts";
 import {
-  FIXED,
-  LEAST_PAYLOAD_BYTES,
+  FIXED_FIGURE_RULES,
+  MIN_PAYLOAD_BYTES,
   type PacketFigures,
   type PacketSpec,
   type RadioDefinition,
-  SHARED,
-  VARYING,
+  PACKET_RADIO_SETTINGS,
+  VARYING_FIGURE_RULES,
 } from "./definition.ts";
 import { packetMedium } from "./medium.ts";
 
-type Settings = Values<typeof SHARED> & { readonly kind: string };
-type Check = ReturnType<typeof is.defining>["check"];
+type Settings = Values<typeof PACKET_RADIO_SETTINGS> & { readonly kind: string };
+type Check = ReturnType<typeof is.validateDefinition>["check"];
 
 /** Our choices: the BER treated as zero, the maximum dB above the capture ratio at which it must be reached, and the table size. */
 const [NO_ERRORS, CURVE_DB, STEPS] = [1e-10, 25, 8192];
@@ -34,15 +34,15 @@ const HOPELESS_LOG = -1e6;
 export function defineRadio<const G extends Parameters = Record<never, never>>(
   definition: RadioDefinition<G>,
 ): OwnPart<"radio"> {
-  const { part, check, figuresAt } = is.defining("radio", definition, {
-    fixed: FIXED,
-    varying: VARYING,
-    shared: SHARED,
+  const { part, check, figuresAt } = is.validateDefinition("radio", definition, {
+    fixed: FIXED_FIGURE_RULES,
+    varying: VARYING_FIGURE_RULES,
+    shared: PACKET_RADIO_SETTINGS,
   });
   const { frequencyHz, transmitA } = definition;
   const build = (settings: Settings) => {
     const airtimeUs = (bytes: number) => definition.airtimeUs(bytes, settings as unknown as Values<G>);
-    return layerOf(figuresAt(settings), settings.frequency ?? frequencyHz, airtimeUs, check);
+    return createPhy(figuresAt(settings), settings.frequency ?? frequencyHz, airtimeUs, check);
   };
   const model: RadioModel<Settings, PacketSpec> = {
     ...part,
@@ -61,7 +61,7 @@ export function defineRadio<const G extends Parameters = Record<never, never>>(
     },
     plan(settings, site) {
       const transmitPowerDbm = settings.txPower ?? transmitA[transmitA.length - 1][0];
-      return planned(
+      return buildSpec(
         { ...figuresAt<PacketFigures>(settings), transmitPowerDbm, layer: build(settings) },
         settings,
         site,
@@ -81,10 +81,10 @@ export function defineRadio<const G extends Parameters = Record<never, never>>(
   return { ...part, ...model };
 }
 
-function layerOf(figures: PacketFigures, frequencyHz: number, timeOf: (bytes: number) => number, check: Check) {
+function createPhy(figures: PacketFigures, frequencyHz: number, timeOf: (bytes: number) => number, check: Check) {
   const { headerBytes, longestFrameBytes, sensitivityDbm, bitErrors, captureDb } = figures;
-  const least = headerBytes + LEAST_PAYLOAD_BYTES;
-  const room = `at least ${least}: beside headerBytes, fragments of packets need ${LEAST_PAYLOAD_BYTES} bytes`;
+  const least = headerBytes + MIN_PAYLOAD_BYTES;
+  const room = `at least ${least}: beside headerBytes, fragments of packets need ${MIN_PAYLOAD_BYTES} bytes`;
   check(
     is.rule(room, (bytes) => bytes >= least),
     longestFrameBytes,
@@ -128,7 +128,7 @@ function layerOf(figures: PacketFigures, frequencyHz: number, timeOf: (bytes: nu
   } satisfies SpreadLayer;
 }
 
-function planned(
+function buildSpec(
   radio: PacketFigures & Pick<PacketSpec, "layer" | "transmitPowerDbm">,
   settings: Settings,
   site: RadioSite,

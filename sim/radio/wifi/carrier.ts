@@ -3,21 +3,21 @@
  * Messages to a neighbour use ESP-NOW and need only a radio start. IP packets go through the access point: the device associates first if
  * necessary, and stays awake briefly afterwards for replies.
  */
-import type { Purpose } from "../../base/chance.ts";
-import type { Keys } from "../../base/keys.ts";
-import { STATE } from "../../energy/ledger.ts";
+import type { RngPurpose } from "../../base/chance.ts";
+import type { RngKeyArray } from "../../base/keys.ts";
+import { POWER_STATE } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
-import { MODE, TO_ALL } from "../../net/air/air-contract.ts";
-import { AirCarrier } from "../../net/air-carrier.ts";
-import type { ChanceCarrier } from "../../net/carrier.ts";
-import type { CarrierParts } from "../../net/medium.ts";
+import { RADIO_MODE, TO_ALL } from "../../net/air/air-contract.ts";
+import { BaseRadioLinkLayer } from "../../net/air-carrier.ts";
+import type { StochasticLinkLayer } from "../../net/carrier.ts";
+import type { LinkLayerParts } from "../../net/medium.ts";
 import type { FrameOutcome } from "../../net/outcome.ts";
-import { datagramKnown, keptCopy } from "../../net/packet-memo.ts";
-import { keysOf } from "../../net/purpose-keys.ts";
+import { cachedDatagram, copyFrame } from "../../net/packet-memo.ts";
+import { deriveNodeKeys } from "../../net/purpose-keys.ts";
 import { type RadioField, radioNeighbours } from "../../net/reachability.ts";
 import { uncompressedBytes } from "../../net/sixlowpan/iphc.ts";
-import { type ExchangeListener, Exchanges, type Sending } from "./exchanges.ts";
-import { type HeldPacket, HeldPackets } from "./held-packets.ts";
+import { type WifiMacListener, WifiMac, type WifiTxParameters } from "./exchanges.ts";
+import { type HeldPacket, PowerSaveBuffer } from "./held-packets.ts";
 import { wifiRates } from "./rates.ts";
 import type { WifiSpec } from "./spec.ts";
 import {
@@ -32,31 +32,31 @@ import {
 /** `lingering`: awake and idle. */
 const STAGE = { down: 0, asleep: 1, starting: 2, joining: 3, awake: 4, lingering: 5 } as const;
 
-export class WifiCarrier extends AirCarrier<WifiSpec> implements ChanceCarrier, ExchangeListener {
+export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements StochasticLinkLayer, WifiMacListener {
   readonly mtuBytes = MTU_BYTES;
-  private readonly exchanges: Exchanges;
+  private readonly mac: WifiMac;
   private readonly stage: Uint8Array;
   private readonly isJoined: Uint8Array;
   /** Per device: whether a reply is expected. */
   private readonly expects: Uint8Array;
   /** Per device: generation counter that invalidates stale events. */
   private readonly serial: Int32Array;
-  private readonly held: HeldPackets;
+  private readonly held: PowerSaveBuffer;
   private readonly startedKind: number;
   private readonly joinedKind: number;
   private readonly restKind: number;
 
-  constructor(spec: WifiSpec, field: RadioField, parts: CarrierParts) {
+  constructor(spec: WifiSpec, field: RadioField, parts: LinkLayerParts) {
     super(spec, parts, (node) => radioNeighbours(field, node));
     const { kernel } = parts;
     const { nodes } = spec.rows;
-    const keysFor = (purpose: Purpose) => keysOf(parts, parts.seed, purpose);
+    const keysFor = (purpose: RngPurpose) => deriveNodeKeys(parts, parts.seed, purpose);
     const rate = wifiRates[spec.rate];
     this.stage = new Uint8Array(nodes);
     this.isJoined = new Uint8Array(nodes);
     this.expects = new Uint8Array(nodes);
     this.serial = new Int32Array(nodes);
-    this.exchanges = new Exchanges(
+    this.mac = new WifiMac(
       {
         kernel,
         rate,
@@ -65,11 +65,11 @@ export class WifiCarrier extends AirCarrier<WifiSpec> implements ChanceCarrier, 
           frameErrorKeys: keysFor("frame-error"),
           lockThresholdDb: rate.layer.captureDb,
           ccaAboveNoiseDb: rate.layer.captureDb,
-          isTaken: this.isTaken,
+          isTaken: this.isFrameLost,
         },
         backoffKeys: keysFor("mac-backoff"),
         queueFrames: spec.queueFrames,
-        sendingOf: (_, frame) => sendingOf(frame, spec.espNowRetries),
+        sendingOf: (_, frame) => txParameters(frame, spec.espNowRetries),
       },
       this,
     );
@@ -80,20 +80,20 @@ export class WifiCarrier extends AirCarrier<WifiSpec> implements ChanceCarrier, 
     this.startedKind = planned("radio has started", (node) => this.started(node));
     this.joinedKind = planned("joined the access point", (node) => this.joined(node));
     this.restKind = planned("goes to sleep", (node) => this.sleep(node));
-    this.held = new HeldPackets(kernel, spec.beaconUs, (device, packets) => this.beacon(device, packets));
+    this.held = new PowerSaveBuffer(kernel, spec.beaconUs, (device, packets) => this.beacon(device, packets));
   }
 
   buffer(bytes: number): Uint8Array {
-    return this.exchanges.buffer(bytes);
+    return this.mac.buffer(bytes);
   }
 
   send(node: number, to: Address, frame: Uint8Array, token: number): void {
     if (this.spec.isAccessPoint[node] && this.spec.sleep === "light" && this.stage[to] === STAGE.asleep) {
-      this.held.hold(to, { node, frame: keptCopy(frame), token });
+      this.held.hold(to, { node, frame: copyFrame(frame), token });
       return;
     }
-    this.exchanges.push(node, to, frame, token);
-    this.turnTo(node);
+    this.mac.push(node, to, frame, token);
+    this.wakeToSend(node);
   }
 
   /** A beacon announces buffered packets; the device stays awake for them. */
@@ -101,8 +101,8 @@ export class WifiCarrier extends AirCarrier<WifiSpec> implements ChanceCarrier, 
     if (this.stage[device] === STAGE.asleep) this.linger(device);
     for (const { node, frame, token } of packets) {
       if (this.stage[node] === STAGE.down) continue;
-      this.exchanges.push(node, device, frame, token);
-      this.turnTo(node);
+      this.mac.push(node, device, frame, token);
+      this.wakeToSend(node);
     }
   }
 
@@ -114,24 +114,24 @@ export class WifiCarrier extends AirCarrier<WifiSpec> implements ChanceCarrier, 
   nodeUp(node: number): void {
     this.isJoined[node] = 0;
     this.expects[node] = 0;
-    if (this.staysAwake(node)) this.hear(node, STAGE.awake);
+    if (this.staysAwake(node)) this.startListening(node, STAGE.awake);
     else this.sleep(node);
   }
 
   nodeDown(node: number): void {
     this.serial[node]++;
-    this.exchanges.clear(node);
+    this.mac.clear(node);
     this.stage[node] = STAGE.down;
-    this.exchanges.air.mode[node] = MODE.down;
-    this.turn(node, STATE.off);
+    this.mac.air.mode[node] = RADIO_MODE.down;
+    this.setRadioState(node, POWER_STATE.off);
   }
 
   receivingUs(node: number): number {
-    return this.exchanges.air.lockedUs(node);
+    return this.mac.air.lockedUs(node);
   }
 
-  protected rekey(frameError: Keys, backoff: Keys): void {
-    this.exchanges.rekey(frameError, backoff);
+  protected rekey(frameError: RngKeyArray, backoff: RngKeyArray): void {
+    this.mac.rekey(frameError, backoff);
   }
 
   outcome(receiver: number, transmitter: number, outcome: FrameOutcome): void {
@@ -139,12 +139,12 @@ export class WifiCarrier extends AirCarrier<WifiSpec> implements ChanceCarrier, 
   }
 
   transmits(node: number, isOn: boolean): void {
-    this.turn(node, isOn ? STATE.transmit : STATE.listen);
+    this.setRadioState(node, isOn ? POWER_STATE.transmit : POWER_STATE.listen);
   }
 
   /** An idle device sleeps at once after ESP-NOW, and after the linger time after IP. */
   next(node: number): void {
-    if (this.exchanges.first(node) !== undefined) this.turnTo(node);
+    if (this.mac.first(node) !== undefined) this.wakeToSend(node);
     else if (this.staysAwake(node) || this.stage[node] === STAGE.down) return;
     else if (this.isJoined[node] === 1) this.linger(node);
     else this.sleep(node);
@@ -155,101 +155,101 @@ export class WifiCarrier extends AirCarrier<WifiSpec> implements ChanceCarrier, 
   }
 
   /** Starts the radio, if necessary, for a queued frame. */
-  private turnTo(node: number): void {
+  private wakeToSend(node: number): void {
     const stage = this.stage[node];
     if (stage === STAGE.down || stage === STAGE.starting || stage === STAGE.joining) return;
     if (stage === STAGE.asleep) {
-      this.turn(node, STATE.listen);
-      this.plan(node, STAGE.starting, this.startedKind, this.spec.waking[node].startUs);
+      this.setRadioState(node, POWER_STATE.listen);
+      this.scheduleStage(node, STAGE.starting, this.startedKind, this.spec.waking[node].startUs);
     } else this.started(node);
   }
 
   private started(node: number): void {
     const { spec, parts } = this;
-    const first = this.exchanges.first(node);
+    const first = this.mac.first(node);
     if (first === undefined) {
       this.sleep(node);
       return;
     }
-    if (!isPacket(first) || spec.isAccessPoint[node] || this.isJoined[node] === 1) {
+    if (!isIpPacket(first) || spec.isAccessPoint[node] || this.isJoined[node] === 1) {
       this.proceed(node);
       return;
     }
     const isThere = parts.ledger.isUp(first.to);
-    this.plan(node, STAGE.joining, this.joinedKind, isThere ? spec.waking[node].joinUs : spec.joinTimeoutUs);
+    this.scheduleStage(node, STAGE.joining, this.joinedKind, isThere ? spec.waking[node].joinUs : spec.joinTimeoutUs);
   }
 
   private joined(node: number): void {
     const { ledger, listener } = this.parts;
-    const first = this.exchanges.first(node)!;
+    const first = this.mac.first(node)!;
     const isThere = ledger.isUp(first.to);
     listener.beforeLoadChange(node);
-    if (isThere) ledger.book(node, STATE.cpu, this.spec.waking[node].workUs);
+    if (isThere) ledger.book(node, POWER_STATE.cpu, this.spec.waking[node].workUs);
     listener.afterLoadChange(node);
     this.isJoined[node] = isThere ? 1 : 0;
     if (isThere) this.proceed(node);
-    else this.giveUp(node);
+    else this.onJoinFailed(node);
   }
 
   /** The access point is down: drops the waiting IP packets. */
-  private giveUp(node: number): void {
+  private onJoinFailed(node: number): void {
     this.expects[node] = 0;
-    this.hear(node, STAGE.awake);
-    for (let first = this.exchanges.first(node); first !== undefined; first = this.exchanges.first(node)) {
-      if (!isPacket(first)) break;
-      this.exchanges.drop(node, "receiver-down");
+    this.startListening(node, STAGE.awake);
+    for (let first = this.mac.first(node); first !== undefined; first = this.mac.first(node)) {
+      if (!isIpPacket(first)) break;
+      this.mac.drop(node, "receiver-down");
     }
     this.next(node);
   }
 
   /** Called once the radio is on and, if necessary, associated. */
   private proceed(node: number): void {
-    this.hear(node, STAGE.awake);
-    this.exchanges.proceed(node);
+    this.startListening(node, STAGE.awake);
+    this.mac.proceed(node);
   }
 
   private linger(node: number): void {
     const wasAsleep = this.stage[node] === STAGE.asleep;
-    if (wasAsleep) this.hear(node, STAGE.awake);
-    this.plan(node, STAGE.lingering, this.restKind, this.spec.lingerUs);
+    if (wasAsleep) this.startListening(node, STAGE.awake);
+    this.scheduleStage(node, STAGE.lingering, this.restKind, this.spec.lingerUs);
   }
 
-  private plan(node: number, stage: number, kind: number, afterUs: number): void {
+  private scheduleStage(node: number, stage: number, kind: number, afterUs: number): void {
     this.stage[node] = stage;
     this.parts.kernel.after(afterUs, node, kind, ++this.serial[node]);
   }
 
-  private hear(node: number, stage: number): void {
-    const { mode } = this.exchanges.air;
+  private startListening(node: number, stage: number): void {
+    const { mode } = this.mac.air;
     this.serial[node]++;
     this.stage[node] = stage;
-    if (mode[node] === MODE.asleep || mode[node] === MODE.down) mode[node] = MODE.listening;
-    if (this.parts.ledger.radio(node) !== STATE.transmit) this.turn(node, STATE.listen);
+    if (mode[node] === RADIO_MODE.asleep || mode[node] === RADIO_MODE.down) mode[node] = RADIO_MODE.listening;
+    if (this.parts.ledger.radio(node) !== POWER_STATE.transmit) this.setRadioState(node, POWER_STATE.listen);
   }
 
   private sleep(node: number): void {
-    const { air } = this.exchanges;
-    const isReceiving = air.mode[node] === MODE.receiving;
-    if (this.expects[node] === 1 || this.exchanges.isActive(node) || isReceiving) {
-      this.plan(node, STAGE.lingering, this.restKind, this.spec.lingerUs);
+    const { air } = this.mac;
+    const isReceiving = air.mode[node] === RADIO_MODE.receiving;
+    if (this.expects[node] === 1 || this.mac.isActive(node) || isReceiving) {
+      this.scheduleStage(node, STAGE.lingering, this.restKind, this.spec.lingerUs);
       return;
     }
     this.serial[node]++;
     this.stage[node] = STAGE.asleep;
-    air.mode[node] = MODE.asleep;
+    air.mode[node] = RADIO_MODE.asleep;
     if (this.spec.sleep === "deep") this.isJoined[node] = 0;
-    this.turn(node, this.spec.sleep === "light" ? STATE.sample : STATE.off);
+    this.setRadioState(node, this.spec.sleep === "light" ? POWER_STATE.sample : POWER_STATE.off);
   }
 }
 
 /** Whether a frame is an IP packet, which goes through the access point. */
-function isPacket({ to, frame }: { readonly to: number; readonly frame: Uint8Array }): boolean {
-  return to !== TO_ALL && datagramKnown(frame) === undefined;
+function isIpPacket({ to, frame }: { readonly to: number; readonly frame: Uint8Array }): boolean {
+  return to !== TO_ALL && cachedDatagram(frame) === undefined;
 }
 
 /** Messages to a neighbour are one or more ESP-NOW frames; everything else is IP. */
-function sendingOf(frame: Uint8Array, espNowRetries: number): Sending {
-  const message = datagramKnown(frame);
+function txParameters(frame: Uint8Array, espNowRetries: number): WifiTxParameters {
+  const message = cachedDatagram(frame);
   if (message === undefined)
     return { bytes: IP_FRAME_BYTES + uncompressedBytes(frame) - IPV6_MORE_BYTES, retries: RETRIES, backsOff: true };
   const parts = Math.max(1, Math.ceil(message.length / ESP_NOW_BYTES));

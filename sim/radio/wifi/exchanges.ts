@@ -3,20 +3,20 @@
  * Simplification: a busy channel causes a new back-off, whereas the standard resumes the remaining one.
  */
 import { uniformBelow } from "../../base/chance.ts";
-import type { Keys } from "../../base/keys.ts";
+import type { RngKeyArray } from "../../base/keys.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
-import { Air } from "../../net/air/air.ts";
-import { type AirOptions, MODE, NOT_TOLD, TO_ALL } from "../../net/air/air-contract.ts";
-import type { Finished } from "../../net/air/finished.ts";
-import { FRAME_OUTCOMES, type FrameOutcome, numberOf } from "../../net/outcome.ts";
+import { WirelessChannel } from "../../net/air/air.ts";
+import { type WirelessChannelOptions, RADIO_MODE, NOT_REPORTED, TO_ALL } from "../../net/air/air-contract.ts";
+import type { EndedReceptions } from "../../net/air/finished.ts";
+import { FRAME_OUTCOMES, type FrameOutcome, frameOutcomeIndex } from "../../net/outcome.ts";
 import { NO_TRANSMISSION, TransmissionPool } from "../../net/transmission.ts";
 import { TransmissionQueues } from "../../net/transmission-queues.ts";
 import type { WifiRate } from "./rates.ts";
 import { ACKNOWLEDGEMENT_BYTES, LONGEST_WINDOW, SIFS_US } from "./standard.ts";
 
 /** Transmission parameters of a frame. */
-export interface Sending {
+export interface WifiTxParameters {
   /** Including all headers; a multi-frame message counts as one frame. */
   readonly bytes: number;
   /** Retransmission limit. */
@@ -25,37 +25,37 @@ export interface Sending {
   readonly backsOff: boolean;
 }
 
-export interface ExchangeParts {
+export interface WifiMacOptions {
   readonly kernel: Kernel;
   readonly rate: WifiRate;
-  readonly air: Omit<AirOptions, "layer" | "clock" | "errorRule">;
-  readonly backoffKeys: Keys;
+  readonly air: Omit<WirelessChannelOptions, "layer" | "clock" | "errorRule">;
+  readonly backoffKeys: RngKeyArray;
   readonly queueFrames: number;
   /** Must be pure. */
-  sendingOf(to: number, frame: Uint8Array): Sending;
+  sendingOf(to: number, frame: Uint8Array): WifiTxParameters;
 }
 
-export interface ExchangeListener {
+export interface WifiMacListener {
   deliver(node: number, frame: Uint8Array, from: number): void;
   sendEnded(node: number, token: number, outcome: SendOutcome): void;
   outcome(receiver: number, transmitter: number, outcome: FrameOutcome): void;
   /** A node starts or stops transmitting. */
   transmits(node: number, isOn: boolean): void;
   frameOnAir(node: number, airtimeUs: number, bytes: number, to: number, frame: Uint8Array): void;
-  /** A node has finished a frame. The listener calls {@link Exchanges.proceed} to send the next. */
+  /** A node has finished a frame. The listener calls {@link WifiMac.proceed} to send the next. */
   next(node: number): void;
 }
 
-const RECEIVED = numberOf("received");
+const RECEIVED = frameOutcomeIndex("received");
 const NOBODY = -1;
 const NO_BYTES: Uint8Array = new Uint8Array(0);
 
-export class Exchanges {
-  readonly air: Air;
+export class WifiMac {
+  readonly air: WirelessChannel;
   private readonly pool = new TransmissionPool();
   private readonly queues: TransmissionQueues;
-  private readonly parts: ExchangeParts;
-  private readonly listener: ExchangeListener;
+  private readonly parts: WifiMacOptions;
+  private readonly listener: WifiMacListener;
   /** Per node: whether its first frame is in progress. */
   private readonly isBusy: Uint8Array;
   /** Per node: generation counter that invalidates stale events. */
@@ -63,26 +63,26 @@ export class Exchanges {
   private readonly misses: Uint8Array;
   private readonly draws: Uint32Array;
   /** Per node: destination of its pending ACK, or {@link NOBODY}. */
-  private readonly answers: Int32Array;
-  private backoffKeys: Keys;
-  private readonly spacingUs: number;
-  private readonly answerUs: number;
-  private readonly lookKind: number;
+  private readonly ackDestination: Int32Array;
+  private backoffKeys: RngKeyArray;
+  private readonly difsUs: number;
+  private readonly ackAirtimeUs: number;
+  private readonly ccaKind: number;
   private readonly endKind: number;
   private readonly answerKind: number;
   private readonly answeredKind: number;
   private readonly missedKind: number;
 
-  constructor(parts: ExchangeParts, listener: ExchangeListener) {
+  constructor(parts: WifiMacOptions, listener: WifiMacListener) {
     const { kernel, rate, air } = parts;
     const { nodes } = air.rows;
     this.parts = parts;
     this.listener = listener;
-    this.air = new Air(
+    this.air = new WirelessChannel(
       { ...air, layer: rate.layer, clock: kernel, errorRule: "physical" },
       {
-        ended: (from, finished, at, to) => this.judged(from, finished, at, to),
-        missed: (node, from, why) => this.tell(node, from, why),
+        ended: (from, finished, at, to) => this.onFramesDecoded(from, finished, at, to),
+        missed: (node, from, why) => this.reportMiss(node, from, why),
       },
     );
     this.queues = new TransmissionQueues(nodes, this.pool);
@@ -90,23 +90,23 @@ export class Exchanges {
     this.serial = new Int32Array(nodes);
     this.misses = new Uint8Array(nodes);
     this.draws = new Uint32Array(nodes);
-    this.answers = new Int32Array(nodes).fill(NOBODY);
+    this.ackDestination = new Int32Array(nodes).fill(NOBODY);
     this.backoffKeys = parts.backoffKeys;
-    this.spacingUs = SIFS_US + 2 * rate.slotUs;
-    this.answerUs = rate.layer.airtimeUs(ACKNOWLEDGEMENT_BYTES);
+    this.difsUs = SIFS_US + 2 * rate.slotUs;
+    this.ackAirtimeUs = rate.layer.airtimeUs(ACKNOWLEDGEMENT_BYTES);
     const planned = (name: string, act: (node: number) => void) =>
       kernel.register(name, (node, serial) => {
         if (serial === this.serial[node]) act(node);
       });
-    this.lookKind = planned("look at the channel", (node) => this.look(node));
+    this.ccaKind = planned("look at the channel", (node) => this.performCca(node));
     this.endKind = planned("transmission ends", (node) => this.end(node));
     this.missedKind = planned("acknowledgement missed", (node) => this.miss(node));
-    this.answerKind = kernel.register("acknowledgement", (node) => this.answer(node));
-    this.answeredKind = kernel.register("acknowledgement ends", (node) => this.answered(node));
+    this.answerKind = kernel.register("acknowledgement", (node) => this.sendAck(node));
+    this.answeredKind = kernel.register("acknowledgement ends", (node) => this.onAckSent(node));
   }
 
   /** Replaces the RNG keys. */
-  rekey(frameError: Keys, backoff: Keys): void {
+  rekey(frameError: RngKeyArray, backoff: RngKeyArray): void {
     this.air.rekey(frameError);
     this.backoffKeys = backoff;
   }
@@ -129,7 +129,7 @@ export class Exchanges {
       return;
     }
     const retries = to === TO_ALL ? 0 : this.parts.sendingOf(to, frame).retries;
-    this.queues.push(node, this.pool.take(node, to, frame, token, retries));
+    this.queues.push(node, this.pool.allocate(node, to, frame, token, retries));
   }
 
   /** Starts on the first frame, if the node is idle and has one. The radio must be on. */
@@ -137,12 +137,12 @@ export class Exchanges {
     if (this.isBusy[node] === 1 || this.queues.first(node) === NO_TRANSMISSION) return;
     this.misses[node] = 0;
     this.isBusy[node] = 1;
-    this.wait(node);
+    this.backOff(node);
   }
 
   /** Whether a node is handling its own frame or an ACK. */
   isActive(node: number): boolean {
-    return this.isBusy[node] === 1 || this.answers[node] !== NOBODY;
+    return this.isBusy[node] === 1 || this.ackDestination[node] !== NOBODY;
   }
 
   /** Drops a node's first frame. */
@@ -155,24 +155,24 @@ export class Exchanges {
   clear(node: number): void {
     this.serial[node]++;
     this.isBusy[node] = 0;
-    this.answers[node] = NOBODY;
-    if (this.air.mode[node] === MODE.transmitting) this.air.end(node, false);
+    this.ackDestination[node] = NOBODY;
+    if (this.air.mode[node] === RADIO_MODE.transmitting) this.air.end(node, false);
     this.air.dropLock(node, "receiver-down");
     this.queues.clear(node);
   }
 
-  private wait(node: number): void {
+  private backOff(node: number): void {
     const { kernel, rate } = this.parts;
     const doublings = this.sendingOf(node).backsOff ? this.misses[node] : 0;
     const window = Math.min(LONGEST_WINDOW, ((rate.window + 1) << doublings) - 1);
     const waitUs = rate.slotUs * uniformBelow(this.backoffKeys.at(node), this.draws[node]++, window + 1);
     this.air.beginAssessment(node, waitUs);
-    kernel.after(waitUs + this.spacingUs, node, this.lookKind, ++this.serial[node]);
+    kernel.after(waitUs + this.difsUs, node, this.ccaKind, ++this.serial[node]);
   }
 
-  private look(node: number): void {
-    const isTaken = this.air.endAssessment(node) || this.answers[node] !== NOBODY;
-    if (isTaken) this.wait(node);
+  private performCca(node: number): void {
+    const isTaken = this.air.endAssessment(node) || this.ackDestination[node] !== NOBODY;
+    if (isTaken) this.backOff(node);
     else this.transmit(node);
   }
 
@@ -189,7 +189,7 @@ export class Exchanges {
     this.parts.kernel.after(airtimeUs, node, this.endKind, ++this.serial[node]);
   }
 
-  private sendingOf(node: number): Sending {
+  private sendingOf(node: number): WifiTxParameters {
     const { to, frame } = this.pool.at(this.queues.first(node));
     return this.parts.sendingOf(to, frame);
   }
@@ -198,21 +198,21 @@ export class Exchanges {
     const { kernel, rate } = this.parts;
     const { to } = this.pool.at(this.queues.first(node));
     const serial = ++this.serial[node];
-    this.air.mode[node] = MODE.listening;
+    this.air.mode[node] = RADIO_MODE.listening;
     this.listener.transmits(node, false);
     this.air.end(node, true);
     if (serial !== this.serial[node]) return;
     if (to === TO_ALL) {
       this.finish(node, "sent");
       this.listener.next(node);
-    } else kernel.after(SIFS_US + this.answerUs + rate.slotUs, node, this.missedKind, serial);
+    } else kernel.after(SIFS_US + this.ackAirtimeUs + rate.slotUs, node, this.missedKind, serial);
   }
 
-  private judged(from: number, { nodes, outcomes }: Finished, at: number, to: number): void {
-    const isAnswer = this.answers[from] !== NOBODY;
+  private onFramesDecoded(from: number, { nodes, outcomes }: EndedReceptions, at: number, to: number): void {
+    const isAnswer = this.ackDestination[from] !== NOBODY;
     for (let i = at; i < to; i++) {
       const node = nodes[i];
-      if (outcomes[i] === NOT_TOLD) continue;
+      if (outcomes[i] === NOT_REPORTED) continue;
       if (isAnswer) {
         if (outcomes[i] === RECEIVED) this.acknowledged(node);
       } else if (outcomes[i] === RECEIVED) this.received(node, from);
@@ -221,40 +221,40 @@ export class Exchanges {
   }
 
   /** Missed ACKs are not reported; they show in the data frame's outcome. */
-  private tell(node: number, from: number, why: FrameOutcome): void {
-    if (this.answers[from] === NOBODY) this.listener.outcome(node, from, why);
+  private reportMiss(node: number, from: number, why: FrameOutcome): void {
+    if (this.ackDestination[from] === NOBODY) this.listener.outcome(node, from, why);
   }
 
   private received(node: number, from: number): void {
     const transmission = this.pool.at(this.queues.first(from));
-    const { frame, isKnown, to } = transmission;
+    const { frame, isDelivered: isKnown, to } = transmission;
     this.listener.outcome(node, from, "received");
     if (to !== TO_ALL) {
-      this.answers[node] = from;
+      this.ackDestination[node] = from;
       this.parts.kernel.after(SIFS_US, node, this.answerKind);
-      transmission.isKnown = true;
+      transmission.isDelivered = true;
     }
     if (!isKnown) this.listener.deliver(node, frame, from);
   }
 
-  private answer(node: number): void {
-    const to = this.answers[node];
+  private sendAck(node: number): void {
+    const to = this.ackDestination[node];
     // The battery may have run out.
     if (to === NOBODY) return;
     this.air.dropLock(node, "half-duplex");
     this.listener.transmits(node, true);
-    if (this.answers[node] === NOBODY) return;
-    this.listener.frameOnAir(node, this.answerUs, ACKNOWLEDGEMENT_BYTES, to, NO_BYTES);
+    if (this.ackDestination[node] === NOBODY) return;
+    this.listener.frameOnAir(node, this.ackAirtimeUs, ACKNOWLEDGEMENT_BYTES, to, NO_BYTES);
     this.air.begin(node, ACKNOWLEDGEMENT_BYTES, to);
-    this.parts.kernel.after(this.answerUs, node, this.answeredKind);
+    this.parts.kernel.after(this.ackAirtimeUs, node, this.answeredKind);
   }
 
-  private answered(node: number): void {
-    if (this.answers[node] === NOBODY) return;
-    this.air.mode[node] = MODE.listening;
+  private onAckSent(node: number): void {
+    if (this.ackDestination[node] === NOBODY) return;
+    this.air.mode[node] = RADIO_MODE.listening;
     this.listener.transmits(node, false);
     this.air.end(node, true);
-    this.answers[node] = NOBODY;
+    this.ackDestination[node] = NOBODY;
     if (this.isBusy[node] === 0) this.listener.next(node);
   }
 
@@ -272,7 +272,7 @@ export class Exchanges {
       return;
     }
     this.misses[node]++;
-    this.wait(node);
+    this.backOff(node);
   }
 
   private finish(node: number, outcome: SendOutcome): void {

@@ -8,7 +8,7 @@ export interface HeldPacket {
   readonly token: number;
 }
 
-export class HeldPackets {
+export class PowerSaveBuffer {
   private readonly kernel: Kernel;
   private readonly beaconUs: number;
   private readonly kind: number;

@@ -1,10 +1,10 @@
 /** Creates the Wi-Fi medium: reachability, listening costs and link layer. */
-import { radioOf } from "../../../models/board/board.ts";
-import { hearersIn } from "../../net/air/rows.ts";
+import { boardRadio } from "../../../models/board/board.ts";
+import { receiverQueries } from "../../net/air/rows.ts";
 import type { Medium } from "../../net/medium.ts";
 import { type RadioField, radioReachability } from "../../net/reachability.ts";
-import { aboutWifi } from "./assumptions.ts";
-import { WifiCarrier } from "./carrier.ts";
+import { describeWifiAssumptions } from "./assumptions.ts";
+import { WifiLinkLayer } from "./carrier.ts";
 import { wifiRates } from "./rates.ts";
 import type { WifiSpec } from "./spec.ts";
 import { MTU_BYTES } from "./standard.ts";
@@ -20,14 +20,14 @@ export function wifiMedium(spec: WifiSpec): Medium {
     payloadBytes: MTU_BYTES,
     queueFrames: spec.queueFrames,
     reachability: () => radioReachability(field, spec.loss),
-    ...hearersIn(rows),
+    ...receiverQueries(rows),
     isAlwaysOn,
     hearsBroadcasts: isAlwaysOn,
     sleepsUnasked: (node) => !isAlwaysOn(node),
     wakeC: () => 0,
     checksA: (node, board) =>
-      isAlwaysOn(node) || sleep === "deep" ? 0 : radioOf(board, "wifi").associatedA - board.sleepA,
-    assumptions: () => aboutWifi(spec),
-    carrier: (parts) => new WifiCarrier(spec, field, parts),
+      isAlwaysOn(node) || sleep === "deep" ? 0 : boardRadio(board, "wifi").associatedA - board.sleepA,
+    assumptions: () => describeWifiAssumptions(spec),
+    carrier: (parts) => new WifiLinkLayer(spec, field, parts),
   };
 }

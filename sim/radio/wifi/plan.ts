@@ -1,5 +1,5 @@
 /** From the settings of Wi-Fi to a medium. */
-import { radioOf } from "../../../models/board/board.ts";
+import { boardRadio } from "../../../models/board/board.ts";
 import type { Values } from "../../base/parameters.ts";
 import { noiseFloorDbm } from "../../net/air/physical-layer.ts";
 import { RadioError, type RadioSite } from "../radio-site.ts";
@@ -13,7 +13,7 @@ const FAINT = { belowNoiseDb: 10, activity: 0.001 } as const;
 
 export function planWifi(radio: Values<typeof parameters>, site: RadioSite): WifiSpec {
   const { vertices, boards, loss } = site;
-  const figures = boards.map((board) => radioOf(board, "wifi"));
+  const figures = boards.map((board) => boardRadio(board, "wifi"));
   const slow = boards.find((_, vertex) => figures[vertex].joinUs[radio.address] === undefined);
   if (slow !== undefined)
     throw new RadioError(

@@ -9,7 +9,7 @@ import { parameters } from "./settings.ts";
 const DEVICES: DeviceSetting = { path: "radio.sleep", value: "deep", words: "sleep deeply in between" };
 
 /** IP protocols need the access point. */
-const isOfIp = ({ streamPort, usesDatagrams }: Protocol) => streamPort !== undefined || usesDatagrams === true;
+const usesIp = ({ streamPort, usesDatagrams }: Protocol) => streamPort !== undefined || usesDatagrams === true;
 
 export const wifi = defineRadio({
   summary:
@@ -44,14 +44,14 @@ export const wifi = defineRadio({
       name: "Wi-Fi",
       board: "esp32",
       gateway: "a Wi-Fi router",
-      carries: isOfIp,
+      carries: usesIp,
       devices: DEVICES,
       others: [{ path: "radio.address", usual: "dhcp", value: "fixed", words: "with a fixed address" }],
     },
     {
       name: "ESP-NOW",
       board: "esp32",
-      carries: (protocol) => !isOfIp(protocol),
+      carries: (protocol) => !usesIp(protocol),
       devices: DEVICES,
     },
   ],

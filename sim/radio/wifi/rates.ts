@@ -32,20 +32,20 @@ const SENSITIVITY = { dsss: { bytes: 1024, lost: 0.08 }, ht: { bytes: 4096, lost
 type Family = keyof typeof SENSITIVITY;
 
 /** ln(1 − p), accurate for small p too. */
-function lnOfRest(share: number): number {
+function lnOneMinus(share: number): number {
   return share < 1e-6 ? -share : ln(1 - share);
 }
 
 /** Gain times SNR at the sensitivity limit. */
-function needed(family: Family): number {
+function requiredEbN0(family: Family): number {
   const { bytes, lost } = SENSITIVITY[family];
   return -ln((-2 * ln(1 - lost)) / (8 * bytes));
 }
 
-function layerOf(family: Family, mbitPerS: number, moreDb: number, airtimeUs: (bytes: number) => number): SpreadLayer {
-  const gain = (DBPSK_GAIN * fromDecibel(-moreDb) * needed(family)) / needed("dsss");
+function createPhy(family: Family, mbitPerS: number, moreDb: number, airtimeUs: (bytes: number) => number): SpreadLayer {
+  const gain = (DBPSK_GAIN * fromDecibel(-moreDb) * requiredEbN0(family)) / requiredEbN0("dsss");
   const certainRatio = CERTAIN / gain;
-  const logPerUs = (ratio: number) => mbitPerS * lnOfRest(exp(-gain * ratio) / 2);
+  const logPerUs = (ratio: number) => mbitPerS * lnOneMinus(exp(-gain * ratio) / 2);
   const success = new SuccessTable({ logPerUs, certainRatio, stepsPerUnit: STEPS / certainRatio });
   return {
     frequencyHz: 2.4e9,
@@ -56,18 +56,18 @@ function layerOf(family: Family, mbitPerS: number, moreDb: number, airtimeUs: (b
     // The SNR at which the shortest frame succeeds half of the time.
     captureDb: Math.round(10 * toDecibel(success.ratioFor(airtimeUs(ACKNOWLEDGEMENT_BYTES), 0.5))) / 10,
     thermalNoiseDbm: THERMAL_NOISE_DBM,
-    idealSensitivityDbm: THERMAL_NOISE_DBM + toDecibel(needed(family) / gain),
+    idealSensitivityDbm: THERMAL_NOISE_DBM + toDecibel(requiredEbN0(family) / gain),
   };
 }
 
 /** @param moreDb required SNR relative to 1 Mbit/s */
 function dsss(mbitPerS: number, moreDb: number): WifiRate {
-  const layer = layerOf("dsss", mbitPerS, moreDb, (bytes) => dsssUs(bytes, mbitPerS));
+  const layer = createPhy("dsss", mbitPerS, moreDb, (bytes) => dsssUs(bytes, mbitPerS));
   return { layer, slotUs: 20, window: 31 };
 }
 
 function ht20(bitsPerSymbol: number, moreDb: number): WifiRate {
-  const layer = layerOf("ht", bitsPerSymbol / 4, moreDb, (bytes) => ht20Us(bytes, bitsPerSymbol));
+  const layer = createPhy("ht", bitsPerSymbol / 4, moreDb, (bytes) => ht20Us(bytes, bitsPerSymbol));
   return { layer, slotUs: 9, window: 15 };
 }
 

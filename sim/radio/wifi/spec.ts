@@ -10,7 +10,7 @@ import type { WifiRateName } from "./rates.ts";
 export type SleepMode = "deep" | "light" | "off";
 
 /** Delays before a device can send. */
-export interface Waking {
+export interface WakeUpTimes {
   /** Radio start-up. */
   readonly startUs: number;
   /** Association and address assignment. */
@@ -27,7 +27,7 @@ export interface WifiSpec {
   /** Per node; access points are always on. */
   readonly isAccessPoint: readonly boolean[];
   readonly sleep: SleepMode;
-  readonly waking: readonly Waking[];
+  readonly waking: readonly WakeUpTimes[];
   readonly joinTimeoutUs: number;
   /** How long a device stays awake after its last IP packet. */
   readonly lingerUs: number;

@@ -3,30 +3,30 @@ import { basename, extname, join, relative, resolve, sep } from "node:path";
 import * as Effect from "effect/Effect";
 import { printable, wrap } from "../../../reports/text.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
-import type { KnownMesh } from "../../files/mesh/mesh-in.ts";
-import { keepAdvice } from "../../library/advise/kept-advice.ts";
-import { quoted } from "../../library/command.ts";
-import { type AdvisedMesh, advisedMesh, isGuess } from "../../library/mesh/advised-mesh.ts";
-import { answersWithPreset, graphAnswers } from "../../library/mesh/graph-answers.ts";
+import type { ParsedMesh } from "../../files/mesh/mesh-in.ts";
+import { saveAdvice } from "../../library/advise/kept-advice.ts";
+import { shellQuote } from "../../library/command.ts";
+import { type MeshAnalysis, analyzeMesh, areLinksEstimated } from "../../library/mesh/advised-mesh.ts";
+import { answersWithPreset, answerTopologyQuestions } from "../../library/mesh/graph-answers.ts";
 import type { MeshAnswer } from "../../library/mesh/mesh-answers.ts";
-import { nodeByNode, weakAnswers } from "../../library/mesh/node-by-node.ts";
+import { simulatePerNode, lowPdrAnswers } from "../../library/mesh/node-by-node.ts";
 import { meshPageAdvice } from "../../library/mesh/page-advice.ts";
-import { presetChoice } from "../../library/mesh/preset-choice.ts";
-import { joinedMesh } from "../../library/mesh/read-mesh.ts";
-import { simulatedAnswers } from "../../library/mesh/simulated-answers.ts";
+import { choosePreset } from "../../library/mesh/preset-choice.ts";
+import { mergeMeshPositions } from "../../library/mesh/read-mesh.ts";
+import { answerFromSimulation } from "../../library/mesh/simulated-answers.ts";
 import { solarAnswers } from "../../library/mesh/solar-answer.ts";
-import { takenWords, whyNotSimulated } from "../../library/mesh/taken-words.ts";
-import { writeOwn } from "../../library/own-files.ts";
+import { formatMeshAssumptions, whyNotSimulated } from "../../library/mesh/taken-words.ts";
+import { writeManaged } from "../../library/own-files.ts";
 import { SCENARIO_FILE } from "../../library/sweep/sweep.ts";
-import { blocking, endedBy } from "../blocking.ts";
-import { attempt, type Failure, tried, wrongInput } from "../failure.ts";
-import { meshFrom } from "../inspected.ts";
-import { complain, print, programName } from "../terminal.ts";
-import { givenOf, optionOf, type Typed } from "./given.ts";
+import { runBlocking, withAbortSignal } from "../blocking.ts";
+import { attempt, type Failure, attemptSync, wrongInput } from "../failure.ts";
+import { readMeshFile } from "../inspected.ts";
+import { printToStderr, print, programName } from "../terminal.ts";
+import { parseAdviseFlags, flagName, type AdviseFlags } from "./given.ts";
 import { adviseProgress } from "./progress.ts";
 
 /** Flags that do not apply to a mesh, or that its file determines. */
-const FOR_LOGS = [
+const LOG_ONLY_FLAGS = [
   "alarm",
   "nodes",
   "area",
@@ -46,25 +46,25 @@ const WIDTH = 100;
 
 const ALL = Number.POSITIVE_INFINITY;
 const ANSWERS_FILE = "answers.txt";
-const GUESSED = "The results below rest on that guess:";
+const GUESS_CAVEAT = "The results below rest on that guess:";
 
-export interface TypedForMesh extends Typed {
+export interface MeshAdviseFlags extends AdviseFlags {
   readonly places: string | undefined;
   readonly gateway: string | undefined;
 }
 
-export const advisedOfMesh = Effect.fnUntraced(function* (file: string, own: KnownMesh, typed: TypedForMesh) {
-  const { deployment, timeS } = yield* givenOf(typed);
-  const aside = FOR_LOGS.filter((name) => typed[name] !== undefined).map(optionOf);
-  if (aside.length > 0) yield* complain(`${aside.join(", ")}: for logs only; ignored for a mesh.`);
+export const runMeshAdvice = Effect.fnUntraced(function* (file: string, own: ParsedMesh, typed: MeshAdviseFlags) {
+  const { deployment, timeS } = yield* parseAdviseFlags(typed);
+  const aside = LOG_ONLY_FLAGS.filter((name) => typed[name] !== undefined).map(flagName);
+  if (aside.length > 0) yield* printToStderr(`${aside.join(", ")}: for logs only; ignored for a mesh.`);
   const { places: placesFile } = typed;
-  const places = placesFile === undefined ? undefined : yield* placesIn(placesFile);
-  const mesh = places === undefined ? own : joinedMesh(own, places);
+  const places = placesFile === undefined ? undefined : yield* readPositionsFile(placesFile);
+  const mesh = places === undefined ? own : mergeMeshPositions(own, places);
   const name = basename(file, extname(file));
   const folder = typed.out ?? join("out", `advise-${name}`);
   const pathOf = (one: string) => relative(resolve(folder), resolve(one)).split(sep).join("/");
-  const found = yield* asked(() =>
-    advisedMesh({
+  const found = yield* attemptBlocking(() =>
+    analyzeMesh({
       ...{ mesh, title: `The mesh of ${basename(file)}`, file: join(folder, SCENARIO_FILE) },
       paths: { mesh: pathOf(file), places: placesFile && pathOf(placesFile) },
       said: { gateway: typed.gateway, own: places?.linksOf, battery: deployment.battery },
@@ -72,53 +72,53 @@ export const advisedOfMesh = Effect.fnUntraced(function* (file: string, own: Kno
   );
   const program = programName();
   const { scenario, plan } = found;
-  yield* print(paragraphs(takenWords(found)));
-  yield* print(answersText(graphAnswers(found)));
-  if (isGuess(found))
-    yield* print(`Then ask again: ${program} advise NEIGHBOURS --places ${quoted(placesFile ?? file)}\n`);
+  yield* print(paragraphs(formatMeshAssumptions(found)));
+  yield* print(answersText(answerTopologyQuestions(found)));
+  if (areLinksEstimated(found))
+    yield* print(`Then ask again: ${program} advise NEIGHBOURS --places ${shellQuote(placesFile ?? file)}\n`);
   if (scenario === undefined) {
-    yield* keepAnswers(folder, found);
-    return yield* complain(whyNotSimulated(found));
+    yield* writeAnswers(folder, found);
+    return yield* printToStderr(whyNotSimulated(found));
   }
-  if (isGuess(found)) yield* print(paragraphs(GUESSED));
-  const study = yield* simulated(scenario, folder, typed.time !== undefined ? timeS : TIME_S);
+  if (areLinksEstimated(found)) yield* print(paragraphs(GUESS_CAVEAT));
+  const study = yield* sweepMesh(scenario, folder, typed.time !== undefined ? timeS : TIME_S);
   const drafted = join(folder, SCENARIO_FILE);
-  const preset = presetChoice(study)?.name;
+  const preset = choosePreset(study)?.name;
   const later = (most?: number) => [
-    ...simulatedAnswers(study, found.router),
+    ...answerFromSimulation(study, found.router),
     ...answersWithPreset(found, preset, drafted, most),
   ];
   const first = later();
   yield* print(answersText(first));
-  const { lives, arriving } = yield* asked(() => nodeByNode(drafted, study));
+  const { lives, arriving } = yield* attemptBlocking(() => simulatePerNode(drafted, study));
   const sun = solarAnswers(plan, lives);
-  const last = [...weakAnswers(arriving), ...sun];
+  const last = [...lowPdrAnswers(arriving), ...sun];
   yield* print(answersText(last));
-  yield* keepAnswers(folder, found, [...later(ALL), ...weakAnswers(arriving, ALL), ...sun]);
-  const advice = meshPageAdvice(found, study, { asked: [...graphAnswers(found), ...first, ...last], arriving });
-  if (advice !== undefined) yield* asked(() => keepAdvice(folder, advice));
-  const results = quoted(folder);
+  yield* writeAnswers(folder, found, [...later(ALL), ...lowPdrAnswers(arriving, ALL), ...sun]);
+  const advice = meshPageAdvice(found, study, { asked: [...answerTopologyQuestions(found), ...first, ...last], arriving });
+  if (advice !== undefined) yield* attemptBlocking(() => saveAdvice(folder, advice));
+  const results = shellQuote(folder);
   yield* print(
     `All results on a page: ${program} report ${results}
 The same page, which embeds the input files so that it can simulate: ${program} report ${results} --with-log
-To change something and run it again: ${program} sweep ${quoted(drafted)} --out ${results}
+To change something and run it again: ${program} sweep ${shellQuote(drafted)} --out ${results}
 `,
   );
 });
 
 /** Writes the unabridged answers to the result folder. */
-const keepAnswers = Effect.fnUntraced(function* (
+const writeAnswers = Effect.fnUntraced(function* (
   folder: string,
-  found: AdvisedMesh,
+  found: MeshAnalysis,
   later: readonly MeshAnswer[] = [],
 ) {
-  const text = `${paragraphs(takenWords(found))}${answersText([...graphAnswers(found, ALL), ...later])}`;
-  yield* asked(() => writeOwn(folder, { [ANSWERS_FILE]: text }));
+  const text = `${paragraphs(formatMeshAssumptions(found))}${answersText([...answerTopologyQuestions(found, ALL), ...later])}`;
+  yield* attemptBlocking(() => writeManaged(folder, { [ANSWERS_FILE]: text }));
   yield* print(`All answers, with all names: ${join(folder, ANSWERS_FILE)}\n`);
 });
 
-function placesIn(file: string): Effect.Effect<KnownMesh, Failure> {
-  return Effect.flatMap(meshFrom(file), (mesh) =>
+function readPositionsFile(file: string): Effect.Effect<ParsedMesh, Failure> {
+  return Effect.flatMap(readMeshFile(file), (mesh) =>
     mesh === undefined
       ? Effect.fail(
           wrongInput(
@@ -129,8 +129,8 @@ function placesIn(file: string): Effect.Effect<KnownMesh, Failure> {
   );
 }
 
-function asked<A>(work: () => A): Effect.Effect<A, Failure> {
-  return tried(() => blocking(work));
+function attemptBlocking<A>(work: () => A): Effect.Effect<A, Failure> {
+  return attemptSync(() => runBlocking(work));
 }
 
 function answersText(answers: readonly MeshAnswer[]): string {
@@ -145,12 +145,12 @@ function paragraphs(text: string): string {
 }
 
 /** Returns partial results on timeout or Ctrl-C. */
-function simulated(scenario: string, folder: string, timeS: number): Effect.Effect<Study, Failure> {
+function sweepMesh(scenario: string, folder: string, timeS: number): Effect.Effect<Study, Failure> {
   const progress = adviseProgress();
-  return endedBy(timeS, (signal) =>
+  return withAbortSignal(timeS, (signal) =>
     attempt(async () => {
       const { codeIdentity } = await import("../../bundle/code-identity.ts");
-      const { sweepDrafted } = await import("../../library/sweep/drafted-sweep.ts");
+      const { sweepDraft: sweepDrafted } = await import("../../library/sweep/drafted-sweep.ts");
       const onProgress = progress.show.bind(undefined, "look");
       return await sweepDrafted(scenario, { folder, code: await codeIdentity(), onProgress, signal });
     }),

@@ -4,44 +4,44 @@ import * as Prompt from "effect/cli/Prompt";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
 import { printable } from "../../../reports/text.ts";
-import type { Priority } from "../../files/log/event-choice.ts";
-import type { Assumed } from "../../library/advise/assumed.ts";
-import { type Drafted, isOfTexts, logQuestion } from "../../library/advise/drafted.ts";
-import { keepAdvice } from "../../library/advise/kept-advice.ts";
-import { type AnswerOptions, radiosCompared, readLog, recommended } from "../../library/advise/log-answer.ts";
-import { comparedText } from "../../library/advise/radios/text.ts";
+import type { PriorityColumn } from "../../files/log/event-choice.ts";
+import type { Assumption } from "../../library/advise/assumed.ts";
+import { type LogDraft, hasTextSensor, reconcileWithLog } from "../../library/advise/drafted.ts";
+import { saveAdvice } from "../../library/advise/kept-advice.ts";
+import { type AnswerOptions, compareForLog, readLog, recommendForLog } from "../../library/advise/log-answer.ts";
+import { comparisonText } from "../../library/advise/radios/text.ts";
 import { problemSentences } from "../../library/advise/said.ts";
 import { adviceText } from "../../library/advise/text.ts";
-import { ALARM_EXPECTED, alarmOf } from "../../library/draft/alarm.ts";
-import { areaOf } from "../../library/draft/amounts.ts";
+import { ALARM_EXPECTED, parseAlarmOption } from "../../library/draft/alarm.ts";
+import { parseArea } from "../../library/draft/amounts.ts";
 import { ScenarioError } from "../../library/load-scenario.ts";
 import { SCENARIO_FILE } from "../../library/sweep/study-files.ts";
-import { blocking, endedBy } from "../blocking.ts";
+import { runBlocking, withAbortSignal } from "../blocking.ts";
 import { beginSweepThread } from "../early-thread.ts";
-import { attempt, type Failure, fault, tried, wrongInput } from "../failure.ts";
+import { attempt, type Failure, toFailure, attemptSync, wrongInput } from "../failure.ts";
 import { logFailure } from "../inspected.ts";
-import { wishesOf } from "../log-options.ts";
-import { studyPageIn } from "../study-page.ts";
+import { toLogReadOptions } from "../log-options.ts";
+import { analyseAndWritePage } from "../study-page.ts";
 import { jsonText, print, programName } from "../terminal.ts";
-import { givenOf, longerCommand, type Typed } from "./given.ts";
+import { parseAdviseFlags, longerCommand, type AdviseFlags } from "./given.ts";
 import { adviseProgress } from "./progress.ts";
 
-export const advised = Effect.fnUntraced(function* (log: string, typed: Typed) {
-  yield* givenOf(typed); // validate the flags before prompting
+export const advised = Effect.fnUntraced(function* (log: string, typed: AdviseFlags) {
+  yield* parseAdviseFlags(typed); // validate the flags before prompting
   const folder = typed.out ?? join("out", `advise-${basename(log, extname(log))}`);
   const startMs = performance.now();
   // Show how the log was parsed before asking about it.
-  const asked = { log, folder, wishes: wishesOf(typed), unit: typed.unit, nodes: typed.nodes };
-  const first = yield* reading(() => readLog(asked, tell));
+  const asked = { log, folder, wishes: toLogReadOptions(typed), unit: typed.unit, nodes: typed.nodes };
+  const first = yield* attemptLogRead(() => readLog(asked, printNote));
   const readMs = performance.now() - startMs;
-  const said = yield* answered(typed, first);
+  const said = yield* promptForMissing(typed, first);
   const saidMs = performance.now();
-  const understood = yield* givenOf(said);
+  const understood = yield* parseAdviseFlags(said);
   const { timeS, prices } = understood;
   const isMarked = said.event !== undefined && typed.event === undefined;
-  const question = yield* reading(() => {
-    const now = { ...asked, wishes: wishesOf(said) };
-    return logQuestion(understood, isMarked ? readLog(now, tell) : first, () => readLog(now, tell, "all"), tell);
+  const question = yield* attemptLogRead(() => {
+    const now = { ...asked, wishes: toLogReadOptions(said) };
+    return reconcileWithLog(understood, isMarked ? readLog(now, printNote) : first, () => readLog(now, printNote, "all"), printNote);
   });
   const program = programName();
   // Ctrl-C stops the search, but the partial result is still printed.
@@ -50,15 +50,15 @@ export const advised = Effect.fnUntraced(function* (log: string, typed: Typed) {
       // Reading the log counts against the time limit; prompts do not.
       const options = { folder, timeS: timeS - (readMs + performance.now() - saidMs) / 1000 };
       if (question.isAnyRadio) {
-        const { compared, assumed, document } = yield* simulated((own) =>
-          radiosCompared(question, { ...options, ...own }),
+        const { compared, assumed, document } = yield* withProgress((own) =>
+          compareForLog(question, { ...options, ...own }),
         );
         if (typed.json) return yield* print(jsonText(document));
-        return yield* print(comparedText(compared, { program, assumed: assumed.map(withFlag) }));
+        return yield* print(comparisonText(compared, { program, assumed: assumed.map(withFlag) }));
       }
-      const { advised, assumed, advice } = yield* simulated((own) => recommended(question, { ...options, ...own }));
-      keepAdvice(folder, advice);
-      yield* studyPageIn(folder, advised.study, typed.withLog ? join(folder, SCENARIO_FILE) : undefined);
+      const { advised, assumed, advice } = yield* withProgress((own) => recommendForLog(question, { ...options, ...own }));
+      saveAdvice(folder, advice);
+      yield* analyseAndWritePage(folder, advised.study, typed.withLog ? join(folder, SCENARIO_FILE) : undefined);
       if (typed.json) return yield* print(jsonText(advice));
       const longer = longerCommand(program, log, said, timeS);
       yield* print(adviceText(advised, { prices, folder, program, longer, assumed: assumed.map(withFlag) }));
@@ -66,42 +66,42 @@ export const advised = Effect.fnUntraced(function* (log: string, typed: Typed) {
   );
 });
 
-function tell(sentence: string): void {
+function printNote(sentence: string): void {
   process.stderr.write(`${sentence}\n`);
 }
 
-function reading<A>(act: () => A): Effect.Effect<A, Failure> {
-  return tried(() => blocking(act), logFailure);
+function attemptLogRead<A>(act: () => A): Effect.Effect<A, Failure> {
+  return attemptSync(() => runBlocking(act), logFailure);
 }
 
 /** "8 nodes (--nodes)". */
-function withFlag([words, flag]: Assumed): string {
+function withFlag([words, flag]: Assumption): string {
   return `${words} (${flag})`;
 }
 
 /** Prompts in a terminal; elsewhere the defaults apply. */
-const answered = Effect.fnUntraced(function* (typed: Typed, { drafted, priority }: Drafted) {
+const promptForMissing = Effect.fnUntraced(function* (typed: AdviseFlags, { drafted, priority }: LogDraft) {
   const { canPrompt } = yield* TerminalCapabilities;
   if (!canPrompt) return typed;
   const said = (text: string) => text.trim() || undefined;
-  const alarm = typed.alarm !== undefined || isOfTexts(drafted) ? typed.alarm : said(yield* QUESTIONS.alarm);
-  const values = priority === undefined ? undefined : said(yield* eventQuestion(priority));
+  const alarm = typed.alarm !== undefined || hasTextSensor(drafted) ? typed.alarm : said(yield* PROMPTS.alarm);
+  const values = priority === undefined ? undefined : said(yield* eventPrompt(priority));
   const event = values === undefined ? typed.event : `${priority!.column}=${values}`;
-  const nodes = typed.nodes ?? (Number(yield* QUESTIONS.nodes) || undefined);
-  const area = typed.area ?? said(yield* QUESTIONS.area);
-  const sockets = typed.sockets ?? socketsOf(yield* QUESTIONS.sockets);
+  const nodes = typed.nodes ?? (Number(yield* PROMPTS.nodes) || undefined);
+  const area = typed.area ?? said(yield* PROMPTS.area);
+  const sockets = typed.sockets ?? parseYesNo(yield* PROMPTS.sockets);
   return { ...typed, alarm, event, nodes, area, sockets };
 });
 
 /** Shows progress while simulating; Ctrl-C stops early. */
-function simulated<A>(
+function withProgress<A>(
   work: (listeners: Pick<AnswerOptions, "tell" | "onProgress" | "signal">) => Promise<A>,
 ): Effect.Effect<A, Failure> {
   beginSweepThread(); // the first stage uses one thread, so load the next meanwhile
   const progress = adviseProgress();
   const failureOf = (error: unknown) =>
-    error instanceof ScenarioError ? wrongInput(...problemSentences(error.problems)) : fault(error);
-  return endedBy(undefined, (signal) =>
+    error instanceof ScenarioError ? wrongInput(...problemSentences(error.problems)) : toFailure(error);
+  return withAbortSignal(undefined, (signal) =>
     attempt(() => work({ tell: progress.say, onProgress: progress.show, signal }), failureOf),
   ).pipe(Effect.ensuring(Effect.sync(progress.clear)));
 }
@@ -110,13 +110,13 @@ const check = (isFine: (text: string) => boolean, expected: string) => (text: st
   text.trim() === "" || isFine(text) ? Effect.succeed(text) : Effect.fail(`Expected ${expected}`);
 
 /** Accepts "yes", "No", "y". */
-function socketsOf(text: string): "yes" | "no" | undefined {
+function parseYesNo(text: string): "yes" | "no" | undefined {
   const [letter = ""] = text.trim().toLowerCase();
   return (["yes", "no"] as const).find((word) => word[0] === letter && word.startsWith(text.trim().toLowerCase()));
 }
 
 /** For a text log with a priority column. */
-const eventQuestion = ({ column, values }: Priority) =>
+const eventPrompt = ({ column, values }: PriorityColumn) =>
   Prompt.String({
     message: `Which messages must not be missed? Those whose ${printable(column)} is … (${printable(values.join(", "))}; Enter: not known)`,
     validate: check(
@@ -126,10 +126,10 @@ const eventQuestion = ({ column, values }: Priority) =>
   });
 
 /** An empty answer selects the value from the log, or the default. */
-const QUESTIONS = {
+const PROMPTS = {
   alarm: Prompt.String({
     message: 'Which readings are an alarm? (such as ">62 °C"; Enter: guess from the log)',
-    validate: check((text) => alarmOf(text) !== undefined, ALARM_EXPECTED),
+    validate: check((text) => parseAlarmOption(text) !== undefined, ALARM_EXPECTED),
   }),
   nodes: Prompt.String({
     message: "How many nodes will there be? (Enter: as many as in the log, or 8)",
@@ -137,10 +137,10 @@ const QUESTIONS = {
   }),
   area: Prompt.String({
     message: 'Over which area? (such as "120 m x 80 m"; Enter: 25 m between nodes)',
-    validate: check((text) => areaOf(text) !== undefined, 'two lengths such as "120 m x 80 m"'),
+    validate: check((text) => parseArea(text) !== undefined, 'two lengths such as "120 m x 80 m"'),
   }),
   sockets: Prompt.String({
     message: "Can relay nodes be mains-powered? (yes or no; Enter: the answer covers both)",
-    validate: check((text) => socketsOf(text) !== undefined, "yes or no"),
+    validate: check((text) => parseYesNo(text) !== undefined, "yes or no"),
   }),
 } as const;

@@ -1,12 +1,12 @@
 /** Flags and progress display shared by both forms of `resonance advise`. */
 import type * as Effect from "effect/Effect";
-import { type Said, type Understood, understood } from "../../library/advise/said.ts";
-import { quoted } from "../../library/command.ts";
-import { type Failure, tried } from "../failure.ts";
-import type { GivenLogOptions } from "../log-options.ts";
+import { type AdviceInput, type ParsedOptions, parseAdviceInput } from "../../library/advise/said.ts";
+import { shellQuote } from "../../library/command.ts";
+import { type Failure, attemptSync } from "../failure.ts";
+import type { LogFlagValues } from "../log-options.ts";
 
 /** The flags as typed. */
-export interface Typed extends Said, GivenLogOptions {
+export interface AdviseFlags extends AdviceInput, LogFlagValues {
   readonly unit: string | undefined;
   readonly out: string | undefined;
   readonly withLog: boolean;
@@ -14,15 +14,15 @@ export interface Typed extends Said, GivenLogOptions {
 }
 
 /** Parses the flags; a failure names the invalid one. */
-export function givenOf(typed: Typed): Effect.Effect<Understood, Failure> {
-  return tried(() => understood(typed));
+export function parseAdviseFlags(typed: AdviseFlags): Effect.Effect<ParsedOptions, Failure> {
+  return attemptSync(() => parseAdviceInput(typed));
 }
 
 /** Factor by which the suggested command raises the time limit. Our choice. */
-const LONGER = 4;
+const TIME_FACTOR = 4;
 
 /** "mayMiss" → "--may-miss". */
-export function optionOf(name: string): string {
+export function flagName(name: string): string {
   return `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }
 
@@ -31,11 +31,11 @@ export function optionOf(name: string): string {
  * @param said all options, including prompted ones
  * @param timeS the previous time limit
  */
-export function longerCommand(program: string, log: string, { withLog, json, ...said }: Typed, timeS: number): string {
-  const options = Object.entries({ ...said, time: `${Math.ceil((LONGER * timeS) / 60)} min` });
+export function longerCommand(program: string, log: string, { withLog, json, ...said }: AdviseFlags, timeS: number): string {
+  const options = Object.entries({ ...said, time: `${Math.ceil((TIME_FACTOR * timeS) / 60)} min` });
   const words = options.flatMap(([name, value]) =>
-    value === undefined ? [] : [optionOf(name), quoted(String(value))],
+    value === undefined ? [] : [flagName(name), shellQuote(String(value))],
   );
   const switches = [...(withLog ? ["--with-log"] : []), ...(json ? ["--json"] : [])];
-  return [program, "advise", quoted(log), ...words, ...switches].join(" ");
+  return [program, "advise", shellQuote(log), ...words, ...switches].join(" ");
 }

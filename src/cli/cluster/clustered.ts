@@ -2,29 +2,29 @@
 import { join } from "node:path";
 import * as Effect from "effect/Effect";
 import { printable, wrap } from "../../../reports/text.ts";
-import { keepAdvice } from "../../library/advise/kept-advice.ts";
+import { saveAdvice } from "../../library/advise/kept-advice.ts";
 import {
-  type AskedCluster,
-  answeredCluster,
-  askedCluster,
+  type ClusterQuery,
+  simulateCluster as answeredCluster,
+  parseCluster,
   type ClusterAnswer,
-  type SaidOfCluster,
+  type ClusterInput,
 } from "../../library/cluster/cluster.ts";
-import { errorSentence } from "../../library/cluster/errors.ts";
-import { clusterJson, pageAdviceOf } from "../../library/cluster/forms.ts";
-import { tableOf } from "../../library/cluster/table.ts";
-import { quoted } from "../../library/command.ts";
+import { accuracyText } from "../../library/cluster/errors.ts";
+import { clusterJson, clusterAdvice } from "../../library/cluster/forms.ts";
+import { formatStrategyTable } from "../../library/cluster/table.ts";
+import { shellQuote } from "../../library/command.ts";
 import { IdleThreads } from "../../library/sweep/pool.ts";
 import { SCENARIO_FILE } from "../../library/sweep/sweep.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
-import { endedBy } from "../blocking.ts";
+import { withAbortSignal } from "../blocking.ts";
 import { beginSweepThread } from "../early-thread.ts";
-import { attempt, type Failure, tried, wrongInput } from "../failure.ts";
-import { studyPageIn } from "../study-page.ts";
+import { attempt, type Failure, attemptSync, wrongInput } from "../failure.ts";
+import { analyseAndWritePage } from "../study-page.ts";
 import { print, programName } from "../terminal.ts";
 
 /** The flags as typed. */
-export interface TypedForCluster extends Omit<SaidOfCluster, "model" | "machines"> {
+export interface ClusterFlags extends Omit<ClusterInput, "model" | "machines"> {
   readonly model: string | undefined;
   readonly machines: string | undefined;
   readonly time: string | undefined;
@@ -40,7 +40,7 @@ const TIME_S = 30;
 const INTRODUCTION = `resonance cluster estimates whether your machines run a language model better together or alone.
 Name the model, the machines and the network between them:`;
 
-export const clustered = Effect.fnUntraced(function* (typed: TypedForCluster) {
+export const runCluster = Effect.fnUntraced(function* (typed: ClusterFlags) {
   const program = programName();
   const example = `${program} cluster --model llama-3-8b --machines "mac-mini-m4, 2 raspberry-pi-5" --network wifi`;
   const { model, machines } = typed;
@@ -49,38 +49,38 @@ export const clustered = Effect.fnUntraced(function* (typed: TypedForCluster) {
     const start = missing.length === 2 ? INTRODUCTION : `${missing[0]} is missing. For example:`;
     return yield* wrongInput(start, "", `  ${example}`, "", `More: ${program} cluster --help`);
   }
-  const timeS = yield* timeOf(typed.time);
-  const asked = yield* tried(() => askedCluster({ ...typed, model, machines }));
-  const folder = typed.out ?? join("out", `cluster-${nameOf(asked)}`);
+  const timeS = yield* parseTimeLimit(typed.time);
+  const asked = yield* attemptSync(() => parseCluster({ ...typed, model, machines }));
+  const folder = typed.out ?? join("out", `cluster-${folderName(asked)}`);
   if (asked.ways.length > 0) beginSweepThread();
-  const answer = yield* answered(asked, folder, timeS);
+  const answer = yield* simulateCluster(asked, folder, timeS);
   const { study } = answer;
   if (study !== undefined) {
-    if (answer.results.length > 0) keepAdvice(folder, pageAdviceOf(asked, answer, study));
-    yield* studyPageIn(folder, study);
+    if (answer.results.length > 0) saveAdvice(folder, clusterAdvice(asked, answer, study));
+    yield* analyseAndWritePage(folder, study);
   }
   if (typed.json) return yield* print(clusterJson(asked, answer, folder));
   yield* print(answerText(asked, answer));
   if (study === undefined) return;
   yield* print(`The page: ${join(folder, "report.html")}
-To change something and run it again: ${program} sweep ${quoted(join(folder, SCENARIO_FILE))} --out ${quoted(folder)}
+To change something and run it again: ${program} sweep ${shellQuote(join(folder, SCENARIO_FILE))} --out ${shellQuote(folder)}
 `);
 });
 
-function timeOf(text: string | undefined): Effect.Effect<number, Failure> {
+function parseTimeLimit(text: string | undefined): Effect.Effect<number, Failure> {
   if (text === undefined) return Effect.succeed(TIME_S);
   const time = parseQuantity("time", text);
   if (time.ok && time.value >= 1e6) return Effect.succeed(time.value / 1e6);
   return Effect.fail(wrongInput(`--time ${JSON.stringify(text)}: expected a second or more, such as 30 s.`));
 }
 
-function nameOf({ question }: AskedCluster): string {
+function folderName({ question }: ClusterQuery): string {
   return question.model.name.toLowerCase().replaceAll(/[^\p{L}\p{N}.]+/gu, "-");
 }
 
 /** Returns partial results on timeout or Ctrl-C. */
-function answered(asked: AskedCluster, folder: string, timeS: number): Effect.Effect<ClusterAnswer, Failure> {
-  return endedBy(timeS, (signal) =>
+function simulateCluster(asked: ClusterQuery, folder: string, timeS: number): Effect.Effect<ClusterAnswer, Failure> {
+  return withAbortSignal(timeS, (signal) =>
     attempt(async () => {
       const { codeIdentity } = await import("../../bundle/code-identity.ts");
       const threads = new IdleThreads();
@@ -93,13 +93,13 @@ function answered(asked: AskedCluster, folder: string, timeS: number): Effect.Ef
   );
 }
 
-function answerText({ question, assumed }: AskedCluster, { sentences, results }: ClusterAnswer): string {
+function answerText({ question, assumed }: ClusterQuery, { sentences, results }: ClusterAnswer): string {
   const paragraph = (text: string) => wrap(printable(text), WIDTH);
   return [
     ...paragraph(sentences.join(" ")),
     "",
-    ...(results.length === 0 ? [] : [...tableOf(question, results), ""]),
-    ...paragraph([errorSentence(results), assumed].join(" ")),
+    ...(results.length === 0 ? [] : [...formatStrategyTable(question, results), ""]),
+    ...paragraph([accuracyText(results), assumed].join(" ")),
     "",
   ].join("\n");
 }

@@ -2,28 +2,28 @@
 import { writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type * as Effect from "effect/Effect";
-import { beyondLog } from "../../library/draft/beyond-log.ts";
-import { type Draft, type DraftOptions, draftScenario } from "../../library/draft/draft.ts";
+import { checkAlarmReached } from "../../library/draft/beyond-log.ts";
+import { type ScenarioDraft, type DraftOptions, draftScenario } from "../../library/draft/draft.ts";
 import { openLog } from "../../library/open-log.ts";
 import { systemReason } from "../../library/system-reason.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import { formatProblem } from "../../scenario/problem.ts";
-import { blocking } from "../blocking.ts";
-import { type Failure, tried, wrongInput } from "../failure.ts";
+import { runBlocking } from "../blocking.ts";
+import { type Failure, attemptSync, wrongInput } from "../failure.ts";
 import { logFailure } from "../inspected.ts";
 
 /** `out` is the scenario's path; `undefined` means stdout. */
-export type Given = Omit<DraftOptions, "folder"> & { readonly out: string | undefined };
+export type InitOptions = Omit<DraftOptions, "folder"> & { readonly out: string | undefined };
 
 /** Drafts a scenario for a log, and writes it to `out` if given. */
-export function draftInto(file: string, given: Given): Effect.Effect<Draft, Failure> {
-  return tried(() => {
+export function draftScenarioFile(file: string, given: InitOptions): Effect.Effect<ScenarioDraft, Failure> {
+  return attemptSync(() => {
     const folder = given.out === undefined ? process.cwd() : dirname(resolve(given.out));
-    const draft = blocking(() => draftScenario(file, openLog(file), { ...given, folder }));
+    const draft = runBlocking(() => draftScenario(file, openLog(file), { ...given, folder }));
     const loaded = parseScenario(draft.text, { file: given.out ?? "scenario.yaml" });
     if (!loaded.ok) throw wrongInput("No scenario could be generated:", ...loaded.problems.map(formatProblem));
-    if (given.out !== undefined) written(given.out, draft.text);
-    const beyond = draft.extremes && beyondLog(given.alarm?.rule, draft.extremes);
+    if (given.out !== undefined) writeNewFile(given.out, draft.text);
+    const beyond = draft.extremes && checkAlarmReached(given.alarm?.rule, draft.extremes);
     if (beyond === undefined) return draft;
     const cure = draft.alike.length > 1 ? "Read all columns with --value all, or give" : "Give";
     const warning = `Warning: The readings never reach your alarm limit: ${beyond.words}. So no run shows whether it would be missed. ${cure} a limit that they pass.`;
@@ -31,7 +31,7 @@ export function draftInto(file: string, given: Given): Effect.Effect<Draft, Fail
   }, logFailure);
 }
 
-function written(out: string, text: string): void {
+function writeNewFile(out: string, text: string): void {
   try {
     writeFileSync(out, text, { flag: "wx" });
   } catch (error) {

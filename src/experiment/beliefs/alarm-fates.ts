@@ -3,19 +3,19 @@ import { MS_PER_S, US_PER_MS, US_PER_S } from "../../../sim/base/units.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { AlarmFate } from "../alarm-fate.ts";
 import type { AlarmRule } from "./alarm.ts";
-import type { Events } from "./detection.ts";
+import type { EventIntervals } from "./detection.ts";
 import { alarmAt } from "./log-alarms.ts";
 
 /** Limit over all nodes. Our choice: about 300 KB of JSON per protocol, more than anyone reads. */
-export const MOST_ALARMS = 2000;
+export const MAX_ALARMS = 2000;
 
 /** Detection delay and stale time of an event. */
-export interface Noticed {
+export interface AlarmDetection {
   readonly delayUs: number;
   readonly staleUs: number;
 }
 
-export class AlarmFates {
+export class AlarmOutcomeCollector {
   readonly #fates: AlarmFate[] = [];
   #isKnown = false;
   #events = 0;
@@ -24,24 +24,24 @@ export class AlarmFates {
    * Adds a node's events; ignored unless its sensor plays a log.
    * @param noticed by event index; absent events were missed
    */
-  add(node: NodeSpec, events: Events, noticed: ReadonlyMap<number, Noticed>, rule: AlarmRule | undefined): void {
+  add(node: NodeSpec, events: EventIntervals, noticed: ReadonlyMap<number, AlarmDetection>, rule: AlarmRule | undefined): void {
     if (node.sensor?.log === undefined) return;
     this.#isKnown = true;
     this.#events += events.startUs.length;
-    if (this.#events > MOST_ALARMS) return;
-    this.#fates.push(...fatesOf(node, events, noticed, rule));
+    if (this.#events > MAX_ALARMS) return;
+    this.#fates.push(...alarmOutcomes(node, events, noticed, rule));
   }
 
   /** Outcomes by node, in log order; `undefined` if they are undefined or too many. */
   all(): readonly AlarmFate[] | undefined {
-    return this.#isKnown && this.#events <= MOST_ALARMS ? this.#fates : undefined;
+    return this.#isKnown && this.#events <= MAX_ALARMS ? this.#fates : undefined;
   }
 }
 
-function fatesOf(
+function alarmOutcomes(
   { name, sensor }: NodeSpec,
-  { startUs, endUs }: Events,
-  noticed: ReadonlyMap<number, Noticed>,
+  { startUs, endUs }: EventIntervals,
+  noticed: ReadonlyMap<number, AlarmDetection>,
   rule: AlarmRule | undefined,
 ): AlarmFate[] {
   const log = sensor!.log!;

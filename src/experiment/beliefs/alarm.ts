@@ -1,7 +1,7 @@
 /** Applies an alarm rule to a time series, the same way for ground truth and estimates. */
-import { RateOfChange } from "../../../sim/base/rate-of-change.ts";
+import { RateOfChangeAlarm } from "../../../sim/base/rate-of-change.ts";
 import type { AudienceSettings } from "../../scenario/resolved.ts";
-import { Column } from "../metrics/column.ts";
+import { NumberColumn } from "../metrics/column.ts";
 
 /** The scenario's alarm rule; exactly one field is set. */
 export type AlarmRule = NonNullable<AudienceSettings["alarm"]>;
@@ -13,10 +13,10 @@ export type AlarmRule = NonNullable<AudienceSettings["alarm"]>;
 type AlarmedUntil = (atUs: number, value: number) => number;
 
 /** The alarm intervals of one piecewise constant series. */
-export class AlarmRuns {
+export class AlarmIntervals {
   /** Maximal, non-empty intervals in time order. */
-  readonly startUs = new Column(8);
-  readonly endUs = new Column(8);
+  readonly startUs = new NumberColumn(8);
+  readonly endUs = new NumberColumn(8);
   readonly #alarmedUntil: AlarmedUntil;
   #sinceUs = Number.NaN;
   #untilUs = Number.NEGATIVE_INFINITY;
@@ -71,16 +71,16 @@ export class AlarmRuns {
 function alarmedUntil(rule: AlarmRule): AlarmedUntil {
   const { rate } = rule;
   if (rate !== undefined) {
-    const change = new RateOfChange(rate.change, rate.within);
+    const change = new RateOfChangeAlarm(rate.change, rate.within);
     return (atUs, value) => change.alarmedUntil(atUs, value);
   }
   // NaN fails both comparisons.
-  const { low, high } = boundsOf(rule);
+  const { low, high } = alarmBounds(rule);
   return (_atUs, value) => (value < low || value > high ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY);
 }
 
 /** The range of readings that a threshold rule treats as normal. */
-export function boundsOf({ outside, above, below }: Partial<AlarmRule> = {}) {
+export function alarmBounds({ outside, above, below }: Partial<AlarmRule> = {}) {
   const low = outside?.[0] ?? below ?? Number.NEGATIVE_INFINITY;
   return { low, high: outside?.[1] ?? above ?? Number.POSITIVE_INFINITY };
 }

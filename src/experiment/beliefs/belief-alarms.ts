@@ -1,18 +1,18 @@
 /** The alarms of a belief, and the news after which it was in alarm. */
-import { Column } from "../metrics/column.ts";
-import { type AlarmRule, AlarmRuns } from "./alarm.ts";
-import type { AlarmNews } from "./detection.ts";
-import type { Knowledge } from "./knowledge.ts";
+import { NumberColumn } from "../metrics/column.ts";
+import { type AlarmRule, AlarmIntervals } from "./alarm.ts";
+import type { AlarmUpdates } from "./detection.ts";
+import type { UpdateSeries } from "./knowledge.ts";
 
 /** The alarm intervals of one estimate, and the updates that left it in alarm. */
-export class BeliefAlarms {
-  readonly runs: AlarmRuns;
-  readonly #atUs = new Column(8);
-  readonly #takenUs = new Column(8);
-  readonly #values = new Column(8);
+export class EstimateAlarms {
+  readonly runs: AlarmIntervals;
+  readonly #atUs = new NumberColumn(8);
+  readonly #takenUs = new NumberColumn(8);
+  readonly #values = new NumberColumn(8);
 
   constructor(rule: AlarmRule) {
-    this.runs = new AlarmRuns(rule);
+    this.runs = new AlarmIntervals(rule);
   }
 
   /**
@@ -28,14 +28,14 @@ export class BeliefAlarms {
     this.#values.push(value);
   }
 
-  get news(): AlarmNews {
+  get news(): AlarmUpdates {
     return { atUs: this.#atUs.values(), takenUs: this.#takenUs.values(), values: this.#values.values() };
   }
 }
 
 /** Computes an estimate's alarms. Of simultaneous updates, the last counts. */
-export function alarmsOf(known: Knowledge, rule: AlarmRule, endUs: number): BeliefAlarms {
-  const alarms = new BeliefAlarms(rule);
+export function estimateAlarms(known: UpdateSeries, rule: AlarmRule, endUs: number): EstimateAlarms {
+  const alarms = new EstimateAlarms(rule);
   for (let i = 0; i < known.length; i++) {
     if (i + 1 < known.length && known.atUs(i + 1) === known.atUs(i)) continue;
     alarms.step(known.atUs(i), known.value(i), known.takenUs(i));

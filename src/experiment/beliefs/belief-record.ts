@@ -1,49 +1,49 @@
 /** Records which updates each evaluated subscriber received from each node, and derives its estimates. */
 
-import { decimalOf } from "../../../sim/base/digits.ts";
+import { shortestFloat32Decimal } from "../../../sim/base/digits.ts";
 import type { Observer } from "../../../sim/observer.ts";
-import { Column } from "../metrics/column.ts";
-import type { Case } from "./case.ts";
-import { courseOf, type Trend } from "./course.ts";
-import type { JudgedMembers } from "./judged-members.ts";
-import type { Knowledge } from "./knowledge.ts";
+import { NumberColumn } from "../metrics/column.ts";
+import type { EvaluationInput } from "./case.ts";
+import { extrapolateTrends, type Trend } from "./course.ts";
+import type { EvaluatedSubscribers } from "./judged-members.ts";
+import type { UpdateSeries } from "./knowledge.ts";
 
 /** A broker's report on a node's connection, as a subscriber received it. */
-export interface Status {
+export interface ConnectionStatus {
   readonly atUs: number;
   readonly isConnected: boolean;
 }
 
 /** One origin's messages, by ascending timestamp. */
-interface Published {
-  readonly stampMs: Column;
-  readonly takenUs: Column;
-  readonly atUs: Column;
+interface PublishedMessages {
+  readonly stampMs: NumberColumn;
+  readonly takenUs: NumberColumn;
+  readonly atUs: NumberColumn;
 }
 
 /**
  * Keeps only fresh updates: a message older than one already received changes no estimate. Takes 32 bytes per update and about a dozen per
  * message.
  */
-export class BeliefRecord implements Observer {
-  readonly judged: JudgedMembers;
+export class EstimateRecord implements Observer {
+  readonly judged: EvaluatedSubscribers;
   readonly #nodes: number;
   readonly #indexByName: ReadonlyMap<string, number>;
-  readonly #published: (Published | undefined)[] = [];
+  readonly #published: (PublishedMessages | undefined)[] = [];
   /** Per pair: index of the newest message received, or −1. */
   readonly #newest: Int32Array;
-  readonly #pair = new Column();
-  readonly #atUs = new Column();
-  readonly #takenUs = new Column();
-  readonly #value = new Column();
+  readonly #pair = new NumberColumn();
+  readonly #atUs = new NumberColumn();
+  readonly #takenUs = new NumberColumn();
+  readonly #value = new NumberColumn();
   /** Only for updates that carry a trend. */
   readonly #trends = new Map<number, Trend>();
   /** Per pair, in time order. */
-  readonly #statuses = new Map<number, Status[]>();
+  readonly #statuses = new Map<number, ConnectionStatus[]>();
   /** The updates of pair p are order[start[p]] … order[start[p + 1] − 1]. */
   #index: { readonly start: Int32Array; readonly order: Int32Array; readonly length: number } | undefined;
 
-  constructor(names: readonly string[], judged: JudgedMembers) {
+  constructor(names: readonly string[], judged: EvaluatedSubscribers) {
     this.judged = judged;
     this.#nodes = names.length;
     this.#indexByName = new Map(names.map((name, node) => [name, node]));
@@ -53,7 +53,7 @@ export class BeliefRecord implements Observer {
   published(node: number, _ordinal: number, timestampMs: number, takenAtUs: number, atUs: number): void {
     let published = this.#published[node];
     if (published === undefined) {
-      published = { stampMs: new Column(8), takenUs: new Column(8), atUs: new Column(8) };
+      published = { stampMs: new NumberColumn(8), takenUs: new NumberColumn(8), atUs: new NumberColumn(8) };
       this.#published[node] = published;
     }
     published.stampMs.push(timestampMs);
@@ -74,7 +74,7 @@ export class BeliefRecord implements Observer {
     const from = this.#indexByName.get(origin);
     if (slot < 0 || from === undefined || this.judged.slotOf[from] === slot) return;
     const published = this.#published[from];
-    const rank = published === undefined ? -1 : rankOf(published.stampMs, timestampMs);
+    const rank = published === undefined ? -1 : indexOfTimestamp(published.stampMs, timestampMs);
     const pair = slot * this.#nodes + from;
     if (published === undefined || rank <= this.#newest[pair]) return;
     this.#newest[pair] = rank;
@@ -82,7 +82,7 @@ export class BeliefRecord implements Observer {
     this.#pair.push(pair);
     this.#atUs.push(atUs);
     this.#takenUs.push(published.takenUs.at(rank));
-    this.#value.push(decimalOf(value));
+    this.#value.push(shortestFloat32Decimal(value));
   }
 
   toldOfConnection(node: number, origin: string, isConnected: boolean, atUs: number): void {
@@ -96,12 +96,12 @@ export class BeliefRecord implements Observer {
   }
 
   /** The connection reports about a node that this slot's subscriber received, in order. */
-  statuses(slot: number, node: number): readonly Status[] {
+  statuses(slot: number, node: number): readonly ConnectionStatus[] {
     return this.#statuses.get(slot * this.#nodes + node) ?? [];
   }
 
   /** The updates from a node that this slot's subscriber received. */
-  knowledge(slot: number, node: number): Knowledge {
+  updates(slot: number, node: number): UpdateSeries {
     const { start, order } = this.#sorted();
     const pair = slot * this.#nodes + node;
     const first = start[pair];
@@ -114,16 +114,16 @@ export class BeliefRecord implements Observer {
   }
 
   /** This slot's estimate of a node, with trends extrapolated. */
-  beliefs(
+  estimates(
     slot: number,
     node: number,
-    { samplePeriodUs, durationUs }: Pick<Case, "samplePeriodUs" | "durationUs">,
-  ): Knowledge {
-    const known = this.knowledge(slot, node);
+    { samplePeriodUs, durationUs }: Pick<EvaluationInput, "samplePeriodUs" | "durationUs">,
+  ): UpdateSeries {
+    const known = this.updates(slot, node);
     if (this.#trends.size === 0) return known;
     const { start, order } = this.#sorted();
     const first = start[slot * this.#nodes + node];
-    return courseOf(known, (i) => this.#trends.get(order[first + i]), samplePeriodUs, durationUs);
+    return extrapolateTrends(known, (i) => this.#trends.get(order[first + i]), samplePeriodUs, durationUs);
   }
 
   /** Groups updates by pair with a stable counting sort, cached until more arrive. */
@@ -142,7 +142,7 @@ export class BeliefRecord implements Observer {
 }
 
 /** Binary search that tries the last element first; −1 if absent. */
-function rankOf(stamps: Column, stampMs: number): number {
+function indexOfTimestamp(stamps: NumberColumn, stampMs: number): number {
   let low = 0;
   let high = stamps.length - 1;
   if (high >= 0 && stamps.at(high) === stampMs) return high;

@@ -1,20 +1,20 @@
 /** Sets up the evaluation of subscribers' estimates: its rules, the subscribers evaluated, and its assumptions and warnings. */
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import type { AudienceRules } from "./case.ts";
-import { type JudgedMembers, judgedMembers } from "./judged-members.ts";
-import { isGiven, limitsSentences } from "./limits.ts";
-import { Truth } from "./truth.ts";
+import type { EvaluationRules } from "./case.ts";
+import { type EvaluatedSubscribers, selectSubscribers } from "./judged-members.ts";
+import { hasLimit, describePerNodeLimits } from "./limits.ts";
+import { GroundTruth } from "./truth.ts";
 
 /** Shared by all protocols of a scenario. */
-export interface BuiltAudience {
-  readonly rules: AudienceRules;
-  readonly judged: JudgedMembers;
+export interface EvaluationSetup {
+  readonly rules: EvaluationRules;
+  readonly judged: EvaluatedSubscribers;
   /** The nominal sampling period. */
   readonly samplePeriodUs: number;
 }
 
-interface JudgedWorld {
+interface EvaluatedWorld {
   readonly seed: string;
   readonly nodes: readonly NodeSpec[];
   readonly durationUs: number;
@@ -23,40 +23,40 @@ interface JudgedWorld {
   readonly samplePeriodUs: number;
 }
 
-export function buildAudience(rules: AudienceRules, world: JudgedWorld): BuiltAudience {
+export function buildEvaluationSetup(rules: EvaluationRules, world: EvaluatedWorld): EvaluationSetup {
   const { seed, nodes, durationUs, members, samplePeriodUs } = world;
   const sampled = nodes.map((node) => ({
     name: node.name,
-    samples: new Truth(node, durationUs, samplePeriodUs).samples,
+    samples: new GroundTruth(node, durationUs, samplePeriodUs).samples,
   }));
-  return { rules, judged: judgedMembers(members, sampled, seed), samplePeriodUs };
+  return { rules, judged: selectSubscribers(members, sampled, seed), samplePeriodUs };
 }
 
 /**
  * Describes how events, alarms and ages are defined.
  * @param unit of the sensor values
  */
-export function audienceAssumptions(
-  { rules, judged }: BuiltAudience,
+export function evaluationAssumptions(
+  { rules, judged }: EvaluationSetup,
   nodes: readonly NodeSpec[],
   unit?: string,
 ): string[] {
   const sensing = nodes.filter(({ sensor }) => sensor !== undefined);
   return [
     ...(sensing.length === 0 ? [] : eventSentences(rules, sensing)),
-    ...limitsSentences(rules, nodes, unit),
+    ...describePerNodeLimits(rules, nodes, unit),
     ...(judged.slots < judged.members
       ? [`Estimates are evaluated for ${judged.slots} of the ${judged.members} subscribers, chosen at random.`]
       : []),
   ];
 }
 
-function eventSentences(rules: AudienceRules, sensing: readonly NodeSpec[]): string[] {
-  if (rules.bySubject) return aboutSubjects(rules, sensing);
-  return isGiven(rules, "alarm") ? aboutEvents(rules, sensing) : withoutEvents(sensing);
+function eventSentences(rules: EvaluationRules, sensing: readonly NodeSpec[]): string[] {
+  if (rules.bySubject) return describeSubjectEvents(rules, sensing);
+  return hasLimit(rules, "alarm") ? describeAlarmEvents(rules, sensing) : describeMissingEvents(sensing);
 }
 
-function aboutSubjects({ grace }: AudienceRules, sensing: readonly NodeSpec[]): string[] {
+function describeSubjectEvents({ grace }: EvaluationRules, sensing: readonly NodeSpec[]): string[] {
   if (isWithoutSubjects(sensing)) return [];
   const isOfTexts = isTexts(sensing);
   const until = `up to ${grace / US_PER_S} s after its end`;
@@ -80,14 +80,14 @@ function isWithoutSubjects(sensing: readonly NodeSpec[]): boolean {
 }
 
 /** For a scenario with neither alarm limits nor labelled events. */
-function withoutEvents(sensing: readonly NodeSpec[]): string[] {
+function describeMissingEvents(sensing: readonly NodeSpec[]): string[] {
   if (sensing.some(({ sensor }) => sensor?.windows !== undefined)) return [];
   return [
     "No alarm is defined: set audience.alarm, or list the times of failures in sensor.windows, to measure missed alarms.",
   ];
 }
 
-function aboutEvents({ grace }: AudienceRules, sensing: readonly NodeSpec[]): string[] {
+function describeAlarmEvents({ grace }: EvaluationRules, sensing: readonly NodeSpec[]): string[] {
   const isLabelled = sensing.some(({ sensor }) => sensor?.windows !== undefined);
   const event = isLabelled ? "a labelled window in which a sample is taken" : "a run of ground-truth samples in alarm";
   return [
@@ -96,14 +96,14 @@ function aboutEvents({ grace }: AudienceRules, sensing: readonly NodeSpec[]): st
 }
 
 /** Warns about settings without effect, and about missing ones needed to measure what suppression misses. */
-export function audienceWarnings(rules: AudienceRules, nodes: readonly NodeSpec[]): string[] {
+export function evaluationWarnings(rules: EvaluationRules, nodes: readonly NodeSpec[]): string[] {
   const sensing = nodes.filter(({ sensor }) => sensor !== undefined);
   if (rules.bySubject && sensing.length > 0 && isWithoutSubjects(sensing))
     return [
       `The scenario does not define which ${isTexts(sensing) ? "texts" : "readings"} are events, so missed events are not known: set sensor.event to a column that names each event.`,
     ];
   const isLabelled = sensing.some(({ sensor }) => sensor?.windows !== undefined);
-  return rules.grace > 0 && !rules.bySubject && !isGiven(rules, "alarm") && !isLabelled
+  return rules.grace > 0 && !rules.bySubject && !hasLimit(rules, "alarm") && !isLabelled
     ? ["audience.grace has no effect without audience.alarm."]
     : [];
 }

@@ -5,25 +5,25 @@ import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { AudienceSettings } from "../../scenario/resolved.ts";
 
 /** A node's tolerance and alarm rule. */
-export type Limits = Pick<AudienceSettings, "tolerance" | "alarm">;
+export type NodeLimits = Pick<AudienceSettings, "tolerance" | "alarm">;
 
 /** The scenario's evaluation rules. */
-export interface AudienceRules extends Limits, Pick<AudienceSettings, "grace"> {
+export interface EvaluationRules extends NodeLimits, Pick<AudienceSettings, "grace"> {
   /** Per-node overrides; see `rulesFor`. */
-  readonly perNode?: readonly (Limits | undefined)[];
+  readonly perNode?: readonly (NodeLimits | undefined)[];
   /** Samples are texts or several quantities, without limits: any message about an event detects it. */
   readonly bySubject?: true;
 }
 
 /** What the evaluation needs from one protocol's run. */
-export interface Case {
+export interface EvaluationInput {
   readonly nodes: readonly NodeSpec[];
   readonly durationUs: number;
   /** Events, false alarms and time before this are not counted, but earlier updates remain valid. */
   readonly warmupUs?: number | undefined;
   /** The nominal sampling period. */
   readonly samplePeriodUs: number;
-  readonly rules: AudienceRules;
+  readonly rules: EvaluationRules;
   /** The heartbeats that the protocol guarantees. */
   readonly signsOfLife: readonly SignOfLife[];
   /** Each node's time of death, or `Infinity`. */

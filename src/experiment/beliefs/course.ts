@@ -1,7 +1,7 @@
 /** What is believed of a sensor whose messages say how it will go on. */
 
-import { Column } from "../metrics/column.ts";
-import type { Knowledge } from "./knowledge.ts";
+import { NumberColumn } from "../metrics/column.ts";
+import type { UpdateSeries } from "./knowledge.ts";
 
 /** A linear trend sent with a reading. */
 export interface Trend {
@@ -15,13 +15,13 @@ export interface Trend {
  * Expands updates with trends into a step series, with one step per sampling period.
  * @param trendOf the i-th update's trend; `undefined`: the value is constant
  */
-export function courseOf(
-  known: Knowledge,
+export function extrapolateTrends(
+  known: UpdateSeries,
   trendOf: (i: number) => Trend | undefined,
   samplePeriodUs: number,
   endUs: number,
-): Knowledge {
-  const [atUs, takenUs, values] = [new Column(), new Column(), new Column()];
+): UpdateSeries {
+  const [atUs, takenUs, values] = [new NumberColumn(), new NumberColumn(), new NumberColumn()];
   const believe = (instantUs: number, i: number, value: number): void => {
     atUs.push(instantUs);
     takenUs.push(known.takenUs(i));

@@ -5,15 +5,15 @@
 
 import type { Outage } from "../../../sim/energy/outages.ts";
 import type { SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
-import { Column } from "../metrics/column.ts";
-import type { Status } from "./belief-record.ts";
-import type { Knowledge } from "./knowledge.ts";
+import { NumberColumn } from "../metrics/column.ts";
+import type { ConnectionStatus } from "./belief-record.ts";
+import type { UpdateSeries } from "./knowledge.ts";
 
 /** A node counts as dead after 1.5 heartbeat intervals, as MQTT 3.1.1 (3.1.2.10) prescribes for brokers. Applied to every protocol. */
-const PATIENCE = 1.5;
+const TIMEOUT_FACTOR = 1.5;
 
 /** The heartbeat that one subscriber can expect. */
-export interface Vigil {
+export interface HeartbeatGuarantee {
   /** Maximum time between heartbeats. */
   readonly everyUs: number;
   readonly carriedBy: SignOfLife["carriedBy"];
@@ -23,7 +23,7 @@ export interface Vigil {
  * The shortest heartbeat interval guaranteed to a subscriber; `undefined` if there is none.
  * @param isBroker whether connections end at this subscriber
  */
-export function vigilOf(signs: readonly SignOfLife[], samplePeriodUs: number, isBroker: boolean): Vigil | undefined {
+export function heartbeatGuarantee(signs: readonly SignOfLife[], samplePeriodUs: number, isBroker: boolean): HeartbeatGuarantee | undefined {
   return signs
     .filter(({ carriedBy }) => carriedBy === "messages" || isBroker)
     .map(({ everyUs, carriedBy }) => ({ everyUs: everyUs === "sample" ? samplePeriodUs : everyUs, carriedBy }))
@@ -31,15 +31,15 @@ export function vigilOf(signs: readonly SignOfLife[], samplePeriodUs: number, is
 }
 
 /** What one subscriber received about one node. */
-export interface Learnt {
-  readonly known: Knowledge;
+export interface NodeObservations {
+  readonly known: UpdateSeries;
   /** The broker's reports on the node's connection. */
-  readonly statuses: readonly Status[];
+  readonly statuses: readonly ConnectionStatus[];
 }
 
 /** Failure detection statistics over all pairs of a node and an evaluated subscriber. */
-export class Notices {
-  readonly delaysUs = new Column(8);
+export class FailureDetections {
+  readonly delaysUs = new NumberColumn(8);
   /** Pairs in which a death went undetected. */
   unnoticed = 0;
   /** False positives; counted only with guaranteed messages or broker reports. */
@@ -60,8 +60,8 @@ export class Notices {
    * @param outages temporary outages, during which a suspicion is not a false positive
    */
   add(
-    learnt: Learnt,
-    vigil: Vigil | undefined,
+    learnt: NodeObservations,
+    vigil: HeartbeatGuarantee | undefined,
     startUs: number,
     diedUs: number,
     untilUs: number,
@@ -69,16 +69,16 @@ export class Notices {
   ): void {
     const { known, statuses } = learnt;
     const aliveUntilUs = Math.min(diedUs, untilUs);
-    const losses = lossesIn(statuses);
+    const losses = disconnectedIntervals(statuses);
     const silences =
-      vigil?.carriedBy === "messages" ? longSilences(known, PATIENCE * vigil.everyUs, startUs, aliveUntilUs) : [];
+      vigil?.carriedBy === "messages" ? timeoutIntervals(known, TIMEOUT_FACTOR * vigil.everyUs, startUs, aliveUntilUs) : [];
     this.isPromised ||= vigil?.carriedBy === "messages" || statuses.length > 0;
-    const isDown = ([fromUs, toUs]: Doubt) => outages.some((outage) => outage.fromUs < toUs && outage.toUs > fromUs);
+    const isDown = ([fromUs, toUs]: SuspectInterval) => outages.some((outage) => outage.fromUs < toUs && outage.toUs > fromUs);
     const doubts = [...silences, ...losses].filter((doubt) => doubt[0] < aliveUntilUs && !isDown(doubt));
-    this.falseNotices += apart(doubts, this.#warmupUs);
+    this.falseNotices += countDistinct(doubts, this.#warmupUs);
     if (diedUs >= untilUs || diedUs < this.#warmupUs) return;
     const missedUs =
-      vigil === undefined ? Infinity : lastHeardUs(known, vigil, startUs, diedUs) + PATIENCE * vigil.everyUs;
+      vigil === undefined ? Infinity : lastHeardUs(known, vigil, startUs, diedUs) + TIMEOUT_FACTOR * vigil.everyUs;
     const [toldUs, backUs] = losses.at(-1) ?? [Infinity, 0];
     const noticedUs = Math.max(diedUs, Math.min(missedUs, backUs === Infinity ? toldUs : Infinity));
     if (noticedUs <= untilUs) this.delaysUs.push(noticedUs - diedUs);
@@ -87,17 +87,17 @@ export class Notices {
 }
 
 /** An interval in which a subscriber considers a node dead. */
-type Doubt = readonly [fromUs: number, toUs: number];
+type SuspectInterval = readonly [fromUs: number, toUs: number];
 
 /** From each disconnect report to the next connect report, or `Infinity`. */
-function lossesIn(statuses: readonly Status[]): Doubt[] {
-  const isNews = ({ isConnected }: Status, i: number) => i === 0 || statuses[i - 1].isConnected !== isConnected;
+function disconnectedIntervals(statuses: readonly ConnectionStatus[]): SuspectInterval[] {
+  const isNews = ({ isConnected }: ConnectionStatus, i: number) => i === 0 || statuses[i - 1].isConnected !== isConnected;
   const turns = statuses.filter(isNews);
   return turns.flatMap(({ isConnected, atUs }, i) => (isConnected ? [] : [[atUs, turns[i + 1]?.atUs ?? Infinity]]));
 }
 
-function longSilences(known: Knowledge, patienceUs: number, startUs: number, endUs: number): Doubt[] {
-  const found: Doubt[] = [];
+function timeoutIntervals(known: UpdateSeries, patienceUs: number, startUs: number, endUs: number): SuspectInterval[] {
+  const found: SuspectInterval[] = [];
   let heardUs = startUs;
   for (let i = 0; i < known.length && known.atUs(i) < endUs; i++) {
     if (known.atUs(i) - heardUs > patienceUs) found.push([heardUs + patienceUs, known.atUs(i)]);
@@ -108,7 +108,7 @@ function longSilences(known: Knowledge, patienceUs: number, startUs: number, end
 }
 
 /** Counts intervals that start after the warm-up, merging overlapping ones. */
-function apart(doubts: readonly Doubt[], warmupUs: number): number {
+function countDistinct(doubts: readonly SuspectInterval[], warmupUs: number): number {
   let count = 0;
   let untilUs = -1;
   for (const [fromUs, toUs] of doubts.toSorted((a, b) => a[0] - b[0])) {
@@ -122,7 +122,7 @@ function apart(doubts: readonly Doubt[], warmupUs: number): number {
  * The last heartbeat. Over a connection, an idle node also sends keep-alives; they never reach the application, so they are assumed to
  * arrive instantly and reliably.
  */
-function lastHeardUs(known: Knowledge, { everyUs, carriedBy }: Vigil, startUs: number, diedUs: number): number {
+function lastHeardUs(known: UpdateSeries, { everyUs, carriedBy }: HeartbeatGuarantee, startUs: number, diedUs: number): number {
   const messageUs = known.length === 0 ? startUs : known.atUs(known.length - 1);
   if (carriedBy === "messages" || messageUs >= diedUs) return messageUs;
   return messageUs + Math.floor((diedUs - messageUs) / everyUs) * everyUs;

@@ -1,8 +1,8 @@
 /** Matches an estimate's alarms to ground-truth events: detections and false alarms. */
-import { firstWhere } from "../statistics/bisect.ts";
+import { bisectFirst } from "../statistics/bisect.ts";
 
 /** One node's ground-truth events as [start, end), disjoint and in time order. */
-export interface Events {
+export interface EventIntervals {
   readonly startUs: Float64Array;
   readonly endUs: Float64Array;
   /** The reading before each event, or NaN; omitted for labelled events. */
@@ -10,7 +10,7 @@ export interface Events {
 }
 
 /** Updates that left an estimate in alarm, in time order. */
-export interface AlarmNews {
+export interface AlarmUpdates {
   readonly atUs: Float64Array;
   /** When each reading was taken; `Infinity` if this update started the alarm. */
   readonly takenUs: Float64Array;
@@ -18,7 +18,7 @@ export interface AlarmNews {
   readonly values: Float64Array;
 }
 
-export interface Limits {
+export interface DetectionLimits {
   /** An alarm still counts this long after its event's end, µs. */
   readonly grace: number;
   /** An estimate this close to the ground truth is correct. Default: 0. */
@@ -28,13 +28,13 @@ export interface Limits {
 }
 
 /** Index of the first event that starts after the warm-up, or their count. */
-export function firstMeasured({ startUs }: Events, warmupUs = 0): number {
-  return firstWhere(-1, startUs.length, (at) => startUs[at] >= warmupUs);
+export function firstAfterWarmup({ startUs }: EventIntervals, warmupUs = 0): number {
+  return bisectFirst(-1, startUs.length, (at) => startUs[at] >= warmupUs);
 }
 
 /** Index of the last start time at or before `atUs`, or −1. */
-export function lastBegun(startUs: Float64Array, atUs: number): number {
-  return firstWhere(-1, startUs.length, (at) => startUs[at] > atUs) - 1;
+export function lastStartedIndex(startUs: Float64Array, atUs: number): number {
+  return bisectFirst(-1, startUs.length, (at) => startUs[at] > atUs) - 1;
 }
 
 /**
@@ -44,10 +44,10 @@ export function lastBegun(startUs: Float64Array, atUs: number): number {
  * @param detected called once per detected event
  * @returns the number of false alarms
  */
-export function detect(
-  { startUs, endUs, before }: Events,
-  { atUs, takenUs, values }: AlarmNews,
-  { grace, tolerance = 0, warmupUs = 0 }: Limits,
+export function detectEvents(
+  { startUs, endUs, before }: EventIntervals,
+  { atUs, takenUs, values }: AlarmUpdates,
+  { grace, tolerance = 0, warmupUs = 0 }: DetectionLimits,
   detected: (event: number, delayUs: number) => void,
 ): number {
   let falseAlarms = 0;

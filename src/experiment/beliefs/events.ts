@@ -1,23 +1,23 @@
 /** What counts as an event of the truth. */
-import { Column } from "../metrics/column.ts";
-import { type AlarmRule, AlarmRuns } from "./alarm.ts";
-import type { Events } from "./detection.ts";
-import type { Truth } from "./truth.ts";
+import { NumberColumn } from "../metrics/column.ts";
+import { type AlarmRule, AlarmIntervals } from "./alarm.ts";
+import type { EventIntervals } from "./detection.ts";
+import type { GroundTruth } from "./truth.ts";
 
 /** Finds ground-truth events: the labelled windows if there are any, else the alarm intervals of the samples fed to it. */
-export class EventSearch {
-  readonly #truth: Truth;
-  readonly #labelled: Events | undefined;
-  readonly #runs: AlarmRuns | undefined;
-  readonly #before = new Column(8);
+export class EventFinder {
+  readonly #truth: GroundTruth;
+  readonly #labelled: EventIntervals | undefined;
+  readonly #runs: AlarmIntervals | undefined;
+  readonly #before = new NumberColumn(8);
   /** The last reading, and the one before the current alarm. */
   #last = Number.NaN;
   #beforeThis = Number.NaN;
 
-  constructor(truth: Truth, rule: AlarmRule | undefined) {
+  constructor(truth: GroundTruth, rule: AlarmRule | undefined) {
     this.#truth = truth;
     this.#labelled = truth.windows();
-    this.#runs = this.#labelled === undefined && rule !== undefined ? new AlarmRuns(rule) : undefined;
+    this.#runs = this.#labelled === undefined && rule !== undefined ? new AlarmIntervals(rule) : undefined;
   }
 
   /** @param value NaN in a data gap */
@@ -32,12 +32,12 @@ export class EventSearch {
   }
 
   /** An alarm is listed only once it has ended. */
-  #noteBefore(runs: AlarmRuns): void {
+  #noteBefore(runs: AlarmIntervals): void {
     if (runs.startUs.length > this.#before.length) this.#before.push(this.#beforeThis);
   }
 
   /** All events, after the last step; `undefined` without labels or an alarm rule. */
-  events(): Events | undefined {
+  events(): EventIntervals | undefined {
     if (this.#runs === undefined) return this.#labelled;
     this.#runs.end(this.#truth.endUs);
     this.#noteBefore(this.#runs);

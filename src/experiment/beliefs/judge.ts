@@ -1,53 +1,53 @@
 /** Evaluates subscribers' estimates against the ground truth, by the same rules for every protocol. */
 
-import { computed } from "../metrics/declaration.ts";
-import { BELIEFS } from "../metrics/declared/beliefs.ts";
-import { AlarmFates, type Noticed } from "./alarm-fates.ts";
-import type { BeliefRecord } from "./belief-record.ts";
-import type { Case } from "./case.ts";
-import { vigilOf } from "./death-notice.ts";
-import { type Events, firstMeasured } from "./detection.ts";
-import { EventSearch } from "./events.ts";
-import type { Judgement } from "./judgement.ts";
+import { computeMetricGroup } from "../metrics/declaration.ts";
+import { ESTIMATION_METRICS } from "../metrics/declared/beliefs.ts";
+import { AlarmOutcomeCollector, type AlarmDetection } from "./alarm-fates.ts";
+import type { EstimateRecord } from "./belief-record.ts";
+import type { EvaluationInput } from "./case.ts";
+import { heartbeatGuarantee } from "./death-notice.ts";
+import { type EventIntervals, firstAfterWarmup } from "./detection.ts";
+import { EventFinder } from "./events.ts";
+import type { Evaluation } from "./judgement.ts";
 import { rulesFor } from "./limits.ts";
-import { type Found, hearAnything, type Known, knownOf, notice } from "./noticing.ts";
-import { PairWalk } from "./pair-walk.ts";
-import { Tally } from "./tally.ts";
-import { traceOf } from "./trace.ts";
-import { Truth } from "./truth.ts";
+import { type DetectionCallback, matchAnyDelivery, type SubscriberView, subscriberView, matchEvents } from "./noticing.ts";
+import { ErrorIntegrator } from "./pair-walk.ts";
+import { EvaluationTotals } from "./tally.ts";
+import { buildEstimateTrace } from "./trace.ts";
+import { GroundTruth } from "./truth.ts";
 
 /** A subscriber's slot with its updates and estimates of one node. */
-interface Pair extends Known {
+interface Pair extends SubscriberView {
   readonly slot: number;
 }
 
 /** Evaluates every recorded subscriber's estimates of every other node. Pure. */
-export function judge(record: BeliefRecord, subject: Case): Judgement {
-  const tally = new Tally(subject.nodes.length, subject.rules, subject.warmupUs);
-  const fates = new AlarmFates();
-  for (let node = 0; node < subject.nodes.length; node++) judgeNode(record, subject, node, tally, fates);
+export function evaluateEstimates(record: EstimateRecord, subject: EvaluationInput): Evaluation {
+  const tally = new EvaluationTotals(subject.nodes.length, subject.rules, subject.warmupUs);
+  const fates = new AlarmOutcomeCollector();
+  for (let node = 0; node < subject.nodes.length; node++) evaluateNode(record, subject, node, tally, fates);
   return {
-    metrics: computed(BELIEFS, tally),
+    metrics: computeMetricGroup(ESTIMATION_METRICS, tally),
     events: tally.events,
     missedEvents: tally.missedEvents,
     falseAlarms: tally.falseAlarms,
     alarms: tally.isReadable || tally.isOnlyHeard ? fates.all() : undefined,
-    trace: (nodes, maximumEvents) => traceOf(record, subject, SHOWN, nodes, maximumEvents),
+    trace: (nodes, maximumEvents) => buildEstimateTrace(record, subject, SHOWN_SLOT, nodes, maximumEvents),
   };
 }
 
 /** Slots are in node order, so this is the sink or the first subscriber. */
-const SHOWN = 0;
+const SHOWN_SLOT = 0;
 
-function judgeNode(record: BeliefRecord, subject: Case, node: number, tally: Tally, fates: AlarmFates): void {
+function evaluateNode(record: EstimateRecord, subject: EvaluationInput, node: number, tally: EvaluationTotals, fates: AlarmOutcomeCollector): void {
   const { nodes, durationUs, samplePeriodUs, warmupUs = 0 } = subject;
   const rules = rulesFor(subject.rules, node);
-  const truth = new Truth(nodes[node], durationUs, samplePeriodUs);
+  const truth = new GroundTruth(nodes[node], durationUs, samplePeriodUs);
   if (truth.samples === 0) return;
-  const pairs = pairsOf(record, subject, node);
+  const pairs = subscriberPairs(record, subject, node);
   const events = walkTruth(truth, pairs, rules, tally, warmupUs);
   if (events !== undefined) {
-    const measured = events.startUs.length - firstMeasured(events, warmupUs);
+    const measured = events.startUs.length - firstAfterWarmup(events, warmupUs);
     tally.events[node] = measured * pairs.length;
     if (pairs.length > 0) tally.trueEvents += measured;
   }
@@ -57,31 +57,31 @@ function judgeNode(record: BeliefRecord, subject: Case, node: number, tally: Tal
       tally.hasNews = true;
       tally.hasValues ||= !Number.isNaN(known.value(i));
     }
-    if (events !== undefined) judgeEvents(events, pair, subject, node, tally, fates);
+    if (events !== undefined) evaluateEvents(events, pair, subject, node, tally, fates);
   }
-  awaitSigns(record, subject, node, truth.startUs, pairs, tally);
+  evaluateFailureDetection(record, subject, node, truth.startUs, pairs, tally);
 }
 
-function judgeEvents(
-  events: Events,
+function evaluateEvents(
+  events: EventIntervals,
   pair: Pair,
-  { nodes, durationUs, warmupUs, rules: all }: Case,
+  { nodes, durationUs, warmupUs, rules: all }: EvaluationInput,
   node: number,
-  tally: Tally,
-  fates: AlarmFates,
+  tally: EvaluationTotals,
+  fates: AlarmOutcomeCollector,
 ): void {
   const rules = rulesFor(all, node);
-  const noticed = pair.slot === SHOWN ? new Map<number, Noticed>() : undefined;
+  const noticed = pair.slot === SHOWN_SLOT ? new Map<number, AlarmDetection>() : undefined;
   // Warm-up events stay in the list, or their late detection would be a false alarm.
-  const first = firstMeasured(events, warmupUs);
-  const found: Found = (event, delayUs, staleUs) => {
+  const first = firstAfterWarmup(events, warmupUs);
+  const found: DetectionCallback = (event, delayUs, staleUs) => {
     if (event < first) return;
-    tally.found(node, delayUs, staleUs);
+    tally.recordDetection(node, delayUs, staleUs);
     noticed?.set(event - first, { delayUs, staleUs });
   };
-  if (tally.isOnlyHeard) hearAnything(events, pair, rules, durationUs, found);
+  if (tally.isOnlyHeard) matchAnyDelivery(events, pair, rules, durationUs, found);
   else {
-    const falseAlarms = notice(events, pair, nodes[node], rules, durationUs, found, warmupUs);
+    const falseAlarms = matchEvents(events, pair, nodes[node], rules, durationUs, found, warmupUs);
     if (falseAlarms === undefined) return;
     tally.raised[node] += falseAlarms;
   }
@@ -89,26 +89,26 @@ function judgeEvents(
   if (noticed !== undefined) fates.add(nodes[node], measured, noticed, rules.alarm);
 }
 
-function pairsOf(record: BeliefRecord, subject: Case, node: number): Pair[] {
+function subscriberPairs(record: EstimateRecord, subject: EvaluationInput, node: number): Pair[] {
   const { slots, slotOf } = record.judged;
   const others = Array.from({ length: slots }, (_, slot) => slot).filter((slot) => slot !== slotOf[node]);
-  return others.map((slot) => ({ slot, ...knownOf(record, subject, slot, node) }));
+  return others.map((slot) => ({ slot, ...subscriberView(record, subject, slot, node) }));
 }
 
 /** One pass over the ground truth, which may be costly, for all subscribers. Returns the node's events, if defined. */
 function walkTruth(
-  truth: Truth,
+  truth: GroundTruth,
   pairs: readonly Pair[],
-  rules: Case["rules"],
-  tally: Tally,
+  rules: EvaluationInput["rules"],
+  tally: EvaluationTotals,
   warmupUs: number,
-): Events | undefined {
+): EventIntervals | undefined {
   const walks = pairs.map(
-    ({ beliefs }) => new PairWalk(beliefs, truth.startUs, rules.tolerance, tally.deviation, warmupUs),
+    ({ beliefs }) => new ErrorIntegrator(beliefs, truth.startUs, rules.tolerance, tally.deviation, warmupUs),
   );
-  const search = new EventSearch(truth, rules.alarm);
+  const search = new EventFinder(truth, rules.alarm);
   truth.eachStep((atUs, value) => {
-    if (!truth.isOfSubjects && atUs >= warmupUs) tally.saw(value);
+    if (!truth.isOfSubjects && atUs >= warmupUs) tally.observeTruth(value);
     search.step(atUs, value);
     for (const walk of walks) walk.truth(atUs, value);
   });
@@ -116,17 +116,17 @@ function walkTruth(
   return search.events();
 }
 
-function awaitSigns(
-  record: BeliefRecord,
-  { nodes, durationUs, samplePeriodUs, signsOfLife, diedUs, outages }: Case,
+function evaluateFailureDetection(
+  record: EstimateRecord,
+  { nodes, durationUs, samplePeriodUs, signsOfLife, diedUs, outages }: EvaluationInput,
   node: number,
   startUs: number,
   pairs: readonly Pair[],
-  tally: Tally,
+  tally: EvaluationTotals,
 ): void {
   for (const { slot, known } of pairs) {
     const member = record.judged.slotOf.indexOf(slot);
-    const vigil = vigilOf(signsOfLife, samplePeriodUs, nodes[member].isGateway);
+    const vigil = heartbeatGuarantee(signsOfLife, samplePeriodUs, nodes[member].isGateway);
     const until = Math.min(diedUs[member], durationUs);
     const learnt = { known, statuses: record.statuses(slot, node) };
     tally.notices.add(learnt, vigil, startUs, diedUs[node], until, outages?.(node));

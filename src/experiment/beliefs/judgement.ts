@@ -3,7 +3,7 @@ import type { AlarmFate } from "../alarm-fate.ts";
 import type { BeliefMetrics } from "../result.ts";
 
 /** One step of a piecewise constant series; the value holds until the node's next row. */
-export interface CourseRow {
+export interface StepRow {
   readonly node: number;
   readonly atS: number;
   /** NaN: no value from here on. */
@@ -11,7 +11,7 @@ export interface CourseRow {
 }
 
 /** One step of an estimate. */
-export interface BeliefRow extends CourseRow {
+export interface EstimateRow extends StepRow {
   /** When the underlying sample was taken. */
   readonly takenS: number;
 }
@@ -27,15 +27,15 @@ export interface EventRow {
 }
 
 /** Ground truth, estimates and events of selected nodes, for charts; by node, in time order. */
-export interface BeliefTrace {
-  readonly truth: readonly CourseRow[];
-  readonly beliefs: readonly BeliefRow[];
+export interface EstimateTrace {
+  readonly truth: readonly StepRow[];
+  readonly beliefs: readonly EstimateRow[];
   /** Empty without an alarm rule. */
   readonly events: readonly EventRow[];
 }
 
 /** Accuracy of the subscribers' estimates. */
-export interface Judgement {
+export interface Evaluation {
   readonly metrics: BeliefMetrics;
   /** Per node, summed over evaluated subscribers; NaN if undefined. Their totals are the metrics of the same names. */
   readonly events: Float64Array;
@@ -47,5 +47,5 @@ export interface Judgement {
    * The sink's or first subscriber's estimates of these nodes, with the ground truth.
    * @param maximumEvents per node; more are thinned evenly, alike for every protocol
    */
-  trace(nodes: readonly number[], maximumEvents: number): BeliefTrace;
+  trace(nodes: readonly number[], maximumEvents: number): EstimateTrace;
 }

@@ -1,7 +1,7 @@
 /** What a member of the audience came to know of a node. */
 
 /** The updates that one subscriber received from one node, in arrival order. */
-export interface Knowledge {
+export interface UpdateSeries {
   readonly length: number;
   /** Arrival time of the i-th update. */
   atUs(i: number): number;

@@ -6,7 +6,7 @@ import { didYouMean } from "../../scenario/fault.ts";
 import { printQuantity } from "../../scenario/quantity.ts";
 import type { AudienceSettings } from "../../scenario/resolved.ts";
 import { SetupError } from "../build/setup-error.ts";
-import type { AudienceRules, Limits } from "./case.ts";
+import type { EvaluationRules, NodeLimits } from "./case.ts";
 
 /** Maximum nodes listed with their limits. */
 const SHOWN = 5;
@@ -16,21 +16,21 @@ const SHOWN = 5;
  * @param originals maps a copied node to its original, whose limits it inherits
  * @throws SetupError for limits on a non-sensing node, duplicates, or limits on texts
  */
-export function rulesOf(
+export function buildEvaluationRules(
   audience: AudienceSettings,
   nodes: readonly NodeSpec[],
   originals: ReadonlyMap<string, string> = new Map(),
-): AudienceRules {
+): EvaluationRules {
   const sensors = nodes.map(({ sensor }) => sensor);
-  if (sensors.some((sensor) => sensor !== undefined && isSymbolic(sensor))) return rulesOfSymbols(audience, sensors);
+  if (sensors.some((sensor) => sensor !== undefined && isSymbolic(sensor))) return buildSymbolicRules(audience, sensors);
   const { tolerance, alarm, grace, perNode } = audience;
   if (perNode === undefined) return { tolerance, alarm, grace };
   const names = nodes.filter(({ sensor }) => sensor !== undefined).map(({ name }) => name);
   const known = new Set(names);
-  const own = new Map<string, Limits>();
+  const own = new Map<string, NodeLimits>();
   for (const { node, ...limits } of perNode) {
-    if (!known.has(node)) throw wrongNode(`no node ${JSON.stringify(node)}`, didYouMean(node, names));
-    if (own.has(node)) throw wrongNode(`${JSON.stringify(node)} twice`);
+    if (!known.has(node)) throw perNodeError(`no node ${JSON.stringify(node)}`, didYouMean(node, names));
+    if (own.has(node)) throw perNodeError(`${JSON.stringify(node)} twice`);
     own.set(node, { tolerance: limits.tolerance ?? tolerance, alarm: limits.alarm ?? alarm });
   }
   const limitsOf = ({ name }: NodeSpec) => own.get(name) ?? own.get(originals.get(name) ?? name);
@@ -41,7 +41,7 @@ export function rulesOf(
  * For texts and multi-quantity samples.
  * @throws SetupError if limits on readings are given
  */
-function rulesOfSymbols({ grace, ...limits }: AudienceSettings, sensors: readonly NodeSpec["sensor"][]): AudienceRules {
+function buildSymbolicRules({ grace, ...limits }: AudienceSettings, sensors: readonly NodeSpec["sensor"][]): EvaluationRules {
   const given = (["tolerance", "alarm", "perNode"] as const).find((limit) => limits[limit] !== undefined);
   if (given !== undefined)
     throw new SetupError(
@@ -55,18 +55,18 @@ function rulesOfSymbols({ grace, ...limits }: AudienceSettings, sensors: readonl
   return { tolerance: isKnown ? 0 : undefined, alarm: undefined, grace, bySubject: true };
 }
 
-function wrongNode(found: string, hint?: string): SetupError {
+function perNodeError(found: string, hint?: string): SetupError {
   return new SetupError(["audience", "perNode"], found, "each entry with the name of another sensing node", hint);
 }
 
 /** The rules that apply to one node. */
-export function rulesFor(rules: AudienceRules, node: number): AudienceRules {
+export function rulesFor(rules: EvaluationRules, node: number): EvaluationRules {
   const own = rules.perNode?.[node];
   return own === undefined ? rules : { ...own, grace: rules.grace };
 }
 
 /** Whether any node has this limit. */
-export function isGiven(rules: AudienceRules, limit: keyof Limits): boolean {
+export function hasLimit(rules: EvaluationRules, limit: keyof NodeLimits): boolean {
   return rules[limit] !== undefined || rules.perNode?.some((own) => own?.[limit] !== undefined) === true;
 }
 
@@ -74,12 +74,12 @@ export function isGiven(rules: AudienceRules, limit: keyof Limits): boolean {
  * Lists the nodes with their own limits.
  * @param unit of the sensor values
  */
-export function limitsSentences({ perNode = [] }: AudienceRules, nodes: readonly NodeSpec[], unit?: string): string[] {
+export function describePerNodeLimits({ perNode = [] }: EvaluationRules, nodes: readonly NodeSpec[], unit?: string): string[] {
   const own = nodes.flatMap(({ name }, node) => (perNode[node] === undefined ? [] : [{ name, ...perNode[node] }]));
   if (own.length === 0) return [];
   const shown = own.slice(0, SHOWN).map(({ name, tolerance, alarm }) => {
     const words = [
-      ...(alarm === undefined ? [] : [`alarm ${alarmWords(alarm, unit)}`]),
+      ...(alarm === undefined ? [] : [`alarm ${formatAlarmRule(alarm, unit)}`]),
       ...(tolerance === undefined ? [] : [`tolerance ${printQuantity("sensor", tolerance, unit)}`]),
     ];
     return `${name} (${words.join(", ")})`;
@@ -88,7 +88,7 @@ export function limitsSentences({ perNode = [] }: AudienceRules, nodes: readonly
   return [`Nodes with individual limits (audience.perNode): ${shown.join("; ")}${rest}.`];
 }
 
-function alarmWords({ outside, above, below, rate }: NonNullable<Limits["alarm"]>, unit?: string): string {
+function formatAlarmRule({ outside, above, below, rate }: NonNullable<NodeLimits["alarm"]>, unit?: string): string {
   const value = (one: number) => printQuantity("sensor", one, unit);
   if (outside !== undefined) return `below ${value(outside[0])} or above ${value(outside[1])}`;
   if (rate !== undefined) return `at a change of ${value(rate.change)} within ${printQuantity("time", rate.within)}`;

@@ -1,9 +1,9 @@
 /** The alarms of a log as such, by which those of a run are known again. */
-import type { LogPlace, SensorSeries } from "../../../models/sensor/sensor.ts";
+import type { LogMapping, SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { AlarmRule } from "./alarm.ts";
-import { type Events, lastBegun } from "./detection.ts";
-import { EventSearch } from "./events.ts";
-import { Truth } from "./truth.ts";
+import { type EventIntervals, lastStartedIndex } from "./detection.ts";
+import { EventFinder } from "./events.ts";
+import { GroundTruth } from "./truth.ts";
 
 /** An alarm in log time. */
 export interface LogAlarm {
@@ -13,35 +13,35 @@ export interface LogAlarm {
 }
 
 /** Cached per log and rule, since successive runs share them. */
-const found = new WeakMap<SensorSeries, Map<string, Events>>();
+const logAlarmCache = new WeakMap<SensorSeries, Map<string, EventIntervals>>();
 
 /**
  * The log's alarm at one of its samples.
  * @param ordinal the sample's index in the whole log
  * @returns `undefined` if there is none: the alarm came from a wrap-around or a seam between excerpts
  */
-export function alarmAt(log: LogPlace, ordinal: number, rule: AlarmRule | undefined): LogAlarm | undefined {
-  const { startUs, endUs } = alarmsIn(log, rule);
+export function alarmAt(log: LogMapping, ordinal: number, rule: AlarmRule | undefined): LogAlarm | undefined {
+  const { startUs, endUs } = cachedLogAlarms(log, rule);
   const atUs = log.whole().timeUs(ordinal);
-  const alarm = lastBegun(startUs, atUs);
+  const alarm = lastStartedIndex(startUs, atUs);
   return alarm < 0 || atUs >= endUs[alarm] ? undefined : { startUs: startUs[alarm], endUs: endUs[alarm] };
 }
 
-function alarmsIn(log: LogPlace, rule: AlarmRule | undefined): Events {
+function cachedLogAlarms(log: LogMapping, rule: AlarmRule | undefined): EventIntervals {
   const whole = log.whole();
-  const known = found.get(whole) ?? new Map<string, Events>();
-  found.set(whole, known);
+  const known = logAlarmCache.get(whole) ?? new Map<string, EventIntervals>();
+  logAlarmCache.set(whole, known);
   const ruleInLog = inLogTime(rule, log.speedup);
   const key = JSON.stringify(ruleInLog ?? null);
-  const alarms = known.get(key) ?? search(whole, log, ruleInLog);
+  const alarms = known.get(key) ?? findLogAlarms(whole, log, ruleInLog);
   known.set(key, alarms);
   return alarms;
 }
 
-function search(whole: SensorSeries, { periodUs }: LogPlace, rule: AlarmRule | undefined): Events {
+function findLogAlarms(whole: SensorSeries, { periodUs }: LogMapping, rule: AlarmRule | undefined): EventIntervals {
   const lengthUs = whole.timeUs(whole.count - 1) + periodUs;
-  const truth = new Truth({ sensor: whole, bootUs: 0 }, lengthUs, periodUs);
-  const events = new EventSearch(truth, rule);
+  const truth = new GroundTruth({ sensor: whole, bootUs: 0 }, lengthUs, periodUs);
+  const events = new EventFinder(truth, rule);
   truth.eachStep((atUs, value) => events.step(atUs, value));
   return events.events()!;
 }

@@ -2,19 +2,19 @@
 
 import { isSymbolic } from "../../../sim/base/symbols.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { firstWhere } from "../statistics/bisect.ts";
-import type { AlarmRuns } from "./alarm.ts";
-import { alarmsOf } from "./belief-alarms.ts";
-import type { BeliefRecord } from "./belief-record.ts";
-import type { AudienceRules, Case } from "./case.ts";
-import { detect, type Events, lastBegun } from "./detection.ts";
-import type { Knowledge } from "./knowledge.ts";
-import { hear, isOfSubjects, knownSubjects } from "./subject-events.ts";
+import { bisectFirst } from "../statistics/bisect.ts";
+import type { AlarmIntervals } from "./alarm.ts";
+import { estimateAlarms } from "./belief-alarms.ts";
+import type { EstimateRecord } from "./belief-record.ts";
+import type { EvaluationRules, EvaluationInput } from "./case.ts";
+import { detectEvents, type EventIntervals, lastStartedIndex } from "./detection.ts";
+import type { UpdateSeries } from "./knowledge.ts";
+import { detectSubjectEvents, isSubjectEvents, subjectEstimates } from "./subject-events.ts";
 
 /** A subscriber's updates from a node, and the resulting estimate over time. */
-export interface Known {
-  readonly known: Knowledge;
-  readonly beliefs: Knowledge;
+export interface SubscriberView {
+  readonly known: UpdateSeries;
+  readonly beliefs: UpdateSeries;
 }
 
 /**
@@ -22,14 +22,14 @@ export interface Known {
  * @param delayUs from the event's start
  * @param staleUs from its end until the estimate cleared; NaN if it outlasts the run
  */
-export type Found = (event: number, delayUs: number, staleUs: number) => void;
+export type DetectionCallback = (event: number, delayUs: number, staleUs: number) => void;
 
 /** The view that the subscriber in a slot has of a node. */
-export function knownOf(record: BeliefRecord, subject: Case, slot: number, node: number): Known {
+export function subscriberView(record: EstimateRecord, subject: EvaluationInput, slot: number, node: number): SubscriberView {
   const { sensor } = subject.nodes[node];
-  const known = record.knowledge(slot, node);
+  const known = record.updates(slot, node);
   const isOfSubjects = sensor !== undefined && isSymbolic(sensor);
-  return { known, beliefs: isOfSubjects ? knownSubjects(known, sensor) : record.beliefs(slot, node, subject) };
+  return { known, beliefs: isOfSubjects ? subjectEstimates(known, sensor) : record.estimates(slot, node, subject) };
 }
 
 /**
@@ -37,25 +37,25 @@ export function knownOf(record: BeliefRecord, subject: Case, slot: number, node:
  * message about them, and cleared by any later sample.
  * @returns the number of false alarms after the warm-up; `undefined` without an alarm rule
  */
-export function notice(
-  events: Events | undefined,
-  { known, beliefs }: Known,
+export function matchEvents(
+  events: EventIntervals | undefined,
+  { known, beliefs }: SubscriberView,
   { sensor }: NodeSpec,
-  { alarm, grace, tolerance }: AudienceRules,
+  { alarm, grace, tolerance }: EvaluationRules,
   durationUs: number,
-  found: Found,
+  found: DetectionCallback,
   warmupUs = 0,
 ): number | undefined {
   if (events === undefined) return undefined;
   const { startUs, endUs } = events;
-  if (isOfSubjects(events)) {
+  if (isSubjectEvents(events)) {
     const heard = (event: number, delayUs: number) =>
-      found(event, delayUs, staleUs(events, event, heardSinceUs(known, endUs[event]), durationUs));
-    return hear(events, sensor!, known, grace, heard, warmupUs);
+      found(event, delayUs, staleUs(events, event, firstArrivalSinceUs(known, endUs[event]), durationUs));
+    return detectSubjectEvents(events, sensor!, known, grace, heard, warmupUs);
   }
   if (alarm === undefined) return undefined;
-  const belief = alarmsOf(beliefs, alarm, durationUs);
-  return detect(events, belief.news, { grace, tolerance, warmupUs }, (event, delayUs) => {
+  const belief = estimateAlarms(beliefs, alarm, durationUs);
+  return detectEvents(events, belief.news, { grace, tolerance, warmupUs }, (event, delayUs) => {
     const believedUs = alarmedUntilUs(belief.runs, Math.max(endUs[event], startUs[event] + delayUs));
     found(event, delayUs, staleUs(events, event, believedUs, durationUs));
   });
@@ -64,18 +64,18 @@ export function notice(
 /**
  * For labelled windows without an alarm rule: an event counts as heard if any sample from it arrives within the grace period after its end.
  */
-export function hearAnything(
-  events: Events,
-  { known }: Known,
-  { grace }: AudienceRules,
+export function matchAnyDelivery(
+  events: EventIntervals,
+  { known }: SubscriberView,
+  { grace }: EvaluationRules,
   durationUs: number,
-  found: Found,
+  found: DetectionCallback,
 ): void {
   events.startUs.forEach((startUs, event) => {
     const endUs = events.endUs[event];
-    const first = newsBefore(known, startUs);
-    if (first === newsBefore(known, endUs) || known.atUs(first) > endUs + grace) return;
-    found(event, known.atUs(first) - startUs, staleUs(events, event, heardSinceUs(known, endUs), durationUs));
+    const first = updatesBefore(known, startUs);
+    if (first === updatesBefore(known, endUs) || known.atUs(first) > endUs + grace) return;
+    found(event, known.atUs(first) - startUs, staleUs(events, event, firstArrivalSinceUs(known, endUs), durationUs));
   });
 }
 
@@ -83,24 +83,24 @@ export function hearAnything(
  * From an event's end until the estimate clears, the next event starts or the run ends. NaN if the event outlasts the run.
  * @param untilUs when the estimate clears
  */
-function staleUs({ startUs, endUs }: Events, event: number, untilUs: number, durationUs: number): number {
+function staleUs({ startUs, endUs }: EventIntervals, event: number, untilUs: number, durationUs: number): number {
   if (endUs[event] >= durationUs) return Number.NaN;
   return Math.max(0, Math.min(untilUs, startUs[event + 1] ?? durationUs, durationUs) - endUs[event]);
 }
 
 /** The end of the alarm active at `atUs`, or `atUs` if there is none. */
-function alarmedUntilUs(belief: AlarmRuns, atUs: number): number {
-  const run = lastBegun(belief.startUs.values(), atUs);
+function alarmedUntilUs(belief: AlarmIntervals, atUs: number): number {
+  const run = lastStartedIndex(belief.startUs.values(), atUs);
   return run < 0 ? atUs : Math.max(atUs, belief.endUs.at(run));
 }
 
 /** First arrival of a sample taken at or after `takenUs`; `Infinity` if none. */
-function heardSinceUs(known: Knowledge, takenUs: number): number {
-  const first = newsBefore(known, takenUs);
+function firstArrivalSinceUs(known: UpdateSeries, takenUs: number): number {
+  const first = updatesBefore(known, takenUs);
   return first < known.length ? known.atUs(first) : Number.POSITIVE_INFINITY;
 }
 
 /** The number of updates whose samples were taken before `takenUs`. */
-function newsBefore(known: Knowledge, takenUs: number): number {
-  return firstWhere(-1, known.length, (at) => known.takenUs(at) >= takenUs);
+function updatesBefore(known: UpdateSeries, takenUs: number): number {
+  return bisectFirst(-1, known.length, (at) => known.takenUs(at) >= takenUs);
 }

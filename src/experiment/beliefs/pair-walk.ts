@@ -1,11 +1,11 @@
 /** Integrates the error, age of information (AoI) and age of incorrect information (AoII) of one subscriber's estimate of one node. */
 
-import { Column } from "../metrics/column.ts";
-import type { Knowledge } from "./knowledge.ts";
+import { NumberColumn } from "../metrics/column.ts";
+import type { UpdateSeries } from "./knowledge.ts";
 import { TimeDistribution } from "./time-distribution.ts";
 
 /** Totals over all pairs of a run. Times in µs, values in the sensor's unit. */
-export class Deviation {
+export class ErrorTotals {
   readonly aoiUs = new TimeDistribution();
   readonly aoiiUs = new TimeDistribution();
   /** Time with a ground truth, and the part of it with an estimate. */
@@ -16,17 +16,17 @@ export class Deviation {
   /** How often an estimate left the tolerance. */
   changes = 0;
   /** Time until an update corrected each; the others ended without an update or not at all. */
-  readonly followedUs = new Column(8);
+  readonly followedUs = new NumberColumn(8);
 }
 
 /**
  * Both series are piecewise constant. Simultaneous changes apply together, so an update that arrives as the truth changes causes no error.
  * Gaps in the truth are skipped, and the error restarts after them.
  */
-export class PairWalk {
-  readonly #known: Knowledge;
+export class ErrorIntegrator {
+  readonly #known: UpdateSeries;
   readonly #tolerance: number | undefined;
-  readonly #sum: Deviation;
+  readonly #sum: ErrorTotals;
   readonly #warmupUs: number;
   #next = 0;
   #nowUs: number;
@@ -46,7 +46,7 @@ export class PairWalk {
    * @param tolerance in the sensor's unit
    * @param warmupUs earlier time is not counted
    */
-  constructor(known: Knowledge, startUs: number, tolerance: number | undefined, sum: Deviation, warmupUs = 0) {
+  constructor(known: UpdateSeries, startUs: number, tolerance: number | undefined, sum: ErrorTotals, warmupUs = 0) {
     this.#warmupUs = warmupUs;
     this.#known = known;
     this.#tolerance = tolerance;

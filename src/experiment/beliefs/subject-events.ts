@@ -1,21 +1,21 @@
 /** Events in texts and multi-quantity samples, defined by their subject, and their detection. */
 import type { SensorSeries, Subjects } from "../../../models/sensor/sensor.ts";
-import { Column } from "../metrics/column.ts";
-import { type Events, lastBegun } from "./detection.ts";
-import type { Knowledge } from "./knowledge.ts";
+import { NumberColumn } from "../metrics/column.ts";
+import { type EventIntervals, lastStartedIndex } from "./detection.ts";
+import type { UpdateSeries } from "./knowledge.ts";
 
 /** Events of one node's messages. */
-export interface SubjectEvents extends Events {
+export interface SubjectEvents extends EventIntervals {
   /** Each event's subject: see {@link Subjects}. */
   readonly subjects: Float64Array;
 }
 
-export function isOfSubjects(events: Events): events is SubjectEvents {
+export function isSubjectEvents(events: EventIntervals): events is SubjectEvents {
   return "subjects" in events;
 }
 
 /** A node's samples from its boot to the end of the run. */
-interface Told {
+interface SampleRange {
   readonly first: number;
   readonly end: number;
   readonly endUs: number;
@@ -24,9 +24,9 @@ interface Told {
 }
 
 /** Consecutive samples on one subject form an event. It ends at the next sample, or one period after its last if that is sooner. */
-export function subjectEvents(sensor: SensorSeries, subjects: Subjects, told: Told): SubjectEvents {
+export function subjectEvents(sensor: SensorSeries, subjects: Subjects, told: SampleRange): SubjectEvents {
   const { first, end, endUs, periodUs } = told;
-  const [starts, ends, about] = [new Column(8), new Column(8), new Column(8)];
+  const [starts, ends, about] = [new NumberColumn(8), new NumberColumn(8), new NumberColumn(8)];
   let open = 0;
   for (let ordinal = first; ordinal <= end; ordinal++) {
     const subject = ordinal < end ? subjects.at(ordinal) : 0;
@@ -48,10 +48,10 @@ export function subjectEvents(sensor: SensorSeries, subjects: Subjects, told: To
  * @param warmupUs earlier false alarms are not counted
  * @returns the number of false alarms
  */
-export function hear(
+export function detectSubjectEvents(
   events: SubjectEvents,
   sensor: SensorSeries,
-  known: Knowledge,
+  known: UpdateSeries,
   graceUs: number,
   heard: (event: number, delayUs: number) => void,
   warmupUs = 0,
@@ -67,7 +67,7 @@ export function hear(
       if (!subjects.isAbout(text, 0) && known.atUs(i) >= warmupUs) falseAlarms++;
       continue;
     }
-    const event = subject === 0 ? -1 : lastBegun(events.startUs, known.takenUs(i));
+    const event = subject === 0 ? -1 : lastStartedIndex(events.startUs, known.takenUs(i));
     if (event < 0 || isHeard[event] === 1 || known.atUs(i) > events.endUs[event] + graceUs) continue;
     isHeard[event] = 1;
     heard(event, known.atUs(i) - events.startUs[event]);
@@ -76,7 +76,7 @@ export function hear(
 }
 
 /** Maps updates to their subjects; NaN if a text was taken for another subject. */
-export function knownSubjects(known: Knowledge, sensor: SensorSeries): Knowledge {
+export function subjectEstimates(known: UpdateSeries, sensor: SensorSeries): UpdateSeries {
   const { subjects } = sensor;
   return {
     length: known.length,

@@ -1,19 +1,19 @@
 /** Accumulates evaluation results over all node–subscriber pairs, for the metrics. */
-import { Column } from "../metrics/column.ts";
-import type { AudienceRules } from "./case.ts";
-import { Notices } from "./death-notice.ts";
-import { isGiven, rulesFor } from "./limits.ts";
-import { Deviation } from "./pair-walk.ts";
+import { NumberColumn } from "../metrics/column.ts";
+import type { EvaluationRules } from "./case.ts";
+import { FailureDetections } from "./death-notice.ts";
+import { hasLimit, rulesFor } from "./limits.ts";
+import { ErrorTotals } from "./pair-walk.ts";
 
-export class Tally {
-  private readonly rules: AudienceRules;
+export class EvaluationTotals {
+  private readonly rules: EvaluationRules;
   /** True without an alarm rule: events can then only be heard, not detected. */
   readonly isOnlyHeard: boolean;
-  readonly deviation = new Deviation();
-  readonly notices: Notices;
-  readonly detectionsUs = new Column(8);
+  readonly deviation = new ErrorTotals();
+  readonly notices: FailureDetections;
+  readonly detectionsUs = new NumberColumn(8);
   /** How long estimates stayed in alarm after detected events ended. */
-  readonly staleUs = new Column(8);
+  readonly staleUs = new NumberColumn(8);
   /** Per node, summed over subscribers; NaN if events are undefined. */
   readonly events: Float64Array;
   readonly detected: Float64Array;
@@ -30,16 +30,16 @@ export class Tally {
   low = Number.POSITIVE_INFINITY;
   high = Number.NEGATIVE_INFINITY;
 
-  constructor(nodes: number, rules: AudienceRules, warmupUs = 0) {
-    this.notices = new Notices(warmupUs);
+  constructor(nodes: number, rules: EvaluationRules, warmupUs = 0) {
+    this.notices = new FailureDetections(warmupUs);
     this.rules = rules;
-    this.isOnlyHeard = rules.bySubject !== true && !isGiven(rules, "alarm");
+    this.isOnlyHeard = rules.bySubject !== true && !hasLimit(rules, "alarm");
     this.events = new Float64Array(nodes).fill(Number.NaN);
     this.detected = new Float64Array(nodes);
     this.raised = new Float64Array(nodes);
   }
 
-  saw(value: number): void {
+  observeTruth(value: number): void {
     if (value < this.low) this.low = value;
     if (value > this.high) this.high = value;
   }
@@ -48,7 +48,7 @@ export class Tally {
    * Counts an event as detected or, without an alarm rule, as heard.
    * @param staleUs NaN if the event outlasts the run
    */
-  found(node: number, delayUs: number, staleUs: number): void {
+  recordDetection(node: number, delayUs: number, staleUs: number): void {
     if (this.isOnlyHeard) {
       this.heard++;
       return;
@@ -65,7 +65,7 @@ export class Tally {
 
   /** Whether estimates are compared with a tolerance. */
   get isCompared(): boolean {
-    return isGiven(this.rules, "tolerance") && this.isReadable && this.deviation.judgedUs > 0;
+    return hasLimit(this.rules, "tolerance") && this.isReadable && this.deviation.judgedUs > 0;
   }
 
   /** Per node, summed over subscribers; NaN if undefined. */

@@ -1,11 +1,11 @@
 /** How a quantity that grows with time, and is set back now and then, is distributed over time. */
-import { Column } from "../metrics/column.ts";
+import { NumberColumn } from "../metrics/column.ts";
 import type { TimeQuantiles } from "../metrics/quantities.ts";
 
 /** Exact time-weighted distribution of a sawtooth quantity such as AoI, from its zero stretches and unit-slope ramps. */
 export class TimeDistribution {
-  readonly #low = new Column();
-  readonly #high = new Column();
+  readonly #low = new NumberColumn();
+  readonly #high = new NumberColumn();
   #zero = 0;
 
   addZero(length: number): void {

@@ -1,46 +1,46 @@
 /** Chart data: one subscriber's estimates of selected nodes, with the ground truth. */
 
 import { US_PER_S } from "../../../sim/base/units.ts";
-import type { BeliefRecord } from "./belief-record.ts";
-import type { Case } from "./case.ts";
-import { type Events, firstMeasured } from "./detection.ts";
-import { EventSearch } from "./events.ts";
-import type { BeliefRow, BeliefTrace, CourseRow, EventRow } from "./judgement.ts";
-import type { Knowledge } from "./knowledge.ts";
+import type { EstimateRecord } from "./belief-record.ts";
+import type { EvaluationInput } from "./case.ts";
+import { type EventIntervals, firstAfterWarmup } from "./detection.ts";
+import { EventFinder } from "./events.ts";
+import type { EstimateRow, EstimateTrace, StepRow, EventRow } from "./judgement.ts";
+import type { UpdateSeries } from "./knowledge.ts";
 import { rulesFor } from "./limits.ts";
-import { type Known, knownOf, notice } from "./noticing.ts";
-import { Truth } from "./truth.ts";
+import { type SubscriberView, subscriberView, matchEvents } from "./noticing.ts";
+import { GroundTruth } from "./truth.ts";
 
 /**
  * Builds the rows.
  * @param slot the subscriber shown
  * @param maximumEvents per node
  */
-export function traceOf(
-  record: BeliefRecord,
-  subject: Case,
+export function buildEstimateTrace(
+  record: EstimateRecord,
+  subject: EvaluationInput,
   slot: number,
   nodes: readonly number[],
   maximumEvents: number,
-): BeliefTrace {
-  const truth: CourseRow[] = [];
-  const beliefs: BeliefRow[] = [];
+): EstimateTrace {
+  const truth: StepRow[] = [];
+  const beliefs: EstimateRow[] = [];
   const events: EventRow[] = [];
   for (const node of nodes) {
     const isOther = slot < record.judged.slots && record.judged.slotOf[node] !== slot;
-    const known = isOther ? knownOf(record, subject, slot, node) : undefined;
+    const known = isOther ? subscriberView(record, subject, slot, node) : undefined;
     // Subject numbers are not readings and are not plotted.
     const isOfSubjects = subject.rules.bySubject === true;
-    const found = truthOf(subject, node, isOfSubjects ? [] : truth);
+    const found = appendTruth(subject, node, isOfSubjects ? [] : truth);
     if (known === undefined) continue;
-    if (!isOfSubjects) believe(node, known.beliefs, beliefs);
-    for (const row of spread(eventsOf(node, found, known, subject), maximumEvents)) events.push(row);
+    if (!isOfSubjects) appendEstimates(node, known.beliefs, beliefs);
+    for (const row of thinEvenly(eventRows(node, found, known, subject), maximumEvents)) events.push(row);
   }
   return { truth, beliefs, events };
 }
 
 /** Keeps at most `most` evenly spaced rows, the same for every protocol. */
-function spread<Row>(rows: readonly Row[], most: number): readonly Row[] {
+function thinEvenly<Row>(rows: readonly Row[], most: number): readonly Row[] {
   const step = Math.ceil(rows.length / most);
   return step <= 1 ? rows : rows.filter((_, i) => i % step === 0);
 }
@@ -49,9 +49,9 @@ function spread<Row>(rows: readonly Row[], most: number): readonly Row[] {
  * Appends a row for each change of the ground truth.
  * @returns the node's events
  */
-function truthOf({ nodes, durationUs, samplePeriodUs, rules }: Case, node: number, rows: CourseRow[]) {
-  const truth = new Truth(nodes[node], durationUs, samplePeriodUs);
-  const search = new EventSearch(truth, rulesFor(rules, node).alarm);
+function appendTruth({ nodes, durationUs, samplePeriodUs, rules }: EvaluationInput, node: number, rows: StepRow[]) {
+  const truth = new GroundTruth(nodes[node], durationUs, samplePeriodUs);
+  const search = new EventFinder(truth, rulesFor(rules, node).alarm);
   let last: number | undefined;
   truth.eachStep((atUs, value) => {
     if (!Object.is(value, last)) rows.push({ node, atS: atUs / US_PER_S, value });
@@ -62,7 +62,7 @@ function truthOf({ nodes, durationUs, samplePeriodUs, rules }: Case, node: numbe
 }
 
 /** Appends a row for each change of the estimate. */
-function believe(node: number, known: Knowledge, rows: BeliefRow[]): void {
+function appendEstimates(node: number, known: UpdateSeries, rows: EstimateRow[]): void {
   let last: number | undefined;
   for (let i = 0; i < known.length; i++) {
     const value = known.value(i);
@@ -73,15 +73,15 @@ function believe(node: number, known: Knowledge, rows: BeliefRow[]): void {
   }
 }
 
-function eventsOf(
+function eventRows(
   node: number,
-  events: Events | undefined,
-  known: Known,
-  { nodes, rules, durationUs, warmupUs }: Case,
+  events: EventIntervals | undefined,
+  known: SubscriberView,
+  { nodes, rules, durationUs, warmupUs }: EvaluationInput,
 ): EventRow[] {
   const delayUs = new Map<number, number>();
   const found = (event: number, delay: number) => void delayUs.set(event, delay);
-  const isJudged = notice(events, known, nodes[node], rulesFor(rules, node), durationUs, found) !== undefined;
+  const isJudged = matchEvents(events, known, nodes[node], rulesFor(rules, node), durationUs, found) !== undefined;
   if (events === undefined || !isJudged) return [];
   return Array.from(events.startUs, (startUs, event) => ({
     node,
@@ -89,5 +89,5 @@ function eventsOf(
     endS: events.endUs[event] / US_PER_S,
     isDetected: delayUs.has(event),
     delayS: (delayUs.get(event) ?? Number.NaN) / US_PER_S,
-  })).slice(firstMeasured(events, warmupUs));
+  })).slice(firstAfterWarmup(events, warmupUs));
 }

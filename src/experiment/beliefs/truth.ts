@@ -3,8 +3,8 @@ import { ABSENT_PERIODS } from "../../../models/sensor/csv/log-sensor.ts";
 import type { SensorSeries, Subjects } from "../../../models/sensor/sensor.ts";
 import { isSymbolic } from "../../../sim/base/symbols.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { Column } from "../metrics/column.ts";
-import type { Events } from "./detection.ts";
+import { NumberColumn } from "../metrics/column.ts";
+import type { EventIntervals } from "./detection.ts";
 import { subjectEvents } from "./subject-events.ts";
 
 const BLOCK = 4096;
@@ -18,7 +18,7 @@ export type TruthStep = (atUs: number, value: number) => void;
  * One node's ground truth: each sample's value holds until the next, from the first after boot. It continues after the node dies, as the
  * monitored machine does. If samples are over three periods apart, it is undefined from one period after the first until the next.
  */
-export class Truth {
+export class GroundTruth {
   /** Time of the first sample; the end of the run if there is none. */
   readonly startUs: number;
   readonly endUs: number;
@@ -45,12 +45,12 @@ export class Truth {
    * The labelled windows after boot. Windows without a sample are dropped, and those with no sample between them are merged. `undefined`
    * without labels.
    */
-  windows(): Events | undefined {
+  windows(): EventIntervals | undefined {
     const { sensor, bootUs } = this.#node;
     if (sensor?.subjects !== undefined) return this.#subjectEvents(sensor, sensor.subjects);
     if (sensor?.windows === undefined) return undefined;
-    const starts = new Column(8);
-    const ends = new Column(8);
+    const starts = new NumberColumn(8);
+    const ends = new NumberColumn(8);
     for (const [from, to] of sensor.windows) {
       const startUs = Math.max(from, bootUs);
       const endUs = Math.min(to, this.endUs);
@@ -66,7 +66,7 @@ export class Truth {
     return { startUs: starts.values(), endUs: ends.values() };
   }
 
-  #subjectEvents(sensor: SensorSeries, subjects: Subjects): Events {
+  #subjectEvents(sensor: SensorSeries, subjects: Subjects): EventIntervals {
     const end = this.#first + this.samples;
     return subjectEvents(sensor, subjects, { first: this.#first, end, endUs: this.endUs, periodUs: this.#periodUs });
   }

@@ -1,17 +1,17 @@
 /** Break-even analysis: the energy of encoding and comparing a sample against that of sending it. */
 import { US_PER_S } from "../../../sim/base/units.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
-import { radioNamed } from "../../../sim/radio/media.ts";
+import { findRadio } from "../../../sim/radio/media.ts";
 import type { PricedDevice, RadioModel } from "../../../sim/radio/radio-model.ts";
 import { builtInScenario } from "../../scenario/load.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import { boardOf } from "../build/board.ts";
+import { buildBoard } from "../build/board.ts";
 import type { RunResult } from "../result.ts";
 import { run } from "../run.ts";
-import { decidingJ } from "./deciding.ts";
+import { decisionEnergyJ } from "./deciding.ts";
 import { countedEncoders } from "./encoders.ts";
 import { measuredPrices, pricedProtocols, simulatedPrice } from "./messages.ts";
-import { processorsBeside } from "./processors.ts";
+import { availableProcessors } from "./processors.ts";
 import type { BreakEven, MessagePrice } from "./study.ts";
 
 /** Sampling periods tried besides the scenario's own. */
@@ -22,11 +22,11 @@ const EVERY_S = [1, 60, 3600];
  * @param result a run of the priced protocols with these settings
  * @param batch samples decided at once
  */
-export function breakEvenOf(result: RunResult, settings: Settings, batch = 1): BreakEven {
-  const board = boardOf(settings.nodes);
-  const processors = processorsBeside(board, settings.nodes.accelerator);
-  const simulated = simulatedPrice(result, radioOf(settings));
-  const everyS = [...new Set([ownEveryS(result), ...EVERY_S])];
+export function computeBreakEven(result: RunResult, settings: Settings, batch = 1): BreakEven {
+  const board = buildBoard(settings.nodes);
+  const processors = availableProcessors(board, settings.nodes.accelerator);
+  const simulated = simulatedPrice(result, radioName(settings));
+  const everyS = [...new Set([scenarioPeriodS(result), ...EVERY_S])];
   return {
     scenario: result.scenario,
     board: settings.nodes.board,
@@ -43,24 +43,24 @@ export function breakEvenOf(result: RunResult, settings: Settings, batch = 1): B
       decisions: processors.map(({ processor, ...named }) => ({
         ...named,
         processor: named.name,
-        energyJ: everyS.map((every) => decidingJ(work, processor, board.supplyV, every * US_PER_S, batch) ?? null),
+        energyJ: everyS.map((every) => decisionEnergyJ(work, processor, board.supplyV, every * US_PER_S, batch) ?? null),
       })),
     })),
   };
 }
 
 /** The mean sampling period, to two digits. */
-function ownEveryS({ durationS, warmupS = 0, nodes, protocols }: RunResult): number {
+function scenarioPeriodS({ durationS, warmupS = 0, nodes, protocols }: RunResult): number {
   const { samples } = Object.values(protocols)[0]!.metrics;
   return Number((((durationS - warmupS) * nodes) / samples).toPrecision(2));
 }
 
-function radioOf({ radio }: Settings): string {
-  return radioNamed(radio.kind)?.nameOf(radio) ?? "links";
+function radioName({ radio }: Settings): string {
+  return findRadio(radio.kind)?.nameOf(radio) ?? "links";
 }
 
 /** The sampling period is long enough for duty-cycle limits. */
-const deviceOf = ({ title, board }: PricedDevice) => `
+const singleDeviceScenario = ({ title, board }: PricedDevice) => `
 title: ${title}
 seed: any
 duration: 1 h
@@ -74,14 +74,14 @@ audience: sink
 function otherPrices(): readonly MessagePrice[] {
   return Object.entries<RadioModel>(radioCatalogue).flatMap(([kind, { priced }]) => {
     if (priced === undefined) return [];
-    const device = deviceOf(priced);
+    const device = singleDeviceScenario(priced);
     return Object.entries(priced.settings).map(([name, settings]) =>
-      priceOf(name, `${device}radio: ${JSON.stringify({ kind, ...settings })}\n`),
+      simulatePrice(name, `${device}radio: ${JSON.stringify({ kind, ...settings })}\n`),
     );
   });
 }
 
-function priceOf(name: string, text: string): MessagePrice {
+function simulatePrice(name: string, text: string): MessagePrice {
   const { settings } = builtInScenario(`${text}protocols: { send-all: }`);
   const scenario = builtInScenario(`${text}protocols: ${JSON.stringify(pricedProtocols(settings))}`);
   const price = simulatedPrice(run(scenario, () => "").result, name);

@@ -9,7 +9,7 @@ import type { Work } from "../../../sim/host.ts";
  * @param batch samples per call, all but the last decided late
  * @returns `undefined` if it still cannot keep up
  */
-export function decidingJ(
+export function decisionEnergyJ(
   work: Work,
   processor: Processor,
   supplyV: number,

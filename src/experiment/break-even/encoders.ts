@@ -1,11 +1,11 @@
 /** The encoders in the break-even analysis, each with its counted work per sample. */
 import { dotProduct } from "../../../models/encoder/kernels/comparison.ts";
-import { Tally } from "../../../models/encoder/kernels/tally.ts";
-import { multiply, TernaryMatrix } from "../../../models/encoder/kernels/ternary-matrix.ts";
+import { WorkCounter } from "../../../models/encoder/kernels/tally.ts";
+import { multiplyTernary, TernaryMatrix } from "../../../models/encoder/kernels/ternary-matrix.ts";
 import { levelHdc } from "../../../models/encoder/level-hdc.ts";
 import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
 import { MINI_LM, transformerWork } from "../../../models/encoder/text/transformer.ts";
-import { bits32, keyOf } from "../../../sim/base/chance.ts";
+import { bits32, streamKey } from "../../../sim/base/chance.ts";
 import type { Work } from "../../../sim/host.ts";
 
 /** A machine's message, as input for text encoders. */
@@ -34,7 +34,7 @@ interface CountedEncoder {
 }
 
 export function countedEncoders(): readonly CountedEncoder[] {
-  const key = keyOf("break-even", "encoder");
+  const key = streamKey("break-even", "encoder");
   return [
     {
       name: "level hypervectors",
@@ -50,17 +50,17 @@ export function countedEncoders(): readonly CountedEncoder[] {
     {
       name: "letter hypervectors",
       about: `“${EXAMPLE_TEXT}”, by its groups of three letters`,
-      work: compared(new LetterGrams().workOf(EXAMPLE_TEXT), 512),
+      work: withComparison(new LetterGrams().workOf(EXAMPLE_TEXT), 512),
     },
     {
       name: "sentence encoder",
       about: "the same text, by the Universal Sentence Encoder lite with 32-bit weights (use-lite)",
-      work: compared(SENTENCE_ENCODER, 512),
+      work: withComparison(SENTENCE_ENCODER, 512),
     },
     {
       name: "MiniLM-sized network",
       about: `the same text in ${TOKENS} word pieces, by a transformer of six layers with 8-bit weights`,
-      work: compared(transformerWork(MINI_LM, TOKENS), MINI_LM.width),
+      work: withComparison(transformerWork(MINI_LM, TOKENS), MINI_LM.width),
     },
   ];
 }
@@ -69,14 +69,14 @@ export function countedEncoders(): readonly CountedEncoder[] {
 function projectionWork(draw: (at: number) => number): Work {
   const weights = Int8Array.from({ length: DIMENSIONS * SPECTRUM }, (_, at) => ((draw(at) >>> 0) % 3) - 1);
   const matrix = new TernaryMatrix(weights, DIMENSIONS, SPECTRUM);
-  const tally = new Tally();
-  multiply(matrix, new Int8Array(SPECTRUM), new Int32Array(DIMENSIONS), tally);
-  return compared({ ...tally.work, modelBytes: matrix.bytes }, DIMENSIONS);
+  const tally = new WorkCounter();
+  multiplyTernary(matrix, new Int8Array(SPECTRUM), new Int32Array(DIMENSIONS), tally);
+  return withComparison({ ...tally.work, modelBytes: matrix.bytes }, DIMENSIONS);
 }
 
 /** Adds the comparison with the last vector sent, at one byte per component. */
-function compared(work: Work, dimensions: number): Work {
-  const tally = new Tally();
+function withComparison(work: Work, dimensions: number): Work {
+  const tally = new WorkCounter();
   dotProduct(new Int8Array(dimensions), new Int8Array(dimensions), tally);
   return { ...work, operations: work.operations + tally.operations, bytes: work.bytes + tally.bytes };
 }

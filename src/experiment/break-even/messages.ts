@@ -1,5 +1,5 @@
 /** Energy per message: simulated in the scenario, or measured by others for radios that are not modelled. */
-import { radioNamed } from "../../../sim/radio/media.ts";
+import { findRadio } from "../../../sim/radio/media.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { RunResult } from "../result.ts";
@@ -15,7 +15,7 @@ const FORMS = {
   lorawan: { all: "lorawan", kept: "lorawan", words: "LoRaWAN" },
 } as const;
 type Form = keyof typeof FORMS;
-const keptOf = (form: Form): string => `${form}-kept`;
+const suppressedName = (form: Form): string => `${form}-kept`;
 
 /**
  * Two protocols per applicable format, one sending every sample and one almost none; their difference gives the message cost. For texts,
@@ -24,7 +24,7 @@ const keptOf = (form: Form): string => `${form}-kept`;
 export function pricedProtocols({ nodes, sensor, radio }: Pick<Settings, "nodes" | "sensor" | "radio">): FreeSettings {
   const isText = sensor.kind === "text";
   const isNumber = !isText && sensor.kind !== "quantities";
-  const way = radioNamed(radio.kind)?.wayToGateway?.(radio) ?? "routes";
+  const way = findRadio(radio.kind)?.wayToGateway?.(radio) ?? "routes";
   const toGateway: Form = way === "server" ? "lorawan" : "mqtt";
   const forms: readonly Form[] = [
     ...(isNumber ? ["number" as const] : []),
@@ -34,7 +34,7 @@ export function pricedProtocols({ nodes, sensor, radio }: Pick<Settings, "nodes"
   return Object.fromEntries(
     forms.flatMap((form) => [
       [form, { kind: FORMS[form].all }],
-      [keptOf(form), { kind: FORMS[form].kept, delta }],
+      [suppressedName(form), { kind: FORMS[form].kept, delta }],
     ]),
   );
 }
@@ -42,7 +42,7 @@ export function pricedProtocols({ nodes, sensor, radio }: Pick<Settings, "nodes"
 /** The number of messages that the cost estimate is based on. */
 export function pricedMessages({ protocols }: RunResult): number {
   const sent = (name: string) => protocols[name]?.metrics.transmissions ?? 0;
-  return Math.max(...(Object.keys(FORMS) as Form[]).map((form) => sent(form) - sent(keptOf(form))));
+  return Math.max(...(Object.keys(FORMS) as Form[]).map((form) => sent(form) - sent(suppressedName(form))));
 }
 
 /**
@@ -51,7 +51,7 @@ export function pricedMessages({ protocols }: RunResult): number {
  */
 export function simulatedPrice({ protocols, scenario }: RunResult, radio: string): MessagePrice | undefined {
   const priced = (Object.keys(FORMS) as Form[]).flatMap((form) => {
-    const [speaking, silent] = [protocols[form]?.metrics, protocols[keptOf(form)]?.metrics];
+    const [speaking, silent] = [protocols[form]?.metrics, protocols[suppressedName(form)]?.metrics];
     if (speaking === undefined || silent === undefined || speaking.deliveries === 0) return [];
     if (speaking.transmissions <= silent.transmissions) return [];
     const energyJ = (speaking.energyJ - silent.energyJ) / (speaking.transmissions - silent.transmissions);

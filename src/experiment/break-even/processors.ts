@@ -1,7 +1,7 @@
 /** The processors that a node can encode with, and their energy per decision. */
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import type { PowerScope } from "../../../models/accelerator/machine.ts";
-import { type Processor, processorOf } from "../../../models/accelerator/processor.ts";
+import { type Processor, boardProcessor } from "../../../models/accelerator/processor.ts";
 import type { Board } from "../../../models/board/board.ts";
 import { builtInScenario } from "../../scenario/load.ts";
 import type { Settings } from "../../scenario/resolved.ts";
@@ -16,7 +16,7 @@ export interface NamedProcessor {
 type AcceleratorSettings = Settings["nodes"]["accelerator"];
 
 /** The board's CPU (`cpu`) and all accelerators: the scenario's as configured, others with defaults. */
-export function processorsBeside(board: Board, own: AcceleratorSettings): readonly NamedProcessor[] {
+export function availableProcessors(board: Board, own: AcceleratorSettings): readonly NamedProcessor[] {
   return Object.entries(acceleratorCatalogue).map(([name, { scope, source }]) => ({
     name,
     power: scope,
@@ -27,7 +27,7 @@ export function processorsBeside(board: Board, own: AcceleratorSettings): readon
 
 function processorWith(settings: AcceleratorSettings, board: Board): Processor {
   // The settings were decoded with this kind's description.
-  return acceleratorCatalogue[settings.kind].build(settings as never, { board }) ?? processorOf(board);
+  return acceleratorCatalogue[settings.kind].build(settings as never, { board }) ?? boardProcessor(board);
 }
 
 /** An accelerator's default settings. */

@@ -12,7 +12,7 @@ export interface MessagePrice {
 }
 
 /** The cost of deciding on one sample with one processor. */
-export interface Decision {
+export interface DecisionCost {
   readonly processor: string;
   readonly power: PowerScope;
   readonly isHypothetical: boolean;
@@ -21,13 +21,13 @@ export interface Decision {
 }
 
 /** An encoder with its work per sample. */
-export interface ThinkingEncoder {
+export interface EncoderCost {
   readonly name: string;
   readonly about: string;
   readonly operations: number;
   readonly bytes: number;
   readonly modelBytes: number;
-  readonly decisions: readonly Decision[];
+  readonly decisions: readonly DecisionCost[];
 }
 
 export interface BreakEven {
@@ -41,5 +41,5 @@ export interface BreakEven {
   /** Sampling periods evaluated, the scenario's first. */
   readonly everyS: readonly number[];
   readonly messages: readonly MessagePrice[];
-  readonly encoders: readonly ThinkingEncoder[];
+  readonly encoders: readonly EncoderCost[];
 }

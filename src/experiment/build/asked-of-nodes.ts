@@ -5,22 +5,22 @@ import type { AlarmLimits } from "../../../sim/protocol/mesh/report-pace.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { AlarmRule } from "../beliefs/alarm.ts";
-import { boundsOf } from "../beliefs/alarm.ts";
-import type { AudienceRules } from "../beliefs/case.ts";
-import { isGiven, rulesFor } from "../beliefs/limits.ts";
+import { alarmBounds } from "../beliefs/alarm.ts";
+import type { EvaluationRules } from "../beliefs/case.ts";
+import { hasLimit, rulesFor } from "../beliefs/limits.ts";
 
-export function askedOfNodes(
+export function reportingRequirements(
   { reporting: { apart, silence } }: Pick<Settings, "reporting">,
-  rules: AudienceRules,
+  rules: EvaluationRules,
   nodes: readonly NodeSpec[],
 ): Pick<ProtocolContext, "reportTimes" | "alarmOf"> {
   const reportTimes = { apartUs: apart, silenceUs: silence === "off" ? undefined : silence };
-  if (!isGiven(rules, "alarm")) return { reportTimes };
-  const limits = new Map(nodes.map(({ name }, node) => [name, limitsOf(rulesFor(rules, node).alarm)]));
+  if (!hasLimit(rules, "alarm")) return { reportTimes };
+  const limits = new Map(nodes.map(({ name }, node) => [name, toAlarmLimits(rulesFor(rules, node).alarm)]));
   return { reportTimes, alarmOf: (node) => limits.get(node) };
 }
 
-function limitsOf(alarm: AlarmRule | undefined): AlarmLimits | undefined {
+function toAlarmLimits(alarm: AlarmRule | undefined): AlarmLimits | undefined {
   if (alarm === undefined) return undefined;
-  return alarm.rate === undefined ? boundsOf(alarm) : { change: alarm.rate.change, withinUs: alarm.rate.within };
+  return alarm.rate === undefined ? alarmBounds(alarm) : { change: alarm.rate.change, withinUs: alarm.rate.within };
 }

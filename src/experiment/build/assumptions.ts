@@ -5,7 +5,7 @@ import { DTLS, LINK_SECURITY_BYTES, type Security, TLS } from "../../../models/s
 import type { Protocol } from "../../../sim/host.ts";
 import { COMPRESSED_BYTES } from "../../../sim/net/sixlowpan/iphc.ts";
 import { HEADER_BYTES } from "../../../sim/net/tcp/segment.ts";
-import { mediumOf, radioNamed } from "../../../sim/radio/media.ts";
+import { createMedium, findRadio } from "../../../sim/radio/media.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { RunResult } from "../result.ts";
 
@@ -13,28 +13,28 @@ import type { RunResult } from "../result.ts";
  * The assumptions that affect all protocols.
  * @param protocols those compared; network-layer assumptions are listed only if one uses that layer
  */
-export function assumptionsOf(
+export function describeAssumptions(
   { medium, nodes, tieShuffle, security, routing }: WorldSpec,
   protocols: readonly Pick<Protocol, "drivesRadio">[],
 ): string[] {
   const usesNetwork = protocols.some(({ drivesRadio }) => drivesRadio !== true);
   const hasGateway = nodes.some(({ isGateway }) => isGateway);
-  const network = mediumOf(medium);
+  const network = createMedium(medium);
   return [
     ...(tieShuffle === undefined
       ? []
       : [`Simultaneous events of different nodes are ordered randomly by tieShuffle ${tieShuffle}, not by node.`]),
     ...network.assumptions(),
-    ...[...new Set(nodes.map(({ accelerator }) => accelerator))].flatMap(aboutAccelerator),
+    ...[...new Set(nodes.map(({ accelerator }) => accelerator))].flatMap(describeAccelerator),
     ...(usesNetwork && network.carriesPackets !== false
-      ? [radioNamed(medium.kind)?.carriesStreams === false ? DATAGRAMS : DATAGRAMS_AND_STREAMS]
+      ? [findRadio(medium.kind)?.carriesStreams === false ? DATAGRAMS : DATAGRAMS_AND_STREAMS]
       : []),
     SECURED[security ?? "none"],
     ...(hasGateway && usesNetwork ? [ROUTED[routing ?? "known"]] : []),
     ...(hasGateway ? ["Gateways are mains-powered: their energy is not counted, their airtime is."] : []),
-    ...aboutCharging(nodes),
+    ...describeCharging(nodes),
     "Nodes boot one after the other (nodes.bootSpread); frames to a node that has not booted are lost.",
-    ...(usesNetwork ? [floodedBy(nodes)] : []),
+    ...(usesNetwork ? [describeFlooding(nodes)] : []),
     "Messages in flight when the run ends count as not delivered.",
   ];
 }
@@ -43,7 +43,7 @@ const UDP_BYTES = `${COMPRESSED_BYTES.udp} bytes of IPv6 and UDP headers (${COMP
 const DATAGRAMS = `Datagrams travel in 6LoWPAN packets, unless a protocol has frames of its own: ${UDP_BYTES}.`;
 const DATAGRAMS_AND_STREAMS = `Datagrams and streams travel in 6LoWPAN packets: ${UDP_BYTES}, ${COMPRESSED_BYTES.tcp} of IPv6 (up to ${COMPRESSED_BYTES.tcpRelayed} over several hops) and ${HEADER_BYTES} of TCP.`;
 
-function floodedBy(nodes: WorldSpec["nodes"]): string {
+function describeFlooding(nodes: WorldSpec["nodes"]): string {
   if (!nodes.some(({ isLeaf }) => isLeaf === true)) return "In a flood every node forwards messages, the gateway too.";
   const onBattery = nodes.some(({ isLeaf, battery }) => isLeaf !== true && battery !== undefined);
   const relays = onBattery ? "nodes that relay (nodes.relays)" : "mains-powered nodes";
@@ -55,7 +55,7 @@ const NOT_CHARGED =
 const CHARGED =
   "Batteries self-discharge (battery.selfDischarge), and solar panels charge them from epoch on (battery.solar), with the same weather for all nodes. A node whose battery is empty is down until it is recharged, and then reboots. Projected lifetimes end when a node would be down for the first time, with the same weather every year; where a node harvests less than it consumes in the run, or in 30 days from its start if it is shorter, they are extrapolated at that rate.";
 
-function aboutCharging(nodes: WorldSpec["nodes"]): readonly string[] {
+function describeCharging(nodes: WorldSpec["nodes"]): readonly string[] {
   const powered = nodes.filter(({ battery }) => battery !== undefined);
   const lit = powered.filter(({ panel }) => panel !== undefined).length;
   if (lit === 0) return [NOT_CHARGED];
@@ -76,7 +76,7 @@ const SECURED = {
   tls: `Streams use TLS 1.3 (${TLS.recordBytes} bytes a record), datagrams to and from the gateway use DTLS 1.3 (${DTLS.recordBytes} bytes), each after a handshake with a pre-shared key. Messages between neighbours are sealed with a network-wide key (${DTLS.recordBytes} bytes) and need no handshake, which favours neighbour-to-neighbour protocols.`,
 } as const satisfies { readonly [security in Security]: string };
 
-function aboutAccelerator(accelerator: Processor | undefined): string[] {
+function describeAccelerator(accelerator: Processor | undefined): string[] {
   if (accelerator === undefined) return [];
   const { wakeUs, activeA } = accelerator;
   return [
@@ -88,7 +88,7 @@ const NOT_COUNTED =
   "The current of sensors, regulators, displays and other parts is not counted (nodes.draws); it would shorten every lifetime.";
 
 /** Describes the energy share of sensors and other parts; empty without battery-powered nodes. */
-export function aboutParts({ nodes }: Pick<WorldSpec, "nodes">, protocols: RunResult["protocols"]): readonly string[] {
+export function describeParts({ nodes }: Pick<WorldSpec, "nodes">, protocols: RunResult["protocols"]): readonly string[] {
   const powered = nodes.filter(({ battery }) => battery !== undefined);
   if (powered.length === 0) return [];
   const shares = Object.entries(protocols).flatMap(([name, { metrics }]) => {

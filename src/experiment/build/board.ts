@@ -1,9 +1,9 @@
 /** Builds the nodes' boards from the settings. */
 import type { Board } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { type OwnCurrents, withCurrents } from "../../../models/board/own-currents.ts";
-import { computerLike, type OwnMachine, withMachine } from "../../../models/board/own-machine.ts";
-import { radioNamed } from "../../../sim/radio/media.ts";
+import { type CustomCurrents, withCurrents } from "../../../models/board/own-currents.ts";
+import { nearestComputerByBandwidth, type CustomComputer, withComputerFigures } from "../../../models/board/own-machine.ts";
+import { findRadio } from "../../../sim/radio/media.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { SetupError } from "./setup-error.ts";
 
@@ -12,9 +12,9 @@ export interface BoardSettings {
   /** A name in the board catalogue. */
   readonly board: string;
   /** Overrides the catalogue. */
-  readonly currents?: OwnCurrents | undefined;
+  readonly currents?: CustomCurrents | undefined;
   /** Overrides the catalogue, for a computer. */
-  readonly machine?: OwnMachine | undefined;
+  readonly machine?: CustomComputer | undefined;
   /** A user-defined radio is added to the board. */
   readonly radio?: { readonly kind: string } | undefined;
 }
@@ -24,15 +24,15 @@ export interface BoardSettings {
  * @param path of the settings, from the scenario root
  * @throws SetupError if it would draw no more awake than asleep, or a non-computer is given `machine`
  */
-export function boardOf(
+export function buildBoard(
   { board: name, currents, machine, radio }: BoardSettings,
   path: readonly (string | number)[] = ["nodes"],
 ): Board {
   const known: Board = boardCatalogue[name as keyof typeof boardCatalogue];
   if (machine !== undefined && known.radios.wired === undefined)
     throw new SetupError([...path, "machine"], `${name}, a board that is not a computer`, "the board of a computer");
-  const bare = machine === undefined ? known : withMachine(known, machine);
-  const board = radioNamed(radio?.kind)?.fitted?.(bare, radio!) ?? bare;
+  const bare = machine === undefined ? known : withComputerFigures(known, machine);
+  const board = findRadio(radio?.kind)?.fitted?.(bare, radio!) ?? bare;
   if (currents === undefined) return board;
   try {
     return withCurrents(board, currents);
@@ -45,18 +45,18 @@ export function boardOf(
 /**
  * Returns a lookup from a node's groups to its board: that of the last group with a board, currents or a machine. A group's currents apply
  * to its own board or else the common one; a different board does not inherit the common currents. For a machine without a board, see
- * {@link boardLike}.
- * @throws SetupError as {@link boardOf}
+ * {@link similarComputer}.
+ * @throws SetupError as {@link buildBoard}
  */
-export function boardsOf(
+export function createBoardLookup(
   nodes: BoardSettings & { readonly groups?: Settings["nodes"]["groups"] },
 ): (groups: readonly number[]) => Board {
   const { radio } = nodes;
-  const common = boardOf(nodes);
+  const common = buildBoard(nodes);
   const own = (nodes.groups ?? []).map(({ board, currents, machine }, group) =>
     board === undefined && currents === undefined && machine === undefined
       ? undefined
-      : boardOf({ board: board ?? boardLike(machine) ?? nodes.board, currents, machine, radio }, [
+      : buildBoard({ board: board ?? similarComputer(machine) ?? nodes.board, currents, machine, radio }, [
           "nodes",
           "groups",
           group,
@@ -69,7 +69,7 @@ export function boardsOf(
  * For a machine with both memory size and bandwidth: the catalogue computer with the closest bandwidth. With only one of them, the common
  * board is modified instead.
  */
-export function boardLike(machine: OwnMachine | undefined): string | undefined {
+export function similarComputer(machine: CustomComputer | undefined): string | undefined {
   const { memory, bandwidth } = machine ?? {};
-  return memory === undefined || bandwidth === undefined ? undefined : computerLike(bandwidth);
+  return memory === undefined || bandwidth === undefined ? undefined : nearestComputerByBandwidth(bandwidth);
 }

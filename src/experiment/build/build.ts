@@ -1,17 +1,17 @@
 /** Builds the network and the protocols of a validated scenario. */
 
 import type { Protocol } from "../../../sim/host.ts";
-import { probingShare } from "../../../sim/net/rpl/load.ts";
-import { mediumOf } from "../../../sim/radio/media.ts";
+import { rplProbingDutyCycle } from "../../../sim/net/rpl/load.ts";
+import { createMedium } from "../../../sim/radio/media.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import { unlikeNetworks } from "./beside-mesh.ts";
+import { mixedNetworkWarnings } from "./beside-mesh.ts";
 import type { FileTexts } from "./file-texts.ts";
 import { type BuiltProtocol, buildProtocol } from "./protocol.ts";
 import { type BuiltWorld, buildWorld } from "./world.ts";
 
 /** A scenario's network and protocols; `warnings` covers both. */
-export interface Built extends BuiltWorld {
+export interface BuiltScenario extends BuiltWorld {
   readonly protocols: readonly BuiltProtocol[];
   /** The scenario at the start of the run. */
   readonly scenario: Scenario;
@@ -24,13 +24,13 @@ export interface Built extends BuiltWorld {
  * @param dataSeed the seed of the sensor data, if not the scenario's
  * @throws SetupError for inconsistent settings
  */
-export function build(scenario: Scenario, text: FileTexts, dataSeed?: string): Built {
+export function build(scenario: Scenario, text: FileTexts, dataSeed?: string): BuiltScenario {
   const { settings } = scenario;
   const world = buildWorld(scenario, text, dataSeed);
   const protocols = Object.keys(settings.protocols).map((name) => buildProtocol(world, name, settings));
   const warnings = new Set([
     ...world.warnings,
-    ...unlikeNetworks(world.world, protocols),
+    ...mixedNetworkWarnings(world.world, protocols),
     ...routingLoadWarnings(world.world, protocols),
     ...protocols.flatMap((one) => one.warnings),
   ]);
@@ -38,14 +38,14 @@ export function build(scenario: Scenario, text: FileTexts, dataSeed?: string): B
 }
 
 /** Channel share that triggers a warning. Our choice: a tenth of the congestion level (`channel-load.ts`). */
-const MUCH = 0.05;
+const ROUTING_LOAD_LIMIT = 0.05;
 
 /** Warns if RPL's link probing loads the channel, unless all protocols drive the radio and so do their own routing. */
 function routingLoadWarnings(
   { routing, medium: spec, nodes }: WorldSpec,
   protocols: readonly { readonly protocol: Protocol }[],
 ): readonly string[] {
-  const medium = mediumOf(spec);
+  const medium = createMedium(spec);
   if (routing !== "rpl" || medium.slow === undefined) return [];
   if (protocols.every(({ protocol }) => protocol.drivesRadio === true)) return [];
   const looking = nodes.map(({ isGateway }, node) => {
@@ -56,8 +56,8 @@ function routingLoadWarnings(
     return count;
   });
   const most = looking.reduce((a, b) => Math.max(a, b), 0);
-  const share = most * probingShare(medium.slow);
-  if (share < MUCH) return [];
+  const share = most * rplProbingDutyCycle(medium.slow);
+  if (share < ROUTING_LOAD_LIMIT) return [];
   const { name } = nodes[looking.indexOf(most)];
   return [
     `With routing: rpl, nodes probe their links: that alone takes ${Math.round(100 * share)} % of the channel around ${name}, whatever the protocol. Write routing: known, or use a faster radio.preset.`,

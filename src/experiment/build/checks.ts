@@ -1,24 +1,24 @@
 /** Consistency checks on a built network. */
-import { processorFor, workDurationUs } from "../../../models/accelerator/processor.ts";
-import { type Board, type BoardRadio, figuresOf, type RadioFigures } from "../../../models/board/board.ts";
+import { selectProcessor, workDurationUs } from "../../../models/accelerator/processor.ts";
+import { type Board, type BoardRadio, radioFiguresForMedium, type RadioFigures } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
 import type { Protocol } from "../../../sim/host.ts";
-import { routesAmong, type Waypoint } from "../../../sim/net/routes.ts";
+import { buildRoutes, type RoutingRole } from "../../../sim/net/routes.ts";
 import { ADDRESS_MAX } from "../../../sim/net/sixlowpan/address.ts";
-import { type MediumSpec, mediumOf } from "../../../sim/radio/media.ts";
+import { type MediumSpec, createMedium } from "../../../sim/radio/media.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { alternatives } from "../../scenario/fault.ts";
+import { formatAlternatives } from "../../scenario/fault.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import type { Audience } from "./audience.ts";
-import { boardOf } from "./board.ts";
+import type { SubscriberChoice } from "./audience.ts";
+import { buildBoard } from "./board.ts";
 import { SetupError } from "./setup-error.ts";
 
 const US_PER_MS = 1000;
 const US_PER_S = 1e6;
 
 /** @throws SetupError if there are more subscribers than nodes, or the sink has no gateway */
-export function checkAudience(audience: Audience, nodes: number, gateways: number): void {
+export function checkAudience(audience: SubscriberChoice, nodes: number, gateways: number): void {
   if (audience === "sink" && gateways === 0) {
     throw new SetupError(["nodes", "gateways"], "0", "at least 1 where the audience is the sink");
   }
@@ -39,9 +39,9 @@ type SettingPath = readonly (string | number)[];
 
 function checkBoard(radio: Settings["radio"], name: string, path: SettingPath): void {
   const { kind, txPower } = radio;
-  const board = boardOf({ board: name, radio });
+  const board = buildBoard({ board: name, radio });
   const whose = board === boardNamed(name) ? "board" : "radio";
-  const { transmitA } = kind === "link" ? figuresOf(board, "links") : figuresFor({ board, name, path }, kind);
+  const { transmitA } = kind === "link" ? radioFiguresForMedium(board, "links") : figuresFor({ board, name, path }, kind);
   const [mostDbm] = transmitA[transmitA.length - 1];
   if (txPower === undefined || txPower <= mostDbm) return;
   throw new SetupError(
@@ -67,7 +67,7 @@ function figuresFor({ board, name, path }: NamedBoard, kind: BoardRadio): RadioF
   throw new SetupError(
     path,
     `${name}, a board without a radio of the kind ${kind}, as far as it is modelled`,
-    `a board that has one: ${alternatives(others)}`,
+    `a board that has one: ${formatAlternatives(others)}`,
     `this one goes with the radio ${own}`,
   );
 }
@@ -80,11 +80,11 @@ function boardNamed(name: string): Board {
  * Checks that each node's processor keeps up with its sensor.
  * @throws SetupError for the first that does not
  */
-export function checkKeepsUp(name: string, { sampleWork }: Protocol, nodes: readonly NodeSpec[]): void {
+export function checkProcessorKeepsUp(name: string, { sampleWork }: Protocol, nodes: readonly NodeSpec[]): void {
   for (const { name: node, sensor, board, accelerator } of nodes) {
     if (sensor === undefined || sensor.count < 2) continue;
     const periodUs = (sensor.timeUs(sensor.count - 1) - sensor.timeUs(0)) / (sensor.count - 1);
-    const processor = processorFor(sampleWork, { board, accelerator });
+    const processor = selectProcessor(sampleWork, { board, accelerator });
     const workUs = workDurationUs(sampleWork, processor);
     if (workUs <= periodUs) continue;
     const isMostlyWaking = processor.wakeUs > workUs / 2;
@@ -100,7 +100,7 @@ export function checkKeepsUp(name: string, { sampleWork }: Protocol, nodes: read
 }
 
 /** Warns if the run outlasts the sensor's series by more than a period. */
-export function endWarnings(sensor: Sensor, nodes: readonly NodeSpec[], durationUs: number): string[] {
+export function logEndWarnings(sensor: Sensor, nodes: readonly NodeSpec[], durationUs: number): string[] {
   if (sensor.durationUs === undefined) return [];
   let endUs = 0;
   for (const { sensor: series } of nodes) {
@@ -140,21 +140,21 @@ export function checkAddressCount(nodes: number, gateways: number, routing: Sett
     throw new SetupError(["routing"], found, "fewer nodes, or routing: known");
   }
   if (gateways === 0 || nodes + gateways <= gateways * ADDRESS_MAX) return;
-  throw tooFewAddresses(`${nodes} nodes for ${gateways} of them; there are ${ADDRESS_MAX} short addresses around each`);
+  throw addressShortageError(`${nodes} nodes for ${gateways} of them; there are ${ADDRESS_MAX} short addresses around each`);
 }
 
-function tooFewAddresses(found: string): SetupError {
+function addressShortageError(found: string): SetupError {
   return new SetupError(["nodes", "gateways"], found, "networks that 16-bit addresses suffice for", "add gateways");
 }
 
 /** @throws SetupError if one gateway's network has more nodes than short addresses */
-export function checkAddresses(medium: MediumSpec, vertices: readonly Waypoint[]): void {
+export function checkAddresses(medium: MediumSpec, vertices: readonly RoutingRole[]): void {
   if (vertices.length <= ADDRESS_MAX) return;
-  const reachability = mediumOf(medium).reachability();
+  const reachability = createMedium(medium).reachability();
   try {
-    routesAmong(vertices, reachability);
+    buildRoutes(vertices, reachability);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    throw tooFewAddresses(error.message);
+    throw addressShortageError(error.message);
   }
 }

@@ -1,12 +1,12 @@
 /** Settings that can reverse a close comparison, listed with every result: value, source of the default, and the protocols favoured. */
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { Parameter } from "../../../sim/base/parameters.ts";
-import { radioNamed } from "../../../sim/radio/media.ts";
-import { type DecisiveSetting, FEWER_FRAMES, type Written } from "../../../sim/radio/radio-model.ts";
+import { findRadio } from "../../../sim/radio/media.ts";
+import { type DecisiveSetting, FEWER_FRAMES, type RawRadioSettings } from "../../../sim/radio/radio-model.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import { type FoundSetting, settingAt } from "./setting-at.ts";
+import { type FoundSetting, findSetting } from "./setting-at.ts";
 
 /** Only with TCP. */
 const SEGMENTS: DecisiveSetting = {
@@ -30,32 +30,32 @@ const KEEP_ALIVE = ["keepAlive", "shorter ones send more pings", "protocols with
 /** Describes each decisive setting of the scenario. */
 export function decisiveSettings({ readable }: Pick<Scenario, "readable">): readonly string[] {
   const { nodes, radio, ...speaking } = readable as unknown as Readable;
-  const model = radioNamed(radio.kind);
+  const model = findRadio(radio.kind);
   const carriesStreams = model?.carriesStreams ?? true;
   const decisive = [...(model?.decisive ?? []), ...(carriesStreams ? [SEGMENTS] : []), ...CHANNEL, SILENCE];
   const found = decisive.map((setting) => ({
     setting,
-    value: settingAt(setting.path.split("."), scenarioDescription.settings, readable),
+    value: findSetting(setting.path.split("."), scenarioDescription.settings, readable),
   }));
   const names = new Set([nodes.board, ...(nodes.groups ?? []).flatMap(({ board }) => board ?? [])]);
   return [
-    ...found.flatMap(({ setting, value }) => (value === undefined ? [] : [sentenceOf(setting, written(value))])),
+    ...found.flatMap(({ setting, value }) => (value === undefined ? [] : [formatSetting(setting, formatValue(value))])),
     ...found.flatMap(({ setting, value }) => {
       if (value !== undefined) return [];
       const values = [...names].flatMap((name) => setting.boardsValue?.(boardCatalogue[name], radio) ?? []);
-      return values.length === 0 ? [] : [sentenceOf(setting, [...new Set(values)].join(" and "))];
+      return values.length === 0 ? [] : [formatSetting(setting, [...new Set(values)].join(" and "))];
     }),
-    ...keepAlives(connectedOf(speaking, carriesStreams)),
+    ...describeKeepAlives(connectedProtocols(speaking, carriesStreams)),
   ];
 }
 
-function sentenceOf({ path, change, favours }: DecisiveSetting, value: string): string {
+function formatSetting({ path, change, favours }: DecisiveSetting, value: string): string {
   return `${path} is ${value}: ${change}, which favours ${favours}.`;
 }
 
 type Entries = { readonly [protocol: string]: { readonly kind: string; readonly qos?: number } };
 
-interface Speaking {
+interface ProtocolSections {
   readonly audience: unknown;
   readonly protocols: Entries;
 }
@@ -64,15 +64,15 @@ interface BoardName {
   readonly board: keyof typeof boardCatalogue;
 }
 
-interface Readable extends Speaking {
+interface Readable extends ProtocolSections {
   readonly nodes: BoardName & { readonly groups?: readonly Partial<BoardName>[] };
-  readonly radio: Written & { readonly kind: string };
+  readonly radio: RawRadioSettings & { readonly kind: string };
 }
 
 /**
  * Protocols whose nodes keep a connection. QoS −1 publishers need one only to subscribe; without TCP, MQTT clients sit behind the gateways.
  */
-function connectedOf({ audience, protocols }: Speaking, carriesStreams: boolean): Entries {
+function connectedProtocols({ audience, protocols }: ProtocolSections, carriesStreams: boolean): Entries {
   const who = typeof audience === "object" && audience !== null && "who" in audience ? audience.who : audience;
   const isBehind = (kind: string) => !carriesStreams && (kind === "mqtt" || kind === "mqtt-deadband");
   return Object.fromEntries(
@@ -81,13 +81,13 @@ function connectedOf({ audience, protocols }: Speaking, carriesStreams: boolean)
 }
 
 /** One sentence per distinct keep-alive value. */
-function keepAlives(entries: Entries): readonly string[] {
+function describeKeepAlives(entries: Entries): readonly string[] {
   const [setting, change, favoured] = KEEP_ALIVE;
   const named = new Map<string, string[]>();
   for (const [name, entry] of Object.entries(entries)) {
-    const found = settingAt([setting], scenarioDescription.protocol.catalogue[entry.kind as "mqtt"].parameters, entry);
+    const found = findSetting([setting], scenarioDescription.protocol.catalogue[entry.kind as "mqtt"].parameters, entry);
     if (found === undefined) continue;
-    const value = written(found);
+    const value = formatValue(found);
     named.set(value, [...(named.get(value) ?? []), name]);
   }
   return [...named].map(
@@ -96,14 +96,14 @@ function keepAlives(entries: Entries): readonly string[] {
 }
 
 /** A value, with its source if it is the default. */
-function written({ parameter, value }: FoundSetting): string {
-  const isDefault = "default" in parameter && meaning(parameter, parameter.default) === meaning(parameter, value);
+function formatValue({ parameter, value }: FoundSetting): string {
+  const isDefault = "default" in parameter && normaliseValue(parameter, parameter.default) === normaliseValue(parameter, value);
   const source = isDefault && "source" in parameter ? parameter.source : undefined;
   return source === undefined ? `${value}, as the scenario sets it` : `${value} (${source})`;
 }
 
 /** Parses quantities, so that different spellings compare equal. */
-function meaning(parameter: Parameter, value: unknown): unknown {
+function normaliseValue(parameter: Parameter, value: unknown): unknown {
   if (parameter.type !== "quantity" || (typeof value !== "string" && typeof value !== "number")) return value;
   const parsed = parseQuantity(parameter.dimension, value);
   return parsed.ok ? parsed.value : value;

@@ -1,9 +1,9 @@
 /** Node positions for maps of measured topologies. They are for display only, since the measured links determine connectivity. */
-import { placedIn } from "../../../models/placement/file.ts";
+import { readNodePositions } from "../../../models/placement/file.ts";
 import type { Position } from "../../../models/placement/placement.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
-import { hasPlaces } from "../../files/site/place-table.ts";
-import { building } from "./setup-error.ts";
+import { hasPositions } from "../../files/site/place-table.ts";
+import { withSetupErrors } from "./setup-error.ts";
 
 /** The settings that may name a file with positions. */
 export interface SiteFiles {
@@ -12,48 +12,48 @@ export interface SiteFiles {
   readonly text: (path: string) => string;
 }
 
-export interface DrawnPlaces {
+export interface MapPositions {
   readonly positions: readonly Position[] | undefined;
   readonly assumptions: readonly string[];
 }
 
-const NOWHERE: DrawnPlaces = { positions: undefined, assumptions: [] };
+const NO_POSITIONS: MapPositions = { positions: undefined, assumptions: [] };
 
 /**
  * Reads positions from the placement's file, or else the topology's.
  * @param names of all vertices
  */
-export function drawnPlaces(
+export function mapPositions(
   { topology, placement, text }: SiteFiles,
   graph: Graph,
   names: readonly string[],
-): DrawnPlaces {
+): MapPositions {
   const file = [placement, topology].find((one) => one?.kind === "file") as { readonly path: string } | undefined;
-  if (file === undefined || (placement === undefined && !hasPlaces(text(file.path)))) return NOWHERE;
-  const known = building(["nodes", "placement"], () => placedIn(text(file.path), file.path));
+  if (file === undefined || (placement === undefined && !hasPositions(text(file.path)))) return NO_POSITIONS;
+  const known = withSetupErrors(["nodes", "placement"], () => readNodePositions(text(file.path), file.path));
   const positions = names.map((name) => known.get(name));
   const placed = positions.filter((position) => position !== undefined).length;
-  if (placed === 0) return NOWHERE;
+  if (placed === 0) return NO_POSITIONS;
   const missing = names.length - placed;
   const [stand, place] =
     missing === 1 ? ["1 node is drawn", "its position is"] : [`${missing} nodes are drawn`, "their positions are"];
   return {
-    positions: amongNeighbours(positions, graph),
+    positions: fillMissingPositions(positions, graph),
     assumptions: missing === 0 ? [] : [`On maps, ${stand} among the neighbours, since ${place} not known.`],
   };
 }
 
 /** A node without a position goes to the centroid of its placed neighbours, or else of all placed nodes. */
-function amongNeighbours(known: readonly (Position | undefined)[], { neighbours }: Graph): readonly Position[] {
+function fillMissingPositions(known: readonly (Position | undefined)[], { neighbours }: Graph): readonly Position[] {
   const isPlaced = (position: Position | undefined) => position !== undefined;
-  const middle = middleOf(known.filter(isPlaced));
+  const middle = centroid(known.filter(isPlaced));
   return known.map((position, vertex) => {
     const around = neighbours[vertex]!.map((other) => known[other]).filter(isPlaced);
-    return position ?? (around.length > 0 ? middleOf(around) : middle);
+    return position ?? (around.length > 0 ? centroid(around) : middle);
   });
 }
 
-function middleOf(positions: readonly Position[]): Position {
+function centroid(positions: readonly Position[]): Position {
   const mean = (of: (position: Position) => number) =>
     positions.reduce((sum, position) => sum + of(position), 0) / positions.length;
   return { x: mean(({ x }) => x), y: mean(({ y }) => y) };

@@ -3,15 +3,15 @@ import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import type { BatteryModel } from "../../../models/battery/battery.ts";
 import { batteryCatalogue } from "../../../models/battery/catalogue.ts";
 import { partCatalogue } from "../../../models/part/catalogue.ts";
-import type { Draw } from "../../../models/part/part.ts";
+import type { PeripheralDraw } from "../../../models/part/part.ts";
 import { createPanel } from "../../../models/solar/panel.ts";
-import { keyOf } from "../../../sim/base/chance.ts";
+import { streamKey } from "../../../sim/base/chance.ts";
 import type { Value } from "../../../sim/base/parameters.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import type { describedDraws } from "../../scenario/describe-draws.ts";
+import type { drawsSetting } from "../../scenario/describe-draws.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import { type BoardSettings, boardsOf } from "./board.ts";
-import { building, SetupError } from "./setup-error.ts";
+import { type BoardSettings, createBoardLookup } from "./board.ts";
+import { withSetupErrors, SetupError } from "./setup-error.ts";
 
 /** A sensing node's hardware. Mains-powered nodes have it too, but do not use the battery. */
 export interface Equipment extends Pick<NodeSpec, "board" | "accelerator" | "parts" | "awake" | "panel"> {
@@ -38,13 +38,13 @@ export interface EquipmentSettings extends BoardSettings {
  * @param periodUs the sampling period
  * @throws SetupError if the settings cannot be satisfied
  */
-export function equipmentOf(settings: EquipmentSettings, periodUs: number): (groups: readonly number[]) => Equipment {
+export function createEquipmentLookup(settings: EquipmentSettings, periodUs: number): (groups: readonly number[]) => Equipment {
   const { seed, epochMs, groups: entries = [] } = settings;
-  const boardOf = boardsOf(settings);
+  const boardOf = createBoardLookup(settings);
   const common = {
     battery: { choice: settings.battery, path: ["battery"] as readonly (string | number)[] },
     accelerator: settings.accelerator,
-    parts: settings.draws && partsOf(settings.draws, periodUs, ["nodes"]),
+    parts: settings.draws && buildParts(settings.draws, periodUs, ["nodes"]),
     awakeUs: settings.awake,
   };
   const own = entries.map(({ battery, accelerator, draws, awake }, group): Partial<typeof common> => {
@@ -52,7 +52,7 @@ export function equipmentOf(settings: EquipmentSettings, periodUs: number): (gro
     return {
       ...(battery && { battery: { choice: battery, path: [...path, "battery"] } }),
       ...(accelerator && { accelerator }),
-      ...(draws && { parts: partsOf(draws, periodUs, path) }),
+      ...(draws && { parts: buildParts(draws, periodUs, path) }),
       ...(awake !== undefined && { awakeUs: awake }),
     };
   });
@@ -66,7 +66,7 @@ export function equipmentOf(settings: EquipmentSettings, periodUs: number): (gro
     const { battery, accelerator, parts, awakeUs } = chosen;
     const board = boardOf(groups);
     const solar = "solar" in battery.choice ? battery.choice.solar : undefined;
-    const charging = { epochMs, key: keyOf(seed, "clouds") };
+    const charging = { epochMs, key: streamKey(seed, "clouds") };
     const boot = settings.boots === true ? board.boot : undefined;
     const equipment = {
       board,
@@ -74,7 +74,7 @@ export function equipmentOf(settings: EquipmentSettings, periodUs: number): (gro
       accelerator: acceleratorCatalogue[accelerator.kind].build(accelerator as never, { board }),
       parts: boot === undefined ? parts : [...(parts ?? []), { steadyA: 0, sample: boot }],
       awake: awakeUs === undefined ? undefined : { currentA: board.cpuA - board.sleepA, lastsUs: awakeUs },
-      battery: building(battery.path, () =>
+      battery: withSetupErrors(battery.path, () =>
         batteryCatalogue[battery.choice.kind].build(battery.choice as never, board),
       ),
       panel: solar && createPanel(solar, charging),
@@ -84,22 +84,22 @@ export function equipmentOf(settings: EquipmentSettings, periodUs: number): (gro
   };
 }
 
-type Draws = NonNullable<Value<typeof describedDraws>>;
+type Draws = NonNullable<Value<typeof drawsSetting>>;
 
 /**
  * The loads of a sensing node's parts. A per-sample load longer than the period is always on.
  * @param path of the enclosing settings, from the scenario root
  * @throws SetupError if a per-sample current has no duration
  */
-function partsOf(draws: Draws, periodUs: number, path: readonly (string | number)[]): readonly Draw[] {
+function buildParts(draws: Draws, periodUs: number, path: readonly (string | number)[]): readonly PeripheralDraw[] {
   return draws.map((draw, index) => {
-    const { steadyA, sample } = partOf(draw, [...path, "draws", index]);
+    const { steadyA, sample } = buildPart(draw, [...path, "draws", index]);
     if (sample === undefined) return { steadyA };
     return { steadyA, sample: { ...sample, lastsUs: Math.min(sample.lastsUs, periodUs) } };
   });
 }
 
-function partOf(draw: Draws[number], path: readonly (string | number)[]): Draw {
+function buildPart(draw: Draws[number], path: readonly (string | number)[]): PeripheralDraw {
   if (typeof draw === "string") return partCatalogue[draw];
   if (typeof draw === "number") return { steadyA: draw };
   const { steady: steadyA, sample: currentA, for: lastsUs } = draw;

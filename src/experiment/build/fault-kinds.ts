@@ -4,28 +4,28 @@ import { isSymbolic } from "../../../sim/base/symbols.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import type { FaultSettings } from "../drawn-fault.ts";
 import { SetupError } from "./setup-error.ts";
-import { nodesNamed, type Struck } from "./struck.ts";
+import { nodesNamed, type FaultTargetWorld } from "./struck.ts";
 
 /** One occurrence of a fault. */
-export interface Strike {
+export interface FaultOccurrence {
   /** Its index in the scenario's list. */
   readonly entry: number;
   readonly nodes: readonly number[];
   readonly atUs: number;
-  readonly world: Struck;
+  readonly world: FaultTargetWorld;
 }
 
-const RIGHT = { isStuck: false, gain: 1, offset: 0, withinUs: 0, noise: 0 } as const;
+const HEALTHY_SENSOR = { isStuck: false, gain: 1, offset: 0, withinUs: 0, noise: 0 } as const;
 
-type Of<K extends FaultSettings["kind"]> = Extract<FaultSettings, { readonly kind: K }>;
+type FaultOfKind<K extends FaultSettings["kind"]> = Extract<FaultSettings, { readonly kind: K }>;
 
-export function faultsAt(settings: FaultSettings, strike: Strike): readonly WorldFault[] {
+export function toWorldFaults(settings: FaultSettings, strike: FaultOccurrence): readonly WorldFault[] {
   const { nodes, atUs, world } = strike;
   if (settings.kind === "added") return [{ kind: "join", nodes, atUs, untilUs: atUs }];
   const lasting = { nodes, atUs, untilUs: atUs + (settings.for ?? Number.POSITIVE_INFINITY) };
   switch (settings.kind) {
     case "down":
-      return nodes.flatMap((node) => downOf(settings, node, strike));
+      return nodes.flatMap((node) => downFaults(settings, node, strike));
     case "jammed": {
       const { share } = settings;
       return [{ kind: "loss", ...lasting, others: "all", isInwards: true, isOutwards: false, share }];
@@ -40,14 +40,14 @@ export function faultsAt(settings: FaultSettings, strike: Strike): readonly Worl
     case "delayed":
       return [{ kind: "arrivals", ...lasting, lateUs: settings.by, share: settings.share }];
     case "sensor-stuck":
-      return [{ kind: "sensor", ...lasting, ...RIGHT, isStuck: true }];
+      return [{ kind: "sensor", ...lasting, ...HEALTHY_SENSOR, isStuck: true }];
     case "sensor-noise":
       requireReadings(strike);
-      return [{ kind: "sensor", ...lasting, ...RIGHT, noise: settings.noise }];
+      return [{ kind: "sensor", ...lasting, ...HEALTHY_SENSOR, noise: settings.noise }];
     case "sensor-drift": {
       requireReadings(strike);
       const { offset, gain, within } = settings;
-      return [{ kind: "sensor", ...lasting, ...RIGHT, offset, gain, withinUs: within }];
+      return [{ kind: "sensor", ...lasting, ...HEALTHY_SENSOR, offset, gain, withinUs: within }];
     }
     case "babbling":
       return [{ kind: "babble", ...lasting, everyUs: settings.interval }];
@@ -64,13 +64,13 @@ export function faultsAt(settings: FaultSettings, strike: Strike): readonly Worl
 }
 
 /** @throws SetupError for texts or multi-quantity samples, to which nothing can be added */
-function requireReadings({ entry, world }: Strike): void {
+function requireReadings({ entry, world }: FaultOccurrence): void {
   if (!world.nodes.some(({ sensor }) => sensor !== undefined && isSymbolic(sensor))) return;
   const hint = "sensor-stuck works with any sensor";
   throw new SetupError(["faults", entry, "kind"], "a fault of single readings", "one that fits the sensor", hint);
 }
 
-function downOf({ for: lastsUs, memory }: Of<"down">, node: number, { atUs, world }: Strike): readonly WorldFault[] {
+function downFaults({ for: lastsUs, memory }: FaultOfKind<"down">, node: number, { atUs, world }: FaultOccurrence): readonly WorldFault[] {
   const isForGood = lastsUs === undefined;
   const down = { kind: "down", atUs, node, isForGood } as const;
   const untilUs = atUs + (lastsUs ?? Number.POSITIVE_INFINITY);

@@ -3,7 +3,7 @@ import { centre, hopDistances } from "../../../models/topology/graph.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
 import { SetupError } from "./setup-error.ts";
 
-export function usualGatewayNames(gateways: number): readonly string[] {
+export function defaultGatewayNames(gateways: number): readonly string[] {
   return Array.from({ length: gateways }, (_, i) => (gateways === 1 ? "gateway" : `gateway-${i + 1}`));
 }
 
@@ -11,8 +11,8 @@ export function usualGatewayNames(gateways: number): readonly string[] {
  * The default gateway names.
  * @throws SetupError if a node has one of them
  */
-export function namesOfGateways(gateways: number, names: readonly string[]): readonly string[] {
-  const gatewayNames = usualGatewayNames(gateways);
+export function checkedGatewayNames(gateways: number, names: readonly string[]): readonly string[] {
+  const gatewayNames = defaultGatewayNames(gateways);
   const taken = new Set(gatewayNames);
   const clash = names.find((name) => taken.has(name));
   if (clash === undefined) return gatewayNames;
@@ -20,7 +20,7 @@ export function namesOfGateways(gateways: number, names: readonly string[]): rea
 }
 
 /** Places the first gateway as `first` specifies, and each further one as far as possible from the others (greedy k-centre). */
-export function gatewayPlaces(graph: Graph, gateways: number, first: "centre" | "first"): Set<number> {
+export function placeGateways(graph: Graph, gateways: number, first: "centre" | "first"): Set<number> {
   const places = new Set<number>();
   if (gateways === 0) return places;
   let next = first === "first" ? 0 : centre(graph);

@@ -19,7 +19,7 @@ const NO_GROUPS: readonly number[] = [];
  * Each node's group indices, ascending.
  * @param relays 1 per relay; if omitted, groups of relays or leaves are empty
  */
-export function groupsOfNodes(
+export function assignGroups(
   { groups = [], originals }: GroupSettings,
   vertices: readonly Vertex[],
   relays?: Uint8Array,
@@ -39,7 +39,7 @@ export function groupsOfNodes(
 }
 
 /** Whether any group selects relays or leaves. */
-export function areByRole({ groups = [] }: GroupSettings): boolean {
+export function hasRoleGroups({ groups = [] }: GroupSettings): boolean {
   return groups.some(({ who }) => typeof who === "string");
 }
 
@@ -48,7 +48,7 @@ export function areByRole({ groups = [] }: GroupSettings): boolean {
  * @param leaves 1 per node that never relays
  * @throws SetupError if the tree is needed and there is no gateway
  */
-export function relaysAmong(
+export function findRelays(
   leaves: Uint8Array | undefined,
   vertices: readonly Vertex[],
   { graph, meanLoss }: Reachability,

@@ -1,9 +1,9 @@
 /** The connectivity graph of a built network, for queries that need no simulation. */
 import type { Graph } from "../../../models/topology/topology.ts";
-import { mediumOf } from "../../../sim/radio/media.ts";
+import { createMedium } from "../../../sim/radio/media.ts";
 import type { BuiltWorld } from "./world.ts";
 
-export interface Hearing {
+export interface NetworkConnectivity {
   /** Vertex names, including gateways. */
   readonly names: readonly string[];
   /** Vertex indices of the gateways. */
@@ -12,17 +12,17 @@ export interface Hearing {
   readonly graph: Graph;
 }
 
-export function hearingIn({ world: { nodes, medium } }: Pick<BuiltWorld, "world">): Hearing {
+export function networkConnectivity({ world: { nodes, medium } }: Pick<BuiltWorld, "world">): NetworkConnectivity {
   return {
     names: nodes.map(({ name }) => name),
     gateways: nodes.flatMap(({ isGateway }, vertex) => (isGateway ? [vertex] : [])),
-    graph: mediumOf(medium).reachability().graph,
+    graph: createMedium(medium).reachability().graph,
   };
 }
 
 /** Counts the nodes that have no direct link to a gateway. */
-export function strayNodes({ world: { nodes, medium } }: Pick<BuiltWorld, "world">): number {
-  const { neighbours } = mediumOf(medium).reachability().graph;
+export function countMultiHopNodes({ world: { nodes, medium } }: Pick<BuiltWorld, "world">): number {
+  const { neighbours } = createMedium(medium).reachability().graph;
   const isStray = (node: number) => !neighbours[node]!.some((one) => nodes[one]!.isGateway);
   return nodes.filter(({ isGateway }, node) => !isGateway && isStray(node)).length;
 }

@@ -1,22 +1,22 @@
 /** Describes the nodes' processors to protocols. */
-import { type Processor, processorOf } from "../../../models/accelerator/processor.ts";
+import { type Processor, boardProcessor } from "../../../models/accelerator/processor.ts";
 import type { Machine, MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import { boardLike } from "./board.ts";
+import { similarComputer } from "./board.ts";
 
 /** The nodes as machines, in address order. */
-export function machinesOf(nodes: readonly NodeSpec[]): readonly Machine[] {
+export function describeMachines(nodes: readonly NodeSpec[]): readonly Machine[] {
   return nodes.map(({ name, board, accelerator }, address) => ({
     name,
     address,
-    ...speedOf(processorOf(board)),
-    ...(accelerator !== undefined && { accelerator: speedOf(accelerator) }),
+    ...processorSpeed(boardProcessor(board)),
+    ...(accelerator !== undefined && { accelerator: processorSpeed(accelerator) }),
   }));
 }
 
 /** Unspecified memory is unlimited. */
-function speedOf({ models, bytesPerS, operationsPerS, layerUs = 0 }: Processor): MachineSpeed {
+function processorSpeed({ models, bytesPerS, operationsPerS, layerUs = 0 }: Processor): MachineSpeed {
   return { memoryBytes: models?.keptBytes ?? Number.POSITIVE_INFINITY, bytesPerS, operationsPerS, layerUs };
 }
 
@@ -24,7 +24,7 @@ function speedOf({ models, bytesPerS, operationsPerS, layerUs = 0 }: Processor):
 export function machineAssumptions({ board: common, groups = [] }: Settings["nodes"]): readonly string[] {
   return groups.flatMap(({ board, machine }, group) => {
     if (machine === undefined || board !== undefined) return [];
-    const like = boardLike(machine);
+    const like = similarComputer(machine);
     const which =
       like === undefined ? `${common}, the board of all nodes` : `${like}, whose memory is about as fast (board: …)`;
     return [`What nodes.groups[${group}].machine leaves out, such as the speed of arithmetic, is as with ${which}.`];

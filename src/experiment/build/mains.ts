@@ -1,14 +1,14 @@
 /** Assigns node roles: mains-powered nodes, battery-powered relays, and leaves. */
 import type { Reachability } from "../../../sim/net/reachability.ts";
 import { etxTree } from "../../../sim/net/routing.ts";
-import { mediumOf } from "../../../sim/radio/media.ts";
+import { createMedium } from "../../../sim/radio/media.ts";
 import type { SiteRoles } from "../../../sim/radio/radio-site.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import { areByRole, type GroupSettings, groupsOfNodes, relaysAmong } from "./groups.ts";
+import { hasRoleGroups, type GroupSettings, assignGroups, findRelays } from "./groups.ts";
 import type { NetworkPlan } from "./network.ts";
 import type { Vertex } from "./nodes.ts";
-import { deadSpots, type LostAdvice } from "./radio-field.ts";
+import { checkReachability, type UnreachableAdvice } from "./radio-field.ts";
 import { SetupError } from "./setup-error.ts";
 
 /** The settings that determine roles and groups. */
@@ -23,7 +23,7 @@ export interface RoleSettings extends GroupSettings {
  * @param known 1 per node already known to relay
  * @throws SetupError if relays are to be mains-powered but there is no gateway, or a node is listed as both
  */
-export function rolesAmong(
+export function assignRoles(
   { mains = "none", relays }: RoleSettings,
   vertices: readonly Vertex[],
   reachability: Reachability,
@@ -67,7 +67,7 @@ function relaysInTree(vertices: readonly Vertex[], { graph, meanLoss }: Reachabi
 }
 
 /** Extends the advice for unreachable nodes, which may be behind leaves. */
-export function lostWith({ mains, relays }: RoleSettings, lost: LostAdvice): LostAdvice {
+export function withRelayAdvice({ mains, relays }: RoleSettings, lost: UnreachableAdvice): UnreachableAdvice {
   const named = [
     ...(typeof mains === "object" ? ["nodes.mains"] : []),
     ...(typeof relays === "object" ? ["nodes.relays"] : []),
@@ -97,20 +97,20 @@ export function withRoles(
  * @throws SetupError if most nodes could reach a gateway only through a leaf
  */
 export function withRolesOverLinks(plan: NetworkPlan, settings: RoleSettings): NetworkPlan {
-  const reachability = mediumOf(plan.medium).reachability();
-  const roles = rolesAmong(settings, plan.vertices, reachability);
-  const relays = areByRole(settings) ? relaysAmong(roles?.isLeaf, plan.vertices, reachability) : undefined;
-  const vertices = withRoles(plan.vertices, roles, groupsOfNodes(settings, plan.vertices, relays));
+  const reachability = createMedium(plan.medium).reachability();
+  const roles = assignRoles(settings, plan.vertices, reachability);
+  const relays = hasRoleGroups(settings) ? findRelays(roles?.isLeaf, plan.vertices, reachability) : undefined;
+  const vertices = withRoles(plan.vertices, roles, assignGroups(settings, plan.vertices, relays));
   if (roles === undefined) return { ...plan, vertices };
   const path = ["nodes", settings.relays === undefined ? "mains" : "relays"];
-  const lost = lostWith(settings, { path, advice: "add links or gateways" });
-  const warnings = deadSpots(reachability.graph, plan.vertices, lost, roles.isLeaf);
+  const lost = withRelayAdvice(settings, { path, advice: "add links or gateways" });
+  const warnings = checkReachability(reachability.graph, plan.vertices, lost, roles.isLeaf);
   return { ...plan, vertices, warnings: [...plan.warnings, ...warnings] };
 }
 
 /** Warns about always-on relays on batteries, which real deployments usually put on mains power. */
 export function mainsWarnings({ nodes, medium }: Pick<WorldSpec, "nodes" | "medium">): readonly string[] {
-  const { isAlwaysOn } = mediumOf(medium);
+  const { isAlwaysOn } = createMedium(medium);
   const powered = nodes.flatMap(({ battery, isLeaf }, node) =>
     battery === undefined ? [] : [{ mayRelay: isLeaf !== true, isListening: isAlwaysOn(node) }],
   );

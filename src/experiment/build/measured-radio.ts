@@ -2,31 +2,31 @@
 
 import type { MeasuredGraph } from "../../../models/topology/topology.ts";
 import { fromDecibel, toDecibel } from "../../../sim/base/maths.ts";
-import { rowsOfLinks } from "../../../sim/net/air/measured.ts";
+import { buildRowsFromLinks } from "../../../sim/net/air/measured.ts";
 import { aboveNoiseDb, type PhysicalLayer } from "../../../sim/net/air/physical-layer.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
-import { mediumOf, type RadioChoice, radioNamed } from "../../../sim/radio/media.ts";
+import { createMedium, type RadioChoice, findRadio } from "../../../sim/radio/media.ts";
 import type { RadioSite } from "../../../sim/radio/radio-site.ts";
 import type { QualityKind } from "../../files/site/quality.ts";
 import { changedLinkSettings } from "../../scenario/describe-topology.ts";
-import { drawnPlaces } from "./drawn-places.ts";
+import { mapPositions } from "./drawn-places.ts";
 import {
   buildGraph,
   buildLinkLoss,
   checkConnected,
   type LinkChoice,
-  type NetworkDemand,
+  type LinkNetworkOptions,
   type NetworkPlan,
 } from "./network.ts";
 import { planSite, type RadioSettings } from "./radio.ts";
-import { OVER_LINKS } from "./radio-field.ts";
-import { building, SetupError } from "./setup-error.ts";
+import { TOPOLOGY_ADVICE } from "./radio-field.ts";
+import { withSetupErrors, SetupError } from "./setup-error.ts";
 
 /** Frame size that loss rates refer to, as for sensitivity. */
 const FRAME_BYTES = 20;
 /** Every radio goes from total loss to none within this SNR range. */
-const RATIOS_DB = [-60, 60] as const;
-const HALVINGS = 50;
+const SNR_RANGE_DB = [-60, 60] as const;
+const BISECTION_STEPS = 50;
 const AS_MEASURED =
   "Link strengths come from the topology file, regardless of radio.txPower. Nodes that are not listed as neighbours do not interfere with each other, which favours protocols that send more.";
 /**
@@ -38,7 +38,7 @@ const UNIFORM = `Neighbours in the topology receive each other ${LINK_MARGIN_DB}
 const ONLY_LOSS =
   "Of topology.link only loss applies: bit rate, latency, headers, retries and queues are the radio's, and every neighbour hears a transmission, regardless of topology.medium.";
 
-export interface MeasuredDemand extends Omit<NetworkDemand, "transmitPowerDbm">, RadioSettings {}
+export interface RadioTopologyOptions extends Omit<LinkNetworkOptions, "transmitPowerDbm">, RadioSettings {}
 
 /** Received power on the edges of a graph. */
 interface EdgePowers {
@@ -51,13 +51,13 @@ interface EdgePowers {
  * Builds a network of radios that hear each other along the edges of a topology.
  * @throws SetupError if the graph cannot be built, most nodes reach no gateway, or the radio's settings conflict
  */
-export function buildMeasuredRadio(demand: MeasuredDemand): NetworkPlan {
+export function buildRadioTopology(demand: RadioTopologyOptions): NetworkPlan {
   const { radio, topology } = demand;
   const { graph, vertices } = buildGraph(demand);
   // Real meshes have isolated nodes, which get a warning.
   if (topology.kind !== "file") checkConnected({ graph, vertices }, topology);
   // Each kind takes its own settings.
-  const layer = building(["radio"], () => radioCatalogue[radio.kind].build(radio as never));
+  const layer = withSetupErrors(["radio"], () => radioCatalogue[radio.kind].build(radio as never));
   const powers = graph.measured === undefined ? uniformPowers(layer) : measuredPowers(graph.measured, demand, layer);
   const rowsOfSite = (): RadioSite["rowsOf"] => {
     let received: number[][] | undefined;
@@ -66,16 +66,16 @@ export function buildMeasuredRadio(demand: MeasuredDemand): NetworkPlan {
       received ??= graph.neighbours.map((neighbours, from) =>
         neighbours.map((to, i) => powers.receivedDbm(from, i, noiseDbm(to))),
       );
-      return rowsOfLinks({ graph, receivedDbm: received, noiseDbm, lockThresholdDb });
+      return buildRowsFromLinks({ graph, receivedDbm: received, noiseDbm, lockThresholdDb });
     };
   };
-  const { positions, assumptions } = drawnPlaces(
+  const { positions, assumptions } = mapPositions(
     demand,
     graph,
     vertices.map(({ name }) => name),
   );
   const loss = buildLinkLoss(topology.link);
-  const plan = planSite(demand, { vertices, positions, loss, lost: OVER_LINKS, rowsOfSite });
+  const plan = planSite(demand, { vertices, positions, loss, lost: TOPOLOGY_ADVICE, rowsOfSite });
   return {
     ...plan,
     warnings: [...plan.warnings, ...sleepingRelayWarnings(plan), ...unusedLinkWarnings(topology.link, radio)],
@@ -90,12 +90,12 @@ function uniformPowers(layer: PhysicalLayer): EdgePowers {
 
 function measuredPowers(
   { kind, qualities }: NonNullable<MeasuredGraph["measured"]>,
-  { radio, topology }: MeasuredDemand,
+  { radio, topology }: RadioTopologyOptions,
   layer: PhysicalLayer,
 ): EdgePowers {
   // Only a file has qualities.
   const { snrBandwidth } = topology as { readonly snrBandwidth?: number };
-  const at = kind === "snr" ? measuredAt(radio, layer, snrBandwidth) : undefined;
+  const at = kind === "snr" ? bandwidthCorrection(radio, layer, snrBandwidth) : undefined;
   const addedDb = at?.addedDb ?? 0;
   return {
     receivedDbm: (vertex, i, noiseDbm) => addedDb + receivedDbm(kind, qualities[vertex]![i]!, noiseDbm, layer),
@@ -105,7 +105,7 @@ function measuredPowers(
 
 /** Warns of nodes whose edges all lead to receivers that sleep, as Wi-Fi stations do. */
 function sleepingRelayWarnings({ medium: spec, vertices }: NetworkPlan): string[] {
-  const medium = mediumOf(spec);
+  const medium = createMedium(spec);
   if (medium.sleepsUnasked === undefined) return [];
   const { neighbours } = medium.reachability().graph;
   const sensing = vertices.flatMap(({ isGateway }, vertex) => (isGateway ? [] : [neighbours[vertex]!]));
@@ -128,14 +128,14 @@ function unusedLinkWarnings(link: LinkChoice, radio: RadioChoice): string[] {
 
 function receivedDbm(kind: QualityKind, value: number, noiseDbm: number, layer: PhysicalLayer): number {
   if (kind === "rssi") return value;
-  return noiseDbm + (kind === "snr" ? value : ratioForLoss(layer, value));
+  return noiseDbm + (kind === "snr" ? value : snrForLoss(layer, value));
 }
 
 /** The SNR at which a radio has this frame loss; −∞ for total loss. */
-function ratioForLoss(layer: PhysicalLayer, loss: number): number {
+function snrForLoss(layer: PhysicalLayer, loss: number): number {
   if (loss >= 1) return Number.NEGATIVE_INFINITY;
-  let [low, high]: [number, number] = [...RATIOS_DB];
-  for (let halving = 0; halving < HALVINGS; halving++) {
+  let [low, high]: [number, number] = [...SNR_RANGE_DB];
+  for (let halving = 0; halving < BISECTION_STEPS; halving++) {
     const middle = (low + high) / 2;
     if (1 - layer.chanceInNoise(FRAME_BYTES, middle) > loss) low = middle;
     else high = middle;
@@ -149,7 +149,7 @@ const THERMAL_DBM_PER_HZ = -174;
 const MESHTASTIC = { usualHz: 250e3, leastHz: 125e3 };
 const KHZ = 1000;
 
-interface MeasuredAt {
+interface BandwidthCorrection {
   /** Converts the file's SNR to the radio's bandwidth at equal signal power. */
   readonly addedDb: number;
   readonly assumption: string;
@@ -161,8 +161,8 @@ interface MeasuredAt {
  * @returns `undefined` if the radio has a fixed bandwidth
  * @throws SetupError if it is set for such a radio
  */
-function measuredAt(radio: RadioChoice, layer: PhysicalLayer, said: number | undefined): MeasuredAt | undefined {
-  const model = radioNamed(radio.kind)!;
+function bandwidthCorrection(radio: RadioChoice, layer: PhysicalLayer, said: number | undefined): BandwidthCorrection | undefined {
+  const model = findRadio(radio.kind)!;
   if (!("bandwidth" in model.parameters)) {
     if (said === undefined) return undefined;
     const path = ["topology", "snrBandwidth"];

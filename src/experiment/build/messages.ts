@@ -2,17 +2,17 @@
 
 import { S_PER_MIN, US_PER_S } from "../../../sim/base/units.ts";
 import type { Protocol } from "../../../sim/host.ts";
-import { mediumOf } from "../../../sim/radio/media.ts";
-import { worldFor } from "../../../sim/world-for.ts";
+import { createMedium } from "../../../sim/radio/media.ts";
+import { adaptWorldToProtocol } from "../../../sim/world-for.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { SetupError } from "./setup-error.ts";
 import type { BuiltWorld } from "./world.ts";
 
 /** Longer than any frame of a slow radio. */
-const IN_PARTS_BYTES = 256;
+const FRAGMENTED_BYTES = 256;
 
 /** Frames and airtime of a typical message. */
-export interface Carried {
+export interface MessageAirtime {
   readonly frames: number;
   readonly airtimeUs: number;
   /** Permitted duty cycle. */
@@ -20,12 +20,12 @@ export interface Carried {
 }
 
 /** A message's cost on a slow radio; `undefined` for a fast radio or an unknown message size. */
-export function carriedBy(
+export function messageAirtime(
   protocol: Protocol,
   { world, context }: Pick<BuiltWorld, "world" | "context">,
-): Carried | undefined {
+): MessageAirtime | undefined {
   const { messageBytes, drivesRadio } = protocol;
-  const { slow, payloadBytes } = mediumOf(worldFor(world, protocol).medium);
+  const { slow, payloadBytes } = createMedium(adaptWorldToProtocol(world, protocol).medium);
   if (slow === undefined || messageBytes === undefined) return undefined;
   const frames = drivesRadio ? 1 : (context.datagramFrames?.(messageBytes) ?? 1);
   const headerBytes = drivesRadio ? 0 : slow.headerBytes;
@@ -38,21 +38,21 @@ export function carriedBy(
  * Notes and warnings on message airtime.
  * @throws SetupError if frames are too short even for a fragment
  */
-export function aboutMessages(
+export function messageAirtimeNotes(
   name: string,
   protocol: Protocol,
   { world, context }: Pick<BuiltWorld, "world" | "context">,
 ): { readonly notes: readonly string[]; readonly warnings: readonly string[] } {
   const { messageBytes, drivesRadio } = protocol;
-  const { slow, payloadBytes } = mediumOf(worldFor(world, protocol).medium);
-  if (slow !== undefined && !drivesRadio && context.datagramFrames?.(IN_PARTS_BYTES) === Number.POSITIVE_INFINITY)
+  const { slow, payloadBytes } = createMedium(adaptWorldToProtocol(world, protocol).medium);
+  if (slow !== undefined && !drivesRadio && context.datagramFrames?.(FRAGMENTED_BYTES) === Number.POSITIVE_INFINITY)
     throw new SetupError(
       ["protocols", name],
       `datagrams on a radio whose frames carry ${payloadBytes} bytes, too few even for a part of one`,
       "a protocol that sends frames of its own, such as lorawan or mqtt",
       "Or use a faster radio.preset, or place nodes closer to gateways",
     );
-  const carried = carriedBy(protocol, { world, context });
+  const carried = messageAirtime(protocol, { world, context });
   if (carried === undefined) return { notes: [], warnings: [] };
   const { frames, airtimeUs, share } = carried;
   const limit = share < 1 ? `, so that a node may send one every ${timeText(airtimeUs / share)} on average` : "";
@@ -77,8 +77,8 @@ function timeText(us: number): string {
  * Checks that messages fit a radio that carries only short ones.
  * @throws SetupError if they are too long or need IP packets
  */
-export function checkFits(name: string, protocol: Protocol, world: WorldSpec): void {
-  const { carriesPackets, payloadBytes } = mediumOf(world.medium);
+export function checkMessagesFit(name: string, protocol: Protocol, world: WorldSpec): void {
+  const { carriesPackets, payloadBytes } = createMedium(world.medium);
   if (carriesPackets !== false) return;
   const { usesDatagrams, streamPort, drivesRadio, messageBytes, messageBytesOf } = protocol;
   const path = ["protocols", name];
@@ -89,7 +89,7 @@ export function checkFits(name: string, protocol: Protocol, world: WorldSpec): v
   if (drivesRadio === true && messageBytes !== undefined) return;
   if (drivesRadio === true)
     throw new SetupError(path, "LoRa frames", expected, "use send-all, deadband, prediction or bluetooth-mesh");
-  checkBare(world);
+  checkNoNetworkOverhead(world);
   const longest = world.nodes.reduce(
     (most, node) => Math.max(most, messageBytesOf?.(node.name) ?? 0),
     messageBytes ?? 0,
@@ -103,7 +103,7 @@ export function checkFits(name: string, protocol: Protocol, world: WorldSpec): v
 }
 
 /** @throws SetupError for security or routing, which need IP packets or longer frames */
-function checkBare({ security = "none", routing = "known" }: WorldSpec): void {
+function checkNoNetworkOverhead({ security = "none", routing = "known" }: WorldSpec): void {
   const why = "an advertisement of this radio has no room for more than the message";
   if (security !== "none") throw new SetupError(["security"], security, "none", why);
   if (routing !== "known") throw new SetupError(["routing"], routing, "known", why);

@@ -10,10 +10,10 @@ import { setupStream } from "../../../sim/base/chance.ts";
 import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
 import { PACKET_HEADER_BYTES } from "../../../sim/net/wire.ts";
 import type { MediumSpec } from "../../../sim/radio/media.ts";
-import { drawnPlaces } from "./drawn-places.ts";
-import { gatewayPlaces, namesOfGateways } from "./gateways.ts";
+import { mapPositions } from "./drawn-places.ts";
+import { placeGateways, checkedGatewayNames } from "./gateways.ts";
 import type { Vertex } from "./nodes.ts";
-import { building, SetupError } from "./setup-error.ts";
+import { withSetupErrors, SetupError } from "./setup-error.ts";
 
 /** A scenario's network, before nodes get their hardware. */
 export interface NetworkPlan {
@@ -57,7 +57,7 @@ export interface TopologyChoice {
   readonly link: LinkChoice;
 }
 
-export interface NetworkDemand {
+export interface LinkNetworkOptions {
   readonly seed: string;
   readonly topology: TopologyChoice;
   /** Only from a file, for positions on maps. */
@@ -81,11 +81,11 @@ export interface PopulatedGraph {
  * Builds the network.
  * @throws SetupError if the graph cannot be built or is not connected
  */
-export function buildNetwork(demand: NetworkDemand): NetworkPlan {
+export function buildLinkNetwork(demand: LinkNetworkOptions): NetworkPlan {
   const { graph, vertices } = buildGraph(demand);
-  const medium = mediumOf(graph, demand.topology, demand.transmitPowerDbm);
+  const medium = linkMediumSpec(graph, demand.topology, demand.transmitPowerDbm);
   checkConnected({ graph, vertices }, demand.topology);
-  const drawn = drawnPlaces(
+  const drawn = mapPositions(
     demand,
     graph,
     vertices.map(({ name }) => name),
@@ -97,15 +97,15 @@ export function buildNetwork(demand: NetworkDemand): NetworkPlan {
  * Builds a topology's graph and places the gateways in it.
  * @throws SetupError if it cannot be built
  */
-export function buildGraph(demand: Omit<NetworkDemand, "transmitPowerDbm">): PopulatedGraph {
+export function buildGraph(demand: Omit<LinkNetworkOptions, "transmitPowerDbm">): PopulatedGraph {
   const { topology, seed, text, names, gateways } = demand;
-  const gatewayNames = demand.gatewayNames ?? namesOfGateways(gateways, names);
+  const gatewayNames = demand.gatewayNames ?? checkedGatewayNames(gateways, names);
   const all = [...names, ...gatewayNames];
   const context = { order: all.length, random: setupStream(seed, "topology"), text, names: all };
   // The settings were decoded with this kind's description.
-  const graph = building(["topology"], () => topologyCatalogue[topology.kind].build(topology as never, context));
+  const graph = withSetupErrors(["topology"], () => topologyCatalogue[topology.kind].build(topology as never, context));
   const places =
-    topology.kind === "file" ? lastVertices(graph, gateways) : gatewayPlaces(graph, gateways, topology.gateway);
+    topology.kind === "file" ? lastVertices(graph, gateways) : placeGateways(graph, gateways, topology.gateway);
   let node = 0;
   let gateway = 0;
   const vertices = Array.from({ length: graph.order }, (_, vertex) =>
@@ -136,9 +136,9 @@ function lastVertices(graph: Graph, gateways: number): Set<number> {
   return new Set(Array.from({ length: gateways }, (_, i) => graph.order - 1 - i));
 }
 
-function mediumOf(graph: MeasuredGraph, { medium, link }: TopologyChoice, transmitPowerDbm: number): LinkMediumSpec {
-  const linkLoss = linkLossOf(graph, link);
-  if (link.kind === "switched") return { ...switchedOf(link, medium), graph, transmitPowerDbm };
+function linkMediumSpec(graph: MeasuredGraph, { medium, link }: TopologyChoice, transmitPowerDbm: number): LinkMediumSpec {
+  const linkLoss = measuredLinkLoss(graph, link);
+  if (link.kind === "switched") return { ...switchedMediumSpec(link, medium), graph, transmitPowerDbm };
   const { bitRate = "unlimited", retries = 0, queue = Number.POSITIVE_INFINITY } = link;
   return {
     kind: "links",
@@ -156,7 +156,7 @@ function mediumOf(graph: MeasuredGraph, { medium, link }: TopologyChoice, transm
 }
 
 /** @throws SetupError for a broadcast medium, which TCP cannot use */
-function switchedOf(
+function switchedMediumSpec(
   { network, roundTrip, bitRate, buffer, timeout }: SwitchedChoice,
   medium: TopologyChoice["medium"],
 ): Omit<LinkMediumSpec, "graph" | "transmitPowerDbm"> {
@@ -187,7 +187,7 @@ function switchedOf(
 }
 
 /** @throws SetupError if the file's link qualities do not apply to these links */
-function linkLossOf({ measured }: MeasuredGraph, { kind }: LinkChoice): LinkMediumSpec["linkLoss"] {
+function measuredLinkLoss({ measured }: MeasuredGraph, { kind }: LinkChoice): LinkMediumSpec["linkLoss"] {
   if (measured === undefined) return undefined;
   if (measured.kind !== "loss") {
     const names = { snr: "signal-to-noise ratios", rssi: "received powers" };
@@ -215,5 +215,5 @@ export function buildLinkLoss(link: LinkChoice): LossModel {
  * @throws SetupError under `path` for invalid settings
  */
 export function buildLoss(loss: LossChoice, path: readonly string[]): LossModel {
-  return building(path, () => lossCatalogue[loss.kind].build(loss as never, undefined as never));
+  return withSetupErrors(path, () => lossCatalogue[loss.kind].build(loss as never, undefined as never));
 }

@@ -1,5 +1,5 @@
 /** Validates the node names that appear in settings. */
-import { alternatives, didYouMean } from "../../scenario/fault.ts";
+import { formatAlternatives, didYouMean } from "../../scenario/fault.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { type SettingPath, visitSettings } from "../../scenario/visit.ts";
 import { SetupError } from "./setup-error.ts";
@@ -40,22 +40,22 @@ export function requireNode(
 ): void {
   if (names.has(name)) return;
   const expected = [...beside, expectedName([...names])].join(", ").replace(/, (?=the name)/, ", or ");
-  throw new SetupError(path, `no node ${JSON.stringify(name)}`, expected, meant(name, [...beside, ...names]));
+  throw new SetupError(path, `no node ${JSON.stringify(name)}`, expected, suggestName(name, [...beside, ...names]));
 }
 
-const NAMED = 4;
+const MAX_NAMES_LISTED = 4;
 
 /** "the name of a node: node-1 to node-8 or gateway". */
 function expectedName(names: readonly string[]): string {
   if (names.length === 0) return "the name of a node";
   const series = [...Map.groupBy(names, (name) => name.replace(/\d+$/, "")).values()];
-  const told = names.length > NAMED ? series.map((own) => [...new Set([own[0], own.at(-1)])].join(" to ")) : names;
-  const more = told.length > NAMED ? ` and ${told.length - NAMED} more` : "";
-  return `the name of a node: ${more === "" ? alternatives(told) : told.slice(0, NAMED).join(", ")}${more}`;
+  const told = names.length > MAX_NAMES_LISTED ? series.map((own) => [...new Set([own[0], own.at(-1)])].join(" to ")) : names;
+  const more = told.length > MAX_NAMES_LISTED ? ` and ${told.length - MAX_NAMES_LISTED} more` : "";
+  return `the name of a node: ${more === "" ? formatAlternatives(told) : told.slice(0, MAX_NAMES_LISTED).join(", ")}${more}`;
 }
 
 /** A bare number suggests the node with that suffix. */
-function meant(name: string, names: readonly string[]): string | undefined {
+function suggestName(name: string, names: readonly string[]): string | undefined {
   const numbered = /^\d+$/.test(name) ? names.find((one) => one.endsWith(`-${name}`)) : undefined;
   return numbered === undefined ? didYouMean(name, names) : `did you mean ${numbered}?`;
 }

@@ -1,11 +1,11 @@
 /** Builds the nodes of a network: names, hardware, boot times, clocks and sensors. */
 
 import type { Sensor } from "../../../models/sensor/sensor.ts";
-import { deriveKey, type Key, keyOf, uniform } from "../../../sim/base/chance.ts";
+import { deriveKey, type RngKey, streamKey, uniform } from "../../../sim/base/chance.ts";
 import { US_PER_MS } from "../../../sim/base/units.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Equipment } from "./equipment.ts";
-import { building } from "./setup-error.ts";
+import { withSetupErrors } from "./setup-error.ts";
 
 export interface NodeSettings {
   readonly seed: string;
@@ -42,10 +42,10 @@ export function buildNodes(
   equipmentOf: (groups: readonly number[]) => Equipment,
   settings: NodeSettings,
 ): NodeSpec[] {
-  const bootKey = keyOf(settings.seed, "boot");
-  const clockKey = keyOf(settings.seed, "clock");
-  const sensorKey = keyOf(settings.dataSeed ?? settings.seed, "sensor");
-  const phaseKey = keyOf(settings.seed, "sensor-phase");
+  const bootKey = streamKey(settings.seed, "boot");
+  const clockKey = streamKey(settings.seed, "clock");
+  const sensorKey = streamKey(settings.dataSeed ?? settings.seed, "sensor");
+  const phaseKey = streamKey(settings.seed, "sensor-phase");
   let sensing = 0;
   // Relays boot first: leaves would otherwise spend years of lifetime calling parents that are still down.
   const hasLeaves = vertices.some(({ isLeaf }) => isLeaf);
@@ -58,9 +58,9 @@ export function buildNodes(
     const phaseUs = Math.floor(phase * sensor.periodUs);
     const key = deriveKey(sensorKey, name);
     const original = settings.originals?.get(name);
-    const turnUs = original === undefined ? 0 : turnOf(key, sensor);
+    const turnUs = original === undefined ? 0 : logOffsetUs(key, sensor);
     const startUs = bootUs + phaseUs + turnUs;
-    const series = building(["sensor"], () =>
+    const series = withSetupErrors(["sensor"], () =>
       sensor.series(original ?? name, sensing++, key, startUs, settings.durationUs),
     );
     const power = isOnMains ? { battery: undefined } : { battery, panel };
@@ -81,7 +81,7 @@ export function buildNodes(
 }
 
 /** A random offset within the log's length, so that a copy is not in phase with its original. */
-function turnOf(key: Key, { durationUs = 0 }: Sensor): number {
+function logOffsetUs(key: RngKey, { durationUs = 0 }: Sensor): number {
   return Math.floor(uniform(deriveKey(key, "copy"), 0) * durationUs);
 }
 

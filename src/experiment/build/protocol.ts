@@ -5,18 +5,18 @@ import type { Encoder } from "../../../sim/base/encoder.ts";
 import { isSymbolic } from "../../../sim/base/symbols.ts";
 import type { TextTable } from "../../../sim/base/texts.ts";
 import type { Work } from "../../../sim/host.ts";
-import type { AskedAnswers, SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
+import type { InferenceWorkload, SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
 import { type EquippedProtocol, withAccelerator } from "../../../sim/world-for.ts";
-import { knownCatalogues } from "../../scenario/known-catalogues.ts";
-import { ownNamed, redefinesAccelerator } from "../../scenario/own-kinds.ts";
+import { builtInCatalogues } from "../../scenario/known-catalogues.ts";
+import { findCustomKind, redefinesAccelerator } from "../../scenario/own-kinds.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import { besideMesh } from "./beside-mesh.ts";
-import { checkKeepsUp } from "./checks.ts";
-import { machinesOf } from "./machines.ts";
-import { aboutMessages, checkFits } from "./messages.ts";
+import { checkLorawan } from "./beside-mesh.ts";
+import { checkProcessorKeepsUp } from "./checks.ts";
+import { describeMachines } from "./machines.ts";
+import { messageAirtimeNotes, checkMessagesFit } from "./messages.ts";
 import { rangeWarnings } from "./range-check.ts";
-import { building, SetupError } from "./setup-error.ts";
+import { withSetupErrors, SetupError } from "./setup-error.ts";
 import type { BuiltWorld } from "./world.ts";
 
 /** One protocol of a scenario, ready to run. */
@@ -29,7 +29,7 @@ export interface BuiltProtocol {
   readonly warnings: readonly string[];
   readonly signsOfLife: readonly SignOfLife[];
   /** `undefined` unless a language model runs. */
-  readonly answers?: AskedAnswers | undefined;
+  readonly answers?: InferenceWorkload | undefined;
   /** `undefined` if samples are sent unencoded. */
   readonly encoder: BuiltEncoder | undefined;
   /** Mid-run changes, in time order. */
@@ -54,24 +54,24 @@ export function buildProtocol(
   settings: Pick<Settings, "protocols" | "encoder">,
 ): BuiltProtocol {
   const entry = settings.protocols[name];
-  const model = knownCatalogues.protocols[entry.kind];
-  if (isSymbolic(built.context) && model.carriesTexts !== true) throw withoutTexts(name, entry.kind);
+  const model = builtInCatalogues.protocols[entry.kind];
+  if (isSymbolic(built.context) && model.carriesTexts !== true) throw textsUnsupportedError(name, entry.kind);
   const path = entry.encoder === undefined ? ["encoder"] : ["protocols", name, "encoder"];
-  const encoder = encoderOf(entry.encoder ?? settings.encoder, built, path);
-  const accelerator = redefinesAccelerator(ownNamed("protocol", entry.kind)?.model) ? undefined : entry.accelerator;
+  const encoder = buildEncoder(entry.encoder ?? settings.encoder, built, path);
+  const accelerator = redefinesAccelerator(findCustomKind("protocol", entry.kind)?.model) ? undefined : entry.accelerator;
   // The settings were decoded with this kind's description.
   const acceleratorOn: EquippedProtocol["acceleratorOn"] =
     accelerator && ((board) => acceleratorCatalogue[accelerator.kind].build(accelerator as never, { board }));
-  const nodes = building(["protocols", name, "accelerator"], () => withAccelerator(built.world.nodes, acceleratorOn));
-  const context = { ...built.context, encoder, ...(accelerator && { machines: () => machinesOf(nodes) }) };
-  const { protocol, notes, warnings, signsOfLife } = building(["protocols", name], () => ({
+  const nodes = withSetupErrors(["protocols", name, "accelerator"], () => withAccelerator(built.world.nodes, acceleratorOn));
+  const context = { ...built.context, encoder, ...(accelerator && { machines: () => describeMachines(nodes) }) };
+  const { protocol, notes, warnings, signsOfLife } = withSetupErrors(["protocols", name], () => ({
     protocol: model.build(entry as never, context),
     notes: model.notes(entry as never, context),
     warnings: (model.warnings?.(entry as never, context) ?? []).map((one) => `${name}: ${one}`),
     signsOfLife: model.signsOfLife(entry as never, context),
   }));
-  checkKeepsUp(name, protocol, nodes);
-  checkFits(name, protocol, built.world);
+  checkProcessorKeepsUp(name, protocol, nodes);
+  checkMessagesFit(name, protocol, built.world);
   // A protocol that does not encode does not do the encoder's work.
   const used = encoder !== undefined && protocol.sampleWork === encoder.work ? { encoder, path } : undefined;
   const { texts } = built.context;
@@ -81,12 +81,12 @@ export function buildProtocol(
       ? []
       : thresholdWarnings(name, { ...(entry.encoder ?? settings.encoder)!, threshold }, used.encoder, texts);
   const others = [
-    besideMesh(built, protocol),
-    aboutMessages(name, protocol, built),
-    ...(accelerator === undefined ? [] : [aboutAccelerator(accelerator.kind, protocol.sampleWork)]),
+    checkLorawan(built, protocol),
+    messageAirtimeNotes(name, protocol, built),
+    ...(accelerator === undefined ? [] : [acceleratorNotes(accelerator.kind, protocol.sampleWork)]),
     ...(used === undefined || texts === undefined
       ? []
-      : [aboutLanguage(used.encoder, texts), aboutBackend(used.encoder)]),
+      : [languageNotes(used.encoder, texts), backendNotes(used.encoder)]),
   ];
   return {
     name,
@@ -101,13 +101,13 @@ export function buildProtocol(
   };
 }
 
-function aboutAccelerator(kind: string, { forAccelerator }: Work) {
+function acceleratorNotes(kind: string, { forAccelerator }: Work) {
   const use = forAccelerator === true || kind === "cpu" ? "" : " It does not encode this protocol's samples.";
   return { notes: [`Its nodes have the accelerator ${kind}, in place of nodes.accelerator.${use}`], warnings: [] };
 }
 
-function withoutTexts(name: string, kind: string): SetupError {
-  const able = Object.entries(knownCatalogues.protocols).flatMap(([one, { carriesTexts }]) =>
+function textsUnsupportedError(name: string, kind: string): SetupError {
+  const able = Object.entries(builtInCatalogues.protocols).flatMap(([one, { carriesTexts }]) =>
     carriesTexts === true ? [one] : [],
   );
   return new SetupError(
@@ -127,17 +127,17 @@ function encoderWarnings({ sampled, context }: BuiltWorld, built: BuiltEncoder |
   return rangeWarnings(sampled(), { range, path: [...built.path, "range"], unit: context.sensorUnit });
 }
 
-function encoderOf(
+function buildEncoder(
   settings: Settings["encoder"],
   { encoding }: BuiltWorld,
   path: readonly string[],
 ): Encoder | undefined {
   if (settings === undefined) return undefined;
-  return building(path, () => knownCatalogues.encoders[settings.kind].build(settings as never, encoding));
+  return withSetupErrors(path, () => builtInCatalogues.encoders[settings.kind].build(settings as never, encoding));
 }
 
 /** Names the back end of a neural encoder, and warns where its results depend on the machine. */
-function aboutBackend({ backend }: Encoder): Pick<BuiltProtocol, "notes" | "warnings"> {
+function backendNotes({ backend }: Encoder): Pick<BuiltProtocol, "notes" | "warnings"> {
   const warning =
     "The encoder uses the native back end, whose last bits differ between machines; digests may differ too.";
   return {
@@ -147,17 +147,17 @@ function aboutBackend({ backend }: Encoder): Pick<BuiltProtocol, "notes" | "warn
 }
 
 /** Non-English letters in more than one text in this many suggest another language. Our choice. */
-const ONE_IN = 20;
+const FOREIGN_TEXT_ONE_IN = 20;
 
 /** Notes the encoder's language, and warns if the texts seem to be in another. */
-export function aboutLanguage(
+export function languageNotes(
   { language }: Pick<Encoder, "language">,
   { texts }: Pick<TextTable, "texts">,
 ): { readonly notes: readonly string[]; readonly warnings: readonly string[] } {
   if (language === undefined) return { notes: [], warnings: [] };
   const note = `The encoder supports ${language} only: similarities of texts in other languages are unreliable.`;
   const foreign = texts.filter((text) => /(?![A-Za-zµΩ])\p{L}/u.test(text)).length;
-  if (foreign * ONE_IN <= texts.length) return { notes: [note], warnings: [] };
+  if (foreign * FOREIGN_TEXT_ONE_IN <= texts.length) return { notes: [note], warnings: [] };
   const found = `${foreign} of ${texts.length} texts have letters that ${language} lacks, and the encoder supports no other language: letter-grams compares spelling in any.`;
   return { notes: [note], warnings: [found] };
 }

@@ -4,17 +4,17 @@ import { type PathLoss, pathLosses } from "../../../models/channel/path-loss.ts"
 import { placements } from "../../../models/placement/catalogue.ts";
 import type { Position } from "../../../models/placement/placement.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
-import { deriveKey, keyOf, setupStream } from "../../../sim/base/chance.ts";
-import { type RadioChoice, radioNamed } from "../../../sim/radio/media.ts";
+import { deriveKey, streamKey, setupStream } from "../../../sim/base/chance.ts";
+import { type RadioChoice, findRadio } from "../../../sim/radio/media.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import { namesOfGateways } from "./gateways.ts";
+import { checkedGatewayNames } from "./gateways.ts";
 import type { NetworkPlan } from "./network.ts";
-import { building, SetupError } from "./setup-error.ts";
+import { withSetupErrors, SetupError } from "./setup-error.ts";
 
 /** Maximum names listed in a warning. */
 const NAMES_SHOWN = 5;
 
-export interface FieldDemand {
+export interface PlacementOptions {
   readonly seed: string;
   /** Names of the sensing nodes. */
   readonly names: readonly string[];
@@ -36,24 +36,24 @@ export interface PlacedField {
 }
 
 /** Advice on unreachable nodes, and the setting responsible. */
-export interface LostAdvice {
+export interface UnreachableAdvice {
   readonly path: readonly string[];
   readonly advice: string;
 }
 
-export const IN_A_FIELD: LostAdvice = {
+export const PLACEMENT_ADVICE: UnreachableAdvice = {
   path: ["nodes", "placement"],
   advice: "place them closer, raise radio.txPower, lower channel.pathLoss.exponent, or add gateways",
 };
 
 /** Placement advice with the radio's own hint added. */
-export function inFieldOf(radio: RadioChoice): LostAdvice {
-  const more = radioNamed(radio.kind)?.moreReach?.(radio);
-  return more === undefined ? IN_A_FIELD : { ...IN_A_FIELD, advice: `${more}, ${IN_A_FIELD.advice}` };
+export function placementAdvice(radio: RadioChoice): UnreachableAdvice {
+  const more = findRadio(radio.kind)?.moreReach?.(radio);
+  return more === undefined ? PLACEMENT_ADVICE : { ...PLACEMENT_ADVICE, advice: `${more}, ${PLACEMENT_ADVICE.advice}` };
 }
 
 /** For connectivity given by a topology. */
-export const OVER_LINKS: LostAdvice = {
+export const TOPOLOGY_ADVICE: UnreachableAdvice = {
   path: ["topology"],
   advice:
     "add gateways (nodes.gateways) or links, which a measured topology may have missed; LoRaWAN devices and BLE beacons need a link to a gateway",
@@ -63,13 +63,13 @@ export const OVER_LINKS: LostAdvice = {
  * Places nodes and gateways.
  * @throws SetupError if that is impossible
  */
-export function placedField({ seed, names, gateways, placement, text, ...demand }: FieldDemand): PlacedField {
-  const gatewayNames = demand.gatewayNames ?? namesOfGateways(gateways, names);
+export function placeNodes({ seed, names, gateways, placement, text, ...demand }: PlacementOptions): PlacedField {
+  const gatewayNames = demand.gatewayNames ?? checkedGatewayNames(gateways, names);
   const vertices = [
     ...names.map((name) => ({ name, isGateway: false })),
     ...gatewayNames.map((name) => ({ name, isGateway: true })),
   ];
-  const places = building(["nodes", "placement"], () =>
+  const places = withSetupErrors(["nodes", "placement"], () =>
     placements[placement.kind].build(placement as never, {
       count: names.length,
       gateways,
@@ -79,7 +79,7 @@ export function placedField({ seed, names, gateways, placement, text, ...demand 
       random: setupStream(seed, "placement"),
     }),
   );
-  const shadowingKey = keyOf(seed, "shadowing");
+  const shadowingKey = streamKey(seed, "shadowing");
   const pathLoss = pathLosses[demand.pathLoss.kind].build(demand.pathLoss as never, {
     nodeKeys: vertices.map(({ name }) => deriveKey(shadowingKey, name)),
   });
@@ -91,10 +91,10 @@ export function placedField({ seed, names, gateways, placement, text, ...demand 
  * @param leaves 1 per node that does not relay
  * @throws SetupError if at least half of the nodes are unreachable
  */
-export function deadSpots(
+export function checkReachability(
   graph: Graph,
   vertices: NetworkPlan["vertices"],
-  { path, advice }: LostAdvice,
+  { path, advice }: UnreachableAdvice,
   leaves?: Uint8Array,
 ): string[] {
   const hasGateway = vertices.some(({ isGateway }) => isGateway);

@@ -1,14 +1,14 @@
 /** Builds a radio network from the settings: received powers, roles and boards. */
 import type { LossModel } from "../../../models/link/link.ts";
-import { type Culling, rowsOfField } from "../../../sim/net/air/field.ts";
-import { mediumOf, planRadio, type RadioChoice } from "../../../sim/radio/media.ts";
+import { type Culling, buildRowsFromPositions } from "../../../sim/net/air/field.ts";
+import { createMedium, planRadio, type RadioChoice } from "../../../sim/radio/media.ts";
 import type { RadioPowers, RadioSite, SiteRoles } from "../../../sim/radio/radio-site.ts";
-import { type BoardSettings, boardsOf } from "./board.ts";
-import { areByRole, groupsOfNodes, relaysAmong } from "./groups.ts";
-import { lostWith, type RoleSettings, rolesAmong, withRoles } from "./mains.ts";
+import { type BoardSettings, createBoardLookup } from "./board.ts";
+import { hasRoleGroups, assignGroups, findRelays } from "./groups.ts";
+import { withRelayAdvice, type RoleSettings, assignRoles, withRoles } from "./mains.ts";
 import { buildLoss, type LossChoice, type NetworkPlan } from "./network.ts";
-import { deadSpots, type FieldDemand, inFieldOf, type LostAdvice, placedField } from "./radio-field.ts";
-import { building } from "./setup-error.ts";
+import { checkReachability, type PlacementOptions, placementAdvice, type UnreachableAdvice, placeNodes } from "./radio-field.ts";
+import { withSetupErrors } from "./setup-error.ts";
 
 /** Above this many nodes, links far below the noise floor are pruned and counted as mean noise. */
 const EVERY_LINK_NODES = 2000;
@@ -22,52 +22,52 @@ export interface RadioSettings extends BoardSettings, RoleSettings {
   readonly clockTolerancePpm: number;
 }
 
-export interface RadioDemand extends FieldDemand, RadioSettings {}
+export interface RadioNetworkSettings extends PlacementOptions, RadioSettings {}
 
 /** A site's nodes and the links between them. */
-interface HeardSite extends Pick<NetworkPlan, "vertices" | "positions"> {
+interface SiteLinks extends Pick<NetworkPlan, "vertices" | "positions"> {
   /** Creates the `rowsOf` of each {@link RadioSite}. */
   readonly rowsOfSite: () => RadioSite["rowsOf"];
   /** Frame loss in addition to noise and interference. */
   readonly loss: LossModel;
-  readonly lost: LostAdvice;
+  readonly lost: UnreachableAdvice;
 }
 
 /**
  * Builds a network of placed radios.
  * @throws SetupError if placement fails, too many nodes reach no gateway, or the radio's settings conflict
  */
-export function buildRadio(demand: RadioDemand): NetworkPlan {
-  const { vertices, positions, pathLoss } = placedField(demand);
+export function buildRadioNetwork(demand: RadioNetworkSettings): NetworkPlan {
+  const { vertices, positions, pathLoss } = placeNodes(demand);
   const rowsOf: RadioSite["rowsOf"] = ({ noiseDbm, faint, ...powers }) =>
-    rowsOfField({
+    buildRowsFromPositions({
       ...powers,
       positions,
       pathLoss,
       noiseDbm: vertices.map((_, vertex) => noiseDbm(vertex)),
-      culling: cullingOf(vertices.length, faint),
+      culling: chooseCulling(vertices.length, faint),
     });
   const loss = buildLoss(demand.loss, ["channel", "loss"]);
-  return planSite(demand, { vertices, positions, loss, lost: inFieldOf(demand.radio), rowsOfSite: () => rowsOf });
+  return planSite(demand, { vertices, positions, loss, lost: placementAdvice(demand.radio), rowsOfSite: () => rowsOf });
 }
 
 /**
  * Plans the network at a site. Relays depend on connectivity, connectivity on boards, and boards may depend on roles, so relays are added
  * until a fixed point is reached.
- * @throws SetupError as {@link buildRadio}
+ * @throws SetupError as {@link buildRadioNetwork}
  */
-export function planSite(settings: RadioSettings, heard: HeardSite): NetworkPlan {
+export function planSite(settings: RadioSettings, heard: SiteLinks): NetworkPlan {
   const { vertices, positions } = heard;
-  const boardOf = boardsOf(settings);
+  const boardOf = createBoardLookup(settings);
   let relays: Uint8Array | undefined;
-  let groups = groupsOfNodes(settings, vertices);
+  let groups = assignGroups(settings, vertices);
   for (;;) {
     const boards = groups.map(boardOf);
-    const { roles, medium, warnings } = planWith(settings, heard, boards, relays);
-    if (areByRole(settings)) {
-      const now = relaysAmong(roles?.isLeaf, vertices, mediumOf(medium).reachability());
+    const { roles, medium, warnings } = planWithBoards(settings, heard, boards, relays);
+    if (hasRoleGroups(settings)) {
+      const now = findRelays(roles?.isLeaf, vertices, createMedium(medium).reachability());
       relays = now.map((is, vertex) => is | (relays?.[vertex] ?? 0));
-      groups = groupsOfNodes(settings, vertices, relays);
+      groups = assignGroups(settings, vertices, relays);
     }
     if (groups.every((own, vertex) => boardOf(own) === boards[vertex]))
       return { vertices: withRoles(vertices, roles, groups), positions, warnings, medium };
@@ -75,16 +75,16 @@ export function planSite(settings: RadioSettings, heard: HeardSite): NetworkPlan
 }
 
 /** @param relays 1 per node already known to relay */
-function planWith(
+function planWithBoards(
   settings: RadioSettings,
-  { vertices, rowsOfSite, loss, lost }: HeardSite,
+  { vertices, rowsOfSite, loss, lost }: SiteLinks,
   boards: RadioSite["boards"],
   relays: Uint8Array | undefined,
 ): Pick<NetworkPlan, "medium" | "warnings"> & { readonly roles: SiteRoles | undefined } {
   const warnings: string[] = [];
   let roles: SiteRoles | undefined;
   const rolesIn: RadioSite["rolesIn"] = (reachability) => {
-    roles ??= rolesAmong(settings, vertices, reachability, relays);
+    roles ??= assignRoles(settings, vertices, reachability, relays);
     return roles;
   };
   const site: RadioSite = {
@@ -95,14 +95,14 @@ function planWith(
     rowsOf: rowsOfSite(),
     rolesIn,
     checkReach: (reachability) => {
-      const advice = lostWith(settings, lost);
-      warnings.push(...deadSpots(reachability.graph, vertices, advice, rolesIn(reachability)?.isLeaf));
+      const advice = withRelayAdvice(settings, lost);
+      warnings.push(...checkReachability(reachability.graph, vertices, advice, rolesIn(reachability)?.isLeaf));
     },
   };
-  const medium = building(["radio"], () => planRadio(settings.radio, site));
+  const medium = withSetupErrors(["radio"], () => planRadio(settings.radio, site));
   return { medium, warnings, roles };
 }
 
-function cullingOf(nodes: number, faint: RadioPowers["faint"]): Culling {
+function chooseCulling(nodes: number, faint: RadioPowers["faint"]): Culling {
   return nodes <= EVERY_LINK_NODES ? { kind: "none" } : { kind: "cut-off", ...faint };
 }

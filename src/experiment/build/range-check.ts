@@ -1,12 +1,12 @@
 /** Checks that an encoder's range covers the sensor readings; samples beyond either end all encode alike. */
-import { writtenDigits } from "../../../sim/base/digits.ts";
+import { roundForText } from "../../../sim/base/digits.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { SetupError } from "./setup-error.ts";
 
 /** Sample budget: estimates a 1 % share to 0.07 percentage points (one standard deviation). */
 const SAMPLES_MAX = 20_000;
 /** Our choice. */
-const WORTH_A_WARNING = 0.01;
+const OUTSIDE_SHARE_LIMIT = 0.01;
 
 /** A run's sample values: all, or an evenly spaced subset. */
 export interface SampledValues {
@@ -68,9 +68,9 @@ export function rangeWarnings({ values, isComplete }: SampledValues, { range, pa
     if (value < low || value > high) outside++;
   }
   const share = values.length === 0 ? 0 : outside / values.length;
-  if (share <= WORTH_A_WARNING) return [];
+  if (share <= OUTSIDE_SHARE_LIMIT) return [];
   const suffix = unit === undefined ? "" : ` ${unit}`;
-  const span = (from: number, to: number) => `${shortened(from)} … ${shortened(to)}${suffix}`;
+  const span = (from: number, to: number) => `${formatNumber(from)} … ${formatNumber(to)}${suffix}`;
   if (share === 1) {
     throw new SetupError(
       path,
@@ -86,15 +86,15 @@ export function rangeWarnings({ values, isComplete }: SampledValues, { range, pa
   ];
 }
 
-function shortened(value: number): string {
+function formatNumber(value: number): string {
   return String(Number(value.toPrecision(6)));
 }
 
-const AMONG = 100;
+const TYPICAL_VALUE_SAMPLES = 100;
 
 /** A typical reading: the sample of median printed length, or `undefined` if there is none. */
-export function usualValue(nodes: readonly NodeSpec[]): number | undefined {
-  const lengthOf = (value: number) => String(writtenDigits(value)).length;
-  const values = [...sampledValues(nodes, AMONG).values].filter(Number.isFinite);
+export function typicalValue(nodes: readonly NodeSpec[]): number | undefined {
+  const lengthOf = (value: number) => String(roundForText(value)).length;
+  const values = [...sampledValues(nodes, TYPICAL_VALUE_SAMPLES).values].filter(Number.isFinite);
   return values.sort((a, b) => lengthOf(a) - lengthOf(b))[values.length >>> 1];
 }

@@ -15,7 +15,7 @@ export interface SensingNodes {
  * @param site names from a placement or topology file, if any
  * @throws SetupError if there are fewer nodes than the log has
  */
-export function sensingNodes(
+export function nameSensingNodes(
   { count, prefix }: Settings["nodes"],
   { nodeNames }: Sensor,
   site?: readonly string[],

@@ -1,13 +1,13 @@
 /** Builds a sensor from its settings. It is independent of the seed, so successive runs can share it. */
 
 import type { Sensor } from "../../../models/sensor/sensor.ts";
-import { knownCatalogues } from "../../scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../scenario/known-catalogues.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { FileTexts } from "./file-texts.ts";
-import { building } from "./setup-error.ts";
+import { withSetupErrors } from "./setup-error.ts";
 
 /** A sensor built from files. */
-interface FromFiles {
+interface CachedSensor {
   /** JSON of its settings. */
   readonly settings: string;
   readonly texts: ReadonlyMap<string, string>;
@@ -15,7 +15,7 @@ interface FromFiles {
 }
 
 /** One-entry cache: parsing a long log takes longer than simulating a protocol on it. */
-let latest: FromFiles | undefined;
+let latest: CachedSensor | undefined;
 
 /**
  * Builds the sensor, or reuses the last one.
@@ -43,8 +43,8 @@ export function buildSensor(settings: Settings["sensor"], text: FileTexts): Sens
     isLong ||= pieces !== undefined;
     return pieces;
   };
-  const sensor = building(["sensor"], () =>
-    knownCatalogues.sensors[settings.kind].build(settings as never, { text: noted, long }),
+  const sensor = withSetupErrors(["sensor"], () =>
+    builtInCatalogues.sensors[settings.kind].build(settings as never, { text: noted, long }),
   );
   if (texts.size > 0 && !isLong) latest = { settings: asked, texts, sensor };
   return sensor;

@@ -10,7 +10,7 @@ export interface FoundSetting {
  * Returns `undefined` if the scenario lacks the setting.
  * @param settings as read, with defaults
  */
-export function settingAt(
+export function findSetting(
   path: readonly string[],
   parameters: Parameters,
   settings: unknown,
@@ -20,9 +20,9 @@ export function settingAt(
   const value = (settings as { readonly [key: string]: unknown } | undefined)?.[name!];
   if (parameter === undefined || value === undefined || value === null) return undefined;
   if (rest.length === 0) return { parameter, value };
-  if (parameter.type === "group") return settingAt(rest, parameter.members, value);
+  if (parameter.type === "group") return findSetting(rest, parameter.members, value);
   if (parameter.type !== "variant") return undefined;
   const kind = (value as { readonly kind?: string }).kind;
   const chosen = kind === undefined ? undefined : parameter.catalogue[kind];
-  return chosen && settingAt(rest, chosen.parameters, value);
+  return chosen && findSetting(rest, chosen.parameters, value);
 }

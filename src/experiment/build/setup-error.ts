@@ -26,7 +26,7 @@ interface ModelError extends Error {
 }
 
 /** Runs `build`, converting model errors to a {@link SetupError} under `prefix`. Other errors pass through. */
-export function building<T>(prefix: readonly (string | number)[], build: () => T): T {
+export function withSetupErrors<T>(prefix: readonly (string | number)[], build: () => T): T {
   try {
     return build();
   } catch (error) {

@@ -4,42 +4,42 @@ import type { EncoderContext } from "../../../models/encoder/encoder-model.ts";
 import type { Position } from "../../../models/placement/placement.ts";
 import { DTLS, TLS } from "../../../models/security/security.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
-import { keyOf } from "../../../sim/base/chance.ts";
-import { datagramFramesOf } from "../../../sim/net/datagram-frames.ts";
-import { carriageOf, segmentSizesOf } from "../../../sim/net/tcp/carriage.ts";
+import { streamKey } from "../../../sim/base/chance.ts";
+import { countDatagramFrames } from "../../../sim/net/datagram-frames.ts";
+import { tcpWriteCost, computeSegmentSizes } from "../../../sim/net/tcp/carriage.ts";
 import type { ProtocolContext } from "../../../sim/protocol/mesh/protocol-model.ts";
-import { type MediumSpec, mediumOf, radioNamed } from "../../../sim/radio/media.ts";
-import type { ToldProtocols } from "../../../sim/radio/radio-model.ts";
+import { type MediumSpec, createMedium, findRadio } from "../../../sim/radio/media.ts";
+import type { RadioProtocolHints } from "../../../sim/radio/radio-model.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { quantityText } from "../../scenario/quantity.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
-import { audienceAssumptions, audienceWarnings, type BuiltAudience, buildAudience } from "../beliefs/built-audience.ts";
-import { rulesOf } from "../beliefs/limits.ts";
-import { unseenEventsWarnings } from "../beliefs/unseen-events.ts";
-import { lifeWarnings, silentLogWarnings } from "../common-faults/warnings.ts";
+import { evaluationAssumptions, evaluationWarnings, type EvaluationSetup, buildEvaluationSetup } from "../beliefs/built-audience.ts";
+import { buildEvaluationRules } from "../beliefs/limits.ts";
+import { undetectableEventWarnings } from "../beliefs/unseen-events.ts";
+import { faultLifetimeWarnings, silentLogWarnings } from "../common-faults/warnings.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
 import type { FirstBattery } from "../metrics/first-battery.ts";
-import { askedOfNodes } from "./asked-of-nodes.ts";
-import { audienceMembers, NOT_A_MEMBER } from "./audience.ts";
-import { checkAddressCount, checkAddresses, checkAudience, checkBoards, endWarnings } from "./checks.ts";
-import { equipmentOf } from "./equipment.ts";
-import { buildFaults, withJoining } from "./faults.ts";
+import { reportingRequirements } from "./asked-of-nodes.ts";
+import { assignSubscribers, NOT_A_SUBSCRIBER } from "./audience.ts";
+import { checkAddressCount, checkAddresses, checkAudience, checkBoards, logEndWarnings } from "./checks.ts";
+import { createEquipmentLookup } from "./equipment.ts";
+import { buildFaults, applyJoins } from "./faults.ts";
 import type { FileTexts } from "./file-texts.ts";
-import { usualGatewayNames } from "./gateways.ts";
+import { defaultGatewayNames } from "./gateways.ts";
 import { checkGroups, groupAssumptions, rolesInGroups } from "./groups.ts";
-import { machineAssumptions, machinesOf } from "./machines.ts";
+import { machineAssumptions, describeMachines } from "./machines.ts";
 import { mainsAssumptions, mainsWarnings, withRolesOverLinks } from "./mains.ts";
-import { buildMeasuredRadio } from "./measured-radio.ts";
-import { buildNetwork, type NetworkPlan } from "./network.ts";
+import { buildRadioTopology } from "./measured-radio.ts";
+import { buildLinkNetwork, type NetworkPlan } from "./network.ts";
 import { checkNodeNames } from "./node-names.ts";
 import { buildNodes, durationForSeries } from "./nodes.ts";
-import { buildRadio } from "./radio.ts";
+import { buildRadioNetwork } from "./radio.ts";
 import { terrainWarnings } from "./radio-field.ts";
-import { type SampledValues, sampledValues, usualValue } from "./range-check.ts";
-import { copyAssumptions, type SensingNodes, sensingNodes } from "./sensing-nodes.ts";
+import { type SampledValues, sampledValues, typicalValue } from "./range-check.ts";
+import { copyAssumptions, type SensingNodes, nameSensingNodes } from "./sensing-nodes.ts";
 import { buildSensor } from "./sensor.ts";
-import { building, SetupError } from "./setup-error.ts";
-import { type Site, siteAssumptions, siteOf } from "./site.ts";
+import { withSetupErrors, SetupError } from "./setup-error.ts";
+import { type SiteNames, siteAssumptions, readSiteNames } from "./site.ts";
 
 /** Maximum digest windows per run (ten years of minutes); more would only cost memory. */
 const WINDOWS_MAX = 5_300_000;
@@ -52,7 +52,7 @@ export interface BuiltWorld {
   /** Each node's subscriber index, or −1. */
   readonly members: Int32Array;
   /** Evaluation rules and the subscribers evaluated. */
-  readonly audience: BuiltAudience;
+  readonly audience: EvaluationSetup;
   /** Each node's role, if groups are defined by role. */
   readonly roles: readonly FirstBattery["among"][] | undefined;
   /** `undefined` with a topology. */
@@ -78,29 +78,29 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
   const { seed } = settings;
   const sensor = buildSensor(settings.sensor, text);
   const isNamed = settings.nodes.count !== undefined || sensor.nodeNames !== undefined;
-  const site = siteOf(settings, text, isNamed);
-  const sensing = sensingNodes(settings.nodes, sensor, site.names);
+  const site = readSiteNames(settings, text, isNamed);
+  const sensing = nameSensingNodes(settings.nodes, sensor, site.names);
   const { names } = sensing;
-  const durationUs = durationOf(settings, sensor);
+  const durationUs = resolveDuration(settings, sensor);
   checkBoards(settings);
   checkAddressCount(names.length, settings.nodes.gateways, settings.routing);
-  checkNodeNames(settings, () => [...names, ...(site.gatewayNames ?? usualGatewayNames(settings.nodes.gateways))]);
-  const plan = planOf(settings, { ...site, ...sensing }, text);
+  checkNodeNames(settings, () => [...names, ...(site.gatewayNames ?? defaultGatewayNames(settings.nodes.gateways))]);
+  const plan = planNetwork(settings, { ...site, ...sensing }, text);
   const groupWarnings = checkGroups(settings.nodes, plan.vertices);
   checkAddresses(plan.medium, plan.vertices);
-  const atFirst = nodesOf(settings, { plan, sensor, sensing, durationUs, dataSeed });
+  const atFirst = buildWorldNodes(settings, { plan, sensor, sensing, durationUs, dataSeed });
   const struck = { seed, durationUs, nodes: atFirst, medium: plan.medium, positions: plan.positions };
   const { faults: drawnFaults, drawn, warnings: faultWarnings } = buildFaults(scenario, struck);
-  const { nodes, faults } = withJoining(atFirst, drawnFaults);
+  const { nodes, faults } = applyJoins(atFirst, drawnFaults);
   checkAudience(settings.audience.who, nodes.length, settings.nodes.gateways);
-  const members = audienceMembers(settings.audience.who, nodes, seed);
+  const members = assignSubscribers(settings.audience.who, nodes, seed);
   const samplePeriodUs = sensor.periodUs;
-  const rules = rulesOf(settings.audience, nodes, sensing.originals);
-  const audience = buildAudience(rules, { seed, nodes, durationUs, members, samplePeriodUs });
-  const well = {
+  const rules = buildEvaluationRules(settings.audience, nodes, sensing.originals);
+  const audience = buildEvaluationSetup(rules, { seed, nodes, durationUs, members, samplePeriodUs });
+  const faultFree = {
     seed,
     durationUs,
-    ...warmupOf(settings, durationUs),
+    ...resolveWarmup(settings, durationUs),
     epochMs: settings.epochMs,
     nodes,
     medium: plan.medium,
@@ -110,7 +110,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
     digestWindowUs: settings.digestWindow,
     ...(settings.tieShuffle !== undefined && { tieShuffle: String(settings.tieShuffle) }),
   };
-  const world: WorldSpec = faults.length === 0 ? well : { ...well, faults };
+  const world: WorldSpec = faults.length === 0 ? faultFree : { ...faultFree, faults };
   let sampled: SampledValues | undefined;
   return {
     world,
@@ -125,12 +125,12 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
       ...groupWarnings,
       ...mainsWarnings(world),
       ...faultWarnings,
-      ...lifeWarnings(settings, durationUs),
+      ...faultLifetimeWarnings(settings, durationUs),
       ...silentLogWarnings(drawn, { nodes, durationUs }, samplePeriodUs),
-      ...audienceWarnings(rules, nodes),
-      ...unseenEventsWarnings(rules, { nodes, durationUs, samplePeriodUs }),
+      ...evaluationWarnings(rules, nodes),
+      ...undetectableEventWarnings(rules, { nodes, durationUs, samplePeriodUs }),
       ...sensor.warnings,
-      ...(settings.duration === undefined ? [] : endWarnings(sensor, nodes, durationUs)),
+      ...(settings.duration === undefined ? [] : logEndWarnings(sensor, nodes, durationUs)),
     ],
     assumptions: [
       ...(sensor.assumptions?.(names.length) ?? []),
@@ -140,15 +140,15 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
       ...groupAssumptions(settings.nodes, plan.vertices),
       ...machineAssumptions(settings.nodes),
       ...(plan.assumptions ?? []),
-      ...audienceAssumptions(audience, nodes, sensorUnit),
+      ...evaluationAssumptions(audience, nodes, sensorUnit),
     ],
     context: {
-      ...contextOf(settings, world, members, { sensorUnit, texts: sensor.texts, quantities: sensor.quantities }),
+      ...buildProtocolContext(settings, world, members, { sensorUnit, texts: sensor.texts, quantities: sensor.quantities }),
       samplePeriodUs,
-      ...askedOfNodes(settings, rules, nodes),
+      ...reportingRequirements(settings, rules, nodes),
     },
     encoding: {
-      key: keyOf(seed, "encoder"),
+      key: streamKey(seed, "encoder"),
       earlyRange: sensor.earlyRange,
       texts: sensor.texts,
       quantities: sensor.quantities,
@@ -161,36 +161,36 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
   };
 }
 
-function contextOf(
+function buildProtocolContext(
   settings: Settings,
   world: WorldSpec,
   members: Int32Array,
   { sensorUnit, texts, quantities }: Pick<Scenario, "sensorUnit"> & Pick<Sensor, "texts" | "quantities">,
 ): BuiltWorld["context"] {
   const { nodes, security } = world;
-  const medium = mediumOf(world.medium);
-  const memberNames = new Set(nodes.flatMap(({ name }, index) => (members[index] === NOT_A_MEMBER ? [] : [name])));
+  const medium = createMedium(world.medium);
+  const memberNames = new Set(nodes.flatMap(({ name }, index) => (members[index] === NOT_A_SUBSCRIBER ? [] : [name])));
   const relays = nodes.flatMap(({ name, isLeaf }) => (isLeaf === true ? [] : [name]));
   const sleepingMembers = nodes.filter(
-    (_, index) => members[index] !== NOT_A_MEMBER && medium.hearsBroadcasts?.(index) === false,
+    (_, index) => members[index] !== NOT_A_SUBSCRIBER && medium.hearsBroadcasts?.(index) === false,
   ).length;
-  const segmentSizes = segmentSizesOf(medium, settings.nodes.segmentSize, security);
+  const segmentSizes = computeSegmentSizes(medium, settings.nodes.segmentSize, security);
   const [streamBytes, datagramBytes] = security === "tls" ? [TLS.recordBytes, DTLS.recordBytes] : [0, 0];
   return {
-    networkKey: keyOf(settings.seed, "encoder"),
+    networkKey: streamKey(settings.seed, "encoder"),
     epochMs: settings.epochMs,
     nodes: nodes.length,
     gateways: settings.nodes.gateways,
     sharedMedium: medium.isShared,
-    ...toldOf(world.medium),
+    ...radioHints(world.medium),
     ...(sleepingMembers > 0 && { sleepingMembers }),
     ...(relays.length < nodes.length && { relays: new Set(relays) }),
     audience: settings.audience.who,
-    streamCarriage: (bytes: number) => carriageOf(bytes + streamBytes, segmentSizes),
-    datagramFrames: (bytes: number) => datagramFramesOf(bytes + datagramBytes, medium, security),
+    streamCarriage: (bytes: number) => tcpWriteCost(bytes + streamBytes, segmentSizes),
+    datagramFrames: (bytes: number) => countDatagramFrames(bytes + datagramBytes, medium, security),
     isAudienceMember: (name: string) => memberNames.has(name),
-    usualValue: () => usualValue(nodes),
-    machines: () => machinesOf(nodes),
+    usualValue: () => typicalValue(nodes),
+    machines: () => describeMachines(nodes),
     ...(sensorUnit === undefined ? {} : { sensorUnit }),
     ...(texts === undefined ? {} : { texts }),
     ...(quantities === undefined ? {} : { quantities }),
@@ -198,13 +198,13 @@ function contextOf(
 }
 
 /** Radio properties exposed to protocols. */
-function toldOf(medium: MediumSpec): ToldProtocols | undefined {
-  const told = radioNamed(medium.kind)?.toldProtocols?.(medium);
+function radioHints(medium: MediumSpec): RadioProtocolHints | undefined {
+  const told = findRadio(medium.kind)?.toldProtocols?.(medium);
   const frameBytes = told?.lorawanFrameBytes;
-  return frameBytes === undefined ? told : { ...told, lorawanFrameBytes: () => building(["radio"], frameBytes) };
+  return frameBytes === undefined ? told : { ...told, lorawanFrameBytes: () => withSetupErrors(["radio"], frameBytes) };
 }
 
-interface Parts {
+interface NodeInputs {
   readonly plan: NetworkPlan;
   readonly sensor: Sensor;
   readonly sensing: SensingNodes;
@@ -212,12 +212,12 @@ interface Parts {
   readonly dataSeed: string;
 }
 
-function nodesOf(settings: Settings, { plan, sensor, sensing, durationUs, dataSeed }: Parts): WorldSpec["nodes"] {
+function buildWorldNodes(settings: Settings, { plan, sensor, sensing, durationUs, dataSeed }: NodeInputs): WorldSpec["nodes"] {
   const { seed, epochMs, battery, radio } = settings;
   return buildNodes(
     plan.vertices,
     sensor,
-    equipmentOf({ ...settings.nodes, seed, epochMs, battery, radio, boots: bootsFor(settings) }, sensor.periodUs),
+    createEquipmentLookup({ ...settings.nodes, seed, epochMs, battery, radio, boots: bootsForEachSample(settings) }, sensor.periodUs),
     {
       seed,
       dataSeed,
@@ -230,12 +230,12 @@ function nodesOf(settings: Settings, { plan, sensor, sensing, durationUs, dataSe
   );
 }
 
-function bootsFor({ radio }: Settings): boolean {
-  return radio !== undefined && radioNamed(radio.kind)?.bootsForSamples?.(radio) === true;
+function bootsForEachSample({ radio }: Settings): boolean {
+  return radio !== undefined && findRadio(radio.kind)?.bootsForSamples?.(radio) === true;
 }
 
 /** Links or radios over a topology, or radios at positions. */
-function planOf(settings: Settings, site: Site & SensingNodes, text: FileTexts): NetworkPlan {
+function planNetwork(settings: Settings, site: SiteNames & SensingNodes, text: FileTexts): NetworkPlan {
   const { seed, topology, radio, channel } = settings;
   const { gateways, mains, relays, placement, board, currents, groups, clockDrift: clockTolerancePpm } = settings.nodes;
   const common = { seed, ...site, gateways, text };
@@ -244,20 +244,20 @@ function planOf(settings: Settings, site: Site & SensingNodes, text: FileTexts):
   if (topology !== undefined) {
     if (radio.kind === "link")
       return withRolesOverLinks(
-        buildNetwork({ ...common, topology, placement, transmitPowerDbm: radio.txPower }),
+        buildLinkNetwork({ ...common, topology, placement, transmitPowerDbm: radio.txPower }),
         roles,
       );
-    return buildMeasuredRadio({ ...common, topology, placement, loss: { kind: "none" }, radio, ...radioNodes });
+    return buildRadioTopology({ ...common, topology, placement, loss: { kind: "none" }, radio, ...radioNodes });
   }
   if (placement === undefined || channel === undefined || radio.kind === "link") {
     throw new Error("A scenario without a topology has a placement, a channel and radios: loading it saw to that.");
   }
   const { pathLoss, loss } = channel;
-  return buildRadio({ ...common, placement, pathLoss, loss, radio, ...radioNodes });
+  return buildRadioNetwork({ ...common, placement, pathLoss, loss, radio, ...radioNodes });
 }
 
 /** @throws SetupError if the warm-up leaves nothing to measure */
-function warmupOf({ warmup = 0 }: Settings, durationUs: number): Pick<WorldSpec, "warmupUs"> {
+function resolveWarmup({ warmup = 0 }: Settings, durationUs: number): Pick<WorldSpec, "warmupUs"> {
   if (warmup < durationUs) return warmup === 0 ? {} : { warmupUs: warmup };
   throw new SetupError(
     ["warmup"],
@@ -267,7 +267,7 @@ function warmupOf({ warmup = 0 }: Settings, durationUs: number): Pick<WorldSpec,
   );
 }
 
-function durationOf(settings: Settings, sensor: Sensor): number {
+function resolveDuration(settings: Settings, sensor: Sensor): number {
   const { durationUs, periodUs } = sensor;
   const lastsUs =
     settings.duration ??

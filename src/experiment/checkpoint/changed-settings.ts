@@ -1,5 +1,5 @@
 /** Which settings differ between two scenarios, and which of them a run can take up on its way. */
-import { ownNamed, redefinesAccelerator } from "../../scenario/own-kinds.ts";
+import { findCustomKind, redefinesAccelerator } from "../../scenario/own-kinds.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { SetupError } from "../build/setup-error.ts";
 
@@ -7,7 +7,7 @@ import { SetupError } from "../build/setup-error.ts";
  * Protocol settings that can change on a running node, because nothing in flight or negotiated depends on them. This excludes vector
  * packing, hop limits, the keep-alive sent in CONNECT, and the sizes of buffers that may be full.
  */
-export const CHANGEABLE = [
+export const FORKABLE_SETTINGS = [
   "threshold",
   "delta",
   "filter.scope",
@@ -24,7 +24,7 @@ export const CHANGEABLE = [
 export type SettingPath = readonly string[];
 
 /** What a fork changes. */
-export interface Changes {
+export interface ForkChanges {
   readonly seed: boolean;
   readonly sensor: boolean;
   /** Names of the protocols whose settings change. */
@@ -36,9 +36,9 @@ export interface Changes {
  * @param readable the new settings in scenario-file form, for messages
  * @throws SetupError for the first setting that cannot change mid-run
  */
-export function changesBetween(before: Settings, after: Settings, readable: unknown = after): Changes {
+export function changesBetween(before: Settings, after: Settings, readable: unknown = after): ForkChanges {
   const paths = differingPaths(before, after).filter(([first]) => first !== "title");
-  for (const path of paths) if (!canChange(path, after)) throw refusal(path, readable);
+  for (const path of paths) if (!canChange(path, after)) throw unchangeableError(path, readable);
   return {
     seed: paths.some(([first]) => first === "seed"),
     sensor: paths.some(([first]) => first === "sensor"),
@@ -56,22 +56,22 @@ export function differingPaths(before: unknown, after: unknown, path: SettingPat
 function canChange([first, name, ...inner]: SettingPath, { protocols }: Settings): boolean {
   if (first === "protocols") {
     // Nodes of user-defined protocols are recreated with the new settings.
-    const own = ownNamed("protocol", protocols[name]?.kind);
+    const own = findCustomKind("protocol", protocols[name]?.kind);
     if (inner[0] === "accelerator") return redefinesAccelerator(own?.model);
     const isOwn = inner.length > 0 && own !== undefined;
-    return isOwn ? !["kind", "from", "encoder"].includes(inner[0]) : CHANGEABLE.some((one) => one === inner.join("."));
+    return isOwn ? !["kind", "from", "encoder"].includes(inner[0]) : FORKABLE_SETTINGS.some((one) => one === inner.join("."));
   }
   return first === "seed" || first === "sensor";
 }
 
-function refusal(path: SettingPath, readable: unknown): SetupError {
+function unchangeableError(path: SettingPath, readable: unknown): SetupError {
   const value = path.reduce<unknown>((at, name) => (isGroup(at) ? at[name] : undefined), readable);
   const nothing = value === undefined || value === null;
   return new SetupError(
     path,
     nothing ? "nothing" : isGroup(value) ? "other settings" : String(value),
     "the value with which the run began",
-    `a fork may change the seed, the sensor, and of its protocols ${CHANGEABLE.join(", ")}`,
+    `a fork may change the seed, the sensor, and of its protocols ${FORKABLE_SETTINGS.join(", ")}`,
   );
 }
 

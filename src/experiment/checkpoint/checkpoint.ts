@@ -51,7 +51,7 @@ export function checkpointDocument(checkpoint: Omit<Checkpoint, "kind" | "format
  * @param file names it in errors
  * @throws CheckpointError
  */
-export function checkpointFrom(document: string, file: string): Checkpoint {
+export function parseCheckpoint(document: string, file: string): Checkpoint {
   const wrong = (why: string) => new CheckpointError(`${file} is not a checkpoint: ${why}.`, false);
   let data: unknown;
   try {
@@ -77,7 +77,7 @@ export function checkpointFrom(document: string, file: string): Checkpoint {
  * Compares a protocol's digest with the stored one.
  * @throws CheckpointError if they differ
  */
-export function verify(checkpoint: Checkpoint, protocol: string, digest: string, version: string): void {
+export function verifyCheckpoint(checkpoint: Checkpoint, protocol: string, digest: string, version: string): void {
   const stored = checkpoint.digests[protocol];
   if (stored === digest) return;
   const drift =

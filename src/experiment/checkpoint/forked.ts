@@ -4,17 +4,17 @@
  * fork by construction.
  */
 
-import type { Symbols } from "../../../sim/base/symbols.ts";
+import type { SampleSymbols } from "../../../sim/base/symbols.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { quantityText } from "../../scenario/quantity.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
-import { buildAudience } from "../beliefs/built-audience.ts";
-import { type Built, build } from "../build/build.ts";
+import { buildEvaluationSetup } from "../beliefs/built-audience.ts";
+import { type BuiltScenario, build } from "../build/build.ts";
 import type { FileTexts } from "../build/file-texts.ts";
 import { type BuiltProtocol, buildProtocol } from "../build/protocol.ts";
 import { SetupError } from "../build/setup-error.ts";
-import { type Changes, changesBetween, differingPaths } from "./changed-settings.ts";
+import { type ForkChanges, changesBetween, differingPaths } from "./changed-settings.ts";
 import { splicedSeries } from "./spliced-series.ts";
 
 /** The settings from a given time on. */
@@ -30,17 +30,17 @@ export interface Fork {
  * @param text reads the files that any of the scenarios names
  * @throws SetupError for inconsistent settings, or ones that cannot change mid-run
  */
-export function buildForked(scenario: Scenario, text: FileTexts, forks: readonly Fork[]): Built {
+export function buildForked(scenario: Scenario, text: FileTexts, forks: readonly Fork[]): BuiltScenario {
   let built = build(scenario, text);
   let before = scenario;
   for (const fork of forks) {
-    built = forkedOff(built, { scenario, before, fork, text });
+    built = applyFork(built, { scenario, before, fork, text });
     before = fork.scenario;
   }
   return built;
 }
 
-interface Forking {
+interface ForkContext {
   /** At the start of the run. */
   readonly scenario: Scenario;
   /** Just before the fork. */
@@ -49,20 +49,20 @@ interface Forking {
   readonly text: FileTexts;
 }
 
-function forkedOff(built: Built, forking: Forking): Built {
+function applyFork(built: BuiltScenario, forking: ForkContext): BuiltScenario {
   const { scenario, before, fork } = forking;
   checkInstant(fork.atUs, built.world.durationUs);
   const changes = changesBetween(before.settings, fork.scenario.settings, fork.scenario.readable);
-  const assumptions = [...built.assumptions, ...sentencesOf(before.settings, fork)];
-  const nodes = changes.seed || changes.sensor ? otherSensors(built, forking) : built.world.nodes;
+  const assumptions = [...built.assumptions, ...describeFork(before.settings, fork)];
+  const nodes = changes.seed || changes.sensor ? forkSensors(built, forking) : built.world.nodes;
   const { durationUs } = built.world;
   const judged = { seed: scenario.settings.seed, nodes, durationUs, members: built.members };
   const { rules, samplePeriodUs } = built.audience;
   return {
     ...built,
     world: { ...built.world, nodes },
-    protocols: otherProtocols(built, changes, forking),
-    audience: nodes === built.world.nodes ? built.audience : buildAudience(rules, { ...judged, samplePeriodUs }),
+    protocols: forkProtocols(built, changes, forking),
+    audience: nodes === built.world.nodes ? built.audience : buildEvaluationSetup(rules, { ...judged, samplePeriodUs }),
     assumptions,
     lastFork: fork.scenario,
   };
@@ -81,7 +81,7 @@ export function checkInstant(atUs: number, durationUs: number): void {
 }
 
 /** Splices in the new sensor data; the sampling times drawn at the start are kept. */
-function otherSensors({ world, audience, context }: Built, { scenario, fork, text }: Forking): NodeSpec[] {
+function forkSensors({ world, audience, context }: BuiltScenario, { scenario, fork, text }: ForkContext): NodeSpec[] {
   const { sensor, seed } = fork.scenario.settings;
   if (scenario.sensorUnit !== fork.scenario.sensorUnit) {
     const found = `values in ${fork.scenario.sensorUnit ?? "no unit"}`;
@@ -109,17 +109,17 @@ function otherSensors({ world, audience, context }: Built, { scenario, fork, tex
  * Encoders and receivers need symbols to keep their meaning for the whole run.
  * @throws SetupError if they would not
  */
-function requireSameSymbols(before: Symbols, after: Symbols): void {
-  const meaningOf = ({ texts, quantities }: Symbols) => JSON.stringify([texts?.texts, quantities?.all]);
+function requireSameSymbols(before: SampleSymbols, after: SampleSymbols): void {
+  const meaningOf = ({ texts, quantities }: SampleSymbols) => JSON.stringify([texts?.texts, quantities?.all]);
   if (meaningOf(before) === meaningOf(after)) return;
-  const kindOf = ({ texts, quantities }: Symbols) =>
+  const kindOf = ({ texts, quantities }: SampleSymbols) =>
     texts !== undefined ? "texts" : quantities !== undefined ? "several quantities" : "single readings";
   const [found, expected] = [kindOf(after), kindOf(before)];
   throw new SetupError(["sensor"], found === expected ? `other ${found}` : found, `the ${expected} of the beginning`);
 }
 
 /** Adds the fork's change to each protocol. Encoders do not change. */
-function otherProtocols(built: Built, changes: Changes, { scenario, fork }: Forking): readonly BuiltProtocol[] {
+function forkProtocols(built: BuiltScenario, changes: ForkChanges, { scenario, fork }: ForkContext): readonly BuiltProtocol[] {
   const { atUs } = fork;
   const { seed, protocols } = fork.scenario.settings;
   return built.protocols.map((one) => {
@@ -134,7 +134,7 @@ function otherProtocols(built: Built, changes: Changes, { scenario, fork }: Fork
   });
 }
 
-function sentencesOf(before: Settings, { atUs, scenario }: Fork): string[] {
+function describeFork(before: Settings, { atUs, scenario }: Fork): string[] {
   const paths = differingPaths(before, scenario.settings).filter(([first]) => first !== "title");
   if (paths.length === 0) return [];
   const names = paths.map((path) => path.join("."));

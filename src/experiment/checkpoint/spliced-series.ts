@@ -26,7 +26,7 @@ export function splicedSeries(before: SensorSeries, atUs: number, after: SensorS
 }
 
 /** Above any log's subject count; the second series' subjects start here. */
-const SECOND = 2 ** 30;
+const SECOND_SUBJECT_BASE = 2 ** 30;
 
 /** Events are cut at the joint. A series without subjects has no events. */
 function splicedSubjects(
@@ -35,25 +35,25 @@ function splicedSubjects(
   after: Subjects | undefined,
   skipped: number,
 ): Subjects {
-  const late = (subject: number) => (subject > 0 ? SECOND + subject : 0);
+  const late = (subject: number) => (subject > 0 ? SECOND_SUBJECT_BASE + subject : 0);
   return {
     at: (ordinal) => (ordinal < cut ? (before?.at(ordinal) ?? 0) : late(after?.at(ordinal - cut + skipped) ?? 0)),
-    nameOf: (subject) => (subject < SECOND ? before?.nameOf(subject) : after?.nameOf(subject - SECOND)) ?? "",
+    nameOf: (subject) => (subject < SECOND_SUBJECT_BASE ? before?.nameOf(subject) : after?.nameOf(subject - SECOND_SUBJECT_BASE)) ?? "",
     isAbout(text, subject) {
-      if (subject >= SECOND) return after?.isAbout(text, subject - SECOND) ?? false;
+      if (subject >= SECOND_SUBJECT_BASE) return after?.isAbout(text, subject - SECOND_SUBJECT_BASE) ?? false;
       const isSaidBefore = before?.isAbout(text, subject) ?? subject === 0;
       return isSaidBefore || (subject === 0 && (after?.isAbout(text, 0) ?? true));
     },
   };
 }
 
-type Windows = NonNullable<SensorSeries["windows"]>;
+type AlarmWindows = NonNullable<SensorSeries["windows"]>;
 
 /** A series without windows contributes none; `undefined` if neither has any. */
 function splicedWindows(
-  before: Windows | undefined,
+  before: AlarmWindows | undefined,
   atUs: number,
-  after: Windows | undefined,
+  after: AlarmWindows | undefined,
 ): SensorSeries["windows"] {
   if (before === undefined && after === undefined) return undefined;
   return [

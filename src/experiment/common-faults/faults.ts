@@ -1,5 +1,5 @@
 /** The common faults: gateway outage, jamming and relay loss, injected at drawn times. */
-import { keyOf, uniform } from "../../../sim/base/chance.ts";
+import { streamKey, uniform } from "../../../sim/base/chance.ts";
 
 export type FaultName = "gateway" | "jam" | "relay";
 
@@ -12,7 +12,7 @@ export interface CommonFault {
   readonly faults: readonly object[];
 }
 
-interface Form {
+interface FaultTemplate {
   readonly name: FaultName;
   /** `undefined`: permanent, so it occurs once. */
   readonly lastsS?: number;
@@ -22,7 +22,7 @@ interface Form {
 }
 
 /** In order of interest. The intervals are our choice. */
-const FORMS: readonly Form[] = [
+const TEMPLATES: readonly FaultTemplate[] = [
   { name: "gateway", lastsS: 3600, everyS: 6 * 3600, entries: [{ kind: "down", who: "gateways" }] },
   {
     name: "jam",
@@ -37,12 +37,12 @@ const FORMS: readonly Form[] = [
 ];
 
 /** Keeps the scenario readable. Our choice. */
-const STRIKES_MAX = 40;
+const MAX_OCCURRENCES = 40;
 /** Time after the last fault for every node to be heard: twice the longest heartbeat interval of `reporting`. */
-const AFTER_S = 7200;
+const RECOVERY_MARGIN_S = 7200;
 
 /** The parts of a network that can fail. */
-export interface Network {
+export interface FaultableNetwork {
   readonly gateways: number;
   readonly hasRelays: boolean;
 }
@@ -51,13 +51,13 @@ export interface Network {
  * The faults that fit into a run. Their times depend only on its length, not on any alarm.
  * @param warmupS no fault occurs before this
  */
-export function commonFaults(durationS: number, { gateways, hasRelays }: Network, warmupS = 0): readonly CommonFault[] {
-  return FORMS.flatMap(({ name, lastsS, everyS, entries }): readonly CommonFault[] => {
-    const spanS = durationS - warmupS - AFTER_S;
+export function commonFaults(durationS: number, { gateways, hasRelays }: FaultableNetwork, warmupS = 0): readonly CommonFault[] {
+  return TEMPLATES.flatMap(({ name, lastsS, everyS, entries }): readonly CommonFault[] => {
+    const spanS = durationS - warmupS - RECOVERY_MARGIN_S;
     const isThere = { gateway: gateways > 0, jam: true, relay: hasRelays }[name];
     if (spanS < 2 * (lastsS ?? 1) || !isThere) return [];
-    const strikes = lastsS === undefined ? 1 : Math.min(STRIKES_MAX, Math.max(1, Math.floor(spanS / everyS)));
-    const key = keyOf(name, "faults");
+    const strikes = lastsS === undefined ? 1 : Math.min(MAX_OCCURRENCES, Math.max(1, Math.floor(spanS / everyS)));
+    const key = streamKey(name, "faults");
     const times = Array.from({ length: strikes }, (_, i) => {
       // Leave room at the end of the interval, so that occurrences do not overlap.
       const freeS = spanS / strikes - (lastsS ?? 0);

@@ -1,11 +1,11 @@
 /** What went wrong in a run, a sentence for each fault. */
-import { writtenUs } from "../../scenario/quantity.ts";
+import { parseTimeUs } from "../../scenario/quantity.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
-import { clock } from "../explain/times.ts";
-import { listed } from "../explain/words.ts";
+import { formatClock } from "../explain/times.ts";
+import { formatNameList } from "../explain/words.ts";
 
 /** Further faults are only counted. Our choice. */
-const SHOWN = 5;
+const MAX_FAULTS_SHOWN = 5;
 
 /** Verb phrases, singular and plural. */
 const EFFECTS: { readonly [kind in DrawnFault["kind"]]: readonly [one: string, several: string] } = {
@@ -25,18 +25,18 @@ const EFFECTS: { readonly [kind in DrawnFault["kind"]]: readonly [one: string, s
 };
 
 /** Describes the first few faults in time order: "The gateway was down from 2:00:00 to 3:00:00 of the run." */
-export function whatHappened(faults: readonly DrawnFault[], durationS: number): readonly string[] {
-  const inOrder = faults.map((fault) => ({ fault, atUs: writtenUs(fault.at) })).sort((a, b) => a.atUs - b.atUs);
-  const told = inOrder.length > SHOWN + 1 ? inOrder.slice(0, SHOWN) : inOrder;
-  const sentences = told.map(({ fault, atUs }) => sentenceOf(fault, atUs, durationS * 1e6));
+export function describeFaults(faults: readonly DrawnFault[], durationS: number): readonly string[] {
+  const inOrder = faults.map((fault) => ({ fault, atUs: parseTimeUs(fault.at) })).sort((a, b) => a.atUs - b.atUs);
+  const told = inOrder.length > MAX_FAULTS_SHOWN + 1 ? inOrder.slice(0, MAX_FAULTS_SHOWN) : inOrder;
+  const sentences = told.map(({ fault, atUs }) => describeFault(fault, atUs, durationS * 1e6));
   const left = inOrder.length - told.length;
   return left === 0 ? sentences : [...sentences, `And ${left.toLocaleString("en")} more faults.`];
 }
 
-function sentenceOf({ kind, who, for: lasts }: DrawnFault, atUs: number, durationUs: number): string {
-  const struck = who.length === 1 && who[0] === "gateway" ? "The gateway" : listed(who);
+function describeFault({ kind, who, for: lasts }: DrawnFault, atUs: number, durationUs: number): string {
+  const struck = who.length === 1 && who[0] === "gateway" ? "The gateway" : formatNameList(who);
   const what = EFFECTS[kind][who.length === 1 ? 0 : 1];
-  if (kind === "added") return `${struck} ${what} at ${clock(atUs)} of the run.`;
-  const endUs = lasts === undefined ? durationUs : Math.min(durationUs, atUs + writtenUs(lasts));
-  return `${struck} ${what} from ${clock(atUs)} to ${endUs === durationUs ? "the end" : clock(endUs)} of the run.`;
+  if (kind === "added") return `${struck} ${what} at ${formatClock(atUs)} of the run.`;
+  const endUs = lasts === undefined ? durationUs : Math.min(durationUs, atUs + parseTimeUs(lasts));
+  return `${struck} ${what} from ${formatClock(atUs)} to ${endUs === durationUs ? "the end" : formatClock(endUs)} of the run.`;
 }

@@ -1,6 +1,6 @@
 /** Analyses how the loss of a relay affects the nodes behind it. */
 import { etxTree, NO_PARENT } from "../../../sim/net/routing.ts";
-import { mediumOf } from "../../../sim/radio/media.ts";
+import { createMedium } from "../../../sim/radio/media.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 
 /** A network's dependence on single relays. */
@@ -21,7 +21,7 @@ export interface RelayLoss {
  * The number of nodes routed through each node.
  * @param parents each node's next hop
  */
-function behindEach(parents: Int32Array): Int32Array {
+function descendantCounts(parents: Int32Array): Int32Array {
   const behind = new Int32Array(parents.length);
   for (const first of parents) for (let at = first; at !== NO_PARENT; at = parents[at]!) behind[at]!++;
   return behind;
@@ -32,18 +32,18 @@ function behindEach(parents: Int32Array): Int32Array {
  * @param parents each node's next hop
  */
 export function mainRelay(parents: Int32Array, isGateway: (node: number) => boolean): readonly number[] {
-  const behind = behindEach(parents).map((count, node) => (isGateway(node) ? 0 : count));
+  const behind = descendantCounts(parents).map((count, node) => (isGateway(node) ? 0 : count));
   const most = behind.reduce((most, count) => Math.max(most, count), 0);
   return most === 0 ? [] : [behind.indexOf(most)];
 }
 
-export function gatewaysIn({ nodes }: Pick<WorldSpec, "nodes">): number {
+export function countGateways({ nodes }: Pick<WorldSpec, "nodes">): number {
   return nodes.filter(({ isGateway }) => isGateway).length;
 }
 
 /** Each node's next hop towards a gateway, and the same `without` one node. */
-export function routesIn({ nodes, medium }: Pick<WorldSpec, "nodes" | "medium">) {
-  const { graph, meanLoss } = mediumOf(medium).reachability();
+export function routingTree({ nodes, medium }: Pick<WorldSpec, "nodes" | "medium">) {
+  const { graph, meanLoss } = createMedium(medium).reachability();
   const gateways = nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : []));
   const isLeaf = Uint8Array.from(nodes, (node) => (node.isLeaf === true ? 1 : 0));
   const without = (gone: number) => {
@@ -55,8 +55,8 @@ export function routesIn({ nodes, medium }: Pick<WorldSpec, "nodes" | "medium">)
 }
 
 export function relayLoss({ nodes, medium, routing }: Pick<WorldSpec, "nodes" | "medium" | "routing">): RelayLoss {
-  const { parents, without } = routesIn({ nodes, medium });
-  const behind = behindEach(parents);
+  const { parents, without } = routingTree({ nodes, medium });
+  const behind = descendantCounts(parents);
   const relays = nodes.flatMap(({ isGateway }, node) => (!isGateway && behind[node]! > 0 ? [node] : []));
   const strandedBy = (relay: number): number =>
     without(relay).filter((parent, node) => parent === NO_PARENT && parents[node] !== NO_PARENT).length;

@@ -3,7 +3,7 @@ import type { FaultName } from "./faults.ts";
 import type { RelayLoss } from "./relay-loss.ts";
 
 /** One fault's impact over all seeds. */
-export interface Harm {
+export interface FaultImpact {
   /** Number of occurrences. */
   readonly strikes: number;
   /** Alarms missed only with the fault; `undefined` without an alarm rule. */
@@ -18,18 +18,18 @@ export interface Harm {
   readonly energyS: number | undefined;
 }
 
-export interface HarmedProtocol {
+export interface ProtocolFaultImpact {
   /** The arm's ID. */
   readonly id: string;
   /** Display name. */
   readonly label: string;
   /** By fault; those not simulated are omitted. */
-  readonly harms: { readonly [name in FaultName]?: Harm };
+  readonly harms: { readonly [name in FaultName]?: FaultImpact };
 }
 
-export interface FaultsTold {
+export interface FaultImpactReport {
   /** The recommended protocol comes first. */
-  readonly protocols: readonly HarmedProtocol[];
+  readonly protocols: readonly ProtocolFaultImpact[];
   /** Dependence on single relays, in the worst of a few seeds, if known. */
   readonly relayLoss?: RelayLoss;
   readonly nodes: number;

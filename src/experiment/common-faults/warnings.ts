@@ -1,10 +1,10 @@
 /** Descriptions of a run's faults, and warnings on their interaction with logs and lifetimes. */
 
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { printQuantity, writtenUs } from "../../scenario/quantity.ts";
+import { printQuantity, parseTimeUs } from "../../scenario/quantity.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
-import { clock } from "../explain/times.ts";
+import { formatClock } from "../explain/times.ts";
 
 /**
  * Warns about faults longer than a sampling period during which the log has no readings.
@@ -18,15 +18,15 @@ export function silentLogWarnings(
   const logs = nodes.flatMap(({ sensor }) => (sensor?.log === undefined ? [] : [sensor]));
   if (logs.length === 0) return [];
   const unseen = faults.filter(({ at, for: lasts }) => {
-    const fromUs = writtenUs(at);
-    const untilUs = Math.min(durationUs, lasts === undefined ? durationUs : fromUs + writtenUs(lasts));
+    const fromUs = parseTimeUs(at);
+    const untilUs = Math.min(durationUs, lasts === undefined ? durationUs : fromUs + parseTimeUs(lasts));
     return untilUs - fromUs > periodUs && logs.every((log) => log.countBefore(untilUs) === log.countBefore(fromUs));
   });
   const [first] = unseen;
   if (first === undefined) return [];
   const rest = unseen.length === 1 ? "" : `, nor during ${unseen.length - 1} more`;
   return [
-    `The log has no readings while the fault of ${clock(writtenUs(first.at))} lasts${rest}: this run does not show its effect on alarms.`,
+    `The log has no readings while the fault of ${formatClock(parseTimeUs(first.at))} lasts${rest}: this run does not show its effect on alarms.`,
   ];
 }
 
@@ -34,7 +34,7 @@ export function silentLogWarnings(
  * Warns that lifetimes are projected as if the run's faults recurred. Applies only to temporary faults at fixed times (random ones occur at
  * their true rate), and only with a radio.
  */
-export function lifeWarnings({ faults = [], radio, warmup = 0 }: Settings, durationUs: number): readonly string[] {
+export function faultLifetimeWarnings({ faults = [], radio, warmup = 0 }: Settings, durationUs: number): readonly string[] {
   const passes = faults.some(
     (one) =>
       one.at !== undefined &&

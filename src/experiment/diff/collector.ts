@@ -1,20 +1,20 @@
 /** Collects selected nodes' observables in a time span, and the last few before it. */
 
-import { isSymbolic, type Symbols, sayingOf } from "../../../sim/base/symbols.ts";
+import { isSymbolic, type SampleSymbols, formatSampleValue } from "../../../sim/base/symbols.ts";
 import type { FrameOutcome } from "../../../sim/net/outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { Observable } from "./observable.ts";
-import type { Side, Span } from "./side.ts";
+import type { ComparedRun, TimeSpan } from "./side.ts";
 
-export class Collector implements Observer {
+export class EventCollector implements Observer {
   /** Per node, in order. */
   readonly within: readonly Observable[][];
   /** The last before the span, over all selected nodes, in time order. */
   readonly before: Observable[] = [];
   private readonly names: readonly string[];
-  private readonly symbols: Symbols;
+  private readonly symbols: SampleSymbols;
   private readonly counted: readonly boolean[];
-  private readonly span: Span;
+  private readonly span: TimeSpan;
   private readonly context: number;
   private readonly most: number;
 
@@ -24,9 +24,9 @@ export class Collector implements Observer {
    * @param most how many to keep per node
    */
   constructor(
-    { names, symbols }: Pick<Side, "names" | "symbols">,
+    { names, symbols }: Pick<ComparedRun, "names" | "symbols">,
     counted: readonly boolean[],
-    span: Span,
+    span: TimeSpan,
     context: number,
     most = Number.POSITIVE_INFINITY,
   ) {
@@ -65,7 +65,7 @@ export class Collector implements Observer {
   delivered(node: number, origin: string, timestampMs: number, value: number, hops: number, atUs: number): void {
     const isSaid = isSymbolic(this.symbols) && !Number.isNaN(value);
     const told = isSaid
-      ? { value: null, number: value, said: sayingOf(this.symbols, value) }
+      ? { value: null, number: value, said: formatSampleValue(this.symbols, value) }
       : { value: Number.isNaN(value) ? null : value };
     this.take(node, { atUs, node: this.names[node], what: "delivery", origin, timestampMs, ...told, hops });
   }

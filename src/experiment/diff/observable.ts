@@ -1,14 +1,14 @@
 /** Observable events of a run, in a form that is comparable across seeds and node sets. */
 
-interface Seen {
+interface ObservableBase {
   readonly atUs: number;
   readonly node: string;
 }
 
 /** One observable, with exactly the fields that the digest covers. */
 export type Observable =
-  | (Seen & { readonly what: "boot" | "death" })
-  | (Seen & {
+  | (ObservableBase & { readonly what: "boot" | "death" })
+  | (ObservableBase & {
       readonly what: "frame on air";
       /** The destination; `null` for broadcast. */
       readonly to: string | null;
@@ -17,9 +17,9 @@ export type Observable =
       /** The link-layer payload; empty for an acknowledgement. */
       readonly frame: Uint8Array;
     })
-  | (Seen & { readonly what: "copies on air"; readonly copies: number; readonly airtimeUs: number })
-  | (Seen & { readonly what: "frame outcome"; readonly from: string; readonly outcome: string })
-  | (Seen & {
+  | (ObservableBase & { readonly what: "copies on air"; readonly copies: number; readonly airtimeUs: number })
+  | (ObservableBase & { readonly what: "frame outcome"; readonly from: string; readonly outcome: string })
+  | (ObservableBase & {
       readonly what: "delivery";
       readonly origin: string;
       readonly timestampMs: number;
@@ -38,7 +38,7 @@ export function observableDocument(observable: Observable): { readonly [name: st
 }
 
 /** Exact equality; 0 and −0 differ. */
-export function areSame(a: Observable, b: Observable): boolean {
+export function observablesEqual(a: Observable, b: Observable): boolean {
   const [one, other] = [observableDocument(a), observableDocument(b)];
   return a.what === b.what && Object.keys(one).every((name) => Object.is(one[name], other[name]));
 }

@@ -1,27 +1,27 @@
 /** One of the two runs compared, which the search can repeat up to any time. */
 
-import type { Symbols } from "../../../sim/base/symbols.ts";
+import type { SampleSymbols } from "../../../sim/base/symbols.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { World } from "../../../sim/world.ts";
-import type { Built } from "../build/build.ts";
+import type { BuiltScenario } from "../build/build.ts";
 import type { BuiltProtocol } from "../build/protocol.ts";
-import { inSlices, SLICES } from "../slices.ts";
+import { runInSlices, SLICES } from "../slices.ts";
 
 /** The interval [`fromUs`, `toUs`). */
-export interface Span {
+export interface TimeSpan {
   readonly fromUs: number;
   readonly toUs: number;
 }
 
-export class Side {
+export class ComparedRun {
   readonly names: readonly string[];
   readonly durationUs: number;
   /** Meanings of symbolic values. */
-  readonly symbols: Symbols;
-  private readonly built: Built;
+  readonly symbols: SampleSymbols;
+  private readonly built: BuiltScenario;
   private readonly one: BuiltProtocol;
 
-  constructor(built: Built, one: BuiltProtocol) {
+  constructor(built: BuiltScenario, one: BuiltProtocol) {
     this.built = built;
     this.one = one;
     this.names = built.world.nodes.map(({ name }) => name);
@@ -35,7 +35,7 @@ export class Side {
    */
   *run(observer: Observer, toUs: number, isEnough?: () => boolean): Generator<number, string> {
     const world = new World(this.built.world, this.one.protocol, [observer], this.one.changes);
-    for (const slice of inSlices(world, Math.min(toUs, this.durationUs))) {
+    for (const slice of runInSlices(world, Math.min(toUs, this.durationUs))) {
       yield slice / SLICES;
       if (isEnough?.() === true) break;
     }

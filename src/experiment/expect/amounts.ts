@@ -1,6 +1,6 @@
 /** Values of expectations with their units. */
 import { US_PER_DAY, US_PER_S } from "../../../sim/base/units.ts";
-import { didYouMean, type Fault } from "../../scenario/fault.ts";
+import { didYouMean, type InvalidValue } from "../../scenario/fault.ts";
 import { unitsOf } from "../../scenario/units.ts";
 import type { UnitWord } from "./expectation.ts";
 import type { MetricUnit } from "./named-metrics.ts";
@@ -9,11 +9,11 @@ const NUMBER_AND_UNIT = /^([+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d{1,2})?)\s*(\S*)$/
 const J_PER_WH = 3600;
 
 /** Unit symbols with their factors to the metric's unit. */
-type Words = { readonly [word: string]: readonly [times: number, per: number] };
+type UnitFactors = { readonly [word: string]: readonly [times: number, per: number] };
 
-const PERCENT: Words = { "%": [1, 100], "‰": [1, 1000], percent: [1, 100] };
+const PERCENT: UnitFactors = { "%": [1, 100], "‰": [1, 1000], percent: [1, 100] };
 
-const ENERGIES: Words = {
+const ENERGIES: UnitFactors = {
   J: [1, 1],
   µJ: [1, 1e6],
   uJ: [1, 1e6],
@@ -25,18 +25,18 @@ const ENERGIES: Words = {
   kWh: [1000 * J_PER_WH, 1],
 };
 
-function wordsFrom(dimension: "time" | "size", per: number): Words {
+function unitFactors(dimension: "time" | "size", per: number): UnitFactors {
   return Object.fromEntries(
     Object.entries(unitsOf(dimension).factors).map(([word, one]) => [word, [Number(one), per]]),
   );
 }
 
-const WORDS: { readonly [unit in MetricUnit]: { readonly words: Words; readonly example: string } } = {
-  s: { words: wordsFrom("time", US_PER_S), example: "a time such as 10 s" },
-  µs: { words: wordsFrom("time", 1), example: "a time such as 10 ms" },
-  d: { words: wordsFrom("time", US_PER_DAY), example: "a time such as 2 years" },
+const UNITS_BY_METRIC: { readonly [unit in MetricUnit]: { readonly words: UnitFactors; readonly example: string } } = {
+  s: { words: unitFactors("time", US_PER_S), example: "a time such as 10 s" },
+  µs: { words: unitFactors("time", 1), example: "a time such as 10 ms" },
+  d: { words: unitFactors("time", US_PER_DAY), example: "a time such as 2 years" },
   J: { words: ENERGIES, example: "an energy such as 40 J" },
-  B: { words: wordsFrom("size", 1), example: "a size such as 20 kB" },
+  B: { words: unitFactors("size", 1), example: "a size such as 20 kB" },
   share: { words: PERCENT, example: "a share such as 95 % or 0.95" },
   "": { words: {}, example: "a number" },
 };
@@ -56,8 +56,8 @@ export function readAmount(
   text: string,
   unit: MetricUnit,
   { isCounted, saysUnit }: { readonly isCounted: boolean; readonly saysUnit: boolean },
-): Amount | Fault {
-  const { words: own, example } = WORDS[unit];
+): Amount | InvalidValue {
+  const { words: own, example } = UNITS_BY_METRIC[unit];
   const words = isCounted ? PERCENT : own;
   const expected = isCounted ? "a number, or a share such as 1 %" : example;
   const [, digits, word = ""] = NUMBER_AND_UNIT.exec(text.replace(/^−/u, "-")) ?? [];
@@ -66,7 +66,7 @@ export function readAmount(
   const amount = Number(digits);
   if (word === "") {
     if (unit === "share" && amount > 1) return { expected, hint: `did you mean ${digits} %?` };
-    if (isCounted && amount > 0 && amount < 1) return { expected, hint: `did you mean ${percentOf(amount)} %?` };
+    if (isCounted && amount > 0 && amount < 1) return { expected, hint: `did you mean ${toPercent(amount)} %?` };
     if (unit !== "" && unit !== "share" && !saysUnit) return { expected, hint: "add the unit" };
     return { amount, unit: { word: unit === "share" ? "" : unit, times: 1, per: 1 } };
   }
@@ -77,6 +77,6 @@ export function readAmount(
   return { expected, ...(hint !== undefined && { hint }) };
 }
 
-function percentOf(share: number): number {
+function toPercent(share: number): number {
   return Number((share * 100).toPrecision(12));
 }

@@ -1,9 +1,9 @@
 /** Checks a scenario's expectations against results. */
 import type { CheckedExpectation, FoundValue } from "./checked.ts";
-import type { Comparison, Expectation } from "./expectation.ts";
+import type { ComparisonOperator, Expectation } from "./expectation.ts";
 import { type NamedMetric, RECOVERY, UNHEARD } from "./named-metrics.ts";
 
-const HOLDS: { readonly [comparison in Comparison]: (value: number, limit: number) => boolean } = {
+const HOLDS: { readonly [comparison in ComparisonOperator]: (value: number, limit: number) => boolean } = {
   "<": (value, limit) => value < limit,
   "<=": (value, limit) => value <= limit,
   ">": (value, limit) => value > limit,
@@ -12,7 +12,7 @@ const HOLDS: { readonly [comparison in Comparison]: (value: number, limit: numbe
 };
 
 /** Evaluates an expectation on one run's metrics. An unknown metric does not meet it. */
-export function found(expected: Expectation, metrics: object): FoundValue {
+export function evaluateExpectation(expected: Expectation, metrics: object): FoundValue {
   const { metric, isShare, comparison, limit, unit } = expected;
   const usual = metric.paths.map((path) => numberAt(metrics, path)).find((one) => typeof one === "number");
   const worst = metric.atWorst === undefined ? undefined : numberAt(metrics, metric.atWorst);
@@ -29,7 +29,7 @@ export function found(expected: Expectation, metrics: object): FoundValue {
 }
 
 /** Checks all expectations, omitting those that apply to none of the run's protocols. */
-export function checked(
+export function checkExpectations(
   expectations: readonly Expectation[],
   protocols: { readonly [name: string]: { readonly metrics: object } },
 ): readonly CheckedExpectation[] {
@@ -37,7 +37,7 @@ export function checked(
     const { text, about, limit, unit } = one;
     const names = Object.keys(protocols).filter((name) => about?.includes(name) ?? true);
     if (names.length === 0) return [];
-    const values = names.map((name) => [name, found(one, protocols[name]!.metrics)] as const);
+    const values = names.map((name) => [name, evaluateExpectation(one, protocols[name]!.metrics)] as const);
     const isMet = values.every(([, value]) => value.isMet);
     return [{ text, isMet, limit, unit: unit.word, protocols: Object.fromEntries(values) }];
   });

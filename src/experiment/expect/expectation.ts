@@ -1,6 +1,6 @@
 import type { NamedMetric } from "./named-metrics.ts";
 
-export type Comparison = "<" | "<=" | ">" | ">=" | "=";
+export type ComparisonOperator = "<" | "<=" | ">" | ">=" | "=";
 
 /** A unit converts as `amount × times / per`; two integers make 1 % exactly 0.01. */
 export interface UnitWord {
@@ -20,7 +20,7 @@ export interface Expectation {
   readonly metric: NamedMetric;
   /** Whether the count is compared as a share of its total. */
   readonly isShare: boolean;
-  readonly comparison: Comparison;
+  readonly comparison: ComparisonOperator;
   /** In the unit written. */
   readonly limit: number;
   readonly unit: UnitWord;

@@ -1,18 +1,18 @@
 /** What a scenario expects, understood, or what is wrong with it. */
 import type { Expectation } from "./expectation.ts";
 import { RECOVERY, UNHEARD } from "./named-metrics.ts";
-import { type ExpectationFault, readExpectation } from "./read.ts";
+import { type ExpectationError, readExpectation } from "./read.ts";
 
 /** An error with the index of its `expect` entry. */
-export interface PlacedExpectationFault extends ExpectationFault {
+export interface IndexedExpectationError extends ExpectationError {
   readonly index: number;
 }
 
 /** Validates all expectations against the scenario's protocols. */
-export function expectationFaults(
+export function expectationErrors(
   texts: readonly string[] = [],
   protocols: readonly string[],
-): readonly PlacedExpectationFault[] {
+): readonly IndexedExpectationError[] {
   return texts.flatMap((text, index) => {
     const read = readExpectation(text, protocols);
     return "expected" in read ? [{ ...read, index }] : [];
@@ -21,7 +21,7 @@ export function expectationFaults(
 
 /** The result metrics that the expectations need. */
 export function metricsRead(texts: readonly string[] = []): readonly string[] {
-  const paths = understood(texts).flatMap(({ metric }) => [
+  const paths = parseExpectations(texts).flatMap(({ metric }) => [
     ...metric.paths,
     ...(metric.among === undefined ? [] : [metric.among]),
     ...(metric.atWorst === undefined ? [] : [metric.atWorst]),
@@ -31,7 +31,7 @@ export function metricsRead(texts: readonly string[] = []): readonly string[] {
 }
 
 /** Parses entries that were validated earlier, skipping any from a later version that this one cannot parse. */
-export function understood(texts: readonly string[] = []): readonly Expectation[] {
+export function parseExpectations(texts: readonly string[] = []): readonly Expectation[] {
   return texts.flatMap((text) => {
     const read = readExpectation(text);
     return "expected" in read ? [] : [read];

@@ -30,7 +30,7 @@ export const RECOVERY: NamedMetric = { paths: ["recoveryS"], unit: "s" };
 export const UNHEARD = "unheardAfterFaults";
 
 /** Names used in reports and in everyday speech. Our choice. */
-const SPOKEN: { readonly [name: string]: string | NamedMetric } = {
+const ALIASES: { readonly [name: string]: string | NamedMetric } = {
   missedAlarms: MISSED_ALARMS,
   "alarms missed": MISSED_ALARMS,
   "battery life": "lifeDays.firstDead",
@@ -72,12 +72,12 @@ const FORMER_LABELS: { readonly [label: string]: string } = {
 };
 
 /** A metric with several values, one of which must be chosen. */
-interface Several {
+interface MetricGroup {
   readonly of: readonly string[];
 }
 
 /** "Missed alarms", "missedAlarms" and "missed-alarms" are equivalent. */
-function plain(name: string): string {
+function normaliseName(name: string): string {
   return name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
 }
 
@@ -99,33 +99,33 @@ function metricAt(path: string): NamedMetric {
   return { paths: [path], unit, ...(among !== undefined && { among }), ...atWorst };
 }
 
-const KNOWN = new Map<string, { readonly name: string; readonly meant: NamedMetric | Several }>();
+const METRICS_BY_NAME = new Map<string, { readonly name: string; readonly meant: NamedMetric | MetricGroup }>();
 
-function know(name: string, meant: () => NamedMetric | Several): void {
-  if (!KNOWN.has(plain(name))) KNOWN.set(plain(name), { name, meant: meant() });
+function register(name: string, meant: () => NamedMetric | MetricGroup): void {
+  if (!METRICS_BY_NAME.has(normaliseName(name))) METRICS_BY_NAME.set(normaliseName(name), { name, meant: meant() });
 }
 
-for (const [name, one] of Object.entries(SPOKEN)) know(name, () => (typeof one === "string" ? metricAt(one) : one));
+for (const [name, one] of Object.entries(ALIASES)) register(name, () => (typeof one === "string" ? metricAt(one) : one));
 const numbers = METRIC_COLUMNS.filter(({ isFlag }) => !isFlag);
-for (const { path } of numbers) know(path, () => metricAt(path));
-for (const { path } of numbers) know(withoutUnit(path), () => metricAt(path));
+for (const { path } of numbers) register(path, () => metricAt(path));
+for (const { path } of numbers) register(withoutUnit(path), () => metricAt(path));
 for (const metric of Object.keys(METRICS) as MetricName[]) {
   const rows: readonly MetricRow[] = METRICS[metric].rows ?? [];
   const own = numbers.filter((one) => one.metric === metric).map(({ path }) => path);
   for (const { label, at } of rows) {
     const path = at === undefined ? metric : `${metric}.${at}`;
-    if (own.includes(path)) know(label, () => metricAt(path));
+    if (own.includes(path)) register(label, () => metricAt(path));
   }
-  if (own.length > 1) for (const name of [metric, withoutUnit(metric)]) know(name, () => ({ of: own }));
+  if (own.length > 1) for (const name of [metric, withoutUnit(metric)]) register(name, () => ({ of: own }));
 }
-for (const [label, path] of Object.entries(FORMER_LABELS)) know(label, () => metricAt(path));
+for (const [label, path] of Object.entries(FORMER_LABELS)) register(label, () => metricAt(path));
 
 /** Looks up a metric by any of its names. */
-export function namedMetric(name: string): NamedMetric | Several | undefined {
-  return KNOWN.get(plain(name))?.meant;
+export function findMetric(name: string): NamedMetric | MetricGroup | undefined {
+  return METRICS_BY_NAME.get(normaliseName(name))?.meant;
 }
 
 /** All accepted names. */
 export function metricNames(): readonly string[] {
-  return [...KNOWN.values()].map(({ name }) => name);
+  return [...METRICS_BY_NAME.values()].map(({ name }) => name);
 }

@@ -3,17 +3,17 @@
  * [PROTOCOL, … :] METRIC COMPARISON VALUE [in SHARE of worlds]
  * [PROTOCOL, … :] recovers within TIME [in SHARE of worlds]
  */
-import { alternatives, didYouMean, excerpt, type Fault, inWords } from "../../scenario/fault.ts";
+import { formatAlternatives, didYouMean, excerpt, type InvalidValue, describeValue } from "../../scenario/fault.ts";
 import { readAmount } from "./amounts.ts";
-import type { Comparison, Expectation } from "./expectation.ts";
-import { metricNames, type NamedMetric, namedMetric, RECOVERY } from "./named-metrics.ts";
+import type { ComparisonOperator, Expectation } from "./expectation.ts";
+import { metricNames, type NamedMetric, findMetric, RECOVERY } from "./named-metrics.ts";
 
 /** Our choice: several times the longest sensible entry. */
-const LONGEST = 300;
+const MAX_LENGTH = 300;
 /** Default fraction of seeds in which an expectation must hold. Our choice: one exception in ten. */
-const USUAL_WORLDS = 0.9;
+const DEFAULT_SEED_SHARE = 0.9;
 
-const COMPARISONS: { readonly [word: string]: Comparison } = {
+const COMPARISONS: { readonly [word: string]: ComparisonOperator } = {
   "<": "<",
   below: "<",
   under: "<",
@@ -38,21 +38,21 @@ const IN_WORLDS = /\sin\s+(?:at\s+least\s+)?([\d.]+)\s*%\s+of\s+(?:all\s+|the\s+
 const EXAMPLE = "such as missedAlarms < 1 %, or recovers within 5 min";
 
 /** An error with the offending part of the text. */
-export type ExpectationFault = Fault & { readonly found: string };
+export type ExpectationError = InvalidValue & { readonly found: string };
 
 /**
  * Parses one entry.
  * @param protocols the scenario's protocol names; `undefined` accepts any
  */
-export function readExpectation(text: string, protocols?: readonly string[]): Expectation | ExpectationFault {
-  if (text.length > LONGEST) return { found: inWords(text), expected: `at most ${LONGEST} characters` };
+export function readExpectation(text: string, protocols?: readonly string[]): Expectation | ExpectationError {
+  if (text.length > MAX_LENGTH) return { found: describeValue(text), expected: `at most ${MAX_LENGTH} characters` };
   const colon = text.indexOf(":");
-  const about = colon < 0 ? undefined : namesIn(text.slice(0, colon));
+  const about = colon < 0 ? undefined : parseProtocolNames(text.slice(0, colon));
   const unknown = protocols && about?.find((name) => !protocols.includes(name));
   if (unknown !== undefined) return unknownProtocol(unknown, protocols!);
   const claim = text.slice(colon + 1).trim();
   const share = IN_WORLDS.exec(claim);
-  const worlds = share === null ? USUAL_WORLDS : Number(share[1]) / 100;
+  const worlds = share === null ? DEFAULT_SEED_SHARE : Number(share[1]) / 100;
   if (!(worlds > 0 && worlds < 1)) {
     const hint = "no number of seeds can rule out an exception";
     return { found: `${share![1]} % of worlds`, expected: "a share above 0 % and below 100 %", hint };
@@ -61,54 +61,54 @@ export function readExpectation(text: string, protocols?: readonly string[]): Ex
   return "expected" in read ? read : { text, about, claim, ...read, worlds };
 }
 
-function namesIn(text: string): readonly string[] | undefined {
+function parseProtocolNames(text: string): readonly string[] | undefined {
   const names = text.split(/,|\sand\s/u).map((name) => name.trim());
   return names.length === 1 && names[0]!.toLowerCase() === "all" ? undefined : names;
 }
 
-function unknownProtocol(name: string, protocols: readonly string[]): ExpectationFault {
+function unknownProtocol(name: string, protocols: readonly string[]): ExpectationError {
   const hint =
-    didYouMean(name, protocols) ?? (namedMetric(name) && "a metric is followed by a comparison, not a colon");
-  return { found: inWords(name), expected: `a protocol: ${alternatives(protocols)}`, ...(hint && { hint }) };
+    didYouMean(name, protocols) ?? (findMetric(name) && "a metric is followed by a comparison, not a colon");
+  return { found: describeValue(name), expected: `a protocol: ${formatAlternatives(protocols)}`, ...(hint && { hint }) };
 }
 
 type Claim = Pick<Expectation, "metric" | "isShare" | "comparison" | "limit" | "unit">;
 
-function readClaim(claim: string): Claim | ExpectationFault {
+function readClaim(claim: string): Claim | ExpectationError {
   const recovers = RECOVERS.exec(claim);
-  if (recovers !== null) return comparedWith(RECOVERY, "<=", recovers[1]!, false);
+  if (recovers !== null) return buildClaim(RECOVERY, "<=", recovers[1]!, false);
   const found = COMPARISON.exec(claim);
   if (found === null) {
     const hint = "comparisons are <, <=, >, >= and =";
-    return { found: inWords(claim), expected: `a metric, a comparison and a value, ${EXAMPLE}`, hint };
+    return { found: describeValue(claim), expected: `a metric, a comparison and a value, ${EXAMPLE}`, hint };
   }
   const name = claim.slice(0, found.index).trim();
-  const metric = metricCalled(name);
+  const metric = resolveMetric(name);
   if ("expected" in metric) return metric;
   const comparison = COMPARISONS[found[0].toLowerCase()]!;
   const saysUnit = metric.unit === "B" || metric.paths.includes(name);
-  return comparedWith(metric, comparison, claim.slice(found.index + found[0].length), saysUnit);
+  return buildClaim(metric, comparison, claim.slice(found.index + found[0].length), saysUnit);
 }
 
-function comparedWith(
+function buildClaim(
   metric: NamedMetric,
-  comparison: Comparison,
+  comparison: ComparisonOperator,
   value: string,
   saysUnit: boolean,
-): Claim | ExpectationFault {
+): Claim | ExpectationError {
   const isCounted = metric.among !== undefined;
   const text = value.trim();
   const read = readAmount(text, metric.unit, { isCounted, saysUnit });
-  if ("expected" in read) return { found: inWords(text), ...read };
+  if ("expected" in read) return { found: describeValue(text), ...read };
   const { amount, unit } = read;
   return { metric, isShare: isCounted && unit.word !== "", comparison, limit: amount, unit };
 }
 
-function metricCalled(name: string): NamedMetric | ExpectationFault {
-  const meant = NAME.test(name) ? namedMetric(name) : undefined;
+function resolveMetric(name: string): NamedMetric | ExpectationError {
+  const meant = NAME.test(name) ? findMetric(name) : undefined;
   if (meant !== undefined && "paths" in meant) return meant;
-  const found = inWords(name);
-  if (meant !== undefined) return { found, expected: `one of its numbers: ${alternatives(meant.of)}` };
+  const found = describeValue(name);
+  if (meant !== undefined) return { found, expected: `one of its numbers: ${formatAlternatives(meant.of)}` };
   const hint = didYouMean(name, metricNames()) ?? "reports/README.md lists all metrics";
   return { found, expected: `a metric, ${excerpt(EXAMPLE)}`, hint };
 }

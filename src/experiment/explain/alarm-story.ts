@@ -2,30 +2,30 @@
 
 import type { World } from "../../../sim/world.ts";
 import type { AlarmRule } from "../beliefs/alarm.ts";
-import { boundsOf } from "../beliefs/alarm.ts";
-import type { Knowledge } from "../beliefs/knowledge.ts";
+import { alarmBounds } from "../beliefs/alarm.ts";
+import type { UpdateSeries } from "../beliefs/knowledge.ts";
 import { rulesFor } from "../beliefs/limits.ts";
-import { knownOf } from "../beliefs/noticing.ts";
-import { type Alarm, caseOf, SHOWN } from "./alarms.ts";
-import { sensorWords } from "./disturbances.ts";
-import { downsOf, downWords, overlaps, restartBefore } from "./downs.ts";
-import { droppedBy, fateOf } from "./fates.ts";
-import { type Journey, journeysIn } from "./journeys.ts";
-import type { FateContext } from "./losses.ts";
-import { lasting } from "./times.ts";
-import { troubleOf } from "./trouble.ts";
-import { waitsOf } from "./waiting.ts";
-import type { When } from "./when.ts";
-import type { Witness } from "./witness.ts";
-import { figure, listed, quantity, times } from "./words.ts";
+import { subscriberView } from "../beliefs/noticing.ts";
+import { type Alarm, buildEvaluationCase, SINK_SLOT } from "./alarms.ts";
+import { describeSensorFaults } from "./disturbances.ts";
+import { findOutages, describeOutage, overlaps, lastColdRestartUs } from "./downs.ts";
+import { countDroppedReadings, explainDeliveryFailure } from "./fates.ts";
+import { type Journey, traceJourneys } from "./journeys.ts";
+import type { LossContext } from "./losses.ts";
+import { formatRoundedDuration } from "./times.ts";
+import { explainStall } from "./trouble.ts";
+import { analyzeDelays } from "./waiting.ts";
+import type { TimePhrases } from "./when.ts";
+import type { RunRecorder } from "./witness.ts";
+import { formatFigure, formatNameList, formatReading, formatTimes } from "./words.ts";
 
 /** Maximum sentences about lost messages. Our choice. */
-const FATES_MAX = 4;
+const MAX_MESSAGE_OUTCOMES = 4;
 /** Shorter delays are not mentioned. Our choice. */
-const NOTICED_US = 1e6;
+const MIN_DELAY_US = 1e6;
 
 /** Delays below this share of the time until detection, or its deadline, are not mentioned. Our choice. */
-const PART = 0.1;
+const MIN_DELAY_SHARE = 0.1;
 
 /** An alarm's explanation, sentence by sentence. */
 export interface Story extends Pick<Alarm, "node" | "beginUs"> {
@@ -33,19 +33,19 @@ export interface Story extends Pick<Alarm, "node" | "beginUs"> {
 }
 
 /** The run up to the alarm's detection or its deadline. */
-interface Told {
-  readonly witness: Witness;
+interface AlarmContext {
+  readonly witness: RunRecorder;
   readonly world: World;
   readonly alarm: Alarm;
   readonly untilUs: number;
-  readonly when: When;
+  readonly when: TimePhrases;
 }
 
 /**
  * Explains an alarm in chronological order.
  * @param untilUs how far the run has progressed
  */
-export function storyOf(witness: Witness, world: World, alarm: Alarm, untilUs: number): Story {
+export function explainAlarm(witness: RunRecorder, world: World, alarm: Alarm, untilUs: number): Story {
   const { grace } = witness.built.audience.rules;
   const decidedUs = Math.min(
     untilUs,
@@ -54,81 +54,81 @@ export function storyOf(witness: Witness, world: World, alarm: Alarm, untilUs: n
   const told = { witness, world, alarm, untilUs: decidedUs, when: witness.when.near(alarm.beginUs) };
   const sentences = [
     headline(witness.names[alarm.node]!, alarm, witness.when),
-    ...downs(told),
-    ...messages(told),
-    ...belief(told),
+    ...describeOutages(told),
+    ...describeMessages(told),
+    ...describeEstimate(told),
   ];
   return { node: alarm.node, beginUs: alarm.beginUs, sentences };
 }
 
 /** "Alarm of node-3 after 21 h 40 min, for 20 s: never heard." */
-export function headline(name: string, { beginUs, endUs, heardUs }: Alarm, when: When): string {
-  const became = heardUs < Number.POSITIVE_INFINITY ? `heard after ${lasting(heardUs - beginUs)}` : "never heard";
-  return `Alarm of ${name} ${when.at(beginUs)}, for ${lasting(endUs - beginUs)}: ${became}.`;
+export function headline(name: string, { beginUs, endUs, heardUs }: Alarm, when: TimePhrases): string {
+  const became = heardUs < Number.POSITIVE_INFINITY ? `heard after ${formatRoundedDuration(heardUs - beginUs)}` : "never heard";
+  return `Alarm of ${name} ${when.at(beginUs)}, for ${formatRoundedDuration(endUs - beginUs)}: ${became}.`;
 }
 
 /** Outages and sensor faults of the node and the subscribers during the alarm. */
-function downs({ witness, world, alarm, untilUs, when }: Told): readonly string[] {
+function describeOutages({ witness, world, alarm, untilUs, when }: AlarmContext): readonly string[] {
   const concerned = [alarm.node, ...witness.listeners];
   const wrong = { node: alarm.node, fromUs: alarm.beginUs, untilUs };
   const downs = concerned.flatMap((node) =>
-    downsOf(world, node)
+    findOutages(world, node)
       .filter((down) => overlaps(down, alarm.beginUs, untilUs))
-      .map((down) => downWords(witness.names[node]!, down, untilUs, when)),
+      .map((down) => describeOutage(witness.names[node]!, down, untilUs, when)),
   );
-  const sensors = sensorWords(world.spec.faults, wrong, when);
+  const sensors = describeSensorFaults(world.spec.faults, wrong, when);
   const [told, truth] = sensors.length === 0 ? [] : witness.readingsOf(alarm);
   if (told === undefined || told === truth) return [...downs, ...sensors];
   return [
     ...downs,
     ...sensors,
-    `It reported ${quantity(told, witness.built)} where ${quantity(truth!, witness.built)} was the true value.`,
+    `It reported ${formatReading(told, witness.built)} where ${formatReading(truth!, witness.built)} was the true value.`,
   ];
 }
 
-function messages(told: Told): readonly string[] {
+function describeMessages(told: AlarmContext): readonly string[] {
   const { witness, alarm, untilUs, when } = told;
   const { trace, listeners } = witness;
   if (trace.stoppedUs !== undefined && trace.stoppedUs <= alarm.beginUs)
     return ["Its messages are not known: the trace was already full."];
   const followed = { node: alarm.node, fromUs: alarm.beginUs, untilUs, listeners };
-  const journeys = journeysIn(trace, followed).filter((one) => tellsOf(one, told));
-  if (journeys.length === 0) return [silence(told)];
-  const arrivals = journeys.filter((one) => arrivalOf(one, listeners) !== undefined);
+  const journeys = traceJourneys(trace, followed).filter((one) => carriesAlarmReading(one, told));
+  if (journeys.length === 0) return [describeSuppression(told)];
+  const arrivals = journeys.filter((one) => firstArrival(one, listeners) !== undefined);
   const lost = journeys.filter((one) => !arrivals.includes(one));
-  const context = contextOf(told);
+  const context = messageContext(told);
   const fates = Map.groupBy(
-    lost.map((one) => ({ one, ...fateOf(one, context) })),
-    ({ alike }) => alike,
+    lost.map((one) => ({ one, ...explainDeliveryFailure(one, context) })),
+    ({ groupKey: alike }) => alike,
   );
   const sentences = Array.from(fates.values(), ([first, ...others]) => {
     const also =
       others.length === 0
         ? ""
-        : ` The same happened to ${alsoWords(
+        : ` The same happened to ${formatOthers(
             others.map(({ one }) => one),
             when,
           )}.`;
     return `Its message sent ${when.at(first!.one.publishedUs)} ${first!.words}.${also}`;
   });
-  const left = sentences.length - FATES_MAX;
-  const shown = left > 0 ? [...sentences.slice(0, FATES_MAX), `${left} more ended otherwise.`] : sentences;
+  const left = sentences.length - MAX_MESSAGE_OUTCOMES;
+  const shown = left > 0 ? [...sentences.slice(0, MAX_MESSAGE_OUTCOMES), `${left} more ended otherwise.`] : sentences;
   const cut = trace.stoppedUs !== undefined && trace.stoppedUs < untilUs;
   return [
-    ...late(told, journeys),
+    ...describeLateSending(told, journeys),
     ...shown,
-    ...arrivals.slice(-1).map((one) => arrived(told, one)),
+    ...arrivals.slice(-1).map((one) => describeArrival(told, one)),
     ...(cut ? [`What happened after ${when.text(trace.stoppedUs!)} is not known: the trace was full.`] : []),
   ];
 }
 
-function contextOf(told: Told): FateContext {
+function messageContext(told: AlarmContext): LossContext {
   const { witness, world, untilUs } = told;
   const { trace, names, listeners } = witness;
   const hasForgotten = (listener: number, atUs: number) => {
-    const restartedUs = restartBefore(world, listener, atUs);
+    const restartedUs = lastColdRestartUs(world, listener, atUs);
     if (restartedUs === undefined || witness.built.audience.rules.bySubject === true) return false;
-    const { beliefs } = believedIn(told);
+    const { beliefs } = sinkView(told);
     const last = lastBefore(beliefs, atUs);
     return last < 0 || beliefs.atUs(last) < restartedUs;
   };
@@ -138,16 +138,16 @@ function contextOf(told: Told): FateContext {
 }
 
 /** The subscribers' updates and estimates of the alarm's node. */
-function believedIn({ witness: { built, record }, alarm, untilUs }: Told) {
-  return knownOf(record, caseOf(built, untilUs), SHOWN, alarm.node);
+function sinkView({ witness: { built, record }, alarm, untilUs }: AlarmContext) {
+  return subscriberView(record, buildEvaluationCase(built, untilUs), SINK_SLOT, alarm.node);
 }
 
-function alsoWords(journeys: readonly Journey[], when: When): string {
+function formatOthers(journeys: readonly Journey[], when: TimePhrases): string {
   return journeys.length === 1 ? `the one sent ${when.at(journeys[0]!.publishedUs)}` : `${journeys.length} others`;
 }
 
 /** Whether a message has a reading from the alarm, rather than repeating an earlier one. */
-function tellsOf({ samples }: Journey, { witness, alarm }: Told): boolean {
+function carriesAlarmReading({ samples }: Journey, { witness, alarm }: AlarmContext): boolean {
   const sensor = witness.built.world.nodes[alarm.node]!.sensor!;
   return samples.some((ordinal) => {
     const takenUs = sensor.timeUs(ordinal);
@@ -155,54 +155,54 @@ function tellsOf({ samples }: Journey, { witness, alarm }: Told): boolean {
   });
 }
 
-function arrivalOf({ delivered }: Journey, listeners: ReadonlySet<number>) {
+function firstArrival({ delivered }: Journey, listeners: ReadonlySet<number>) {
   return [...delivered].find(([node]) => listeners.has(node))?.[1];
 }
 
 /** Why the node sent no reading of the alarm. */
-function silence(told: Told): string {
+function describeSuppression(told: AlarmContext): string {
   const { witness, alarm, world, untilUs } = told;
   const name = witness.names[alarm.node]!;
-  const isDown = downsOf(world, alarm.node).some((down) => overlaps(down, alarm.beginUs, alarm.beginUs + 1));
+  const isDown = findOutages(world, alarm.node).some((down) => overlaps(down, alarm.beginUs, alarm.beginUs + 1));
   if (isDown) return `So ${name} measured nothing when it began.`;
-  return `${name} sent no reading of it${reason(told, untilUs)}.`;
+  return `${name} sent no reading of it${suppressionReason(told, untilUs)}.`;
 }
 
-function reason(told: Told, untilUs: number): string {
+function suppressionReason(told: AlarmContext, untilUs: number): string {
   const { witness, alarm } = told;
   const { node, beginUs } = alarm;
-  const dropped = droppedBy(witness.trace, node, beginUs, untilUs);
+  const dropped = countDroppedReadings(witness.trace, node, beginUs, untilUs);
   if (dropped !== undefined) {
-    const trouble = troubleOf(node, beginUs, { ...contextOf(told), untilUs });
-    return `: ${dropped.why} ${times(dropped.count)}${trouble === undefined ? "" : `, since ${trouble}`}`;
+    const trouble = explainStall(node, beginUs, { ...messageContext(told), untilUs });
+    return `: ${dropped.why} ${formatTimes(dropped.count)}${trouble === undefined ? "" : `, since ${trouble}`}`;
   }
   const comparison = witness.comparisonOf({ node, beginUs });
   if (comparison === undefined) return "; why is not known";
   const { found, limit } = comparison;
   if (found > limit)
-    return `, though its first one exceeded the threshold (${figure(found)} > ${figure(limit)}); why is not known`;
-  return `: the change was below its threshold (${figure(found)} ≤ ${figure(limit)})`;
+    return `, though its first one exceeded the threshold (${formatFigure(found)} > ${formatFigure(limit)}); why is not known`;
+  return `: the change was below its threshold (${formatFigure(found)} ≤ ${formatFigure(limit)})`;
 }
 
 /** Delays before the first reading was sent, unless they are minor. */
-function late(told: Told, [first]: readonly Journey[]): readonly string[] {
+function describeLateSending(told: AlarmContext, [first]: readonly Journey[]): readonly string[] {
   const { witness, alarm, untilUs } = told;
   const measuredUs = witness.measuredUs(alarm);
   const blindUs = measuredUs - alarm.beginUs;
   const waitedUs = first!.publishedUs - measuredUs;
-  const leastUs = Math.max(NOTICED_US, (untilUs - alarm.beginUs) * PART);
+  const leastUs = Math.max(MIN_DELAY_US, (untilUs - alarm.beginUs) * MIN_DELAY_SHARE);
   return [
-    ...(blindUs < leastUs ? [] : [`Its sensor was read ${lasting(blindUs)} after it began.`]),
-    ...(waitedUs < leastUs ? [] : [`It sent no reading for ${lasting(waitedUs)}${reason(told, first!.publishedUs)}.`]),
+    ...(blindUs < leastUs ? [] : [`Its sensor was read ${formatRoundedDuration(blindUs)} after it began.`]),
+    ...(waitedUs < leastUs ? [] : [`It sent no reading for ${formatRoundedDuration(waitedUs)}${suppressionReason(told, first!.publishedUs)}.`]),
   ];
 }
 
-function arrived(told: Told, journey: Journey): string {
+function describeArrival(told: AlarmContext, journey: Journey): string {
   const { witness, alarm, when } = told;
-  const { atUs, row } = arrivalOf(journey, witness.listeners)!;
+  const { atUs, row } = firstArrival(journey, witness.listeners)!;
   const tookUs = atUs - journey.publishedUs;
-  const said = `Its message sent ${when.at(journey.publishedUs)} arrived ${lasting(tookUs)} later`;
-  const why = tookUs < NOTICED_US ? "" : delayWords(told, journey, row);
+  const said = `Its message sent ${when.at(journey.publishedUs)} arrived ${formatRoundedDuration(tookUs)} later`;
+  const why = tookUs < MIN_DELAY_US ? "" : describeDelay(told, journey, row);
   const isLate = alarm.heardUs === Number.POSITIVE_INFINITY && atUs > alarm.endUs + witness.built.audience.rules.grace;
   return `${said}${isLate ? ", too late" : ""}${why}.`;
 }
@@ -211,62 +211,62 @@ function arrived(told: Told, journey: Journey): string {
  * The main cause of a message's latency.
  * @param row its delivery
  */
-function delayWords(told: Told, { publishedUs }: Journey, row: number): string {
+function describeDelay(told: AlarmContext, { publishedUs }: Journey, row: number): string {
   const { witness, alarm } = told;
   const { trace, names, built } = witness;
-  const { lateUs, slowest } = waitsOf(trace, row, publishedUs);
+  const { lateUs, slowest } = analyzeDelays(trace, row, publishedUs);
   const deliveredUs = trace.row(row).timeUs;
   const tookUs = deliveredUs - publishedUs;
-  if (lateUs * 2 >= tookUs) return `, since a fault delayed it for ${lasting(lateUs)}`;
+  if (lateUs * 2 >= tookUs) return `, since a fault delayed it for ${formatRoundedDuration(lateUs)}`;
   // Several short waits are retransmission pauses.
   const isOne = slowest !== undefined && slowest.waitedUs * 2 >= tookUs;
   const { node, waitedUs, fromUs, to } = isOne
     ? slowest
     : { node: alarm.node, waitedUs: tookUs, fromUs: publishedUs, to: undefined };
   if (to !== undefined && built.world.nodes[to]!.isLeaf === true)
-    return `, since a frame waited ${lasting(waitedUs)} at ${names[node]} until ${names[to]} polled for it`;
-  const trouble = troubleOf(node, fromUs, { ...contextOf(told), untilUs: fromUs + waitedUs });
+    return `, since a frame waited ${formatRoundedDuration(waitedUs)} at ${names[node]} until ${names[to]} polled for it`;
+  const trouble = explainStall(node, fromUs, { ...messageContext(told), untilUs: fromUs + waitedUs });
   if (trouble !== undefined) return `, since ${trouble}`;
-  return isOne ? `, ${lasting(waitedUs)} of which it spent at ${names[node]}` : "";
+  return isOne ? `, ${formatRoundedDuration(waitedUs)} of which it spent at ${names[node]}` : "";
 }
 
 /** The subscribers' estimate, if it explains a late or missed detection. */
-function belief(told: Told): readonly string[] {
+function describeEstimate(told: AlarmContext): readonly string[] {
   const { witness, alarm, untilUs, when } = told;
   const { built, names, listeners } = witness;
   if (built.audience.rules.bySubject === true) return [];
-  const who = listed([...listeners].map((node) => names[node]!));
-  const { beliefs } = believedIn(told);
-  if (alarm.heardUs < Number.POSITIVE_INFINITY) return noticed(told, who, beliefs);
+  const who = formatNameList([...listeners].map((node) => names[node]!));
+  const { beliefs } = sinkView(told);
+  if (alarm.heardUs < Number.POSITIVE_INFINITY) return describeDetection(told, who, beliefs);
   const before = lastBefore(beliefs, alarm.beginUs);
   // Updates after the alarm are irrelevant.
   const last = lastBefore(beliefs, Math.min(untilUs, alarm.endUs));
   if (last < 0) return [`So ${who} had no reading of it.`];
   // An estimate that is still in alarm may mask the next one; the detection rule is in `detection.ts`.
   if (before >= 0 && isBeyond(beliefs.value(before), rulesFor(built.audience.rules, alarm.node).alarm)) {
-    const value = quantity(beliefs.value(before), built);
+    const value = formatReading(beliefs.value(before), built);
     return [
       `${who} was already in alarm, from ${value} received ${when.at(beliefs.atUs(before))}, and detected no new one.`,
     ];
   }
   const value = beliefs.value(last);
   if (Number.isNaN(value)) return [];
-  return [`So ${who} still had ${quantity(value, built)}, received ${when.at(beliefs.atUs(last))}.`];
+  return [`So ${who} still had ${formatReading(value, built)}, received ${when.at(beliefs.atUs(last))}.`];
 }
 
 /** The reading that triggered detection, if it was taken outside the alarm. */
-function noticed({ witness, alarm, when }: Told, who: string, beliefs: Knowledge): readonly string[] {
+function describeDetection({ witness, alarm, when }: AlarmContext, who: string, beliefs: UpdateSeries): readonly string[] {
   const last = lastBefore(beliefs, alarm.heardUs + 1);
   if (last < 0 || Number.isNaN(beliefs.value(last))) return [];
   const takenUs = beliefs.takenUs(last);
   if (takenUs >= alarm.beginUs && takenUs < alarm.endUs) return [];
   const which = takenUs < alarm.beginUs ? "an earlier" : "a later";
-  const value = quantity(beliefs.value(last), witness.built);
+  const value = formatReading(beliefs.value(last), witness.built);
   return [`${who} detected it from ${which} reading, ${value}, which came ${when.at(beliefs.atUs(last))}.`];
 }
 
 /** Index of the last update before a time, or −1. */
-function lastBefore({ length, atUs }: Knowledge, untilUs: number): number {
+function lastBefore({ length, atUs }: UpdateSeries, untilUs: number): number {
   let last = length - 1;
   while (last >= 0 && atUs(last) >= untilUs) last--;
   return last;
@@ -274,6 +274,6 @@ function lastBefore({ length, atUs }: Knowledge, untilUs: number): number {
 
 /** Whether a reading is alarming by itself. */
 function isBeyond(value: number, rule: AlarmRule | undefined): boolean {
-  const { low, high } = boundsOf(rule);
+  const { low, high } = alarmBounds(rule);
   return value < low || value > high;
 }

@@ -1,7 +1,7 @@
 /** Parses user-supplied times: simulation times, or dates of the replayed log. */
 import { US_PER_MS, US_PER_S } from "../../../sim/base/units.ts";
 import type { LogTime } from "./times.ts";
-import { clockUs } from "./times.ts";
+import { parseClockUs } from "./times.ts";
 
 const MS_PER_MIN = 60_000;
 /** "2026-12-15 03:40 UTC", as explanations print it. */
@@ -10,7 +10,7 @@ const DATE = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d)(?::00)?( ?UTC|Z)?$/;
 const ELAPSED = /^(?:after )?(?=\d)(?:(\d{1,6}) d ?)?(?:(\d{1,2}) h ?)?(?:(\d{1,2}) min ?)?(?:(\d{1,2}) s)?$/;
 
 /** A date, to the minute. */
-export interface DateAsked {
+export interface ParsedDate {
   /** ms since 1970, in the run's calendar. */
   readonly logMs: number;
   /** Whether the text named UTC explicitly. */
@@ -19,28 +19,28 @@ export interface DateAsked {
 }
 
 /** An interval of simulation time, µs. */
-export interface Stretch {
+export interface RunInterval {
   readonly atUs: number;
   /** Exclusive. */
   readonly untilUs: number;
 }
 
 /** Parses a simulation time (µs) or a date; `undefined` if the text is neither. */
-export function readTime(text: string): number | DateAsked | undefined {
+export function parseTime(text: string): number | ParsedDate | undefined {
   const asked = text.trim();
   const [, day, minute, zone] = DATE.exec(asked) ?? [];
   if (day !== undefined) {
     const logMs = Date.parse(`${day}T${minute}Z`);
     return Number.isNaN(logMs) ? undefined : { logMs, isUtc: zone !== undefined, text: asked };
   }
-  const clock = clockUs(asked);
+  const clock = parseClockUs(asked);
   if (clock !== undefined) return clock;
   const [, d = 0, h = 0, min = 0, s = 0] = (ELAPSED.exec(asked) ?? []).map((part) => Number(part ?? 0));
   return ELAPSED.test(asked) ? (((d * 24 + h) * 60 + min) * 60 + s) * US_PER_S : undefined;
 }
 
 /** Returns the interval that prints as this date, or else that minute itself; `undefined` if the run has no such date. */
-export function stretchAt({ stretches, periodMs, speedup }: LogTime, { logMs }: DateAsked): Stretch | undefined {
+export function dateToInterval({ stretches, periodMs, speedup }: LogTime, { logMs }: ParsedDate): RunInterval | undefined {
   for (const [i, { fromUs, logMs: firstMs }] of stretches.entries()) {
     const endUs = stretches[i + 1]?.fromUs ?? Number.POSITIVE_INFINITY;
     const usOf = (sinceMs: number) => fromUs + (sinceMs * US_PER_MS) / speedup;

@@ -5,16 +5,16 @@ import type { Observer } from "../../../sim/observer.ts";
 export const MINUTE_US = 60e6;
 /** A burst has at least this multiple of the median frame count, and at least MIN_FRAMES. Our choices. */
 const FACTOR = 5;
-const LEAST = 100;
+const MIN_FRAMES = 100;
 
 /** Times are simulation time, µs. */
-export interface Storm {
+export interface TrafficBurst {
   readonly fromUs: number;
   readonly toUs: number;
   readonly frames: number;
 }
 
-export class Bursts implements Observer {
+export class BurstDetector implements Observer {
   readonly #counts: Uint32Array;
   readonly #node: number | undefined;
 
@@ -29,14 +29,14 @@ export class Bursts implements Observer {
   }
 
   /** Median frames per minute. */
-  get usual(): number {
+  get medianFrames(): number {
     return this.#counts.slice(0, -1).sort()[(this.#counts.length - 1) >> 1] ?? 0;
   }
 
   /** In chronological order. */
-  storms(): readonly Storm[] {
-    const least = Math.max(LEAST, FACTOR * this.usual);
-    const found: Storm[] = [];
+  findBursts(): readonly TrafficBurst[] {
+    const least = Math.max(MIN_FRAMES, FACTOR * this.medianFrames);
+    const found: TrafficBurst[] = [];
     for (let at = 0; at < this.#counts.length; at++) {
       if (this.#counts[at]! < least) continue;
       const from = at;
@@ -46,7 +46,7 @@ export class Bursts implements Observer {
     return found;
   }
 
-  #stretch(from: number, to: number): Storm {
+  #stretch(from: number, to: number): TrafficBurst {
     const frames = this.#counts.subarray(from, to).reduce((sum, count) => sum + count, 0);
     return { fromUs: from * MINUTE_US, toUs: to * MINUTE_US, frames };
   }

@@ -4,16 +4,16 @@ import { NO_PARENT } from "../../../sim/net/routing.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { routesIn } from "../common-faults/relay-loss.ts";
-import { downsOf } from "./downs.ts";
-import type { When } from "./when.ts";
-import { listed } from "./words.ts";
+import { routingTree } from "../common-faults/relay-loss.ts";
+import { findOutages } from "./downs.ts";
+import type { TimePhrases } from "./when.ts";
+import { formatNameList } from "./words.ts";
 
 /** Messages in flight may arrive this long after the failure, µs. Our choice. */
-const ON_WAY_US = 60e6;
+const IN_FLIGHT_US = 60e6;
 
 /** Nodes that are up but no longer reach the sink. */
-export interface CutOff {
+export interface Disconnection {
   /** The failed node. */
   readonly by: number;
   /** Simulation time, µs. */
@@ -22,7 +22,7 @@ export interface CutOff {
 }
 
 /** Records each node's last publication, its last delivery to a sink, and the destinations of its frames. */
-export class Contacts implements Observer {
+export class ContactObserver implements Observer {
   readonly spokeUs: Float64Array;
   readonly heardUs: Float64Array;
   /** Frame destinations per node; −1 is broadcast. */
@@ -57,32 +57,32 @@ export class Contacts implements Observer {
 }
 
 /** Finds the nodes disconnected at the end of a run, earliest first. */
-export function cutOffIn(world: World, { spokeUs, heardUs, addressees }: Contacts): readonly CutOff[] {
+export function findDisconnections(world: World, { spokeUs, heardUs, addressees }: ContactObserver): readonly Disconnection[] {
   const { spec, ledger } = world;
   const gone = spec.nodes.flatMap((_, by) => {
-    const last = downsOf(world, by).at(-1);
+    const last = findOutages(world, by).at(-1);
     return last?.toUs === Number.POSITIVE_INFINITY ? [{ by, fromUs: last.fromUs }] : [];
   });
   if (gone.length === 0) return [];
-  const { parents, without } = routesIn(spec);
+  const { parents, without } = routingTree(spec);
   // Traffic that leaves the routing tree may take any path.
   const isRouted = addressees.every((some, node) =>
     [...some].every((to) => to >= 0 && (parents[node] === to || parents[to] === node)),
   );
-  const told = new Set<number>();
+  const reported = new Set<number>();
   return gone
     .sort((a, b) => a.fromUs - b.fromUs)
     .map(({ by, fromUs }) => {
       const others = without(by);
       const nodes = spec.nodes.flatMap(({ sensor }, node) => {
-        if (sensor === undefined || !ledger.isUp(node) || told.has(node) || !leadsThrough(parents, node, by)) return [];
-        if (heardUs[node]! > fromUs + ON_WAY_US) return [];
+        if (sensor === undefined || !ledger.isUp(node) || reported.has(node) || !leadsThrough(parents, node, by)) return [];
+        if (heardUs[node]! > fromUs + IN_FLIGHT_US) return [];
         // A node that has not sent since may still be connected, if it has an alternative route.
         const hasTried = spokeUs[node]! > fromUs;
         const hasOneWay = others[node] === NO_PARENT || (isRouted && spec.routing !== "rpl");
         return hasTried || hasOneWay ? [node] : [];
       });
-      for (const node of nodes) told.add(node);
+      for (const node of nodes) reported.add(node);
       return { by, fromUs, nodes };
     })
     .filter(({ nodes }) => nodes.length > 0);
@@ -95,8 +95,8 @@ function leadsThrough(parents: Int32Array, node: number, by: number): boolean {
 }
 
 /** "motor30 is cut off from 04:35 on, since motor12 is down: its alarms would be missed." */
-export function cutOffWords({ by, fromUs, nodes }: CutOff, names: readonly string[], when: When): string {
+export function describeDisconnection({ by, fromUs, nodes }: Disconnection, names: readonly string[], when: TimePhrases): string {
   const [are, their] = nodes.length === 1 ? ["is", "its"] : ["are", "their"];
-  const who = listed(nodes.map((node) => names[node]!));
+  const who = formatNameList(nodes.map((node) => names[node]!));
   return `${who} ${are} cut off ${when.from(fromUs)}, since ${names[by]} is down: ${their} alarms would be missed.`;
 }

@@ -1,11 +1,11 @@
 /** Finds and describes node outages and their cause: an empty battery or a fault. */
 import type { Outage } from "../../../sim/energy/outages.ts";
-import { faultsOf } from "../../../sim/faults/fault.ts";
+import { faultsOfKind } from "../../../sim/faults/fault.ts";
 import type { World } from "../../../sim/world.ts";
-import { energyOfNode } from "../metrics/node-energy.ts";
-import type { When } from "./when.ts";
+import { nodeEnergyByState } from "../metrics/node-energy.ts";
+import type { TimePhrases } from "./when.ts";
 
-const USES = {
+const ENERGY_USE_LABELS = {
   sleep: "sleep",
   cpu: "the processor",
   transmit: "sending",
@@ -15,16 +15,16 @@ const USES = {
 } as const;
 
 /** Returns a node's outages in chronological order. */
-export function downsOf(world: World, node: number): readonly Outage[] {
+export function findOutages(world: World, node: number): readonly Outage[] {
   const outages = world.mortality.outages.of(node);
   const diedUs = world.diedUs[node]!;
   if (outages.length === 0 && diedUs === Number.POSITIVE_INFINITY && !world.ledger.isUp(node)) {
     // A fault struck before its first boot.
-    const struck = faultsOf(world.spec.faults, "down").filter((one) => one.node === node);
+    const struck = faultsOfKind(world.spec.faults, "down").filter((one) => one.node === node);
     return struck.slice(0, 1).map(({ atUs }) => ({ fromUs: atUs, toUs: Number.POSITIVE_INFINITY, isEmpty: false }));
   }
-  const isTold = diedUs === Number.POSITIVE_INFINITY || outages.some(({ fromUs }) => fromUs === diedUs);
-  return isTold ? outages : [...outages, { fromUs: diedUs, toUs: Number.POSITIVE_INFINITY, isEmpty: true }];
+  const isListed = diedUs === Number.POSITIVE_INFINITY || outages.some(({ fromUs }) => fromUs === diedUs);
+  return isListed ? outages : [...outages, { fromUs: diedUs, toUs: Number.POSITIVE_INFINITY, isEmpty: true }];
 }
 
 /**
@@ -32,11 +32,11 @@ export function downsOf(world: World, node: number): readonly Outage[] {
  * @param untilUs end of the period explained
  * @param uses its main energy use, as text
  */
-export function downWords(
+export function describeOutage(
   name: string,
   { fromUs, toUs, isEmpty }: Outage,
   untilUs: number,
-  when: When,
+  when: TimePhrases,
   uses = "",
 ): string {
   const then = when.from(fromUs, toUs > untilUs ? undefined : toUs);
@@ -44,9 +44,9 @@ export function downWords(
 }
 
 /** Returns the time of the node's last restart with loss of memory up to `atUs`, if any. */
-export function restartBefore({ mortality, spec }: World, node: number, atUs: number): number | undefined {
+export function lastColdRestartUs({ mortality, spec }: World, node: number, atUs: number): number | undefined {
   const keeps = (upUs: number) =>
-    faultsOf(spec.faults, "up").some((one) => one.node === node && one.atUs === upUs && one.keepsMemory);
+    faultsOfKind(spec.faults, "up").some((one) => one.node === node && one.atUs === upUs && one.keepsMemory);
   return mortality.outages.of(node).findLast(({ toUs }) => toUs <= atUs && !keeps(toUs))?.toUs;
 }
 
@@ -55,9 +55,9 @@ export function overlaps({ fromUs, toUs }: Outage, beginUs: number, endUs: numbe
 }
 
 /** "; 61 % of its energy went into sending" */
-export function usesOf(world: World, node: number): string {
-  const uses = Object.entries(energyOfNode(world, node)) as [keyof typeof USES, number][];
+export function describeMainEnergyUse(world: World, node: number): string {
+  const uses = Object.entries(nodeEnergyByState(world, node)) as [keyof typeof ENERGY_USE_LABELS, number][];
   const total = uses.reduce((sum, [, joules]) => sum + joules, 0);
   const [use, joules] = uses.reduce((most, one) => (one[1] > most[1] ? one : most));
-  return total > 0 ? `; ${Math.round((100 * joules) / total)} % of its energy went into ${USES[use]}` : "";
+  return total > 0 ? `; ${Math.round((100 * joules) / total)} % of its energy went into ${ENERGY_USE_LABELS[use]}` : "";
 }

@@ -24,7 +24,7 @@ export interface Outcome {
 }
 
 /** A counter event that a node recorded for the message. */
-export interface Noted {
+export interface CounterEvent {
   readonly atUs: number;
   readonly node: number;
   readonly fact: string;
@@ -38,7 +38,7 @@ export interface Journey {
   /** Ordinals of the samples it carries. */
   readonly samples: number[];
   readonly transfers: Transfer[];
-  readonly noted: Noted[];
+  readonly noted: CounterEvent[];
   /** First delivery at each node, with its trace row. */
   readonly delivered: Map<number, { readonly atUs: number; readonly row: number }>;
   /** Previous hop of each node that has the message; none for the origin. */
@@ -59,7 +59,7 @@ const NOBODY = -1;
 const AGE_MAX_US = 60e6;
 
 /** Selects the messages that a node published in an interval; they are followed to its end. */
-export interface Followed {
+export interface JourneyQuery {
   readonly node: number;
   readonly fromUs: number;
   readonly untilUs: number;
@@ -69,14 +69,14 @@ export interface Followed {
   readonly isOfFrames?: boolean;
 }
 
-export function journeysIn(trace: Trace, followed: Followed): readonly Journey[] {
-  return new Following(trace, followed).journeys;
+export function traceJourneys(trace: Trace, followed: JourneyQuery): readonly Journey[] {
+  return new JourneyTracer(trace, followed).journeys;
 }
 
-class Following {
+class JourneyTracer {
   readonly journeys: Journey[] = [];
   readonly #trace: Trace;
-  readonly #followed: Followed;
+  readonly #followed: JourneyQuery;
   readonly #first: number;
   readonly #published: number;
   readonly #delivered: number;
@@ -84,11 +84,11 @@ class Following {
   readonly #queued: number;
   readonly #byMessage = new Map<number, Journey>();
   /** Journey index per row, or −1. */
-  readonly #due: Int32Array;
+  readonly #journeyByRow: Int32Array;
   /** Transfers by the row that queued the frame. */
   readonly #transfers = new Map<number, Transfer>();
 
-  constructor(trace: Trace, followed: Followed) {
+  constructor(trace: Trace, followed: JourneyQuery) {
     this.#trace = trace;
     this.#followed = followed;
     this.#first = trace.firstFrom(followed.fromUs);
@@ -96,44 +96,44 @@ class Following {
     this.#delivered = trace.kind(NODE_KINDS.delivered, "message");
     this.#queued = followed.isOfFrames === true ? trace.kind(FRAME_KINDS.queued, "frame") : -1;
     const end = trace.firstFrom(followed.untilUs);
-    this.#due = new Int32Array(Math.max(0, end - this.#first)).fill(NOBODY);
-    for (let row = this.#first; row < end; row++) this.#due[row - this.#first] = this.#look(row);
+    this.#journeyByRow = new Int32Array(Math.max(0, end - this.#first)).fill(NOBODY);
+    for (let row = this.#first; row < end; row++) this.#journeyByRow[row - this.#first] = this.#processRow(row);
   }
 
   /** @returns index of the journey to which the row's effects belong */
-  #look(row: number): number {
+  #processRow(row: number): number {
     const cause = this.#trace.causeOf(row);
     const kind = this.#trace.kindOf(row);
-    const due = cause < this.#first ? NOBODY : this.#due[cause - this.#first]!;
+    const journeyIndex = cause < this.#first ? NOBODY : this.#journeyByRow[cause - this.#first]!;
     // Most rows are about other messages.
-    if (due === NOBODY && kind !== this.#published && kind !== this.#delivered && kind !== this.#queued) return NOBODY;
+    if (journeyIndex === NOBODY && kind !== this.#published && kind !== this.#delivered && kind !== this.#queued) return NOBODY;
     const one = this.#trace.row(row);
-    if (due === NOBODY && kind === this.#queued) return this.#beginFrame(one, row);
-    if (kind === this.#published) return this.#queued < 0 ? this.#begin(one, due) : due;
+    if (journeyIndex === NOBODY && kind === this.#queued) return this.#beginFrame(one, row);
+    if (kind === this.#published) return this.#queued < 0 ? this.#begin(one, journeyIndex) : journeyIndex;
     const { name, group } = this.#trace.kinds[kind]!;
     if (kind === this.#delivered) {
       const delivered = this.#byMessage.get(one.about)?.delivered;
       if (delivered?.has(one.node) === false) delivered.set(one.node, { atUs: one.timeUs, row });
-      return due;
+      return journeyIndex;
     }
-    const journey = this.journeys[due]!;
-    if (group === "frame") return this.#frame(one, row, name, journey) ? due : NOBODY;
+    const journey = this.journeys[journeyIndex]!;
+    if (group === "frame") return this.#frame(one, row, name, journey) ? journeyIndex : NOBODY;
     if (group === "node") {
       const { timeUs: atUs, node, a, b } = one;
       journey.noted.push({ atUs, node, fact: name, amount: a / MILLIONTHS, limit: b / MILLIONTHS });
     }
-    return due;
+    return journeyIndex;
   }
 
-  #begin({ node, timeUs, a, cause, about }: TraceRow, due: number): number {
+  #begin({ node, timeUs, a, cause, about }: TraceRow, journeyIndex: number): number {
     if (node !== this.#followed.node) return NOBODY;
     const before = cause === NO_ROW ? undefined : this.#trace.row(cause);
     const isBeside = before?.timeUs === timeUs && before.kind === this.#published;
-    if (isBeside && due !== NOBODY) {
-      const journey = this.journeys[due]!;
+    if (isBeside && journeyIndex !== NOBODY) {
+      const journey = this.journeys[journeyIndex]!;
       journey.samples.push(a);
       this.#byMessage.set(about, journey);
-      return due;
+      return journeyIndex;
     }
     const holders = new Map([[node, { from: NOBODY, atUs: timeUs, hops: 0 }]]);
     const journey = { publishedUs: timeUs, samples: [a], transfers: [], noted: [], delivered: new Map(), holders };

@@ -1,9 +1,9 @@
 /** Mapping from simulation time to the dates of the replayed log. */
 
-import type { LogPlace } from "../../../models/sensor/sensor.ts";
+import type { LogMapping } from "../../../models/sensor/sensor.ts";
 import { US_PER_MS } from "../../../sim/base/units.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { offsetsOf } from "../../files/table/zone.ts";
+import { parseZoneOffsets } from "../../files/table/zone.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { LogTime } from "./times.ts";
 
@@ -11,23 +11,23 @@ import type { LogTime } from "./times.ts";
 const FIRST_US = Date.UTC(1975) * US_PER_MS;
 
 /** The parts of a run that determine its dates. */
-export interface Dated {
+export interface DatedRun {
   readonly scenario: Scenario;
   readonly world: Pick<WorldSpec, "nodes">;
 }
 
-interface Played {
+interface ReplaySettings {
   readonly parts?: readonly (readonly [fromUs: number, untilUs: number])[];
   readonly format?: { readonly zone?: readonly string[] };
 }
 
 /** Maps simulation time to log dates. `undefined` if there is no log, it has no dates, or sensors replay different parts of it. */
-export function logTimeOf({ world, scenario }: Dated): LogTime | undefined {
+export function buildLogTime({ world, scenario }: DatedRun): LogTime | undefined {
   const logs = world.nodes.flatMap(({ sensor }) => sensor?.log ?? []);
   const [log] = logs;
   if (log === undefined || log.originUs < FIRST_US || (log.source === "" && logs.length > 1)) return undefined;
-  const { parts = [[0, Infinity]], format } = scenario.settings.sensor as Played;
-  const zone = offsetsOf(format?.zone ?? []);
+  const { parts = [[0, Infinity]], format } = scenario.settings.sensor as ReplaySettings;
+  const zone = parseZoneOffsets(format?.zone ?? []);
   const localMs = (logUs: number) => {
     const atUs = log.originUs + logUs;
     return Math.round((atUs + (zone.findLast(({ fromUs }) => fromUs <= atUs)?.offsetUs ?? 0)) / US_PER_MS);
@@ -43,15 +43,15 @@ export function logTimeOf({ world, scenario }: Dated): LogTime | undefined {
       logMs: localMs(logUs),
     }));
   });
-  return { zone: format?.zone === undefined ? "UTC" : "", stretches, ...rhythmOf(log) };
+  return { zone: format?.zone === undefined ? "UTC" : "", stretches, ...replayTiming(log) };
 }
 
-function rhythmOf({ periodUs, speedup }: LogPlace): Pick<LogTime, "periodMs" | "speedup"> {
+function replayTiming({ periodUs, speedup }: LogMapping): Pick<LogTime, "periodMs" | "speedup"> {
   return { periodMs: periodUs / US_PER_MS, speedup };
 }
 
 /** Time of the log's first sample at or after `fromUs`. */
-function firstSampleUs(log: LogPlace, fromUs: number): number {
+function firstSampleUs(log: LogMapping, fromUs: number): number {
   const whole = log.whole();
   const ordinal = whole.countBefore(fromUs);
   return ordinal < whole.count ? whole.timeUs(ordinal) : fromUs;

@@ -4,11 +4,11 @@ import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import type { Trace } from "../../../sim/trace/trace.ts";
 import { NO_ROW } from "../../../sim/trace/trace.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { disturbanceOf } from "./disturbances.ts";
+import { findLinkFault } from "./disturbances.ts";
 import type { Journey, Outcome, Transfer } from "./journeys.ts";
-import { listed, times } from "./words.ts";
+import { formatNameList, formatTimes } from "./words.ts";
 
-export interface FateContext {
+export interface LossContext {
   readonly trace: Trace;
   readonly names: readonly string[];
   readonly listeners: ReadonlySet<number>;
@@ -26,7 +26,7 @@ export interface FateContext {
 export const NO_ROOM = "had no room for it";
 
 /** Reason text by frame outcome. */
-const LOSSES: { readonly [outcome: string]: (from: string, to: string) => string } = {
+const LOSS_REASONS: { readonly [outcome: string]: (from: string, to: string) => string } = {
   "receiver-down": (_, to) => `${to} was down`,
   "sender-died": (from) => `${from} went down meanwhile`,
   "queue-full": (from) => `${from} ${NO_ROOM}`,
@@ -63,40 +63,40 @@ export function isLoss({ what }: Outcome): boolean {
 }
 
 /** "a collision with node-9, and node-7 was asleep (twice)" */
-export function reasonsOf(outcomes: readonly Outcome[], from: number, context: FateContext): string {
+export function describeLossReasons(outcomes: readonly Outcome[], from: number, context: LossContext): string {
   const { names } = context;
   const counts = new Map<string, number>();
   const losses = outcomes.filter(isLoss);
   for (const { what, node, row, atUs } of losses) {
     const isAbsent = what === "receiver-down" && atUs < context.bootUs(node);
-    const known = isAbsent ? `${names[node]} had not joined yet` : LOSSES[what]?.(names[from]!, names[node]!);
-    const why = what === "collision" ? collisionWords(row, context) : known;
-    const said = what === "link-loss" ? linkWords(from, node, row, context) : (why ?? what);
-    counts.set(said, (counts.get(said) ?? 0) + 1);
+    const known = isAbsent ? `${names[node]} had not joined yet` : LOSS_REASONS[what]?.(names[from]!, names[node]!);
+    const why = what === "collision" ? describeCollision(row, context) : known;
+    const reason = what === "link-loss" ? describeLinkLoss(from, node, row, context) : (why ?? what);
+    counts.set(reason, (counts.get(reason) ?? 0) + 1);
   }
   if (counts.size === 0) return "no acknowledgement came";
-  return listed(Array.from(counts, ([why, n]) => (n > 1 && counts.size > 1 ? `${why} (${times(n)})` : why)));
+  return formatNameList(Array.from(counts, ([why, n]) => (n > 1 && counts.size > 1 ? `${why} (${formatTimes(n)})` : why)));
 }
 
 /** With several interferers, names those in range of the receiver. */
-function collisionWords(row: number, { trace, names, medium }: FateContext): string {
-  const others = sendersBeside(trace, row);
+function describeCollision(row: number, { trace, names, medium }: LossContext): string {
+  const others = findInterferers(trace, row);
   if (others.length === 0) return "a collision with an unknown sender";
   if (others.length === 1) return `a collision with ${names[others[0]!]}`;
   const { node } = trace.row(row);
-  const heard = others.filter((one) => hearersOf(medium, one).includes(node));
+  const heard = others.filter((one) => nodesInRange(medium, one).includes(node));
   const named = (heard.length > 0 ? heard : others).map((one) => names[one]!);
-  return `a collision, while ${listed(named)} ${named.length === 1 ? "was" : "were"} sending`;
+  return `a collision, while ${formatNameList(named)} ${named.length === 1 ? "was" : "were"} sending`;
 }
 
-export function hearersOf(medium: FateContext["medium"], from: number): readonly number[] {
+export function nodesInRange(medium: LossContext["medium"], from: number): readonly number[] {
   const hearers: number[] = [];
   medium.eachHearer(from, (node) => hearers.push(node));
   return hearers;
 }
 
-function linkWords(from: number, to: number, row: number, { trace, faults }: FateContext): string {
-  const fault = disturbanceOf(faults, from, to, trace.row(row).timeUs);
+function describeLinkLoss(from: number, to: number, row: number, { trace, faults }: LossContext): string {
+  const fault = findLinkFault(faults, from, to, trace.row(row).timeUs);
   if (fault === undefined) return "the link lost it";
   return fault.share === 1 ? "a fault cut the link" : "the link lost it, while a fault disturbed it";
 }
@@ -108,7 +108,7 @@ const AIRTIME_MAX_US = 10e6;
  * Finds the nodes whose transmissions overlapped a collided frame.
  * @param row the collision
  */
-function sendersBeside(trace: Trace, row: number): readonly number[] {
+function findInterferers(trace: Trace, row: number): readonly number[] {
   const collision = trace.row(row);
   if (collision.cause === NO_ROW) return [];
   const lost = trace.row(collision.cause);

@@ -1,15 +1,15 @@
 /** Finds the worst incidents in a protocol's run. */
 import { World } from "../../../sim/world.ts";
-import type { Built } from "../build/build.ts";
+import type { BuiltScenario } from "../build/build.ts";
 import type { BuiltProtocol } from "../build/protocol.ts";
-import { inSlices, SLICES } from "../slices.ts";
+import { runInSlices, SLICES } from "../slices.ts";
 import { headline } from "./alarm-story.ts";
-import { type Alarm, alarmsOf, eventsOf, listenersIn, recordFor } from "./alarms.ts";
-import { Bursts } from "./bursts.ts";
-import { Contacts, cutOffIn, cutOffWords } from "./cut-off.ts";
-import { downsOf, downWords, usesOf } from "./downs.ts";
-import { datesOf, elapsed, type When, whenBy } from "./when.ts";
-import { counted } from "./words.ts";
+import { type Alarm, evaluateAlarms, findAlarmEvents, findSinkNodes, createEstimateRecord } from "./alarms.ts";
+import { BurstDetector } from "./bursts.ts";
+import { ContactObserver, findDisconnections, describeDisconnection } from "./cut-off.ts";
+import { findOutages, describeOutage, describeMainEnergyUse } from "./downs.ts";
+import { findRunDates, formatElapsedTime, type TimePhrases, createTimePhrases } from "./when.ts";
+import { formatCountOf } from "./words.ts";
 
 /** Incident kinds, in reporting order. */
 export const FINDINGS = ["missed", "late", "died", "cut off", "storm"] as const;
@@ -36,54 +36,54 @@ export interface Survey {
 }
 
 /** Per kind. Our choice. */
-const KEPT = 20;
+const MAX_FINDINGS = 20;
 
 /**
  * Runs a protocol to the end and collects incidents; yields progress from 0 to 1.
  * @param only restrict to this node
  */
-export function* surveyOf(built: Built, one: BuiltProtocol, only?: number): Generator<number, Survey> {
+export function* surveyRun(built: BuiltScenario, one: BuiltProtocol, only?: number): Generator<number, Survey> {
   const { world: spec, audience } = built;
-  const record = recordFor(built);
-  const bursts = new Bursts(spec.durationUs, only);
-  const contacts = new Contacts(spec, listenersIn(built));
+  const record = createEstimateRecord(built);
+  const bursts = new BurstDetector(spec.durationUs, only);
+  const contacts = new ContactObserver(spec, findSinkNodes(built));
   const world = new World(spec, one.protocol, [record, bursts, contacts], one.changes);
-  for (const slice of inSlices(world, spec.durationUs)) yield slice / SLICES;
+  for (const slice of runInSlices(world, spec.durationUs)) yield slice / SLICES;
   const nodes = only === undefined ? [...spec.nodes.keys()] : [only];
-  const missed = new Worst<Alarm>(({ beginUs, endUs }) => endUs - beginUs);
-  const late = new Worst<Alarm>(({ beginUs, heardUs }) => heardUs - beginUs);
+  const missed = new WorstItems<Alarm>(({ beginUs, endUs }) => endUs - beginUs);
+  const late = new WorstItems<Alarm>(({ beginUs, heardUs }) => heardUs - beginUs);
   let alarms = 0;
   for (const node of nodes) {
-    for (const alarm of alarmsOf(built, record, node, eventsOf(built, node), spec.durationUs)) {
+    for (const alarm of evaluateAlarms(built, record, node, findAlarmEvents(built, node), spec.durationUs)) {
       alarms++;
       if (alarm.heardUs === Number.POSITIVE_INFINITY) missed.add(alarm);
       // Late means delayed by more than one sample period.
       else if (alarm.heardUs - alarm.beginUs > audience.samplePeriodUs) late.add(alarm);
     }
   }
-  const when = whenBy(datesOf(built));
-  const died = new Worst<Finding>(({ atUs }) => -atUs);
-  for (const node of nodes) for (const one of deathsOf(world, node, when)) died.add(one);
+  const when = createTimePhrases(findRunDates(built));
+  const died = new WorstItems<Finding>(({ atUs }) => -atUs);
+  for (const node of nodes) for (const one of outageFindings(world, node, when)) died.add(one);
   const names = spec.nodes.map(({ name }) => name);
-  const cutOff = cutOffIn(world, contacts).flatMap((one) => {
+  const cutOff = findDisconnections(world, contacts).flatMap((one) => {
     const nodes = one.nodes.filter((node) => only === undefined || node === only || one.by === only);
     return nodes.length === 0 ? [] : [{ ...one, nodes }];
   });
-  const storms = new Worst<Finding>(() => 0);
-  const { usual } = bursts;
-  for (const storm of bursts.storms().toSorted((a, b) => b.frames - a.frames)) {
+  const storms = new WorstItems<Finding>(() => 0);
+  const { medianFrames: usual } = bursts;
+  for (const storm of bursts.findBursts().toSorted((a, b) => b.frames - a.frames)) {
     const { fromUs, toUs, frames } = storm;
     const whose = only === undefined ? "" : ` by ${spec.nodes[only]!.name}`;
-    const sentence = `Burst of messages ${when.from(fromUs, toUs)}: ${counted(frames, "frame")}${whose}, where ${usual.toLocaleString("en")} a minute are usual.`;
+    const sentence = `Burst of messages ${when.from(fromUs, toUs)}: ${formatCountOf(frames, "frame")}${whose}, where ${usual.toLocaleString("en")} a minute are usual.`;
     storms.add({
       kind: "storm",
       atUs: fromUs,
       ...(only !== undefined && { node: only }),
       sentence,
-      event: elapsed(fromUs),
+      event: formatElapsedTime(fromUs),
     });
   }
-  const told =
+  const toFinding =
     (kind: "missed" | "late") =>
     (alarm: Alarm): Finding => ({
       kind,
@@ -103,17 +103,17 @@ export function* surveyOf(built: Built, one: BuiltProtocol, only?: number): Gene
       storm: storms.count,
     },
     findings: [
-      ...missed.list.map(told("missed")),
-      ...late.list.map(told("late")),
+      ...missed.list.map(toFinding("missed")),
+      ...late.list.map(toFinding("late")),
       ...died.list,
-      ...cutOff.slice(0, KEPT).map((one): Finding => {
+      ...cutOff.slice(0, MAX_FINDINGS).map((one): Finding => {
         const { by, fromUs } = one;
         return {
           kind: "cut off",
           atUs: fromUs,
           node: by,
-          sentence: cutOffWords(one, names, when),
-          event: elapsed(fromUs),
+          sentence: describeDisconnection(one, names, when),
+          event: formatElapsedTime(fromUs),
         };
       }),
       ...storms.list,
@@ -121,16 +121,16 @@ export function* surveyOf(built: Built, one: BuiltProtocol, only?: number): Gene
   };
 }
 
-function deathsOf(world: World, node: number, when: When): readonly Finding[] {
+function outageFindings(world: World, node: number, when: TimePhrases): readonly Finding[] {
   const { name } = world.spec.nodes[node]!;
-  return downsOf(world, node).map((down) => {
-    const sentence = downWords(name, down, world.spec.durationUs, when, usesOf(world, node));
-    return { kind: "died", atUs: down.fromUs, node, sentence, event: elapsed(down.fromUs) };
+  return findOutages(world, node).map((down) => {
+    const sentence = describeOutage(name, down, world.spec.durationUs, when, describeMainEnergyUse(world, node));
+    return { kind: "died", atUs: down.fromUs, node, sentence, event: formatElapsedTime(down.fromUs) };
   });
 }
 
 /** Counts items and keeps the worst. */
-class Worst<Thing> {
+class WorstItems<Thing> {
   count = 0;
   #kept: Thing[] = [];
   readonly #badness: (thing: Thing) => number;
@@ -141,11 +141,11 @@ class Worst<Thing> {
 
   add(thing: Thing): void {
     this.count++;
-    if (this.#kept.push(thing) >= 2 * KEPT) this.#kept = [...this.list];
+    if (this.#kept.push(thing) >= 2 * MAX_FINDINGS) this.#kept = [...this.list];
   }
 
   /** Worst first; ties in insertion order. */
   get list(): readonly Thing[] {
-    return this.#kept.toSorted((a, b) => this.#badness(b) - this.#badness(a)).slice(0, KEPT);
+    return this.#kept.toSorted((a, b) => this.#badness(b) - this.#badness(a)).slice(0, MAX_FINDINGS);
   }
 }

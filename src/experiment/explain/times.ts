@@ -7,7 +7,7 @@ const MIN_PER_H = 60;
 const H_PER_DAY = 24;
 const PARTS = [1, S_PER_MIN, S_PER_MIN * MIN_PER_H] as const;
 
-const two = (value: number) => String(value).padStart(2, "0");
+const twoDigits = (value: number) => String(value).padStart(2, "0");
 
 /** Maps simulation time to the dates of a replayed log, in consecutive segments. */
 export interface LogTime {
@@ -22,14 +22,14 @@ export interface LogTime {
 }
 
 /** Formats a simulation time given in µs. */
-export type Clock = (atUs: number) => string;
+export type TimeFormatter = (atUs: number) => string;
 
-/** Returns a formatter for log dates ("2026-06-06 02:10"), or {@link clock} if there is no log. */
-export function clockBy(log: LogTime | undefined): Clock {
-  return log === undefined ? clock : (atUs) => logTime(log, atUs);
+/** Returns a formatter for log dates ("2026-06-06 02:10"), or {@link formatClock} if there is no log. */
+export function createTimeFormatter(log: LogTime | undefined): TimeFormatter {
+  return log === undefined ? formatClock : (atUs) => formatLogTime(log, atUs);
 }
 
-function logTime({ stretches, periodMs, speedup, zone }: LogTime, atUs: number): string {
+function formatLogTime({ stretches, periodMs, speedup, zone }: LogTime, atUs: number): string {
   const { fromUs, logMs } = stretches.findLast((one) => one.fromUs <= atUs) ?? stretches[0]!;
   // Nodes replay a reading up to one period late, so that they do not all send at once.
   const periods = Math.max(0, Math.floor(((atUs - fromUs) * speedup) / US_PER_MS / periodMs));
@@ -38,18 +38,18 @@ function logTime({ stretches, periodMs, speedup, zone }: LogTime, atUs: number):
 }
 
 /** Formats a simulation time: "12:03" (minutes and seconds), "1:12:03", "3 d 01:12:03". */
-export function clock(atUs: number): string {
+export function formatClock(atUs: number): string {
   const s = Math.floor(atUs / US_PER_S);
   const min = Math.floor(s / S_PER_MIN);
   const h = Math.floor(min / MIN_PER_H);
-  const minutes = `${two(min % MIN_PER_H)}:${two(s % S_PER_MIN)}`;
+  const minutes = `${twoDigits(min % MIN_PER_H)}:${twoDigits(s % S_PER_MIN)}`;
   if (h < 1) return minutes;
   if (h < H_PER_DAY) return `${h}:${minutes}`;
-  return `${Math.floor(h / H_PER_DAY)} d ${two(h % H_PER_DAY)}:${minutes}`;
+  return `${Math.floor(h / H_PER_DAY)} d ${twoDigits(h % H_PER_DAY)}:${minutes}`;
 }
 
-/** Parses the output of {@link clock} to µs; `undefined` if invalid. */
-export function clockUs(text: string): number | undefined {
+/** Parses the output of {@link formatClock} to µs; `undefined` if invalid. */
+export function parseClockUs(text: string): number | undefined {
   const [, days = "0", time] = /^(?:(\d{1,6}) d )?(\d{1,2}(?::\d\d){1,2})$/.exec(text.trim()) ?? [];
   if (time === undefined) return undefined;
   const parts = time.split(":").reverse().map(Number);
@@ -58,7 +58,7 @@ export function clockUs(text: string): number | undefined {
 }
 
 /** Formats a duration: "0.2 s", "14 s", "3 min", "5 h". */
-export function lasting(us: number): string {
+export function formatRoundedDuration(us: number): string {
   const s = us / US_PER_S;
   if (s < 0.0995) return `${Math.max(1, Math.round(s * 1000))} ms`;
   if (s < 9.95) return `${Number(s.toFixed(1))} s`;

@@ -2,18 +2,18 @@
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, type Trace, type TraceRow } from "../../../sim/trace/trace.ts";
-import { counted, listed } from "./words.ts";
+import { formatCountOf, formatNameList } from "./words.ts";
 
 /** Frame counts by cause. */
-export interface Traffic {
+export interface TrafficBreakdown {
   readonly frames: number;
   /** Frames without payload: acknowledgements and polls. */
   readonly empty: number;
-  readonly again: number;
+  readonly retransmissions: number;
   /** Frames carrying readings, by origin node. */
   readonly readings: ReadonlyMap<number, number>;
   /** How many of these were forwarded for other nodes. */
-  readonly passedOn: number;
+  readonly forwarded: number;
   /** All other frames, by root event: "timer", "boot" … */
   readonly others: ReadonlyMap<string, number>;
 }
@@ -26,14 +26,14 @@ const BABBLE = "babble";
 /** Minimum length of a babble frame; acknowledgements and polls are shorter. See sim/net/link-babble.ts. */
 const BABBLE_BYTES = 64;
 /** Name prefix of RPL routing events. */
-const OF_ROUTES = "rpl";
+const RPL_PREFIX = "rpl";
 
 /** Text for root events; others are shown by name. */
-const BEGINNINGS: { readonly [event: string]: string } = {
+const CAUSE_LABELS: { readonly [event: string]: string } = {
   [BABBLE]: "a fault that makes nodes transmit continuously",
   boot: "booting nodes",
   "late frame": "frames that a fault delayed",
-  [OF_ROUTES]: "route discovery and maintenance",
+  [RPL_PREFIX]: "route discovery and maintenance",
   replay: "a fault that makes nodes replay old messages",
   "stream timer": "TCP retransmissions",
   timer: "protocol timers",
@@ -44,15 +44,15 @@ const BEGINNINGS: { readonly [event: string]: string } = {
  * @param babbles whether a node has a babble fault at that time
  * @param node restrict to this sender
  */
-export function trafficIn(
+export function classifyTraffic(
   trace: Trace,
   fromUs: number,
   untilUs: number,
   babbles: (node: number, atUs: number) => boolean,
   node?: number,
-): Traffic {
+): TrafficBreakdown {
   const kindOf = ({ kind }: TraceRow) => trace.kinds[kind]!.name;
-  const [readings, others, handedOver] = [new Map<number, number>(), new Map<string, number>(), new Set<number>()];
+  const [readings, others, queuedRows] = [new Map<number, number>(), new Map<string, number>(), new Set<number>()];
   let [frames, empty, again, passedOn] = [0, 0, 0, 0];
   const end = trace.firstFrom(untilUs);
   for (let row = trace.firstFrom(fromUs); row < end; row++) {
@@ -68,21 +68,21 @@ export function trafficIn(
       else empty++;
       continue;
     }
-    if (handedOver.has(sent.cause)) again++;
-    handedOver.add(sent.cause);
-    const root = rootOf(trace, sent, kindOf);
+    if (queuedRows.has(sent.cause)) again++;
+    queuedRows.add(sent.cause);
+    const root = findRootCause(trace, sent, kindOf);
     if (kindOf(root) !== NODE_KINDS.published)
-      add(others, kindOf(root).startsWith(OF_ROUTES) ? OF_ROUTES : kindOf(root));
+      add(others, kindOf(root).startsWith(RPL_PREFIX) ? RPL_PREFIX : kindOf(root));
     else {
       add(readings, root.node);
       if (root.node !== sent.node) passedOn++;
     }
   }
-  return { frames, empty, again, readings, passedOn, others };
+  return { frames, empty, retransmissions: again, readings, forwarded: passedOn, others };
 }
 
 /** Finds the reading that caused a frame, or else its earliest cause. */
-function rootOf(trace: Trace, sent: TraceRow, kindOf: (row: TraceRow) => string): TraceRow {
+function findRootCause(trace: Trace, sent: TraceRow, kindOf: (row: TraceRow) => string): TraceRow {
   let at = sent;
   while (at.cause !== NO_ROW) {
     const before = trace.row(at.cause);
@@ -98,25 +98,25 @@ function add<Key>(counts: Map<Key, number>, key: Key): void {
 }
 
 /** "412 frames were on the air: 300 with readings (most of node-4: 120), of which 200 were passed on …" */
-export function trafficWords(traffic: Traffic, names: readonly string[]): readonly string[] {
-  const { frames, empty, again, readings, passedOn, others } = traffic;
+export function describeTraffic(traffic: TrafficBreakdown, names: readonly string[]): readonly string[] {
+  const { frames, empty, retransmissions: again, readings, forwarded: passedOn, others } = traffic;
   if (frames === 0) return ["Nothing was sent."];
   const most = [...readings].sort((a, b) => b[1] - a[1]);
   const carrying = most.reduce((sum, [, count]) => sum + count, 0);
   const top = most.slice(0, 3).map(([node, count]) => `${names[node]} (${count.toLocaleString("en")})`);
   const rest = [...others]
     .sort((a, b) => b[1] - a[1])
-    .map(([kind, count]) => `${BEGINNINGS[kind] ?? kind} (${count.toLocaleString("en")})`);
+    .map(([kind, count]) => `${CAUSE_LABELS[kind] ?? kind} (${count.toLocaleString("en")})`);
   const restCount = frames - carrying - empty;
-  const whose = most.length > 3 ? `${counted(most.length, "node")}, most from those of ${listed(top)}` : listed(top);
+  const whose = most.length > 3 ? `${formatCountOf(most.length, "node")}, most from those of ${formatNameList(top)}` : formatNameList(top);
   const passing = passedOn === 0 ? "" : `; others forwarded ${passedOn.toLocaleString("en")} of them`;
   return [
-    `${counted(frames, "frame")} went on the air.`,
+    `${formatCountOf(frames, "frame")} went on the air.`,
     ...(carrying === 0 ? [] : [`${carrying.toLocaleString("en")} followed from readings of ${whose}${passing}.`]),
     ...(again === 0 ? [] : [`${again.toLocaleString("en")} were retransmissions.`]),
     ...(empty === 0 ? [] : [`${empty.toLocaleString("en")} carried no payload: acknowledgements and polls.`]),
     ...(restCount === 0
       ? []
-      : [`${restCount.toLocaleString("en")} followed from no reading, but from: ${listed(rest)}.`]),
+      : [`${restCount.toLocaleString("en")} followed from no reading, but from: ${formatNameList(rest)}.`]),
   ];
 }

@@ -11,14 +11,14 @@ export interface Wait {
 }
 
 /** Arrival event of a frame delayed by a fault. */
-const LATE = "late frame";
+const DELAYED_FRAME_EVENT = "late frame";
 
 /**
  * Finds the longest wait in a delivery's cause chain, and the total delay added by faults, µs.
  * @param row the delivery
  * @param fromUs publication time
  */
-export function waitsOf(trace: Trace, row: number, fromUs: number): { slowest: Wait | undefined; lateUs: number } {
+export function analyzeDelays(trace: Trace, row: number, fromUs: number): { slowest: Wait | undefined; lateUs: number } {
   let slowest: Wait | undefined;
   let lateUs = 0;
   let after = trace.row(row);
@@ -27,7 +27,7 @@ export function waitsOf(trace: Trace, row: number, fromUs: number): { slowest: W
     const beganUs = Math.max(before.timeUs, fromUs);
     const waitedUs = after.timeUs - beganUs;
     const [what, then] = [trace.kinds[before.kind]!.name, trace.kinds[after.kind]!.name];
-    if (then === LATE) lateUs += waitedUs;
+    if (then === DELAYED_FRAME_EVENT) lateUs += waitedUs;
     if (waitedUs > (slowest?.waitedUs ?? 0)) {
       const isHeld = what === FRAME_KINDS.queued && then === FRAME_KINDS.onAir && before.about >= 0;
       slowest = { node: before.node, fromUs: beganUs, waitedUs, to: isHeld ? before.about : undefined };

@@ -8,15 +8,15 @@ import type { Violations } from "./violation.ts";
 const WINDOW_US = 59 * 60 * US_PER_S;
 
 /** A node's frames in the last hour. */
-interface Sent {
+interface AirtimeWindow {
   readonly frames: { readonly atUs: number; readonly airtimeUs: number }[];
   sumUs: number;
 }
 
-export class DutyCycleWatch implements Observer {
+export class DutyCycleChecker implements Observer {
   readonly #violations: Violations;
-  #mostUs = Number.POSITIVE_INFINITY;
-  #sent: readonly Sent[] = [];
+  #limitUs = Number.POSITIVE_INFINITY;
+  #sent: readonly AirtimeWindow[] = [];
 
   constructor(violations: Violations) {
     this.#violations = violations;
@@ -24,18 +24,18 @@ export class DutyCycleWatch implements Observer {
 
   /** Call before the first event. */
   begin({ spec, medium }: World): void {
-    this.#mostUs = medium.hourlyAirtimeUs ?? Number.POSITIVE_INFINITY;
+    this.#limitUs = medium.hourlyAirtimeUs ?? Number.POSITIVE_INFINITY;
     this.#sent = spec.nodes.map(() => ({ frames: [], sumUs: 0 }));
   }
 
   frameOnAir(node: number, startUs: number, airtimeUs: number): void {
-    if (this.#mostUs === Number.POSITIVE_INFINITY) return;
+    if (this.#limitUs === Number.POSITIVE_INFINITY) return;
     const sent = this.#sent[node];
     while (sent.frames.length > 0 && sent.frames[0].atUs <= startUs - WINDOW_US)
       sent.sumUs -= sent.frames.shift()!.airtimeUs;
     // Checked before adding this frame: with per-frame off-times, its off-time is still to come.
-    if (sent.sumUs > this.#mostUs) {
-      const [s, mostS] = [sent.sumUs, this.#mostUs].map((us) => Number((us / US_PER_S).toPrecision(3)));
+    if (sent.sumUs > this.#limitUs) {
+      const [s, mostS] = [sent.sumUs, this.#limitUs].map((us) => Number((us / US_PER_S).toPrecision(3)));
       this.#violations.add(
         "duty-cycle",
         node,

@@ -4,23 +4,23 @@
  * because files may be ordered. The published error below 1e-5 holds for a space and a rotated copy of it.
  */
 import { EigenvalueDecomposition, Matrix } from "ml-matrix";
-import { type Key, keyOf, uniform } from "../../../sim/base/chance.ts";
+import { type RngKey, streamKey, uniform } from "../../../sim/base/chance.ts";
 import { AlignmentError } from "../../../sim/protocol/resonance/alignment/alignment-error.ts";
 import type { PointSet } from "../../../sim/protocol/resonance/alignment/point-set.ts";
-import { centroid, shifted } from "../../../sim/protocol/resonance/alignment/point-set.ts";
+import { centroid, subtractFromAll } from "../../../sim/protocol/resonance/alignment/point-set.ts";
 import {
   type Alignment,
-  aligned,
+  applyAlignment,
   procrustes,
-  residualOf,
+  alignmentResidual,
 } from "../../../sim/protocol/resonance/alignment/procrustes.ts";
-import { distanceOf } from "./forms.ts";
+import { embeddingDistance } from "./forms.ts";
 import { correlation, correlationInterval } from "./measure.ts";
-import type { Pair } from "./pair.ts";
+import type { TextPair } from "./pair.ts";
 import type { AlignmentResult } from "./result.ts";
 
 /** An encoder's vectors, by text. */
-export interface Space {
+export interface EmbeddingSpace {
   readonly name: string;
   readonly dimensions: number;
   readonly vectors: ReadonlyMap<string, Float32Array>;
@@ -30,55 +30,55 @@ export interface Space {
  * Our choice: on the STS Benchmark, 14 % of texts are recognised with 100 directions, 27 % with 256 and 32 % with all 512, which is slow.
  * The correlation stays at 0.1.
  */
-const DIRECTIONS = 256;
+const MAX_DIRECTIONS = 256;
 /** Minimum. Our choice: fewer anchors overfit. */
-const ANCHORS_A_DIRECTION = 2;
+const ANCHORS_PER_DIRECTION = 2;
 /** Applies if the spaces have that many. Our choice: fewer carry too little information. */
-const DIRECTIONS_LEAST = 100;
+const MIN_DIRECTIONS = 100;
 
 /** The comparison is quadratic in the texts. Our choice; more pairs change the result by less than the sampling error. */
-const PAIRS_MOST = 2000;
+const MAX_PAIRS = 2000;
 
 /** Aligns two embedding spaces and tests the fit; `undefined` if there are too few texts. */
 export function alignSpaces(
-  from: Space,
-  to: Space,
-  all: readonly Pair[],
+  from: EmbeddingSpace,
+  to: EmbeddingSpace,
+  all: readonly TextPair[],
   seed = "alignment",
 ): AlignmentResult | undefined {
-  const pairs = shuffled(all, keyOf(seed, "encoder")).slice(0, PAIRS_MOST);
+  const pairs = shuffleByKey(all, streamKey(seed, "encoder")).slice(0, MAX_PAIRS);
   const half = Math.ceil(pairs.length / 2);
-  const anchors = textsOf(pairs.slice(0, half));
-  const judging = pairs.slice(half).filter(({ first, second }) => !anchors.has(first) && !anchors.has(second));
-  const possible = Math.floor(anchors.size / ANCHORS_A_DIRECTION);
+  const anchors = uniqueTexts(pairs.slice(0, half));
+  const testPairs = pairs.slice(half).filter(({ first, second }) => !anchors.has(first) && !anchors.has(second));
+  const possible = Math.floor(anchors.size / ANCHORS_PER_DIRECTION);
   const dimensions = Math.min(from.dimensions, to.dimensions);
-  const directions = Math.min(dimensions, possible, DIRECTIONS);
-  if (directions < Math.min(dimensions, DIRECTIONS_LEAST) || judging.length === 0) return undefined;
-  const texts = [...textsOf(judging)];
-  const [own, others] = [from, to].map((space) => reduced(space, [...anchors], [...anchors, ...texts], directions));
-  const alignment = alignmentBy([...anchors], own!, others!);
+  const directions = Math.min(dimensions, possible, MAX_DIRECTIONS);
+  if (directions < Math.min(dimensions, MIN_DIRECTIONS) || testPairs.length === 0) return undefined;
+  const texts = [...uniqueTexts(testPairs)];
+  const [own, others] = [from, to].map((space) => reduceDimensions(space, [...anchors], [...anchors, ...texts], directions));
+  const alignment = fitAlignment([...anchors], own!, others!);
   if (alignment === undefined) return undefined;
-  const read = new Map(texts.map((text) => [text, aligned(alignment, own!.get(text)!)]));
-  const scores = judging.map(({ score }) => score);
-  const likeness = (vectors: Vectors) =>
-    judging.map(({ first, second }) => 1 - distanceOf(vectors.get(first)!, others!.get(second)!));
-  const found = correlation(scores, likeness(read));
+  const read = new Map(texts.map((text) => [text, applyAlignment(alignment, own!.get(text)!)]));
+  const scores = testPairs.map(({ score }) => score);
+  const similarities = (vectors: Vectors) =>
+    testPairs.map(({ first, second }) => 1 - embeddingDistance(vectors.get(first)!, others!.get(second)!));
+  const found = correlation(scores, similarities(read));
   return {
     from: from.name,
     to: to.name,
     anchors: anchors.size,
-    residual: residualOf(alignment, pointsOf(texts, own!), pointsOf(texts, others!)),
-    pairs: judging.length,
+    residual: alignmentResidual(alignment, toPointSet(texts, own!), toPointSet(texts, others!)),
+    pairs: testPairs.length,
     correlation: found,
-    correlationInterval: correlationInterval(found, judging.length),
-    correlationWithin: correlation(scores, likeness(others!)),
+    correlationInterval: correlationInterval(found, testPairs.length),
+    correlationWithin: correlation(scores, similarities(others!)),
     recognised: texts.filter((text) => nearest(read.get(text)!, texts, others!) === text).length / texts.length,
     texts: texts.length,
   };
 }
 
 /** Returns a shuffled copy, deterministic for a key. */
-export function shuffled<T>(list: readonly T[], key: Key): readonly T[] {
+export function shuffleByKey<T>(list: readonly T[], key: RngKey): readonly T[] {
   const drawn = list.map((one, i) => ({ one, draw: uniform(key, i) }));
   return drawn.sort((a, b) => a.draw - b.draw).map(({ one }) => one);
 }
@@ -86,32 +86,32 @@ export function shuffled<T>(list: readonly T[], key: Key): readonly T[] {
 type Vectors = ReadonlyMap<string, Float64Array>;
 
 /** Projects the texts' vectors onto the principal axes of the anchors. */
-function reduced(
-  { vectors }: Space,
+function reduceDimensions(
+  { vectors }: EmbeddingSpace,
   anchors: readonly string[],
   texts: readonly string[],
   directions: number,
 ): Vectors {
-  const units = new Map(texts.map((text) => [text, unit(vectors.get(text)!)]));
-  const reduce = principalAxes(pointsOf(anchors, units), directions);
+  const units = new Map(texts.map((text) => [text, toUnitVector(vectors.get(text)!)]));
+  const reduce = principalAxes(toPointSet(anchors, units), directions);
   return new Map(texts.map((text) => [text, reduce(units.get(text)!)]));
 }
 
 /** `undefined` if the anchors are too similar to span all directions. */
-function alignmentBy(anchors: readonly string[], from: Vectors, to: Vectors): Alignment | undefined {
+function fitAlignment(anchors: readonly string[], from: Vectors, to: Vectors): Alignment | undefined {
   try {
-    return procrustes(pointsOf(anchors, from), pointsOf(anchors, to), { scaling: true });
+    return procrustes(toPointSet(anchors, from), toPointSet(anchors, to), { scaling: true });
   } catch (error) {
     if (error instanceof AlignmentError) return undefined;
     throw error;
   }
 }
 
-function textsOf(pairs: readonly Pair[]): ReadonlySet<string> {
+function uniqueTexts(pairs: readonly TextPair[]): ReadonlySet<string> {
   return new Set(pairs.flatMap(({ first, second }) => [first, second]));
 }
 
-function pointsOf(texts: readonly string[], vectors: Vectors): PointSet {
+function toPointSet(texts: readonly string[], vectors: Vectors): PointSet {
   const dimensions = vectors.get(texts[0]!)!.length;
   const values = new Float64Array(texts.length * dimensions);
   for (const [row, text] of texts.entries()) values.set(vectors.get(text)!, row * dimensions);
@@ -119,7 +119,7 @@ function pointsOf(texts: readonly string[], vectors: Vectors): PointSet {
 }
 
 /** Normalises a vector to length 1; a zero vector stays zero. */
-export function unit(vector: Float32Array): Float64Array {
+export function toUnitVector(vector: Float32Array): Float64Array {
   const length = Math.sqrt(vector.reduce((sum, component) => sum + component * component, 0));
   return Float64Array.from(vector, (component) => (length === 0 ? 0 : component / length));
 }
@@ -128,7 +128,7 @@ export function unit(vector: Float32Array): Float64Array {
 function nearest(vector: Float64Array, texts: readonly string[], vectors: Vectors): string | undefined {
   let [best, least] = [undefined as string | undefined, Number.POSITIVE_INFINITY];
   for (const text of texts) {
-    const distance = distanceOf(vector, vectors.get(text)!);
+    const distance = embeddingDistance(vector, vectors.get(text)!);
     if (distance < least) [best, least] = [text, distance];
   }
   return best;
@@ -146,7 +146,7 @@ type Reduction = (vector: ArrayLike<number>) => Float64Array;
 function principalAxes(points: PointSet, count: number): Reduction {
   const { dimensions } = points;
   const centre = centroid(points);
-  const decomposition = new EigenvalueDecomposition(covariance(shifted(points, centre)), { assumeSymmetric: true });
+  const decomposition = new EigenvalueDecomposition(covariance(subtractFromAll(points, centre)), { assumeSymmetric: true });
   const vectors = decomposition.eigenvectorMatrix;
   // Eigenvalues ascend. Each direction is a column.
   const axes = Array.from({ length: count }, (_, i) => vectors.getColumn(dimensions - 1 - i));

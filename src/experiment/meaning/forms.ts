@@ -3,14 +3,14 @@ import { type Quantisation, quantise } from "../../../models/encoder/text/quanti
 import { cosineDistance } from "../../../sim/base/cosine.ts";
 import { type PackingName, packings } from "../../../sim/protocol/resonance/vector/catalogue.ts";
 
-export interface Form {
+export interface VectorFormat {
   readonly name: string;
   /** Absent: no quantisation. */
   readonly quantisation?: Quantisation;
   readonly packing: PackingName;
 }
 
-export const FORMS: readonly Form[] = [
+export const VECTOR_FORMATS: readonly VectorFormat[] = [
   { name: "float32", packing: "float32" },
   // The specification's rule (drops small components) and the reference encoder's (70 % zeros).
   { name: "ternary k=0.3", quantisation: { kind: "ternary-deviation", k: 0.3 }, packing: "trit5" },
@@ -19,17 +19,17 @@ export const FORMS: readonly Form[] = [
 ];
 
 /** Size of a vector in a message. */
-export function bytesOf({ packing }: Form, dimensions: number): number {
+export function vectorByteLength({ packing }: VectorFormat, dimensions: number): number {
   return packings[packing].byteLength(dimensions, dimensions);
 }
 
 /** Returns the vector as the receiver decodes it. */
-export function formed(vector: Float32Array, { quantisation }: Form): Float32Array | Int8Array {
+export function applyVectorFormat(vector: Float32Array, { quantisation }: VectorFormat): Float32Array | Int8Array {
   return quantisation === undefined ? vector : quantise(vector, quantisation);
 }
 
 /** Cosine distance; a zero vector is 1 from any other, and 0 from another zero vector. */
-export function distanceOf(a: ArrayLike<number>, b: ArrayLike<number>): number {
+export function embeddingDistance(a: ArrayLike<number>, b: ArrayLike<number>): number {
   if (a instanceof Int8Array && b instanceof Int8Array) return cosineDistance(a, b);
   let [dot, squareA, squareB] = [0, 0, 0];
   for (let i = 0; i < a.length; i++) {

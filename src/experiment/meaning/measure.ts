@@ -2,9 +2,9 @@
 import { exp, ln } from "../../../sim/base/maths.ts";
 import { meanOf } from "../statistics/averages.ts";
 import type { Interval } from "../statistics/interval.ts";
-import { shareInterval } from "../statistics/share.ts";
-import { isDifferent, isSame, type Pair } from "./pair.ts";
-import type { Operation, WantedOperation } from "./result.ts";
+import { wilsonInterval } from "../statistics/share.ts";
+import { hasDifferentMeaning, hasSameMeaning, type TextPair } from "./pair.ts";
+import type { OperatingPoint, TargetOperatingPoint } from "./result.ts";
 
 /** Threshold steps from 0 to 1. */
 const STEPS = 40;
@@ -12,37 +12,37 @@ const STEPS = 40;
 const Z = 1.96;
 
 /** Distances of pairs with different and with equal meaning, each ascending. */
-interface Parted {
+interface ClassDistances {
   readonly different: readonly number[];
   readonly same: readonly number[];
 }
 
 /** Splits the distances (one per pair) by the pairs' class. */
-export function partedBy(pairs: readonly Pair[], distances: readonly number[]): Parted {
-  const of = (isPart: (pair: Pair) => boolean) =>
+export function splitDistances(pairs: readonly TextPair[], distances: readonly number[]): ClassDistances {
+  const of = (isPart: (pair: TextPair) => boolean) =>
     distances.filter((_, i) => isPart(pairs[i]!)).toSorted((a, b) => a - b);
-  return { different: of(isDifferent), same: of(isSame) };
+  return { different: of(hasDifferentMeaning), same: of(hasSameMeaning) };
 }
 
 /** Returns missed changes against sent repeats for each threshold. */
-export function curveOf(parted: Parted): readonly Operation[] {
-  return Array.from({ length: STEPS + 1 }, (_, step) => operationAt(step / STEPS, parted));
+export function errorTradeoffCurve(classes: ClassDistances): readonly OperatingPoint[] {
+  return Array.from({ length: STEPS + 1 }, (_, step) => operatingPointAt(step / STEPS, classes));
 }
 
 /**
  * Finds the largest threshold, in steps of 0.001, that misses at most the share `mayMiss` of changes. It is negative (send everything) if
  * even 0 misses too many.
  */
-export function wantedOperation(mayMiss: number, parted: Parted): WantedOperation {
-  const operation = operationAt(thresholdFor(mayMiss, parted), parted);
+export function findTargetOperatingPoint(mayMiss: number, classes: ClassDistances): TargetOperatingPoint {
+  const operation = operatingPointAt(thresholdFor(mayMiss, classes), classes);
   return {
     ...operation,
-    changesMissedInterval: intervalOf(operation.changesMissed, parted.different.length),
-    repeatsSentInterval: priceInterval(operation.repeatsSent, mayMiss, parted),
+    changesMissedInterval: proportionInterval(operation.changesMissed, classes.different.length),
+    repeatsSentInterval: repeatsSentInterval(operation.repeatsSent, mayMiss, classes),
   };
 }
 
-function thresholdFor(mayMiss: number, { different }: Parted): number {
+function thresholdFor(mayMiss: number, { different }: ClassDistances): number {
   // At this distance one more would be missed: a distance equal to the threshold is suppressed.
   const limit = different[Math.floor(mayMiss * different.length)] ?? 2;
   return (Math.ceil(limit * 1000) - 1) / 1000;
@@ -52,24 +52,24 @@ function thresholdFor(mayMiss: number, { different }: Parted): number {
  * Confidence interval of the share of repeats sent at the target miss rate. Combines the sampling errors of the repeats and of the
  * threshold by the method of variance estimates recovery (Y. Tang, arXiv 2110.12636, 2021).
  */
-function priceInterval(sent: number, mayMiss: number, parted: Parted): Interval {
-  const atThreshold = intervalOf(sent, parted.same.length);
-  const ofChanges = parted.different.length;
-  const missed = shareInterval([{ hits: mayMiss * ofChanges, of: ofChanges }])!;
+function repeatsSentInterval(sent: number, mayMiss: number, classes: ClassDistances): Interval {
+  const atThreshold = proportionInterval(sent, classes.same.length);
+  const ofChanges = classes.different.length;
+  const missed = wilsonInterval([{ hits: mayMiss * ofChanges, of: ofChanges }])!;
   const [most, least] = [missed.low, missed.high].map(
-    (share) => operationAt(thresholdFor(share, parted), parted).repeatsSent,
+    (share) => operatingPointAt(thresholdFor(share, classes), classes).repeatsSent,
   );
   return {
-    low: Math.max(0, sent - joined(sent - atThreshold.low, sent - least!)),
-    high: Math.min(1, sent + joined(atThreshold.high - sent, most! - sent)),
+    low: Math.max(0, sent - rootSumSquare(sent - atThreshold.low, sent - least!)),
+    high: Math.min(1, sent + rootSumSquare(atThreshold.high - sent, most! - sent)),
   };
 }
 
-function joined(a: number, b: number): number {
+function rootSumSquare(a: number, b: number): number {
   return Math.sqrt(a * a + b * b);
 }
 
-function operationAt(threshold: number, { different, same }: Parted): Operation {
+function operatingPointAt(threshold: number, { different, same }: ClassDistances): OperatingPoint {
   const within = (distances: readonly number[]) => distances.filter((distance) => distance <= threshold).length;
   return {
     threshold,
@@ -78,8 +78,8 @@ function operationAt(threshold: number, { different, same }: Parted): Operation 
   };
 }
 
-function intervalOf(share: number, of: number): Interval {
-  return shareInterval([{ hits: Math.round(share * of), of }])!;
+function proportionInterval(share: number, of: number): Interval {
+  return wilsonInterval([{ hits: Math.round(share * of), of }])!;
 }
 
 /** Pearson's correlation; 0 if either series is constant. */

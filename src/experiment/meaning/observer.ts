@@ -5,90 +5,90 @@
  * Giannella, H. Kargupta, PKDD 2006).
  */
 import { quantise } from "../../../models/encoder/text/quantise.ts";
-import { deriveKey, keyOf, normals } from "../../../sim/base/chance.ts";
-import { angleOf } from "../../../sim/base/maths.ts";
-import { randomRotation, rotated } from "../../../sim/protocol/resonance/alignment/random-rotation.ts";
-import { shareInterval } from "../statistics/share.ts";
-import { type Space, shuffled, unit } from "./alignment.ts";
-import { distanceOf } from "./forms.ts";
+import { deriveKey, streamKey, normals } from "../../../sim/base/chance.ts";
+import { vectorAngle } from "../../../sim/base/maths.ts";
+import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/random-rotation.ts";
+import { wilsonInterval } from "../statistics/share.ts";
+import { type EmbeddingSpace, shuffleByKey, toUnitVector } from "./alignment.ts";
+import { embeddingDistance } from "./forms.ts";
 import { correlation } from "./measure.ts";
-import type { Pair } from "./pair.ts";
+import type { TextPair } from "./pair.ts";
 import type { ObserverResult } from "./result.ts";
 
 /** Numbers of known texts to try. Our choice; at least as many must remain to be identified. */
-const KNOWN = [3, 10, 30, 100];
+const KNOWN_TEXT_COUNTS = [3, 10, 30, 100];
 
 type Vector = ArrayLike<number>;
 
 /** Processing applied after the rotation. */
-interface Disguise {
+interface Obfuscation {
   readonly name: string;
-  of(turned: Float64Array, noise: Float64Array): Vector;
+  apply(rotatedVectors: Float64Array, noise: Float64Array): Vector;
   /** Expected cosine of two processed vectors, given the original cosine. Public: only the rotation is secret. */
-  readonly cosineOf: (cosine: number) => number;
+  readonly expectedCosine: (cosine: number) => number;
 }
 
-const DISGUISES: readonly Disguise[] = [
-  { name: "the whole vector", of: (turned) => turned, cosineOf: (cosine) => cosine },
+const OBFUSCATIONS: readonly Obfuscation[] = [
+  { name: "the whole vector", apply: (rotatedVectors) => rotatedVectors, expectedCosine: (cosine) => cosine },
   {
     name: "its signs",
-    of: (turned) => quantise(turned, { kind: "binary" }),
+    apply: (rotatedVectors) => quantise(rotatedVectors, { kind: "binary" }),
     // Signs differ with the probability that a random plane separates the vectors: M. Goemans, D. Williamson, Journal of the ACM 42(6),
     // 1995.
-    cosineOf: (cosine) => 1 - (2 / Math.PI) * angleOf(cosine, Math.sqrt(Math.max(0, 1 - cosine * cosine))),
+    expectedCosine: (cosine) => 1 - (2 / Math.PI) * vectorAngle(cosine, Math.sqrt(Math.max(0, 1 - cosine * cosine))),
   },
   {
     name: "an eighth of it",
-    of: (turned) => turned.subarray(0, Math.ceil(turned.length / 8)),
-    cosineOf: (cosine) => cosine,
+    apply: (rotatedVectors) => rotatedVectors.subarray(0, Math.ceil(rotatedVectors.length / 8)),
+    expectedCosine: (cosine) => cosine,
   },
   {
     name: "with noise as strong",
-    of: (turned, noise) => turned.map((component, i) => component + noise[i]!),
+    apply: (rotatedVectors, noise) => rotatedVectors.map((component, i) => component + noise[i]!),
     // Both are longer by √2.
-    cosineOf: (cosine) => cosine / 2,
+    expectedCosine: (cosine) => cosine / 2,
   },
 ];
 
 /** Returns one result per obfuscation. The known texts are chosen at random. */
-export function observed({ name, dimensions, vectors }: Space, pairs: readonly Pair[]): readonly ObserverResult[] {
-  const key = keyOf("observer", "encoder");
+export function measureRotationLeakage({ name, dimensions, vectors }: EmbeddingSpace, pairs: readonly TextPair[]): readonly ObserverResult[] {
+  const key = streamKey("observer", "encoder");
   const rotation = randomRotation(deriveKey(key, "rotation"), dimensions);
-  const texts = shuffled([...vectors.keys()], deriveKey(key, "known"));
-  const own = texts.map((text) => unit(vectors.get(text)!));
+  const texts = shuffleByKey([...vectors.keys()], deriveKey(key, "known"));
+  const own = texts.map((text) => toUnitVector(vectors.get(text)!));
   const noiseKey = deriveKey(key, "noise");
   const noise = own.map((_, i) =>
     normals(noiseKey, i * dimensions, dimensions).map((one) => one / Math.sqrt(dimensions)),
   );
-  const turned = own.map((vector) => rotated(vector, rotation));
-  return DISGUISES.map((disguise) => {
-    const seen = turned.map((vector, i) => disguise.of(vector, noise[i]!));
+  const rotatedVectors = own.map((vector) => rotateVector(vector, rotation));
+  return OBFUSCATIONS.map((disguise) => {
+    const seen = rotatedVectors.map((vector, i) => disguise.apply(vector, noise[i]!));
     const bySeen = new Map(texts.map((text, i) => [text, seen[i]!]));
     return {
       encoder: name,
       travels: disguise.name,
-      named: KNOWN.filter((known) => 2 * known <= texts.length).map((known) => ({
+      named: KNOWN_TEXT_COUNTS.filter((known) => 2 * known <= texts.length).map((known) => ({
         known,
-        ...namedBy(own, seen, known, disguise),
+        ...identifyTexts(own, seen, known, disguise),
       })),
       correlation: correlation(
         pairs.map(({ score }) => score),
-        pairs.map(({ first, second }) => 1 - distanceOf(bySeen.get(first)!, bySeen.get(second)!)),
+        pairs.map(({ first, second }) => 1 - embeddingDistance(bySeen.get(first)!, bySeen.get(second)!)),
       ),
     };
   });
 }
 
 /** Identifies each remaining text by its similarity profile against the first `known` texts. */
-function namedBy(own: readonly Vector[], seen: readonly Vector[], known: number, { cosineOf }: Disguise) {
+function identifyTexts(own: readonly Vector[], seen: readonly Vector[], known: number, { expectedCosine: cosineOf }: Obfuscation) {
   const profilesOf = (vectors: readonly Vector[]) =>
-    vectors.slice(known).map((one) => vectors.slice(0, known).map((other) => 1 - distanceOf(one, other)));
-  const thought = profilesOf(own).map((profile) => profile.map(cosineOf));
+    vectors.slice(known).map((one) => vectors.slice(0, known).map((other) => 1 - embeddingDistance(one, other)));
+  const expected = profilesOf(own).map((profile) => profile.map(cosineOf));
   const found = profilesOf(seen);
-  const named = found.filter((profile, i) => nearest(profile, thought) === i).length;
+  const named = found.filter((profile, i) => nearest(profile, expected) === i).length;
   return {
     share: named / found.length,
-    interval: shareInterval([{ hits: named, of: found.length }])!,
+    interval: wilsonInterval([{ hits: named, of: found.length }])!,
     texts: found.length,
   };
 }

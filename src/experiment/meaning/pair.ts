@@ -1,5 +1,5 @@
 /** Two texts with a score for their semantic similarity. */
-export interface Pair {
+export interface TextPair {
   readonly first: string;
   readonly second: string;
   /** From 0, nothing in common, to {@link SCORE_MAX}, the same meaning. */
@@ -13,5 +13,5 @@ const SAME_FROM = 4;
 /** Up to this score, at most some details are shared. */
 const DIFFERENT_TO = 2;
 
-export const isSame = ({ score }: Pair): boolean => score >= SAME_FROM;
-export const isDifferent = ({ score }: Pair): boolean => score <= DIFFERENT_TO;
+export const hasSameMeaning = ({ score }: TextPair): boolean => score >= SAME_FROM;
+export const hasDifferentMeaning = ({ score }: TextPair): boolean => score <= DIFFERENT_TO;

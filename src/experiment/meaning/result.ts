@@ -2,7 +2,7 @@
 import type { Interval } from "../statistics/interval.ts";
 
 /** Error rates of a semantic filter at one threshold. */
-export interface Operation {
+export interface OperatingPoint {
   /** θ, a cosine distance: a text farther from the last one is sent. */
   readonly threshold: number;
   /** Share of different-meaning pairs whose second text is suppressed. */
@@ -12,7 +12,7 @@ export interface Operation {
 }
 
 /** The largest threshold that meets the target miss rate. */
-export interface WantedOperation extends Operation {
+export interface TargetOperatingPoint extends OperatingPoint {
   readonly changesMissedInterval: Interval;
   readonly repeatsSentInterval: Interval;
 }
@@ -33,8 +33,8 @@ export interface EncoderResult {
   /** Pearson's correlation of vector similarity and score. */
   readonly correlation: number;
   readonly correlationInterval: Interval;
-  readonly curve: readonly Operation[];
-  readonly wanted: WantedOperation;
+  readonly curve: readonly OperatingPoint[];
+  readonly wanted: TargetOperatingPoint;
 }
 
 /** How well one encoder's vectors match another's after alignment. */

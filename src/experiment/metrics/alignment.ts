@@ -2,7 +2,7 @@
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { Fact } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
-import { quantilesOf } from "./column.ts";
+import { computeQuantiles } from "./column.ts";
 import type { Quantiles } from "./quantities.ts";
 
 /** The network counts as aligned once this share of its living nodes is, as for phase locking. */
@@ -72,7 +72,7 @@ export class AlignmentRecord implements Observer {
 
   /** Distribution of the errors of the nodes that have a rotation now. */
   errorQuantiles(): Quantiles | null {
-    return quantilesOf(this.errors.filter((error) => !Number.isNaN(error)));
+    return computeQuantiles(this.errors.filter((error) => !Number.isNaN(error)));
   }
 
   /**

@@ -14,7 +14,7 @@ export interface Anomalies {
 }
 
 /** Compares the samples sent with ground truth; `undefined` if no sensor has alarm windows. */
-export function anomaliesOf(world: World, record: RunRecord): Anomalies | undefined {
+export function countMissedAnomalies(world: World, record: RunRecord): Anomalies | undefined {
   const { nodes, warmupUs } = world.spec;
   if (nodes.every(({ sensor }) => sensor?.windows === undefined)) return undefined;
   const sent = nodes.map(() => new Set<number>());
@@ -23,7 +23,7 @@ export function anomaliesOf(world: World, record: RunRecord): Anomalies | undefi
   nodes.forEach(({ sensor, bootUs }, node) => {
     if (sensor === undefined) return;
     const first = sensor.countBefore(Math.max(bootUs, warmupUs ?? 0));
-    const end = Math.max(first, sensor.countBefore(endOf(world, node)));
+    const end = Math.max(first, sensor.countBefore(samplingEndUs(world, node)));
     countSamples(sensor, first, end, sent[node], counts);
     countWindows(sensor, first, end, sent[node], counts, warmupUs);
   });
@@ -34,7 +34,7 @@ export function anomaliesOf(world: World, record: RunRecord): Anomalies | undefi
 export function samplesTaken(world: World, node: number): number {
   const { sensor, bootUs } = world.spec.nodes[node];
   if (sensor === undefined) return 0;
-  const endUs = endOf(world, node);
+  const endUs = samplingEndUs(world, node);
   const { warmupUs = 0 } = world.spec;
   const between = (fromUs: number, toUs: number) =>
     Math.max(0, sensor.countBefore(toUs) - sensor.countBefore(Math.max(fromUs, warmupUs)));
@@ -46,7 +46,7 @@ export function samplesTaken(world: World, node: number): number {
 }
 
 /** Solar nodes that recover are counted to the end; anomalies during their outages are missed. */
-function endOf(world: World, node: number): number {
+function samplingEndUs(world: World, node: number): number {
   return Math.min(world.diedUs[node], world.spec.durationUs);
 }
 

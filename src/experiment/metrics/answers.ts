@@ -1,21 +1,21 @@
 /** Measures the token rate and response time of language models. */
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { Fact } from "../../../sim/host.ts";
-import type { AskedAnswers } from "../../../sim/protocol/mesh/protocol-model.ts";
-import { Column } from "./column.ts";
+import type { InferenceWorkload } from "../../../sim/protocol/mesh/protocol-model.ts";
+import { NumberColumn } from "./column.ts";
 
 /** A token is considered lost after this multiple of the longest wait so far. Our choice. */
-const LOST_AFTER_TIMES = 10;
+const TOKEN_TIMEOUT_FACTOR = 10;
 
-export class Answers {
+export class TokenThroughput {
   /** `undefined` if no language model runs. */
-  asked: AskedAnswers | undefined;
+  asked: InferenceWorkload | undefined;
   /** Time to first token. */
-  readonly firstTokenS = new Column();
+  readonly firstTokenS = new NumberColumn();
   /** Tokens generated, including first tokens. */
   tokens = 0;
   /** Tokens after the first of each answer. */
-  private further = 0;
+  private laterTokens = 0;
   /** Time during which any answer was being generated, µs. */
   private writingUs = 0;
   private longestUs = 0;
@@ -28,7 +28,7 @@ export class Answers {
       this.firstTokenS.push(amount / US_PER_S);
     } else if (fact === "token") {
       this.tokens++;
-      this.further++;
+      this.laterTokens++;
     } else if (fact !== "given-up") return;
     // Overlapping conversations count their time once.
     if (fact !== "first-token") this.writingUs += Math.min(amount, atUs - this.lastUs);
@@ -38,10 +38,10 @@ export class Answers {
 
   /** Tokens per second of generation time, over all users; null if there were none. */
   tokensPerS(endUs: number): number | null {
-    if (this.further === 0) return null;
+    if (this.laterTokens === 0) return null;
     const silentUs = endUs - this.lastUs;
-    const lostUs = silentUs > LOST_AFTER_TIMES * this.longestUs ? silentUs : 0;
-    return (this.further * US_PER_S) / (this.writingUs + lostUs);
+    const lostUs = silentUs > TOKEN_TIMEOUT_FACTOR * this.longestUs ? silentUs : 0;
+    return (this.laterTokens * US_PER_S) / (this.writingUs + lostUs);
   }
 
   /** Time from a question to its last token, s, extrapolated at the measured rate; null if no answer got past its first token. */

@@ -1,34 +1,34 @@
 /** Catalogue of all metrics, in result order. To add one, declare it in its group's file. */
 import type { Metrics } from "../result.ts";
 import type { MetricDescription } from "./declaration.ts";
-import { ALIGNMENT } from "./declared/alignment.ts";
-import { BELIEFS } from "./declared/beliefs.ts";
-import { COHERENCE } from "./declared/coherence.ts";
-import { DELIVERY } from "./declared/delivery.ts";
-import { ENCODING } from "./declared/encoding.ts";
-import { ENERGY } from "./declared/energy.ts";
-import { MESSAGES } from "./declared/messages.ts";
-import { RECOVERY } from "./declared/recovery.ts";
-import { SET_UP } from "./declared/set-up.ts";
-import { SILENCE } from "./declared/silence.ts";
-import { STARTUP } from "./declared/startup.ts";
-import { TRAFFIC } from "./declared/traffic.ts";
-import { WRITING } from "./declared/writing.ts";
+import { ALIGNMENT_METRICS } from "./declared/alignment.ts";
+import { ESTIMATION_METRICS } from "./declared/beliefs.ts";
+import { COHERENCE_METRICS } from "./declared/coherence.ts";
+import { DELIVERY_METRICS } from "./declared/delivery.ts";
+import { ENCODING_METRICS } from "./declared/encoding.ts";
+import { ENERGY_METRICS } from "./declared/energy.ts";
+import { DIRECT_MESSAGE_METRICS } from "./declared/messages.ts";
+import { RECOVERY_METRICS } from "./declared/recovery.ts";
+import { SET_UP_METRICS } from "./declared/set-up.ts";
+import { SUPPRESSION_METRICS } from "./declared/silence.ts";
+import { STARTUP_METRICS } from "./declared/startup.ts";
+import { TRAFFIC_METRICS } from "./declared/traffic.ts";
+import { INFERENCE_METRICS } from "./declared/writing.ts";
 
 export type MetricName = keyof Metrics;
 
 export const METRICS: { readonly [name in MetricName]: MetricDescription } = {
-  ...TRAFFIC,
-  ...DELIVERY,
-  ...ENERGY,
-  ...ENCODING,
-  ...SILENCE,
-  ...WRITING,
-  ...MESSAGES,
-  ...BELIEFS,
-  ...COHERENCE,
-  ...SET_UP,
-  ...ALIGNMENT,
-  ...STARTUP,
-  ...RECOVERY,
+  ...TRAFFIC_METRICS,
+  ...DELIVERY_METRICS,
+  ...ENERGY_METRICS,
+  ...ENCODING_METRICS,
+  ...SUPPRESSION_METRICS,
+  ...INFERENCE_METRICS,
+  ...DIRECT_MESSAGE_METRICS,
+  ...ESTIMATION_METRICS,
+  ...COHERENCE_METRICS,
+  ...SET_UP_METRICS,
+  ...ALIGNMENT_METRICS,
+  ...STARTUP_METRICS,
+  ...RECOVERY_METRICS,
 };

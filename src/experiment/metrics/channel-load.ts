@@ -1,7 +1,7 @@
 /** Offered load on the channel around each node. */
-import { mediumOf } from "../../../sim/radio/media.ts";
+import { createMedium } from "../../../sim/radio/media.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import type { Traffic } from "./traffic.ts";
+import type { TrafficCounters } from "./traffic.ts";
 
 /** Contention dominates above this load (pure ALOHA peaks at 0.5; Abramson 1970). */
 const CONGESTED = 0.5;
@@ -20,10 +20,10 @@ export interface ChannelLoad {
  * frames (queue full, channel access failure) would have taken, at that node's mean frame time including copies, or the network's mean if
  * it sent none. Hidden terminals add up, so the load may exceed 1.
  */
-export function channelLoadOf(spec: WorldSpec, traffic: Traffic): ChannelLoad | undefined {
+export function computeChannelLoad(spec: WorldSpec, traffic: TrafficCounters): ChannelLoad | undefined {
   const { nodes, durationUs, warmupUs = 0 } = spec;
   const measuredUs = durationUs - warmupUs;
-  const medium = mediumOf(spec.medium);
+  const medium = createMedium(spec.medium);
   if (!medium.takesTime) return undefined;
   const offeredUs = nodes.map((_, node) => traffic.occupiedUs[node] + droppedUs(traffic, node));
   const loadUs = Float64Array.from(offeredUs);
@@ -49,7 +49,7 @@ export function loadWarning(protocol: string, spec: WorldSpec, load: ChannelLoad
   return `${protocol} needs ${share} % of the channel around ${name}: above 50 % this compares congestion, not protocols.`;
 }
 
-function droppedUs(traffic: Traffic, node: number): number {
+function droppedUs(traffic: TrafficCounters, node: number): number {
   const dropped = traffic.dropped[node];
   if (dropped === 0) return 0;
   const frameUs = (at: number) => traffic.occupiedUs[at] - traffic.acknowledgingUs[at];

@@ -1,7 +1,7 @@
 /** Measures the phase coherence of the nodes' oscillators against simulation time. */
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { Observer } from "../../../sim/observer.ts";
-import { agreementOf, fraction, wrap } from "../../../sim/protocol/resonance/por/phase.ts";
+import { phaseCoherence, wrapPhase, wrapPhaseDifference } from "../../../sim/protocol/resonance/por/phase.ts";
 
 /** Maximum number of nodes whose phases are kept for plots. */
 const NODES_SHOWN = 48;
@@ -10,11 +10,11 @@ const LOCKED_SHARE = 0.95;
 /** Spacing of extra snapshots, as a share of elapsed time and as a minimum, to resolve the fast initial locking. */
 const EARLY_SHARE = 0.05;
 const EARLY_US = US_PER_S;
-const NO_RHYTHM = -1;
+const NO_PERIOD = -1;
 /** Below this order parameter the mean phase is undefined (evenly spread phases). */
-const MIDDLE_EXISTS = 1e-9;
+const MIN_ORDER_PARAMETER = 1e-9;
 
-export interface Look {
+export interface PhaseSnapshot {
   readonly atUs: number;
   /** Kuramoto's r over the nodes with a running oscillator. */
   readonly orderParameter: number;
@@ -27,7 +27,7 @@ export interface Look {
 export class CoherenceRecord implements Observer {
   /** Nodes whose phases are kept: all, or an evenly spaced subset. */
   readonly shown: readonly number[];
-  readonly looks: Look[] = [];
+  readonly looks: PhaseSnapshot[] = [];
   /** Time at which the network first locked, or NaN. */
   lockedUs = Number.NaN;
   /** Sum and count of squared offsets from the mean phase since then. */
@@ -46,7 +46,7 @@ export class CoherenceRecord implements Observer {
     const shown = Math.min(nodes, NODES_SHOWN);
     this.shown = Array.from({ length: shown }, (_, i) => Math.floor((i * nodes) / shown));
     this.beatUs = new Float64Array(nodes);
-    this.periodUs = new Float64Array(nodes).fill(NO_RHYTHM);
+    this.periodUs = new Float64Array(nodes).fill(NO_PERIOD);
     this.isInStep = new Uint8Array(nodes);
     this.isDead = new Uint8Array(nodes);
     this.alive = nodes;
@@ -59,7 +59,7 @@ export class CoherenceRecord implements Observer {
     if (Number.isNaN(this.lockedUs) && this.inStep >= LOCKED_SHARE * this.alive) this.lockedUs = atUs;
     if (atUs < this.earlyLookUs) return;
     this.earlyLookUs = atUs + Math.max(EARLY_US, EARLY_SHARE * atUs);
-    this.lookAt(atUs, false);
+    this.takeSnapshot(atUs, false);
   }
 
   died(node: number): void {
@@ -67,7 +67,7 @@ export class CoherenceRecord implements Observer {
     this.isDead[node] = 1;
     this.alive--;
     this.setInStep(node, 0);
-    this.periodUs[node] = NO_RHYTHM;
+    this.periodUs[node] = NO_PERIOD;
   }
 
   /** Handles the restart of a dead node. */
@@ -85,21 +85,21 @@ export class CoherenceRecord implements Observer {
 
   /** Takes one of the evenly spaced phase snapshots. */
   look(nowUs: number): void {
-    this.lookAt(nowUs, true);
+    this.takeSnapshot(nowUs, true);
   }
 
-  private lookAt(nowUs: number, isEven: boolean): void {
-    const keeping: number[] = [];
+  private takeSnapshot(nowUs: number, isEven: boolean): void {
+    const oscillating: number[] = [];
     this.periodUs.forEach((period, node) => {
-      if (period > 0) keeping.push(node);
+      if (period > 0) oscillating.push(node);
     });
-    if (keeping.length === 0) return;
-    const phases = Float64Array.from(keeping, (node) => this.phase(node, nowUs));
-    const { orderParameter, meanPhase } = agreementOf(phases);
-    const hasMiddle = orderParameter > MIDDLE_EXISTS;
-    const aheadUs = (node: number) => wrap(this.phase(node, nowUs) - meanPhase) * this.periodUs[node];
-    if (isEven && nowUs >= this.lockedUs && hasMiddle)
-      for (const node of keeping) {
+    if (oscillating.length === 0) return;
+    const phases = Float64Array.from(oscillating, (node) => this.phase(node, nowUs));
+    const { orderParameter, meanPhase } = phaseCoherence(phases);
+    const hasMeanPhase = orderParameter > MIN_ORDER_PARAMETER;
+    const aheadUs = (node: number) => wrapPhaseDifference(this.phase(node, nowUs) - meanPhase) * this.periodUs[node];
+    if (isEven && nowUs >= this.lockedUs && hasMeanPhase)
+      for (const node of oscillating) {
         this.squaresUs2 += aheadUs(node) * aheadUs(node);
         this.errors++;
       }
@@ -108,13 +108,13 @@ export class CoherenceRecord implements Observer {
       orderParameter,
       inStepShare: this.alive === 0 ? 0 : this.inStep / this.alive,
       aheadUs: Float64Array.from(this.shown, (node) =>
-        this.periodUs[node] > 0 && hasMiddle ? aheadUs(node) : Number.NaN,
+        this.periodUs[node] > 0 && hasMeanPhase ? aheadUs(node) : Number.NaN,
       ),
     });
   }
 
   private phase(node: number, atUs: number): number {
-    return fraction((atUs - this.beatUs[node]) / this.periodUs[node]);
+    return wrapPhase((atUs - this.beatUs[node]) / this.periodUs[node]);
   }
 
   private setInStep(node: number, inStep: 0 | 1): void {

@@ -1,7 +1,7 @@
 /** A growable array of float64 values. */
 import type { Quantiles } from "./quantities.ts";
 
-export class Column {
+export class NumberColumn {
   private data: Float64Array;
   length = 0;
 
@@ -34,12 +34,12 @@ export class Column {
 
   /** Quantiles of the values divided by `unit`. */
   quantiles(unit = 1): Quantiles | null {
-    return quantilesOf(this.values().map((value) => value / unit));
+    return computeQuantiles(this.values().map((value) => value / unit));
   }
 }
 
 /** Nearest-rank quantiles of a sample; `null` if it is empty. Does not modify the input. */
-export function quantilesOf(values: Float64Array): Quantiles | null {
+export function computeQuantiles(values: Float64Array): Quantiles | null {
   const count = values.length;
   if (count === 0) return null;
   const sorted = Float64Array.from(values).sort();

@@ -1,6 +1,6 @@
 /** Flattens metrics into columns named by path, such as "latencyS.p50", for tables and databases. */
 import { METRICS, type MetricName } from "./catalogue.ts";
-import type { Values } from "./declaration.ts";
+import type { MetricValueTypes } from "./declaration.ts";
 
 /** One numeric or boolean component of a metric. */
 export interface MetricColumn {
@@ -31,8 +31,8 @@ const TIME_QUANTILES = {
 
 /** Components of each value type, in result order. */
 const PARTS: {
-  readonly [type in Exclude<keyof Values, "number" | "counts">]: {
-    readonly [part in keyof Required<Values[type]>]: Part;
+  readonly [type in Exclude<keyof MetricValueTypes, "number" | "counts">]: {
+    readonly [part in keyof Required<MetricValueTypes[type]>]: Part;
   };
 } = {
   quantiles: { count: { doc: "count", unit: "" }, ...TIME_QUANTILES },
@@ -66,7 +66,7 @@ const PARTS: {
 };
 
 /** All columns known before a run, in result order. Excludes counters whose names arise at run time. */
-export const METRIC_COLUMNS: readonly MetricColumn[] = (Object.keys(METRICS) as MetricName[]).flatMap(columnsOf);
+export const METRIC_COLUMNS: readonly MetricColumn[] = (Object.keys(METRICS) as MetricName[]).flatMap(flattenMetric);
 
 const BY_PATH = new Map(METRIC_COLUMNS.map((column) => [column.path, column]));
 
@@ -80,7 +80,7 @@ export function metricColumn(path: string): MetricColumn | undefined {
   return { path, metric: metric as MetricName, unit: "", doc: `${doc}: ${name}`, isFlag: false };
 }
 
-function columnsOf(metric: MetricName): readonly MetricColumn[] {
+function flattenMetric(metric: MetricName): readonly MetricColumn[] {
   const { type, unit = "", doc } = METRICS[metric];
   if (type === "counts") return [];
   if (type === "number") return [{ path: metric, metric, unit, doc, isFlag: false }];

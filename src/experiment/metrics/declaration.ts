@@ -1,7 +1,7 @@
 /** Types for declaring a metric once; its type, value, table rows, columns and documentation are derived from that. */
 import type { ByLayer, ChannelLoadShares, EnergyByState, Life, OnAir, Quantiles, TimeQuantiles } from "./quantities.ts";
 
-export interface Values {
+export interface MetricValueTypes {
   readonly number: number;
   /** Counters whose names arise at run time. */
   readonly counts: { readonly [name: string]: number };
@@ -16,7 +16,7 @@ export interface Values {
 
 /** A metric's metadata, without its computation. */
 export interface MetricDescription {
-  readonly type: keyof Values;
+  readonly type: keyof MetricValueTypes;
   /** Absent for counts and shares. */
   readonly unit?: "B" | "J" | "s" | "d" | "µs";
   /** Its definition, in Markdown. */
@@ -32,7 +32,7 @@ export interface MetricRow {
   readonly label: string;
   /** Component to show, e.g. "p50". */
   readonly at?: string;
-  readonly as: Shown;
+  readonly as: MetricFormat;
   /** Shows the number as a share of this metric. */
   readonly per?: string;
   /** Unit label; default: the metric's unit, or "%". */
@@ -43,29 +43,29 @@ export interface MetricRow {
  * Number format. A `count` is compared between protocols, a `size` (of the network) is not, and `events` only if there are enough. A `time`
  * or `energy` is scaled to a suitable unit; a `number` is not.
  */
-export type Shown = "count" | "size" | "events" | "percent" | "number" | "time" | "energy";
+export type MetricFormat = "count" | "size" | "events" | "percent" | "number" | "time" | "energy";
 
 /** A metric's metadata and the function that computes it. */
-export type Declaration<Seen> = {
-  [type in keyof Values]: Omit<MetricDescription, "type" | "isOptional"> & { readonly type: type } & (
-      | { readonly isOptional?: never; readonly of: (seen: Seen) => Values[type] }
-      | { readonly isOptional: true; readonly of: (seen: Seen) => Values[type] | null }
+export type MetricDeclaration<Seen> = {
+  [type in keyof MetricValueTypes]: Omit<MetricDescription, "type" | "isOptional"> & { readonly type: type } & (
+      | { readonly isOptional?: never; readonly of: (seen: Seen) => MetricValueTypes[type] }
+      | { readonly isOptional: true; readonly of: (seen: Seen) => MetricValueTypes[type] | null }
     );
-}[keyof Values];
+}[keyof MetricValueTypes];
 
 /** A group of related metrics, in result order. */
-export interface Declarations<Seen> {
-  readonly [name: string]: Declaration<Seen>;
+export interface MetricDeclarations<Seen> {
+  readonly [name: string]: MetricDeclaration<Seen>;
 }
 
 /** The values of declared metrics. */
 export type MetricsOf<Group extends { readonly [name: string]: MetricDescription }> = {
   readonly [name in keyof Group]:
-    | Values[Group[name]["type"]]
+    | MetricValueTypes[Group[name]["type"]]
     | (Group[name] extends { readonly isOptional: true } ? null : never);
 };
 
 /** Computes the metrics of a group. */
-export function computed<Seen, Group extends Declarations<Seen>>(group: Group, seen: Seen): MetricsOf<Group> {
+export function computeMetricGroup<Seen, Group extends MetricDeclarations<Seen>>(group: Group, seen: Seen): MetricsOf<Group> {
   return Object.fromEntries(Object.entries(group).map(([name, { of }]) => [name, of(seen)])) as MetricsOf<Group>;
 }

@@ -1,14 +1,14 @@
 /** Tracks energy use over time, to detect runs whose total is dominated by a few hours. */
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import type { Instant } from "../slices.ts";
+import type { TimedCallback } from "../slices.ts";
 
 /** Number of equal intervals after the warm-up; a multiple of 10. */
 const PARTS = 50;
 const BUSIEST = PARTS / 10;
 
 /** Energy drawn by all battery-powered nodes since the start, J. No side effects. */
-export function drawnSoFarJ(world: World): number {
+export function totalBatteryEnergyJ(world: World): number {
   const { nodes } = world.spec;
   const { nowUs } = world.kernel;
   let sumJ = 0;
@@ -19,16 +19,16 @@ export function drawnSoFarJ(world: World): number {
   return sumJ;
 }
 
-export class EnergyCourse {
+export class EnergyTimeline {
   /** Cumulative energy at the end of the warm-up and of each interval, J. */
   private readonly drawnJ: number[] = [0];
 
   /** Sampling callbacks, in time order. */
-  instants({ durationUs, warmupUs = 0 }: Pick<WorldSpec, "durationUs" | "warmupUs">): Instant[] {
+  instants({ durationUs, warmupUs = 0 }: Pick<WorldSpec, "durationUs" | "warmupUs">): TimedCallback[] {
     const bounds = Array.from({ length: PARTS + 1 }, (_, part) => ({
       atUs: warmupUs + Math.ceil(((durationUs - warmupUs) * part) / PARTS),
       reached: (world: World) => {
-        this.drawnJ[part] = drawnSoFarJ(world);
+        this.drawnJ[part] = totalBatteryEnergyJ(world);
       },
     }));
     return bounds.filter(({ atUs }) => atUs > 0);

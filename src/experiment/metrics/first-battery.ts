@@ -1,7 +1,7 @@
 /** Finds the node whose battery is depleted first in a heterogeneous network. */
 import type { World } from "../../../sim/world.ts";
-import { lifeOfDays } from "./life.ts";
-import { type Baseline, lifeSourceOf } from "./node-energy.ts";
+import { nodeLifetimeDays } from "./life.ts";
+import { type WarmupTotals, lifetimeInput } from "./node-energy.ts";
 
 /** A node and its role. */
 export interface FirstBattery {
@@ -14,14 +14,14 @@ export interface FirstBattery {
  * Returns the node with the shortest lifetime; `undefined` without batteries or on a tie between groups.
  * @param groups role of each node
  */
-export function firstBatteryOf(
+export function findFirstDepleted(
   world: World,
   groups: readonly FirstBattery["among"][],
-  baseline: Baseline,
+  baseline: WarmupTotals,
 ): FirstBattery | undefined {
   const lives = world.spec.nodes.flatMap(({ name }, node) => {
-    const source = lifeSourceOf(world, node, true, baseline);
-    return source === undefined ? [] : [{ name, among: groups[node], days: lifeOfDays(source) }];
+    const source = lifetimeInput(world, node, true, baseline);
+    return source === undefined ? [] : [{ name, among: groups[node], days: nodeLifetimeDays(source) }];
   });
   const shortest = lives.reduce((least, { days }) => Math.min(least, days), Number.POSITIVE_INFINITY);
   const [first, ...others] = lives.filter(({ days }) => days === shortest);

@@ -1,5 +1,5 @@
 /** Warns when idle listening masks the lifetime differences between protocols. */
-import { canonical } from "../sweep/canonical.ts";
+import { canonicalJson } from "../sweep/canonical.ts";
 import type { Measures, Study } from "../sweep/study.ts";
 
 /** Above this share of the energy, the rest is within the 5 % equivalence margin (`src/verdict/need.ts`). */
@@ -30,7 +30,7 @@ export function idleListeningWarnings(groups: readonly (readonly Energy[])[]): r
 
 /** Adds the idle-listening warning to a study, if it applies. */
 export function withIdleListeningWarning(study: Study): Study {
-  const groups = Map.groupBy(study.arms, ({ circumstances }) => canonical(circumstances));
+  const groups = Map.groupBy(study.arms, ({ circumstances }) => canonicalJson(circumstances));
   const results = [...groups.values()].map((group) =>
     group.flatMap(({ worlds }) => worlds.flatMap((one) => one ?? [])),
   );

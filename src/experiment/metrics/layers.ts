@@ -2,7 +2,7 @@
 import { US_PER_S } from "../../../sim/base/units.ts";
 import { SixlowpanError } from "../../../sim/net/sixlowpan/error.ts";
 import { FRAGN_BYTES, fragmentHeaderBytes } from "../../../sim/net/sixlowpan/fragment.ts";
-import { beginsAsPacket, headerLengths } from "../../../sim/net/sixlowpan/iphc.ts";
+import { hasIphcDispatch, headerLengths } from "../../../sim/net/sixlowpan/iphc.ts";
 import type { ByLayer } from "./quantities.ts";
 
 /** In display order. */
@@ -37,7 +37,7 @@ const REPETITIONS = 6;
  * @param frame link payload; empty for an acknowledgement
  * @param onAirBytes size including link overhead; at least the frame's length
  */
-export function layersOf(frame: Uint8Array, onAirBytes: number): ByLayer {
+export function splitFrameByLayer(frame: Uint8Array, onAirBytes: number): ByLayer {
   const bytes = new Float64Array(LAYERS.length);
   writeLayers(bytes, frame, onAirBytes);
   return byLayer((layer) => bytes[layer]);
@@ -54,7 +54,7 @@ function writeLayers(bytes: Float64Array, frame: Uint8Array, onAirBytes: number)
     const header = fragmentHeaderBytes(frame);
     if (header === FRAGN_BYTES) bytes[APPLICATION] = frame.length - header;
     else if (header > 0) writePacket(bytes, frame.subarray(header));
-    else if (beginsAsPacket(frame)) writePacket(bytes, frame);
+    else if (hasIphcDispatch(frame)) writePacket(bytes, frame);
     bytes[FRAGMENTATION] = header;
   } catch (error) {
     if (!(error instanceof SixlowpanError)) throw error;

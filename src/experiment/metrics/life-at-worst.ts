@@ -5,7 +5,7 @@
 import type { BoardRadio } from "../../../models/board/board.ts";
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import type { LifeSource } from "./life.ts";
+import type { LifetimeInput } from "./life.ts";
 
 /**
  * Quiescent current with regulators and sensors, A. Watteco's published lifetimes for five settings fit 15 µA (support.watteco.com);
@@ -26,7 +26,7 @@ export const AWAKE_S = 0.064;
 const LONG_AWAKE_S: { readonly [radio in BoardRadio]?: number } = { lora: 2 };
 
 /** Extra load and reduced capacity in the worst case. */
-export interface LeftOpen {
+export interface WorstCaseAssumptions {
   /** Usable share of the battery's charge. */
   readonly share: number;
   /** Extra quiescent current, A. */
@@ -37,7 +37,7 @@ export interface LeftOpen {
 }
 
 /** Returns worst-case values for what a node's spec leaves unspecified. */
-export function leftOpen({ battery, board, parts, awake }: NodeSpec, medium: BoardRadio | "links"): LeftOpen {
+export function worstCaseAssumptions({ battery, board, parts, awake }: NodeSpec, medium: BoardRadio | "links"): WorstCaseAssumptions {
   const awakeS = (medium === "links" ? undefined : LONG_AWAKE_S[medium]) ?? AWAKE_S;
   return {
     share: battery?.leastShare ?? 1,
@@ -48,14 +48,14 @@ export function leftOpen({ battery, board, parts, awake }: NodeSpec, medium: Boa
 }
 
 /** Applies the assumptions to a node. Its lifetime is then projected even if it died in the run. */
-export function atWorst(source: LifeSource, { share, restA, awakeA, awakeS }: LeftOpen, messages: number): LifeSource {
+export function applyWorstCase(source: LifetimeInput, { share, restA, awakeA, awakeS }: WorstCaseAssumptions, messages: number): LifetimeInput {
   const { battery, aliveUs, drawnC, warmup } = source;
   const aliveS = aliveUs / US_PER_S;
   if (!(aliveS > 0)) return source;
   const currentA = drawnC / aliveS + restA + Math.min(1, (messages * awakeS) / aliveS) * awakeA;
   // Reduced capacity is modelled as a higher current, including self-discharge.
-  const asIfA = (currentA + battery.leakA) / share - battery.leakA;
-  const worst = { ...source, diedUs: Number.POSITIVE_INFINITY, bootUs: 0, aliveUs: US_PER_S, drawnC: asIfA };
+  const equivalentA = (currentA + battery.leakA) / share - battery.leakA;
+  const worst = { ...source, diedUs: Number.POSITIVE_INFINITY, bootUs: 0, aliveUs: US_PER_S, drawnC: equivalentA };
   if (warmup === undefined) return worst;
   const warmupC = (warmup.drawnC + (restA * warmup.aliveUs) / US_PER_S) / share;
   return { ...worst, warmup: { aliveUs: warmup.aliveUs, drawnC: warmupC } };

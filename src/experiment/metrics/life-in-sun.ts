@@ -1,26 +1,26 @@
 /** Lifetime of a solar-charged battery, repeating the first year of the run's weather. */
-import { type BatteryModel, fullState } from "../../../models/battery/battery.ts";
+import { type BatteryModel, createFullState } from "../../../models/battery/battery.ts";
 import type { Panel } from "../../../models/solar/panel.ts";
 import { S_PER_DAY, US_PER_S } from "../../../sim/base/units.ts";
 
 const DAYS_A_YEAR = 365;
 
 /** A panel's daily output, simplified to darkness followed by a constant current. */
-interface Day {
+interface SolarDay {
   readonly darkS: number;
   readonly brightS: number;
   readonly brightA: number;
 }
 
 /** Computing a year is slow, and the nodes of a run share their panel. */
-const years = new WeakMap<Panel, readonly Day[]>();
+const yearCache = new WeakMap<Panel, readonly SolarDay[]>();
 
 /**
  * Returns the seconds until a full battery is first empty at a constant current; `Infinity` if a year causes no net loss.
  * @param startupC charge drawn once at the start
  */
-export function secondsInSun(battery: BatteryModel, panel: Panel, currentA: number, startupC = 0): number {
-  const days = daysOf(panel);
+export function solarLifetimeS(battery: BatteryModel, panel: Panel, currentA: number, startupC = 0): number {
+  const days = cachedYear(panel);
   const state = stateAfter(battery, startupC);
   const longest = Math.min(battery.shelfLifeS / S_PER_DAY, 1000 * DAYS_A_YEAR);
   let leftC = battery.capacityC;
@@ -47,17 +47,17 @@ export function secondsInSun(battery: BatteryModel, panel: Panel, currentA: numb
 
 /** State after drawing a charge over one hour, which is slow enough for any cell. Our choice. */
 function stateAfter(battery: BatteryModel, chargeC: number): Float64Array {
-  const state = fullState(battery);
+  const state = createFullState(battery);
   if (chargeC > 0) battery.draw(state, 0, { currentA: chargeC / 3600, durationS: 3600 });
   return state;
 }
 
 /** Minimum period for comparing harvest and load; shorter ones depend on a few clouds. Our choice. */
-const FEWEST_DAYS = 30;
+const MIN_DAYS = 30;
 
 /** Charge balance of a node that draws more than it harvests. */
-export interface Shortfall {
-  /** Period from the start: the run's duration, at least {@link FEWEST_DAYS}. */
+export interface SolarShortfall {
+  /** Period from the start: the run's duration, at least {@link MIN_DAYS}. */
   readonly days: number;
   readonly takenC: number;
   /** Panel output in that period, even if the battery is full. */
@@ -71,16 +71,16 @@ export interface Shortfall {
  * @param runS run duration
  * @param light scale factor for the irradiance
  */
-export function shortfallOf(
+export function computeSolarShortfall(
   battery: BatteryModel,
   panel: Panel,
   currentA: number,
   runS: number,
   light: number,
   startupC = 0,
-): Shortfall | undefined {
-  const year = daysOf(panel);
-  const days = Math.max(FEWEST_DAYS, Math.ceil(runS / S_PER_DAY));
+): SolarShortfall | undefined {
+  const year = cachedYear(panel);
+  const days = Math.max(MIN_DAYS, Math.ceil(runS / S_PER_DAY));
   let givenC = 0;
   for (let day = 0; day < days; day++) {
     const { brightS, brightA } = year[day % DAYS_A_YEAR];
@@ -92,13 +92,13 @@ export function shortfallOf(
   return { days, takenC, givenC, lastsS };
 }
 
-function daysOf(panel: Panel): readonly Day[] {
-  const days = years.get(panel) ?? yearOf(panel);
-  years.set(panel, days);
+function cachedYear(panel: Panel): readonly SolarDay[] {
+  const days = yearCache.get(panel) ?? computeYear(panel);
+  yearCache.set(panel, days);
   return days;
 }
 
-function yearOf(panel: Panel): readonly Day[] {
+function computeYear(panel: Panel): readonly SolarDay[] {
   const stepS = panel.stepUs / US_PER_S;
   const steps = Math.round(S_PER_DAY / stepS);
   return Array.from({ length: DAYS_A_YEAR }, (_, day) => {

@@ -1,9 +1,9 @@
 /** Energy drawn by a node, by hardware state. */
 import { US_PER_S } from "../../../sim/base/units.ts";
-import { STATE, type State } from "../../../sim/energy/ledger.ts";
+import { POWER_STATE, type PowerState } from "../../../sim/energy/ledger.ts";
 import type { World } from "../../../sim/world.ts";
-import type { Consumption, LifeSource } from "./life.ts";
-import { atWorst, leftOpen } from "./life-at-worst.ts";
+import type { Consumption, LifetimeInput } from "./life.ts";
+import { applyWorstCase, worstCaseAssumptions } from "./life-at-worst.ts";
 import type { EnergyByState } from "./quantities.ts";
 
 /** A node's totals since the start. Metrics subtract those at the end of the warm-up. */
@@ -14,16 +14,16 @@ export interface NodeTotals extends Consumption {
 }
 
 /** Totals of all nodes at the end of the warm-up; empty without one. */
-export type Baseline = readonly NodeTotals[];
+export type WarmupTotals = readonly NodeTotals[];
 
 /** Returns the current totals of all nodes. No side effects. */
-export function baselineOf(world: World): Baseline {
+export function snapshotNodeTotals(world: World): WarmupTotals {
   return world.spec.nodes.map(({ panel }, node) => {
-    const { aliveUs, drawnC } = consumptionOf(world, node);
+    const { aliveUs, drawnC } = totalConsumption(world, node);
     return {
       aliveUs: Math.max(0, aliveUs),
       drawnC,
-      energyJ: energyOfNode(world, node),
+      energyJ: nodeEnergyByState(world, node),
       acceleratorJ: acceleratorJ(world, node),
       harvestedC: panel === undefined ? 0 : world.mortality.harvestedC(node),
     };
@@ -31,7 +31,7 @@ export function baselineOf(world: World): Baseline {
 }
 
 /** Energy drawn since the baseline, in J at the board's supply voltage. No side effects. */
-export function energyOfNode(world: World, node: number, baseline: Baseline = []): EnergyByState {
+export function nodeEnergyByState(world: World, node: number, baseline: WarmupTotals = []): EnergyByState {
   const energy = energySinceStart(world, node);
   const before = baseline[node]?.energyJ;
   if (before === undefined) return energy;
@@ -41,12 +41,12 @@ export function energyOfNode(world: World, node: number, baseline: Baseline = []
 }
 
 /** Energy drawn by the node's accelerator, active and asleep, J. No side effects. */
-export function acceleratorJ(world: World, node: number, baseline: Baseline = []): number {
+export function acceleratorJ(world: World, node: number, baseline: WarmupTotals = []): number {
   const { accelerator, board } = world.spec.nodes[node];
   if (accelerator === undefined) return 0;
   const { nowUs } = world.kernel;
   const busyUs = world.processors.of(node) === accelerator ? world.processors.busyUs(node, nowUs) : 0;
-  const upUs = world.ledger.residency(node, STATE.sleep, nowUs);
+  const upUs = world.ledger.residency(node, POWER_STATE.sleep, nowUs);
   const drawnC = (busyUs * accelerator.activeA + upUs * accelerator.sleepA) / US_PER_S;
   return drawnC * board.supplyV - (baseline[node]?.acceleratorJ ?? 0);
 }
@@ -54,13 +54,13 @@ export function acceleratorJ(world: World, node: number, baseline: Baseline = []
 function energySinceStart(world: World, node: number): EnergyByState {
   const { supplyV } = world.spec.nodes[node].board;
   const { nowUs } = world.kernel;
-  const of = (state: State) => world.stateChargeC(node, state, nowUs) * supplyV;
+  const of = (state: PowerState) => world.stateChargeC(node, state, nowUs) * supplyV;
   const idleC = idleListeningC(world, node);
   const { parts = [] } = world.spec.nodes[node];
   return {
-    sleep: of(STATE.sleep),
-    cpu: of(STATE.cpu),
-    transmit: of(STATE.transmit),
+    sleep: of(POWER_STATE.sleep),
+    cpu: of(POWER_STATE.cpu),
+    transmit: of(POWER_STATE.transmit),
     receive: (listeningC(world, node) - idleC) * supplyV,
     idleListening: idleC * supplyV,
     ...(parts.length > 0 && { parts: world.partsChargeC(node) * supplyV }),
@@ -68,16 +68,16 @@ function energySinceStart(world: World, node: number): EnergyByState {
 }
 
 /** Collects the input for a node's lifetime projection; `undefined` if mains-powered. */
-export function lifeSourceOf(
+export function lifetimeInput(
   world: World,
   node: number,
   withIdleListening: boolean,
-  baseline: Baseline = [],
-): LifeSource | undefined {
+  baseline: WarmupTotals = [],
+): LifetimeInput | undefined {
   const { battery, board, panel, bootUs } = world.spec.nodes[node];
   if (battery === undefined) return undefined;
-  const diedUs = withIdleListening ? emptiedUs(world, node) : Number.POSITIVE_INFINITY;
-  const { aliveUs, drawnC: allC } = consumptionOf(world, node);
+  const diedUs = withIdleListening ? firstDepletionUs(world, node) : Number.POSITIVE_INFINITY;
+  const { aliveUs, drawnC: allC } = totalConsumption(world, node);
   const drawnC = allC - (withIdleListening ? 0 : idleListeningC(world, node));
   const before = baseline[node];
   // Exclude the hours of data-rate adaptation, which would distort a projection over years.
@@ -94,21 +94,21 @@ export function lifeSourceOf(
 }
 
 /** Since the start of the run; the time is negative before the node boots. */
-function consumptionOf(world: World, node: number): Consumption {
+function totalConsumption(world: World, node: number): Consumption {
   const endUs = Math.min(world.diedUs[node], world.kernel.nowUs);
   return {
-    aliveUs: endUs - world.spec.nodes[node].bootUs - world.mortality.outages.lastedUs(node, endUs),
+    aliveUs: endUs - world.spec.nodes[node].bootUs - world.mortality.outages.downtimeUs(node, endUs),
     drawnC: world.chargeC(node, endUs),
   };
 }
 
 /** Extra charge due to starting at a slow data rate, C. */
 function settlingC({ ledger, carrier }: World, node: number): number {
-  return ledger.chargeOfC(node, STATE.transmit, carrier.settlingUs?.(node) ?? 0);
+  return ledger.chargeOfC(node, POWER_STATE.transmit, carrier.settlingUs?.(node) ?? 0);
 }
 
 /** Time at which the battery was first empty, µs, or `Infinity`. Outages by faults do not count. */
-function emptiedUs({ mortality, diedUs }: World, node: number): number {
+function firstDepletionUs({ mortality, diedUs }: World, node: number): number {
   const outages = mortality.outages.of(node);
   const first = outages.find(({ isEmpty }) => isEmpty);
   if (first !== undefined) return first.fromUs;
@@ -116,25 +116,25 @@ function emptiedUs({ mortality, diedUs }: World, node: number): number {
 }
 
 /**
- * Like {@link lifeSourceOf}, with worst-case values from published nodes for unspecified parameters. Also `undefined` with a panel, whose
+ * Like {@link lifetimeInput}, with worst-case values from published nodes for unspecified parameters. Also `undefined` with a panel, whose
  * compensation is unknown.
  * @param messages number originated by the node
  */
-export function worstLifeSourceOf(
+export function worstCaseLifetimeInput(
   world: World,
   node: number,
   messages: number,
-  baseline: Baseline,
-): LifeSource | undefined {
+  baseline: WarmupTotals,
+): LifetimeInput | undefined {
   const spec = world.spec.nodes[node];
-  const source = spec.panel === undefined ? lifeSourceOf(world, node, true, baseline) : undefined;
-  return source && atWorst(source, leftOpen(spec, world.spec.medium.kind), messages);
+  const source = spec.panel === undefined ? lifetimeInput(world, node, true, baseline) : undefined;
+  return source && applyWorstCase(source, worstCaseAssumptions(spec, world.spec.medium.kind), messages);
 }
 
 /** Charge for all receiver-on time, C. */
 function listeningC(world: World, node: number): number {
   const { nowUs } = world.kernel;
-  return world.stateChargeC(node, STATE.listen, nowUs) + world.stateChargeC(node, STATE.sample, nowUs);
+  return world.stateChargeC(node, POWER_STATE.listen, nowUs) + world.stateChargeC(node, POWER_STATE.sample, nowUs);
 }
 
 /**

@@ -8,13 +8,13 @@ import type { Fact } from "../../../sim/host.ts";
 import type { FrameOutcome } from "../../../sim/net/outcome.ts";
 import type { Processors } from "../../../sim/node/processor.ts";
 import type { Observer } from "../../../sim/observer.ts";
-import { NOT_A_MEMBER } from "../build/audience.ts";
-import { Answers } from "./answers.ts";
-import { Column, quantilesOf } from "./column.ts";
-import { EnergyCourse } from "./energy-course.ts";
-import type { Baseline } from "./node-energy.ts";
+import { NOT_A_SUBSCRIBER } from "../build/audience.ts";
+import { TokenThroughput } from "./answers.ts";
+import { NumberColumn, computeQuantiles } from "./column.ts";
+import { EnergyTimeline } from "./energy-course.ts";
+import type { WarmupTotals } from "./node-energy.ts";
 import type { Quantiles } from "./quantities.ts";
-import { Traffic } from "./traffic.ts";
+import { TrafficCounters } from "./traffic.ts";
 
 /** No message, or no subscriber. */
 const NONE = -1;
@@ -22,17 +22,17 @@ const NONE = -1;
 type OnDelivery = (origin: number, atUs: number, publishedUs: number) => void;
 
 /** Time to which a counter event is attributed, µs; for a direct message's outcome, its send time. */
-function beganUs(fact: Fact, atUs: number, tookS = 0): number {
+function eventStartUs(fact: Fact, atUs: number, tookS = 0): number {
   return fact === "message-arrived" || fact === "message-acknowledged" ? atUs - tookS * US_PER_S : atUs;
 }
 
 export class RunRecord implements Observer {
-  readonly traffic: Traffic;
-  readonly energyCourse = new EnergyCourse();
+  readonly traffic: TrafficCounters;
+  readonly energyTimeline = new EnergyTimeline();
   /** `undefined` without a warm-up. */
-  readonly warmupTraffic: Traffic | undefined;
+  readonly warmupTraffic: TrafficCounters | undefined;
   /** Set when the warm-up ends. */
-  baseline: Baseline = [];
+  baseline: WarmupTotals = [];
   /** Number of leading messages published during the warm-up. */
   warmupMessages = 0;
   transmissions = 0;
@@ -41,42 +41,42 @@ export class RunRecord implements Observer {
   /** Deliveries to subscribers other than the origin, once per (message, subscriber). */
   deliveries = 0;
   readonly facts = new Map<Fact, number>();
-  readonly latencyS = new Column();
+  readonly latencyS = new NumberColumn();
   /** Latency before and after publication, and the former's totals by stage. */
-  readonly encodingLatencyS = new Column();
-  readonly networkLatencyS = new Column();
+  readonly encodingLatencyS = new NumberColumn();
+  readonly networkLatencyS = new NumberColumn();
   readonly stagesUs = { wakeUp: 0, compute: 0, queueing: 0 };
   /** If unset, all time before publication counts as queueing. */
   processors: Pick<Processors, "encodingUs" | "wakingUs"> | undefined;
-  readonly hops = new Column();
+  readonly hops = new NumberColumn();
   /** Per quantised hidden state received. */
-  readonly roundingError = new Column();
+  readonly roundingError = new NumberColumn();
   /** Delay of direct messages. */
-  readonly messageDelayS = new Column();
-  readonly answers = new Answers();
+  readonly messageDelayS = new NumberColumn();
+  readonly answers = new TokenThroughput();
   /** Subscribers that received any message. */
   readonly reached = new Set<number>();
   /** Origin of each message, in publication order. */
-  readonly origin = new Column();
+  readonly origin = new NumberColumn();
   /** Ordinal of the sample that each message carries. */
-  readonly ordinal = new Column();
-  private readonly publishedUs = new Column();
+  readonly ordinal = new NumberColumn();
+  private readonly publishedUs = new NumberColumn();
   /** Start of each message's latency, µs: see {@link published}. */
-  private readonly sinceUs = new Column();
+  private readonly sinceUs = new NumberColumn();
   /** Processor time before publication, and its wake-up part. */
-  private readonly workUs = new Column();
-  private readonly wakeUs = new Column();
+  private readonly workUs = new NumberColumn();
+  private readonly wakeUs = new NumberColumn();
   /** Time from publication to the last subscriber reached, or −1. */
-  private readonly spreadUs = new Column();
-  private readonly timestampMs = new Column();
+  private readonly spreadUs = new NumberColumn();
+  private readonly timestampMs = new NumberColumn();
   /** Per-node linked list of messages: the latest, and each one's predecessor or {@link NONE}. */
   private readonly latest: Int32Array;
-  private readonly before = new Column();
+  private readonly before = new NumberColumn();
   /** Per node. */
-  private readonly told: (Set<number> | undefined)[] = [];
+  private readonly publishedOrdinals: (Set<number> | undefined)[] = [];
   /** First subscriber to receive each message, or {@link NONE}; often the only one. */
-  private readonly firstInformed = new Column();
-  private readonly alsoInformed: (Set<number> | undefined)[] = [];
+  private readonly firstReceiver = new NumberColumn();
+  private readonly otherReceivers: (Set<number> | undefined)[] = [];
   private readonly names: readonly string[];
   private readonly nodes: ReadonlyMap<string, number>;
   private readonly members: Int32Array;
@@ -97,7 +97,7 @@ export class RunRecord implements Observer {
     warmupUs = 0,
   ) {
     this.warmupUs = warmupUs;
-    this.warmupTraffic = warmupUs > 0 ? new Traffic(names.length) : undefined;
+    this.warmupTraffic = warmupUs > 0 ? new TrafficCounters(names.length) : undefined;
     this.names = names;
     this.nodes = new Map(names.map((name, node) => [name, node]));
     this.latest = new Int32Array(names.length).fill(NONE);
@@ -105,7 +105,7 @@ export class RunRecord implements Observer {
     this.gateways = gateways;
     this.onDelivery = onDelivery;
     this.droppedAtSource = names.map(() => 0);
-    this.traffic = new Traffic(names.length);
+    this.traffic = new TrafficCounters(names.length);
   }
 
   frameOnAir(
@@ -127,7 +127,7 @@ export class RunRecord implements Observer {
     this.trafficAt(atUs).frameOutcome(receiver, transmitter, atUs, outcome);
   }
 
-  private trafficAt(atUs: number): Traffic {
+  private trafficAt(atUs: number): TrafficCounters {
     return atUs < this.warmupUs ? this.warmupTraffic! : this.traffic;
   }
 
@@ -141,7 +141,7 @@ export class RunRecord implements Observer {
     this.latest[node] = this.origin.length;
     if (atUs < this.warmupUs) this.warmupMessages++;
     else this.transmissions++;
-    this.firstInformed.push(NONE);
+    this.firstReceiver.push(NONE);
     this.origin.push(node);
     this.ordinal.push(ordinal);
     this.publishedUs.push(atUs);
@@ -155,9 +155,9 @@ export class RunRecord implements Observer {
 
   delivered(node: number, origin: string, timestampMs: number, _value: number, hops: number, atUs: number): void {
     const member = this.members[node];
-    if (member === NOT_A_MEMBER || this.names[node] === origin) return;
-    const message = this.messageOf(origin, timestampMs);
-    if (message === NONE || !this.informs(member, message)) return;
+    if (member === NOT_A_SUBSCRIBER || this.names[node] === origin) return;
+    const message = this.findMessage(origin, timestampMs);
+    if (message === NONE || !this.markReceived(member, message)) return;
     this.onDelivery?.(this.origin.at(message), atUs, this.publishedUs.at(message));
     if (message < this.warmupMessages) return;
     this.deliveries++;
@@ -179,7 +179,7 @@ export class RunRecord implements Observer {
   }
 
   /** Returns the message index or {@link NONE}. Searches backwards, since it is usually recent. */
-  private messageOf(origin: string, timestampMs: number): number {
+  private findMessage(origin: string, timestampMs: number): number {
     const node = this.nodes.get(origin);
     let message = node === undefined ? NONE : this.latest[node];
     while (message !== NONE && this.timestampMs.at(message) !== timestampMs) message = this.before.at(message);
@@ -187,17 +187,17 @@ export class RunRecord implements Observer {
   }
 
   /** Records the delivery; returns whether it is the first to this subscriber. */
-  private informs(member: number, message: number): boolean {
-    const first = this.firstInformed.at(message);
+  private markReceived(member: number, message: number): boolean {
+    const first = this.firstReceiver.at(message);
     if (first === member) return false;
     if (first === NONE) {
-      this.firstInformed.set(message, member);
+      this.firstReceiver.set(message, member);
       return true;
     }
-    let others = this.alsoInformed[message];
+    let others = this.otherReceivers[message];
     if (others === undefined) {
       others = new Set();
-      this.alsoInformed[message] = others;
+      this.otherReceivers[message] = others;
     }
     if (others.has(member)) return false;
     others.add(member);
@@ -206,10 +206,10 @@ export class RunRecord implements Observer {
 
   /** Records the sample as published; returns whether it already was. */
   private isRepeated(node: number, ordinal: number): boolean {
-    let told = this.told[node];
+    let told = this.publishedOrdinals[node];
     if (told === undefined) {
       told = new Set();
-      this.told[node] = told;
+      this.publishedOrdinals[node] = told;
     }
     if (told.has(ordinal)) return true;
     told.add(ordinal);
@@ -217,7 +217,7 @@ export class RunRecord implements Observer {
   }
 
   noted(node: number, fact: Fact, atUs = 0, amount?: number): void {
-    if (this.warmupUs > 0 && beganUs(fact, atUs, amount) < this.warmupUs) return;
+    if (this.warmupUs > 0 && eventStartUs(fact, atUs, amount) < this.warmupUs) return;
     this.answers.noted(fact, atUs, amount);
     if (fact === "message-arrived") this.messageDelayS.push(amount!);
     if (fact === "rounded") this.roundingError.push(amount!);
@@ -228,6 +228,6 @@ export class RunRecord implements Observer {
   /** Seconds from publication to the last subscriber reached, over all delivered messages. */
   spreadS(): Quantiles | null {
     const reached = this.spreadUs.values().filter((us) => us >= 0);
-    return quantilesOf(reached.map((us) => us / US_PER_S));
+    return computeQuantiles(reached.map((us) => us / US_PER_S));
   }
 }

@@ -2,8 +2,8 @@
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { writtenUs } from "../../scenario/quantity.ts";
-import { NOT_A_MEMBER } from "../build/audience.ts";
+import { parseTimeUs } from "../../scenario/quantity.ts";
+import { NOT_A_SUBSCRIBER } from "../build/audience.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
 
 export interface Recovery {
@@ -43,7 +43,7 @@ export class RecoveryRecord implements Observer {
   ) {
     const measured = faults.filter(({ recovery }) => recovery !== "ignored");
     this.#endsUs = measured
-      .map(overUs)
+      .map(faultEndUs)
       .filter((endUs) => endUs >= warmupUs)
       .sort((a, b) => a - b);
     this.#nodes = nodes;
@@ -70,7 +70,7 @@ export class RecoveryRecord implements Observer {
 
   packetArrived(node: number, from: number, atUs: number): void {
     const first = this.#awaited[from]!;
-    if (!(this.#endsUs[first]! <= atUs) || this.#members[node] === NOT_A_MEMBER || node === from) return;
+    if (!(this.#endsUs[first]! <= atUs) || this.#members[node] === NOT_A_SUBSCRIBER || node === from) return;
     const sinceUs = Math.max(this.#endsUs[first]!, this.#backUs[from]!, this.#gatewayBackUs);
     this.#tookUs[from] = Math.max(this.#tookUs[from]!, atUs - sinceUs);
     let next = first + 1;
@@ -79,7 +79,7 @@ export class RecoveryRecord implements Observer {
   }
 
   /** Evaluates a finished run. */
-  of({ spec, ledger }: World): Recovery {
+  result({ spec, ledger }: World): Recovery {
     const over = this.#endsUs.filter((endUs) => endUs < spec.durationUs).length;
     if (over === 0) return NO_FAULTS;
     const all = spec.nodes.flatMap(({ sensor }, node) => (sensor !== undefined && ledger.isUp(node) ? [node] : []));
@@ -90,6 +90,6 @@ export class RecoveryRecord implements Observer {
 }
 
 /** End of a fault, µs. Recovery from a permanent fault counts from its start. */
-function overUs({ at, for: lasts }: DrawnFault): number {
-  return writtenUs(at) + (lasts === undefined ? 0 : writtenUs(lasts));
+function faultEndUs({ at, for: lasts }: DrawnFault): number {
+  return parseTimeUs(at) + (lasts === undefined ? 0 : parseTimeUs(lasts));
 }

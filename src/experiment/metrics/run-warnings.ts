@@ -1,28 +1,28 @@
 /** Warnings about one protocol, found during its run. */
 import { DEFAULT_CLEARNESS_NOTE } from "../../../models/solar/panel.ts";
 import { US_PER_S } from "../../../sim/base/units.ts";
-import { isOfCopies } from "../../../sim/faults/copies.ts";
+import { onlyDuplicatesFrames } from "../../../sim/faults/copies.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { printQuantity } from "../../scenario/quantity.ts";
-import { channelLoadOf, loadWarning } from "./channel-load.ts";
-import { shortfallOfSun } from "./life.ts";
-import { type Baseline, lifeSourceOf } from "./node-energy.ts";
+import { computeChannelLoad, loadWarning } from "./channel-load.ts";
+import { nodeSolarShortfall } from "./life.ts";
+import { type WarmupTotals, lifetimeInput } from "./node-energy.ts";
 import type { RunRecord } from "./record.ts";
 
 /** Returns the warnings for a finished run; each names the protocol. */
-export function warningsOf(protocol: string, world: World, record: RunRecord): string[] {
-  const congestion = loadWarning(protocol, world.spec, channelLoadOf(world.spec, record.traffic));
+export function collectRunWarnings(protocol: string, world: World, record: RunRecord): string[] {
+  const congestion = loadWarning(protocol, world.spec, computeChannelLoad(world.spec, record.traffic));
   const tooLong = record.facts.get("too-long") ?? 0;
   const queue = queueWarning(protocol, record);
   return [
     ...(congestion === undefined ? [] : [congestion]),
     ...(queue === undefined ? [] : [queue]),
     ...unmeasuredWarning(protocol, record),
-    ...silencedWarning(protocol, record),
+    ...dutyCycleWarning(protocol, record),
     ...outageWarning(protocol, world),
-    ...idleFaultsWarning(protocol, world),
+    ...ineffectiveFaultsWarning(protocol, world),
     ...unnoticedFaultsWarning(protocol, world),
     ...shortfallWarning(protocol, world, record.baseline),
     ...(tooLong === 0
@@ -39,8 +39,8 @@ function unmeasuredWarning(protocol: string, { warmupMessages, transmissions }: 
 }
 
 /** Warns of faults without effect: the node was already down, or the link carried no frame. */
-function idleFaultsWarning(protocol: string, { spec, failures }: World): string[] {
-  const idle = (spec.faults ?? []).filter((fault) => fault.kind !== "up" && !failures.felt.has(fault));
+function ineffectiveFaultsWarning(protocol: string, { spec, failures }: World): string[] {
+  const idle = (spec.faults ?? []).filter((fault) => fault.kind !== "up" && !failures.effectiveFaults.has(fault));
   const why = idle[0]?.kind === "down" ? ", when it was down already or had not booted yet" : "";
   return faultsSentence(protocol, spec, idle, "changed nothing", why);
 }
@@ -48,8 +48,8 @@ function idleFaultsWarning(protocol: string, { spec, failures }: World): string[
 /** Warns of duplication faults whose frames the protocol all discarded as duplicates. */
 function unnoticedFaultsWarning(protocol: string, { spec, failures, copies }: World): string[] {
   if (copies === undefined) return [];
-  const isUnnoticed = (fault: WorldFault) => failures.felt.has(fault) && !copies.noticed.has(fault);
-  const unnoticed = (spec.faults ?? []).filter((fault) => isOfCopies(fault) && isUnnoticed(fault));
+  const isUnnoticed = (fault: WorldFault) => failures.effectiveFaults.has(fault) && !copies.noticed.has(fault);
+  const unnoticed = (spec.faults ?? []).filter((fault) => onlyDuplicatesFrames(fault) && isUnnoticed(fault));
   return faultsSentence(protocol, spec, unnoticed, "went unnoticed: the replayed frames were dropped as duplicates");
 }
 
@@ -76,25 +76,25 @@ function timeText(us: number): string {
 
 /** Warns if solar nodes had outages. */
 function outageWarning(protocol: string, { spec, mortality }: World): string[] {
-  const lit = spec.nodes.flatMap(({ panel }, node) => (panel === undefined ? [] : [node]));
-  const down = lit.filter((node) => mortality.outages.of(node).length > 0);
+  const solarNodes = spec.nodes.flatMap(({ panel }, node) => (panel === undefined ? [] : [node]));
+  const down = solarNodes.filter((node) => mortality.outages.of(node).length > 0);
   if (down.length === 0) return [];
   const share =
-    down.reduce((sum, node) => sum + mortality.outages.lastedUs(node, spec.durationUs), 0) / spec.durationUs;
+    down.reduce((sum, node) => sum + mortality.outages.downtimeUs(node, spec.durationUs), 0) / spec.durationUs;
   const percent = Number(((100 * share) / down.length).toPrecision(2));
   return [
-    `${protocol}: ${down.length} of ${lit.length} nodes ran out of solar energy and were down for ${percent} % of the time; their events during that time count as missed (battery.solar, battery.capacity).`,
+    `${protocol}: ${down.length} of ${solarNodes.length} nodes ran out of solar energy and were down for ${percent} % of the time; their events during that time count as missed (battery.solar, battery.capacity).`,
   ];
 }
 
 /** Warns if nodes draw more than they harvest; reports the one that empties first. */
-function shortfallWarning(protocol: string, world: World, baseline: Baseline): string[] {
+function shortfallWarning(protocol: string, world: World, baseline: WarmupTotals): string[] {
   const short = world.spec.nodes.flatMap(({ board, panel }, node) => {
-    const source = lifeSourceOf(world, node, true, baseline);
-    const shortfall = source && shortfallOfSun(source);
+    const source = lifetimeInput(world, node, true, baseline);
+    const shortfall = source && nodeSolarShortfall(source);
     return shortfall === undefined ? [] : [{ ...shortfall, supplyV: board.supplyV, panel }];
   });
-  if (short.length === 0) return cloudsWarning(protocol, world, baseline);
+  if (short.length === 0) return clearnessWarning(protocol, world, baseline);
   const { days, takenC, givenC, lastsS, supplyV, panel } = short.reduce((a, b) => (b.lastsS < a.lastsS ? b : a));
   const kJ = (chargeC: number) => `${Number(((chargeC * supplyV) / 1000).toPrecision(3))} kJ`;
   const clouds = panel?.hasDefaultClearness === true ? ` ${DEFAULT_CLEARNESS_NOTE}` : "";
@@ -105,10 +105,10 @@ function shortfallWarning(protocol: string, world: World, baseline: Baseline): s
 }
 
 /** Warns if the harvest suffices at the default clearness but not at half of it (a dark winter month). */
-function cloudsWarning(protocol: string, world: World, baseline: Baseline): string[] {
+function clearnessWarning(protocol: string, world: World, baseline: WarmupTotals): string[] {
   const depends = world.spec.nodes.some(({ panel }, node) => {
-    const source = panel?.hasDefaultClearness === true ? lifeSourceOf(world, node, true, baseline) : undefined;
-    return source !== undefined && shortfallOfSun(source, 0.5) !== undefined;
+    const source = panel?.hasDefaultClearness === true ? lifetimeInput(world, node, true, baseline) : undefined;
+    return source !== undefined && nodeSolarShortfall(source, 0.5) !== undefined;
   });
   if (!depends) return [];
   return [
@@ -117,23 +117,23 @@ function cloudsWarning(protocol: string, world: World, baseline: Baseline): stri
 }
 
 /** Below this PDR, full queues are reported as a cause. Our choice. */
-const FEW = 0.5;
+const LOW_PDR = 0.5;
 
 /** Warns of a low PDR with full queues: a message with more frames than the queue holds is lost entirely. */
 function queueWarning(protocol: string, { transmissions, deliveries, traffic }: RunRecord): string | undefined {
   const refused = traffic.losses.get("queue-full") ?? 0;
-  if (refused === 0 || deliveries >= FEW * transmissions) return undefined;
+  if (refused === 0 || deliveries >= LOW_PDR * transmissions) return undefined;
   const arrived = deliveries === 0 ? "none" : `only ${deliveries}`;
   return `${protocol}: ${arrived} of its ${transmissions} messages arrived, and ${refused} frames found their node's queue full. A message that needs more frames than the queue holds is lost entirely: send less at once (a shorter batch or vector), or raise radio.queue.`;
 }
 
 /** From this share of blocked frames on, the duty-cycle limit dominates the result. Our choice. */
-const MANY = 0.01;
+const DUTY_CYCLE_DROP_SHARE = 0.01;
 
 /** Warns if the regional duty-cycle limit blocked many frames. */
-function silencedWarning(protocol: string, { traffic }: RunRecord): string[] {
+function dutyCycleWarning(protocol: string, { traffic }: RunRecord): string[] {
   const refused = traffic.losses.get("duty-cycle") ?? 0;
-  if (refused < MANY * traffic.frames || refused === 0) return [];
+  if (refused < DUTY_CYCLE_DROP_SHARE * traffic.frames || refused === 0) return [];
   return [
     `${protocol}: ${refused} frames were not sent (${traffic.frames} were) because of the duty-cycle limit (radio.region). Ask for fewer acknowledgements, send less, use a faster data rate, or add gateways.`,
   ];

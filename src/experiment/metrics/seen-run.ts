@@ -1,22 +1,22 @@
 /** Collects the totals from which a finished run's metrics are computed. */
 import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { memberCount, NOT_A_MEMBER } from "../build/audience.ts";
-import { type Anomalies, anomaliesOf, samplesTaken } from "./anomalies.ts";
-import { type ChannelLoad, channelLoadOf } from "./channel-load.ts";
-import { type LifeSource, lifeDays } from "./life.ts";
-import { acceleratorJ, type Baseline, energyOfNode, lifeSourceOf, worstLifeSourceOf } from "./node-energy.ts";
+import { subscriberCount, NOT_A_SUBSCRIBER } from "../build/audience.ts";
+import { type Anomalies, countMissedAnomalies, samplesTaken } from "./anomalies.ts";
+import { type ChannelLoad, computeChannelLoad } from "./channel-load.ts";
+import { type LifetimeInput, networkLifetimeDays } from "./life.ts";
+import { acceleratorJ, type WarmupTotals, nodeEnergyByState, lifetimeInput, worstCaseLifetimeInput } from "./node-energy.ts";
 import type { EnergyByState, Life } from "./quantities.ts";
 import type { RunRecord } from "./record.ts";
-import type { Traffic } from "./traffic.ts";
+import type { TrafficCounters } from "./traffic.ts";
 
 const STATES = ["sleep", "cpu", "transmit", "receive", "idleListening"] as const satisfies (keyof EnergyByState)[];
 
 /** Measurements after the warm-up, summed over nodes. */
-export interface SeenRun {
+export interface RunTotals {
   readonly world: World;
   readonly record: RunRecord;
-  readonly traffic: Traffic;
+  readonly traffic: TrafficCounters;
   /** Taken by all nodes. */
   readonly samples: number;
   /** `undefined` if transmissions take no time. */
@@ -52,7 +52,7 @@ export interface SeenRun {
  * Collects the totals of a finished run.
  * @param members subscriber index of each node, or −1
  */
-export function seenRun(world: World, record: RunRecord, members: Int32Array): SeenRun {
+export function collectRunTotals(world: World, record: RunRecord, members: Int32Array): RunTotals {
   const { traffic, baseline } = record;
   const { nodes, durationUs, warmupUs = 0 } = world.spec;
   const { mortality } = world;
@@ -63,16 +63,16 @@ export function seenRun(world: World, record: RunRecord, members: Int32Array): S
     record,
     traffic,
     samples: world.spec.nodes.reduce((sum, _, node) => sum + samplesTaken(world, node), 0),
-    load: channelLoadOf(world.spec, traffic),
-    members: memberCount(members),
+    load: computeChannelLoad(world.spec, traffic),
+    members: subscriberCount(members),
     expectedDeliveries: expectedDeliveries(record, members),
     energyByStateJ: energy,
     energyJ: energy.sleep + energy.cpu + energy.transmit + energy.receive + energy.idleListening + (energy.parts ?? 0),
     acceleratorJ: acceleratorsJ(world, baseline),
-    computingJ: world.spec.nodes.reduce((sum, _, node) => sum + computingJ(energyOfNode(world, node, baseline)), 0),
-    lifeDays: lifeDays(sources),
-    lifeWithoutIdleListeningDays: lifeDays(lifeSources(world, false, baseline)),
-    lifeAtWorstDays: lifeDays(worstLifeSources(world, record)),
+    computingJ: world.spec.nodes.reduce((sum, _, node) => sum + computingJ(nodeEnergyByState(world, node, baseline)), 0),
+    lifeDays: networkLifetimeDays(sources),
+    lifeWithoutIdleListeningDays: networkLifetimeDays(lifeSources(world, false, baseline)),
+    lifeAtWorstDays: networkLifetimeDays(worstLifeSources(world, record)),
     aliveUs: sources.reduce((sum, { aliveUs }) => sum + Math.max(0, aliveUs), 0),
     harvestedJ: sumOverPanels(
       world,
@@ -80,22 +80,22 @@ export function seenRun(world: World, record: RunRecord, members: Int32Array): S
     ),
     downUs: sumOverPanels(
       world,
-      (node) => mortality.outages.lastedUs(node, durationUs) - mortality.outages.lastedUs(node, warmupUs),
+      (node) => mortality.outages.downtimeUs(node, durationUs) - mortality.outages.downtimeUs(node, warmupUs),
     ),
     lowestCharge: lowestCharge(world),
-    anomalies: anomaliesOf(world, record),
-    repeats: repeatsOf(world.spec.nodes, record),
+    anomalies: countMissedAnomalies(world, record),
+    repeats: countRepeats(world.spec.nodes, record),
   };
 }
 
-function acceleratorsJ(world: World, baseline: Baseline): number | null {
+function acceleratorsJ(world: World, baseline: WarmupTotals): number | null {
   const fitted = world.spec.nodes.flatMap(({ battery, accelerator }, node) => (battery && accelerator ? [node] : []));
   return fitted.length === 0 ? null : fitted.reduce((sum, node) => sum + acceleratorJ(world, node, baseline), 0);
 }
 
 function sumOverPanels({ spec }: World, amount: (node: number) => number): number | null {
-  const lit = spec.nodes.flatMap(({ panel }, node) => (panel === undefined ? [] : [node]));
-  return lit.length === 0 ? null : lit.reduce((sum, node) => sum + amount(node), 0);
+  const solarNodes = spec.nodes.flatMap(({ panel }, node) => (panel === undefined ? [] : [node]));
+  return solarNodes.length === 0 ? null : solarNodes.reduce((sum, node) => sum + amount(node), 0);
 }
 
 function lowestCharge({ spec, mortality }: World): number | null {
@@ -105,12 +105,12 @@ function lowestCharge({ spec, mortality }: World): number | null {
   return shares.length === 0 ? null : shares.reduce((least, share) => Math.min(least, share));
 }
 
-function energyByState(world: World, baseline: Baseline): EnergyByState {
+function energyByState(world: World, baseline: WarmupTotals): EnergyByState {
   const sum = { sleep: 0, cpu: 0, transmit: 0, receive: 0, idleListening: 0 };
   let partsJ: number | undefined;
   world.spec.nodes.forEach(({ battery }, node) => {
     if (battery === undefined) return;
-    const energy = energyOfNode(world, node, baseline);
+    const energy = nodeEnergyByState(world, node, baseline);
     for (const state of STATES) sum[state] += energy[state];
     if (energy.parts !== undefined) partsJ = (partsJ ?? 0) + energy.parts;
   });
@@ -123,29 +123,29 @@ function computingJ({ sleep, cpu, transmit, receive, idleListening, parts = 0 }:
 
 /** Every message, including those dropped at the source, should reach every subscriber but its origin. */
 function expectedDeliveries(record: RunRecord, members: Int32Array): number {
-  const all = memberCount(members);
+  const all = subscriberCount(members);
   let expected = 0;
   record.droppedAtSource.forEach((dropped, node) => {
-    expected += dropped * (all - (members[node] === NOT_A_MEMBER ? 0 : 1));
+    expected += dropped * (all - (members[node] === NOT_A_SUBSCRIBER ? 0 : 1));
   });
   for (let message = record.warmupMessages; message < record.origin.length; message++) {
-    expected += all - (members[record.origin.at(message)] === NOT_A_MEMBER ? 0 : 1);
+    expected += all - (members[record.origin.at(message)] === NOT_A_SUBSCRIBER ? 0 : 1);
   }
   return expected;
 }
 
-function worstLifeSources(world: World, { origin, warmupMessages, baseline }: RunRecord): LifeSource[] {
+function worstLifeSources(world: World, { origin, warmupMessages, baseline }: RunRecord): LifetimeInput[] {
   const messages = new Float64Array(world.spec.nodes.length);
   for (const node of origin.values().subarray(warmupMessages)) messages[node]++;
-  return world.spec.nodes.flatMap((_, node) => worstLifeSourceOf(world, node, messages[node], baseline) ?? []);
+  return world.spec.nodes.flatMap((_, node) => worstCaseLifetimeInput(world, node, messages[node], baseline) ?? []);
 }
 
-function lifeSources(world: World, withIdleListening: boolean, baseline: Baseline): LifeSource[] {
-  return world.spec.nodes.flatMap((_, node) => lifeSourceOf(world, node, withIdleListening, baseline) ?? []);
+function lifeSources(world: World, withIdleListening: boolean, baseline: WarmupTotals): LifetimeInput[] {
+  return world.spec.nodes.flatMap((_, node) => lifetimeInput(world, node, withIdleListening, baseline) ?? []);
 }
 
 /** Counts messages with the same subject as their node's previous one; `undefined` unless texts have labelled subjects. */
-function repeatsOf(nodes: readonly NodeSpec[], { origin, ordinal, warmupMessages }: RunRecord): number | undefined {
+function countRepeats(nodes: readonly NodeSpec[], { origin, ordinal, warmupMessages }: RunRecord): number | undefined {
   if (nodes.every(({ sensor }) => sensor?.texts === undefined || sensor.subjects === undefined)) return undefined;
   const last = new Int32Array(nodes.length).fill(-1);
   let repeats = 0;

@@ -6,7 +6,7 @@ import { SixlowpanError } from "../../../sim/net/sixlowpan/error.ts";
 import { parseFragment } from "../../../sim/net/sixlowpan/fragment.ts";
 import { headerLengths } from "../../../sim/net/sixlowpan/iphc.ts";
 import type { Observer } from "../../../sim/observer.ts";
-import { Column } from "./column.ts";
+import { NumberColumn } from "./column.ts";
 
 const NO_TAG = -1;
 const NOT_BEGUN = -1;
@@ -16,16 +16,16 @@ export class SetUpRecord implements Observer {
   bytes = 0;
   airtimeUs = 0;
   /** Duration and residual of each alignment. */
-  readonly alignmentS = new Column();
-  readonly residuals = new Column();
+  readonly alignmentS = new NumberColumn();
+  readonly residuals = new NumberColumn();
   /** Duration of each network join. */
-  readonly joinS = new Column();
+  readonly joinS = new NumberColumn();
   /** Per node: whether its last non-ACK frame was set-up traffic, and that frame's size. */
-  private readonly isLast: Uint8Array;
+  private readonly lastWasSetUp: Uint8Array;
   private readonly lastBytes: Float64Array;
   /** Per node: tag of its last fragmented packet, and whether that was set-up traffic. */
   private readonly tag: Int32Array;
-  private readonly isTagged: Uint8Array;
+  private readonly tagIsSetUp: Uint8Array;
   private readonly aligningUs: Float64Array;
   private readonly joiningUs: Float64Array;
 
@@ -42,10 +42,10 @@ export class SetUpRecord implements Observer {
     this.warmupUs = warmupUs;
     this.isSetUp = isSetUp;
     this.isBare = drivesRadio === true;
-    this.isLast = new Uint8Array(nodes);
+    this.lastWasSetUp = new Uint8Array(nodes);
     this.lastBytes = new Float64Array(nodes);
     this.tag = new Int32Array(nodes).fill(NO_TAG);
-    this.isTagged = new Uint8Array(nodes);
+    this.tagIsSetUp = new Uint8Array(nodes);
     this.aligningUs = new Float64Array(nodes).fill(NOT_BEGUN);
     this.joiningUs = new Float64Array(nodes).fill(NOT_BEGUN);
   }
@@ -59,17 +59,17 @@ export class SetUpRecord implements Observer {
     frame: Uint8Array,
   ): void {
     // An acknowledgement counts like the frame it acknowledges.
-    if (frame.length === 0) this.add(to >= 0 && this.isLast[to] === 1, startUs, 1, onAirBytes, airtimeUs);
+    if (frame.length === 0) this.add(to >= 0 && this.lastWasSetUp[to] === 1, startUs, 1, onAirBytes, airtimeUs);
     else {
-      const isSetUp = this.isOfSession(node, frame);
-      this.isLast[node] = isSetUp ? 1 : 0;
+      const isSetUp = this.isSetUpFrame(node, frame);
+      this.lastWasSetUp[node] = isSetUp ? 1 : 0;
       this.lastBytes[node] = onAirBytes;
       this.add(isSetUp, startUs, 1, onAirBytes, airtimeUs);
     }
   }
 
   copiesOnAir(node: number, startUs: number, copies: number, airtimeUs: number): void {
-    this.add(this.isLast[node] === 1, startUs, copies, copies * this.lastBytes[node], airtimeUs);
+    this.add(this.lastWasSetUp[node] === 1, startUs, copies, copies * this.lastBytes[node], airtimeUs);
   }
 
   noted(node: number, fact: Fact, atUs: number, amount?: number): void {
@@ -99,16 +99,16 @@ export class SetUpRecord implements Observer {
   }
 
   /** Later fragments count like the first one with their tag; a node sends them in order. */
-  private isOfSession(node: number, frame: Uint8Array): boolean {
+  private isSetUpFrame(node: number, frame: Uint8Array): boolean {
     if (this.isSetUp === undefined) return false;
     if (this.isBare) return this.isSetUp(frame);
     try {
       const fragment = parseFragment(frame);
       if (fragment === undefined) return this.isSetUp(payloadOf(frame));
-      if (!fragment.isFirst) return this.tag[node] === fragment.tag && this.isTagged[node] === 1;
+      if (!fragment.isFirst) return this.tag[node] === fragment.tag && this.tagIsSetUp[node] === 1;
       this.tag[node] = fragment.tag;
-      this.isTagged[node] = this.isSetUp(payloadOf(fragment.data)) ? 1 : 0;
-      return this.isTagged[node] === 1;
+      this.tagIsSetUp[node] = this.isSetUp(payloadOf(fragment.data)) ? 1 : 0;
+      return this.tagIsSetUp[node] === 1;
     } catch (error) {
       if (error instanceof SixlowpanError) return false;
       throw error;

@@ -8,7 +8,7 @@ import type { AlignmentRecord } from "./alignment.ts";
 import type { CoherenceRecord } from "./coherence.ts";
 
 /** Cumulative cost since the start of the run. */
-export interface Cost {
+export interface StartupCost {
   /** On the air. */
   readonly bytes: number;
   /** Of battery-powered nodes. */
@@ -16,7 +16,7 @@ export interface Cost {
 }
 
 /** The cost of the run up to an instant. */
-interface Phase extends Cost {
+interface Phase extends StartupCost {
   readonly endUs: number;
 }
 
@@ -24,13 +24,13 @@ interface Phase extends Cost {
 export class StartupRecord implements Observer {
   /** Set halfway through the run. */
   firstHalf: Phase | undefined;
-  readonly costSoFar: () => Cost;
+  readonly costSoFar: () => StartupCost;
   readonly #alignment: AlignmentRecord;
   readonly #coherence: CoherenceRecord;
-  #cost: Cost | undefined;
+  #cost: StartupCost | undefined;
   #isLocking = false;
 
-  constructor(alignment: AlignmentRecord, coherence: CoherenceRecord, costSoFar: () => Cost) {
+  constructor(alignment: AlignmentRecord, coherence: CoherenceRecord, costSoFar: () => StartupCost) {
     this.#alignment = alignment;
     this.#coherence = coherence;
     this.costSoFar = costSoFar;
@@ -66,7 +66,7 @@ export class StartupRecord implements Observer {
 /**
  * The start-up dominates a total if its excess over the steady state is this share of it. Our choice: a lifetime is then a third too short.
  */
-const DOMINANT = 1 / 3;
+const DOMINANT_SHARE = 1 / 3;
 
 /** Warns if the start-up dominates a run's metrics or outlasts the warm-up. */
 export function startupWarnings(
@@ -78,7 +78,7 @@ export function startupWarnings(
   const { completed, goal } = startup;
   const end = completed && quantityText("time", Math.ceil(completed.endUs / US_PER_S) * US_PER_S);
   const when = end ? `95 % of the nodes are ${goal} after ${end}` : `at no time were 95 % of the nodes ${goal}`;
-  const dominated = warmupUs === undefined ? dominatedBy(startup, durationUs) : undefined;
+  const dominated = warmupUs === undefined ? findDominatedTotal(startup, durationUs) : undefined;
   if (dominated !== undefined)
     return [
       `${protocol}: the start-up dominates ${dominated}; ${when}. Set warmup ${end ? `to more than ${end}` : "to leave it out"}, and duration well beyond it.`,
@@ -94,13 +94,13 @@ export function startupWarnings(
 }
 
 /** Names the total that the start-up dominates, if any. If it never ends, the first half of the run is used instead. */
-function dominatedBy(startup: StartupRecord, durationUs: number): string | undefined {
+function findDominatedTotal(startup: StartupRecord, durationUs: number): string | undefined {
   const { completed, firstHalf } = startup;
   const first = completed ?? firstHalf;
   if (first === undefined) return undefined;
   const total = startup.costSoFar();
-  const excess = (of: keyof Cost) => 1 - (1 - first[of] / total[of]) / (1 - first.endUs / durationUs);
-  if (excess("energyJ") >= DOMINANT) return "the energy, and lifetimes project it as if it recurred";
-  if (excess("bytes") >= DOMINANT) return "the bytes on air";
+  const excess = (of: keyof StartupCost) => 1 - (1 - first[of] / total[of]) / (1 - first.endUs / durationUs);
+  if (excess("energyJ") >= DOMINANT_SHARE) return "the energy, and lifetimes project it as if it recurred";
+  if (excess("bytes") >= DOMINANT_SHARE) return "the bytes on air";
   return first === completed && first.endUs > durationUs / 2 ? "the run" : undefined;
 }

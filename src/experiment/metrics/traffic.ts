@@ -12,7 +12,7 @@ const DROPPED: ReadonlySet<FrameOutcome> = new Set(["queue-full", "channel-acces
  * Totals include data frames, acknowledgements, polls, retries and every strobe copy. A frame cut short by node death or the end of the run
  * counts in full.
  */
-export class Traffic implements Observer {
+export class TrafficCounters implements Observer {
   frames = 0;
   bytes = 0;
   airtimeUs = 0;

@@ -2,7 +2,7 @@
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import type { LanguageModel } from "../../../sim/protocol/resonance/inference/language-model.ts";
 import { type InferenceSettings, inferenceSettings } from "../../../sim/protocol/resonance/inference/settings.ts";
-import { writtenUs } from "../../scenario/quantity.ts";
+import { parseTimeUs } from "../../scenario/quantity.ts";
 import type { SwitchedChoice } from "../build/network.ts";
 
 /** A catalogue network, with optional overrides. */
@@ -38,7 +38,7 @@ export interface PublishedRun {
 const PROMPT = 1;
 const ANSWER = 1000;
 /** Returns the scenario defaults, except that hidden states are sent as raw tensors. */
-export const usualSettings = (): Omit<InferenceSettings, "model" | "split"> => ({
+export const defaultInferenceSettings = (): Omit<InferenceSettings, "model" | "split"> => ({
   machines: undefined,
   layers: undefined,
   users: 1,
@@ -49,6 +49,6 @@ export const usualSettings = (): Omit<InferenceSettings, "model" | "split"> => (
   kept: 0,
   format: "tensor",
   // Software overhead per hidden state sent, as for the programs to which the default was fitted.
-  handling: writtenUs(inferenceSettings.handling.default),
+  handling: parseTimeUs(inferenceSettings.handling.default),
   sums: { perLayer: 2, through: "all" },
 });

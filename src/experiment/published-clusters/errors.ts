@@ -3,7 +3,7 @@
 import { MS_PER_S } from "../../../sim/base/units.ts";
 import { medianOf } from "../statistics/averages.ts";
 import type { PublishedRun } from "./cluster.ts";
-import { reckonedTokensPerS } from "./reckon.ts";
+import { estimateTokensPerS } from "./reckon.ts";
 import { publishedRuns } from "./runs.ts";
 
 /** Absolute relative errors in tokens per second: 0.1 is 10 % too fast or too slow. */
@@ -24,6 +24,6 @@ export function clusterErrors(split: "pipeline" | "tensor"): ClusterErrors {
   const errors = publishedRuns
     .filter(({ cluster, isFitted }) => cluster.settings.split === split && !isFitted)
     .filter(({ cluster }) => (cluster.settings.users ?? 1) === 1)
-    .map((run) => Math.abs(reckonedTokensPerS(run.cluster) / publishedTokensPerS(run) - 1));
+    .map((run) => Math.abs(estimateTokensPerS(run.cluster) / publishedTokensPerS(run) - 1));
   return { runs: errors.length, median: medianOf(errors), worst: Math.max(...errors) };
 }

@@ -3,11 +3,11 @@ import { BITS_PER_BYTE, MS_PER_S, US_PER_MS } from "../../../sim/base/units.ts";
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import {
   type LanguageModel,
-  layerNeeds,
-  outputNeeds,
+  layerCost,
+  outputCost,
 } from "../../../sim/protocol/resonance/inference/language-model.ts";
 
-export interface Run {
+export interface SingleMachineRun {
   readonly model: LanguageModel;
   /** Time per token. */
   readonly ms: number;
@@ -18,17 +18,17 @@ const UNLIMITED = { memoryBytes: Number.POSITIVE_INFINITY, operationsPerS: 1e18 
 
 /** Bytes read from memory per token. */
 function readBytes(model: LanguageModel): number {
-  return model.layers * layerNeeds(model).readBytes + outputNeeds(model).readBytes;
+  return model.layers * layerCost(model).readBytes + outputCost(model).readBytes;
 }
 
 /** Fits the memory bandwidth to one run. */
-export function machineOf({ model, ms }: Run): MachineSpeed {
+export function fitBandwidth({ model, ms }: SingleMachineRun): MachineSpeed {
   return { ...UNLIMITED, bytesPerS: (MS_PER_S * readBytes(model)) / ms, layerUs: 0 };
 }
 
 /** Fits the memory bandwidth and per-layer overhead to several runs. */
-export function machineOfRuns(runs: readonly Run[]): MachineSpeed {
-  const [perByte, perLayer] = closest(runs.map(({ model, ms }) => [readBytes(model) / ms, model.layers / ms]));
+export function fitMachine(runs: readonly SingleMachineRun[]): MachineSpeed {
+  const [perByte, perLayer] = leastSquares(runs.map(({ model, ms }) => [readBytes(model) / ms, model.layers / ms]));
   return { ...UNLIMITED, bytesPerS: MS_PER_S / perByte, layerUs: US_PER_MS * perLayer };
 }
 
@@ -36,10 +36,10 @@ export function machineOfRuns(runs: readonly Run[]): MachineSpeed {
  * Fits a program whose output matrix is slower than its layers, without per-layer overhead.
  * @returns the machine, and the equivalent bits per weight of the output matrix
  */
-export function machineWithSlowOutput(runs: readonly Run[]): readonly [MachineSpeed, outputBits: number] {
-  const [perByte, perWeight] = closest(
+export function fitMachineWithSlowOutput(runs: readonly SingleMachineRun[]): readonly [MachineSpeed, outputBits: number] {
+  const [perByte, perWeight] = leastSquares(
     runs.map(({ model, ms }) => [
-      (model.layers * layerNeeds(model).readBytes) / ms,
+      (model.layers * layerCost(model).readBytes) / ms,
       (model.width * model.vocabulary) / ms,
     ]),
   );
@@ -47,7 +47,7 @@ export function machineWithSlowOutput(runs: readonly Run[]): readonly [MachineSp
 }
 
 /** Non-negative least-squares solution of a · x + b · y = 1. */
-function closest(rows: readonly (readonly [x: number, y: number])[]): readonly [number, number] {
+function leastSquares(rows: readonly (readonly [x: number, y: number])[]): readonly [number, number] {
   let [xx, xy, yy, x1, y1] = [0, 0, 0, 0, 0];
   for (const [x, y] of rows) {
     xx += x * x;

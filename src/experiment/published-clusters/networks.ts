@@ -11,6 +11,6 @@ export const thunderboltRdma: ClusterNetwork = { network: "thunderbolt-rdma" };
 export const gb10Cable: ClusterNetwork = { network: "200-gigabit", roundTrip: 40 };
 export const wifi: ClusterNetwork = { network: "wifi" };
 /** With the shortest round trip that was published (exo-explore/exo, issue 2295). */
-export const quickWifi: ClusterNetwork = { network: "wifi", roundTrip: 4900 };
+export const lowLatencyWifi: ClusterNetwork = { network: "wifi", roundTrip: 4900 };
 /** Deliberately throttled: 100 ms, 100 Mbit/s. */
-export const far: ClusterNetwork = { network: "internet", roundTrip: 100_000 };
+export const slowInternet: ClusterNetwork = { network: "internet", roundTrip: 100_000 };

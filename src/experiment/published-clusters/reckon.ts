@@ -5,15 +5,15 @@ import { wireBytes } from "../../../sim/net/wire.ts";
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import {
   type LanguageModel,
-  layerNeeds,
-  outputNeeds,
+  layerCost,
+  outputCost,
 } from "../../../sim/protocol/resonance/inference/language-model.ts";
-import { type Cluster, type ClusterNetwork, usualSettings } from "./cluster.ts";
+import { type Cluster, type ClusterNetwork, defaultInferenceSettings } from "./cluster.ts";
 
-const BYTES = { f16: 2, i8: 1, q4: 0.5, sparse: 2 } as const;
+const BYTES_PER_ELEMENT = { f16: 2, i8: 1, q4: 0.5, sparse: 2 } as const;
 
 /** Estimates a cluster's tokens per second. */
-export function reckonedTokensPerS(cluster: Cluster): number {
+export function estimateTokensPerS(cluster: Cluster): number {
   const { model, machines, network, settings } = cluster;
   const {
     states,
@@ -21,11 +21,11 @@ export function reckonedTokensPerS(cluster: Cluster): number {
     sums,
     layers = machines.map(() => model.layers / machines.length),
   } = {
-    ...usualSettings(),
+    ...defaultInferenceSettings(),
     ...settings,
   };
-  const delayUs = delayOf(network);
-  const messageUs = sendingUs(network, model.width * BYTES[states]);
+  const delayUs = meanDelayUs(network);
+  const messageUs = sendingUs(network, model.width * BYTES_PER_ELEMENT[states]);
   if (settings.split !== "tensor") {
     const computingUs = machines.reduce((sum, machine, i) => sum + layers[i]! * layerUs(model, machine), 0);
     const handedOn =
@@ -44,15 +44,15 @@ export function reckonedTokensPerS(cluster: Cluster): number {
 }
 
 function layerUs(model: LanguageModel, { bytesPerS, layerUs }: MachineSpeed, part = 1): number {
-  return layerUs + (US_PER_S * part * layerNeeds(model).readBytes) / bytesPerS;
+  return layerUs + (US_PER_S * part * layerCost(model).readBytes) / bytesPerS;
 }
 
 function outputUs(model: LanguageModel, { bytesPerS }: MachineSpeed): number {
-  return (US_PER_S * outputNeeds(model).readBytes) / bytesPerS;
+  return (US_PER_S * outputCost(model).readBytes) / bytesPerS;
 }
 
 /** Mean one-way delay, for a log-uniform round-trip time. */
-function delayOf({ network, roundTrip = localNetworks[network].roundTripUs }: ClusterNetwork): number {
+function meanDelayUs({ network, roundTrip = localNetworks[network].roundTripUs }: ClusterNetwork): number {
   if (typeof roundTrip === "number") return roundTrip / 2;
   const [shortest, longest] = roundTrip;
   return (shortest === longest ? shortest : (longest - shortest) / Math.log(longest / shortest)) / 2;

@@ -7,6 +7,6 @@ import type { PublishedRun } from "./cluster.ts";
 import { distributedLlama } from "./runs/distributed-llama.ts";
 import { exo } from "./runs/exo.ts";
 import { llamaCpp } from "./runs/llama-cpp.ts";
-import { others } from "./runs/others.ts";
+import { otherRuns } from "./runs/others.ts";
 
-export const publishedRuns: readonly PublishedRun[] = [...distributedLlama, ...llamaCpp, ...exo, ...others];
+export const publishedRuns: readonly PublishedRun[] = [...distributedLlama, ...llamaCpp, ...exo, ...otherRuns];

@@ -7,9 +7,9 @@ import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import { inference } from "../../../sim/protocol/resonance/inference/inference.ts";
 import { World } from "../../../sim/world.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
-import { machinesOf } from "../build/machines.ts";
-import { buildNetwork } from "../build/network.ts";
-import { type Cluster, type ClusterNetwork, usualSettings } from "./cluster.ts";
+import { describeMachines } from "../build/machines.ts";
+import { buildLinkNetwork } from "../build/network.ts";
+import { type Cluster, type ClusterNetwork, defaultInferenceSettings } from "./cluster.ts";
 
 /** The simulation advances in these steps until enough tokens have arrived. */
 const STEP_US = 1000;
@@ -18,7 +18,7 @@ const SEED = "published clusters";
 /** Linux TCP_RTO_MIN. Has no effect, since nothing is lost. */
 const TIMEOUT_US = 200_000;
 
-const LEFT_OUT = {
+const OPTIONAL_MODEL_FIELDS = {
   queryWidth: undefined,
   experts: undefined,
   tables: undefined,
@@ -31,15 +31,15 @@ const LEFT_OUT = {
  * @throws Error if too few tokens are generated
  */
 export function simulatedTokensPerS({ model, machines, network, settings }: Cluster): number {
-  const nodes = machines.map(nodeOf);
-  const all = { ...usualSettings(), model: { ...LEFT_OUT, ...model }, ...settings };
+  const nodes = machines.map(buildMachineNode);
+  const all = { ...defaultInferenceSettings(), model: { ...OPTIONAL_MODEL_FIELDS, ...model }, ...settings };
   const { users } = all;
-  const context = { encoder: undefined, epochMs: 0, audience: "all", machines: () => machinesOf(nodes) } as const;
+  const context = { encoder: undefined, epochMs: 0, audience: "all", machines: () => describeMachines(nodes) } as const;
   const timesUs: number[] = [];
   const noted: Observer["noted"] = (_node, fact, atUs) => {
     if (fact === "first-token" || fact === "token") timesUs.push(atUs);
   };
-  const world = new World(worldOf(nodes, network), inference.build(all, context), [{ noted }]);
+  const world = new World(buildWorldSpec(nodes, network), inference.build(all, context), [{ noted }]);
   const last = users * (1 + timedTokens(network));
   for (let untilUs = STEP_US; timesUs.length < last; untilUs += STEP_US) {
     if (untilUs > DURATION_US) throw new Error("A published cluster writes nothing.");
@@ -53,7 +53,7 @@ function timedTokens({ network, roundTrip = localNetworks[network].roundTripUs }
   return typeof roundTrip === "number" || roundTrip[0] === roundTrip[1] ? 1 : 50;
 }
 
-function nodeOf({ memoryBytes, bytesPerS, layerUs, operationsPerS }: MachineSpeed, place: number): NodeSpec {
+function buildMachineNode({ memoryBytes, bytesPerS, layerUs, operationsPerS }: MachineSpeed, place: number): NodeSpec {
   const board = defineComputer({
     ...{
       name: "a machine",
@@ -69,8 +69,8 @@ function nodeOf({ memoryBytes, bytesPerS, layerUs, operationsPerS }: MachineSpee
   return { ...common, name: `machine-${place + 1}`, board };
 }
 
-function worldOf(nodes: readonly NodeSpec[], network: ClusterNetwork): WorldSpec {
-  const { medium } = buildNetwork({
+function buildWorldSpec(nodes: readonly NodeSpec[], network: ClusterNetwork): WorldSpec {
+  const { medium } = buildLinkNetwork({
     ...{ seed: SEED, gateways: 0, transmitPowerDbm: 0, text: () => "" },
     names: nodes.map(({ name }) => name),
     topology: {

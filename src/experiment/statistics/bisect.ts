@@ -1,9 +1,9 @@
 /** Binary search for the first integer in (`low`, `high`] at which a monotone predicate holds. Neither end is tested. */
-export function firstWhere(few: number, enough: number, holds: (at: number) => boolean): number {
-  while (enough - few > 1) {
-    const middle = Math.floor((few + enough) / 2);
-    if (holds(middle)) enough = middle;
-    else few = middle;
+export function bisectFirst(low: number, high: number, holds: (at: number) => boolean): number {
+  while (high - low > 1) {
+    const middle = Math.floor((low + high) / 2);
+    if (holds(middle)) high = middle;
+    else low = middle;
   }
-  return enough;
+  return high;
 }

@@ -1,14 +1,14 @@
 /** Paired comparison of two protocols' costs, by log ratios over the same seeds. */
 import { exp, ln } from "../../../sim/base/maths.ts";
-import { firstWhere } from "./bisect.ts";
-import { type Interval, intervalOf, sampleOf } from "./interval.ts";
-import { majorityOf } from "./sign-sequence.ts";
+import { bisectFirst } from "./bisect.ts";
+import { type Interval, anytimeValidInterval, summarizeSample } from "./interval.ts";
+import { requiredMajority } from "./sign-sequence.ts";
 
 /** `equal` within the margin, `first` or `second` costs less, or `open` (undecided). */
-export type Outcome = "equal" | "first" | "second" | "open";
+export type ComparisonOutcome = "equal" | "first" | "second" | "open";
 
 export interface Comparison {
-  readonly outcome: Outcome;
+  readonly outcome: ComparisonOutcome;
   /** Confidence interval of ln(first / second); infinite with too few seeds. */
   readonly interval: Interval;
   /** Mean log ratio; NaN without data. */
@@ -25,7 +25,7 @@ export interface ComparisonRule {
 }
 
 /** Forecasts beyond this many seeds are meaningless. */
-const FORESEEN_MAX = 10_000;
+const FORECAST_MAX = 10_000;
 /** Minimum sample size for a meaningful standard deviation. */
 const FORECAST_MIN = 3;
 
@@ -43,16 +43,16 @@ export function logRatios(
 }
 
 /** Converts an interval of log ratios to ratios. */
-export function quotientsOf({ low, high }: Interval): Interval {
+export function toRatioInterval({ low, high }: Interval): Interval {
   return { low: exp(low), high: exp(high) };
 }
 
 /** Compares two protocols by their {@link logRatios}; valid under repeated testing. */
-export function compare(ratios: readonly number[], { alpha, margin }: ComparisonRule): Comparison {
-  const sample = sampleOf(ratios);
-  const interval = intervalOf(sample, alpha);
+export function comparePaired(ratios: readonly number[], { alpha, margin }: ComparisonRule): Comparison {
+  const sample = summarizeSample(ratios);
+  const interval = anytimeValidInterval(sample, alpha);
   return {
-    outcome: outcomeOf(interval, sample.mean, limitOf(margin)),
+    outcome: classifyOutcome(interval, sample.mean, equivalenceLimit(margin)),
     interval,
     mean: sample.mean,
     worlds: ratios.length,
@@ -60,21 +60,21 @@ export function compare(ratios: readonly number[], { alpha, margin }: Comparison
 }
 
 /** Log ratios within ± this limit count as equal. */
-function limitOf(margin: number): number {
+function equivalenceLimit(margin: number): number {
   return -ln(1 - margin);
 }
 
 /** A winner needs an interval that excludes 0 and a mean beyond the margin. */
-function outcomeOf({ low, high }: Interval, mean: number, limit: number): Outcome {
+function classifyOutcome({ low, high }: Interval, mean: number, limit: number): ComparisonOutcome {
   if (low >= -limit && high <= limit) return "equal";
   if (high < 0 && mean < -limit) return "first";
   return low > 0 && mean > limit ? "second" : "open";
 }
 
 /** Seeds needed to decide a comparison if all agree. */
-function fewestWorlds(alpha: number): number {
+function minSeeds(alpha: number): number {
   let count = FORECAST_MIN;
-  while (majorityOf(count, alpha) > count) count++;
+  while (requiredMajority(count, alpha) > count) count++;
   return count;
 }
 
@@ -82,18 +82,18 @@ function fewestWorlds(alpha: number): number {
  * Estimates the extra seeds needed to decide a comparison, if they resemble those seen: 0 if decided, `undefined` if unpredictable. With
  * very few seeds it is a lower bound.
  */
-export function worldsMissing(ratios: readonly number[], { alpha, margin }: ComparisonRule): number | undefined {
-  const sample = sampleOf(ratios);
+export function forecastExtraSeeds(ratios: readonly number[], { alpha, margin }: ComparisonRule): number | undefined {
+  const sample = summarizeSample(ratios);
   const seen = ratios.length;
-  const limit = limitOf(margin);
-  const isOpen = (count: number) => outcomeOf(intervalOf(sample, alpha, count), sample.mean, limit) === "open";
+  const limit = equivalenceLimit(margin);
+  const isOpen = (count: number) => classifyOutcome(anytimeValidInterval(sample, alpha, count), sample.mean, limit) === "open";
   if (seen > 0 && !Number.isFinite(sample.deviation)) return undefined;
-  if (seen < FORECAST_MIN) return fewestWorlds(alpha) - seen;
+  if (seen < FORECAST_MIN) return minSeeds(alpha) - seen;
   if (!isOpen(seen)) return 0;
   let [few, enough] = [seen, 2 * seen];
   while (isOpen(enough)) {
-    if (enough > FORESEEN_MAX) return undefined;
+    if (enough > FORECAST_MAX) return undefined;
     [few, enough] = [enough, 2 * enough];
   }
-  return firstWhere(few, enough, (count) => !isOpen(count)) - seen;
+  return bisectFirst(few, enough, (count) => !isOpen(count)) - seen;
 }

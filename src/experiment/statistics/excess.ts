@@ -2,7 +2,7 @@
  * Sequential test of whether a share (e.g. of missed events) exceeds a limit. Each seed is one observation, since misses within a run are
  * correlated.
  */
-import { intervalOf, sampleOf } from "./interval.ts";
+import { anytimeValidInterval, summarizeSample } from "./interval.ts";
 
 /** Bet sizes as fractions of the largest possible bet, mixed with equal weights. */
 const BETS = [0.05, 0.2, 0.5, 0.9];
@@ -16,12 +16,12 @@ const BETS = [0.05, 0.2, 0.5, 0.9];
  */
 export function isExcessive(excesses: readonly number[], allowed: number, alpha: number): boolean {
   // Each test gets α/2; for the interval, that is one side.
-  if (intervalOf(sampleOf(excesses), alpha).low > allowed) return true;
-  return stakeOn(excesses, allowed) >= 2 / alpha;
+  if (anytimeValidInterval(summarizeSample(excesses), alpha).low > allowed) return true;
+  return bettingWealth(excesses, allowed) >= 2 / alpha;
 }
 
 /** Wealth after betting an initial 1 on "more than allowed". */
-export function stakeOn(excesses: readonly number[], allowed: number): number {
+export function bettingWealth(excesses: readonly number[], allowed: number): number {
   const stakes = BETS.map((part) => {
     const bet = part / (1 + allowed);
     return excesses.reduce((stake, excess) => stake * (1 + bet * (excess - allowed)), 1);

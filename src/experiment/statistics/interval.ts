@@ -4,7 +4,7 @@
  * chance (`npm run check:errors`). No distribution-free interval exists for the mean (R. Bahadur, L. Savage, Annals of Mathematical
  * Statistics 1956), but the sign sequence gives one for the median. An interval here is the hull of both.
  */
-import { majorityOf } from "./sign-sequence.ts";
+import { requiredMajority } from "./sign-sequence.ts";
 import { tFactor } from "./t-sequence.ts";
 
 export interface Interval {
@@ -12,7 +12,7 @@ export interface Interval {
   readonly high: number;
 }
 
-const EVERYTHING: Interval = { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY };
+const UNBOUNDED: Interval = { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY };
 
 /** One value per seed, with summary statistics. */
 export interface Sample {
@@ -23,7 +23,7 @@ export interface Sample {
   readonly deviation: number;
 }
 
-export function sampleOf(values: readonly number[]): Sample {
+export function summarizeSample(values: readonly number[]): Sample {
   const sorted = values.toSorted((a, b) => a - b);
   // Sum in sorted order, so that the result is independent of arrival order.
   const mean = sorted.reduce((sum, value) => sum + value, 0) / sorted.length;
@@ -39,12 +39,12 @@ export function sampleOf(values: readonly number[]): Sample {
  * @param alpha probability that any interval of the sequence misses
  * @param count sample size; a larger one forecasts the interval for more seeds like these
  */
-export function intervalOf(sample: Sample, alpha: number, count: number = sample.sorted.length): Interval {
+export function anytimeValidInterval(sample: Sample, alpha: number, count: number = sample.sorted.length): Interval {
   const seen = sample.sorted.length;
-  const majority = majorityOf(count, alpha);
+  const majority = requiredMajority(count, alpha);
   const factor = tFactor(count, alpha);
   if (seen === 0 || majority > count || !Number.isFinite(factor) || !Number.isFinite(sample.deviation))
-    return EVERYTHING;
+    return UNBOUNDED;
   const radius = factor * sample.deviation;
   const rank = Math.floor(((count - majority) * seen) / count);
   return {

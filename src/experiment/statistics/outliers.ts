@@ -3,24 +3,24 @@ import { pow } from "../../../sim/base/maths.ts";
 import { medianOf } from "./averages.ts";
 
 /** Modified z-score from which a value is an outlier (B. Iglewicz, D. Hoaglin, "How to Detect and Handle Outliers", 1993). */
-const OUTLYING = 3.5;
+const OUTLIER_Z_SCORE = 3.5;
 /** Median absolute deviation of the standard normal distribution. */
 const NORMAL_MAD = 0.6745;
 /** Smaller samples have no outliers. */
-const WORLDS_MIN = 8;
+const MIN_SEEDS = 8;
 
-export interface Parted {
+export interface OutlierSplit {
   readonly ordinary: readonly number[];
   readonly outliers: readonly number[];
 }
 
 /** Separates outliers from ordinary values. If they exceed a quarter of the sample, they are a second mode and none is returned. */
-export function partOutliers(values: readonly number[]): Parted {
+export function splitOutliers(values: readonly number[]): OutlierSplit {
   const all = { ordinary: values, outliers: [] };
-  if (values.length < WORLDS_MIN) return all;
+  if (values.length < MIN_SEEDS) return all;
   const centre = medianOf(values);
   const spread = medianOf(values.map((value) => Math.abs(value - centre)));
-  const isFar = (value: number) => NORMAL_MAD * Math.abs(value - centre) > OUTLYING * spread;
+  const isFar = (value: number) => NORMAL_MAD * Math.abs(value - centre) > OUTLIER_Z_SCORE * spread;
   const outliers = values.filter(isFar);
   return outliers.length * 4 > values.length ? all : { ordinary: values.filter((value) => !isFar(value)), outliers };
 }

@@ -8,12 +8,12 @@ import { exp, ln } from "../../../sim/base/maths.ts";
 import type { Interval } from "./interval.ts";
 
 /** The rest of the prior is uniform. Our choice: 32 successes in a row then show 90 % at α = 5 %; a uniform prior alone needs 69. */
-const ALWAYS = 0.72;
+const PRIOR_MASS_AT_ONE = 0.72;
 /** Enough for all displayed digits. */
-const STEPS = 40;
+const BISECTION_STEPS = 40;
 
 /** Number of seeds in which a condition held, and the total. */
-export interface Held {
+export interface SuccessCount {
   readonly holds: number;
   readonly worlds: number;
 }
@@ -24,29 +24,29 @@ export interface BoundErrors {
   readonly high: number;
 }
 
-function averaged({ holds, worlds }: Held): number {
+function logMarginalLikelihood({ holds, worlds }: SuccessCount): number {
   // ∫ q^holds (1 − q)^misses dq = holds! misses! / (worlds + 1)!
   let even = -ln(worlds + 1);
   for (let i = 1; i <= worlds - holds; i++) even += ln(i / (holds + i));
-  return holds === worlds ? ln(ALWAYS + (1 - ALWAYS) * exp(even)) : ln(1 - ALWAYS) + even;
+  return holds === worlds ? ln(PRIOR_MASS_AT_ONE + (1 - PRIOR_MASS_AT_ONE) * exp(even)) : ln(1 - PRIOR_MASS_AT_ONE) + even;
 }
 
-function under({ holds, worlds }: Held, share: number): number {
+function logLikelihood({ holds, worlds }: SuccessCount, share: number): number {
   return holds * ln(share) + (worlds - holds) * ln(1 - share);
 }
 
 /** Returns anytime-valid bounds on the proportion. */
-export function shareBounds(held: Held, errors: BoundErrors): Interval {
+export function proportionBounds(held: SuccessCount, errors: BoundErrors): Interval {
   const { holds, worlds } = held;
   if (worlds === 0) return { low: 0, high: 1 };
   const seen = holds / worlds;
-  const all = averaged(held);
+  const all = logMarginalLikelihood(held);
   const edge = (end: 0 | 1, error: number): number => {
     if (seen === end) return end;
     let [outside, inside]: [number, number] = [end, seen];
-    for (let i = 0; i < STEPS; i++) {
+    for (let i = 0; i < BISECTION_STEPS; i++) {
       const middle = (outside + inside) / 2;
-      if (all - under(held, middle) >= -ln(error)) outside = middle;
+      if (all - logLikelihood(held, middle) >= -ln(error)) outside = middle;
       else inside = middle;
     }
     return inside;

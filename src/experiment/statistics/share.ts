@@ -2,7 +2,7 @@
 import type { Interval } from "./interval.ts";
 
 /** Hits and cases of one seed. */
-export interface Counted {
+export interface HitCount {
   readonly hits: number;
   readonly of: number;
 }
@@ -25,7 +25,7 @@ function studentT(freedom: number): number {
  * Returns the 95 % Wilson score interval; `undefined` without cases. If seeds are overdispersed, the sample size is divided by the design
  * effect.
  */
-export function shareInterval(worlds: readonly Counted[]): Interval | undefined {
+export function wilsonInterval(worlds: readonly HitCount[]): Interval | undefined {
   const known = worlds.filter(({ of }) => of > 0);
   const cases = known.reduce((sum, { of }) => sum + of, 0);
   if (cases === 0) return undefined;
@@ -40,7 +40,7 @@ export function shareInterval(worlds: readonly Counted[]): Interval | undefined 
 }
 
 /** Observed variance between seeds, divided by that of independent cases. */
-function designEffect(worlds: readonly Counted[], share: number, cases: number): number {
+function designEffect(worlds: readonly HitCount[], share: number, cases: number): number {
   const count = worlds.length;
   if (count < 2 || share === 0 || share === 1) return 1;
   const squares = worlds.reduce((sum, { hits, of }) => sum + (hits - share * of) ** 2, 0);

@@ -4,7 +4,7 @@
  * no expected gain, so the wealth ever reaches 1/α with probability at most α (J. Ville, 1939). Likewise for "below".
  */
 import { pow } from "../../../sim/base/maths.ts";
-import { firstWhere } from "./bisect.ts";
+import { bisectFirst } from "./bisect.ts";
 
 /**
  * Mixture over p. Most weight is on p = 1, so that six agreeing seeds suffice at 5 %; five agree by chance once in 16. The rest detects
@@ -18,7 +18,7 @@ const BETS: readonly (readonly [p: number, share: number])[] = [
 ];
 
 /** Wealth after these hits and misses, starting from 1. */
-export function stakeAfter(hits: number, misses: number): number {
+export function signTestWealth(hits: number, misses: number): number {
   return BETS.reduce((sum, [p, share]) => sum + share * pow(2 * p, hits) * pow(2 * (1 - p), misses), 0);
 }
 
@@ -26,6 +26,6 @@ export function stakeAfter(hits: number, misses: number): number {
  * Returns how many values must lie on one side of a number to reject it as the median; above `count` if none suffice.
  * @param alpha two-sided probability of ever excluding the median
  */
-export function majorityOf(count: number, alpha: number): number {
-  return firstWhere(Math.floor(count / 2), count + 1, (hits) => stakeAfter(hits, count - hits) >= 2 / alpha);
+export function requiredMajority(count: number, alpha: number): number {
+  return bisectFirst(Math.floor(count / 2), count + 1, (hits) => signTestWealth(hits, count - hits) >= 2 / alpha);
 }

@@ -5,7 +5,7 @@ import {
   CHECKPOINT_FILE,
   type FolderFiles,
   MANIFEST_FILE,
-  RARE_TABLES,
+  OPTIONAL_TABLES,
   RESOLVED_FILE,
   RESULT_FILE,
   SCENARIO_FILE,
@@ -13,12 +13,12 @@ import {
   tableFile,
 } from "./layout.ts";
 import type { Manifest } from "./manifest.ts";
-import { jsonDocument } from "./result-json.ts";
-import { sha256Of } from "./sha256.ts";
-import { parquetOf } from "./write-table.ts";
+import { formatJsonDocument } from "./result-json.ts";
+import { sha256Hex } from "./sha256.ts";
+import { encodeParquetTable } from "./write-table.ts";
 
 /** Everything stored for a run. */
-export interface Kept {
+export interface RunArtifacts {
   readonly result: RunResult;
   readonly tables: RunTables;
   /** The scenario as given. */
@@ -35,24 +35,24 @@ export interface Kept {
 }
 
 /** Returns the folder's files, byte-identical for the same run. Does not modify the tables. */
-export function filesOf(kept: Kept): FolderFiles {
-  const { result, tables, scenarioText, resolvedText, inputs, traces, checkpointText, manifest } = kept;
+export function serializeRun(artifacts: RunArtifacts): FolderFiles {
+  const { result, tables, scenarioText, resolvedText, inputs, traces, checkpointText, manifest } = artifacts;
   const files: FolderFiles = {
-    [RESULT_FILE]: jsonDocument(result),
+    [RESULT_FILE]: formatJsonDocument(result),
     [SCENARIO_FILE]: scenarioText,
     [RESOLVED_FILE]: resolvedText,
     ...inputs,
     ...traces,
     ...(checkpointText !== undefined && { [CHECKPOINT_FILE]: checkpointText }),
     ...Object.fromEntries(
-      TABLE_NAMES.filter((name) => !RARE_TABLES.includes(name) || hasRows(tables[name])).map((name) => [
+      TABLE_NAMES.filter((name) => !OPTIONAL_TABLES.includes(name) || hasRows(tables[name])).map((name) => [
         tableFile(name),
-        parquetOf(name, tables[name], result.sensorUnit),
+        encodeParquetTable(name, tables[name], result.sensorUnit),
       ]),
     ),
   };
-  const contents = Object.fromEntries(Object.entries(files).map(([path, content]) => [path, sha256Of(content)]));
-  return { ...files, [MANIFEST_FILE]: jsonDocument({ ...manifest, contents }) };
+  const contents = Object.fromEntries(Object.entries(files).map(([path, content]) => [path, sha256Hex(content)]));
+  return { ...files, [MANIFEST_FILE]: formatJsonDocument({ ...manifest, contents }) };
 }
 
 function hasRows(table: RunTables[keyof RunTables]): boolean {

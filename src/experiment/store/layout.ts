@@ -19,7 +19,7 @@ const TRACE_FILE = /^trace\/([A-Za-z][A-Za-z0-9-]{0,63})\.parquet$/;
 
 export const TABLE_NAMES = Object.keys(TABLES) as TableName[];
 /** Tables whose file is omitted when empty; few runs have rows, and older folders lack them. */
-export const RARE_TABLES: readonly TableName[] = ["heard"];
+export const OPTIONAL_TABLES: readonly TableName[] = ["heard"];
 
 /** Relative path of a table. */
 export function tableFile(name: TableName): string {
@@ -37,14 +37,14 @@ export function tracedProtocol(path: string): string | undefined {
 }
 
 /** Files in every result folder, besides the manifest. */
-export const ALWAYS_THERE: readonly string[] = [
+export const REQUIRED_FILES: readonly string[] = [
   RESULT_FILE,
   SCENARIO_FILE,
   RESOLVED_FILE,
-  ...TABLE_NAMES.filter((name) => !RARE_TABLES.includes(name)).map(tableFile),
+  ...TABLE_NAMES.filter((name) => !OPTIONAL_TABLES.includes(name)).map(tableFile),
 ];
 
-export const SOMETIMES_THERE: readonly string[] = [CHECKPOINT_FILE, ...RARE_TABLES.map(tableFile)];
+export const OPTIONAL_FILES: readonly string[] = [CHECKPOINT_FILE, ...OPTIONAL_TABLES.map(tableFile)];
 
 /** File contents by relative path. */
 export type FolderFiles = { readonly [path: string]: string | Uint8Array };

@@ -3,12 +3,12 @@ import * as Result from "effect/Result";
 import * as Schema from "effect/Schema";
 
 /** Format version; incremented when older programs would misread a folder. */
-export const FORMAT = 1;
+export const RESULT_FOLDER_FORMAT = 1;
 
 /** The content of `manifest.json`. Paths within the folder are relative to it. */
 const manifestSchema = Schema.Struct({
   kind: Schema.Literal("run"),
-  format: Schema.Literal(FORMAT),
+  format: Schema.Literal(RESULT_FOLDER_FORMAT),
   /** resonance-sim version. */
   version: Schema.String,
   /** Node.js version. */
@@ -47,6 +47,6 @@ export type Manifest = typeof manifestSchema.Type;
 const decode = Schema.decodeUnknownResult(manifestSchema, { errors: "first", onExcessProperty: "ignore" });
 
 /** Validates a manifest; a failure holds the error message. */
-export function manifestFrom(data: unknown): Result.Result<Manifest, string> {
+export function decodeManifest(data: unknown): Result.Result<Manifest, string> {
   return Result.mapError(decode(data), (error) => error.message.replaceAll(/\s+/g, " "));
 }

@@ -6,20 +6,20 @@ import type { RunResult } from "../result.ts";
 import { TableBuilder } from "../tables/builder.ts";
 import type { RunTables } from "../tables/description.ts";
 import {
-  ALWAYS_THERE,
+  REQUIRED_FILES,
   INPUTS_FOLDER,
   MANIFEST_FILE,
   RESOLVED_FILE,
   RESULT_FILE,
   SCENARIO_FILE,
-  SOMETIMES_THERE,
+  OPTIONAL_FILES,
   TABLE_NAMES,
   tableFile,
   tracedProtocol,
 } from "./layout.ts";
-import { FORMAT, type Manifest, manifestFrom } from "./manifest.ts";
-import { resultFrom } from "./result-json.ts";
-import { sha256Of } from "./sha256.ts";
+import { RESULT_FOLDER_FORMAT, type Manifest, decodeManifest } from "./manifest.ts";
+import { parseRunResult } from "./result-json.ts";
+import { sha256Hex } from "./sha256.ts";
 import { StoreError } from "./store-error.ts";
 
 /** Contents of a result folder. */
@@ -33,8 +33,8 @@ export interface StoredRun {
   readonly resolvedText: string;
 }
 
-const HOW_TO_MAKE = "`resonance run FILE --out FOLDER` makes one";
-const HOW_TO_MEND = "run its resolved.yaml again, or restore the folder";
+const CREATE_HINT = "`resonance run FILE --out FOLDER` makes one";
+const REPAIR_HINT = "run its resolved.yaml again, or restore the folder";
 
 /**
  * Reads a result folder.
@@ -42,15 +42,15 @@ const HOW_TO_MEND = "run its resolved.yaml again, or restore the folder";
  */
 export async function openResults(folder: string): Promise<StoredRun> {
   const manifest = readManifest(folder);
-  const missing = ALWAYS_THERE.find((path) => !Object.hasOwn(manifest.contents, path));
+  const missing = REQUIRED_FILES.find((path) => !Object.hasOwn(manifest.contents, path));
   if (missing !== undefined)
-    throw new StoreError(join(folder, MANIFEST_FILE), "no mention of it", missing, HOW_TO_MEND);
+    throw new StoreError(join(folder, MANIFEST_FILE), "no mention of it", missing, REPAIR_HINT);
   // Skip traces, which are large.
   const wanted = Object.keys(manifest.contents).filter((path) => tracedProtocol(path) === undefined);
-  const read = new Map(wanted.map((path) => [path, checkedFile(folder, path, manifest)]));
+  const read = new Map(wanted.map((path) => [path, readVerifiedFile(folder, path, manifest)]));
   const text = (path: string) => read.get(path)!.toString("utf8");
   // Imported lazily: reading only the manifest needs no Parquet reader.
-  const { tableFrom } = await import("./read-table.ts");
+  const { readParquetTable: tableFrom } = await import("./read-table.ts");
   const tables = await Promise.all(
     TABLE_NAMES.map(async (name) => {
       const stored = read.get(tableFile(name));
@@ -60,7 +60,7 @@ export async function openResults(folder: string): Promise<StoredRun> {
     }),
   );
   return {
-    result: storedResult(text(RESULT_FILE), join(folder, RESULT_FILE)),
+    result: parseStoredResult(text(RESULT_FILE), join(folder, RESULT_FILE)),
     tables: Object.fromEntries(tables) as RunTables,
     manifest,
     scenarioText: text(SCENARIO_FILE),
@@ -74,44 +74,44 @@ export async function openResults(folder: string): Promise<StoredRun> {
  */
 export function readManifest(folder: string): Manifest {
   if (!(statSync(folder, { throwIfNoEntry: false })?.isDirectory() ?? false)) {
-    throw new StoreError(folder, "no such folder", "a result folder", HOW_TO_MAKE);
+    throw new StoreError(folder, "no such folder", "a result folder", CREATE_HINT);
   }
   const file = join(folder, MANIFEST_FILE);
-  const bytes = contentOf(file);
-  if (bytes === undefined) throw new StoreError(folder, `no ${MANIFEST_FILE}`, "a result folder", HOW_TO_MAKE);
-  const data = parsed(bytes.toString("utf8"), file);
+  const bytes = tryReadFile(file);
+  if (bytes === undefined) throw new StoreError(folder, `no ${MANIFEST_FILE}`, "a result folder", CREATE_HINT);
+  const data = parseJson(bytes.toString("utf8"), file);
   checkFormat(data as Partial<Manifest> | null, file);
-  const manifest = manifestFrom(data);
-  if (Result.isFailure(manifest)) throw new StoreError(file, manifest.failure, "a run's manifest", HOW_TO_MAKE);
+  const manifest = decodeManifest(data);
+  if (Result.isFailure(manifest)) throw new StoreError(file, manifest.failure, "a run's manifest", CREATE_HINT);
   return manifest.success;
 }
 
-function parsed(text: string, file: string): unknown {
+function parseJson(text: string, file: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new StoreError(file, "a damaged file", "a JSON document", HOW_TO_MEND);
+    throw new StoreError(file, "a damaged file", "a JSON document", REPAIR_HINT);
   }
 }
 
-function storedResult(text: string, file: string): RunResult {
+function parseStoredResult(text: string, file: string): RunResult {
   try {
-    return resultFrom(text);
+    return parseRunResult(text);
   } catch {
-    throw new StoreError(file, "something else", "the result of a run", HOW_TO_MEND);
+    throw new StoreError(file, "something else", "the result of a run", REPAIR_HINT);
   }
 }
 
 /** Throws unless this version supports the folder's format. */
 function checkFormat(data: Partial<Manifest> | null, file: string): void {
-  const expected = `a manifest of a run, format ${FORMAT}`;
+  const expected = `a manifest of a run, format ${RESULT_FOLDER_FORMAT}`;
   if (data === null || typeof data !== "object" || typeof data.version !== "string") {
-    throw new StoreError(file, "something else", expected, HOW_TO_MAKE);
+    throw new StoreError(file, "something else", expected, CREATE_HINT);
   }
   if (data.format === undefined) {
     throw new StoreError(file, `results of resonance-sim ${data.version} without tables`, expected, "run it again");
   }
-  if (data.format !== FORMAT) {
+  if (data.format !== RESULT_FOLDER_FORMAT) {
     const hint = `open it with resonance-sim ${data.version}, or run its resolved.yaml again`;
     throw new StoreError(file, `format ${data.format} of resonance-sim ${data.version}`, expected, hint);
   }
@@ -121,23 +121,23 @@ function checkFormat(data: Partial<Manifest> | null, file: string): void {
  * Reads a file and verifies its checksum against the manifest.
  * @throws {StoreError}
  */
-export function checkedFile(folder: string, path: string, manifest: Manifest): Buffer {
+export function readVerifiedFile(folder: string, path: string, manifest: Manifest): Buffer {
   const isKnown =
-    ALWAYS_THERE.includes(path) ||
-    SOMETIMES_THERE.includes(path) ||
+    REQUIRED_FILES.includes(path) ||
+    OPTIONAL_FILES.includes(path) ||
     isInput(path) ||
     tracedProtocol(path) !== undefined;
-  if (!isKnown) throw new StoreError(join(folder, MANIFEST_FILE), path, "only files of a run", HOW_TO_MEND);
+  if (!isKnown) throw new StoreError(join(folder, MANIFEST_FILE), path, "only files of a run", REPAIR_HINT);
   const file = join(folder, path);
-  const bytes = contentOf(file);
-  if (bytes === undefined) throw new StoreError(file, "nothing", "the file that the manifest names", HOW_TO_MEND);
-  const sha256 = sha256Of(bytes);
+  const bytes = tryReadFile(file);
+  if (bytes === undefined) throw new StoreError(file, "nothing", "the file that the manifest names", REPAIR_HINT);
+  const sha256 = sha256Hex(bytes);
   if (sha256 !== manifest.contents[path]) {
     throw new StoreError(
       file,
       `other content (SHA-256 ${sha256.slice(0, 8)}…)`,
       `what the run wrote (${manifest.contents[path].slice(0, 8)}…)`,
-      HOW_TO_MEND,
+      REPAIR_HINT,
     );
   }
   return bytes;
@@ -150,7 +150,7 @@ function isInput(path: string): boolean {
   return folder === INPUTS_FOLDER && (names.length === 1 || /^code-\d+$/.test(names[0] ?? "")) && names.every(isName);
 }
 
-function contentOf(file: string): Buffer | undefined {
+function tryReadFile(file: string): Buffer | undefined {
   try {
     return readFileSync(file);
   } catch {

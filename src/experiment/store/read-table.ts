@@ -2,7 +2,7 @@
 import { type DecodedArray, type FileMetaData, parquetMetadata, parquetRead } from "hyparquet";
 import { type ColumnDescription, TABLES, type Table, type TableName } from "../tables/description.ts";
 import { StoreError } from "./store-error.ts";
-import { schemaOf } from "./write-table.ts";
+import { tableSchema } from "./write-table.ts";
 
 /** Sanity limit: no run writes this many rows. */
 const ROWS_MAX = 20_000_000;
@@ -12,7 +12,7 @@ const ROWS_MAX = 20_000_000;
  * @param file name for error messages
  * @throws {StoreError} if the bytes are not Parquet or the columns differ
  */
-export async function tableFrom<Name extends TableName>(
+export async function readParquetTable<Name extends TableName>(
   name: Name,
   bytes: Uint8Array<ArrayBuffer>,
   file: string,
@@ -23,7 +23,7 @@ export async function tableFrom<Name extends TableName>(
     checkSchema(name, metadata, file);
     const rows = Number(metadata.num_rows);
     if (!(rows <= ROWS_MAX)) throw new StoreError(file, `${rows} rows`, `at most ${ROWS_MAX}`);
-    return await columnsFrom(name, buffer, metadata, file);
+    return await readColumns(name, buffer, metadata, file);
   } catch (error) {
     if (error instanceof StoreError) throw error;
     throw new StoreError(file, `a damaged file (${error instanceof Error ? error.message : error})`, "a Parquet file");
@@ -31,9 +31,9 @@ export async function tableFrom<Name extends TableName>(
 }
 
 function checkSchema(name: TableName, { schema }: FileMetaData, file: string): void {
-  const found = described(schema);
-  const expected = described(schemaOf(name));
-  const missing = expected.find((column) => !found.includes(column) && !isLater(name, column.split(" ")[0]!));
+  const found = describeColumns(schema);
+  const expected = describeColumns(tableSchema(name));
+  const missing = expected.find((column) => !found.includes(column) && !isAddedLater(name, column.split(" ")[0]!));
   const foreign = found.find((column) => !expected.includes(column));
   if (missing === undefined && foreign === undefined) return;
   const hint = "other versions of resonance-sim have other columns: run the folder's resolved.yaml again";
@@ -41,11 +41,11 @@ function checkSchema(name: TableName, { schema }: FileMetaData, file: string): v
 }
 
 /** Whether folders of earlier versions may lack this column. */
-function isLater(name: TableName, column: string): boolean {
+function isAddedLater(name: TableName, column: string): boolean {
   return (TABLES[name] as { readonly [column: string]: ColumnDescription })[column]?.isLater === true;
 }
 
-async function columnsFrom<Name extends TableName>(
+async function readColumns<Name extends TableName>(
   name: Name,
   file: ArrayBuffer,
   metadata: FileMetaData,
@@ -67,7 +67,7 @@ async function columnsFrom<Name extends TableName>(
     },
   });
   for (const [column, { data, filled }] of columns) {
-    if (filled === 0 && isLater(name, column)) {
+    if (filled === 0 && isAddedLater(name, column)) {
       data.fill(Number.NaN as never);
       continue;
     }
@@ -88,6 +88,6 @@ function fill(data: string[] | Float64Array, piece: DecodedArray, rowStart: numb
 }
 
 /** Lists a schema's columns as name and type. */
-export function described(schema: FileMetaData["schema"]): readonly string[] {
+export function describeColumns(schema: FileMetaData["schema"]): readonly string[] {
   return schema.slice(1).map((element) => `${element.name} ${element.repetition_type} ${element.type}`);
 }

@@ -2,7 +2,7 @@
 import type { Life, ProtocolResult, RunResult } from "../result.ts";
 
 /** Formats indented JSON with a final newline. */
-export function jsonDocument(content: object): string {
+export function formatJsonDocument(content: object): string {
   return `${JSON.stringify(content, undefined, 2)}\n`;
 }
 
@@ -10,27 +10,27 @@ export function jsonDocument(content: object): string {
  * Parses a result, restoring infinite lifetimes. Older documents have no sensor unit.
  * @throws SyntaxError
  */
-export function resultFrom(document: string): RunResult {
+export function parseRunResult(document: string): RunResult {
   const result = JSON.parse(document) as RunResult;
-  const protocols = Object.entries(result.protocols).map(([name, protocol]) => [name, withEndlessLives(protocol)]);
+  const protocols = Object.entries(result.protocols).map(([name, protocol]) => [name, restoreInfiniteLifetimes(protocol)]);
   return { ...result, sensorUnit: result.sensorUnit ?? null, protocols: Object.fromEntries(protocols) };
 }
 
-function withEndlessLives(protocol: ProtocolResult): ProtocolResult {
+function restoreInfiniteLifetimes(protocol: ProtocolResult): ProtocolResult {
   const { lifeDays, lifeWithoutIdleListeningDays } = protocol.metrics;
   return {
     ...protocol,
     metrics: {
       ...protocol.metrics,
-      lifeDays: endless(lifeDays),
-      lifeWithoutIdleListeningDays: endless(lifeWithoutIdleListeningDays),
+      lifeDays: restoreInfinity(lifeDays),
+      lifeWithoutIdleListeningDays: restoreInfinity(lifeWithoutIdleListeningDays),
     },
   };
 }
 
 type StoredLife = { readonly [key in keyof Life]: Life[key] | null };
 
-function endless(life: Life | null): Life | null {
+function restoreInfinity(life: Life | null): Life | null {
   if (life === null) return null;
   const days = (value: number | null) => value ?? Number.POSITIVE_INFINITY;
   const { firstDead, tenthDead, median } = life as StoredLife;

@@ -12,22 +12,22 @@ export const COLUMNS_KEY = "resonance-sim.columns";
  * @param sensorUnit unit of the sensor readings, if known
  * @throws RangeError if a required column holds NaN
  */
-export function parquetOf<Name extends TableName>(
+export function encodeParquetTable<Name extends TableName>(
   name: Name,
   table: Table<Name>,
   sensorUnit: string | null = null,
 ): Uint8Array<ArrayBuffer> {
   const columns = Object.entries(TABLES[name] as { readonly [column: string]: ColumnDescription });
   const bytes = parquetWriteBuffer({
-    schema: schemaOf(name),
+    schema: tableSchema(name),
     columnData: columns.map(([column, description]) => ({
       name: column,
-      data: stored(description, (table as Columns)[column], `${name}.${column}`),
+      data: toWriterColumn(description, (table as Columns)[column], `${name}.${column}`),
     })),
-    kvMetadata: [{ key: COLUMNS_KEY, value: JSON.stringify(meanings(columns, sensorUnit)) }],
+    kvMetadata: [{ key: COLUMNS_KEY, value: JSON.stringify(columnDocs(columns, sensorUnit)) }],
     createdBy: `resonance-sim version ${VERSION}`,
   });
-  return withTypedGroups(new Uint8Array(bytes));
+  return fixEmptyRowGroups(new Uint8Array(bytes));
 }
 
 /** Footer bytes of an empty table: `num_rows` 0, the empty untyped list `row_groups`, then another list. */
@@ -36,7 +36,7 @@ const UNTYPED_GROUPS = [0x16, 0x00, 0x19, 0x00, 0x19] as const;
 const STRUCT = 0x0c;
 
 /** Sets the element type of an empty row-group list. The library omits it, which strict readers reject. */
-export function withTypedGroups(bytes: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {
+export function fixEmptyRowGroups(bytes: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {
   const at = Buffer.from(bytes.buffer).indexOf(Uint8Array.from(UNTYPED_GROUPS));
   // In a non-empty file the pattern may occur in page data.
   if (at >= 0 && Number(parquetMetadata(bytes.buffer).num_rows) === 0) bytes[at + 3] = STRUCT;
@@ -44,8 +44,8 @@ export function withTypedGroups(bytes: Uint8Array<ArrayBuffer>): Uint8Array<Arra
 }
 
 /** Returns a table's Parquet schema, which is independent of the data. */
-export function schemaOf(name: TableName): SchemaElement[] {
-  return schemaFrom("table", TABLES[name]);
+export function tableSchema(name: TableName): SchemaElement[] {
+  return buildParquetSchema("table", TABLES[name]);
 }
 
 interface StoredColumn {
@@ -54,7 +54,7 @@ interface StoredColumn {
 }
 
 /** Builds a Parquet schema from column descriptions. */
-export function schemaFrom(name: string, described: { readonly [column: string]: StoredColumn }): SchemaElement[] {
+export function buildParquetSchema(name: string, described: { readonly [column: string]: StoredColumn }): SchemaElement[] {
   const columns = Object.entries(described);
   return [
     { name, num_children: columns.length },
@@ -79,7 +79,7 @@ const PHYSICAL = {
   boolean: { type: "BOOLEAN" },
 } as const satisfies { readonly [type: string]: Partial<SchemaElement> };
 
-function stored(
+function toWriterColumn(
   { type, isOptional }: ColumnDescription,
   data: readonly string[] | Float64Array,
   what: string,
@@ -92,7 +92,7 @@ function stored(
   return Array.from(data, (value) => (Number.isNaN(value) ? null : convert(value)));
 }
 
-function meanings(columns: readonly (readonly [string, ColumnDescription])[], sensorUnit: string | null) {
+function columnDocs(columns: readonly (readonly [string, ColumnDescription])[], sensorUnit: string | null) {
   const unitOf = ({ unit }: ColumnDescription) => (unit === "sensor" ? (sensorUnit ?? undefined) : unit);
   return Object.fromEntries(columns.map(([column, one]) => [column, { doc: one.doc, unit: unitOf(one) }]));
 }

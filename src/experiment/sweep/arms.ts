@@ -1,19 +1,19 @@
 /** Builds a study's arms from a plan and its results, independent of storage. */
-import { metricsFrom } from "./flat-metrics.ts";
-import { type Arm, MEASURES, type Measures, type Parameters, type Study, type Written } from "./study.ts";
+import { unflattenMetrics } from "./flat-metrics.ts";
+import { type Arm, MEASURES, type Measures, type Parameters, type Study, type SweptValue } from "./study.ts";
 
 /**
  * Returns a function that reads one result's measures from numbers in these columns.
  * @param more further metrics to include
  */
-export function measuresIn(
+export function createMeasuresReader(
   columns: readonly string[],
   more: readonly string[] = [],
 ): (numbers: ArrayLike<number>) => Measures {
-  const isWanted = (metric: string) => MEASURES.includes(metric) || more.includes(metric);
-  const wanted = columns.flatMap((name, index) => (isWanted(name.split(".")[0]!) ? [index] : []));
+  const isRequested = (metric: string) => MEASURES.includes(metric) || more.includes(metric);
+  const wanted = columns.flatMap((name, index) => (isRequested(name.split(".")[0]!) ? [index] : []));
   const names = wanted.map((index) => columns[index]!);
-  return (numbers) => metricsFrom(names, (index) => numbers[wanted[index]!] ?? Number.NaN) as unknown as Measures;
+  return (numbers) => unflattenMetrics(names, (index) => numbers[wanted[index]!] ?? Number.NaN) as unknown as Measures;
 }
 
 /** An arm in one cell. */
@@ -29,7 +29,7 @@ export interface PlacedArm {
  * the first protocol's cells count.
  */
 export function parametersByArm(cells: Iterable<PlacedArm>): ReadonlyMap<number, Parameters> {
-  const found = new Map<number, { readonly protocol: string; readonly own: { [path: string]: Written } }>();
+  const found = new Map<number, { readonly protocol: string; readonly own: { [path: string]: SweptValue } }>();
   for (const { arm, protocol, parameters } of cells) {
     const known = found.get(arm);
     if (known !== undefined && known.protocol !== protocol) continue;
@@ -44,7 +44,7 @@ export function parametersByArm(cells: Iterable<PlacedArm>): ReadonlyMap<number,
  * Returns a function that splits parameters into tuned parameters and factors.
  * @param isSwept filters out settings that are not part of an arm
  */
-export function partedBy({ axes }: Pick<Study, "axes">, isSwept: (path: string) => boolean = () => true) {
+export function createParameterSplitter({ axes }: Pick<Study, "axes">, isSwept: (path: string) => boolean = () => true) {
   const chosen = new Set(axes.filter(({ isChoice }) => isChoice).flatMap(({ paths }) => paths));
   return (parameters: Parameters = {}): Pick<Arm, "choices" | "circumstances"> => {
     const own = Object.entries(parameters).filter(([path]) => isSwept(path));

@@ -1,5 +1,5 @@
 /** Reports and deletes corrupt result rows. */
-import type { Statements } from "./statements.ts";
+import type { StoreConnection } from "./statements.ts";
 import { SweepStoreError } from "./store-error.ts";
 
 /** Maximum number of results named in the message. */
@@ -9,8 +9,8 @@ export class DamagedResultsError extends SweepStoreError {
   /** Row ids in the store. */
   readonly ids: readonly number[];
 
-  constructor(store: Statements, ids: readonly number[]) {
-    const named = ids.slice(0, NAMED_MAX).map((id) => nameOf(store, id));
+  constructor(store: StoreConnection, ids: readonly number[]) {
+    const named = ids.slice(0, NAMED_MAX).map((id) => describeResult(store, id));
     const more = ids.length > NAMED_MAX ? ` and ${ids.length - NAMED_MAX} more` : "";
     const what = ids.length === 1 ? "a damaged result" : `${ids.length} damaged results`;
     super(
@@ -20,7 +20,7 @@ export class DamagedResultsError extends SweepStoreError {
   }
 }
 
-function nameOf(store: Statements, id: number): string {
+function describeResult(store: StoreConnection, id: number): string {
   const row = store
     .statement(`SELECT a.protocol, s.seed FROM results r LEFT JOIN arms a ON a.id = r.arm LEFT JOIN seeds s ON s.id = r.seed
       WHERE r.id = ?`)
@@ -29,7 +29,7 @@ function nameOf(store: Statements, id: number): string {
 }
 
 /** Deletes results, so that they are simulated again. */
-export function forget(store: Statements, ids: readonly number[]): void {
+export function deleteResults(store: StoreConnection, ids: readonly number[]): void {
   const remove = store.statement("DELETE FROM results WHERE id = ?");
   store.transaction(() => {
     for (const id of ids) remove.run(id);

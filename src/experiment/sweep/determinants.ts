@@ -5,9 +5,9 @@
 import { baselineProtocols } from "../../../sim/protocol/baseline/catalogue.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { withoutExampleMarks } from "../../scenario/example-alarms.ts";
-import { withFilesAt } from "../../scenario/files.ts";
+import { withFilePaths } from "../../scenario/files.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import { keyOfData } from "./canonical.ts";
+import { hashData } from "./canonical.ts";
 
 /** An input file: path of the setting that names it, stored location and content hash. */
 export interface NamedFile {
@@ -33,23 +33,23 @@ export interface ArmSettings {
   readonly entry: FreeSettings;
 }
 
-export interface Determinants {
+export interface KeyedSettings {
   readonly world: WorldSettings;
   readonly arms: readonly ArmSettings[];
 }
 
 /** Splits a scenario into World and arm settings, each with its cache key. */
-export function determinantsOf({ readable }: Pick<Scenario, "readable">, files: readonly NamedFile[]): Determinants {
-  const byPlace = apart(withFilesAt(readable, files));
-  const byContent = apart(
-    withFilesAt(
+export function computeCacheKeys({ readable }: Pick<Scenario, "readable">, files: readonly NamedFile[]): KeyedSettings {
+  const byPlace = splitSettings(withFilePaths(readable, files));
+  const byContent = splitSettings(
+    withFilePaths(
       readable,
       files.map(({ path, sha256 }) => ({ path, place: sha256 })),
     ),
   );
-  const world = { key: keyOfData(byContent.world), settings: byPlace.world };
+  const world = { key: hashData(byContent.world), settings: byPlace.world };
   const arms = Object.entries(byPlace.protocols).map(([protocol, entry]) => ({
-    key: keyOfData([world.key, byContent.protocols[protocol]]),
+    key: hashData([world.key, byContent.protocols[protocol]]),
     protocol,
     kind: String(entry.kind),
     entry,
@@ -57,13 +57,13 @@ export function determinantsOf({ readable }: Pick<Scenario, "readable">, files: 
   return { world, arms };
 }
 
-interface Apart {
+interface SplitSettings {
   readonly world: FreeSettings;
   readonly protocols: { readonly [name: string]: FreeSettings };
 }
 
 /** Drops the keys that affect no result. The encoder is kept only for protocols that encode. */
-function apart(readable: FreeSettings): Apart {
+function splitSettings(readable: FreeSettings): SplitSettings {
   const { title, description, seed, sweep, repeat, expect, verdict, references, encoder, protocols, ...world } =
     withoutExampleMarks(readable);
   const entries = Object.entries(protocols as { readonly [name: string]: FreeSettings }).map(([name, entry]) => {

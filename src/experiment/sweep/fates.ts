@@ -4,8 +4,8 @@
  */
 import { crc32 } from "node:zlib";
 import type { AlarmFate } from "../alarm-fate.ts";
-import type { Statements } from "./statements.ts";
-import { damaged } from "./sums.ts";
+import type { StoreConnection } from "./statements.ts";
+import { corruptStoreError } from "./sums.ts";
 
 /** Row ids that identify a result. */
 export interface ResultKey {
@@ -15,12 +15,12 @@ export interface ResultKey {
 }
 
 /** Alarm id, delay and stale time; NaN stands for `null`. */
-const NUMBERS = 3;
+const VALUES_PER_ALARM = 3;
 
-export function keepFates(store: Statements, { code, seed, arm }: ResultKey, fates: readonly AlarmFate[]): void {
-  const numbers = new Float64Array(NUMBERS * fates.length);
+export function storeAlarmOutcomes(store: StoreConnection, { code, seed, arm }: ResultKey, fates: readonly AlarmFate[]): void {
+  const numbers = new Float64Array(VALUES_PER_ALARM * fates.length);
   for (const [i, fate] of fates.entries()) {
-    numbers.set([alarmOf(store, fate), fate.delayS ?? Number.NaN, fate.staleS ?? Number.NaN], NUMBERS * i);
+    numbers.set([findOrInsertAlarm(store, fate), fate.delayS ?? Number.NaN, fate.staleS ?? Number.NaN], VALUES_PER_ALARM * i);
   }
   const bytes = new Uint8Array(numbers.buffer);
   store
@@ -28,7 +28,7 @@ export function keepFates(store: Statements, { code, seed, arm }: ResultKey, fat
     .run(code, seed, arm, bytes, crc32(bytes));
 }
 
-function alarmOf(store: Statements, { node, source, startMs, lastsS }: AlarmFate): number {
+function findOrInsertAlarm(store: StoreConnection, { node, source, startMs, lastsS }: AlarmFate): number {
   const key = [node, source, startMs, lastsS];
   const find = store.statement("SELECT id FROM alarms WHERE node = ? AND source = ? AND start_ms = ? AND lasts_s = ?");
   const known = find.get(...key);
@@ -38,7 +38,7 @@ function alarmOf(store: Statements, { node, source, startMs, lastsS }: AlarmFate
 }
 
 /** Returns a reader of a result's alarm outcomes; `undefined` if the store has none (sweeps without a log). */
-export function fatesIn(store: Statements): ((key: ResultKey) => readonly AlarmFate[] | undefined) | undefined {
+export function createAlarmOutcomeReader(store: StoreConnection): ((key: ResultKey) => readonly AlarmFate[] | undefined) | undefined {
   const isThere = store.statement("SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = 'fates'").get();
   if (isThere === undefined || store.statement("SELECT 1 FROM fates LIMIT 1").get() === undefined) return undefined;
   const alarms = new Map(
@@ -55,10 +55,10 @@ export function fatesIn(store: Statements): ((key: ResultKey) => readonly AlarmF
     const row = find.get(code, seed, arm);
     if (row === undefined) return undefined;
     const bytes = row.fates as Uint8Array;
-    if (crc32(bytes) !== row.sum) throw damaged(store.path);
+    if (crc32(bytes) !== row.sum) throw corruptStoreError(store.path);
     const numbers = new Float64Array(bytes.slice().buffer);
-    return Array.from({ length: numbers.length / NUMBERS }, (_, i): AlarmFate => {
-      const [alarm, delayS, staleS] = numbers.subarray(NUMBERS * i);
+    return Array.from({ length: numbers.length / VALUES_PER_ALARM }, (_, i): AlarmFate => {
+      const [alarm, delayS, staleS] = numbers.subarray(VALUES_PER_ALARM * i);
       return { ...alarms.get(alarm!)!, delayS: numberOrNull(delayS!), staleS: numberOrNull(staleS!) };
     });
   };

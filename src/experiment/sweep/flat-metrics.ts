@@ -19,7 +19,7 @@ const FLAGS = new Set(["projected", "atShelfLife"]);
 type Tree = { [name: string]: unknown };
 
 /** Rebuilds metrics from columns. A group without any number is `null`. */
-export function metricsFrom(columns: readonly string[], numberAt: (index: number) => number): Tree {
+export function unflattenMetrics(columns: readonly string[], numberAt: (index: number) => number): Tree {
   const root: Tree = {};
   columns.forEach((path, index) => {
     const steps = path.split(".");
@@ -33,15 +33,15 @@ export function metricsFrom(columns: readonly string[], numberAt: (index: number
     if (typeof owner[last] === "object" && owner[last] !== null && Number.isNaN(value)) return;
     owner[last] = Number.isNaN(value) ? null : FLAGS.has(last) ? value === 1 : value;
   });
-  return withoutHollow(root) ?? {};
+  return collapseNullGroups(root) ?? {};
 }
 
-function withoutHollow(tree: Tree): Tree | null {
-  let isHollow = true;
+function collapseNullGroups(tree: Tree): Tree | null {
+  let isAllNull = true;
   for (const [name, value] of Object.entries(tree)) {
-    const kept = typeof value === "object" && value !== null ? withoutHollow(value as Tree) : value;
+    const kept = typeof value === "object" && value !== null ? collapseNullGroups(value as Tree) : value;
     tree[name] = kept;
-    if (kept !== null) isHollow = false;
+    if (kept !== null) isAllNull = false;
   }
-  return isHollow ? null : tree;
+  return isAllNull ? null : tree;
 }

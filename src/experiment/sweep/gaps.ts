@@ -1,12 +1,12 @@
 /** Determines which results of a study are missing, allowing for eliminated arms, and which shards they belong to. */
-import { type Dropped, resultsAhead } from "./dropped.ts";
+import { type EliminatedArms, countSurplusResults } from "./dropped.ts";
 import type { SweepStore } from "./store.ts";
 
 /** Metadata key for the study's number of shards. */
-export const PARTS = "parts";
+export const SHARD_COUNT_KEY = "parts";
 
 /** Results not yet attempted; failed ones do not count. */
-export interface Gaps {
+export interface ResultGaps {
   readonly missing: number;
   readonly all: number;
   /** "2/3"; empty if the study is not sharded. */
@@ -14,7 +14,7 @@ export interface Gaps {
 }
 
 /** Returns the shard (from 1) that simulates a World configuration with a seed. */
-export function partFor(worldPlace: number, seedPlace: number, parts: number): number {
+export function shardFor(worldPlace: number, seedPlace: number, parts: number): number {
   return ((worldPlace + seedPlace) % parts) + 1;
 }
 
@@ -22,23 +22,23 @@ export function partFor(worldPlace: number, seedPlace: number, parts: number): n
  * Counts the missing results.
  * @param dropped eliminated arms, whose later seeds are not missing
  */
-export function gapsIn(store: SweepStore, code: string, seeds: readonly string[], dropped: Dropped = {}): Gaps {
+export function findResultGaps(store: SweepStore, code: string, seeds: readonly string[], dropped: EliminatedArms = {}): ResultGaps {
   const { arms, done, failed } = store.counts(code, seeds);
   const unwanted = Object.values(dropped).reduce((sum, worlds) => sum + Math.max(0, seeds.length - worlds), 0);
   const all = arms * seeds.length - unwanted;
-  const missing = all - done - failed + resultsAhead(store, code, seeds, dropped);
+  const missing = all - done - failed + countSurplusResults(store, code, seeds, dropped);
   return { missing, all, shards: missing === 0 ? [] : shardsMissing(store, code, seeds) };
 }
 
 function shardsMissing(store: SweepStore, code: string, seeds: readonly string[]): readonly string[] {
-  const parts = Number(store.about(PARTS) ?? 0);
+  const parts = Number(store.getMeta(SHARD_COUNT_KEY) ?? 0);
   if (parts === 0) return [];
   const places = new Map(seeds.map((seed, place) => [seed, place]));
   const result = store.statement(`SELECT 1 FROM results r JOIN codes k ON k.id = r.code JOIN seeds s ON s.id = r.seed
     WHERE k.code = ? AND s.seed = ? AND r.arm = ?`);
   const found = new Set<number>();
   for (const { seed, worldPlace, arms } of store.missing(code, seeds, 1)) {
-    const part = partFor(worldPlace, places.get(seed)!, parts);
+    const part = shardFor(worldPlace, places.get(seed)!, parts);
     if (found.has(part) || result.get(code, seed, arms[0]!.id) !== undefined) continue;
     found.add(part);
     if (found.size === parts) break;
@@ -50,7 +50,7 @@ function shardsMissing(store: SweepStore, code: string, seeds: readonly string[]
 const NAMED_MAX = 10;
 
 /** "results of shards 2/3 and 3/3 are missing"; `undefined` if none are. */
-export function gapWords({ missing, all, shards }: Gaps): string | undefined {
+export function describeGaps({ missing, all, shards }: ResultGaps): string | undefined {
   if (missing === 0) return undefined;
   if (shards.length === 0) return `${missing} of ${all} results are missing`;
   const named = shards.slice(0, NAMED_MAX);

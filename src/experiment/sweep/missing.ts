@@ -1,5 +1,5 @@
 /** Lists the simulations of a plan that have no result yet. */
-import type { Statements } from "./statements.ts";
+import type { StoreConnection } from "./statements.ts";
 
 /** One protocol's settings, as stored. */
 export interface StoredArm {
@@ -17,7 +17,7 @@ export type ArmRow = StoredArm & {
 };
 
 /** Groups arms into jobs of at most `armsMax` with the same World and `own` flag. */
-export function inJobs(rows: readonly ArmRow[], armsMax: number): readonly (readonly ArmRow[])[] {
+export function groupIntoJobs(rows: readonly ArmRow[], armsMax: number): readonly (readonly ArmRow[])[] {
   const jobs: ArmRow[][] = [];
   for (const row of rows) {
     const job = jobs.at(-1);
@@ -39,7 +39,7 @@ export interface MissingJob {
   readonly arms: readonly StoredArm[];
 }
 
-interface Wanted {
+interface MissingJobsQuery {
   readonly code: string;
   readonly seeds: readonly string[];
   /** Maximum simulations per job. */
@@ -53,8 +53,8 @@ const PAGE = 500;
 
 /** Yields the missing jobs in seed order, including failed ones. */
 export function* missingJobs(
-  store: Statements,
-  { code, seeds, armsMax, ownCells = Number.MAX_SAFE_INTEGER }: Wanted,
+  store: StoreConnection,
+  { code, seeds, armsMax, ownCells = Number.MAX_SAFE_INTEGER }: MissingJobsQuery,
 ): Generator<MissingJob> {
   // Paged instead of one long cursor, since results are written meanwhile.
   const page = store.statement(`
@@ -64,13 +64,13 @@ export function* missingJobs(
       AND NOT EXISTS (SELECT 1 FROM results r WHERE r.code = (SELECT id FROM codes WHERE code = ?)
         AND r.seed = (SELECT id FROM seeds WHERE seed = ?) AND r.arm = arms.id AND r.failure IS NULL)
     ORDER BY world, id LIMIT ${PAGE}`);
-  const places = worldPlaces(store);
+  const places = worldIndices(store);
   for (const seed of seeds) {
     const after = ({ world, id }: Pick<ArmRow, "world" | "id">): readonly ArmRow[] =>
       page.all(ownCells, world, id, code, seed) as unknown as ArmRow[];
     let rows = after({ world: -1, id: -1 });
     while (rows.length > 0) {
-      for (const arms of inJobs(rows, armsMax)) {
+      for (const arms of groupIntoJobs(rows, armsMax)) {
         const { world } = arms[0]!;
         yield { seed, worldPlace: places.get(world)!, world: worldText(store, world), arms };
       }
@@ -79,7 +79,7 @@ export function* missingJobs(
   }
 }
 
-function worldPlaces(store: Statements): ReadonlyMap<number, number> {
+function worldIndices(store: StoreConnection): ReadonlyMap<number, number> {
   const rows = store
     .statement(`SELECT a.world, min(c.cell) first FROM cell_arms c JOIN arms a ON a.id = c.arm
       GROUP BY a.world ORDER BY first, a.world`)
@@ -87,6 +87,6 @@ function worldPlaces(store: Statements): ReadonlyMap<number, number> {
   return new Map(rows.map(({ world }, place) => [Number(world), place]));
 }
 
-function worldText(store: Statements, id: number): string {
+function worldText(store: StoreConnection, id: number): string {
   return String(store.statement("SELECT settings FROM worlds WHERE id = ?").get(id)!.settings);
 }

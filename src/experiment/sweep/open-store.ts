@@ -5,13 +5,13 @@ import { SweepStoreError } from "./store-error.ts";
 import { SCHEMA, STORE_FORMAT, SUM_COLUMN, SUM_TRIGGERS } from "./store-schema.ts";
 
 /** `begin` creates the file if needed; `read` requires it and never writes. */
-export type Access = "begin" | "read";
+export type StoreAccess = "begin" | "read";
 
 /**
  * Opens a sweep's database.
  * @throws SweepStoreError if the file is missing, not a store, or of a newer format
  */
-export async function openResults(path: string, access: Access): Promise<DatabaseSync> {
+export async function openSweepDatabase(path: string, access: StoreAccess): Promise<DatabaseSync> {
   if (access === "read" && !existsSync(path))
     throw new SweepStoreError(`There is no ${path}: name a folder that \`resonance sweep\` has written.`);
   const db = openDatabase(path);
@@ -25,7 +25,7 @@ export async function openResults(path: string, access: Access): Promise<Databas
       throw new SweepStoreError(`${path} holds format ${format}; this version reads format ${STORE_FORMAT}.`);
     if (access === "begin") {
       db.exec(`PRAGMA journal_mode = DELETE; BEGIN IMMEDIATE; ${SCHEMA}`);
-      if (!hasSums(db)) db.exec(SUM_COLUMN);
+      if (!hasChecksums(db)) db.exec(SUM_COLUMN);
       db.exec(`${SUM_TRIGGERS} PRAGMA user_version = ${STORE_FORMAT}; COMMIT;`);
     }
   } catch (error) {
@@ -37,6 +37,6 @@ export async function openResults(path: string, access: Access): Promise<Databas
 }
 
 /** Whether the results table has a checksum column; older versions wrote none. */
-export function hasSums(db: DatabaseSync): boolean {
+export function hasChecksums(db: DatabaseSync): boolean {
   return db.prepare("SELECT 1 FROM pragma_table_info('results') WHERE name = 'sum'").get() !== undefined;
 }

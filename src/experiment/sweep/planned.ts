@@ -1,7 +1,7 @@
 /** Identifies the scenario and code from which a store's plan was made. */
-import type { Statements } from "./statements.ts";
+import type { StoreConnection } from "./statements.ts";
 
-export interface Planned {
+export interface PlanIdentity {
   /** Hash of the scenario and sweep axes; equal hashes mean equal plans. */
   readonly fingerprint: string;
   /** Hash of the simulation's code. */
@@ -9,17 +9,17 @@ export interface Planned {
 }
 
 /** Metadata key of the plan identity. */
-export const PLANNED = "planned";
+export const PLAN_KEY = "planned";
 
 /** Metadata key of the study's descriptive texts and seeds. */
-export const STUDY = "study";
+export const STUDY_KEY = "study";
 
-export function plannedText({ fingerprint, code }: Planned): string {
+export function formatPlanIdentity({ fingerprint, code }: PlanIdentity): string {
   return `${fingerprint} ${code}`;
 }
 
 /** Reads a store's plan identity; `undefined` if it has no plan yet. */
-export function plannedIn(store: Statements): Planned | undefined {
-  const [fingerprint, code] = store.about(PLANNED)?.split(" ") ?? [];
+export function readPlanIdentity(store: StoreConnection): PlanIdentity | undefined {
+  const [fingerprint, code] = store.getMeta(PLAN_KEY)?.split(" ") ?? [];
   return fingerprint === undefined || code === undefined ? undefined : { fingerprint, code };
 }

@@ -2,20 +2,20 @@
 import type { AlarmFate } from "../alarm-fate.ts";
 import { metricsRead } from "../expect/expected.ts";
 import { withIdleListeningWarning } from "../metrics/idle-listening.ts";
-import { measuresIn, type PlacedArm, parametersByArm, partedBy } from "./arms.ts";
+import { createMeasuresReader, type PlacedArm, parametersByArm, createParameterSplitter } from "./arms.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
-import type { Dropped } from "./dropped.ts";
-import { fatesIn } from "./fates.ts";
-import { flipOf, type PlannedFlip } from "./flip/read-flip.ts";
+import type { EliminatedArms } from "./dropped.ts";
+import { createAlarmOutcomeReader } from "./fates.ts";
+import { splitSensitivityArms, type PlannedFlip } from "./flip/read-flip.ts";
 import type { SweepStore } from "./store.ts";
 import type { Arm, Measures, Parameters, Study } from "./study.ts";
-import { isWhole } from "./sums.ts";
+import { isResultIntact } from "./sums.ts";
 
 /** A study's metadata, without its results. */
 export type StudyHeader = Omit<Study, "arms" | "failures" | "flip"> & {
   readonly flip?: PlannedFlip;
   /** Seeds run by each eliminated arm, by arm id. */
-  readonly dropped?: Dropped;
+  readonly dropped?: EliminatedArms;
 };
 
 /** Maximum number of failures reported. */
@@ -31,11 +31,11 @@ export function readStudy(
   { flip, dropped = {}, ...header }: StudyHeader,
   more: readonly string[] = [],
 ): Study {
-  const parameters = parametersByArm(placedIn(store));
+  const parameters = parametersByArm(readCellArms(store));
   // With --flip, settings varied one at a time are reported with their steps, not as part of an arm.
   const isSwept = new Set(header.axes.flatMap(({ paths }) => paths));
-  const parted = partedBy(header, (path) => flip === undefined || isSwept.has(path));
-  const { worlds, fates } = worldsByArm(store, header, more);
+  const parted = createParameterSplitter(header, (path) => flip === undefined || isSwept.has(path));
+  const { worlds, fates } = readResultsByArm(store, header, more);
   const rows = store
     .statement(
       `SELECT a.id, a.key, a.kind, a.reads_truth truth, min(c.cell * 1000 + c.place) place, c.protocol,
@@ -47,7 +47,7 @@ export function readStudy(
     const id = String(row.key);
     const after = dropped[id];
     // Discard results that workers finished after the arm was eliminated.
-    const counted = <A>(all: readonly (A | undefined)[]) =>
+    const truncate = <A>(all: readonly (A | undefined)[]) =>
       all.map((one, place) => (place < (after ?? place + 1) ? one : undefined));
     return {
       id,
@@ -55,19 +55,19 @@ export function readStudy(
       kind: String(row.kind),
       readsTruth: row.truth === 1,
       ...parted(parameters.get(Number(row.id))),
-      worlds: counted(worlds.get(Number(row.id)) ?? header.seeds.map(() => undefined)),
+      worlds: truncate(worlds.get(Number(row.id)) ?? header.seeds.map(() => undefined)),
       ...(row.failed === 1 && { hasFailed: true }),
       ...(after !== undefined && { droppedAfter: after }),
-      ...(fates.has(Number(row.id)) && { fates: counted(fates.get(Number(row.id))!) }),
+      ...(fates.has(Number(row.id)) && { fates: truncate(fates.get(Number(row.id))!) }),
     };
   });
-  const failures = failuresOf(store, header.code);
-  const results = flip === undefined ? { arms } : flipOf(store, flip, arms);
+  const failures = readFailures(store, header.code);
+  const results = flip === undefined ? { arms } : splitSensitivityArms(store, flip, arms);
   return withIdleListeningWarning({ ...header, ...results, failures });
 }
 
 /** The arms of every cell, in plan order. */
-function* placedIn(store: SweepStore): Generator<PlacedArm> {
+function* readCellArms(store: SweepStore): Generator<PlacedArm> {
   const cells =
     store.statement(`SELECT c.parameters, m.arm, m.protocol FROM cells c CROSS JOIN cell_arms m ON m.cell = c.id
     ORDER BY c.id, m.place`);
@@ -80,16 +80,16 @@ function* placedIn(store: SweepStore): Generator<PlacedArm> {
   }
 }
 
-function worldsByArm(
+function readResultsByArm(
   store: SweepStore,
   { code, seeds, expect }: Pick<StudyHeader, "code" | "seeds" | "expect">,
   more: readonly string[],
 ) {
-  const measuresOf = measuresIn(store.columnNames(), [...metricsRead(expect), ...more]);
+  const measuresOf = createMeasuresReader(store.columnNames(), [...metricsRead(expect), ...more]);
   const places = new Map(seeds.map((seed, place) => [seed, place]));
   const worlds = new Map<number, (Measures | undefined)[]>();
   const fates = new Map<number, (readonly AlarmFate[] | undefined)[]>();
-  const fatesOf = fatesIn(store);
+  const fatesOf = createAlarmOutcomeReader(store);
   const damaged: number[] = [];
   const rows = store
     .statement(
@@ -100,9 +100,9 @@ function worldsByArm(
   for (const row of rows as Iterable<unknown> as Iterable<ResultRow>) {
     const { arm, seed } = row;
     const place = places.get(seed);
-    if (!isWhole(row)) damaged.push(row.id);
+    if (!isResultIntact(row)) damaged.push(row.id);
     if (place === undefined) continue;
-    putAt(worlds, arm, place, measuresOf(numbersFrom(row.metrics)), seeds.length);
+    putAt(worlds, arm, place, measuresOf(decodeMetricValues(row.metrics)), seeds.length);
     const known = fatesOf?.({ code: row.code, seed: row.seed_id, arm });
     if (known !== undefined) putAt(fates, arm, place, known, seeds.length);
   }
@@ -129,11 +129,11 @@ function putAt<A>(lists: Map<number, (A | undefined)[]>, arm: number, place: num
 }
 
 /** Decodes a stored result's numbers, in column order. */
-export function numbersFrom(bytes: Uint8Array): Float64Array {
+export function decodeMetricValues(bytes: Uint8Array): Float64Array {
   return new Float64Array(bytes.slice().buffer);
 }
 
-function failuresOf(store: SweepStore, code: string): readonly string[] {
+function readFailures(store: SweepStore, code: string): readonly string[] {
   return store
     .statement(
       `SELECT a.protocol, s.seed, r.failure FROM results r JOIN seeds s ON s.id = r.seed JOIN codes k ON k.id = r.code

@@ -7,13 +7,13 @@ import { METRICS, type MetricName } from "../metrics/catalogue.ts";
 import { METRIC_COLUMNS, type MetricColumn, metricColumn } from "../metrics/columns.ts";
 import { parametersByArm } from "./arms.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
-import { listResultsAhead } from "./dropped.ts";
-import { plannedIn, STUDY } from "./planned.ts";
-import { numbersFrom, type StudyHeader } from "./read-study.ts";
+import { createSurplusTable } from "./dropped.ts";
+import { readPlanIdentity, STUDY_KEY } from "./planned.ts";
+import { decodeMetricValues, type StudyHeader } from "./read-study.ts";
 import type { SweepStore } from "./store.ts";
 import { SweepStoreError } from "./store-error.ts";
-import type { Parameters as Settings, Written } from "./study.ts";
-import { aboutDamage, checkPlan, isWhole } from "./sums.ts";
+import type { Parameters as Settings, SweptValue } from "./study.ts";
+import { translateCorruptionError, checkPlan, isResultIntact } from "./sums.ts";
 
 /** The result of one protocol for one cell and seed. */
 export interface ListedResult {
@@ -56,8 +56,8 @@ export interface ResultList {
 }
 
 /** SQL condition for the study's seeds. Results that workers finished after the study stopped depend on timing and are excluded. */
-const IS_IN_STUDY = `(NOT EXISTS (SELECT 1 FROM about WHERE name = '${STUDY}')
-  OR seed IN (SELECT j.value FROM about, json_each(about.value, '$.seeds') j WHERE name = '${STUDY}'))`;
+const IS_IN_STUDY = `(NOT EXISTS (SELECT 1 FROM about WHERE name = '${STUDY_KEY}')
+  OR seed IN (SELECT j.value FROM about, json_each(about.value, '$.seeds') j WHERE name = '${STUDY_KEY}'))`;
 
 /** Failure text for a checksum mismatch. */
 const DAMAGED = "The stored result is damaged. Run the same sweep again: it is simulated again.";
@@ -73,25 +73,25 @@ const ID_DIGITS = 16;
  */
 export function listResults(store: SweepStore, isDistinct = false): ResultList {
   try {
-    return listOf(store, isDistinct);
+    return buildResultList(store, isDistinct);
   } catch (error) {
-    throw aboutDamage(error, store.path);
+    throw translateCorruptionError(error, store.path);
   }
 }
 
-function listOf(store: SweepStore, isDistinct: boolean): ResultList {
-  const planned = plannedIn(store);
+function buildResultList(store: SweepStore, isDistinct: boolean): ResultList {
+  const planned = readPlanIdentity(store);
   if (planned === undefined) throw new SweepStoreError(`${store.path} has no plan yet: run \`resonance sweep\` again.`);
   checkPlan(store);
-  const { seeds = [], dropped = {} } = JSON.parse(store.about(STUDY) ?? "{}") as Partial<StudyHeader>;
-  listResultsAhead(store, planned.code, seeds, dropped);
-  const places = placesOf(store.columnNames());
+  const { seeds = [], dropped = {} } = JSON.parse(store.getMeta(STUDY_KEY) ?? "{}") as Partial<StudyHeader>;
+  createSurplusTable(store, planned.code, seeds, dropped);
+  const places = mapColumns(store.columnNames());
   const damaged: number[] = [];
   const tally = { damaged, repeats: 0 };
   return {
-    parameters: parametersIn(store),
+    parameters: readParameterColumns(store),
     metrics: places.map(({ metric }) => metric),
-    leftOut: leftOut(store, planned.code),
+    leftOut: describeOmitted(store, planned.code),
     get damaged() {
       return damaged.length === 0 ? undefined : new DamagedResultsError(store, damaged).message;
     },
@@ -104,23 +104,23 @@ function listOf(store: SweepStore, isDistinct: boolean): ResultList {
       try {
         yield* results(store, planned.code, places, isDistinct, tally);
       } catch (error) {
-        throw aboutDamage(error, store.path);
+        throw translateCorruptionError(error, store.path);
       }
     },
   };
 }
 
-function parametersIn(store: SweepStore): readonly ListedParameter[] {
+function readParameterColumns(store: SweepStore): readonly ListedParameter[] {
   const first = store.statement("SELECT parameters FROM cells ORDER BY id LIMIT 1").get();
   if (first === undefined) return [];
   const types = store.statement(`SELECT path, iif(count(DISTINCT type) = 1, min(type), 'text') type FROM (
       SELECT j.key path, CASE WHEN j.type IN ('integer', 'real') THEN 'number' WHEN j.type IN ('true', 'false')
         THEN 'boolean' ELSE 'text' END type FROM cells, json_each(cells.parameters) j) GROUP BY path`);
   const found = new Map(types.all().map(({ path, type }) => [path, type as ListedParameter["type"]]));
-  return Object.keys(parametersFrom(first.parameters)).map((path) => ({ path, type: found.get(path)! }));
+  return Object.keys(parseParameters(first.parameters)).map((path) => ({ path, type: found.get(path)! }));
 }
 
-interface Place {
+interface ColumnMapping {
   readonly metric: ListedMetric;
   /** Index among the stored numbers, or -1. */
   readonly from: number;
@@ -129,9 +129,9 @@ interface Place {
 }
 
 /** All current metrics, stored or not, so that all sweeps have the same columns; then those of older versions. */
-function placesOf(stored: readonly string[]): readonly Place[] {
+function mapColumns(stored: readonly string[]): readonly ColumnMapping[] {
   const indices = new Map(stored.map((path, index) => [path, index]));
-  const place = (metric: ListedMetric, otherwise: number): Place => {
+  const place = (metric: ListedMetric, otherwise: number): ColumnMapping => {
     const from = indices.get(metric.path) ?? -1;
     indices.delete(metric.path);
     return { metric, from, otherwise };
@@ -154,11 +154,11 @@ function placesOf(stored: readonly string[]): readonly Place[] {
 function* results(
   store: SweepStore,
   code: string,
-  places: readonly Place[],
+  places: readonly ColumnMapping[],
   isDistinct: boolean,
   tally: { readonly damaged: number[]; repeats: number },
 ): Generator<ListedResult> {
-  const { cells, seeds, armsMax } = orderIn(store);
+  const { cells, seeds, armsMax } = createSeedOrder(store);
   const codeId = store.statement("SELECT id FROM codes WHERE code = ?").get(code)?.id;
   if (codeId === undefined) return;
   const seedsStep = Math.max(1, Math.floor(BLOCK / armsMax));
@@ -180,10 +180,10 @@ function* results(
       for (const row of block.all(Number(codeId), from, from + cellsStep - 1, seed, seed + seedsStep - 1)) {
         if (row.cell !== cell) {
           cell = Number(row.cell);
-          parameters = parametersFrom(parametersOf.get(cell)!.parameters);
+          parameters = parseParameters(parametersOf.get(cell)!.parameters);
         }
         const { failure, numbers } =
-          row.failure === null ? numbersIn(row, places, tally.damaged) : nothing(row.failure, places);
+          row.failure === null ? readRowNumbers(row, places, tally.damaged) : failedNumbers(row.failure, places);
         tally.repeats += Number(row.is_repeat);
         yield {
           cell,
@@ -209,7 +209,7 @@ function applicableSettings(store: SweepStore): (arm: number, ofCell: Settings) 
     rows.all().map(({ arm, protocol, parameters }) => ({
       arm: Number(arm),
       protocol: String(protocol),
-      parameters: () => parametersFrom(parameters),
+      parameters: () => parseParameters(parameters),
     })),
   );
   return (arm, ofCell) => Object.fromEntries(Object.keys(ofCell).map((path) => [path, byArm.get(arm)![path] ?? null]));
@@ -219,7 +219,7 @@ function applicableSettings(store: SweepStore): (arm: number, ofCell: Settings) 
  * Orders seeds by length first, so that hall/2 precedes hall/10.
  * @returns the numbers of cells and seeds, and the most protocols in one cell
  */
-function orderIn(store: SweepStore): { readonly cells: number; readonly seeds: number; readonly armsMax: number } {
+function createSeedOrder(store: SweepStore): { readonly cells: number; readonly seeds: number; readonly armsMax: number } {
   store.statement("DROP TABLE IF EXISTS temp.seed_order").run();
   store.statement("CREATE TEMP TABLE seed_order (place INTEGER PRIMARY KEY, id INTEGER, seed TEXT)").run();
   store
@@ -232,8 +232,8 @@ function orderIn(store: SweepStore): { readonly cells: number; readonly seeds: n
   return { cells: Number(cells), seeds: Number(seeds), armsMax: Number(armsMax ?? 1) };
 }
 
-function numbersAt(places: readonly Place[], metrics: Uint8Array): Float64Array {
-  const stored = numbersFrom(metrics);
+function numbersAt(places: readonly ColumnMapping[], metrics: Uint8Array): Float64Array {
+  const stored = decodeMetricValues(metrics);
   const numbers = new Float64Array(places.length);
   for (let i = 0; i < numbers.length; i++) {
     const { from, otherwise } = places[i]!;
@@ -245,18 +245,18 @@ function numbersAt(places: readonly Place[], metrics: Uint8Array): Float64Array 
 
 type Numbers = Pick<ListedResult, "failure" | "numbers">;
 
-function numbersIn(row: object, places: readonly Place[], damaged: number[]): Numbers {
-  const result = row as Parameters<typeof isWhole>[0] & { readonly id: number };
-  if (isWhole(result)) return { failure: null, numbers: numbersAt(places, result.metrics) };
+function readRowNumbers(row: object, places: readonly ColumnMapping[], damaged: number[]): Numbers {
+  const result = row as Parameters<typeof isResultIntact>[0] & { readonly id: number };
+  if (isResultIntact(result)) return { failure: null, numbers: numbersAt(places, result.metrics) };
   damaged.push(result.id);
-  return nothing(DAMAGED, places);
+  return failedNumbers(DAMAGED, places);
 }
 
-function nothing(failure: unknown, places: readonly Place[]): Numbers {
+function failedNumbers(failure: unknown, places: readonly ColumnMapping[]): Numbers {
   return { failure: String(failure), numbers: new Float64Array(places.length).fill(Number.NaN) };
 }
 
-function leftOut(store: SweepStore, code: string): readonly string[] {
+function describeOmitted(store: SweepStore, code: string): readonly string[] {
   const count = (condition: string): number =>
     Number(
       store.statement(`SELECT count(*) n FROM results r JOIN codes k ON k.id = r.code WHERE ${condition}`).get(code)!.n,
@@ -272,6 +272,6 @@ function leftOut(store: SweepStore, code: string): readonly string[] {
   ];
 }
 
-function parametersFrom(text: unknown): Settings {
-  return JSON.parse(String(text)) as { [path: string]: Written };
+function parseParameters(text: unknown): Settings {
+  return JSON.parse(String(text)) as { [path: string]: SweptValue };
 }

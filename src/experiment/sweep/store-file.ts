@@ -1,9 +1,9 @@
 /** The SQLite file of a sweep's results: schema, opening and format detection. */
 import { closeSync, openSync, readSync } from "node:fs";
-import { STUDY } from "./planned.ts";
+import { STUDY_KEY } from "./planned.ts";
 import { openDatabase } from "./sqlite.ts";
 import { STORE_FORMAT } from "./store-schema.ts";
-import { isSealed } from "./sums.ts";
+import { hasJsonChecksum } from "./sums.ts";
 
 /** Relative to the sweep's folder. */
 export const RESULTS_FILE = "results.sqlite";
@@ -31,12 +31,12 @@ export function isStoreFile(path: string): boolean {
 }
 
 /** Whether the file was last written by an early version without checksums. */
-export function isByFirstVersions(path: string): boolean {
+export function isLegacyStore(path: string): boolean {
   if (!isStoreFile(path)) return false;
   const db = openDatabase(path);
   try {
-    const study = db.prepare("SELECT value FROM about WHERE name = ?").get(STUDY);
-    return study !== undefined && !isSealed(String(study.value));
+    const study = db.prepare("SELECT value FROM about WHERE name = ?").get(STUDY_KEY);
+    return study !== undefined && !hasJsonChecksum(String(study.value));
   } catch {
     return false; // corrupt: reported when it is opened
   } finally {

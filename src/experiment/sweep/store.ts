@@ -1,25 +1,25 @@
 /** SQLite store for a sweep's plan and results. */
 import type { DatabaseSync, StatementSync } from "node:sqlite";
 import type { AlarmFate } from "../alarm-fate.ts";
-import type { ArmSettings, Determinants, WorldSettings } from "./determinants.ts";
-import { keepFates } from "./fates.ts";
+import type { ArmSettings, KeyedSettings, WorldSettings } from "./determinants.ts";
+import { storeAlarmOutcomes } from "./fates.ts";
 import { visitNumbers } from "./flat-metrics.ts";
 import { type MissingJob, missingJobs } from "./missing.ts";
-import { type Access, hasSums, openResults } from "./open-store.ts";
-import { PLANNED, type Planned, plannedText } from "./planned.ts";
-import type { Statements } from "./statements.ts";
+import { type StoreAccess, hasChecksums, openSweepDatabase } from "./open-store.ts";
+import { PLAN_KEY, type PlanIdentity, formatPlanIdentity } from "./planned.ts";
+import type { StoreConnection } from "./statements.ts";
 import type { Parameters } from "./study.ts";
-import { checkColumns, sumColumns, sumOfResult, sumPlan } from "./sums.ts";
-import { keepFacts } from "./world-facts.ts";
+import { checkColumns, writeColumnsChecksum, resultChecksum, writePlanChecksum } from "./sums.ts";
+import { saveWorldInfo } from "./world-facts.ts";
 
 /** One parameter combination with its cache keys. */
-export interface PlannedCell extends Determinants {
+export interface PlannedCell extends KeyedSettings {
   readonly index: number;
   readonly parameters: Parameters;
 }
 
 /** Result or failure of one simulation. */
-export type Finished =
+export type SimulationOutcome =
   | {
       readonly arm: number;
       readonly seed: string;
@@ -33,7 +33,7 @@ export type Finished =
     }
   | { readonly arm: number; readonly seed: string; readonly tookS: number; readonly failure: string };
 
-export interface Counts {
+export interface PlanProgress {
   readonly cells: number;
   readonly arms: number;
   /** Successful simulations among the requested seeds. */
@@ -46,7 +46,7 @@ export interface Counts {
 export type { MissingJob } from "./missing.ts";
 export { SweepStoreError } from "./store-error.ts";
 
-export class SweepStore implements Statements {
+export class SweepStore implements StoreConnection {
   readonly path: string;
   /** SQL expression for the checksum of result `r`; older files opened read-only have none. */
   readonly sum: "r.sum" | "NULL";
@@ -59,15 +59,15 @@ export class SweepStore implements Statements {
   private constructor(path: string, db: DatabaseSync) {
     this.path = path;
     this.db = db;
-    this.sum = hasSums(db) ? "r.sum" : "NULL";
+    this.sum = hasChecksums(db) ? "r.sum" : "NULL";
   }
 
   /**
    * Opens a store; `begin` creates or resumes one.
    * @throws SweepStoreError
    */
-  static async open(path: string, access: Access = "begin"): Promise<SweepStore> {
-    return new SweepStore(path, await openResults(path, access));
+  static async open(path: string, access: StoreAccess = "begin"): Promise<SweepStore> {
+    return new SweepStore(path, await openSweepDatabase(path, access));
   }
 
   close(): void {
@@ -75,7 +75,7 @@ export class SweepStore implements Statements {
   }
 
   /** Reads a metadata value. */
-  about(name: string): string | undefined {
+  getMeta(name: string): string | undefined {
     const row = this.statement("SELECT value FROM about WHERE name = ?").get(name);
     return row === undefined ? undefined : String(row.value);
   }
@@ -88,18 +88,18 @@ export class SweepStore implements Statements {
    * Replaces the plan atomically and keeps the results.
    * @param planned identity of the plan, stored with it
    */
-  plan(cells: Iterable<PlannedCell>, planned: Planned): void {
+  plan(cells: Iterable<PlannedCell>, planned: PlanIdentity): void {
     this.transaction(() => {
-      this.note(PLANNED, plannedText(planned));
+      this.note(PLAN_KEY, formatPlanIdentity(planned));
       this.db.exec("DELETE FROM cell_arms; DELETE FROM cells;");
       const cellIn = this.statement("INSERT INTO cells VALUES (?, ?)");
       const armIn = this.statement("INSERT INTO cell_arms VALUES (?, ?, ?, ?)");
       for (const { index, parameters, world, arms } of cells) {
         cellIn.run(index, JSON.stringify(parameters));
-        const worldId = this.worldOf(world);
-        for (const [place, arm] of arms.entries()) armIn.run(index, place, arm.protocol, this.armOf(arm, worldId));
+        const worldId = this.ensureWorld(world);
+        for (const [place, arm] of arms.entries()) armIn.run(index, place, arm.protocol, this.ensureArm(arm, worldId));
       }
-      sumPlan(this);
+      writePlanChecksum(this);
     });
   }
 
@@ -113,41 +113,41 @@ export class SweepStore implements Statements {
    * @param facts descriptive data about the World
    * @returns how many were new; another process may have saved some first
    */
-  keep(code: string, version: string, finished: readonly Finished[], facts?: object): number {
+  saveResults(code: string, version: string, finished: readonly SimulationOutcome[], facts?: object): number {
     let added = 0;
     this.transaction(() => {
-      const codeId = this.idOf("codes", code, () => [version]);
+      const codeId = this.ensureRow("codes", code, () => [version]);
       this.statement("UPDATE codes SET version = ? WHERE id = ?").run(version, codeId);
       const put = this.statement(`${PUT_RESULT} WHERE results.failure IS NOT NULL`);
       const describe = this.statement("UPDATE arms SET notes = ?, reads_truth = ? WHERE id = ? AND notes IS NULL");
       for (const one of finished) {
-        const seedId = this.idOf("seeds", one.seed);
+        const seedId = this.ensureRow("seeds", one.seed);
         if ("failure" in one) {
           added += Number(put.run(codeId, seedId, one.arm, null, one.failure, one.tookS, null, null).changes);
         } else {
-          const metrics = this.numbersOf(one.metrics);
-          const sum = sumOfResult(one, metrics);
+          const metrics = this.encodeMetrics(one.metrics);
+          const sum = resultChecksum(one, metrics);
           const { changes } = put.run(codeId, seedId, one.arm, one.digest, null, one.tookS, metrics, sum);
           added += Number(changes);
           if (one.alarms !== undefined && changes > 0) {
-            keepFates(this, { code: codeId, seed: seedId, arm: one.arm }, one.alarms);
+            storeAlarmOutcomes(this, { code: codeId, seed: seedId, arm: one.arm }, one.alarms);
           }
           describe.run(JSON.stringify(one.notes), one.readsTruth ? 1 : 0, one.arm);
         }
       }
       const [first] = finished;
-      if (facts !== undefined && first !== undefined) keepFacts(this, JSON.stringify(facts), first);
+      if (facts !== undefined && first !== undefined) saveWorldInfo(this, JSON.stringify(facts), first);
     });
     return added;
   }
 
   /** Changes whenever another process writes. */
-  get foreignVersion(): number {
+  get dataVersion(): number {
     return Number(this.statement("PRAGMA data_version").get()!.data_version);
   }
 
   /** Counts the plan's finished simulations, by seed. */
-  counts(code: string, seeds: readonly string[]): Counts {
+  counts(code: string, seeds: readonly string[]): PlanProgress {
     const cells = Number(this.statement("SELECT count(*) n FROM cells").get()!.n);
     const arms = Number(this.statement("SELECT count(DISTINCT arm) n FROM cell_arms").get()!.n);
     // Look up by text without creating ids, since the file may be read-only.
@@ -197,17 +197,17 @@ export class SweepStore implements Statements {
   }
 
   /** Returns a World's row id, inserting it if needed. */
-  worldOf({ key, settings }: WorldSettings): number {
-    return this.idOf("worlds", key, () => [JSON.stringify(settings), null, null, null]);
+  ensureWorld({ key, settings }: WorldSettings): number {
+    return this.ensureRow("worlds", key, () => [JSON.stringify(settings), null, null, null]);
   }
 
   /** Returns an arm's row id, inserting it if needed. */
-  armOf({ key, protocol, kind, entry }: ArmSettings, world: number): number {
-    return this.idOf("arms", key, () => [world, protocol, kind, JSON.stringify(entry), null, null]);
+  ensureArm({ key, protocol, kind, entry }: ArmSettings, world: number): number {
+    return this.ensureRow("arms", key, () => [world, protocol, kind, JSON.stringify(entry), null, null]);
   }
 
   /** Returns the row id for a key, inserting a row if needed. */
-  idOf(table: keyof typeof KEYS, key: string, rest: () => readonly (string | number | null)[] = () => []): number {
+  ensureRow(table: keyof typeof KEYS, key: string, rest: () => readonly (string | number | null)[] = () => []): number {
     const known = this.ids.get(`${table} ${key}`);
     if (known !== undefined) return known;
     const column = KEYS[table];
@@ -218,7 +218,7 @@ export class SweepStore implements Statements {
       const places = values.map(() => "?").join(", ");
       id = Number(this.statement(`INSERT INTO ${table} VALUES (NULL, ${places})`).run(...values).lastInsertRowid);
     }
-    if (this.ids.size > KNOWN_MAX) this.ids.clear();
+    if (this.ids.size > ID_CACHE_MAX) this.ids.clear();
     this.ids.set(`${table} ${key}`, id);
     return id;
   }
@@ -233,22 +233,22 @@ export class SweepStore implements Statements {
   }
 
   /** Encodes metrics as float64 values in column order. */
-  private numbersOf(metrics: object): Uint8Array {
+  private encodeMetrics(metrics: object): Uint8Array {
     const values: number[] = [];
     visitNumbers(metrics, (path, value) => {
-      values[this.columnOf(path) - 1] = value;
+      values[this.ensureColumn(path) - 1] = value;
     });
     return new Uint8Array(Float64Array.from(values, (value) => value ?? Number.NaN).buffer);
   }
 
   /** Returns a column's id (from 1), inserting it if needed. */
-  columnOf(name: string): number {
+  ensureColumn(name: string): number {
     if (!this.columns.has(name)) this.readColumns();
     const known = this.columns.get(name);
     if (known !== undefined) return known;
     const id = Number(this.statement("INSERT INTO columns VALUES (NULL, ?)").run(name).lastInsertRowid);
     this.columns.set(name, id);
-    sumColumns(this, [...this.columns.keys()]);
+    writeColumnsChecksum(this, [...this.columns.keys()]);
     return id;
   }
 }
@@ -261,4 +261,4 @@ export const PUT_RESULT = `INSERT INTO results (code, seed, arm, digest, failure
 /** Key column of each table. */
 const KEYS = { worlds: "key", arms: "key", seeds: "seed", codes: "code" };
 /** Bounds memory for large plans. */
-const KNOWN_MAX = 10_000;
+const ID_CACHE_MAX = 10_000;

@@ -2,16 +2,16 @@
  * A study: the results of a sweep as plain data, for conclusions and reports.
  * A seed gives all arms the same sensor data, losses and fading (common random numbers), so comparisons are paired.
  */
-import type { LeftOpen } from "../../scenario/left-open.ts";
-import type { Parameters, SweptAxis, Written } from "../../scenario/sweep/axis.ts";
+import type { UnspecifiedInput } from "../../scenario/left-open.ts";
+import type { Parameters, SweptAxis, SweptValue } from "../../scenario/sweep/axis.ts";
 import type { AlarmFate } from "../alarm-fate.ts";
 import type { Metrics, Reference } from "../result.ts";
 
-export type { LeftOpen } from "../../scenario/left-open.ts";
-export type { Parameters, SweptAxis, Written } from "../../scenario/sweep/axis.ts";
+export type { UnspecifiedInput } from "../../scenario/left-open.ts";
+export type { Parameters, SweptAxis, SweptValue } from "../../scenario/sweep/axis.ts";
 
 /** Metrics present in every study, with all their components. */
-const FIRST_METRICS = [
+const CORE_METRICS = [
   "transmissions",
   "forwards",
   "bytesOnAir",
@@ -39,7 +39,7 @@ const FIRST_METRICS = [
 ] as const;
 
 /** Metrics that older stored results lack. */
-const LATER_METRICS = [
+const OPTIONAL_METRICS = [
   "unheardEvents",
   "staleAlarmS",
   "lifeAtWorstDays",
@@ -62,11 +62,11 @@ const LATER_METRICS = [
   "lockedShare",
 ] as const;
 
-export const MEASURES: readonly string[] = [...FIRST_METRICS, ...LATER_METRICS];
+export const MEASURES: readonly string[] = [...CORE_METRICS, ...OPTIONAL_METRICS];
 
 /** The metrics kept for one protocol and seed. */
-export type Measures = Pick<Metrics, (typeof FIRST_METRICS)[number]> &
-  Partial<Pick<Metrics, (typeof LATER_METRICS)[number]>>;
+export type Measures = Pick<Metrics, (typeof CORE_METRICS)[number]> &
+  Partial<Pick<Metrics, (typeof OPTIONAL_METRICS)[number]>>;
 
 /** The unit of comparison: one protocol with fixed tuned parameters and factors. */
 export interface Arm {
@@ -103,7 +103,7 @@ export interface VerdictSettings {
 /** One value of a one-at-a-time variation. */
 export interface FlipStep {
   /** `null` if the scenario's protocols have different values. */
-  readonly value: Written;
+  readonly value: SweptValue;
   /** Ids of the arms that ran with it, from the study or the variations. */
   readonly arms: readonly string[];
 }
@@ -162,7 +162,7 @@ export interface Study {
   /** Warnings from the first World. */
   readonly warnings: readonly string[];
   /** Unspecified parameters that affect lifetime; absent in older studies. */
-  readonly leavesOpen?: readonly LeftOpen[];
+  readonly leavesOpen?: readonly UnspecifiedInput[];
   /** Present if the alarm limits are unedited examples. */
   readonly hasExampleAlarms?: boolean;
   readonly assumptions: readonly string[];

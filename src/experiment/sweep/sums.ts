@@ -3,45 +3,45 @@
  * versions without checksums is accepted unchecked.
  */
 import { crc32 } from "node:zlib";
-import type { Statements } from "./statements.ts";
+import type { StoreConnection } from "./statements.ts";
 import { SweepStoreError } from "./store-error.ts";
 
 /** Fields covered by a result's checksum, besides its numbers. */
-export interface SummedResult {
+export interface ChecksumFields {
   readonly arm: number;
   readonly seed: string;
   readonly digest: string;
 }
 
-export function sumOfResult({ arm, seed, digest }: SummedResult, metrics: Uint8Array): number {
+export function resultChecksum({ arm, seed, digest }: ChecksumFields, metrics: Uint8Array): number {
   return crc32(metrics, crc32(`${arm} ${seed} ${digest}`));
 }
 
 /** Whether a row matches its checksum or has none. */
-export function isWhole(row: SummedResult & { readonly metrics: Uint8Array; readonly sum: number | null }): boolean {
-  return row.sum === null || row.sum === sumOfResult(row, row.metrics);
+export function isResultIntact(row: ChecksumFields & { readonly metrics: Uint8Array; readonly sum: number | null }): boolean {
+  return row.sum === null || row.sum === resultChecksum(row, row.metrics);
 }
 
-const SEAL = /^\{"sum":(\d+),/;
+const CHECKSUM_PREFIX = /^\{"sum":(\d+),/;
 
 /** Adds a checksum member to the JSON of a non-empty object; other versions ignore it. */
-export function sealed(json: string): string {
+export function addJsonChecksum(json: string): string {
   return `{"sum":${crc32(json)},${json.slice(1)}`;
 }
 
-export function isSealed(text: string): boolean {
-  return SEAL.test(text);
+export function hasJsonChecksum(text: string): boolean {
+  return CHECKSUM_PREFIX.test(text);
 }
 
 /**
  * Verifies and strips the checksum.
  * @throws {SweepStoreError} on a mismatch
  */
-export function unsealed(text: string, path: string): string {
-  const seal = SEAL.exec(text);
+export function verifyJsonChecksum(text: string, path: string): string {
+  const seal = CHECKSUM_PREFIX.exec(text);
   if (seal === null) return text;
   const json = `{${text.slice(seal[0].length)}`;
-  if (crc32(json) !== Number(seal[1])) throw damaged(path);
+  if (crc32(json) !== Number(seal[1])) throw corruptStoreError(path);
   return json;
 }
 
@@ -60,7 +60,7 @@ const PLAN_TEXTS = [
     WHERE id IN (SELECT world FROM arms WHERE id IN (SELECT arm FROM cell_arms)) ORDER BY id`,
 ];
 
-function sumOfPlan(store: Statements): string {
+function planChecksum(store: StoreConnection): string {
   let sum = 0;
   for (const sql of PLAN_TEXTS) {
     for (const { text } of store.statement(sql).iterate()) sum = crc32(String(text), sum);
@@ -68,44 +68,44 @@ function sumOfPlan(store: Statements): string {
   return String(sum);
 }
 
-export function sumPlan(store: Statements): void {
-  store.note(PLAN_SUM, sumOfPlan(store));
+export function writePlanChecksum(store: StoreConnection): void {
+  store.note(PLAN_SUM, planChecksum(store));
 }
 
 /** Whether the plan matches its checksum or has none. */
-export function isPlanWhole(store: Statements): boolean {
-  const sum = store.about(PLAN_SUM);
-  return sum === undefined || sum === sumOfPlan(store);
+export function isPlanIntact(store: StoreConnection): boolean {
+  const sum = store.getMeta(PLAN_SUM);
+  return sum === undefined || sum === planChecksum(store);
 }
 
 /**
  * Verifies the plan's checksum.
  * @throws {SweepStoreError} on a mismatch
  */
-export function checkPlan(store: Statements): void {
-  if (isPlanWhole(store)) return;
+export function checkPlan(store: StoreConnection): void {
+  if (isPlanIntact(store)) return;
   throw new SweepStoreError(
     `${store.path} is damaged: the sweep's stored settings have changed since they were written. Run the same sweep again: it writes them again, and simulates only what is missing.`,
   );
 }
 
-const sumOfNames = (names: readonly string[]): number => crc32(names.join("\n"));
+const namesChecksum = (names: readonly string[]): number => crc32(names.join("\n"));
 
-export function sumColumns(store: Statements, names: readonly string[]): void {
-  store.note(COLUMNS_SUM, `${names.length} ${sumOfNames(names)}`);
+export function writeColumnsChecksum(store: StoreConnection, names: readonly string[]): void {
+  store.note(COLUMNS_SUM, `${names.length} ${namesChecksum(names)}`);
 }
 
 /**
  * Verifies the column names' checksum.
  * @throws {SweepStoreError} on a mismatch
  */
-export function checkColumns(store: Statements, names: readonly string[]): void {
-  const [count, sum] = (store.about(COLUMNS_SUM) ?? "").split(" ").map(Number);
-  if (sum !== undefined && sum !== sumOfNames(names.slice(0, count))) throw damaged(store.path);
+export function checkColumns(store: StoreConnection, names: readonly string[]): void {
+  const [count, sum] = (store.getMeta(COLUMNS_SUM) ?? "").split(" ").map(Number);
+  if (sum !== undefined && sum !== namesChecksum(names.slice(0, count))) throw corruptStoreError(store.path);
 }
 
 /** Creates the error for an unrecoverably corrupt file. */
-export function damaged(path: string): SweepStoreError {
+export function corruptStoreError(path: string): SweepStoreError {
   return new SweepStoreError(
     `${path} is damaged: its content is not what was written. Use a copy of it, or move it away and run the same sweep again, which simulates everything again.`,
   );
@@ -115,7 +115,7 @@ export function damaged(path: string): SweepStoreError {
 const CORRUPT = [11, 26];
 
 /** Replaces SQLite's corruption errors with a readable one; returns others unchanged. */
-export function aboutDamage(error: unknown, path: string): unknown {
+export function translateCorruptionError(error: unknown, path: string): unknown {
   const { code, errcode } = (error ?? {}) as { readonly code?: string; readonly errcode?: number };
-  return code === "ERR_SQLITE_ERROR" && CORRUPT.includes((errcode ?? 0) & 0xff) ? damaged(path) : error;
+  return code === "ERR_SQLITE_ERROR" && CORRUPT.includes((errcode ?? 0) & 0xff) ? corruptStoreError(path) : error;
 }

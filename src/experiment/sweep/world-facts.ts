@@ -1,27 +1,27 @@
 /** Descriptive data per World (node count, warnings). That of the first seed and arm is kept, so it does not depend on worker timing. */
-import type { Statements } from "./statements.ts";
-import { sealed, unsealed } from "./sums.ts";
+import type { StoreConnection } from "./statements.ts";
+import { addJsonChecksum, verifyJsonChecksum } from "./sums.ts";
 
 /** The result from which the data comes. */
-export interface FactsSource {
+export interface WorldInfoSource {
   readonly seed: string;
   readonly arm: number;
 }
 
 /** Saves the data (JSON) for an arm's World, unless an earlier seed or arm has done so. */
-export function keepFacts(store: Statements, facts: string, { seed, arm }: FactsSource): void {
+export function saveWorldInfo(store: StoreConnection, facts: string, { seed, arm }: WorldInfoSource): void {
   store
     .statement(`UPDATE worlds SET facts = :facts, facts_seed = :seed, facts_arm = :arm
       WHERE id = (SELECT world FROM arms WHERE id = :arm) AND (facts IS NULL
         OR (length(facts_seed), facts_seed, facts_arm) >= (length(:seed), :seed, :arm))`)
-    .run({ facts: sealed(facts), seed, arm });
+    .run({ facts: addJsonChecksum(facts), seed, arm });
 }
 
 /** Returns the data of the first planned World that has any. */
-export function factsIn(store: Statements): unknown {
+export function readWorldInfo(store: StoreConnection): unknown {
   const row = store
     .statement(`SELECT w.facts FROM cell_arms c CROSS JOIN arms a ON a.id = c.arm CROSS JOIN worlds w ON w.id = a.world
       WHERE w.facts IS NOT NULL ORDER BY c.cell, c.place LIMIT 1`)
     .get();
-  return row === undefined ? undefined : JSON.parse(unsealed(String(row.facts), store.path));
+  return row === undefined ? undefined : JSON.parse(verifyJsonChecksum(String(row.facts), store.path));
 }

@@ -1,9 +1,9 @@
 /** Builds a column-oriented table row by row. */
-import { Column } from "../metrics/column.ts";
+import { NumberColumn } from "../metrics/column.ts";
 import { TABLES, type Table, type TableName } from "./description.ts";
 
 /** One row; NaN stands for undefined. */
-export type Row<Name extends TableName> = {
+export type TableRow<Name extends TableName> = {
   readonly [C in keyof (typeof TABLES)[Name]]: (typeof TABLES)[Name][C] extends { readonly type: "text" }
     ? string
     : (typeof TABLES)[Name][C] extends { readonly type: "boolean" }
@@ -12,19 +12,19 @@ export type Row<Name extends TableName> = {
 };
 
 export class TableBuilder<Name extends TableName> {
-  private readonly columns: readonly (readonly [string, string[] | Column])[];
+  private readonly columns: readonly (readonly [string, string[] | NumberColumn])[];
 
   constructor(name: Name) {
     this.columns = Object.entries(TABLES[name]).map(([column, { type }]) => [
       column,
-      type === "text" ? [] : new Column(),
+      type === "text" ? [] : new NumberColumn(),
     ]);
   }
 
-  push(row: Row<Name>): void {
+  push(row: TableRow<Name>): void {
     for (const [name, column] of this.columns) {
       const value = (row as { readonly [column: string]: string | number | boolean })[name];
-      if (column instanceof Column) column.push(Number(value));
+      if (column instanceof NumberColumn) column.push(Number(value));
       else column.push(String(value));
     }
   }
@@ -33,7 +33,7 @@ export class TableBuilder<Name extends TableName> {
   table(): Table<Name> {
     const columns = this.columns.map(([name, column]) => [
       name,
-      column instanceof Column ? column.values().slice() : column.slice(),
+      column instanceof NumberColumn ? column.values().slice() : column.slice(),
     ]);
     return Object.fromEntries(columns) as Table<Name>;
   }

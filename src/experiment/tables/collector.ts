@@ -4,7 +4,7 @@ import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 
 /** Counters indexed by node or by interval. */
-export class Tally {
+export class ActivityCounters {
   readonly transmissions: Float64Array;
   readonly deliveries: Float64Array;
   readonly frames: Float64Array;
@@ -39,8 +39,8 @@ export interface BatterySample {
 
 export class RunCollector implements Observer {
   /** Excludes the warm-up, like the metrics; intervals cover the whole run. */
-  readonly byNode: Tally;
-  readonly byInterval: Tally;
+  readonly byNode: ActivityCounters;
+  readonly byInterval: ActivityCounters;
   readonly samples: BatterySample[] = [];
   private readonly lastBytes: Float64Array;
   private readonly spec: WorldSpec;
@@ -52,8 +52,8 @@ export class RunCollector implements Observer {
     this.spec = spec;
     this.intervals = intervals;
     this.slicesPerInterval = slicesPerInterval;
-    this.byNode = new Tally(spec.nodes.length);
-    this.byInterval = new Tally(intervals);
+    this.byNode = new ActivityCounters(spec.nodes.length);
+    this.byInterval = new ActivityCounters(intervals);
     this.lastBytes = new Float64Array(spec.nodes.length);
     this.aliveNodes = spec.nodes.reduce((count, { isGateway }) => count + (isGateway ? 0 : 1), 0);
   }
@@ -61,25 +61,25 @@ export class RunCollector implements Observer {
   frameOnAir(node: number, startUs: number, airtimeUs: number, onAirBytes: number): void {
     this.lastBytes[node] = onAirBytes;
     if (this.isMeasured(startUs)) this.byNode.addFrames(node, 1, onAirBytes, airtimeUs);
-    this.byInterval.addFrames(this.intervalOf(startUs), 1, onAirBytes, airtimeUs);
+    this.byInterval.addFrames(this.intervalIndex(startUs), 1, onAirBytes, airtimeUs);
   }
 
   /** Copies count in the interval in which their strobe began. */
   copiesOnAir(node: number, startUs: number, copies: number, airtimeUs: number): void {
     const bytes = copies * this.lastBytes[node];
     if (this.isMeasured(startUs)) this.byNode.addFrames(node, copies, bytes, airtimeUs);
-    this.byInterval.addFrames(this.intervalOf(startUs), copies, bytes, airtimeUs);
+    this.byInterval.addFrames(this.intervalIndex(startUs), copies, bytes, airtimeUs);
   }
 
   published(node: number, _ordinal: number, _timestampMs: number, _takenAtUs: number, atUs: number): void {
     if (this.isMeasured(atUs)) this.byNode.transmissions[node]++;
-    this.byInterval.transmissions[this.intervalOf(atUs)]++;
+    this.byInterval.transmissions[this.intervalIndex(atUs)]++;
   }
 
   /** Called on a message's first delivery to a subscriber. */
-  readonly learnt = (origin: number, atUs: number, publishedUs: number): void => {
+  readonly onDelivery = (origin: number, atUs: number, publishedUs: number): void => {
     if (this.isMeasured(publishedUs)) this.byNode.deliveries[origin]++;
-    this.byInterval.deliveries[this.intervalOf(atUs)]++;
+    this.byInterval.deliveries[this.intervalIndex(atUs)]++;
   };
 
   died(node: number): void {
@@ -99,7 +99,7 @@ export class RunCollector implements Observer {
     const { nowUs } = world.kernel;
     this.spec.nodes.forEach(({ battery, board }, node) => {
       if (battery === undefined) return;
-      const share = shareLeft(world, node);
+      const share = batteryShareLeft(world, node);
       drawnJ += world.chargeC(node, nowUs) * board.supplyV;
       left += share;
       leftMin = Math.min(leftMin, share);
@@ -119,13 +119,13 @@ export class RunCollector implements Observer {
     return atUs >= (this.spec.warmupUs ?? 0);
   }
 
-  private intervalOf(atUs: number): number {
+  private intervalIndex(atUs: number): number {
     return Math.min(this.intervals - 1, Math.floor((atUs * this.intervals) / this.spec.durationUs));
   }
 }
 
 /** Returns the share of battery capacity left; NaN if mains-powered. */
-export function shareLeft(world: World, node: number): number {
+export function batteryShareLeft(world: World, node: number): number {
   const { battery } = world.spec.nodes[node];
   if (battery === undefined) return Number.NaN;
   return (world.mortality.remainingC(node) ?? battery.capacityC) / battery.capacityC;

@@ -1,23 +1,23 @@
 /** Builds a run's result tables, one protocol at a time. */
-import { sayingOf } from "../../../sim/base/symbols.ts";
+import { formatSampleValue } from "../../../sim/base/symbols.ts";
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import type { Judgement } from "../beliefs/judgement.ts";
-import { memberCount, NOT_A_MEMBER } from "../build/audience.ts";
-import type { Built } from "../build/build.ts";
+import type { Evaluation } from "../beliefs/judgement.ts";
+import { subscriberCount, NOT_A_SUBSCRIBER } from "../build/audience.ts";
+import type { BuiltScenario } from "../build/build.ts";
 import { samplesTaken } from "../metrics/anomalies.ts";
 import type { CoherenceRecord } from "../metrics/coherence.ts";
-import { lifeOfDays } from "../metrics/life.ts";
-import { type Baseline, energyOfNode, lifeSourceOf } from "../metrics/node-energy.ts";
+import { nodeLifetimeDays } from "../metrics/life.ts";
+import { type WarmupTotals, nodeEnergyByState, lifetimeInput } from "../metrics/node-energy.ts";
 import type { RunRecord } from "../metrics/record.ts";
 import { TableBuilder } from "./builder.ts";
-import { RunCollector, shareLeft } from "./collector.ts";
-import { coursesOf, type Judged } from "./courses.ts";
+import { RunCollector, batteryShareLeft } from "./collector.ts";
+import { buildTimeSeriesTables, type ProtocolEvaluation } from "./courses.ts";
 import type { RunTables, Table } from "./description.ts";
 
 /** Per protocol; larger networks get fewer, wider intervals. */
-const LOOKS_MAX = 1_000_000;
+const MAX_BATTERY_SAMPLES = 1_000_000;
 /** Lower bound, even for the largest networks. */
 const INTERVALS_MIN = 20;
 /** Extra points in the outer 0.5 % of the latency curve, where protocols differ most. */
@@ -27,15 +27,15 @@ const LATENCY_SHARES = [...Array.from({ length: CURVE_STEPS + 1 }, (_, i) => i /
   (a, b) => a - b,
 );
 
-interface Seen {
+interface RunObservations {
   readonly record: RunRecord;
   readonly seen: RunCollector;
-  readonly judgement: Judgement | undefined;
+  readonly judgement: Evaluation | undefined;
   readonly coherence: CoherenceRecord;
 }
 
 export class Tabulation {
-  private readonly built: Built;
+  private readonly built: BuiltScenario;
   private readonly slicesPerInterval: number;
   private readonly intervals: number;
   private readonly nodes = new TableBuilder("nodes");
@@ -45,18 +45,18 @@ export class Tabulation {
   private readonly coherence = new TableBuilder("coherence");
   private readonly phases = new TableBuilder("phases");
   /** Kept to the end, since the plotted nodes depend on all protocols' misses. */
-  private readonly judged: Judged[] = [];
+  private readonly judged: ProtocolEvaluation[] = [];
   private links: Table<"links"> | undefined;
 
   /** @param slices number of slices per protocol run */
-  constructor(built: Built, slices: number) {
+  constructor(built: BuiltScenario, slices: number) {
     this.built = built;
     this.intervals = intervalsFor(built.world.nodes.length, slices);
     this.slicesPerInterval = slices / this.intervals;
   }
 
   /** Creates the observer for one protocol's run. */
-  watch(): RunCollector {
+  createCollector(): RunCollector {
     return new RunCollector(this.built.world, this.intervals, this.slicesPerInterval);
   }
 
@@ -64,8 +64,8 @@ export class Tabulation {
    * Adds a finished run.
    * @param judgement `undefined` without ground truth
    */
-  add(protocol: string, world: World, { record, seen, judgement, coherence }: Seen): void {
-    this.links ??= linksOf(world);
+  add(protocol: string, world: World, { record, seen, judgement, coherence }: RunObservations): void {
+    this.links ??= buildLinksTable(world);
     if (judgement !== undefined) this.judged.push({ protocol, judgement });
     this.addNodes(protocol, world, { record, seen, judgement });
     this.addCoherence(protocol, coherence);
@@ -80,12 +80,12 @@ export class Tabulation {
       nodes: this.nodes.table(),
       timeline: this.timeline.table(),
       latencies: this.latencies.table(),
-      ...coursesOf(this.built.world.nodes, this.judged),
+      ...buildTimeSeriesTables(this.built.world.nodes, this.judged),
       links: this.links ?? new TableBuilder("links").table(),
       losses: this.losses.table(),
       coherence: this.coherence.table(),
       phases: this.phases.table(),
-      heard: heardOf(this.built.world.nodes, this.judged),
+      heard: buildHeardTable(this.built.world.nodes, this.judged),
     };
   }
 
@@ -104,9 +104,9 @@ export class Tabulation {
     }
   }
 
-  private addNodes(protocol: string, world: World, { record, seen, judgement }: Omit<Seen, "coherence">): void {
+  private addNodes(protocol: string, world: World, { record, seen, judgement }: Omit<RunObservations, "coherence">): void {
     const { members, positions } = this.built;
-    const all = memberCount(members);
+    const all = subscriberCount(members);
     const hops = hopsToGateway(world);
     const { byNode } = seen;
     world.spec.nodes.forEach(({ name, isGateway }, node) => {
@@ -122,13 +122,13 @@ export class Tabulation {
         samples: samplesTaken(world, node),
         transmissions: byNode.transmissions[node],
         deliveries: byNode.deliveries[node],
-        expectedDeliveries: due * (all - (members[node] === NOT_A_MEMBER ? 0 : 1)),
+        expectedDeliveries: due * (all - (members[node] === NOT_A_SUBSCRIBER ? 0 : 1)),
         framesOnAir: byNode.frames[node],
         bytesOnAir: byNode.bytes[node],
         airtimeS: byNode.airtimeUs[node] / US_PER_S,
         ...energyColumns(world, node, record.baseline),
         lifeDays: lifeColumn(world, node, record.baseline),
-        batteryLeft: shareLeft(world, node),
+        batteryLeft: batteryShareLeft(world, node),
         diedS: diedUs === Number.POSITIVE_INFINITY ? Number.NaN : diedUs / US_PER_S,
         events: judgement?.events[node] ?? Number.NaN,
         missedEvents: judgement?.missedEvents[node] ?? Number.NaN,
@@ -173,14 +173,14 @@ export function intervalsFor(nodes: number, slices: number): number {
   for (let merged = 1; merged <= slices / INTERVALS_MIN; merged++) {
     if (slices % merged !== 0) continue;
     intervals = slices / merged;
-    if (nodes * intervals <= LOOKS_MAX) break;
+    if (nodes * intervals <= MAX_BATTERY_SAMPLES) break;
   }
   return intervals;
 }
 
-function energyColumns(world: World, node: number, baseline: Baseline) {
+function energyColumns(world: World, node: number, baseline: WarmupTotals) {
   const isPowered = world.spec.nodes[node].battery !== undefined;
-  const energy = isPowered ? energyOfNode(world, node, baseline) : undefined;
+  const energy = isPowered ? nodeEnergyByState(world, node, baseline) : undefined;
   return {
     sleepJ: energy?.sleep ?? Number.NaN,
     cpuJ: energy?.cpu ?? Number.NaN,
@@ -191,9 +191,9 @@ function energyColumns(world: World, node: number, baseline: Baseline) {
   };
 }
 
-function lifeColumn(world: World, node: number, baseline: Baseline): number {
-  const source = lifeSourceOf(world, node, true, baseline);
-  const days = source === undefined ? Number.NaN : lifeOfDays(source);
+function lifeColumn(world: World, node: number, baseline: WarmupTotals): number {
+  const source = lifetimeInput(world, node, true, baseline);
+  const days = source === undefined ? Number.NaN : nodeLifetimeDays(source);
   return days === Number.POSITIVE_INFINITY ? Number.NaN : days;
 }
 
@@ -212,26 +212,26 @@ function hopsToGateway(world: World): Float64Array {
 }
 
 /** Our choice: more than anybody reads. */
-const ROWS_MAX = 10_000;
+const MAX_HEARD_ROWS = 10_000;
 
 /**
  * Lists the events of text or multi-quantity sensors and their detection per protocol, for as many whole nodes as fit. Empty for scalar
  * readings.
  */
-function heardOf(nodes: readonly NodeSpec[], judged: readonly Judged[]): Table<"heard"> {
+function buildHeardTable(nodes: readonly NodeSpec[], judged: readonly ProtocolEvaluation[]): Table<"heard"> {
   const heard = new TableBuilder("heard");
   let rows = 0;
   for (const [node, { name, sensor }] of nodes.entries()) {
     if (sensor?.subjects === undefined) continue;
     const { subjects } = sensor;
-    const traces = judged.map(({ judgement }) => judgement.trace([node], ROWS_MAX).events);
+    const traces = judged.map(({ judgement }) => judgement.trace([node], MAX_HEARD_ROWS).events);
     rows += traces.reduce((sum, { length }) => sum + length, 0);
-    if (rows > ROWS_MAX) break;
+    if (rows > MAX_HEARD_ROWS) break;
     judged.forEach(({ protocol }, i) => {
       for (const { startS, endS, isDetected, delayS } of traces[i]) {
         const first = sensor.countBefore(Math.round(startS * US_PER_S) + 1) - 1;
         const about = subjects.nameOf(subjects.at(first));
-        const text = sayingOf(sensor, valueAt(sensor, first));
+        const text = formatSampleValue(sensor, valueAt(sensor, first));
         heard.push({ protocol, node: name, startS, endS, about, text, heard: isDetected, delayS });
       }
     });
@@ -249,7 +249,7 @@ function valueAt(sensor: NonNullable<NodeSpec["sensor"]>, ordinal: number): numb
 export const EVERY_LINK_MAX = 50_000;
 
 /** Ordered by sender. */
-function linksOf(world: World): Table<"links"> {
+function buildLinksTable(world: World): Table<"links"> {
   const { medium } = world;
   const { nodes } = world.spec;
   const table = new TableBuilder("links");

@@ -1,18 +1,18 @@
 /** Downsampling of a node's ground truth and estimates that preserves the apparent delays. */
-import type { BeliefRow, CourseRow } from "../beliefs/judgement.ts";
-import { firstWhere } from "../statistics/bisect.ts";
+import type { EstimateRow, StepRow } from "../beliefs/judgement.ts";
+import { bisectFirst } from "../statistics/bisect.ts";
 
 /** M4: first, minimum, maximum and last row of each interval (Jugel et al., "M4", VLDB 2014). */
 const ROWS_PER_INTERVAL = 4;
 /** Rounds of adding the samples behind kept estimates; these may in turn need older ones. */
 const ROUNDS = 3;
 /** Applied to the row budget while the result is too long. */
-const LESS = 0.75;
+const SHRINK_FACTOR = 0.75;
 
 /** One node's ground truth and each protocol's estimates, in time order. */
-export interface Lines {
-  readonly truth: readonly CourseRow[];
-  readonly beliefs: readonly (readonly BeliefRow[])[];
+export interface NodeSeries {
+  readonly truth: readonly StepRow[];
+  readonly beliefs: readonly (readonly EstimateRow[])[];
 }
 
 /**
@@ -20,12 +20,12 @@ export interface Lines {
  * samples behind those estimates. So no estimate precedes its sample, and few appear late through omission (none if every sample is sent).
  * @param most total row budget; may be exceeded if it is only a few rows per series
  */
-export function thinned(lines: Lines, most: number): Lines {
+export function downsampleSeries(lines: NodeSeries, most: number): NodeSeries {
   const { truth, beliefs } = lines;
   if (beliefs.reduce((sum, { length }) => sum + length, truth.length) <= most) return lines;
-  for (let share = most / (beliefs.length + 1); ; share *= LESS) {
+  for (let share = most / (beliefs.length + 1); ; share *= SHRINK_FACTOR) {
     const intervals = Math.max(1, Math.floor(share / ROWS_PER_INTERVAL));
-    const kept = closed(lines, peaks(truth, intervals));
+    const kept = addDependentRows(lines, selectM4Rows(truth, intervals));
     const rows = kept.believed.reduce((sum, { size }) => sum + size, kept.measured.size);
     if (rows > most && intervals > 1) continue;
     return {
@@ -35,7 +35,7 @@ export function thinned(lines: Lines, most: number): Lines {
   }
 }
 
-function peaks(truth: readonly CourseRow[], intervals: number): Set<number> {
+function selectM4Rows(truth: readonly StepRow[], intervals: number): Set<number> {
   const kept = new Set<number>();
   const startS = truth.at(0)?.atS ?? 0;
   const widthS = ((truth.at(-1)?.atS ?? 0) - startS) / intervals;
@@ -60,7 +60,7 @@ function peaks(truth: readonly CourseRow[], intervals: number): Set<number> {
 }
 
 /** Adds the estimates for the kept ground-truth rows, and the samples behind them. */
-function closed({ truth, beliefs }: Lines, measured: Set<number>) {
+function addDependentRows({ truth, beliefs }: NodeSeries, measured: Set<number>) {
   const times = truth.map(({ atS }) => atS);
   const believedTimes = beliefs.map((line) => line.map(({ atS }) => atS));
   const believed = beliefs.map(() => new Set<number>());
@@ -85,10 +85,10 @@ function closed({ truth, beliefs }: Lines, measured: Set<number>) {
 
 /** Index of the last ascending time before `atS`, or −1. */
 function lastBefore(times: readonly number[], atS: number): number {
-  return firstWhere(-1, times.length, (at) => times[at] >= atS) - 1;
+  return bisectFirst(-1, times.length, (at) => times[at] >= atS) - 1;
 }
 
 /** Index of the last ascending time at or before `atS`, or −1. */
 function lastNotAfter(times: readonly number[], atS: number): number {
-  return firstWhere(-1, times.length, (at) => times[at] > atS) - 1;
+  return bisectFirst(-1, times.length, (at) => times[at] > atS) - 1;
 }

@@ -3,14 +3,14 @@ import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import type { StoredTrace } from "./read-trace.ts";
 
 /** Returns the rows from the root cause to this row. */
-export function chainTo(trace: StoredTrace, row: number): readonly number[] {
+export function causeChain(trace: StoredTrace, row: number): readonly number[] {
   const chain: number[] = [];
   for (let at = row; at >= 0; at = trace.cause[at]) chain.push(at);
   return chain.reverse();
 }
 
 /** Returns a node's last row at or before `atUs`, if any. */
-export function lastRowOf(trace: StoredTrace, node: string, atUs: number): number | undefined {
+export function findLastRow(trace: StoredTrace, node: string, atUs: number): number | undefined {
   for (let row = trace.length - 1; row >= 0; row--) {
     if (trace.node[row] === node && trace.timeUs[row] <= atUs) return row;
   }
@@ -25,7 +25,7 @@ export interface MessageRows {
 }
 
 /** Finds a message's publication and deliveries. */
-export function rowsOfMessage(trace: StoredTrace, origin: string, timestampMs: number): MessageRows {
+export function findMessageRows(trace: StoredTrace, origin: string, timestampMs: number): MessageRows {
   let published: number | undefined;
   const delivered = new Map<string, number>();
   for (let row = 0; row < trace.length; row++) {

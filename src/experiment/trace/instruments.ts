@@ -3,7 +3,7 @@ import { Trace } from "../../../sim/trace/trace.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { checkInstant } from "../checkpoint/forked.ts";
-import { type ProtocolProfile, profileOf } from "./profile.ts";
+import { type ProtocolProfile, buildProfile } from "./profile.ts";
 
 export interface TraceOptions {
   /** Maximum number of rows. */
@@ -60,7 +60,7 @@ export class Instruments {
   /** Collects the trace and profile of a finished run. */
   end(protocol: string, world: World): void {
     const { clockNs, trace: wanted } = this.options;
-    const profile = clockNs && profileOf(protocol, world, clockNs() - this.startNs);
+    const profile = clockNs && buildProfile(protocol, world, clockNs() - this.startNs);
     if (profile !== undefined) this.profiles.push(profile);
     if (this.trace === undefined || wanted === undefined) return;
     const { length: rows, stoppedUs } = this.trace;

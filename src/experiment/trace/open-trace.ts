@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { tracedProtocol, traceFile } from "../store/layout.ts";
-import { checkedFile, readManifest } from "../store/open-results.ts";
+import { readVerifiedFile, readManifest } from "../store/open-results.ts";
 import { StoreError } from "../store/store-error.ts";
-import { type StoredTrace, traceFrom } from "./read-trace.ts";
+import { type StoredTrace, parseTrace } from "./read-trace.ts";
 
 export interface OpenedTrace {
   readonly protocol: string;
@@ -23,6 +23,6 @@ export async function openTrace(folder: string, protocol: string | undefined): P
   if (wanted === undefined) throw new StoreError(folder, `${traced.length} traces`, choice, "--protocol NAME");
   if (!traced.includes(wanted)) throw new StoreError(folder, `no trace of ${wanted}`, choice);
   const path = traceFile(wanted);
-  const bytes = Uint8Array.from(checkedFile(folder, path, manifest));
-  return { protocol: wanted, trace: await traceFrom(bytes, join(folder, path)) };
+  const bytes = Uint8Array.from(readVerifiedFile(folder, path, manifest));
+  return { protocol: wanted, trace: await parseTrace(bytes, join(folder, path)) };
 }

@@ -1,13 +1,13 @@
 /** Profile of a run's wall-clock and simulated time. Wall-clock time is never part of a result. */
-import { STATE } from "../../../sim/energy/ledger.ts";
+import { POWER_STATE } from "../../../sim/energy/ledger.ts";
 import { type KindProfile, ProfilingKernel } from "../../../sim/kernel/profiling-kernel.ts";
 import type { World } from "../../../sim/world.ts";
 
-const TOLD = {
-  transmit: STATE.transmit,
-  listen: STATE.listen,
-  sampling: STATE.sample,
-  cpu: STATE.cpu,
+const PROFILED_STATES = {
+  transmit: POWER_STATE.transmit,
+  listen: POWER_STATE.listen,
+  sampling: POWER_STATE.sample,
+  cpu: POWER_STATE.cpu,
 } as const;
 
 export interface ProtocolProfile {
@@ -19,27 +19,27 @@ export interface ProtocolProfile {
   /** Event kinds, by descending wall-clock time. */
   readonly kinds: readonly KindProfile[];
   /** Shares of battery-powered nodes' uptime; `sampling` is sleep with channel checks. */
-  readonly shares: { readonly [state in keyof typeof TOLD | "radioOff"]: number };
+  readonly shares: { readonly [state in keyof typeof PROFILED_STATES | "radioOff"]: number };
 }
 
 /** Returns a finished run's profile; `undefined` without a profiling kernel. */
-export function profileOf(protocol: string, world: World, wallNs: number): ProtocolProfile | undefined {
+export function buildProfile(protocol: string, world: World, wallNs: number): ProtocolProfile | undefined {
   const { kernel } = world;
   if (!(kernel instanceof ProfilingKernel)) return undefined;
-  const shares = sharesOf(world);
+  const shares = stateShares(world);
   return { protocol, wallNs, simulatedUs: kernel.nowUs, kinds: kernel.profile(), shares };
 }
 
 /** Excludes gateways, which always listen. */
-function sharesOf({ kernel, ledger, processors, spec }: World): ProtocolProfile["shares"] {
+function stateShares({ kernel, ledger, processors, spec }: World): ProtocolProfile["shares"] {
   const us = { transmit: 0, listen: 0, sampling: 0, cpu: 0 };
   let aliveUs = 0;
   spec.nodes.forEach(({ isGateway }, node) => {
     if (isGateway) return;
-    aliveUs += ledger.residency(node, STATE.sleep, kernel.nowUs);
+    aliveUs += ledger.residency(node, POWER_STATE.sleep, kernel.nowUs);
     for (const name of ["transmit", "listen", "sampling"] as const)
-      us[name] += ledger.residency(node, TOLD[name], kernel.nowUs);
-    us.cpu += ledger.residency(node, STATE.cpu, kernel.nowUs) + processors.busyUs(node, kernel.nowUs);
+      us[name] += ledger.residency(node, PROFILED_STATES[name], kernel.nowUs);
+    us.cpu += ledger.residency(node, POWER_STATE.cpu, kernel.nowUs) + processors.busyUs(node, kernel.nowUs);
   });
   const share = (part: number) => (aliveUs === 0 ? 0 : part / aliveUs);
   return {

@@ -1,6 +1,6 @@
 /** Reads traces from Parquet files and result folders. */
 import { type DecodedArray, type FileMetaData, parquetMetadata, parquetRead } from "hyparquet";
-import { described } from "../store/read-table.ts";
+import { describeColumns } from "../store/read-table.ts";
 import { StoreError } from "../store/store-error.ts";
 import { TRACE_COLUMNS, type TraceColumnName } from "./columns.ts";
 import { TRACE_SCHEMA } from "./write-trace.ts";
@@ -27,12 +27,12 @@ export interface StoredTrace {
  * @param file name for error messages
  * @throws {StoreError} if it is no trace, or a cause is not an earlier row
  */
-export async function traceFrom(bytes: Uint8Array<ArrayBuffer>, file: string): Promise<StoredTrace> {
+export async function parseTrace(bytes: Uint8Array<ArrayBuffer>, file: string): Promise<StoredTrace> {
   const buffer = bytes.buffer.slice(bytes.byteOffset, bytes.byteOffset + bytes.byteLength);
   try {
     const metadata = parquetMetadata(buffer);
     checkSchema(metadata, file);
-    const trace = await columnsFrom(buffer, metadata, file);
+    const trace = await readColumns(buffer, metadata, file);
     checkCauses(trace.cause, file);
     return trace;
   } catch (error) {
@@ -42,13 +42,13 @@ export async function traceFrom(bytes: Uint8Array<ArrayBuffer>, file: string): P
 }
 
 function checkSchema({ schema, num_rows }: FileMetaData, file: string): void {
-  if (described(schema).join() !== described(TRACE_SCHEMA).join()) {
+  if (describeColumns(schema).join() !== describeColumns(TRACE_SCHEMA).join()) {
     throw new StoreError(file, "other columns", "a trace of this version", "run the folder's resolved.yaml again");
   }
   if (!(Number(num_rows) <= ROWS_MAX)) throw new StoreError(file, `${num_rows} rows`, `at most ${ROWS_MAX}`);
 }
 
-async function columnsFrom(file: ArrayBuffer, metadata: FileMetaData, path: string): Promise<StoredTrace> {
+async function readColumns(file: ArrayBuffer, metadata: FileMetaData, path: string): Promise<StoredTrace> {
   const names = Object.keys(TRACE_COLUMNS) as TraceColumnName[];
   const length = Number(metadata.num_rows);
   // Allocate by actual chunk content, not by the declared row count.

@@ -8,13 +8,13 @@ import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import type { StoredTrace } from "./read-trace.ts";
 
 /** Returns the text of a non-numeric sample. */
-type SaidSample = (node: string, ordinal: number) => string;
+type SampleText = (node: string, ordinal: number) => string;
 
 /** One row: "12.345678 s  node-7: hears a frame of node-5". */
-export function sentenceOf(trace: StoredTrace, row: number, said?: SaidSample): string {
+export function formatTraceRow(trace: StoredTrace, row: number, sampleText?: SampleText): string {
   const isPublished = trace.group[row] === "message" && trace.kind[row] === NODE_KINDS.published;
-  const words = isPublished && said ? `, ${quotedText(said(trace.node[row], trace.a[row]))}` : "";
-  return `${(trace.timeUs[row] / US_PER_S).toFixed(6)} s  ${trace.node[row]}: ${wordsOf(trace, row)}${words}`;
+  const words = isPublished && sampleText ? `, ${quotedText(sampleText(trace.node[row], trace.a[row]))}` : "";
+  return `${(trace.timeUs[row] / US_PER_S).toFixed(6)} s  ${trace.node[row]}: ${describeRow(trace, row)}${words}`;
 }
 
 /** A message's id: "node-7:1767225612000". */
@@ -22,13 +22,13 @@ export function messageName(origin: string, timestampMs: number): string {
   return `${origin}:${timestampMs}`;
 }
 
-function wordsOf(trace: StoredTrace, row: number): string {
+function describeRow(trace: StoredTrace, row: number): string {
   const { [row]: kind } = trace.kind;
   switch (trace.group[row]) {
     case "frame":
-      return frameWords(trace, row, kind);
+      return describeFrameRow(trace, row, kind);
     case "message":
-      return messageWords(trace, row, kind);
+      return describeMessageRow(trace, row, kind);
     case "node":
       if (isFaultRow(kind)) return `a ${kind}`;
       return kind === NODE_KINDS.booted || kind === NODE_KINDS.died ? kind : `notes "${kind}"`;
@@ -37,7 +37,7 @@ function wordsOf(trace: StoredTrace, row: number): string {
   }
 }
 
-function frameWords(trace: StoredTrace, row: number, kind: string): string {
+function describeFrameRow(trace: StoredTrace, row: number, kind: string): string {
   const bytes = `${trace.a[row]} B`;
   const peer = trace.peer[row];
   const to = peer === null ? "all in range" : peer;
@@ -48,7 +48,7 @@ function frameWords(trace: StoredTrace, row: number, kind: string): string {
   return kind === "received" ? `receives the frame from ${peer}` : `does not receive the frame from ${peer} (${kind})`;
 }
 
-function messageWords(trace: StoredTrace, row: number, kind: string): string {
+function describeMessageRow(trace: StoredTrace, row: number, kind: string): string {
   const message = messageName(trace.origin[row] ?? "", trace.timestampMs[row]);
   if (kind === NODE_KINDS.published) return `publishes ${message}, sample ${trace.a[row]}`;
   const hops = trace.a[row];

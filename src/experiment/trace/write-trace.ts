@@ -1,7 +1,7 @@
 /** Writes a trace as a Parquet file, deterministically. */
 import { ByteWriter, type ColumnSource, ParquetWriter } from "hyparquet-writer";
 import { NOBODY, type Trace } from "../../../sim/trace/trace.ts";
-import { COLUMNS_KEY, schemaFrom } from "../store/write-table.ts";
+import { COLUMNS_KEY, buildParquetSchema } from "../store/write-table.ts";
 import { VERSION } from "../version.ts";
 import { TRACE_COLUMNS, TRACE_DETAILS, type TraceColumnName } from "./columns.ts";
 
@@ -9,7 +9,7 @@ import { TRACE_COLUMNS, TRACE_DETAILS, type TraceColumnName } from "./columns.ts
 export const KINDS_KEY = "resonance-sim.kinds";
 
 /** Only the row group being written is in memory twice. */
-const PIECE_ROWS = 100_000;
+const ROW_GROUP_ROWS = 100_000;
 
 /** For increasing columns; the writer chooses for the others. */
 const ENCODINGS: { readonly [column: string]: ColumnSource["encoding"] } = {
@@ -18,28 +18,28 @@ const ENCODINGS: { readonly [column: string]: ColumnSource["encoding"] } = {
   cause: "DELTA_BINARY_PACKED",
 };
 
-export const TRACE_SCHEMA = schemaFrom("trace", TRACE_COLUMNS);
+export const TRACE_SCHEMA = buildParquetSchema("trace", TRACE_COLUMNS);
 
 /**
  * Encodes a trace, one row group at a time.
  * @param names node names by index
  */
-export function parquetOfTrace(trace: Trace, names: readonly string[]): Uint8Array<ArrayBuffer> {
+export function encodeParquetTrace(trace: Trace, names: readonly string[]): Uint8Array<ArrayBuffer> {
   const writer = new ByteWriter();
   const file = new ParquetWriter({
     writer,
     schema: TRACE_SCHEMA,
     kvMetadata: [
       { key: COLUMNS_KEY, value: JSON.stringify(TRACE_COLUMNS) },
-      { key: KINDS_KEY, value: JSON.stringify(kindsOf(trace)) },
+      { key: KINDS_KEY, value: JSON.stringify(kindSummary(trace)) },
     ],
     createdBy: `resonance-sim version ${VERSION}`,
   });
   const stamps = trace.messages.map(({ timestampMs }) => BigInt(timestampMs));
-  for (let from = 0; from < trace.length; from += PIECE_ROWS) {
-    const columns = columnsOf(trace, from, Math.min(PIECE_ROWS, trace.length - from), names, stamps);
+  for (let from = 0; from < trace.length; from += ROW_GROUP_ROWS) {
+    const columns = buildRowGroup(trace, from, Math.min(ROW_GROUP_ROWS, trace.length - from), names, stamps);
     const columnData = Object.entries(columns).map(([name, data]) => ({ name, data, encoding: ENCODINGS[name] }));
-    file.write({ columnData: columnData as ColumnSource[], rowGroupSize: PIECE_ROWS });
+    file.write({ columnData: columnData as ColumnSource[], rowGroupSize: ROW_GROUP_ROWS });
   }
   file.finish();
   return new Uint8Array(writer.getBuffer());
@@ -47,7 +47,7 @@ export function parquetOfTrace(trace: Trace, names: readonly string[]): Uint8Arr
 
 type Columns = { readonly [C in TraceColumnName]: ColumnSource["data"] };
 
-function columnsOf(
+function buildRowGroup(
   trace: Trace,
   from: number,
   length: number,
@@ -87,7 +87,7 @@ function columnsOf(
   return { row, timeUs, node, kind, group, cause, peer, origin, timestampMs, a, b };
 }
 
-function kindsOf({ kinds, counts, stoppedUs }: Trace) {
+function kindSummary({ kinds, counts, stoppedUs }: Trace) {
   const rows = kinds.map(({ name, group }, kind) => ({
     kind: name,
     group,

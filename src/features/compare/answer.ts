@@ -1,29 +1,29 @@
 /** Builds the answer of a run or sweep: comparison table, conclusion, caveats and warnings. */
 import type { Answer, Section } from "../../../reports/answer/answer.ts";
 import { expectationLines } from "../../../reports/expectations.ts";
-import { warningsOf } from "../../../reports/notes.ts";
-import { count, counted, duration, wholePercent } from "../../../reports/number.ts";
+import { formatRunWarnings } from "../../../reports/notes.ts";
+import { count, formatCountWithNoun, duration, wholePercent } from "../../../reports/number.ts";
 import { ArmNames } from "../../../reports/protocols/arm-names.ts";
 import { CONGESTED } from "../../../reports/protocols/sentences.ts";
-import { listWords } from "../../../reports/protocols/words.ts";
+import { joinList } from "../../../reports/protocols/words.ts";
 import { alarmLines } from "../../../reports/verdict/alarm-lines.ts";
 import type { EnergyByState, RunResult } from "../../experiment/result.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
 import type { IntervalMethod } from "../../study/estimate.ts";
-import { estimateOf, MISSED_ALARMS } from "../../study/quantity.ts";
-import { loggedAlarms } from "../../verdict/alarms.ts";
-import { missesOf } from "../../verdict/misses.ts";
-import { kindOf } from "../../verdict/need.ts";
-import { studyOfRun } from "../../verdict/one-world.ts";
-import { conclusionOf } from "./conclusion.ts";
-import { comparisonTable, explainingTables, type Findings, referenceTables } from "./tables.ts";
+import { estimateMetric, MISSED_ALARMS } from "../../study/quantity.ts";
+import { aggregateLoggedAlarms } from "../../verdict/alarms.ts";
+import { countRunMisses } from "../../verdict/misses.ts";
+import { chooseCostMetric } from "../../verdict/need.ts";
+import { runAsStudy } from "../../verdict/one-world.ts";
+import { writeConclusion } from "./conclusion.ts";
+import { comparisonTable, explainingTables, type ComparisonContext, referenceTables } from "./tables.ts";
 
 /**
  * The method of the intervals, so that it can be cited.
  * @param has whether the output has ratios, and missed alarms
  */
-export function methodWords(
+export function methodText(
   method: IntervalMethod,
   has: { readonly ratios: boolean; readonly missedAlarms: boolean },
 ): string {
@@ -49,7 +49,7 @@ export function studyFacts({ seeds, nodes, radio, durationS, warmupS, axes }: St
   const isVaried = (what: RegExp) =>
     axes.some(({ paths, steps }) => steps.length > 1 && paths.some((path) => what.test(path)));
   return [
-    ...(isVaried(/^(nodes|nodes\.count|topology|topology\.file)$/) ? [] : [counted(nodes, "node")]),
+    ...(isVaried(/^(nodes|nodes\.count|topology|topology\.file)$/) ? [] : [formatCountWithNoun(nodes, "node")]),
     ...(radio === undefined || isVaried(/^radio(\.kind)?$/) ? [] : [RADIO_NAMES.get(radio) ?? radio]),
     ...(isVaried(/^duration$/) ? [] : [duration(durationS)]),
     ...(warmupS === undefined || isVaried(/^warmup$/) ? [] : [`warm-up ${duration(warmupS)}`]),
@@ -62,10 +62,10 @@ const ALARMS_MAX = 6;
 
 /** The part of the answer that runs and sweeps share. */
 export function comparisonAnswer(study: Study, comparison: StudyComparison = compareStudy(study)): Answer {
-  const findings: Findings = { study, comparison, names: new ArmNames(study) };
+  const findings: ComparisonContext = { study, comparison, names: new ArmNames(study) };
   const { groups, method, metrics } = comparison;
   const best = groups.length === 1 ? study.arms.find(({ id }) => id === groups[0].ranking[0]) : undefined;
-  const alarms = alarmLines(loggedAlarms(best ?? {}), ALARMS_MAX, study.clock);
+  const alarms = alarmLines(aggregateLoggedAlarms(best ?? {}), ALARMS_MAX, study.clock);
   const unknown = (study.references ?? []).filter(({ protocol }) =>
     study.arms.every((arm) => arm.protocol !== protocol),
   );
@@ -76,8 +76,8 @@ export function comparisonAnswer(study: Study, comparison: StudyComparison = com
       groups.length === 0
         ? []
         : [comparisonTable(findings), ...referenceTables(findings), ...explainingTables(findings)],
-    headline: conclusionOf(findings),
-    method: methodWords(method, {
+    headline: writeConclusion(findings),
+    method: methodText(method, {
       ratios: groups.some(({ pairs }) => pairs.length > 0),
       missedAlarms: metrics.includes(MISSED_ALARMS),
     }),
@@ -102,9 +102,9 @@ export function section(id: string, title: string, lines: readonly string[], isD
 
 /** Warns if the channel is congested on average; a single run has this warning in its result. */
 export function congestionWarnings(study: Study): readonly string[] {
-  const full = study.arms.filter((arm) => (estimateOf(arm, "channelLoad.max", "none")?.mean ?? 0) > CONGESTED);
+  const full = study.arms.filter((arm) => (estimateMetric(arm, "channelLoad.max", "none")?.mean ?? 0) > CONGESTED);
   if (full.length === 0) return [];
-  const protocols = listWords([...new Set(full.map(({ protocol }) => protocol))]);
+  const protocols = joinList([...new Set(full.map(({ protocol }) => protocol))]);
   const where = study.axes.length === 0 ? "" : ` in ${count(full.length)} of ${count(study.arms.length)} rows`;
   return [
     `The channel load exceeds ${wholePercent(CONGESTED)} with ${protocols}${where}: this compares congestion, not protocols.`,
@@ -113,18 +113,18 @@ export function congestionWarnings(study: Study): readonly string[] {
 
 /** The answer of one run. */
 export function runAnswer(result: RunResult): Answer {
-  const answer = comparisonAnswer(studyOfRun(result));
+  const answer = comparisonAnswer(runAsStudy(result));
   return {
     ...answer,
     sections: [
-      ...section("batteries", "Batteries", [...firstBatteries(result), ...largeParts(result)]),
+      ...section("batteries", "Batteries", [...firstBatteries(result), ...peripheralNotes(result)]),
       ...section("energy", "Energy", dominantStates(result), true),
-      ...section("caveats", "Caveats", caveatsOf(result), true),
+      ...section("caveats", "Caveats", runCaveats(result), true),
       ...section("faults", "Faults", result.happened ?? []),
       ...section("expectations", "Expectations", expectationLines(result)),
       ...answer.sections,
     ],
-    warnings: [...answer.warnings, ...warningsOf(result)],
+    warnings: [...answer.warnings, ...formatRunWarnings(result)],
   };
 }
 
@@ -144,13 +144,13 @@ function firstBatteries({ protocols }: RunResult): readonly string[] {
 }
 
 /** Sensors and other parts are mentioned from this share of the energy on. Our choice. */
-const LARGE_PARTS = 0.2;
+const PERIPHERAL_SHARE_MIN = 0.2;
 
-function largeParts({ protocols }: RunResult): readonly string[] {
+function peripheralNotes({ protocols }: RunResult): readonly string[] {
   const shares = Object.values(protocols).flatMap(({ metrics: { energyByStateJ, energyJ } }) =>
     energyByStateJ.parts === undefined || energyJ === 0 ? [] : [energyByStateJ.parts / energyJ],
   );
-  if (!(Math.max(...shares) >= LARGE_PARTS)) return [];
+  if (!(Math.max(...shares) >= PERIPHERAL_SHARE_MIN)) return [];
   return [
     `Sensors and other parts (nodes.draws) take ${shareRange(shares)} of the energy, which no protocol can save.`,
   ];
@@ -175,13 +175,13 @@ function dominantStates({ protocols }: RunResult): readonly string[] {
       .map(([name, { metrics }]) => ({ name, share: metrics.energyByStateJ[state] / metrics.energyJ }))
       .filter(({ share }) => share >= 0.5 && share <= 1);
     const [range, names] = [shareRange(own.map(({ share }) => share)), own.map(({ name }) => name)];
-    return own.length === 0 ? [] : [`${STATES[state]} takes ${range} of the energy with ${listWords(names)}.`];
+    return own.length === 0 ? [] : [`${STATES[state]} takes ${range} of the energy with ${joinList(names)}.`];
   });
 }
 
 /** Explains empty or misleadingly good cells of the table. */
-function caveatsOf(result: RunResult): readonly string[] {
-  const kind = kindOf(studyOfRun(result));
+function runCaveats(result: RunResult): readonly string[] {
+  const kind = chooseCostMetric(runAsStudy(result));
   if (kind === "tokenTime") return [];
   const all = Object.entries(result.protocols).map(([name, { metrics }]) => ({ name, ...metrics }));
   const deaths = all.flatMap(({ name, deaths }) => (deaths > 0 ? [`${count(deaths)} with ${name}`] : []));
@@ -189,7 +189,7 @@ function caveatsOf(result: RunResult): readonly string[] {
     ? "no alarm occurred: set a longer duration, or check the alarm's limits"
     : "the scenario defines none (audience.alarm, or labelled windows)";
   return [
-    all.every((one) => missesOf(one) === null) && `Missed alarms are not known, because ${why}.`,
+    all.every((one) => countRunMisses(one) === null) && `Missed alarms are not known, because ${why}.`,
     deaths.length > 0 && `Nodes died (${deaths.join(", ")}); the PDR counts only what living nodes sent.`,
     kind === "bytes" && "No radio was simulated, so energy and lifetime are not compared.",
   ].filter((one) => one !== false);

@@ -1,19 +1,19 @@
 /** The conclusion of a comparison in at most three sentences: Resonance against MQTT, its causes, and the best of all. */
 import { significant } from "../../../reports/answer/cells.ts";
 import { count, wholePercent } from "../../../reports/number.ts";
-import { capital, listWords } from "../../../reports/protocols/words.ts";
-import { QUANTITIES, type QuantityWords, ratioWords } from "../../../reports/verdict/compared.ts";
+import { capital, joinList } from "../../../reports/protocols/words.ts";
+import { QUANTITIES, type QuantityTerms, ratioSentence } from "../../../reports/verdict/compared.ts";
 import { meanOf } from "../../experiment/statistics/averages.ts";
 import { type ComparedArm, type ComparedGroup, LIFETIME } from "../../study/comparison.ts";
 import type { Estimate } from "../../study/estimate.ts";
 import { MISSED_ALARMS } from "../../study/quantity.ts";
-import { eventsOf } from "../../verdict/contest.ts";
-import { MARGIN } from "../../verdict/need.ts";
+import { eventNoun } from "../../verdict/contest.ts";
+import { EQUIVALENCE_MARGIN } from "../../verdict/need.ts";
 import { columnFor } from "./metric-column.ts";
-import { armIn, type Findings } from "./tables.ts";
+import { armIn, type ComparisonContext } from "./tables.ts";
 
 /** By primary metric. */
-const WORDS: { readonly [metric: string]: QuantityWords } = {
+const TERMS: { readonly [metric: string]: QuantityTerms } = {
   [LIFETIME]: QUANTITIES.firstBattery,
   energyJ: QUANTITIES.energy,
   bytesOnAir: QUANTITIES.bytes,
@@ -21,47 +21,47 @@ const WORDS: { readonly [metric: string]: QuantityWords } = {
 };
 
 /** Returns the sentences, or a notice if there are no results yet. */
-export function conclusionOf(findings: Findings): readonly string[] {
+export function writeConclusion(findings: ComparisonContext): readonly string[] {
   const { groups } = findings.comparison;
   if (groups.length === 0) return ["No simulation has a result yet."];
   const first = groups.length === 1 ? pairSentence(findings, groups[0]) : rangeSentence(findings);
   return [first, causesSentence(findings), bestSentence(findings)].filter((one) => one !== undefined);
 }
 
-function ratioIn({ pairs: [pair] }: ComparedGroup, { comparison }: Findings): Estimate | undefined {
+function primaryRatio({ pairs: [pair] }: ComparedGroup, { comparison }: ComparisonContext): Estimate | undefined {
   return pair?.ratios[comparison.primary];
 }
 
 const includesOne = ({ interval }: Estimate): boolean =>
   interval !== undefined && interval.low <= 1 && interval.high >= 1;
 
-function pairSentence(findings: Findings, group: ComparedGroup): string {
+function pairSentence(findings: ComparisonContext, group: ComparedGroup): string {
   const { names, comparison } = findings;
   const [pair] = group.pairs;
-  const ratio = ratioIn(group, findings);
+  const ratio = primaryRatio(group, findings);
   const arms = pair === undefined ? group.arms : [armIn(group, pair.arm), armIn(group, pair.baseline)];
   const failures = arms.flatMap((arm) => {
-    const words = failureWords(arm);
+    const words = failureClause(arm);
     return words === undefined ? [] : [`${names.name(arm)} ${words}`];
   });
-  const but = failures.length === 0 ? "" : `, but ${listWords(failures)}`;
-  if (ratio === undefined) return `${listWords(arms.map((arm) => valueWords(findings, arm)))}${but}.`;
+  const but = failures.length === 0 ? "" : `, but ${joinList(failures)}`;
+  if (ratio === undefined) return `${joinList(arms.map((arm) => valueClause(findings, arm)))}${but}.`;
   const [subject, baseline] = arms.map((arm) => names.name(arm));
-  return `${ratioWords(subject, baseline, { value: ratio.mean, ...ratio.interval }, WORDS[comparison.primary])}${but}.`;
+  return `${ratioSentence(subject, baseline, { value: ratio.mean, ...ratio.interval }, TERMS[comparison.primary])}${but}.`;
 }
 
 /** "MQTT has a network lifetime of 1.2 years". */
-function valueWords({ names, comparison: { primary } }: Findings, arm: ComparedArm): string {
+function valueClause({ names, comparison: { primary } }: ComparisonContext, arm: ComparedArm): string {
   const mean = arm.estimates[primary]?.mean;
-  if (mean === undefined) return `${names.name(arm)} has no ${WORDS[primary].noun}`;
+  if (mean === undefined) return `${names.name(arm)} has no ${TERMS[primary].noun}`;
   const { unit, perBase } = columnFor(primary, [mean]);
   const amount = `${significant(mean * perBase)} ${unit === "" ? "per second" : unit}`;
-  const { verb, noun } = WORDS[primary];
+  const { verb, noun } = TERMS[primary];
   return `${names.name(arm)} ${verb} ${verb === "has" ? `a ${noun} of ${amount}` : amount}`;
 }
 
 /** The one figure by which an arm misses the reliability target. */
-function failureWords({ failing, estimates, kind }: ComparedArm): string | undefined {
+function failureClause({ failing, estimates, kind }: ComparedArm): string | undefined {
   const percent = (metric: string) => `${significant(100 * (estimates[metric]?.mean ?? 0))} %`;
   switch (failing) {
     case "oracle":
@@ -71,17 +71,17 @@ function failureWords({ failing, estimates, kind }: ComparedArm): string | undef
     case "undelivered":
       return `has a PDR of ${percent("deliveryRatio")}`;
     case "missed":
-      return `misses ${percent(MISSED_ALARMS)} of the ${eventsOf(kind)}`;
+      return `misses ${percent(MISSED_ALARMS)} of the ${eventNoun(kind)}`;
     default:
       return undefined;
   }
 }
 
 /** Over several combinations of factors: the lowest and the highest ratio of the same two protocols. */
-function rangeSentence(findings: Findings): string | undefined {
+function rangeSentence(findings: ComparisonContext): string | undefined {
   const { names, comparison } = findings;
   const ends = comparison.groups.flatMap((group) => {
-    const ratio = ratioIn(group, findings);
+    const ratio = primaryRatio(group, findings);
     return ratio === undefined
       ? []
       : [{ group, ratio, arms: [group.pairs[0].arm, group.pairs[0].baseline].map((id) => armIn(group, id)) }];
@@ -95,7 +95,7 @@ function rangeSentence(findings: Findings): string | undefined {
   const [least, most] = [sorted[0], sorted.at(-1)!].map(
     ({ group, ratio }) => `${significant(ratio.mean)} (${names.settings(group.factors)})`,
   );
-  const { verb, noun } = WORDS[comparison.primary];
+  const { verb, noun } = TERMS[comparison.primary];
   const some = (what: string, own: readonly unknown[]) =>
     own.length === 0 ? [] : [`${what} in ${count(own.length)} of ${count(ends.length)} combinations`];
   const caveats = [
@@ -108,17 +108,17 @@ function rangeSentence(findings: Findings): string | undefined {
       ends.filter(({ arms }) => arms.some(({ failing }) => failing !== undefined)),
     ),
   ];
-  return `${subject} ${verb} from ${least} to ${most} times the ${noun} of ${named(1)[0]}${caveats.length === 0 ? "" : `; ${listWords(caveats)}`}.`;
+  return `${subject} ${verb} from ${least} to ${most} times the ${noun} of ${named(1)[0]}${caveats.length === 0 ? "" : `; ${joinList(caveats)}`}.`;
 }
 
 /** The factor of each cause; over several combinations, its geometric mean. */
-function causesSentence(findings: Findings): string | undefined {
+function causesSentence(findings: ComparisonContext): string | undefined {
   const { groups } = findings.comparison;
   if (groups.some(({ steps }) => steps.length === 0)) return undefined;
   const logsByCause = groups.map(({ steps }) => {
     const logs = new Map<string, number>();
     for (const { causes, ratio } of steps)
-      logs.set(listWords(causes), (logs.get(listWords(causes)) ?? 0) + Math.log(ratio.mean));
+      logs.set(joinList(causes), (logs.get(joinList(causes)) ?? 0) + Math.log(ratio.mean));
     return logs;
   });
   if (groups.every(({ steps }) => steps.length === 1)) {
@@ -127,7 +127,7 @@ function causesSentence(findings: Findings): string | undefined {
     );
     return missing.length === 0
       ? undefined
-      : `To split this into filtering, transport and payload, add ${listWords(missing)} to the protocols.`;
+      : `To split this into filtering, transport and payload, add ${joinList(missing)} to the protocols.`;
   }
   const causes = [...logsByCause[0].keys()];
   if (logsByCause.some((logs) => logs.size !== causes.length || causes.some((cause) => !logs.has(cause))))
@@ -143,7 +143,7 @@ function causesSentence(findings: Findings): string | undefined {
 const NAMED_MAX = 4;
 
 /** The best arm by mean among those that meet the target; omitted if the first sentence covers it. */
-function bestSentence(findings: Findings): string | undefined {
+function bestSentence(findings: ComparisonContext): string | undefined {
   const { names, comparison } = findings;
   const { groups, primary } = comparison;
   const able = groups.map((group) =>
@@ -155,7 +155,7 @@ function bestSentence(findings: Findings): string | undefined {
   const among = arms.some(({ failing }) => failing !== undefined)
     ? "among those that meet the reliability target, "
     : "";
-  const { best } = WORDS[primary];
+  const { best } = TERMS[primary];
   if (groups.length > 1) {
     if (groups.every((group) => group.arms.length <= 2) && rangeSentence(findings) !== undefined) return undefined;
     const wins = [
@@ -172,14 +172,14 @@ function bestSentence(findings: Findings): string | undefined {
   const [[first, ...others]] = able;
   const equals = others.filter(
     (arm) =>
-      value(arm) === value(first) || Math.abs(value(arm) - value(first)) <= MARGIN * Math.max(value(arm), value(first)),
+      value(arm) === value(first) || Math.abs(value(arm) - value(first)) <= EQUIVALENCE_MARGIN * Math.max(value(arm), value(first)),
   );
   const named = equals.slice(0, equals.length > NAMED_MAX ? NAMED_MAX - 1 : NAMED_MAX).map((arm) => names.name(arm));
   const rest = equals.length > named.length ? [`${count(equals.length - named.length)} more`] : [];
   const close =
     equals.length === 0
       ? ""
-      : `; ${listWords([...named, ...rest])} ${equals.length === 1 ? "is" : "are"} within ${wholePercent(MARGIN)}`;
+      : `; ${joinList([...named, ...rest])} ${equals.length === 1 ? "is" : "are"} within ${wholePercent(EQUIVALENCE_MARGIN)}`;
   const sentence = `${names.name(first)} has the ${best}${close}.`;
   return among === "" ? sentence : capital(among + sentence);
 }

@@ -1,13 +1,13 @@
 /** How a metric is titled and scaled in tables and on axes. */
 import type { Cell, Column } from "../../../reports/answer/answer.ts";
-import { fittingScale, type Scale } from "../../../reports/number.ts";
-import { ENERGY, TIME } from "../../../reports/row-maker.ts";
+import { fittingScale, type UnitScale } from "../../../reports/number.ts";
+import { ENERGY_UNITS, TIME_UNITS } from "../../../reports/row-maker.ts";
 import { metricColumn } from "../../experiment/metrics/columns.ts";
 import { medianOf } from "../../experiment/statistics/averages.ts";
 import { LIFETIME } from "../../study/comparison.ts";
 import type { Estimate } from "../../study/estimate.ts";
 import { isShare, MISSED_ALARMS } from "../../study/quantity.ts";
-import { DAYS_A_YEAR } from "../../verdict/need.ts";
+import { DAYS_PER_YEAR } from "../../verdict/need.ts";
 
 /** Other metrics use their path as the title. */
 const TITLES: ReadonlyMap<string, string> = new Map([
@@ -42,18 +42,18 @@ const TITLES: ReadonlyMap<string, string> = new Map([
   ["answerTokenJ", "token energy"],
 ]);
 
-const SCALES: { readonly [unit: string]: readonly Scale[] } = {
-  s: TIME,
-  J: ENERGY,
+const SCALES: { readonly [unit: string]: readonly UnitScale[] } = {
+  s: TIME_UNITS,
+  J: ENERGY_UNITS,
   B: ["GB", "MB", "kB", "B"].map((unit, i) => ({ unit, perBase: 1000 ** (i - 3) })),
   d: [
-    { unit: "years", perBase: 1 / DAYS_A_YEAR },
+    { unit: "years", perBase: 1 / DAYS_PER_YEAR },
     { unit: "days", perBase: 1 },
   ],
 };
 
 /** A column with the factor from the metric's own unit to the column's. */
-export interface MetricColumn extends Column, Scale {
+export interface MetricColumn extends Column, UnitScale {
   readonly metric: string;
 }
 
@@ -70,7 +70,7 @@ export function columnFor(metric: string, values: readonly number[]): MetricColu
 }
 
 /** An estimate as a cell. @param perBase the column's; 1 for a ratio */
-export function cellOf(estimate: Pick<Estimate, "mean" | "interval"> | undefined, perBase = 1): Cell {
+export function estimateCell(estimate: Pick<Estimate, "mean" | "interval"> | undefined, perBase = 1): Cell {
   if (estimate === undefined) return null;
   const { mean, interval } = estimate;
   return { value: mean * perBase, ...(interval && { low: interval.low * perBase, high: interval.high * perBase }) };

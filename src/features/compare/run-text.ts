@@ -8,7 +8,7 @@ import type { RunResult } from "../../experiment/result.ts";
 import { runAnswer } from "./answer.ts";
 
 /** The comparison table and its conclusion, ending with a newline. */
-export function renderInShort(result: RunResult, options?: TableOptions): string {
+export function renderSummary(result: RunResult, options?: TableOptions): string {
   return answerText(runAnswer(result), options);
 }
 

@@ -1,10 +1,10 @@
 import { isAlike } from "../../../reports/protocols/gauge.ts";
-import { runAnswerOf } from "../../../reports/verdict/run.ts";
-import { savingsOf } from "../../../reports/verdict/savings.ts";
+import { rankRun } from "../../../reports/verdict/run.ts";
+import { describeSavings } from "../../../reports/verdict/savings.ts";
 import type { RunResult } from "../../experiment/result.ts";
-import { familyOf } from "../../verdict/contest.ts";
-import { studyOfRun } from "../../verdict/one-world.ts";
-import { attributionOf } from "../../verdict/savings.ts";
+import { protocolFamily } from "../../verdict/contest.ts";
+import { runAsStudy } from "../../verdict/one-world.ts";
+import { attributeSavings } from "../../verdict/savings.ts";
 import { runAnswer } from "./answer.ts";
 
 /** The result of a run, for programs. */
@@ -25,23 +25,23 @@ export interface Verdict {
 
 /** The result of a run. One seed proves nothing: a sweep gives intervals. */
 export function verdictOf(result: RunResult): Verdict {
-  const { rows, unable, gauge } = runAnswerOf(result);
+  const { rows, unable, gauge } = rankRun(result);
   const able = rows.filter((one) => !unable.has(one));
   const [mqtt, resonance] = (["MQTT", "Resonance"] as const).map((family) =>
-    able.find(({ arm }) => familyOf(arm.kind) === family),
+    able.find(({ arm }) => protocolFamily(arm.kind) === family),
   );
   const areBoth = mqtt?.cost !== undefined && resonance?.cost !== undefined;
   const isClose = areBoth && isAlike(mqtt.cost.median, resonance.cost.median, gauge);
   const first = able.find((one) => one === mqtt || one === resonance);
   const { headline, method, sections, warnings } = runAnswer(result);
   const linesOf = (...ids: string[]) => sections.flatMap(({ id, lines }) => (ids.includes(id) ? lines : []));
-  const study = studyOfRun(result);
+  const study = runAsStudy(result);
   return {
     outcome: !areBoth ? "none" : isClose ? "close" : first === mqtt ? "MQTT" : "Resonance",
     best: rows.length > 1 && !unable.has(rows[0]) ? rows[0].arm.protocol : undefined,
     headline: headline.join(" "),
     reasons: [
-      ...savingsOf(study, attributionOf(study)).map(({ sentence }) => sentence),
+      ...describeSavings(study, attributeSavings(study)).map(({ sentence }) => sentence),
       ...linesOf("energy", "batteries", "alarms"),
     ],
     confidence: method,

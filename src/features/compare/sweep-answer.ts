@@ -1,11 +1,11 @@
 /** Builds the answer of a sweep: the comparison, followed by any other requested analyses. */
 import type { Answer } from "../../../reports/answer/answer.ts";
 import type { StudyView } from "../../../reports/study/view.ts";
-import { worded } from "../../../reports/verdict/worded.ts";
+import { describeTestResult } from "../../../reports/verdict/worded.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import { compareStudy } from "../../study/comparison.ts";
-import { contestOf } from "../../verdict/contest.ts";
-import { simulatedOf } from "../../verdict/spread.ts";
+import { defineContest } from "../../verdict/contest.ts";
+import { completedRuns } from "../../verdict/spread.ts";
 import type { Verdict } from "../../verdict/verdict.ts";
 import { outlierCommands, type RunCommands } from "../plot/runs.ts";
 import { comparisonAnswer, congestionWarnings, section } from "./answer.ts";
@@ -24,7 +24,7 @@ export function sweepAnswer(
   const comparison = compareStudy(study);
   const answer = comparisonAnswer(study, comparison);
   const outliers = runs === undefined ? [] : outlierCommands(study, comparison.primary, runs);
-  const { circumstances, confidence } = worded(judged, verdict);
+  const { circumstances, confidence } = describeTestResult(judged, verdict);
   const places = circumstances.flatMap(({ circumstances: factors, headline, remarks }) => {
     const where = Object.entries(factors).map(([path, value]) => `${path} ${value}: `);
     return [`${where.join("")}${headline}`, ...remarks];
@@ -72,9 +72,9 @@ export function sweepAnswer(
 
 /** The first sentence of the conclusion so far; `undefined` before every side has a protocol with results for all of its settings. */
 export function firstLook(study: Study): string | undefined {
-  const open = new Set(study.arms.filter((arm) => simulatedOf(arm).length === 0).map(({ protocol }) => protocol));
+  const open = new Set(study.arms.filter((arm) => completedRuns(arm).length === 0).map(({ protocol }) => protocol));
   const arms = study.arms.filter(({ protocol }) => !open.has(protocol));
-  if (arms.length === 0 || contestOf(arms).contestants.length < contestOf(study.arms).contestants.length)
+  if (arms.length === 0 || defineContest(arms).contestants.length < defineContest(study.arms).contestants.length)
     return undefined;
   return `First look: ${comparisonAnswer({ ...study, arms }).headline[0]}`;
 }

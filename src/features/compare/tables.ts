@@ -2,19 +2,19 @@
 import type { Row, RowGroup, Table } from "../../../reports/answer/answer.ts";
 import { wholePercent } from "../../../reports/number.ts";
 import type { ArmNames } from "../../../reports/protocols/arm-names.ts";
-import { listWords } from "../../../reports/protocols/words.ts";
+import { joinList } from "../../../reports/protocols/words.ts";
 import { lifeAssumptions } from "../../../reports/verdict/left-open.ts";
 import type { Reference } from "../../experiment/result.ts";
 import type { Arm, Measures, Study } from "../../experiment/sweep/study.ts";
 import { type ComparedArm, type ComparedGroup, LIFETIME, type StudyComparison } from "../../study/comparison.ts";
-import { estimateOf, MISSED_ALARMS, ratioOf } from "../../study/quantity.ts";
-import { eventsOf } from "../../verdict/contest.ts";
-import { DELIVERED_MIN, MISSED_MAX, MISSED_MORE_MAX } from "../../verdict/service.ts";
-import { simulatedOf } from "../../verdict/spread.ts";
-import { cellOf, columnFor, type MetricColumn } from "./metric-column.ts";
+import { estimateMetric, MISSED_ALARMS, estimateRatio } from "../../study/quantity.ts";
+import { eventNoun } from "../../verdict/contest.ts";
+import { MIN_RELATIVE_PDR, MAX_MISS_RATE, MAX_EXTRA_MISS_RATE } from "../../verdict/service.ts";
+import { completedRuns } from "../../verdict/spread.ts";
+import { estimateCell, columnFor, type MetricColumn } from "./metric-column.ts";
 
 /** The input of the tables and the conclusion. */
-export interface Findings {
+export interface ComparisonContext {
   readonly study: Study;
   readonly comparison: StudyComparison;
   readonly names: ArmNames;
@@ -28,7 +28,7 @@ export function armIn({ arms }: ComparedGroup, id: string): ComparedArm {
 const plain = (columns: readonly MetricColumn[]) => columns.map(({ metric: _, perBase: __, ...column }) => column);
 
 /** The main table: a row for each arm, then the ratios, for each combination of factors. */
-export function comparisonTable({ study, comparison, names }: Findings): Table {
+export function comparisonTable({ study, comparison, names }: ComparisonContext): Table {
   const { metrics, groups } = comparison;
   const arms = groups.flatMap((group) => group.arms);
   const columns = metrics.map((metric) => {
@@ -36,22 +36,22 @@ export function comparisonTable({ study, comparison, names }: Findings): Table {
       metric,
       arms.flatMap(({ estimates }) => estimates[metric]?.mean ?? []),
     );
-    return metric === MISSED_ALARMS ? { ...column, title: `missed ${eventsOf(arms[0].kind)}` } : column;
+    return metric === MISSED_ALARMS ? { ...column, title: `missed ${eventNoun(arms[0].kind)}` } : column;
   });
   const hasCounts = arms.some(({ n }) => n !== study.seeds.length);
   const counted = (n: number | undefined) => (hasCounts ? [n === undefined ? "" : { value: n }] : []);
   const rowsOf = (group: ComparedGroup): readonly Row[] => [
     ...group.arms.map((arm) => ({
       label: names.label(arm) + (arm.failing === undefined ? "" : arm.failing === "oracle" ? " *" : " †"),
-      cells: [...columns.map(({ metric, perBase }) => cellOf(arm.estimates[metric], perBase)), ...counted(arm.n)],
+      cells: [...columns.map(({ metric, perBase }) => estimateCell(arm.estimates[metric], perBase)), ...counted(arm.n)],
     })),
     ...group.pairs.map(({ arm, baseline, ratios }) => ({
       label: `${names.label(armIn(group, arm))} ÷ ${names.label(armIn(group, baseline))}`,
-      cells: [...metrics.map((metric) => cellOf(ratios[metric]) ?? ""), ...counted(ratios[comparison.primary]?.n)],
+      cells: [...metrics.map((metric) => estimateCell(ratios[metric]) ?? ""), ...counted(ratios[comparison.primary]?.n)],
       isRatio: true as const,
     })),
   ];
-  const isCapped = metrics.includes(LIFETIME) && study.arms.some((arm) => simulatedOf(arm).some(endsAtShelfLife));
+  const isCapped = metrics.includes(LIFETIME) && study.arms.some((arm) => completedRuns(arm).some(endsAtShelfLife));
   return {
     id: "comparison",
     caption: "",
@@ -62,7 +62,7 @@ export function comparisonTable({ study, comparison, names }: Findings): Table {
         ? [
             comparison.primary === "tokensPerS"
               ? "† Generates no token in the time simulated: set a longer duration."
-              : `† Misses the reliability target: ${targetOf(study)}.`,
+              : `† Misses the reliability target: ${targetText(study)}.`,
           ]
         : []),
       ...(arms.some(({ failing }) => failing === "oracle")
@@ -78,29 +78,29 @@ function endsAtShelfLife({ lifeDays }: Measures): boolean {
   return lifeDays?.atShelfLife === true && lifeDays.firstDead === lifeDays.median;
 }
 
-function targetOf({ verdict, arms }: Study): string {
+function targetText({ verdict, arms }: Study): string {
   const { mayMiss } = verdict ?? {};
-  const events = eventsOf(arms[0].kind);
-  const aboveBest = `${100 * MISSED_MORE_MAX} points more than the best`;
+  const events = eventNoun(arms[0].kind);
+  const aboveBest = `${100 * MAX_EXTRA_MISS_RATE} points more than the best`;
   const missed =
     typeof mayMiss === "number"
       ? `${Number((100 * mayMiss).toPrecision(3))} % of the ${events} missed`
       : mayMiss === "as-the-best"
         ? `${aboveBest} in missed ${events}`
-        : `${wholePercent(MISSED_MAX)} of the ${events} missed and ${aboveBest}`;
-  return `at least ${wholePercent(DELIVERED_MIN)} of the best PDR, and at most ${missed}`;
+        : `${wholePercent(MAX_MISS_RATE)} of the ${events} missed and ${aboveBest}`;
+  return `at least ${wholePercent(MIN_RELATIVE_PDR)} of the best PDR, and at most ${missed}`;
 }
 
 /** A table of further metrics, with the arms that have any of them; none where no arm has. */
 function metricTable(
-  { study, comparison, names }: Findings,
+  { study, comparison, names }: ComparisonContext,
   metrics: readonly string[],
   head: Omit<Table, "columns" | "groups">,
   isShown = (_: Arm) => true,
 ): readonly Table[] {
   const shown = study.arms.filter(isShown);
   const estimates = new Map(
-    shown.map((arm) => [arm.id, metrics.map((metric) => estimateOf(arm, metric, comparison.method))]),
+    shown.map((arm) => [arm.id, metrics.map((metric) => estimateMetric(arm, metric, comparison.method))]),
   );
   const columns = metrics.flatMap((metric, at) => {
     const means = [...estimates.values()].flatMap((own) => own[at]?.mean ?? []);
@@ -111,7 +111,7 @@ function metricTable(
       const own = estimates.get(arm.arm);
       return own === undefined
         ? []
-        : [{ label: names.label(arm), cells: columns.map(({ at, column }) => cellOf(own[at], column.perBase)) }];
+        : [{ label: names.label(arm), cells: columns.map(({ at, column }) => estimateCell(own[at], column.perBase)) }];
     });
     return rows.length === 0 ? [] : [{ heading: names.settings(factors), rows }];
   });
@@ -128,12 +128,12 @@ function isEncodingCostly({ acceleratorShare, encodingWakeUpS, encodingComputeS,
 }
 
 /** The tables that explain the main one, each only where it matters. */
-export function explainingTables(findings: Findings): readonly Table[] {
+export function explainingTables(findings: ComparisonContext): readonly Table[] {
   const { study, comparison } = findings;
   if (comparison.primary === "tokensPerS") return [];
-  const isCostly = study.arms.some((arm) => simulatedOf(arm).some(isEncodingCostly));
+  const isCostly = study.arms.some((arm) => completedRuns(arm).some(isEncodingCostly));
   const startsUp = (arm: Arm) =>
-    simulatedOf(arm).some((one) =>
+    completedRuns(arm).some((one) =>
       [one.startupS, one.alignedShare, one.lockedShare].some((value) => typeof value === "number"),
     );
   const hasEnergy = comparison.metrics.includes("energyJ");
@@ -172,13 +172,13 @@ export function explainingTables(findings: Findings): readonly Table[] {
   ];
 }
 
-function attributionTable({ comparison: { groups, primary }, names }: Findings): readonly Table[] {
+function attributionTable({ comparison: { groups, primary }, names }: ComparisonContext): readonly Table[] {
   const split = groups.filter(({ steps }) => steps.length > 1);
   if (split.length === 0) return [];
   const rowsOf = (group: ComparedGroup) =>
     group.steps.map(({ from, to, causes, ratio }) => ({
       label: `${names.label(armIn(group, to))} ÷ ${names.label(armIn(group, from))}`,
-      cells: [listWords(causes), cellOf(ratio), { value: ratio.n }],
+      cells: [joinList(causes), estimateCell(ratio), { value: ratio.n }],
     }));
   const columns = [
     { title: "difference", unit: "" },
@@ -201,7 +201,7 @@ function attributionTable({ comparison: { groups, primary }, names }: Findings):
 const COULOMBS_PER_MAH = 3.6;
 
 /** The scenario's reference values above the simulated ones, with the ratio of each later protocol to the first. */
-export function referenceTables({ study, comparison, names }: Findings): readonly Table[] {
+export function referenceTables({ study, comparison, names }: ComparisonContext): readonly Table[] {
   const references = (study.references ?? []).filter(({ protocol }) =>
     study.arms.some((arm) => arm.protocol === protocol),
   );
@@ -252,13 +252,13 @@ export function referenceTables({ study, comparison, names }: Findings): readonl
         ...own.map((arm) => ({
           label: names.label(arm),
           cells: columns.map(({ metric, perBase }) =>
-            cellOf(estimateOf(byId.get(arm.arm)!, metric, comparison.method), perBase),
+            estimateCell(estimateMetric(byId.get(arm.arm)!, metric, comparison.method), perBase),
           ),
         })),
         ...others.map((arm) => ({
           label: `${names.label(arm)} ÷ ${names.label(first!)}`,
           cells: metrics.map(
-            (metric) => cellOf(ratioOf(byId.get(arm.arm)!, byId.get(first!.arm)!, metric, comparison.method)) ?? "",
+            (metric) => estimateCell(estimateRatio(byId.get(arm.arm)!, byId.get(first!.arm)!, metric, comparison.method)) ?? "",
           ),
           isRatio: true as const,
         })),

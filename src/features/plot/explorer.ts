@@ -10,16 +10,16 @@ import {
   PANELS_SHOWN,
   type Place,
 } from "../../../reports/study/explorer.ts";
-import { SettingWords, writtenWords } from "../../../reports/study/settings.ts";
+import { SettingNames, settingText } from "../../../reports/study/settings.ts";
 import { METRIC_COLUMNS } from "../../experiment/metrics/columns.ts";
 import type { Parameters, Study, SweptAxis } from "../../experiment/sweep/study.ts";
 import { compareStudy, parametersOf } from "../../study/comparison.ts";
-import { methodOf } from "../../study/estimate.ts";
-import { estimateOf, MISSED_ALARMS, valuesOf } from "../../study/quantity.ts";
-import { keyOf, type SeriesPoint, seriesOf } from "../../study/series.ts";
+import { intervalMethod } from "../../study/estimate.ts";
+import { estimateMetric, MISSED_ALARMS, valuesBySeed } from "../../study/quantity.ts";
+import { parameterKey, type SeriesPoint, buildSeries } from "../../study/series.ts";
 import { columnFor } from "../compare/metric-column.ts";
-import { layoutOf } from "./layout.ts";
-import { figureNote, figurePlaces, LINES_MAX, metricTitle, only, pathsOf, plotOf } from "./plot.ts";
+import { chooseLayout } from "./layout.ts";
+import { figureNote, figurePlaces, LINES_MAX, metricTitle, pickParameters, axisPaths, buildPlot } from "./plot.ts";
 import type { RunCommands } from "./runs.ts";
 
 /** Limits that keep the explorer's data to about 1 MB. Our choices. */
@@ -36,9 +36,9 @@ const QUANTILES = [
 const ANY_METRIC = "transmissions";
 
 /** Builds the explorer's data; `undefined` if the study has no results. */
-export function explorerOf(study: Study, { cells, quoted }: RunCommands): Explorer | undefined {
+export function buildExplorer(study: Study, { cells, quoted }: RunCommands): Explorer | undefined {
   const { arms, seeds } = study;
-  const isMeasured = (path: string) => arms.some((arm) => valuesOf(arm, path).some(Number.isFinite));
+  const isMeasured = (path: string) => arms.some((arm) => valuesBySeed(arm, path).some(Number.isFinite));
   if (!isMeasured(ANY_METRIC)) return undefined;
   const { metrics: tabled, primary } = compareStudy(study);
   const others = METRIC_COLUMNS.filter(({ isFlag }) => !isFlag).map(({ path }) => path);
@@ -46,14 +46,14 @@ export function explorerOf(study: Study, { cells, quoted }: RunCommands): Explor
   const paths = [...needed, ...others.filter((path) => !needed.includes(path) && isMeasured(path))];
   const metrics = paths
     .slice(0, Math.max(needed.length, MAX.estimates / arms.length))
-    .map((path, i) => metricOf(study, path, (i + 1) * arms.length * seeds.length <= MAX.seedValues));
+    .map((path, i) => explorerMetric(study, path, (i + 1) * arms.length * seeds.length <= MAX.seedValues));
   const find = (path: string) => metrics.find((one) => one.path === path);
   const metric = find(primary) ?? metrics[0];
   const cost = find(tabled.includes("energyJ") ? "energyJ" : primary) ?? metric;
 
-  const views = new Views(study);
+  const views = new ViewBuilder(study);
   const tradeOff = views.tradeOff(find(MISSED_ALARMS), cost);
-  const firstX = layoutOf(study.axes, { metric: ANY_METRIC, facets: [] }).x?.axis;
+  const firstX = chooseLayout(study.axes, { metric: ANY_METRIC, facets: [] }).x?.axis;
   const axes = study.axes.filter(({ steps }) => steps.length > 1);
   axes.sort((a, b) => Number(b === firstX) - Number(a === firstX));
   const pairs = axes
@@ -95,9 +95,9 @@ export function explorerOf(study: Study, { cells, quoted }: RunCommands): Explor
 /** Digits of a value on the page: enough for intervals that are a thousandth of their mean wide. */
 const DIGITS = 5;
 
-function metricOf(study: Study, path: string, withSeeds: boolean): ExplorerMetric {
-  const method = methodOf(study);
-  const estimates = study.arms.map((arm) => estimateOf(arm, path, method));
+function explorerMetric(study: Study, path: string, withSeeds: boolean): ExplorerMetric {
+  const method = intervalMethod(study);
+  const estimates = study.arms.map((arm) => estimateMetric(arm, path, method));
   const column = columnFor(
     path,
     estimates.flatMap((one) => one?.mean ?? []),
@@ -114,11 +114,11 @@ function metricOf(study: Study, path: string, withSeeds: boolean): ExplorerMetri
         ? []
         : [one.mean, ...(one.interval === undefined ? [] : [one.interval.low, one.interval.high])].map(shown),
     ),
-    ...(withSeeds && { bySeed: study.arms.map((arm) => bySeed(valuesOf(arm, path))) }),
+    ...(withSeeds && { bySeed: study.arms.map((arm) => bySeed(valuesBySeed(arm, path))) }),
   };
 }
 
-interface Placed {
+interface LabelledPoint {
   readonly point: SeriesPoint;
   readonly panel: string;
   readonly line: string;
@@ -135,15 +135,15 @@ function fits({ axes, arms }: Study): boolean {
 const has = (parameters: Parameters, { paths }: SweptAxis) => paths.some((path) => path in parameters);
 
 /** The arms that read a parameter, with the axes that they read. */
-function narrowed(study: Study, x: SweptAxis): Study {
+function restrictToAxis(study: Study, x: SweptAxis): Study {
   const arms = study.arms.filter((arm) => has(parametersOf(arm), x));
   return { ...study, arms, axes: study.axes.filter((axis) => arms.some((arm) => has(parametersOf(arm), axis))) };
 }
 
 /** Makes the layouts of a study. */
-class Views {
+class ViewBuilder {
   readonly names: ArmNames;
-  readonly words: SettingWords;
+  readonly words: SettingNames;
   readonly points: readonly SeriesPoint[];
   readonly #study: Study;
   readonly #arms: ReadonlyMap<string, number>;
@@ -151,9 +151,9 @@ class Views {
   constructor(study: Study) {
     this.#study = study;
     this.names = new ArmNames(study);
-    this.words = new SettingWords(study);
+    this.words = new SettingNames(study);
     this.points = fits(study)
-      ? seriesOf(study, ANY_METRIC).points
+      ? buildSeries(study, ANY_METRIC).points
       : study.arms.map((arm) => ({
           ...arm,
           parameters: parametersOf(arm),
@@ -172,10 +172,10 @@ class Views {
   /** The figure of `resonance report --by x --facet facet`; `undefined` where it has too many points or lines. */
   lines(x: SweptAxis | undefined, facet?: SweptAxis): ExplorerView | undefined {
     const by = x?.paths[0];
-    const study = x === undefined || fits(this.#study) ? this.#study : narrowed(this.#study, x);
+    const study = x === undefined || fits(this.#study) ? this.#study : restrictToAxis(this.#study, x);
     const isDrawn = study.axes.includes(facet ?? x!) && study.arms.some(({ worlds }) => worlds.some(Boolean));
     if (x !== undefined && !(isDrawn && fits(study))) return undefined;
-    const plot = plotOf(study, { metric: ANY_METRIC, by, facets: facet?.paths.slice(0, 1) ?? [] });
+    const plot = buildPlot(study, { metric: ANY_METRIC, by, facets: facet?.paths.slice(0, 1) ?? [] });
     if (facet !== undefined && plot.lines.length > LINES_MAX) return undefined;
     const { x: axis, places } = figurePlaces(plot);
     const layout = this.#layout(places.map((point) => ({ ...point, point })));
@@ -196,13 +196,13 @@ class Views {
   heat(x: SweptAxis, y: SweptAxis): ExplorerView {
     const rest = this.#study.axes.filter((axis) => axis !== x && axis !== y);
     const step = ({ parameters }: SeriesPoint, { paths }: SweptAxis) =>
-      paths.map((path) => writtenWords(parameters[path])).join(" / ");
+      paths.map((path) => settingText(parameters[path])).join(" / ");
     const layout = this.#layout(
       this.points
         .filter(({ parameters }) => has(parameters, x) && has(parameters, y))
         .map((point) => ({
           point,
-          panel: this.names.label({ protocol: point.protocol, settings: only(point.read, rest) }),
+          panel: this.names.label({ protocol: point.protocol, settings: pickParameters(point.read, rest) }),
           line: "",
           x: step(point, x),
           y: step(point, y),
@@ -236,7 +236,7 @@ class Views {
     const tuned = axes.filter(({ isChoice }) => isChoice);
     const layout = this.#byProtocol(
       axes.filter(({ isChoice }) => !isChoice),
-      ({ read }) => Object.values(only(read, tuned)).map(writtenWords).join(" / "),
+      ({ read }) => Object.values(pickParameters(read, tuned)).map(settingText).join(" / "),
     );
     const tunedIn = (arm: number) => tuned.filter((axis) => has(arms[arm].choices, axis));
     const joined = [
@@ -262,7 +262,7 @@ class Views {
     return this.#layout(
       this.points.map((point) => ({
         point,
-        panel: this.names.settings(only(point.parameters, panels)),
+        panel: this.names.settings(pickParameters(point.parameters, panels)),
         line: this.names.label({ protocol: point.protocol, settings: {} }),
         x: null,
         y: labelOf(point),
@@ -271,7 +271,7 @@ class Views {
   }
 
   /** Names become indices, and points that repeat an arm in the same place are dropped. */
-  #layout(placed: readonly Placed[]): Pick<ExplorerView, "panels" | "lines" | "places"> {
+  #layout(placed: readonly LabelledPoint[]): Pick<ExplorerView, "panels" | "lines" | "places"> {
     const indices = (names: readonly string[]) => new Map([...new Set(names)].map((name, i) => [name, i]));
     const [panels, lines] = [indices(placed.map(({ panel }) => panel)), indices(placed.map(({ line }) => line))];
     const places = placed.map(
@@ -288,6 +288,6 @@ class Views {
   }
 
   #key({ protocol, read }: Pick<SeriesPoint, "protocol" | "read">): string {
-    return protocol + keyOf(read, pathsOf(this.#study.axes));
+    return protocol + parameterKey(read, axisPaths(this.#study.axes));
   }
 }

@@ -1,6 +1,6 @@
 /** Assigns swept parameters to the x axis, panels and lines of a plot. */
 import { METRIC_COLUMNS, metricColumn } from "../../experiment/metrics/columns.ts";
-import type { SweptAxis, Written } from "../../experiment/sweep/study.ts";
+import type { SweptAxis, SweptValue } from "../../experiment/sweep/study.ts";
 import { didYouMean } from "../../scenario/fault.ts";
 import { UNITS } from "../../scenario/units.ts";
 import { MISSED_ALARMS } from "../../study/quantity.ts";
@@ -29,14 +29,14 @@ export interface Layout {
  * Chooses the layout for a request.
  * @throws {PlotError} if the metric is unknown, or a parameter is not swept
  */
-export function layoutOf(axes: readonly SweptAxis[], { metric, by, facets }: PlotRequest): Layout {
+export function chooseLayout(axes: readonly SweptAxis[], { metric, by, facets }: PlotRequest): Layout {
   checkMetric(metric);
-  const chosen = [...new Set(facets.map((path) => axisWith(axes, "--facet", path)))];
+  const chosen = [...new Set(facets.map((path) => findAxis(axes, "--facet", path)))];
   const free = axes.filter((axis) => !chosen.includes(axis));
   const axis =
     by === undefined
-      ? (free.find((one) => positionsOf(one, one.paths[0]) !== undefined) ?? free.at(0))
-      : axisWith(axes, "--by", by);
+      ? (free.find((one) => numericSteps(one, one.paths[0]) !== undefined) ?? free.at(0))
+      : findAxis(axes, "--by", by);
   if (axis !== undefined && chosen.includes(axis))
     throw new PlotError(`${by} cannot be both on the x axis and in panels: give --facet another parameter.`);
   const rest = free.filter((one) => one !== axis);
@@ -56,7 +56,7 @@ function checkMetric(metric: string): void {
   throw new PlotError(`--metric ${metric} is not a metric: ${hint}`);
 }
 
-function axisWith(axes: readonly SweptAxis[], flag: string, path: string): SweptAxis {
+function findAxis(axes: readonly SweptAxis[], flag: string, path: string): SweptAxis {
   const axis = axes.find(({ paths }) => paths.includes(path));
   if (axis !== undefined) return axis;
   const swept = axes.flatMap(({ paths }) => paths);
@@ -67,11 +67,11 @@ function axisWith(axes: readonly SweptAxis[], flag: string, path: string): Swept
 }
 
 /** A parameter's values as numbers in the unit of the first; `undefined` where they are categories. */
-export function positionsOf(
+export function numericSteps(
   { paths, steps }: SweptAxis,
   path: string,
 ): { readonly unit: string; readonly values: readonly number[] } | undefined {
-  const quantities = steps.map((values) => quantityOf(values[paths.indexOf(path)]));
+  const quantities = steps.map((values) => splitUnit(values[paths.indexOf(path)]));
   if (!quantities.every((one) => one !== undefined)) return undefined;
   const { unit } = quantities[0];
   const factors = quantities.every((one) => one.unit === unit)
@@ -84,7 +84,7 @@ export function positionsOf(
   return values.every(Number.isFinite) && new Set(values).size === values.length ? { unit, values } : undefined;
 }
 
-function quantityOf(written: Written): { readonly value: number; readonly unit: string } | undefined {
+function splitUnit(written: SweptValue): { readonly value: number; readonly unit: string } | undefined {
   const match = /^(-?[\d.]+(?:e[+-]?\d+)?) ?([\p{L}%°/]*)$/u.exec(String(written));
   return match === null ? undefined : { value: Number(match[1]), unit: match[2] };
 }

@@ -4,14 +4,14 @@ import { columnTitle } from "../../../reports/answer/cells.ts";
 import type { Figure, FigureMark } from "../../../reports/figure/spec.ts";
 import { ArmNames } from "../../../reports/protocols/arm-names.ts";
 import type { CsvTable } from "../../../reports/study/csv.ts";
-import { SettingWords } from "../../../reports/study/settings.ts";
+import { SettingNames } from "../../../reports/study/settings.ts";
 import type { Parameters, Study, SweptAxis } from "../../experiment/sweep/study.ts";
-import { methodOf } from "../../study/estimate.ts";
+import { intervalMethod } from "../../study/estimate.ts";
 import { MISSED_ALARMS } from "../../study/quantity.ts";
-import { combinationsOf, keyOf, type Series, type SeriesPoint, seriesOf } from "../../study/series.ts";
-import { methodWords, studyFacts } from "../compare/answer.ts";
-import { cellOf, columnFor, type MetricColumn } from "../compare/metric-column.ts";
-import { type Layout, layoutOf, PlotError, type PlotRequest, positionsOf } from "./layout.ts";
+import { axisCombinations, parameterKey, type Series, type SeriesPoint, buildSeries } from "../../study/series.ts";
+import { methodText, studyFacts } from "../compare/answer.ts";
+import { estimateCell, columnFor, type MetricColumn } from "../compare/metric-column.ts";
+import { type Layout, chooseLayout, PlotError, type PlotRequest, numericSteps } from "./layout.ts";
 
 /** A point with the names of its panel and line, and its step on the x axis. */
 interface PlacedPoint extends SeriesPoint {
@@ -31,17 +31,17 @@ export interface Plot {
   readonly lines: readonly string[];
 }
 
-export const pathsOf = (axes: readonly SweptAxis[]) => axes.flatMap(({ paths }) => paths);
+export const axisPaths = (axes: readonly SweptAxis[]) => axes.flatMap(({ paths }) => paths);
 
 /** The parameters that belong to some axes. */
-export function only(parameters: Parameters, axes: readonly SweptAxis[]): Parameters {
-  return Object.fromEntries(pathsOf(axes).flatMap((path) => (path in parameters ? [[path, parameters[path]]] : [])));
+export function pickParameters(parameters: Parameters, axes: readonly SweptAxis[]): Parameters {
+  return Object.fromEntries(axisPaths(axes).flatMap((path) => (path in parameters ? [[path, parameters[path]]] : [])));
 }
 
 /** @throws {PlotError} where the request does not fit the study, or no result has the metric */
-export function plotOf(study: Study, request: PlotRequest): Plot {
-  const layout = layoutOf(study.axes, request);
-  const series = seriesOf(study, request.metric);
+export function buildPlot(study: Study, request: PlotRequest): Plot {
+  const layout = chooseLayout(study.axes, request);
+  const series = buildSeries(study, request.metric);
   const means = series.points.flatMap(({ estimate }) => estimate?.mean ?? []);
   if (means.length === 0)
     throw new PlotError(
@@ -49,14 +49,14 @@ export function plotOf(study: Study, request: PlotRequest): Plot {
     );
   const names = new ArmNames(study);
   const xAxes = layout.x === undefined ? [] : [layout.x.axis];
-  const steps = new Map(combinationsOf(xAxes).map((one, step) => [keyOf(one, pathsOf(xAxes)), step]));
+  const steps = new Map(axisCombinations(xAxes).map((one, step) => [parameterKey(one, axisPaths(xAxes)), step]));
   const placed = series.points.map((point) => ({
     ...point,
-    panel: names.settings(only(point.parameters, layout.panels)),
-    line: names.label({ protocol: point.protocol, settings: only(point.read, layout.lines) }),
-    step: steps.get(keyOf(point.parameters, pathsOf(xAxes)))!,
+    panel: names.settings(pickParameters(point.parameters, layout.panels)),
+    line: names.label({ protocol: point.protocol, settings: pickParameters(point.read, layout.lines) }),
+    step: steps.get(parameterKey(point.parameters, axisPaths(xAxes)))!,
   }));
-  const points = [...new Map(placed.map((one) => [placeOf(one.panel, one.line, one.step), one])).values()];
+  const points = [...new Map(placed.map((one) => [pointKey(one.panel, one.line, one.step), one])).values()];
   const used = new Set(points.map(({ panel }) => panel));
   return {
     study,
@@ -64,17 +64,17 @@ export function plotOf(study: Study, request: PlotRequest): Plot {
     layout,
     column: columnFor(request.metric, means),
     points,
-    panels: combinationsOf(layout.panels)
+    panels: axisCombinations(layout.panels)
       .map((one) => names.settings(one))
       .filter((panel) => used.has(panel)),
     lines: [...new Set(points.map(({ line }) => line))],
   };
 }
 
-const placeOf = (panel: string, line: string, step: number) => JSON.stringify([panel, line, step]);
+const pointKey = (panel: string, line: string, step: number) => JSON.stringify([panel, line, step]);
 
-function methodOfPlot(study: Study, metric: string): string {
-  return methodWords(methodOf(study), { ratios: false, missedAlarms: metric === MISSED_ALARMS });
+function plotMethod(study: Study, metric: string): string {
+  return methodText(intervalMethod(study), { ratios: false, missedAlarms: metric === MISSED_ALARMS });
 }
 
 /** The metric's title, with the statistic where the short title of the comparison table omits it. */
@@ -103,10 +103,10 @@ export function plotWarnings({ study, points }: Plot): readonly string[] {
 /** A table with a row for each x value, a column for each line, and a group of rows for each panel. */
 export function plotAnswer(plot: Plot): Answer {
   const { study, layout, column, points, panels, lines } = plot;
-  const x = layout.x && new SettingWords(study).axis(layout.x.axis);
-  const byPlace = new Map(points.map((one) => [placeOf(one.panel, one.line, one.step), one.estimate]));
+  const x = layout.x && new SettingNames(study).axis(layout.x.axis);
+  const byPlace = new Map(points.map((one) => [pointKey(one.panel, one.line, one.step), one.estimate]));
   const cell = (panel: string, line: string, step: number) =>
-    cellOf(byPlace.get(placeOf(panel, line, step)), column.perBase);
+    estimateCell(byPlace.get(pointKey(panel, line, step)), column.perBase);
   const table: Table = {
     id: plotName(plot),
     caption: `Results for ${metricTitle(column)}${x === undefined ? "" : ` by ${x.title}`}`,
@@ -132,7 +132,7 @@ export function plotAnswer(plot: Plot): Answer {
     facts: studyFacts(study),
     tables: [table],
     headline: [],
-    method: methodOfPlot(study, column.metric),
+    method: plotMethod(study, column.metric),
     sections: [],
     figures: [],
     warnings: plotWarnings(plot),
@@ -142,7 +142,7 @@ export function plotAnswer(plot: Plot): Answer {
 
 /** A row for each protocol and combination of swept values, unrounded and in the metric's own unit. */
 export function plotCsv({ study, series: { metric, method, points } }: Plot): CsvTable {
-  const paths = pathsOf(study.axes);
+  const paths = axisPaths(study.axes);
   const name = metric === MISSED_ALARMS && method !== "none" ? "wilson-design-effect" : method;
   return {
     columns: ["protocol", ...paths, "metric", "mean", "low", "high", "n", "method"],
@@ -188,7 +188,7 @@ export function plotFigure(plot: Plot): Figure {
 export function figureNote(study: Study, metric: string): string {
   const bound = study.arms.some(({ worlds }) => worlds.includes(undefined)) ? "Up to " : "";
   const seeds = study.seeds.length === 1 ? "" : `${bound}${study.seeds.length} seeds, 95 % intervals. `;
-  return seeds + methodOfPlot(study, metric);
+  return seeds + plotMethod(study, metric);
 }
 
 /** The x axis, and each point's position on it: `null` for a line that does not depend on x, which has one point. */
@@ -196,8 +196,8 @@ export function figurePlaces({ study, layout: { x }, points }: Plot): {
   readonly x: Figure["x"];
   readonly places: readonly (PlacedPoint & Pick<FigureMark, "x">)[];
 } {
-  const words = new SettingWords(study);
-  const positions = x && positionsOf(x.axis, x.path);
+  const words = new SettingNames(study);
+  const positions = x && numericSteps(x.axis, x.path);
   const categories = x === undefined ? { title: "", steps: [""] } : words.axis(x.axis);
   const readsX = ({ read }: PlacedPoint) => x === undefined || x.axis.paths.some((path) => path in read);
   const steps = positions?.values ?? categories.steps;
@@ -206,7 +206,7 @@ export function figurePlaces({ study, layout: { x }, points }: Plot): {
       x === undefined || positions === undefined
         ? { title: categories.title, categories: categories.steps }
         : { title: columnTitle({ title: words.name(x.path), unit: positions.unit }), values: positions.values },
-    places: [...Map.groupBy(points, ({ panel, line }) => placeOf(panel, line, 0)).values()].flatMap(
+    places: [...Map.groupBy(points, ({ panel, line }) => pointKey(panel, line, 0)).values()].flatMap(
       (own): (PlacedPoint & Pick<FigureMark, "x">)[] =>
         own.some(readsX) ? own.map((point) => ({ ...point, x: steps[point.step] })) : [{ ...own[0], x: null }],
     ),

@@ -2,9 +2,9 @@
 import type { NextCommand } from "../../../reports/answer/answer.ts";
 import { significant } from "../../../reports/answer/cells.ts";
 import { medianOf } from "../../experiment/statistics/averages.ts";
-import { partOutliers } from "../../experiment/statistics/outliers.ts";
+import { splitOutliers } from "../../experiment/statistics/outliers.ts";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
-import { valuesOf } from "../../study/quantity.ts";
+import { valuesBySeed } from "../../study/quantity.ts";
 import { columnFor } from "../compare/metric-column.ts";
 
 export interface RunCommands {
@@ -28,12 +28,12 @@ export interface Outlier {
 }
 
 /** Runs that lie far from the other seeds in one of the metrics, each once, the farthest first. */
-export function outliersOf({ arms, seeds }: Study, metrics: readonly string[]): readonly Outlier[] {
+export function findOutliers({ arms, seeds }: Study, metrics: readonly string[]): readonly Outlier[] {
   const found = arms.flatMap((arm) =>
     metrics.flatMap((metric) => {
-      const values = valuesOf(arm, metric);
+      const values = valuesBySeed(arm, metric);
       const known = values.filter((value): value is number => Number.isFinite(value));
-      const { outliers } = partOutliers(known);
+      const { outliers } = splitOutliers(known);
       if (outliers.length === 0) return [];
       const median = medianOf(known);
       return values.flatMap((value, i) =>
@@ -50,7 +50,7 @@ export function outliersOf({ arms, seeds }: Study, metrics: readonly string[]): 
 
 /** The farthest outliers in the primary metric, messages or PDR, with their commands. */
 export function outlierCommands(study: Study, primary: string, runs: RunCommands): readonly NextCommand[] {
-  return outliersOf(study, [...new Set([primary, "transmissions", "deliveryRatio"])])
+  return findOutliers(study, [...new Set([primary, "transmissions", "deliveryRatio"])])
     .filter(({ arm }) => runs.cells.has(arm.id))
     .slice(0, OUTLIERS_MAX)
     .map(({ arm, seed, metric, ratio }) => ({

@@ -18,7 +18,7 @@ interface Change {
  * (Directive 2000/84/EC; US Energy Policy Act of 2005).
  * @param periodUs typical step between a node's rows
  */
-export function clockChanges(rows: Rows, isReversed: boolean, periodUs: number): readonly string[] | undefined {
+export function inferDstOffsets(rows: Rows, isReversed: boolean, periodUs: number): readonly string[] | undefined {
   if (periodUs > HOUR_US) return undefined;
   const changes = new Map<number, Change>();
   const lastUs = new Map<number, number>();

@@ -1,7 +1,7 @@
 /** Detects the order of day, month and year in a date column. */
-import { type DateOrder, daysOf, writtenDate } from "../table/calendar.ts";
+import { type DateOrder, epochDays, splitDate } from "../table/calendar.ts";
 
-export interface Orders {
+export interface DateOrderCandidates {
   /** Orders that parse the most cells, most likely first. */
   readonly possible: readonly DateOrder[];
   /** All rows are from one day, so the order does not affect the steps between them. */
@@ -10,17 +10,17 @@ export interface Orders {
 
 const ORDERS: readonly DateOrder[] = ["day-month-year", "month-day-year", "year-month-day"];
 /** A larger step between rows counts as a jump. */
-const JUMP = 20;
+const JUMP_DAYS = 20;
 
-export function ordersOf(cells: readonly string[], name: string): Orders {
-  const dates = cells.flatMap((cell) => writtenDate(cell) ?? []);
+export function detectDateOrders(cells: readonly string[], name: string): DateOrderCandidates {
+  const dates = cells.flatMap((cell) => splitDate(cell) ?? []);
   const [first] = dates;
   if (first?.order !== undefined && dates.every(({ order }) => order === first.order)) {
     return { possible: [first.order], isOneDay: false };
   }
   const candidates = ORDERS.map((order) => {
-    const days = dates.map((date) => daysOf(date, order)).filter((day) => !Number.isNaN(day));
-    const jumps = days.filter((day, at) => at > 0 && Math.abs(day - days[at - 1]!) > JUMP).length;
+    const days = dates.map((date) => epochDays(date, order)).filter((day) => !Number.isNaN(day));
+    const jumps = days.filter((day, at) => at > 0 && Math.abs(day - days[at - 1]!) > JUMP_DAYS).length;
     const steps = days.filter((day, at) => at > 0 && day !== days[at - 1]).length;
     return { order, fits: days.length, jumps, steps };
   });
@@ -33,11 +33,11 @@ export function ordersOf(cells: readonly string[], name: string): Orders {
   // A leading two-digit year is rare; accept it only if nothing else fits.
   const usual = fitting.filter(({ order }) => order !== "year-month-day");
   const open = usual.length > 0 && dates.some(({ order }) => order === undefined) ? usual : fitting;
-  const said = orderInName(name);
-  const possible = open.some(({ order }) => order === said) ? open.filter(({ order }) => order === said) : open;
+  const namedOrder = orderInName(name);
+  const possible = open.some(({ order }) => order === namedOrder) ? open.filter(({ order }) => order === namedOrder) : open;
   // In the wrong order, each midnight looks like a jump by a month.
   const isSteady = (one: (typeof candidates)[number]) =>
-    one.steps > 0 && one.jumps === 0 && steadier(one.steps, dates.length);
+    one.steps > 0 && one.jumps === 0 && hasSeveralRowsPerDay(one.steps, dates.length);
   const steady = possible.filter(isSteady);
   const settled =
     steady.length === 1 && possible.every((one) => one === steady[0] || one.jumps > 0) ? steady : possible;
@@ -45,7 +45,7 @@ export function ordersOf(cells: readonly string[], name: string): Orders {
 }
 
 /** One reading a day cannot be distinguished from one a month. */
-function steadier(steps: number, rows: number): boolean {
+function hasSeveralRowsPerDay(steps: number, rows: number): boolean {
   return rows >= 2 * steps;
 }
 

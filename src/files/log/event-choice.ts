@@ -3,17 +3,17 @@
 import type { Column } from "../table/table.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 import { shortList } from "./time-column.ts";
-import type { Wishes } from "./wishes.ts";
+import type { LogHints } from "./wishes.ts";
 
 /** The column that labels each message's event. */
-export interface EventChoice {
+export interface EventColumn {
   readonly column: Column;
   /** Values that count as events; `undefined`: all except "no fault" values. */
   readonly values: readonly string[] | undefined;
 }
 
 /** A column that may mark events; the user must choose the values. */
-export interface Priority {
+export interface PriorityColumn {
   readonly column: string;
   /** Rarest first. */
   readonly values: readonly string[];
@@ -28,21 +28,21 @@ const PRIORITIES = [
   /^(?:log|alarm|event)?[ _-]?(?:level|stufe|category|kategorie|type|typ|art|kind)$|^(?:meldungs|melde)(?:art|typ|klasse)$/i,
 ];
 /** Our choice. */
-const MOST_VALUES = 12;
+const MAX_PRIORITY_VALUES = 12;
 
 /**
  * Finds the event column.
  * @throws LogError if the requested column does not exist
  */
-export function eventChoiceOf(free: readonly Column[], wishes: Wishes, fileName: string): EventChoice | undefined {
-  const { event: asked, value, node } = wishes;
-  if (asked === undefined) {
+export function findEventColumn(free: readonly Column[], wishes: LogHints, fileName: string): EventColumn | undefined {
+  const { event: requested, value, node } = wishes;
+  if (requested === undefined) {
     const column = free.find(({ name }) => name !== value && name !== node && EVENT.test(name));
     return column && { column, values: undefined };
   }
-  const whole = free.find(({ name }) => name === asked);
+  const whole = free.find(({ name }) => name === requested);
   if (whole !== undefined) return { column: whole, values: undefined };
-  const [, name = asked, list] = /^(.*?)\s*=\s*(.*)$/s.exec(asked) ?? [];
+  const [, name = requested, list] = /^(.*?)\s*=\s*(.*)$/s.exec(requested) ?? [];
   const column = free.find((one) => one.name === name);
   const values = list?.split(",").flatMap((one) => one.trim() || []);
   if (column !== undefined && values?.length !== 0) return { column, values };
@@ -60,12 +60,12 @@ export function eventChoiceOf(free: readonly Column[], wishes: Wishes, fileName:
  * Finds a priority column.
  * @param free columns other than text and node
  */
-export function priorityIn(free: readonly Column[]): Priority | undefined {
+export function findPriorityColumn(free: readonly Column[]): PriorityColumn | undefined {
   const ranked = PRIORITIES.flatMap((names) => free.filter(({ name }) => names.test(name)));
   for (const { name, cells } of ranked) {
     const counts = new Map<string, number>();
     for (const cell of cells) if (cell !== "") counts.set(cell, (counts.get(cell) ?? 0) + 1);
-    if (counts.size < 2 || counts.size > MOST_VALUES) continue;
+    if (counts.size < 2 || counts.size > MAX_PRIORITY_VALUES) continue;
     return { column: name, values: [...counts].sort((a, b) => a[1] - b[1]).map(([value]) => value) };
   }
   return undefined;

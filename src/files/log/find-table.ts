@@ -1,65 +1,65 @@
 /** Detects a log file's table layout and its time columns. */
 
-import { MOST_ROWS } from "../recording/rows.ts";
+import { MAX_ROWS } from "../recording/rows.ts";
 import { SEPARATORS, type SeparatorName } from "../table/format.ts";
 import { forEachRecord } from "../table/records.ts";
-import { type LogText, probeOf, type Sample, sampleOf } from "../table/sample.ts";
+import { type LogText, shrinkSample, type LogSample, sampleLog } from "../table/sample.ts";
 import type { Column } from "../table/table.ts";
-import { type Table, tableOf } from "../table/table.ts";
+import { type Table, detectTable } from "../table/table.ts";
 import { LogError, quotedCells } from "./log-error.ts";
-import { readingsOf } from "./reading-column.ts";
-import { type TimeChoice, timeChoiceOf } from "./time-column.ts";
-import type { Wishes } from "./wishes.ts";
+import { rankValueColumns } from "./reading-column.ts";
+import { type TimeColumn, findTimeColumn } from "./time-column.ts";
+import type { LogHints } from "./wishes.ts";
 
 /** Separators usable if cells contain spaces. */
-export const AROUND_TEXTS: readonly SeparatorName[] = ["comma", "semicolon", "tab", "bar"];
-const CANDIDATES: readonly SeparatorName[] = [...AROUND_TEXTS, "spaces"];
+export const TEXT_SEPARATORS: readonly SeparatorName[] = ["comma", "semicolon", "tab", "bar"];
+const CANDIDATES: readonly SeparatorName[] = [...TEXT_SEPARATORS, "spaces"];
 /** JSON objects at the start, in an array or after a line prefix; inside a CSV cell their quotes are doubled. */
 const JSON_OBJECT = /^(?:\s*\[)*\s*\{|^[^"{\n]*\{\s*"[^"\n]+"\s*:|^[^{\n]*\n[^{\n]*"\{\s*""[^"\n]+""\s*:/;
 
-export interface Timed {
+export interface TimedTable {
   readonly table: Table;
-  readonly time: TimeChoice;
+  readonly time: TimeColumn;
 }
 
 /** Finds the table with times and readings, using the declared or best-scoring separator. */
-export function tableWithTime(text: LogText, fileName: string, wishes: Wishes, separators = CANDIDATES): Timed {
-  const sample = sampleOf(text);
-  refuseLong(text, sample, fileName);
-  const probe = probeOf(sample);
-  const said = /^sep=(.)/i.exec(sample.head)?.[1];
+export function findTimedTable(text: LogText, fileName: string, wishes: LogHints, separators = CANDIDATES): TimedTable {
+  const sample = sampleLog(text);
+  rejectOversized(text, sample, fileName);
+  const probe = shrinkSample(sample);
+  const declaredSeparator = /^sep=(.)/i.exec(sample.head)?.[1];
   const isJson = JSON_OBJECT.test(sample.head);
-  if (!isJson) refuseSingle(sample, fileName);
+  if (!isJson) rejectSingleLine(sample, fileName);
   const candidates = isJson ? (["json"] as const) : separators;
   // A single JSON object is not a table.
   const isTable = ({ columns }: Table) => !isJson || columns[0]!.cells.length > 1;
-  const tables = candidates.flatMap((separator) => tableOf(probe, separator) ?? []).filter(isTable);
+  const tables = candidates.flatMap((separator) => detectTable(probe, separator) ?? []).filter(isTable);
   const scores = tables.map(
-    (table) => scoreOf(table, wishes, fileName) + (SEPARATORS[table.separator] === said ? 2 : 0),
+    (table) => scoreTable(table, wishes, fileName) + (SEPARATORS[table.separator] === declaredSeparator ? 2 : 0),
   );
   const best = tables[scores.indexOf(Math.max(...scores))];
-  const table = best && tableOf(sample, best.separator);
-  const time = table && timeChoiceOf(table, wishes, fileName);
+  const table = best && detectTable(sample, best.separator);
+  const time = table && findTimeColumn(table, wishes, fileName);
   if (table === undefined) forEachRecord([sample.head], ",", fileName, () => undefined); // throws if the lines are malformed
-  if (table === undefined || time === undefined) throw withoutTimes(tables, fileName, isJson);
-  if (table.isOverfull) throw overfull(table, fileName);
+  if (table === undefined || time === undefined) throw noTimeColumnError(tables, fileName, isJson);
+  if (table.isOverfull) throw tooManyCellsError(table, fileName);
   return { table: withHeadings(table, sample.head), time };
 }
 
 /** Rejects a log far beyond the row limit by its size, without reading it all. */
-function refuseLong({ length }: LogText, { head, later }: Sample, fileName: string): void {
+function rejectOversized({ length }: LogText, { head, later }: LogSample, fileName: string): void {
   if (later.length === 0) return;
   const rows = length / (head.length / head.split("\n").length);
-  if (rows < 1.5 * MOST_ROWS) return;
+  if (rows < 1.5 * MAX_ROWS) return;
   throw new LogError({
     path: "file",
-    cause: `${fileName} has some ${Math.round(rows / 1e6)} million rows, and at most ${MOST_ROWS / 1e6} million are read`,
+    cause: `${fileName} has some ${Math.round(rows / 1e6)} million rows, and at most ${MAX_ROWS / 1e6} million are read`,
     cure: "Keep a part of it, or every tenth row",
   });
 }
 
 /** A single line, whether header or reading, is nothing to simulate. */
-function refuseSingle({ head, later }: Sample, fileName: string): void {
+function rejectSingleLine({ head, later }: LogSample, fileName: string): void {
   const lines = head.split(/\r\n?|\n/).filter((line) => line.trim() !== "");
   if (later.length > 0 || lines.length !== 1) return;
   throw new LogError({
@@ -70,20 +70,20 @@ function refuseSingle({ head, later }: Sample, fileName: string): void {
 }
 
 /** Scores a candidate table: times weigh most, then readings. */
-function scoreOf(table: Table, wishes: Wishes, fileName: string): number {
+function scoreTable(table: Table, wishes: LogHints, fileName: string): number {
   // A real separator also splits the header.
   const whole = (table.isOverfull ? 0 : 1) + (table.names > 0 ? 1 : 0);
   try {
-    const time = timeChoiceOf(table, wishes, fileName);
+    const time = findTimeColumn(table, wishes, fileName);
     if (time === undefined) return whole;
-    return whole + 8 + (readingsOf(table.columns, time.columns).length > 0 ? 4 : 0);
+    return whole + 8 + (rankValueColumns(table.columns, time.columns).length > 0 ? 4 : 0);
   } catch (error) {
     // Ambiguous dates still count as times; more rows may resolve them.
     return whole + (error instanceof LogError && error.path === "format.time" ? 12 : 0);
   }
 }
 
-function withoutTimes(tables: readonly Table[], fileName: string, isJson: boolean): LogError {
+function noTimeColumnError(tables: readonly Table[], fileName: string, isJson: boolean): LogError {
   const table = tables.reduce<Table | undefined>(
     (most, one) => (one.columns.length > (most?.columns.length ?? 0) ? one : most),
     undefined,
@@ -109,7 +109,7 @@ function withoutTimes(tables: readonly Table[], fileName: string, isJson: boolea
   });
 }
 
-function overfull({ first }: Table, fileName: string): LogError {
+function tooManyCellsError({ first }: Table, fileName: string): LogError {
   return new LogError({
     path: "file",
     cause: `Rows of ${fileName} have more cells (${first.length}) than there are column names (${quotedCells(first)}), so that commas seem to be decimal signs, too`,
@@ -124,9 +124,9 @@ function overfull({ first }: Table, fileName: string): LogError {
 function withHeadings(table: Table, text: string): Table {
   if (table.separator !== "spaces" || table.names < 2) return table;
   const [above = "", names = ""] = text.split(/\r\n?|\n/, table.names).slice(-2);
-  const lower = wordsOf(names);
+  const lower = splitWords(names);
   if (/\d/.test(above) || lower.length !== table.columns.length) return table;
-  const upper = wordsOf(above);
+  const upper = splitWords(above);
   const headed = (column: Column): Column => {
     const { from, to, text } = lower[column.index]!;
     const over = upper.filter((word) => word.from < to && word.to > from).map((word) => word.text);
@@ -141,6 +141,6 @@ interface Word {
   readonly to: number;
 }
 
-function wordsOf(line: string): readonly Word[] {
+function splitWords(line: string): readonly Word[] {
   return Array.from(line.matchAll(/\S+/g), ({ 0: text, index }) => ({ text, from: index, to: index + text.length }));
 }

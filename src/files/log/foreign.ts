@@ -1,7 +1,7 @@
 /** A file format that is not tabular text, with advice for converting it. */
 import { LogError } from "./log-error.ts";
 
-interface Foreign {
+interface UnsupportedFormat {
   readonly begins: string | RegExp;
   readonly what: string;
   readonly cure: string;
@@ -10,7 +10,7 @@ interface Foreign {
 const AS_CSV = "Open it in the program that it comes from, and save or export it as CSV";
 
 /** Magic bytes, from the formats' specifications. */
-const FOREIGN: readonly Foreign[] = [
+const UNSUPPORTED_FORMATS: readonly UnsupportedFormat[] = [
   { begins: "PK\u0003\u0004", what: "a spreadsheet or another packed file", cure: AS_CSV },
   { begins: "\u00d0\u00cf\u0011\u00e0", what: "an old spreadsheet (.xls)", cure: AS_CSV },
   { begins: "\u001f\u008b", what: "packed (gzip)", cure: "Unpack it first: gunzip FILE" },
@@ -27,8 +27,8 @@ const FOREIGN: readonly Foreign[] = [
  * Checks a file's first bytes.
  * @throws LogError for a known non-tabular format
  */
-export function refuseForeign(beginning: string, fileName: string): void {
-  const found = FOREIGN.find(({ begins }) =>
+export function rejectUnsupportedFormat(beginning: string, fileName: string): void {
+  const found = UNSUPPORTED_FORMATS.find(({ begins }) =>
     typeof begins === "string" ? beginning.startsWith(begins) : begins.test(beginning),
   );
   if (found === undefined) return;

@@ -2,7 +2,7 @@
 import { SettingError } from "../../../sim/base/setting-error.ts";
 
 /** Cause and remedy, one sentence each. */
-export interface LogTrouble {
+export interface LogErrorDetails {
   /** The sensor setting concerned. */
   readonly path: string;
   /** Without a final period. */
@@ -14,7 +14,7 @@ export interface LogTrouble {
 export class LogError extends SettingError {
   readonly sentences: readonly [cause: string, cure: string];
 
-  constructor({ path, cause, cure }: LogTrouble) {
+  constructor({ path, cause, cure }: LogErrorDetails) {
     super({ path, found: cause, expected: cure });
     this.name = "LogError";
     this.sentences = [`${cause}.`, `${cure}.`];
@@ -23,7 +23,7 @@ export class LogError extends SettingError {
 }
 
 /** Wraps a library's error in a LogError; a LogError is returned unchanged. */
-export function brokenFile(error: unknown, cause: string, cure: string): LogError {
+export function wrapAsLogError(error: unknown, cause: string, cure: string): LogError {
   if (error instanceof LogError) return error;
   return new LogError({ path: "file", cause: `${cause} (${(error as Error).message})`, cure });
 }

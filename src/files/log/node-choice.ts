@@ -6,32 +6,32 @@ import type { Column } from "../table/table.ts";
 /** Names of quantity columns. */
 const QUANTITY =
   /^_?(?:metric|quantity|parameter|param|variable|field|characteristic|measurand|property|observed_?property|sensor_?type|measurement|list|messgr(?:ö|oe)(?:ß|ss)e|units?|einheit|unit_of_measurement)$/i;
-const MOST_QUANTITIES = 200;
+const MAX_QUANTITIES = 200;
 /** Names of sensor-id columns, accepted even with a single value. */
 const SENSOR = /^(?:sensor|node|device|mote|tag|var_?name)(?:[ _-]?(?:name|id))?$/i;
 
 /** A quantity column and its distinct values. */
-export interface Quantities {
+export interface QuantityColumn {
   readonly column: Column;
   readonly names: readonly string[];
 }
 
 /** Finds quantity columns, including single-valued ones. Ignores rows without a time. */
-export function quantitiesOf(columns: readonly Column[], time: Column): readonly Quantities[] {
+export function findQuantityColumns(columns: readonly Column[], time: Column): readonly QuantityColumn[] {
   return columns
     .filter(({ name, kind }) => kind === "text" && QUANTITY.test(name))
     .map((column) => ({
       column,
       names: [...new Set(column.cells.filter((cell, row) => cell !== "" && time.cells[row] !== ""))],
     }))
-    .filter(({ names }) => names.length > 0 && names.length <= MOST_QUANTITIES);
+    .filter(({ names }) => names.length > 0 && names.length <= MAX_QUANTITIES);
 }
 
 /**
  * Finds a column of process-historian tags for different quantities (TT101 is a temperature, PT205 a pressure): different letters with
  * disjoint value ranges.
  */
-export function taggedQuantities(columns: readonly Column[], readings: Column): Quantities | undefined {
+export function findTagColumn(columns: readonly Column[], readings: Column): QuantityColumn | undefined {
   for (const column of columns) {
     const named = namedQuantities(column, readings);
     if (named !== undefined) return named;
@@ -49,18 +49,18 @@ export function taggedQuantities(columns: readonly Column[], readings: Column): 
     const areApart = sorted.every(([least], i) => i === 0 || least > sorted[i - 1]![1]);
     if (sorted.length < 2 || !areApart) continue;
     const names = [...new Set(column.cells)].filter((cell) => cell !== "");
-    if (names.length <= MOST_QUANTITIES) return { column, names };
+    if (names.length <= MAX_QUANTITIES) return { column, names };
   }
   return undefined;
 }
 
 /** Names that end in their quantity, such as sensor.loft_humidity or home/loft/temperature. */
-function namedQuantities(column: Column, readings: Column): Quantities | undefined {
+function namedQuantities(column: Column, readings: Column): QuantityColumn | undefined {
   if (column.kind !== "text") return undefined;
   const names = [
     ...new Set(column.cells.filter((cell, row) => cell !== "" && /^[-+]?[\d.,]+/.test(readings.cells[row]!))),
   ];
-  if (names.length < 2 || names.length > MOST_QUANTITIES) return undefined;
+  if (names.length < 2 || names.length > MAX_QUANTITIES) return undefined;
   const words = names.map((name) => QUANTITY_AT_END.exec(name)?.[1]?.toLowerCase());
   return words.includes(undefined) || new Set(words).size < 2 ? undefined : { column, names };
 }
@@ -75,7 +75,7 @@ const TAG = /^([A-Z]{1,4})[-_ ]?\d+(?:[._-]\w+)*$/;
  * Finds the node column: one whose values alternate or explain repeated times, or a constant one named as a sensor id.
  * @param timesUs row times; NaN if missing
  */
-export function nodeColumnOf(
+export function findNodeColumn(
   candidates: readonly Column[],
   timesUs: readonly number[],
   isNamed: boolean,

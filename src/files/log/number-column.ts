@@ -1,5 +1,5 @@
 /** Detects a column's decimal separator, digit grouping and unit from all its cells. */
-import { isGap, type NumberForm, numberReader, scaleOf, withUnit } from "../table/number.ts";
+import { isGap, type NumberForm, numberReader, unitScale, splitUnit } from "../table/number.ts";
 import type { Column } from "../table/table.ts";
 import { isUnit } from "../table/units.ts";
 import { LogError, quotedCells } from "./log-error.ts";
@@ -14,12 +14,12 @@ export interface NumberHints {
   readonly fileName: string;
 }
 
-export interface NumberChoice extends NumberForm {
+export interface DetectedNumberFormat extends NumberForm {
   readonly notes: readonly string[];
 }
 
 /** Evidence on the role of one separator character. */
-interface Evidence {
+interface SeparatorEvidence {
   /** Numbers that contain it. */
   count: number;
   /** It occurs where it cannot group thousands. */
@@ -28,18 +28,18 @@ interface Evidence {
   isGrouping: boolean;
 }
 
-export function numberFormOf(column: Column, hints: NumberHints): NumberChoice {
-  const { numbers, unit } = numbersOf(column.cells);
-  const comma = evidenceOf(numbers, ",", ".");
-  const point = evidenceOf(numbers, ".", ",");
+export function detectNumberFormat(column: Column, hints: NumberHints): DetectedNumberFormat {
+  const { numbers, unit } = stripUnits(column.cells);
+  const comma = collectEvidence(numbers, ",", ".");
+  const point = collectEvidence(numbers, ".", ",");
   const isSpaced = numbers.some((number) => /\d[\s'’\u202F]\d{3}/.test(number));
-  const form = (decimal: "point" | "comma", isGrouped: boolean, notes: readonly string[] = []): NumberChoice => ({
+  const form = (decimal: "point" | "comma", isGrouped: boolean, notes: readonly string[] = []): DetectedNumberFormat => ({
     ...{ decimal, unit, notes },
     isGrouped: isGrouped || isSpaced,
   });
   if (hints.wish !== undefined) {
     const wished = form(hints.wish, (hints.wish === "comma" ? point : comma).count > 0);
-    refuseMisfit(column, wished, hints.fileName);
+    checkDecimalOption(column, wished, hints.fileName);
     return wished;
   }
   if (comma.isDecimal || point.isGrouping) return form("comma", point.count > 0);
@@ -58,7 +58,7 @@ export function numberFormOf(column: Column, hints: NumberHints): NumberChoice {
 }
 
 /** @throws LogError if most numbers are invalid with the requested decimal separator */
-function refuseMisfit({ cells }: Column, form: NumberForm, fileName: string): void {
+function checkDecimalOption({ cells }: Column, form: NumberForm, fileName: string): void {
   const read = numberReader(form);
   const numbers = cells.filter((cell) => !isGap(cell));
   const misfits = numbers.filter((cell) => /\d[.,]\d/.test(cell) && Number.isNaN(read(cell)));
@@ -71,10 +71,10 @@ function refuseMisfit({ cells }: Column, form: NumberForm, fileName: string): vo
 }
 
 /** An unknown suffix is a unit only if this share of the numbers has it. */
-const MOST = 0.8;
+const MIN_UNIT_SHARE = 0.8;
 
 /** Returns the bare numbers and the most common unit; of W and kW, the one without a prefix. */
-function numbersOf(cells: readonly string[]): {
+function stripUnits(cells: readonly string[]): {
   readonly numbers: readonly string[];
   readonly unit: string | undefined;
 } {
@@ -82,22 +82,22 @@ function numbersOf(cells: readonly string[]): {
   const numbers: string[] = [];
   for (const cell of cells) {
     if (isGap(cell)) continue;
-    const parts = /^[+-]?[\d.,]+$/.test(cell) ? undefined : withUnit(cell);
+    const parts = /^[+-]?[\d.,]+$/.test(cell) ? undefined : splitUnit(cell);
     if (parts !== undefined && !/^e[+-]?\d+$/i.test(parts.unit))
       units.set(parts.unit, (units.get(parts.unit) ?? 0) + 1);
     numbers.push((parts?.number ?? cell).replace(/^[+\u2212-]/, ""));
   }
   // "doors" in "3 doors" is no unit, unless nearly all cells have it.
-  const known = [...units].filter(([unit, count]) => isUnit(unit) || count >= MOST * numbers.length);
+  const known = [...units].filter(([unit, count]) => isUnit(unit) || count >= MIN_UNIT_SHARE * numbers.length);
   const [most] = known.sort((a, b) => b[1] - a[1]);
   const base = [...units.keys()].find(
-    (one) => most !== undefined && one.length < most[0].length && scaleOf(most[0], one),
+    (one) => most !== undefined && one.length < most[0].length && unitScale(most[0], one),
   );
   return { numbers, unit: base ?? most?.[0] };
 }
 
-function evidenceOf(numbers: readonly string[], sign: string, other: string): Evidence {
-  const evidence: Evidence = { count: 0, isDecimal: false, isGrouping: false };
+function collectEvidence(numbers: readonly string[], sign: string, other: string): SeparatorEvidence {
+  const evidence: SeparatorEvidence = { count: 0, isDecimal: false, isGrouping: false };
   for (const number of numbers) {
     const first = number.indexOf(sign);
     if (first < 0) continue;
@@ -114,5 +114,5 @@ function evidenceOf(numbers: readonly string[], sign: string, other: string): Ev
 
 /** Whether a column has a comma that cannot group thousands. */
 export function hasDecimalComma({ cells, kind }: Column): boolean {
-  return kind === "number" && evidenceOf(numbersOf(cells).numbers, ",", ".").isDecimal;
+  return kind === "number" && collectEvidence(stripUnits(cells).numbers, ",", ".").isDecimal;
 }

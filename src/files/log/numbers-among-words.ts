@@ -4,9 +4,9 @@ import { type Column, columnKind } from "../table/table.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 import { isNamedReading } from "./reading-column.ts";
 
-const READING = /^_?(?:state|value|val|payload|wert|data)$/i;
+const MIXED_COLUMN_NAME = /^_?(?:state|value|val|payload|wert|data)$/i;
 
-interface Sorted {
+interface ResolvedColumns {
   readonly columns: readonly Column[];
   readonly notes: readonly string[];
 }
@@ -16,13 +16,13 @@ interface Sorted {
  * @param value the requested column
  * @throws LogError if most rows are text, which the simulation's reader would reject
  */
-export function numbersAmongWords(columns: readonly Column[], value: string | undefined, fileName: string): Sorted {
-  const readings = columns.find(({ name, kind }) => kind === "text" && READING.test(name));
-  const isOther = value === undefined ? columns.some(isMeasured) : value !== readings?.name;
+export function resolveMixedColumn(columns: readonly Column[], value: string | undefined, fileName: string): ResolvedColumns {
+  const readings = columns.find(({ name, kind }) => kind === "text" && MIXED_COLUMN_NAME.test(name));
+  const isOther = value === undefined ? columns.some(isNumericReading) : value !== readings?.name;
   if (readings === undefined || isOther) return { columns, notes: [] };
   for (const names of columns) {
     if (names.kind !== "text" || names === readings) continue;
-    const wordy = withoutNumbers(names.cells, readings.cells);
+    const wordy = findNonNumericEntities(names.cells, readings.cells);
     if (wordy === undefined) continue;
     const who = `${quotedCells(wordy.slice(0, 3))}${wordy.length > 3 ? ` and ${wordy.length - 3} more` : ""} of ${quotedCells([names.name])}`;
     const isWordy = (row: number) => wordy.includes(names.cells[row]!);
@@ -39,10 +39,10 @@ export function numbersAmongWords(columns: readonly Column[], value: string | un
   return { columns, notes: [] };
 }
 
-const isMeasured = (column: Column) => column.kind === "number" && isNamedReading(column);
+const isNumericReading = (column: Column) => column.kind === "number" && isNamedReading(column);
 
 /** Returns the entities without numbers, provided that all others have only numbers. */
-function withoutNumbers(names: readonly string[], readings: readonly string[]): readonly string[] | undefined {
+function findNonNumericEntities(names: readonly string[], readings: readonly string[]): readonly string[] | undefined {
   const filled = [...names.keys()].filter((row) => !isGap(readings[row]!));
   const kinds = [...Map.groupBy(filled, (row) => names[row]!)].map(([name, rows]) => {
     return { name, kind: columnKind(rows.map((row) => readings[row]!)), rows: rows.length };

@@ -1,28 +1,28 @@
 /** Reads all rows of a log and detects what needs them all: fill values and UTC offsets. */
 
-import { type Recordings, straighten } from "../recording/recording.ts";
+import { type Recordings, toRecordings } from "../recording/recording.ts";
 import { type CellReader, type Rows, readRows } from "../recording/rows.ts";
 import type { ColumnNames } from "../table/columns.ts";
 import type { TableFormat } from "../table/format.ts";
 import type { LogText } from "../table/sample.ts";
-import { clockChanges } from "./clock-changes.ts";
-import type { TimeChoice } from "./time-column.ts";
+import { inferDstOffsets } from "./clock-changes.ts";
+import type { TimeColumn } from "./time-column.ts";
 import { offsetsBetween, zoneInName } from "./time-zone.ts";
-import type { Wishes } from "./wishes.ts";
+import type { LogHints } from "./wishes.ts";
 
 /** The format detected from a sample of the log. */
-export interface Reading {
+export interface LogReadOptions {
   readonly fileName: string;
   readonly asked: ColumnNames;
   readonly format: TableFormat;
-  readonly time: TimeChoice;
-  readonly wishes: Wishes;
+  readonly time: TimeColumn;
+  readonly wishes: LogHints;
   readonly notes: readonly string[];
   /** Reader for non-numeric values. */
   readonly readCell?: CellReader;
 }
 
-export interface WellRead {
+export interface ParsedLog {
   readonly format: TableFormat;
   /** Notes on how the log was interpreted; sentences without a final period. */
   readonly notes: readonly string[];
@@ -30,32 +30,32 @@ export interface WellRead {
   readonly recordings: Recordings;
 }
 
-export function readWell(text: LogText, { fileName, asked, format, time, wishes, notes, readCell }: Reading): WellRead {
+export function readFullLog(text: LogText, { fileName, asked, format, time, wishes, notes, readCell }: LogReadOptions): ParsedLog {
   const read = (gaps: readonly number[] | undefined) =>
     readRows(text.pieces(), fileName, asked, { ...format, gaps }, readCell);
   const first = read(undefined);
   const fills = readCell === undefined ? fillValues(first.values) : [];
   const gaps = fills.length > 0 ? fills : undefined;
   const rows = gaps === undefined ? first : read(gaps);
-  const zone = time.isZoned ? undefined : zoneOf(rows, time, format, wishes);
+  const zone = time.isZoned ? undefined : resolveZone(rows, time, format, wishes);
   const settled = { ...format, gaps, zone: zone?.offsets };
-  const said = [...notes, ...(zone?.notes ?? [])];
+  const allNotes = [...notes, ...(zone?.notes ?? [])];
   if (time.isZoned && wishes.timezone !== undefined)
-    said.push("--timezone changes nothing: the log's times name their zone");
-  const recordings = straighten(rows, fileName, settled);
+    allNotes.push("--timezone changes nothing: the log's times name their zone");
+  const recordings = toRecordings(rows, fileName, settled);
   const { restarts } = recordings;
   if (restarts.count > 0)
-    said.push(
+    allNotes.push(
       `the time begins again at ${restarts}, as after a restart of the logger; it goes on from the reading before, one usual step later`,
     );
-  return { rows, format: settled, notes: said, recordings };
+  return { rows, format: settled, notes: allNotes, recordings };
 }
 
-function zoneOf(
+function resolveZone(
   rows: Rows,
-  { columns }: TimeChoice,
+  { columns }: TimeColumn,
   { order }: TableFormat,
-  { timezone }: Wishes,
+  { timezone }: LogHints,
 ): { readonly offsets: readonly string[]; readonly notes: readonly string[] } | undefined {
   let [fromUs, toUs] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
   for (const us of rows.timesUs) {
@@ -64,7 +64,7 @@ function zoneOf(
   }
   const zone = timezone ?? columns.map(({ name }) => zoneInName(name)).find((one) => one !== undefined);
   if (zone !== undefined) return { offsets: offsetsBetween(zone, fromUs, toUs), notes: [] };
-  const offsets = clockChanges(rows, order === "newest-first", usualStepUs(rows));
+  const offsets = inferDstOffsets(rows, order === "newest-first", medianStepUs(rows));
   if (offsets === undefined) return undefined;
   const note =
     "the times are local ones, as the hour shows that the clocks repeat; --timezone Europe/Berlin, or wherever it was, gives the right instants";
@@ -72,7 +72,7 @@ function zoneOf(
 }
 
 /** The median step between rows of the first node. */
-function usualStepUs({ timesUs, nodes }: Rows): number {
+function medianStepUs({ timesUs, nodes }: Rows): number {
   const own = nodes === undefined ? timesUs : timesUs.filter((_, row) => nodes[row] === nodes[0]);
   const steps = own
     .subarray(1)
@@ -85,16 +85,16 @@ function usualStepUs({ timesUs, nodes }: Rows): number {
 const FILL = /^-?(?:9{2,}\.9+|9{3,}|32767|32768|65535|2147483647|4294967295)$|^-127$/;
 /** Repeated round negative values, such as -200, also mean "no reading". */
 const ROUND = 100;
-const OFTEN = 3;
+const MIN_REPEATS = 3;
 /** Minimum distance of a fill value from the other readings, in multiples of their range. */
-const CLEAR = 2;
+const FILL_DISTANCE = 2;
 
 /** Finds the fill values that lie far from all other readings. */
 function fillValues(values: Float64Array): readonly number[] {
   const seen = new Set<number>();
   let low = Number.POSITIVE_INFINITY;
   let high = Number.NEGATIVE_INFINITY;
-  const round = roundOnes(values);
+  const round = findRoundFillValue(values);
   for (const value of values) {
     if (isFill(value) || value === round) seen.add(value);
     else {
@@ -103,19 +103,19 @@ function fillValues(values: Float64Array): readonly number[] {
     }
   }
   if (low > high) return [];
-  const room = CLEAR * Math.max(high - low, 1);
+  const room = FILL_DISTANCE * Math.max(high - low, 1);
   return [...seen].filter((value) => value < low - room || value > high + room).sort((a, b) => a - b);
 }
 
 /** Returns the minimum if it is a repeated round negative number. */
-function roundOnes(values: Float64Array): number | undefined {
+function findRoundFillValue(values: Float64Array): number | undefined {
   let least = 0;
   let count = 0;
   for (const value of values) {
     if (value < least) [least, count] = [value, 1];
     else if (value === least) count++;
   }
-  return least <= -ROUND && least % ROUND === 0 && count >= OFTEN ? least : undefined;
+  return least <= -ROUND && least % ROUND === 0 && count >= MIN_REPEATS ? least : undefined;
 }
 
 function isFill(value: number): boolean {

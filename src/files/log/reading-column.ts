@@ -1,5 +1,5 @@
 /** Ranks numeric columns by how likely they hold sensor readings rather than counters, ids, diagnostics or states. */
-import { isGap, withUnit } from "../table/number.ts";
+import { isGap, splitUnit } from "../table/number.ts";
 import type { Column } from "../table/table.ts";
 import { unitInName } from "../table/units.ts";
 
@@ -9,10 +9,10 @@ const READING = /^_?(?:value|val|payload|state|varvalue|measurement_?value|messw
 const MEASURED =
   /(?:^|[^a-z])(?:temp(?:erature?)?|temperatur|humidity|hum|feuchte|feuchtigkeit|moisture|pressure|druck|power|leistung|energy|energie|co2|pm ?\d+|lux|illuminance|noise|vibration|level|fuellstand|flow|durchfluss|weight|gewicht|speed|distance|rain|wind)(?:[^a-z]|\d|$)/i;
 /** Names of ids, counters and transport metadata; never readings. */
-const NEVER =
+const ID_NAMES =
   /^(?:#|no\.?|nr\.?|index|idx|row|rownum|record|rn|seq(?:uence)?|counter|count|entry_?id|id|table|reading|sample|epoch|(?:time|tiempo|zeit|tijd|temps|tempo)_?(?:ms|us|s)|timestamp|unix.*|.*[ _-]id|.*(?<=[a-z])I[dD]|.*serial.*|sn|s\/n|f_?cnt|frame_?(?:counter|count|no)|f_?port|port|from|to|.*[ _-]name|uptime|qos|retain|hops?.*|payload_?(?:bytes|size|length)|year|month|day|hour|minute|second)$/i;
 /** Names of device, radio and battery diagnostics; lower case, without accents. */
-const HARDLY = new RegExp(
+const DIAGNOSTIC_NAMES = new RegExp(
   `^(?:${[
     "rssi|snr|lqi|link_?quality|dr|sf|freq(?:uency)?|channel|canal|signaa?l[ _-]?(?:starke|sterkte|strength|quality|level).*|senal|[tr]x[ _-].*|crc.*",
     "lat(?:itude)?|lon(?:gitude)?|lng|alt(?:itude)?|elevation",
@@ -34,20 +34,20 @@ const ELECTRIC = /volt(?:age|aje)?(?![a-z])|spannung|spanning|tension|current|co
  * Returns the candidate value columns, most likely first.
  * @param taken columns already assigned
  */
-export function readingsOf(columns: readonly Column[], taken: readonly Column[]): readonly Column[] {
+export function rankValueColumns(columns: readonly Column[], taken: readonly Column[]): readonly Column[] {
   const free = columns.filter((column) => column.kind === "number" && !taken.includes(column));
-  const ranked = free.map((column) => ({ column, rank: rankOf(column) }));
+  const ranked = free.map((column) => ({ column, rank: rankColumn(column) }));
   return ranked.sort((a, b) => b.rank - a.rank || a.column.index - b.column.index).map(({ column }) => column);
 }
 
 /** Whether a column may hold readings; counters and ids are read only on request. */
 export function mayBeReading(column: Column): boolean {
-  return rankOf(column) > 0;
+  return rankColumn(column) > 0;
 }
 
 /** Whether a column is named after a quantity, or as the reading itself. */
 export function isNamedReading(column: Column): boolean {
-  return rankOf(column) > 4.2;
+  return rankColumn(column) > 4.2;
 }
 
 /** Names of quantities; columns that differ in these are different kinds of sensor. */
@@ -61,27 +61,27 @@ const DERIVED =
  * Returns the columns with the same quantity as `first` (included), as candidates for one sensor each. Matches by unit, else by names such
  * as "temp 1" and "temp 2", or "Loft" and "Cellar".
  */
-export function alikeColumns(readings: readonly Column[], first: Column): readonly Column[] {
+export function sameQuantityColumns(readings: readonly Column[], first: Column): readonly Column[] {
   const quantity = ({ name: ownName, heading: name = ownName, unit, cells }: Column) => {
-    const written = unit || unitInName(name) || withUnit(cells.find((cell) => !isGap(cell)) ?? "")?.unit;
+    const written = unit || unitInName(name) || splitUnit(cells.find((cell) => !isGap(cell)) ?? "")?.unit;
     if (written !== undefined || /^(?:field|column \d)/i.test(name)) return written ?? name;
-    if (TEMPERATURE.test(plainName(name))) return "°";
+    if (TEMPERATURE.test(normalizeName(name))) return "°";
     return QUANTITIES.test(name) ? name.toLowerCase().replace(/[\d\s_#.-]+/g, "") : "";
   };
   const isSensor = ({ name: ownName, heading: name = ownName }: Column) =>
-    !NEVER.test(name) && !DERIVED.test(name) && !HARDLY.test(plainName(name));
+    !ID_NAMES.test(name) && !DERIVED.test(name) && !DIAGNOSTIC_NAMES.test(normalizeName(name));
   return readings
     .filter((column) => column === first || (isSensor(column) && quantity(column) === quantity(first)))
     .sort((a, b) => a.index - b.index);
 }
 
-function rankOf({ name: ownName, heading: name = ownName, cells }: Column): number {
+function rankColumn({ name: ownName, heading: name = ownName, cells }: Column): number {
   const values = cells.filter((cell) => cell !== "");
   const isConstant = values.every((cell) => cell === values[0]);
-  const plain = plainName(name);
+  const plain = normalizeName(name);
   if (READING.test(name)) return 5;
-  if (NEVER.test(name)) return 0; // unless there is nothing else
-  if (HARDLY.test(plain)) return isConstant ? 1 : 2;
+  if (ID_NAMES.test(name)) return 0; // unless there is nothing else
+  if (DIAGNOSTIC_NAMES.test(plain)) return isConstant ? 1 : 2;
   if (isMeasured(plain) && !DERIVED.test(name)) return isConstant ? 3 : 4.5;
   if (isCounter(values)) return 0;
   if (isConstant) return 1;
@@ -93,7 +93,7 @@ function isMeasured(plain: string): boolean {
 }
 
 /** Splits camelCase, strips accents and converts to lower case. */
-function plainName(name: string): string {
+function normalizeName(name: string): string {
   const words = name.replace(/(?<=[a-z])(?=[A-Z])/g, " ");
   return words.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
 }

@@ -3,13 +3,13 @@
 import { US_PER_DAY } from "../../../sim/base/units.ts";
 import type { Column } from "../table/table.ts";
 import { joinedTimeReader, type TimeForm, type TimeFormat, timeReader } from "../table/time-format.ts";
-import type { TimeChoice } from "./time-column.ts";
+import type { TimeColumn } from "./time-column.ts";
 
 /**
  * Returns each row's time, µs; NaN if missing.
  * @param columns all columns, possibly filtered to fewer rows
  */
-export function timesOf(columns: readonly Column[], time: TimeChoice): readonly number[] {
+export function parseRowTimes(columns: readonly Column[], time: TimeColumn): readonly number[] {
   const own = time.columns.map(({ index }) => columns[index]!);
   const format: TimeFormat = { time: time.form, fraction: time.fraction, decimal: "comma", order: "oldest-first" };
   if (own.length === 1) return own[0]!.cells.map(timeReader(format));
@@ -28,13 +28,13 @@ export function isNewestFirst(timesUs: readonly number[], node: Column | undefin
     if (Number.isNaN(us)) continue;
     const name = node?.cells[row] ?? "";
     const stepUs = us - (lastUs.get(name) ?? us);
-    forwards += Math.sign(form === "clock" ? shortWayUs(stepUs) : stepUs);
+    forwards += Math.sign(form === "clock" ? wrapDayUs(stepUs) : stepUs);
     lastUs.set(name, us);
   }
   return forwards < 0;
 }
 
 /** Wraps a time-of-day difference to ±12 h: 0:05 to 23:55 is −10 min. */
-function shortWayUs(stepUs: number): number {
+function wrapDayUs(stepUs: number): number {
   return stepUs - Math.round(stepUs / US_PER_DAY) * US_PER_DAY;
 }

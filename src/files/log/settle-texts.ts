@@ -2,21 +2,21 @@
 
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { TextCollector } from "../recording/text-log.ts";
-import { checkedBeginning } from "../table/default-format.ts";
+import { readTextPrefix } from "../table/default-format.ts";
 import type { TableFormat } from "../table/format.ts";
-import { ASSUMED_YEAR, logLinesIn } from "../table/log-lines.ts";
-import { type LogText, sampleOf } from "../table/sample.ts";
-import type { EventChoice, Priority } from "./event-choice.ts";
-import { AROUND_TEXTS, type Timed, tableWithTime } from "./find-table.ts";
-import { refuseForeign } from "./foreign.ts";
+import { ASSUMED_YEAR, detectLog } from "../table/log-lines.ts";
+import { type LogText, sampleLog } from "../table/sample.ts";
+import type { EventColumn, PriorityColumn } from "./event-choice.ts";
+import { TEXT_SEPARATORS, type TimedTable, findTimedTable } from "./find-table.ts";
+import { rejectUnsupportedFormat } from "./foreign.ts";
 import { LogError, quotedCells } from "./log-error.ts";
-import { readWell, type WellRead } from "./read-well.ts";
-import { isNewestFirst, timesOf } from "./row-order.ts";
-import { textColumnsOf } from "./text-columns.ts";
+import { readFullLog, type ParsedLog } from "./read-well.ts";
+import { isNewestFirst, parseRowTimes } from "./row-order.ts";
+import { findTextColumns } from "./text-columns.ts";
 import { shortList } from "./time-column.ts";
-import type { Wishes } from "./wishes.ts";
+import type { LogHints } from "./wishes.ts";
 
-export interface SettledTexts extends WellRead {
+export interface DetectedTextLog extends ParsedLog {
   readonly fileName: string;
   readonly columns: {
     readonly timestamp: string;
@@ -28,7 +28,7 @@ export interface SettledTexts extends WellRead {
   /** Event values that count, if the user listed them. */
   readonly eventValues: readonly string[] | undefined;
   /** A column that may mark events; the user must choose the values. */
-  readonly priority: Priority | undefined;
+  readonly priority: PriorityColumn | undefined;
   /** Number of distinct texts. */
   readonly different: number;
   /** The first text. */
@@ -44,15 +44,15 @@ const WITHOUT_YEAR = `the lines name no year: ${ASSUMED_YEAR} is assumed`;
  * @returns `undefined` if it holds readings, or no texts
  * @throws SettingError if it is unreadable or ambiguous
  */
-export function settleTexts(text: LogText, fileName: string, wishes: Wishes = {}): SettledTexts | undefined {
-  refuseForeign(text.slice(0, 256), fileName);
-  checkedBeginning(text.pieces(), fileName);
-  const timed = timedTable(text, fileName, wishes);
+export function detectTextLog(text: LogText, fileName: string, wishes: LogHints = {}): DetectedTextLog | undefined {
+  rejectUnsupportedFormat(text.slice(0, 256), fileName);
+  readTextPrefix(text.pieces(), fileName);
+  const timed = tryFindTable(text, fileName, wishes);
   if (timed === undefined) return undefined;
   const { table, time } = timed;
-  const timesUs = timesOf(table.columns, time);
+  const timesUs = parseRowTimes(table.columns, time);
   const free = table.columns.filter((column) => time.columns.every(({ index }) => index !== column.index));
-  const chosen = textColumnsOf(table, free, timesUs, wishes, fileName);
+  const chosen = findTextColumns(table, free, timesUs, wishes, fileName);
   if (chosen === undefined) return undefined;
   const { message, event, node, priority } = chosen;
   const columns = { timestamp: time.name, text: message.name, node: node?.name, event: event?.column.name };
@@ -64,18 +64,18 @@ export function settleTexts(text: LogText, fileName: string, wishes: Wishes = {}
     ...{ decimal: "point", grouped: false, unit: undefined, gaps: undefined, zone: undefined, order },
     ...{ metricColumn: undefined, metric: undefined, quality: undefined, states: undefined },
   };
-  const read = readWell(text, { fileName, asked, format, time, wishes, notes: time.notes, readCell: collected.read });
+  const read = readFullLog(text, { fileName, asked, format, time, wishes, notes: time.notes, readCell: collected.read });
   const aboutEvents = read.recordings.nodes.reduce(
     (sum, recording) => sum + collected.events.subjectsOf(recording).filter((subject) => subject > 0).length,
     0,
   );
-  if (event?.values !== undefined && aboutEvents === 0) throw withoutEvents(event, fileName);
+  if (event?.values !== undefined && aboutEvents === 0) throw noEventsError(event, fileName);
   const { texts } = collected.texts();
-  const said = { eventValues: event?.values, priority };
-  return { ...read, ...said, fileName, columns, different: texts.length, first: texts[0]!, aboutEvents };
+  const eventInfo = { eventValues: event?.values, priority };
+  return { ...read, ...eventInfo, fileName, columns, different: texts.length, first: texts[0]!, aboutEvents };
 }
 
-function withoutEvents({ column, values }: EventChoice, fileName: string): LogError {
+function noEventsError({ column, values }: EventColumn, fileName: string): LogError {
   return new LogError({
     path: "event",
     cause: `No message of ${fileName} has ${quotedCells(values!)} in its column ${quotedCells([column.name])}`,
@@ -84,10 +84,10 @@ function withoutEvents({ column, values }: EventChoice, fileName: string): LogEr
 }
 
 /** `undefined` on failure; the error is reported when the log is read as numeric. */
-function timedTable(text: LogText, fileName: string, wishes: Wishes): Timed | undefined {
-  const lines = logLinesIn(sampleOf(text).head);
+function tryFindTable(text: LogText, fileName: string, wishes: LogHints): TimedTable | undefined {
+  const lines = detectLog(sampleLog(text).head);
   try {
-    const { table, time } = tableWithTime(text, fileName, wishes, lines === undefined ? AROUND_TEXTS : ["lines"]);
+    const { table, time } = findTimedTable(text, fileName, wishes, lines === undefined ? TEXT_SEPARATORS : ["lines"]);
     return { table, time: lines?.isWithoutYear ? { ...time, notes: [...time.notes, WITHOUT_YEAR] } : time };
   } catch (error) {
     if (error instanceof SettingError) return undefined;

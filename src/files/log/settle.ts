@@ -3,27 +3,27 @@
  * simulation's reader never guesses.
  */
 
-import { isGood } from "../recording/quality.ts";
-import { type ColumnNames, joinedNames } from "../table/columns.ts";
-import { checkedBeginning } from "../table/default-format.ts";
+import { isGoodQuality } from "../recording/quality.ts";
+import { type ColumnNames, splitNames } from "../table/columns.ts";
+import { readTextPrefix } from "../table/default-format.ts";
 import type { TableFormat } from "../table/format.ts";
 import type { LogText } from "../table/sample.ts";
 import type { Column, Table } from "../table/table.ts";
 import { unitInName } from "../table/units.ts";
-import { tableWithTime } from "./find-table.ts";
-import { refuseForeign } from "./foreign.ts";
+import { findTimedTable } from "./find-table.ts";
+import { rejectUnsupportedFormat } from "./foreign.ts";
 import { LogError, quotedCells } from "./log-error.ts";
-import { nodeColumnOf, quantitiesOf, taggedQuantities } from "./node-choice.ts";
-import { hasDecimalComma, type NumberChoice, numberFormOf } from "./number-column.ts";
-import { numbersAmongWords } from "./numbers-among-words.ts";
-import { readWell, type WellRead } from "./read-well.ts";
-import { alikeColumns, isNamedReading, mayBeReading, readingsOf } from "./reading-column.ts";
-import { isNewestFirst, timesOf } from "./row-order.ts";
-import { stateColumn, statesIn } from "./state-column.ts";
-import { shortList, type TimeChoice } from "./time-column.ts";
-import type { Wishes } from "./wishes.ts";
+import { findNodeColumn, findQuantityColumns, findTagColumn } from "./node-choice.ts";
+import { hasDecimalComma, type DetectedNumberFormat, detectNumberFormat } from "./number-column.ts";
+import { resolveMixedColumn } from "./numbers-among-words.ts";
+import { readFullLog, type ParsedLog } from "./read-well.ts";
+import { sameQuantityColumns, isNamedReading, mayBeReading, rankValueColumns } from "./reading-column.ts";
+import { isNewestFirst, parseRowTimes } from "./row-order.ts";
+import { findStateColumn, findBinaryStates } from "./state-column.ts";
+import { shortList, type TimeColumn } from "./time-column.ts";
+import type { LogHints } from "./wishes.ts";
 
-export interface Settled extends WellRead {
+export interface DetectedLog extends ParsedLog {
   readonly fileName: string;
   readonly columns: ColumnNames;
   readonly unit: string | undefined;
@@ -37,29 +37,29 @@ export interface Settled extends WellRead {
  * Detects a log's format and reads it.
  * @throws SettingError if it is unreadable or ambiguous
  */
-export function settle(text: LogText, fileName: string, wishes: Wishes = {}): Settled {
-  refuseForeign(text.slice(0, 256), fileName);
-  checkedBeginning(text.pieces(), fileName);
-  const { table: written, time } = tableWithTime(text, fileName, wishes);
-  const sorted = numbersAmongWords(written.columns, wishes.value, fileName);
+export function detectLog(text: LogText, fileName: string, wishes: LogHints = {}): DetectedLog {
+  rejectUnsupportedFormat(text.slice(0, 256), fileName);
+  readTextPrefix(text.pieces(), fileName);
+  const { table: written, time } = findTimedTable(text, fileName, wishes);
+  const sorted = resolveMixedColumn(written.columns, wishes.value, fileName);
   const table = { ...written, columns: sorted.columns };
-  const about = { wishes, table, fileName };
-  const metric = metricOf(about, time);
-  const columns = metric === undefined ? table.columns : rowsOf(table.columns, metric.column, metric.name);
+  const context = { wishes, table, fileName };
+  const metric = selectQuantity(context, time);
+  const columns = metric === undefined ? table.columns : filterRows(table.columns, metric.column, metric.name);
   const own = (column: Column) => columns[column.index]!;
   const timeColumns = time.columns.map(own);
-  const timesUs = timesOf(columns, time);
+  const timesUs = parseRowTimes(columns, time);
   const taken = metric === undefined ? timeColumns : [...timeColumns, own(metric.column)];
-  const named = nodeOf(columns, taken, timesUs, about);
-  const value = readingOf(columns, named === undefined ? timeColumns : [...timeColumns, named], about);
+  const named = selectNodeColumn(columns, taken, timesUs, context);
+  const value = selectValueColumns(columns, named === undefined ? timeColumns : [...timeColumns, named], context);
   // With one value column per node, a node column is used only on request.
   const node = value.columns.length > 1 && wishes.node === undefined ? undefined : named;
   const [first] = value.columns as readonly [Column];
   const cells = value.columns.length === 1 ? first.cells : value.columns.flatMap((column) => column.cells);
-  const states = statesIn(first);
+  const states = findBinaryStates(first);
   const stateNotes =
     states === undefined ? [] : [`${quotedCells([first.name])} is read as 0 for ${states[0]} and 1 for ${states[1]}`];
-  const number = numberFormOf(
+  const number = detectNumberFormat(
     { ...first, cells },
     {
       hasCommas: table.separator === "comma",
@@ -87,10 +87,10 @@ export function settle(text: LogText, fileName: string, wishes: Wishes = {}): Se
   return {
     fileName,
     columns: asked,
-    unit: unitOf(first, number, columns),
+    unit: detectUnit(first, number, columns),
     otherValues: value.others,
     alikeValues: node === undefined && value.columns.length === 1 && value.alike.length > 1 ? value.alike : [],
-    ...readWell(text, {
+    ...readFullLog(text, {
       fileName,
       asked,
       format,
@@ -105,7 +105,7 @@ export function settle(text: LogText, fileName: string, wishes: Wishes = {}): Se
 function qualityColumn(columns: readonly Column[], { value, node }: ColumnNames): Column | undefined {
   return columns.find(({ name, cells }) => {
     if (!/qualit|valid|^good$|status|güte/i.test(name) || name === value || name === node) return false;
-    const said = cells.filter((cell) => cell !== "").map(isGood);
+    const said = cells.filter((cell) => cell !== "").map(isGoodQuality);
     // Numbers are OPC quality codes only if 192 (good) occurs.
     const areCodes = cells.some((cell) => /^\d+$/.test(cell));
     return said.includes(false) && !said.includes(undefined) && (!areCodes || cells.includes("192"));
@@ -113,14 +113,14 @@ function qualityColumn(columns: readonly Column[], { value, node }: ColumnNames)
 }
 
 /** Selects the quantity to read if one column holds several. */
-function metricOf(
-  { table: { columns }, wishes: { metric: wish, node }, fileName }: About,
-  time: TimeChoice,
+function selectQuantity(
+  { table: { columns }, wishes: { metric: wish, node }, fileName }: DetectionContext,
+  time: TimeColumn,
 ): { readonly column: Column; readonly name: string } | undefined {
   if (wish === null) return undefined;
-  const [reading] = readingsOf(columns, time.columns);
-  const tagged = reading && taggedQuantities(columns, reading);
-  const quantities = [...quantitiesOf(columns, time.columns[0]!), ...(tagged === undefined ? [] : [tagged])].filter(
+  const [reading] = rankValueColumns(columns, time.columns);
+  const tagged = reading && findTagColumn(columns, reading);
+  const quantities = [...findQuantityColumns(columns, time.columns[0]!), ...(tagged === undefined ? [] : [tagged])].filter(
     ({ column }) => column.name !== node,
   );
   if (wish !== undefined) {
@@ -148,40 +148,40 @@ function metricOf(
 }
 
 /** Keeps the rows in which column `by` equals `text`. */
-function rowsOf(columns: readonly Column[], by: Column, text: string): readonly Column[] {
+function filterRows(columns: readonly Column[], by: Column, text: string): readonly Column[] {
   const isKept = by.cells.map((cell) => cell === text);
   return columns.map((column) => ({ ...column, cells: column.cells.filter((_, row) => isKept[row]) }));
 }
 
-interface About {
-  readonly wishes: Wishes;
+interface DetectionContext {
+  readonly wishes: LogHints;
   readonly table: Table;
   readonly fileName: string;
 }
 
-function nodeOf(
+function selectNodeColumn(
   columns: readonly Column[],
   taken: readonly Column[],
   timesUs: readonly number[],
-  { wishes, table, fileName }: About,
+  { wishes, table, fileName }: DetectionContext,
 ): Column | undefined {
   if (wishes.node === null) return undefined;
-  if (wishes.node !== undefined) return columnOf(columns, "node", wishes.node, fileName);
+  if (wishes.node !== undefined) return requireColumn(columns, "node", wishes.node, fileName);
   const names = [wishes.value];
-  const free = columns.filter((column) => !taken.includes(column) && !names.includes(column.name) && couldName(column));
-  return nodeColumnOf(free, timesUs, table.names > 0 || table.separator === "json");
+  const free = columns.filter((column) => !taken.includes(column) && !names.includes(column.name) && mayHoldNames(column));
+  return findNodeColumn(free, timesUs, table.names > 0 || table.separator === "json");
 }
 
 /** Node names are words or integers, not readings. */
-function couldName(column: Column): boolean {
+function mayHoldNames(column: Column): boolean {
   const { kind, cells } = column;
   return (
-    (kind === "text" && statesIn(column) === undefined) ||
+    (kind === "text" && findBinaryStates(column) === undefined) ||
     (kind === "number" && cells.every((cell) => /^\w*$/.test(cell)))
   );
 }
 
-function columnOf(columns: readonly Column[], setting: "value" | "node", name: string, fileName: string): Column {
+function requireColumn(columns: readonly Column[], setting: "value" | "node", name: string, fileName: string): Column {
   const found = columns.filter((column) => column.name === name);
   if (found.length === 1) return found[0]!;
   const cause = `${fileName} has ${found.length === 0 ? "no" : "more than one"} column ${quotedCells([name])}`;
@@ -203,16 +203,16 @@ interface ChosenReadings {
 /** Value of `--value` for one column per node. */
 const ALL = "all";
 
-function readingOf(
+function selectValueColumns(
   columns: readonly Column[],
   taken: readonly Column[],
-  { wishes: { value: wish }, table, fileName }: About,
+  { wishes: { value: wish }, table, fileName }: DetectionContext,
 ): ChosenReadings {
-  const numbers = readingsOf(columns, taken);
+  const numbers = rankValueColumns(columns, taken);
   const names = columns.map(({ name }) => name);
   const isAll = wish === ALL && !names.includes(ALL);
   const isNamed = numbers[0] !== undefined && isNamedReading(numbers[0]);
-  const state = isNamed ? undefined : stateColumn(columns, numbers.length === 0);
+  const state = isNamed ? undefined : findStateColumn(columns, numbers.length === 0);
   const readings = state === undefined ? numbers : [state, ...numbers];
   const [first] = readings;
   if (first === undefined && (wish === undefined || isAll)) {
@@ -223,19 +223,19 @@ function readingOf(
     });
   }
   const chosen = isAll
-    ? alikeColumns(readings, first!)
+    ? sameQuantityColumns(readings, first!)
     : wish === undefined
       ? [first!]
-      : joinedNames(wish, names).map((name) => columnOf(columns, "value", name, fileName));
+      : splitNames(wish, names).map((name) => requireColumn(columns, "value", name, fileName));
   const others = readings.filter((one) => !chosen.includes(one) && mayBeReading(one));
   return {
     columns: chosen,
     others: others.map(({ name }) => name),
-    alike: alikeColumns(readings, chosen[0]!).map(({ name }) => name),
+    alike: sameQuantityColumns(readings, chosen[0]!).map(({ name }) => name),
   };
 }
 
-function unitOf(value: Column, { unit }: NumberChoice, columns: readonly Column[]): string | undefined {
+function detectUnit(value: Column, { unit }: DetectedNumberFormat, columns: readonly Column[]): string | undefined {
   const beside = columns.find(
     ({ name, cells }) =>
       /^_?(?:units?|einheit|unit_of_measurement)$/i.test(name) && cells.every((cell) => cell === cells[0]),

@@ -1,27 +1,27 @@
 /** Detects the message, node, event and priority columns of a text log. */
 
-import { isNothing } from "../recording/event-column.ts";
+import { isNoEvent } from "../recording/event-column.ts";
 import type { Column, Table } from "../table/table.ts";
-import { type EventChoice, eventChoiceOf, type Priority, priorityIn } from "./event-choice.ts";
+import { type EventColumn, findEventColumn, type PriorityColumn, findPriorityColumn } from "./event-choice.ts";
 import { LogError, quotedCells } from "./log-error.ts";
-import { nodeColumnOf } from "./node-choice.ts";
-import { mayBeReading, readingsOf } from "./reading-column.ts";
+import { findNodeColumn } from "./node-choice.ts";
+import { mayBeReading, rankValueColumns } from "./reading-column.ts";
 import { shortList } from "./time-column.ts";
-import type { Wishes } from "./wishes.ts";
+import type { LogHints } from "./wishes.ts";
 
 export interface TextColumns {
   readonly message: Column;
   readonly node: Column | undefined;
-  readonly event: EventChoice | undefined;
+  readonly event: EventColumn | undefined;
   /** Set only if there is no event column. */
-  readonly priority: Priority | undefined;
+  readonly priority: PriorityColumn | undefined;
 }
 
 /** Names of message columns. */
 const MESSAGE =
   /^(?:log|event|alarm|error|fault|status)?[ _-]?(?:message|msg|text|description)$|^(?:alarm|fehler|stör(?:ungs)?|ereignis|status)?(?:meldung|text|nachricht|beschreibung)(?:stext)?$|^(?:mensaje|messaggio|mensagem|melding)$/i;
 /** Names of numeric metadata beside a message, such as severity or code. */
-const BESIDE =
+const METADATA_NAMES =
   /^_?(?:severity|priority|prio|priorität|(?:log)?[ _-]?level|(?:.*[ _-])?code|facility|line|thread|(?:duration|dauer)(?:[^a-z].*)?)$/i;
 /** Names of columns with codes instead of messages. */
 const CODE = /^(?:(?:alarm|error|fault|event|message|fehler|störungs|melde)[ _-]?)?code$/i;
@@ -29,65 +29,65 @@ const CODE = /^(?:(?:alarm|error|fault|event|message|fehler|störungs|melde)[ _-
 const MACHINE =
   /^(?:node|sensor|device|machine|host|hostname|station|asset|equipment|unit|line|plant|location|room|site|source|sender|tag|operator|user|maschine|anlage|gerät|geraet|linie|standort|raum|ort|bediener|schicht|shift|máquina|machina|équipement)(?:[ _-]?(?:id|name|no|nr))?$/i;
 /** Mean words per cell from which a column holds messages rather than states such as "on". */
-const WORDS = 1.5;
+const MIN_MEAN_WORDS = 1.5;
 
 /**
  * Assigns the columns by name, or else by content.
  * @param free the non-time columns
  * @returns `undefined` if the log holds readings, or no texts
  */
-export function textColumnsOf(
+export function findTextColumns(
   { columns, names }: Table,
   free: readonly Column[],
   timesUs: readonly number[],
-  wishes: Wishes,
+  wishes: LogHints,
   fileName: string,
 ): TextColumns | undefined {
-  const found = eventChoiceOf(free, wishes, fileName);
+  const found = findEventColumn(free, wishes, fileName);
   const others = free.filter((column) => column !== found?.column && column.name !== wishes.node);
-  const message = messageOf(others, wishes) ?? aloneIn(found, others);
+  const message = findMessageColumn(others, wishes) ?? eventAsMessage(found, others);
   if (message === undefined) return undefined;
   const left = others.filter((column) => column !== message);
-  const priority = priorityIn(left);
+  const priority = findPriorityColumn(left);
   // If every row has an event id, a priority column is more informative.
-  const isSure = priority === undefined || found?.column.cells.some(isNothing) === true;
+  const isSure = priority === undefined || found?.column.cells.some(isNoEvent) === true;
   const event = wishes.event === undefined && (message === found?.column || !isSure) ? undefined : found;
   const candidates = others.filter((column) => column.kind === "text" && column !== message);
   const node =
     wishes.node === undefined
-      ? nodeColumnOf(candidates, timesUs, names > 0)
+      ? findNodeColumn(candidates, timesUs, names > 0)
       : wishes.node === null
         ? undefined
-        : columnOf(columns, wishes.node, fileName);
+        : requireNodeColumn(columns, wishes.node, fileName);
   return { message, event, node, priority: event === undefined ? priority : undefined };
 }
 
 /** In an alarm list ("time, machine, alarm"), the event is also the message. */
-function aloneIn(event: EventChoice | undefined, others: readonly Column[]): Column | undefined {
-  return event === undefined || readingsOf(others, []).length > 0 ? undefined : longest([event.column]);
+function eventAsMessage(event: EventColumn | undefined, others: readonly Column[]): Column | undefined {
+  return event === undefined || rankValueColumns(others, []).length > 0 ? undefined : wordiestColumn([event.column]);
 }
 
-function messageOf(columns: readonly Column[], { value }: Wishes): Column | undefined {
+function findMessageColumn(columns: readonly Column[], { value }: LogHints): Column | undefined {
   const texts = columns.filter(({ kind }) => kind === "text");
   if (value !== undefined) return texts.find(({ name }) => name === value);
   const named = texts.find(({ name }) => MESSAGE.test(name));
-  const readings = readingsOf(columns, []);
+  const readings = rankValueColumns(columns, []);
   // Without a named message column, any numeric column may be the reading.
-  const isOfReadings = readings.some((one) => named === undefined || (mayBeReading(one) && !BESIDE.test(one.name)));
+  const isOfReadings = readings.some((one) => named === undefined || (mayBeReading(one) && !METADATA_NAMES.test(one.name)));
   if (isOfReadings) return undefined;
-  return named ?? longest(texts.filter(({ name }) => !MACHINE.test(name))) ?? texts.find(({ name }) => CODE.test(name));
+  return named ?? wordiestColumn(texts.filter(({ name }) => !MACHINE.test(name))) ?? texts.find(({ name }) => CODE.test(name));
 }
 
-function longest(columns: readonly Column[]): Column | undefined {
+function wordiestColumn(columns: readonly Column[]): Column | undefined {
   const wordsIn = ({ cells }: Column) => {
     const held = cells.filter((cell) => cell !== "");
     return held.reduce((sum, cell) => sum + cell.split(/\s+/).length, 0) / Math.max(1, held.length);
   };
   const [first] = columns.toSorted((a, b) => wordsIn(b) - wordsIn(a));
-  return first !== undefined && wordsIn(first) >= WORDS ? first : undefined;
+  return first !== undefined && wordsIn(first) >= MIN_MEAN_WORDS ? first : undefined;
 }
 
-function columnOf(columns: readonly Column[], name: string, fileName: string): Column {
+function requireNodeColumn(columns: readonly Column[], name: string, fileName: string): Column {
   const found = columns.find((one) => one.name === name);
   if (found !== undefined) return found;
   throw new LogError({

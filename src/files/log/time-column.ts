@@ -1,16 +1,16 @@
 /** Detects a log's time column and its format. */
-import { type DateOrder, writtenClock, writtenDate } from "../table/calendar.ts";
-import { joinedNames } from "../table/columns.ts";
+import { type DateOrder, parseTimeOfDay, splitDate } from "../table/calendar.ts";
+import { splitNames } from "../table/columns.ts";
 import { isBeyondDay } from "../table/elapsed-clock.ts";
 import type { Column, Table } from "../table/table.ts";
 import { type Fraction, type TimeForm, timeReader } from "../table/time-format.ts";
-import { ordersOf } from "./date-order.ts";
-import { fractionIn } from "./fraction-column.ts";
+import { detectDateOrders } from "./date-order.ts";
+import { detectFractionUnit } from "./fraction-column.ts";
 import { LogError, quotedCells } from "./log-error.ts";
-import type { Wishes } from "./wishes.ts";
+import type { LogHints } from "./wishes.ts";
 
 /** The columns that hold a log's time, and their format. */
-export interface TimeChoice {
+export interface TimeColumn {
   /** The name in a scenario: "Date + Time" for two columns. */
   readonly name: string;
   readonly columns: readonly Column[];
@@ -24,14 +24,14 @@ export interface TimeChoice {
 
 interface Candidate {
   readonly rank: number;
-  make(): TimeChoice;
+  make(): TimeColumn;
 }
 
-const TIMELY =
+const TIME_NAME =
   /time|date|stamp|datum|zeit|uhr|fecha|hora|heure|tijd|data\b|ora\b|created|when|recorded|changed|^_?ts$|^t$/i;
-const CLOCKLY = /time|zeit|uhr|hora|heure|hour|ora\b|tijd|clock|^h{1,2}(?:mm(?:ss)?)?$|^std$|stunde/i;
+const CLOCK_NAME = /time|zeit|uhr|hora|heure|hour|ora\b|tijd|clock|^h{1,2}(?:mm(?:ss)?)?$|^std$|stunde/i;
 /** Names of times other than the measurement time; ranked lower. */
-const OTHERWISE = /start|stop|end$|ende$|received|updated|export|expire/i;
+const SECONDARY_NAME = /start|stop|end$|ende$|received|updated|export|expire/i;
 const YEAR_US = 365.25 * 86_400e6;
 /** Plausible years for a log. Numbers outside this range are not timestamps. */
 const PLAUSIBLE_US = [(1990 - 1970) * YEAR_US, (2100 - 1970) * YEAR_US] as const;
@@ -40,39 +40,39 @@ const PLAUSIBLE_US = [(1990 - 1970) * YEAR_US, (2100 - 1970) * YEAR_US] as const
  * Chooses the time column; `undefined` if there is no candidate.
  * @throws LogError if the named column is missing or invalid, or the date order is ambiguous
  */
-export function timeChoiceOf({ columns }: Table, wishes: Wishes, fileName: string): TimeChoice | undefined {
-  if (wishes.timestamp !== undefined) return wished(columns, wishes.timestamp, wishes, fileName);
-  const candidates = columns.flatMap((column) => candidateOf(column, columns, wishes, fileName) ?? []);
-  const parts = partsOf(columns);
-  if (parts !== undefined) candidates.push({ make: () => calendarParts(parts), rank: 158 });
+export function findTimeColumn({ columns }: Table, hints: LogHints, fileName: string): TimeColumn | undefined {
+  if (hints.timestamp !== undefined) return resolveNamed(columns, hints.timestamp, hints, fileName);
+  const candidates = columns.flatMap((column) => rankColumn(column, columns, hints, fileName) ?? []);
+  const parts = findDateParts(columns);
+  if (parts !== undefined) candidates.push({ make: () => fromDateParts(parts), rank: 158 });
   const best = candidates.reduce<Candidate | undefined>((a, b) => (b.rank > (a?.rank ?? 0) ? b : a), undefined);
   const choice = best?.make();
-  return choice && withFraction(choice, columns, wishes);
+  return choice && withFraction(choice, columns, hints);
 }
 
 /** Adds a fractional-seconds column, unless it is the only numeric column left. */
-function withFraction(choice: TimeChoice, columns: readonly Column[], wishes: Wishes): TimeChoice {
+function withFraction(choice: TimeColumn, columns: readonly Column[], hints: LogHints): TimeColumn {
   const free = columns.filter((column) => !choice.columns.includes(column) && column.kind === "number");
-  const beside = free.find((column) => column.name !== wishes.value && fractionIn(column) !== undefined);
-  return beside === undefined || free.length < 2 || hasFraction(choice) ? choice : split(choice, beside);
+  const beside = free.find((column) => column.name !== hints.value && detectFractionUnit(column) !== undefined);
+  return beside === undefined || free.length < 2 || hasFraction(choice) ? choice : addFraction(choice, beside);
 }
 
-function split(choice: TimeChoice, beside: Column): TimeChoice {
-  const fraction = fractionIn(beside)!;
+function addFraction(choice: TimeColumn, beside: Column): TimeColumn {
+  const fraction = detectFractionUnit(beside)!;
   return { ...choice, name: `${choice.name} + ${beside.name}`, columns: [...choice.columns, beside], fraction };
 }
 
 /** Whether times already have sub-second resolution, or are elapsed times. */
-function hasFraction({ columns, form }: TimeChoice): boolean {
+function hasFraction({ columns, form }: TimeColumn): boolean {
   return (
     /^(?:elapsed|unix-[mun]s)/.test(form) ||
     columns.at(-1)!.cells.some((cell) => /:\d\d:\d\d[.,:]\d+|^\d{9,}[.,]\d*[1-9]/.test(cell))
   );
 }
 
-function wished(columns: readonly Column[], asked: string, wishes: Wishes, fileName: string): TimeChoice {
+function resolveNamed(columns: readonly Column[], asked: string, hints: LogHints, fileName: string): TimeColumn {
   const names = columns.map(({ name }) => name);
-  const parts = joinedNames(asked, names);
+  const parts = splitNames(asked, names);
   const [date] = parts as readonly [string];
   const bare = names.includes(date) ? date : date.replace(/\s*\([^()]+\)$/, "");
   const found = [bare, ...parts.slice(1)].map((name) => columns.find((one) => one.name === name));
@@ -82,14 +82,14 @@ function wished(columns: readonly Column[], asked: string, wishes: Wishes, fileN
     throw new LogError({ path: "timestamp", cause, cure: `Name one of its columns: ${shortList(names)}` });
   }
   const last = found.at(-1)!;
-  if (found.length > 1 && fractionIn(last) !== undefined) {
-    return split(wished(columns, parts.slice(0, -1).join(" + "), wishes, fileName), last);
+  if (found.length > 1 && detectFractionUnit(last) !== undefined) {
+    return addFraction(resolveNamed(columns, parts.slice(0, -1).join(" + "), hints, fileName), last);
   }
-  if (found.length > 2) return calendarParts(found as readonly Column[]);
-  if (found.length > 1) return dated(column, found[1], wishes, fileName);
-  if (column.kind === "clock") return { ...clockAlone({ ...column, name: date }), name: bare };
+  if (found.length > 2) return fromDateParts(found as readonly Column[]);
+  if (found.length > 1) return fromDate(column, found[1], hints, fileName);
+  if (column.kind === "clock") return { ...fromClock({ ...column, name: date }), name: bare };
   const choice =
-    column.kind === "date" ? dated(column, undefined, wishes, fileName) : counted({ ...column, name: date });
+    column.kind === "date" ? fromDate(column, undefined, hints, fileName) : fromNumbers({ ...column, name: date });
   if (choice !== undefined) return { ...choice, name: bare };
   if (column.kind === "number") {
     const note = `${quotedCells([bare])} gives no plausible date and names no unit: it is read as seconds; --timestamp "${bare} (ms)" would say milliseconds`;
@@ -103,27 +103,27 @@ function wished(columns: readonly Column[], asked: string, wishes: Wishes, fileN
   });
 }
 
-function candidateOf(
+function rankColumn(
   column: Column,
   columns: readonly Column[],
-  wishes: Wishes,
+  hints: LogHints,
   fileName: string,
 ): Candidate | undefined {
   const isVaried = column.cells.some((cell) => cell !== column.cells[0]);
-  const extra = (TIMELY.test(column.name) ? 5 : 0) - (OTHERWISE.test(column.name) ? 3 : 0) + (isVaried ? 100 : 0);
+  const extra = (TIME_NAME.test(column.name) ? 5 : 0) - (SECONDARY_NAME.test(column.name) ? 3 : 0) + (isVaried ? 100 : 0);
   if (column.kind === "date") {
-    const clock = hasClock(column) ? undefined : clockBeside(column, columns);
+    const clock = hasClock(column) ? undefined : findClock(column, columns);
     const rank = clock !== undefined ? 55 : hasClock(column) ? 60 : 30;
     const isOneDay = clock?.cells.some((cell) => cell !== clock.cells[0]) && !isVaried;
-    return { make: () => dated(column, clock, wishes, fileName), rank: rank + extra + (isOneDay ? 100 : 0) };
+    return { make: () => fromDate(column, clock, hints, fileName), rank: rank + extra + (isOneDay ? 100 : 0) };
   }
-  if (column.kind === "clock") return { make: () => clockAlone(column), rank: 10 + extra };
-  const found = counted(column);
+  if (column.kind === "clock") return { make: () => fromClock(column), rank: 10 + extra };
+  const found = fromNumbers(column);
   if (found === undefined) return undefined;
   const clock =
-    found.form === "compact" && /^\d{8}$/.test(filled(column)[0]!) ? clockBeside(column, columns) : undefined;
+    found.form === "compact" && /^\d{8}$/.test(nonEmptyCells(column)[0]!) ? findClock(column, columns) : undefined;
   if (clock !== undefined) {
-    const make = (): TimeChoice => ({ ...joined(column, clock), form: "compact", isZoned: false, notes: [] });
+    const make = (): TimeColumn => ({ ...joinColumns(column, clock), form: "compact", isZoned: false, notes: [] });
     return { make, rank: 54 + extra };
   }
   // An epoch time is in UTC and outranks a local time, but only if its name suggests a time.
@@ -142,14 +142,14 @@ const PARTS = [
 ];
 
 /** Finds a date split over columns: at least year, month and day. */
-function partsOf(columns: readonly Column[]): readonly Column[] | undefined {
+function findDateParts(columns: readonly Column[]): readonly Column[] | undefined {
   const found = PARTS.map((name) => columns.find((column) => column.kind === "number" && name.test(column.name)));
   const end = found.indexOf(undefined);
   const parts = (end < 0 ? found : found.slice(0, end)) as readonly Column[];
   return parts.length >= 3 && parts[0]!.cells.every((cell) => cell === "" || /^\d{4}$/.test(cell)) ? parts : undefined;
 }
 
-function calendarParts(columns: readonly Column[]): TimeChoice {
+function fromDateParts(columns: readonly Column[]): TimeColumn {
   const name = columns.map((column) => column.name).join(" + ");
   return { name, columns, form: "year-month-day", isZoned: false, notes: [] };
 }
@@ -157,7 +157,7 @@ function calendarParts(columns: readonly Column[]): TimeChoice {
 /** Headings that mark minutes and seconds: "Elapsed (mm:ss)". */
 const MINUTES = /\bm{1,2}:ss?\b|\bmin(?:utes)?:s/i;
 
-function clockAlone(column: Column): TimeChoice {
+function fromClock(column: Column): TimeColumn {
   const choice = { name: column.name, columns: [column], isZoned: true, notes: [] };
   if (MINUTES.test(column.name)) return { ...choice, form: "elapsed-min-s" };
   const beyond = column.cells.find(isBeyondDay);
@@ -171,49 +171,49 @@ function clockAlone(column: Column): TimeChoice {
 
 function hasClock({ cells }: Column): boolean {
   return cells.some((cell) => {
-    const clock = writtenDate(cell)?.clock ?? "";
+    const clock = splitDate(cell)?.clock ?? "";
     return clock !== "" && !/^0?0[:.]00(?:[:.]00)?$/.test(clock);
   });
 }
 
 /** Finds the time-of-day column for a date column. */
-function clockBeside(date: Column, columns: readonly Column[]): Column | undefined {
+function findClock(date: Column, columns: readonly Column[]): Column | undefined {
   const others = columns.filter((column) => column !== date);
   return (
     others.find(({ kind, cells }) => kind === "clock" && !cells.some(isBeyondDay)) ??
-    others.find(({ name, cells }) => CLOCKLY.test(name) && !TIMELY_DATE.test(name) && cells.every(isClockAlone))
+    others.find(({ name, cells }) => CLOCK_NAME.test(name) && !DATE_NAME.test(name) && cells.every(isClockAlone))
   );
 }
 
-const TIMELY_DATE = /date|datum|fecha|ms|epoch|unix/i;
+const DATE_NAME = /date|datum|fecha|ms|epoch|unix/i;
 
 function isClockAlone(cell: string): boolean {
   return cell === "" || /^(?:[01]?\d|2[0-4])(?:[.:]?[0-5]\d){0,2}$/.test(cell) || /^0?[.,]\d{3,}$/.test(cell);
 }
 
-function joined(date: Column, clock: Column): Pick<TimeChoice, "name" | "columns"> {
+function joinColumns(date: Column, clock: Column): Pick<TimeColumn, "name" | "columns"> {
   return { name: `${date.name} + ${clock.name}`, columns: [date, clock] };
 }
 
-function dated(date: Column, clock: Column | undefined, wishes: Wishes, fileName: string): TimeChoice {
+function fromDate(date: Column, clock: Column | undefined, hints: LogHints, fileName: string): TimeColumn {
   const zoned = date.cells.filter(
-    (cell) => writtenClock(writtenDate(cell)?.clock ?? "")?.offsetUs !== undefined,
+    (cell) => parseTimeOfDay(splitDate(cell)?.clock ?? "")?.offsetUs !== undefined,
   ).length;
-  const { order, notes } = orderOf(date, wishes.dateOrder, fileName);
-  const where = clock === undefined ? { name: date.name, columns: [date] } : joined(date, clock);
+  const { order, notes } = inferOrder(date, hints.dateOrder, fileName);
+  const where = clock === undefined ? { name: date.name, columns: [date] } : joinColumns(date, clock);
   return { ...where, form: order, isZoned: zoned * 2 > date.cells.length, notes };
 }
 
-function orderOf(
+function inferOrder(
   { name, cells }: Column,
   wish: DateOrder | undefined,
   fileName: string,
 ): { readonly order: DateOrder; readonly notes: readonly string[] } {
   if (wish !== undefined) return { order: wish, notes: [] };
-  const { possible, isOneDay } = ordersOf(cells, name);
+  const { possible, isOneDay } = detectDateOrders(cells, name);
   const [order] = possible;
   if (possible.length === 1) return { order: order!, notes: [] };
-  const cell = cells.find((one) => writtenDate(one) !== undefined)!;
+  const cell = cells.find((one) => splitDate(one) !== undefined)!;
   const open = `${quotedCells([cell])} may begin with the day or with the month`;
   if (isOneDay) {
     const note = `${open}, and is read as the day; --date-order mdy says that it is the month (all rows are of one day, so that their steps are the same)`;
@@ -226,19 +226,19 @@ function orderOf(
   });
 }
 
-const filled = ({ cells }: Column) => cells.filter((cell) => cell !== "");
+const nonEmptyCells = ({ cells }: Column) => cells.filter((cell) => cell !== "");
 
 /** Interprets a numeric column as compact dates, epoch times or, given a suitable name, elapsed times. */
-function counted(column: Column): TimeChoice | undefined {
+function fromNumbers(column: Column): TimeColumn | undefined {
   if (column.kind !== "number") return undefined;
   const { name } = column;
-  const cells = filled(column);
-  const isTimely = TIMELY.test(name) || /epoch|unix|^column \d+$/i.test(name);
+  const cells = nonEmptyCells(column);
+  const hasTimeName = TIME_NAME.test(name) || /epoch|unix|^column \d+$/i.test(name);
   const forms: TimeForm[] = /^time_ms$/i.test(name) ? ["spreadsheet-microdays"] : [];
-  if (isSteady(cells)) forms.push("compact", "unix-s", "unix-ms", "unix-us", "unix-ns");
-  if (isTimely) forms.push("spreadsheet-days");
+  if (isMonotonic(cells)) forms.push("compact", "unix-s", "unix-ms", "unix-us", "unix-ns");
+  if (hasTimeName) forms.push("spreadsheet-days");
   const found = forms.find((form) => isPlausible(form, cells));
-  const make = (form: TimeForm): TimeChoice => ({
+  const make = (form: TimeForm): TimeColumn => ({
     name,
     columns: [column],
     form,
@@ -246,12 +246,12 @@ function counted(column: Column): TimeChoice | undefined {
     notes: [],
   });
   if (found !== undefined) return make(found);
-  const unit = elapsedUnit(name) ?? (column.unit === undefined || !isTimely ? undefined : unitOf(column.unit));
+  const unit = elapsedUnit(name) ?? (column.unit === undefined || !hasTimeName ? undefined : unitOf(column.unit));
   return unit === undefined ? undefined : make(`elapsed-${unit}`);
 }
 
 /** Whether values mostly move in one direction. A byte counter may too, but its name identifies it. */
-function isSteady(cells: readonly string[]): boolean {
+function isMonotonic(cells: readonly string[]): boolean {
   const values = cells.map((cell) => Number(cell.replace(/[TZ]/g, "").replace(",", ".")));
   const up = values.filter((value, at) => at > 0 && value > values[at - 1]!).length;
   const down = values.filter((value, at) => at > 0 && value < values[at - 1]!).length;

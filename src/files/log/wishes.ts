@@ -1,7 +1,7 @@
 /** User options that override the detection of a log's format. */
 import type { DateOrder } from "../table/calendar.ts";
 
-export interface Wishes {
+export interface LogHints {
   /** Time column: "Date + Time" for two columns; "count (ms)" gives the unit of `count`. */
   readonly timestamp?: string | undefined;
   readonly value?: string | undefined;

@@ -1,7 +1,7 @@
 import type { Mesh } from "../site/mesh.ts";
 
 /** Renames a mesh's nodes using the names from another file, matched by name or alias. */
-export function withNamesOf({ nodes }: Mesh, mesh: Mesh): Mesh {
+export function applyNodeNames({ nodes }: Mesh, mesh: Mesh): Mesh {
   const names = new Map(nodes.flatMap(({ name, ids = [] }) => ids.map((id) => [id, name] as const)));
   for (const { name } of nodes) names.set(name, name);
   const nameOf = (name: string, ids: readonly string[] = []) =>

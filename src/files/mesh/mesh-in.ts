@@ -1,10 +1,10 @@
 /** Parses a mesh from any supported file format. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import type { Mesh, MeshLink, MeshNode } from "../site/mesh.ts";
-import { MESH_KINDS } from "./mesh-kinds.ts";
+import { MESH_FORMATS } from "./mesh-kinds.ts";
 import { MeshText } from "./mesh-text.ts";
 
-export interface KnownMesh extends Mesh {
+export interface ParsedMesh extends Mesh {
   /** Name of the file format. */
   readonly kind: string;
 }
@@ -14,11 +14,11 @@ export interface KnownMesh extends Mesh {
  * @returns `undefined` if the format is not recognised
  * @throws SettingError if it is recognised but the content is invalid
  */
-export function meshIn(text: string): KnownMesh | undefined {
+export function parseMesh(text: string): ParsedMesh | undefined {
   const file = new MeshText(text);
-  const kind = MESH_KINDS.find((one) => one.is(file));
+  const kind = MESH_FORMATS.find((one) => one.is(file));
   if (kind === undefined) return undefined;
-  const mesh = named(kind.read(file));
+  const mesh = resolveNames(kind.read(file));
   if (mesh.nodes.length > 0) return { kind: kind.name, ...mesh };
   throw new SettingError({
     path: "path",
@@ -28,25 +28,25 @@ export function meshIn(text: string): KnownMesh | undefined {
   });
 }
 
-function named({ nodes, links, linksOf }: Mesh): Mesh {
-  const own = withNames(nodes);
+function resolveNames({ nodes, links, linksOf }: Mesh): Mesh {
+  const own = withUniqueNames(nodes);
   const names = new Map(own.flatMap(({ name, ids = [] }) => ids.map((id) => [id, name])));
   for (const { name } of own) names.set(name, name);
   const nameOf = (id: string) => names.get(id) ?? id;
-  const strangers = new Map<string, MeshNode>();
+  const unlisted = new Map<string, MeshNode>();
   const between = links.map((link): MeshLink => {
-    for (const id of [link.hearer, link.heard]) if (!names.has(id)) strangers.set(id, { name: id, where: link.where });
+    for (const id of [link.hearer, link.heard]) if (!names.has(id)) unlisted.set(id, { name: id, where: link.where });
     return { ...link, hearer: nameOf(link.hearer), heard: nameOf(link.heard) };
   });
   return {
-    nodes: [...own, ...strangers.values()],
+    nodes: [...own, ...unlisted.values()],
     links: between.filter(({ hearer, heard }) => hearer !== heard),
     linksOf: linksOf && nameOf(linksOf),
   };
 }
 
 /** Appends an id to duplicate node names. */
-function withNames(nodes: readonly MeshNode[]): readonly MeshNode[] {
+function withUniqueNames(nodes: readonly MeshNode[]): readonly MeshNode[] {
   const counts = new Map<string, number>();
   for (const { name } of nodes) counts.set(name, (counts.get(name) ?? 0) + 1);
   return nodes.map((node) => {

@@ -2,7 +2,7 @@
 import type { Mesh } from "../site/mesh.ts";
 import type { MeshText } from "./mesh-text.ts";
 
-export interface MeshKind {
+export interface MeshFormat {
   /** Display name for messages: "Meshtastic's NeighborInfo". */
   readonly name: string;
   /** Detects the format by features unique to it. */

@@ -11,9 +11,9 @@ import { netjson } from "./kinds/netjson.ts";
 import { threadNeighbours, threadTopology } from "./kinds/openthread.ts";
 import { zha } from "./kinds/zha.ts";
 import { zigbee2mqtt } from "./kinds/zigbee2mqtt.ts";
-import type { MeshKind } from "./mesh-kind.ts";
+import type { MeshFormat } from "./mesh-kind.ts";
 
-export const MESH_KINDS: readonly MeshKind[] = [
+export const MESH_FORMATS: readonly MeshFormat[] = [
   meshtasticInfo,
   meshtasticNodes,
   neighbourInfo,

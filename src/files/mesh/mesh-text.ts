@@ -1,13 +1,13 @@
 /** The interface and helpers of mesh file readers. `MeshText` caches the parsed JSON or XML for all of them. */
-import type { Place } from "../site/mesh.ts";
-import { jsonIn } from "../table/json-records.ts";
-import { type XmlElement, xmlIn } from "./xml.ts";
+import type { MeshPosition } from "../site/mesh.ts";
+import { tryParseJson } from "../table/json-records.ts";
+import { type XmlElement, parseXml } from "./xml.ts";
 
 /** Every JSON mesh format has one of these keys near its start. Checking first avoids parsing long logs. */
 const KEYS = /"(?:nodes|neighbors|adv_name|adv_lat|ieee|hwModel)"/u;
-const BEGINNING = 100_000;
+const PREFIX_LENGTH = 100_000;
 /** JSON, optionally after the topic printed by `mosquitto_sub -v`. */
-const BEGINS = /^\s*(?:[^\s{["]+\s+)?[[{]/u;
+const JSON_START = /^\s*(?:[^\s{["]+\s+)?[[{]/u;
 
 export class MeshText {
   readonly text: string;
@@ -20,12 +20,12 @@ export class MeshText {
 
   /** The file as JSON: one value, or a list for JSON lines; `undefined` if it is not JSON. */
   get json(): unknown {
-    this.#json ??= { value: this.#mayBeJson() ? (jsonIn(this.text) ?? lines(this.text)) : undefined };
+    this.#json ??= { value: this.#mayBeJson() ? (tryParseJson(this.text) ?? parseJsonLines(this.text)) : undefined };
     return this.#json.value;
   }
 
   #mayBeJson(): boolean {
-    return BEGINS.test(this.text) && KEYS.test(this.text.slice(0, BEGINNING));
+    return JSON_START.test(this.text) && KEYS.test(this.text.slice(0, PREFIX_LENGTH));
   }
 
   /** The file's top-level JSON objects. */
@@ -36,7 +36,7 @@ export class MeshText {
 
   /** The root element; `undefined` if the file is not XML. */
   get xml(): XmlElement | undefined {
-    this.#xml ??= { root: xmlIn(this.text) };
+    this.#xml ??= { root: parseXml(this.text) };
     return this.#xml.root;
   }
 }
@@ -50,9 +50,9 @@ export function isObject(value: unknown): value is JsonObject {
 }
 
 /** Parses each line from its first bracket; `undefined` if any line fails. */
-function lines(text: string): unknown {
+function parseJsonLines(text: string): unknown {
   const written = text.split(/\r\n|\r|\n/u).filter((line) => line.trim() !== "");
-  const values = written.map((line) => jsonIn(line.slice(Math.max(0, line.search(/[[{]/u)))));
+  const values = written.map((line) => tryParseJson(line.slice(Math.max(0, line.search(/[[{]/u)))));
   if (values.includes(undefined)) return undefined;
   return values.length === 1 ? values[0] : values;
 }
@@ -67,7 +67,7 @@ export function objectAfter(text: string, mark: RegExp): JsonObject | undefined 
   for (const { 0: sign, index } of text.slice(start).matchAll(/"(?:[^"\\]|\\.)*"|[{}]/gsu)) {
     depth += sign === "{" ? 1 : sign === "}" ? -1 : 0;
     if (depth > 0) continue;
-    const value = jsonIn(text.slice(start, start + index + 1));
+    const value = tryParseJson(text.slice(start, start + index + 1));
     return isObject(value) ? value : undefined;
   }
   return undefined;
@@ -77,7 +77,7 @@ export function objectAfter(text: string, mark: RegExp): JsonObject | undefined 
  * Builds a geographic position; `undefined` if the coordinates are not numbers.
  * @param parts units per degree
  */
-export function placeAt(latitude: unknown, longitude: unknown, altitude?: unknown, parts = 1): Place | undefined {
+export function geoPosition(latitude: unknown, longitude: unknown, altitude?: unknown, parts = 1): MeshPosition | undefined {
   if (typeof latitude !== "number" || typeof longitude !== "number") return undefined;
   const heightM = typeof altitude === "number" ? altitude : undefined;
   return { x: longitude / parts, y: latitude / parts, isGeographic: true, heightM };

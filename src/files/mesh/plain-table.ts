@@ -6,7 +6,7 @@ import type { QualityKind } from "../site/quality.ts";
 const LINK_COLUMNS = ["node", "neighbour"] as const;
 const PLACE_COLUMNS = { geographic: ["latitude", "longitude", "altitude"], plane: ["y", "x", "z"] } as const;
 
-export function plainTable({ nodes, links }: Mesh): string {
+export function meshToCsv({ nodes, links }: Mesh): string {
   const measured = links.filter(({ quality }) => quality !== undefined);
   const kind = commonKind(measured);
   const placed = nodes.filter(({ place }) => place !== undefined);
@@ -19,7 +19,7 @@ export function plainTable({ nodes, links }: Mesh): string {
     ...measured.filter(({ quality }) => quality!.kind === kind).map(linkRow),
     ...placed.map((node) => [...(measured.length > 0 ? ["", "", ""] : []), ...placeRow(node)]),
   ];
-  return [columns, ...rows].map((cells) => cells.map(quotedCell).join(",")).join("\n");
+  return [columns, ...rows].map((cells) => cells.map(quoteCell).join(",")).join("\n");
 }
 
 /** The most frequent link metric. */
@@ -39,6 +39,6 @@ function placeRow({ name, place }: MeshNode): readonly string[] {
 }
 
 /** RFC 4180 quoting. Also quotes #, which would start a comment. */
-function quotedCell(cell: string): string {
+function quoteCell(cell: string): string {
   return /[",\r\n#]|^\s|\s$/u.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
 }

@@ -10,21 +10,21 @@ export interface XmlElement {
   readonly children: readonly XmlElement[];
 }
 
-interface Open extends XmlElement {
+interface OpenElement extends XmlElement {
   text: string;
-  readonly children: Open[];
+  readonly children: OpenElement[];
 }
 
 /** Returns the root element; `undefined` if the text is not XML. */
-export function xmlIn(text: string): XmlElement | undefined {
+export function parseXml(text: string): XmlElement | undefined {
   if (!/^\s*</u.test(text)) return undefined;
-  const root: Open = { name: "", attributes: {}, text: "", children: [] };
+  const root: OpenElement = { name: "", attributes: {}, text: "", children: [] };
   const open = [root];
   let isBroken = false;
   const parser = new Parser();
   parser.on("openTag", (name, attributes, decode) => {
     const own = Object.entries(attributes()).map(([key, value]) => [key, decode(String(value))]);
-    const element: Open = { name: localName(name), attributes: Object.fromEntries(own), text: "", children: [] };
+    const element: OpenElement = { name: localName(name), attributes: Object.fromEntries(own), text: "", children: [] };
     open.at(-1)!.children.push(element);
     open.push(element);
   });
@@ -50,7 +50,7 @@ export function localName(name: string): string {
 }
 
 /** Finds all elements with this name, at any depth, in document order. */
-export function elementsOf(element: XmlElement | undefined, name: string): readonly XmlElement[] {
+export function findElements(element: XmlElement | undefined, name: string): readonly XmlElement[] {
   const found: XmlElement[] = [];
   const rest = element === undefined ? [] : [element];
   for (let next = rest.pop(); next !== undefined; next = rest.pop()) {
@@ -61,6 +61,6 @@ export function elementsOf(element: XmlElement | undefined, name: string): reado
 }
 
 /** Returns the text of the first child with this name, or "". */
-export function textIn({ children }: XmlElement, name: string): string {
+export function childText({ children }: XmlElement, name: string): string {
   return children.find((child) => child.name === name)?.text ?? "";
 }

@@ -1,15 +1,15 @@
 /** Lists and extracts the files of a zip archive. */
 import { unzipSync } from "fflate";
-import { brokenFile } from "../log/log-error.ts";
+import { wrapAsLogError } from "../log/log-error.ts";
 import { SEPARATORS, type SeparatorName } from "../table/format.ts";
-import { sampleOf, textOf } from "../table/sample.ts";
-import { tableOf } from "../table/table.ts";
+import { sampleLog, toLogText } from "../table/sample.ts";
+import { detectTable } from "../table/table.ts";
 import { packedKind } from "./kind.ts";
-import type { Limit } from "./limit.ts";
+import type { SizeLimit } from "./limit.ts";
 import type { Part } from "./part.ts";
 
 /** Leading bytes examined to detect a table. */
-const JUDGED = 16_384;
+const SAMPLE_BYTES = 16_384;
 /** System files and directories. */
 const HIDDEN = /^__MACOSX\/|(?:^|\/)\.|\/$/;
 
@@ -17,9 +17,9 @@ const HIDDEN = /^__MACOSX\/|(?:^|\/)\.|\/$/;
  * Lists all file names without extracting.
  * @throws LogError if the archive is corrupt or too large
  */
-export function namesIn(bytes: Uint8Array, name: string, limit: Limit): readonly string[] {
+export function listZip(bytes: Uint8Array, name: string, limit: SizeLimit): readonly string[] {
   const names: string[] = [];
-  unzipped(bytes, name, ({ name: path, originalSize }) => {
+  unzip(bytes, name, ({ name: path, originalSize }) => {
     limit.add(originalSize);
     names.push(path);
     return false;
@@ -31,29 +31,29 @@ export function namesIn(bytes: Uint8Array, name: string, limit: Limit): readonly
  * Extracts all non-hidden files, each up to its declared size.
  * @throws LogError if the archive is corrupt
  */
-export function filesIn(bytes: Uint8Array, name: string): readonly Part<Uint8Array<ArrayBuffer>>[] {
-  const files = unzipped(bytes, name, ({ name: path }) => !HIDDEN.test(path));
+export function extractZip(bytes: Uint8Array, name: string): readonly Part<Uint8Array<ArrayBuffer>>[] {
+  const files = unzip(bytes, name, ({ name: path }) => !HIDDEN.test(path));
   return Object.entries(files).map(([path, content]) => ({ name: path, content, isTable: holdsTable(content) }));
 }
 
-type Choose = (file: { readonly name: string; readonly originalSize: number }) => boolean;
+type FileFilter = (file: { readonly name: string; readonly originalSize: number }) => boolean;
 
-function unzipped(bytes: Uint8Array, name: string, filter: Choose) {
+function unzip(bytes: Uint8Array, name: string, filter: FileFilter) {
   try {
     return unzipSync(bytes, { filter });
   } catch (error) {
     const cure = "Copy it again, or unpack it yourself and give the file that was in it";
-    throw brokenFile(error, `${name} cannot be unpacked: it is cut off, broken, or locked with a password`, cure);
+    throw wrapAsLogError(error, `${name} cannot be unpacked: it is cut off, broken, or locked with a password`, cure);
   }
 }
 
 /** Accepts text tables, JSON, maps and nested packed files. */
 function holdsTable(content: Uint8Array): boolean {
   if (packedKind(content) !== undefined) return true;
-  const head = new TextDecoder().decode(content.subarray(0, JUDGED)).replaceAll("\0", "");
+  const head = new TextDecoder().decode(content.subarray(0, SAMPLE_BYTES)).replaceAll("\0", "");
   if (/^\s*(?:[[{]|<(?:\?xml|kml|gpx))/i.test(head)) return true;
-  const sample = sampleOf(textOf(head));
+  const sample = sampleLog(toLogText(head));
   return (Object.keys(SEPARATORS) as SeparatorName[]).some((separator) =>
-    tableOf(sample, separator)?.columns.some(({ kind }) => kind === "number" || kind === "date"),
+    detectTable(sample, separator)?.columns.some(({ kind }) => kind === "number" || kind === "date"),
   );
 }

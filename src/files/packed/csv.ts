@@ -1,26 +1,26 @@
 /** Writes a table as RFC 4180 CSV, in UTF-8 chunks. */
-import type { Limit } from "./limit.ts";
+import type { SizeLimit } from "./limit.ts";
 
 /** In characters. */
-const PIECE = 2 ** 20;
+const CHUNK_LENGTH = 2 ** 20;
 const NEEDS_QUOTES = /[",\r\n]|^\s|\s$/;
 
 export class CsvWriter {
   readonly pieces: Uint8Array<ArrayBuffer>[] = [];
-  readonly #limit: Limit;
+  readonly #limit: SizeLimit;
   readonly #encoder = new TextEncoder();
   #text = "";
 
-  constructor(limit: Limit) {
+  constructor(limit: SizeLimit) {
     this.#limit = limit;
   }
 
   /** @throws LogError if the size limit is exceeded */
   row(cells: readonly string[]): void {
     let line = "";
-    for (const [at, cell] of cells.entries()) line += at === 0 ? quoted(cell) : `,${quoted(cell)}`;
+    for (const [at, cell] of cells.entries()) line += at === 0 ? quoteCell(cell) : `,${quoteCell(cell)}`;
     this.#text += `${line}\n`;
-    if (this.#text.length >= PIECE) this.end();
+    if (this.#text.length >= CHUNK_LENGTH) this.end();
   }
 
   end(): void {
@@ -31,6 +31,6 @@ export class CsvWriter {
   }
 }
 
-function quoted(cell: string): string {
+function quoteCell(cell: string): string {
   return NEEDS_QUOTES.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
 }

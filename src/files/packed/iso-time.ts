@@ -19,19 +19,19 @@ export function isoDate(day: number): string {
  * Formats ms since midnight as "13:00:00", with a fraction if non-zero.
  * @param subMs digits after the milliseconds
  */
-export function isoClock(ms: number, beyondMs = ""): string {
+export function isoClock(ms: number, subMs = ""): string {
   const second = Math.floor(ms / 1000);
   const hour = Math.floor(second / 3600);
   const clock = `${TWO_DIGITS[hour] ?? hour}:${TWO_DIGITS[Math.floor(second / 60) % 60]}:${TWO_DIGITS[second % 60]}`;
-  if (ms % 1000 === 0 && beyondMs === "") return clock;
-  return `${clock}.${`${String(ms % 1000).padStart(3, "0")}${beyondMs}`.replace(/0+$/, "")}`;
+  if (ms % 1000 === 0 && subMs === "") return clock;
+  return `${clock}.${`${String(ms % 1000).padStart(3, "0")}${subMs}`.replace(/0+$/, "")}`;
 }
 
 /**
  * Formats ms since 1970 as "2026-03-14T13:00:00", without a zone.
  * @param subMs digits after the milliseconds
  */
-export function isoTime(ms: number, beyondMs = ""): string {
+export function isoTime(ms: number, subMs = ""): string {
   const day = Math.floor(ms / DAY_MS);
-  return `${isoDate(day)}T${isoClock(ms - day * DAY_MS, beyondMs)}`;
+  return `${isoDate(day)}T${isoClock(ms - day * DAY_MS, subMs)}`;
 }

@@ -2,16 +2,16 @@
 import { LogError } from "../log/log-error.ts";
 
 /** Our choice: a year of one-second readings with a time and two numbers is 1.2 GB. */
-const MOST_BYTES = 2e9;
+const MAX_BYTES = 2e9;
 
 /** Counts unpacked bytes against a limit. */
-export class Limit {
+export class SizeLimit {
   readonly #name: string;
   readonly #most: number;
   #bytes = 0;
 
   /** @param name file name for the error message */
-  constructor(name: string, most = MOST_BYTES) {
+  constructor(name: string, most = MAX_BYTES) {
     this.#name = name;
     this.#most = most;
   }
@@ -28,7 +28,7 @@ export class Limit {
   }
 
   /** Returns a new counter with the same limit, for nested files. */
-  again(): Limit {
-    return new Limit(this.#name, this.#most);
+  fresh(): SizeLimit {
+    return new SizeLimit(this.#name, this.#most);
   }
 }

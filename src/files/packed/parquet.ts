@@ -1,21 +1,21 @@
 /** Converts a Parquet file to CSV. */
 import { type Compressors, type FileMetaData, type ParquetParsers, parquetMetadata, parquetScan } from "hyparquet";
-import { brokenFile } from "../log/log-error.ts";
+import { wrapAsLogError } from "../log/log-error.ts";
 import { CsvWriter } from "./csv.ts";
 import { isoClock, isoDate, isoTime } from "./iso-time.ts";
-import type { Limit } from "./limit.ts";
+import type { SizeLimit } from "./limit.ts";
 
 type Element = FileMetaData["schema"][number];
 type Write = (cell: unknown) => string;
 
 /** Rows decoded at a time. */
-const ROWS = 131_072;
+const BATCH_ROWS = 131_072;
 
 /** Timestamps keep full precision; the zone is added per column. */
 const PARSERS: Partial<ParquetParsers> = {
   timestampFromMilliseconds: (ms) => isoTime(Number(ms)),
-  timestampFromMicroseconds: (us) => timeWith(us, 1000n, 3),
-  timestampFromNanoseconds: (ns) => timeWith(ns, 1_000_000n, 6),
+  timestampFromMicroseconds: (us) => formatTimestamp(us, 1000n, 3),
+  timestampFromNanoseconds: (ns) => formatTimestamp(ns, 1_000_000n, 6),
   dateFromDays: isoDate,
 };
 
@@ -23,9 +23,9 @@ const PARSERS: Partial<ParquetParsers> = {
  * Converts a Parquet file to chunks of CSV.
  * @throws LogError if it is not valid Parquet
  */
-export async function parquetText(
+export async function parquetToCsv(
   bytes: Uint8Array<ArrayBuffer>,
-  { name, limit, compressors }: { readonly name: string; readonly limit: Limit; readonly compressors: Compressors },
+  { name, limit, compressors }: { readonly name: string; readonly limit: SizeLimit; readonly compressors: Compressors },
 ): Promise<readonly Uint8Array<ArrayBuffer>[]> {
   const csv = new CsvWriter(limit);
   try {
@@ -36,21 +36,21 @@ export async function parquetText(
     };
     const metadata = parquetMetadata(file.slice(0));
     const { ranges, readColumn } = await parquetScan({ file, metadata, compressors, parsers: PARSERS });
-    const columns = columnsOf(metadata);
+    const columns = topLevelColumns(metadata);
     csv.row(columns.map((column) => column.name));
     for (const range of ranges)
-      for (let rowStart = range.rowStart; rowStart < range.rowEnd; rowStart += ROWS) {
-        const rowEnd = Math.min(range.rowEnd, rowStart + ROWS);
+      for (let rowStart = range.rowStart; rowStart < range.rowEnd; rowStart += BATCH_ROWS) {
+        const rowEnd = Math.min(range.rowEnd, rowStart + BATCH_ROWS);
         const cells: ArrayLike<unknown>[] = [];
         for (const column of columns) cells.push(await readColumn({ column: column.name, rowStart, rowEnd }));
         for (let row = 0; row < rowEnd - rowStart; row++) {
-          csv.row(columns.map(({ write }, at) => written(cells[at]![row], write)));
+          csv.row(columns.map(({ write }, at) => formatCell(cells[at]![row], write)));
         }
       }
     csv.end();
   } catch (error) {
     const cure = "Copy it again, in case it is cut off; or save the table as CSV";
-    throw brokenFile(error, `${name} is a Parquet file that cannot be read`, cure);
+    throw wrapAsLogError(error, `${name} is a Parquet file that cannot be read`, cure);
   }
   return csv.pieces;
 }
@@ -61,7 +61,7 @@ interface Column {
 }
 
 /** Nested values are written as JSON. */
-function columnsOf({ schema }: FileMetaData): readonly Column[] {
+function topLevelColumns({ schema }: FileMetaData): readonly Column[] {
   const columns: Column[] = [];
   let at = 1;
   const skip = (): void => {
@@ -70,13 +70,13 @@ function columnsOf({ schema }: FileMetaData): readonly Column[] {
   };
   while (at < schema.length) {
     const element = schema[at]!;
-    columns.push({ name: element.name, write: writerOf(element) });
+    columns.push({ name: element.name, write: cellWriter(element) });
     skip();
   }
   return columns;
 }
 
-function writerOf({ type, converted_type: converted, logical_type: logical, scale = 0 }: Element): Write {
+function cellWriter({ type, converted_type: converted, logical_type: logical, scale = 0 }: Element): Write {
   if (converted === "DECIMAL" || logical?.type === "DECIMAL") return (cell) => (cell as number).toFixed(scale);
   if (logical?.type === "TIMESTAMP") return logical.isAdjustedToUTC ? (cell) => `${cell}Z` : String;
   if (type === "INT96" || converted?.startsWith("TIMESTAMP")) return (cell) => `${cell}Z`;
@@ -84,10 +84,10 @@ function writerOf({ type, converted_type: converted, logical_type: logical, scal
     const perMs = { MILLIS: 1, MICROS: 1e3, NANOS: 1e6 }[logical.unit];
     return (cell) => isoClock(Math.floor(Number(cell) / perMs));
   }
-  return type === "FLOAT" ? shortest : String;
+  return type === "FLOAT" ? formatFloat32 : String;
 }
 
-function written(cell: unknown, write: Write): string {
+function formatCell(cell: unknown, write: Write): string {
   if (cell === null || cell === undefined) return "";
   return typeof cell === "object"
     ? JSON.stringify(cell, (_, one) => (typeof one === "bigint" ? String(one) : one))
@@ -95,7 +95,7 @@ function written(cell: unknown, write: Write): string {
 }
 
 /** Formats a float32 with the fewest digits that round-trip. */
-function shortest(cell: unknown): string {
+function formatFloat32(cell: unknown): string {
   const number = cell as number;
   for (let digits = 6; digits < 9; digits++) {
     const short = Number(number.toPrecision(digits));
@@ -104,7 +104,7 @@ function shortest(cell: unknown): string {
   return String(number);
 }
 
-function timeWith(count: bigint, perMs: bigint, digits: number): string {
+function formatTimestamp(count: bigint, perMs: bigint, digits: number): string {
   const beyond = ((count % perMs) + perMs) % perMs;
   return isoTime(Number((count - beyond) / perMs), beyond === 0n ? "" : String(beyond).padStart(digits, "0"));
 }

@@ -1,5 +1,5 @@
 /** Selects a table from an archive or workbook that holds several. */
-import { LogError, type LogTrouble, quotedCells } from "../log/log-error.ts";
+import { LogError, type LogErrorDetails, quotedCells } from "../log/log-error.ts";
 import { shortList } from "../log/time-column.ts";
 
 /** A file in an archive, or a sheet of a workbook. */
@@ -10,7 +10,7 @@ export interface Part<Content> {
   readonly isTable: boolean;
 }
 
-export interface Wanted {
+export interface PartRequest {
   /** File name, for messages. */
   readonly name: string;
   /** The text after "#" in the path. */
@@ -23,7 +23,7 @@ export class PartError extends LogError {
   /** The names to choose from. */
   readonly parts: readonly string[];
 
-  constructor(parts: readonly string[], trouble: LogTrouble) {
+  constructor(parts: readonly string[], trouble: LogErrorDetails) {
     super(trouble);
     this.parts = parts;
   }
@@ -33,7 +33,7 @@ export class PartError extends LogError {
  * Returns the named part, or the only table.
  * @throws LogError if there is no match or the choice is ambiguous
  */
-export function partOf<Content>(parts: readonly Part<Content>[], { name, part, kind }: Wanted): Part<Content> {
+export function selectPart<Content>(parts: readonly Part<Content>[], { name, part, kind }: PartRequest): Part<Content> {
   const tables = parts.filter(({ isTable }) => isTable);
   const shown = (tables.length > 0 ? tables : parts).map((one) => one.name);
   const named = parts.find((one) => part === one.name || part?.startsWith(`${one.name}#`));
@@ -45,10 +45,10 @@ export function partOf<Content>(parts: readonly Part<Content>[], { name, part, k
   const several = tables.length > 1 ? `${tables.length} ${kind}s with tables` : `no ${kind} that is surely a table`;
   const trouble = {
     path: "file",
-    cause: `${name} holds ${part === undefined ? several : `no ${kind} ${quotedCells([part])}`}: there ${shown.length === 1 ? "is" : "are"} ${shortList(shown, MOST)}`,
+    cause: `${name} holds ${part === undefined ? several : `no ${kind} ${quotedCells([part])}`}: there ${shown.length === 1 ? "is" : "are"} ${shortList(shown, MAX_LISTED)}`,
     cure: `Name one behind the file: "${name}#${shown[0]}"`,
   };
   throw part === undefined ? new PartError(shown, trouble) : new LogError(trouble);
 }
 
-const MOST = 10;
+const MAX_LISTED = 10;

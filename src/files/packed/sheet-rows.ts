@@ -27,7 +27,7 @@ export function sheetRows(xml: string, parts: WorkbookParts): readonly (readonly
     else if (element === "c") {
       const { r, t, s } = attributes();
       cell = {
-        column: r === undefined ? row.length : columnIn(String(r)),
+        column: r === undefined ? row.length : columnIndex(String(r)),
         type: String(t ?? "n"),
         style: String(s ?? ""),
       };
@@ -45,7 +45,7 @@ export function sheetRows(xml: string, parts: WorkbookParts): readonly (readonly
     if (element === "v" || element === "t") isValue = false;
     else if (element === "c" && text !== "") {
       while (row.length < cell.column) row.push("");
-      row[cell.column] = cellOf(text, cell, parts);
+      row[cell.column] = parseCell(text, cell, parts);
     } else if (element === "row" && row.length > 0) rows.push(row);
   });
   parser.on("error", (error) => {
@@ -55,7 +55,7 @@ export function sheetRows(xml: string, parts: WorkbookParts): readonly (readonly
   return rows;
 }
 
-function cellOf(
+function parseCell(
   text: string,
   { type, style }: { readonly type: string; readonly style: string },
   { sharedTexts, isDateStyle, isFrom1904 }: WorkbookParts,
@@ -71,7 +71,7 @@ function cellOf(
 }
 
 /** "AB12" → 27. */
-function columnIn(place: string): number {
+function columnIndex(place: string): number {
   let column = 0;
   for (let at = 0; at < place.length; at++) {
     const letter = place.charCodeAt(at) - 64;

@@ -1,9 +1,9 @@
 /** Extracts the text from gzip, zip, .xlsx and Parquet files, which may be nested. Each format's libraries load on demand. */
 import type { Compressors } from "hyparquet";
-import { brokenFile, LogError } from "../log/log-error.ts";
+import { wrapAsLogError, LogError } from "../log/log-error.ts";
 import { packedKind } from "./kind.ts";
-import { Limit } from "./limit.ts";
-import { partOf } from "./part.ts";
+import { SizeLimit } from "./limit.ts";
+import { selectPart } from "./part.ts";
 
 type Bytes = Uint8Array<ArrayBuffer>;
 
@@ -30,49 +30,49 @@ export interface PackedFile {
 }
 
 /** Nesting limit; allows a workbook in a zip archive in gzip. */
-const DEEPEST = 3;
+const MAX_DEPTH = 3;
 
 /**
  * Unpacks a file to chunks of text in its original encoding; binary tables become UTF-8 CSV.
  * @throws LogError if the file is corrupt or too large, or the table is ambiguous
  */
-export async function unpacked(file: PackedFile, unpackers: Unpackers): Promise<readonly Bytes[]> {
+export async function unpackFile(file: PackedFile, unpackers: Unpackers): Promise<readonly Bytes[]> {
   let pieces: readonly Bytes[] = [file.bytes];
   let { part } = file;
-  const limit = new Limit(file.name, file.most);
-  for (let depth = 0; depth < DEEPEST && packedKind(pieces[0] ?? new Uint8Array()) !== undefined; depth++) {
-    const inside = await inner({ ...file, bytes: joined(pieces), part }, limit.again(), unpackers);
+  const limit = new SizeLimit(file.name, file.most);
+  for (let depth = 0; depth < MAX_DEPTH && packedKind(pieces[0] ?? new Uint8Array()) !== undefined; depth++) {
+    const inside = await unpackLayer({ ...file, bytes: concatBytes(pieces), part }, limit.fresh(), unpackers);
     ({ pieces, part } = inside);
   }
   if (part === undefined) return pieces;
   throw new LogError({ path: "file", cause: `${file.name} has no part "${part}"`, cure: "Leave out what follows #" });
 }
 
-interface Inside {
+interface Layer {
   readonly pieces: readonly Bytes[];
   /** The part selector for the next layer. */
   readonly part: string | undefined;
 }
 
-async function inner({ bytes, name, part }: PackedFile, limit: Limit, unpackers: Unpackers): Promise<Inside> {
+async function unpackLayer({ bytes, name, part }: PackedFile, limit: SizeLimit, unpackers: Unpackers): Promise<Layer> {
   const kind = packedKind(bytes);
-  if (kind === "gzip") return { pieces: await gunzipped(bytes, name, limit, unpackers), part };
+  if (kind === "gzip") return { pieces: await gunzipAll(bytes, name, limit, unpackers), part };
   if (kind === "parquet") {
-    const { parquetText } = await import("./parquet.ts");
+    const { parquetToCsv: parquetText } = await import("./parquet.ts");
     return { pieces: await parquetText(bytes, { name, limit, compressors: await unpackers.compressors() }), part };
   }
-  const { filesIn, namesIn } = await import("./archive.ts");
-  const names = namesIn(bytes, name, limit.again());
+  const { extractZip: filesIn, listZip: namesIn } = await import("./archive.ts");
+  const names = namesIn(bytes, name, limit.fresh());
   if (names.includes("xl/workbook.xml")) {
-    const { workbookText } = await import("./workbook.ts");
+    const { workbookToCsv: workbookText } = await import("./workbook.ts");
     return { pieces: workbookText(bytes, { name, part, limit }), part: undefined };
   }
-  if (names.includes("[Content_Types].xml") || names.includes("mimetype")) throw otherDocument(name);
-  const { name: found, content } = partOf(filesIn(bytes, name), { name, part, kind: "file" });
+  if (names.includes("[Content_Types].xml") || names.includes("mimetype")) throw documentError(name);
+  const { name: found, content } = selectPart(filesIn(bytes, name), { name, part, kind: "file" });
   return { pieces: [content], part: part?.slice(found.length + 1) || undefined };
 }
 
-async function gunzipped(bytes: Bytes, name: string, limit: Limit, { gunzip }: Unpackers): Promise<readonly Bytes[]> {
+async function gunzipAll(bytes: Bytes, name: string, limit: SizeLimit, { gunzip }: Unpackers): Promise<readonly Bytes[]> {
   const pieces: Bytes[] = [];
   try {
     for await (const piece of gunzip(bytes)) {
@@ -81,12 +81,12 @@ async function gunzipped(bytes: Bytes, name: string, limit: Limit, { gunzip }: U
     }
   } catch (error) {
     const cure = "Copy it again from where it was written";
-    throw brokenFile(error, `${name} cannot be unpacked: it is cut off or broken`, cure);
+    throw wrapAsLogError(error, `${name} cannot be unpacked: it is cut off or broken`, cure);
   }
   return pieces;
 }
 
-function otherDocument(name: string): LogError {
+function documentError(name: string): LogError {
   return new LogError({
     path: "file",
     cause: `${name} is a document of an office program, and no workbook of the kind .xlsx`,
@@ -94,7 +94,7 @@ function otherDocument(name: string): LogError {
   });
 }
 
-function joined(pieces: readonly Bytes[]): Bytes {
+function concatBytes(pieces: readonly Bytes[]): Bytes {
   if (pieces.length === 1) return pieces[0]!;
   const all = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
   let at = 0;

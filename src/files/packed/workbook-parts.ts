@@ -1,14 +1,14 @@
 /** Workbook metadata: sheets, styles and shared strings (ECMA-376, part 1, chapter 18). */
-import { elementsOf, type XmlElement, xmlIn } from "../mesh/xml.ts";
+import { findElements, type XmlElement, parseXml } from "../mesh/xml.ts";
 
 /** A sheet's name and its path inside the workbook. */
-export interface SheetPlace {
+export interface SheetEntry {
   readonly name: string;
   readonly path: string;
 }
 
 export interface WorkbookParts {
-  readonly sheets: readonly SheetPlace[];
+  readonly sheets: readonly SheetEntry[];
   readonly sharedTexts: readonly string[];
   /** By style index. */
   readonly isDateStyle: readonly boolean[];
@@ -29,38 +29,38 @@ const DATE_FORMATS: readonly (readonly [from: number, to: number])[] = [
  * @param textOf returns a file of the workbook, or "" if missing
  */
 export function workbookParts(textOf: (path: string) => string): WorkbookParts {
-  const read = (path: string) => xmlIn(textOf(path));
+  const read = (path: string) => parseXml(textOf(path));
   const book = read("xl/workbook.xml");
   const targets = new Map(
-    elementsOf(read("xl/_rels/workbook.xml.rels"), "Relationship")
+    findElements(read("xl/_rels/workbook.xml.rels"), "Relationship")
       .filter(({ attributes }) => attributes.Type?.endsWith("/worksheet"))
       .map(({ attributes }) => [attributes.Id ?? "", attributes.Target ?? ""]),
   );
-  const sheets = elementsOf(book, "sheet").flatMap(({ attributes }) => {
+  const sheets = findElements(book, "sheet").flatMap(({ attributes }) => {
     const [, id] = Object.entries(attributes).find(([name]) => name.endsWith(":id")) ?? [];
     const target = targets.get(id ?? "");
     if (target === undefined) return []; // a chart
     return [{ name: attributes.name ?? "", path: target.startsWith("/") ? target.slice(1) : `xl/${target}` }];
   });
-  const [about] = elementsOf(book, "workbookPr");
+  const [about] = findElements(book, "workbookPr");
   return {
     sheets,
-    sharedTexts: elementsOf(read("xl/sharedStrings.xml"), "si").map(textIn),
+    sharedTexts: findElements(read("xl/sharedStrings.xml"), "si").map(sharedText),
     isDateStyle: dateStyles(read("xl/styles.xml")),
     isFrom1904: /^(?:1|true)$/.test(about?.attributes.date1904 ?? ""),
   };
 }
 
 /** Joins all runs, omitting Japanese phonetic guides. */
-function textIn({ children }: XmlElement): string {
-  return children.map((child) => (child.name === "t" ? child.text : child.name === "r" ? textIn(child) : "")).join("");
+function sharedText({ children }: XmlElement): string {
+  return children.map((child) => (child.name === "t" ? child.text : child.name === "r" ? sharedText(child) : "")).join("");
 }
 
 function dateStyles(styles: XmlElement | undefined): readonly boolean[] {
   const own = new Map(
-    elementsOf(styles, "numFmt").map(({ attributes }) => [Number(attributes.numFmtId), attributes.formatCode ?? ""]),
+    findElements(styles, "numFmt").map(({ attributes }) => [Number(attributes.numFmtId), attributes.formatCode ?? ""]),
   );
-  const [cells] = elementsOf(styles, "cellXfs");
+  const [cells] = findElements(styles, "cellXfs");
   return (cells?.children ?? []).map(({ attributes }) => {
     const format = Number(attributes.numFmtId);
     const code = own.get(format);

@@ -1,10 +1,10 @@
 /** Parses a workbook (.xlsx) and converts one sheet to CSV. */
 import { unzipSync } from "fflate";
-import { brokenFile } from "../log/log-error.ts";
+import { wrapAsLogError } from "../log/log-error.ts";
 import { CsvWriter } from "./csv.ts";
 import { DAY_MS, isoClock, isoDate, isoTime } from "./iso-time.ts";
-import type { Limit } from "./limit.ts";
-import { type Part, partOf } from "./part.ts";
+import type { SizeLimit } from "./limit.ts";
+import { type Part, selectPart } from "./part.ts";
 import { type SheetCell, sheetRows } from "./sheet-rows.ts";
 import { workbookParts } from "./workbook-parts.ts";
 
@@ -19,11 +19,11 @@ type Rows = readonly (readonly SheetCell[])[];
  * Converts a sheet to chunks of CSV.
  * @throws LogError if the workbook is corrupt or the sheet is ambiguous
  */
-export function workbookText(
+export function workbookToCsv(
   bytes: Uint8Array,
-  { name, part, limit }: { readonly name: string; readonly part: string | undefined; readonly limit: Limit },
+  { name, part, limit }: { readonly name: string; readonly part: string | undefined; readonly limit: SizeLimit },
 ): readonly Uint8Array<ArrayBuffer>[] {
-  const { content } = partOf(sheetsOf(bytes, name), { name, part, kind: "sheet" });
+  const { content } = selectPart(readSheets(bytes, name), { name, part, kind: "sheet" });
   const writeDates: WriteDate[] = [];
   const writerOf = (column: number) => {
     writeDates[column] ??= dateWriter(content, column);
@@ -35,7 +35,7 @@ export function workbookText(
   return csv.pieces;
 }
 
-function sheetsOf(bytes: Uint8Array, name: string): readonly Part<Rows>[] {
+function readSheets(bytes: Uint8Array, name: string): readonly Part<Rows>[] {
   try {
     const files = unzipSync(bytes, { filter: (file) => /\.(?:xml|rels)$/.test(file.name) });
     const textOf = (path: string) => new TextDecoder().decode(files[path]);
@@ -47,7 +47,7 @@ function sheetsOf(bytes: Uint8Array, name: string): readonly Part<Rows>[] {
     });
   } catch (error) {
     const cure = "Open it in a spreadsheet program, and save the sheet as CSV";
-    throw brokenFile(error, `${name} is a workbook that cannot be read`, cure);
+    throw wrapAsLogError(error, `${name} is a workbook that cannot be read`, cure);
   }
 }
 

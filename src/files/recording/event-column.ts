@@ -1,27 +1,27 @@
 /** Parses a log's event column, which labels the rows that belong to an incident. */
-import type { Window } from "../../../sim/base/window.ts";
+import type { TimeWindow } from "../../../sim/base/window.ts";
 import type { Recording } from "./recording.ts";
 
 /** Cells that mean "no event". The last ones are syslog's lowest severities (RFC 5424 §6.2.1). */
-const NOTHING = /^(?:|0|-|no|none|false|normal|ok|notice|info|information|informational|debug)$/i;
+const NO_EVENT = /^(?:|0|-|no|none|false|normal|ok|notice|info|information|informational|debug)$/i;
 
 /**
  * Cells that give only a flag or severity: RFC 5424's levels above notice, and common words (our choice). Any other value identifies an
  * incident.
  */
-const GRADES =
+const SEVERITIES =
   /^(?:1|x|yes|true|emergency|emerg|panic|alert|critical|crit|error|err|warning|warn|alarm|fault|failure|urgent|severe|high|medium|low|major|minor|hoch|mittel|niedrig|warnung|fehler|störung)$/i;
 /** After this gap, the same severity starts a new event. Our choice: hourly reports continue one event. */
 const PAUSE_US = 2 * 3600e6;
 
 /** Whether a cell means "no event". */
-export function isNothing(cell: string): boolean {
-  return NOTHING.test(cell);
+export function isNoEvent(cell: string): boolean {
+  return NO_EVENT.test(cell);
 }
 
 /** Whether a cell is only a flag or severity. */
-export function isGrade(cell: string): boolean {
-  return GRADES.test(cell);
+export function isSeverity(cell: string): boolean {
+  return SEVERITIES.test(cell);
 }
 
 export class EventColumn {
@@ -73,13 +73,13 @@ export class EventColumn {
 
   /** Explicitly listed values always count as severities. */
   #isGrade(cell: string): boolean {
-    return this.#counting !== undefined || isGrade(cell);
+    return this.#counting !== undefined || isSeverity(cell);
   }
 
   #numberOf(cell: string): number {
     const isListed = this.#counting !== undefined;
     const text = isListed ? cell.toLowerCase() : cell;
-    if (isListed ? !this.#counting.has(text) : isNothing(text)) return 0;
+    if (isListed ? !this.#counting.has(text) : isNoEvent(text)) return 0;
     const known = this.#subjects.get(text);
     if (known !== undefined) return known;
     this.#subjects.set(text, this.#names.length);
@@ -91,8 +91,8 @@ export class EventColumn {
  * Returns the event windows. Consecutive samples with one subject form an event, which ends at the next sample or one period after its
  * last, whichever is earlier. Adjacent events form one window.
  */
-export function eventWindows({ timesUs }: Recording, subjects: Uint32Array, periodUs: number): Window[] {
-  const windows: Window[] = [];
+export function eventWindows({ timesUs }: Recording, subjects: Uint32Array, periodUs: number): TimeWindow[] {
+  const windows: TimeWindow[] = [];
   subjects.forEach((subject, k) => {
     if (subject === 0) return;
     const endUs = Math.min(timesUs[k]! + periodUs, timesUs[k + 1] ?? Number.POSITIVE_INFINITY);

@@ -45,12 +45,12 @@ const USUAL_NAMES = new Set(
     ),
 );
 /** A column with more distinct values is ruled out. Our choice; bounds the search's memory. */
-const MOST_TEXTS = 1000;
+const MAX_NAMES = 1000;
 /** A file is out of order if over 1 in this many rows is late. A column explains that if at most 1 in this many of them stays late. */
 const ONE_IN = 10;
 
 /** Steps are even if they differ by less than this share of the longer. Our choice: allows for cheap clocks and retries. */
-const EVEN = 0.2;
+const STEP_TOLERANCE = 0.2;
 
 /** Statistics of one column. */
 interface Candidate extends Column {
@@ -104,10 +104,10 @@ export class NodeColumnSearch {
     }
     let isOver = false;
     for (const candidate of this.#candidates) {
-      note(candidate, cells[candidate.index] ?? "", timeUs);
-      isOver ||= candidate.newestUs.size > MOST_TEXTS;
+      updateCandidate(candidate, cells[candidate.index] ?? "", timeUs);
+      isOver ||= candidate.newestUs.size > MAX_NAMES;
     }
-    if (isOver) this.#candidates = this.#candidates.filter(({ newestUs }) => newestUs.size <= MOST_TEXTS);
+    if (isOver) this.#candidates = this.#candidates.filter(({ newestUs }) => newestUs.size <= MAX_NAMES);
   }
 
   /** The most likely column: usual headings first, then leftmost. */
@@ -122,7 +122,7 @@ export class NodeColumnSearch {
   }
 }
 
-function note(candidate: Candidate, text: string, timeUs: number): void {
+function updateCandidate(candidate: Candidate, text: string, timeUs: number): void {
   const newestUs = candidate.newestUs.get(text);
   if (newestUs !== undefined && text !== candidate.last) candidate.returns++;
   candidate.last = text;
@@ -140,5 +140,5 @@ function isUsual(name: string): boolean {
 }
 
 function isEven(stepUs: number, beforeUs: number): boolean {
-  return Math.abs(stepUs - beforeUs) < EVEN * Math.max(stepUs, beforeUs);
+  return Math.abs(stepUs - beforeUs) < STEP_TOLERANCE * Math.max(stepUs, beforeUs);
 }

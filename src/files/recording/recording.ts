@@ -2,7 +2,7 @@
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import type { TableFormat } from "../table/format.ts";
 import { LineTally } from "../table/line-tally.ts";
-import { instantUs, type Offset, offsetsOf } from "../table/zone.ts";
+import { localToUtcUs, type ZoneOffset, parseZoneOffsets } from "../table/zone.ts";
 import type { Rows } from "./rows.ts";
 
 /** One node's samples, oldest first. All columns have the same length. */
@@ -38,12 +38,12 @@ const CALENDAR_RESOLUTIONS_US = [86_400e6, 60e6, ...RESOLUTIONS_US];
  * across resets.
  * @throws SettingError if all timestamps are equal, or most steps go backwards (newest row first)
  */
-export function straighten(rows: Rows, fileName: string, format?: Written): Recordings {
+export function toRecordings(rows: Rows, fileName: string, format?: TimeSettings): Recordings {
   const parts = splitByNode(rows);
   if (format?.order === "newest-first")
     for (const part of parts) for (const column of Object.values(part)) column.reverse();
   const resolutionUs = resolutionOf(rows.timesUs, format);
-  const offsets = offsetsOf(format?.zone ?? []);
+  const offsets = parseZoneOffsets(format?.zone ?? []);
   if (offsets.length > 0) for (const { timesUs } of parts) toInstants(timesUs, offsets);
   const restarts = new LineTally();
   if (format?.time.startsWith("elapsed")) {
@@ -51,31 +51,31 @@ export function straighten(rows: Rows, fileName: string, format?: Written): Reco
     for (const line of found.sort((a, b) => a - b)) restarts.add(line);
   }
   const originUs = parts.reduce((earliest, { timesUs }) => Math.min(earliest, timesUs[0]!), Number.POSITIVE_INFINITY);
-  const line = new Straightener(rows.timesUs.length, originUs, resolutionUs);
+  const line = new TimeNormalizer(rows.timesUs.length, originUs, resolutionUs);
   for (const part of parts) line.straighten(part);
   const { outOfOrder, alike, backwards, differing } = line;
-  if (backwards * 2 > rows.timesUs.length) throw newestFirst(backwards, fileName);
-  if (differing === 0) throw withoutSteps(rows.timesUs.length, fileName);
+  if (backwards * 2 > rows.timesUs.length) throw orderError(backwards, fileName);
+  if (differing === 0) throw noStepsError(rows.timesUs.length, fileName);
   return { nodes: parts, originUs, periodUs: line.medianStepUs(), outOfOrder, alike, restarts };
 }
 
-type Written = Pick<TableFormat, "order" | "time" | "zone">;
+type TimeSettings = Pick<TableFormat, "order" | "time" | "zone">;
 
-function resolutionOf(timesUs: Float64Array, format: Written | undefined): number {
+function resolutionOf(timesUs: Float64Array, format: TimeSettings | undefined): number {
   const units = /year|compact/.test(format?.time ?? "") ? CALENDAR_RESOLUTIONS_US : RESOLUTIONS_US;
   return units.find((unitUs) => timesUs.every((us) => us % unitUs === 0)) ?? 1;
 }
 
-function toInstants(timesUs: Float64Array, offsets: readonly Offset[]): void {
+function toInstants(timesUs: Float64Array, offsets: readonly ZoneOffset[]): void {
   let lastUs = Number.NEGATIVE_INFINITY;
   for (let k = 0; k < timesUs.length; k++) {
-    lastUs = instantUs(timesUs[k]!, offsets, lastUs);
+    lastUs = localToUtcUs(timesUs[k]!, offsets, lastUs);
     timesUs[k] = lastUs;
   }
 }
 
 /** Makes each node's times strictly increasing and counts the corrections. */
-class Straightener {
+class TimeNormalizer {
   readonly outOfOrder = new LineTally();
   readonly alike = new LineTally();
   /** Samples with an older timestamp than the one before. */
@@ -148,7 +148,7 @@ function splitByNode({ timesUs, values, lines, nodes, nodeNames }: Rows): Record
   return parts;
 }
 
-function newestFirst(backwards: number, fileName: string): SettingError {
+function orderError(backwards: number, fileName: string): SettingError {
   return new SettingError({
     path: "file",
     found: `${backwards} rows of ${fileName} older than the row before`,
@@ -157,7 +157,7 @@ function newestFirst(backwards: number, fileName: string): SettingError {
   });
 }
 
-function withoutSteps(rowCount: number, fileName: string): SettingError {
+function noStepsError(rowCount: number, fileName: string): SettingError {
   return new SettingError({
     path: "file",
     found: `${rowCount} readable row${rowCount === 1 ? "" : "s"} in ${fileName} and no two times that differ`,
@@ -166,15 +166,15 @@ function withoutSteps(rowCount: number, fileName: string): SettingError {
 }
 
 /** More frequent resets indicate interleaved, unlabelled nodes instead. Our choice. */
-const ONE_IN = 5;
+const MIN_ROWS_PER_RESTART = 5;
 
 /**
  * Continues a node's elapsed time across resets, one median step after the previous row.
  * @returns the rows at which time resets
  */
 export function joinRestarts(timesUs: Float64Array): readonly number[] {
-  const restarts = restartsIn(timesUs);
-  if (restarts.length === 0 || restarts.length * ONE_IN > timesUs.length) return [];
+  const restarts = findRestarts(timesUs);
+  if (restarts.length === 0 || restarts.length * MIN_ROWS_PER_RESTART > timesUs.length) return [];
   const stepUs = usualStepUs(timesUs);
   for (let r = 0; r < restarts.length; r++) {
     const from = restarts[r]!;
@@ -186,7 +186,7 @@ export function joinRestarts(timesUs: Float64Array): readonly number[] {
 }
 
 /** Finds rows where time goes back and stays back; a single older row is just a late message. */
-function restartsIn(timesUs: Float64Array): readonly number[] {
+function findRestarts(timesUs: Float64Array): readonly number[] {
   const restarts: number[] = [];
   let newestUs = Number.NEGATIVE_INFINITY;
   for (let k = 0; k < timesUs.length; k++) {

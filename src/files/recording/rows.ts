@@ -1,22 +1,22 @@
 /** Reads a table into numeric columns in one pass, with no object per row, in linear time and memory. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { US_PER_DAY } from "../../../sim/base/units.ts";
-import { type ColumnNames, columnNames, type Places, placesOf } from "../table/columns.ts";
+import { type ColumnNames, columnNames, type ColumnLayout, locateColumns } from "../table/columns.ts";
 import { defaultFormat } from "../table/default-format.ts";
 import { SEPARATORS, type TableFormat } from "../table/format.ts";
 import { GrowingArray } from "../table/growing-array.ts";
 import { LineTally } from "../table/line-tally.ts";
 import { quoted } from "../table/names.ts";
 import { isGap, numberReader } from "../table/number.ts";
-import { forEachRecord, type Pieces } from "../table/records.ts";
+import { forEachRecord, type TextChunks } from "../table/records.ts";
 import { joinedTimeReader, timeReader } from "../table/time-format.ts";
 import { TIMESTAMP_FORMS } from "../table/timestamp.ts";
 import { type NodeColumn, NodeColumnSearch } from "./node-column.ts";
-import { isGood } from "./quality.ts";
+import { isGoodQuality } from "./quality.ts";
 
 /** Row limit per file: three years of one-second readings. */
-export const MOST_ROWS = 100_000_000;
-export const MOST_COLUMNS = 20_000;
+export const MAX_ROWS = 100_000_000;
+export const MAX_COLUMNS = 20_000;
 
 /** Readable rows in file order. All columns have the same length. */
 export interface Rows {
@@ -50,7 +50,7 @@ export type CellReader = (cell: string, event: string, line: number, quantities:
  * @throws SettingError for missing columns, malformed quoting, or if over half of the rows are unreadable
  */
 export function readRows(
-  pieces: Pieces,
+  pieces: TextChunks,
   fileName: string,
   asked: ColumnNames,
   format?: TableFormat,
@@ -61,29 +61,29 @@ export function readRows(
   let header: readonly string[] = [];
   const readerFor = (first: readonly string[]) => {
     const names = columnNames(header, first);
-    return new RowReader(placesOf(names, asked, fileName), how, names, readCell);
+    return new RowReader(locateColumns(names, asked, fileName), how, names, readCell);
   };
   forEachRecord(pieces, SEPARATORS[how.separator], fileName, (cells, line) => {
     if (line === how.names) header = cells;
     if (line < how.data) return;
-    if (cells.length > MOST_COLUMNS) throw tooLarge(`${cells.length} columns`, fileName);
+    if (cells.length > MAX_COLUMNS) throw tooLargeError(`${cells.length} columns`, fileName);
     reader ??= readerFor(cells);
     reader.take(cells, line);
-    if (reader.count > MOST_ROWS) throw tooLarge(`more than ${MOST_ROWS} rows`, fileName);
+    if (reader.count > MAX_ROWS) throw tooLargeError(`more than ${MAX_ROWS} rows`, fileName);
   });
   reader ??= readerFor([]);
   return reader.finish(fileName);
 }
 
 /** An unreadable row, for the error message. */
-interface Unreadable {
+interface RowError {
   readonly setting: "timestamp" | "value" | "node";
   readonly cell: string;
   readonly line: number;
 }
 
 class RowReader {
-  readonly #places: Places;
+  readonly #places: ColumnLayout;
   readonly #timeOf: (cells: readonly string[]) => number;
   readonly #numberOf: CellReader;
   readonly #isClock: boolean;
@@ -100,13 +100,13 @@ class RowReader {
   readonly #skipped = new LineTally();
   #emptyCount = 0;
   readonly #search: NodeColumnSearch | undefined;
-  #firstUnreadable: Unreadable | undefined;
+  #firstUnreadable: RowError | undefined;
 
-  constructor(places: Places, format: TableFormat, names: readonly string[], readCell?: CellReader) {
+  constructor(places: ColumnLayout, format: TableFormat, names: readonly string[], readCell?: CellReader) {
     const { times, values, node, others } = places;
     this.#places = places;
     if (times.length === 1) {
-      if (format.fraction !== undefined) throw withoutFraction(names[times[0]!]!);
+      if (format.fraction !== undefined) throw fractionError(names[times[0]!]!);
       const read = timeReader(format);
       this.#timeOf = (cells) => read((cells[times[0]!] ?? "").trim());
     } else {
@@ -129,7 +129,7 @@ class RowReader {
   take(cells: readonly string[], line: number): void {
     const { times, values, node } = this.#places;
     if (this.#metricAt >= 0 && cells[this.#metricAt]?.trim() !== this.#metric) return;
-    if (this.#qualityAt >= 0 && isGood((cells[this.#qualityAt] ?? "").trim()) === false) {
+    if (this.#qualityAt >= 0 && isGoodQuality((cells[this.#qualityAt] ?? "").trim()) === false) {
       this.#emptyCount++;
       this.#skipped.add(line);
       return;
@@ -168,21 +168,21 @@ class RowReader {
     const unreadable = this.#skipped.count - this.#emptyCount;
     const total = this.#timesUs.length + unreadable;
     if (this.#firstUnreadable !== undefined && unreadable * 2 > total)
-      throw mostlyUnreadable(this.#firstUnreadable, this.#skipped, total, fileName);
-    const tellsNodes = this.#places.node !== undefined || this.#places.values.length > 1;
+      throw unreadableError(this.#firstUnreadable, this.#skipped, total, fileName);
+    const hasNodes = this.#places.node !== undefined || this.#places.values.length > 1;
     return {
       timesUs: this.#isClock ? fromFirstDay(this.#timesUs.values()) : this.#timesUs.values(),
       values: this.#values.values(),
       lines: this.#lines.values(),
-      nodes: tellsNodes ? this.#nodes.values() : undefined,
-      nodeNames: tellsNodes ? this.#nodeNames : undefined,
+      nodes: hasNodes ? this.#nodes.values() : undefined,
+      nodeNames: hasNodes ? this.#nodeNames : undefined,
       likelyNodeColumn: this.#search?.found(),
       skipped: this.#skipped,
       emptyCount: this.#emptyCount,
     };
   }
 
-  #skip(unreadable: Unreadable): void {
+  #skip(unreadable: RowError): void {
     if (unreadable.setting !== "value" || !isGap(unreadable.cell)) this.#firstUnreadable ??= unreadable;
     this.#skipped.add(unreadable.line);
   }
@@ -214,7 +214,7 @@ function fromFirstDay(timesUs: Float64Array): Float64Array {
   return midnightUs === 0 ? timesUs : timesUs.map((us) => us - midnightUs);
 }
 
-function withoutFraction(name: string): SettingError {
+function fractionError(name: string): SettingError {
   return new SettingError({
     path: "format.fraction",
     found: `parts of a second in a column of their own, and the timestamp in ${quoted(name)} alone`,
@@ -222,24 +222,24 @@ function withoutFraction(name: string): SettingError {
   });
 }
 
-function tooLarge(found: string, fileName: string): SettingError {
+function tooLargeError(found: string, fileName: string): SettingError {
   return new SettingError({
     path: "file",
     found: `${found} in ${fileName}`,
-    expected: `at most ${MOST_ROWS} rows and ${MOST_COLUMNS} columns`,
+    expected: `at most ${MAX_ROWS} rows and ${MAX_COLUMNS} columns`,
     hint: "Keep a part of it, or every tenth row.",
   });
 }
 
-const OTHER_DECIMAL =
+const DECIMAL_HINT =
   "format.decimal says whether the decimal sign is a point or a comma; resonance init finds it out and writes the format.";
 
-function mostlyUnreadable(first: Unreadable, skipped: LineTally, total: number, fileName: string): SettingError {
+function unreadableError(first: RowError, skipped: LineTally, total: number, fileName: string): SettingError {
   const expected = { timestamp: TIMESTAMP_FORMS, value: "a number", node: "the name of a node" }[first.setting];
   return new SettingError({
     path: first.setting,
     found: `${skipped.count} of ${total} rows of ${fileName} unreadable (${skipped}), the first for its ${first.setting} ${quoted(first.cell)} on line ${first.line}`,
     expected: `${expected} in at least half of the rows`,
-    ...(first.setting === "value" && /\d[.,]\d/.test(first.cell) ? { hint: OTHER_DECIMAL } : {}),
+    ...(first.setting === "value" && /\d[.,]\d/.test(first.cell) ? { hint: DECIMAL_HINT } : {}),
   });
 }

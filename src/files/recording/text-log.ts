@@ -7,9 +7,9 @@ import { EventColumn } from "./event-column.ts";
 import type { CellReader } from "./rows.ts";
 
 /** With headers, a text of this length fits the IPv6 minimum MTU of 1280 bytes (RFC 8200 §5). */
-export const MOST_TEXT_BYTES = 1000;
+export const MAX_TEXT_BYTES = 1000;
 /** Limit on distinct texts per scenario. Our choice: each is encoded before the run, at 10 ms or more with a sentence encoder. */
-export const MOST_TEXTS = 20_000;
+export const MAX_TEXTS = 20_000;
 
 const utf8 = new TextEncoder();
 
@@ -37,7 +37,7 @@ export class TextCollector {
   readonly read: CellReader = (cell, event, line) => {
     if (cell === "") return Number.NaN;
     const number = this.#numberOf(cell.toWellFormed(), line);
-    this.#said.add(this.events.take(event, line) * MOST_TEXTS + number);
+    this.#said.add(this.events.take(event, line) * MAX_TEXTS + number);
     return number;
   };
 
@@ -47,12 +47,12 @@ export class TextCollector {
 
   /** Texts that occur at least once with an event priority. */
   #urgent(): ReadonlySet<number> {
-    return new Set([...this.#said].filter((pair) => pair >= MOST_TEXTS).map((pair) => pair % MOST_TEXTS));
+    return new Set([...this.#said].filter((pair) => pair >= MAX_TEXTS).map((pair) => pair % MAX_TEXTS));
   }
 
   readonly meanings = {
     isAbout: (text: number, subject: number): boolean =>
-      this.#said.has(this.events.originalOf(subject) * MOST_TEXTS + text),
+      this.#said.has(this.events.originalOf(subject) * MAX_TEXTS + text),
     nameOf: (subject: number): string => this.events.nameOf(subject),
   };
 
@@ -60,27 +60,27 @@ export class TextCollector {
     const known = this.#numbers.get(text);
     if (known !== undefined) return known;
     const bytes = utf8.encode(text).length;
-    if (bytes > MOST_TEXT_BYTES) throw tooLong(text, bytes, line, this.#fileName);
-    if (this.#numbers.size === MOST_TEXTS) throw tooMany(line, this.#fileName);
+    if (bytes > MAX_TEXT_BYTES) throw tooLongError(text, bytes, line, this.#fileName);
+    if (this.#numbers.size === MAX_TEXTS) throw tooManyError(line, this.#fileName);
     this.#numbers.set(text, this.#numbers.size);
     return this.#numbers.size - 1;
   }
 }
 
-function tooLong(text: string, bytes: number, line: number, fileName: string): SettingError {
+function tooLongError(text: string, bytes: number, line: number, fileName: string): SettingError {
   return new SettingError({
     path: "text",
     found: `a text of ${bytes} bytes on line ${line} of ${fileName}, ${quoted(text)}`,
-    expected: `texts of at most ${MOST_TEXT_BYTES} bytes of UTF-8, which one packet carries`,
+    expected: `texts of at most ${MAX_TEXT_BYTES} bytes of UTF-8, which one packet carries`,
     hint: "Shorten it, or leave out columns that are no messages.",
   });
 }
 
-function tooMany(line: number, fileName: string): SettingError {
+function tooManyError(line: number, fileName: string): SettingError {
   return new SettingError({
     path: "text",
-    found: `more than ${MOST_TEXTS} distinct texts in ${fileName}, up to line ${line}`,
-    expected: `at most ${MOST_TEXTS}`,
+    found: `more than ${MAX_TEXTS} distinct texts in ${fileName}, up to line ${line}`,
+    expected: `at most ${MAX_TEXTS}`,
     hint: "Keep a part of the log, or take numbers and names out that make every message another one.",
   });
 }

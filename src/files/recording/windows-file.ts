@@ -1,14 +1,14 @@
 /** Reads labelled windows: the ground-truth intervals in which a machine was in an alarm state. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { US_PER_DAY } from "../../../sim/base/units.ts";
-import type { Window } from "../../../sim/base/window.ts";
-import { type DateOrder, daysOf, writtenClock, writtenDate } from "../table/calendar.ts";
+import type { TimeWindow } from "../../../sim/base/window.ts";
+import { type DateOrder, epochDays, parseTimeOfDay, splitDate } from "../table/calendar.ts";
 import type { TableFormat } from "../table/format.ts";
 import { SEPARATORS } from "../table/format.ts";
-import { didYouMean, listed, quoted } from "../table/names.ts";
+import { didYouMean, quotedList, quoted } from "../table/names.ts";
 import { forEachRecord } from "../table/records.ts";
 import { epochUs, parseTimestampUs, TIMESTAMP_FORMS } from "../table/timestamp.ts";
-import { instantUs, offsetsOf } from "../table/zone.ts";
+import { localToUtcUs, parseZoneOffsets } from "../table/zone.ts";
 
 /**
  * Reads the windows of one CSV file as inclusive [start, end] in µs since the Unix epoch, in file order. Accepts a table with a start and
@@ -22,9 +22,9 @@ export function readWindows(
   windowsName: string,
   fileName: string,
   format?: Pick<TableFormat, "time" | "zone">,
-): Window[] {
-  const list = listFor(contentOf(text, windowsName), windowsName, fileName);
-  const read = windowTimes(list.flat(), format);
+): TimeWindow[] {
+  const list = selectWindows(contentOf(text, windowsName), windowsName, fileName);
+  const read = timeParser(list.flat(), format);
   return list.map((entry: unknown, index) => {
     const bad = (found: string, expected: string, hint?: string) =>
       new SettingError({
@@ -39,7 +39,7 @@ export function readWindows(
     }
     const [start, end] = entry.map((instant: unknown) => {
       const us = read(instant);
-      if (Number.isNaN(us)) throw bad(String(instant), TIMESTAMP_FORMS, isOpen(instant) ? YEAR_FIRST : undefined);
+      if (Number.isNaN(us)) throw bad(String(instant), TIMESTAMP_FORMS, isAmbiguousDate(instant) ? YEAR_FIRST : undefined);
       return us;
     });
     if (start! > end!) throw bad(JSON.stringify(entry), "a start that is not after the end");
@@ -50,8 +50,8 @@ export function readWindows(
 const YEAR_FIRST = "The day or the month may come first: write dates as 2024-05-01.";
 
 /** Whether a date's day and month could be swapped. */
-function isOpen(instant: unknown): boolean {
-  const date = writtenDate(String(instant).trim());
+function isAmbiguousDate(instant: unknown): boolean {
+  const date = splitDate(String(instant).trim());
   return date !== undefined && date.order === undefined;
 }
 
@@ -68,10 +68,10 @@ function contentOf(text: string, windowsName: string): unknown {
   }
 }
 
-function listFor(content: unknown, windowsName: string, fileName: string): readonly unknown[] {
+function selectWindows(content: unknown, windowsName: string, fileName: string): readonly unknown[] {
   const isObject = typeof content === "object" && content !== null && !Array.isArray(content);
   const list = isObject
-    ? new Map(Object.entries(content)).get(keyFor(Object.keys(content), windowsName, fileName))
+    ? new Map(Object.entries(content)).get(findKey(Object.keys(content), windowsName, fileName))
     : content;
   if (Array.isArray(list)) return list;
   throw new SettingError({
@@ -81,13 +81,13 @@ function listFor(content: unknown, windowsName: string, fileName: string): reado
   });
 }
 
-function keyFor(keys: readonly string[], windowsName: string, fileName: string): string {
+function findKey(keys: readonly string[], windowsName: string, fileName: string): string {
   if (keys.includes(fileName)) return fileName;
   const inFolders = keys.filter((key) => baseName(key) === fileName);
   if (inFolders.length === 1) return inFolders[0]!;
   throw new SettingError({
     path: "windows",
-    found: `${inFolders.length === 0 ? "no" : "more than one"} entry for ${quoted(fileName)} in ${windowsName}, which has ${listed(keys)}`,
+    found: `${inFolders.length === 0 ? "no" : "more than one"} entry for ${quoted(fileName)} in ${windowsName}, which has ${quotedList(keys)}`,
     expected: "one entry under the name of the CSV file",
     hint: didYouMean(fileName, keys, "Add the file's windows (an empty list, if it has none)."),
   });
@@ -105,31 +105,31 @@ const ORDERS: readonly DateOrder[] = ["day-month-year", "month-day-year"];
  * dates; ambiguous dates give NaN.
  * @param instants all values to be parsed
  */
-function windowTimes(
+function timeParser(
   instants: readonly unknown[],
   format?: Pick<TableFormat, "time" | "zone">,
 ): (instant: unknown) => number {
-  const offsets = offsetsOf(format?.zone ?? []);
-  const dates = instants.flatMap((one) => writtenDate(String(one).trim()) ?? []);
-  const fitting = ORDERS.filter((order) => dates.every((date) => !Number.isNaN(daysOf(date, order))));
+  const offsets = parseZoneOffsets(format?.zone ?? []);
+  const dates = instants.flatMap((one) => splitDate(String(one).trim()) ?? []);
+  const fitting = ORDERS.filter((order) => dates.every((date) => !Number.isNaN(epochDays(date, order))));
   const order = fitting.find((one) => one === format?.time) ?? (fitting.length === 1 ? fitting[0] : undefined);
   return (instant) => {
     if (typeof instant === "number") return epochUs(instant);
     const text = String(instant).trim();
-    const date = writtenDate(text);
-    const clock = date && writtenClock(date.clock);
+    const date = splitDate(text);
+    const clock = date && parseTimeOfDay(date.clock);
     if (date === undefined || clock === undefined) return parseTimestampUs(text, true);
     if (order === undefined && date.order === undefined && !date.isPointed) return Number.NaN;
-    const localUs = daysOf(date, order ?? "day-month-year") * US_PER_DAY + clock.us;
+    const localUs = epochDays(date, order ?? "day-month-year") * US_PER_DAY + clock.us;
     if (clock.offsetUs !== undefined) return localUs - clock.offsetUs;
-    return offsets.length > 0 ? instantUs(localUs, offsets) : localUs;
+    return offsets.length > 0 ? localToUtcUs(localUs, offsets) : localUs;
   };
 }
 
 /** Matches a string or a comment. */
 const COMMENT = /"[^"\\]*(?:\\.[^"\\]*)*"|\/\/.*|#.*|\/\*[\s\S]*?\*\//g;
 /** Matches a string or a trailing comma. */
-const LAST_COMMA = /"[^"\\]*(?:\\.[^"\\]*)*"|,(?=\s*[\]}])/g;
+const TRAILING_COMMA = /"[^"\\]*(?:\\.[^"\\]*)*"|,(?=\s*[\]}])/g;
 /** A Markdown code fence. */
 const FENCE = /^[ \t]*(?:```|~~~).*$/m;
 
@@ -142,16 +142,16 @@ function parseWindows(text: string): unknown {
   const inner = parts.length === 2 || parts.length === 3 ? parts[1]! : parts.join("\n");
   const keepTexts = (found: string) => (found.startsWith('"') ? found : "");
   try {
-    return JSON.parse(inner.replace(COMMENT, keepTexts).replace(LAST_COMMA, keepTexts));
+    return JSON.parse(inner.replace(COMMENT, keepTexts).replace(TRAILING_COMMA, keepTexts));
   } catch (error) {
-    const table = tableIn(inner);
+    const table = parseTable(inner);
     if (table === undefined) throw error;
     return table;
   }
 }
 
 /** The first two cells of each data line; `undefined` if the text is not such a table. */
-function tableIn(text: string): readonly (readonly string[])[] | undefined {
+function parseTable(text: string): readonly (readonly string[])[] | undefined {
   if (/^\s*[[{]/.test(text)) return undefined;
   for (const separator of [SEPARATORS.semicolon, SEPARATORS.tab, SEPARATORS.comma]) {
     const rows: (readonly string[])[] = [];

@@ -1,7 +1,7 @@
 /** A mesh network as described by a file: nodes, positions and link qualities. */
 import type { Quality } from "./quality.ts";
 
-export interface Place {
+export interface MeshPosition {
   /** Degrees east and north, or m to the right and up. */
   readonly x: number;
   readonly y: number;
@@ -19,7 +19,7 @@ export interface MeshNode {
   /** Location in the file, for messages: "line 3". */
   readonly where: string;
   /** Absent if unknown, e.g. without a GPS fix. */
-  readonly place?: Place | undefined;
+  readonly place?: MeshPosition | undefined;
   readonly role?: MeshRole | undefined;
   /** Hardware name as in the file: "RAK4631". */
   readonly hardware?: string | undefined;

@@ -5,7 +5,7 @@ import { quoted } from "../table/names.ts";
 import { forEachRecord, type Separator } from "../table/records.ts";
 
 /** Accepted headings per column, most likely first: lower-case letters and digits, without a bracketed unit. */
-export type ColumnWords<Column extends string> = { readonly [column in Column]: readonly string[] };
+export type ColumnAliases<Column extends string> = { readonly [column in Column]: readonly string[] };
 
 /** A row's cells by column; "" if missing. */
 export interface NamedRow<Column extends string> {
@@ -25,7 +25,7 @@ export interface NamedTable<Column extends string> {
 const SEPARATORS: readonly Separator[] = [",", ";", "\t", "|"];
 
 /** Lines allowed above the header, such as a title or "sep=;". Our choice. */
-const LINES_ABOVE = 30;
+const MAX_PREAMBLE = 30;
 
 interface Header<Column extends string> {
   readonly separator: Separator;
@@ -42,10 +42,10 @@ interface Header<Column extends string> {
 export function readNamedTable<Column extends string>(
   text: string,
   file: string,
-  words: ColumnWords<Column>,
+  aliases: ColumnAliases<Column>,
 ): NamedTable<Column> | undefined {
   const content = text.replace(/^\uFEFF/u, "").replace(/^[^\S\r\n]*#.*$/gmu, "");
-  const header = headerOf(content, file, words);
+  const header = findHeader(content, file, aliases);
   if (header === undefined) return undefined;
   const twice = header.known.find((column, i) => column !== undefined && header.known.indexOf(column) !== i);
   if (twice !== undefined) {
@@ -60,7 +60,7 @@ export function readNamedTable<Column extends string>(
   const rows: NamedRow<Column>[] = [];
   forEachRecord([content], header.separator, file, (cells, line) => {
     if (line <= header.line) return undefined;
-    const found = Object.fromEntries(Object.keys(words).map((column) => [column, ""])) as {
+    const found = Object.fromEntries(Object.keys(aliases).map((column) => [column, ""])) as {
       [column in Column]: string;
     };
     header.known.forEach((column, i) => {
@@ -77,42 +77,42 @@ export function readNamedTable<Column extends string>(
 }
 
 /** Characters searched for the header; a log may be long. */
-const BEGINNING = 65_536;
+const PREFIX_LENGTH = 65_536;
 
 /** Returns a table's columns without reading its rows; empty if it is not a table. */
 export function namedColumns<Column extends string>(
   text: string,
-  words: ColumnWords<Column>,
+  aliases: ColumnAliases<Column>,
 ): ReadonlySet<Column | undefined> {
-  const beginning = text.length <= BEGINNING ? text : text.slice(0, text.lastIndexOf("\n", BEGINNING) + 1);
+  const beginning = text.length <= PREFIX_LENGTH ? text : text.slice(0, text.lastIndexOf("\n", PREFIX_LENGTH) + 1);
   const content = beginning.replace(/^\uFEFF/u, "").replace(/^[^\S\r\n]*#.*$/gmu, "");
-  return new Set(headerOf(content, "", words)?.known);
+  return new Set(findHeader(content, "", aliases)?.known);
 }
 
 /** Finds the first line that matches the most columns, trying every separator. */
-function headerOf<Column extends string>(
+function findHeader<Column extends string>(
   text: string,
   file: string,
-  words: ColumnWords<Column>,
+  aliases: ColumnAliases<Column>,
 ): Header<Column> | undefined {
   let best: Header<Column> | undefined;
   for (const separator of SEPARATORS) {
     let above = 0;
     forEachRecord([text], separator, file, (written, line) => {
-      const known = knownAmong(written, words);
+      const known = matchColumns(written, aliases);
       if (count(known) > count(best?.known ?? [])) best = { separator, line, known, written };
-      return ++above <= LINES_ABOVE;
+      return ++above <= MAX_PREAMBLE;
     });
   }
   return best;
 }
 
-function knownAmong<Column extends string>(
+function matchColumns<Column extends string>(
   written: readonly string[],
-  words: ColumnWords<Column>,
+  aliases: ColumnAliases<Column>,
 ): readonly (Column | undefined)[] {
-  const plain = written.map(plainName);
-  const columns = (Object.entries(words) as [Column, readonly string[]][]).map(([column, meant]) => {
+  const plain = written.map(normalizeName);
+  const columns = (Object.entries(aliases) as [Column, readonly string[]][]).map(([column, meant]) => {
     // If several aliases occur (a node's number and its name), the earliest alias wins.
     return [column, meant.find((word) => plain.includes(word))] as const;
   });
@@ -124,7 +124,7 @@ function count(known: readonly unknown[]): number {
 }
 
 /** "Neighbor ID" → "neighborid", "SNR (dB)" → "snr". */
-function plainName(name: string): string {
+function normalizeName(name: string): string {
   return name
     .toLowerCase()
     .replace(/[([].*$/u, "")

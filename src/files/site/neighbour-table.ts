@@ -3,13 +3,13 @@
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { isGap } from "../table/number.ts";
 import type { MeasuredLink } from "./mesh.ts";
-import { type ColumnWords, type NamedRow, type NamedTable, namedColumns, readNamedTable } from "./named-columns.ts";
-import { EXPECTED, type Measure, measuredIn } from "./quality.ts";
+import { type ColumnAliases, type NamedRow, type NamedTable, namedColumns, readNamedTable } from "./named-columns.ts";
+import { MEASURE_HINTS, type Measure, parseMeasure } from "./quality.ts";
 
 type Column = "hearer" | "heard" | "time" | "hopsAtStart" | "hopsLeft" | Measure;
 
 /** Meshtastic's NeighborInfo uses node/neighbour; other tools use from/to. Our collection. */
-const WORDS: ColumnWords<Column> = {
+const ALIASES: ColumnAliases<Column> = {
   hearer: [
     ...["node", "nodeid", "nodename", "hearer", "heardby", "receivedby", "gateway", "gatewayid"],
     ...["to", "receiver", "rx", "target", "destination", "dst"],
@@ -31,7 +31,7 @@ const WORDS: ColumnWords<Column> = {
 /** In order of preference. SNR is first because a radio cannot report power below the noise floor. */
 const MEASURES: readonly Measure[] = ["snr", "rssi", "loss", "delivered", "etx", "lqi"];
 /** Spellings of the broadcast address. */
-const EVERYBODY = /^(?:\^all|!ffffffff|4294967295|0xffff(?:ffff)?|broadcast|all)$/iu;
+const BROADCAST = /^(?:\^all|!ffffffff|4294967295|0xffff(?:ffff)?|broadcast|all)$/iu;
 
 /**
  * Parses a neighbour table.
@@ -39,7 +39,7 @@ const EVERYBODY = /^(?:\^all|!ffffffff|4294967295|0xffff(?:ffff)?|broadcast|all)
  * @throws SettingError for missing columns or invalid cells
  */
 export function neighbourTable(text: string, path: string): readonly MeasuredLink[] | undefined {
-  const table = readNamedTable(text, path, WORDS);
+  const table = readNamedTable(text, path, ALIASES);
   if (table === undefined) return undefined;
   const { columns, rows, width } = table;
   const measure = MEASURES.find((one) => columns.has(one));
@@ -48,21 +48,21 @@ export function neighbourTable(text: string, path: string): readonly MeasuredLin
     if (width <= 2) return undefined;
     throw new SettingError({
       path: "path",
-      found: `a table with ${[...columns.keys()].map((column) => WORDS[column][0]).join(" and ")} alone (${path})`,
+      found: `a table with ${[...columns.keys()].map((column) => ALIASES[column][0]).join(" and ")} alone (${path})`,
       expected: "columns named node, neighbour (whom the node hears), and snr, rssi, loss, pdr, etx or lqi",
       hint: "name them in the file's first line",
     });
   }
-  refuseMessages(table, path);
+  rejectMessageLog(table, path);
   const heading = columns.get(measure)!;
-  const spelling = spellings(rows);
+  const spelling = nameNormalizer(rows);
   // For a relayed message, the quality describes only the last hop.
   const hasHops = columns.has("hopsAtStart") && columns.has("hopsLeft");
   const heard = rows.flatMap(({ line, cells }) => {
     if (isGap(cells[measure]) || (hasHops && cells.hopsAtStart !== cells.hopsLeft)) return [];
-    const quality = measuredIn(cells[measure], measure, heading);
+    const quality = parseMeasure(cells[measure], measure, heading);
     const [hearer, other] = [spelling(cells.hearer), spelling(cells.heard)];
-    const expected = quality === undefined ? EXPECTED[measure] : "two different nodes";
+    const expected = quality === undefined ? MEASURE_HINTS[measure] : "two different nodes";
     if (quality === undefined || hearer === other || hearer === "" || other === "") {
       const found = quality === undefined ? cells[measure] : `${hearer || "nobody"} and ${other || "nobody"}`;
       throw new SettingError({ path: "path", found: `${found} (${path}, line ${line})`, expected });
@@ -73,7 +73,7 @@ export function neighbourTable(text: string, path: string): readonly MeasuredLin
   throw new SettingError({
     path: "path",
     found: `a table without a row that has a quality (${path})`,
-    expected: EXPECTED[measure],
+    expected: MEASURE_HINTS[measure],
   });
 }
 
@@ -83,9 +83,9 @@ type Row = NamedRow<Column>;
 const ADDRESSEE = /^(?:to|dest|dst)/iu;
 
 /** @throws SettingError for a message log, which lists destinations instead of receivers */
-function refuseMessages({ columns, rows }: NamedTable<Column>, path: string): void {
+function rejectMessageLog({ columns, rows }: NamedTable<Column>, path: string): void {
   const isDated = columns.has("time") && ADDRESSEE.test(columns.get("hearer")!.trim());
-  const row = rows.find(({ cells }) => isDated || EVERYBODY.test(cells.hearer));
+  const row = rows.find(({ cells }) => isDated || BROADCAST.test(cells.hearer));
   if (row === undefined) return;
   throw new SettingError({
     path: "path",
@@ -96,7 +96,7 @@ function refuseMessages({ columns, rows }: NamedTable<Column>, path: string): vo
 }
 
 /** Maps names that differ in case or accent encoding to their first spelling, unless the file has a link between two such names. */
-function spellings(rows: readonly Row[]): (name: string) => string {
+function nameNormalizer(rows: readonly Row[]): (name: string) => string {
   const plain = (name: string) => name.normalize("NFC").toLowerCase();
   const first = new Map<string, string>();
   for (const { cells } of rows) {
@@ -110,7 +110,7 @@ function spellings(rows: readonly Row[]): (name: string) => string {
 
 /** Whether a text is a neighbour table, as opposed to a message log. */
 export function isNeighbourTable(text: string): boolean {
-  const columns = namedColumns(text, WORDS);
+  const columns = namedColumns(text, ALIASES);
   const isMeasured = MEASURES.some((one) => columns.has(one));
   return columns.has("hearer") && columns.has("heard") && isMeasured && !columns.has("time");
 }

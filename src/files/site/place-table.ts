@@ -2,10 +2,10 @@
 
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { isGap, parseDecimal } from "../table/number.ts";
-import type { Place } from "./mesh.ts";
-import { type ColumnWords, namedColumns, readNamedTable } from "./named-columns.ts";
+import type { MeshPosition } from "./mesh.ts";
+import { type ColumnAliases, namedColumns, readNamedTable } from "./named-columns.ts";
 
-export interface NamedPlace extends Place {
+export interface NamedPosition extends MeshPosition {
   readonly name: string;
   /** Location in the file, for messages: "line 3". */
   readonly where: string;
@@ -14,7 +14,7 @@ export interface NamedPlace extends Place {
 type Column = "name" | "latitude" | "longitude" | "height" | "x" | "y";
 
 /** Headings used by mesh maps, Meshtastic tools and spreadsheets. Our collection. */
-const WORDS: ColumnWords<Column> = {
+const ALIASES: ColumnAliases<Column> = {
   name: [
     ...["name", "node", "nodeid", "id", "user", "userid", "nodename", "shortname", "longname", "callsign", "label"],
     ...["knoten", "bezeichnung", "nom", "nombre", "naam"],
@@ -31,21 +31,21 @@ const EXPECTED = "columns named name, latitude and longitude (or name, x and y i
  * Parses positions from CSV or GeoJSON.
  * @throws SettingError if there are none, or they are malformed
  */
-export function placesIn(text: string, path: string): readonly NamedPlace[] {
+export function parsePositions(text: string, path: string): readonly NamedPosition[] {
   const places = /^\uFEFF?\s*\{/u.test(text) ? fromGeoJson(text, path) : fromTable(text, path);
   if (places.length > 0) return places;
   throw new SettingError({ path: "path", found: `no position in ${path}`, expected: "a position for each node" });
 }
 
 /** Whether a table has name and position columns. */
-export function hasPlaces(text: string): boolean {
-  const columns = namedColumns(text, WORDS);
+export function hasPositions(text: string): boolean {
+  const columns = namedColumns(text, ALIASES);
   const has = (...names: readonly Column[]) => names.every((name) => columns.has(name));
   return has("name", "latitude", "longitude") || has("name", "x", "y");
 }
 
-function fromTable(text: string, path: string): readonly NamedPlace[] {
-  const table = readNamedTable(text, path, WORDS);
+function fromTable(text: string, path: string): readonly NamedPosition[] {
+  const table = readNamedTable(text, path, ALIASES);
   const columns = table?.columns ?? new Map<Column, string>();
   const isGeographic = columns.has("latitude") && columns.has("longitude");
   if (table === undefined || !columns.has("name") || !(isGeographic || (columns.has("x") && columns.has("y")))) {
@@ -80,15 +80,15 @@ function fromTable(text: string, path: string): readonly NamedPlace[] {
 }
 
 /** Properties that may hold a feature's name. */
-const NAMES = ["name", "id", "node", "node_id", "title", "short_name", "shortName", "long_name", "longName"];
+const NAME_KEYS = ["name", "id", "node", "node_id", "title", "short_name", "shortName", "long_name", "longName"];
 
-function fromGeoJson(text: string, path: string): readonly NamedPlace[] {
-  const features = featuresOf(text, path);
+function fromGeoJson(text: string, path: string): readonly NamedPosition[] {
+  const features = parseFeatures(text, path);
   return features.flatMap((feature, i) => {
     const where = `feature ${i + 1}`;
     const { geometry, properties, id } = feature as { readonly [key: string]: Record<string, unknown> | undefined };
     if (geometry?.type !== "Point") return [];
-    const name = NAMES.map((key) => properties?.[key]).find(isName) ?? (isName(id) ? id : undefined);
+    const name = NAME_KEYS.map((key) => properties?.[key]).find(isName) ?? (isName(id) ? id : undefined);
     const [x, y, z] = Array.isArray(geometry.coordinates) ? geometry.coordinates : [];
     if (name === undefined || typeof x !== "number" || typeof y !== "number") {
       const found = name === undefined ? "a point without a name" : "a point without coordinates";
@@ -99,7 +99,7 @@ function fromGeoJson(text: string, path: string): readonly NamedPlace[] {
   });
 }
 
-function featuresOf(text: string, path: string): readonly unknown[] {
+function parseFeatures(text: string, path: string): readonly unknown[] {
   let value: unknown;
   try {
     value = JSON.parse(text.replace(/^\uFEFF/u, ""));

@@ -1,5 +1,5 @@
 /** Parses link quality (loss, SNR or RSSI), identified by its unit or column. */
-import { parseDecimal, withUnit } from "../table/number.ts";
+import { parseDecimal, splitUnit } from "../table/number.ts";
 
 /** Frame loss ratio, SNR in dB, or received power in dBm. */
 export type QualityKind = "loss" | "snr" | "rssi";
@@ -26,8 +26,8 @@ export interface Quality {
  * @param column the column's kind; by default inferred from the unit
  * @returns `undefined` if invalid or out of range
  */
-export function qualityOf(text: string, column?: QualityKind): Quality | undefined {
-  const written = Number.isNaN(parseDecimal(text, true)) ? withUnit(text) : undefined;
+export function parseQuality(text: string, column?: QualityKind): Quality | undefined {
+  const written = Number.isNaN(parseDecimal(text, true)) ? splitUnit(text) : undefined;
   const [kind, factor] = written === undefined ? [column, 1] : (UNITS[written.unit.trim().toLowerCase()] ?? []);
   if (kind === undefined || factor === undefined || (column !== undefined && kind !== column)) return undefined;
   const number = (written?.number ?? text).replace("\u2212", "-");
@@ -40,7 +40,7 @@ export function qualityOf(text: string, column?: QualityKind): Quality | undefin
 export type Measure = QualityKind | "delivered" | "etx" | "lqi";
 
 /** Expected cell content, for error messages. */
-export const EXPECTED: { readonly [measure in Measure]: string } = {
+export const MEASURE_HINTS: { readonly [measure in Measure]: string } = {
   loss: "the share of frames that are lost, such as 12 % or 0.12 (or 12 in a column named loss_percent)",
   snr: "a signal-to-noise ratio in dB from -40 to 60, such as -7.5",
   rssi: "a received power in dBm from -160 to 20, such as -101",
@@ -53,19 +53,19 @@ export const EXPECTED: { readonly [measure in Measure]: string } = {
 const PER_CENT = /%|per_?\s*cent|pct/iu;
 
 /** Parses a cell of a link metric column; `undefined` if it is out of range. */
-export function measuredIn(text: string, measure: Measure, heading: string): Quality | undefined {
+export function parseMeasure(text: string, measure: Measure, heading: string): Quality | undefined {
   const percent = PER_CENT.test(heading) && !text.includes("%") ? `${text} %` : text;
   if (measure === "delivered") {
-    const delivered = qualityOf(percent, "loss");
+    const delivered = parseQuality(percent, "loss");
     return delivered && { kind: "loss", value: 1 - delivered.value };
   }
-  if (measure === "etx") return deliveredBothWays(parseDecimal(text, true));
-  if (measure === "lqi") return heardAt(parseDecimal(text, true));
-  return qualityOf(measure === "loss" ? percent : text, measure);
+  if (measure === "etx") return lossFromEtx(parseDecimal(text, true));
+  if (measure === "lqi") return rssiFromLqi(parseDecimal(text, true));
+  return parseQuality(measure === "loss" ? percent : text, measure);
 }
 
 /** Converts ETX to the per-direction loss of a symmetric link (De Couto et al., MobiCom 2003). */
-export function deliveredBothWays(etx: number): Quality | undefined {
+export function lossFromEtx(etx: number): Quality | undefined {
   return etx >= 1 ? { kind: "loss", value: 1 - 1 / Math.sqrt(etx) } : undefined;
 }
 
@@ -73,10 +73,10 @@ export function deliveredBothWays(etx: number): Quality | undefined {
  * Texas Instruments' Z-Stack maps −87 to −10 dBm onto LQI 0 to 255. Other stacks differ by up to 13 dB at the lower end (Silicon Labs: −100
  * dBm).
  */
-const [LEAST_DBM, MOST_DBM, MOST_LQI] = [-87, -10, 255];
+const [MIN_DBM, MAX_DBM, MAX_LQI] = [-87, -10, 255];
 
 /** Converts LQI to RSSI; `undefined` for 0 (no signal) or out of range. */
-export function heardAt(lqi: number): Quality | undefined {
-  if (!(lqi > 0 && lqi <= MOST_LQI)) return undefined;
-  return { kind: "rssi", value: LEAST_DBM + ((MOST_DBM - LEAST_DBM) * lqi) / MOST_LQI };
+export function rssiFromLqi(lqi: number): Quality | undefined {
+  if (!(lqi > 0 && lqi <= MAX_LQI)) return undefined;
+  return { kind: "rssi", value: MIN_DBM + ((MAX_DBM - MIN_DBM) * lqi) / MAX_LQI };
 }

@@ -6,7 +6,7 @@ import { daysFromCivil, daysInMonth, zoneOffsetS } from "./timestamp.ts";
 export type DateOrder = "year-month-day" | "day-month-year" | "month-day-year";
 
 /** The parts of a date, before the day/month order is resolved. */
-export interface WrittenDate {
+export interface DateParts {
   /** The three fields, in written order. */
   readonly numbers: readonly [string, string, string];
   /** Set if a month name or a leading four-digit year fixes the order. */
@@ -42,7 +42,7 @@ const MONTHS = [
 ];
 
 /** Splits a date into its parts; `undefined` if the text is not a date. */
-export function writtenDate(text: string): WrittenDate | undefined {
+export function splitDate(text: string): DateParts | undefined {
   const numbers = NUMBERS.exec(text);
   if (numbers !== null) {
     const [, first, separator, second, third, clock = ""] = numbers;
@@ -51,24 +51,24 @@ export function writtenDate(text: string): WrittenDate | undefined {
     const order = first!.length === 4 ? "year-month-day" : undefined;
     return { numbers: [first!, second!, third!], order, isPointed: separator === ".", clock };
   }
-  return /^\p{L}|^\d{1,4}.?[\s/-]\p{L}/u.test(text) ? wordedDate(text) : undefined;
+  return /^\p{L}|^\d{1,4}.?[\s/-]\p{L}/u.test(text) ? splitNamedMonth(text) : undefined;
 }
 
-function wordedDate(text: string): WrittenDate | undefined {
+function splitNamedMonth(text: string): DateParts | undefined {
   for (const date of [text, text.replace(WEEKDAY, "")]) {
     const day = DAY_MONTH_YEAR.exec(date);
-    if (day !== null) return dated(day[3]!, day[2]!, day[1]!, day[4]);
+    if (day !== null) return toDateParts(day[3]!, day[2]!, day[1]!, day[4]);
     const month = MONTH_DAY_YEAR.exec(date);
-    if (month !== null) return dated(month[3]!, month[1]!, month[2]!, month[4]);
+    if (month !== null) return toDateParts(month[3]!, month[1]!, month[2]!, month[4]);
     const year = YEAR_MONTH_DAY.exec(date);
-    if (year !== null) return dated(year[1]!, year[2]!, year[3]!, year[4]);
+    if (year !== null) return toDateParts(year[1]!, year[2]!, year[3]!, year[4]);
     const last = MONTH_DAY_CLOCK_YEAR.exec(date);
-    if (last !== null) return dated(last[4]!, last[1]!, last[2]!, last[3]);
+    if (last !== null) return toDateParts(last[4]!, last[1]!, last[2]!, last[3]);
   }
   return undefined;
 }
 
-function dated(year: string, name: string, day: string, clock = ""): WrittenDate | undefined {
+function toDateParts(year: string, name: string, day: string, clock = ""): DateParts | undefined {
   const small = name.toLowerCase();
   const month = MONTHS.findIndex((names) => names.some((one) => small.startsWith(one)));
   if (month < 0) return undefined;
@@ -76,8 +76,8 @@ function dated(year: string, name: string, day: string, clock = ""): WrittenDate
 }
 
 /** Returns days since 1970-01-01, or NaN for an invalid date. Two-digit years start at 1970 (POSIX). */
-export function daysOf(
-  { numbers: [a, b, c], order }: Pick<WrittenDate, "numbers" | "order">,
+export function epochDays(
+  { numbers: [a, b, c], order }: Pick<DateParts, "numbers" | "order">,
   otherwise: DateOrder,
 ): number {
   const kind = order ?? otherwise;
@@ -93,7 +93,7 @@ const CLOCK =
   /^(\d{1,2})(?:(?::|[.h](?=\d\d))(\d{1,2})(?:(?::|[.m](?=\d\d))(\d{1,2})(?:[.,:](\d+))?s?)?)?(?:\s?([ap])\.?\s?m\.?|\s?uhr)?(?:\s?(z(?:[+-]00:?00)?|[a-z]{2,4}|(?:utc|gmt)?\s?[+\u2212-]\d{1,2}(?::?\d{2})?)(?:\s?(?:\([^)]*\)|\[[^\]]*\]))?)?$/i;
 
 /** µs since midnight, and the UTC offset if a zone is given. */
-export interface WrittenClock {
+export interface TimeOfDay {
   readonly us: number;
   readonly offsetUs: number | undefined;
 }
@@ -102,7 +102,7 @@ export interface WrittenClock {
  * Parses a time of day with an optional zone: 13:00, 1:00:05.25 PM, 13.10, 13:00:00 +01:00. 24:00 is the end of the day. Returns
  * `undefined` if invalid.
  */
-export function writtenClock(text: string): WrittenClock | undefined {
+export function parseTimeOfDay(text: string): TimeOfDay | undefined {
   if (text === "") return { us: 0, offsetUs: undefined };
   const match = CLOCK.exec(text);
   if (match === null) return undefined;
@@ -120,13 +120,13 @@ export function writtenClock(text: string): WrittenClock | undefined {
   return { us, offsetUs: offsetS === undefined ? undefined : offsetS * 1e6 };
 }
 
-const CLOCK_ALONE = /^(\d{1,2}?)(\d{2})(\d{2})?$/;
+const COMPACT_CLOCK = /^(\d{1,2}?)(\d{2})(\d{2})?$/;
 
 /** Parses a time-of-day cell to µs since midnight. Also accepts 1310, 131005 and a spreadsheet's 0.541667. */
-export function clockAloneUs(text: string): number {
-  const digits = text.length > 2 ? CLOCK_ALONE.exec(text) : null;
-  if (digits !== null) return writtenClock(digits.slice(1).filter(Boolean).join(":"))?.us ?? Number.NaN;
+export function parseClockCellUs(text: string): number {
+  const digits = text.length > 2 ? COMPACT_CLOCK.exec(text) : null;
+  if (digits !== null) return parseTimeOfDay(digits.slice(1).filter(Boolean).join(":"))?.us ?? Number.NaN;
   if (/^0?[.,]\d{3,}$/.test(text)) return Math.round(Number(text.replace(",", ".")) * 86_400) * 1e6;
   // Databases attach a dummy date in 1899 or 1970.
-  return (writtenClock(text) ?? writtenClock(writtenDate(text)?.clock ?? text))?.us ?? Number.NaN;
+  return (parseTimeOfDay(text) ?? parseTimeOfDay(splitDate(text)?.clock ?? text))?.us ?? Number.NaN;
 }

@@ -1,6 +1,6 @@
 /** Looks up table columns by name. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
-import { didYouMean, listed, quoted } from "./names.ts";
+import { didYouMean, quotedList, quoted } from "./names.ts";
 
 /** The names of the columns that hold the time, the value and (optionally) the node. */
 export interface ColumnNames {
@@ -24,7 +24,7 @@ export interface Column {
 }
 
 /** Indices of the requested columns. */
-export interface Places {
+export interface ColumnLayout {
   readonly times: readonly number[];
   readonly values: readonly Column[];
   readonly node: number | undefined;
@@ -59,16 +59,16 @@ export function distinctNames(names: readonly string[]): readonly string[] {
  * Finds columns by name.
  * @throws SettingError if one is missing or ambiguous
  */
-export function placesOf(names: readonly string[], asked: ColumnNames, fileName: string): Places {
-  const times = joinedNames(asked.timestamp, names).map((name) => position("timestamp", name, names, fileName));
-  const values = joinedNames(asked.value, names).map((name) => ({
+export function locateColumns(names: readonly string[], requested: ColumnNames, fileName: string): ColumnLayout {
+  const times = splitNames(requested.timestamp, names).map((name) => columnIndex("timestamp", name, names, fileName));
+  const values = splitNames(requested.value, names).map((name) => ({
     name,
-    index: position(asked.valueSetting ?? "value", name, names, fileName),
+    index: columnIndex(requested.valueSetting ?? "value", name, names, fileName),
   }));
-  const node = asked.node === undefined ? undefined : position("node", asked.node, names, fileName);
-  const event = asked.event === undefined ? undefined : position("event", asked.event, names, fileName);
-  const quantities = (asked.quantities ?? []).map((name) => position("quantities", name, names, fileName));
-  if (values.length > 1 && asked.node !== undefined) throw twoWaysToTellNodes(asked.value, asked.node);
+  const node = requested.node === undefined ? undefined : columnIndex("node", requested.node, names, fileName);
+  const event = requested.event === undefined ? undefined : columnIndex("event", requested.event, names, fileName);
+  const quantities = (requested.quantities ?? []).map((name) => columnIndex("quantities", name, names, fileName));
+  if (values.length > 1 && requested.node !== undefined) throw nodeConflictError(requested.value, requested.node);
   const taken: readonly (number | undefined)[] = [
     ...times,
     ...values.map(({ index }) => index),
@@ -81,17 +81,17 @@ export function placesOf(names: readonly string[], asked: ColumnNames, fileName:
 }
 
 /** Splits "Date + Time" into column names, unless a column has exactly that name. */
-export function joinedNames(asked: string, names: readonly string[]): readonly string[] {
-  return names.includes(asked) ? [asked] : asked.split(" + ");
+export function splitNames(requested: string, names: readonly string[]): readonly string[] {
+  return names.includes(requested) ? [requested] : requested.split(" + ");
 }
 
-function position(setting: string, name: string, columns: readonly string[], fileName: string): number {
+function columnIndex(setting: string, name: string, columns: readonly string[], fileName: string): number {
   const found = columns.indexOf(name);
   const index = found < 0 ? distinctNames(columns).indexOf(name) : found;
   if (index < 0) {
     throw new SettingError({
       path: setting,
-      found: `no column ${quoted(name)} in ${fileName}, whose columns are ${listed(columns)}`,
+      found: `no column ${quoted(name)} in ${fileName}, whose columns are ${quotedList(columns)}`,
       expected: `the name of one of its columns`,
       hint: didYouMean(name, columns, `Set ${setting}: to the name that the file's first line gives the column.`),
     });
@@ -107,7 +107,7 @@ function position(setting: string, name: string, columns: readonly string[], fil
   return index;
 }
 
-function twoWaysToTellNodes(value: string, node: string): SettingError {
+function nodeConflictError(value: string, node: string): SettingError {
   return new SettingError({
     path: "value",
     found: `several columns (${quoted(value)}) beside the column ${quoted(node)}, which identifies nodes`,

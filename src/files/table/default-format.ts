@@ -2,35 +2,35 @@
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { type ColumnNames, columnNames } from "./columns.ts";
 import { SEPARATORS, type SeparatorName, type TableFormat } from "./format.ts";
-import { forEachRecord, type Pieces } from "./records.ts";
+import { forEachRecord, type TextChunks } from "./records.ts";
 
 /** Characters searched for the header. */
-const BEGINNING = 65_536;
+const PREFIX_LENGTH = 65_536;
 const CANDIDATES: readonly SeparatorName[] = ["comma", "semicolon", "tab"];
 
 /**
  * Returns the start of a file, for header detection.
  * @throws SettingError for an empty or binary file
  */
-export function checkedBeginning(pieces: Pieces, fileName: string): string {
+export function readTextPrefix(pieces: TextChunks, fileName: string): string {
   let beginning = "";
   for (const piece of pieces) {
-    beginning += piece.slice(0, BEGINNING - beginning.length);
-    if (beginning.length >= BEGINNING) break;
+    beginning += piece.slice(0, PREFIX_LENGTH - beginning.length);
+    if (beginning.length >= PREFIX_LENGTH) break;
   }
-  if (beginning.replace(/^\uFEFF/, "").trim() === "") throw new SettingError({ ...trouble("an empty file", fileName) });
+  if (beginning.replace(/^\uFEFF/, "").trim() === "") throw new SettingError({ ...fileError("an empty file", fileName) });
   if (beginning.includes("\0")) {
     const hint = "Save it as text in UTF-8, one row a sample.";
-    throw new SettingError({ ...trouble("a file with zero bytes, which is no UTF-8 text", fileName), hint });
+    throw new SettingError({ ...fileError("a file with zero bytes, which is no UTF-8 text", fileName), hint });
   }
   return beginning;
 }
 
 /** Uses the first non-empty line as header, with the separator that yields the most requested columns. */
-export function defaultFormat(pieces: Pieces, fileName: string, asked: ColumnNames): TableFormat {
-  const beginning = checkedBeginning(pieces, fileName);
+export function defaultFormat(pieces: TextChunks, fileName: string, columns: ColumnNames): TableFormat {
+  const beginning = readTextPrefix(pieces, fileName);
   const candidates = CANDIDATES.map((separator) => ({ separator, ...firstRecord(beginning, separator) }));
-  const wanted = [asked.timestamp, asked.value];
+  const wanted = [columns.timestamp, columns.value];
   const fits = ({ names }: { names: readonly string[] }) => wanted.filter((name) => names.includes(name)).length;
   candidates.sort((a, b) => fits(b) - fits(a) || b.names.length - a.names.length);
   const { separator, line } = candidates[0]!;
@@ -63,7 +63,7 @@ function firstRecord(beginning: string, separator: SeparatorName): { names: read
   return first;
 }
 
-function trouble(found: string, fileName: string) {
+function fileError(found: string, fileName: string) {
   return {
     path: "file",
     found: `${found} (${fileName})`,

@@ -18,29 +18,29 @@ export const SEPARATORS = {
 
 export type SeparatorName = keyof typeof SEPARATORS;
 
-const OWN = "own definition: a plain CSV file, as of RFC 4180, its names in the first line";
+const DEFAULT_SOURCE = "own definition: a plain CSV file, as of RFC 4180, its names in the first line";
 
 export const formatParameters = describe({
   separator: {
     type: "choice",
     options: Object.keys(SEPARATORS) as SeparatorName[],
     default: "comma",
-    source: OWN,
+    source: DEFAULT_SOURCE,
     doc: "What stands between columns; spaces: any number of blanks or tabs; json: rows are objects, and columns their keys; lines: those of syslog and other logs, with the columns time, host, severity and text.",
   },
   names: {
     type: "integer",
     minimum: 0,
     default: 1,
-    source: OWN,
+    source: DEFAULT_SOURCE,
     doc: 'Line of the column names. 0: there are none, and the columns are called "column 1", "column 2" …',
   },
-  data: { type: "integer", minimum: 1, default: 2, source: OWN, doc: "Line of the first reading." },
+  data: { type: "integer", minimum: 1, default: 2, source: DEFAULT_SOURCE, doc: "Line of the first reading." },
   time: {
     type: "choice",
     options: TIME_FORMS,
     default: "any",
-    source: OWN,
+    source: DEFAULT_SOURCE,
     doc: "Form of the times. any: ISO 8601, day.month.year, or Unix time in s or ms; compact: 20260314, 2026031413 and so on.",
   },
   fraction: {
@@ -59,13 +59,13 @@ export const formatParameters = describe({
     type: "choice",
     options: ["point", "comma"],
     default: "point",
-    source: OWN,
+    source: DEFAULT_SOURCE,
     doc: "Decimal sign of the readings.",
   },
   grouped: {
     type: "boolean",
     default: false,
-    source: OWN,
+    source: DEFAULT_SOURCE,
     doc: "Whether thousands are grouped: 1.004 for 1004 with a decimal comma.",
   },
   unit: { type: "text", optional: true, doc: "Unit that stands behind the readings in their cells." },
@@ -85,7 +85,7 @@ export const formatParameters = describe({
     type: "choice",
     options: ["oldest-first", "newest-first"],
     default: "oldest-first",
-    source: OWN,
+    source: DEFAULT_SOURCE,
     doc: "Order of the rows.",
   },
   metricColumn: {

@@ -1,17 +1,17 @@
 /** Reads JSON as a table: one object per reading, on separate lines, in a list, or after a log line's prefix. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
-import { type Around, listedObjects, listWithin } from "./json-list.ts";
+import { type Nesting, listItems, findReadingList } from "./json-list.ts";
 
 /** Columns are inferred from the keys in this many leading characters. Our choice. */
-const KEYED = 200_000;
-const MOST_CHARACTERS = 1_000_000;
+const PREFIX_LENGTH = 200_000;
+const MAX_OBJECT_LENGTH = 1_000_000;
 
 type TakeRecord = (cells: string[], line: number) => boolean | undefined;
 
 /** Column with the key of a reading's list, if one object holds the lists. */
 export const LIST_COLUMN = "list";
 
-interface Found {
+interface ParsedObject {
   /** The words before it on its line. */
   readonly words: readonly string[];
   readonly values: ReadonlyMap<string, string>;
@@ -24,18 +24,18 @@ interface Found {
  * @throws SettingError if an object is too long
  */
 export function forEachObject(pieces: Iterable<string>, fileName: string, take: TakeRecord): void {
-  let first: Found[] | undefined = [];
+  let first: ParsedObject[] | undefined = [];
   let read = 0;
-  let cellsOf = (_: Found): string[] => [];
+  let cellsOf = (_: ParsedObject): string[] => [];
   const complete = entityReader();
-  const begin = (found: readonly Found[]): boolean => {
+  const begin = (found: readonly ParsedObject[]): boolean => {
     first = undefined;
-    const columns = columnsOf(found);
+    const columns = inferColumns(found);
     cellsOf = columns.cellsOf;
     return take(columns.names, 0) !== false && found.every((one) => take(cellsOf(one), one.line) !== false);
   };
-  for (const { text, words, list, line } of readingsIn(pieces, fileName)) {
-    const values = flat(text);
+  for (const { text, words, list, line } of scanReadings(pieces, fileName)) {
+    const values = flatten(text);
     if (values === undefined) continue;
     complete(values);
     if (list !== undefined) values.set(LIST_COLUMN, list);
@@ -45,7 +45,7 @@ export function forEachObject(pieces: Iterable<string>, fileName: string, take: 
       if (take(cellsOf(found), line) === false) return;
     } else {
       first.push(found);
-      if (read > KEYED && !begin(first)) return;
+      if (read > PREFIX_LENGTH && !begin(first)) return;
     }
   }
   if (first !== undefined && first.length > 0) begin(first);
@@ -70,19 +70,19 @@ interface Reading {
   readonly line: number;
 }
 
-function* readingsIn(pieces: Iterable<string>, fileName: string): Generator<Reading> {
+function* scanReadings(pieces: Iterable<string>, fileName: string): Generator<Reading> {
   const rest = pieces[Symbol.iterator]();
   const beginning: string[] = [];
-  for (let length = 0; length < KEYED; length += beginning.at(-1)!.length) {
+  for (let length = 0; length < PREFIX_LENGTH; length += beginning.at(-1)!.length) {
     const { done, value } = rest.next();
     if (done) break;
     beginning.push(value);
   }
   const all = chained(beginning, rest);
-  const place: Around | undefined = listWithin(beginning.join("").slice(0, KEYED));
-  if (place === undefined) yield* objectsIn(all, fileName);
+  const place: Nesting | undefined = findReadingList(beginning.join("").slice(0, PREFIX_LENGTH));
+  if (place === undefined) yield* scanObjects(all, fileName);
   else
-    for (const listed of listedObjects(all, place, (text) => checkLength(text, fileName)))
+    for (const listed of listItems(all, place, (text) => checkLength(text, fileName)))
       yield { ...listed, words: [] };
 }
 
@@ -92,7 +92,7 @@ function* chained(beginning: readonly string[], rest: Iterator<string>): Generat
 }
 
 /** Streams the top-level objects. A truncated last object is dropped. */
-function* objectsIn(pieces: Iterable<string>, fileName: string): Generator<Reading> {
+function* scanObjects(pieces: Iterable<string>, fileName: string): Generator<Reading> {
   const marks = /\\.|["{}\n]/g;
   let rest = "";
   let line = 1;
@@ -114,7 +114,7 @@ function* objectsIn(pieces: Iterable<string>, fileName: string): Generator<Readi
       else if (sign === "{" && depth++ === 0) object = { start: mark.index, from: Math.max(from, lineStart), line };
       else if (sign === "}" && depth > 0 && --depth === 0) {
         from = mark.index + 1;
-        yield { text: text.slice(object.start, from), words: wordsIn(text.slice(object.from, object.start)), line };
+        yield { text: text.slice(object.start, from), words: splitWords(text.slice(object.from, object.start)), line };
       }
     }
     // An incomplete object is rescanned with the next chunk, from the start of its line.
@@ -124,28 +124,28 @@ function* objectsIn(pieces: Iterable<string>, fileName: string): Generator<Readi
   }
 }
 
-function wordsIn(text: string): readonly string[] {
+function splitWords(text: string): readonly string[] {
   return text.split(/[\s,;|="[\]]+/).filter((word) => word !== "");
 }
 
 /** Flattens JSON to a map from path to text; `undefined` if invalid. */
-function flat(text: string): Map<string, string> | undefined {
+function flatten(text: string): Map<string, string> | undefined {
   const values = new Map<string, string>();
   const walk = (value: unknown, path: string): void => {
-    const inner = typeof value === "string" && /^\s*\{/.test(value) ? jsonIn(value) : undefined;
+    const inner = typeof value === "string" && /^\s*\{/.test(value) ? tryParseJson(value) : undefined;
     if (inner !== undefined) walk(inner, path);
     else if (typeof value !== "object" || value === null) values.set(path, String(value));
     else for (const [key, inner] of Object.entries(value)) walk(inner, path === "" ? key : `${path}.${key}`);
   };
   // Quotes are doubled inside a quoted CSV cell.
-  const object = jsonIn(text) ?? (text.includes('""') ? jsonIn(text.replaceAll('""', '"')) : undefined);
+  const object = tryParseJson(text) ?? (text.includes('""') ? tryParseJson(text.replaceAll('""', '"')) : undefined);
   if (object === undefined) return undefined;
   walk(object, "");
   return values;
 }
 
 /** Parses JSON; `undefined` if invalid. */
-export function jsonIn(text: string): unknown {
+export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
@@ -154,7 +154,7 @@ export function jsonIn(text: string): unknown {
 }
 
 /** A column is named by its last key, or by its full path if that is ambiguous. */
-function columnsOf(found: readonly Found[]): { readonly names: string[]; readonly cellsOf: (one: Found) => string[] } {
+function inferColumns(found: readonly ParsedObject[]): { readonly names: string[]; readonly cellsOf: (one: ParsedObject) => string[] } {
   const paths = [...new Set(found.flatMap(({ values }) => [...values.keys()]))];
   const lastKey = (path: string) => path.slice(path.lastIndexOf(".") + 1);
   const counts = new Map<string, number>();
@@ -173,10 +173,10 @@ function columnsOf(found: readonly Found[]): { readonly names: string[]; readonl
 }
 
 function checkLength(rest: string, fileName: string): void {
-  if (rest.length <= MOST_CHARACTERS) return;
+  if (rest.length <= MAX_OBJECT_LENGTH) return;
   throw new SettingError({
     path: "file",
-    found: `a JSON object of more than ${MOST_CHARACTERS} characters in ${fileName}`,
+    found: `a JSON object of more than ${MAX_OBJECT_LENGTH} characters in ${fileName}`,
     expected: "one object for each reading",
   });
 }

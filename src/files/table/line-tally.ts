@@ -1,6 +1,6 @@
 /** Counts the lines of a file that have some problem, and keeps the first few ranges for messages. */
 
-const MOST_RANGES = 5;
+const MAX_RANGES = 5;
 
 export class LineTally {
   #count = 0;
@@ -17,7 +17,7 @@ export class LineTally {
     if (this.#ranges.some(([from, to]) => line >= from && line <= to)) return;
     const last = this.#ranges.at(-1);
     if (!this.#isCut && last !== undefined && line === last[1] + 1) last[1] = line;
-    else if (this.#ranges.length < MOST_RANGES) this.#ranges.push([line, line]);
+    else if (this.#ranges.length < MAX_RANGES) this.#ranges.push([line, line]);
     else this.#isCut = true;
   }
 

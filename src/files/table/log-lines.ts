@@ -45,7 +45,7 @@ interface LogLine {
  * Parses a line; `undefined` if it has no leading time.
  * @param yearOf supplies the year for a 0-based month if the line has none
  */
-function logLine(whole: string, yearOf: (month: number) => number): LogLine | undefined {
+function parseLogLine(whole: string, yearOf: (month: number) => number): LogLine | undefined {
   const priority = PRIORITY.exec(whole);
   const line = priority === null ? whole : whole.slice(priority[0].length);
   const severity = priority === null ? "" : SEVERITIES[Number(priority[1]) & 7]!;
@@ -86,25 +86,25 @@ export function logLineReader(): (line: string) => string[] {
     return year;
   };
   return (line) => {
-    const found = logLine(line, yearOf);
+    const found = parseLogLine(line, yearOf);
     return found === undefined ? ["", "", "", line] : [found.time, found.host, found.severity, found.text];
   };
 }
 
 /** Share of sampled lines that must parse as log lines. Our choice: allows for multi-line messages. */
-const MOST = 0.6;
-const LOOKED_AT = 200;
+const MIN_LOG_SHARE = 0.6;
+const SAMPLE_LINES = 200;
 
 /** Detects a log from the start of a text; `undefined` for a table or anything else. */
-export function logLinesIn(beginning: string): { readonly isWithoutYear: boolean } | undefined {
-  const lines = beginning.split(/\r\n?|\n/, LOOKED_AT + 1).filter((line) => line.trim() !== "");
+export function detectLog(beginning: string): { readonly isWithoutYear: boolean } | undefined {
+  const lines = beginning.split(/\r\n?|\n/, SAMPLE_LINES + 1).filter((line) => line.trim() !== "");
   let isWithoutYear = false;
   const yearOf = () => {
     isWithoutYear = true;
     return ASSUMED_YEAR;
   };
-  const found = lines.flatMap((line) => logLine(line, yearOf) ?? []);
-  if (found.length < 2 || found.length < MOST * lines.length) return undefined;
+  const found = lines.flatMap((line) => parseLogLine(line, yearOf) ?? []);
+  if (found.length < 2 || found.length < MIN_LOG_SHARE * lines.length) return undefined;
   // Lines with JSON payloads are read as a JSON table instead.
   if (found.filter(({ text }) => /\{\s*"/.test(text)).length * 2 > found.length) return undefined;
   const headed = found.filter(({ head }) => head !== "time").length;

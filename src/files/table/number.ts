@@ -31,7 +31,7 @@ const PREFIXES: { readonly [prefix: string]: number } = {
 const WITH_UNIT = /^([+\u2212-]?[\d.,'’\s\u202F]*\d[.,]?(?:[eE][+-]?\d+)?)\s*([^\d\s.,'’+\u2212-].*)$/;
 
 /** Splits a cell into number and unit; `undefined` if it does not start with a number. */
-export function withUnit(cell: string): { readonly number: string; readonly unit: string } | undefined {
+export function splitUnit(cell: string): { readonly number: string; readonly unit: string } | undefined {
   const match = WITH_UNIT.exec(cell);
   return match === null ? undefined : { number: match[1]!.trim(), unit: match[2]! };
 }
@@ -44,9 +44,9 @@ export function numberReader({ decimal, isGrouped, unit }: NumberForm): (cell: s
   return (cell) => {
     const value = plain(cell);
     if (!Number.isNaN(value)) return value;
-    const parts = unit === undefined ? undefined : withUnit(cell);
+    const parts = unit === undefined ? undefined : splitUnit(cell);
     if (parts === undefined) return plain(cell.replace("\u2212", "-"));
-    const scale = scaleOf(parts.unit, unit);
+    const scale = unitScale(parts.unit, unit);
     if (scale === undefined) return Number.NaN;
     const number = plain(parts.number.replace("\u2212", "-"));
     return scale === 1 ? number : Number((number * scale).toPrecision(15));
@@ -54,7 +54,7 @@ export function numberReader({ decimal, isGrouped, unit }: NumberForm): (cell: s
 }
 
 /** Conversion factor from `unit` to `base` (1000 for kW to W); `undefined` unless they differ only by a prefix. */
-export function scaleOf(unit: string, base: string | undefined): number | undefined {
+export function unitScale(unit: string, base: string | undefined): number | undefined {
   if (base === undefined) return undefined;
   if (unit === base) return 1;
   if (unit.length > 1 && unit.slice(1) === base) return PREFIXES[unit[0]!];

@@ -4,12 +4,12 @@ import { forEachObject } from "./json-records.ts";
 import { LOG_COLUMNS, logLineReader } from "./log-lines.ts";
 
 /** Text in arbitrary chunks, since a file may exceed the longest string. */
-export type Pieces = Iterable<string>;
+export type TextChunks = Iterable<string>;
 
 /** In characters. */
-export const MOST_CHARACTERS = 1_000_000;
+export const MAX_LINE_LENGTH = 1_000_000;
 /** Length limit of a multi-line quoted cell; beyond it, the quote counts as unclosed. */
-const MOST_QUOTED = 65_536;
+const MAX_QUOTED = 65_536;
 
 /** Column separator: one character, or " " for any run of spaces and tabs. "{" means JSON objects and "<" means log lines. */
 export type Separator = "," | ";" | "\t" | "|" | " " | "{" | "<";
@@ -20,7 +20,7 @@ export type Separator = "," | ";" | "\t" | "|" | " " | "{" | "<";
  * @throws SettingError for an overlong line or an unclosed quote
  */
 export function forEachRecord(
-  pieces: Pieces,
+  pieces: TextChunks,
   separator: Separator,
   fileName: string,
   take: (cells: string[], line: number) => boolean | undefined,
@@ -41,27 +41,27 @@ export function forEachRecord(
     line++;
     if (open === undefined && text.trim() === "") return true;
     const record: string = open === undefined ? text : `${open}\n${text}`;
-    const cells = cellsOf(record, separator);
-    if (cells === undefined && record.length > MOST_QUOTED) throw unclosed(line, fileName);
+    const cells = splitCells(record, separator);
+    if (cells === undefined && record.length > MAX_QUOTED) throw unclosedError(line, fileName);
     open = cells === undefined ? record : undefined;
-    return cells === undefined || take(unwrapped(cells, separator), line) !== false;
+    return cells === undefined || take(unwrapLine(cells, separator), line) !== false;
   };
-  if (forEachLine(pieces, fileName, takeLine) && open !== undefined) throw unclosed(line, fileName);
+  if (forEachLine(pieces, fileName, takeLine) && open !== undefined) throw unclosedError(line, fileName);
 }
 
 /** Some programs put quotes around whole lines. */
-function unwrapped(cells: string[], separator: Separator): string[] {
+function unwrapLine(cells: string[], separator: Separator): string[] {
   const isWrapped = cells.length === 1 && separator !== " " && cells[0]!.includes(separator);
-  return isWrapped ? (cellsOf(cells[0]!, separator) ?? cells) : cells;
+  return isWrapped ? (splitCells(cells[0]!, separator) ?? cells) : cells;
 }
 
 /** Splits a line into cells; `undefined` if a quote is still open at its end. */
-export function cellsOf(line: string, separator: Separator): string[] | undefined {
-  if (separator === " ") return line.match(/"[^"]*"|\S+/g)?.map(unquoted) ?? [];
+export function splitCells(line: string, separator: Separator): string[] | undefined {
+  if (separator === " ") return line.match(/"[^"]*"|\S+/g)?.map(unquote) ?? [];
   return line.includes('"') ? quotedCells(line, separator) : line.split(separator);
 }
 
-function unquoted(cell: string): string {
+function unquote(cell: string): string {
   return cell.length > 1 && cell.startsWith('"') && cell.endsWith('"') ? cell.slice(1, -1) : cell;
 }
 
@@ -92,7 +92,7 @@ function quotedCells(line: string, separator: string): string[] | undefined {
  * Calls `take` with each line (CRLF, LF or CR endings, also mixed) until it returns false.
  * @returns whether all lines were taken
  */
-function forEachLine(pieces: Pieces, fileName: string, take: (line: string) => boolean): boolean {
+function forEachLine(pieces: TextChunks, fileName: string, take: (line: string) => boolean): boolean {
   let rest = "";
   let end = "";
   let isFirst = true;
@@ -102,22 +102,22 @@ function forEachLine(pieces: Pieces, fileName: string, take: (line: string) => b
     if (end === "") end = text.includes("\n") ? "\n" : text.includes("\r") ? "\r" : "";
     let at = 0;
     for (let next = end === "" ? -1 : text.indexOf(end); next >= 0; next = text.indexOf(end, at)) {
-      if (next - at > MOST_CHARACTERS) throw tooLong(fileName);
+      if (next - at > MAX_LINE_LENGTH) throw tooLongError(fileName);
       const line = text.slice(at, next);
       at = next + 1;
-      if (!(line.includes("\r") ? withoutReturns(line).every(take) : take(line))) return false;
+      if (!(line.includes("\r") ? splitAtReturns(line).every(take) : take(line))) return false;
     }
     rest = text.slice(at);
-    if (rest.length > MOST_CHARACTERS) throw tooLong(fileName);
+    if (rest.length > MAX_LINE_LENGTH) throw tooLongError(fileName);
   }
-  return rest === "" || withoutReturns(rest).every(take);
+  return rest === "" || splitAtReturns(rest).every(take);
 }
 
-function withoutReturns(line: string): readonly string[] {
+function splitAtReturns(line: string): readonly string[] {
   return (line.endsWith("\r") ? line.slice(0, -1) : line).split("\r");
 }
 
-function unclosed(line: number, fileName: string): SettingError {
+function unclosedError(line: number, fileName: string): SettingError {
   return new SettingError({
     path: "file",
     found: `${fileName} malformed (a quote that is still open on line ${line})`,
@@ -126,10 +126,10 @@ function unclosed(line: number, fileName: string): SettingError {
   });
 }
 
-function tooLong(fileName: string): SettingError {
+function tooLongError(fileName: string): SettingError {
   return new SettingError({
     path: "file",
-    found: `a line of more than ${MOST_CHARACTERS} characters in ${fileName}`,
+    found: `a line of more than ${MAX_LINE_LENGTH} characters in ${fileName}`,
     expected: "a table with one row a line",
   });
 }

@@ -1,6 +1,6 @@
 /** Samples a log for format detection: its beginning, plus evenly spaced chunks. */
 
-import { MOST_CHARACTERS } from "./records.ts";
+import { MAX_LINE_LENGTH } from "./records.ts";
 
 /** Text that may be longer than a string can be. */
 export interface LogText {
@@ -10,7 +10,7 @@ export interface LogText {
   pieces(): Iterable<string>;
 }
 
-export interface Sample {
+export interface LogSample {
   /** Whole lines from the start. */
   readonly head: string;
   /** Whole lines from later positions, in file order. */
@@ -18,7 +18,7 @@ export interface Sample {
 }
 
 /** Logs up to this many characters are examined in full. */
-const WHOLE = 1_000_000;
+const MAX_UNSAMPLED = 1_000_000;
 const HEAD = 262_144;
 /** Minimum lines in the head, however long they are. */
 const HEAD_LINES = 50;
@@ -27,12 +27,12 @@ const PIECE = 8192;
 /** Characters used to detect the separator. */
 const PROBE = 32_768;
 
-export function textOf(text: string): LogText {
+export function toLogText(text: string): LogText {
   return { length: text.length, slice: (from, to) => text.slice(from, to), pieces: () => [text] };
 }
 
-export function sampleOf(text: LogText): Sample {
-  const head = headOf(text).replace(/^\uFEFF/, "");
+export function sampleLog(text: LogText): LogSample {
+  const head = readHead(text).replace(/^\uFEFF/, "");
   if (head.length >= text.length - 1) return { head, later: [] };
   const step = (text.length - head.length) / PIECES;
   const later = Array.from({ length: PIECES }, (_, k) => {
@@ -42,12 +42,12 @@ export function sampleOf(text: LogText): Sample {
   return { head: head.slice(0, head.lastIndexOf("\n") + 1), later };
 }
 
-function headOf(text: LogText): string {
-  if (text.length <= WHOLE) return text.slice(0, text.length);
+function readHead(text: LogText): string {
+  if (text.length <= MAX_UNSAMPLED) return text.slice(0, text.length);
   let head = text.slice(0, HEAD);
   while (
     head.length < text.length &&
-    head.length < HEAD_LINES * MOST_CHARACTERS &&
+    head.length < HEAD_LINES * MAX_LINE_LENGTH &&
     head.split(/[\r\n]+/, HEAD_LINES).length < HEAD_LINES
   )
     head = text.slice(0, 2 * head.length);
@@ -60,7 +60,7 @@ function wholeLines(piece: string, isLast: boolean): string {
 }
 
 /** A smaller sample with the same spread. */
-export function probeOf({ head, later }: Sample): Sample {
+export function shrinkSample({ head, later }: LogSample): LogSample {
   if (head.length <= 2 * PROBE || head.slice(0, PROBE).split(/[\r\n]+/, HEAD_LINES).length < HEAD_LINES)
     return { head, later: later.filter((_, at) => at % 10 === 9) };
   const begin = head.slice(0, head.lastIndexOf("\n", PROBE) + 1);

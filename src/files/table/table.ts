@@ -1,12 +1,12 @@
 /** Detects a table's layout in a file: separator, column names, units and first data row. */
 
-import { daysOf, writtenClock, writtenDate } from "./calendar.ts";
+import { epochDays, parseTimeOfDay, splitDate } from "./calendar.ts";
 import { columnNames, distinctNames } from "./columns.ts";
 import { isBeyondDay } from "./elapsed-clock.ts";
 import { SEPARATORS, type SeparatorName } from "./format.ts";
-import { isGap, withUnit } from "./number.ts";
+import { isGap, splitUnit } from "./number.ts";
 import { forEachRecord } from "./records.ts";
-import type { Sample } from "./sample.ts";
+import type { LogSample } from "./sample.ts";
 import { isUnit } from "./units.ts";
 
 /** A column with its sampled cells, in file order. */
@@ -35,30 +35,30 @@ export interface Table {
   readonly isOverfull: boolean;
 }
 
-interface Record {
+interface Row {
   readonly cells: readonly string[];
   readonly line: number;
 }
 
 /** Rows used to infer column kinds when locating the first data row. */
-const JUDGED = 400;
+const SAMPLE_ROWS = 400;
 /** Share of cells that determines a column's kind. */
-const MOST = 0.8;
+const MAJORITY = 0.8;
 
 /** Interprets a sample as a table with this separator; `undefined` if it is not one. */
-export function tableOf(sample: Sample, separator: SeparatorName): Table | undefined {
-  const head = withOneHead(recordsOf(sample.head, separator));
+export function detectTable(sample: LogSample, separator: SeparatorName): Table | undefined {
+  const head = dropRepeatedHeaders(parseRows(sample.head, separator));
   // JSON columns can only be determined from the start of the file.
-  const later = separator === "json" ? [] : withOneHead(sample.later.flatMap((text) => recordsOf(text, separator)));
-  const width = commonWidth([...head.slice(-JUDGED), ...later.slice(-JUDGED)]);
+  const later = separator === "json" ? [] : dropRepeatedHeaders(sample.later.flatMap((text) => parseRows(text, separator)));
+  const width = commonWidth([...head.slice(-SAMPLE_ROWS), ...later.slice(-SAMPLE_ROWS)]);
   if (width < 2) return undefined;
   const wide = [...head, ...later].filter(({ cells }) => cells.length >= width);
   // Use the second half, since headers and preambles come first.
-  const judged = wide.slice(Math.max(wide.length >> 1, wide.length - JUDGED));
+  const judged = wide.slice(Math.max(wide.length >> 1, wide.length - SAMPLE_ROWS));
   const kinds = Array.from({ length: width }, (_, at) => columnKind(judged.map(({ cells }) => cells[at]!)));
-  const start = head.findIndex(({ cells }) => isRow(cells, kinds));
+  const start = head.findIndex(({ cells }) => isDataRow(cells, kinds));
   if (start < 0) return undefined;
-  const above = headOf(head.slice(0, start), kinds);
+  const above = findHeader(head.slice(0, start), kinds);
   const first = above.top ?? head[start]!;
   const names = distinctNames(columnNames(above.names?.cells ?? [], first.cells));
   const rows = [...head.slice(start), ...later].filter(({ cells }) => cells.length >= Math.min(2, width));
@@ -75,7 +75,7 @@ export function tableOf(sample: Sample, separator: SeparatorName): Table | undef
 }
 
 /** Drops headers repeated in concatenated files. A header has no cell that starts with a digit. */
-function withOneHead(records: readonly Record[]): readonly Record[] {
+function dropRepeatedHeaders(records: readonly Row[]): readonly Row[] {
   const heads = new Set<string>();
   return records.filter(({ cells }) => {
     if (cells.some((cell) => /^["+\u2212.-]?\d/.test(cell))) return true;
@@ -84,8 +84,8 @@ function withOneHead(records: readonly Record[]): readonly Record[] {
   });
 }
 
-function recordsOf(text: string, separator: SeparatorName): readonly Record[] {
-  const records: Record[] = [];
+function parseRows(text: string, separator: SeparatorName): readonly Row[] {
+  const records: Row[] = [];
   try {
     forEachRecord([text], SEPARATORS[separator], "", (cells, line) => {
       records.push({ cells: cells.map((cell) => cell.trim()), line });
@@ -98,7 +98,7 @@ function recordsOf(text: string, separator: SeparatorName): readonly Record[] {
 }
 
 /** The most common number of cells per row. */
-function commonWidth(records: readonly Record[]): number {
+function commonWidth(records: readonly Row[]): number {
   const counts = new Map<number, number>();
   for (const { cells } of records) counts.set(cells.length, (counts.get(cells.length) ?? 0) + 1);
   return [...counts].reduce((best, one) => (one[1] > best[1] ? one : best), [0, 0])[0];
@@ -107,18 +107,18 @@ function commonWidth(records: readonly Record[]): number {
 /** The predominant kind of the cells, ignoring gaps. */
 export function columnKind(cells: readonly string[]): CellKind {
   const counts = { date: 0, clock: 0, number: 0, gap: 0, text: 0 };
-  for (const cell of cells) counts[kindOf(cell)]++;
+  for (const cell of cells) counts[cellKind(cell)]++;
   const held = cells.length - counts.gap;
   if (held === 0) return "gap";
-  return (["date", "clock", "number"] as const).find((kind) => counts[kind] >= MOST * held) ?? "text";
+  return (["date", "clock", "number"] as const).find((kind) => counts[kind] >= MAJORITY * held) ?? "text";
 }
 
 /** Whether the time and number cells match their columns, and at least one is present. */
-function isRow(cells: readonly string[], kinds: readonly CellKind[]): boolean {
+function isDataRow(cells: readonly string[], kinds: readonly CellKind[]): boolean {
   let isAnything = false;
   for (const [at, kind] of kinds.entries()) {
     if (kind === "text" || kind === "gap") continue;
-    const here = kindOf(cells[at] ?? "");
+    const here = cellKind(cells[at] ?? "");
     if (here === kind) isAnything = true;
     else if (here !== "gap" || kind === "date") return false;
   }
@@ -126,39 +126,39 @@ function isRow(cells: readonly string[], kinds: readonly CellKind[]): boolean {
 }
 
 /** The lines above the first fully valid row. */
-interface Head {
-  readonly names: Record | undefined;
+interface Header {
+  readonly names: Row | undefined;
   readonly units: readonly (string | undefined)[];
   /** The first data row, if malformed rows precede the first valid one. */
-  readonly top: Record | undefined;
+  readonly top: Row | undefined;
 }
 
 /** Only unit rows may come between the names and the data. */
-function headOf(above: readonly Record[], kinds: readonly CellKind[]): Head {
+function findHeader(above: readonly Row[], kinds: readonly CellKind[]): Header {
   let units: readonly (string | undefined)[] = [];
-  let top: Record | undefined;
+  let top: Row | undefined;
   for (const [at, record] of [...above.entries()].reverse()) {
-    if (isTimed(record.cells, kinds)) top = record;
-    else if (at > 0 && isUnitRow(record.cells) && isNames(above[at - 1]!.cells, kinds)) {
+    if (hasTime(record.cells, kinds)) top = record;
+    else if (at > 0 && isUnitRow(record.cells) && isNameRow(above[at - 1]!.cells, kinds)) {
       const found = record.cells.map((cell) => cell.replace(/^[[(]|[\])]$/g, ""));
       if (found.some((cell) => cell !== "" && !/^(avg|smp|min|max|std|tot)$/i.test(cell))) units = found;
-    } else if (isNames(record.cells, kinds)) return { names: record, units, top };
+    } else if (isNameRow(record.cells, kinds)) return { names: record, units, top };
     else if (!record.cells[0]!.startsWith("#")) break;
   }
   return { names: undefined, units: [], top };
 }
 
 /** Kinds of the cells that identify a data row: its dates, or else its first number. */
-function marks(cells: readonly string[], kinds: readonly CellKind[]): readonly CellKind[] {
-  const dates = kinds.flatMap((kind, at) => (kind === "date" ? [kindOf(cells[at] ?? "")] : []));
+function keyCellKinds(cells: readonly string[], kinds: readonly CellKind[]): readonly CellKind[] {
+  const dates = kinds.flatMap((kind, at) => (kind === "date" ? [cellKind(cells[at] ?? "")] : []));
   if (dates.length > 0) return dates;
   const first = kinds.findIndex((kind, at) => kind === "number" && (cells[at] ?? "") !== "");
-  return first < 0 ? [] : [kindOf(cells[first]!)];
+  return first < 0 ? [] : [cellKind(cells[first]!)];
 }
 
 /** Whether a row has a time, even if other cells are malformed. */
-function isTimed(cells: readonly string[], kinds: readonly CellKind[]): boolean {
-  const found = marks(cells, kinds);
+function hasTime(cells: readonly string[], kinds: readonly CellKind[]): boolean {
+  const found = keyCellKinds(cells, kinds);
   return (
     cells.length >= kinds.length && found.length > 0 && found.every((kind) => kind === "date" || kind === "number")
   );
@@ -169,9 +169,9 @@ function isUnitRow(cells: readonly string[]): boolean {
 }
 
 /** A name row has text in the time columns, and fills at least half of all columns. */
-function isNames(cells: readonly string[], kinds: readonly CellKind[]): boolean {
+function isNameRow(cells: readonly string[], kinds: readonly CellKind[]): boolean {
   if (/^sep=/i.test(cells[0]!)) return false;
-  const found = marks(cells, kinds);
+  const found = keyCellKinds(cells, kinds);
   const named = kinds.filter((_, at) => (cells[at] ?? "") !== "").length;
   return found.length > 0 && found.every((kind) => kind === "text") && named * 2 >= kinds.length;
 }
@@ -187,17 +187,17 @@ const CLOCK = /^\d{1,2}:\d/;
 const BASIC = /^\d{8}T\d{4}(?:\d{2})?(?:[.,]\d+)?Z?$/;
 
 /** Classifies a single cell. */
-function kindOf(cell: string): CellKind {
+function cellKind(cell: string): CellKind {
   if (isGap(cell)) return "gap";
-  if (CLOCK.test(cell) && writtenClock(cell) !== undefined) return "clock";
+  if (CLOCK.test(cell) && parseTimeOfDay(cell) !== undefined) return "clock";
   if (isBeyondDay(cell)) return "clock";
-  const date = writtenDate(cell);
-  if (date !== undefined && writtenClock(date.clock) !== undefined) {
-    const isDay = [daysOf(date, "day-month-year"), daysOf(date, "month-day-year"), daysOf(date, "year-month-day")];
+  const date = splitDate(cell);
+  if (date !== undefined && parseTimeOfDay(date.clock) !== undefined) {
+    const isDay = [epochDays(date, "day-month-year"), epochDays(date, "month-day-year"), epochDays(date, "year-month-day")];
     if (isDay.some((days) => !Number.isNaN(days))) return "date";
   }
   // Numeric times count as numbers; `time-column.ts` detects their format.
   if (NUMBER.test(cell) || BASIC.test(cell)) return "number";
-  const parts = withUnit(cell);
+  const parts = splitUnit(cell);
   return parts !== undefined && parts.unit.length <= LONGEST_UNIT && !/\d/.test(parts.unit) ? "number" : "text";
 }

@@ -1,11 +1,11 @@
 /** Formats of time columns, and their parsers. All cells of a column share one format. */
 import { US_PER_DAY } from "../../../sim/base/units.ts";
-import { clockAloneUs, type DateOrder, daysOf, writtenClock, writtenDate } from "./calendar.ts";
+import { parseClockCellUs, type DateOrder, epochDays, parseTimeOfDay, splitDate } from "./calendar.ts";
 import { elapsedClockUs, minutesSecondsUs } from "./elapsed-clock.ts";
 import { daysFromCivil, parseTimestampUs } from "./timestamp.ts";
 
 /** Unit and epoch of a numeric time. */
-interface Count {
+interface TimeScale {
   readonly unitUs: number;
   readonly originUs: number;
 }
@@ -14,7 +14,7 @@ interface Count {
 const SPREADSHEET_US = daysFromCivil(1899, 12, 30) * US_PER_DAY;
 
 /** Numeric time formats. Elapsed time is counted from 1970. */
-export const COUNTS = {
+export const TIME_SCALES = {
   "unix-s": { unitUs: 1e6, originUs: 0 },
   "unix-ms": { unitUs: 1e3, originUs: 0 },
   "unix-us": { unitUs: 1, originUs: 0 },
@@ -27,9 +27,9 @@ export const COUNTS = {
   "elapsed-min": { unitUs: 60e6, originUs: 0 },
   "elapsed-h": { unitUs: 3600e6, originUs: 0 },
   "elapsed-d": { unitUs: US_PER_DAY, originUs: 0 },
-} as const satisfies { readonly [form: string]: Count };
+} as const satisfies { readonly [form: string]: TimeScale };
 
-export type CountForm = keyof typeof COUNTS;
+export type NumericTimeForm = keyof typeof TIME_SCALES;
 
 /**
  * All time formats. `any` parses each cell separately: ISO 8601, day.month.year, or Unix time in s or ms by magnitude. `clock` is a time of
@@ -45,7 +45,7 @@ export const TIME_FORMS = [
   "clock",
   "elapsed-clock",
   "elapsed-min-s",
-  ...(Object.keys(COUNTS) as CountForm[]),
+  ...(Object.keys(TIME_SCALES) as NumericTimeForm[]),
 ] as const;
 
 export type TimeForm = (typeof TIME_FORMS)[number];
@@ -75,7 +75,7 @@ export function timeReader({ time: form, decimal, order }: TimeFormat): ReadTime
   if (form === "elapsed-clock") return elapsedClockUs;
   if (form === "elapsed-min-s") return minutesSecondsUs;
   if (form === "year-month-day" || form === "day-month-year" || form === "month-day-year") return calendarReader(form);
-  return (cell) => countedUs(cell, COUNTS[form]);
+  return (cell) => numericTimeUs(cell, TIME_SCALES[form]);
 }
 
 /** Creates a parser for a time split over columns: date and time of day, or year, month, day etc., then an optional fraction. */
@@ -88,7 +88,7 @@ export function joinedTimeReader(format: TimeFormat, columns: number): (parts: r
   const read = timeReader({ ...format, decimal: "point" });
   if (columns === 1) return ([cell]) => read(cell!);
   return ([first, second, ...more]) => {
-    if (more.length === 0) return Math.floor(read(first!) / US_PER_DAY) * US_PER_DAY + clockAloneUs(second!);
+    if (more.length === 0) return Math.floor(read(first!) / US_PER_DAY) * US_PER_DAY + parseClockCellUs(second!);
     const [day, hour = "0", minute = "0", second_ = "0"] = more.map((part) => part.padStart(2, "0"));
     return read(`${first}-${second}-${day} ${hour}:${minute.padStart(2, "0")}:${second_.padStart(2, "0")}`);
   };
@@ -101,21 +101,21 @@ function fractionUs(cell: string, unitUs: number): number {
 
 function calendarReader(order: DateOrder): ReadTime {
   // Consecutive rows mostly share a date, so the last one is cached.
-  let known = "\0";
-  let knownUs = 0;
+  let lastDate = "\0";
+  let lastDateUs = 0;
   return (cell) => {
-    if (cell.startsWith(known)) {
-      const us = plainClockUs(cell, known.length);
-      if (us >= 0) return knownUs + us;
+    if (cell.startsWith(lastDate)) {
+      const us = plainClockUs(cell, lastDate.length);
+      if (us >= 0) return lastDateUs + us;
     }
-    const date = writtenDate(cell);
+    const date = splitDate(cell);
     if (date === undefined) return Number.NaN;
-    const clock = writtenClock(date.clock);
+    const clock = parseTimeOfDay(date.clock);
     if (clock === undefined) return Number.NaN;
-    const dayUs = daysOf(date, order) * US_PER_DAY;
+    const dayUs = epochDays(date, order) * US_PER_DAY;
     if (date.clock !== "" && cell.endsWith(date.clock) && !Number.isNaN(dayUs)) {
-      known = cell.slice(0, -date.clock.length);
-      knownUs = dayUs;
+      lastDate = cell.slice(0, -date.clock.length);
+      lastDateUs = dayUs;
     }
     return dayUs + clock.us - (clock.offsetUs ?? 0);
   };
@@ -148,7 +148,7 @@ function clockReader(way: 1 | -1): ReadTime {
   let dayUs = 0;
   let lastUs: number | undefined;
   return (cell) => {
-    const us = writtenClock(cell)?.us ?? Number.NaN;
+    const us = parseTimeOfDay(cell)?.us ?? Number.NaN;
     if (Number.isNaN(us)) return us;
     if (lastUs !== undefined && way * (us - lastUs) < -US_PER_DAY / 2) dayUs += way * US_PER_DAY;
     lastUs = us;
@@ -162,7 +162,7 @@ function compactUs(cell: string): number {
   const match = COMPACT.exec(cell);
   if (match === null) return Number.NaN;
   const [, year, month, day, hour = "0", minute = "0", second = "0", fraction = ""] = match;
-  const days = daysOf({ numbers: [year!, month!, day!], order: undefined }, "year-month-day");
+  const days = epochDays({ numbers: [year!, month!, day!], order: undefined }, "year-month-day");
   if (Number(hour) > 24 || Number(minute) > 59 || Number(second) > 59) return Number.NaN;
   const seconds = Number(hour) * 3600 + Number(minute) * 60 + Number(second);
   return days * US_PER_DAY + seconds * 1e6 + Number(fraction.slice(0, 6).padEnd(6, "0"));
@@ -172,7 +172,7 @@ const NUMBER = /^[+-]?\d+(?:[.,]\d*)?(?:[eE][+-]?\d+)?$/;
 /** Days with six decimals are accurate to 0.05 s, so snap to whole seconds. */
 const SNAP_US = 50_000;
 
-function countedUs(cell: string, { unitUs, originUs }: Count): number {
+function numericTimeUs(cell: string, { unitUs, originUs }: TimeScale): number {
   if (!NUMBER.test(cell)) return Number.NaN;
   // A double cannot hold ns since 1970: truncate to µs.
   if (unitUs < 1 && /^\d{13,}$/.test(cell)) return Number(cell.slice(0, -3));

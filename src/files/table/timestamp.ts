@@ -116,7 +116,7 @@ function isoOffsetS(zone: string | undefined): number {
 }
 
 /** Hours east of Greenwich. Sources: RFC 5322, 4.3 (North America); Directive 2000/84/EC (European Union). */
-const ZONES: { readonly [name: string]: number } = {
+const ZONE_HOURS: { readonly [name: string]: number } = {
   ...{ z: 0, utc: 0, gmt: 0, ut: 0 },
   ...{ est: -5, edt: -4, cst: -6, cdt: -5, mst: -7, mdt: -6, pst: -8, pdt: -7 },
   ...{ wet: 0, west: 1, cet: 1, cest: 2, mez: 1, mesz: 2, eet: 2, eest: 3 },
@@ -124,7 +124,7 @@ const ZONES: { readonly [name: string]: number } = {
 
 /** UTC offset in seconds of "Z", "CET", "+01:00", "-0530" or "GMT-07:00"; NaN if unknown. */
 export function zoneOffsetS(zone: string): number {
-  const hours = ZONES[zone.toLowerCase()];
+  const hours = ZONE_HOURS[zone.toLowerCase()];
   if (hours !== undefined) return hours * 3600;
   const match = /([+\u2212-])(\d{1,2}):?(\d{2})?$/.exec(zone);
   if (match === null || Number(match[2]) > 23 || Number(match[3] ?? 0) > 59) return Number.NaN;

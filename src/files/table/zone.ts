@@ -3,21 +3,21 @@ import { SettingError } from "../../../sim/base/setting-error.ts";
 import { parseTimestampUs, zoneOffsetS } from "./timestamp.ts";
 
 /** A UTC offset that applies from `fromUs` until the next entry. */
-export interface Offset {
+export interface ZoneOffset {
   readonly fromUs: number;
   readonly offsetUs: number;
 }
 
-const ENTRY = /^([+-]\d{2}:\d{2})(?: from (\S+))?$/;
+const ZONE_ENTRY = /^([+-]\d{2}:\d{2})(?: from (\S+))?$/;
 
 /**
  * Parses the `zone` setting.
  * @throws SettingError for a malformed or out-of-order entry
  */
-export function offsetsOf(entries: readonly string[]): readonly Offset[] {
+export function parseZoneOffsets(entries: readonly string[]): readonly ZoneOffset[] {
   let lastUs = Number.NEGATIVE_INFINITY;
   return entries.map((entry, at) => {
-    const [, offset = "", from] = ENTRY.exec(entry) ?? [];
+    const [, offset = "", from] = ZONE_ENTRY.exec(entry) ?? [];
     const fromUs = from === undefined ? Number.NEGATIVE_INFINITY : parseTimestampUs(from, false);
     const offsetUs = offset === "" ? Number.NaN : zoneOffsetS(offset) * 1e6;
     if (Number.isNaN(offsetUs) || !(at === 0 ? fromUs === lastUs : fromUs > lastUs)) throw badEntry(entry, at);
@@ -30,7 +30,7 @@ export function offsetsOf(entries: readonly string[]): readonly Offset[] {
  * Converts a local time to UTC. The hour repeated in autumn maps to its first occurrence, unless that precedes the last reading. The hour
  * skipped in spring uses the earlier offset.
  */
-export function instantUs(localUs: number, offsets: readonly Offset[], lastUs = Number.NEGATIVE_INFINITY): number {
+export function localToUtcUs(localUs: number, offsets: readonly ZoneOffset[], lastUs = Number.NEGATIVE_INFINITY): number {
   let first: number | undefined;
   for (const [at, { fromUs, offsetUs }] of offsets.entries()) {
     const us = localUs - offsetUs;

@@ -6,19 +6,19 @@ import type { Deployment } from "./deployment.ts";
 import type { Question } from "./question.ts";
 
 /** A phrase and its flag: "8 nodes", "--nodes". */
-export type Assumed = readonly [words: string, flag: string];
+export type Assumption = readonly [words: string, flag: string];
 
 /**
  * Lists the applied defaults.
  * @param alike columns that may be separate sensors, of which all nodes read the first
  */
-export function assumedOf(
+export function listAssumptions(
   { world, nodes, plant }: Question,
   deployment: Deployment,
   alike: readonly string[],
-): readonly Assumed[] {
+): readonly Assumption[] {
   const { placement, board } = world.nodes as FreeSettings;
-  const alarm = alarmsOf(world.audience as FreeSettings);
+  const alarm = alarmSummary(world.audience as FreeSettings);
   const { spacing } = placement as FreeSettings;
   const { capacity } = world.battery as FreeSettings;
   return [
@@ -37,19 +37,19 @@ export function assumedOf(
 }
 
 /** Per-node alarm limits listed individually. */
-const NODES_TOLD = 3;
+const MAX_LISTED = 3;
 
 /** "alarm above 62 °C", "alarm above −9 (freezer), above 83 (boiler)"; `undefined` where there is none. */
-function alarmsOf({ alarm, perNode }: FreeSettings): string | undefined {
-  if (alarm !== undefined) return `alarm ${alarmWords(alarm as FreeSettings)}`;
+function alarmSummary({ alarm, perNode }: FreeSettings): string | undefined {
+  if (alarm !== undefined) return `alarm ${limitText(alarm as FreeSettings)}`;
   const own = ((perNode ?? []) as readonly FreeSettings[]).filter((limits) => limits.alarm !== undefined);
   if (own.length === 0) return undefined;
-  if (own.length > NODES_TOLD) return `an alarm limit for each of ${own.length} nodes`;
-  return `alarm ${own.map((limits) => `${alarmWords(limits.alarm as FreeSettings)} for ${limits.node}`).join(" and ")}`;
+  if (own.length > MAX_LISTED) return `an alarm limit for each of ${own.length} nodes`;
+  return `alarm ${own.map((limits) => `${limitText(limits.alarm as FreeSettings)} for ${limits.node}`).join(" and ")}`;
 }
 
 /** "outside 84.2 … 100". */
-function alarmWords({ example: _example, ...alarm }: FreeSettings): string {
+function limitText({ example: _example, ...alarm }: FreeSettings): string {
   return Object.entries(alarm)
     .map(([side, limit]) => `${side} ${Array.isArray(limit) ? limit.join(" … ") : limit}`)
     .join(" ");

@@ -1,11 +1,11 @@
 /** Display names of boards, and caveats where common development boards differ from the model. */
 import { printable } from "../../../reports/text.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { knownCatalogues } from "../../scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../scenario/known-catalogues.ts";
 
 /** The display name for a scenario's board key. Unknown keys are returned as they are. */
 export function boardName(board: string): string {
-  const { boards } = knownCatalogues;
+  const { boards } = builtInCatalogues;
   return Object.hasOwn(boards, board) ? boards[board as keyof typeof boards].name : printable(board);
 }
 
@@ -19,6 +19,6 @@ const ESP32 = [
 ];
 
 /** Caveats for the boards of the simulated scenarios, most important first. */
-export function bareBoardWords(worlds: readonly FreeSettings[]): readonly string[] {
+export function boardCaveats(worlds: readonly FreeSettings[]): readonly string[] {
   return worlds.some(({ nodes }) => (nodes as FreeSettings).board === "esp32") ? ESP32 : [];
 }

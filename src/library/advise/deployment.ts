@@ -1,7 +1,7 @@
 /** The user's planned deployment, and how it modifies a drafted scenario. */
 import type { FreeSettings } from "../../scenario/description.ts";
-import { knownCatalogues } from "../../scenario/known-catalogues.ts";
-import type { KnownWay } from "../../scenario/radio-ways.ts";
+import { builtInCatalogues } from "../../scenario/known-catalogues.ts";
+import type { RadioOption } from "../../scenario/radio-ways.ts";
 
 /** Omitted fields stay as drafted. Quantities use scenario notation. */
 export interface Deployment {
@@ -19,11 +19,11 @@ export interface Deployment {
   /** Whether relays have mains power; if omitted, both cases are tried. */
   readonly sockets?: boolean | undefined;
   /** Link technologies to try, all on one radio. */
-  readonly ways?: readonly [KnownWay, ...KnownWay[]] | undefined;
+  readonly ways?: readonly [RadioOption, ...RadioOption[]] | undefined;
 }
 
 /** Applies a deployment to a drafted scenario with `count` nodes. */
-export function deployed(drafted: FreeSettings, deployment: Deployment, count: number): FreeSettings {
+export function applyDeployment(drafted: FreeSettings, deployment: Deployment, count: number): FreeSettings {
   const { nodes, areaM, battery, gateways, alarm, ways } = deployment;
   const board = deployment.board ?? ways?.[0].board;
   return {
@@ -31,11 +31,11 @@ export function deployed(drafted: FreeSettings, deployment: Deployment, count: n
     ...(ways && { radio: radioOf(ways[0].radio, drafted.radio as FreeSettings | undefined) }),
     nodes: {
       ...(drafted.nodes as FreeSettings),
-      ...given({ count: nodes, board, gateways }),
-      ...(areaM && { placement: spreadOver(areaM, count) }),
+      ...definedOnly({ count: nodes, board, gateways }),
+      ...(areaM && { placement: gridPlacement(areaM, count) }),
     },
     ...(battery && {
-      battery: Object.hasOwn(knownCatalogues.batteries, battery)
+      battery: Object.hasOwn(builtInCatalogues.batteries, battery)
         ? { kind: battery }
         : { ...(drafted.battery as FreeSettings), capacity: battery },
     }),
@@ -56,13 +56,13 @@ function withAlarm({ perNode, ...audience }: FreeSettings, alarm: FreeSettings):
 }
 
 /** A square grid that spreads the nodes evenly over a rectangle. */
-export function spreadOver([widthM, heightM]: readonly [number, number], count: number): FreeSettings {
+export function gridPlacement([widthM, heightM]: readonly [number, number], count: number): FreeSettings {
   const spacingM = Math.sqrt((widthM * heightM) / count);
   const columns = Math.min(count, Math.max(1, Math.round(widthM / spacingM)));
   return { kind: "grid", spacing: `${Number(spacingM.toPrecision(3))} m`, columns };
 }
 
-function given(settings: FreeSettings): FreeSettings {
+function definedOnly(settings: FreeSettings): FreeSettings {
   return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));
 }
 
@@ -70,6 +70,6 @@ function given(settings: FreeSettings): FreeSettings {
  * Settings that rank protocols by battery life.
  * @param mayMiss share of the alarms that may be missed
  */
-export function judgedBy(mayMiss: number): FreeSettings {
+export function rankingSettings(mayMiss: number): FreeSettings {
   return { by: "battery-life", mayMiss: `${Number((100 * mayMiss).toPrecision(12))} %` };
 }

@@ -4,12 +4,12 @@ import { printable } from "../../../reports/text.ts";
 import type { LogError } from "../../files/log/log-error.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
-import { alarmOfTexts, otherUnit, type SaidAlarm } from "../draft/alarm.ts";
-import { beyondLog, constantAlarm } from "../draft/beyond-log.ts";
-import type { Draft } from "../draft/draft.ts";
-import type { Understood } from "./said.ts";
+import { textLogAlarmError, alarmUnitError, type ParsedAlarm } from "../draft/alarm.ts";
+import { checkAlarmReached, constantAlarmWarning } from "../draft/beyond-log.ts";
+import type { ScenarioDraft } from "../draft/draft.ts";
+import type { ParsedOptions } from "./said.ts";
 
-export interface Drafted extends Pick<Draft, "ranges" | "extremes" | "alike" | "priority"> {
+export interface LogDraft extends Pick<ScenarioDraft, "ranges" | "extremes" | "alike" | "priority"> {
   /** The scenario, as written. */
   readonly drafted: FreeSettings;
 }
@@ -18,7 +18,7 @@ export interface Drafted extends Pick<Draft, "ranges" | "extremes" | "alike" | "
  * Parses a draft and sets its log path.
  * @param file the log's path relative to the scenario
  */
-export function draftedWith({ text, ranges, extremes, alike, priority }: Draft, file: string): Drafted {
+export function parseDraft({ text, ranges, extremes, alike, priority }: ScenarioDraft, file: string): LogDraft {
   const settings = parse(text) as FreeSettings;
   const drafted = { ...settings, sensor: { ...(settings.sensor as FreeSettings), file } };
   return { drafted, ranges, ...(extremes && { extremes }), alike, priority };
@@ -31,7 +31,7 @@ const NUMBERED_MIN = 3;
  * Explains why the log should be reread with one node per column; `undefined` if it should not.
  * @param nodes the user's node count, if given
  */
-export function ownColumnsIn({ alike }: Pick<Drafted, "alike">, nodes: number | undefined): string | undefined {
+export function columnsAsNodesNote({ alike }: Pick<LogDraft, "alike">, nodes: number | undefined): string | undefined {
   if (alike.length > 1 && alike.length === nodes)
     return `${nodes} nodes, and as many columns of readings: each is read as a node of its own.`;
   const names = new Set(alike.map((name) => name.replace(/\d+/g, "#")));
@@ -40,24 +40,24 @@ export function ownColumnsIn({ alike }: Pick<Drafted, "alike">, nodes: number | 
 }
 
 /** An error if the alarm rule does not fit the log. */
-function alarmTrouble({ drafted }: Drafted, alarm: SaidAlarm | undefined): LogError | undefined {
+function alarmError({ drafted }: LogDraft, alarm: ParsedAlarm | undefined): LogError | undefined {
   if (alarm === undefined) return undefined;
-  if (isOfTexts(drafted)) return alarmOfTexts("the log");
+  if (hasTextSensor(drafted)) return textLogAlarmError("the log");
   const unit = unitOf(drafted.audience as FreeSettings);
-  if (unit !== undefined && alarm.unit !== undefined && unit !== alarm.unit) return otherUnit(alarm.unit, unit);
+  if (unit !== undefined && alarm.unit !== undefined && unit !== alarm.unit) return alarmUnitError(alarm.unit, unit);
   return undefined;
 }
 
 /** A note that a substitute limit is used because the log never reaches the user's; `undefined` if it does. */
-export function standInFor({ extremes }: Drafted, alarm: SaidAlarm | undefined): string | undefined {
-  const beyond = extremes && beyondLog(alarm?.rule, extremes);
+export function substituteAlarmNote({ extremes }: LogDraft, alarm: ParsedAlarm | undefined): string | undefined {
+  const beyond = extremes && checkAlarmReached(alarm?.rule, extremes);
   if (beyond === undefined) return undefined;
   const slip = beyond.isFar ? " If a digit slipped in, stop this and give the right limit." : "";
   return `The log never gets to your alarm: ${beyond.words}. So a limit that it does pass stands in.${slip}`;
 }
 
 /** Whether the log holds texts instead of readings. */
-export function isOfTexts({ sensor }: FreeSettings): boolean {
+export function hasTextSensor({ sensor }: FreeSettings): boolean {
   return (sensor as FreeSettings).kind === "text";
 }
 
@@ -69,10 +69,10 @@ function unitOf({ tolerance }: FreeSettings): string | undefined {
 }
 
 /** Receives a status message for the user. */
-export type Tell = (sentence: string) => void;
+export type Notify = (sentence: string) => void;
 
 /** User options reconciled with the log. */
-export interface LogQuestion extends Understood {
+export interface LogQuestion extends ParsedOptions {
   /** A scenario for the log, as written. */
   readonly drafted: FreeSettings;
   /** Columns that may be separate sensors, of which only the first is read. */
@@ -84,17 +84,17 @@ export interface LogQuestion extends Understood {
  * @param first the log as first read
  * @throws {SettingError} if they contradict each other
  */
-export function logQuestion(said: Understood, first: Drafted, readAll: () => Drafted, tell: Tell): LogQuestion {
+export function reconcileWithLog(said: ParsedOptions, first: LogDraft, readAll: () => LogDraft, tell: Notify): LogQuestion {
   const { alarm, deployment } = said;
-  const own = ownColumnsIn(first, deployment.nodes);
+  const own = columnsAsNodesNote(first, deployment.nodes);
   if (own !== undefined) tell(own);
   const read = own === undefined ? first : readAll();
-  const trouble = alarmTrouble(read, alarm);
+  const trouble = alarmError(read, alarm);
   if (trouble !== undefined) throw trouble;
-  const standIn = standInFor(read, alarm);
+  const standIn = substituteAlarmNote(read, alarm);
   if (standIn !== undefined) tell(standIn);
   const rule = standIn === undefined ? deployment.alarm : undefined;
-  const warning = constantAlarm(rule, read.ranges);
+  const warning = constantAlarmWarning(rule, read.ranges);
   if (warning !== undefined) tell(warning);
   return { ...said, deployment: { ...deployment, alarm: rule }, drafted: read.drafted, alike: read.alike };
 }

@@ -1,40 +1,40 @@
 /** Which protocol to take where several are equally good. */
-import { type Gauge, isAlike } from "../../../reports/protocols/gauge.ts";
-import type { Summary } from "../../../reports/protocols/summary.ts";
-import { goneIn } from "../../../reports/protocols/words.ts";
-import type { Site } from "../../../reports/study/sites.ts";
-import { recommendedIn } from "../../verdict/answer.ts";
+import { type PrimaryMetric, isAlike } from "../../../reports/protocols/gauge.ts";
+import type { ArmSummary } from "../../../reports/protocols/summary.ts";
+import { countMissed } from "../../../reports/protocols/words.ts";
+import type { FactorGroup } from "../../../reports/study/sites.ts";
+import { recommendedArms } from "../../verdict/answer.ts";
 import { sideOf } from "../../verdict/contest.ts";
 import { isSettled } from "../../verdict/verdict.ts";
 
 /** The ranked protocols of a study, and what they are compared by. */
-export interface Ranking extends Pick<Site, "finding" | "best" | "unable" | "arms"> {
-  readonly gauge: Gauge;
+export interface Ranking extends Pick<FactorGroup, "finding" | "best" | "unable" | "arms"> {
+  readonly gauge: PrimaryMetric;
 }
 
 /** The recommended protocols, the best first. */
-export function chosenIn({ finding, best }: Ranking): readonly Summary[] {
-  const recommended = recommendedIn(finding).map(({ id }) => id);
+export function chosenIn({ finding, best }: Ranking): readonly ArmSummary[] {
+  const recommended = recommendedArms(finding).map(({ id }) => id);
   return best.filter(({ arm }) => recommended.includes(arm.id));
 }
 
 /** Among equals the best known comes first. */
 const KNOWN = ["MQTT", "Resonance", "other"];
 
-function missesAlike({ missed: a }: Summary, { missed: b }: Summary): boolean {
+function missesAlike({ missed: a }: ArmSummary, { missed: b }: ArmSummary): boolean {
   if (a === undefined || b === undefined) return a === b;
-  return a.missed === 0 || b.missed === 0 ? a.missed === b.missed : goneIn(a).gone === goneIn(b).gone;
+  return a.missed === 0 || b.missed === 0 ? a.missed === b.missed : countMissed(a).gone === countMissed(b).gone;
 }
 
 /**
  * The recommended protocols, and others that meet the reliability target, last as long as the best and miss as many alarms. The
  * one to take is first: the longest worst-case lifetime, then the best known.
  */
-export function equalsIn(ranking: Ranking): readonly Summary[] {
+export function equalsIn(ranking: Ranking): readonly ArmSummary[] {
   const { best, unable, gauge } = ranking;
   const [first] = best;
   const chosen = chosenIn(ranking);
-  const isAsGood = (one: Summary) =>
+  const isAsGood = (one: ArmSummary) =>
     !unable.has(one) && isAlike(one.cost!.median, first.cost!.median, gauge) && missesAlike(one, first);
   const equals = best.filter((one) => one === first || chosen.includes(one) || isAsGood(one));
   const lasting = longestAtWorst(equals, gauge);
@@ -45,9 +45,9 @@ export function equalsIn(ranking: Ranking): readonly Summary[] {
 }
 
 /** Those with the longest worst-case lifetime; all of them where lifetimes are not compared. */
-export function longestAtWorst(equals: readonly Summary[], gauge: Gauge): ReadonlySet<Summary> {
+export function longestAtWorst(equals: readonly ArmSummary[], gauge: PrimaryMetric): ReadonlySet<ArmSummary> {
   if (gauge.kind !== "life") return new Set(equals);
-  const atWorst = ({ worstYears, cost }: Summary) => worstYears ?? cost!.median;
+  const atWorst = ({ worstYears, cost }: ArmSummary) => worstYears ?? cost!.median;
   const longest = Math.max(...equals.map(atWorst));
   return new Set(equals.filter((one) => isAlike(atWorst(one), longest, gauge)));
 }
@@ -58,6 +58,6 @@ export function isAmongEquals(ranking: Ranking): boolean {
 }
 
 /** The protocol to take; `undefined` where nothing has a result. */
-export function toTake(ranking: Ranking): Summary | undefined {
+export function toTake(ranking: Ranking): ArmSummary | undefined {
   return isAmongEquals(ranking) ? equalsIn(ranking)[0] : (chosenIn(ranking)[0] ?? ranking.best[0]);
 }

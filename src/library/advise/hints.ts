@@ -1,74 +1,74 @@
 /** Notes on a recommendation's certainty and what would change it, one sentence each. */
 import { faultSentences } from "../../../reports/faults/words.ts";
-import { count, duration, roundDuration } from "../../../reports/number.ts";
-import { listWords, seedsWords } from "../../../reports/protocols/words.ts";
-import { savingsOf } from "../../../reports/verdict/savings.ts";
+import { count, duration, formatRoundedDuration } from "../../../reports/number.ts";
+import { joinList, formatSeeds } from "../../../reports/protocols/words.ts";
+import { describeSavings } from "../../../reports/verdict/savings.ts";
 import { commonFaults } from "../../experiment/common-faults/faults.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { MARGIN } from "../../verdict/need.ts";
-import { attributionOf } from "../../verdict/savings.ts";
-import { silentWords } from "../draft/log-summary.ts";
-import type { Advised } from "./advised.ts";
-import { bareBoardWords } from "./boards.ts";
-import { ENOUGH, lostUnseen, thresholdOf } from "./choice.ts";
-import { moreSilence, moreSilenceWords } from "./more-silence.ts";
-import { busynessOf, isWithin, lengthOf } from "./parts.ts";
+import { EQUIVALENCE_MARGIN } from "../../verdict/need.ts";
+import { attributeSavings } from "../../verdict/savings.ts";
+import { describeSilentNodes } from "../draft/log-summary.ts";
+import type { AdviceResult } from "./advised.ts";
+import { boardCaveats } from "./boards.ts";
+import { MIN_ALARMS, crossValidatedMisses, thresholdChoice } from "./choice.ts";
+import { findLossyThreshold, lossyThresholdText } from "./more-silence.ts";
+import { relativeActivity, isWithin, partsLengthUs } from "./parts.ts";
 import type { Question } from "./question.ts";
-import { lifeOf } from "./radios/life.ts";
+import { armLifetime } from "./radios/life.ts";
 import type { Readings } from "./readings.ts";
-import { selfDischargeWords } from "./self-discharge.ts";
+import { selfDischargeNotes } from "./self-discharge.ts";
 
-export function hintsOf(advised: Advised): readonly string[] {
+export function adviceHints(advised: AdviceResult): readonly string[] {
   return [
     ...aboutEvents(advised),
     ...(advised.question.traffic ?? []),
-    ...aboutSilence(advised),
+    ...aboutGaps(advised),
     ...aboutExamples(advised),
     ...aboutAlarms(advised),
     // The terminal drops the last hints when space is short, so possible reversals come early.
     ...aboutVariations(advised, false),
-    ...bareBoardWords([advised.question.world]).slice(0, 1),
+    ...boardCaveats([advised.question.world]).slice(0, 1),
     ...aboutSelfDischarge(advised),
     ...(advised.broken === undefined ? [] : faultSentences(advised.broken)),
-    ...aboutMoreSilence(advised),
+    ...aboutSuppression(advised),
     ...aboutSeeds(advised),
     ...aboutRelays(advised.question),
     ...aboutDelays(advised.question.readings),
     ...aboutFiltering(advised),
     ...aboutParts(advised),
     ...aboutVariations(advised, true),
-    ...withoutFaults(advised),
+    ...noFaultsNote(advised),
   ];
 }
 
-function aboutEvents({ question: { isWithoutEvents } }: Advised): readonly string[] {
+function aboutEvents({ question: { isWithoutEvents } }: AdviceResult): readonly string[] {
   if (isWithoutEvents === undefined) return [];
   return [
     "Nothing in the log marks the messages that matter, so what suppression would miss is not known, and every message should be sent. Name the column that marks them with --event.",
   ];
 }
 
-function aboutSilence({ question: { readings } }: Advised): readonly string[] {
+function aboutGaps({ question: { readings } }: AdviceResult): readonly string[] {
   const named = readings.series.flatMap(({ name, timesUs }) => (name === undefined ? [] : [{ name, timesUs }]));
-  return silentWords(named).map((words) => `${words}.`);
+  return describeSilentNodes(named).map((words) => `${words}.`);
 }
 
 /** What report by exception gains with one and the same protocol, where that is certain. */
-function aboutFiltering({ study }: Advised): readonly string[] {
-  const gains = attributionOf(study).filter(
-    ({ part, comparison, missedMore }) => part === "silence" && comparison.outcome === "first" && missedMore <= MARGIN,
+function aboutFiltering({ study }: AdviceResult): readonly string[] {
+  const gains = attributeSavings(study).filter(
+    ({ part, comparison, missedMore }) => part === "silence" && comparison.outcome === "first" && missedMore <= EQUIVALENCE_MARGIN,
   );
-  return savingsOf(study, gains).map(({ sentence }) => sentence);
+  return describeSavings(study, gains).map(({ sentence }) => sentence);
 }
 
-function aboutExamples({ study }: Advised): readonly string[] {
+function aboutExamples({ study }: AdviceResult): readonly string[] {
   return study.hasExampleAlarms !== true
     ? []
     : ["The alarm limits are examples from the log: what is missed counts only with yours."];
 }
 
 /** How well the log's alarms generalise. */
-function aboutAlarms({ question, best, adviceFor, isFirstLook }: Advised): readonly string[] {
+function aboutAlarms({ question, best, adviceFor, isFirstLook }: AdviceResult): readonly string[] {
   const { judgingFromUs, readings, measure, mayMiss, isWithoutEvents } = question;
   if (isWithoutEvents) return [];
   if (judgingFromUs !== undefined)
@@ -82,23 +82,23 @@ function aboutAlarms({ question, best, adviceFor, isFirstLook }: Advised): reado
   if (alarms === 1) return ["The log has a single alarm: others may go otherwise."];
   const [first] = best;
   const change = first && adviceFor(first).change;
-  const choice = thresholdOf(question, first?.arm.protocol);
+  const choice = thresholdChoice(question, first?.arm.protocol);
   const few =
-    alarms < 2 * ENOUGH ? `The log has only ${count(alarms)} alarms` : "The log has few alarms in one of its halves";
+    alarms < 2 * MIN_ALARMS ? `The log has only ${count(alarms)} alarms` : "The log has few alarms in one of its halves";
   if (change === undefined || choice === undefined) return [`${few}: others may go otherwise.`];
-  const lost = lostUnseen(choice, measure, mayMiss, change);
+  const lost = crossValidatedMisses(choice, measure, mayMiss, change);
   return [
     `${few}, and others may go otherwise: chosen by half of them, the setting would have missed ${lost === 0 ? "none" : count(lost)} of the rest.`,
   ];
 }
 
 /** Explains why there are no fault results. Interim answers already state what is missing. */
-export function withoutFaults({
+export function noFaultsNote({
   broken,
   missing,
   isOnTheWay,
   study: { durationS, warmupS },
-}: Advised): readonly string[] {
+}: AdviceResult): readonly string[] {
   if (missing !== undefined || isOnTheWay || (broken !== undefined && faultSentences(broken).length > 0)) return [];
   const isLong = commonFaults(durationS, { gateways: 1, hasRelays: false }, warmupS).length > 0;
   return [
@@ -108,13 +108,13 @@ export function withoutFaults({
   ];
 }
 
-function aboutSelfDischarge({ taken, question: { world, mayMiss } }: Advised): readonly string[] {
-  return taken === undefined ? [] : selfDischargeWords(world.battery as FreeSettings, [lifeOf(taken.arm, mayMiss)]);
+function aboutSelfDischarge({ taken, question: { world, mayMiss } }: AdviceResult): readonly string[] {
+  return taken === undefined ? [] : selfDischargeNotes(world.battery as FreeSettings, [armLifetime(taken.arm, mayMiss)]);
 }
 
-function aboutMoreSilence(advised: Advised): readonly string[] {
-  const more = moreSilence(advised);
-  return more === undefined ? [] : [moreSilenceWords(more, advised.question.sensorUnit)];
+function aboutSuppression(advised: AdviceResult): readonly string[] {
+  const more = findLossyThreshold(advised);
+  return more === undefined ? [] : [lossyThresholdText(more, advised.question.sensorUnit)];
 }
 
 /** Above this sampling period, the period dominates the detection delay. Our choice. */
@@ -130,7 +130,7 @@ export function aboutDelays({ alarms, periodUs = 0 }: Pick<Readings, "alarms" | 
 /** Activity ratio beyond which projected lifetimes are biased. Our choice. */
 const BUSIER = 1.1;
 
-function aboutParts({ parts, question }: Advised): readonly string[] {
+function aboutParts({ parts, question }: AdviceResult): readonly string[] {
   const { readings, judgingFromUs, measure } = question;
   const { durationUs, series, alarms } = readings;
   if (
@@ -145,7 +145,7 @@ function aboutParts({ parts, question }: Advised): readonly string[] {
       : held === alarms.length
         ? ", with all of its alarms"
         : `, with ${count(held)} of its ${count(alarms.length)} alarms`;
-  const factor = series.length === 0 ? 1 : busynessOf(parts, readings, measure.noise);
+  const factor = series.length === 0 ? 1 : relativeActivity(parts, readings, measure.noise);
   const busier =
     factor > BUSIER
       ? " They have more changes than the rest, so that batteries rather last longer."
@@ -153,7 +153,7 @@ function aboutParts({ parts, question }: Advised): readonly string[] {
         ? " They have fewer changes than the rest, so that batteries rather last shorter."
         : "";
   return [
-    `Of the log’s ${roundDuration(durationUs / 1e6)}, ${roundDuration(lengthOf(parts) / 1e6)} were simulated${which}.${busier}`,
+    `Of the log’s ${formatRoundedDuration(durationUs / 1e6)}, ${formatRoundedDuration(partsLengthUs(parts) / 1e6)} were simulated${which}.${busier}`,
   ];
 }
 
@@ -165,16 +165,16 @@ function aboutRelays({ plant, relays, nodes }: Question): readonly string[] {
 }
 
 /** @param holds list the variations under which the advice holds, or those under which it fails */
-function aboutVariations({ variations }: Advised, holds: boolean): readonly string[] {
+function aboutVariations({ variations }: AdviceResult, holds: boolean): readonly string[] {
   const words = variations.filter((one) => one.holds === holds).map((one) => one.words);
   if (words.length === 0) return [];
-  return [`${holds ? "The advice also holds" : "Another protocol may be better"} ${listWords(words, "or")}.`];
+  return [`${holds ? "The advice also holds" : "Another protocol may be better"} ${joinList(words, "or")}.`];
 }
 
-function aboutSeeds({ finding, missing, tried, answer: { isSettled } }: Advised): readonly string[] {
+function aboutSeeds({ finding, missing, tried, answer: { isSettled } }: AdviceResult): readonly string[] {
   const settings = `${count(tried)} combinations of protocol and settings were tried`;
   if (missing !== undefined) return [`${settings}.`];
-  const seeds = seedsWords(finding.judging.length);
+  const seeds = formatSeeds(finding.judging.length);
   return [
     isSettled
       ? `${settings}, and the best compared over ${seeds}, at 95 % confidence.`

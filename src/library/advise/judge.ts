@@ -1,19 +1,19 @@
 /** Answers one question within the time limit: searches many settings, then confirms the best on fresh seeds until certain. */
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
-import { verdictOfStudy } from "../../verdict/verdict.ts";
+import { concludeStudy } from "../../verdict/verdict.ts";
 import { sweepCommand } from "../sweep/header.ts";
-import { thresholdOf } from "./choice.ts";
-import { type LogParts, partsFor } from "./parts.ts";
-import { signOf } from "./plant.ts";
+import { thresholdChoice } from "./choice.ts";
+import { type LogParts, selectParts } from "./parts.ts";
+import { minKeepAliveUs } from "./plant.ts";
 import type { Question } from "./question.ts";
-import { doneIn, type Recommendation, recommendationIn } from "./recommendation.ts";
-import type { Rounds } from "./rounds.ts";
-import { type Part, scenarioOf } from "./scenario.ts";
-import { SAMPLES_UNBEATABLE, type Searched, search } from "./search.ts";
-import { bestOfEach } from "./settings.ts";
+import { completedSeeds, type Recommendation, recommend } from "./recommendation.ts";
+import type { StageRunner } from "./rounds.ts";
+import { type StagePlan, renderScenario } from "./scenario.ts";
+import { SAMPLES_UNBEATABLE, type SearchResult, searchSettings } from "./search.ts";
+import { bestPerProtocol } from "./settings.ts";
 
 /** A recommendation and the evidence for it. */
-export interface Judged extends Recommendation {
+export interface Evaluation extends Recommendation {
   readonly question: Question;
   /** Simulated parts of the log; `undefined` for all of it. */
   readonly parts: LogParts | undefined;
@@ -26,7 +26,7 @@ export interface Judged extends Recommendation {
   /** Duration of each search run. */
   readonly triedForS: number;
   /** The plan of the confirmation stage. */
-  readonly part: Part;
+  readonly part: StagePlan;
 }
 
 /** Time ran out before there was any result. */
@@ -42,10 +42,10 @@ const SAMPLES = 50_000;
 /** Seeds needed for a clear answer: three to select and seven to confirm. */
 export const CLEAR_AFTER = 10;
 /** After this many seeds, an open result is declared undecided. Our choice. */
-const WORLDS_MAX = 24;
+const SEEDS_MAX = 24;
 
 /** Callbacks for interim results. */
-export interface Hearers<Known = Judged> {
+export interface InterimListeners<Known = Evaluation> {
   /** Called with the search result, before confirmation. */
   readonly onFirst?: ((first: Known) => void) | undefined;
   /** Called with each interim answer. If omitted, none is computed. */
@@ -56,96 +56,96 @@ export interface Hearers<Known = Judged> {
  * Runs the search and the confirmation for a question.
  * @throws {ScenarioError | SweepStoreError | NothingKnownError}
  */
-export async function judged(question: Question, runs: Rounds, hearers: Hearers = {}): Promise<Judged> {
+export async function evaluateQuestion(question: Question, runs: StageRunner, hearers: InterimListeners = {}): Promise<Evaluation> {
   const { onSoFar } = hearers;
-  const tell = (looked: Searched): void => {
-    const first = firstLook(looked, question, runs);
+  const tell = (looked: SearchResult): void => {
+    const first = preliminary(looked, question, runs);
     if (first !== undefined) onSoFar?.({ ...first, missing: NOT_ALL });
   };
   const look = (isThorough: boolean) =>
-    search(question, (text, isNeeded) => runs.run("look", text, { isNeeded }), {
+    searchSettings(question, (text, isNeeded) => runs.run("look", text, { isNeeded }), {
       isThorough,
       ...(onSoFar && { onRound: tell }),
     });
   const looked = await look(false);
-  const found = await judgedAfter(looked, { question, runs, hearers });
+  const found = await confirm(looked, { question, runs, hearers });
   const { unbeatable } = looked;
   const isConfirmed = found.best.some(
     ({ arm }) => arm.protocol === unbeatable?.protocol && found.answer.recommended.includes(arm.id),
   );
   if (unbeatable === undefined || found.missing !== undefined || isConfirmed) return found;
-  return await judgedAfter(await look(true), { question, runs, hearers });
+  return await confirm(await look(true), { question, runs, hearers });
 }
 
-interface Asked {
+interface EvaluationContext {
   readonly question: Question;
-  readonly runs: Rounds;
-  readonly hearers: Hearers;
+  readonly runs: StageRunner;
+  readonly hearers: InterimListeners;
 }
 
 const NOT_ALL = "not all settings were tried";
 
 /** The recommendation from the search alone; `undefined` if it has no result. */
-function firstLook(looked: Searched, question: Question, runs: Rounds): Judged | undefined {
+function preliminary(looked: SearchResult, question: Question, runs: StageRunner): Evaluation | undefined {
   const { unbeatable, study, tried, parts } = looked;
-  const chosen = bestOfEach(looked.arms, question);
+  const chosen = bestPerProtocol(looked.arms, question);
   if (chosen.length === 0) return undefined;
   // The scenario that judges continues where the first look ended.
-  const first = recommendationIn(
+  const first = recommend(
     { ...study, command: sweepCommand(runs.fileOf("judge")), arms: chosen },
     { question, fixed: {}, isSpent: false },
   );
   const part =
     unbeatable === undefined
-      ? partToJudge(question, chosen)
-      : partToJudge(question, beside(unbeatable, question), SAMPLES_UNBEATABLE);
+      ? planConfirmation(question, chosen)
+      : planConfirmation(question, withResonance(unbeatable, question), SAMPLES_UNBEATABLE);
   const triedForS = study.durationS;
   return { ...first, question, part, tried, triedForS, parts, isFirstLook: true, missing: "this is a first look" };
 }
 
 /** Confirms the search's choice on other seeds. */
-async function judgedAfter(looked: Searched, { question, runs, hearers }: Asked): Promise<Judged> {
-  const first = firstLook(looked, question, runs);
+async function confirm(looked: SearchResult, { question, runs, hearers }: EvaluationContext): Promise<Evaluation> {
+  const first = preliminary(looked, question, runs);
   if (first === undefined) {
     const [failure = "It was ended before anything was simulated."] = looked.study.failures;
     throw new NothingKnownError(failure);
   }
   const { part, tried, triedForS } = first;
   if (!looked.isWhole) {
-    runs.write("judge", scenarioOf(question, { ...part, worlds: CLEAR_AFTER })); // For manual follow-up.
+    runs.write("judge", renderScenario(question, { ...part, worlds: CLEAR_AFTER })); // For manual follow-up.
     return { ...first, missing: NOT_ALL };
   }
   hearers.onFirst?.(first);
-  const judgedIn = (study: Study, isSpent: boolean, missing: string | undefined): Judged => {
-    const last = recommendationIn(study, { question, fixed: part.fixed, isSpent });
+  const evaluateStudy = (study: Study, isSpent: boolean, missing: string | undefined): Evaluation => {
+    const last = recommend(study, { question, fixed: part.fixed, isSpent });
     return { ...last, question, part, tried, triedForS, parts: part.parts, missing };
   };
-  const ran = await runs.run("judge", scenarioOf(question, part), {
-    seeds: WORLDS_MAX,
+  const ran = await runs.run("judge", renderScenario(question, part), {
+    seeds: SEEDS_MAX,
     isEnough: (study) => {
-      const { isSettled } = verdictOfStudy(study, { isSpent: false });
-      if (!isSettled) hearers.onSoFar?.(judgedIn(study, false, doneWords(study.seeds.length, CLEAR_AFTER)));
+      const { isSettled } = concludeStudy(study, { isSpent: false });
+      if (!isSettled) hearers.onSoFar?.(evaluateStudy(study, false, progressText(study.seeds.length, CLEAR_AFTER)));
       return isSettled;
     },
   });
-  const worlds = ran.isWhole ? ran.study.seeds.length : Math.max(CLEAR_AFTER, begunIn(ran.study));
-  const { study } = await runs.run("judge", scenarioOf(question, { ...part, worlds }));
-  const done = doneIn(study);
-  const missing = ran.isWhole ? undefined : doneWords(done, worlds);
+  const worlds = ran.isWhole ? ran.study.seeds.length : Math.max(CLEAR_AFTER, startedSeeds(ran.study));
+  const { study } = await runs.run("judge", renderScenario(question, { ...part, worlds }));
+  const done = completedSeeds(study);
+  const missing = ran.isWhole ? undefined : progressText(done, worlds);
   if (missing !== undefined && done === 0) return { ...first, missing };
-  return judgedIn(study, ran.isWhole, missing);
+  return evaluateStudy(study, ran.isWhole, missing);
 }
 
-function doneWords(done: number, worlds: number): string {
+function progressText(done: number, worlds: number): string {
   return `${done} of at least ${Math.max(done, worlds)} seeds are done`;
 }
 
 type Chosen = Pick<Arm, "protocol" | "choices">;
 
 /** Pairs the unbeatable arm with Resonance at its finest threshold: two fixed arms need the fewest seeds. */
-function beside(unbeatable: Arm, question: Question): readonly Chosen[] {
+function withResonance(unbeatable: Arm, question: Question): readonly Chosen[] {
   const { path } = question.plant.radio;
-  const threshold = thresholdOf(question, "resonance");
+  const threshold = thresholdChoice(question, "resonance");
   const choices = {
     [path]: unbeatable.choices[path]!,
     ...(threshold !== undefined && { [threshold.path]: threshold.values[0]! }),
@@ -157,13 +157,13 @@ function beside(unbeatable: Arm, question: Question): readonly Chosen[] {
  * Plans the confirmation: each protocol with its chosen threshold and the next finer one (in case other seeds miss too many alarms), under
  * every chosen duty cycle.
  */
-export function partToJudge(question: Question, chosen: readonly Chosen[], samples = SAMPLES): Part {
+export function planConfirmation(question: Question, chosen: readonly Chosen[], samples = SAMPLES): StagePlan {
   const { plant, readings, judgingFromUs, nodes } = question;
   const settings = chosen.flatMap((arm) => Object.entries(arm.choices));
   const { path } = plant.radio;
   const radios = plant.radio.values.filter((value) => chosen.some(({ choices }) => choices[path] === value));
   const finer = chosen.flatMap(({ protocol, choices }) => {
-    const threshold = thresholdOf(question, protocol);
+    const threshold = thresholdChoice(question, protocol);
     const place = threshold?.values.indexOf(choices[threshold.path]!) ?? 0;
     return place > 0
       ? [{ path: threshold!.path, values: [threshold!.values[place]!, threshold!.values[place - 1]!] }]
@@ -174,12 +174,12 @@ export function partToJudge(question: Question, chosen: readonly Chosen[], sampl
     protocols: chosen.map(({ protocol }) => protocol),
     fixed: { ...Object.fromEntries(settings), [path]: radios[0]! },
     varied: [{ path, values: radios }, ...finer],
-    parts: partsFor(readings, { samples, nodes, within, signUs: signOf(plant, radios) }),
+    parts: selectParts(readings, { samples, nodes, within, signUs: minKeepAliveUs(plant, radios) }),
     seed: "1",
   };
 }
 
 /** Counts the seeds with at least one result. */
-function begunIn({ arms }: Study): number {
+function startedSeeds({ arms }: Study): number {
   return Math.max(0, ...arms.map(({ worlds }) => 1 + worlds.findLastIndex((world) => world !== undefined)));
 }

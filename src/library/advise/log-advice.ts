@@ -1,18 +1,18 @@
 /** Public API implementation of advice on a log. */
 import { join } from "node:path";
 import type { StudyAdvice } from "../../../reports/study/advice.ts";
-import { DATE_ORDERS, type Wishes } from "../../files/log/wishes.ts";
+import { DATE_ORDERS, type LogHints } from "../../files/log/wishes.ts";
 import { ScenarioError } from "../load-scenario.ts";
-import { meshInFile } from "../mesh/mesh-in-file.ts";
+import { readMeshFile } from "../mesh/mesh-in-file.ts";
 import type { SweepProgress } from "../sweep/progress.ts";
 import { SCENARIO_FILE } from "../sweep/study-files.ts";
-import { toldOf } from "../sweep/told-study.ts";
-import { writePageOrTell } from "../sweep/write-page.ts";
-import { logQuestion } from "./drafted.ts";
-import { keepAdvice } from "./kept-advice.ts";
-import { type RadiosCompared, radiosCompared, readLog, recommended } from "./log-answer.ts";
+import { buildStudyReport } from "../sweep/told-study.ts";
+import { writePageOrWarn } from "../sweep/write-page.ts";
+import { reconcileWithLog } from "./drafted.ts";
+import { saveAdvice } from "./kept-advice.ts";
+import { type LogComparison, compareForLog, readLog, recommendForLog } from "./log-answer.ts";
 import type { Stage } from "./rounds.ts";
-import { problemSentences, type Said, SaidError, understood } from "./said.ts";
+import { problemSentences, type AdviceInput, SaidError, parseAdviceInput } from "./said.ts";
 
 /** Progress of an advice run. */
 export interface AdviseProgress extends SweepProgress {
@@ -22,8 +22,8 @@ export interface AdviseProgress extends SweepProgress {
 
 /** The options of `resonance advise` for logs, with the same names and syntax. */
 export interface AdviseOptions<Radio extends string = string>
-  extends Omit<Said, "radio">,
-    Pick<Wishes, "timestamp" | "value" | "event" | "timezone" | "decimal"> {
+  extends Omit<AdviceInput, "radio">,
+    Pick<LogHints, "timestamp" | "value" | "event" | "timezone" | "decimal"> {
   /** "wifi", "lora", "ble" or "ieee802154"; "any" compares all radios. */
   readonly radio?: Radio | undefined;
   /** Column with the node names. */
@@ -46,17 +46,17 @@ export interface AdviseOptions<Radio extends string = string>
   readonly signal?: AbortSignal | undefined;
 }
 
-type Compared = RadiosCompared["document"];
+type ComparisonJson = LogComparison["document"];
 
 /** All radios compared on one log, best first. */
-export interface RadioComparison extends Omit<Compared, "radios"> {
-  readonly radios: readonly (Omit<Compared["radios"][number], "scenario"> & {
+export interface RadioComparison extends Omit<ComparisonJson, "radios"> {
+  readonly radios: readonly (Omit<ComparisonJson["radios"][number], "scenario"> & {
     /** Its file in `out`; `null` if nothing was saved. */
     readonly scenario: string | null;
   })[];
 }
 
-interface Asked {
+interface AdviseCall {
   readonly options: AdviseOptions;
   readonly folder: string;
   /** `performance.now()` at the call, so that reading the log counts towards the time limit. */
@@ -67,36 +67,36 @@ interface Asked {
  * Reads a log and recommends a protocol or compares radios.
  * @throws {SaidError | SettingError | SweepStoreError | NothingKnownError}
  */
-export async function adviceFor(
+export async function adviseOnLog(
   log: string,
-  { options, folder, startMs }: Asked,
+  { options, folder, startMs }: AdviseCall,
 ): Promise<StudyAdvice | RadioComparison> {
   const { out, withLog, signal, unit, nodes, dateOrder, onProgress, onNote: tell = () => {} } = options;
-  const said = understood(options);
-  const mesh = meshInFile(log);
+  const said = parseAdviceInput(options);
+  const mesh = readMeshFile(log);
   if (mesh !== undefined)
     throw new SaidError(
       `${log} holds no readings: it is ${mesh.kind}. The command resonance advise answers for meshes.`,
     );
   const asked = { log, folder, unit, nodes, wishes: { ...options, dateOrder: dateOrder && DATE_ORDERS[dateOrder] } };
-  const question = logQuestion(said, readLog(asked, tell), () => readLog(asked, tell, "all"), tell);
+  const question = reconcileWithLog(said, readLog(asked, tell), () => readLog(asked, tell, "all"), tell);
   const runs = {
     ...{ folder, signal, tell, timeS: said.timeS - (performance.now() - startMs) / 1000 },
     ...(onProgress && { onProgress: (stage, progress) => onProgress({ stage, ...progress }) }),
-  } satisfies Parameters<typeof recommended>[1];
+  } satisfies Parameters<typeof recommendForLog>[1];
   try {
     if (said.isAnyRadio) {
-      const { document } = await radiosCompared(question, runs);
+      const { document } = await compareForLog(question, runs);
       signal?.throwIfAborted();
       if (out !== undefined) return document;
       return { ...document, radios: document.radios.map((radio) => ({ ...radio, scenario: null })) };
     }
-    const { advised, advice } = await recommended(question, runs);
+    const { advised, advice } = await recommendForLog(question, runs);
     signal?.throwIfAborted();
     if (out !== undefined) {
-      keepAdvice(folder, advice);
+      saveAdvice(folder, advice);
       const logsOf = withLog ? join(folder, SCENARIO_FILE) : undefined;
-      await writePageOrTell(folder, toldOf(folder, advised.study).view, { logsOf }, tell);
+      await writePageOrWarn(folder, buildStudyReport(folder, advised.study).view, { logsOf }, tell);
     }
     return advice;
   } catch (error) {

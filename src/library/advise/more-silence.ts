@@ -1,28 +1,28 @@
 /** The finest threshold at which suppression misses alarms, computed from the log alone. */
 import { count } from "../../../reports/number.ts";
-import type { Written } from "../../scenario/sweep/axis.ts";
-import { thresholdOf } from "./choice.ts";
-import type { Judged } from "./judge.ts";
+import type { SweptValue } from "../../scenario/sweep/axis.ts";
+import { thresholdChoice } from "./choice.ts";
+import type { Evaluation } from "./judge.ts";
 import { isWithin } from "./parts.ts";
 
-export interface MoreSilence {
+export interface LossyThreshold {
   /** The threshold, and its scenario path and value. */
   readonly change: number;
   readonly path: string;
-  readonly value: Written;
+  readonly value: SweptValue;
   /** Alarms of the log missed even with lossless delivery. */
   readonly missed: number;
   readonly of: number;
 }
 
 /** The protocol examined, since it relies on suppression. */
-export const SILENT = "resonance";
+export const SUPPRESSING = "resonance";
 
 /** Finds the finest threshold at which Resonance misses a simulated alarm; `undefined` if there is none, or no such protocol. */
-export function moreSilence({ question, parts }: Pick<Judged, "question" | "parts">): MoreSilence | undefined {
+export function findLossyThreshold({ question, parts }: Pick<Evaluation, "question" | "parts">): LossyThreshold | undefined {
   const { alarms } = question.readings;
   const isSimulated = alarms.map(({ startUs }) => isWithin(parts, startUs));
-  const { tried = [], written, path = "" } = thresholdOf(question, SILENT) ?? {};
+  const { tried = [], written, path = "" } = thresholdChoice(question, SUPPRESSING) ?? {};
   const first = tried.find(({ noticed }) => noticed.some((isNoticed, alarm) => !isNoticed && isSimulated[alarm]));
   if (first === undefined || written === undefined) return undefined;
   const { change, noticed } = first;
@@ -31,7 +31,7 @@ export function moreSilence({ question, parts }: Pick<Judged, "question" | "part
 }
 
 /** "With Resonance, reporting only changes above 0.2 °C would miss 3 of the log’s 55 alarms, even if every message arrived." */
-export function moreSilenceWords({ change, missed, of }: MoreSilence, sensorUnit: string | undefined): string {
+export function lossyThresholdText({ change, missed, of }: LossyThreshold, sensorUnit: string | undefined): string {
   const unit = sensorUnit === undefined ? "" : ` ${sensorUnit}`;
   return `With Resonance, reporting only changes above ${change}${unit} would miss ${count(missed)} of the log’s ${count(of)} alarms, even if every message arrived.`;
 }

@@ -1,6 +1,6 @@
 /** Selects the parts of a log to simulate: all of it if the budget allows, else days with alarms plus others evenly spaced. */
 import type { Readings } from "./readings.ts";
-import { reportsOf } from "./thresholds.ts";
+import { reportedIndices } from "./thresholds.ts";
 
 /** Sorted, disjoint intervals [from, to) in µs since the log's first row. */
 export type LogParts = readonly (readonly [fromUs: number, toUs: number])[];
@@ -10,13 +10,13 @@ const DAY_US = 86_400e6;
 const PIECES_MIN = 8;
 const PIECES_MAX = 100;
 /** Heartbeat interval (`reporting.silence`). */
-const SIGN_OF_LIFE_US = 3600e6;
+const HEARTBEAT_US = 3600e6;
 /** Minimum pieces with alarms to simulate: when alarms are rare, each one matters. Our choice. */
 const ALARM_PIECES_MIN = 4;
 /** Minimum readings per node. */
 const READINGS_MIN = 50;
 
-export interface PartsWanted {
+export interface PartsOptions {
   /** Sample budget, summed over nodes. */
   readonly samples: number;
   readonly nodes: number;
@@ -30,16 +30,16 @@ export interface PartsWanted {
  * Selects parts that fit the sample budget.
  * @returns `undefined` for the whole log
  */
-export function partsFor(
+export function selectParts(
   readings: Readings,
-  { samples, nodes, within, signUs = Number.POSITIVE_INFINITY }: PartsWanted,
+  { samples, nodes, within, signUs = Number.POSITIVE_INFINITY }: PartsOptions,
 ): LogParts | undefined {
   const { durationUs, alarms } = readings;
   const periodUs = (durationUs * nodes) / readings.samples;
   const [fromUs, toUs] = within ?? [0, durationUs];
   const part = (toUs - fromUs) / durationUs;
   // Heartbeats and polls add work, which dominates for hourly readings.
-  const work = Math.max(readings.samples, (nodes * durationUs) / SIGN_OF_LIFE_US) + (nodes * durationUs) / signUs;
+  const work = Math.max(readings.samples, (nodes * durationUs) / HEARTBEAT_US) + (nodes * durationUs) / signUs;
   const share = Math.max(samples / work, (READINGS_MIN * nodes) / readings.samples) / part;
   if (share >= 1) return within === undefined ? undefined : [[fromUs, toUs]];
   const days = (toUs - fromUs) / DAY_US;
@@ -52,21 +52,21 @@ export function partsFor(
   });
   const [busy, calm] = [true, false].map((isBusy) => pieces.filter(({ own }) => own.length > 0 === isBusy));
   const wanted = Math.max(1, Math.min(busy!.length, ALARM_PIECES_MIN), Math.round(share * count));
-  const chosen = [...spread(busy!, wanted), ...spread(calm!, wanted - busy!.length)];
+  const chosen = [...pickEvenly(busy!, wanted), ...pickEvenly(calm!, wanted - busy!.length)];
   // Extend pieces so that no alarm is cut.
   const whole = chosen.map(({ start, end, own }): readonly [number, number] => [
     Math.max(fromUs, Math.min(start, ...own.map(({ startUs }) => startUs - periodUs))),
     Math.min(toUs, Math.max(end, ...own.map(({ endUs }) => endUs + periodUs))),
   ]);
-  return joined(whole);
+  return mergeParts(whole);
 }
 
-function spread<T>(list: readonly T[], count: number): readonly T[] {
+function pickEvenly<T>(list: readonly T[], count: number): readonly T[] {
   if (count >= list.length) return list;
   return Array.from({ length: Math.max(0, count) }, (_, i) => list[Math.floor(((i + 0.5) * list.length) / count)]!);
 }
 
-function joined(parts: LogParts): LogParts {
+function mergeParts(parts: LogParts): LogParts {
   const merged: [number, number][] = [];
   for (const [from, to] of parts.toSorted(([a], [b]) => a - b)) {
     const last = merged.at(-1);
@@ -78,20 +78,20 @@ function joined(parts: LogParts): LogParts {
   return merged;
 }
 
-export function lengthOf(parts: LogParts): number {
+export function partsLengthUs(parts: LogParts): number {
   return parts.reduce((sum, [from, to]) => sum + to - from, 0);
 }
 
 /** Report rate within the parts relative to the whole log, at threshold `change`. */
-export function busynessOf(parts: LogParts, { series, durationUs }: Readings, change: number): number {
+export function relativeActivity(parts: LogParts, { series, durationUs }: Readings, change: number): number {
   let [all, within] = [0, 0];
   for (const one of series) {
-    for (const i of reportsOf(one, change)) {
+    for (const i of reportedIndices(one, change)) {
       all++;
       if (isWithin(parts, one.timesUs[i]!)) within++;
     }
   }
-  return all === 0 ? 1 : within / all / (lengthOf(parts) / durationUs);
+  return all === 0 ? 1 : within / all / (partsLengthUs(parts) / durationUs);
 }
 
 /**

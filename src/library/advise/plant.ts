@@ -1,19 +1,19 @@
 /** Power supply of relays and the resulting duty-cycling options, which matter more than the protocol. */
 import type { FileTexts } from "../../experiment/build/file-texts.ts";
-import { strayNodes } from "../../experiment/build/hearing.ts";
+import { countMultiHopNodes } from "../../experiment/build/hearing.ts";
 import { SetupError } from "../../experiment/build/setup-error.ts";
 import { type BuiltWorld, buildWorld } from "../../experiment/build/world.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { DeviceSetting } from "../../scenario/radio-ways.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import type { Written } from "../../scenario/sweep/axis.ts";
-import { writtenOf } from "../../scenario/sweep/written.ts";
+import type { SweptValue } from "../../scenario/sweep/axis.ts";
+import { toSweptValue } from "../../scenario/sweep/written.ts";
 import type { Request } from "../command.ts";
 import { openScenarioText } from "../scenario-file.ts";
 import type { Choice } from "./choice.ts";
 
 /** How a network's nodes are powered, and their radio's options. */
-export interface Plant {
+export interface PowerPlan {
   /**
    * `sockets`: relays are mains-powered and always on, other nodes sleep. `batteries`: all nodes run on batteries and relay. `direct`: all
    * reach a gateway in one hop and sleep.
@@ -41,16 +41,16 @@ const LEAVES = [
 const SLEEPING = {
   radio: {
     path: "radio.leaves",
-    values: LEAVES.map(({ leaves }) => writtenOf(leaves)),
+    values: LEAVES.map(({ leaves }) => toSweptValue(leaves)),
     words: LEAVES.map(({ words }) => words),
   },
   signsUs: LEAVES.map(({ signUs }) => signUs),
 };
 /** Both use the simulated radio and have sleepy end devices. */
 const SLEEPERS = "Thread or Zigbee nodes";
-const SOCKETS: Plant = { kind: "sockets", hardware: SLEEPERS, ...SLEEPING };
-const DIRECT: Plant = { kind: "direct", hardware: SLEEPERS, ...SLEEPING };
-export const BATTERIES: Plant = {
+const MAINS: PowerPlan = { kind: "sockets", hardware: SLEEPERS, ...SLEEPING };
+const DIRECT: PowerPlan = { kind: "direct", hardware: SLEEPERS, ...SLEEPING };
+export const BATTERIES: PowerPlan = {
   kind: "batteries",
   // Neither Thread nor Zigbee lets relays sleep.
   hardware: "IEEE 802.15.4 nodes with Contiki",
@@ -67,27 +67,27 @@ export const BATTERIES: Plant = {
  * @param hasSockets whether relays have mains power; `undefined` if unspecified
  * @param relays number of relays needed; `undefined` if unknown
  */
-export function plantOf(hasSockets: boolean | undefined, relays: number | undefined): Plant {
+export function choosePowerPlan(hasSockets: boolean | undefined, relays: number | undefined): PowerPlan {
   if (relays === 0 && hasSockets !== true) return DIRECT;
-  return hasSockets === false ? BATTERIES : SOCKETS;
+  return hasSockets === false ? BATTERIES : MAINS;
 }
 
 /**
  * The plan for a star network: no device relays, and all sleep.
  * @param hardware short description of what to buy
  */
-export function plantOfDevices({ path, value, words }: DeviceSetting, hardware: string): Plant {
+export function starPowerPlan({ path, value, words }: DeviceSetting, hardware: string): PowerPlan {
   const radio = { path, values: [value], words: [words] };
   return { kind: "direct", hardware, radio, signsUs: [Number.POSITIVE_INFINITY] };
 }
 
 /** The shortest keep-alive interval among these values of `radio`. */
-export function signOf({ radio, signsUs }: Plant, values: readonly Written[]): number {
+export function minKeepAliveUs({ radio, signsUs }: PowerPlan, values: readonly SweptValue[]): number {
   return Math.min(...values.map((value) => signsUs[radio.values.indexOf(value)]!));
 }
 
 /** Applies a power plan to a scenario's settings. */
-export function worldIn({ kind }: Plant, world: FreeSettings): FreeSettings {
+export function applyPowerPlan({ kind }: PowerPlan, world: FreeSettings): FreeSettings {
   const { mains: _mains, ...nodes } = world.nodes as FreeSettings;
   const { listening: _listening, leaves: _leaves, ...radio } = (world.radio ?? {}) as FreeSettings;
   // Restrict relaying to mains-powered nodes; otherwise a battery node would relay for a neighbour with a weak link.
@@ -102,36 +102,36 @@ const SEEDS = ["look 1", "look 2", "look 3", "look 4"];
  * Relays needed in the worst of a few seeds; `undefined` if some nodes reach no gateway.
  * @param count number of nodes
  */
-export function relaysIn(world: FreeSettings, count: number, request: Request): number | undefined {
-  return worstOf(worldIn(SOCKETS, world), count, request, ({ world: { nodes } }) => {
+export function countRelays(world: FreeSettings, count: number, request: Request): number | undefined {
+  return maxOverSeeds(applyPowerPlan(MAINS, world), count, request, ({ world: { nodes } }) => {
     return nodes.filter(({ isLeaf, isGateway }) => !isGateway && isLeaf !== true).length;
   });
 }
 
 /** Nodes without a direct link to a gateway, in the worst of a few seeds; `undefined` if that is most of them. */
-export function straysIn(world: FreeSettings, count: number, request: Request, worlds?: number): number | undefined {
-  return worstOf(world, count, request, strayNodes, worlds);
+export function countOutOfReach(world: FreeSettings, count: number, request: Request, worlds?: number): number | undefined {
+  return maxOverSeeds(world, count, request, countMultiHopNodes, worlds);
 }
 
-function worstOf(
+function maxOverSeeds(
   world: FreeSettings,
   count: number,
   request: Request,
   countIn: (built: BuiltWorld) => number,
   worlds = SEEDS.length,
 ): number | undefined {
-  const opened = openScenarioText(siteText(world, count), request);
+  const opened = openScenarioText(topologyScenario(world, count), request);
   if (!opened.ok) return undefined;
   const { scenario, text } = opened;
   const counts = SEEDS.slice(0, worlds).map((seed) => {
-    const built = builtOf({ ...scenario, settings: { ...scenario.settings, seed } }, text);
+    const built = tryBuild({ ...scenario, settings: { ...scenario.settings, seed } }, text);
     return built && countIn(built);
   });
   return counts.includes(undefined) ? undefined : Math.max(...(counts as readonly number[]));
 }
 
 /** A minimal scenario with the same network and no log to load. */
-export function siteText({ nodes, radio, channel }: FreeSettings, count: number): string {
+export function topologyScenario({ nodes, radio, channel }: FreeSettings, count: number): string {
   return JSON.stringify({
     ...{ title: "relays", duration: "1 min", sensor: { kind: "vibration", every: "1 min" }, protocols: { mqtt: {} } },
     ...{ nodes: { ...(nodes as FreeSettings), count }, radio, channel },
@@ -139,7 +139,7 @@ export function siteText({ nodes, radio, channel }: FreeSettings, count: number)
 }
 
 /** `undefined` if most nodes reach no gateway. */
-function builtOf(scenario: Scenario, text: FileTexts): BuiltWorld | undefined {
+function tryBuild(scenario: Scenario, text: FileTexts): BuiltWorld | undefined {
   try {
     return buildWorld(scenario, text);
   } catch (error) {

@@ -2,27 +2,27 @@
 import { buildSensor } from "../../experiment/build/sensor.ts";
 import { SetupError } from "../../experiment/build/setup-error.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import type { KnownWay } from "../../scenario/radio-ways.ts";
-import type { Written } from "../../scenario/sweep/axis.ts";
+import type { RadioOption } from "../../scenario/radio-ways.ts";
+import type { SweptValue } from "../../scenario/sweep/axis.ts";
 import type { Request } from "../command.ts";
-import { extremesOf } from "../draft/suggest.ts";
-import { required, ScenarioError } from "../load-scenario.ts";
+import { findValueRange } from "../draft/suggest.ts";
+import { requireOpened, ScenarioError } from "../load-scenario.ts";
 import { type OpenedScenario, openScenarioText, setupProblem } from "../scenario-file.ts";
 import { boardName } from "./boards.ts";
-import { middleOf } from "./choice.ts";
-import { type Deployment, deployed, judgedBy } from "./deployment.ts";
-import { type Plant, plantOf, plantOfDevices, relaysIn, straysIn, worldIn } from "./plant.ts";
-import { carriedOver } from "./radios/carried.ts";
-import { type Readings, readingsOf } from "./readings.ts";
-import { rivalsOn } from "./rivals.ts";
-import { type AboutLog, aboutTexts, worldOfTexts } from "./text-question.ts";
-import { measureOf } from "./thresholds.ts";
+import { holdoutStartUs } from "./choice.ts";
+import { type Deployment, applyDeployment, rankingSettings } from "./deployment.ts";
+import { type PowerPlan, choosePowerPlan, starPowerPlan, countRelays, countOutOfReach, applyPowerPlan } from "./plant.ts";
+import { keepFeasible } from "./radios/carried.ts";
+import { type Readings, loadReadings } from "./readings.ts";
+import { buildSearchSpace } from "./rivals.ts";
+import { type LogAnalysis, analyzeTexts, textSettings } from "./text-question.ts";
+import { signalStats } from "./thresholds.ts";
 
-export interface Question extends AboutLog {
+export interface Question extends LogAnalysis {
   /** The scenario without protocols. */
   readonly world: FreeSettings;
   /** Power supply. Its radio options are the first of `choices`. */
-  readonly plant: Plant;
+  readonly plant: PowerPlan;
   /** Relays needed, each of which would need mains power; `undefined` if unknown. */
   readonly relays: number | undefined;
   /** Share of the alarms that may be missed. */
@@ -38,9 +38,9 @@ export interface Question extends AboutLog {
 }
 
 /** Seed for validating the scenario and for the search. Confirmation uses other seeds. */
-export const LOOK_SEED = "first look";
+export const SEARCH_SEED = "first look";
 /** Margin on either side of the encoder's range, as a share of the log's span. Our choice. */
-const SPARE = 0.1;
+const RANGE_MARGIN = 0.1;
 /** Default encoder dimensions. */
 const DIMENSIONS = 384;
 
@@ -50,60 +50,60 @@ const DIMENSIONS = 384;
  * @param file its future path, to which file names are relative
  * @throws {ScenarioError}
  */
-export function questionOf(drafted: FreeSettings, deployment: Deployment, file: string, mayMiss: number): Question {
-  const question = questionAbout(drafted, deployment, file, mayMiss);
+export function buildQuestion(drafted: FreeSettings, deployment: Deployment, file: string, mayMiss: number): Question {
+  const question = analyzeDraft(drafted, deployment, file, mayMiss);
   const { ways } = deployment;
-  return ways === undefined ? question : carriedOver(ways, question, { file, seed: LOOK_SEED, set: [] });
+  return ways === undefined ? question : keepFeasible(ways, question, { file, seed: SEARCH_SEED, set: [] });
 }
 
-function questionAbout(drafted: FreeSettings, deployment: Deployment, file: string, mayMiss: number): Question {
+function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: string, mayMiss: number): Question {
   const { protocols: _protocols, duration: _duration, encoder, ...draft } = drafted;
-  const request = { file, seed: LOOK_SEED, set: [] };
-  const count = deployment.nodes ?? nodesIn(opened(draft, request));
-  const wanted = deployed(draft, deployment, count);
+  const request = { file, seed: SEARCH_SEED, set: [] };
+  const count = deployment.nodes ?? nodeCount(openDraft(draft, request));
+  const wanted = applyDeployment(draft, deployment, count);
   const { sockets, ways } = deployment;
   const devices = ways?.[0].devices;
-  const relays = devices === undefined ? relaysIn(wanted, count, request) : 0;
-  const plant = devices === undefined ? plantOf(sockets, relays) : plantOfDevices(devices, hardwareOf(wanted, ways!));
-  const world = worldIn(plant, wanted);
-  const well = opened(world, request);
-  if (devices !== undefined) checkReach(straysIn(world, count, request), { well, request, count });
+  const relays = devices === undefined ? countRelays(wanted, count, request) : 0;
+  const plant = devices === undefined ? choosePowerPlan(sockets, relays) : starPowerPlan(devices, hardwareText(wanted, ways!));
+  const world = applyPowerPlan(plant, wanted);
+  const well = openDraft(world, request);
+  if (devices !== undefined) checkReach(countOutOfReach(world, count, request), { well, request, count });
   const { sensorUnit } = well.scenario;
   const common = { plant, relays, mayMiss, sensorUnit, nodes: count };
-  if (isOfTexts(well)) {
-    const { choices, ...texts } = aboutTexts(well, request, mayMiss);
+  if (isTextLog(well)) {
+    const { choices, ...texts } = analyzeTexts(well, request, mayMiss);
     return {
       ...common,
       ...texts,
       choices: [plant.radio, ...choices],
-      world: worldOfTexts(world, mayMiss),
+      world: textSettings(world, mayMiss),
       judgingFromUs: undefined,
       isOfTexts: true,
     };
   }
-  const readings = readingsOf(well, request);
-  const measure = measureOf(readings);
-  const judgingFromUs = middleOf(readings);
-  const range = rangeOf(readings);
-  const { protocols, choices } = rivalsOn(readings, {
+  const readings = loadReadings(well, request);
+  const measure = signalStats(readings);
+  const judgingFromUs = holdoutStartUs(readings);
+  const range = encoderRange(readings);
+  const { protocols, choices } = buildSearchSpace(readings, {
     ...{ measure, mayMiss, sensorUnit, range },
     isChoosing: (alarm) => judgingFromUs === undefined || readings.alarms[alarm]!.startUs < judgingFromUs,
     dimensions: (encoder as { readonly dimensions?: number }).dimensions ?? DIMENSIONS,
   });
-  const inUnit = (value: number): Written => (sensorUnit === undefined ? value : `${value} ${sensorUnit}`);
+  const inUnit = (value: number): SweptValue => (sensorUnit === undefined ? value : `${value} ${sensorUnit}`);
   return {
     ...common,
     world: {
       ...world,
       encoder: { ...(encoder as FreeSettings), range: range.map(inUnit) },
-      verdict: judgedBy(mayMiss),
+      verdict: rankingSettings(mayMiss),
     },
     ...{ protocols, choices: [plant.radio, ...choices], readings, measure, judgingFromUs },
   };
 }
 
 /** "Espressif ESP32 boards with Wi-Fi or ESP-NOW". */
-function hardwareOf({ nodes }: FreeSettings, ways: readonly KnownWay[]): string {
+function hardwareText({ nodes }: FreeSettings, ways: readonly RadioOption[]): string {
   const { board } = nodes as FreeSettings;
   const names = ways.map(({ name }) => name);
   return `${boardName(String(board))} boards with ${names.join(" or ")}`;
@@ -121,32 +121,32 @@ function checkReach(
 }
 
 /** The same question with another power plan. */
-export function inPlant(question: Question, plant: Plant): Question {
+export function withPowerPlan(question: Question, plant: PowerPlan): Question {
   const own = question.choices.filter((choice) => choice !== question.plant.radio);
-  return { ...question, plant, world: worldIn(plant, question.world), choices: [plant.radio, ...own] };
+  return { ...question, plant, world: applyPowerPlan(plant, question.world), choices: [plant.radio, ...own] };
 }
 
-function isOfTexts({ scenario }: OpenedScenario): boolean {
+function isTextLog({ scenario }: OpenedScenario): boolean {
   return scenario.settings.sensor.kind === "text";
 }
 
 /** Opens a scenario without protocols. @throws {ScenarioError} */
-function opened(world: FreeSettings, request: Request): OpenedScenario {
-  return required(openScenarioText(JSON.stringify({ ...world, protocols: { mqtt: {} } }), request));
+function openDraft(world: FreeSettings, request: Request): OpenedScenario {
+  return requireOpened(openScenarioText(JSON.stringify({ ...world, protocols: { mqtt: {} } }), request));
 }
 
 /** The scenario's node count, or else the number of sensors in its log. */
-function nodesIn({ scenario: { settings }, text }: OpenedScenario): number {
+function nodeCount({ scenario: { settings }, text }: OpenedScenario): number {
   return settings.nodes.count ?? buildSensor(settings.sensor, text).nodeNames?.length ?? 1;
 }
 
 /** Covers all readings and alarm limits, with a margin. */
-function rangeOf({ series }: Readings): readonly [number, number] {
+function encoderRange({ series }: Readings): readonly [number, number] {
   const limits = series.flatMap(({ alarm }) =>
     [alarm?.above, alarm?.below, ...(alarm?.outside ?? [])].filter((limit) => limit !== undefined),
   );
-  const { min, max } = extremesOf(series.map(({ values }) => values));
+  const { min, max } = findValueRange(series.map(({ values }) => values));
   const [low, high] = [Math.min(min, ...limits), Math.max(max, ...limits)];
-  const spare = (high - low || Math.abs(high) || 1) * SPARE;
+  const spare = (high - low || Math.abs(high) || 1) * RANGE_MARGIN;
   return [Number((low - spare).toPrecision(4)), Number((high + spare).toPrecision(4))];
 }

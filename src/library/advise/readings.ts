@@ -1,13 +1,13 @@
 /** A log's readings and alarms, as the scenario's nodes sense them. */
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { AlarmRule } from "../../experiment/beliefs/alarm.ts";
-import { EventSearch } from "../../experiment/beliefs/events.ts";
+import { EventFinder } from "../../experiment/beliefs/events.ts";
 import { rulesFor } from "../../experiment/beliefs/limits.ts";
-import { Truth } from "../../experiment/beliefs/truth.ts";
+import { GroundTruth } from "../../experiment/beliefs/truth.ts";
 import { buildSensor } from "../../experiment/build/sensor.ts";
 import { type BuiltWorld, buildWorld } from "../../experiment/build/world.ts";
 import type { Request } from "../command.ts";
-import { settingUp } from "../load-scenario.ts";
+import { withSetupErrors } from "../load-scenario.ts";
 import type { OpenedScenario } from "../scenario-file.ts";
 
 /** One sensor's readings. */
@@ -51,11 +51,11 @@ export interface Readings {
  * Builds (and so validates) the scenario's world and reads its sensors.
  * @throws {ScenarioError} if that fails, e.g. for an unreadable log or nodes too far apart
  */
-export function readingsOf(
+export function loadReadings(
   { scenario, text }: OpenedScenario,
   request: Request,
 ): Readings & Pick<BuiltWorld, "encoding"> {
-  return settingUp(request, scenario, () => {
+  return withSetupErrors(request, scenario, () => {
     const { world, audience, encoding } = buildWorld(scenario, text);
     const { nodes } = world;
     const sensing = nodes.flatMap(({ sensor }, node) => (sensor === undefined ? [] : [{ sensor, node }]));
@@ -64,11 +64,11 @@ export function readingsOf(
     const own = sensing.slice(0, nodeNames?.length ?? 1);
     const series = own.map(({ sensor, node }, number): Series => {
       const { alarm, tolerance } = rulesFor(audience.rules, node);
-      return { name: nodeNames?.[number], ...samplesOf(sensor), alarm, tolerance };
+      return { name: nodeNames?.[number], ...readSamples(sensor), alarm, tolerance };
     });
     const samples = sensing.reduce((sum, { sensor }) => sum + sensor.count, 0);
     const alarms = own.flatMap(({ sensor }, number) =>
-      alarmsOf(sensor, number, series[number]!.alarm, { durationUs, periodUs }),
+      findAlarms(sensor, number, series[number]!.alarm, { durationUs, periodUs }),
     );
     return { series, alarms, samples, durationUs, periodUs, graceUs: audience.rules.grace, encoding };
   });
@@ -78,14 +78,14 @@ export function readingsOf(
  * A sensor's events, as in a run's ground truth.
  * @param number index of the sensor
  */
-function alarmsOf(
+function findAlarms(
   sensor: SensorSeries,
   number: number,
   rule: AlarmRule | undefined,
   { durationUs, periodUs }: { readonly durationUs: number; readonly periodUs: number },
 ): readonly LogAlarm[] {
-  const truth = new Truth({ sensor, bootUs: 0 }, durationUs, periodUs);
-  const search = new EventSearch(truth, rule);
+  const truth = new GroundTruth({ sensor, bootUs: 0 }, durationUs, periodUs);
+  const search = new EventFinder(truth, rule);
   truth.eachStep((atUs, value) => search.step(atUs, value));
   const { startUs = [], endUs = [], before } = search.events() ?? {};
   return Array.from(startUs, (us, event) => ({
@@ -97,7 +97,7 @@ function alarmsOf(
 }
 
 /** All samples of a sensor, with their times. */
-function samplesOf(sensor: SensorSeries): Pick<Series, "timesUs" | "values"> {
+function readSamples(sensor: SensorSeries): Pick<Series, "timesUs" | "values"> {
   const values = new Float64Array(sensor.count);
   sensor.read(0, sensor.count, values, new Uint8Array(sensor.count));
   return { timesUs: values.map((_, ordinal) => sensor.timeUs(ordinal)), values };

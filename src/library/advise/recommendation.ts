@@ -1,15 +1,15 @@
 /** Derives a recommendation from a study, by the same criteria as a sweep of its scenario. */
-import { gaugeOf } from "../../../reports/protocols/gauge.ts";
-import type { Summary } from "../../../reports/protocols/summary.ts";
-import { sitesOf } from "../../../reports/study/sites.ts";
+import { primaryMetric } from "../../../reports/protocols/gauge.ts";
+import type { ArmSummary } from "../../../reports/protocols/summary.ts";
+import { factorGroups } from "../../../reports/study/sites.ts";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
 import type { Parameters } from "../../scenario/sweep/axis.ts";
-import { type LoggedAlarm, loggedAlarms } from "../../verdict/alarms.ts";
-import { answerOf } from "../../verdict/answer.ts";
+import { type LoggedAlarm, aggregateLoggedAlarms } from "../../verdict/alarms.ts";
+import { buildAnswer } from "../../verdict/answer.ts";
 import type { Answer } from "../../verdict/claim.ts";
 import { sideOf } from "../../verdict/contest.ts";
-import { verdictOfStudy } from "../../verdict/verdict.ts";
-import { type Choice, thresholdOf } from "./choice.ts";
+import { concludeStudy } from "../../verdict/verdict.ts";
+import { type Choice, thresholdChoice } from "./choice.ts";
 import { type Ranking, toTake } from "./equals.ts";
 import type { Question } from "./question.ts";
 
@@ -26,9 +26,9 @@ export interface Advice {
 export interface Recommendation extends Ranking {
   readonly study: Study;
   readonly answer: Answer;
-  readonly adviceFor: (one: Summary) => Advice;
+  readonly adviceFor: (one: ArmSummary) => Advice;
   /** The recommended protocol; `undefined` if there are no results. */
-  readonly taken: Summary | undefined;
+  readonly taken: ArmSummary | undefined;
   /** Outcome of the log's alarms with that protocol. */
   readonly alarms: readonly LoggedAlarm[];
 }
@@ -41,12 +41,12 @@ export interface JudgeOptions {
   readonly isSpent: boolean;
 }
 
-export function recommendationIn(study: Study, { question, fixed, isSpent }: JudgeOptions): Recommendation {
-  const verdict = verdictOfStudy(study, { isSpent });
-  const gauge = gaugeOf(study);
+export function recommend(study: Study, { question, fixed, isSpent }: JudgeOptions): Recommendation {
+  const verdict = concludeStudy(study, { isSpent });
+  const gauge = primaryMetric(study);
 
-  const site = sitesOf(study, verdict, gauge)[0]!;
-  const answer = answerOf(site.finding);
+  const site = factorGroups(study, verdict, gauge)[0]!;
+  const answer = buildAnswer(site.finding);
   const taken = toTake({ ...site, gauge });
   return {
     ...site,
@@ -55,17 +55,17 @@ export function recommendationIn(study: Study, { question, fixed, isSpent }: Jud
     gauge,
     study,
     answer,
-    adviceFor: ({ arm }) => adviceOf(arm, fixed, question),
+    adviceFor: ({ arm }) => armAdvice(arm, fixed, question),
     taken,
-    alarms: taken === undefined ? [] : loggedAlarms(taken.arm),
+    alarms: taken === undefined ? [] : aggregateLoggedAlarms(taken.arm),
   };
 }
 
-function adviceOf({ protocol, choices }: Arm, fixed: Parameters, question: Question): Advice {
+function armAdvice({ protocol, choices }: Arm, fixed: Parameters, question: Question): Advice {
   const settings = { ...fixed, ...choices };
   const { radio } = question.plant;
   const own = question.choices.filter(({ path }) => path.startsWith(`protocols.${protocol}.`));
-  const threshold = thresholdOf(question, protocol);
+  const threshold = thresholdChoice(question, protocol);
   const wordsOf = ({ path, values, words }: Choice) => words?.[values.indexOf(settings[path]!)] ?? "";
   return {
     radio: wordsOf(radio),
@@ -78,11 +78,11 @@ function adviceOf({ protocol, choices }: Arm, fixed: Parameters, question: Quest
 }
 
 /** The protocols shown in the table, best first. */
-export function tabled({ best, answer }: Pick<Recommendation, "best" | "answer">): readonly Summary[] {
+export function tableColumns({ best, answer }: Pick<Recommendation, "best" | "answer">): readonly ArmSummary[] {
   return best.filter(({ arm }) => sideOf(arm) !== "other" || answer.recommended.includes(arm.id));
 }
 
 /** Counts the seeds simulated for all arms. */
-export function doneIn({ arms, seeds }: Study): number {
+export function completedSeeds({ arms, seeds }: Study): number {
   return seeds.filter((_, position) => arms.every(({ worlds }) => worlds[position] !== undefined)).length;
 }

@@ -1,21 +1,21 @@
 /** The protocols tried on a log of readings, and their tunable settings. */
 import type { FreeSettings } from "../../scenario/description.ts";
-import type { Written } from "../../scenario/sweep/axis.ts";
+import type { SweptValue } from "../../scenario/sweep/axis.ts";
 import type { Choice } from "./choice.ts";
 import type { Readings } from "./readings.ts";
-import { type Counting, type Measure, passing, type Told, type Tried, triedOn } from "./thresholds.ts";
+import { type AlarmFilter, type SignalStats, safeThresholds, type Quantizer, type ThresholdTrial, tryThresholds } from "./thresholds.ts";
 
-export interface Rivals {
+export interface SearchSpace {
   /** By name, each with its initial settings. */
   readonly protocols: { readonly [name: string]: FreeSettings };
   readonly choices: readonly Choice[];
 }
 
-export interface RivalsOptions {
-  readonly measure: Measure;
+export interface SpaceOptions {
+  readonly measure: SignalStats;
   readonly mayMiss: number;
   /** Selects the alarms used to tune thresholds. */
-  readonly isChoosing: Counting;
+  readonly isChoosing: AlarmFilter;
   readonly sensorUnit: string | undefined;
   /** The encoder's range. */
   readonly range: readonly [low: number, high: number];
@@ -25,13 +25,13 @@ export interface RivalsOptions {
 /** Longest batching delay, equal to Zigbee2MQTT's maximum reporting interval. Alarms are sent at once. */
 const BATCH = "1 h";
 /** Readings with a longer period are not batched. */
-const SELDOM_US = 1800e6;
+const MAX_BATCH_PERIOD_US = 1800e6;
 /** Protocols that support batching. */
 const BATCHING = ["mqtt", "mqtt-deadband", "mqtt-sn", "coap"];
 
 /** Choices besides thresholds: connectionless, unacknowledged MQTT-SN (QoS −1), and batching. */
-export function furtherChoices(protocols: readonly string[], periodUs = 0): readonly Choice[] {
-  const waiting = periodUs > SELDOM_US ? [] : BATCHING.filter((name) => protocols.includes(name));
+export function extraChoices(protocols: readonly string[], periodUs = 0): readonly Choice[] {
+  const waiting = periodUs > MAX_BATCH_PERIOD_US ? [] : BATCHING.filter((name) => protocols.includes(name));
   return [
     { path: "protocols.mqtt-sn.qos", values: [0, -1], words: ["", "at QoS −1"] },
     ...waiting.map((name) => ({
@@ -51,20 +51,20 @@ const DEADBANDS = {
   prediction: {},
 } as const;
 
-export function rivalsOn(readings: Readings, options: RivalsOptions): Rivals {
+export function buildSearchSpace(readings: Readings, options: SpaceOptions): SearchSpace {
   const { measure, mayMiss, isChoosing, sensorUnit, range, dimensions } = options;
-  const choiceOf = (path: string, tried: readonly Tried[], written: (change: number) => Written): Choice => {
-    const changes = passing(tried, measure, mayMiss, isChoosing).map(({ change }) => change);
+  const choiceOf = (path: string, tried: readonly ThresholdTrial[], written: (change: number) => SweptValue): Choice => {
+    const changes = safeThresholds(tried, measure, mayMiss, isChoosing).map(({ change }) => change);
     return { path, values: changes.map(written), changes, written, tried };
   };
-  const plain = triedOn(readings, measure);
+  const plain = tryThresholds(readings, measure);
   const deltas = Object.keys(DEADBANDS).map((name) =>
     choiceOf(`protocols.${name}.delta`, plain, (change) =>
       sensorUnit === undefined ? change : `${change} ${sensorUnit}`,
     ),
   );
   // The encoder quantises, so the same threshold detects less than a deadband does.
-  const levelled = triedOn(readings, measure, levelsOf(range, dimensions));
+  const levelled = tryThresholds(readings, measure, levelQuantizer(range, dimensions));
   const thresholds = choiceOf("protocols.resonance.threshold", levelled, (change) =>
     Number((change / (range[1] - range[0])).toPrecision(3)),
   );
@@ -74,11 +74,11 @@ export function rivalsOn(readings: Readings, options: RivalsOptions): Rivals {
     ...Object.fromEntries(Object.entries(DEADBANDS).map(([name, own]) => [name, { delta, ...own }])),
     resonance: { threshold: thresholds.values[0], route: "tree" },
   };
-  return { protocols, choices: [...deltas, thresholds, ...furtherChoices(Object.keys(protocols), readings.periodUs)] };
+  return { protocols, choices: [...deltas, thresholds, ...extraChoices(Object.keys(protocols), readings.periodUs)] };
 }
 
 /** Resonance reports the nearest encoder level (`models/encoder/level-hdc.ts`). */
-function levelsOf([low, high]: readonly [number, number], dimensions: number): Told {
+function levelQuantizer([low, high]: readonly [number, number], dimensions: number): Quantizer {
   const step = (high - low) / (dimensions / 2);
   return (reading) => low + Math.round((reading - low) / step) * step;
 }

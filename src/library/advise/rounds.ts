@@ -4,7 +4,7 @@ import type { Study } from "../../experiment/sweep/study.ts";
 /** `look`: search many settings with one seed. `judge`: confirm the best with many. `vary`: change assumptions. `break`: inject faults. */
 export type Stage = "look" | "judge" | "vary" | "break";
 
-export interface RunRequest {
+export interface StageRequest {
   /** Maximum number of seeds. */
   readonly seeds?: number;
   readonly isEnough?: (study: Study) => boolean;
@@ -12,13 +12,13 @@ export interface RunRequest {
   readonly isNeeded?: boolean;
 }
 
-export interface Ran {
+export interface StageResult {
   readonly study: Study;
   /** Whether all requested runs finished. */
   readonly isWhole: boolean;
 }
 
-export interface Rounds {
+export interface StageRunner {
   /** Whether the time limit has passed. */
   readonly isOver: boolean;
   /** Path of a stage's scenario, as used in messages and other scenarios. */
@@ -26,10 +26,10 @@ export interface Rounds {
   /** Saves a stage's scenario for manual follow-up. */
   readonly write: (stage: Stage, scenario: string) => void;
   /** Runs a scenario with its sweep. */
-  readonly run: (stage: Stage, scenario: string, request?: RunRequest) => Promise<Ran>;
+  readonly run: (stage: Stage, scenario: string, request?: StageRequest) => Promise<StageResult>;
   /**
    * A runner for another question about the log, sharing the remaining time.
    * @param name base name of its scenario and results
    */
-  readonly asideFor: (name: string) => Rounds;
+  readonly asideFor: (name: string) => StageRunner;
 }

@@ -3,14 +3,14 @@
  * many finish.
  */
 import { join } from "node:path";
-import { aboutWriting, claim, writeOwn } from "../own-files.ts";
+import { toWriteError, claimFiles, writeManaged } from "../own-files.ts";
 import { IdleThreads } from "../sweep/pool.ts";
 import { STUDY_FILES } from "../sweep/study-files.ts";
 import { type SweepProgress, sweep } from "../sweep/sweep.ts";
 import { ADVICE_FILE } from "./kept-advice.ts";
-import type { Ran, Rounds, RunRequest, Stage } from "./rounds.ts";
+import type { StageResult, StageRunner, StageRequest, Stage } from "./rounds.ts";
 
-export interface RunsOptions {
+export interface FolderRunnerOptions {
   readonly folder: string;
   /** Hash of the simulation's code. */
   readonly code: string;
@@ -22,45 +22,45 @@ export interface RunsOptions {
 }
 
 /** Scenario file and result folder of each stage, relative to the output folder. */
-const PLACES: { readonly [stage in Stage]: readonly [file: string, results: string] } = {
+const STAGE_PATHS: { readonly [stage in Stage]: readonly [file: string, results: string] } = {
   look: ["first-look.yaml", "first-look"],
   judge: ["scenario.yaml", "."],
   vary: ["what-if.yaml", "what-if"],
   break: ["faults.yaml", "faults"],
 };
-const STAGES = Object.keys(PLACES) as readonly Stage[];
+const STAGES = Object.keys(STAGE_PATHS) as readonly Stage[];
 /** Time reserved for writing the report page. */
 const PAGE_S = 3;
 /** A longer timeout would fire at once. */
 const TIMER_MAX_MS = 2 ** 31 - 1;
 
 /** Another question about the same log, with its own file names. */
-interface Aside {
+interface SubQuestion {
   readonly name: string;
   /** Shared with the main question, and so is the time limit. */
   readonly end: AbortController;
   readonly threads: IdleThreads;
 }
 
-export class Runs implements Rounds {
-  private readonly options: RunsOptions;
-  private readonly aside: Aside | undefined;
+export class FolderRunner implements StageRunner {
+  private readonly options: FolderRunnerOptions;
+  private readonly aside: SubQuestion | undefined;
   /** Aborted at the time limit or by the options' signal. */
   private readonly end: AbortController;
   private readonly threads: IdleThreads;
 
   /** @throws {SweepStoreError} before writing anything, if unrelated files in the folder have the needed names */
-  constructor(options: RunsOptions, aside?: Aside) {
+  constructor(options: FolderRunnerOptions, aside?: SubQuestion) {
     const { folder, timeS, signal } = options;
     this.options = options;
     this.aside = aside;
     this.end = aside?.end ?? new AbortController();
     this.threads = aside?.threads ?? new IdleThreads();
     try {
-      const own = STAGES.map((stage) => this.placeOf(stage)[0]);
-      claim(folder, aside === undefined ? [...own, ADVICE_FILE, ...STUDY_FILES] : own);
+      const own = STAGES.map((stage) => this.stagePaths(stage)[0]);
+      claimFiles(folder, aside === undefined ? [...own, ADVICE_FILE, ...STUDY_FILES] : own);
     } catch (error) {
-      throw aboutWriting(error, folder);
+      throw toWriteError(error, folder);
     }
     if (aside !== undefined) return;
     // Node garbage-collects the timer of AbortSignal.any([AbortSignal.timeout(…)]) while it has no listener, so it would never fire.
@@ -70,8 +70,8 @@ export class Runs implements Rounds {
     signal?.addEventListener("abort", stop, { once: true });
   }
 
-  asideFor(name: string): Runs {
-    return new Runs(this.options, { name, end: this.end, threads: this.threads });
+  asideFor(name: string): FolderRunner {
+    return new FolderRunner(this.options, { name, end: this.end, threads: this.threads });
   }
 
   /** Stops the worker threads. */
@@ -84,11 +84,11 @@ export class Runs implements Rounds {
   }
 
   fileOf(stage: Stage): string {
-    return join(this.options.folder, this.placeOf(stage)[0]);
+    return join(this.options.folder, this.stagePaths(stage)[0]);
   }
 
-  private placeOf(stage: Stage): readonly [file: string, results: string] {
-    const [file, results] = PLACES[stage];
+  private stagePaths(stage: Stage): readonly [file: string, results: string] {
+    const [file, results] = STAGE_PATHS[stage];
     if (this.aside === undefined) return [file, results];
     const { name } = this.aside;
     return [stage === "judge" ? `${name}.yaml` : `${name}-${file}`, join(name, results)];
@@ -96,25 +96,25 @@ export class Runs implements Rounds {
 
   /** Writes the scenario of a stage. @returns its path */
   write(stage: Stage, scenario: string): string {
-    writeOwn(this.options.folder, { [this.placeOf(stage)[0]]: scenario });
+    writeManaged(this.options.folder, { [this.stagePaths(stage)[0]]: scenario });
     return this.fileOf(stage);
   }
 
   /** Runs a scenario with its sweep, reusing stored results. */
-  async run(stage: Stage, scenario: string, { seeds, isEnough, isNeeded = false }: RunRequest = {}): Promise<Ran> {
+  async run(stage: Stage, scenario: string, { seeds, isEnough, isNeeded = false }: StageRequest = {}): Promise<StageResult> {
     const { folder, code, onProgress, signal } = this.options;
     const file = this.write(stage, scenario);
     const request = { file, seed: undefined, set: [], seeds };
     const enough = new AbortController();
-    let isKnown = !isNeeded || this.aside !== undefined;
+    let mayStop = !isNeeded || this.aside !== undefined;
     const stop = (): void => {
-      if (signal?.aborted || (this.isOver && isKnown)) enough.abort();
+      if (signal?.aborted || (this.isOver && mayStop)) enough.abort();
     };
     this.end.signal.addEventListener("abort", stop);
     stop();
-    const { study, counts } = await sweep(request, join(folder, this.placeOf(stage)[1]), code, {
+    const { study, counts } = await sweep(request, join(folder, this.stagePaths(stage)[1]), code, {
       onProgress: (progress) => {
-        isKnown ||= progress.seedsDone > 0;
+        mayStop ||= progress.seedsDone > 0;
         stop();
         onProgress?.(stage, progress);
       },

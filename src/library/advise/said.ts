@@ -2,13 +2,13 @@
 import { isModulePath } from "../../../sim/protocol/own/kind.ts";
 import { formatProblem, type ScenarioProblem } from "../../scenario/problem.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
-import { type KnownWay, WAYS } from "../../scenario/radio-ways.ts";
-import { ALARM_EXPECTED, alarmOf, type SaidAlarm } from "../draft/alarm.ts";
-import { areaOf, BATTERY_EXPECTED, batteryOf, type Money, moneyOf, plain, withPoints } from "../draft/amounts.ts";
+import { type RadioOption, RADIO_OPTIONS } from "../../scenario/radio-ways.ts";
+import { ALARM_EXPECTED, parseAlarmOption as alarmOf, type ParsedAlarm } from "../draft/alarm.ts";
+import { parseArea, BATTERY_EXPECTED, parseBattery, type Money, parseMoney, toMatchKey, normalizeDecimalCommas } from "../draft/amounts.ts";
 import type { Deployment } from "./deployment.ts";
 
 /** Raw values of the command-line options of the same names. */
-export interface Said {
+export interface AdviceInput {
   /** Alarm rule: ">62 °C", "<5 °C or >30 °C", "10 °C in 15 min". */
   readonly alarm?: string | undefined;
   readonly nodes?: number | undefined;
@@ -34,9 +34,9 @@ export interface Said {
   readonly time?: string | undefined;
 }
 
-export interface Understood {
+export interface ParsedOptions {
   readonly deployment: Deployment;
-  readonly alarm: SaidAlarm | undefined;
+  readonly alarm: ParsedAlarm | undefined;
   /** Share of the alarms that may be missed. */
   readonly mayMiss: number;
   /** Time limit for the search. */
@@ -60,7 +60,7 @@ const TIME_MIN_S = 10;
 const US_PER_S = 1e6;
 
 /** Parses an option's value, or throws with the expected form. */
-function read<A>(
+function parseOption<A>(
   flag: string,
   text: string | undefined,
   of: (text: string) => A | undefined,
@@ -75,7 +75,7 @@ function read<A>(
 }
 
 const quantity = (dimension: Parameters<typeof parseQuantity>[0]) => (text: string) => {
-  const parsed = parseQuantity(dimension, withPoints(text));
+  const parsed = parseQuantity(dimension, normalizeDecimalCommas(text));
   return parsed.ok && parsed.value >= 0 ? parsed.value : undefined;
 };
 
@@ -83,22 +83,22 @@ const quantity = (dimension: Parameters<typeof parseQuantity>[0]) => (text: stri
  * Parses `--alarm`.
  * @throws {SaidError}
  */
-export function alarmFrom(text: string | undefined): SaidAlarm | undefined {
-  return read("--alarm", text, alarmOf, ALARM_EXPECTED);
+export function parseAlarmOption(text: string | undefined): ParsedAlarm | undefined {
+  return parseOption("--alarm", text, alarmOf, ALARM_EXPECTED);
 }
 
 /**
  * Parses all options.
  * @throws {SaidError} naming the invalid option
  */
-export function understood(said: Said): Understood {
-  const alarm = alarmFrom(said.alarm);
-  const areaM = read("--area", said.area, areaOf, 'two lengths such as "120 m x 80 m"');
-  const battery = read("--battery", said.battery, batteryOf, BATTERY_EXPECTED);
+export function parseAdviceInput(said: AdviceInput): ParsedOptions {
+  const alarm = parseAlarmOption(said.alarm);
+  const areaM = parseOption("--area", said.area, parseArea, 'two lengths such as "120 m x 80 m"');
+  const battery = parseOption("--battery", said.battery, parseBattery, BATTERY_EXPECTED);
   const isAnyRadio = said.radio === ANY;
-  const ways = isAnyRadio ? undefined : read("--radio", said.radio, waysNamed, RADIO_EXPECTED);
-  const mayMiss = read("--may-miss", said.mayMiss, quantity("fraction"), "a share such as 1 %");
-  const timeUs = read("--time", said.time, quantity("time"), "a time such as 3 min");
+  const ways = isAnyRadio ? undefined : parseOption("--radio", said.radio, parseRadio, RADIO_EXPECTED);
+  const mayMiss = parseOption("--may-miss", said.mayMiss, quantity("fraction"), "a share such as 1 %");
+  const timeUs = parseOption("--time", said.time, quantity("time"), "a time such as 3 min");
   const timeS = timeUs === undefined ? TIME_S : timeUs / US_PER_S;
   if (timeS < TIME_MIN_S) throw new SaidError(`--time has to be ${TIME_MIN_S} s or more.`);
   for (const name of ["nodes", "mains"] as const) {
@@ -118,15 +118,15 @@ export function understood(said: Said): Understood {
     alarm,
     mayMiss: mayMiss ?? quantity("fraction")(MAY_MISS)!,
     timeS,
-    prices: pricesOf(said),
+    prices: parsePrices(said),
     isAnyRadio,
   };
 }
 
-function pricesOf({ batteryCost, visitCost }: Said): Prices | undefined {
+function parsePrices({ batteryCost, visitCost }: AdviceInput): Prices | undefined {
   const expected = "an amount such as 3 €";
-  const battery: Money | undefined = read("--battery-cost", batteryCost, moneyOf, expected);
-  const visit: Money | undefined = read("--visit-cost", visitCost, moneyOf, expected);
+  const battery: Money | undefined = parseOption("--battery-cost", batteryCost, parseMoney, expected);
+  const visit: Money | undefined = parseOption("--visit-cost", visitCost, parseMoney, expected);
   if (battery === undefined && visit === undefined) return undefined;
   const currencies = new Set([battery, visit].flatMap((money) => money?.currency || []));
   if (currencies.size > 1) throw new SaidError("--battery-cost and --visit-cost have to be in the same currency.");
@@ -136,13 +136,13 @@ function pricesOf({ batteryCost, visitCost }: Said): Prices | undefined {
 /** The `--radio` value that compares all radios. */
 const ANY = "any";
 
-const RADIO_EXPECTED = `one of ${[...new Set(WAYS.map(({ radio }) => radio)), ANY].join(", ")}`;
+const RADIO_EXPECTED = `one of ${[...new Set(RADIO_OPTIONS.map(({ radio }) => radio)), ANY].join(", ")}`;
 
 /** "wifi" selects all link technologies of that radio, "ESP-NOW" just one; `undefined` for unknown names. */
-export function waysNamed(text: string): readonly [KnownWay, ...KnownWay[]] | undefined {
-  const said = plain(text);
-  const all = WAYS.filter(({ radio }) => plain(radio) === said);
-  const [first, ...others] = all.length > 0 ? all : WAYS.filter(({ name }) => plain(name) === said);
+export function parseRadio(text: string): readonly [RadioOption, ...RadioOption[]] | undefined {
+  const said = toMatchKey(text);
+  const all = RADIO_OPTIONS.filter(({ radio }) => toMatchKey(radio) === said);
+  const [first, ...others] = all.length > 0 ? all : RADIO_OPTIONS.filter(({ name }) => toMatchKey(name) === said);
   return first && [first, ...others];
 }
 

@@ -1,13 +1,13 @@
 /** Generates editable scenario files for the stages of a question. */
 import { parse, stringify } from "yaml";
 import type { FreeSettings } from "../../scenario/description.ts";
-import type { Parameters, Written } from "../../scenario/sweep/axis.ts";
+import type { Parameters, SweptValue } from "../../scenario/sweep/axis.ts";
 import type { Choice } from "./choice.ts";
 import type { LogParts } from "./parts.ts";
 import type { Question } from "./question.ts";
 
 /** What one stage simulates. */
-export interface Part {
+export interface StagePlan {
   readonly protocols: readonly string[];
   /** Settings that have one value for all runs. */
   readonly fixed: Parameters;
@@ -25,7 +25,7 @@ export interface Part {
 const COMMENT = ` Written by "resonance advise". Change what you know better, then: npx resonance run FILE, or npx resonance sweep FILE`;
 
 /** Renders a stage's scenario as YAML. */
-export function scenarioOf({ world, protocols }: Question, part: Part): string {
+export function renderScenario({ world, protocols }: Question, part: StagePlan): string {
   const { title, description, seed: _seed, sensor, nodes, ...others } = world;
   const settings: { [key: string]: unknown } = {
     title,
@@ -33,19 +33,19 @@ export function scenarioOf({ world, protocols }: Question, part: Part): string {
     seed: part.seed,
     sensor: {
       ...(sensor as FreeSettings),
-      ...(part.parts !== undefined && { parts: part.parts.map((one) => one.map(timeOf)) }),
+      ...(part.parts !== undefined && { parts: part.parts.map((one) => one.map(formatTime)) }),
     },
     nodes,
     ...others,
     protocols: Object.fromEntries(part.protocols.map((name) => [name, protocols[name]])),
   };
   const fixed = Object.entries(part.fixed).reduce(
-    (all, [path, value]) => changed(all, path.split("."), plainOf(value)),
+    (all, [path, value]) => withSetting(all, path.split("."), parseValue(value)),
     settings,
   );
   const varied = part.varied.filter(({ values }) => values.length > 1);
   const sweep = {
-    ...Object.fromEntries(varied.map(({ path, values }) => [path, values.map(plainOf)])),
+    ...Object.fromEntries(varied.map(({ path, values }) => [path, values.map(parseValue)])),
     ...(part.except !== undefined && part.except.length > 0 && { except: part.except }),
   };
   const whole = {
@@ -57,25 +57,25 @@ export function scenarioOf({ world, protocols }: Question, part: Part): string {
 }
 
 /** Parses swept values that are groups ("{kind: csl, period: 1 s}") or lists. */
-function plainOf(value: Written): unknown {
+function parseValue(value: SweptValue): unknown {
   return typeof value === "string" && /^[[{]/u.test(value) ? parse(value) : value;
 }
 
 const DAY_S = 86_400;
 
 /** Formats whole seconds, given in µs, in scenario notation. */
-function timeOf(us: number): string {
+function formatTime(us: number): string {
   const seconds = us / 1e6;
   return seconds % DAY_S === 0 ? `${seconds / DAY_S} d` : `${seconds} s`;
 }
 
 /** Copies the settings with a value set at a path; `null` removes it. */
-function changed(settings: FreeSettings, [name, ...rest]: readonly string[], value: unknown): FreeSettings {
+function withSetting(settings: FreeSettings, [name, ...rest]: readonly string[], value: unknown): FreeSettings {
   if (name === undefined) return settings;
   if (rest.length === 0 && value === null) {
     const { [name]: _left, ...others } = settings;
     return others;
   }
-  const inner = rest.length === 0 ? value : changed((settings[name] ?? {}) as FreeSettings, rest, value);
+  const inner = rest.length === 0 ? value : withSetting((settings[name] ?? {}) as FreeSettings, rest, value);
   return { ...settings, [name]: inner };
 }

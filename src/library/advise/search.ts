@@ -4,15 +4,15 @@
  */
 import type { Arm, Measures, Study } from "../../experiment/sweep/study.ts";
 import type { Parameters } from "../../scenario/sweep/axis.ts";
-import { LIFE_TOLD_MAX, lifeYears, MARGIN } from "../../verdict/need.ts";
-import { failuresIn } from "../../verdict/order.ts";
-import { type Choice, isRead } from "./choice.ts";
-import { type LogParts, partsFor } from "./parts.ts";
-import { signOf } from "./plant.ts";
-import { LOOK_SEED, type Question } from "./question.ts";
-import type { Ran } from "./rounds.ts";
-import { scenarioOf } from "./scenario.ts";
-import { bestOfEach, inOrder } from "./settings.ts";
+import { LIFE_HORIZON_YEARS, lifeYears, EQUIVALENCE_MARGIN } from "../../verdict/need.ts";
+import { findIneligibleArms } from "../../verdict/order.ts";
+import { type Choice, appliesTo } from "./choice.ts";
+import { type LogParts, selectParts } from "./parts.ts";
+import { minKeepAliveUs } from "./plant.ts";
+import { SEARCH_SEED, type Question } from "./question.ts";
+import type { StageResult } from "./rounds.ts";
+import { renderScenario } from "./scenario.ts";
+import { bestPerProtocol, rankProtocols } from "./settings.ts";
 
 /** Sample budget of a round: about 5 s on a typical machine. */
 const SAMPLES = 200_000;
@@ -25,19 +25,19 @@ export const SAMPLES_UNBEATABLE = 10_000;
  * A low duty cycle saves most when all nodes reach the gateway, but drains batteries within months if one needs a relay, so one seed is not
  * enough. Our choice.
  */
-const WORLDS = ["look 1", "look 2", "look 3", "look 4"];
+const SEEDS = ["look 1", "look 2", "look 3", "look 4"];
 /** Thresholds of each protocol in the last round. */
 const THRESHOLDS = 3;
 /** Radios with more values are searched in two steps: every other value, then the neighbours of the best. */
 const RADIOS = 3;
 /** The protocols that users decide between. */
-const SIDES = ["mqtt", "resonance"];
+const MAIN_PROTOCOLS = ["mqtt", "resonance"];
 /** Never eliminated: users ask about them, and they show what suppression saves. */
-const ASKED = [...SIDES, "mqtt-deadband"];
+const ALWAYS_KEPT = [...MAIN_PROTOCOLS, "mqtt-deadband"];
 /** Number of other protocols kept. Our choice. */
 const OTHERS = 2;
 
-export interface Searched {
+export interface SearchResult {
   /** The arms of the last round, each with all its tunable settings. */
   readonly arms: readonly Arm[];
   readonly study: Study;
@@ -55,7 +55,7 @@ export interface SearchOptions {
   /** Continue even if one seed shows MQTT to be unbeatable. */
   readonly isThorough?: boolean;
   /** Called with the result so far after each round. */
-  readonly onRound?: (soFar: Searched) => void;
+  readonly onRound?: (soFar: SearchResult) => void;
   /** Sample budget of a round (all nodes, settings and seeds); default: about 5 s of work. */
   readonly samples?: number;
   /** Seeds per setting, at most 4; default: as many as multi-hop networks need. */
@@ -66,16 +66,16 @@ export interface SearchOptions {
  * Searches for the best settings of each protocol.
  * @param run runs a scenario's sweep; the first round is required for any answer
  */
-export async function search(
+export async function searchSettings(
   question: Question,
-  run: (scenario: string, isNeeded: boolean) => Promise<Ran>,
-  { isThorough = false, onRound, samples = SAMPLES, worlds = WORLDS.length }: SearchOptions = {},
-): Promise<Searched> {
+  run: (scenario: string, isNeeded: boolean) => Promise<StageResult>,
+  { isThorough = false, onRound, samples = SAMPLES, worlds = SEEDS.length }: SearchOptions = {},
+): Promise<SearchResult> {
   const { choices, plant } = question;
   const all = Object.keys(question.protocols);
-  const rounds: Searched[] = [];
-  const look = async (of: Round): Promise<Searched> => {
-    const found = await lookAt(question, { of, samples }, (text) => run(text, rounds.length === 0));
+  const rounds: SearchResult[] = [];
+  const look = async (of: Round): Promise<SearchResult> => {
+    const found = await runRound(question, { of, samples }, (text) => run(text, rounds.length === 0));
     rounds.push(found);
     const tried = new Set(rounds.flatMap(({ arms }) => arms.map(keyOf))).size;
     // A round includes the previous round's best, unless it was stopped before reaching them.
@@ -90,14 +90,14 @@ export async function search(
       : { ...choice, values: choice.values.slice(-1) };
   });
   // Rarely polling radios reach the shelf life most easily; low-power listening never does.
-  if (!isThorough && plant.kind !== "batteries" && SIDES.every((name) => all.includes(name))) {
+  if (!isThorough && plant.kind !== "batteries" && MAIN_PROTOCOLS.every((name) => all.includes(name))) {
     const plain = await look({
-      protocols: SIDES,
+      protocols: MAIN_PROTOCOLS,
       choices: choices.map((choice) => ({ ...choice, values: choice.values.slice(0, 1) })),
       worlds: 1,
       samples: SAMPLES_UNBEATABLE,
     });
-    const unbeatable = unbeatableIn(plain.arms, question);
+    const unbeatable = findUnbeatable(plain.arms, question);
     if (unbeatable !== undefined) return { ...plain, unbeatable };
     if (!plain.isWhole) return plain;
   }
@@ -105,7 +105,7 @@ export async function search(
   if (listening.length > 1) {
     // The best duty cycle hardly depends on the protocol, so one chatty and one quiet protocol suffice.
     const radios = await look({
-      protocols: all.filter((name) => SIDES.includes(name)),
+      protocols: all.filter((name) => MAIN_PROTOCOLS.includes(name)),
       choices: coarsest.map((choice) => ({
         ...choice,
         values: choice === plant.radio ? everyOther(choice.values) : choice.values.slice(0, 1),
@@ -113,7 +113,7 @@ export async function search(
       worlds: plant.kind === "batteries" ? worlds : 1,
     });
     if (!radios.isWhole) return radios;
-    listening = chosenIn(plant.radio, bestOfEach(radios.arms, question));
+    listening = bestValues(plant.radio, bestPerProtocol(radios.arms, question));
   }
   const seen = await look({
     protocols: all,
@@ -121,28 +121,28 @@ export async function search(
     worlds,
   });
   if (!seen.isWhole) return seen;
-  const best = contendersIn(seen.arms, question);
+  const best = pickContenders(seen.arms, question);
   const near = choices.map((choice): Choice => {
-    if (choice === plant.radio) return around(choice, best);
-    return { ...choice, values: choice.changes === undefined ? chosenIn(choice, best) : spread(choice.values) };
+    if (choice === plant.radio) return withNeighbours(choice, best);
+    return { ...choice, values: choice.changes === undefined ? bestValues(choice, best) : endsAndMiddle(choice.values) };
   });
   return await look({ protocols: best.map(({ protocol }) => protocol), choices: near, worlds });
 }
 
 /** Returns unfiltered MQTT if it meets the reliability target and reaches the lifetime cap in every run. */
-export function unbeatableIn(arms: readonly Arm[], question: Question): Arm | undefined {
-  const mqtt = bestOfEach(arms, question).find(({ protocol }) => protocol === "mqtt");
-  if (mqtt === undefined || failuresIn(arms, question.mayMiss).has(mqtt)) return undefined;
+export function findUnbeatable(arms: readonly Arm[], question: Question): Arm | undefined {
+  const mqtt = bestPerProtocol(arms, question).find(({ protocol }) => protocol === "mqtt");
+  if (mqtt === undefined || findIneligibleArms(arms, question.mayMiss).has(mqtt)) return undefined;
   const isOldest = (world: Measures | undefined) =>
-    world === undefined || (lifeYears(world) ?? 0) >= (1 - MARGIN) * LIFE_TOLD_MAX;
+    world === undefined || (lifeYears(world) ?? 0) >= (1 - EQUIVALENCE_MARGIN) * LIFE_HORIZON_YEARS;
   return mqtt.worlds.every(isOldest) ? mqtt : undefined;
 }
 
 /** The best arm of each protocol that advances, in the question's order. */
-export function contendersIn(arms: readonly Arm[], question: Question): readonly Arm[] {
-  const others = inOrder(arms, question).filter(({ protocol }) => !ASKED.includes(protocol));
-  const left = new Set([...ASKED, ...others.slice(0, OTHERS).map(({ protocol }) => protocol)]);
-  return bestOfEach(arms, question).filter(({ protocol }) => left.has(protocol));
+export function pickContenders(arms: readonly Arm[], question: Question): readonly Arm[] {
+  const others = rankProtocols(arms, question).filter(({ protocol }) => !ALWAYS_KEPT.includes(protocol));
+  const left = new Set([...ALWAYS_KEPT, ...others.slice(0, OTHERS).map(({ protocol }) => protocol)]);
+  return bestPerProtocol(arms, question).filter(({ protocol }) => left.has(protocol));
 }
 
 interface Round {
@@ -154,27 +154,27 @@ interface Round {
   readonly samples?: number;
 }
 
-async function lookAt(
+async function runRound(
   question: Question,
   { of: { protocols, choices, worlds, ...of }, samples }: { readonly of: Round; readonly samples: number },
-  run: (scenario: string) => Promise<Ran>,
-): Promise<Searched> {
-  const own = choices.filter(({ path }) => protocols.some((name) => isRead(path, name)));
+  run: (scenario: string) => Promise<StageResult>,
+): Promise<SearchResult> {
+  const own = choices.filter(({ path }) => protocols.some((name) => appliesTo(path, name)));
   const fixed = Object.fromEntries(
     own.flatMap(({ path, values }) => (values.length === 1 ? [[path, values[0]!]] : [])),
   );
   const { judgingFromUs, nodes, readings, plant } = question;
-  const parts = partsFor(readings, {
-    samples: of.samples ?? samples / worlds / armsOf(own, protocols),
+  const parts = selectParts(readings, {
+    samples: of.samples ?? samples / worlds / countArms(own, protocols),
     nodes,
     within: judgingFromUs === undefined ? undefined : [0, judgingFromUs],
-    signUs: signOf(plant, own.find(({ path }) => path === plant.radio.path)!.values),
+    signUs: minKeepAliveUs(plant, own.find(({ path }) => path === plant.radio.path)!.values),
   });
   const { study, isWhole } = await run(
-    scenarioOf(question, { protocols, fixed, varied: own, parts, seed: LOOK_SEED, worlds: WORLDS.slice(0, worlds) }),
+    renderScenario(question, { protocols, fixed, varied: own, parts, seed: SEARCH_SEED, worlds: SEEDS.slice(0, worlds) }),
   );
   const known = study.arms
-    .map((arm) => ({ ...arm, choices: { ...ownOf(fixed, arm), ...arm.choices } }))
+    .map((arm) => ({ ...arm, choices: { ...fixedFor(fixed, arm), ...arm.choices } }))
     .filter(({ worlds }) => worlds.some((world) => world !== undefined));
   return { study, arms: known, parts, isWhole, tried: known.length };
 }
@@ -184,36 +184,36 @@ function keyOf({ protocol, choices }: Arm): string {
 }
 
 /** The fixed settings that apply to an arm. */
-function ownOf(fixed: Parameters, { protocol }: Arm): Parameters {
-  return Object.fromEntries(Object.entries(fixed).filter(([path]) => isRead(path, protocol)));
+function fixedFor(fixed: Parameters, { protocol }: Arm): Parameters {
+  return Object.fromEntries(Object.entries(fixed).filter(([path]) => appliesTo(path, protocol)));
 }
 
 function everyOther<T>(values: readonly T[]): readonly T[] {
   return values.length > RADIOS ? values.filter((_, place) => place % 2 === 0) : values;
 }
 
-function spread<T>(values: readonly T[]): readonly T[] {
+function endsAndMiddle<T>(values: readonly T[]): readonly T[] {
   const places = Array.from({ length: THRESHOLDS }, (_, i) => Math.round((i * (values.length - 1)) / (THRESHOLDS - 1)));
   return [...new Set(places)].map((place) => values[place]!);
 }
 
-function chosenIn({ path, values }: Choice, best: readonly Arm[]): Choice["values"] {
+function bestValues({ path, values }: Choice, best: readonly Arm[]): Choice["values"] {
   return values.filter((value) => best.some(({ choices }) => choices[path] === value));
 }
 
 /** The best arms' values, plus their neighbours if values were skipped before. */
-function around(choice: Choice, best: readonly Arm[]): Choice {
+function withNeighbours(choice: Choice, best: readonly Arm[]): Choice {
   const { values } = choice;
-  const chosen = chosenIn(choice, best);
+  const chosen = bestValues(choice, best);
   if (values.length <= RADIOS) return { ...choice, values: chosen };
   const places = chosen.map((value) => values.indexOf(value));
   return { ...choice, values: values.filter((_, place) => places.some((one) => Math.abs(one - place) <= 1)) };
 }
 
 /** Sums, over protocols, the combinations of protocol-specific and common settings. */
-function armsOf(varied: readonly Choice[], protocols: readonly string[]): number {
+function countArms(varied: readonly Choice[], protocols: readonly string[]): number {
   return protocols.reduce((sum, name) => {
-    const own = varied.filter(({ path }) => isRead(path, name));
+    const own = varied.filter(({ path }) => appliesTo(path, name));
     return sum + own.reduce((product, { values }) => product * values.length, 1);
   }, 0);
 }

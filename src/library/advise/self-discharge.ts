@@ -1,19 +1,19 @@
 /** Warns when self-discharge, rather than the node's load, limits battery life. */
 import { cells } from "../../../models/battery/cells.ts";
-import { short, yearsWords } from "../../../reports/protocols/gauge.ts";
-import { listWords } from "../../../reports/protocols/words.ts";
+import { short, formatYears } from "../../../reports/protocols/gauge.ts";
+import { joinList } from "../../../reports/protocols/words.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { knownCatalogues } from "../../scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../scenario/known-catalogues.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import { isCutOff } from "./radios/life.ts";
 
 /** Warn if less than this share of the lifetime remains, or more than this share of the charge is lost. Our choices. */
-const TOLD = { lifeLeft: 0.8, chargeLost: 0.5 };
+const WARN_AT = { lifeLeft: 0.8, chargeLost: 0.5 };
 const LI_ION = "li-ion-18650";
 
 /** Share of its charge that a battery loses per year. */
-function lossOf({ kind, selfDischarge }: FreeSettings): number {
-  const { parameters } = knownCatalogues.batteries[kind as keyof typeof knownCatalogues.batteries];
+function yearlyLoss({ kind, selfDischarge }: FreeSettings): number {
+  const { parameters } = builtInCatalogues.batteries[kind as keyof typeof builtInCatalogues.batteries];
   const loss = parseQuantity("fraction", String(selfDischarge ?? parameters.selfDischarge.default));
   return loss.ok ? loss.value : 0;
 }
@@ -30,24 +30,24 @@ export function yearsWithLoss(years: number, own: number, other: number): number
  * One sentence, or none if self-discharge hardly matters.
  * @param lives network lifetimes, labelled by radio if there are several
  */
-export function selfDischargeWords(
+export function selfDischargeNotes(
   battery: FreeSettings,
   lives: readonly { readonly years: number; readonly over?: string }[],
 ): readonly string[] {
-  const [own, liIon] = [lossOf(battery), lossOf({ kind: LI_ION })];
+  const [own, liIon] = [yearlyLoss(battery), yearlyLoss({ kind: LI_ION })];
   const percent = (share: number) => `${short(100 * share)} %`;
-  if (lives.some(({ years }) => years * own > TOLD.chargeLost))
+  if (lives.some(({ years }) => years * own > WARN_AT.chargeLost))
     return [
-      `The cell loses ${percent(own)} a year by itself: however little nodes send, it is empty within ${yearsWords(1 / own)}.`,
+      `The cell loses ${percent(own)} a year by itself: however little nodes send, it is empty within ${formatYears(1 / own)}.`,
     ];
   // The user chose a specific cell.
   if (Object.hasOwn(cells, String(battery.kind))) return [];
   const shorter = lives
     .map(({ years, over }) => ({ years, over, most: yearsWithLoss(years, own, liIon) }))
-    .filter(({ years, most }) => most < TOLD.lifeLeft * years);
-  const told = [...Map.groupBy(shorter, ({ most }) => yearsWords(most))].map(([most, some]) => {
+    .filter(({ years, most }) => most < WARN_AT.lifeLeft * years);
+  const told = [...Map.groupBy(shorter, ({ most }) => formatYears(most))].map(([most, some]) => {
     const names = some.flatMap(({ over }) => over ?? []);
-    return names.length === 0 ? most : `${most} over ${listWords(names, "or")}`;
+    return names.length === 0 ? most : `${most} over ${joinList(names, "or")}`;
   });
   if (told.length === 0) return [];
   return [

@@ -1,13 +1,13 @@
 /** Selects each protocol's best settings among those tried. */
 import type { Arm } from "../../experiment/sweep/study.ts";
-import { MARGIN, meanNeedOf } from "../../verdict/need.ts";
-import { bestOf, failingOf, missedShare, serviceIn } from "../../verdict/service.ts";
-import { simulatedOf } from "../../verdict/spread.ts";
+import { EQUIVALENCE_MARGIN, meanCost } from "../../verdict/need.ts";
+import { bestReliability, checkReliabilityTarget, pooledMissRate, sumReliability } from "../../verdict/service.ts";
+import { completedRuns } from "../../verdict/spread.ts";
 import type { Choice } from "./choice.ts";
 import type { Question } from "./question.ts";
 
 /** Lifetimes within the margin are tied; the arm that misses less and reports more then wins. */
-const ALIKE = 1 + MARGIN;
+const TIE_FACTOR = 1 + EQUIVALENCE_MARGIN;
 
 interface Chosen {
   readonly arm: Arm;
@@ -19,40 +19,40 @@ interface Chosen {
  * The best arm of each protocol. Ranks by reliability target, lifetime, fewest missed alarms, then most and earliest reports.
  * @param arms those tried, each with all its tunable settings
  */
-export function bestOfEach(arms: readonly Arm[], question: Question): readonly Arm[] {
-  return chosenFrom(arms, question).map(({ arm }) => arm);
+export function bestPerProtocol(arms: readonly Arm[], question: Question): readonly Arm[] {
+  return chooseBest(arms, question).map(({ arm }) => arm);
 }
 
 /** The best arm of each protocol, longest lifetime first. */
-export function inOrder(arms: readonly Arm[], question: Question): readonly Arm[] {
-  const chosen = chosenFrom(arms, question);
+export function rankProtocols(arms: readonly Arm[], question: Question): readonly Arm[] {
+  const chosen = chooseBest(arms, question);
   return chosen.toSorted((a, b) => Number(b.doesWork) - Number(a.doesWork) || a.need - b.need).map(({ arm }) => arm);
 }
 
-function chosenFrom(arms: readonly Arm[], { protocols, choices, mayMiss }: Question): readonly Chosen[] {
+function chooseBest(arms: readonly Arm[], { protocols, choices, mayMiss }: Question): readonly Chosen[] {
   const tried = arms
-    .filter((arm) => simulatedOf(arm).length > 0)
+    .filter((arm) => completedRuns(arm).length > 0)
     .map((arm) => ({
       arm,
-      need: meanNeedOf(arm, "firstBattery"),
-      service: serviceIn(arm),
-      rank: rankOf(arm, choices),
+      need: meanCost(arm, "firstBattery"),
+      service: sumReliability(arm),
+      rank: settingsRank(arm, choices),
     }));
-  const best = bestOf(tried.map(({ service }) => service));
+  const best = bestReliability(tried.map(({ service }) => service));
   return Object.keys(protocols).flatMap((name): readonly Chosen[] => {
     const own = tried.filter(({ arm }) => arm.protocol === name);
-    const able = own.filter(({ service }) => failingOf(service, best, mayMiss) === undefined);
+    const able = own.filter(({ service }) => checkReliabilityTarget(service, best, mayMiss) === undefined);
     const least = Math.min(...able.map(({ need }) => need));
-    const alike = able.length === 0 ? own : able.filter(({ need }) => need <= ALIKE * least);
+    const alike = able.length === 0 ? own : able.filter(({ need }) => need <= TIE_FACTOR * least);
     const [first] = alike.toSorted(
-      (a, b) => missedShare(a.service) - missedShare(b.service) || a.rank - b.rank || a.need - b.need,
+      (a, b) => pooledMissRate(a.service) - pooledMissRate(b.service) || a.rank - b.rank || a.need - b.need,
     );
     return first === undefined ? [] : [{ arm: first.arm, need: first.need, doesWork: able.length > 0 }];
   });
 }
 
 /** Position of an arm's settings in their lists. Sending every reading ranks first. */
-function rankOf({ choices: chosen }: Arm, choices: readonly Choice[]): number {
+function settingsRank({ choices: chosen }: Arm, choices: readonly Choice[]): number {
   return choices.reduce((rank, { path, values }) => {
     const place = chosen[path] === undefined ? 0 : values.indexOf(chosen[path]) + 1;
     return rank * (values.length + 1) + place;

@@ -3,13 +3,13 @@
  * lossless delivery.
  */
 import type { AlarmRule } from "../../experiment/beliefs/alarm.ts";
-import { BeliefAlarms } from "../../experiment/beliefs/belief-alarms.ts";
-import { detect } from "../../experiment/beliefs/detection.ts";
-import { extremesOf } from "../draft/suggest.ts";
+import { EstimateAlarms } from "../../experiment/beliefs/belief-alarms.ts";
+import { detectEvents } from "../../experiment/beliefs/detection.ts";
+import { findValueRange } from "../draft/suggest.ts";
 import type { Readings, Series } from "./readings.ts";
 
 /** A threshold tried on the log. */
-export interface Tried {
+export interface ThresholdTrial {
   /** A reading is reported if it differs from the last one reported by more than this, in the sensor's unit. */
   readonly change: number;
   readonly reports: number;
@@ -18,16 +18,16 @@ export interface Tried {
 }
 
 /** Maps a reading to the value reported: itself, or the nearest encoder level. */
-export type Told = (reading: number) => number;
+export type Quantizer = (reading: number) => number;
 
 /** Selects alarms of the log by index. */
-export type Counting = (alarm: number) => boolean;
+export type AlarmFilter = (alarm: number) => boolean;
 
 /** Thresholds follow the series 1, 2, 5, 10, … Our choice. */
 const STEPS = [1, 2, 5];
 
 /** Statistics that determine the thresholds to try, in the sensor's unit. */
-export interface Measure {
+export interface SignalStats {
   /** Resolution: the smallest difference between readings. */
   readonly digit: number;
   /** Typical difference between consecutive readings. */
@@ -36,18 +36,18 @@ export interface Measure {
   readonly toAlarm: number;
 }
 
-export function measureOf({ series }: Pick<Readings, "series">): Measure {
-  const ways = series.flatMap(({ values, alarm }) => (alarm === undefined ? [] : waysIn(values, alarm)));
-  return { ...differencesIn(series), toAlarm: Math.min(Number.POSITIVE_INFINITY, ...ways) };
+export function signalStats({ series }: Pick<Readings, "series">): SignalStats {
+  const ways = series.flatMap(({ values, alarm }) => (alarm === undefined ? [] : alarmMargins(values, alarm)));
+  return { ...stepStats(series), toAlarm: Math.min(Number.POSITIVE_INFINITY, ...ways) };
 }
 
 /** Evaluates all thresholds from below the sensor's resolution up to the log's span, finest first. */
-export function triedOn(readings: Readings, { digit }: Measure, told: Told = (reading) => reading): readonly Tried[] {
-  const { min: low, max: high } = extremesOf(readings.series.map(({ values }) => values));
-  const tried: Tried[] = [];
+export function tryThresholds(readings: Readings, { digit }: SignalStats, quantize: Quantizer = (reading) => reading): readonly ThresholdTrial[] {
+  const { min: low, max: high } = findValueRange(readings.series.map(({ values }) => values));
+  const tried: ThresholdTrial[] = [];
   for (const change of stepsFrom(digit / 4)) {
     if (tried.length > 0 && change >= high - low) return tried;
-    tried.push(tryOn(readings, change, told));
+    tried.push(tryThreshold(readings, change, quantize));
   }
   return tried;
 }
@@ -57,12 +57,12 @@ export function triedOn(readings: Readings, { digit }: Measure, told: Told = (re
  * safety margin they stay within half the distance from normal readings to the limit, so that marginal alarms are detected too. If the
  * limit is too close for that, the margin is one step.
  */
-export function passing(
-  tried: readonly Tried[],
-  { noise, toAlarm }: Measure,
+export function safeThresholds(
+  tried: readonly ThresholdTrial[],
+  { noise, toAlarm }: SignalStats,
   mayMiss: number,
-  counts: Counting = () => true,
-): readonly Tried[] {
+  counts: AlarmFilter = () => true,
+): readonly ThresholdTrial[] {
   const failing = tried.findIndex(({ noticed }) => {
     const all = noticed.filter((_, alarm) => counts(alarm));
     return all.filter((isNoticed) => !isNoticed).length > mayMiss * all.length;
@@ -78,7 +78,7 @@ export function passing(
 const USUAL = 0.95;
 
 /** Distance from normal readings to each alarm limit. */
-function waysIn(values: Float64Array, { above, below, outside, rate }: AlarmRule): readonly number[] {
+function alarmMargins(values: Float64Array, { above, below, outside, rate }: AlarmRule): readonly number[] {
   if (rate !== undefined) return [rate.change];
   const [low, high] = [outside?.[0] ?? below, outside?.[1] ?? above];
   const calm = values.filter((value) => !(value < (low ?? value) || value > (high ?? value))).sort();
@@ -91,7 +91,7 @@ function waysIn(values: Float64Array, { above, below, outside, rate }: AlarmRule
 const DIGITS = 9;
 
 /** Statistics of the non-zero differences between consecutive readings. */
-function differencesIn(series: readonly Series[]): Pick<Measure, "digit" | "noise"> {
+function stepStats(series: readonly Series[]): Pick<SignalStats, "digit" | "noise"> {
   const all = new Float64Array(series.reduce((sum, { values }) => sum + values.length, 0));
   let count = 0;
   for (const { values } of series) {
@@ -114,15 +114,15 @@ function* stepsFrom(least: number): Generator<number> {
   }
 }
 
-function tryOn({ series, graceUs, alarms }: Readings, change: number, told: Told): Tried {
+function tryThreshold({ series, graceUs, alarms }: Readings, change: number, quantize: Quantizer): ThresholdTrial {
   let reports = 0;
   const noticed: boolean[] = [];
   series.forEach((one, number) => {
     const { timesUs, values, alarm } = one;
-    const belief = alarm && new BeliefAlarms(alarm);
-    for (const i of reportsOf(one, change, told)) {
+    const belief = alarm && new EstimateAlarms(alarm);
+    for (const i of reportedIndices(one, change, quantize)) {
       reports++;
-      belief?.step(timesUs[i]!, told(values[i]!));
+      belief?.step(timesUs[i]!, quantize(values[i]!));
     }
     if (belief === undefined) return;
     const own = alarms.filter((event) => event.series === number);
@@ -132,17 +132,17 @@ function tryOn({ series, graceUs, alarms }: Readings, change: number, told: Told
       before: Float64Array.from(own, ({ before }) => before),
     };
     const heard = new Set<number>();
-    detect(events, belief.news, { grace: graceUs, tolerance: one.tolerance }, (event) => heard.add(event));
+    detectEvents(events, belief.news, { grace: graceUs, tolerance: one.tolerance }, (event) => heard.add(event));
     noticed.push(...own.map((_, event) => heard.has(event)));
   });
   return { change, reports, noticed };
 }
 
 /** Yields the indices of the readings reported at threshold `change`. */
-export function* reportsOf({ values }: Series, change: number, told: Told = (reading) => reading): Generator<number> {
+export function* reportedIndices({ values }: Series, change: number, quantize: Quantizer = (reading) => reading): Generator<number> {
   let last = Number.NaN;
   for (let i = 0; i < values.length; i++) {
-    const value = told(values[i]!);
+    const value = quantize(values[i]!);
     if (Math.abs(value - last) <= change) continue;
     last = value;
     yield i;

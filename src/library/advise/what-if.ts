@@ -1,17 +1,17 @@
 /** Sensitivity analysis: checks whether the recommendation holds when a default assumption changes. */
 
 import type { FreeSettings } from "../../scenario/description.ts";
-import { knownCatalogues } from "../../scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../scenario/known-catalogues.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
-import { needOf } from "../../verdict/need.ts";
-import { failuresIn } from "../../verdict/order.ts";
+import { runCost } from "../../verdict/need.ts";
+import { findIneligibleArms } from "../../verdict/order.ts";
 import type { Deployment } from "./deployment.ts";
-import { partsFor } from "./parts.ts";
-import { signOf } from "./plant.ts";
+import { selectParts } from "./parts.ts";
+import { minKeepAliveUs } from "./plant.ts";
 import type { Question } from "./question.ts";
 import type { Recommendation } from "./recommendation.ts";
-import type { Rounds } from "./rounds.ts";
-import { type Part, scenarioOf } from "./scenario.ts";
+import type { StageRunner } from "./rounds.ts";
+import { type StagePlan, renderScenario } from "./scenario.ts";
 
 /** A change to one assumption. */
 interface Change {
@@ -31,35 +31,35 @@ export interface Variation {
 /** Samples of all nodes in each simulation. */
 const SAMPLES = 10_000;
 /** Within this factor of the best counts as a tie: one run cannot resolve small differences. Our choice. */
-const AS_WELL = 1.1;
+const TIE_FACTOR = 1.1;
 
-interface Asked {
+interface SensitivityOptions {
   readonly question: Question;
   readonly deployment: Deployment;
   /** The plan of the confirmation stage. */
-  readonly part: Part;
-  readonly runs: Pick<Rounds, "run">;
+  readonly part: StagePlan;
+  readonly runs: Pick<StageRunner, "run">;
 }
 
 /** Tries each change separately with one seed. Skips changes that put nodes out of reach. */
-export async function variationsOf(
+export async function testSensitivity(
   { answer, best }: Recommendation,
-  { question, deployment, part, runs }: Asked,
+  { question, deployment, part, runs }: SensitivityOptions,
 ): Promise<readonly Variation[]> {
   const changes = changesOf(question, deployment);
   const [named] = best;
   if (changes.length === 0 || named === undefined || answer.recommended.length === 0) return [];
   const { readings, nodes, plant } = question;
   const fixed = { ...part.fixed, ...Object.assign({}, ...best.map(({ arm }) => arm.choices), named.arm.choices) };
-  const parts = partsFor(readings, { samples: SAMPLES, nodes, signUs: signOf(plant, [fixed[plant.radio.path]]) });
+  const parts = selectParts(readings, { samples: SAMPLES, nodes, signUs: minKeepAliveUs(plant, [fixed[plant.radio.path]]) });
   const { study, isWhole } = await runs.run(
     "vary",
-    scenarioOf(question, {
+    renderScenario(question, {
       ...part,
       fixed,
       parts,
       varied: changes.map(({ path, values }) => ({ path, values })),
-      except: allBut(changes),
+      except: exclusions(changes),
     }),
   );
   if (!isWhole) return [];
@@ -69,16 +69,16 @@ export async function variationsOf(
     );
     const own = there.find(({ protocol }) => protocol === named.arm.protocol);
     if (own === undefined) return [];
-    const failures = failuresIn(there, question.mayMiss);
-    const needs = there.filter((arm) => !failures.has(arm)).map(({ worlds }) => needOf(worlds[0]!, "firstBattery"));
+    const failures = findIneligibleArms(there, question.mayMiss);
+    const needs = there.filter((arm) => !failures.has(arm)).map(({ worlds }) => runCost(worlds[0]!, "firstBattery"));
     return [
-      { words, holds: !failures.has(own) && needOf(own.worlds[0]!, "firstBattery") <= AS_WELL * Math.min(...needs) },
+      { words, holds: !failures.has(own) && runCost(own.worlds[0]!, "firstBattery") <= TIE_FACTOR * Math.min(...needs) },
     ];
   });
 }
 
 /** Conditions that allow only one change at a time. */
-function allBut(changes: readonly Change[]): readonly string[] {
+function exclusions(changes: readonly Change[]): readonly string[] {
   const [a, b] = changes;
   if (a === undefined || b === undefined) return [];
   return [0, 1].map((side) => `${a.path} = ${a.values[side]} and ${b.path} = ${b.values[side]}`);
@@ -100,7 +100,7 @@ function changesOf({ world }: Question, { areaM, board }: Deployment): readonly 
           {
             path: "nodes.board",
             values: [own, other] as const,
-            words: `with another board (${knownCatalogues.boards[other].name})`,
+            words: `with another board (${builtInCatalogues.boards[other].name})`,
           },
         ]
       : []),

@@ -1,13 +1,13 @@
 /** Extracts simulation results for each way to distribute a language model. */
 import { medianOf } from "../../experiment/statistics/averages.ts";
 import type { Arm, Measures, Study } from "../../experiment/sweep/study.ts";
-import type { Cost, Talk } from "./estimate.ts";
-import type { Part, Way, WayKind } from "./ways.ts";
+import type { Cost, TokenCounts } from "./estimate.ts";
+import type { StrategyPart, Strategy, StrategyKind } from "./ways.ts";
 
 /** Performance of one way to run the model. */
-export interface Result {
-  readonly kind: WayKind;
-  readonly way: Way;
+export interface ClusterResult {
+  readonly kind: StrategyKind;
+  readonly way: Strategy;
   /** Generation rate, summed over users. */
   readonly tokensPerS: number;
   /** Time from prompt to first token. */
@@ -20,17 +20,17 @@ export interface Result {
 }
 
 /** Results of the simulated ways, shortest response time first. */
-export function resultsIn(studies: readonly Study[], ways: readonly Way[], talk: Talk): readonly Result[] {
+export function collectResults(studies: readonly Study[], ways: readonly Strategy[], talk: TokenCounts): readonly ClusterResult[] {
   return ways
     .flatMap((way) => resultOf(studies, way, talk) ?? [])
     .toSorted((one, other) => one.answerS - other.answerS);
 }
 
-function resultOf(studies: readonly Study[], way: Way, talk: Talk): Result | undefined {
+function resultOf(studies: readonly Study[], way: Strategy, talk: TokenCounts): ClusterResult | undefined {
   const parts = way.parts.flatMap((part) =>
     studies.flatMap(({ arms }) => {
       const arm = arms.find(({ protocol }) => protocol === part.protocol);
-      return arm === undefined ? [] : (measured(arm, part, talk) ?? []);
+      return arm === undefined ? [] : (measurePart(arm, part, talk) ?? []);
     }),
   );
   if (parts.length < way.parts.length) return undefined;
@@ -45,7 +45,7 @@ function resultOf(studies: readonly Study[], way: Way, talk: Talk): Result | und
 }
 
 /** Medians over the runs; `undefined` if no token was generated. */
-function measured({ worlds }: Arm, { times, split }: Part, { answer }: Talk) {
+function measurePart({ worlds }: Arm, { times, split }: StrategyPart, { answer }: TokenCounts) {
   const written = worlds.filter((world) => typeof world?.tokensPerS === "number");
   if (written.length === 0) return undefined;
   const of = (read: (world: Measures) => number) => medianOf(written.map((world) => read(world!)));
@@ -57,13 +57,13 @@ function measured({ worlds }: Arm, { times, split }: Part, { answer }: Talk) {
 }
 
 /** Relative difference up to which speeds count as equal, as in study conclusions. */
-const EQUAL = 0.05;
+const TOLERANCE = 0.05;
 
 /** Whether more seeds are unnecessary: each arm's speed varies little between runs. */
-export function isCertain(study: Study): boolean {
+export function hasConverged(study: Study): boolean {
   const speeds = study.arms.map(({ worlds }) => worlds.map((world) => world?.tokensPerS ?? 0));
   return speeds.every((all) => {
     const half = (Math.max(...all) - Math.min(...all)) / 2;
-    return all.length >= 2 && half <= EQUAL * medianOf(all);
+    return all.length >= 2 && half <= TOLERANCE * medianOf(all);
   });
 }

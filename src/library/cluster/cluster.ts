@@ -1,20 +1,20 @@
 /** Finds the best way to run a language model on given machines and a network, by generating and simulating a scenario. */
 import type { Study } from "../../experiment/sweep/study.ts";
-import { type DraftedRuns, sweepDrafted } from "../sweep/drafted-sweep.ts";
+import { type DraftSweepOptions, sweepDraft } from "../sweep/drafted-sweep.ts";
 import { SCENARIO_FILE } from "../sweep/study-files.ts";
-import { isCertain, type Result, resultsIn } from "./answer.ts";
+import { hasConverged, type ClusterResult, collectResults } from "./answer.ts";
 import { tooLargeSentences } from "./larger.ts";
-import { type MachineKind, machinesOf } from "./machines.ts";
-import { type AskedModel, modelOf } from "./model.ts";
-import { networkOf } from "./network.ts";
-import { machineWords, speedWords } from "./phrases.ts";
-import { needsWorlds, roundsOf, scenarioOf } from "./scenario.ts";
-import { answerSentences, assumedSentence } from "./sentences.ts";
-import { expectedSpeed, listedMachines, type Question, type Way, waysOf } from "./ways.ts";
+import { type MachineKind, parseMachines } from "./machines.ts";
+import { type ResolvedModel, resolveModel } from "./model.ts";
+import { parseClusterNetwork } from "./network.ts";
+import { formatMachines, formatTokenRate } from "./phrases.ts";
+import { needsReplications, groupIntoRounds, buildClusterScenario } from "./scenario.ts";
+import { formatRecommendation, formatClusterAssumptions } from "./sentences.ts";
+import { expectedSpeed, expandMachineKinds, type ClusterQuestion, type Strategy, listStrategies } from "./ways.ts";
 import { ClusterError } from "./words.ts";
 
 /** Values of the command-line options of the same names. */
-export interface SaidOfCluster {
+export interface ClusterInput {
   readonly model: string;
   readonly machines: string;
   readonly quantization?: string | undefined;
@@ -25,11 +25,11 @@ export interface SaidOfCluster {
 }
 
 /** A parsed and validated query. */
-export interface AskedCluster {
-  readonly question: Question;
-  readonly model: AskedModel;
+export interface ClusterQuery {
+  readonly question: ClusterQuestion;
+  readonly model: ResolvedModel;
   /** Empty if the model does not fit the machines. */
-  readonly ways: readonly Way[];
+  readonly ways: readonly Strategy[];
   readonly title: string;
   /** Defaults that were applied; "" if none. */
   readonly assumed: string;
@@ -39,39 +39,39 @@ export interface AskedCluster {
 export interface ClusterAnswer {
   readonly sentences: readonly string[];
   /** Fastest first; empty if nothing could be simulated. */
-  readonly results: readonly Result[];
+  readonly results: readonly ClusterResult[];
   readonly study?: Study;
 }
 
 /** Prompt and answer length, the default of `inference`. */
-const TALK = 100;
+const DEFAULT_TOKENS = 100;
 /** Our choices, the same as in `inference`. */
-const MOST = { users: 1000, prompt: 1_000_000, answer: 1_000_000 };
+const LIMITS = { users: 1000, prompt: 1_000_000, answer: 1_000_000 };
 
 /**
  * Parses and validates the options.
  * @throws {ClusterError} for invalid input
  */
-export function askedCluster(said: SaidOfCluster): AskedCluster {
+export function parseCluster(said: ClusterInput): ClusterQuery {
   for (const name of ["users", "prompt", "answer"] as const) {
     const value = said[name] ?? 1;
-    if (value < 1 || value > MOST[name]) throw new ClusterError(`--${name} has to be from 1 to ${MOST[name]}.`);
+    if (value < 1 || value > LIMITS[name]) throw new ClusterError(`--${name} has to be from 1 to ${LIMITS[name]}.`);
   }
-  const model = modelOf(said.model, said.quantization);
-  const kinds = machinesOf(said.machines);
-  const question: Question = {
-    ...{ model: model.model, machines: listedMachines(kinds), network: networkOf(said.network) },
+  const model = resolveModel(said.model, said.quantization);
+  const kinds = parseMachines(said.machines);
+  const question: ClusterQuestion = {
+    ...{ model: model.model, machines: expandMachineKinds(kinds), network: parseClusterNetwork(said.network) },
     users: said.users ?? 1,
-    talk: { prompt: said.prompt ?? TALK, answer: said.answer ?? TALK },
+    talk: { prompt: said.prompt ?? DEFAULT_TOKENS, answer: said.answer ?? DEFAULT_TOKENS },
   };
   return {
-    ...{ question, model, ways: waysOf(question), title: titleOf(question, kinds) },
-    assumed: assumedSentence(question, said.prompt !== undefined || said.answer !== undefined, model.assumed),
+    ...{ question, model, ways: listStrategies(question), title: titleOf(question, kinds) },
+    assumed: formatClusterAssumptions(question, said.prompt !== undefined || said.answer !== undefined, model.assumed),
   };
 }
 
-function titleOf({ model, machines, network }: Question, kinds: readonly MachineKind[]): string {
-  const who = machineWords(machines, machines);
+function titleOf({ model, machines, network }: ClusterQuestion, kinds: readonly MachineKind[]): string {
+  const who = formatMachines(machines, machines);
   const over = machines.length > 1 ? `, over ${network.name}` : "";
   return `${model.name} on ${kinds.length > 3 ? `${machines.length} machines` : who}${over}`;
 }
@@ -80,23 +80,23 @@ function titleOf({ model, machines, network }: Question, kinds: readonly Machine
  * Simulates the relevant ways until the results converge.
  * @throws {ScenarioError | SweepStoreError}
  */
-export async function answeredCluster(asked: AskedCluster, runs: DraftedRuns): Promise<ClusterAnswer> {
+export async function simulateCluster(asked: ClusterQuery, runs: DraftSweepOptions): Promise<ClusterAnswer> {
   const { question, model, ways, title } = asked;
   if (ways.length === 0) return { sentences: tooLargeSentences(question), results: [] };
   const options = {
     ...runs,
     beatenIn: () => new Set<string>(), // Drops no arm, but spreads the arms of one seed over threads.
-    ...(needsWorlds(question.network, question.machines) && { isEnough: isCertain }),
+    ...(needsReplications(question.network, question.machines) && { isEnough: hasConverged }),
   };
   const studies: Study[] = [];
-  for (const [round, some] of roundsOf(ways).entries()) {
-    const scenario = scenarioOf(title, question, model, some);
-    studies.push(await sweepDrafted(scenario, options, PLACES[round]));
+  for (const [round, some] of groupIntoRounds(ways).entries()) {
+    const scenario = buildClusterScenario(title, question, model, some);
+    studies.push(await sweepDraft(scenario, options, ROUND_PATHS[round]));
   }
   const [study] = studies;
-  const results = resultsIn(studies, ways, question.talk);
-  if (results.length === 0) return { sentences: [unfinished(ways)], results, study: study! };
-  const sentences = answerSentences(question, results);
+  const results = collectResults(studies, ways, question.talk);
+  if (results.length === 0) return { sentences: [fallbackText(ways)], results, study: study! };
+  const sentences = formatRecommendation(question, results);
   const isWhole = results.length === ways.length;
   return {
     sentences: isWhole ? sentences : [interim(results.length, ways.length), ...sentences],
@@ -106,7 +106,7 @@ export async function answeredCluster(asked: AskedCluster, runs: DraftedRuns): P
 }
 
 /** Scenario file and result folder of each round, relative to the output folder. */
-const PLACES = [
+const ROUND_PATHS = [
   [SCENARIO_FILE, "."],
   ["others.yaml", "others"],
 ] as const;
@@ -115,8 +115,8 @@ const interim = (done: number, all: number) =>
   `Interim answer: the time was enough for ${done} of ${all} ways to run it (--time).`;
 
 /** Reports the analytical estimate when no simulation finished. */
-function unfinished(ways: readonly Way[]): string {
+function fallbackText(ways: readonly Strategy[]): string {
   const best = ways.reduce((most, one) => (expectedSpeed(one) > expectedSpeed(most) ? one : most));
-  const who = machineWords(best.parts[0]!.machines, best.parts[0]!.machines);
-  return `No simulation was finished in this time: give it more (--time). By a formula, ${who} would write about ${speedWords(expectedSpeed(best))}.`;
+  const who = formatMachines(best.parts[0]!.machines, best.parts[0]!.machines);
+  return `No simulation was finished in this time: give it more (--time). By a formula, ${who} would write about ${formatTokenRate(expectedSpeed(best))}.`;
 }

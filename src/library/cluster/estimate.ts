@@ -1,11 +1,11 @@
 /** Analytical speed estimate for a split model. It selects what to simulate and for how long, and identifies the bottleneck. */
-import { keyOf } from "../../../sim/base/chance.ts";
+import { streamKey } from "../../../sim/base/chance.ts";
 import { BITS_PER_BYTE, US_PER_S } from "../../../sim/base/units.ts";
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import type { LanguageModel } from "../../../sim/protocol/resonance/inference/language-model.ts";
-import { type Format, stateBytesOf } from "../../../sim/protocol/resonance/inference/state-bytes.ts";
-import { type Batch, type Share, workOf } from "../../../sim/protocol/resonance/inference/token-work.ts";
-import type { Network } from "./network.ts";
+import { type Format, createStateSizer } from "../../../sim/protocol/resonance/inference/state-bytes.ts";
+import { type TokenBatch, type ModelShare, stepWork } from "../../../sim/protocol/resonance/inference/token-work.ts";
+import type { ClusterNetwork } from "./network.ts";
 
 /** A component of the time per token. */
 export type Cost = "memory bandwidth" | "arithmetic" | "time per layer" | "network delay" | "network rate" | "program";
@@ -24,7 +24,7 @@ export interface Estimate {
 export interface Split {
   readonly kind: "one-machine" | "pipeline" | "tensor";
   readonly machines: readonly MachineSpeed[];
-  readonly shares: readonly Share[];
+  readonly shares: readonly ModelShare[];
   readonly users: number;
   /** Users whose tokens are computed together. */
   readonly batch: number;
@@ -32,7 +32,7 @@ export interface Split {
   readonly states?: "f16" | "i8";
 }
 
-export interface Talk {
+export interface TokenCounts {
   readonly prompt: number;
   readonly answer: number;
 }
@@ -43,10 +43,10 @@ const SUMS_PER_LAYER = 2;
 
 type Costs = Readonly<Partial<Record<Cost, number>>>;
 
-export function estimate(model: LanguageModel, split: Split, network: Network, talk: Talk): Estimate {
+export function estimate(model: LanguageModel, split: Split, network: ClusterNetwork, talk: TokenCounts): Estimate {
   const { users, batch, machines } = split;
-  const writing = stepOf(model, split, network, { users: batch, tokens: 1, before: talk.prompt + talk.answer / 2 });
-  const reading = stepOf(model, split, network, { users: batch, tokens: talk.prompt, before: 0 });
+  const writing = stepTime(model, split, network, { users: batch, tokens: 1, before: talk.prompt + talk.answer / 2 });
+  const reading = stepTime(model, split, network, { users: batch, tokens: talk.prompt, before: 0 });
   const groups = Math.ceil(users / batch);
   // In a pipeline, machines work on different groups at once, so the slowest sets the rate.
   const cycleUs = Math.max(writing.totalUs, groups * writing.longestUs);
@@ -66,18 +66,18 @@ interface StepTime {
   readonly longestUs: number;
 }
 
-function stepOf(model: LanguageModel, split: Split, network: Network, batch: Batch): StepTime {
+function stepTime(model: LanguageModel, split: Split, network: ClusterNetwork, batch: TokenBatch): StepTime {
   const { kind, machines, shares } = split;
   const computing = machines.map((machine, place) => computingCosts(model, machine, shares[place]!, batch));
   const longest = computing.reduce((most, one) => (sumOf(one) > sumOf(most) ? one : most));
   const all = [...(kind === "tensor" ? [longest] : computing), messageCosts(model, split, network, batch)].reduce(
-    added,
+    addCosts,
   );
   return { all, totalUs: sumOf(all), longest, longestUs: sumOf(longest) };
 }
 
-function computingCosts(model: LanguageModel, machine: MachineSpeed, share: Share, batch: Batch): Costs {
-  const { operations, bytes, layers = 0 } = workOf(model, share, batch, 0);
+function computingCosts(model: LanguageModel, machine: MachineSpeed, share: ModelShare, batch: TokenBatch): Costs {
+  const { operations, bytes, layers = 0 } = stepWork(model, share, batch, 0);
   const arithmeticUs = (US_PER_S * operations) / machine.operationsPerS;
   const memoryUs = (US_PER_S * bytes) / machine.bytesPerS;
   return {
@@ -86,11 +86,11 @@ function computingCosts(model: LanguageModel, machine: MachineSpeed, share: Shar
   };
 }
 
-function messageCosts(model: LanguageModel, split: Split, { oneWayUs, bitRate }: Network, batch: Batch): Costs {
+function messageCosts(model: LanguageModel, split: Split, { oneWayUs, bitRate }: ClusterNetwork, batch: TokenBatch): Costs {
   const { kind, machines, format = "v-frame", states = "f16" } = split;
   const others = machines.length - 1;
   if (others === 0) return {};
-  const bytes = bytesOf(model.width, format, states)(batch.users * batch.tokens);
+  const bytes = stateSizer(model.width, format, states)(batch.users * batch.tokens);
   const sendingUs = (US_PER_S * BITS_PER_BYTE * bytes) / bitRate;
   if (kind === "pipeline")
     return {
@@ -105,14 +105,14 @@ function messageCosts(model: LanguageModel, split: Split, { oneWayUs, bitRate }:
 const lengths = new Map<string, (tokens: number) => number>();
 
 /** Cached, since encoding a state takes milliseconds. */
-function bytesOf(width: number, format: Format, states: "f16" | "i8"): (tokens: number) => number {
+function stateSizer(width: number, format: Format, states: "f16" | "i8"): (tokens: number) => number {
   const key = `${width} ${format} ${states}`;
-  const known = lengths.get(key) ?? stateBytesOf(keyOf("inference", "encoder"), width, { states, format, kept: 1 });
+  const known = lengths.get(key) ?? createStateSizer(streamKey("inference", "encoder"), width, { states, format, kept: 1 });
   lengths.set(key, known);
   return known;
 }
 
-function added(one: Costs, other: Costs): Costs {
+function addCosts(one: Costs, other: Costs): Costs {
   const names = new Set([...Object.keys(one), ...Object.keys(other)]) as Set<Cost>;
   return Object.fromEntries([...names].map((name) => [name, (one[name] ?? 0) + (other[name] ?? 0)]));
 }

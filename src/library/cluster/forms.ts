@@ -3,15 +3,15 @@ import { join } from "node:path";
 import type { StudyAdvice } from "../../../reports/study/advice.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import { SCENARIO_FILE } from "../sweep/study-files.ts";
-import type { AskedCluster, ClusterAnswer } from "./cluster.ts";
-import { errorSentence } from "./errors.ts";
-import { layerWords, wayWords } from "./table.ts";
+import type { ClusterQuery, ClusterAnswer } from "./cluster.ts";
+import { accuracyText } from "./errors.ts";
+import { formatLayerAssignment, formatStrategy } from "./table.ts";
 
 /**
  * Formats the answer as one JSON document.
  * @param folder the result folder
  */
-export function clusterJson({ question, assumed }: AskedCluster, answer: ClusterAnswer, folder: string): string {
+export function clusterJson({ question, assumed }: ClusterQuery, answer: ClusterAnswer, folder: string): string {
   const { model, machines, network, users, talk } = question;
   const document = {
     answer: answer.sentences.join(" "),
@@ -22,9 +22,9 @@ export function clusterJson({ question, assumed }: AskedCluster, answer: Cluster
     promptTokens: talk.prompt,
     answerTokens: talk.answer,
     assumed,
-    accuracy: errorSentence(answer.results),
+    accuracy: accuracyText(answer.results),
     ways: answer.results.map((result) => ({
-      way: wayWords(question, result),
+      way: formatStrategy(question, result),
       kind: result.kind,
       tokensPerS: result.tokensPerS,
       firstTokenS: result.firstTokenS,
@@ -42,8 +42,8 @@ export function clusterJson({ question, assumed }: AskedCluster, answer: Cluster
 }
 
 /** Builds the advice section of the report page. */
-export function pageAdviceOf(
-  { question, assumed, ways }: AskedCluster,
+export function clusterAdvice(
+  { question, assumed, ways }: ClusterQuery,
   answer: ClusterAnswer,
   study: Study,
 ): StudyAdvice {
@@ -56,10 +56,10 @@ export function pageAdviceOf(
       const arm = study.arms.find((one) => one.protocol === protocol);
       const worlds = arm?.worlds.filter((world) => world !== undefined).length ?? 0;
       const settings =
-        result.kind === "alone" ? "all layers" : `${wayWords(question, result)}; layers: ${layerWords(result)}`;
+        result.kind === "alone" ? "all layers" : `${formatStrategy(question, result)}; layers: ${formatLayerAssignment(result)}`;
       return arm === undefined || worlds === 0 ? [] : [{ id: arm.id, settings, worlds }];
     }),
   );
-  const confidence = [errorSentence(answer.results), assumed].filter((sentence) => sentence !== "");
+  const confidence = [accuracyText(answer.results), assumed].filter((sentence) => sentence !== "");
   return { headline: headline!, sentences, confidence, arms };
 }

@@ -3,7 +3,7 @@
  * Source: ggml-org/ggml, docs/gguf.md, version 3 (which differs from 2 only in byte order).
  */
 import { BITS_PER_BYTE } from "../../../sim/base/units.ts";
-import { type BytesOfFile, Figures, ModelFileError, type ToldModel } from "./model-config.ts";
+import { type FileBytes, ModelFields, ModelFileError, type ModelInfo } from "./model-config.ts";
 
 const VERSIONS = [2, 3];
 const STRING = 8;
@@ -11,29 +11,29 @@ const ARRAY = 9;
 /** Size in bytes by value type; strings and arrays are length-prefixed. */
 const SIZES = [1, 1, 2, 2, 4, 4, 4, 1, 0, 0, 8, 8, 8];
 /** Our choices: several times the largest published models. */
-const MOST = { pairs: 10_000, tensors: 200_000, elements: 10_000_000, keyBytes: 65_535, dimensions: 4 };
+const LIMITS = { pairs: 10_000, tensors: 200_000, elements: 10_000_000, keyBytes: 65_535, dimensions: 4 };
 
 /**
  * Parses the header of a GGUF file.
  * @throws {ModelFileError}
  */
-export function ggufModel(file: BytesOfFile): ToldModel {
+export function readGguf(file: FileBytes): ModelInfo {
   const reader = new Reader(file);
   const version = reader.uint32(4);
   if (!VERSIONS.includes(version)) throw new ModelFileError(`it is of version ${version} of GGUF; 2 and 3 can be read`);
-  const tensors = reader.count("tensors", MOST.tensors);
-  const pairs = reader.count("settings", MOST.pairs);
+  const tensors = reader.count("tensors", LIMITS.tensors);
+  const pairs = reader.count("settings", LIMITS.pairs);
   const settings = new Map<string, unknown>();
   for (let pair = 0; pair < pairs; pair++) {
-    const key = reader.text(MOST.keyBytes);
+    const key = reader.text(LIMITS.keyBytes);
     settings.set(key, reader.value(reader.uint32()));
   }
-  return { ...shapeIn(settings), weightBits: weightBits(reader, tensors) };
+  return { ...readShape(settings), weightBits: weightBits(reader, tensors) };
 }
 
-function shapeIn(settings: ReadonlyMap<string, unknown>): ToldModel {
+function readShape(settings: ReadonlyMap<string, unknown>): ModelInfo {
   const kind = String(settings.get("general.architecture"));
-  const figures = new Figures("its header", (key) => settings.get(`${kind}.${key}`));
+  const figures = new ModelFields("its header", (key) => settings.get(`${kind}.${key}`));
   const width = figures.need("embedding_length");
   const heads = figures.need("attention.head_count");
   const keyHeads = figures.maybe("attention.head_count_kv") ?? heads;
@@ -46,7 +46,7 @@ function shapeIn(settings: ReadonlyMap<string, unknown>): ToldModel {
       ...{ width, keyHeads, keyWidth: keyHeads * headWidth, queryWidth: heads * headWidth },
       layers: figures.need("block_count"),
       hidden: (all && figures.maybe("expert_feed_forward_length")) ?? figures.need("feed_forward_length"),
-      vocabulary: words instanceof Skipped ? words.length : figures.need("vocab_size"),
+      vocabulary: words instanceof SkippedArray ? words.length : figures.need("vocab_size"),
       ...(all !== undefined && active !== undefined && { experts: { all, active } }),
     },
   };
@@ -56,9 +56,9 @@ function shapeIn(settings: ReadonlyMap<string, unknown>): ToldModel {
 function weightBits(reader: Reader, tensors: number): number | undefined {
   const begins: { readonly at: number; readonly weights: number }[] = [];
   for (let tensor = 0; tensor < tensors; tensor++) {
-    reader.text(MOST.keyBytes);
+    reader.text(LIMITS.keyBytes);
     const dimensions = reader.uint32();
-    if (dimensions > MOST.dimensions) throw new ModelFileError(`one of its tensors has ${dimensions} dimensions`);
+    if (dimensions > LIMITS.dimensions) throw new ModelFileError(`one of its tensors has ${dimensions} dimensions`);
     let weights = 1;
     for (let one = 0; one < dimensions; one++) weights *= reader.uint64();
     reader.uint32(); // tensor type
@@ -70,7 +70,7 @@ function weightBits(reader: Reader, tensors: number): number | undefined {
 }
 
 /** Placeholder for an array of which only the length is needed. */
-class Skipped {
+class SkippedArray {
   readonly length: number;
   constructor(length: number) {
     this.length = length;
@@ -79,10 +79,10 @@ class Skipped {
 
 /** Sequential reader of GGUF values. */
 class Reader {
-  private readonly file: BytesOfFile;
+  private readonly file: FileBytes;
   private at = 0;
 
-  constructor(file: BytesOfFile) {
+  constructor(file: FileBytes) {
     this.file = file;
   }
 
@@ -117,21 +117,21 @@ class Reader {
 
   /** @returns a number, string, boolean or numeric array; for other arrays only their length */
   value(type: number): unknown {
-    if (type === STRING) return this.take(this.count("bytes in a text", MOST.elements)).toString("utf8");
+    if (type === STRING) return this.take(this.count("bytes in a text", LIMITS.elements)).toString("utf8");
     if (type === ARRAY) return this.array();
     const size = SIZES[type];
     if (size === undefined) throw new ModelFileError(`its header has a value of the unknown type ${type}`);
-    return numberIn(this.take(size), type);
+    return decodeScalar(this.take(size), type);
   }
 
   private array(): unknown {
     const type = this.uint32();
-    const length = this.count("elements in a list", MOST.elements);
-    if (type !== STRING && type !== ARRAY && length <= MOST.pairs)
+    const length = this.count("elements in a list", LIMITS.elements);
+    if (type !== STRING && type !== ARRAY && length <= LIMITS.pairs)
       return Array.from({ length }, () => this.value(type));
     if (type !== STRING && type !== ARRAY) this.at += length * (SIZES[type] ?? 0);
     else for (let one = 0; one < length; one++) type === STRING ? this.skipText() : this.array();
-    return new Skipped(length);
+    return new SkippedArray(length);
   }
 
   private skipText(): void {
@@ -140,7 +140,7 @@ class Reader {
   }
 }
 
-function numberIn(bytes: Buffer, type: number): number | boolean {
+function decodeScalar(bytes: Buffer, type: number): number | boolean {
   if (type === 6) return bytes.readFloatLE();
   if (type === 12) return bytes.readDoubleLE();
   if (type === 7) return bytes[0] !== 0;

@@ -1,66 +1,66 @@
 /** Suggests hardware for a model that does not fit the user's machines. */
-import { capital, listWords } from "../../../reports/protocols/words.ts";
+import { capital, joinList } from "../../../reports/protocols/words.ts";
 import { estimate } from "./estimate.ts";
 import { bySize, sizedName } from "./machine-names.ts";
-import { type MachineKind, machinesOf } from "./machines.ts";
-import { gigabytes, machineWords, speedWords } from "./phrases.ts";
-import { listedMachines, neededBytes, type Question, waysOf } from "./ways.ts";
+import { type MachineKind, parseMachines } from "./machines.ts";
+import { formatGigabytes, formatMachines, formatTokenRate } from "./phrases.ts";
+import { expandMachineKinds, neededBytes, type ClusterQuestion, listStrategies } from "./ways.ts";
 
 /** Additional machines of the user's kind to try. Our choice. */
-const MORE = 16;
+const MAX_EXTRA = 16;
 /** Alternative computers to suggest. */
-const OTHERS = 2;
+const MAX_OTHERS = 2;
 
 /** Explains how much memory is missing and which machines would suffice. */
-export function tooLargeSentences(question: Question): readonly string[] {
+export function tooLargeSentences(question: ClusterQuestion): readonly string[] {
   const { model, machines } = question;
   const needed = neededBytes(question);
   const there = machines.reduce((sum, { memoryBytes }) => sum + memoryBytes, 0);
-  const who = capital(machineWords(machines, machines));
+  const who = capital(formatMachines(machines, machines));
   const holding =
     machines.length === 1
-      ? `${who} has ${gigabytes(there)} for models`
-      : `${who} have ${gigabytes(there)} for models together`;
+      ? `${who} has ${formatGigabytes(there)} for models`
+      : `${who} have ${formatGigabytes(there)} for models together`;
   const missing =
-    needed > there ? `: ${gigabytes(needed - there)} are missing` : ", but their parts do not fit each memory";
-  const enough = [...moreOfThem(question), ...othersFor(question, needed)];
+    needed > there ? `: ${formatGigabytes(needed - there)} are missing` : ", but their parts do not fit each memory";
+  const enough = [...suggestMore(question), ...suggestOthers(question, needed)];
   return [
-    `${model.name} does not fit. It takes ${gigabytes(needed)}, and ${lowered(holding, who)}${missing}.`,
-    ...(enough.length === 0 ? [] : [`${capital(listWords(enough, "or"))} would do.`]),
+    `${model.name} does not fit. It takes ${formatGigabytes(needed)}, and ${lowerArticle(holding, who)}${missing}.`,
+    ...(enough.length === 0 ? [] : [`${capital(joinList(enough, "or"))} would do.`]),
     "Fewer bits for its weights make it smaller (--quantization q3).",
   ];
 }
 
 /** Leaves proper names unchanged. */
-function lowered(text: string, who: string): string {
+function lowerArticle(text: string, who: string): string {
   return who.startsWith("The ") || who.startsWith("One ") ? text.charAt(0).toLowerCase() + text.slice(1) : text;
 }
 
 /** "2 more Mac mini M4". */
-function moreOfThem(question: Question): readonly string[] {
+function suggestMore(question: ClusterQuestion): readonly string[] {
   const kinds = [...new Set(question.machines.map(({ kind }) => kind))];
   const largest = kinds.reduce((most, one) => (one.speed.memoryBytes > most.speed.memoryBytes ? one : most));
-  for (let more = 1; more <= MORE; more++) {
+  for (let more = 1; more <= MAX_EXTRA; more++) {
     const all: readonly MachineKind[] = kinds.map((kind) =>
       kind === largest ? { ...kind, count: kind.count + more } : kind,
     );
-    if (waysOf({ ...question, machines: listedMachines(all) }).length > 0)
+    if (listStrategies({ ...question, machines: expandMachineKinds(all) }).length > 0)
       return [`${more} more ${largest.isNamed ? `like ${largest.name}` : largest.name}`];
   }
   return [];
 }
 
 /** The smallest computers that fit the model alone. */
-function othersFor(question: Question, needed: number): readonly string[] {
+function suggestOthers(question: ClusterQuestion, needed: number): readonly string[] {
   const { model, network, users, talk } = question;
   return bySize
     .filter(({ board }) => board.models.keptBytes >= needed)
-    .slice(0, OTHERS)
+    .slice(0, MAX_OTHERS)
     .map((computer) => {
-      const [kind] = machinesOf(computer.id);
+      const [kind] = parseMachines(computer.id);
       const shares = [{ layers: model.layers, part: 1, output: 1 }];
       const split = { kind: "one-machine", machines: [kind!.speed], shares, users, batch: users } as const;
       const { tokensPerS } = estimate(model, split, network, talk);
-      return `a ${sizedName(computer)} alone (about ${speedWords(tokensPerS)})`;
+      return `a ${sizedName(computer)} alone (about ${formatTokenRate(tokensPerS)})`;
     });
 }

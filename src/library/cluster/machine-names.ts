@@ -1,14 +1,14 @@
 /** Matches free-form names to catalogue computers: "Raspberry Pi 5s", "MacBook Pro M4 Max", "PC with RTX 3090". */
 import { computers as catalogue } from "../../../models/board/computer/catalogue.ts";
-import type { KnownComputer } from "../../../models/board/computer/computer.ts";
-import { ClusterError, nearTo, wordsOf } from "./words.ts";
+import type { CatalogueComputer } from "../../../models/board/computer/computer.ts";
+import { ClusterError, findNearMatches, tokenizeName } from "./words.ts";
 
 export interface NamedComputer {
   readonly id: string;
-  readonly board: KnownComputer;
+  readonly board: CatalogueComputer;
 }
 
-const computers: readonly NamedComputer[] = Object.entries<KnownComputer>(catalogue).map(([id, board]) => ({
+const computers: readonly NamedComputer[] = Object.entries<CatalogueComputer>(catalogue).map(([id, board]) => ({
   id,
   board,
 }));
@@ -24,12 +24,12 @@ const EXAMPLES: readonly (keyof typeof catalogue)[] = [
   "mini-pc-n100",
   "nvidia-dgx-spark",
 ];
-export const OWN_EXAMPLE = '"my-box: 64 GB, 200 GB/s, 100 W"';
+export const CUSTOM_EXAMPLE = '"my-box: 64 GB, 200 GB/s, 100 W"';
 
 /** Ignored when matching. */
-const FILLING = /^(?:an?|the|my|with|of|apple|geforce|gaming|ram|memory|unified)$/u;
+const STOP_WORDS = /^(?:an?|the|my|with|of|apple|geforce|gaming|ram|memory|unified)$/u;
 
-const tellingWords = (name: string) => wordsOf(name).filter((word) => !FILLING.test(word));
+const keywords = (name: string) => tokenizeName(name).filter((word) => !STOP_WORDS.test(word));
 
 /** The chip alone determines the speed of Apple computers and of PCs with NVIDIA cards. */
 function chipOf(words: readonly string[]): string | undefined {
@@ -46,13 +46,13 @@ export interface FoundComputer extends NamedComputer {
  * Finds the best match for a name given without a memory size.
  * @throws {ClusterError}
  */
-export function computerNamed(name: string): FoundComputer {
-  const words = tellingWords(name);
+export function findComputer(name: string): FoundComputer {
+  const words = keywords(name);
   const chip = chipOf(words);
   const isTelling = chip !== undefined || words.some((word) => word.length > 1);
   const all = kinds.flatMap((one) =>
     [one.id, one.board.name]
-      .map((own) => ({ one, own: tellingWords(own) }))
+      .map((own) => ({ one, own: keywords(own) }))
       .filter(({ own }) => !chip || chipOf(own) === chip),
   );
   const called = all.filter(({ own }) => isTelling && words.every((word) => own.includes(word)));
@@ -61,28 +61,28 @@ export function computerNamed(name: string): FoundComputer {
   const [best] = found.toSorted(
     (a, b) => a.own.length - b.own.length || b.one.id.localeCompare(a.one.id, "en", { numeric: true }),
   );
-  if (best === undefined) throw new ClusterError(unknown(name, chip));
+  if (best === undefined) throw new ClusterError(notFoundText(name, chip));
   const isOnly = found.every(({ one }) => one === best.one);
   return { ...best.one, isChosen: found !== called || (!isOnly && best.own.length > words.length) };
 }
 
-function unknown(name: string, chip: string | undefined): string {
-  const related = chip && kinds.filter(({ board }) => chipOf(tellingWords(board.name))?.startsWith(`${chip} `));
+function notFoundText(name: string, chip: string | undefined): string {
+  const related = chip && kinds.filter(({ board }) => chipOf(keywords(board.name))?.startsWith(`${chip} `));
   const near = related ? related.map(({ id }) => id) : [];
   const names =
     near.length > 0
       ? near
-      : nearTo(
+      : findNearMatches(
           name,
           kinds.map(({ id, board }) => ({ id, names: [board.name] })),
         );
   const hint =
     names.length > 0 ? `Near matches: ${names.join(", ")}.` : `Known are for example ${EXAMPLES.join(", ")}.`;
-  return `--machines: no machine is called ${JSON.stringify(name)}. ${hint} Or say what yours has: ${OWN_EXAMPLE}. All names: npx resonance list computers`;
+  return `--machines: no machine is called ${JSON.stringify(name)}. ${hint} Or say what yours has: ${CUSTOM_EXAMPLE}. All names: npx resonance list computers`;
 }
 
 /** Looks up a computer by its catalogue key. */
-export function computerCalled(id: keyof typeof catalogue): NamedComputer {
+export function computerById(id: keyof typeof catalogue): NamedComputer {
   return { id, board: catalogue[id] };
 }
 

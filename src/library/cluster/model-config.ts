@@ -1,10 +1,10 @@
 /** Reads a model's shape and weight format from a Hugging Face transformers `config.json`. */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import type { ModelShape } from "../../../sim/protocol/resonance/inference/language-model.ts";
-import { unlessFailing } from "../unless-failing.ts";
+import { tryRead } from "../unless-failing.ts";
 
 /** Metadata from a model file. The weight format may be missing. */
-export interface ToldModel {
+export interface ModelInfo {
   readonly shape: ModelShape;
   readonly weightBits?: number | undefined;
   /** Weights are stored in another format than the one used for computing. */
@@ -19,10 +19,10 @@ export class ModelFileError extends Error {
 type Json = { readonly [key: string]: unknown };
 
 /** Our choice: ten times the largest published vocabulary. */
-const FIGURE_MAX = 10_000_000;
+const FIELD_MAX = 10_000_000;
 
 /** Looks up integer fields under the alternative names that vendors use. */
-export class Figures {
+export class ModelFields {
   private readonly given: (key: string) => unknown;
   private readonly where: string;
 
@@ -38,7 +38,7 @@ export class Figures {
       if (value === undefined || value === null) continue;
       // Some models give one value per layer; the largest determines the memory needed.
       const figure = Array.isArray(value) ? value.reduce((most, one) => Math.max(most, Number(one)), 0) : value;
-      if (typeof figure !== "number" || !Number.isInteger(figure) || figure < 0 || figure > FIGURE_MAX)
+      if (typeof figure !== "number" || !Number.isInteger(figure) || figure < 0 || figure > FIELD_MAX)
         throw new ModelFileError(
           `${key} in ${this.where} is ${JSON.stringify(value)?.slice(0, 40)}, no sensible number`,
         );
@@ -59,11 +59,11 @@ export class Figures {
  * Parses the text of a `config.json`.
  * @throws {ModelFileError}
  */
-export function configModel(text: string): ToldModel {
-  const whole = objectOf(text);
+export function readModelConfig(text: string): ModelInfo {
+  const whole = parseObject(text);
   // Multimodal models nest the language model's settings.
   const config = (whole.text_config ?? whole.llm_config ?? whole) as Json;
-  const figures = new Figures("config.json", (key) => config[key]);
+  const figures = new ModelFields("config.json", (key) => config[key]);
   const width = figures.need("hidden_size", "n_embd", "d_model");
   const heads = figures.need("num_attention_heads", "n_head", "n_heads");
   const keyHeads = figures.maybe("num_key_value_heads", "n_head_kv", "num_kv_heads") ?? heads;
@@ -96,8 +96,8 @@ function numberBits(type: unknown): number | undefined {
   return bits === undefined ? undefined : Number(bits);
 }
 
-function objectOf(text: string): Json {
-  const value: unknown = unlessFailing(() => JSON.parse(text));
+function parseObject(text: string): Json {
+  const value: unknown = tryRead(() => JSON.parse(text));
   if (typeof value === "object" && value !== null && !Array.isArray(value)) return value as Json;
   throw new ModelFileError("it is not a JSON document with settings");
 }
@@ -114,21 +114,21 @@ function quantizedBits(given: Json): number | undefined {
   return bits + SCALE_BITS / (typeof group === "number" && group > 0 ? group : 64);
 }
 
-export interface BytesOfFile {
+export interface FileBytes {
   /** @throws {ModelFileError} if the range is past the end of the file */
   at(from: number, length: number): Buffer;
 }
 
 /** Header values are small and contiguous, so reads are buffered. */
-const PIECE = 2 ** 20;
+const CHUNK_BYTES = 2 ** 20;
 
 /** Opens a file, runs `work` on it and closes it. File system errors propagate. */
-export function withBytes<A>(path: string, work: (file: BytesOfFile) => A): A {
+export function withBytes<A>(path: string, work: (file: FileBytes) => A): A {
   const file = openSync(path, "r");
   let pieceAt = 0;
   let piece: Buffer = Buffer.alloc(0);
   const read = (from: number, length: number): Buffer => {
-    const bytes = Buffer.alloc(Math.max(length, PIECE));
+    const bytes = Buffer.alloc(Math.max(length, CHUNK_BYTES));
     return bytes.subarray(0, readSync(file, bytes, 0, bytes.length, from));
   };
   try {

@@ -3,7 +3,7 @@ import { type LocalNetwork, localNetworks } from "../../../models/link/local-net
 import { parseQuantity, printQuantity } from "../../scenario/quantity.ts";
 import { ClusterError } from "./words.ts";
 
-export interface Network {
+export interface ClusterNetwork {
   /** Display name, such as "Wi-Fi". */
   readonly name: string;
   /** Settings of a `switched` link. */
@@ -16,9 +16,9 @@ export interface Network {
   readonly isAssumed: boolean;
 }
 
-type Known = keyof typeof localNetworks;
+type NetworkId = keyof typeof localNetworks;
 
-const NAMES: { readonly [network in Known]: string } = {
+const DISPLAY_NAMES: { readonly [network in NetworkId]: string } = {
   gigabit: "gigabit cables",
   "2.5-gigabit": "2.5-gigabit cables",
   "5-gigabit": "5-gigabit cables",
@@ -32,7 +32,7 @@ const NAMES: { readonly [network in Known]: string } = {
 };
 
 /** Accepted spellings, most specific first. */
-const CALLED: readonly (readonly [pattern: RegExp, network: Known])[] = [
+const NAME_PATTERNS: readonly (readonly [pattern: RegExp, network: NetworkId])[] = [
   [/rdma/u, "thunderbolt-rdma"],
   [/thunderbolt|^tb ?[345]$/u, "thunderbolt"],
   [/wi-?fi|wlan|wireless/u, "wifi"],
@@ -49,48 +49,48 @@ const CALLED: readonly (readonly [pattern: RegExp, network: Known])[] = [
  * Parses `--network`: a name, a round-trip time, a bit rate, or several of these.
  * @throws {ClusterError}
  */
-export function networkOf(text: string | undefined): Network {
+export function parseClusterNetwork(text: string | undefined): ClusterNetwork {
   const pieces = (text ?? "gigabit").split(/[,;]/u).map((piece) => piece.trim());
-  let network: Known | undefined;
+  let network: NetworkId | undefined;
   let roundTripUs: number | undefined;
   let bitRate: number | undefined;
   for (const piece of pieces) {
     const time = parseQuantity("time", piece);
     const rate = parseQuantity("data-rate", piece);
-    const called = CALLED.find(([pattern]) => pattern.test(piece.toLowerCase()))?.[1];
+    const matched = NAME_PATTERNS.find(([pattern]) => pattern.test(piece.toLowerCase()))?.[1];
     if (time.ok) roundTripUs = time.value;
     else if (rate.ok && rate.value > 0) bitRate = rate.value;
-    else if (called !== undefined) network = called;
+    else if (matched !== undefined) network = matched;
     else throw new ClusterError(`--network ${JSON.stringify(text)}: ${EXPECTED}`);
   }
-  return withFigures(network ?? "gigabit", { roundTripUs, bitRate, isNamed: network !== undefined, isAssumed: !text });
+  return buildNetwork(network ?? "gigabit", { roundTripUs, bitRate, isNamed: network !== undefined, isAssumed: !text });
 }
 
-const EXPECTED = `expected ${Object.keys(NAMES).join(", ")}, or a round-trip time, such as "40 ms" (measure it with ping).`;
+const EXPECTED = `expected ${Object.keys(DISPLAY_NAMES).join(", ")}, or a round-trip time, such as "40 ms" (measure it with ping).`;
 
-interface Said {
+interface NetworkOverrides {
   readonly roundTripUs: number | undefined;
   readonly bitRate: number | undefined;
   readonly isNamed: boolean;
   readonly isAssumed: boolean;
 }
 
-function withFigures(network: Known, { roundTripUs, bitRate, isNamed, isAssumed }: Said): Network {
-  const known: LocalNetwork = localNetworks[network];
-  const [shortest, longest] = roundTripUs === undefined ? known.roundTripUs : [roundTripUs, roundTripUs];
+function buildNetwork(network: NetworkId, { roundTripUs, bitRate, isNamed, isAssumed }: NetworkOverrides): ClusterNetwork {
+  const preset: LocalNetwork = localNetworks[network];
+  const [shortest, longest] = roundTripUs === undefined ? preset.roundTripUs : [roundTripUs, roundTripUs];
   const figures = [
     ...(roundTripUs === undefined ? [] : [`${printQuantity("time", roundTripUs)} there and back`]),
     ...(bitRate === undefined ? [] : [`${printQuantity("data-rate", bitRate)}`]),
   ].join(" and ");
   return {
-    name: figures === "" ? NAMES[network] : isNamed ? `${NAMES[network]} with ${figures}` : `a network with ${figures}`,
+    name: figures === "" ? DISPLAY_NAMES[network] : isNamed ? `${DISPLAY_NAMES[network]} with ${figures}` : `a network with ${figures}`,
     link: {
       network,
       ...(roundTripUs !== undefined && { roundTrip: String(printQuantity("time", roundTripUs)) }),
       ...(bitRate !== undefined && { bitRate: String(printQuantity("data-rate", bitRate)) }),
     },
     oneWayUs: Math.sqrt(shortest * longest) / 2, // geometric mean: long delays are rare
-    bitRate: bitRate ?? known.bitRate,
+    bitRate: bitRate ?? preset.bitRate,
     isSteady: shortest === longest,
     isAssumed,
   };

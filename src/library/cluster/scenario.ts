@@ -1,37 +1,37 @@
 /** Generates the editable scenario file that `resonance cluster` simulates. */
 import { stringify } from "yaml";
 import { US_PER_S } from "../../../sim/base/units.ts";
-import type { AskedModel } from "./model.ts";
-import type { Network } from "./network.ts";
-import { expectedSpeed, type Machine, type Part, type Question, type Way } from "./ways.ts";
+import type { ResolvedModel } from "./model.ts";
+import type { ClusterNetwork } from "./network.ts";
+import { expectedSpeed, type Machine, type StrategyPart, type ClusterQuestion, type Strategy } from "./ways.ts";
 
-const COMMENT =
+const HEADER_COMMENT =
   'Written by "resonance cluster". Adjust the values to your machines, then: npx resonance run FILE, or npx resonance sweep FILE';
 /** Tokens for the slowest strategy to generate, so that varying delays average out. Our choice. */
-const TOKENS = 30;
-const TOKENS_FEWEST = 4;
+const TARGET_TOKENS = 30;
+const MIN_TOKENS = 4;
 /** Messages per run: about a second of computing. Our choice. */
-const MESSAGES = 150_000;
+const MESSAGE_BUDGET = 150_000;
 /** Replications when delays are random; enough for two digits. Our choice. */
-export const WORLDS = 4;
+export const CLUSTER_SEEDS = 4;
 
 /** Simulated time: until every strategy has generated some tokens, within the message budget if possible. */
-function durationS(ways: readonly Way[]): number {
+function durationS(strategies: readonly Strategy[]): number {
   return Math.ceil(
-    Math.max(1, untilS(ways, TOKENS_FEWEST), Math.min(untilS(ways, TOKENS), MESSAGES / messagesPerS(ways))),
+    Math.max(1, timeForTokensS(strategies, MIN_TOKENS), Math.min(timeForTokensS(strategies, TARGET_TOKENS), MESSAGE_BUDGET / messagesPerS(strategies))),
   );
 }
 
 /** Time until every strategy has generated `tokens` tokens for each user. */
-function untilS(ways: readonly Way[], tokens: number): number {
-  const times = ways
+function timeForTokensS(strategies: readonly Strategy[], tokens: number): number {
+  const times = strategies
     .flatMap(({ parts }) => parts)
     .map(({ expected, split }) => (1.5 * expected.firstUs) / US_PER_S + (tokens * split.users) / expected.tokensPerS);
   return Math.max(...times);
 }
 
-function messagesPerS(ways: readonly Way[]): number {
-  return ways
+function messagesPerS(strategies: readonly Strategy[]): number {
+  return strategies
     .flatMap(({ parts }) => parts)
     .reduce((sum, { expected, split }) => sum + (expected.messages * expected.tokensPerS) / split.batch, 0);
 }
@@ -40,28 +40,28 @@ function messagesPerS(ways: readonly Way[]): number {
  * Groups strategies into simulations, fastest first. There is one group unless tensor parallelism would exceed the message budget while a
  * slow strategy processes its prompt.
  */
-export function roundsOf(ways: readonly Way[]): readonly (readonly Way[])[] {
-  if (untilS(ways, TOKENS_FEWEST) * messagesPerS(ways) <= MESSAGES) return [ways];
-  const speed = (some: readonly Way[]) => Math.max(...some.map(expectedSpeed));
-  return [ways.filter(({ kind }) => kind === "tensor"), ways.filter(({ kind }) => kind !== "tensor")]
+export function groupIntoRounds(strategies: readonly Strategy[]): readonly (readonly Strategy[])[] {
+  if (timeForTokensS(strategies, MIN_TOKENS) * messagesPerS(strategies) <= MESSAGE_BUDGET) return [strategies];
+  const speed = (some: readonly Strategy[]) => Math.max(...some.map(expectedSpeed));
+  return [strategies.filter(({ kind }) => kind === "tensor"), strategies.filter(({ kind }) => kind !== "tensor")]
     .filter((some) => some.length > 0)
     .toSorted((one, other) => speed(other) - speed(one));
 }
 
 /** Returns the scenario as YAML. */
-export function scenarioOf(title: string, question: Question, asked: AskedModel, ways: readonly Way[]): string {
+export function buildClusterScenario(title: string, question: ClusterQuestion, resolvedModel: ResolvedModel, strategies: readonly Strategy[]): string {
   const { network } = question;
-  const parts = ways.flatMap((way) => way.parts);
-  const taking = new Set(parts.flatMap((part) => part.machines));
+  const parts = strategies.flatMap((strategy) => strategy.parts);
+  const participants = new Set(parts.flatMap((part) => part.machines));
   const machines = question.machines
-    .filter((machine) => taking.has(machine))
+    .filter((machine) => participants.has(machine))
     .map((machine, place) => ({ ...machine, own: machine, name: `machine-${place + 1}` }));
   const names = new Map(machines.map(({ own, name }) => [own, name]));
   const [first, ...others] = [...Map.groupBy(machines, ({ kind }) => kind)];
   const settings = {
     title,
     seed: "cluster",
-    duration: `${durationS(ways)} s`,
+    duration: `${durationS(strategies)} s`,
     nodes: {
       ...{ count: machines.length, gateways: 0, prefix: "machine" },
       mains: machines.map(({ name }) => name),
@@ -77,22 +77,22 @@ export function scenarioOf(title: string, question: Question, asked: AskedModel,
     },
     topology: { kind: "complete", link: { kind: "switched", ...network.link } },
     audience: "all",
-    protocols: Object.fromEntries(parts.map((part) => [part.protocol, protocolOf(part, question, asked, names)])),
-    ...(needsWorlds(network, machines) && { repeat: { seeds: WORLDS } }),
+    protocols: Object.fromEntries(parts.map((part) => [part.protocol, protocolSettings(part, question, resolvedModel, names)])),
+    ...(needsReplications(network, machines) && { repeat: { seeds: CLUSTER_SEEDS } }),
   };
-  return `# ${COMMENT}\n${stringify(settings, { lineWidth: 120, flowCollectionPadding: true })}`;
+  return `# ${HEADER_COMMENT}\n${stringify(settings, { lineWidth: 120, flowCollectionPadding: true })}`;
 }
 
 /** Whether results vary with the seed. */
-export function needsWorlds({ isSteady }: Network, machines: readonly Machine[]): boolean {
+export function needsReplications({ isSteady }: ClusterNetwork, machines: readonly Machine[]): boolean {
   return !isSteady && machines.length > 1;
 }
 
 /** @param names the machines' names in the scenario */
-function protocolOf(
-  { split, machines }: Part,
-  { talk }: Question,
-  { setting }: AskedModel,
+function protocolSettings(
+  { split, machines }: StrategyPart,
+  { talk }: ClusterQuestion,
+  { setting }: ResolvedModel,
   names: ReadonlyMap<Machine, string>,
 ) {
   const { kind, shares, users, batch, format, states } = split;

@@ -5,7 +5,7 @@ import { ClusterError } from "./words.ts";
  * Averages over a whole file, since some matrices have more precision than the name implies. Source: ggml-org/llama.cpp,
  * tools/quantize/README.md, for Llama 3.1 8B; q4, q8 and mxfp4: a block of 32 weights with its scale.
  */
-const BITS: { readonly [name: string]: number } = {
+const BITS_PER_WEIGHT: { readonly [name: string]: number } = {
   f32: 32,
   f16: 16,
   q8: 8.5,
@@ -23,7 +23,7 @@ const BITS: { readonly [name: string]: number } = {
   q2: 3.16,
 };
 
-const SAME: { readonly [name: string]: string } = {
+const ALIASES: { readonly [name: string]: string } = {
   ...{ fp32: "f32", fp16: "f16", bf16: "f16", "16bit": "f16", "16": "f16", original: "f16", none: "f16" },
   ...{ fp8: "f8", int8: "q8", "8bit": "q8", "8": "q8", "q8-0": "q8", q80: "q8" },
   ...{ "q6-k": "q6", "6bit": "q6", "6": "q6", "q5-k-m": "q5", "5bit": "q5", "5": "q5" },
@@ -41,7 +41,7 @@ const SAME: { readonly [name: string]: string } = {
   ...{ "q3-k-m": "q3", "3bit": "q3", "3": "q3", "q2-k": "q2", "2bit": "q2", "2": "q2" },
 };
 
-const written = (name: string) =>
+const normalizeName = (name: string) =>
   name
     .trim()
     .toLowerCase()
@@ -49,19 +49,19 @@ const written = (name: string) =>
     .replace(/[-\s]?bits?$/u, "bit");
 
 /** Bits per weight; `undefined` for an unknown name. */
-export function bitsOf(name: string): number | undefined {
-  const known = SAME[written(name)] ?? written(name);
-  return Object.hasOwn(BITS, known) ? BITS[known] : undefined;
+export function findWeightBits(name: string): number | undefined {
+  const canonical = ALIASES[normalizeName(name)] ?? normalizeName(name);
+  return Object.hasOwn(BITS_PER_WEIGHT, canonical) ? BITS_PER_WEIGHT[canonical] : undefined;
 }
 
 /**
  * Bits per weight.
  * @throws {ClusterError} for an unknown name
  */
-export function weightBitsOf(name: string): number {
-  const bits = bitsOf(name);
+export function parseWeightBits(name: string): number {
+  const bits = findWeightBits(name);
   if (bits !== undefined) return bits;
-  throw new ClusterError(`--quantization ${JSON.stringify(name)}: expected one of ${Object.keys(BITS).join(", ")}.`);
+  throw new ClusterError(`--quantization ${JSON.stringify(name)}: expected one of ${Object.keys(BITS_PER_WEIGHT).join(", ")}.`);
 }
 
 /** Splits a quantization suffix off a model name: "llama3:8b-q4_K_M", "Llama-3-8B-4bit". */
@@ -70,6 +70,6 @@ export function splitQuantization(name: string): { readonly name: string; readon
     name,
   );
   const [, quantization] = found ?? [];
-  if (quantization === undefined || bitsOf(quantization) === undefined) return { name };
+  if (quantization === undefined || findWeightBits(quantization) === undefined) return { name };
   return { name: name.slice(0, found!.index), quantization };
 }

@@ -2,9 +2,9 @@
 import { shortList } from "../../files/log/time-column.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { NodeRange } from "./draft.ts";
-import type { Extremes } from "./suggest.ts";
+import type { ValueRange } from "./suggest.ts";
 
-export interface Beyond {
+export interface UnreachedAlarm {
   /** The log's extreme: "the highest reading is 114.579". */
   readonly words: string;
   /** The gap to the limit exceeds the range of the readings, which suggests a typo. */
@@ -12,8 +12,8 @@ export interface Beyond {
 }
 
 /** Describes an alarm that the log never reaches; `undefined` if it is reached or has no fixed limit. */
-export function beyondLog(rule: FreeSettings | undefined, { min, max }: Extremes): Beyond | undefined {
-  const [low, high] = limitsOf(rule);
+export function checkAlarmReached(rule: FreeSettings | undefined, { min, max }: ValueRange): UnreachedAlarm | undefined {
+  const [low, high] = ruleLimits(rule);
   const sides = [
     { beyond: high - max, words: `the highest reading is ${max}` },
     { beyond: min - low, words: `the lowest reading is ${min}` },
@@ -26,21 +26,21 @@ export function beyondLog(rule: FreeSettings | undefined, { min, max }: Extremes
 }
 
 /** The lower and upper limit; NaN if absent. */
-function limitsOf({ above, below, outside }: FreeSettings = {}): readonly number[] {
+function ruleLimits({ above, below, outside }: FreeSettings = {}): readonly number[] {
   return ((outside ?? [below, above]) as readonly unknown[]).map((said) => Number.parseFloat(String(said)));
 }
 
 
-const NAMED = 3;
+const MAX_LISTED_NODES = 3;
 
 /** Warns of nodes whose readings are all in alarm: without an onset, detection cannot be measured. */
-export function constantAlarm(rule: FreeSettings | undefined, ranges: readonly NodeRange[]): string | undefined {
-  const always = ranges.filter((range) => isAlways(rule, range)).map(({ node }) => node);
+export function constantAlarmWarning(rule: FreeSettings | undefined, ranges: readonly NodeRange[]): string | undefined {
+  const always = ranges.filter((range) => isAlwaysInAlarm(rule, range)).map(({ node }) => node);
   if (always.length === 0) return undefined;
-  return `Warning: All readings of ${shortList(always, NAMED)} are an alarm, so no alarm begins there that could be missed. Nodes with limits of their own need a scenario: see resonance init.`;
+  return `Warning: All readings of ${shortList(always, MAX_LISTED_NODES)} are an alarm, so no alarm begins there that could be missed. Nodes with limits of their own need a scenario: see resonance init.`;
 }
 
-function isAlways(rule: FreeSettings | undefined, { min, max }: NodeRange): boolean {
-  const [low, high] = limitsOf(rule);
+function isAlwaysInAlarm(rule: FreeSettings | undefined, { min, max }: NodeRange): boolean {
+  const [low, high] = ruleLimits(rule);
   return min > high || max < low;
 }

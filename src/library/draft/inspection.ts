@@ -1,42 +1,42 @@
 /** Reports how a log is parsed, for `resonance inspect`. */
-import { gapsOf, traceWarnings } from "../../../models/sensor/csv/csv-warnings.ts";
+import { findGaps, traceWarnings } from "../../../models/sensor/csv/csv-warnings.ts";
 import { ABSENT_PERIODS } from "../../../models/sensor/csv/log-sensor.ts";
 import { count } from "../../../reports/number.ts";
 import { printable } from "../../../reports/text.ts";
-import { type Settled, settle } from "../../files/log/settle.ts";
-import { settleTexts } from "../../files/log/settle-texts.ts";
-import type { Wishes } from "../../files/log/wishes.ts";
+import { type DetectedLog, detectLog } from "../../files/log/settle.ts";
+import { detectTextLog } from "../../files/log/settle-texts.ts";
+import type { LogHints } from "../../files/log/wishes.ts";
 import type { LogText } from "../../files/table/sample.ts";
-import { type LogSummary, momentText, summaryOf, summarySentence, timeKind, valueText } from "./log-summary.ts";
-import { type InspectedTexts, inspectedTexts } from "./texts-summary.ts";
+import { type LogSummary, formatLogTime, summarizeLog, formatLogSummary, timeKind, formatValueColumns } from "./log-summary.ts";
+import { type TextLogInspection, inspectTextLog } from "./texts-summary.ts";
 
 /**
  * Summarises a numeric or text log.
  * @throws {SettingError} if the log is unreadable or ambiguous
  */
-export function inspectionOf(log: LogText, fileName: string, wishes: Wishes): LogSummary | InspectedTexts {
-  const texts = settleTexts(log, fileName, wishes);
-  return texts === undefined ? ofReadings(settle(log, fileName, wishes)) : inspectedTexts(texts);
+export function inspectLogText(log: LogText, fileName: string, wishes: LogHints): LogSummary | TextLogInspection {
+  const texts = detectTextLog(log, fileName, wishes);
+  return texts === undefined ? inspectReadings(detectLog(log, fileName, wishes)) : inspectTextLog(texts);
 }
 
-function ofReadings(settled: Settled): LogSummary {
+function inspectReadings(settled: DetectedLog): LogSummary {
   const { fileName, rows, recordings } = settled;
-  const gaps = gapsOf(recordings, ABSENT_PERIODS * recordings.periodUs);
+  const gaps = findGaps(recordings, ABSENT_PERIODS * recordings.periodUs);
   const warnings = traceWarnings({ fileName, rows, recordings, gaps, listed: undefined, traces: [], noun: "reading" });
-  return summaryOf(settled, warnings);
+  return summarizeLog(settled, warnings);
 }
 
 /** Formats the summary line, followed by the columns it is based on. */
-export function inspectedText(log: LogSummary): string {
+export function formatLogInspection(log: LogSummary): string {
   const { time, timeForm, zone, unit, node, nodes, otherValues, first, last } = log;
   const kind = timeKind(log);
   const at = (one: typeof first) =>
-    `${one.value} at ${momentText(one.time, kind)}${one.node === null ? "" : ` (${one.node})`}`;
+    `${one.value} at ${formatLogTime(one.time, kind)}${one.node === null ? "" : ` (${one.node})`}`;
   const lines = [
     ["time", `${time} (${timeForm}${kind !== "instant" ? "" : `; ${zone === null ? "UTC" : zone.join(", ")}`})`],
     [
       "reading",
-      `${valueText(log)}${unit === null ? "" : ` in ${unit}`}${log.metric === null ? "" : ` of ${log.metric}`}`,
+      `${formatValueColumns(log)}${unit === null ? "" : ` in ${unit}`}${log.metric === null ? "" : ` of ${log.metric}`}`,
     ],
     ...(otherValues.length === 0 ? [] : [["or", `${otherValues.slice(0, 12).join(", ")} (--value)`]]),
     [
@@ -48,5 +48,5 @@ export function inspectedText(log: LogSummary): string {
     ["first", at(first)],
     ["last", at(last)],
   ];
-  return `${summarySentence(log)}\n${lines.map(([name, text]) => `  ${name!.padEnd(8)} ${printable(text!)}\n`).join("")}`;
+  return `${formatLogSummary(log)}\n${lines.map(([name, text]) => `  ${name!.padEnd(8)} ${printable(text!)}\n`).join("")}`;
 }

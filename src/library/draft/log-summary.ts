@@ -1,11 +1,11 @@
 /** Summary of a parsed numeric log, as a JSON object and as one line of text. */
-import { count, counted, duration, roundDuration } from "../../../reports/number.ts";
+import { count, formatCountWithNoun, duration, formatRoundedDuration } from "../../../reports/number.ts";
 import { capital } from "../../../reports/protocols/words.ts";
 import { printable } from "../../../reports/text.ts";
-import type { Settled } from "../../files/log/settle.ts";
+import type { DetectedLog } from "../../files/log/settle.ts";
 import { shortList } from "../../files/log/time-column.ts";
 import { timestampText } from "../../files/table/timestamp.ts";
-import { extremesOf } from "./suggest.ts";
+import { findValueRange } from "./suggest.ts";
 
 export interface LogReading {
   /** ISO 8601 in UTC; elapsed time counts from 1970-01-01T00:00:00Z. */
@@ -49,9 +49,9 @@ export interface LogSummary {
   readonly warnings: readonly string[];
 }
 
-export function summaryOf(settled: Settled, warnings: readonly string[] = []): LogSummary {
+export function summarizeLog(settled: DetectedLog, warnings: readonly string[] = []): LogSummary {
   const { columns, format, rows, recordings, unit, fileName } = settled;
-  const { first, last, min, max } = extremes(settled);
+  const { first, last, min, max } = findBounds(settled);
   return {
     ...{ file: fileName, time: columns.timestamp, timeForm: format.time, value: columns.value, unit: unit ?? null },
     ...{ node: columns.node ?? null, zone: format.zone ?? null, metric: format.metric ?? null },
@@ -64,50 +64,50 @@ export function summaryOf(settled: Settled, warnings: readonly string[] = []): L
     ...{ leftOut: rows.skipped.count, empty: rows.emptyCount, periodS: recordings.periodUs / 1e6 },
     ...{ spanS: (last.us - first.us) / 1e6, first: first.reading, last: last.reading, min, max },
     warnings: [
-      ...[...settled.notes, ...aboutColumns(settled), ...aboutSilence(settled)].map((note) => `${capital(note)}.`),
+      ...[...settled.notes, ...unreadColumnNotes(settled), ...silentNodeNotes(settled)].map((note) => `${capital(note)}.`),
       ...warnings,
     ],
   };
 }
 
-function aboutColumns({ alikeValues, columns: { value } }: Settled): readonly string[] {
+function unreadColumnNotes({ alikeValues, columns: { value } }: DetectedLog): readonly string[] {
   if (alikeValues.length < 2) return [];
   return [
     `only ${value} is read; if ${shortList(alikeValues)} are sensors of their own, --value all reads each as a node`,
   ];
 }
 
-function aboutSilence({ rows: { nodeNames }, recordings: { nodes } }: Settled): readonly string[] {
+function silentNodeNotes({ rows: { nodeNames }, recordings: { nodes } }: DetectedLog): readonly string[] {
   return nodeNames === undefined
     ? []
-    : silentWords(nodes.map(({ timesUs }, at) => ({ name: nodeNames[at]!, timesUs })));
+    : describeSilentNodes(nodes.map(({ timesUs }, at) => ({ name: nodeNames[at]!, timesUs })));
 }
 
-interface Timed {
+interface TimedReading {
   readonly us: number;
   readonly line: number;
   readonly reading: LogReading;
 }
 
 /** The first and last reading (ties broken by line number) and the value range. */
-function extremes({ rows: { nodeNames }, recordings: { nodes, originUs } }: Settled) {
-  let first: Timed | undefined;
-  let last: Timed | undefined;
+function findBounds({ rows: { nodeNames }, recordings: { nodes, originUs } }: DetectedLog) {
+  let first: TimedReading | undefined;
+  let last: TimedReading | undefined;
   for (const [at, { timesUs, values, lines }] of nodes.entries()) {
-    const read = (k: number): Timed => ({
+    const read = (k: number): TimedReading => ({
       us: timesUs[k]!,
       line: lines[k]!,
-      reading: { time: instantText(originUs + timesUs[k]!), value: values[k]!, node: nodeNames?.[at] ?? null },
+      reading: { time: formatInstant(originUs + timesUs[k]!), value: values[k]!, node: nodeNames?.[at] ?? null },
     });
     const [begin, end] = [read(0), read(values.length - 1)];
     if (first === undefined || begin.us < first.us || (begin.us === first.us && begin.line < first.line)) first = begin;
     if (last === undefined || end.us > last.us || (end.us === last.us && end.line > last.line)) last = end;
   }
-  return { first: first!, last: last!, ...extremesOf(nodes.map(({ values }) => values)) };
+  return { first: first!, last: last!, ...findValueRange(nodes.map(({ values }) => values)) };
 }
 
 /** Formats a time as ISO 8601, with decimals as needed. */
-export function instantText(us: number): string {
+export function formatInstant(us: number): string {
   const fraction = us - Math.floor(us / 1e6) * 1e6;
   const digits = fraction % 1000 === 0 ? String(fraction / 1000).padStart(3, "0") : String(fraction).padStart(6, "0");
   return fraction === 0 ? timestampText(us) : timestampText(us).replace("Z", `.${digits}Z`);
@@ -123,7 +123,7 @@ export function timeKind({ timeForm, last }: Pick<LogSummary, "timeForm" | "last
 }
 
 /** Formats an ISO 8601 time for display. */
-export function momentText(time: string, kind: TimeKind): string {
+export function formatLogTime(time: string, kind: TimeKind): string {
   if (kind === "instant") return time.replace("T", " ");
   const seconds = Date.parse(time) / 1000;
   if (kind === "elapsed-clock") return `${Math.floor(seconds / 3600)}:${time.slice(14, -1)}`;
@@ -131,28 +131,28 @@ export function momentText(time: string, kind: TimeKind): string {
 }
 
 /** Names the value column; abbreviates a long list of per-node columns. */
-export function valueText({ value, node, nodes }: Pick<LogSummary, "value" | "node" | "nodes">): string {
+export function formatValueColumns({ value, node, nodes }: Pick<LogSummary, "value" | "node" | "nodes">): string {
   const names = node === null && nodes.length > 4 ? value.split(" + ") : [value];
   return names.length > 4 ? `${names.slice(0, 3).join(" + ")} and ${count(names.length - 3)} more` : value;
 }
 
 /** Formats a one-line summary that makes a parsing mistake easy to spot. */
-export function summarySentence(log: LogSummary): string {
+export function formatLogSummary(log: LogSummary): string {
   const { file, rows, unit, node, nodes, first, last, min, max, leftOut, empty, spanS, periodS } = log;
   const kind = timeKind(log);
   const of = (reading: LogReading) => {
     const whose = reading.node === null ? "" : ` (${reading.node})`;
-    return `${reading.value}${whose} at ${momentText(reading.time, kind)}`;
+    return `${reading.value}${whose} at ${formatLogTime(reading.time, kind)}`;
   };
-  const what = [log.metric, valueText(log), unit === null ? null : `in ${unit}`]
+  const what = [log.metric, formatValueColumns(log), unit === null ? null : `in ${unit}`]
     .filter((word) => word !== null)
     .join(" ");
-  const who = nodes.length === 0 ? "" : ` of ${counted(nodes.length, "node")}${node === null ? "" : ` (${node})`}`;
+  const who = nodes.length === 0 ? "" : ` of ${formatCountWithNoun(nodes.length, "node")}${node === null ? "" : ` (${node})`}`;
   const left =
-    leftOut === 0 ? "" : ` ${counted(leftOut, "reading")} ${empty === leftOut ? "missing" : "missing or unreadable"}.`;
+    leftOut === 0 ? "" : ` ${formatCountWithNoun(leftOut, "reading")} ${empty === leftOut ? "missing" : "missing or unreadable"}.`;
   const steps = `${duration(spanS)}, one every ${duration(periodS)}`;
   return printable(
-    `${file}: ${counted(rows, "reading")} of ${what}${who} over ${steps}; first ${of(first)}, last ${of(last)}; from ${min} to ${max}.${left}`,
+    `${file}: ${formatCountWithNoun(rows, "reading")} of ${what}${who} over ${steps}; first ${of(first)}, last ${of(last)}; from ${min} to ${max}.${left}`,
   );
 }
 
@@ -166,11 +166,11 @@ export interface NodeTimes {
 }
 
 /** Returns a note, without full stop, on nodes whose readings end early; empty if there are none. */
-export function silentWords(nodes: readonly NodeTimes[]): readonly string[] {
+export function describeSilentNodes(nodes: readonly NodeTimes[]): readonly string[] {
   const lasts = nodes.map(({ name, timesUs }) => ({ name, lastUs: timesUs.at(-1) ?? 0 }));
   const endUs = lasts.reduce((latest, { lastUs }) => Math.max(latest, lastUs), 0);
   const silent = lasts.filter(({ lastUs }) => endUs - lastUs > endUs * SILENT_SHARE);
   if (silent.length === 0) return [];
-  const each = silent.map(({ name, lastUs }) => `${name} (${roundDuration((endUs - lastUs) / 1e6)})`);
+  const each = silent.map(({ name, lastUs }) => `${name} (${formatRoundedDuration((endUs - lastUs) / 1e6)})`);
   return [`No readings at the end of the log: ${shortList(each)}; what happened there is not known`];
 }

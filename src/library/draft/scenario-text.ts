@@ -3,9 +3,9 @@
 import { count, duration } from "../../../reports/number.ts";
 import type { TableFormat } from "../../files/table/format.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import type { Limits, Suggestion } from "./suggest.ts";
+import type { SuggestedLimits, SuggestedSettings } from "./suggest.ts";
 
-export interface LogFacts {
+export interface LogProperties {
   readonly fileName: string;
   /** Relative to the scenario's folder. */
   readonly path: string;
@@ -24,34 +24,34 @@ export interface LogFacts {
 }
 
 /** Total over all nodes: about half a minute of computing on a typical machine. */
-const SAMPLES = 250_000;
+const MAX_FIRST_RUN_SAMPLES = 250_000;
 const HOUR_S = 3600;
 const DAY_S = 24 * HOUR_S;
 
-export interface SaidOfLog {
+export interface TemplateOptions {
   readonly unit: string | undefined;
   /** The alarm rule in scenario form; `undefined` for example limits that the log reaches. */
   readonly alarm: FreeSettings | undefined;
 }
 
 /** Renders the scenario for a numeric log. */
-export function scenarioText(facts: LogFacts, suggestion: Suggestion, { unit, alarm }: SaidOfLog): string {
-  const { fileName, rows, spanS, periodS } = facts;
+export function renderNumericScenario(log: LogProperties, suggestion: SuggestedSettings, { unit, alarm }: TemplateOptions): string {
+  const { fileName, rows, spanS, periodS } = log;
   const value = (one: number) => (unit === undefined ? String(one) : `${one} ${unit}`);
   const { range, tolerance, threshold, dimensions } = suggestion;
   return `# A first scenario for ${printable(fileName)}: ${count(rows)} readings over ${duration(spanS)}, one every ${duration(periodS)}.
 # Comments say why a value was chosen. Adjust the values to your deployment; "resonance list" shows all settings.
-title: ${yamlText(`Is MQTT or Resonance better for ${printable(fileName)}?`)}
+title: ${formatYamlString(`Is MQTT or Resonance better for ${printable(fileName)}?`)}
 seed: "1"
-${durationLine(facts)}
+${durationLine(log)}
 
 # Board, distances and battery are not in the log: replace these examples with yours ("resonance list boards").
-${nodesComment(facts)}
-${plantLines(facts.isShared ? facts.nodes : undefined)}
+${nodesComment(log)}
+${deploymentLines(log.isShared ? log.nodes : undefined)}
 
-${sensorLines(facts)}
+${sensorLines(log)}
 
-${alarm === undefined ? audienceLines(facts, suggestion, value) : givenAudienceLines(facts, suggestion, value, alarm)}
+${alarm === undefined ? audienceLines(log, suggestion, value) : givenAudienceLines(log, suggestion, value, alarm)}
 
 # For Resonance: all readings of the log, and a tenth to spare on either side. Values outside it are indistinguishable.
 ${dimensions === undefined ? "" : `# This many dimensions resolve ${value(tolerance)} in this range; they make longer messages.\n`}encoder: { kind: level-hdc, range: [${value(range[0])}, ${value(range[1])}]${dimensions === undefined ? "" : `, dimensions: ${dimensions}`} }
@@ -72,7 +72,7 @@ protocols:
  * Renders example settings for nodes, radio, channel and battery.
  * @param count number of nodes; `undefined` for as many as in the log
  */
-export function plantLines(count: number | undefined): string {
+export function deploymentLines(count: number | undefined): string {
   return `nodes:
 ${
   count === undefined
@@ -90,52 +90,52 @@ battery: { kind: linear, capacity: 2000 mAh }`;
 }
 
 /** Runs the whole log unless that would take too long. */
-function durationLine({ nodes, rows, isShared, spanS, periodS }: LogFacts): string {
+function durationLine({ nodes, rows, isShared, spanS, periodS }: LogProperties): string {
   const samples = isShared ? rows * nodes : rows;
-  if (samples <= SAMPLES) {
+  if (samples <= MAX_FIRST_RUN_SAMPLES) {
     return `# The run is as long as the log.${spanS > 2 * DAY_S ? " For a first look at less of it: duration: 1 d" : ""}`;
   }
-  const part = Math.max(periodS, (spanS * SAMPLES) / samples);
+  const part = Math.max(periodS, (spanS * MAX_FIRST_RUN_SAMPLES) / samples);
   const text = part >= 2 * HOUR_S ? `${Math.floor(part / HOUR_S)} h` : `${Math.ceil(part)} s`;
   return `duration: ${text} # of ${duration(spanS)}: the whole log is ${count(samples)} samples, which takes a while; without this line all of it is run`;
 }
 
-function nodesComment({ columns: { node }, isShared, nodes }: LogFacts): string {
+function nodesComment({ columns: { node }, isShared, nodes }: LogProperties): string {
   return isShared
     ? `# The log is of one sensor: ${nodes} nodes read it, each from a different offset.`
     : `# The log has ${count(nodes)} nodes (${node === undefined ? "a column each" : `column ${printable(node)}`}). With a greater count, they are copied: count: ${10 * nodes}`;
 }
 
-const TOLERANCE =
+const TOLERANCE_COMMENT =
   "Smaller differences than the tolerance count as none: it is one and a half usual steps between readings.";
 
 /** The `audience` section for a user-supplied alarm. */
 function givenAudienceLines(
-  { nodeNames, periodS }: LogFacts,
-  { perNode, tolerance }: Suggestion,
+  { nodeNames, periodS }: LogProperties,
+  { perNode, tolerance }: SuggestedSettings,
   value: (one: number) => string,
   alarm: FreeSettings,
 ): string {
   const own = (perNode ?? []).map(
-    (limits, node) => `    - { node: ${yamlText(nodeNames[node]!)}, tolerance: ${value(limits.tolerance)} }`,
+    (limits, node) => `    - { node: ${formatYamlString(nodeNames[node]!)}, tolerance: ${value(limits.tolerance)} }`,
   );
   return [
-    `# ${TOLERANCE}`,
+    `# ${TOLERANCE_COMMENT}`,
     "audience:",
     "  who: sink # the gateway",
     `  tolerance: ${value(tolerance)}`,
-    `  alarm: ${flowText(alarm)} # as given`,
-    `  grace: ${secondsText(periodS)} # an alarm still counts when it arrives up to one reading after the event`,
+    `  alarm: ${formatYamlFlow(alarm)} # as given`,
+    `  grace: ${formatPeriodSetting(periodS)} # an alarm still counts when it arrives up to one reading after the event`,
     ...(own.length === 0 ? [] : ["  perNode:", ...own]),
   ].join("\n");
 }
 
 /** Formats a value as one-line YAML. */
-function flowText(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(flowText).join(", ")}]`;
+function formatYamlFlow(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatYamlFlow).join(", ")}]`;
   if (typeof value !== "object" || value === null) return String(value);
   return `{ ${Object.entries(value)
-    .map(([name, inner]) => `${name}: ${flowText(inner)}`)
+    .map(([name, inner]) => `${name}: ${formatYamlFlow(inner)}`)
     .join(", ")} }`;
 }
 
@@ -144,8 +144,8 @@ function flowText(value: unknown): string {
  * @param value formats a reading with its unit
  */
 function audienceLines(
-  { nodeNames, periodS }: LogFacts,
-  { common, perNode, tolerance }: Suggestion,
+  { nodeNames, periodS }: LogProperties,
+  { common, perNode, tolerance }: SuggestedSettings,
   value: (one: number) => string,
 ): string {
   const lines = [
@@ -157,18 +157,18 @@ function audienceLines(
     `  tolerance: ${value(tolerance)}`,
     ...(common === undefined
       ? []
-      : [`  alarm: { above: ${value(common.above)}, example: true } # ${eventsOf(common)}`]),
-    `  grace: ${secondsText(periodS)} # an alarm still counts when it arrives up to one reading after the event`,
+      : [`  alarm: { above: ${value(common.above)}, example: true } # ${describeEvents(common)}`]),
+    `  grace: ${formatPeriodSetting(periodS)} # an alarm still counts when it arrives up to one reading after the event`,
   ];
   if (perNode === undefined) return lines.join("\n");
   const own = perNode.map(
     (limits, node) =>
-      `    - { node: ${yamlText(nodeNames[node]!)}, tolerance: ${value(limits.tolerance)}, alarm: { above: ${value(limits.above)}, example: true } } # ${eventsOf(limits)}`,
+      `    - { node: ${formatYamlString(nodeNames[node]!)}, tolerance: ${value(limits.tolerance)}, alarm: { above: ${value(limits.above)}, example: true } } # ${describeEvents(limits)}`,
   );
   return [...lines, "  perNode: # the nodes' readings lie too far apart for one alarm", ...own].join("\n");
 }
 
-function eventsOf({ share, events, heard }: Limits): string {
+function describeEvents({ share, events, heard }: SuggestedLimits): string {
   if (events === 0) return "never reached: the log's readings differ by no more than noise";
   const percent = Number((100 * share).toPrecision(3));
   const often = events === 1 ? "once" : `${count(events)} times`;
@@ -177,37 +177,37 @@ function eventsOf({ share, events, heard }: Limits): string {
   return `${percent} % of the readings are at or below it; the log goes above it ${often}${ripples}`;
 }
 
-function sensorLines({ path, columns: { timestamp, value, node }, format, otherValues }: LogFacts): string {
+function sensorLines({ path, columns: { timestamp, value, node }, format, otherValues }: LogProperties): string {
   const others = otherValues.length === 0 ? "" : ` # or: ${otherValues.slice(0, 8).map(printable).join(", ")}`;
   const lines = [
     "sensor:",
     "  kind: csv",
-    `  file: ${yamlText(path)}`,
-    `  timestamp: ${yamlText(timestamp)}`,
-    `  value: ${yamlText(value)}${others}`,
-    ...(node === undefined ? [] : [`  node: ${yamlText(node)}`]),
-    `  format: ${formatText(format)} # how the log is written: "resonance list csv"`,
+    `  file: ${formatYamlString(path)}`,
+    `  timestamp: ${formatYamlString(timestamp)}`,
+    `  value: ${formatYamlString(value)}${others}`,
+    ...(node === undefined ? [] : [`  node: ${formatYamlString(node)}`]),
+    `  format: ${formatTableSettings(format)} # how the log is written: "resonance list csv"`,
     "  # windows: failures.json # if you know when something was wrong: a list of [start, end]; these are then the events",
   ];
   return lines.join("\n");
 }
 
 /** Formats the `format` setting, omitting defaults. */
-export function formatText(format: TableFormat): string {
+export function formatTableSettings(format: TableFormat): string {
   const { grouped, order, ...others } = format;
-  const said = { ...others, ...(grouped && { grouped }), ...(order === "newest-first" && { order }) };
-  const entries = Object.entries(said).filter(([, value]) => value !== undefined);
-  const text = (value: unknown): string => (typeof value === "string" ? yamlText(value) : JSON.stringify(value));
+  const nonDefault = { ...others, ...(grouped && { grouped }), ...(order === "newest-first" && { order }) };
+  const entries = Object.entries(nonDefault).filter(([, value]) => value !== undefined);
+  const text = (value: unknown): string => (typeof value === "string" ? formatYamlString(value) : JSON.stringify(value));
   return `{ ${entries.map(([name, value]) => `${name}: ${text(value)}`).join(", ")} }`;
 }
 
 /** Formats a period in scenario syntax. */
-export function secondsText(periodS: number): string {
+export function formatPeriodSetting(periodS: number): string {
   return Number.isInteger(periodS) && periodS % 60 === 0 ? `${periodS / 60} min` : `${periodS} s`;
 }
 
 /** Formats a YAML string, quoted only if necessary. */
-export function yamlText(text: string): string {
+export function formatYamlString(text: string): string {
   const isPlain = /^[A-Za-z][\w./-]*$/.test(text) && !/^(true|false|null|yes|no|on|off|y|n)$/i.test(text);
   return isPlain ? text : JSON.stringify(text);
 }

@@ -1,31 +1,31 @@
 /** Suggests tolerance, alarm limits and encoder range from a log's readings. */
 
 /** Per node; enough to estimate the 99 % quantile to 0.05 percentage points. Our choice. */
-const SORTED_MAX = 50_000;
+const MAX_SORTED_READINGS = 50_000;
 /**
  * The alarm limit is the highest of these quantiles with enough events above the noise to measure missed alarms. An event is above the
  * noise if a deadband at the tolerance reports it. The limit may be lowered by the fraction `ROUNDING` of the readings to get a round
  * number. Our choices.
  */
-const SHARES = [0.995, 0.99, 0.98, 0.95, 0.9, 0.8, 0.7];
+const ALARM_QUANTILES = [0.995, 0.99, 0.98, 0.95, 0.9, 0.8, 0.7];
 const ENOUGH_EVENTS = 5;
-const MOSTLY = 0.9;
+const MIN_DETECTED_SHARE = 0.9;
 const ROUNDING = 0.01;
 /** Nodes whose typical ranges do not overlap get separate alarms. */
-const USUAL = [0.05, 0.95] as const;
+const TYPICAL_QUANTILES = [0.05, 0.95] as const;
 /**
  * The tolerance is 1.5 median steps between readings, which suppresses jitter in the last digit. For high-resolution sensors it is at least
  * `MIN_TOLERANCE_SHARE` of the typical range.
  */
-const STEPS = 1.5;
-const LEAST_SHARE = 0.01;
+const TOLERANCE_STEPS = 1.5;
+const MIN_TOLERANCE_SHARE = 0.01;
 /** Encoder margin on either side, as a fraction of the readings' span. */
-const RANGE_SPARE = 0.1;
-const DIMENSIONS = 384;
-const levelsOf = (dimensions: number) => dimensions / 2;
+const RANGE_MARGIN = 0.1;
+const DEFAULT_DIMENSIONS = 384;
+const levelCount = (dimensions: number) => dimensions / 2;
 
 /** Limits for one node or for all, in the log's unit. */
-export interface Limits {
+export interface SuggestedLimits {
   readonly tolerance: number;
   /** Readings above it are alarms. */
   readonly above: number;
@@ -37,12 +37,12 @@ export interface Limits {
   readonly heard: number;
 }
 
-export interface Suggestion {
+export interface SuggestedSettings {
   /** Limits shared by all nodes. With `perNode` this is `undefined`, and `tolerance` is the smallest. */
-  readonly common: Limits | undefined;
+  readonly common: SuggestedLimits | undefined;
   readonly tolerance: number;
   /** Set if one alarm does not suit all nodes. */
-  readonly perNode: readonly Limits[] | undefined;
+  readonly perNode: readonly SuggestedLimits[] | undefined;
   /** The encoder's range. */
   readonly range: readonly [number, number];
   /** Encoder dimensions needed to resolve the tolerance; `undefined` if the default suffices. */
@@ -55,43 +55,43 @@ export interface Suggestion {
  * Suggests settings.
  * @param recordings each node's values in time order
  */
-export function suggest(recordings: readonly Float64Array[]): Suggestion {
-  const sorted = recordings.map((values) => sortedPart(values));
-  const lows = sorted.map((values) => quantile(values, USUAL[0]));
-  const highs = sorted.map((values) => quantile(values, USUAL[1]));
+export function suggestSettings(recordings: readonly Float64Array[]): SuggestedSettings {
+  const sorted = recordings.map((values) => sortedSample(values));
+  const lows = sorted.map((values) => quantile(values, TYPICAL_QUANTILES[0]));
+  const highs = sorted.map((values) => quantile(values, TYPICAL_QUANTILES[1]));
   const isAlike = Math.max(...lows) <= Math.min(...highs);
-  const common = isAlike ? limitsOf(recordings, merged(sorted)) : undefined;
-  const perNode = isAlike ? undefined : recordings.map((values, node) => limitsOf([values], sorted[node]!));
+  const common = isAlike ? suggestLimits(recordings, mergeSorted(sorted)) : undefined;
+  const perNode = isAlike ? undefined : recordings.map((values, node) => suggestLimits([values], sorted[node]!));
   const tolerance = common?.tolerance ?? Math.min(...perNode!.map((limits) => limits.tolerance));
-  const range = rangeOf(recordings, Math.max(tolerance, ...(perNode ?? []).map((limits) => limits.tolerance)));
+  const range = encoderRange(recordings, Math.max(tolerance, ...(perNode ?? []).map((limits) => limits.tolerance)));
   const width = range[1] - range[0];
-  const wanted = width / tolerance;
-  const factor = 2 ** Math.max(0, Math.ceil(Math.log2(wanted / levelsOf(DIMENSIONS))));
+  const levelsNeeded = width / tolerance;
+  const factor = 2 ** Math.max(0, Math.ceil(Math.log2(levelsNeeded / levelCount(DEFAULT_DIMENSIONS))));
   return {
     ...{ common, tolerance, perNode, range },
-    dimensions: factor === 1 ? undefined : Math.min(65_536, DIMENSIONS * factor),
+    dimensions: factor === 1 ? undefined : Math.min(65_536, DEFAULT_DIMENSIONS * factor),
     threshold: Number((tolerance / width).toPrecision(3)),
   };
 }
 
 /** @param sorted the readings of all recordings */
-function limitsOf(recordings: readonly Float64Array[], sorted: Float64Array): Limits {
-  const usual = quantile(sorted, USUAL[1]) - quantile(sorted, USUAL[0]);
-  const steps = merged(recordings.map(stepsIn));
+function suggestLimits(recordings: readonly Float64Array[], sorted: Float64Array): SuggestedLimits {
+  const usual = quantile(sorted, TYPICAL_QUANTILES[1]) - quantile(sorted, TYPICAL_QUANTILES[0]);
+  const steps = mergeSorted(recordings.map(sortedSteps));
   const step = steps.length === 0 ? 0 : quantile(steps, 0.5);
   const highest = sorted[sorted.length - 1]!;
-  const moves = Math.max(STEPS * step, LEAST_SHARE * usual);
+  const moves = Math.max(TOLERANCE_STEPS * step, MIN_TOLERANCE_SHARE * usual);
   // Constant except for floating-point error: derive the tolerance from the magnitude.
-  const isStill = moves <= Math.max(Math.abs(highest), 1) * 1e-12;
-  const tolerance = Number((isStill ? Math.max(Math.abs(highest) * LEAST_SHARE, 1e-6) : moves).toPrecision(2));
+  const isConstant = moves <= Math.max(Math.abs(highest), 1) * 1e-12;
+  const tolerance = Number((isConstant ? Math.max(Math.abs(highest) * MIN_TOLERANCE_SHARE, 1e-6) : moves).toPrecision(2));
   // Only noise: no limit within the range is meaningful.
   if (highest - sorted[0]! <= 2 * tolerance) {
-    return { tolerance, above: rounded(highest + tolerance), share: 1, events: 0, heard: 0 };
+    return { tolerance, above: trimFloatError(highest + tolerance), share: 1, events: 0, heard: 0 };
   }
-  const { above, events, heard } = clearest(
-    SHARES.map((share) => {
+  const { above, events, heard } = chooseCandidate(
+    ALARM_QUANTILES.map((share) => {
       const limit = roundLimit(sorted, share);
-      const found = recordings.map((values) => eventsAbove(values, limit, tolerance));
+      const found = recordings.map((values) => countEventsAbove(values, limit, tolerance));
       const sumOf = (name: "events" | "heard") => found.reduce((sum, one) => sum + one[name], 0);
       return { above: limit, events: sumOf("events"), heard: sumOf("heard") };
     }),
@@ -100,10 +100,10 @@ function limitsOf(recordings: readonly Float64Array[], sorted: Float64Array): Li
   return { tolerance, above, share, events, heard };
 }
 
-type Tried = Pick<Limits, "above" | "events" | "heard">;
+type Candidate = Pick<SuggestedLimits, "above" | "events" | "heard">;
 
-function clearest(tried: readonly Tried[]): Tried {
-  const clear = tried.filter(({ events, heard }) => heard > 0 && heard >= MOSTLY * events);
+function chooseCandidate(tried: readonly Candidate[]): Candidate {
+  const clear = tried.filter(({ events, heard }) => heard > 0 && heard >= MIN_DETECTED_SHARE * events);
   const candidates = clear.length > 0 ? clear : tried; // the whole log may be noisy
   const most = candidates.reduce((a, b) => (b.heard > a.heard ? b : a));
   return candidates.find(({ heard }) => heard >= ENOUGH_EVENTS) ?? most;
@@ -122,9 +122,9 @@ function roundLimit(sorted: Float64Array, share: number): number {
 }
 
 /** Counts upward crossings of a limit, and those that a deadband at the tolerance reports. */
-function eventsAbove(values: Float64Array, limit: number, tolerance: number) {
+function countEventsAbove(values: Float64Array, limit: number, tolerance: number) {
   let [events, heard] = [0, 0];
-  let told = Number.NaN;
+  let lastReported = Number.NaN;
   let [isAbove, isHeard] = [false, false];
   for (const value of values) {
     if (value > limit && !isAbove) {
@@ -132,19 +132,19 @@ function eventsAbove(values: Float64Array, limit: number, tolerance: number) {
       isHeard = false;
     }
     isAbove = value > limit;
-    if (Math.abs(value - told) <= tolerance) continue;
-    if (isAbove && !isHeard && !(told > limit)) {
+    if (Math.abs(value - lastReported) <= tolerance) continue;
+    if (isAbove && !isHeard && !(lastReported > limit)) {
       heard++;
       isHeard = true;
     }
-    told = value;
+    lastReported = value;
   }
   return { events, heard };
 }
 
 /** Non-zero absolute differences between consecutive readings. */
-function stepsIn(values: Float64Array): Float64Array {
-  const stride = strideOf(values);
+function sortedSteps(values: Float64Array): Float64Array {
+  const stride = samplingStride(values);
   const steps: number[] = [];
   for (let i = 1; i < values.length; i += stride) {
     const step = Math.abs(values[i]! - values[i - 1]!);
@@ -153,23 +153,23 @@ function stepsIn(values: Float64Array): Float64Array {
   return Float64Array.from(steps).sort();
 }
 
-function rangeOf(recordings: readonly Float64Array[], tolerance: number): readonly [number, number] {
-  const { min: low, max: high } = extremesOf(recordings);
-  const spare = Math.max((high - low) * RANGE_SPARE, 2 * tolerance);
+function encoderRange(recordings: readonly Float64Array[], tolerance: number): readonly [number, number] {
+  const { min: low, max: high } = findValueRange(recordings);
+  const spare = Math.max((high - low) * RANGE_MARGIN, 2 * tolerance);
   const step = 10 ** Math.floor(Math.log10(spare));
-  return [rounded(Math.floor((low - spare) / step) * step), rounded(Math.ceil((high + spare) / step) * step)];
+  return [trimFloatError(Math.floor((low - spare) / step) * step), trimFloatError(Math.ceil((high + spare) / step) * step)];
 }
 
-function sortedPart(values: Float64Array): Float64Array {
-  const stride = strideOf(values);
+function sortedSample(values: Float64Array): Float64Array {
+  const stride = samplingStride(values);
   return stride === 1 ? values.slice().sort() : values.filter((_, i) => i % stride === 0).sort();
 }
 
-function strideOf({ length }: Float64Array): number {
-  return Math.max(1, Math.ceil(length / SORTED_MAX));
+function samplingStride({ length }: Float64Array): number {
+  return Math.max(1, Math.ceil(length / MAX_SORTED_READINGS));
 }
 
-function merged(parts: readonly Float64Array[]): Float64Array {
+function mergeSorted(parts: readonly Float64Array[]): Float64Array {
   if (parts.length === 1) return parts[0]!;
   const all = new Float64Array(parts.reduce((sum, { length }) => sum + length, 0));
   let filled = 0;
@@ -184,17 +184,17 @@ function quantile(sorted: Float64Array, share: number): number {
   return sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))]!;
 }
 
-function rounded(value: number): number {
+function trimFloatError(value: number): number {
   return Number(value.toPrecision(12)) + 0;
 }
 
-export interface Extremes {
+export interface ValueRange {
   readonly min: number;
   readonly max: number;
 }
 
 /** Returns the minimum and maximum over all recordings. */
-export function extremesOf(recordings: readonly Float64Array[]): Extremes {
+export function findValueRange(recordings: readonly Float64Array[]): ValueRange {
   let [min, max] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
   for (const values of recordings) {
     for (const value of values) {

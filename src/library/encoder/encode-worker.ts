@@ -1,7 +1,7 @@
 /** Worker thread that encodes texts while the calling thread blocks. */
 import { type EncodedText, EncoderError } from "../../../models/encoder/encoder-model.ts";
 import type { Backend } from "../../../models/encoder/text/backend.ts";
-import { answerWaiting } from "../waited-thread.ts";
+import { serveBlockingCall } from "../waited-thread.ts";
 import { openEncoder } from "./open-encoder.ts";
 
 export interface EncodeJob {
@@ -15,7 +15,7 @@ export type EncodeAnswer =
   | { readonly kind: "encoded"; readonly texts: readonly EncodedText[] }
   | { readonly kind: "refused"; readonly message: string; readonly path: readonly string[]; readonly hint: string };
 
-await answerWaiting(answer);
+await serveBlockingCall(answer);
 
 async function answer({ encoder, backend, texts }: EncodeJob): Promise<EncodeAnswer> {
   try {

@@ -1,20 +1,20 @@
 /** Benchmarks text encoders against pairs of texts with similarity scores. */
 import type { MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
-import { alignSpaces, type Space } from "../../experiment/meaning/alignment.ts";
-import { bytesOf, distanceOf, FORMS, type Form, formed } from "../../experiment/meaning/forms.ts";
+import { alignSpaces, type EmbeddingSpace } from "../../experiment/meaning/alignment.ts";
+import { vectorByteLength, embeddingDistance, VECTOR_FORMATS, type VectorFormat, applyVectorFormat } from "../../experiment/meaning/forms.ts";
 import {
   correlation,
   correlationInterval,
-  curveOf,
-  partedBy,
-  wantedOperation,
+  errorTradeoffCurve,
+  splitDistances,
+  findTargetOperatingPoint,
 } from "../../experiment/meaning/measure.ts";
-import { observed } from "../../experiment/meaning/observer.ts";
-import { isDifferent, isSame, type Pair } from "../../experiment/meaning/pair.ts";
+import { measureRotationLeakage } from "../../experiment/meaning/observer.ts";
+import { hasDifferentMeaning, hasSameMeaning, type TextPair } from "../../experiment/meaning/pair.ts";
 import type { AlignmentResult, EncoderResult, EncodersResult } from "../../experiment/meaning/result.ts";
 
-export interface Question {
-  readonly pairs: readonly Pair[];
+export interface EncoderBenchmarkOptions {
+  readonly pairs: readonly TextPair[];
   readonly source: string;
   readonly labelledBy: EncodersResult["pairs"]["labelledBy"];
   /** Acceptable miss rate for changes of meaning. */
@@ -29,17 +29,17 @@ export interface Question {
  */
 export async function measureEncoders(
   encoders: readonly MeaningEncoder[],
-  { pairs, source, labelledBy, mayMiss, isObserved }: Question,
+  { pairs, source, labelledBy, mayMiss, isObserved }: EncoderBenchmarkOptions,
 ): Promise<EncodersResult> {
   const texts = [...new Set(pairs.flatMap(({ first, second }) => [first, second]))];
   const results: EncoderResult[] = [];
-  const spaces: Space[] = [];
+  const spaces: EmbeddingSpace[] = [];
   for (const encoder of encoders) {
-    const space = await spaceOf(encoder, texts);
+    const space = await buildEmbeddingSpace(encoder, texts);
     const operations = texts.reduce((sum, text) => sum + encoder.workOf(text).operations, 0) / texts.length;
     const { backend } = encoder;
-    for (const form of FORMS)
-      results.push({ ...resultOf(space, form, { pairs, mayMiss, operations }), ...(backend && { backend }) });
+    for (const form of VECTOR_FORMATS)
+      results.push({ ...evaluateEncoder(space, form, { pairs, mayMiss, operations }), ...(backend && { backend }) });
     spaces.push(space);
   }
   return {
@@ -47,34 +47,34 @@ export async function measureEncoders(
       source,
       labelledBy,
       count: pairs.length,
-      different: pairs.filter(isDifferent).length,
-      same: pairs.filter(isSame).length,
+      different: pairs.filter(hasDifferentMeaning).length,
+      same: pairs.filter(hasSameMeaning).length,
       textBytes: texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0) / texts.length,
     },
     mayMiss,
     encoders: results,
-    alignments: alignmentsOf(spaces, pairs),
-    ...(isObserved === true && { observers: spaces.flatMap((space) => observed(space, pairs)) }),
+    alignments: alignAllSpaces(spaces, pairs),
+    ...(isObserved === true && { observers: spaces.flatMap((space) => measureRotationLeakage(space, pairs)) }),
   };
 }
 
 /** Encodes texts into a map from text to vector. */
-export async function spaceOf(encoder: MeaningEncoder, texts: readonly string[]): Promise<Space> {
+export async function buildEmbeddingSpace(encoder: MeaningEncoder, texts: readonly string[]): Promise<EmbeddingSpace> {
   const vectors = await encoder.vectorsOf(texts);
   // Tables, charts and CSV files show the name, so it includes a back end that is not the default.
   const name = encoder.backend === "native" ? `${encoder.name} (native)` : encoder.name;
   return { name, dimensions: encoder.dimensions, vectors: new Map(texts.map((text, i) => [text, vectors[i]!])) };
 }
 
-interface Measured extends Pick<Question, "pairs" | "mayMiss"> {
+interface EvaluationInput extends Pick<EncoderBenchmarkOptions, "pairs" | "mayMiss"> {
   readonly operations: number;
 }
 
-function resultOf({ name, dimensions, vectors }: Space, form: Form, measured: Measured): EncoderResult {
-  const { pairs, mayMiss, operations } = measured;
-  const received = new Map([...vectors].map(([text, vector]) => [text, formed(vector, form)]));
-  const distances = pairs.map(({ first, second }) => distanceOf(received.get(first)!, received.get(second)!));
-  const parted = partedBy(pairs, distances);
+function evaluateEncoder({ name, dimensions, vectors }: EmbeddingSpace, form: VectorFormat, input: EvaluationInput): EncoderResult {
+  const { pairs, mayMiss, operations } = input;
+  const received = new Map([...vectors].map(([text, vector]) => [text, applyVectorFormat(vector, form)]));
+  const distances = pairs.map(({ first, second }) => embeddingDistance(received.get(first)!, received.get(second)!));
+  const parted = splitDistances(pairs, distances);
   const found = correlation(
     pairs.map(({ score }) => score),
     distances.map((distance) => 1 - distance),
@@ -84,16 +84,16 @@ function resultOf({ name, dimensions, vectors }: Space, form: Form, measured: Me
     encoder: name,
     packing: form.name,
     dimensions,
-    bytes: bytesOf(form, dimensions),
+    bytes: vectorByteLength(form, dimensions),
     operations: Math.round(operations),
     correlation: found,
     correlationInterval: correlationInterval(found, pairs.length),
-    curve: curveOf(parted),
-    wanted: wantedOperation(mayMiss, parted),
+    curve: errorTradeoffCurve(parted),
+    wanted: findTargetOperatingPoint(mayMiss, parted),
   };
 }
 
 /** Aligns every pair of encoders. */
-function alignmentsOf(spaces: readonly Space[], pairs: readonly Pair[]): readonly AlignmentResult[] {
+function alignAllSpaces(spaces: readonly EmbeddingSpace[], pairs: readonly TextPair[]): readonly AlignmentResult[] {
   return spaces.flatMap((from, i) => spaces.slice(i + 1).flatMap((to) => alignSpaces(from, to, pairs) ?? []));
 }

@@ -4,7 +4,7 @@
  * Scale of the STS Benchmark (D. Cer et al., SemEval-2017 Task 1): 5 same meaning, 4 unimportant details differ, 3 important details
  * differ, 2 some details shared, 1 same topic, 0 unrelated.
  */
-import type { Pair } from "../../experiment/meaning/pair.ts";
+import type { TextPair } from "../../experiment/meaning/pair.ts";
 
 const PAIRS = `
 5	Bearing 3 is too hot.	Bearing 3 is overheating.
@@ -114,7 +114,7 @@ const PAIRS = `
 0	Coolant level is low.	The fire drill starts at noon.
 0	Spindle vibration is above the alarm limit.	All lights are off.`;
 
-export const MESSAGE_PAIRS: readonly Pair[] = PAIRS.trim()
+export const MESSAGE_PAIRS: readonly TextPair[] = PAIRS.trim()
   .split("\n")
   .map((line) => {
     const [score, first, second] = line.split("\t");

@@ -3,13 +3,13 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { EncoderError } from "../../../models/encoder/encoder-model.ts";
-import { type Cut, cutIntoPieces, cutIntoWords } from "../../../models/encoder/text/word-pieces.ts";
+import { type Tokeniser, createUnigramTokeniser, createWordTokeniser } from "../../../models/encoder/text/word-pieces.ts";
 import { systemReason } from "../system-reason.ts";
 
 export interface ModelFiles {
   /** Input for `loadGraphModel`. */
   readonly artifacts: object;
-  readonly cut: Cut;
+  readonly cut: Tokeniser;
   /** Hex hash of all bytes that affect the vectors. */
   readonly hash: string;
 }
@@ -28,29 +28,29 @@ interface ModelDocument {
 }
 
 const VOCABULARY = "vocab.json";
-const BYTES: { readonly [type: string]: number } = { float32: 4, int32: 4, bool: 1, uint8: 1, uint16: 2, float16: 2 };
+const BYTES_PER_TYPE: { readonly [type: string]: number } = { float32: 4, int32: 4, bool: 1, uint8: 1, uint16: 2, float16: 2 };
 
 /**
  * Reads a network and its vocabulary.
  * @param file path of model.json
  * @throws EncoderError for missing, corrupt or unsupported files
  */
-export function readModel(file: string): ModelFiles {
+export function readTfjsModel(file: string): ModelFiles {
   const hash = createHash("sha256");
   const read = (name: string, purpose: string) => {
-    const bytes = contentsOf(join(dirname(file), name), purpose);
+    const bytes = readModelPart(join(dirname(file), name), purpose);
     hash.update(`${bytes.length} `).update(bytes);
     return bytes;
   };
-  const document = parsed(read(basename(file), "The network"), file) as Partial<ModelDocument> | null;
+  const document = parseJson(read(basename(file), "The network"), file) as Partial<ModelDocument> | null;
   requireGraph(document, file);
   const specs = document.weightsManifest.flatMap(({ weights }) => weights);
   const weights = Buffer.concat(
     document.weightsManifest.flatMap(({ paths }) => paths.map((path) => read(path, `A part of ${basename(file)}`))),
   );
   requireWeights(weights, specs, file);
-  const cut = cutBy(
-    parsed(read(VOCABULARY, "The vocabulary of the network"), VOCABULARY),
+  const cut = createTokenizer(
+    parseJson(read(VOCABULARY, "The vocabulary of the network"), VOCABULARY),
     join(dirname(file), VOCABULARY),
   );
   const weightData = weights.buffer.slice(weights.byteOffset, weights.byteOffset + weights.length);
@@ -61,17 +61,17 @@ export function readModel(file: string): ModelFiles {
  * Hashes a network including its weights; `undefined` if the file is not a valid network.
  * @param text the file's content
  */
-export function networkHash(file: string, text: string): string | undefined {
+export function hashTfjsModel(file: string, text: string): string | undefined {
   if (!file.endsWith(".json") || !text.includes('"weightsManifest"')) return undefined;
   try {
-    return readModel(file).hash;
+    return readTfjsModel(file).hash;
   } catch (error) {
     if (error instanceof EncoderError) return undefined;
     throw error;
   }
 }
 
-function contentsOf(path: string, purpose: string): Buffer {
+function readModelPart(path: string, purpose: string): Buffer {
   try {
     return readFileSync(path);
   } catch (error) {
@@ -83,7 +83,7 @@ function contentsOf(path: string, purpose: string): Buffer {
   }
 }
 
-function parsed(bytes: Buffer, path: string): unknown {
+function parseJson(bytes: Buffer, path: string): unknown {
   try {
     return JSON.parse(bytes.toString("utf8"));
   } catch {
@@ -115,7 +115,7 @@ function requireGraph(document: Partial<ModelDocument> | null, file: string): as
 
 function requireWeights(weights: Buffer, specs: readonly WeightSpec[], file: string): void {
   const bytes = specs.reduce((sum, { shape, dtype, quantization }) => {
-    const size = BYTES[quantization?.dtype ?? dtype];
+    const size = BYTES_PER_TYPE[quantization?.dtype ?? dtype];
     return sum + shape.reduce((product, one) => product * one, 1) * (size ?? Number.NaN);
   }, 0);
   if (Number.isNaN(bytes) || bytes === weights.length) return; // string weights have no fixed size
@@ -126,11 +126,11 @@ function requireWeights(weights: Buffer, specs: readonly WeightSpec[], file: str
   );
 }
 
-function cutBy(vocabulary: unknown, path: string): Cut {
+function createTokenizer(vocabulary: unknown, path: string): Tokeniser {
   if (Array.isArray(vocabulary) && vocabulary.length > 1) {
-    if (vocabulary.every((word) => typeof word === "string")) return cutIntoWords(vocabulary);
+    if (vocabulary.every((word) => typeof word === "string")) return createWordTokeniser(vocabulary);
     // The published vocabulary omits some probabilities; its reference code treats them as 0.
-    if (vocabulary.every(isScored)) return cutIntoPieces(vocabulary.map(([piece, score]) => [piece, score ?? 0]));
+    if (vocabulary.every(isScored)) return createUnigramTokeniser(vocabulary.map(([piece, score]) => [piece, score ?? 0]));
   }
   throw new EncoderError(
     `${path} is no vocabulary.`,

@@ -3,32 +3,32 @@ import type { EncodedText } from "../../../models/encoder/encoder-model.ts";
 import type { Backend } from "../../../models/encoder/text/backend.ts";
 import type { MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
 import type { Work } from "../../../sim/host.ts";
-import type { Network } from "./network.ts";
+import type { EmbeddingNetwork } from "./network.ts";
 import { onBackend } from "./tensorflow.ts";
 import type { VectorCache } from "./vector-cache.ts";
 
-export interface NetworkSource {
+export interface NeuralEncoderSource {
   readonly name: string;
   readonly dimensions: number;
   readonly backend: Backend;
-  readonly open: () => Promise<Network>;
+  readonly open: () => Promise<EmbeddingNetwork>;
   /** Memory for the weight matrices. If omitted, loading them is not modelled. */
   readonly modelBytes?: number;
 }
 
-export class NetworkEncoder implements MeaningEncoder {
+export class NeuralEncoder implements MeaningEncoder {
   readonly name: string;
   readonly dimensions: number;
   readonly backend: Backend;
-  readonly #source: NetworkSource;
+  readonly #source: NeuralEncoderSource;
   readonly #cache: VectorCache;
   readonly #known = new Map<string, EncodedText>();
-  #network: Promise<Network> | undefined;
+  #network: Promise<EmbeddingNetwork> | undefined;
 
   readonly #onEncode: ((texts: number) => void) | undefined;
 
   /** @param onEncode called with the number of uncached texts before they are encoded */
-  constructor(source: NetworkSource, cache: VectorCache, onEncode?: (texts: number) => void) {
+  constructor(source: NeuralEncoderSource, cache: VectorCache, onEncode?: (texts: number) => void) {
     this.#onEncode = onEncode;
     this.name = source.name;
     this.dimensions = source.dimensions;
@@ -41,7 +41,7 @@ export class NetworkEncoder implements MeaningEncoder {
   async vectorsOf(texts: readonly string[]): Promise<readonly Float32Array[]> {
     if (this.#missing(texts).length > 0) {
       // The previous lock holder has often encoded the same texts.
-      await this.#cache.inTurn(async () => {
+      await this.#cache.withLock(async () => {
         const missing = this.#missing(texts);
         if (missing.length > 0) await this.#encode(missing);
       });
@@ -51,9 +51,9 @@ export class NetworkEncoder implements MeaningEncoder {
 
   /** Loads cached vectors and returns the distinct texts that remain. */
   #missing(texts: readonly string[]): readonly string[] {
-    const asked = [...new Set(texts)].filter((text) => !this.#known.has(text));
-    for (const [text, encoded] of this.#cache.recall(asked)) this.#known.set(text, encoded);
-    return asked.filter((text) => !this.#known.has(text));
+    const uncached = [...new Set(texts)].filter((text) => !this.#known.has(text));
+    for (const [text, encoded] of this.#cache.load(uncached)) this.#known.set(text, encoded);
+    return uncached.filter((text) => !this.#known.has(text));
   }
 
   /** @throws RangeError if the text has not been encoded */
@@ -76,6 +76,6 @@ export class NetworkEncoder implements MeaningEncoder {
     const made = new Map(texts.map((text, at) => [text, encoded[at]!]));
     for (const [text, one] of made) this.#known.set(text, one);
     // A write failure is ignored: the texts are simply encoded again next time.
-    await this.#cache.keep(made);
+    await this.#cache.store(made);
   }
 }

@@ -1,28 +1,28 @@
 /** Runs a TensorFlow.js text embedding network. */
 import { type EncodedText, EncoderError } from "../../../models/encoder/encoder-model.ts";
 import type { Backend } from "../../../models/encoder/text/backend.ts";
-import type { Cut } from "../../../models/encoder/text/word-pieces.ts";
+import type { Tokeniser } from "../../../models/encoder/text/word-pieces.ts";
 import type { Work } from "../../../sim/host.ts";
 import type { ModelFiles } from "./model-files.ts";
-import { workOfNetwork } from "./network-work.ts";
-import { type GraphModel, onBackend, type Port, type Tensor, type TensorFlow } from "./tensorflow.ts";
+import { countInferenceWork } from "./network-work.ts";
+import { type GraphModel, onBackend, type TensorPort, type Tensor, type TensorFlow } from "./tensorflow.ts";
 
 /** Longer texts are truncated. Our choice: attention time grows quadratically with length. */
-const MOST_PIECES = 512;
+const MAX_TOKENS = 512;
 /** Larger batches take more memory and are no faster. Our choice. */
-const PIECES_AT_ONCE = 2048;
+const BATCH_TOKENS = 2048;
 
 /** A neural network that maps each text to one vector. */
-export class Network {
+export class EmbeddingNetwork {
   readonly dimensions: number;
   readonly #tf: TensorFlow;
   readonly #compute: Computation;
-  readonly #cut: Cut;
+  readonly #cut: Tokeniser;
   readonly #works = new Map<number, Work>();
   /** The same network in WebAssembly. Back ends split a graph into different kernels, and a node's work must not depend on that. */
-  #reference: Network = this;
+  #reference: EmbeddingNetwork = this;
 
-  private constructor(tf: TensorFlow, compute: Computation, cut: Cut, dimensions: number) {
+  private constructor(tf: TensorFlow, compute: Computation, cut: Tokeniser, dimensions: number) {
     this.#tf = tf;
     this.#compute = compute;
     this.#cut = cut;
@@ -33,35 +33,35 @@ export class Network {
    * @param file name for error messages
    * @throws EncoderError if the network cannot run, does not take tokens, or does not return one vector per text
    */
-  static async open(backend: Backend, files: ModelFiles, file: string): Promise<Network> {
-    const network = await onBackend(backend, (tf) => Network.#load(tf, files, file));
-    if (backend !== "wasm") network.#reference = await Network.open("wasm", files, file);
+  static async open(backend: Backend, files: ModelFiles, file: string): Promise<EmbeddingNetwork> {
+    const network = await onBackend(backend, (tf) => EmbeddingNetwork.#load(tf, files, file));
+    if (backend !== "wasm") network.#reference = await EmbeddingNetwork.open("wasm", files, file);
     return network;
   }
 
-  static async #load(tf: TensorFlow, { artifacts, cut }: ModelFiles, file: string): Promise<Network> {
+  static async #load(tf: TensorFlow, { artifacts, cut }: ModelFiles, file: string): Promise<EmbeddingNetwork> {
     const model = await tf
       .loadGraphModel({ load: async () => artifacts })
-      .catch((error: Error) => Promise.reject(unusable(file, error)));
+      .catch((error: Error) => Promise.reject(unusableError(file, error)));
     requireInputs(model.inputs, file);
-    if (model.outputs.length !== 1) throw wrongOutput(file, `${model.outputs.length} outputs`);
+    if (model.outputs.length !== 1) throw wrongOutputError(file, `${model.outputs.length} outputs`);
     const { compute, output } = await firstRun(tf, model).catch((error: Error) =>
-      Promise.reject(unusable(file, error)),
+      Promise.reject(unusableError(file, error)),
     );
     const [texts, dimensions] = output.shape;
     output.dispose();
     if (output.shape.length !== 2 || texts !== 1 || !(dimensions! > 1))
-      throw wrongOutput(file, `numbers in the shape ${output.shape.join(" × ") || "of one"} for one text`);
-    return new Network(tf, compute, cut, dimensions!);
+      throw wrongOutputError(file, `numbers in the shape ${output.shape.join(" × ") || "of one"} for one text`);
+    return new EmbeddingNetwork(tf, compute, cut, dimensions!);
   }
 
   /** Batches texts of equal length, which is bit-exact in WebAssembly. A text without letters gives a zero vector. */
   async encode(texts: readonly string[]): Promise<readonly EncodedText[]> {
-    const pieces = texts.map((text) => this.#cut(text).slice(0, MOST_PIECES));
+    const tokens = texts.map((text) => this.#cut(text).slice(0, MAX_TOKENS));
     const encoded: EncodedText[] = new Array(texts.length);
-    for (const [length, all] of Map.groupBy(pieces.keys(), (at) => pieces[at]!.length)) {
+    for (const [length, all] of Map.groupBy(tokens.keys(), (at) => tokens[at]!.length)) {
       if (length === 0) for (const at of all) encoded[at] = this.#nothing();
-      else await this.#encodeAlike(length, all, pieces, encoded);
+      else await this.#encodeAlike(length, all, tokens, encoded);
     }
     return encoded;
   }
@@ -69,28 +69,28 @@ export class Network {
   async #encodeAlike(
     length: number,
     all: readonly number[],
-    pieces: readonly (readonly number[])[],
+    tokens: readonly (readonly number[])[],
     encoded: EncodedText[],
   ): Promise<void> {
-    const work = this.#works.get(length) ?? (await onBackend("wasm", () => this.#reference.#count(pieces[all[0]!]!)));
+    const work = this.#works.get(length) ?? (await onBackend("wasm", () => this.#reference.#count(tokens[all[0]!]!)));
     this.#works.set(length, work);
-    const atOnce = Math.max(1, Math.floor(PIECES_AT_ONCE / length));
-    for (let from = 0; from < all.length; from += atOnce) {
-      const some = all.slice(from, from + atOnce);
-      const output = await this.#compute(some.map((at) => pieces[at]!));
+    const batchSize = Math.max(1, Math.floor(BATCH_TOKENS / length));
+    for (let from = 0; from < all.length; from += batchSize) {
+      const batch = all.slice(from, from + batchSize);
+      const output = await this.#compute(batch.map((at) => tokens[at]!));
       const numbers = Float32Array.from(await output.data());
       output.dispose();
-      if (!numbers.every(Number.isFinite)) throw withoutNumbers();
-      for (const [row, at] of some.entries())
+      if (!numbers.every(Number.isFinite)) throw nonFiniteError();
+      for (const [row, at] of batch.entries())
         encoded[at] = { vector: numbers.slice(row * this.dimensions, (row + 1) * this.dimensions), work };
     }
   }
 
   /** Profiles the work for one text of this length. */
-  async #count(pieces: readonly number[]): Promise<Work> {
-    const { result, kernels } = await this.#tf.profile(() => this.#compute([pieces]));
+  async #count(tokens: readonly number[]): Promise<Work> {
+    const { result, kernels } = await this.#tf.profile(() => this.#compute([tokens]));
     result.dispose();
-    return workOfNetwork(kernels);
+    return countInferenceWork(kernels);
   }
 
   #nothing(): EncodedText {
@@ -99,10 +99,10 @@ export class Network {
 }
 
 /** Inputs of a sparse matrix: each token's (text, position) and its id. */
-const SPARSE = ["indices", "values"] as const;
+const SPARSE_INPUTS = ["indices", "values"] as const;
 
-function isSparse(inputs: readonly Port[]): boolean {
-  return inputs.length === 2 && SPARSE.every((name) => inputs.some((input) => input.name === name));
+function isSparse(inputs: readonly TensorPort[]): boolean {
+  return inputs.length === 2 && SPARSE_INPUTS.every((name) => inputs.some((input) => input.name === name));
 }
 
 /** Runs the network on tokenised texts of equal length. */
@@ -110,19 +110,19 @@ type Computation = (texts: readonly (readonly number[])[]) => Promise<Tensor>;
 
 /** Finds the execution method that works, by running one token. */
 async function firstRun(tf: TensorFlow, model: GraphModel): Promise<{ compute: Computation; output: Tensor }> {
-  const [known, unknown] = (["execute", "executeAsync"] as const).map((method) => computation(tf, model, method));
+  const [staticGraph, dynamicGraph] = (["execute", "executeAsync"] as const).map((method) => createComputation(tf, model, method));
   try {
-    return { compute: known!, output: await known!([[1]]) };
+    return { compute: staticGraph!, output: await staticGraph!([[1]]) };
   } catch (error) {
     // Graphs with dynamic shapes fail with an error that names executeAsync.
     if (!/executeAsync/.test((error as Error).message)) throw error;
-    return { compute: unknown!, output: await unknown!([[1]]) };
+    return { compute: dynamicGraph!, output: await dynamicGraph!([[1]]) };
   }
 }
 
-function computation(tf: TensorFlow, model: GraphModel, method: "execute" | "executeAsync"): Computation {
+function createComputation(tf: TensorFlow, model: GraphModel, method: "execute" | "executeAsync"): Computation {
   return async (texts) => {
-    const inputs = isSparse(model.inputs) ? sparse(tf, texts) : dense(tf, model.inputs[0]!, texts);
+    const inputs = isSparse(model.inputs) ? sparseInputs(tf, texts) : denseInput(tf, model.inputs[0]!, texts);
     try {
       const output = await model[method](inputs);
       return Array.isArray(output) ? (output as readonly Tensor[])[0]! : (output as Tensor);
@@ -132,24 +132,24 @@ function computation(tf: TensorFlow, model: GraphModel, method: "execute" | "exe
   };
 }
 
-function sparse(tf: TensorFlow, texts: readonly (readonly number[])[]) {
-  const places = texts.flatMap((pieces, text) => pieces.flatMap((_, position) => [text, position]));
+function sparseInputs(tf: TensorFlow, texts: readonly (readonly number[])[]) {
+  const positions = texts.flatMap((tokens, text) => tokens.flatMap((_, position) => [text, position]));
   const numbers = texts.flat();
   return {
-    indices: tf.tensor(places, [numbers.length, 2], "int32"),
+    indices: tf.tensor(positions, [numbers.length, 2], "int32"),
     values: tf.tensor(numbers, [numbers.length], "int32"),
   };
 }
 
 /** One row per text; truncated or zero-padded if rows have a fixed length. */
-function dense(tf: TensorFlow, { name, shape, dtype }: Port, texts: readonly (readonly number[])[]) {
+function denseInput(tf: TensorFlow, { name, shape, dtype }: TensorPort, texts: readonly (readonly number[])[]) {
   const fixed = shape?.[1] ?? -1;
   const length = fixed > 0 ? fixed : texts[0]!.length;
-  const numbers = texts.flatMap((pieces) => Array.from({ length }, (_, at) => pieces[at] ?? 0));
+  const numbers = texts.flatMap((tokens) => Array.from({ length }, (_, at) => tokens[at] ?? 0));
   return { [name]: tf.tensor(numbers, [texts.length, length], dtype) };
 }
 
-function requireInputs(inputs: readonly Port[], file: string): void {
+function requireInputs(inputs: readonly TensorPort[], file: string): void {
   const [only] = inputs;
   const isTable = inputs.length === 1 && (only!.shape?.length ?? 2) === 2 && ["int32", "float32"].includes(only!.dtype);
   if (isSparse(inputs) || isTable) return;
@@ -161,7 +161,7 @@ function requireInputs(inputs: readonly Port[], file: string): void {
   );
 }
 
-function wrongOutput(file: string, found: string): EncoderError {
+function wrongOutputError(file: string, found: string): EncoderError {
   return new EncoderError(
     `${file} gives ${found}, where one vector a text is expected.`,
     [],
@@ -169,7 +169,7 @@ function wrongOutput(file: string, found: string): EncoderError {
   );
 }
 
-function withoutNumbers(): EncoderError {
+function nonFiniteError(): EncoderError {
   return new EncoderError(
     "The network gives vectors with components that are no finite numbers.",
     [],
@@ -177,7 +177,7 @@ function withoutNumbers(): EncoderError {
   );
 }
 
-function unusable(file: string, error: Error): EncoderError {
+function unusableError(file: string, error: Error): EncoderError {
   if (error instanceof EncoderError) return error;
   return new EncoderError(
     `${file} cannot be run: ${error.message.split("\n")[0]}`,

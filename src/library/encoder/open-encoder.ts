@@ -5,24 +5,24 @@ import { dirname, join, resolve } from "node:path";
 import { EncoderError } from "../../../models/encoder/encoder-model.ts";
 import type { Backend } from "../../../models/encoder/text/backend.ts";
 import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
-import { Projected } from "../../../models/encoder/text/projected.ts";
+import { ProjectedEncoder } from "../../../models/encoder/text/projected.ts";
 import type { MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
-import { readModel } from "./model-files.ts";
-import { Network } from "./network.ts";
-import { NetworkEncoder, type NetworkSource } from "./network-encoder.ts";
-import { INSTALL, missing, SENTENCES, VERSION } from "./tensorflow.ts";
-import { cacheFolder, VectorCache } from "./vector-cache.ts";
+import { readTfjsModel } from "./model-files.ts";
+import { EmbeddingNetwork } from "./network.ts";
+import { NeuralEncoder, type NeuralEncoderSource } from "./network-encoder.ts";
+import { TFJS_INSTALL_COMMAND, missingPackageError, USE_LITE_PACKAGE, TFJS_PACKAGES_VERSION } from "./tensorflow.ts";
+import { defaultCacheFolder, VectorCache } from "./vector-cache.ts";
 
 /** The built-in encoders. */
 export const ENCODER_NAMES = ["letter-grams", "use-lite"] as const;
 
 /** Also the maximum for codewords. */
-const PROJECTED_MAX = 65_536;
+const MAX_PROJECTED_DIMENSIONS = 65_536;
 
-export interface OpenOptions {
+export interface OpenEncoderOptions {
   /** The back end of a neural encoder. Default: `wasm`. */
   readonly backend?: Backend | undefined;
-  /** The vector cache folder. Default: {@link cacheFolder}. */
+  /** The vector cache folder. Default: {@link defaultCacheFolder}. */
   readonly cache?: string;
   /** Called with the number of uncached texts before a network encodes them. */
   readonly onEncode?: (texts: number) => void;
@@ -34,29 +34,29 @@ export interface OpenOptions {
  * vectors to that many dimensions: `use-lite:4096`.
  * @throws EncoderError for an unknown name or unusable network. Missing packages of `use-lite` are detected only on the first cache miss.
  */
-export async function openEncoder(name: string, options: OpenOptions = {}): Promise<MeaningEncoder> {
+export async function openEncoder(name: string, options: OpenEncoderOptions = {}): Promise<MeaningEncoder> {
   const [, inner, dimensions] = /^(.+):(\d+)$/.exec(name) ?? [];
-  if (inner === undefined) return openPlain(name, options);
-  if (!(Number(dimensions) >= 1 && Number(dimensions) <= PROJECTED_MAX))
+  if (inner === undefined) return openUnprojected(name, options);
+  if (!(Number(dimensions) >= 1 && Number(dimensions) <= MAX_PROJECTED_DIMENSIONS))
     throw new EncoderError(
       `Vectors cannot be projected into ${dimensions} dimensions.`,
       [],
-      `Use 1 to ${PROJECTED_MAX}, such as ${inner}:4096.`,
+      `Use 1 to ${MAX_PROJECTED_DIMENSIONS}, such as ${inner}:4096.`,
     );
-  return new Projected(await openPlain(inner, options), Number(dimensions));
+  return new ProjectedEncoder(await openUnprojected(inner, options), Number(dimensions));
 }
 
-async function openPlain(name: string, options: OpenOptions): Promise<MeaningEncoder> {
-  const { backend = "wasm", cache = cacheFolder(), onEncode } = options;
-  const cached = (source: NetworkSource, identity: string) => {
-    const folder = `${identity}-${VERSION}${backend === "wasm" ? "" : `-${backend}`}`;
-    return new NetworkEncoder(source, new VectorCache(cache, folder, source.dimensions), onEncode);
+async function openUnprojected(name: string, options: OpenEncoderOptions): Promise<MeaningEncoder> {
+  const { backend = "wasm", cache = defaultCacheFolder(), onEncode } = options;
+  const cached = (source: NeuralEncoderSource, identity: string) => {
+    const folder = `${identity}-${TFJS_PACKAGES_VERSION}${backend === "wasm" ? "" : `-${backend}`}`;
+    return new NeuralEncoder(source, new VectorCache(cache, folder, source.dimensions), onEncode);
   };
   if (name === "letter-grams") return new LetterGrams();
   if (name === "use-lite") return cached(useLite(backend), name);
   if (/\.json$/i.test(name)) {
-    const files = readModel(resolve(name));
-    const network = await Network.open(backend, files, name);
+    const files = readTfjsModel(resolve(name));
+    const network = await EmbeddingNetwork.open(backend, files, name);
     return cached({ name, backend, dimensions: network.dimensions, open: async () => network }, files.hash);
   }
   throw new EncoderError(
@@ -70,7 +70,7 @@ async function openPlain(name: string, options: OpenOptions): Promise<MeaningEnc
  * The Universal Sentence Encoder lite, a small transformer.
  * Source: D. Cer et al., "Universal Sentence Encoder", arXiv 1803.11175, 2018; weights by Google, Apache-2.0.
  */
-function useLite(backend: Backend): NetworkSource {
+function useLite(backend: Backend): NeuralEncoderSource {
   return {
     name: "use-lite",
     backend,
@@ -78,29 +78,29 @@ function useLite(backend: Backend): NetworkSource {
     /** 4,927,402 weights of four bytes. Only a text's own rows of the token table are read. */
     modelBytes: 4 * 4_927_402,
     open: () => {
-      useLiteNetworks[backend] ??= Network.open(backend, readModel(modelOfPackage()), SENTENCES);
+      useLiteNetworks[backend] ??= EmbeddingNetwork.open(backend, readTfjsModel(findPackagedModel()), USE_LITE_PACKAGE);
       return useLiteNetworks[backend];
     },
   };
 }
 
 /** Loaded once per back end, since it takes a second. */
-const useLiteNetworks: { [backend in Backend]?: Promise<Network> } = {};
+const useLiteNetworks: { [backend in Backend]?: Promise<EmbeddingNetwork> } = {};
 
-function modelOfPackage(): string {
+function findPackagedModel(): string {
   const { resolve: find } = createRequire(import.meta.url);
   let manifest: string;
   try {
-    manifest = find(`${SENTENCES}/package.json`);
+    manifest = find(`${USE_LITE_PACKAGE}/package.json`);
   } catch (error) {
-    throw missing(SENTENCES, error);
+    throw missingPackageError(USE_LITE_PACKAGE, error);
   }
   const { version } = JSON.parse(readFileSync(manifest, "utf8")) as { readonly version: string };
-  if (version !== VERSION)
+  if (version !== TFJS_PACKAGES_VERSION)
     throw new EncoderError(
-      `${SENTENCES} is installed as version ${version}, whose vectors may differ from those of ${VERSION}.`,
+      `${USE_LITE_PACKAGE} is installed as version ${version}, whose vectors may differ from those of ${TFJS_PACKAGES_VERSION}.`,
       [],
-      `Install that: ${INSTALL}`,
+      `Install that: ${TFJS_INSTALL_COMMAND}`,
     );
   return join(dirname(manifest), "dist", "model.json");
 }

@@ -1,34 +1,34 @@
 /** Reads a table of scored text pairs, such as the STS Benchmark. */
 
 import { count } from "../../../reports/number.ts";
-import { isDifferent, isSame, type Pair, SCORE_MAX } from "../../experiment/meaning/pair.ts";
-import { refuseForeign } from "../../files/log/foreign.ts";
+import { hasDifferentMeaning, hasSameMeaning, type TextPair, SCORE_MAX } from "../../experiment/meaning/pair.ts";
+import { rejectUnsupportedFormat } from "../../files/log/foreign.ts";
 import { LogError, quotedCells } from "../../files/log/log-error.ts";
 import { baseName } from "../../files/recording/windows-file.ts";
 import { SEPARATORS } from "../../files/table/format.ts";
 import { isGap, parseDecimal } from "../../files/table/number.ts";
-import { cellsOf, forEachRecord, type Separator } from "../../files/table/records.ts";
+import { splitCells, forEachRecord, type Separator } from "../../files/table/records.ts";
 import { openLog } from "../open-log.ts";
 
 /** Accepted column names, in lower case. */
-const NAMES = {
+const COLUMN_NAMES = {
   first: ["sentence1", "sentence_1", "text1", "first", "sentence_a"],
   second: ["sentence2", "sentence_2", "text2", "second", "sentence_b"],
   score: ["score", "similarity", "similarity_score", "label", "relatedness_score"],
 } as const;
-type Role = keyof typeof NAMES;
+type Role = keyof typeof COLUMN_NAMES;
 
 /** A sentence encoder takes half an hour for this many. */
-const MOST_PAIRS = 100_000;
+const MAX_PAIRS = 100_000;
 /** Minimum of both similar and dissimilar pairs for meaningful rates. Our choice. */
-const LEAST_OF_A_KIND = 10;
-const HEAD = 65_536;
+const MIN_PAIRS_PER_CLASS = 10;
+const HEAD_CHARS = 65_536;
 
 /** Lines searched for the header, which may follow a title or a separator declaration. */
 const HEAD_LINES = 20;
 
 export interface PairsFile {
-  readonly pairs: readonly Pair[];
+  readonly pairs: readonly TextPair[];
   /** Lines skipped for lack of a score. */
   readonly unscored: number;
 }
@@ -40,22 +40,22 @@ export interface PairsFile {
 export function readPairs(path: string): PairsFile {
   const fileName = baseName(path);
   const text = openLog(path, "a table of pairs");
-  const head = text.slice(0, HEAD).replace(/^\uFEFF/, "");
-  refuseForeign(head, fileName);
-  const { separator, places, headLine } = columnsOf(head, fileName);
-  const pairs: Pair[] = [];
+  const head = text.slice(0, HEAD_CHARS).replace(/^\uFEFF/, "");
+  rejectUnsupportedFormat(head, fileName);
+  const { separator, places, headLine } = findColumns(head, fileName);
+  const pairs: TextPair[] = [];
   let unscored = 0;
   forEachRecord(text.pieces(), separator, fileName, (written, line) => {
     const cells = written.map((cell) => cell.trim());
     if (line <= headLine || cells.every((cell) => cell === "")) return true;
-    const pair = pairOf(cells, places, `line ${line} of ${fileName}`);
+    const pair = parsePair(cells, places, `line ${line} of ${fileName}`);
     if (pair === undefined) unscored++;
     else pairs.push(pair);
-    if (pairs.length > MOST_PAIRS) throw tooMany(fileName);
+    if (pairs.length > MAX_PAIRS) throw tooManyPairsError(fileName);
     return true;
   });
-  const scaled = pairs.every(({ score }) => score <= 1) ? pairs.map(toScale) : pairs;
-  requireKinds(scaled, fileName);
+  const scaled = pairs.every(({ score }) => score <= 1) ? pairs.map(toStsScale) : pairs;
+  requireBothClasses(scaled, fileName);
   return { pairs: scaled, unscored };
 }
 
@@ -66,13 +66,13 @@ interface Columns {
 }
 
 /** Finds the header line, its separator and the column indices. */
-function columnsOf(head: string, fileName: string): Columns {
+function findColumns(head: string, fileName: string): Columns {
   const lines = head.split(/\r?\n|\r/, HEAD_LINES);
   for (const [at, line] of lines.entries())
     for (const separator of [SEPARATORS.tab, SEPARATORS.comma, SEPARATORS.semicolon, SEPARATORS.bar]) {
-      const names = (cellsOf(line, separator) ?? []).map((name) => name.trim().toLowerCase());
-      const placeOf = (role: Role) => names.findIndex((name) => (NAMES[role] as readonly string[]).includes(name));
-      const places = { first: placeOf("first"), second: placeOf("second"), score: placeOf("score") };
+      const names = (splitCells(line, separator) ?? []).map((name) => name.trim().toLowerCase());
+      const indexOfRole = (role: Role) => names.findIndex((name) => (COLUMN_NAMES[role] as readonly string[]).includes(name));
+      const places = { first: indexOfRole("first"), second: indexOfRole("second"), score: indexOfRole("score") };
       if (Object.values(places).every((place) => place >= 0)) return { separator, places, headLine: at + 1 };
     }
   throw new LogError({
@@ -86,7 +86,7 @@ function columnsOf(head: string, fileName: string): Columns {
 }
 
 /** @returns `undefined` if the pair has no score */
-function pairOf(cells: readonly string[], places: Columns["places"], where: string): Pair | undefined {
+function parsePair(cells: readonly string[], places: Columns["places"], where: string): TextPair | undefined {
   const written = cells[places.score] ?? "";
   const [first, second] = [cells[places.first], cells[places.second]];
   if (!first || !second)
@@ -107,24 +107,24 @@ function pairOf(cells: readonly string[], places: Columns["places"], where: stri
 }
 
 /** Rescales data sets with scores from 0 to 1 or binary labels. */
-function toScale(pair: Pair): Pair {
+function toStsScale(pair: TextPair): TextPair {
   return { ...pair, score: pair.score * SCORE_MAX };
 }
 
-function tooMany(fileName: string): LogError {
+function tooManyPairsError(fileName: string): LogError {
   return new LogError({
     path: "file",
-    cause: `${fileName} has more than ${count(MOST_PAIRS)} pairs`,
+    cause: `${fileName} has more than ${count(MAX_PAIRS)} pairs`,
     cure: "Keep a part of it: some thousand pairs tell as much",
   });
 }
 
-function requireKinds(pairs: readonly Pair[], fileName: string): void {
-  const [same, different] = [pairs.filter(isSame).length, pairs.filter(isDifferent).length];
-  if (Math.min(same, different) >= LEAST_OF_A_KIND) return;
+function requireBothClasses(pairs: readonly TextPair[], fileName: string): void {
+  const [same, different] = [pairs.filter(hasSameMeaning).length, pairs.filter(hasDifferentMeaning).length];
+  if (Math.min(same, different) >= MIN_PAIRS_PER_CLASS) return;
   throw new LogError({
     path: "file",
     cause: `${fileName} has ${same} pairs with the same meaning (score 4 or more) and ${different} with different ones (2 or less)`,
-    cure: `Give at least ${LEAST_OF_A_KIND} of either kind`,
+    cure: `Give at least ${MIN_PAIRS_PER_CLASS} of either kind`,
   });
 }

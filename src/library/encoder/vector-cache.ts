@@ -10,16 +10,16 @@ import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { EncodedText } from "../../../models/encoder/encoder-model.ts";
-import { unlessFailing } from "../unless-failing.ts";
-import { FileError, writeWhole } from "../whole-file.ts";
+import { tryRead } from "../unless-failing.ts";
+import { FileError, writeAtomically } from "../whole-file.ts";
 
 /** Environment variable that overrides the cache folder. */
 export const CACHE_VARIABLE = "RESONANCE_CACHE";
 
 /** Returns `RESONANCE_CACHE`, or else a folder in the system's cache directory. */
-export function cacheFolder({ env, platform }: Pick<NodeJS.Process, "env" | "platform"> = process): string {
-  const own = env[CACHE_VARIABLE];
-  if (own) return own;
+export function defaultCacheFolder({ env, platform }: Pick<NodeJS.Process, "env" | "platform"> = process): string {
+  const custom = env[CACHE_VARIABLE];
+  if (custom) return custom;
   const home = homedir();
   if (platform === "win32") return join(env.LOCALAPPDATA || join(home, "AppData", "Local"), "resonance-sim", "cache");
   if (platform === "darwin") return join(home, "Library", "Caches", "resonance-sim");
@@ -41,34 +41,34 @@ export class VectorCache {
   }
 
   /** Runs `work` while holding this folder's lock. */
-  inTurn<T>(work: () => Promise<T>): Promise<T> {
-    return inTurn(join(this.#folder, "encoding"), work);
+  withLock<T>(work: () => Promise<T>): Promise<T> {
+    return withFileLock(join(this.#folder, "encoding"), work);
   }
 
   /** Returns the cached entries for these texts. */
-  recall(texts: readonly string[]): ReadonlyMap<string, EncodedText> {
-    const known = new Map<string, EncodedText>();
-    for (const [name, some] of byFile(texts)) {
+  load(texts: readonly string[]): ReadonlyMap<string, EncodedText> {
+    const found = new Map<string, EncodedText>();
+    for (const [name, some] of groupByFile(texts)) {
       const records = this.#read(name);
       for (const { text, hash } of some) {
         const record = records.get(hash);
-        if (record !== undefined) known.set(text, this.#encodedOf(record));
+        if (record !== undefined) found.set(text, this.#encodedOf(record));
       }
     }
-    return known;
+    return found;
   }
 
   /**
    * Adds entries. Of two concurrent writers, one may lose its entries.
    * @returns the error if the folder is not writable
    */
-  async keep(encoded: ReadonlyMap<string, EncodedText>): Promise<FileError | undefined> {
+  async store(encoded: ReadonlyMap<string, EncodedText>): Promise<FileError | undefined> {
     try {
-      for (const [name, some] of byFile([...encoded.keys()])) {
+      for (const [name, some] of groupByFile([...encoded.keys()])) {
         const records = new Map(this.#read(name));
         for (const { text, hash } of some) records.set(hash, this.#recordOf(hash, encoded.get(text)!));
         const body = Buffer.concat([...records.values()]);
-        await writeWhole(join(this.#folder, name), [createHash("sha256").update(body).digest(), body]);
+        await writeAtomically(join(this.#folder, name), [createHash("sha256").update(body).digest(), body]);
       }
       return undefined;
     } catch (error) {
@@ -81,7 +81,7 @@ export class VectorCache {
   #read(name: string): ReadonlyMap<string, Buffer> {
     const size = HASH_BYTES + WORK_BYTES + 4 * this.#dimensions;
     const records = new Map<string, Buffer>();
-    const bytes = unlessFailing(() => readFileSync(join(this.#folder, name)));
+    const bytes = tryRead(() => readFileSync(join(this.#folder, name)));
     if (bytes === undefined) return records;
     const body = bytes.subarray(HASH_BYTES);
     if (!createHash("sha256").update(body).digest().equals(bytes.subarray(0, HASH_BYTES))) return records;
@@ -109,39 +109,39 @@ export class VectorCache {
 }
 
 /** Groups texts and their hashes by shard file; typically a few hundred texts per file at most. */
-function byFile(texts: readonly string[]): Map<string, { readonly text: string; readonly hash: string }[]> {
+function groupByFile(texts: readonly string[]): Map<string, { readonly text: string; readonly hash: string }[]> {
   const hashed = texts.map((text) => ({ text, hash: createHash("sha256").update(text, "utf8").digest("hex") }));
   return Map.groupBy(hashed, ({ hash }) => `${hash.slice(0, 2)}.bin`);
 }
 
 
-const LOOK_MS = 50;
+const LOCK_POLL_MS = 50;
 /** The holder touches the lock file periodically, so that a killed process's lock expires. */
-const SIGN_MS = 2000;
-const GONE_MS = 30_000;
+const LOCK_HEARTBEAT_MS = 2000;
+const LOCK_STALE_MS = 30_000;
 
 /** Runs `work` under a lock file shared between processes and threads, or at once if the file cannot be created. */
-export async function inTurn<T>(file: string, work: () => Promise<T>): Promise<T> {
+export async function withFileLock<T>(file: string, work: () => Promise<T>): Promise<T> {
   await mkdir(dirname(file), { recursive: true }).catch(() => {}); // if this fails, so does creating the lock
-  while (!(await isTaken(file))) await sleep(LOOK_MS);
-  const sign = setInterval(() => void utimes(file, new Date(), new Date()).catch(() => {}), SIGN_MS);
+  while (!(await tryLock(file))) await sleep(LOCK_POLL_MS);
+  const heartbeat = setInterval(() => void utimes(file, new Date(), new Date()).catch(() => {}), LOCK_HEARTBEAT_MS);
   try {
     return await work();
   } finally {
-    clearInterval(sign);
+    clearInterval(heartbeat);
     await rm(file, { force: true }).catch(() => {});
   }
 }
 
 /** Returns whether the caller may proceed. */
-async function isTaken(file: string): Promise<boolean> {
+async function tryLock(file: string): Promise<boolean> {
   try {
     await (await open(file, "wx")).close();
     return true;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "EEXIST") return true;
     const seen = await stat(file).catch(() => undefined);
-    if (seen !== undefined && Date.now() - seen.mtimeMs > GONE_MS) await rm(file, { force: true });
+    if (seen !== undefined && Date.now() - seen.mtimeMs > LOCK_STALE_MS) await rm(file, { force: true });
     return false;
   }
 }

@@ -1,13 +1,13 @@
 /** Seed-by-seed comparison of two mesh configurations. */
 
 import { short } from "../../../reports/protocols/gauge.ts";
-import { seedsWords } from "../../../reports/protocols/words.ts";
+import { formatSeeds } from "../../../reports/protocols/words.ts";
 import type { Arm, Measures } from "../../experiment/sweep/study.ts";
 
 /** Smaller differences in PDR do not matter. Our choice. */
-export const WORTH = 0.02;
+export const MIN_RELEVANT_DIFFERENCE = 0.02;
 
-export interface Compared {
+export interface PairedComparison {
   /** Number of seeds with a value for both arms. */
   readonly worlds: number;
   /** Means over those seeds. */
@@ -20,10 +20,10 @@ export interface Compared {
 }
 
 /** Compares two arms on the seeds for which `metric` is defined in both. */
-export function compared(one: Arm, other: Arm, of: (world: Measures) => number | undefined): Compared | undefined {
+export function compareArmsBySeed(one: Arm, other: Arm, metric: (world: Measures) => number | undefined): PairedComparison | undefined {
   const pairs = one.worlds.flatMap((world, seed) => {
-    const across = other.worlds[seed];
-    const [a, b] = [world && of(world), across && of(across)];
+    const counterpart = other.worlds[seed];
+    const [a, b] = [world && metric(world), counterpart && metric(counterpart)];
     return a === undefined || b === undefined ? [] : [[a, b] as const];
   });
   if (pairs.length === 0) return undefined;
@@ -33,24 +33,24 @@ export function compared(one: Arm, other: Arm, of: (world: Measures) => number |
 }
 
 /** Packet delivery ratio. */
-export const delivered = ({ deliveryRatio }: Measures) => deliveryRatio ?? undefined;
+export const deliveryRatioMetric = ({ deliveryRatio }: Measures) => deliveryRatio ?? undefined;
 /** Fraction of time the channel is busy, averaged over nodes. */
-export const busy = ({ channelLoad }: Measures) => channelLoad?.mean;
+export const channelLoadMetric = ({ channelLoad }: Measures) => channelLoad?.mean;
 
 /** Returns ±1 if the difference is relevant and has the same sign for every seed, otherwise 0. */
-export function verdictOf({ one, other, isMore }: Compared): -1 | 0 | 1 {
-  return Math.abs(one - other) < WORTH ? 0 : isMore;
+export function significantSign({ one, other, isMore }: PairedComparison): -1 | 0 | 1 {
+  return Math.abs(one - other) < MIN_RELEVANT_DIFFERENCE ? 0 : isMore;
 }
 
-export function sure(worlds: number): string {
-  return worlds === 1 ? ", with a single seed: others may differ" : `, in each of ${seedsWords(worlds)}`;
+export function formatConsistency(worlds: number): string {
+  return worlds === 1 ? ", with a single seed: others may differ" : `, in each of ${formatSeeds(worlds)}`;
 }
 
-export function unsure({ one, other, isMore }: Compared): string {
-  return Math.abs(one - other) >= WORTH && isMore === 0 ? "; other seeds reverse that" : "";
+export function formatInconsistency({ one, other, isMore }: PairedComparison): string {
+  return Math.abs(one - other) >= MIN_RELEVANT_DIFFERENCE && isMore === 0 ? "; other seeds reverse that" : "";
 }
 
 /** Formats a fraction: "78 %", "2.1 %". */
-export function shareWords(share: number): string {
+export function formatSharePercent(share: number): string {
   return `${short(Math.round(share * 1000) / 10)} %`;
 }

@@ -1,79 +1,79 @@
 /** Finds the nodes that lose all routes to the gateways when another node fails. */
 import type { Graph } from "../../../models/topology/topology.ts";
 
-export interface Ways {
+export interface MeshTopology {
   readonly graph: Graph;
   readonly gateways: readonly number[];
   /** Whether a vertex never forwards. */
   readonly isLeaf: (vertex: number) => boolean;
 }
 
-export interface Dependence {
+export interface RelayDependence {
   /** Whether each vertex reaches a gateway. */
   readonly isReached: readonly boolean[];
   /** For each vertex, the vertices that reach no gateway without it, ascending. */
   readonly cutOff: readonly (readonly number[])[];
 }
 
-const NOWHERE = -1;
+const NONE = -1;
 
 /**
  * Computes dominators from the gateways: K. Cooper, T. Harvey, K. Kennedy, "A simple, fast dominance algorithm", Rice University, 2001,
  * here in breadth-first order.
  */
-export function dependenceIn(ways: Ways): Dependence {
-  const { graph } = ways;
-  const { order, place } = searched(ways);
+export function computeRelayDependence(topology: MeshTopology): RelayDependence {
+  const { graph } = topology;
+  const { order, place } = breadthFirstOrder(topology);
   // A virtual root above all gateways: a node that reaches several depends on none of them.
   const source = graph.order;
-  const above = new Int32Array(graph.order + 1).fill(NOWHERE);
-  above[source] = source;
-  const common = (one: number, other: number): number => {
+  const dominator = new Int32Array(graph.order + 1).fill(NONE);
+  dominator[source] = source;
+  const intersect = (one: number, other: number): number => {
     let [a, b] = [one, other];
     while (a !== b) {
-      if (place[a]! > place[b]!) a = above[a]!;
-      else b = above[b]!;
+      if (place[a]! > place[b]!) a = dominator[a]!;
+      else b = dominator[b]!;
     }
     return a;
   };
-  const isGateway = new Set(ways.gateways);
-  const aboveOf = (vertex: number): number => {
+  const isGateway = new Set(topology.gateways);
+  const findDominator = (vertex: number): number => {
     if (isGateway.has(vertex)) return source;
-    const before = graph.neighbours[vertex]!.filter((other) => above[other] !== NOWHERE && passes(ways, other));
-    return before.reduce((found, other) => (found === NOWHERE ? other : common(found, other)), NOWHERE);
+    const predecessors = graph.neighbours[vertex]!.filter((other) => dominator[other] !== NONE && forwards(topology, other));
+    return predecessors.reduce((found, other) => (found === NONE ? other : intersect(found, other)), NONE);
   };
   for (let isSettled = false; !isSettled; ) {
     isSettled = true;
     for (const vertex of order) {
-      const found = aboveOf(vertex);
-      if (found === above[vertex]) continue;
-      above[vertex] = found;
+      const found = findDominator(vertex);
+      if (found === dominator[vertex]) continue;
+      dominator[vertex] = found;
       isSettled = false;
     }
   }
   const cutOff = Array.from({ length: graph.order }, (): number[] => []);
   for (let vertex = 0; vertex < graph.order; vertex++) {
-    if (above[vertex] === NOWHERE) continue;
-    for (let at = above[vertex]!; at !== source; at = above[at]!) cutOff[at]!.push(vertex);
+    if (dominator[vertex] === NONE) continue;
+    for (let at = dominator[vertex]!; at !== source; at = dominator[at]!) cutOff[at]!.push(vertex);
   }
-  return { isReached: Array.from(above.subarray(0, graph.order), (one) => one !== NOWHERE), cutOff };
+  return { isReached: Array.from(dominator.subarray(0, graph.order), (one) => one !== NONE), cutOff };
 }
 
-function passes({ gateways, isLeaf }: Ways, vertex: number): boolean {
+function forwards({ gateways, isLeaf }: MeshTopology, vertex: number): boolean {
   return !isLeaf(vertex) || gateways.includes(vertex);
 }
 
 /** Reachable vertices in breadth-first order, and each vertex's index in it. */
-function searched(ways: Ways): { readonly order: readonly number[]; readonly place: Int32Array } {
-  const { graph, gateways } = ways;
-  const place = new Int32Array(graph.order + 1).fill(NOWHERE);
+function breadthFirstOrder(topology: MeshTopology): { readonly order: readonly number[]; readonly place: Int32Array } {
+  const { graph, gateways } = topology;
+  const place = new Int32Array(graph.order + 1).fill(NONE);
   const order = [...gateways];
   for (const [i, gateway] of gateways.entries()) place[gateway] = i;
   for (let next = 0; next < order.length; next++) {
     const vertex = order[next]!;
-    if (!passes(ways, vertex)) continue;
+    if (!forwards(topology, vertex)) continue;
     for (const other of graph.neighbours[vertex]!) {
-      if (place[other] !== NOWHERE) continue;
+      if (place[other] !== NONE) continue;
       place[other] = order.length;
       order.push(other);
     }

@@ -1,9 +1,9 @@
 /** Drafts a scenario for an existing mesh. Its comments mark the assumptions that mesh files cannot supply. */
 import type { MeshNode } from "../../files/site/mesh.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { knownCatalogues } from "../../scenario/known-catalogues.ts";
-import { writtenOf } from "../../scenario/sweep/written.ts";
-import { plain } from "../draft/amounts.ts";
+import { builtInCatalogues } from "../../scenario/known-catalogues.ts";
+import { toSweptValue } from "../../scenario/sweep/written.ts";
+import { toMatchKey } from "../draft/amounts.ts";
 import type { MeshPlan, MeshSystem } from "./mesh-plan.ts";
 
 /** Paths of the mesh's files, as written in the scenario. */
@@ -18,28 +18,28 @@ export interface MeshPaths {
  * 3GPP's suburban macro cell with both antennas 1 m above the ground, as Meshtastic's own simulator has it (meshtastic/Meshtasticator,
  * lib/phy.py, model 5), at 868 MHz.
  */
-const TOWN = { kind: "log-distance", exponent: 4.49, referenceLoss: "147.2 dB", referenceDistance: "1000 m" };
+const TOWN_PATH_LOSS = { kind: "log-distance", exponent: 4.49, referenceLoss: "147.2 dB", referenceDistance: "1000 m" };
 
 const RADIOS: { readonly [system in MeshSystem]: object } = {
   meshtastic: { kind: "lora", preset: "LongFast", region: "eu868" },
   meshcore: { kind: "lora", preset: "MeshCore", region: "eu868" },
   thread: { kind: "ieee802154" },
 };
-const USUAL_BOARDS: { readonly [system in MeshSystem]: string } = {
+const DEFAULT_BOARDS: { readonly [system in MeshSystem]: string } = {
   meshtastic: "rak4631",
   meshcore: "rak4631",
   thread: "nrf52840",
 };
 
 /** Protocol names in the drafted scenario. */
-export const CLOCK = "by-the-clock";
-export const OFTEN = "often";
-export const HOURLY = "hourly";
-export const CHANGES = "changes";
-export const FEW_RELAYS = "few-relays";
-export const ONE_ROUTER = "one-router";
+export const PERIODIC_ARM = "by-the-clock";
+export const FREQUENT_ARM = "often";
+export const HOURLY_ARM = "hourly";
+export const ON_CHANGE_ARM = "changes";
+export const FEW_RELAYS_ARM = "few-relays";
+export const ONE_ROUTER_ARM = "one-router";
 /** Eight seeds all agree by chance with probability 1/128. Our choice. */
-const WORLDS = 8;
+const SEEDS = 8;
 /**
  * All Meshtastic presets that fit the European band of 869.4 to 869.65 MHz. The first is the factory default; the last are dropped when
  * time is short.
@@ -47,10 +47,10 @@ const WORLDS = 8;
 const PRESETS = ["LongFast", "MediumFast", "MediumSlow", "ShortFast", "ShortSlow", "LongModerate", "LongSlow"] as const;
 
 /** Mesh files specify neither sensors nor alarms. */
-const ALARM = { outside: ["11 °C", "19 °C"], lasts: "1 h" } as const;
-export const ALARM_WORDS = `The alarms are an example: temperatures below ${ALARM.outside[0]} or above ${ALARM.outside[1]}, for an hour on average. Put your own into the scenario.`;
+const EXAMPLE_ALARM = { outside: ["11 °C", "19 °C"], lasts: "1 h" } as const;
+export const EXAMPLE_ALARM_NOTE = `The alarms are an example: temperatures below ${EXAMPLE_ALARM.outside[0]} or above ${EXAMPLE_ALARM.outside[1]}, for an hour on average. Put your own into the scenario.`;
 
-export interface MeshDraft {
+export interface MeshScenarioOptions {
   readonly paths: MeshPaths;
   readonly title: string;
   /** Line of sight instead of a town; used only without measured links. */
@@ -62,54 +62,54 @@ export interface MeshDraft {
 }
 
 /** Renders a scenario that can be run and swept. */
-export function meshScenario(plan: MeshPlan, { paths, title, isOpen, relays = [], router }: MeshDraft): string {
+export function renderMeshScenario(plan: MeshPlan, { paths, title, isOpen, relays = [], router }: MeshScenarioOptions): string {
   const { system, hasLinks, gateways, nodes } = plan;
   const isPlaced = nodes.every(({ place }) => place !== undefined);
   const places = { kind: "file", path: paths.places ?? paths.mesh };
   const gatewayNodes = { gatewayNodes: gateways };
   const lines = [
     `# Drafted by "resonance advise" from ${JSON.stringify(paths.mesh)}. Adjust the values to your deployment; "resonance list" shows all settings.`,
-    `title: ${writtenOf(title)}`,
+    `title: ${toSweptValue(title)}`,
     'seed: "1"',
     "duration: 6 h",
     "",
-    `nodes: ${writtenOf({
-      ...equipmentOf(plan),
+    `nodes: ${toSweptValue({
+      ...equipmentSettings(plan),
       ...(gateways.length > 1 && { gateways: gateways.length }),
       ...(isPlaced && { placement: hasLinks ? places : { ...places, ...gatewayNodes } }),
     })}`,
-    `battery: ${writtenOf(plan.battery)}`,
-    ...(hasLinks ? [`topology: ${writtenOf({ kind: "file", path: paths.mesh, ...gatewayNodes })}`] : []),
-    `radio: ${writtenOf(RADIOS[system])}`,
+    `battery: ${toSweptValue(plan.battery)}`,
+    ...(hasLinks ? [`topology: ${toSweptValue({ kind: "file", path: paths.mesh, ...gatewayNodes })}`] : []),
+    `radio: ${toSweptValue(RADIOS[system])}`,
     ...(hasLinks || isOpen || system === "thread"
       ? []
       : [
           "# No links were measured: this is a flat town, with antennas 1 m above the ground (Meshtasticator, model 5).",
-          `channel: { pathLoss: ${writtenOf(TOWN)} }`,
+          `channel: { pathLoss: ${toSweptValue(TOWN_PATH_LOSS)} }`,
         ]),
     "",
     "# The file has no sensor data. As an example: outdoor temperature, with alarms for heat and frost.",
-    `sensor: { kind: episodes, every: 5 min, baseline: 15 °C, noise: 0.3 °C, episode: { every: 12 h, lasts: ${ALARM.lasts}, magnitude: [5 °C, 10 °C] } }`,
-    `audience: { who: sink, tolerance: 2 °C, alarm: { outside: [${ALARM.outside.join(", ")}], example: true }, grace: 30 min }`,
+    `sensor: { kind: episodes, every: 5 min, baseline: 15 °C, noise: 0.3 °C, episode: { every: 12 h, lasts: ${EXAMPLE_ALARM.lasts}, magnitude: [5 °C, 10 °C] } }`,
+    `audience: { who: sink, tolerance: 2 °C, alarm: { outside: [${EXAMPLE_ALARM.outside.join(", ")}], example: true }, grace: 30 min }`,
     "",
     "protocols:",
     ...protocolLines(plan, relays, router),
     "",
     ...(system === "meshtastic" ? [`sweep: { radio.preset: [${PRESETS.join(", ")}] }`] : []),
-    `repeat: { seeds: ${WORLDS} }`,
+    `repeat: { seeds: ${SEEDS} }`,
   ];
   return `${lines.join("\n")}\n`;
 }
 
 /** Board and mains settings from the mesh file. */
-function equipmentOf({ system, gateways, nodes }: MeshPlan): object {
+function equipmentSettings({ system, gateways, nodes }: MeshPlan): object {
   const sensing = nodes.filter(({ name }) => !gateways.includes(name));
-  const groups = Map.groupBy(sensing, (node) => boardNameOf(system, node));
+  const groups = Map.groupBy(sensing, (node) => meshNodeBoard(system, node));
   const [usual, ...others] = [...groups].toSorted(([, a], [, b]) => b.length - a.length);
   const mains = sensing.filter((node) => (system === "thread" ? node.role === "relay" : node.isOnMains === true));
   const isKnown = mains.length > 0;
   return {
-    board: usual?.[0] ?? USUAL_BOARDS[system],
+    board: usual?.[0] ?? DEFAULT_BOARDS[system],
     ...(others.length > 0 && { groups: others.map(([board, own]) => ({ who: namesOf(own), board })) }),
     ...(isKnown && { mains: namesOf(mains), ...(system !== "thread" && { relays: "all" }) }),
     ...(!isKnown && system === "thread" && { mains: "relays" }),
@@ -117,53 +117,53 @@ function equipmentOf({ system, gateways, nodes }: MeshPlan): object {
 }
 
 /** Returns the node's board if the catalogue has it, otherwise the system's default. */
-export function boardNameOf(system: MeshSystem, node: MeshNode): string {
-  return boardOf(node) ?? USUAL_BOARDS[system];
+export function meshNodeBoard(system: MeshSystem, node: MeshNode): string {
+  return findCatalogueBoard(node) ?? DEFAULT_BOARDS[system];
 }
 
 /** Mesh files spell hardware like "HELTEC_V3". */
-function boardOf({ hardware = "" }: MeshNode): string | undefined {
-  return Object.keys(knownCatalogues.boards).find((name) => plain(name) === plain(hardware));
+function findCatalogueBoard({ hardware = "" }: MeshNode): string | undefined {
+  return Object.keys(builtInCatalogues.boards).find((name) => toMatchKey(name) === toMatchKey(hardware));
 }
 
 function protocolLines(
   { system, nodes, gateways }: MeshPlan,
-  few: readonly string[],
+  chosenRelays: readonly string[],
   router: string | undefined,
 ): readonly string[] {
-  if (system === "thread") return [`  ${CLOCK}: { kind: send-all }`, `  ${CHANGES}: { kind: deadband, delta: 2 °C }`];
+  if (system === "thread") return [`  ${PERIODIC_ARM}: { kind: send-all }`, `  ${ON_CHANGE_ARM}: { kind: deadband, delta: 2 °C }`];
   const sensing = nodes.filter(({ name }) => !gateways.includes(name));
   const relays = namesOf(nodes.filter(({ role }) => role === "relay"));
   const leaves = namesOf(sensing.filter(({ role }) => role === "leaf"));
-  const silent = namesOf(sensing).filter((name) => !few.includes(name));
+  const muted = namesOf(sensing).filter((name) => !chosenRelays.includes(name));
   const rolesOf = (router: readonly string[], clientMute: readonly string[]): FreeSettings =>
     system === "meshcore"
-      ? given({ repeaters: [...new Set([...gateways, ...router])] })
-      : given({ roles: Object.values(given({ router, clientMute })).length > 0 && given({ router, clientMute }) });
-  const own = rolesOf(relays.length > 0 || system === "meshtastic" ? relays : few, leaves);
+      ? omitEmpty({ repeaters: [...new Set([...gateways, ...router])] })
+      : omitEmpty({ roles: Object.values(omitEmpty({ router, clientMute })).length > 0 && omitEmpty({ router, clientMute }) });
+  const own = rolesOf(relays.length > 0 || system === "meshtastic" ? relays : chosenRelays, leaves);
   const often = { interval: "15 min" };
   // On its public channel, Meshtastic sends readings every 30 min at most, and those of routers every 12 h.
   const ownChannel = system === "meshtastic" ? { publicChannel: false } : {};
-  const line = (name: string, settings: FreeSettings) => `  ${name}: ${writtenOf({ kind: system, ...settings })}`;
-  const isFewOwn = system === "meshcore" && relays.every((name) => [...gateways, ...few].includes(name));
+  const line = (name: string, settings: FreeSettings) => `  ${name}: ${toSweptValue({ kind: system, ...settings })}`;
+  const isFewOwn = system === "meshcore" && relays.every((name) => [...gateways, ...chosenRelays].includes(name));
   return [
-    line(CLOCK, { report: often, ...ownChannel, ...own }),
-    line(OFTEN, { report: { interval: "5 min" }, ...ownChannel, ...own }),
-    line(HOURLY, { report: { interval: "1 h" }, ...ownChannel, ...own }),
-    line(CHANGES, { report: { kind: "change", delta: "2 °C" }, ...own }),
+    line(PERIODIC_ARM, { report: often, ...ownChannel, ...own }),
+    line(FREQUENT_ARM, { report: { interval: "5 min" }, ...ownChannel, ...own }),
+    line(HOURLY_ARM, { report: { interval: "1 h" }, ...ownChannel, ...own }),
+    line(ON_CHANGE_ARM, { report: { kind: "change", delta: "2 °C" }, ...own }),
     ...(router === undefined
       ? []
-      : [line(ONE_ROUTER, { report: often, ...ownChannel, ...rolesOf([...relays, router], leaves) })]),
-    ...(few.length === 0 || isFewOwn
+      : [line(ONE_ROUTER_ARM, { report: often, ...ownChannel, ...rolesOf([...relays, router], leaves) })]),
+    ...(chosenRelays.length === 0 || isFewOwn
       ? []
-      : [line(FEW_RELAYS, { report: often, ...ownChannel, ...rolesOf(system === "meshcore" ? few : [], silent) })]),
+      : [line(FEW_RELAYS_ARM, { report: often, ...ownChannel, ...rolesOf(system === "meshcore" ? chosenRelays : [], muted) })]),
   ];
 }
 
 /** Drops settings that are `false` or an empty list. */
-function given(settings: FreeSettings): FreeSettings {
-  const says = (value: unknown) => value !== false && !(Array.isArray(value) && value.length === 0);
-  return Object.fromEntries(Object.entries(settings).filter(([, value]) => says(value)));
+function omitEmpty(settings: FreeSettings): FreeSettings {
+  const hasValue = (value: unknown) => value !== false && !(Array.isArray(value) && value.length === 0);
+  return Object.fromEntries(Object.entries(settings).filter(([, value]) => hasValue(value)));
 }
 
 function namesOf(nodes: readonly MeshNode[]): readonly string[] {

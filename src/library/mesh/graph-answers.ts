@@ -1,18 +1,18 @@
-import { type AdvisedMesh, isGuess, waysWithPreset } from "./advised-mesh.ts";
-import { cutOffWith, type MeshAnswer, meshAnswers } from "./mesh-answers.ts";
+import { type MeshAnalysis, areLinksEstimated, topologyWithPreset } from "./advised-mesh.ts";
+import { cutOffAnswerForPreset, type MeshAnswer, buildTopologyAnswers } from "./mesh-answers.ts";
 import type { MeshSystem } from "./mesh-plan.ts";
 
-const NAMED = 5;
+const DEFAULT_MAX_NAMES = 5;
 
 /**
  * Answers the topology questions if links were measured; otherwise explains how to measure them.
  * @param most maximum number of names listed
  */
-export function graphAnswers(found: AdvisedMesh, most = NAMED): readonly MeshAnswer[] {
-  const { system, why } = found.plan;
-  return isGuess(found)
+export function answerTopologyQuestions(analysis: MeshAnalysis, most = DEFAULT_MAX_NAMES): readonly MeshAnswer[] {
+  const { system, why } = analysis.plan;
+  return areLinksEstimated(analysis)
     ? unmeasuredAnswers(system)
-    : meshAnswers(found.ways, { system, isGatewayGuessed: why === "middle", most });
+    : buildTopologyAnswers(analysis.ways, { system, isGatewayGuessed: why === "middle", most });
 }
 
 /**
@@ -20,22 +20,22 @@ export function graphAnswers(found: AdvisedMesh, most = NAMED): readonly MeshAns
  * @param file the scenario's path
  */
 export function answersWithPreset(
-  found: AdvisedMesh,
+  analysis: MeshAnalysis,
   preset: string | undefined,
   file: string,
-  most = NAMED,
+  most = DEFAULT_MAX_NAMES,
 ): readonly MeshAnswer[] {
-  const ways = preset === undefined || isGuess(found) ? undefined : waysWithPreset(found, preset, file);
-  return ways === undefined ? [] : cutOffWith(preset!, ways, found.ways, most);
+  const ways = preset === undefined || areLinksEstimated(analysis) ? undefined : topologyWithPreset(analysis, preset, file);
+  return ways === undefined ? [] : cutOffAnswerForPreset(preset!, ways, analysis.ways, most);
 }
 
-const TABLE = "a table with the columns node, neighbour and snr";
+const NEIGHBOUR_TABLE = "a table with the columns node, neighbour and snr";
 
 /** How to collect all neighbour tables. Meshtastic: meshtastic.org/docs/configuration/module/neighbor-info. */
-const WAYS_TO_KNOW: { readonly [system in MeshSystem]: string } = {
-  meshtastic: `switch on the module Neighbor Info on each node, with "Transmit over LoRa" (it takes a channel with a key of your own). After some hours, save what your gateway publishes by MQTT as JSON, or write ${TABLE}`,
-  meshcore: `ask each repeater for its neighbours, and write ${TABLE}`,
-  thread: `save Zigbee2MQTT's network map, the neighbour tables of OpenThread, or ${TABLE}`,
+const LINK_SURVEY_HINTS: { readonly [system in MeshSystem]: string } = {
+  meshtastic: `switch on the module Neighbor Info on each node, with "Transmit over LoRa" (it takes a channel with a key of your own). After some hours, save what your gateway publishes by MQTT as JSON, or write ${NEIGHBOUR_TABLE}`,
+  meshcore: `ask each repeater for its neighbours, and write ${NEIGHBOUR_TABLE}`,
+  thread: `save Zigbee2MQTT's network map, the neighbour tables of OpenThread, or ${NEIGHBOUR_TABLE}`,
 };
 
 /** Terrain and buildings determine links, so an estimate from distances would hide every dependence. */
@@ -43,7 +43,7 @@ function unmeasuredAnswers(system: MeshSystem): readonly MeshAnswer[] {
   return [
     {
       question: "Who is cut off if a node fails? Who hears nobody? Who should relay?",
-      answer: `Not known: no links were measured. To find out, ${WAYS_TO_KNOW[system]}.`,
+      answer: `Not known: no links were measured. To find out, ${LINK_SURVEY_HINTS[system]}.`,
     },
   ];
 }

@@ -1,16 +1,16 @@
-import type { KnownMesh } from "../../files/mesh/mesh-in.ts";
+import type { ParsedMesh } from "../../files/mesh/mesh-in.ts";
 import { baseName } from "../../files/recording/windows-file.ts";
 import { openLog } from "../open-log.ts";
-import { meshOf } from "./read-mesh.ts";
+import { parseMeshFile } from "./read-mesh.ts";
 
 /** Longer files are treated as logs. Our choice: a map of a million nodes. */
-const LONGEST_MESH = 2 ** 28;
+const MAX_MESH_CHARS = 2 ** 28;
 
 /**
  * Reads a mesh file; `undefined` if the file is not one.
  * @throws {SettingError} if it is unreadable or invalid
  */
-export function meshInFile(file: string): KnownMesh | undefined {
+export function readMeshFile(file: string): ParsedMesh | undefined {
   const text = openLog(file);
-  return text.length > LONGEST_MESH ? undefined : meshOf(text.slice(0, text.length), baseName(file));
+  return text.length > MAX_MESH_CHARS ? undefined : parseMeshFile(text.slice(0, text.length), baseName(file));
 }

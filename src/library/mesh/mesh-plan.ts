@@ -1,11 +1,11 @@
 /** Infers a mesh's protocol stack, usable nodes and gateways from its files, before simulation. */
-import { centre, largestPiece } from "../../../models/topology/graph.ts";
-import type { KnownMesh } from "../../files/mesh/mesh-in.ts";
+import { centre, largestComponent } from "../../../models/topology/graph.ts";
+import type { ParsedMesh } from "../../files/mesh/mesh-in.ts";
 import type { MeshNode } from "../../files/site/mesh.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { knownCatalogues } from "../../scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../scenario/known-catalogues.ts";
 import { SaidError } from "../advise/said.ts";
-import { graphOf } from "./mesh-summary.ts";
+import { buildMeshGraph } from "./mesh-summary.ts";
 
 export type MeshSystem = "meshtastic" | "meshcore" | "thread";
 
@@ -13,7 +13,7 @@ export type MeshSystem = "meshtastic" | "meshcore" | "thread";
 export type GatewayReason = "asked" | "named" | "own" | "middle";
 
 export interface MeshPlan {
-  readonly mesh: KnownMesh;
+  readonly mesh: ParsedMesh;
   readonly system: MeshSystem;
   /** Links come from the file rather than from the radio model. */
   readonly hasLinks: boolean;
@@ -28,10 +28,10 @@ export interface MeshPlan {
 }
 
 /** A common 18650 cell. Our choice. */
-const BATTERY = "3000 mAh";
+const DEFAULT_BATTERY = "3000 mAh";
 
 /** User options that supplement the mesh files. */
-export interface SaidOfMesh {
+export interface MeshOptions {
   /** Name or id. Default: from the files, or else the central node. */
   readonly gateway?: string | undefined;
   /** The node that exported one of the files. */
@@ -41,14 +41,14 @@ export interface SaidOfMesh {
 }
 
 /** File kinds of IEEE 802.15.4 meshes. */
-const THREAD = /zigbee|zha|openthread|cooja|k7/iu;
-const MESHCORE = /meshcore/iu;
+const THREAD_FILE_KINDS = /zigbee|zha|openthread|cooja|k7/iu;
+const MESHCORE_FILE_KINDS = /meshcore/iu;
 
 /**
  * Builds the plan.
  * @throws SaidError for an unknown gateway, or if there are neither links nor positions
  */
-export function meshPlanOf(mesh: KnownMesh, { gateway, own = mesh.linksOf, battery = BATTERY }: SaidOfMesh): MeshPlan {
+export function planMesh(mesh: ParsedMesh, { gateway, own = mesh.linksOf, battery = DEFAULT_BATTERY }: MeshOptions): MeshPlan {
   // One node's neighbour table does not describe the whole mesh.
   const hasLinks = mesh.linksOf === undefined && mesh.links.length > 0;
   const measured = mesh.links.filter(({ quality }) => quality !== undefined);
@@ -61,48 +61,48 @@ export function meshPlanOf(mesh: KnownMesh, { gateway, own = mesh.linksOf, batte
       `The file says ${what} where nodes are: add a file that does, with --places, or take the neighbour tables of all nodes.`,
     );
   }
-  const system = THREAD.test(mesh.kind) ? "thread" : MESHCORE.test(mesh.kind) ? "meshcore" : "meshtastic";
+  const system = THREAD_FILE_KINDS.test(mesh.kind) ? "thread" : MESHCORE_FILE_KINDS.test(mesh.kind) ? "meshcore" : "meshtastic";
   return {
     mesh,
     system,
     hasLinks,
     isMeasured,
     nodes,
-    ...gatewaysOf({ mesh, hasLinks, nodes }, gateway, own),
-    battery: Object.hasOwn(knownCatalogues.batteries, battery)
+    ...chooseGateways({ mesh, hasLinks, nodes }, gateway, own),
+    battery: Object.hasOwn(builtInCatalogues.batteries, battery)
       ? { kind: battery }
       : { kind: "linear", capacity: battery },
   };
 }
 
-function gatewaysOf(
+function chooseGateways(
   { mesh, hasLinks, nodes }: Pick<MeshPlan, "mesh" | "hasLinks" | "nodes">,
-  asked: string | undefined,
+  requested: string | undefined,
   writer: string | undefined,
 ): Pick<MeshPlan, "gateways" | "why"> {
-  if (asked !== undefined) {
-    const wanted = asked.toLowerCase();
+  if (requested !== undefined) {
+    const wanted = requested.toLowerCase();
     const known = nodes.find(({ name, ids = [] }) => [name, ...ids].some((id) => id.toLowerCase() === wanted));
     if (known !== undefined) return { gateways: [known.name], why: "asked" };
     const names = nodes.slice(0, 8).map(({ name }) => name);
-    throw new SaidError(`--gateway ${JSON.stringify(asked)}: expected one of the nodes, such as ${names.join(", ")}.`);
+    throw new SaidError(`--gateway ${JSON.stringify(requested)}: expected one of the nodes, such as ${names.join(", ")}.`);
   }
   const named = nodes.filter(({ name, role }) => role === "gateway" || /^gateway$/iu.test(name));
   if (named.length > 0) return { gateways: named.map(({ name }) => name), why: "named" };
   const own = nodes.find(({ name }) => name === writer);
   if (own !== undefined) return { gateways: [own.name], why: "own" };
-  return { gateways: [hasLinks ? middleByLinks(mesh) : middleByPlaces(nodes)], why: "middle" };
+  return { gateways: [hasLinks ? graphCentreNode(mesh) : geometricCentreNode(nodes)], why: "middle" };
 }
 
-function middleByLinks(mesh: KnownMesh): string {
-  const { graph, vertices } = largestPiece(graphOf(mesh));
+function graphCentreNode(mesh: ParsedMesh): string {
+  const { graph, vertices } = largestComponent(buildMeshGraph(mesh));
   return mesh.nodes[vertices[centre(graph)]!]!.name;
 }
 
 /** The node nearest the centroid. Treats degrees of longitude and latitude alike, which suffices here. */
-function middleByPlaces(nodes: readonly MeshNode[]): string {
+function geometricCentreNode(nodes: readonly MeshNode[]): string {
   const mean = (of: "x" | "y") => nodes.reduce((sum, { place }) => sum + place![of], 0) / nodes.length;
   const [x, y] = [mean("x"), mean("y")];
-  const away = ({ place }: MeshNode) => (place!.x - x) ** 2 + (place!.y - y) ** 2;
-  return nodes.reduce((best, node) => (away(node) < away(best) ? node : best)).name;
+  const squaredDistance = ({ place }: MeshNode) => (place!.x - x) ** 2 + (place!.y - y) ** 2;
+  return nodes.reduce((best, node) => (squaredDistance(node) < squaredDistance(best) ? node : best)).name;
 }

@@ -1,8 +1,8 @@
 /** Reads a mesh file and summarises it, as a JSON object and as text. */
-import { hopDistances, largestPiece } from "../../../models/topology/graph.ts";
+import { hopDistances, largestComponent } from "../../../models/topology/graph.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
 import { count } from "../../../reports/number.ts";
-import type { KnownMesh } from "../../files/mesh/mesh-in.ts";
+import type { ParsedMesh } from "../../files/mesh/mesh-in.ts";
 import type { Mesh, MeshRole } from "../../files/site/mesh.ts";
 
 export interface MeshSummary {
@@ -29,12 +29,12 @@ export interface MeshSummary {
   readonly onMains: readonly string[];
 }
 
-export function meshSummary({ kind, ...mesh }: KnownMesh, file: string): MeshSummary {
+export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): MeshSummary {
   const { nodes, links } = mesh;
   const names = nodes.map(({ name }) => name);
-  const graph = graphOf(mesh);
-  const isWhole = links.length > 0 && mesh.linksOf === undefined;
-  const alone = !isWhole ? [] : names.filter((_, node) => graph.neighbours[node]!.length === 0);
+  const graph = buildMeshGraph(mesh);
+  const hasAllLinks = links.length > 0 && mesh.linksOf === undefined;
+  const alone = !hasAllLinks ? [] : names.filter((_, node) => graph.neighbours[node]!.length === 0);
   const hardware: Record<string, number> = {};
   for (const { hardware: own } of nodes) if (own !== undefined) hardware[own] = (hardware[own] ?? 0) + 1;
   const withRole = (role: MeshRole) => nodes.filter((node) => node.role === role).map(({ name }) => name);
@@ -46,7 +46,7 @@ export function meshSummary({ kind, ...mesh }: KnownMesh, file: string): MeshSum
     ...{
       linksOf: mesh.linksOf ?? null,
       alone,
-      apart: isWhole ? apartFrom(graph, names, new Set(alone)) : [],
+      apart: hasAllLinks ? findDisconnected(graph, names, new Set(alone)) : [],
       hardware,
     },
     onMains: nodes.filter(({ isOnMains }) => isOnMains === true).map(({ name }) => name),
@@ -54,7 +54,7 @@ export function meshSummary({ kind, ...mesh }: KnownMesh, file: string): MeshSum
 }
 
 /** Builds the undirected link graph. */
-export function graphOf({ nodes, links }: Mesh): Graph {
+export function buildMeshGraph({ nodes, links }: Mesh): Graph {
   const vertices = new Map(nodes.map(({ name }, vertex) => [name, vertex]));
   const neighbours = nodes.map(() => new Set<number>());
   for (const { hearer, heard } of links) {
@@ -65,42 +65,42 @@ export function graphOf({ nodes, links }: Mesh): Graph {
   return { order: nodes.length, neighbours: neighbours.map((own) => [...own].sort((a, b) => a - b)) };
 }
 
-function apartFrom(graph: Graph, names: readonly string[], alone: ReadonlySet<string>): readonly string[] {
-  const [first] = largestPiece(graph).vertices;
+function findDisconnected(graph: Graph, names: readonly string[], alone: ReadonlySet<string>): readonly string[] {
+  const [first] = largestComponent(graph).vertices;
   if (first === undefined) return [];
   const hops = hopDistances(graph, first);
   return names.filter((name, node) => hops[node]! < 0 && !alone.has(name));
 }
 
-const QUALITIES: { readonly [kind: string]: string } = {
+const QUALITY_LABELS: { readonly [kind: string]: string } = {
   snr: "signal to noise",
   rssi: "received power",
   loss: "the share of frames that are lost",
 };
 
-export function meshText(mesh: MeshSummary): string {
+export function formatMeshSummary(mesh: MeshSummary): string {
   const { file, kind, nodes, links, linksOf, quality, placed, roles, alone, apart, hardware, onMains } = mesh;
   const known = Object.entries(hardware).toSorted((a, b) => b[1] - a[1]);
   const ofWhom = linksOf === null ? "" : `: whom ${linksOf} hears, and no others`;
   const lines = [
-    ["nodes", some(nodes)],
+    ["nodes", formatNames(nodes)],
     ["places", placed === nodes.length ? "of all" : placed === 0 ? "not known" : `of ${count(placed)}`],
-    ["links", links === 0 ? "not known" : `${count(links)}, by ${QUALITIES[quality ?? ""] ?? "no quality"}${ofWhom}`],
-    ["gateway", roles.gateway.length === 0 ? "not named (gatewayNodes names one)" : some(roles.gateway)],
-    ...(roles.relay.length === 0 ? [] : [["relays", some(roles.relay)]]),
-    ...(roles.leaf.length === 0 ? [] : [["leaves", some(roles.leaf)]]),
-    ...(onMains.length === 0 ? [] : [["on mains", some(onMains)]]),
+    ["links", links === 0 ? "not known" : `${count(links)}, by ${QUALITY_LABELS[quality ?? ""] ?? "no quality"}${ofWhom}`],
+    ["gateway", roles.gateway.length === 0 ? "not named (gatewayNodes names one)" : formatNames(roles.gateway)],
+    ...(roles.relay.length === 0 ? [] : [["relays", formatNames(roles.relay)]]),
+    ...(roles.leaf.length === 0 ? [] : [["leaves", formatNames(roles.leaf)]]),
+    ...(onMains.length === 0 ? [] : [["on mains", formatNames(onMains)]]),
     ...(known.length === 0 ? [] : [["boards", known.map(([name, of]) => `${count(of)} ${name}`).join(", ")]]),
-    ...(alone.length === 0 ? [] : [["alone", `${some(alone)}: no link is known`]]),
-    ...(apart.length === 0 ? [] : [["apart", `${some(apart)}: no way leads there`]]),
+    ...(alone.length === 0 ? [] : [["alone", `${formatNames(alone)}: no link is known`]]),
+    ...(apart.length === 0 ? [] : [["apart", `${formatNames(apart)}: no way leads there`]]),
   ];
   const body = lines.map(([name, text]) => `  ${name!.padEnd(8)} ${text}\n`).join("");
   return `${file}: ${kind}, with ${count(nodes.length)} ${nodes.length === 1 ? "node" : "nodes"}.\n${body}`;
 }
 
-const NAMED = 8;
+const MAX_LISTED_NAMES = 8;
 
-function some(names: readonly string[]): string {
-  const rest = names.length - NAMED;
-  return rest > 0 ? `${names.slice(0, NAMED).join(", ")} and ${count(rest)} more` : names.join(", ");
+function formatNames(names: readonly string[]): string {
+  const rest = names.length - MAX_LISTED_NAMES;
+  return rest > 0 ? `${names.slice(0, MAX_LISTED_NAMES).join(", ")} and ${count(rest)} more` : names.join(", ");
 }

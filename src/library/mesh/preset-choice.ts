@@ -1,10 +1,10 @@
 /** Chooses the LoRa preset with the highest simulated PDR. */
-import { listWords } from "../../../reports/protocols/words.ts";
+import { joinList } from "../../../reports/protocols/words.ts";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
-import { busy, compared, delivered, shareWords, sure, WORTH } from "./compared.ts";
-import { CLOCK } from "./draft-mesh.ts";
+import { channelLoadMetric, compareArmsBySeed, deliveryRatioMetric, formatSharePercent, formatConsistency, MIN_RELEVANT_DIFFERENCE } from "./compared.ts";
+import { PERIODIC_ARM } from "./draft-mesh.ts";
 
-const PRESET = "radio.preset";
+const PRESET_PATH = "radio.preset";
 
 export interface PresetChoice {
   /** `undefined` if no preset is known to work. */
@@ -13,8 +13,8 @@ export interface PresetChoice {
 }
 
 /** Returns an arm's preset; `undefined` if presets were not compared. */
-export function presetOf({ circumstances, choices }: Arm): string | undefined {
-  const preset = circumstances[PRESET] ?? choices[PRESET];
+export function armPreset({ circumstances, choices }: Arm): string | undefined {
+  const preset = circumstances[PRESET_PATH] ?? choices[PRESET_PATH];
   return preset === undefined ? undefined : String(preset);
 }
 
@@ -26,30 +26,30 @@ interface TriedPreset {
 }
 
 /** Chooses the best preset; `undefined` if presets were not compared. */
-export function presetChoice({ arms }: Study): PresetChoice | undefined {
-  const tried = arms.filter((arm) => arm.protocol === CLOCK && presetOf(arm) !== undefined);
+export function choosePreset({ arms }: Study): PresetChoice | undefined {
+  const tried = arms.filter((arm) => arm.protocol === PERIODIC_ARM && armPreset(arm) !== undefined);
   if (tried.length === 0) return undefined;
-  const known = tried.flatMap((arm): readonly TriedPreset[] => {
-    const share = compared(arm, arm, delivered)?.one;
-    return share === undefined ? [] : [{ arm, share, name: presetOf(arm)! }];
+  const measured = tried.flatMap((arm): readonly TriedPreset[] => {
+    const share = compareArmsBySeed(arm, arm, deliveryRatioMetric)?.one;
+    return share === undefined ? [] : [{ arm, share, name: armPreset(arm)! }];
   });
-  const [best, ...others] = known.toSorted((a, b) => b.share - a.share);
+  const [best, ...others] = measured.toSorted((a, b) => b.share - a.share);
   if (best === undefined)
     return { name: undefined, answer: "Not known: most nodes are out of reach with each, or there was no time." };
   const isAsGood = ({ arm, share }: TriedPreset) =>
-    best.share - share < WORTH || compared(best.arm, arm, delivered)?.isEverLess !== false;
+    best.share - share < MIN_RELEVANT_DIFFERENCE || compareArmsBySeed(best.arm, arm, deliveryRatioMetric)?.isEverLess !== false;
   const good = [best, ...others.filter(isAsGood)];
   const worse = others.filter((one) => !good.includes(one));
-  const chosen = good.reduce((least, one) => (loadOf(one) < loadOf(least) ? one : least));
-  const unknown = tried.filter((arm) => !known.some((one) => one.arm === arm));
-  const answer = good.length === 1 ? clearly(best, worse) : amongGood(chosen, good, worse);
-  return { name: chosen.name, answer: `${answer}${unknownWords(unknown)}` };
+  const chosen = good.reduce((least, one) => (meanChannelLoad(one) < meanChannelLoad(least) ? one : least));
+  const unmeasured = tried.filter((arm) => !measured.some((one) => one.arm === arm));
+  const answer = good.length === 1 ? describeClearWinner(best, worse) : describeTie(chosen, good, worse);
+  return { name: chosen.name, answer: `${answer}${describeUnmeasured(unmeasured)}` };
 }
 
 /** A failed arm means a partitioned mesh; the others ran out of time. */
-function unknownWords(arms: readonly Arm[]): string {
+function describeUnmeasured(arms: readonly Arm[]): string {
   const names = (hasFailed: boolean) =>
-    listWords(arms.filter((arm) => (arm.hasFailed === true) === hasFailed).map((arm) => presetOf(arm)!));
+    joinList(arms.filter((arm) => (arm.hasFailed === true) === hasFailed).map((arm) => armPreset(arm)!));
   const [apart, untried] = [names(true), names(false)];
   return [
     apart === "" ? "" : ` With ${apart}, most nodes are out of reach.`,
@@ -57,26 +57,26 @@ function unknownWords(arms: readonly Arm[]): string {
   ].join("");
 }
 
-function loadOf({ arm }: TriedPreset): number {
-  return compared(arm, arm, busy)?.one ?? 1;
+function meanChannelLoad({ arm }: TriedPreset): number {
+  return compareArmsBySeed(arm, arm, channelLoadMetric)?.one ?? 1;
 }
 
-function clearly({ name, share, arm }: TriedPreset, worse: readonly TriedPreset[]): string {
-  const more = worse.length === 0 ? "" : `, more than with ${presetsWords(worse)}`;
-  const pairs = worse.map((other) => compared(arm, other.arm, delivered)!);
+function describeClearWinner({ name, share, arm }: TriedPreset, worse: readonly TriedPreset[]): string {
+  const more = worse.length === 0 ? "" : `, more than with ${formatPresets(worse)}`;
+  const pairs = worse.map((other) => compareArmsBySeed(arm, other.arm, deliveryRatioMetric)!);
   const isSure = pairs.length > 0 && pairs.every(({ isMore }) => isMore === 1);
   const worlds = Math.min(...pairs.map(({ worlds }) => worlds));
-  return `${name}: ${shareWords(share)} of all readings arrive${more}${isSure ? sure(worlds) : ""}.`;
+  return `${name}: ${formatSharePercent(share)} of all readings arrive${more}${isSure ? formatConsistency(worlds) : ""}.`;
 }
 
 /** Among presets with a similar PDR, the one with the lowest channel load is chosen. */
-function amongGood(chosen: TriedPreset, good: readonly TriedPreset[], worse: readonly TriedPreset[]): string {
-  const alike = presetsWords(good.filter((one) => one !== chosen));
-  const rest = worse.length === 0 ? "" : ` Fewer do with ${presetsWords(worse)}.`;
-  return `${chosen.name}: ${shareWords(chosen.share)} of all readings arrive, about as many as with ${alike}, and the channel is busy for least time (${shareWords(loadOf(chosen))}).${rest}`;
+function describeTie(chosen: TriedPreset, good: readonly TriedPreset[], worse: readonly TriedPreset[]): string {
+  const alike = formatPresets(good.filter((one) => one !== chosen));
+  const rest = worse.length === 0 ? "" : ` Fewer do with ${formatPresets(worse)}.`;
+  return `${chosen.name}: ${formatSharePercent(chosen.share)} of all readings arrive, about as many as with ${alike}, and the channel is busy for least time (${formatSharePercent(meanChannelLoad(chosen))}).${rest}`;
 }
 
 /** "MediumFast (75 %) and ShortFast (54 %)". */
-function presetsWords(presets: readonly TriedPreset[]): string {
-  return listWords(presets.map(({ name, share }) => `${name} (${shareWords(share)})`));
+function formatPresets(presets: readonly TriedPreset[]): string {
+  return joinList(presets.map(({ name, share }) => `${name} (${formatSharePercent(share)})`));
 }

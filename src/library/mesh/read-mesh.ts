@@ -1,24 +1,24 @@
 /** Parses a mesh from a tool's export, a neighbour table or a list of positions. */
-import { isBelowStation } from "../../files/log/station-head.ts";
-import { withNamesOf } from "../../files/mesh/known-names.ts";
-import { type KnownMesh, meshIn } from "../../files/mesh/mesh-in.ts";
+import { hasStationHeader } from "../../files/log/station-head.ts";
+import { applyNodeNames } from "../../files/mesh/known-names.ts";
+import { type ParsedMesh, parseMesh } from "../../files/mesh/mesh-in.ts";
 import type { MeshNode } from "../../files/site/mesh.ts";
 import { isNeighbourTable, neighbourTable } from "../../files/site/neighbour-table.ts";
-import { hasPlaces, placesIn } from "../../files/site/place-table.ts";
+import { hasPositions, parsePositions } from "../../files/site/place-table.ts";
 
 /**
  * Parses a mesh; `undefined` if the text is not one.
  * @param fileName for error messages
  * @throws SettingError if the mesh is invalid
  */
-export function meshOf(text: string, fileName: string): KnownMesh | undefined {
-  const known = meshIn(text);
+export function parseMeshFile(text: string, fileName: string): ParsedMesh | undefined {
+  const known = parseMesh(text);
   if (known !== undefined) return known;
-  if (isBelowStation(text)) return undefined;
+  if (hasStationHeader(text)) return undefined;
   const isGeoJson = /^\uFEFF?\s*\{[^{}]*"type"\s*:\s*"Feature/u.test(text);
   const places: readonly MeshNode[] =
-    isGeoJson || hasPlaces(text)
-      ? placesIn(text, fileName).map(({ name, where, ...place }) => ({ name, where, place }))
+    isGeoJson || hasPositions(text)
+      ? parsePositions(text, fileName).map(({ name, where, ...place }) => ({ name, where, place }))
       : [];
   const links = !isGeoJson && isNeighbourTable(text) ? neighbourTable(text, fileName)! : [];
   const nodes = new Map(places.map((node) => [node.name, node]));
@@ -32,16 +32,16 @@ export function meshOf(text: string, fileName: string): KnownMesh | undefined {
 }
 
 /** Combines a mesh with a file of positions. Links come from `mesh` and names from `places`; on other conflicts `mesh` wins. */
-export function joinedMesh(mesh: KnownMesh, places: KnownMesh): KnownMesh {
-  const { nodes, links } = withNamesOf(places, mesh);
+export function mergeMeshPositions(mesh: ParsedMesh, places: ParsedMesh): ParsedMesh {
+  const { nodes, links } = applyNodeNames(places, mesh);
   const known = new Map<string, MeshNode>(places.nodes.map((node) => [node.name, node]));
-  for (const node of nodes) known.set(node.name, joined(node, known.get(node.name)));
+  for (const node of nodes) known.set(node.name, mergeNode(node, known.get(node.name)));
   const own = mesh.nodes.findIndex(({ name }) => name === mesh.linksOf);
   return { kind: mesh.kind, nodes: [...known.values()], links, linksOf: nodes[own]?.name };
 }
 
-function joined(node: MeshNode, other: MeshNode | undefined): MeshNode {
+function mergeNode(node: MeshNode, other: MeshNode | undefined): MeshNode {
   if (other === undefined) return node;
-  const said = Object.fromEntries(Object.entries(node).filter(([, value]) => value !== undefined));
-  return { ...other, ...said } as MeshNode;
+  const defined = Object.fromEntries(Object.entries(node).filter(([, value]) => value !== undefined));
+  return { ...other, ...defined } as MeshNode;
 }

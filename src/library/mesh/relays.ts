@@ -1,5 +1,5 @@
 /** A small set of relays that connects all reachable nodes to a gateway. */
-import type { Ways } from "./dependence.ts";
+import type { MeshTopology } from "./dependence.ts";
 
 export interface RelayChoice {
   /** In order of selection; empty if all nodes reach a gateway directly. */
@@ -13,7 +13,7 @@ export interface RelayChoice {
  * connected dominating sets", Algorithmica 20, 1998. The set is seldom much larger than the minimum.
  * @param isPreferred breaks ties
  */
-export function relaysFor({ graph, gateways, isLeaf }: Ways, isPreferred: (vertex: number) => boolean): RelayChoice {
+export function selectRelays({ graph, gateways, isLeaf }: MeshTopology, isPreferred: (vertex: number) => boolean): RelayChoice {
   const isReached = new Uint8Array(graph.order);
   const candidates = new Set<number>();
   const relays: number[] = [];
@@ -25,13 +25,13 @@ export function relaysFor({ graph, gateways, isLeaf }: Ways, isPreferred: (verte
       if (!isLeaf(vertex)) candidates.add(vertex);
     }
   };
-  const gainOf = (vertex: number): number => graph.neighbours[vertex]!.filter((other) => isReached[other] === 0).length;
+  const newlyCovered = (vertex: number): number => graph.neighbours[vertex]!.filter((other) => isReached[other] === 0).length;
   for (const gateway of gateways) isReached[gateway] = 1;
   gateways.forEach(reach);
   for (;;) {
     let best: { readonly vertex: number; readonly gain: number } | undefined;
     for (const vertex of candidates) {
-      const gain = gainOf(vertex);
+      const gain = newlyCovered(vertex);
       if (gain === 0) candidates.delete(vertex);
       else if (best === undefined || gain > best.gain || (gain === best.gain && isBetter(vertex, best.vertex)))
         best = { vertex, gain };

@@ -1,10 +1,10 @@
 /** Describes the assumptions made about a mesh: its gateway and which links count. */
 import { count } from "../../../reports/number.ts";
-import { listed } from "../../experiment/explain/words.ts";
-import type { AdvisedMesh, LinkBasis } from "./advised-mesh.ts";
+import { formatNameList } from "../../experiment/explain/words.ts";
+import type { MeshAnalysis, LinkBasis } from "./advised-mesh.ts";
 import type { GatewayReason } from "./mesh-plan.ts";
 
-const REASONS: { readonly [why in GatewayReason]: string } = {
+const GATEWAY_REASONS: { readonly [why in GatewayReason]: string } = {
   asked: "",
   named: "",
   own: ", whose radio wrote the file",
@@ -12,7 +12,7 @@ const REASONS: { readonly [why in GatewayReason]: string } = {
 };
 
 const NO_HILLS = "Hills and buildings are not modelled: neighbour tables would be surer.";
-const BASES: { readonly [basis in LinkBasis]: (links: string, preset: string) => string } = {
+const LINK_BASIS_TEXTS: { readonly [basis in LinkBasis]: (links: string, preset: string) => string } = {
   good: (links, preset) => `${links} so good that most messages get through${preset}. Worse links are left out.`,
   all: () => "All links of the file count, however bad: over the good ones, most nodes are out of reach.",
   unrated: () => "All links of the file count, since it does not say how good they are.",
@@ -21,20 +21,20 @@ const BASES: { readonly [basis in LinkBasis]: (links: string, preset: string) =>
 };
 
 /** @param namesFlags whether to name the flag that chooses another gateway; pages have none */
-export function takenWords({ plan, ways, basis }: AdvisedMesh, namesFlags = true): string {
+export function formatMeshAssumptions({ plan, ways, basis }: MeshAnalysis, namesFlags = true): string {
   const { mesh, system, hasLinks, gateways, why } = plan;
   const links = ways.graph.neighbours.reduce((sum, one) => sum + one.length, 0) / 2;
   const unplaced = hasLinks ? 0 : mesh.nodes.length - plan.nodes.length;
   const preset = system === "meshtastic" ? " at LongFast, the preset of new devices" : "";
-  const whose = BASES[basis](`${count(links)} ${links === 1 ? "link is" : "links are"}`, preset);
+  const whose = LINK_BASIS_TEXTS[basis](`${count(links)} ${links === 1 ? "link is" : "links are"}`, preset);
   const flag = namesFlags && (why === "own" || why === "middle") ? " (--gateway names another)" : "";
   const left =
     unplaced === 0 ? "" : ` ${count(unplaced)} without a position ${unplaced === 1 ? "is" : "are"} left out.`;
-  return `${mesh.kind.charAt(0).toUpperCase()}${mesh.kind.slice(1)}, with ${count(mesh.nodes.length)} nodes. Readings arrive at ${listed(gateways)}${REASONS[why]}${flag}. ${whose}${left}`;
+  return `${mesh.kind.charAt(0).toUpperCase()}${mesh.kind.slice(1)}, with ${count(mesh.nodes.length)} nodes. Readings arrive at ${formatNameList(gateways)}${GATEWAY_REASONS[why]}${flag}. ${whose}${left}`;
 }
 
 /** Explains why a mesh has no scenario. */
-export function whyNotSimulated({ basis }: AdvisedMesh): string {
+export function whyNotSimulated({ basis }: MeshAnalysis): string {
   return basis === "all"
     ? "Nothing was simulated, since most nodes are out of reach. --gateway names another gateway."
     : "Nothing was simulated: that takes a file that says how good links are, by SNR, RSSI or loss.";

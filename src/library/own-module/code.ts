@@ -16,18 +16,18 @@ export interface ModuleCode {
 }
 
 /** The specifier of `from`, `import`, `require`, `new URL` or `createRequire(…)(…)`. False matches are harmless. */
-const IMPORTED = /(?:\bfrom|\bimport\s*\(?|(?:\brequire|\bnew URL|\))\s*\()\s*(["'`])(.+?)\1/g;
+const IMPORT_PATTERN = /(?:\bfrom|\bimport\s*\(?|(?:\brequire|\bnew URL|\))\s*\()\s*(["'`])(.+?)\1/g;
 /** Clocks, unseeded randomness, asynchronous callbacks, and module variables that outlive a run. */
-const UNSTEADY =
+const NONDETERMINISM_PATTERN =
   /\b(?:Math\.random|Date\.now|performance\.now|process\.hrtime|random(?:Bytes|Int|UUID)|getRandomValues|set(?:Timeout|Interval|Immediate)|Promise\.\w+)\b|\bnew Date(?=\(\))|\}\s*=\s*Math\b(?!\.)|^(?:let|var) \w+/;
-const PACKAGE = /^[@\w][^:]*$/;
+const PACKAGE_NAME = /^[@\w][^:]*$/;
 const COMMENT = /^\s*(?:\/\*|\*).*|\/\/.*/;
 
 /**
  * Scans the module at real path `path` and its imports, without running them.
  * @throws if a file cannot be read
  */
-export function readCode(path: string): ModuleCode {
+export function scanModule(path: string): ModuleCode {
   const files = new Map<string, Buffer>();
   const hash = createHash("sha256");
   let unsteady: string | undefined;
@@ -38,12 +38,12 @@ export function readCode(path: string): ModuleCode {
     hash.update(`${bytes.length}\n`).update(bytes);
     if (!isModulePath(file)) return;
     const text = bytes.toString("utf8");
-    unsteady ??= unsteadyIn(file, text);
-    for (const [, , name] of text.matchAll(IMPORTED)) {
+    unsteady ??= findNondeterminism(file, text);
+    for (const [, , name] of text.matchAll(IMPORT_PATTERN)) {
       if (isBuiltin(name!) || /^resonance-sim(\/|$)/.test(name!)) continue;
-      const own = ownFileOf(name!, file);
+      const own = resolveUserFile(name!, file);
       if (own !== undefined) visit(own);
-      const { version, linked } = packageOf(name!, file);
+      const { version, linked } = inspectPackage(name!, file);
       hash.update(`${version}\n`);
       linked.forEach(visit);
     }
@@ -53,7 +53,7 @@ export function readCode(path: string): ModuleCode {
 }
 
 /** Resolves an import to a real path, allowing a missing or compiled extension; `undefined` for installed packages. */
-export function ownFileOf(name: string, parent: string): string | undefined {
+export function resolveUserFile(name: string, parent: string): string | undefined {
   const path = resolve(dirname(parent), name.startsWith("file:///") ? fileURLToPath(name) : name);
   const tried = [path, path.replace(/js$/, "ts"), `${path}.ts`, ...["js", "json"].map((end) => `${path}.${end}`)];
   tried.push(join(path, "index.ts"), join(path, "index.js"));
@@ -77,22 +77,22 @@ export function isInstalled(path: string): boolean {
 }
 
 /** The entry points of a linked (workspace) package count as user files. */
-function packageOf(name: string, parent: string): { readonly version: string; readonly linked: readonly string[] } {
+function inspectPackage(name: string, parent: string): { readonly version: string; readonly linked: readonly string[] } {
   try {
-    const file = PACKAGE.test(name) ? realpathSync(findPackageJSON(name, parent)!) : "";
+    const file = PACKAGE_NAME.test(name) ? realpathSync(findPackageJSON(name, parent)!) : "";
     const { version, exports, main } = JSON.parse(readFileSync(file, "utf8"));
     const entries = isInstalled(file)
       ? []
       : (JSON.stringify([exports, main]).match(/(?<=")[^"]+\.[cm]?[jt]s(?=")/g) ?? []);
-    return { version, linked: entries.flatMap((entry) => ownFileOf(`./${entry}`, file) ?? []) };
+    return { version, linked: entries.flatMap((entry) => resolveUserFile(`./${entry}`, file) ?? []) };
   } catch {
     return { version: "", linked: [] };
   }
 }
 
-function unsteadyIn(file: string, text: string): string | undefined {
+function findNondeterminism(file: string, text: string): string | undefined {
   for (const [i, line] of text.split("\n").entries()) {
-    const [call] = UNSTEADY.exec(line.replace(COMMENT, "")) ?? [];
+    const [call] = NONDETERMINISM_PATTERN.exec(line.replace(COMMENT, "")) ?? [];
     if (call === undefined) continue;
     const what = /^(let|var) /.test(call) ? `keeps ${call.slice(4)} from run to run` : `calls ${call}()`;
     return `${basename(file)}:${i + 1} ${call.startsWith("}") ? "takes functions out of Math" : what}`;

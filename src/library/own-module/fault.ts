@@ -2,9 +2,9 @@
 import { fileURLToPath } from "node:url";
 
 /** Real paths of the user files loaded in this thread. */
-export const ownFiles = new Set<string>();
+export const loadedUserFiles = new Set<string>();
 
-export interface CodePlace {
+export interface SourceLocation {
   /** Absolute. */
   readonly file: string;
   readonly line: number;
@@ -12,11 +12,11 @@ export interface CodePlace {
 }
 
 /** A stack frame, or the location line above the stack of a syntax error. */
-const PLACE = /^(?:\s+at (?:async )?(?:[^(\n]*\()?)?((?:file:|\/|[A-Z]:\\).*?):(\d+)(?::(\d+))?\)?$/gm;
+const STACK_FRAME = /^(?:\s+at (?:async )?(?:[^(\n]*\()?)?((?:file:|\/|[A-Z]:\\).*?):(\d+)(?::(\d+))?\)?$/gm;
 
 /** Parses a stack trace, innermost frame first. */
-export function placesIn(stack: string): readonly CodePlace[] {
-  return Array.from(stack.matchAll(PLACE), ([, name, line, column = 1]) => ({
+export function parseStackLocations(stack: string): readonly SourceLocation[] {
+  return Array.from(stack.matchAll(STACK_FRAME), ([, name, line, column = 1]) => ({
     file: name!.startsWith("file:") ? fileURLToPath(name!) : name!,
     line: Number(line),
     column: Number(column),
@@ -24,6 +24,6 @@ export function placesIn(stack: string): readonly CodePlace[] {
 }
 
 /** Returns the innermost frame in user code, if any. */
-export function faultIn(error: unknown): CodePlace | undefined {
-  return placesIn((error as Error | undefined)?.stack ?? "").find(({ file }) => ownFiles.has(file));
+export function locateUserError(error: unknown): SourceLocation | undefined {
+  return parseStackLocations((error as Error | undefined)?.stack ?? "").find(({ file }) => loadedUserFiles.has(file));
 }

@@ -1,16 +1,16 @@
 /** Converts protocol objects passed to the API into scenario overrides. */
 import { readFileSync } from "node:fs";
 import { relative, sep } from "node:path";
-import { isOwnKind, type OwnKind } from "../../../sim/protocol/own/kind.ts";
+import { isCustomKind, type CustomKind } from "../../../sim/protocol/own/kind.ts";
 import type { OwnProtocol } from "../../../sim/protocol/own/protocol.ts";
 import { QuestionError } from "../../experiment/explain/explain.ts";
-import { descriptionFault } from "../../scenario/own-description.ts";
-import { takeIn } from "../../scenario/own-kinds.ts";
-import { ownFiles, placesIn } from "./fault.ts";
+import { checkKindDescription } from "../../scenario/own-description.ts";
+import { registerCustomKind } from "../../scenario/own-kinds.ts";
+import { loadedUserFiles, parseStackLocations } from "./fault.ts";
 import { loadModule } from "./load.ts";
 
 /** Results of `defineProtocol`, keyed by their names in scenarios and results. */
-export type GivenProtocols = { readonly [name: string]: OwnKind<"protocol"> };
+export type GivenProtocols = { readonly [name: string]: CustomKind<"protocol"> };
 
 /**
  * Returns overrides that add the protocols. An existing entry of the same name keeps its settings.
@@ -20,31 +20,31 @@ export type GivenProtocols = { readonly [name: string]: OwnKind<"protocol"> };
 export function changesOf(protocols: GivenProtocols = {}, needsFiles = false): readonly string[] {
   return Object.entries(protocols).flatMap(([name, model]) => {
     if (!/^[\w-]+$/.test(name)) throw new QuestionError(`A protocol's name has letters, digits and hyphens: ${name}.`);
-    if (!isOwnKind(model) || model.ownKind !== "protocol")
+    if (!isCustomKind(model) || model.ownKind !== "protocol")
       throw new QuestionError(`protocols.${name} has to be made by defineProtocol of resonance-sim/protocol.`);
-    const wrong = descriptionFault(model, `protocols.${name}`);
-    if (wrong !== undefined) throw new QuestionError(`Found ${wrong.found}, expected ${wrong.expected}.`);
+    const problem = checkKindDescription(model, `protocols.${name}`);
+    if (problem !== undefined) throw new QuestionError(`Found ${problem.found}, expected ${problem.expected}.`);
     // The caller of defineProtocol and its caller, in case of a factory function.
-    const callers = placesIn((model as OwnProtocol).definedAt)
+    const callers = parseStackLocations((model as OwnProtocol).definedAt)
       .slice(1, 3)
       .map(({ file }) => file);
-    const file = callers.find((one) => isDefaultOf(one, model));
-    const instead = (former: string, change: string) => [
+    const file = callers.find((one) => isDefaultExport(one, model));
+    const replaceSetting = (former: string, change: string) => [
       `protocols.${name}.${former}=null`,
       `protocols.${name}.${change}`,
     ];
-    if (file !== undefined) return instead("kind", `from=${JSON.stringify(relative(".", file).split(sep).join("/"))}`);
+    if (file !== undefined) return replaceSetting("kind", `from=${JSON.stringify(relative(".", file).split(sep).join("/"))}`);
     if (needsFiles)
       throw new QuestionError(
         `A sweep runs ${name} in threads, which load it from its file. Make it the default export of a file of its own; if it is, name that file: set: ["protocols.${name}.from=./${name}.ts"].`,
       );
-    if (callers[0] !== undefined) ownFiles.add(callers[0]);
-    return instead("from", `kind=${JSON.stringify(takeIn({ model, name }))}`);
+    if (callers[0] !== undefined) loadedUserFiles.add(callers[0]);
+    return replaceSetting("from", `kind=${JSON.stringify(registerCustomKind({ model, name }))}`);
   });
 }
 
 /** Loads only files with a default export, since any other may be the main program. */
-function isDefaultOf(file: string, model: OwnKind): boolean {
+function isDefaultExport(file: string, model: CustomKind): boolean {
   try {
     if (!/^\s*export (default\b|\{[^}]*\bas default\b)/m.test(readFileSync(file, "utf8"))) return false;
   } catch {

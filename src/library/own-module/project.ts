@@ -2,18 +2,18 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { OwnFamily } from "../../../sim/protocol/own/kind.ts";
+import type { CustomFamily } from "../../../sim/protocol/own/kind.ts";
 import { bundledOrSource } from "../../bundle/bundled.mjs";
 import { isBuiltIn } from "../../scenario/own-kinds.ts";
 import { FolderError } from "../result-folder.ts";
 
 /** Two levels up, both in the bundle and in the source tree. */
-const PACKAGE = fileURLToPath(new URL("../..", bundledOrSource("src/cli/main.ts")));
+const PACKAGE_ROOT = fileURLToPath(new URL("../..", bundledOrSource("src/cli/main.ts")));
 /** Valid both as a protocol name and as an npm package name. */
-const NAME = /^[a-z][a-z0-9-]{0,31}$/;
+const VALID_NAME = /^[a-z][a-z0-9-]{0,31}$/;
 
 /** Node runs the files as they are; the compiler only checks them. */
-const COMPILER = {
+const COMPILER_OPTIONS = {
   target: "es2023",
   module: "nodenext",
   strict: true,
@@ -30,40 +30,40 @@ const COMPILER = {
  * @returns the file names, the module first
  * @throws {FolderError} if the name is invalid or the folder exists
  */
-export function writeProject(family: OwnFamily, folder: string): readonly string[] {
-  const place = resolve(folder);
-  const name = basename(place);
-  if (!NAME.test(name) || isBuiltIn(family, name) || name === "resonance-sim")
+export function scaffoldProject(family: CustomFamily, folder: string): readonly string[] {
+  const absolute = resolve(folder);
+  const name = basename(absolute);
+  if (!VALID_NAME.test(name) || isBuiltIn(family, name) || name === "resonance-sim")
     throw new FolderError(
       `${JSON.stringify(name)} is not a valid name: use up to 32 lower-case letters, digits and hyphens that name no ${family} of resonance-sim, such as my-${family}.`,
     );
-  if (existsSync(place)) throw new FolderError(`${folder} already exists and was not changed. Choose another name.`);
+  if (existsSync(absolute)) throw new FolderError(`${folder} already exists and was not changed. Choose another name.`);
   const example = (ending: string) => {
     // Families without their own test share the board's.
-    const own = join(PACKAGE, `scenarios/own/my-${family}${ending}`);
-    const text = readFileSync(existsSync(own) ? own : join(PACKAGE, `scenarios/own/my-board${ending}`), "utf8");
+    const own = join(PACKAGE_ROOT, `scenarios/own/my-${family}${ending}`);
+    const text = readFileSync(existsSync(own) ? own : join(PACKAGE_ROOT, `scenarios/own/my-board${ending}`), "utf8");
     return [`${name}${ending}`, text.replace(new RegExp(`my-(${family}|board(?=\\.yaml))`, "g"), name)] as const;
   };
   const files = new Map([
     ...[".ts", ".yaml", ".test.ts"].map(example),
-    ["package.json", `${JSON.stringify(packageOf(name, place), undefined, 2)}\n`],
-    ["tsconfig.json", `${JSON.stringify({ compilerOptions: COMPILER, exclude: ["out"] }, undefined, 2)}\n`],
+    ["package.json", `${JSON.stringify(createPackageJson(name, absolute), undefined, 2)}\n`],
+    ["tsconfig.json", `${JSON.stringify({ compilerOptions: COMPILER_OPTIONS, exclude: ["out"] }, undefined, 2)}\n`],
     [".gitignore", "node_modules/\nout/\n"],
   ]);
-  const part = `${place}.${process.pid}.part`;
+  const tempFolder = `${absolute}.${process.pid}.part`;
   try {
-    mkdirSync(part, { recursive: true });
-    for (const [file, text] of files) writeFileSync(join(part, file), text);
-    renameSync(part, place);
+    mkdirSync(tempFolder, { recursive: true });
+    for (const [file, text] of files) writeFileSync(join(tempFolder, file), text);
+    renameSync(tempFolder, absolute);
   } finally {
-    if (existsSync(part)) rmSync(part, { recursive: true });
+    if (existsSync(tempFolder)) rmSync(tempFolder, { recursive: true });
   }
   return [...files.keys()];
 }
 
 /** Depends on this installation, and on the Node types and compiler that it is tested with. */
-function packageOf(name: string, place: string): object {
-  const ours = JSON.parse(readFileSync(join(PACKAGE, "package.json"), "utf8"));
+function createPackageJson(name: string, absolute: string): object {
+  const ours = JSON.parse(readFileSync(join(PACKAGE_ROOT, "package.json"), "utf8"));
   const { typescript, "@types/node": nodeTypes } = ours.devDependencies ?? {};
   return {
     name,
@@ -73,7 +73,7 @@ function packageOf(name: string, place: string): object {
       start: `resonance sweep ${name}.yaml --seeds 20 --until certain --out out`,
       test: `tsc && node --test ${name}.test.ts`,
     },
-    dependencies: { "resonance-sim": `file:${relative(place, PACKAGE).split(sep).join("/")}` },
+    dependencies: { "resonance-sim": `file:${relative(absolute, PACKAGE_ROOT).split(sep).join("/")}` },
     devDependencies: { "@types/node": nodeTypes, typescript },
     optionalDependencies: ours.optionalDependencies,
   };

@@ -6,13 +6,13 @@ import { LogError } from "../../files/log/log-error.ts";
 import { packedKind, SIGNATURE_BYTES } from "../../files/packed/kind.ts";
 import { baseName } from "../../files/recording/windows-file.ts";
 import type { LogText } from "../../files/table/sample.ts";
-import { fileText } from "../file-text.ts";
-import { fileBytesAt, LONGEST_TEXT, longHash, longTextOf } from "../long-file.ts";
-import { waitedFor } from "../waited-thread.ts";
+import { decodeText } from "../file-text.ts";
+import { fileBytesAt, LONGEST_TEXT, hashFile, chunkedText } from "../long-file.ts";
+import { callBlocking } from "../waited-thread.ts";
 import type { UnpackAnswer, UnpackJob } from "./unpack-worker.ts";
 
 const isSource = import.meta.url.endsWith(".ts");
-const PROGRAM = isSource
+const workerUrl = isSource
   ? () => bundledOrSource("src/library/packed/unpack-worker.ts")
   : () => new URL("./unpack-worker.js", import.meta.url);
 
@@ -23,38 +23,38 @@ export interface PackedText {
   readonly sha256: string;
 }
 
-interface Place {
+interface PackedPath {
   readonly path: string;
   readonly part: string | undefined;
 }
 
 /** Commands read a file several times to detect whether it is a mesh or a log. */
-let last: { readonly key: string; readonly content: PackedText } | undefined;
+let lastResult: { readonly key: string; readonly content: PackedText } | undefined;
 
 /**
  * Unpacks a file; `undefined` if it does not exist or is not packed.
  * @param pathWithPart the path, optionally followed by "#" and an archive member or sheet
  * @throws LogError if it is corrupt or too large, or the table is ambiguous
  */
-export function packedText(written: string): PackedText | undefined {
-  const place = placeOf(written);
+export function readPackedTextSync(pathWithPart: string): PackedText | undefined {
+  const place = splitPackedPath(pathWithPart);
   if (place === undefined || !isPacked(place.path)) return undefined;
   const { size, mtimeMs } = statSync(place.path);
-  const key = JSON.stringify([written, size, mtimeMs]);
-  if (last?.key !== key) {
-    last = undefined; // free it first: two may not fit in memory
-    const text = textOf(inThread(place).map((piece) => Buffer.from(piece.buffer, piece.byteOffset, piece.length)));
-    last = { key, content: { text, sha256: hashOf(place) } };
+  const key = JSON.stringify([pathWithPart, size, mtimeMs]);
+  if (lastResult?.key !== key) {
+    lastResult = undefined; // free it first: two may not fit in memory
+    const text = decodePieces(unpackInWorker(place).map((piece) => Buffer.from(piece.buffer, piece.byteOffset, piece.length)));
+    lastResult = { key, content: { text, sha256: hashContent(place) } };
   }
-  return last.content;
+  return lastResult.content;
 }
 
 /** File names may contain "#", so the file system decides where to split. */
-function placeOf(written: string): Place | undefined {
-  if (existsSync(written)) return { path: written, part: undefined };
-  for (let at = written.indexOf("#"); at >= 0; at = written.indexOf("#", at + 1)) {
-    const path = written.slice(0, at);
-    if (existsSync(path) && statSync(path).isFile()) return { path, part: written.slice(at + 1) };
+function splitPackedPath(pathWithPart: string): PackedPath | undefined {
+  if (existsSync(pathWithPart)) return { path: pathWithPart, part: undefined };
+  for (let at = pathWithPart.indexOf("#"); at >= 0; at = pathWithPart.indexOf("#", at + 1)) {
+    const path = pathWithPart.slice(0, at);
+    if (existsSync(path) && statSync(path).isFile()) return { path, part: pathWithPart.slice(at + 1) };
   }
   return undefined;
 }
@@ -66,16 +66,16 @@ function isPacked(path: string): boolean {
   );
 }
 
-function inThread({ path, part }: Place): readonly Uint8Array<ArrayBuffer>[] {
-  const answer = waitedFor<UnpackJob, UnpackAnswer>(PROGRAM(), { path, name: baseName(path), part });
+function unpackInWorker({ path, part }: PackedPath): readonly Uint8Array<ArrayBuffer>[] {
+  const answer = callBlocking<UnpackJob, UnpackAnswer>(workerUrl(), { path, name: baseName(path), part });
   if (answer.kind === "unpacked") return answer.pieces;
   throw new LogError({ path: "file", cause: answer.cause, cure: answer.cure });
 }
 
-function textOf(pieces: readonly Buffer[]): string | LogText {
+function decodePieces(pieces: readonly Buffer[]): string | LogText {
   const size = pieces.reduce((sum, { length }) => sum + length, 0);
-  if (size <= LONGEST_TEXT) return fileText(Buffer.concat(pieces));
-  return longTextOf({ size, at: (from, to) => bytesAt(pieces, from, to), pieces: () => pieces });
+  if (size <= LONGEST_TEXT) return decodeText(Buffer.concat(pieces));
+  return chunkedText({ size, at: (from, to) => bytesAt(pieces, from, to), pieces: () => pieces });
 }
 
 function bytesAt(pieces: readonly Buffer[], from: number, to: number): Buffer {
@@ -89,7 +89,7 @@ function bytesAt(pieces: readonly Buffer[], from: number, to: number): Buffer {
 }
 
 /** Results are cached by content hash, so tables of one file need distinct hashes. */
-function hashOf({ path, part }: Place): string {
-  const sha256 = longHash(path);
+function hashContent({ path, part }: PackedPath): string {
+  const sha256 = hashFile(path);
   return part === undefined ? sha256 : createHash("sha256").update(`${sha256}#${part}`).digest("hex");
 }

@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { createGunzip } from "node:zlib";
 import type { Compressors } from "hyparquet";
 import { LogError } from "../../files/log/log-error.ts";
-import { unpacked } from "../../files/packed/unpacked.ts";
-import { answerWaiting } from "../waited-thread.ts";
+import { unpackFile } from "../../files/packed/unpacked.ts";
+import { serveBlockingCall } from "../waited-thread.ts";
 
 export interface UnpackJob {
   readonly path: string;
@@ -21,7 +21,7 @@ export type UnpackAnswer =
 /** Smaller buffers come from Node's shared pool and cannot be transferred. */
 const PIECE_BYTES = 2 ** 20;
 
-await answerWaiting(answer, (given) =>
+await serveBlockingCall(answer, (given) =>
   given.kind === "unpacked" ? [...new Set(given.pieces.map(({ buffer }) => buffer))] : [],
 );
 
@@ -29,7 +29,7 @@ async function answer({ path, name, part }: UnpackJob): Promise<UnpackAnswer> {
   try {
     return {
       kind: "unpacked",
-      pieces: await unpacked({ bytes: readFileSync(path), name, part }, { gunzip, compressors }),
+      pieces: await unpackFile({ bytes: readFileSync(path), name, part }, { gunzip, compressors }),
     };
   } catch (error) {
     if (error instanceof LogError) return { kind: "refused", cause: error.found, cure: error.expected };

@@ -1,10 +1,10 @@
 /** Monte Carlo study of the published Proof-of-Resonance chain, over random initial values and noise. */
 import { setupStream } from "../../../sim/base/chance.ts";
 import { normalFromUniforms } from "../../../sim/base/maths.ts";
-import { REFERENCE, REFERENCE_LENGTH, ResonanceChain } from "../../../sim/protocol/resonance/por/chain.ts";
+import { REFERENCE_CHAIN_SETTINGS, REFERENCE_LENGTH, ResonanceChain } from "../../../sim/protocol/resonance/por/chain.ts";
 import { coherence, phaseDrift, porScore, stability } from "../../../sim/protocol/resonance/por/chain-metrics.ts";
 import { QuestionError } from "../../experiment/explain/explain.ts";
-import { type Interval, sampleOf } from "../../experiment/statistics/interval.ts";
+import { type Interval, summarizeSample } from "../../experiment/statistics/interval.ts";
 import { tFactor } from "../../experiment/statistics/t-sequence.ts";
 
 /** The published engine's parameters, under its names, and the number of chains. */
@@ -22,8 +22,8 @@ export interface ChainQuestion {
 /** The published defaults. The number of chains is our choice: they take a second. */
 export const CHAIN_DEFAULTS: ChainQuestion = {
   chainLength: REFERENCE_LENGTH,
-  noiseLevel: REFERENCE.noise,
-  lockStrength: REFERENCE.strength,
+  noiseLevel: REFERENCE_CHAIN_SETTINGS.noise,
+  lockStrength: REFERENCE_CHAIN_SETTINGS.strength,
   iterations: 200,
   chains: 200,
   seed: "por",
@@ -55,60 +55,60 @@ export interface ChainStudy extends ChainQuestion {
 }
 
 /** Stability limit: the fastest mode has the factor 1 − 4s/3. */
-const LARGEST_STRENGTH = 1.5;
-const LEAST_CHAINS = 10;
+const MAX_STRENGTH = 1.5;
+const MIN_CHAINS = 10;
 /** A few minutes of computing. Our choice. */
-const MOST_VALUES = 1e9;
+const MAX_VALUES = 1e9;
 
 /**
  * Simulates chains and measures them after the first iteration, halfway and at the end.
  * @throws QuestionError for invalid parameters
  */
-export function studyChains(asked: Partial<ChainQuestion> = {}): ChainStudy {
-  const question = { ...CHAIN_DEFAULTS, ...asked };
-  requireSound(question);
-  const runs = Array.from({ length: question.chains }, (_, chain) => figuresOf(question, chain));
-  const grown = (from: number) => summary(runs.map((looks) => mapped((name) => looks[2]![name] - looks[from]![name])));
+export function studyChains(overrides: Partial<ChainQuestion> = {}): ChainStudy {
+  const question = { ...CHAIN_DEFAULTS, ...overrides };
+  validate(question);
+  const runs = Array.from({ length: question.chains }, (_, chain) => simulateChain(question, chain));
+  const growthSince = (from: number) => summarize(runs.map((snapshots) => mapFigures((name) => snapshots[2]![name] - snapshots[from]![name])));
   return {
     ...question,
-    first: summary(runs.map((looks) => looks[0]!)),
-    halfway: summary(runs.map((looks) => looks[1]!)),
-    last: summary(runs.map((looks) => looks[2]!)),
-    growth: grown(0),
-    lateGrowth: grown(1),
+    first: summarize(runs.map((snapshots) => snapshots[0]!)),
+    halfway: summarize(runs.map((snapshots) => snapshots[1]!)),
+    last: summarize(runs.map((snapshots) => snapshots[2]!)),
+    growth: growthSince(0),
+    lateGrowth: growthSince(1),
   };
 }
 
-function requireSound({ chainLength, noiseLevel, lockStrength, iterations, chains }: ChainQuestion): void {
+function validate({ chainLength, noiseLevel, lockStrength, iterations, chains }: ChainQuestion): void {
   const wholeFrom = (value: number, least: number) => Number.isSafeInteger(value) && value >= least;
-  const wrong = [
+  const problem = [
     wholeFrom(chainLength, 3) || `A chain of ${chainLength} values has no interior. Give a whole number from 3 on.`,
     (noiseLevel >= 0 && noiseLevel < Number.POSITIVE_INFINITY) ||
       `Noise of ${noiseLevel} is no standard deviation. Give 0 or more.`,
-    (lockStrength >= 0 && lockStrength < LARGEST_STRENGTH) ||
-      `With a lock strength of ${lockStrength} values grow without end. Give 0 or more, and less than ${LARGEST_STRENGTH}.`,
+    (lockStrength >= 0 && lockStrength < MAX_STRENGTH) ||
+      `With a lock strength of ${lockStrength} values grow without end. Give 0 or more, and less than ${MAX_STRENGTH}.`,
     wholeFrom(iterations, 3) || `${iterations} iterations have no middle. Give a whole number from 3 on.`,
-    wholeFrom(chains, LEAST_CHAINS) || `${chains} chains are too few for an estimate. Give ${LEAST_CHAINS} or more.`,
-    chainLength * iterations * chains <= MOST_VALUES ||
+    wholeFrom(chains, MIN_CHAINS) || `${chains} chains are too few for an estimate. Give ${MIN_CHAINS} or more.`,
+    chainLength * iterations * chains <= MAX_VALUES ||
       `${chains} chains of ${chainLength} values take too long for ${iterations} iterations. Give fewer of them.`,
   ].find((sentence) => sentence !== true);
-  if (typeof wrong === "string") throw new QuestionError(wrong);
+  if (typeof problem === "string") throw new QuestionError(problem);
 }
 
 /** Returns the metrics after the first iteration, halfway and at the end. */
-function figuresOf(question: ChainQuestion, ordinal: number): readonly ChainFigures<number>[] {
+function simulateChain(question: ChainQuestion, ordinal: number): readonly ChainFigures<number>[] {
   const { chainLength, noiseLevel: noise, lockStrength: strength, iterations, seed } = question;
   const next = setupStream(`${seed}/${ordinal}`, "node");
   const normal = () => normalFromUniforms(next(), next());
-  const chain = ResonanceChain.drawn({ strength, noise }, chainLength, next, normal);
+  const chain = ResonanceChain.createRandom({ strength, noise }, chainLength, next, normal);
   const begin = chain.values;
-  const looks: ChainFigures<number>[] = [];
+  const snapshots: ChainFigures<number>[] = [];
   for (let iteration = 1; iteration <= iterations; iteration++) {
     chain.step();
     if (iteration !== 1 && iteration !== Math.ceil(iterations / 2) && iteration !== iterations) continue;
     const { before, values } = chain;
     const moved = [0, chainLength - 1].map((end) => values[end]! - begin[end]!);
-    looks.push({
+    snapshots.push({
       stability: stability(values),
       coherence: coherence(values),
       phaseDrift: phaseDrift(before, values),
@@ -116,10 +116,10 @@ function figuresOf(question: ChainQuestion, ordinal: number): readonly ChainFigu
       endsMovedSquared: moved.reduce((sum, distance) => sum + distance * distance, 0) / moved.length,
     });
   }
-  return looks;
+  return snapshots;
 }
 
-function mapped<Figure>(figure: (name: keyof ChainFigures) => Figure): ChainFigures<Figure> {
+function mapFigures<Figure>(figure: (name: keyof ChainFigures) => Figure): ChainFigures<Figure> {
   return {
     stability: figure("stability"),
     coherence: figure("coherence"),
@@ -129,9 +129,9 @@ function mapped<Figure>(figure: (name: keyof ChainFigures) => Figure): ChainFigu
   };
 }
 
-function summary(chains: readonly ChainFigures<number>[]): ChainFigures {
-  return mapped((name) => {
-    const { mean, deviation } = sampleOf(chains.map((figures) => figures[name]));
+function summarize(chains: readonly ChainFigures<number>[]): ChainFigures {
+  return mapFigures((name) => {
+    const { mean, deviation } = summarizeSample(chains.map((figures) => figures[name]));
     const radius = deviation * tFactor(chains.length, 0.05);
     return { mean, low: mean - radius, high: mean + radius };
   });

@@ -53,22 +53,22 @@ export interface GainStudy {
 export function studyGain(solo: readonly SoloAnswer[], inTurns: readonly TurnsAnswer[]): GainStudy {
   if (inTurns.length === 0) throw new QuestionError("There are no answers in turns. Give at least one task.");
   const soloScores = new Map(solo.map(({ task_id, task_score }) => [task_id, task_score ?? 0]));
-  const gainsOf = (answers: readonly TurnsAnswer[]) =>
-    answers.map(({ task_id, turns }) => gainOf(task_id, soloScores.get(task_id), turns));
-  const tasks = gainsOf(inTurns);
-  const silent = gainsOf(inTurns.map(({ task_id, turns }) => ({ task_id, turns: turns.map(() => SILENT) })));
-  return { tasks, ...meansOf(tasks), withoutTexts: meansOf(silent) };
+  const scoreAll = (answers: readonly TurnsAnswer[]) =>
+    answers.map(({ task_id, turns }) => scoreTask(task_id, soloScores.get(task_id), turns));
+  const tasks = scoreAll(inTurns);
+  const silent = scoreAll(inTurns.map(({ task_id, turns }) => ({ task_id, turns: turns.map(() => EMPTY_TURN) })));
+  return { tasks, ...meanScores(tasks), withoutTexts: meanScores(silent) };
 }
 
-const SILENT: Turn = { input: "", a_output: "", b_output: "" };
+const EMPTY_TURN: Turn = { input: "", a_output: "", b_output: "" };
 
-function gainOf(task: string, soloScore: number | undefined, turns: readonly Turn[]): TaskGain {
+function scoreTask(task: string, soloScore: number | undefined, turns: readonly Turn[]): TaskGain {
   if (soloScore === undefined)
     throw new QuestionError(`There is no solo answer for the task ${task}. Give the solo answers of the same tasks.`);
   if (turns.length === 0) throw new QuestionError(`The task ${task} has no turns. Give at least one, or leave it out.`);
   const taskScore = Math.min(1, 0.5 + turns.length * 0.05);
-  const harmonicScore = nearness(turns.map(({ a_output, b_output }) => distance(a_output, b_output)));
-  const driftScore = nearness(turns.map(({ input, b_output }) => distance(input, b_output)));
+  const harmonicScore = similarity(turns.map(({ a_output, b_output }) => distance(a_output, b_output)));
+  const driftScore = similarity(turns.map(({ input, b_output }) => distance(input, b_output)));
   const [ofTask, ofHarmony, ofDrift] = SCORE_WEIGHTS;
   return {
     task,
@@ -86,11 +86,11 @@ function distance(one: string, other: string): number {
   return Math.abs([...one].length - [...other].length) / 100;
 }
 
-function nearness(distances: readonly number[]): number {
+function similarity(distances: readonly number[]): number {
   return Math.max(0, 1 - meanOf(distances));
 }
 
-function meansOf(tasks: readonly TaskGain[]) {
+function meanScores(tasks: readonly TaskGain[]) {
   return {
     meanGain: meanOf(tasks.map(({ porGain }) => porGain)),
     meanTotal: meanOf(tasks.map(({ porTotal }) => porTotal)),

@@ -1,7 +1,7 @@
 /** Reads the input files of `resonance por`: vector pairs and model answers. */
 import { QuestionError } from "../../experiment/explain/explain.ts";
 import { openLog } from "../open-log.ts";
-import { unlessFailing } from "../unless-failing.ts";
+import { tryRead } from "../unless-failing.ts";
 import type { SoloAnswer, Turn, TurnsAnswer } from "./gain-study.ts";
 import type { VectorPair } from "./vector-study.ts";
 
@@ -10,9 +10,9 @@ import type { VectorPair } from "./vector-study.ts";
  * @throws QuestionError if invalid, LogError if the file is missing
  */
 export function readVectors(path: string): VectorPair {
-  const text = wholeText(path, "a file with two vectors").trim();
+  const text = readText(path, "a file with two vectors").trim();
   const rows: unknown = text.startsWith("[")
-    ? unlessFailing(() => JSON.parse(text))
+    ? tryRead(() => JSON.parse(text))
     : text.split(/\r?\n/).map((line) =>
         line
           .trim()
@@ -30,29 +30,29 @@ export function readVectors(path: string): VectorPair {
  * Reads the output of `run_solo.py`.
  * @throws QuestionError if invalid, LogError if the file is missing
  */
-export function readSolo(path: string): readonly SoloAnswer[] {
-  return linesOf(path, isSolo, "a task_id, and a task_score from 0 to 1");
+export function readSoloAnswers(path: string): readonly SoloAnswer[] {
+  return readJsonLines(path, isSoloAnswer, "a task_id, and a task_score from 0 to 1");
 }
 
 /**
  * Reads the output of `run_resonance_two_model.py`.
  * @throws QuestionError if invalid, LogError if the file is missing
  */
-export function readTurns(path: string): readonly TurnsAnswer[] {
-  return linesOf(path, isInTurns, "a task_id, and turns with input, a_output and b_output");
+export function readTurnsAnswers(path: string): readonly TurnsAnswer[] {
+  return readJsonLines(path, isTurnsAnswer, "a task_id, and turns with input, a_output and b_output");
 }
 
-function linesOf<Line>(path: string, isLine: (value: unknown) => value is Line, expected: string): readonly Line[] {
-  const lines = wholeText(path, "a file of answers, one JSON object a line").split(/\r?\n/);
+function readJsonLines<Line>(path: string, isLine: (value: unknown) => value is Line, expected: string): readonly Line[] {
+  const lines = readText(path, "a file of answers, one JSON object a line").split(/\r?\n/);
   return lines.flatMap((line, i) => {
     if (line.trim() === "") return [];
-    const value: unknown = unlessFailing(() => JSON.parse(line));
+    const value: unknown = tryRead(() => JSON.parse(line));
     if (isLine(value)) return [value];
     throw new QuestionError(`Line ${i + 1} of ${path} is no such answer. Give a JSON object with ${expected}.`);
   });
 }
 
-function wholeText(path: string, what: string): string {
+function readText(path: string, what: string): string {
   const text = openLog(path, what);
   return text.slice(0, text.length);
 }
@@ -61,12 +61,12 @@ function isVector(value: unknown): value is readonly number[] {
   return Array.isArray(value) && value.every((one) => typeof one === "number" && Number.isFinite(one));
 }
 
-function isSolo(value: unknown): value is SoloAnswer {
+function isSoloAnswer(value: unknown): value is SoloAnswer {
   const { task_id, task_score = 0 } = (value ?? {}) as Partial<SoloAnswer>;
   return typeof task_id === "string" && typeof task_score === "number" && task_score >= 0 && task_score <= 1;
 }
 
-function isInTurns(value: unknown): value is TurnsAnswer {
+function isTurnsAnswer(value: unknown): value is TurnsAnswer {
   const { task_id, turns } = (value ?? {}) as Partial<TurnsAnswer>;
   return typeof task_id === "string" && Array.isArray(turns) && turns.every(isTurn);
 }

@@ -44,26 +44,26 @@ export interface VectorStudy extends Omit<VectorQuestion, "pair" | "pairs"> {
 }
 
 /** Our choice: nearly identical. */
-const RELATED = 0.9;
+const RELATED_COSINE = 0.9;
 /** A few seconds of computing. Our choice. */
-const MOST_VALUES = 1e9;
+const MAX_VALUES = 1e9;
 
 /**
  * Applies the rule to related and unrelated pairs.
  * @throws QuestionError for invalid parameters or vectors
  */
-export function studyVectors(asked: Partial<VectorQuestion> = {}): VectorStudy {
-  const question = { ...VECTOR_DEFAULTS, ...asked };
-  requireSound(question);
+export function studyVectors(overrides: Partial<VectorQuestion> = {}): VectorStudy {
+  const question = { ...VECTOR_DEFAULTS, ...overrides };
+  validate(question);
   const { pair, alpha, steps, pairs, seed } = question;
   const dimensions = pair?.[0].length ?? question.dimensions;
-  const next = setupStream(seed, "node");
-  const related = pair ? [pair] : Array.from({ length: pairs }, () => drawnPair(dimensions, next));
+  const random = setupStream(seed, "node");
+  const related = pair ? [pair] : Array.from({ length: pairs }, () => drawRelatedPair(dimensions, random));
   const unrelated = Array.from({ length: pairs }, (_, i): VectorPair => {
     const [first, second] = related[i % related.length]!;
-    return [first, shuffled(second, next)];
+    return [first, shuffle(second, random)];
   });
-  const approach = (some: readonly VectorPair[]) => approachOf(some, alpha, steps);
+  const approach = (some: readonly VectorPair[]) => measureApproach(some, alpha, steps);
   return {
     dimensions,
     alpha,
@@ -75,9 +75,9 @@ export function studyVectors(asked: Partial<VectorQuestion> = {}): VectorStudy {
   };
 }
 
-function requireSound({ pair, dimensions, alpha, steps, pairs }: VectorQuestion): void {
+function validate({ pair, dimensions, alpha, steps, pairs }: VectorQuestion): void {
   const whole = (value: number) => Number.isSafeInteger(value) && value > 0;
-  const wrong = [
+  const problem = [
     (alpha > 0 && alpha < 1) || `With an alpha of ${alpha} vectors do not approach. Give more than 0 and less than 1.`,
     whole(steps) || `${steps} steps cannot be taken. Give a whole number from 1 on.`,
     whole(pairs) || `${pairs} pairs cannot be compared. Give a whole number from 1 on.`,
@@ -91,36 +91,36 @@ function requireSound({ pair, dimensions, alpha, steps, pairs }: VectorQuestion)
         (vector) => vector.length > 1 && vector.some((value) => value !== 0) && vector.every(Number.isFinite),
       ) ||
       "A vector without a direction has no coherence. Give two of at least 2 finite numbers, not all of them 0.",
-    (pair?.[0].length ?? dimensions) * steps * pairs <= MOST_VALUES ||
+    (pair?.[0].length ?? dimensions) * steps * pairs <= MAX_VALUES ||
       `${steps} steps of ${pairs} pairs take too long for so many components. Give fewer of them.`,
   ].find((sentence) => sentence !== true);
-  if (typeof wrong === "string") throw new QuestionError(wrong);
+  if (typeof problem === "string") throw new QuestionError(problem);
 }
 
-function drawnPair(dimensions: number, next: () => number): VectorPair {
-  const normal = () => normalFromUniforms(next(), next());
+function drawRelatedPair(dimensions: number, random: () => number): VectorPair {
+  const normal = () => normalFromUniforms(random(), random());
   const first = Array.from({ length: dimensions }, normal);
-  const rest = Math.sqrt(1 - RELATED * RELATED);
-  return [first, first.map((value) => RELATED * value + rest * normal())];
+  const rest = Math.sqrt(1 - RELATED_COSINE * RELATED_COSINE);
+  return [first, first.map((value) => RELATED_COSINE * value + rest * normal())];
 }
 
 /** R. Durstenfeld, CACM 7, 1964. */
-function shuffled(values: readonly number[], next: () => number): readonly number[] {
+function shuffle(values: readonly number[], random: () => number): readonly number[] {
   const mixed = [...values];
   for (let last = mixed.length - 1; last > 0; last--) {
-    const other = Math.floor(next() * (last + 1));
+    const other = Math.floor(random() * (last + 1));
     [mixed[last], mixed[other]] = [mixed[other]!, mixed[last]!];
   }
   return mixed;
 }
 
-function approachOf(pairs: readonly VectorPair[], alpha: number, steps: number): Approach {
-  const met = pairs.map(([first, second]) => ({ first, second, ...resonate(first, second, alpha, steps) }));
+function measureApproach(pairs: readonly VectorPair[], alpha: number, steps: number): Approach {
+  const converged = pairs.map(([first, second]) => ({ first, second, ...resonate(first, second, alpha, steps) }));
   return {
-    coherenceBefore: rangeOf(met.map(({ first, second }) => cosine(first, second))),
-    coherenceAfter: rangeOf(met.map(({ a, b }) => cosine(a, b))),
+    coherenceBefore: rangeOf(converged.map(({ first, second }) => cosine(first, second))),
+    coherenceAfter: rangeOf(converged.map(({ a, b }) => cosine(a, b))),
     distanceLeft: rangeOf(
-      met.map(({ first, second, distances }) => {
+      converged.map(({ first, second, distances }) => {
         const before = Math.hypot(...first.map((value, i) => value - second[i]!));
         return before === 0 ? 0 : distances.at(-1)! / before;
       }),

@@ -1,14 +1,14 @@
-import type { Summary } from "../../../reports/protocols/summary.ts";
+import type { ArmSummary } from "../../../reports/protocols/summary.ts";
 import type { Parameters } from "../../scenario/sweep/axis.ts";
-import { assignmentOf } from "../../scenario/sweep/written.ts";
+import { formatAssignment } from "../../scenario/sweep/written.ts";
 
 /**
  * Returns `--set` overrides that give each protocol its best setting. For shared settings the overall best wins.
  * @param best best first
  */
-export function bestSettings(best: readonly Summary[]): readonly string[] {
+export function bestSettingOverrides(best: readonly ArmSummary[]): readonly string[] {
   const chosen = best.toReversed().map(({ arm }) => ({ ...arm.circumstances, ...arm.choices }));
   const settings: Parameters = Object.assign({}, ...chosen);
   const outerFirst = Object.keys(settings).toSorted((a, b) => a.length - b.length);
-  return outerFirst.map((path) => assignmentOf(path, settings[path]!));
+  return outerFirst.map((path) => formatAssignment(path, settings[path]!));
 }

@@ -1,25 +1,25 @@
 /** Reruns a study's best protocols on a few seeds with common faults injected. */
 import { join } from "node:path";
-import type { Summary } from "../../../reports/protocols/summary.ts";
+import type { ArmSummary } from "../../../reports/protocols/summary.ts";
 import type { StudyView } from "../../../reports/study/view.ts";
 import { buildWorld } from "../../experiment/build/world.ts";
 import { commonFaults } from "../../experiment/common-faults/faults.ts";
-import { gatewaysIn, relayLoss } from "../../experiment/common-faults/relay-loss.ts";
-import type { FaultsTold, HarmedProtocol } from "../../experiment/common-faults/told.ts";
-import type { Written } from "../../experiment/sweep/study.ts";
-import { singleValued } from "../../scenario/sweep/assignments.ts";
-import { withFaults } from "../broken-run.ts";
-import { bestSettings } from "./best-settings.ts";
-import { harmsTo } from "./harms.ts";
+import { countGateways, relayLoss } from "../../experiment/common-faults/relay-loss.ts";
+import type { FaultImpactReport, ProtocolFaultImpact } from "../../experiment/common-faults/told.ts";
+import type { SweptValue } from "../../experiment/sweep/study.ts";
+import { singleValueOverrides } from "../../scenario/sweep/assignments.ts";
+import { faultsOverride } from "../broken-run.ts";
+import { bestSettingOverrides } from "./best-settings.ts";
+import { computeFaultImpacts } from "./harms.ts";
 import { FAULTS_FOLDER } from "./kept-faults.ts";
 import type { SweepOptions } from "./outcome.ts";
-import { planOf, type StudyRequest } from "./plan.ts";
+import { planStudy, type StudyRequest } from "./plan.ts";
 import { sweep } from "./sweep.ts";
 
 /** Per fault. Our choice: a fault strikes many times in each run. */
-const WORLDS_MAX = 3;
+const MAX_SEEDS = 3;
 
-export interface BrokenStudyOptions extends Pick<SweepOptions, "workers" | "onProgress" | "onFailure" | "signal"> {
+export interface FaultStudyOptions extends Pick<SweepOptions, "workers" | "onProgress" | "onFailure" | "signal"> {
   /** The study's folder; fault results go into a subfolder. */
   readonly folder: string;
   /** Hash of the simulator's code. */
@@ -30,52 +30,52 @@ export interface BrokenStudyOptions extends Pick<SweepOptions, "workers" | "onPr
  * Runs the fault study for the first factor combination; `undefined` if it has no results.
  * @throws {ScenarioError | SweepStoreError}
  */
-export async function brokenStudy(
+export async function runFaultStudy(
   { study, sites }: Pick<StudyView, "study" | "sites">,
   request: StudyRequest,
-  { folder, code, ...options }: BrokenStudyOptions,
-): Promise<FaultsTold | undefined> {
+  { folder, code, ...options }: FaultStudyOptions,
+): Promise<FaultImpactReport | undefined> {
   const best = sites[0]?.best ?? [];
   if (best.length === 0) return undefined;
-  const calmWith = (first: readonly Summary[]) => {
+  const faultFreeRequest = (first: readonly ArmSummary[]) => {
     const all = [...first, ...best.filter((one) => !first.includes(one))];
-    return { ...request, flip: false, set: [...singleValued(request.set), ...bestSettings(all)] };
+    return { ...request, flip: false, set: [...singleValueOverrides(request.set), ...bestSettingOverrides(all)] };
   };
-  const seeds = Math.min(WORLDS_MAX, study.seeds.length);
+  const seeds = Math.min(MAX_SEEDS, study.seeds.length);
   // Seeds listed in the scenario are all run, since a count would replace them.
-  const isNumbered = planOf({ ...calmWith(best), seeds }).seeds.every((seed) => study.seeds.includes(seed));
-  const { opened } = planOf(calmWith(best));
+  const isNumbered = planStudy({ ...faultFreeRequest(best), seeds }).seeds.every((seed) => study.seeds.includes(seed));
+  const { opened } = planStudy(faultFreeRequest(best));
   const { world } = buildWorld(opened.scenario, opened.text);
   const loss = relayLoss(world);
-  const gateways = gatewaysIn(world);
+  const gateways = countGateways(world);
   const faults = commonFaults(study.durationS, { gateways, hasRelays: loss.relays > 0 }, study.warmupS);
-  const told = { relayLoss: loss, nodes: study.nodes, gateways };
-  if (faults.length === 0) return { ...told, protocols: [] };
-  const values = faults.map((fault) => withFaults(opened, fault.faults).slice("faults=".length));
-  const harms = new Map<Summary, HarmedProtocol["harms"]>();
-  for (const alike of alikeIn(best)) {
-    const calm = calmWith(alike);
-    const struck = await sweep(
-      { ...calm, seeds: isNumbered ? seeds : undefined, set: [...calm.set, `faults=${values.join(",")}`] },
+  const context = { relayLoss: loss, nodes: study.nodes, gateways };
+  if (faults.length === 0) return { ...context, protocols: [] };
+  const values = faults.map((fault) => faultsOverride(opened, fault.faults).slice("faults=".length));
+  const harms = new Map<ArmSummary, ProtocolFaultImpact["harms"]>();
+  for (const alike of groupCompatible(best)) {
+    const faultFree = faultFreeRequest(alike);
+    const faulted = await sweep(
+      { ...faultFree, seeds: isNumbered ? seeds : undefined, set: [...faultFree.set, `faults=${values.join(",")}`] },
       join(folder, FAULTS_FOLDER),
       code,
       options,
     );
-    for (const one of alike) harms.set(one, harmsTo(one, faults, study, struck.study));
+    for (const one of alike) harms.set(one, computeFaultImpacts(one, faults, study, faulted.study));
   }
-  return { ...told, protocols: best.map((one) => ({ id: one.arm.id, label: one.label, harms: harms.get(one)! })) };
+  return { ...context, protocols: best.map((one) => ({ id: one.arm.id, label: one.label, harms: harms.get(one)! })) };
 }
 
 /** Groups protocols whose tuned parameters do not conflict, so that they can share a run. */
-function alikeIn(protocols: readonly Summary[]): readonly (readonly Summary[])[] {
+function groupCompatible(protocols: readonly ArmSummary[]): readonly (readonly ArmSummary[])[] {
   if (protocols.length === 0) return [];
-  const shared: { [path: string]: Written } = {};
-  const [alike, others]: [Summary[], Summary[]] = [[], []];
+  const shared: { [path: string]: SweptValue } = {};
+  const [alike, others]: [ArmSummary[], ArmSummary[]] = [[], []];
   for (const one of protocols) {
     const { choices } = one.arm;
     const isAlike = Object.entries(choices).every(([path, value]) => (shared[path] ?? value) === value);
     (isAlike ? alike : others).push(one);
     if (isAlike) Object.assign(shared, choices);
   }
-  return [alike, ...alikeIn(others)];
+  return [alike, ...groupCompatible(others)];
 }

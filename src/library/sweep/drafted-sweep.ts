@@ -1,10 +1,10 @@
 /** Options for sweeping a generated mesh or cluster scenario. */
 import { join } from "node:path";
 import type { Study } from "../../experiment/sweep/study.ts";
-import { writeOwn } from "../own-files.ts";
+import { writeManaged } from "../own-files.ts";
 import { SCENARIO_FILE, type SweepOptions, sweep } from "./sweep.ts";
 
-export interface DraftedRuns extends SweepOptions {
+export interface DraftSweepOptions extends SweepOptions {
   readonly folder: string;
   /** Hash of the simulator's code. */
   readonly code: string;
@@ -14,12 +14,12 @@ export interface DraftedRuns extends SweepOptions {
  * Writes a generated scenario into a folder and sweeps it there. The last argument gives the scenario file and results folder, relative to
  * that folder.
  */
-export async function sweepDrafted(
+export async function sweepDraft(
   scenario: string,
-  { folder, code, ...options }: DraftedRuns,
+  { folder, code, ...options }: DraftSweepOptions,
   [file, results]: readonly [string, string] = [SCENARIO_FILE, "."],
 ): Promise<Study> {
-  writeOwn(folder, { [file]: scenario });
+  writeManaged(folder, { [file]: scenario });
   const request = { file: join(folder, file), seed: undefined, set: [], seeds: undefined };
   return (await sweep(request, join(folder, results), code, options)).study;
 }

@@ -2,13 +2,13 @@
 import { build } from "../../experiment/build/build.ts";
 import { SetupError } from "../../experiment/build/setup-error.ts";
 import type { PlannedFlip } from "../../experiment/sweep/flip/read-flip.ts";
-import { variedAlone } from "../../experiment/sweep/flip/varied-alone.ts";
+import { findSensitivityRanges } from "../../experiment/sweep/flip/varied-alone.ts";
 import { problemAt } from "../../scenario/problem.ts";
 import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
 import { ScenarioError } from "../load-scenario.ts";
-import type { Opened, OpenedScenario } from "../scenario-file.ts";
+import type { OpenResult, OpenedScenario } from "../scenario-file.ts";
 
-export interface FlipPlan {
+export interface SensitivityPlan {
   readonly planned: PlannedFlip;
   /** Each step's overrides and displayed settings, the unchanged scenario first. */
   readonly steps: readonly { readonly changes: Parameters; readonly listed: Parameters }[];
@@ -17,40 +17,40 @@ export interface FlipPlan {
 }
 
 /** The study without `--flip`. */
-interface Base {
+interface BasePlan {
   readonly file: string;
   readonly axes: readonly SweptAxis[];
   readonly opened: OpenedScenario;
   readonly cells: number;
   /** Opens the first cell with overrides. */
-  readonly open: (changes: Parameters) => Opened;
+  readonly open: (changes: Parameters) => OpenResult;
 }
 
 /**
  * Plans the additional cells.
  * @throws {ScenarioError} if factors are already swept, or nothing can be varied
  */
-export function flipPlanOf({ file, axes, opened, cells, open }: Base): FlipPlan {
+export function planSensitivity({ file, axes, opened, cells, open }: BasePlan): SensitivityPlan {
   const place = { file, line: undefined, column: undefined };
   const swept = axes.find(({ isChoice }) => !isChoice);
   if (swept !== undefined) {
     const path = swept.paths.join(" with ");
     const hint = `give it one value, as in --set ${swept.paths[0]}=${swept.steps[0]![0]}; --flip varies the factors itself`;
-    const fault = {
+    const problem = {
       found: `several values of ${path}`,
       expected: "a single combination of factors, whose conclusion --flip tests",
       hint,
     };
-    throw new ScenarioError([problemAt(place, ["sweep"], fault, "")]);
+    throw new ScenarioError([problemAt(place, ["sweep"], problem, "")]);
   }
-  const ranges = variedAlone(opened.scenario, new Set(axes.flatMap(({ paths }) => paths)));
+  const ranges = findSensitivityRanges(opened.scenario, new Set(axes.flatMap(({ paths }) => paths)));
   const listed = Object.assign({}, ...ranges.map(({ steps, own }) => steps[own]!.parameters)) as Parameters;
-  const steps: FlipPlan["steps"][number][] = [{ changes: {}, listed }];
+  const steps: SensitivityPlan["steps"][number][] = [{ changes: {}, listed }];
   const notes: string[] = [];
   const planned = ranges.flatMap((range) => {
     const possible = range.steps.flatMap((step, position) => {
       if (position === range.own) return [{ value: step.value, from: 0 }];
-      const reason = obstacleTo(open(step.parameters));
+      const reason = whyInfeasible(open(step.parameters));
       if (reason !== undefined) {
         notes.push(`${range.name} ${step.value} cannot be tried here: ${reason}`);
         return [];
@@ -70,17 +70,17 @@ export function flipPlanOf({ file, axes, opened, cells, open }: Base): FlipPlan 
 }
 
 /** Why the world cannot be built; `undefined` if it can. */
-function obstacleTo(opened: Opened): string | undefined {
-  if (!opened.ok) return reasonOf(opened.problems[0]!);
+function whyInfeasible(opened: OpenResult): string | undefined {
+  if (!opened.ok) return formatReason(opened.problems[0]!);
   try {
     build(opened.scenario, opened.text);
     return undefined;
   } catch (error) {
-    if (error instanceof SetupError) return reasonOf(error);
+    if (error instanceof SetupError) return formatReason(error);
     throw error;
   }
 }
 
-function reasonOf({ found, expected }: { readonly found: string; readonly expected: string }): string {
+function formatReason({ found, expected }: { readonly found: string; readonly expected: string }): string {
   return `found ${found}, expected ${expected}.`;
 }

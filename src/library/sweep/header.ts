@@ -1,35 +1,35 @@
 /** Builds and stores a study's metadata: title, axes, seeds and the command that reproduces it. */
-import { referencesIn } from "../../experiment/references.ts";
-import { canonical } from "../../experiment/sweep/canonical.ts";
-import { STUDY } from "../../experiment/sweep/planned.ts";
+import { referenceValues } from "../../experiment/references.ts";
+import { canonicalJson } from "../../experiment/sweep/canonical.ts";
+import { STUDY_KEY } from "../../experiment/sweep/planned.ts";
 import type { StudyHeader } from "../../experiment/sweep/read-study.ts";
 import type { SweepStore } from "../../experiment/sweep/store.ts";
 import type { SilencePair } from "../../experiment/sweep/study.ts";
-import { sealed, unsealed } from "../../experiment/sweep/sums.ts";
-import { factsIn } from "../../experiment/sweep/world-facts.ts";
+import { addJsonChecksum, verifyJsonChecksum } from "../../experiment/sweep/sums.ts";
+import { readWorldInfo } from "../../experiment/sweep/world-facts.ts";
 import { VERSION } from "../../experiment/version.ts";
-import { offsetsOf } from "../../files/table/zone.ts";
+import { parseZoneOffsets } from "../../files/table/zone.ts";
 import { hasExampleAlarms } from "../../scenario/example-alarms.ts";
-import { leftOpenIn } from "../../scenario/left-open.ts";
-import { singleValued } from "../../scenario/sweep/assignments.ts";
-import { shownPath, withShownPaths } from "../shown-path.ts";
+import { findUnspecifiedInputs } from "../../scenario/left-open.ts";
+import { singleValueOverrides } from "../../scenario/sweep/assignments.ts";
+import { displayPath, withDisplayPaths } from "../shown-path.ts";
 import type { StudyPlan, StudyRequest } from "./plan.ts";
-import type { WorldFacts } from "./port.ts";
+import type { RunMetadata } from "./port.ts";
 
-interface Known {
-  readonly facts: ReturnType<typeof worldIn>;
+interface HeaderContext {
+  readonly facts: ReturnType<typeof loadRunMetadata>;
   readonly code: string;
   readonly request: StudyRequest;
 }
 
 /** Builds the header of a study over these seeds. */
-export function headerOf(
+export function buildStudyHeader(
   { opened, varied, flip }: StudyPlan,
   seeds: readonly string[],
-  { facts, code, request }: Known,
+  { facts, code, request }: HeaderContext,
 ): StudyHeader {
   const { settings, sensorUnit } = opened.scenario;
-  const pairs = silencePairsIn(settings.protocols);
+  const pairs = findSuppressionPairs(settings.protocols);
   return {
     title: settings.title,
     description: settings.description,
@@ -39,38 +39,38 @@ export function headerOf(
     ...facts,
     radio: settings.radio.kind,
     ...(hasExampleAlarms(settings.audience) && { hasExampleAlarms: true }),
-    leavesOpen: leftOpenIn(settings),
+    leavesOpen: findUnspecifiedInputs(settings),
     ...(settings.verdict && { verdict: settings.verdict }),
     ...(settings.expect && { expect: settings.expect }),
-    ...referencesIn(settings),
+    ...referenceValues(settings),
     ...(pairs.length > 0 && { silencePairs: pairs }),
-    ...clockOf(settings.sensor),
+    ...logClock(settings.sensor),
     seeds,
     axes: varied.axes,
     ...(flip !== undefined && { flip: flip.planned }),
-    ...changesIn(request, opened),
-    command: commandOf(request, seeds.length, opened),
+    ...fixedOverrides(request, opened),
+    command: formatSweepCommand(request, seeds.length, opened),
   };
 }
 
-export function noteHeader(store: SweepStore, header: StudyHeader): void {
-  store.note(STUDY, sealed(JSON.stringify(header)));
+export function saveStudyHeader(store: SweepStore, header: StudyHeader): void {
+  store.note(STUDY_KEY, addJsonChecksum(JSON.stringify(header)));
 }
 
 /**
  * Loads the latest header; `undefined` if no sweep has started.
  * @throws {SweepStoreError} if it is corrupt
  */
-export function headerIn(store: SweepStore): StudyHeader | undefined {
-  const text = store.about(STUDY);
-  return text === undefined ? undefined : (JSON.parse(unsealed(text, store.path)) as StudyHeader);
+export function loadStudyHeader(store: SweepStore): StudyHeader | undefined {
+  const text = store.getMeta(STUDY_KEY);
+  return text === undefined ? undefined : (JSON.parse(verifyJsonChecksum(text, store.path)) as StudyHeader);
 }
 
 /** The UTC offsets of a log's timestamps. */
-function clockOf(sensor: object): Pick<StudyHeader, "clock"> {
+function logClock(sensor: object): Pick<StudyHeader, "clock"> {
   const { format } = sensor as { readonly format?: { readonly zone?: readonly string[] } };
   if (format?.zone === undefined) return {};
-  const clock = offsetsOf(format.zone).map(({ fromUs, offsetUs }) => ({
+  const clock = parseZoneOffsets(format.zone).map(({ fromUs, offsetUs }) => ({
     fromMs: Number.isFinite(fromUs) ? fromUs / 1000 : null,
     offsetMs: offsetUs / 1000,
   }));
@@ -78,21 +78,21 @@ function clockOf(sensor: object): Pick<StudyHeader, "clock"> {
 }
 
 /** Loads the size, duration, warnings and assumptions of the study's first run. */
-export function worldIn(
+export function loadRunMetadata(
   store: SweepStore,
 ): Pick<StudyHeader, "nodes" | "durationS" | "warmupS" | "warnings" | "assumptions"> {
-  return factsOf((factsIn(store) ?? {}) as Partial<WorldFacts>);
+  return pickRunMetadata((readWorldInfo(store) ?? {}) as Partial<RunMetadata>);
 }
 
 /** Picks the header's fields from one run's metadata. */
-export function factsOf({ nodes = 0, durationS = 0, warmupS, warnings = [], assumptions = [] }: Partial<WorldFacts>) {
+export function pickRunMetadata({ nodes = 0, durationS = 0, warmupS, warnings = [], assumptions = [] }: Partial<RunMetadata>) {
   return { nodes, durationS, ...(warmupS !== undefined && { warmupS }), warnings, assumptions };
 }
 
 /** Command-line overrides that apply to all runs. */
-function changesIn({ set }: StudyRequest, { files }: StudyPlan["opened"]): Pick<StudyHeader, "set"> {
+function fixedOverrides({ set }: StudyRequest, { files }: StudyPlan["opened"]): Pick<StudyHeader, "set"> {
   const absolute = files.map((one) => one.absolute);
-  const changes = singleValued(set).map((one) => withShownPaths(one, absolute));
+  const changes = singleValueOverrides(set).map((one) => withDisplayPaths(one, absolute));
   return changes.length === 0 ? {} : { set: changes };
 }
 
@@ -100,13 +100,13 @@ const quoted = (text: string): string => (/^[\w./=:,-]+$/.test(text) ? text : `'
 
 /** The command that sweeps a scenario as it is written, for a shell. */
 export function sweepCommand(file: string): string {
-  return `npx resonance sweep ${quoted(shownPath(file))}`;
+  return `npx resonance sweep ${quoted(displayPath(file))}`;
 }
 
 /** The shell command that reproduces a study. */
-function commandOf({ file, seed, set, flip }: StudyRequest, seeds: number, { files }: StudyPlan["opened"]): string {
+function formatSweepCommand({ file, seed, set, flip }: StudyRequest, seeds: number, { files }: StudyPlan["opened"]): string {
   const absolute = files.map((one) => one.absolute);
-  const changes = set.flatMap((one) => ["--set", quoted(withShownPaths(one, absolute))]);
+  const changes = set.flatMap((one) => ["--set", quoted(withDisplayPaths(one, absolute))]);
   const first = seed === undefined ? [] : ["--seed", quoted(seed)];
   const more = flip ? ["--flip"] : [];
   return [sweepCommand(file), ...first, ...changes, "--seeds", seeds, ...more].join(" ");
@@ -114,7 +114,7 @@ function commandOf({ file, seed, set, flip }: StudyRequest, seeds: number, { fil
 
 
 /** Maps each report-on-change kind to its counterpart that sends every reading. */
-const LOUD_KINDS: { readonly [kind: string]: string } = { "mqtt-deadband": "mqtt", deadband: "send-all" };
+const UNSUPPRESSED_KINDS: { readonly [kind: string]: string } = { "mqtt-deadband": "mqtt", deadband: "send-all" };
 
 type Protocols = { readonly [name: string]: { readonly kind: string } };
 
@@ -122,16 +122,16 @@ type Protocols = { readonly [name: string]: { readonly kind: string } };
  * Finds pairs of protocols that differ only in a deadband, in scenario order.
  * @param protocols with all defaults filled in
  */
-export function silencePairsIn(protocols: Protocols): readonly SilencePair[] {
+export function findSuppressionPairs(protocols: Protocols): readonly SilencePair[] {
   const all = Object.entries(protocols).map(([name, settings]) => {
     const { kind, delta, ...others } = settings as { readonly kind: string; readonly delta?: number };
-    return { name, isQuiet: delta !== undefined, rest: canonical({ ...others, kind: LOUD_KINDS[kind] ?? kind }) };
+    return { name, isQuiet: delta !== undefined, rest: canonicalJson({ ...others, kind: UNSUPPRESSED_KINDS[kind] ?? kind }) };
   });
   return all
-    .filter(({ isQuiet }) => !isQuiet)
-    .flatMap((loud) =>
+    .filter(({ isQuiet: hasDeadband }) => !hasDeadband)
+    .flatMap((plain) =>
       all
-        .filter(({ isQuiet, rest }) => isQuiet && rest === loud.rest)
-        .map((quiet) => ({ everyReading: loud.name, changes: quiet.name })),
+        .filter(({ isQuiet: hasDeadband, rest }) => hasDeadband && rest === plain.rest)
+        .map((suppressed) => ({ everyReading: plain.name, changes: suppressed.name })),
     );
 }

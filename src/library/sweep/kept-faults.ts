@@ -2,29 +2,29 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { StudyView } from "../../../reports/study/view.ts";
-import type { FaultsTold } from "../../experiment/common-faults/told.ts";
-import { writeOwn } from "../own-files.ts";
+import type { FaultImpactReport } from "../../experiment/common-faults/told.ts";
+import { writeManaged } from "../own-files.ts";
 
 /** Subfolder of a study for fault results and their summary. */
 export const FAULTS_FOLDER = "faults";
-const FILE = "broken.json";
+const SUMMARY_FILE = "broken.json";
 
-interface KeptFaults {
+interface StoredFaultSummary {
   /** Hash of the simulator's code. */
   readonly code: string;
-  readonly broken: FaultsTold;
+  readonly broken: FaultImpactReport;
 }
 
-export function keepFaults(folder: string, kept: KeptFaults): void {
-  writeOwn(join(folder, FAULTS_FOLDER), { [FILE]: `${JSON.stringify(kept, undefined, 2)}\n` });
+export function saveFaultSummary(folder: string, summary: StoredFaultSummary): void {
+  writeManaged(join(folder, FAULTS_FOLDER), { [SUMMARY_FILE]: `${JSON.stringify(summary, undefined, 2)}\n` });
 }
 
 /** Loads the summary; `undefined` if it is missing, or the best protocols or the code have changed. */
-export function faultsIn(folder: string, { study, sites }: Pick<StudyView, "study" | "sites">): FaultsTold | undefined {
-  const file = join(folder, FAULTS_FOLDER, FILE);
+export function loadFaultSummary(folder: string, { study, sites }: Pick<StudyView, "study" | "sites">): FaultImpactReport | undefined {
+  const file = join(folder, FAULTS_FOLDER, SUMMARY_FILE);
   if (!existsSync(file)) return undefined;
-  const { code, broken } = JSON.parse(readFileSync(file, "utf8")) as KeptFaults;
+  const { code, broken } = JSON.parse(readFileSync(file, "utf8")) as StoredFaultSummary;
   const best = new Set(sites[0]?.best.map(({ arm }) => arm.id));
-  const isOfThese = broken.protocols.every(({ id }) => best.has(id));
-  return code === study.code && isOfThese ? broken : undefined;
+  const isCurrent = broken.protocols.every(({ id }) => best.has(id));
+  return code === study.code && isCurrent ? broken : undefined;
 }

@@ -1,5 +1,5 @@
 /** Options, progress callbacks and outcome of a sweep. */
-import type { Counts } from "../../experiment/sweep/store.ts";
+import type { PlanProgress } from "../../experiment/sweep/store.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import type { IdleThreads } from "./pool.ts";
 import type { SweepProgress } from "./progress.ts";
@@ -30,7 +30,7 @@ export interface SweepOptions {
 
 export interface SweepOutcome {
   readonly study: Study;
-  readonly counts: Counts;
+  readonly counts: PlanProgress;
   /** Simulations run this time; the rest were cached. */
   readonly simulated: number;
   /** Whether the sweep was aborted. */

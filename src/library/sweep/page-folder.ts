@@ -9,20 +9,20 @@ import { FolderError } from "../result-folder.ts";
  * @param pageFiles the files of a page
  * @throws {FolderError}
  */
-export function requireFreeFor(own: readonly string[], folder: string): void {
+export function requirePageFolderFree(pageFiles: readonly string[], folder: string): void {
   const found = statSync(folder, { throwIfNoEntry: false });
   if (found === undefined) return;
   if (!found.isDirectory()) throw new FolderError(`The page cannot go to ${folder}: it is a file.`);
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => !entry.isDirectory())
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)));
-  const isEarlier = own.every((path) => files.includes(join(path)));
-  const foreign = isEarlier ? files.filter((path) => !own.some((one) => join(one) === path)) : files;
+  const hasEarlierPage = pageFiles.every((path) => files.includes(join(path)));
+  const foreign = hasEarlierPage ? files.filter((path) => !pageFiles.some((one) => join(one) === path)) : files;
   if (foreign.length === 0) return;
   throw new FolderError(`The page cannot go to ${folder}: it holds other files (${foreign.slice(0, 3).join(", ")}).`);
 }
 
 /** Replaces each file atomically. */
-export function writePage(folder: string, files: { readonly [path: string]: string | Uint8Array }): void {
+export function writePageFiles(folder: string, files: { readonly [path: string]: string | Uint8Array }): void {
   for (const [path, content] of Object.entries(files)) replaceFile(join(folder, path), content);
 }

@@ -2,18 +2,18 @@
 import { createHash } from "node:crypto";
 import { nodeNameSettings } from "../../experiment/build/node-names.ts";
 import { buildWorld } from "../../experiment/build/world.ts";
-import { determinantsOf } from "../../experiment/sweep/determinants.ts";
+import { computeCacheKeys } from "../../experiment/sweep/determinants.ts";
 import type { PlannedCell } from "../../experiment/sweep/store.ts";
-import { singleValued } from "../../scenario/sweep/assignments.ts";
+import { singleValueOverrides } from "../../scenario/sweep/assignments.ts";
 import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
-import { cellsOf, countCells } from "../../scenario/sweep/cells.ts";
+import { enumerateCells, countCells } from "../../scenario/sweep/cells.ts";
 import { loadSweep } from "../../scenario/sweep/load.ts";
-import type { ReadSweep } from "../../scenario/sweep/read.ts";
+import type { SweepDefinition } from "../../scenario/sweep/read.ts";
 import type { Request } from "../command.ts";
-import { required, ScenarioError, settingUp } from "../load-scenario.ts";
-import { type Opened, type OpenedScenario, openLoaded, type ReadFile, readScenario } from "../scenario-file.ts";
-import { type FlipPlan, flipPlanOf } from "./flip-plan.ts";
-import { NamedFiles } from "./named-files.ts";
+import { requireOpened, ScenarioError, withSetupErrors } from "../load-scenario.ts";
+import { type OpenResult, type OpenedScenario, openLoaded, type ReadFile, readScenario } from "../scenario-file.ts";
+import { type SensitivityPlan, planSensitivity } from "./flip-plan.ts";
+import { InputFiles } from "./named-files.ts";
 
 export interface StudyRequest {
   readonly file: string;
@@ -29,13 +29,13 @@ export interface StudyRequest {
 /** A validated study, before any simulation. */
 export interface StudyPlan {
   readonly opened: OpenedScenario;
-  readonly varied: ReadSweep;
+  readonly varied: SweepDefinition;
   readonly seeds: readonly string[];
   readonly cellCount: number;
   /** The sensitivity analysis, if requested. */
-  readonly flip: FlipPlan | undefined;
+  readonly flip: SensitivityPlan | undefined;
   /** Input files of the cells generated so far. */
-  readonly files: NamedFiles;
+  readonly files: InputFiles;
   /** Hash of the plan's inputs: the same fingerprint and files give the same plan. */
   readonly fingerprint: string;
   /**
@@ -49,55 +49,55 @@ export interface StudyPlan {
  * Reads and validates a study.
  * @throws {ScenarioError}
  */
-export function planOf(request: StudyRequest): StudyPlan {
+export function planStudy(request: StudyRequest): StudyPlan {
   const input = readScenario(request.file);
   if (!input.ok) throw new ScenarioError(input.problems);
-  return planOfText(input.bytes, request);
+  return planStudyFromText(input.bytes, request);
 }
 
 /**
  * Plans a study from scenario text; `request.file` names it in messages.
  * @param read reads an input file
  */
-export function planOfText(input: string | Uint8Array, request: StudyRequest, read?: ReadFile): StudyPlan {
+export function planStudyFromText(input: string | Uint8Array, request: StudyRequest, read?: ReadFile): StudyPlan {
   const { file, seed, set, seeds } = request;
-  const base = { file, seed, set: singleValued(set) };
+  const base = { file, seed, set: singleValueOverrides(set) };
   const options = { file, set, ...(seed !== undefined && { seed }), ...(seeds !== undefined && { seeds }) };
   const study = loadSweep(input, options);
   if (!study.ok) throw new ScenarioError(study.problems);
   const { axes, except } = study;
-  const named = new NamedFiles(file, read);
-  const tried = (parameters: Parameters): Opened => openLoaded(study.scenario(parameters), base, named.read);
-  const open = (parameters: Parameters) => required(tried(parameters));
-  const [first] = cellsOf(axes, except);
+  const inputFiles = new InputFiles(file, read);
+  const tryOpen = (parameters: Parameters): OpenResult => openLoaded(study.scenario(parameters), base, inputFiles.read);
+  const open = (parameters: Parameters) => requireOpened(tryOpen(parameters));
+  const [first] = enumerateCells(axes, except);
   const opened = open(first!.parameters);
   checkSweptNames(opened, axes, base, (changes) => open({ ...first!.parameters, ...changes }));
   const { scenario, files } = opened;
   const cells = countCells(axes, except);
   const flip = request.flip
-    ? flipPlanOf({ file, axes, opened, cells, open: (changes) => tried({ ...first!.parameters, ...changes }) })
+    ? planSensitivity({ file, axes, opened, cells, open: (changes) => tryOpen({ ...first!.parameters, ...changes }) })
     : undefined;
-  const nameOf = (absolute: string) => named.nameOf(absolute);
+  const nameOf = (absolute: string) => inputFiles.relativeName(absolute);
   const hashes = files.map(({ sha256 }) => sha256);
-  const determining: unknown[] = [scenario.sha256, scenario.readable, axes, except, hashes];
-  if (flip !== undefined) determining.push(flip.planned);
+  const fingerprintInputs: unknown[] = [scenario.sha256, scenario.readable, axes, except, hashes];
+  if (flip !== undefined) fingerprintInputs.push(flip.planned);
   return {
     opened,
     varied: study,
     seeds: study.seeds,
     cellCount: cells * (flip?.steps.length ?? 1),
     flip,
-    files: named,
-    fingerprint: createHash("sha256").update(JSON.stringify(determining)).digest("hex"),
+    files: inputFiles,
+    fingerprint: createHash("sha256").update(JSON.stringify(fingerprintInputs)).digest("hex"),
     *cells() {
       for (const [step, { changes, listed }] of (flip?.steps ?? [{ changes: {}, listed: {} }]).entries()) {
-        for (const { index, parameters } of cellsOf(axes, except)) {
+        for (const { index, parameters } of enumerateCells(axes, except)) {
           const { scenario, files } = open({ ...parameters, ...changes });
           const placed = files.map((file) => ({ ...file, place: nameOf(file.absolute) }));
           yield {
             index: step * cells + index,
             parameters: { ...parameters, ...listed },
-            ...determinantsOf(scenario, placed),
+            ...computeCacheKeys(scenario, placed),
           };
         }
       }
@@ -106,7 +106,7 @@ export function planOfText(input: string | Uint8Array, request: StudyRequest, re
 }
 
 /** Further values are checked only when simulated, so that large sweeps start promptly. Our choice. */
-const VALUES_MAX = 50;
+const MAX_CHECKED_VALUES = 50;
 
 /**
  * Validates swept node names by building a world for each value.
@@ -124,9 +124,9 @@ function checkSweptNames(
     paths.some((path) => naming.some((one) => `${one}.`.startsWith(`${path}.`))),
   );
   for (const { paths, steps } of swept) {
-    for (const values of steps.slice(0, VALUES_MAX)) {
+    for (const values of steps.slice(0, MAX_CHECKED_VALUES)) {
       const opened = open(Object.fromEntries(paths.map((path, i) => [path, values[i]!])));
-      settingUp(request, opened.scenario, () => buildWorld(opened.scenario, opened.text));
+      withSetupErrors(request, opened.scenario, () => buildWorld(opened.scenario, opened.text));
     }
   }
 }

@@ -2,19 +2,19 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Worker } from "node:worker_threads";
 import { bundledOrSource } from "../../bundle/bundled.mjs";
-import type { Finished } from "../../experiment/sweep/store.ts";
-import { beginThread } from "../thread.ts";
-import type { SweepAnswer, SweepJob, WorldFacts } from "./port.ts";
+import type { SimulationOutcome } from "../../experiment/sweep/store.ts";
+import { startThread } from "../thread.ts";
+import type { SweepAnswer, SweepJob, RunMetadata } from "./port.ts";
 
 const isSource = import.meta.url.endsWith(".ts");
-const PROGRAM = isSource
+const WORKER_URL = isSource
   ? bundledOrSource("src/library/sweep/sweep-worker.ts")
   : new URL("./sweep-worker.js", import.meta.url);
 
 export type PoolThread = Pick<Worker, "on" | "off" | "postMessage" | "terminate">;
 
 /** Thread factory. */
-export const poolThreads = { begin: (): PoolThread => beginThread(PROGRAM) };
+export const poolThreads = { begin: (): PoolThread => startThread(WORKER_URL) };
 
 /** Threads kept between sweeps, so that each loads the code only once. */
 export class IdleThreads {
@@ -24,7 +24,7 @@ export class IdleThreads {
     return this.idle.pop() ?? poolThreads.begin();
   }
 
-  keep(thread: PoolThread): void {
+  release(thread: PoolThread): void {
     this.idle.push(thread);
   }
 
@@ -34,13 +34,13 @@ export class IdleThreads {
 }
 
 /** Time a reusable thread gets to finish its job: about the start-up time of a new one. Our choice. */
-const PATIENCE_MS = 1000;
+const FINISH_GRACE_MS = 1000;
 
 /** Asynchronous if jobs depend on earlier results. */
-export type Jobs = Iterator<SweepJob> | AsyncIterator<SweepJob>;
+export type JobSource = Iterator<SweepJob> | AsyncIterator<SweepJob>;
 
 export interface PoolListener {
-  finished(results: readonly Finished[], about: WorldFacts | undefined): void;
+  finished(results: readonly SimulationOutcome[], about: RunMetadata | undefined): void;
 }
 
 export class SweepPool {
@@ -63,8 +63,8 @@ export class SweepPool {
   }
 
   /** Runs jobs until all are done, the pool is stopped, or the listener throws. */
-  async work(jobs: Jobs): Promise<void> {
-    this.working = Promise.all(this.workers.map((_, place) => this.workAt(place, jobs)));
+  async work(jobs: JobSource): Promise<void> {
+    this.working = Promise.all(this.workers.map((_, slot) => this.runWorker(slot, jobs)));
     await this.working;
   }
 
@@ -73,14 +73,14 @@ export class SweepPool {
     this.isStopped = true;
     const { threads } = this;
     if (threads !== undefined) {
-      const patience = new AbortController();
-      const late = sleep(PATIENCE_MS, undefined, { signal: patience.signal });
+      const timeout = new AbortController();
+      const late = sleep(FINISH_GRACE_MS, undefined, { signal: timeout.signal });
       await Promise.race([this.working, late]).catch(() => {}); // the caller of `work` gets the error
-      patience.abort();
-      this.workers.forEach((worker, place) => {
+      timeout.abort();
+      this.workers.forEach((worker, slot) => {
         if (worker === undefined || this.isEnded || !this.free.delete(worker)) return;
-        threads.keep(worker);
-        this.workers[place] = undefined;
+        threads.release(worker);
+        this.workers[slot] = undefined;
       });
     }
     await this.stop();
@@ -93,27 +93,27 @@ export class SweepPool {
     await Promise.all(this.workers.map((worker) => worker?.terminate()));
   }
 
-  private async workAt(place: number, jobs: Jobs): Promise<void> {
+  private async runWorker(slot: number, jobs: JobSource): Promise<void> {
     while (!this.isStopped) {
       const next = await jobs.next();
       if (next.done || this.isStopped) return;
-      await this.done(place, next.value);
+      await this.runJob(slot, next.value);
     }
   }
 
   /** If the worker dies, only its unfinished simulations fail. */
-  private done(place: number, job: SweepJob): Promise<void> {
-    const worker = this.workers[place] ?? this.threads?.take() ?? poolThreads.begin();
-    this.workers[place] = worker;
+  private runJob(slot: number, job: SweepJob): Promise<void> {
+    const worker = this.workers[slot] ?? this.threads?.take() ?? poolThreads.begin();
+    this.workers[slot] = worker;
     this.free.delete(worker);
-    const left = new Set(job.arms.map(({ id }) => id));
+    const pending = new Set(job.arms.map(({ id }) => id));
     const startMs = performance.now();
     return new Promise((resolve, reject) => {
       const free = (): void => {
         worker.off("message", onMessage).off("error", onDeath).off("exit", onDeath);
         resolve();
       };
-      const tell = (finished: readonly Finished[], about: WorldFacts | undefined): void => {
+      const report = (finished: readonly SimulationOutcome[], about: RunMetadata | undefined): void => {
         try {
           this.listener.finished(finished, about);
         } catch (error) {
@@ -127,17 +127,17 @@ export class SweepPool {
           free();
           return;
         }
-        for (const { arm } of answer.finished) left.delete(arm);
-        tell(answer.finished, answer.about);
+        for (const { arm } of answer.finished) pending.delete(arm);
+        report(answer.finished, answer.about);
       };
       const onDeath = (cause: Error | number): void => {
-        this.workers[place] = undefined;
+        this.workers[slot] = undefined;
         if (!this.isStopped) {
           const reason = cause instanceof Error ? cause.message : `it ended early (${cause})`;
           const tookS = (performance.now() - startMs) / 1000;
           const failure = `the worker could not finish: ${reason}`;
-          const lost = [...left].map((arm) => ({ arm, seed: job.seed, tookS, failure }));
-          tell(lost, undefined);
+          const lost = [...pending].map((arm) => ({ arm, seed: job.seed, tookS, failure }));
+          report(lost, undefined);
         }
         free();
       };

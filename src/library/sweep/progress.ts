@@ -16,33 +16,33 @@ export interface SweepProgress {
 /** Simulations in the moving average. Our choice. */
 const WINDOW = 200;
 /** Simulations needed for a first estimate. Our choice. */
-const LEAST = 4;
+const MIN_SAMPLES = 4;
 
 /** Estimates a sweep's remaining time from a moving average of simulation times. */
-export class Cost {
+export class EtaEstimator {
   private readonly workers: number;
-  private readonly lastS: number[] = [];
+  private readonly recentS: number[] = [];
   private sumS = 0;
-  private left = 0;
+  private remaining = 0;
 
   constructor(workers: number) {
     this.workers = workers;
   }
 
   begin(missing: number): void {
-    this.left = missing;
+    this.remaining = missing;
   }
 
   /** Records a finished simulation. */
   note(tookS: number): void {
-    this.left--;
-    this.lastS.push(tookS);
+    this.remaining--;
+    this.recentS.push(tookS);
     this.sumS += tookS;
-    if (this.lastS.length > WINDOW) this.sumS -= this.lastS.shift()!;
+    if (this.recentS.length > WINDOW) this.sumS -= this.recentS.shift()!;
   }
 
   get leftS(): number | undefined {
-    if (this.lastS.length < LEAST) return undefined;
-    return (Math.max(0, this.left) * this.sumS) / this.lastS.length / this.workers;
+    if (this.recentS.length < MIN_SAMPLES) return undefined;
+    return (Math.max(0, this.remaining) * this.sumS) / this.recentS.length / this.workers;
   }
 }

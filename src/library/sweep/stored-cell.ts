@@ -1,23 +1,23 @@
 /** One cell and seed of a stored sweep, as a request that `run` can execute. */
 import { dirname, join, relative, resolve } from "node:path";
-import { determinantsOf } from "../../experiment/sweep/determinants.ts";
-import { plannedIn } from "../../experiment/sweep/planned.ts";
+import { computeCacheKeys } from "../../experiment/sweep/determinants.ts";
+import { readPlanIdentity } from "../../experiment/sweep/planned.ts";
 import type { StudyHeader } from "../../experiment/sweep/read-study.ts";
 import { type SweepStore, SweepStoreError } from "../../experiment/sweep/store.ts";
-import { aboutDamage, checkPlan, isWhole } from "../../experiment/sweep/sums.ts";
+import { translateCorruptionError, checkPlan, isResultIntact } from "../../experiment/sweep/sums.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { collectFiles, withFilesAt } from "../../scenario/files.ts";
+import { collectFiles, withFilePaths } from "../../scenario/files.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import type { Parameters as SweptValues } from "../../scenario/sweep/axis.ts";
-import { assignmentOf } from "../../scenario/sweep/written.ts";
-import { quoted, type Request } from "../command.ts";
+import { formatAssignment } from "../../scenario/sweep/written.ts";
+import { shellQuote, type Request } from "../command.ts";
 import { ScenarioError } from "../load-scenario.ts";
 import { openScenario } from "../scenario-file.ts";
-import { headerIn } from "./header.ts";
-import { notedIn } from "./named-files.ts";
-import { resultsIn } from "./stored-study.ts";
+import { loadStudyHeader } from "./header.ts";
+import { loadFileHashes } from "./named-files.ts";
+import { openResults } from "./stored-study.ts";
 import { SCENARIO_FILE } from "./study-files.ts";
-import { scenarioWithLogs } from "./study-logs.ts";
+import { locateOriginalScenario } from "./study-logs.ts";
 
 /** The request that repeats a run, and the run's stored digests. */
 export interface StoredCell {
@@ -29,7 +29,7 @@ export interface StoredCell {
 }
 
 /** A protocol of a cell with its stored result. `entry` and `world` are JSON. */
-type ArmRow = Parameters<typeof isWhole>[0] & {
+type ArmRow = Parameters<typeof isResultIntact>[0] & {
   readonly [column in "protocol" | "key" | "entry" | "world" | "parameters"]: string;
 };
 
@@ -40,14 +40,14 @@ const SEEDS_SHOWN = 5;
  * Reads a cell and seed, given as command-line text, from a sweep's folder.
  * @throws {SweepStoreError | ScenarioError} if either is missing or unknown, or the input files have changed
  */
-export async function readCell(
+export async function readStoredCell(
   folder: string,
   cell: string | undefined,
   seed: string | undefined,
 ): Promise<StoredCell> {
-  const store = await resultsIn(folder);
+  const store = await openResults(folder);
   try {
-    const [header, planned] = [headerIn(store), plannedIn(store)];
+    const [header, planned] = [loadStudyHeader(store), readPlanIdentity(store)];
     if (header === undefined || planned === undefined)
       throw new SweepStoreError(`The sweep in ${folder} has not started yet: start it again.`);
     checkPlan(store);
@@ -60,21 +60,21 @@ export async function readCell(
         WHERE c.id = ? ORDER BY m.place`)
       .all(seed!, planned.code, Number(cell)) as unknown as readonly ArmRow[];
     const copy = join(folder, SCENARIO_FILE);
-    const inputs = Object.keys(notedIn(store) ?? {});
-    const original = inputs.length === 0 ? copy : await scenarioWithLogs(folder, header);
+    const inputs = Object.keys(loadFileHashes(store) ?? {});
+    const original = inputs.length === 0 ? copy : await locateOriginalScenario(folder, header);
     if (original === undefined) {
       throw new SweepStoreError(
         `An input file of the sweep in ${folder} has changed or is missing (it read ${inputs.join(", ")}). Restore it, and run this command in the directory in which the sweep was started.`,
       );
     }
     const swept = Object.entries(JSON.parse(arms[0].parameters) as SweptValues);
-    const set = [...(header.set ?? []), ...swept.map(([path, value]) => assignmentOf(path, value))];
+    const set = [...(header.set ?? []), ...swept.map(([path, value]) => formatAssignment(path, value))];
     const short = { file: original, seed, set };
     const request = yieldsArms(short, arms) ? short : { file: copy, seed, set: storedSettings(arms, original) };
-    const whole = arms.filter((arm) => arm.digest !== null && isWhole(arm));
-    return { request, code: planned.code, digests: new Map(whole.map(({ protocol, digest }) => [protocol, digest])) };
+    const intact = arms.filter((arm) => arm.digest !== null && isResultIntact(arm));
+    return { request, code: planned.code, digests: new Map(intact.map(({ protocol, digest }) => [protocol, digest])) };
   } catch (error) {
-    throw aboutDamage(error, store.path);
+    throw translateCorruptionError(error, store.path);
   } finally {
     store.close();
   }
@@ -90,9 +90,9 @@ function checkSelection(
   }: { readonly folder: string; readonly cell: string | undefined; readonly seed: string | undefined },
 ): void {
   const refuse = (flag: string, found: string | undefined, expected: string): never => {
-    const what = found === undefined ? `${flag} is missing` : `${flag} ${quoted(found)} is not in this sweep`;
+    const what = found === undefined ? `${flag} is missing` : `${flag} ${shellQuote(found)} is not in this sweep`;
     throw new SweepStoreError(
-      `${what}: expected ${expected}. \`resonance results ${quoted(folder)}\` lists the cell and seed of every run.`,
+      `${what}: expected ${expected}. \`resonance results ${shellQuote(folder)}\` lists the cell and seed of every run.`,
     );
   };
   const cells = Number(store.statement("SELECT count(*) n FROM cells").get()!.n);
@@ -108,7 +108,7 @@ function yieldsArms(request: Request, stored: readonly ArmRow[]): boolean {
   const files = opened.files.map((file) => ({ ...file, place: file.written }));
   const names = (arms: readonly Pick<ArmRow, "protocol" | "key">[]) =>
     JSON.stringify(arms.map(({ protocol, key }) => [protocol, key]));
-  return names(determinantsOf(opened.scenario, files).arms) === names(stored);
+  return names(computeCacheKeys(opened.scenario, files).arms) === names(stored);
 }
 
 /** Overrides that replace every section of the scenario with the stored one. @param file the base of relative file names */
@@ -126,7 +126,7 @@ function storedSettings(arms: readonly ArmRow[], file: string): readonly string[
   // File names in overrides are relative to the working directory.
   const files = collectFiles(loaded.scenario.settings, resolve(dirname(file)));
   const places = files.map(({ path, absolute }) => ({ path, place: relative(".", absolute) }));
-  const { title, description, seed, ...sections } = withFilesAt(loaded.scenario.readable, places);
+  const { title, description, seed, ...sections } = withFilePaths(loaded.scenario.readable, places);
   const replaced = { sweep: null, repeat: null, encoder: null, ...sections };
   return Object.entries(replaced).map(([name, value]) => `${name}=${JSON.stringify(value ?? null)}`);
 }

@@ -4,35 +4,35 @@ import { SetupError } from "../../experiment/build/setup-error.ts";
 import { idleListeningWarnings } from "../../experiment/metrics/idle-listening.ts";
 import { runStepwise } from "../../experiment/run.ts";
 import type { StoredArm } from "../../experiment/sweep/missing.ts";
-import type { Finished } from "../../experiment/sweep/store.ts";
-import { ScenarioFamily } from "../../scenario/load.ts";
-import { ownUsesIn } from "../../scenario/own-modules.ts";
-import { Recent } from "../../scenario/recent.ts";
-import { openLoaded, type ReadFile, readNamed, sentencesOf, setupProblem } from "../scenario-file.ts";
-import type { SweepAnswer, SweepJob, WorldFacts } from "./port.ts";
+import type { SimulationOutcome } from "../../experiment/sweep/store.ts";
+import { ScenarioLoader } from "../../scenario/load.ts";
+import { findCustomKindUses } from "../../scenario/own-modules.ts";
+import { BoundedCache } from "../../scenario/recent.ts";
+import { openLoaded, type ReadFile, readInputFile, problemLines, setupProblem } from "../scenario-file.ts";
+import type { SweepAnswer, SweepJob, RunMetadata } from "./port.ts";
 
 const MS_PER_S = 1000;
 /** File name used in messages. */
-const WORLD = "a run of the sweep";
+const PSEUDO_FILE = "a run of the sweep";
 /** Line numbers refer to generated text, so they are removed from messages. */
-const PLACE = new RegExp(`${WORLD}:\\d+:\\d+ `, "g");
+const PSEUDO_FILE_LOCATION = new RegExp(`${PSEUDO_FILE}:\\d+:\\d+ `, "g");
 
 /** Parsed scenarios, about 1 MB each; another seed then loads ten times faster. The size is our choice. */
-const families = new Recent<ScenarioFamily>(16);
+const familyCache = new BoundedCache<ScenarioLoader>(16);
 
 /** Scenarios that reproduced their digest in this thread. Further seeds run only once, unless user code may be nondeterministic. */
-const repeatable = new WeakSet<ScenarioFamily>();
+const repeatable = new WeakSet<ScenarioLoader>();
 
 /** Formats problems without machine-specific paths. */
-function reasonOf(problems: Parameters<typeof sentencesOf>[0], directory: string): string {
-  return sentencesOf(problems).join(" ").replaceAll(`${directory}${sep}`, "").replaceAll(PLACE, "");
+function formatProblems(problems: Parameters<typeof problemLines>[0], directory: string): string {
+  return problemLines(problems).join(" ").replaceAll(`${directory}${sep}`, "").replaceAll(PSEUDO_FILE_LOCATION, "");
 }
 
-export type TellPool = (answer: SweepAnswer) => void;
+export type PostAnswer = (answer: SweepAnswer) => void;
 
 /** Simulates arms in one world. On failure each is retried alone, so that only the culprit fails. */
-export function simulate(job: SweepJob, arms: readonly StoredArm[], tell: TellPool): void {
-  const steps = simulation(job, arms, tell);
+export function simulateJob(job: SweepJob, arms: readonly StoredArm[], post: PostAnswer): void {
+  const steps = simulateJobStepwise(job, arms, post);
   while (!steps.next().done);
 }
 
@@ -40,42 +40,42 @@ export function simulate(job: SweepJob, arms: readonly StoredArm[], tell: TellPo
  * Interruptible form of {@link simulateJob}: yields the fraction done.
  * @param read reads an input file
  */
-export function* simulation(
+export function* simulateJobStepwise(
   job: SweepJob,
   arms: readonly StoredArm[],
-  tell: TellPool,
-  read: ReadFile = readNamed,
+  post: PostAnswer,
+  read: ReadFile = readInputFile,
 ): Generator<number, void> {
   const startMs = performance.now();
-  const fail = (failure: string): readonly Finished[] =>
+  const fail = (failure: string): readonly SimulationOutcome[] =>
     arms.map(({ id }) => ({ arm: id, seed: job.seed, tookS: (performance.now() - startMs) / MS_PER_S, failure }));
-  const names = namesOf(arms);
+  const names = uniqueProtocolNames(arms);
   const protocols = Object.fromEntries(arms.map(({ entry }, i) => [names[i], JSON.parse(entry)]));
   const text = JSON.stringify({ ...JSON.parse(job.world), title: "sweep", protocols });
   const { directory } = job;
-  const request = { file: join(directory, WORLD), seed: job.seed, set: [] };
-  const family = families.get(`${request.file}\n${text}`, () => new ScenarioFamily(text, { file: request.file }));
+  const request = { file: join(directory, PSEUDO_FILE), seed: job.seed, set: [] };
+  const family = familyCache.get(`${request.file}\n${text}`, () => new ScenarioLoader(text, { file: request.file }));
   const opened = openLoaded(family.load([], job.seed), request, read);
   if (!opened.ok) {
-    tell({ kind: "finished", finished: fail(reasonOf(opened.problems, directory)), about: undefined });
+    post({ kind: "finished", finished: fail(formatProblems(opened.problems, directory)), about: undefined });
     return;
   }
   const changed = opened.files.find(({ written, sha256 }) => job.hashes[written] !== sha256);
   if (changed !== undefined) {
     const failure = `${changed.written} was changed since the sweep began: start it again.`;
-    tell({ kind: "finished", finished: fail(failure), about: undefined });
+    post({ kind: "finished", finished: fail(failure), about: undefined });
     return;
   }
-  const own = ownUsesIn(opened.scenario.settings);
+  const userModules = findCustomKindUses(opened.scenario.settings);
   try {
-    const isTrusted = repeatable.has(family) && own.every(({ unsteady }) => unsteady === undefined);
+    const isTrusted = repeatable.has(family) && userModules.every(({ unsteady }) => unsteady === undefined);
     const steps = runStepwise(opened.scenario, opened.text, { ownCode: isTrusted ? "trusted" : "repeated" });
     let step = steps.next();
     for (; !step.done; step = steps.next()) yield step.value.done;
     const { result } = step.value;
     repeatable.add(family);
     const tookS = (performance.now() - startMs) / MS_PER_S / arms.length;
-    const finished = arms.map(({ id }, i): Finished => {
+    const finished = arms.map(({ id }, i): SimulationOutcome => {
       const { digest, metrics, notes, readsTruth, alarms } = result.protocols[names[i]!]!;
       return { arm: id, seed: job.seed, tookS, digest, metrics, notes, readsTruth, ...(alarms && { alarms }) };
     });
@@ -83,22 +83,22 @@ export function* simulation(
     // The study derives idle-listening warnings from all its results instead.
     const idle = idleListeningWarnings([Object.values(result.protocols).map(({ metrics }) => metrics)]);
     const warnings = result.warnings.filter((one) => !idle.includes(one));
-    const about: WorldFacts = { nodes, durationS, warmupS, sensorUnit, warnings, assumptions };
-    tell({ kind: "finished", finished, about });
+    const about: RunMetadata = { nodes, durationS, warmupS, sensorUnit, warnings, assumptions };
+    post({ kind: "finished", finished, about });
   } catch (error) {
-    if (arms.length > 1) for (const arm of arms) yield* simulation(job, [arm], tell, read);
+    if (arms.length > 1) for (const arm of arms) yield* simulateJobStepwise(job, [arm], post, read);
     else {
       const reason =
-        error instanceof SetupError || own.length > 0
-          ? reasonOf([setupProblem(request, opened.scenario, error)], directory)
+        error instanceof SetupError || userModules.length > 0
+          ? formatProblems([setupProblem(request, opened.scenario, error)], directory)
           : `a bug in the simulator: ${error instanceof Error ? error.message : error}`;
-      tell({ kind: "finished", finished: fail(reason), about: undefined });
+      post({ kind: "finished", finished: fail(reason), about: undefined });
     }
   }
 }
 
 /** Keeps the scenario's protocol names for messages, numbering duplicates. */
-function namesOf(arms: readonly StoredArm[]): readonly string[] {
+function uniqueProtocolNames(arms: readonly StoredArm[]): readonly string[] {
   const used = new Set<string>();
   return arms.map(({ protocol }) => {
     let name = protocol;

@@ -2,17 +2,17 @@
 import { getHeapStatistics } from "node:v8";
 import { parentPort } from "node:worker_threads";
 import { codeIdentity } from "../../bundle/code-identity.ts";
-import { nowLoading } from "../thread.ts";
+import { setLoading } from "../thread.ts";
 import type { SweepJob } from "./port.ts";
-import { simulate, type TellPool } from "./sweep-work.ts";
+import { simulateJob, type PostAnswer } from "./sweep-work.ts";
 
-const tell: TellPool = (answer) => parentPort?.postMessage(answer);
+const post: PostAnswer = (answer) => parentPort?.postMessage(answer);
 const code = await codeIdentity();
-nowLoading(false);
+setLoading(false);
 
 parentPort?.on("message", (job: SweepJob) => {
   if (job.code !== code) throw new Error("the program was changed since the sweep began: start it again");
-  simulate(job, job.arms, tell);
+  simulateJob(job, job.arms, post);
   const { total_heap_size: heap, external_memory: external } = getHeapStatistics();
-  tell({ kind: "idle", memoryBytes: heap + external });
+  post({ kind: "idle", memoryBytes: heap + external });
 });

@@ -1,18 +1,18 @@
 /** Runs a study as the command line does: optionally until the conclusion is certain, and with a fault study. */
 
-import { leaderOf } from "../../../reports/study/first-look.ts";
-import { isFlipSettled } from "../../../reports/study/flip/judge.ts";
+import { leaderText } from "../../../reports/study/first-look.ts";
+import { isSensitivitySettled } from "../../../reports/study/flip/judge.ts";
 import { codeIdentity } from "../../bundle/code-identity.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import { firstLook } from "../../features/compare/sweep-answer.ts";
-import { beatenIn } from "../../verdict/beaten.ts";
-import { areDecided, expectationsOf } from "../../verdict/expectations.ts";
-import { verdictOfStudy } from "../../verdict/verdict.ts";
-import { brokenStudy } from "./broken-study.ts";
+import { findBeatenArms } from "../../verdict/beaten.ts";
+import { areExpectationsDecided, evaluateExpectations } from "../../verdict/expectations.ts";
+import { concludeStudy } from "../../verdict/verdict.ts";
+import { runFaultStudy } from "./broken-study.ts";
 import type { SweepOptions, SweepOutcome } from "./outcome.ts";
 import type { StudyRequest } from "./plan.ts";
 import { sweep } from "./sweep.ts";
-import type { Told } from "./told-study.ts";
+import type { StudyReport } from "./told-study.ts";
 
 /** Default seed limit for `--until certain`. */
 const SEEDS_UNTIL_CERTAIN = 100;
@@ -22,7 +22,7 @@ export interface SweepListeners extends Pick<SweepOptions, "workers" | "onProgre
   readonly onNotes: (sentences: readonly string[]) => void;
 }
 
-export interface SweptOptions extends SweepListeners, Pick<SweepOptions, "shard"> {
+export interface RunStudyOptions extends SweepListeners, Pick<SweepOptions, "shard"> {
   /** Stop as soon as the conclusion is certain. */
   readonly isUntilCertain: boolean;
 }
@@ -31,38 +31,38 @@ export interface SweptOptions extends SweepListeners, Pick<SweepOptions, "shard"
  * Simulates the results that the folder lacks.
  * @throws {ScenarioError | SweepStoreError}
  */
-export async function swept(
+export async function runStudy(
   request: StudyRequest,
   folder: string,
-  { isUntilCertain, ...options }: SweptOptions,
+  { isUntilCertain, ...options }: RunStudyOptions,
 ): Promise<SweepOutcome> {
   const code = await codeIdentity();
-  if (!isUntilCertain) return await sweep(request, folder, code, { ...options, leaderOf });
-  const whole = { ...request, seeds: request.seeds ?? SEEDS_UNTIL_CERTAIN };
+  if (!isUntilCertain) return await sweep(request, folder, code, { ...options, leaderOf: leaderText });
+  const fullRequest = { ...request, seeds: request.seeds ?? SEEDS_UNTIL_CERTAIN };
   const onFirst = (study: Study): boolean => {
-    const look = firstLook(study);
-    if (look !== undefined) options.onNotes([look]);
-    return look !== undefined;
+    const preview = firstLook(study);
+    if (preview !== undefined) options.onNotes([preview]);
+    return preview !== undefined;
   };
-  return await sweep(whole, folder, code, { ...options, leaderOf, isEnough, beatenIn, onFirst });
+  return await sweep(fullRequest, folder, code, { ...options, leaderOf: leaderText, isEnough, beatenIn: findBeatenArms, onFirst });
 }
 
 /** Whether the conclusion, sensitivity analysis and expectations are all settled. */
 function isEnough(study: Study): boolean {
-  const verdict = verdictOfStudy(study, { isSpent: false });
-  return verdict.isSettled && isFlipSettled(study, verdict) && areDecided(expectationsOf(study));
+  const verdict = concludeStudy(study, { isSpent: false });
+  return verdict.isSettled && isSensitivitySettled(study, verdict) && areExpectationsDecided(evaluateExpectations(study));
 }
 
 /**
  * Adds the impact of common faults on the best protocols to a report.
  * @throws as {@link runStudy}
  */
-export async function withFaults(
-  { verdict, view, answer }: Told,
+export async function addFaultStudy(
+  { verdict, view, answer }: StudyReport,
   request: StudyRequest,
   folder: string,
   { onNotes: _, ...options }: SweepListeners,
-): Promise<Told> {
-  const broken = await brokenStudy(view, request, { folder, code: await codeIdentity(), ...options });
+): Promise<StudyReport> {
+  const broken = await runFaultStudy(view, request, { folder, code: await codeIdentity(), ...options });
   return { verdict, answer, view: { ...view, broken } };
 }

@@ -1,19 +1,19 @@
 /** Schedules a sweep's missing simulations, tracks completed seeds, and eliminates clearly beaten arms. */
-import { FAR_WORLDS } from "../../experiment/statistics/far-more.ts";
-import { type Dropped, resultsAhead } from "../../experiment/sweep/dropped.ts";
+import { ELIMINATION_MIN_SEEDS } from "../../experiment/statistics/far-more.ts";
+import { type EliminatedArms, countSurplusResults } from "../../experiment/sweep/dropped.ts";
 import type { MissingJob, SweepStore } from "../../experiment/sweep/store.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import type { SweepOptions } from "./outcome.ts";
 
 /** Arms in a job share one world; more would make jobs too long. Our choice. */
-const ARMS_MAX = 16;
+const MAX_ARMS_PER_JOB = 16;
 /** Jobs per worker for the first seed, to keep all workers busy until it is complete. Our choice. */
-const FIRST_JOBS = 2;
+const FIRST_SEED_JOBS = 2;
 
 /** Seeds per worker that may start while an earlier one is incomplete. Our choice. */
-const AHEAD = 4;
+const LOOKAHEAD_SEEDS = 4;
 
-export interface WantedOptions {
+export interface JobQueueOptions {
   readonly code: string;
   readonly seeds: readonly string[];
   readonly workers: number;
@@ -21,11 +21,11 @@ export interface WantedOptions {
   readonly ownCells: number | undefined;
 }
 
-export class Wanted {
+export class SweepJobQueue {
   /** Simulations per seed. */
   readonly arms: number;
   private readonly store: SweepStore;
-  private readonly options: WantedOptions;
+  private readonly options: JobQueueOptions;
   /** Ended simulations by seed index, including those that failed in this process. */
   private readonly ended: number[];
   private readonly failed: number[];
@@ -35,14 +35,14 @@ export class Wanted {
   private dropped: ReadonlyMap<string, number> = new Map();
   private droppedArms: ReadonlyMap<number, number> = new Map();
   /** Arms that may be eliminated soon. */
-  private doubtful: ReadonlySet<number> = new Set();
+  private atRisk: ReadonlySet<number> = new Set();
   /** Simulations handed out by {@link next} that have not ended. */
-  private readonly given = new Set<string>();
+  private readonly running = new Set<string>();
 
-  constructor(store: SweepStore, options: WantedOptions) {
+  constructor(store: SweepStore, options: JobQueueOptions) {
     this.store = store;
     this.options = options;
-    this.foreignVersion = store.foreignVersion;
+    this.foreignVersion = store.dataVersion;
     const { arms, doneBySeed } = store.counts(options.code, options.seeds);
     this.arms = arms;
     this.ended = [...doneBySeed];
@@ -51,7 +51,7 @@ export class Wanted {
 
   /** Total number of simulations. */
   get total(): number {
-    return this.options.seeds.reduce((sum, _, place) => sum + this.armsAt(place), 0);
+    return this.options.seeds.reduce((sum, _, seedIndex) => sum + this.armsAt(seedIndex), 0);
   }
 
   get done(): number {
@@ -59,24 +59,24 @@ export class Wanted {
   }
 
   /** Number of seeds each eliminated arm got, by id; `undefined` if none was eliminated. */
-  get droppedAfter(): Dropped | undefined {
+  get droppedAfter(): EliminatedArms | undefined {
     return this.dropped.size === 0 ? undefined : Object.fromEntries(this.dropped);
   }
 
   /** Records ended simulations: `added` are new to the store, `failed` have no result. */
   note(seed: string, arms: readonly number[], { added, failed }: { readonly added: number; readonly failed: number }) {
-    const place = this.options.seeds.indexOf(seed);
-    for (const arm of arms) this.given.delete(`${place} ${arm}`);
-    this.failed[place] = this.failed[place]! + failed;
-    if (this.dropped.size === 0) this.ended[place] = Math.min(this.arms, this.ended[place]! + added);
-    else this.count(place);
+    const seedIndex = this.options.seeds.indexOf(seed);
+    for (const arm of arms) this.running.delete(`${seedIndex} ${arm}`);
+    this.failed[seedIndex] = this.failed[seedIndex]! + failed;
+    if (this.dropped.size === 0) this.ended[seedIndex] = Math.min(this.arms, this.ended[seedIndex]! + added);
+    else this.recount(seedIndex);
   }
 
   /** Whether all simulations of a seed have ended, in any process. */
-  isComplete(place: number): boolean {
-    if (place >= this.options.seeds.length) return false;
-    if (this.ended[place]! < this.armsAt(place) && this.store.foreignVersion !== this.foreignVersion) this.count(place);
-    return this.ended[place] === this.armsAt(place);
+  isComplete(seedIndex: number): boolean {
+    if (seedIndex >= this.options.seeds.length) return false;
+    if (this.ended[seedIndex]! < this.armsAt(seedIndex) && this.store.dataVersion !== this.foreignVersion) this.recount(seedIndex);
+    return this.ended[seedIndex] === this.armsAt(seedIndex);
   }
 
   /**
@@ -85,20 +85,20 @@ export class Wanted {
    * @param doubtful ids of arms close to elimination, which are not simulated ahead
    */
   drop(beaten: ReadonlyMap<string, number>, doubtful: ReadonlySet<string>): void {
-    const armOf = this.store.statement("SELECT id FROM arms WHERE key = ?");
-    const numberOf = (id: string) => Number(armOf.get(id)!.id);
-    this.doubtful = new Set([...doubtful].map(numberOf));
+    const selectArm = this.store.statement("SELECT id FROM arms WHERE key = ?");
+    const rowId = (id: string) => Number(selectArm.get(id)!.id);
+    this.atRisk = new Set([...doubtful].map(rowId));
     const isSame = beaten.size === this.dropped.size && [...beaten.keys()].every((id) => this.dropped.has(id));
     if (isSame) return;
     this.dropped = beaten;
-    this.droppedArms = new Map([...beaten].map(([id, worlds]) => [numberOf(id), worlds]));
-    for (const place of this.options.seeds.keys()) this.count(place);
+    this.droppedArms = new Map([...beaten].map(([id, worlds]) => [rowId(id), worlds]));
+    for (const seedIndex of this.options.seeds.keys()) this.recount(seedIndex);
   }
 
   /** All missing jobs, seed by seed. */
   all(): Generator<MissingJob> {
     const { code, seeds, ownCells } = this.options;
-    return this.store.missing(code, seeds, ARMS_MAX, ownCells);
+    return this.store.missing(code, seeds, MAX_ARMS_PER_JOB, ownCells);
   }
 
   /**
@@ -107,76 +107,76 @@ export class Wanted {
    */
   next(complete: number): MissingJob | undefined {
     const { code, seeds, workers, ownCells } = this.options;
-    for (let place = complete; place < Math.min(seeds.length, complete + AHEAD * workers); place++) {
-      for (const job of this.store.missing(code, [seeds[place]!], ARMS_MAX, ownCells)) {
-        const free = job.arms.filter(({ id }) => this.isFree(id, place, complete));
+    for (let seedIndex = complete; seedIndex < Math.min(seeds.length, complete + LOOKAHEAD_SEEDS * workers); seedIndex++) {
+      for (const job of this.store.missing(code, [seeds[seedIndex]!], MAX_ARMS_PER_JOB, ownCells)) {
+        const free = job.arms.filter(({ id }) => this.isSchedulable(id, seedIndex, complete));
         // The chattiest, slowest protocols are usually listed first, so start from the end for early results.
-        const arms = place === 0 ? free.slice(-Math.ceil(this.arms / workers / FIRST_JOBS)) : free;
+        const arms = seedIndex === 0 ? free.slice(-Math.ceil(this.arms / workers / FIRST_SEED_JOBS)) : free;
         if (arms.length === 0) continue;
-        for (const { id } of arms) this.given.add(`${place} ${id}`);
+        for (const { id } of arms) this.running.add(`${seedIndex} ${id}`);
         return { ...job, arms };
       }
     }
     return undefined;
   }
 
-  get isAtWork(): boolean {
-    return this.given.size > 0;
+  get hasRunningJobs(): boolean {
+    return this.running.size > 0;
   }
 
-  private isFree(arm: number, place: number, complete: number): boolean {
-    if (this.given.has(`${place} ${arm}`) || place >= (this.droppedArms.get(arm) ?? Number.POSITIVE_INFINITY))
+  private isSchedulable(arm: number, seedIndex: number, complete: number): boolean {
+    if (this.running.has(`${seedIndex} ${arm}`) || seedIndex >= (this.droppedArms.get(arm) ?? Number.POSITIVE_INFINITY))
       return false;
-    return place <= complete || !(this.given.has(`0 ${arm}`) || this.doubtful.has(arm));
+    return seedIndex <= complete || !(this.running.has(`0 ${arm}`) || this.atRisk.has(arm));
   }
 
-  private armsAt(place: number): number {
+  private armsAt(seedIndex: number): number {
     let arms = this.arms;
-    for (const worlds of this.dropped.values()) if (worlds <= place) arms--;
+    for (const worlds of this.dropped.values()) if (worlds <= seedIndex) arms--;
     return arms;
   }
 
   /** Recounts a seed's ended simulations, excluding arms eliminated earlier. */
-  private count(place: number): void {
+  private recount(seedIndex: number): void {
     const { code, seeds } = this.options;
-    const [done = 0] = this.store.counts(code, [seeds[place]!]).doneBySeed;
-    const before = [...this.dropped].flatMap(([id, worlds]) => (worlds <= place ? [[id, 0]] : []));
-    const further = resultsAhead(this.store, code, [seeds[place]!], Object.fromEntries(before));
-    this.ended[place] = Math.min(this.armsAt(place), done - further + this.failed[place]!);
+    const [done = 0] = this.store.counts(code, [seeds[seedIndex]!]).doneBySeed;
+    const before = [...this.dropped].flatMap(([id, worlds]) => (worlds <= seedIndex ? [[id, 0]] : []));
+    const further = countSurplusResults(this.store, code, [seeds[seedIndex]!], Object.fromEntries(before));
+    this.ended[seedIndex] = Math.min(this.armsAt(seedIndex), done - further + this.failed[seedIndex]!);
   }
 }
 
 /** Stops simulating arms that are clearly beaten. */
-export class Dropping {
+export class EarlyElimination {
   private readonly beatenIn: NonNullable<SweepOptions["beatenIn"]>;
-  private readonly wanted: Wanted;
+  private readonly queue: SweepJobQueue;
   /** Number of seeds each eliminated arm got, by id. */
   private dropped: ReadonlyMap<string, number> = new Map();
   /** Arms that were eliminated prematurely; they are never eliminated again. */
-  private readonly recalled = new Set<string>();
+  private readonly reinstated = new Set<string>();
 
-  constructor(beatenIn: NonNullable<SweepOptions["beatenIn"]>, wanted: Wanted) {
+  constructor(beatenIn: NonNullable<SweepOptions["beatenIn"]>, wanted: SweepJobQueue) {
     this.beatenIn = beatenIn;
-    this.wanted = wanted;
+    this.queue = wanted;
   }
 
   /**
    * Reinstates arms that later seeds show were eliminated prematurely.
    * @returns the new number of completed seeds; `undefined` if no arm was reinstated
    */
-  recall(study: Study): number | undefined {
-    const beaten = this.beatenIn(study, FAR_WORLDS);
+  reinstate(study: Study): number | undefined {
+    const beaten = this.beatenIn(study, ELIMINATION_MIN_SEEDS);
     const wrong = [...this.dropped].filter(([id, worlds]) => worlds < study.seeds.length && !beaten.has(id));
     if (wrong.length === 0) return undefined;
-    for (const [id] of wrong) this.recalled.add(id);
+    for (const [id] of wrong) this.reinstated.add(id);
     this.drop(study);
     return Math.min(...wrong.map(([, worlds]) => worlds));
   }
 
   /** Eliminates the arms that are clearly beaten so far. */
   drop(study: Study): void {
-    const ids = [...this.beatenIn(study, FAR_WORLDS)].filter((id) => !this.recalled.has(id));
+    const ids = [...this.beatenIn(study, ELIMINATION_MIN_SEEDS)].filter((id) => !this.reinstated.has(id));
     this.dropped = new Map(ids.map((id) => [id, this.dropped.get(id) ?? study.seeds.length]));
-    this.wanted.drop(this.dropped, this.beatenIn(study, 1));
+    this.queue.drop(this.dropped, this.beatenIn(study, 1));
   }
 }

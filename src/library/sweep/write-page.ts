@@ -1,13 +1,13 @@
 /** Writes a study's report page into its folder. */
-import { filesOf } from "../../../reports/study/page.ts";
+import { renderStudyFiles } from "../../../reports/study/page.ts";
 import type { StudyView } from "../../../reports/study/view.ts";
-import { writeOwn } from "../own-files.ts";
+import { writeManaged } from "../own-files.ts";
 import { pageSimulator } from "../page-simulator.ts";
 import { FolderError } from "../result-folder.ts";
 import { systemReason } from "../system-reason.ts";
-import { keepFaults } from "./kept-faults.ts";
-import { missedWorld } from "./missed-world.ts";
-import { studyScenario } from "./study-scenario.ts";
+import { saveFaultSummary } from "./kept-faults.ts";
+import { findMissedAlarmScene } from "./missed-world.ts";
+import { studyPageScenario } from "./study-scenario.ts";
 
 export interface StudyPageOptions {
   /** The scenario file whose logs are embedded in the page, if any. */
@@ -28,11 +28,11 @@ export async function writeStudyPage(
 ): Promise<void> {
   const { study, broken } = view;
   const best = view.sites.flatMap((site) => site.best);
-  const scenes = best.flatMap((one) => missedWorld(one, best, study.seeds) ?? []);
-  const files = await filesOf(view, await pageSimulator(studyScenario(folder, view, logsOf), scenes));
+  const scenes = best.flatMap((one) => findMissedAlarmScene(one, best, study.seeds) ?? []);
+  const files = await renderStudyFiles(view, await pageSimulator(studyPageScenario(folder, view, logsOf), scenes));
   try {
-    if (hasNewFaults && broken !== undefined) keepFaults(folder, { code: study.code, broken });
-    writeOwn(folder, files);
+    if (hasNewFaults && broken !== undefined) saveFaultSummary(folder, { code: study.code, broken });
+    writeManaged(folder, files);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
     throw new FolderError(
@@ -42,16 +42,16 @@ export async function writeStudyPage(
 }
 
 /** Like {@link writeStudyPage}, but only warns if the folder is not writable. */
-export async function writePageOrTell(
+export async function writePageOrWarn(
   folder: string,
   view: StudyView,
   options: StudyPageOptions,
-  tell: (sentence: string) => void,
+  warn: (sentence: string) => void,
 ): Promise<void> {
   try {
     await writeStudyPage(folder, view, options);
   } catch (error) {
     if (!(error instanceof FolderError)) throw error;
-    tell(error.message);
+    warn(error.message);
   }
 }

@@ -1,38 +1,38 @@
 /** Shows the effect of what-if changes: a sentence, and a table of new and baseline results. */
-import { button, make, say } from "../dom.ts";
-import type { Judged, Scene } from "../messages.ts";
+import { button, make, setText } from "../dom.ts";
+import type { ComparisonUpdate, Scene } from "../messages.ts";
 import {
-  awaiting,
-  brokenIn,
-  type Compared,
-  type ComparedRow,
-  type Course,
+  placeholderRows,
+  classifyFaultChange,
+  type BeforeAfterCell,
+  type BeforeAfterRow,
+  type ComparisonProgress,
   compared,
-  comparisonBasis,
-  latest,
-  matched,
-  sureness,
+  formatComparisonBasis,
+  latestUpdate,
+  matchUpdatesBySeeds,
+  formatCertainty,
 } from "./course.ts";
-import { changeWords, differenceWords } from "./difference.ts";
-import type { Change } from "./state.ts";
+import { formatChanges, formatChangeEffect } from "./difference.ts";
+import type { WhatIfChange } from "./state.ts";
 
-export interface Answers {
-  readonly changes: readonly Change[];
+export interface ResultViewModel {
+  readonly changes: readonly WhatIfChange[];
   /** Results with the changes. */
-  readonly now: Course;
+  readonly now: ComparisonProgress;
   /** Results of the unchanged scenario. */
-  readonly before: Course;
+  readonly before: ComparisonProgress;
   /** The latest changes, if they cannot be simulated; the other fields then show the previous state. */
-  readonly refused?: { readonly changes: readonly Change[]; readonly problems: readonly string[] } | undefined;
+  readonly refused?: { readonly changes: readonly WhatIfChange[]; readonly problems: readonly string[] } | undefined;
 }
 
 const COMPARING = "Simulating the same as it was, to compare …";
 
 export type OnScene = (scene: Scene) => void;
 
-export interface AnswerView {
+export interface ResultView {
   readonly element: HTMLElement;
-  readonly show: (answers: Answers) => void;
+  readonly show: (answers: ResultViewModel) => void;
   /** On narrow screens, moves the result below the setting with this index. */
   readonly follow: (setting: number) => void;
 }
@@ -42,21 +42,21 @@ export interface AnswerView {
  * @param unlike how the scenario differs from the advice it came from
  * @param onScene enables "Watch" buttons for missed alarms
  */
-export function createAnswerView(unlike?: string, onScene?: OnScene): AnswerView {
+export function createResultView(unlike?: string, onScene?: OnScene): ResultView {
   const result = make("p", { class: "ask-headline" });
-  const sure = make("p", { class: "ask-sure" });
+  const certainty = make("p", { class: "ask-sure" });
   const bar = make("progress", { max: "1", "aria-label": "Simulated so far" });
-  const trouble = make("p", { class: "ask-trouble", role: "alert" });
+  const errorLine = make("p", { class: "ask-trouble", role: "alert" });
   // Screen readers announce it as a whole.
-  const said = make("div", { role: "status", "aria-atomic": "true" }, result, sure);
+  const liveRegion = make("div", { role: "status", "aria-atomic": "true" }, result, certainty);
   const table = make("table");
   const figures = make("div", { class: "scroll" }, table);
   const details = make("div");
   const more = make("details", {}, make("summary", {}, "More about this answer"), details);
   const note = make("p", { class: "ask-soft", ...(unlike === undefined && { hidden: "" }) }, unlike ?? "");
-  const panel = make("section", { class: "ask-panel" }, trouble, said, bar, note);
+  const panel = make("section", { class: "ask-panel" }, errorLine, liveRegion, bar, note);
   /** The results last rendered, to skip redrawing on mere progress. */
-  let drawn: readonly (Judged | undefined)[] = [];
+  let drawn: readonly (ComparisonUpdate | undefined)[] = [];
   return {
     element: make("div", { class: "ask-answer" }, panel, figures, more),
     follow: (setting) => {
@@ -64,46 +64,46 @@ export function createAnswerView(unlike?: string, onScene?: OnScene): AnswerView
     },
     show: ({ changes, now, before, refused }) => {
       const isChanged = changes.length > 0;
-      const pair = isChanged ? matched(now, before) : undefined;
-      const [judged, former] = [latest(now), isChanged ? latest(before) : undefined];
-      const broken = judged && brokenIn(changes, judged);
+      const pair = isChanged ? matchUpdatesBySeeds(now, before) : undefined;
+      const [judged, former] = [latestUpdate(now), isChanged ? latestUpdate(before) : undefined];
+      const faultKind = judged && classifyFaultChange(changes, judged);
       const isAwaited = former !== undefined && pair === undefined;
-      write(trouble, refused === undefined ? "" : refusalWords(refused));
-      write(
+      setTextOrHide(errorLine, refused === undefined ? "" : formatRefusal(refused));
+      setTextOrHide(
         result,
         isChanged
-          ? `${changeWords(changes)}: ${pair ? differenceWords(pair.now, pair.before, broken) : "…"}`
+          ? `${formatChanges(changes)}: ${pair ? formatChangeEffect(pair.now, pair.before, faultKind) : "…"}`
           : (judged?.headline ?? ""),
       );
-      write(sure, pair ? comparisonBasis(pair.now) : isAwaited && judged ? COMPARING : sureness(now));
+      setTextOrHide(certainty, pair ? formatComparisonBasis(pair.now) : isAwaited && judged ? COMPARING : formatCertainty(now));
       bar.hidden = now.isOver;
       bar.value = now.done;
       const shown = isAwaited ? former : (pair?.now ?? judged);
       const beside = pair?.before ?? former;
       figures.hidden = shown === undefined;
       // The details would treat a one-off fault as recurring.
-      more.hidden = judged === undefined || broken !== undefined;
+      more.hidden = judged === undefined || faultKind !== undefined;
       if (shown === undefined || (shown === drawn[0] && beside === drawn[1] && judged === drawn[2])) return;
       drawn = [shown, beside, judged];
       const focused = table.contains(document.activeElement) ? document.activeElement?.ariaLabel : undefined;
-      const rows = isAwaited ? awaiting(shown) : compared(shown, beside, broken);
-      table.replaceChildren(...tableOf(rows, shown, onScene));
+      const rows = isAwaited ? placeholderRows(shown) : compared(shown, beside, faultKind);
+      table.replaceChildren(...renderTable(rows, shown, onScene));
       if (focused) [...table.querySelectorAll("button")].find(({ ariaLabel }) => ariaLabel === focused)?.focus();
-      details.replaceChildren(...detailsOf(judged, former));
+      details.replaceChildren(...renderDetails(judged, former));
     },
   };
 }
 
-function refusalWords({ changes, problems }: NonNullable<Answers["refused"]>): string {
-  return `${changeWords(changes)}: this cannot be simulated. ${problems.join(" ")} What follows is the answer before.`;
+function formatRefusal({ changes, problems }: NonNullable<ResultViewModel["refused"]>): string {
+  return `${formatChanges(changes)}: this cannot be simulated. ${problems.join(" ")} What follows is the answer before.`;
 }
 
-function write(place: HTMLElement, text: string): void {
-  say(place, text);
-  place.hidden = text === "";
+function setTextOrHide(element: HTMLElement, text: string): void {
+  setText(element, text);
+  element.hidden = text === "";
 }
 
-function detailsOf(now: Judged | undefined, before: Judged | undefined): readonly HTMLElement[] {
+function renderDetails(now: ComparisonUpdate | undefined, before: ComparisonUpdate | undefined): readonly HTMLElement[] {
   if (now === undefined) return [];
   const sentences = now.sentences.map((sentence) => make("li", {}, sentence));
   if (before === undefined) return [make("ul", {}, ...sentences)];
@@ -114,9 +114,9 @@ function detailsOf(now: Judged | undefined, before: Judged | undefined): readonl
   ];
 }
 
-function tableOf(
-  rows: readonly ComparedRow[],
-  { compared: name, metric }: Judged,
+function renderTable(
+  rows: readonly BeforeAfterRow[],
+  { compared: name, metric }: ComparisonUpdate,
   onScene?: OnScene,
 ): readonly HTMLElement[] {
   const hasAlarms = metric !== "speed";
@@ -127,26 +127,26 @@ function tableOf(
   ];
   const head = titles.map((text) => make("th", { scope: "col" }, text));
   const body = rows.map(({ label, cost, missed, scene, bar, barBefore }) => {
-    const spoken = { "aria-label": `Watch an alarm that ${label} misses` };
-    const watch = onScene && scene ? [button("Watch", () => onScene(scene), spoken)] : [];
+    const ariaAttributes = { "aria-label": `Watch an alarm that ${label} misses` };
+    const watch = onScene && scene ? [button("Watch", () => onScene(scene), ariaAttributes)] : [];
     return make(
       "tr",
       {},
       make("th", { scope: "row" }, label),
-      make("td", {}, ...figureOf(cost), barOf(bar, "ask-bar"), barOf(barBefore, "ask-bar ask-bar-before")),
-      ...(hasAlarms ? [make("td", {}, ...figureOf(missed), ...watch)] : []),
+      make("td", {}, ...renderCell(cost), renderBar(bar, "ask-bar"), renderBar(barBefore, "ask-bar ask-bar-before")),
+      ...(hasAlarms ? [make("td", {}, ...renderCell(missed), ...watch)] : []),
     );
   });
   return [make("thead", {}, make("tr", {}, ...head)), make("tbody", {}, ...body)];
 }
 
-function figureOf({ now, before, note }: Compared): readonly (Node | string)[] {
+function renderCell({ now, before, note }: BeforeAfterCell): readonly (Node | string)[] {
   const more = note ?? (before === now ? "as before" : before && `was ${before}`);
   return more === undefined ? [now] : [make("b", {}, now), make("small", {}, more)];
 }
 
 /** Hidden from screen readers, since it repeats the numbers. */
-function barOf(length: number | null, className: string): HTMLElement {
+function renderBar(length: number | null, className: string): HTMLElement {
   const bar = make("span", { class: className, "aria-hidden": "true", ...(length === null && { hidden: "" }) });
   bar.style.width = `${100 * (length ?? 0)}%`;
   return bar;

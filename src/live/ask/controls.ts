@@ -1,13 +1,13 @@
 /** Sliders, radio buttons and drop-down lists for the what-if settings. */
 import { make } from "../dom.ts";
-import type { MovableSetting } from "../messages.ts";
-import { withoutStart } from "./difference.ts";
-import { isThere, type State } from "./state.ts";
+import type { AdjustableSetting } from "../messages.ts";
+import { dropCommonPrefix } from "./difference.ts";
+import { isSettingVisible, type WhatIfState } from "./state.ts";
 
-export interface Controls {
+export interface SettingControls {
   readonly element: HTMLElement;
   /** Displays the chosen steps and hides settings that do not apply. */
-  readonly show: (state: State) => void;
+  readonly show: (state: WhatIfState) => void;
 }
 
 type OnMove = (setting: number, step: number) => void;
@@ -21,11 +21,11 @@ interface Control {
  * Creates a control for each setting.
  * @param onMove called on every change, also while a slider is dragged
  */
-export function createControls(settings: readonly MovableSetting[], onMove: OnMove): Controls {
+export function createControls(settings: readonly AdjustableSetting[], onMove: OnMove): SettingControls {
   const all = settings.map((setting, i) => {
     const move = (step: number) => onMove(i, step);
-    if (setting.isOrdered) return slider(setting, move);
-    return setting.steps.length === 2 ? switched(setting, move) : list(setting, move);
+    if (setting.isOrdered) return createSlider(setting, move);
+    return setting.steps.length === 2 ? createRadioPair(setting, move) : createSelect(setting, move);
   });
   // The result panel uses the same CSS order to sit below a control.
   for (const [i, control] of all.entries()) control.element.style.order = String(i);
@@ -33,24 +33,24 @@ export function createControls(settings: readonly MovableSetting[], onMove: OnMo
     element: make("div", { class: "ask-settings" }, ...all.map((control) => control.element)),
     show: (state) => {
       for (const [i, control] of all.entries()) {
-        control.element.hidden = !isThere(state, i);
+        control.element.hidden = !isSettingVisible(state, i);
         control.show(state.chosen[i]!);
       }
     },
   };
 }
 
-function aboutOf({ about }: MovableSetting): readonly HTMLElement[] {
+function renderExplanation({ about }: AdjustableSetting): readonly HTMLElement[] {
   return about === undefined ? [] : [make("small", { class: "ask-about" }, about)];
 }
 
-function slider(setting: MovableSetting, move: (step: number) => void): Control {
+function createSlider(setting: AdjustableSetting, move: (step: number) => void): Control {
   const { name, steps, own } = setting;
   const value = make("output");
   const [first, last] = [steps[0]!.label, steps.at(-1)!.label];
   // Shortened, since the value above shows the full label.
-  const former = make("small", {}, `it is ${withoutStart(steps[own]!.label, own === 0 ? last : first)}`);
-  const [least, most] = [withoutStart(first, last), withoutStart(last, first)].map((end) => make("small", {}, end));
+  const former = make("small", {}, `it is ${dropCommonPrefix(steps[own]!.label, own === 0 ? last : first)}`);
+  const [least, most] = [dropCommonPrefix(first, last), dropCommonPrefix(last, first)].map((end) => make("small", {}, end));
   const input = make("input", {
     type: "range",
     min: "0",
@@ -64,7 +64,7 @@ function slider(setting: MovableSetting, move: (step: number) => void): Control 
       "label",
       { class: "ask-setting" },
       make("span", { class: "ask-name" }, make("b", {}, name), value),
-      ...aboutOf(setting),
+      ...renderExplanation(setting),
       input,
       make("span", { class: "ask-ends", "aria-hidden": "true" }, least!, former, most!),
     ),
@@ -79,10 +79,10 @@ function slider(setting: MovableSetting, move: (step: number) => void): Control 
 }
 
 /** For unique group names. */
-let groups = 0;
+let radioGroupCount = 0;
 
-function switched({ name, steps }: MovableSetting, move: (step: number) => void): Control {
-  const group = `ask-${++groups}`;
+function createRadioPair({ name, steps }: AdjustableSetting, move: (step: number) => void): Control {
+  const group = `ask-${++radioGroupCount}`;
   const inputs = steps.map((_, step) => {
     const input = make("input", { type: "radio", name: group });
     input.addEventListener("change", () => move(step));
@@ -97,7 +97,7 @@ function switched({ name, steps }: MovableSetting, move: (step: number) => void)
   };
 }
 
-function list({ name, steps, own }: MovableSetting, move: (step: number) => void): Control {
+function createSelect({ name, steps, own }: AdjustableSetting, move: (step: number) => void): Control {
   const select = make("select");
   select.append(...steps.map(({ label }, step) => make("option", {}, step === own ? `${label} (as it is)` : label)));
   select.addEventListener("change", () => move(select.selectedIndex));

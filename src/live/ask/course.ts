@@ -1,10 +1,10 @@
 /** Accumulates the engine's results for a what-if comparison, and turns them into table rows and status text. */
-import type { Answer, Judged, JudgedRow, Scene } from "../messages.ts";
-import type { Change } from "./state.ts";
+import type { EngineResponse, ComparisonUpdate, ComparisonTableRow, Scene } from "../messages.ts";
+import type { WhatIfChange } from "./state.ts";
 
-export interface Course {
+export interface ComparisonProgress {
   /** Results by number of seeds; 0 is the preview. */
-  readonly answers: ReadonlyMap<number, Judged>;
+  readonly answers: ReadonlyMap<number, ComparisonUpdate>;
   /** Fraction done. */
   readonly done: number;
   readonly isOver: boolean;
@@ -12,64 +12,64 @@ export interface Course {
   readonly problems: readonly string[];
 }
 
-export const BEGUN: Course = { answers: new Map(), done: 0, isOver: false, problems: [] };
+export const INITIAL_PROGRESS: ComparisonProgress = { answers: new Map(), done: 0, isOver: false, problems: [] };
 
 /** Returns the progress after one more response. */
-export function further(course: Course, answer: Answer): Course {
+export function applyResponse(progress: ComparisonProgress, answer: EngineResponse): ComparisonProgress {
   switch (answer.kind) {
     case "judged":
-      return { ...course, answers: new Map(course.answers).set(answer.worlds, answer) };
+      return { ...progress, answers: new Map(progress.answers).set(answer.worlds, answer) };
     case "progress":
-      return { ...course, done: Math.max(course.done, answer.done) };
+      return { ...progress, done: Math.max(progress.done, answer.done) };
     case "done":
-      return { ...course, done: 1, isOver: true };
+      return { ...progress, done: 1, isOver: true };
     case "refused":
-      return { ...course, isOver: true, problems: answer.problems.map(plainly) };
+      return { ...progress, isOver: true, problems: answer.problems.map(stripLocation) };
     default:
-      return course;
+      return progress;
   }
 }
 
 /** Removes the file position or flag, which means nothing on a page. */
-function plainly(problem: string): string {
+function stripLocation(problem: string): string {
   return problem.replace(/^(?:--\S+ (?:'[^']*'|\S+)|scenario\.yaml(?::\d+)*) /, "");
 }
 
 /** Returns the result with the most seeds, if any. */
-export function latest({ answers }: Course): Judged | undefined {
+export function latestUpdate({ answers }: ComparisonProgress): ComparisonUpdate | undefined {
   return answers.get(Math.max(...answers.keys()));
 }
 
 /** Returns the latest pair of results based on the same seeds; other pairs would also differ randomly. */
-export function matched(now: Course, before: Course): { readonly now: Judged; readonly before: Judged } | undefined {
+export function matchUpdatesBySeeds(now: ComparisonProgress, before: ComparisonProgress): { readonly now: ComparisonUpdate; readonly before: ComparisonUpdate } | undefined {
   const worlds = Math.max(...[...now.answers.keys()].filter((one) => before.answers.has(one)));
   const [a, b] = [now.answers.get(worlds), before.answers.get(worlds)];
   return a && b && { now: a, before: b };
 }
 
-const roughly = ({ lasts }: Judged) => `A rough answer: only the first ${lasts} are simulated. It grows surer here.`;
+const formatPreviewNote = ({ lasts }: ComparisonUpdate) => `A rough answer: only the first ${lasts} are simulated. It grows surer here.`;
 
 /** Describes how certain the result is. */
-export function sureness(course: Course): string {
-  const judged = latest(course);
-  if (judged === undefined) return course.isOver ? "There is no answer." : "Simulating …";
-  if (judged.worlds === 0) return roughly(judged);
-  const simulations = simulationsIn(judged);
-  if (judged.isSettled) return `Certain after ${simulations}.`;
-  return course.isOver ? `Still not certain after ${simulations}.` : `Not certain yet, after ${simulations}.`;
+export function formatCertainty(progress: ComparisonProgress): string {
+  const update = latestUpdate(progress);
+  if (update === undefined) return progress.isOver ? "There is no answer." : "Simulating …";
+  if (update.worlds === 0) return formatPreviewNote(update);
+  const simulations = formatRunCount(update);
+  if (update.isSettled) return `Certain after ${simulations}.`;
+  return progress.isOver ? `Still not certain after ${simulations}.` : `Not certain yet, after ${simulations}.`;
 }
 
 /** Describes the sample size of a comparison. It claims no certainty, which is only tested for the ranking of protocols. */
-export function comparisonBasis(judged: Judged): string {
-  return judged.worlds === 0 ? roughly(judged) : `Compared over ${simulationsIn(judged)} of ${judged.lasts} each.`;
+export function formatComparisonBasis(update: ComparisonUpdate): string {
+  return update.worlds === 0 ? formatPreviewNote(update) : `Compared over ${formatRunCount(update)} of ${update.lasts} each.`;
 }
 
-function simulationsIn({ worlds }: Judged): string {
+function formatRunCount({ worlds }: ComparisonUpdate): string {
   return `${worlds} ${worlds === 1 ? "simulation" : "simulations"}`;
 }
 
 /** One metric of a protocol, after and before the changes. */
-export interface Compared {
+export interface BeforeAfterCell {
   readonly now: string;
   /** Absent without changes, or while the baseline is pending. */
   readonly before?: string;
@@ -77,11 +77,11 @@ export interface Compared {
   readonly note?: string;
 }
 
-export interface ComparedRow {
+export interface BeforeAfterRow {
   readonly label: string;
   /** Battery life, or whichever metric is compared. */
-  readonly cost: Compared;
-  readonly missed: Compared;
+  readonly cost: BeforeAfterCell;
+  readonly missed: BeforeAfterCell;
   /** A run with a missed alarm, or `null`. */
   readonly scene: Scene | null;
   /** Worst-case battery life as a fraction of the longest; `null` if unknown. */
@@ -90,14 +90,14 @@ export interface ComparedRow {
 }
 
 const NOT_KNOWN = "not known";
-const AWAITED = "…";
+const PLACEHOLDER = "…";
 
 /** Builds rows with only the baseline, so that the layout is stable while new results are pending. */
-export function awaiting(before: Judged): readonly ComparedRow[] {
+export function placeholderRows(before: ComparisonUpdate): readonly BeforeAfterRow[] {
   return compared(before, before).map(({ label, cost, missed, bar }) => ({
     label,
-    cost: { now: AWAITED, before: cost.now },
-    missed: { now: AWAITED, before: missed.now },
+    cost: { now: PLACEHOLDER, before: cost.now },
+    missed: { now: PLACEHOLDER, before: missed.now },
     scene: null,
     bar: null,
     barBefore: bar,
@@ -109,17 +109,17 @@ export function awaiting(before: Judged): readonly ComparedRow[] {
  * @param before the baseline, if any
  * @param faults set if the faults were changed
  */
-export function compared(now: Judged, before?: Judged, broken?: Broken): readonly ComparedRow[] {
+export function compared(now: ComparisonUpdate, before?: ComparisonUpdate, faults?: FaultDuration): readonly BeforeAfterRow[] {
   const days = [...now.rows, ...(before?.rows ?? [])].map(({ leastDays }) => leastDays ?? 0);
   const longest = Math.max(...days);
   const barOf = (own: number | null | undefined) => (own == null || longest === 0 ? null : own / longest);
   return now.rows.map((row) => {
     const { protocol, label, amount, missed, scene, leastDays } = row;
     const old = before?.rows.find((one) => one.protocol === protocol);
-    const beside = (own: string, former: string | undefined): Compared =>
+    const beside = (own: string, former: string | undefined): BeforeAfterCell =>
       before === undefined ? { now: own } : { now: own, before: former ?? NOT_KNOWN };
-    if (broken && old) {
-      const note = broken === "passing" ? `${lostLife(row, old, now)} shorter` : "if nothing breaks";
+    if (faults && old) {
+      const note = faults === "passing" ? `${formatLostLifetime(row, old, now)} shorter` : "if nothing breaks";
       const cost = { now: old.amount, note };
       return { label, cost, missed: beside(missed, old.missed), scene, bar: barOf(old.leastDays), barBefore: null };
     }
@@ -137,19 +137,19 @@ export function compared(now: Judged, before?: Judged, broken?: Broken): readonl
 // Battery life is extrapolated as if the run repeated forever, which is wrong for a one-off fault.
 
 /** "passing": the only change is temporary faults, so their cost can be stated. */
-export type Broken = "passing" | "lasting";
+export type FaultDuration = "passing" | "lasting";
 
 const S_PER_H = 3600;
 
 /** Classifies a change of faults; `undefined` if there is none, or battery life is not compared. */
-export function brokenIn(changes: readonly Change[], { metric }: Pick<Judged, "metric">): Broken | undefined {
-  const broken = changes.find(({ isPassing }) => isPassing !== undefined);
-  if (broken === undefined || metric !== "life") return undefined;
-  return broken.isPassing && changes.length === 1 ? "passing" : "lasting";
+export function classifyFaultChange(changes: readonly WhatIfChange[], { metric }: Pick<ComparisonUpdate, "metric">): FaultDuration | undefined {
+  const faults = changes.find(({ isPassing }) => isPassing !== undefined);
+  if (faults === undefined || metric !== "life") return undefined;
+  return faults.isPassing && changes.length === 1 ? "passing" : "lasting";
 }
 
 /** Formats the lifetime that a temporary fault costs, as in `run --faults`: "19 h". */
-export function lostLife(now: JudgedRow, before: JudgedRow, { durationS }: Pick<Judged, "durationS">): string {
+export function formatLostLifetime(now: ComparisonTableRow, before: ComparisonTableRow, { durationS }: Pick<ComparisonUpdate, "durationS">): string {
   const hours = Math.round(((now.energyJ / before.energyJ - 1) * durationS) / S_PER_H);
   return hours >= 1 ? `${hours.toLocaleString("en")} h` : "less than 1 h";
 }

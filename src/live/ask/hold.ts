@@ -1,10 +1,10 @@
 /** Scroll anchoring: keeps a control under the user's finger while the animation above it changes height. */
 
-const TOUCHES = ["pointerdown", "click", "input"] as const;
+const ANCHOR_EVENTS = ["pointerdown", "click", "input"] as const;
 /** A touch that starts scrolling fires `pointercancel`. */
-const LEAVES = ["wheel", "pointercancel", "keydown"] as const;
+const RELEASE_EVENTS = ["wheel", "pointercancel", "keydown"] as const;
 
-interface Held {
+interface Anchor {
   readonly element: Element;
   /** Distance from the top of the viewport, px. */
   readonly top: number;
@@ -18,36 +18,36 @@ interface Held {
  * @param controls CSS selector of the controls
  * @returns a function that stops anchoring
  */
-export function holdTouched(place: HTMLElement, controls: string): () => void {
+export function anchorTouchedControl(container: HTMLElement, controls: string): () => void {
   const ended = new AbortController();
   const listening = { capture: true, passive: true, signal: ended.signal };
   const { style } = document.documentElement;
-  let held: Held | undefined;
-  const hold = (element: Element | null, top = element?.getBoundingClientRect().top ?? 0) => {
-    held = element === null ? undefined : { element, top, scrolled: scrollY };
+  let anchor: Anchor | undefined;
+  const setAnchor = (element: Element | null, top = element?.getBoundingClientRect().top ?? 0) => {
+    anchor = element === null ? undefined : { element, top, scrolled: scrollY };
     // Native anchoring would move it twice.
-    style.overflowAnchor = held === undefined ? "" : "none";
+    style.overflowAnchor = anchor === undefined ? "" : "none";
   };
-  const take = ({ target }: Event) => {
-    hold(target instanceof Element && place.contains(target) ? target.closest(controls) : null);
+  const onTouch = ({ target }: Event) => {
+    setAnchor(target instanceof Element && container.contains(target) ? target.closest(controls) : null);
   };
-  const release = () => hold(null);
-  const keep = () => {
-    if (held === undefined) return;
-    const awayPx = held.element.getBoundingClientRect().top - held.top;
-    if (Math.abs(awayPx) < 1) return;
-    scrollBy({ top: awayPx, behavior: "instant" });
-    hold(held.element, held.top);
+  const release = () => setAnchor(null);
+  const restorePosition = () => {
+    if (anchor === undefined) return;
+    const driftPx = anchor.element.getBoundingClientRect().top - anchor.top;
+    if (Math.abs(driftPx) < 1) return;
+    scrollBy({ top: driftPx, behavior: "instant" });
+    setAnchor(anchor.element, anchor.top);
   };
   /** Follows scrolling by the user or a screen reader. */
-  const follow = () => {
-    if (held !== undefined) hold(held.element, held.top - (scrollY - held.scrolled));
+  const onScroll = () => {
+    if (anchor !== undefined) setAnchor(anchor.element, anchor.top - (scrollY - anchor.scrolled));
   };
-  for (const touch of TOUCHES) document.addEventListener(touch, take, listening);
-  for (const leave of LEAVES) document.addEventListener(leave, release, listening);
-  document.addEventListener("scroll", follow, listening);
-  const resized = new ResizeObserver(keep);
-  for (const one of [document.body, place]) resized.observe(one);
+  for (const touch of ANCHOR_EVENTS) document.addEventListener(touch, onTouch, listening);
+  for (const leave of RELEASE_EVENTS) document.addEventListener(leave, release, listening);
+  document.addEventListener("scroll", onScroll, listening);
+  const resized = new ResizeObserver(restorePosition);
+  for (const one of [document.body, container]) resized.observe(one);
   return () => {
     release();
     ended.abort();

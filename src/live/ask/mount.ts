@@ -1,34 +1,34 @@
 /** The what-if panel: controls for a scenario's settings, and the simulated effect of changing them. */
-import { button, dress, make } from "../dom.ts";
-import type { Asked, Engine, FaultEntry } from "../messages.ts";
-import { createAnswerView, type OnScene } from "./answer-view.ts";
+import { button, addStyleSheet, make } from "../dom.ts";
+import type { RunSpec, Engine, FaultEntry } from "../messages.ts";
+import { createResultView, type OnScene } from "./answer-view.ts";
 import { createControls } from "./controls.ts";
-import { latest } from "./course.ts";
-import { holdTouched } from "./hold.ts";
-import { Questions } from "./questions.ts";
+import { latestUpdate } from "./course.ts";
+import { anchorTouchedControl } from "./hold.ts";
+import { ComparisonScheduler } from "./questions.ts";
 import {
-  asItIs,
-  askedIn,
-  changesIn,
+  baselineState,
+  toRunSpec,
+  listChanges,
   moved,
-  type Placed,
-  restored,
-  type State,
-  unmoved,
+  type NodePosition,
+  restoreState,
+  type WhatIfState,
+  baselineSpec,
   withFaults,
-  withPlaces,
+  withPositions,
 } from "./state.ts";
-import { STYLE } from "./style.ts";
-import { createTakeAlong } from "./take-along.ts";
+import { WHAT_IF_STYLE } from "./style.ts";
+import { createSharePanel } from "./take-along.ts";
 
 /** Delay from the last input to simulation. Our choice: too short to notice. */
-const REST_MS = 250;
+const DEBOUNCE_MS = 250;
 
 /** Handle of a mounted panel. Calling it unmounts the panel. */
-export interface Asking {
+export interface WhatIfPanel {
   (): void;
   /** Simulates with new node positions, in node order, and any added gateways. */
-  readonly place: (nodes: readonly Placed[]) => void;
+  readonly place: (nodes: readonly NodePosition[]) => void;
   /**
    * Simulates with other faults.
    * @param before the previous faults
@@ -36,116 +36,116 @@ export interface Asking {
   readonly strike: (faults: readonly FaultEntry[], before: readonly FaultEntry[]) => void;
 }
 
-type Changing = (state: State) => State;
+type StateUpdate = (state: WhatIfState) => WhatIfState;
 
 /**
  * Mounts the panel and starts simulating the baseline.
  * @param onAsked called after each change, to update the animation
  * @param onScene enables "Watch" buttons for missed alarms
  */
-export function mountAsk(
+export function mountWhatIfPanel(
   place: HTMLElement,
   engine: Engine,
-  given: Asked,
-  onAsked?: (asked: Asked) => void,
+  given: RunSpec,
+  onAsked?: (asked: RunSpec) => void,
   onScene?: OnScene,
-): Asking {
-  dress(STYLE);
+): WhatIfPanel {
+  addStyleSheet(WHAT_IF_STYLE);
   place.classList.add("ask");
-  const said = make("p", { role: "status" }, "The scenario is being read …");
-  place.append(said);
-  let begun: ReturnType<typeof begin> | undefined;
+  const status = make("p", { role: "status" }, "The scenario is being read …");
+  place.append(status);
+  let panel: ReturnType<typeof startPanel> | undefined;
   /** Changes made before the settings arrived. */
-  const early: Changing[] = [];
-  const questions = new Questions(engine, () => begun?.show());
-  const asked = unmoved(given);
+  const pendingUpdates: StateUpdate[] = [];
+  const scheduler = new ComparisonScheduler(engine, () => panel?.show());
+  const asked = baselineSpec(given);
   const stop = engine.ask({ kind: "settings", asked }, (answer) => {
-    if (answer.kind === "refused") said.textContent = answer.problems.join(" ");
+    if (answer.kind === "refused") status.textContent = answer.problems.join(" ");
     if (answer.kind !== "settings") return;
-    said.remove();
-    const own = asItIs(asked, answer);
-    begun = begin(place, { own, first: restored(own, given) }, questions, { onAsked, onScene });
-    for (const change of early.splice(0)) begun.change(change);
+    status.remove();
+    const own = baselineState(asked, answer);
+    panel = startPanel(place, { own, first: restoreState(own, given) }, scheduler, { onAsked, onScene });
+    for (const change of pendingUpdates.splice(0)) panel.change(change);
   });
   // Start simulating without waiting for the settings.
-  questions.want(...(asked === given ? [asked] : [given, asked]));
+  scheduler.schedule(...(asked === given ? [asked] : [given, asked]));
   const end = () => {
     stop();
-    begun?.end();
-    questions.want();
+    panel?.end();
+    scheduler.schedule();
     place.classList.remove("ask");
     place.replaceChildren();
   };
-  const change = (how: Changing) => {
-    if (begun === undefined) early.push(how);
-    else begun.change(how);
+  const change = (update: StateUpdate) => {
+    if (panel === undefined) pendingUpdates.push(update);
+    else panel.change(update);
   };
   return Object.assign(end, {
-    place: (nodes: readonly Placed[]) => change((state) => withPlaces(state, nodes)),
+    place: (nodes: readonly NodePosition[]) => change((state) => withPositions(state, nodes)),
     strike: (faults: readonly FaultEntry[], before: readonly FaultEntry[]) =>
       change((state) => withFaults(state, faults, before)),
   });
 }
 
-interface Hearers {
-  readonly onAsked: ((asked: Asked) => void) | undefined;
+interface Callbacks {
+  readonly onAsked: ((asked: RunSpec) => void) | undefined;
   readonly onScene: OnScene | undefined;
 }
 
-interface Begun {
+interface InitialStates {
   /** The unchanged scenario. */
-  readonly own: State;
+  readonly own: WhatIfState;
   /** With the changes it was opened with. */
-  readonly first: State;
+  readonly first: WhatIfState;
 }
 
-function begin(place: HTMLElement, { own, first }: Begun, questions: Questions, { onAsked, onScene }: Hearers) {
+function startPanel(place: HTMLElement, { own, first }: InitialStates, scheduler: ComparisonScheduler, { onAsked, onScene }: Callbacks) {
   let state = first;
   /** Shown while the current state is rejected. */
-  let answered = own;
-  let resting: ReturnType<typeof setTimeout> | undefined;
-  const view = createAnswerView(own.asked.unlike, onScene);
-  const along = createTakeAlong();
+  let lastValid = own;
+  let debounce: ReturnType<typeof setTimeout> | undefined;
+  const view = createResultView(own.asked.unlike, onScene);
+  const sharing = createSharePanel();
   const controls = createControls(own.shown.settings, (setting, step) => {
     view.follow(setting);
     change(moved(state, setting, step));
   });
-  const back = button("Undo all changes", () => change(own));
+  const undoButton = button("Undo all changes", () => change(own));
 
   const show = () => {
-    const now = questions.courseOf(askedIn(state));
-    if (latest(now) !== undefined) answered = state;
-    const shown = now.problems.length > 0 ? answered : state;
+    const now = scheduler.progressFor(toRunSpec(state));
+    if (latestUpdate(now) !== undefined) lastValid = state;
+    const shown = now.problems.length > 0 ? lastValid : state;
     controls.show(state);
-    back.hidden = changesIn(state).length === 0;
+    undoButton.hidden = listChanges(state).length === 0;
     view.show({
-      changes: changesIn(shown),
-      now: questions.courseOf(askedIn(shown)),
-      before: questions.courseOf(own.asked),
-      refused: now.problems.length > 0 ? { changes: changesIn(state), problems: now.problems } : undefined,
+      changes: listChanges(shown),
+      now: scheduler.progressFor(toRunSpec(shown)),
+      before: scheduler.progressFor(own.asked),
+      refused: now.problems.length > 0 ? { changes: listChanges(state), problems: now.problems } : undefined,
     });
-    along.show(state, latest(now)?.digests);
+    sharing.show(state, latestUpdate(now)?.digests);
   };
-  const change = (next: State) => {
+  const change = (next: WhatIfState) => {
     state = next;
-    clearTimeout(resting);
-    resting = setTimeout(() => {
-      questions.want(askedIn(state), own.asked);
-      onAsked?.(askedIn(state));
+    clearTimeout(debounce);
+    debounce = setTimeout(() => {
+      scheduler.schedule(toRunSpec(state), own.asked);
+      onAsked?.(toRunSpec(state));
       show();
-    }, REST_MS);
+    }, DEBOUNCE_MS);
     show();
   };
 
-  place.append(controls.element, back, view.element, along.element);
-  const letGo = holdTouched(place, ".ask-setting");
+  place.append(controls.element, undoButton, view.element, sharing.element);
+  const stopAnchoring = anchorTouchedControl(place, ".ask-setting");
   show();
   return {
     show,
     end: () => {
-      clearTimeout(resting);
-      letGo();
+      clearTimeout(debounce);
+      stopAnchoring();
     },
-    change: (how: Changing) => change(how(state)),
+    change: (update: StateUpdate) => change(update(state)),
   };
 }

@@ -1,14 +1,14 @@
 /** State of the what-if panel, and its conversion to scenario overrides. */
-import type { Asked, FaultEntry, MovableSetting, SettingsShown, ShownNode } from "../messages.ts";
+import type { RunSpec, FaultEntry, AdjustableSetting, AdjustableSettings, SiteNode } from "../messages.ts";
 
 /** A scenario with the user's changes. */
-export interface State {
-  readonly asked: Asked;
-  readonly shown: SettingsShown;
+export interface WhatIfState {
+  readonly asked: RunSpec;
+  readonly shown: AdjustableSettings;
   /** Step index for each setting. */
   readonly chosen: readonly number[];
   /** Node positions, if moved. */
-  readonly placed?: readonly Placed[];
+  readonly placed?: readonly NodePosition[];
   /** Other `--set` overrides from a shared link, such as node positions. */
   readonly brought?: readonly string[];
   /** The `faults` setting as JSON, if changed. */
@@ -18,15 +18,15 @@ export interface State {
 }
 
 /** In metres. */
-export type Placed = Pick<ShownNode, "role" | "x" | "y">;
+export type NodePosition = Pick<SiteNode, "role" | "x" | "y">;
 
 /** Returns the state without changes. */
-export function asItIs(asked: Asked, shown: SettingsShown): State {
+export function baselineState(asked: RunSpec, shown: AdjustableSettings): WhatIfState {
   return { asked, shown, chosen: shown.settings.map(({ own }) => own) };
 }
 
 /** Removes the what-if overrides from a spec. */
-export function unmoved({ moved = 0, ...asked }: Asked): Asked {
+export function baselineSpec({ moved = 0, ...asked }: RunSpec): RunSpec {
   return moved === 0 ? asked : { ...asked, set: asked.set!.slice(0, -moved) };
 }
 
@@ -34,7 +34,7 @@ export function unmoved({ moved = 0, ...asked }: Asked): Asked {
  * Rebuilds the state from a spec's what-if overrides.
  * @param own the baseline state
  */
-export function restored(own: State, { set = [], moved = 0 }: Asked): State {
+export function restoreState(own: WhatIfState, { set = [], moved = 0 }: RunSpec): WhatIfState {
   const left = new Set(moved === 0 ? [] : set.slice(-moved));
   const { settings } = own.shown;
   const chosen = settings.map(({ steps, own: before }) => {
@@ -42,32 +42,32 @@ export function restored(own: State, { set = [], moved = 0 }: Asked): State {
     for (const change of steps[step]?.set ?? []) left.delete(change);
     return step < 0 ? before : step;
   });
-  const faults = [...left].findLast((one) => one.startsWith(FAULTS));
+  const faults = [...left].findLast((one) => one.startsWith(FAULTS_PREFIX));
   const brought = [...left].filter((one) => one !== faults);
   return {
     ...own,
     chosen,
     ...(brought.length > 0 && { brought }),
-    ...(faults !== undefined && { faults: faults.slice(FAULTS.length) }),
+    ...(faults !== undefined && { faults: faults.slice(FAULTS_PREFIX.length) }),
   };
 }
 
 /** Sets a setting to a step. Changing the node count resets positions and faults. */
-export function moved({ placed, brought, faults, ...state }: State, setting: number, step: number): State {
-  const decidesNumber = state.shown.settings[setting]!.steps.some(({ set }) =>
+export function moved({ placed, brought, faults, ...state }: WhatIfState, setting: number, step: number): WhatIfState {
+  const changesNodeCount = state.shown.settings[setting]!.steps.some(({ set }) =>
     set.some((one) => one.startsWith("nodes.count=")),
   );
   return {
     ...state,
     chosen: state.chosen.with(setting, step),
-    ...(placed !== undefined && !decidesNumber && { placed }),
-    ...(brought !== undefined && !decidesNumber && { brought }),
-    ...(faults !== undefined && !decidesNumber && { faults }),
+    ...(placed !== undefined && !changesNodeCount && { placed }),
+    ...(brought !== undefined && !changesNodeCount && { brought }),
+    ...(faults !== undefined && !changesNodeCount && { faults }),
   };
 }
 
 /** Sets the node positions, including any added gateways. */
-export function withPlaces({ brought: _replaced, ...state }: State, placed: readonly Placed[]): State {
+export function withPositions({ brought: _replaced, ...state }: WhatIfState, placed: readonly NodePosition[]): WhatIfState {
   return { ...state, placed };
 }
 
@@ -76,22 +76,22 @@ export function withPlaces({ brought: _replaced, ...state }: State, placed: read
  * @param before the previous faults
  */
 export function withFaults(
-  { faults: old, ownFaults, ...state }: State,
+  { faults: old, ownFaults, ...state }: WhatIfState,
   faults: readonly FaultEntry[],
   before: readonly FaultEntry[],
-): State {
+): WhatIfState {
   const own = old === undefined ? JSON.stringify(before) : ownFaults;
   const now = JSON.stringify(faults);
   return { ...state, ...(own !== undefined && { ownFaults: own }), ...(now !== own && { faults: now }) };
 }
 
 /** Whether a setting applies: battery relays have a listening interval, sleepy leaves a poll interval. */
-export function isThere({ shown, chosen }: State, setting: number): boolean {
+export function isSettingVisible({ shown, chosen }: WhatIfState, setting: number): boolean {
   const { onlyWith } = shown.settings[setting]!;
   return onlyWith === undefined || chosen[onlyWith.setting] === onlyWith.step;
 }
 
-export interface Change {
+export interface WhatIfChange {
   /** Start of the sentence: "listening", "battery". */
   readonly doing: string;
   readonly label: string;
@@ -102,12 +102,12 @@ export interface Change {
 }
 
 /** Lists the differences from the scenario. */
-export function changesIn(state: State): readonly Change[] {
-  const moved = stepsIn(state).flatMap(({ setting: { name, doing = name, steps, own }, step }) =>
+export function listChanges(state: WhatIfState): readonly WhatIfChange[] {
+  const moved = activeSteps(state).flatMap(({ setting: { name, doing = name, steps, own }, step }) =>
     step === own ? [] : [{ doing, label: steps[step]!.label, before: steps[own]!.label }],
   );
   const { placed, brought = [], faults } = state;
-  const isPlaced = placed !== undefined || brought.some((one) => one.startsWith(PLACEMENT));
+  const isPlaced = placed !== undefined || brought.some((one) => one.startsWith(PLACEMENT_PREFIX));
   const others = brought.filter((one) => !/^nodes\.(?:count|gateways|placement)=/.test(one));
   return [
     ...moved,
@@ -127,7 +127,7 @@ export function changesIn(state: State): readonly Change[] {
 }
 
 /** Whether faults were only added, each one-off and temporary. */
-function isPassing({ faults = "[]", ownFaults = "[]" }: State): boolean {
+function isPassing({ faults = "[]", ownFaults = "[]" }: WhatIfState): boolean {
   const entriesIn = (text: string) => JSON.parse(text) as readonly FaultEntry[];
   const own = new Set(entriesIn(ownFaults).map((entry) => JSON.stringify(entry)));
   const added = entriesIn(faults).filter((entry) => !own.delete(JSON.stringify(entry)));
@@ -135,32 +135,32 @@ function isPassing({ faults = "[]", ownFaults = "[]" }: State): boolean {
 }
 
 /** Returns the spec to simulate. */
-export function askedIn(state: State): Asked {
-  const steps = stepsIn(state).flatMap(({ setting, step }) => setting.steps[step]!.set);
-  const set = [...steps, ...placesSet(state), ...faultsSet(state)];
+export function toRunSpec(state: WhatIfState): RunSpec {
+  const steps = activeSteps(state).flatMap(({ setting, step }) => setting.steps[step]!.set);
+  const set = [...steps, ...positionOverrides(state), ...faultOverrides(state)];
   if (set.length === 0) return state.asked;
   return { ...state.asked, set: [...(state.asked.set ?? []), ...set], moved: set.length };
 }
 
 /** Returns the shell command that gives the same digests. */
-export function commandIn(state: State): string {
-  const typed = stepsIn(state).map(({ setting, step }) => setting.steps[step]!.typed);
+export function toShellCommand(state: WhatIfState): string {
+  const typed = activeSteps(state).map(({ setting, step }) => setting.steps[step]!.typed);
   // Overrides from a link are untrusted, so quote them.
-  const placed = [...placesSet(state), ...faultsSet(state)].map((one) => ` --set '${one.replaceAll("'", "'\\''")}'`);
+  const placed = [...positionOverrides(state), ...faultOverrides(state)].map((one) => ` --set '${one.replaceAll("'", "'\\''")}'`);
   return [state.shown.command, ...typed, ...placed].join("");
 }
 
-const PLACEMENT = "nodes.placement=";
-const FAULTS = "faults=";
+const PLACEMENT_PREFIX = "nodes.placement=";
+const FAULTS_PREFIX = "faults=";
 /** Centimetres are precise enough and keep the command short. */
-const CM = 100;
+const CM_PER_M = 100;
 
 /** Lengths cannot be negative, so the layout is shifted to start at (0, 0). */
-function placesSet({ placed, shown, brought = [] }: State): readonly string[] {
+function positionOverrides({ placed, shown, brought = [] }: WhatIfState): readonly string[] {
   if (placed === undefined) return brought;
   const [left, low] = [Math.min(...placed.map(({ x }) => x)), Math.min(...placed.map(({ y }) => y))];
-  const written = (metres: number) => `${Math.round(metres * CM) / CM}m`;
-  const listOf = (some: readonly Placed[]) =>
+  const written = (metres: number) => `${Math.round(metres * CM_PER_M) / CM_PER_M}m`;
+  const listOf = (some: readonly NodePosition[]) =>
     `[${some.map(({ x, y }) => `[${written(x - left)},${written(y - low)}]`).join(",")}]`;
   const gateways = placed.filter(({ role }) => role === "gateway");
   const nodes = placed.filter(({ role }) => role !== "gateway");
@@ -168,21 +168,21 @@ function placesSet({ placed, shown, brought = [] }: State): readonly string[] {
     // The count came from a file that is no longer read.
     ...(shown.nodes === null ? [`nodes.count=${nodes.length}`] : []),
     `nodes.gateways=${gateways.length}`,
-    `${PLACEMENT}{kind: points,nodes: ${listOf(nodes)},gateways: ${listOf(gateways)}}`,
+    `${PLACEMENT_PREFIX}{kind: points,nodes: ${listOf(nodes)},gateways: ${listOf(gateways)}}`,
   ];
 }
 
-function faultsSet({ faults, placed = [] }: State): readonly string[] {
+function faultOverrides({ faults, placed = [] }: WhatIfState): readonly string[] {
   if (faults === undefined) return [];
   // With several gateways, "gateway" is named "gateway-1".
   const isOneOfSeveral = placed.filter(({ role }) => role === "gateway").length > 1;
-  return [FAULTS + (isOneOfSeveral ? faults.replaceAll('"gateway"', '"gateway-1"') : faults)];
+  return [FAULTS_PREFIX + (isOneOfSeveral ? faults.replaceAll('"gateway"', '"gateway-1"') : faults)];
 }
 
 /** Settings that others depend on come first. */
-function stepsIn(state: State): readonly { readonly setting: MovableSetting; readonly step: number }[] {
+function activeSteps(state: WhatIfState): readonly { readonly setting: AdjustableSetting; readonly step: number }[] {
   const { settings } = state.shown;
   const deciding = new Set(settings.map(({ onlyWith }) => onlyWith?.setting));
   const all = settings.map((setting, i) => ({ setting, step: state.chosen[i]!, i }));
-  return all.filter(({ i }) => isThere(state, i)).toSorted((a, b) => +deciding.has(b.i) - +deciding.has(a.i));
+  return all.filter(({ i }) => isSettingVisible(state, i)).toSorted((a, b) => +deciding.has(b.i) - +deciding.has(a.i));
 }

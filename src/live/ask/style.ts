@@ -1,5 +1,5 @@
 /** CSS of the what-if panel. Uses the page's colour variables if defined. */
-export const STYLE = `
+export const WHAT_IF_STYLE = `
 .ask{--ask-ground:var(--background,#fff);--ask-ink:var(--ink,#1f2328);--ask-soft:var(--soft-ink,#57606a);--ask-faint:var(--grid,#e3e6ea);--ask-mark:var(--c0,#0072b2);color:var(--ask-ink)}
 .ask [hidden]{display:none!important}
 .ask button,.ask select{font:inherit;font-size:.9rem;color:inherit;background:var(--ask-ground);border:1px solid var(--ask-faint);border-radius:.4rem;padding:.3rem .7rem;min-height:2.4rem;max-width:100%}

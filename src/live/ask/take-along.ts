@@ -1,17 +1,17 @@
 /** Panel for reproducing a result elsewhere: scenario text, shell command and link. */
 import { make } from "../dom.ts";
-import type { Asked } from "../messages.ts";
-import { linkTo } from "./link.ts";
-import { askedIn, commandIn, type State } from "./state.ts";
+import type { RunSpec } from "../messages.ts";
+import { encodeShareLink } from "./link.ts";
+import { toRunSpec, toShellCommand, type WhatIfState } from "./state.ts";
 
-export interface TakeAlong {
+export interface SharePanel {
   readonly element: HTMLElement;
   /** @param digests of the first seed by protocol, once known */
-  readonly show: (state: State, digests?: { readonly [protocol: string]: string }) => void;
+  readonly show: (state: WhatIfState, digests?: { readonly [protocol: string]: string }) => void;
 }
 
-export function createTakeAlong(): TakeAlong {
-  let state: State | undefined;
+export function createSharePanel(): SharePanel {
+  let state: WhatIfState | undefined;
   /** Computed in advance: some browsers allow copying only during the click. */
   let link: string | undefined;
   const command = make("code");
@@ -22,12 +22,12 @@ export function createTakeAlong(): TakeAlong {
   const digestsShown = make("details", {}, make("summary", {}, "Digests of the first seed"), digestList);
   const line = make("pre", { tabindex: "0" }, command);
 
-  const showLink = async (shown: State) => {
-    const made = await linkTo(askedIn(shown));
+  const showLink = async (shown: WhatIfState) => {
+    const made = await encodeShareLink(toRunSpec(shown));
     if (state !== shown) return;
     link = made && location.href.replace(/#.*$/, "") + made;
     linkButton.hidden = link === undefined;
-    linkNote.textContent = noteOn(shown.asked, link);
+    linkNote.textContent = formatLinkNote(shown.asked, link);
   };
   return {
     element: make(
@@ -58,20 +58,20 @@ export function createTakeAlong(): TakeAlong {
         .join("\n");
       if (next === state) return;
       state = next;
-      command.textContent = commandIn(next);
-      about.textContent = aboutFiles(next.asked);
+      command.textContent = toShellCommand(next);
+      about.textContent = formatInstructions(next.asked);
       void showLink(next);
     },
   };
 }
 
-function aboutFiles({ files = {} }: Asked): string {
+function formatInstructions({ files = {} }: RunSpec): string {
   const names = Object.keys(files);
   const beside = names.length === 0 ? "" : `, with ${names.join(" and ")} beside it`;
   return `Copy the scenario into a file scenario.yaml${beside}. In a clone of resonance-sim, this gives the same digests:`;
 }
 
-function noteOn({ files = {} }: Asked, link: string | undefined): string {
+function formatLinkNote({ files = {} }: RunSpec, link: string | undefined): string {
   if (Object.keys(files).length > 0) return "A link cannot carry the log that this scenario reads.";
   if (link === undefined) return "The scenario is too long for a link.";
   if (location.protocol !== "file:") return "";
@@ -82,7 +82,7 @@ function noteOn({ files = {} }: Asked, link: string | undefined): string {
 /** Creates a copy button. If the clipboard is unavailable, it selects the element `shown` instead. */
 function copyButton(label: string, text: () => Promise<string> | string, shown?: HTMLElement): HTMLButtonElement {
   const button = make("button", { type: "button" }, label);
-  const say = (word: string) => {
+  const flashLabel = (word: string) => {
     button.textContent = word;
     setTimeout(() => {
       button.textContent = label;
@@ -91,10 +91,10 @@ function copyButton(label: string, text: () => Promise<string> | string, shown?:
   button.addEventListener("click", async () => {
     try {
       await navigator.clipboard.writeText(await text());
-      say("Copied");
+      flashLabel("Copied");
     } catch {
       if (shown !== undefined) getSelection()?.selectAllChildren(shown);
-      say(shown === undefined ? "Copying is not allowed here" : "Marked: copy it");
+      flashLabel(shown === undefined ? "Copying is not allowed here" : "Marked: copy it");
     }
   });
   return button;

@@ -1,20 +1,20 @@
 /** Tracks samples and alarm detection during a run, by the same rules as the final metrics. */
 import type { World } from "../../../sim/world.ts";
-import type { BeliefRecord } from "../../experiment/beliefs/belief-record.ts";
-import type { Events } from "../../experiment/beliefs/detection.ts";
-import { Truth } from "../../experiment/beliefs/truth.ts";
-import type { Built } from "../../experiment/build/build.ts";
-import { type Alarm, alarmsOf, eventsOf, recordFor } from "../../experiment/explain/alarms.ts";
-import type { EVENTS } from "../messages.ts";
+import type { EstimateRecord } from "../../experiment/beliefs/belief-record.ts";
+import type { EventIntervals } from "../../experiment/beliefs/detection.ts";
+import { GroundTruth } from "../../experiment/beliefs/truth.ts";
+import type { BuiltScenario } from "../../experiment/build/build.ts";
+import { type Alarm, evaluateAlarms, findAlarmEvents, createEstimateRecord } from "../../experiment/explain/alarms.ts";
+import type { EVENT_KINDS } from "../messages.ts";
 
-export type Tell = (atUs: number, node: number, what: (typeof EVENTS)[number], value?: number) => void;
+export type EmitEvent = (atUs: number, node: number, what: (typeof EVENT_KINDS)[number], value?: number) => void;
 /** Called once an alarm is known to be detected or missed. */
-export type Decided = (alarm: Alarm) => void;
+export type OnAlarmDecided = (alarm: Alarm) => void;
 
-interface Watched {
+interface TrackedNode {
   readonly node: number;
-  readonly truth: Truth;
-  readonly events: Events;
+  readonly truth: GroundTruth;
+  readonly events: EventIntervals;
   /** Numbers of samples, alarm onsets and alarm ends already emitted. */
   samples: number;
   begun: number;
@@ -23,20 +23,20 @@ interface Watched {
   readonly open: Set<number>;
 }
 
-export class AlarmWatch {
+export class AlarmTracker {
   /** Must be added to the run's observers. */
-  readonly observer: BeliefRecord;
-  readonly #built: Built;
-  readonly #watched: readonly Watched[];
+  readonly observer: EstimateRecord;
+  readonly #built: BuiltScenario;
+  readonly #watched: readonly TrackedNode[];
 
-  constructor(built: Built) {
+  constructor(built: BuiltScenario) {
     const { world, audience } = built;
     this.#built = built;
-    this.observer = recordFor(built);
-    this.#watched = world.nodes.flatMap(({ sensor, bootUs }, node): readonly Watched[] => {
+    this.observer = createEstimateRecord(built);
+    this.#watched = world.nodes.flatMap(({ sensor, bootUs }, node): readonly TrackedNode[] => {
       if (sensor === undefined) return [];
-      const truth = new Truth(world.nodes[node]!, world.durationUs, audience.samplePeriodUs);
-      const events = eventsOf(built, node);
+      const truth = new GroundTruth(world.nodes[node]!, world.durationUs, audience.samplePeriodUs);
+      const events = findAlarmEvents(built, node);
       return [{ node, truth, events, samples: sensor.countBefore(bootUs), begun: 0, ended: 0, open: new Set() }];
     });
   }
@@ -52,57 +52,57 @@ export class AlarmWatch {
   }
 
   /** Emits the events since the last call. */
-  look(world: World, tell: Tell, decided?: Decided): void {
+  update(world: World, emit: EmitEvent, onDecided?: OnAlarmDecided): void {
     const { nowUs } = world.kernel;
-    for (const one of this.#watched) {
-      this.#tellSamples(one, Math.min(nowUs, world.diedUs[one.node]!), tell);
-      this.#tellAlarms(one, nowUs, tell);
-      if (one.open.size > 0) this.#decide(one, nowUs, tell, decided);
+    for (const tracked of this.#watched) {
+      this.#tellSamples(tracked, Math.min(nowUs, world.diedUs[tracked.node]!), emit);
+      this.#tellAlarms(tracked, nowUs, emit);
+      if (tracked.open.size > 0) this.#decide(tracked, nowUs, emit, onDecided);
     }
   }
 
-  #tellSamples(one: Watched, untilUs: number, tell: Tell): void {
-    const sensor = this.#built.world.nodes[one.node]!.sensor!;
-    const end = Math.max(one.samples, sensor.countBefore(untilUs));
-    const values = this.#valuesOf(one, one.samples, end);
+  #tellSamples(tracked: TrackedNode, untilUs: number, emit: EmitEvent): void {
+    const sensor = this.#built.world.nodes[tracked.node]!.sensor!;
+    const end = Math.max(tracked.samples, sensor.countBefore(untilUs));
+    const values = this.#valuesOf(tracked, tracked.samples, end);
     values.forEach((value, i) => {
-      tell(sensor.timeUs(one.samples + i), one.node, "sampled", value);
+      emit(sensor.timeUs(tracked.samples + i), tracked.node, "sampled", value);
     });
-    one.samples = end;
+    tracked.samples = end;
   }
 
   /** NaN for texts and multi-quantity samples. */
-  #valuesOf({ node, truth }: Watched, from: number, to: number): Float64Array {
+  #valuesOf({ node, truth }: TrackedNode, from: number, to: number): Float64Array {
     const values = new Float64Array(to - from).fill(Number.NaN);
     const sensor = this.#built.world.nodes[node]!.sensor!;
     if (!truth.isOfSubjects) sensor.read(from, to, values, new Uint8Array(to - from));
     return values;
   }
 
-  #tellAlarms(one: Watched, nowUs: number, tell: Tell): void {
-    const { node, events } = one;
+  #tellAlarms(tracked: TrackedNode, nowUs: number, emit: EmitEvent): void {
+    const { node, events } = tracked;
     const { startUs, endUs } = events;
-    for (; startUs[one.begun]! < nowUs; one.begun++) {
-      const beganUs = startUs[one.begun]!;
+    for (; startUs[tracked.begun]! < nowUs; tracked.begun++) {
+      const beganUs = startUs[tracked.begun]!;
       const first = this.#built.world.nodes[node]!.sensor!.countBefore(beganUs);
-      tell(beganUs, node, "alarm begins", this.#valuesOf(one, first, first + 1)[0]);
-      one.open.add(one.begun);
+      emit(beganUs, node, "alarm begins", this.#valuesOf(tracked, first, first + 1)[0]);
+      tracked.open.add(tracked.begun);
     }
-    for (; endUs[one.ended]! < nowUs; one.ended++) tell(endUs[one.ended]!, node, "alarm ends");
+    for (; endUs[tracked.ended]! < nowUs; tracked.ended++) emit(endUs[tracked.ended]!, node, "alarm ends");
   }
 
   /** Emits "heard" or "missed" for alarms whose outcome is now certain. */
-  #decide({ node, events, open }: Watched, nowUs: number, tell: Tell, decided?: Decided): void {
+  #decide({ node, events, open }: TrackedNode, nowUs: number, emit: EmitEvent, onDecided?: OnAlarmDecided): void {
     const { world, audience } = this.#built;
-    const alarms = alarmsOf(this.#built, this.observer, node, events, nowUs);
+    const alarms = evaluateAlarms(this.#built, this.observer, node, events, nowUs);
     for (const event of open) {
       const alarm = alarms[event]!;
       const isHeard = alarm.heardUs < Infinity;
       const lastUs = Math.min(alarm.endUs + audience.rules.grace, world.durationUs);
       if (!isHeard && nowUs <= lastUs && nowUs < world.durationUs) continue;
       open.delete(event);
-      tell(isHeard ? alarm.heardUs : lastUs, node, isHeard ? "heard" : "missed", alarm.beginUs);
-      decided?.(alarm);
+      emit(isHeard ? alarm.heardUs : lastUs, node, isHeard ? "heard" : "missed", alarm.beginUs);
+      onDecided?.(alarm);
     }
   }
 }

@@ -7,20 +7,20 @@ import {
   type OpenedScenario,
   openLoaded,
   type ReadFile,
-  sentencesOf,
+  problemLines,
   setupProblem,
 } from "../../library/scenario-file.ts";
 import { parseScenario } from "../../scenario/load.ts";
-import type { Asked } from "../messages.ts";
+import type { RunSpec } from "../messages.ts";
 import { Refusal } from "./refusal.ts";
 
 /** Limited by browser memory (a few gigabytes) and waiting time (seconds). Our choice. */
-const MOST_NODES = 20_000;
+const MAX_NODES = 20_000;
 
 /** File name used in messages. */
-const FILE = "scenario.yaml";
+const SCENARIO_NAME = "scenario.yaml";
 
-export interface OpenedAsked {
+export interface OpenedSpec {
   readonly opened: OpenedScenario;
   readonly request: FileRequest;
 }
@@ -29,31 +29,31 @@ export interface OpenedAsked {
  * Parses and validates a spec.
  * @throws {Refusal} with all errors
  */
-export function openAsked(asked: Asked): OpenedAsked {
-  const request = requestOf(asked);
+export function openRunSpec(spec: RunSpec): OpenedSpec {
+  const request = toScenarioRequest(spec);
   const { file, set, seed } = request;
-  const loaded = parseScenario(asked.scenario, { file, set, ...(seed !== undefined && { seed }) });
-  const opened = openLoaded(loaded, request, filesOf(asked));
-  if (!opened.ok) throw new Refusal(sentencesOf(opened.problems));
+  const loaded = parseScenario(spec.scenario, { file, set, ...(seed !== undefined && { seed }) });
+  const opened = openLoaded(loaded, request, createFileReader(spec));
+  if (!opened.ok) throw new Refusal(problemLines(opened.problems));
   return { opened, request };
 }
 
 /** Like {@link openRunSpec}, but also rejects scenarios too large for a page. */
-export function openToSimulate(asked: Asked): OpenedAsked {
-  const found = openAsked(asked);
+export function openToSimulate(spec: RunSpec): OpenedSpec {
+  const found = openRunSpec(spec);
   const { count = 0 } = found.opened.scenario.settings.nodes;
-  if (count <= MOST_NODES) return found;
+  if (count <= MAX_NODES) return found;
   throw new Refusal([
-    `The scenario has ${count} nodes. A page simulates up to ${MOST_NODES}: run it in a terminal, or take fewer.`,
+    `The scenario has ${count} nodes. A page simulates up to ${MAX_NODES}: run it in a terminal, or take fewer.`,
   ]);
 }
 
-export function requestOf({ set = [], seed }: Asked): FileRequest {
-  return { file: FILE, set, seed };
+export function toScenarioRequest({ set = [], seed }: RunSpec): FileRequest {
+  return { file: SCENARIO_NAME, set, seed };
 }
 
 /** Returns a reader restricted to the spec's own files. */
-export function filesOf({ files = {} }: Asked): ReadFile {
+export function createFileReader({ files = {} }: RunSpec): ReadFile {
   const texts = new Map(Object.entries(files).map(([name, text]) => [resolve(name), text]));
   return (absolute) => {
     const text = texts.get(absolute);
@@ -63,7 +63,7 @@ export function filesOf({ files = {} }: Asked): ReadFile {
 }
 
 /** Converts a `SetupError` to a `Refusal`; returns other errors unchanged. */
-export function inWords(error: unknown, { opened, request }: OpenedAsked): unknown {
+export function setupErrorToRefusal(error: unknown, { opened, request }: OpenedSpec): unknown {
   if (!(error instanceof SetupError)) return error;
-  return new Refusal(sentencesOf([setupProblem(request, opened.scenario, error)]));
+  return new Refusal(problemLines([setupProblem(request, opened.scenario, error)]));
 }

@@ -1,12 +1,12 @@
 /** Page-side client of the engine: starts workers from the bundled script and routes responses to their requests. */
 import type { RunResult } from "../../experiment/result.ts";
-import type { AdviceWanted, Answer, Asked, Engine, Request, Wanted } from "../messages.ts";
-import { Crew, type Task } from "./crew.ts";
+import type { AdviceRequest, EngineResponse, RunSpec, Engine, EngineRequest, RequestBody } from "../messages.ts";
+import { PageWorkerPool, type PoolTask } from "./crew.ts";
 
 /** Enough for two comparisons and two animations at once, even on few cores. Our choice. */
 const WORKERS = 4;
 
-export interface Advising {
+export interface AdviceHandle {
   /** Cancels without an answer. */
   readonly stop: () => void;
   /** Finishes early with the results so far. */
@@ -18,9 +18,9 @@ export interface PageEngine extends Engine {
    * Returns the output of `resonance run --json`.
    * @throws Error listing the scenario's errors
    */
-  readonly run: (scenario: string, more?: Omit<Asked, "scenario">) => Promise<RunResult>;
+  readonly run: (scenario: string, more?: Omit<RunSpec, "scenario">) => Promise<RunResult>;
   /** Requests advice, which can be finished early. */
-  readonly advise: (wanted: AdviceWanted, onAnswer: (answer: Answer) => void) => Advising;
+  readonly advise: (body: AdviceRequest, onAnswer: (answer: EngineResponse) => void) => AdviceHandle;
   /** Terminates all workers. */
   readonly end: () => void;
   /** Maximum number of concurrent requests. */
@@ -32,38 +32,38 @@ export interface PageEngine extends Engine {
  * @param script source text of the bundled engine
  */
 export function createEngine(script: string | Promise<string>, workers = WORKERS): PageEngine {
-  const address = Promise.resolve(script).then((text) =>
+  const scriptUrl = Promise.resolve(script).then((text) =>
     URL.createObjectURL(new Blob([text], { type: "text/javascript" })),
   );
-  const crew = new Crew(address, workers, navigator.hardwareConcurrency);
-  const begin = (wanted: Wanted, onAnswer: (answer: Answer) => void): Task => {
-    const task: Task = {
-      request: { ...wanted, id: crew.number() } as Request,
-      onAnswer: (answer) => onAnswer(answer as Answer),
+  const pool = new PageWorkerPool(scriptUrl, workers, navigator.hardwareConcurrency);
+  const begin = (body: RequestBody, onAnswer: (answer: EngineResponse) => void): PoolTask => {
+    const task: PoolTask = {
+      request: { ...body, id: pool.nextId() } as EngineRequest,
+      onAnswer: (answer) => onAnswer(answer as EngineResponse),
     };
-    crew.add(task);
+    pool.add(task);
     return task;
   };
-  const ask: Engine["ask"] = (wanted, onAnswer) => {
-    const task = begin(wanted, onAnswer);
-    return () => crew.stop(task);
+  const ask: Engine["ask"] = (body, onAnswer) => {
+    const task = begin(body, onAnswer);
+    return () => pool.stop(task);
   };
   return {
     ask,
-    advise: (wanted, onAnswer) => {
-      const task = begin({ ...wanted, kind: "advise" }, onAnswer);
-      return { stop: () => crew.stop(task), conclude: () => crew.conclude(task) };
+    advise: (body, onAnswer) => {
+      const task = begin({ ...body, kind: "advise" }, onAnswer);
+      return { stop: () => pool.stop(task), conclude: () => pool.conclude(task) };
     },
     run: (scenario, more) => runWith(ask, { ...more, scenario }),
     end: () => {
-      crew.end();
-      void address.then(URL.revokeObjectURL);
+      pool.end();
+      void scriptUrl.then(URL.revokeObjectURL);
     },
     workers,
   };
 }
 
-function runWith(ask: Engine["ask"], asked: Asked): Promise<RunResult> {
+function runWith(ask: Engine["ask"], asked: RunSpec): Promise<RunResult> {
   return new Promise((resolve, reject) => {
     let result: RunResult | undefined;
     ask({ kind: "run", asked }, (answer) => {

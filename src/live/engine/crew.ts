@@ -1,38 +1,38 @@
 /** A page's worker pool. Each worker handles one request at a time; idle workers simulate seeds for a running comparison. */
-import type { Answer, Request } from "../messages.ts";
-import type { Told, WorkerAnswer, WorkerRequest } from "./port.ts";
+import type { EngineResponse, EngineRequest } from "../messages.ts";
+import type { SeedResults, WorkerResponse, WorkerRequest } from "./port.ts";
 
 /** Time a worker gets to stop before it is terminated. Our choice: the first step of a large world takes as long. */
-const PATIENCE_MS = 500;
+const STOP_GRACE_MS = 500;
 
 /** A pending request. */
-export interface Task {
+export interface PoolTask {
   readonly request: WorkerRequest;
-  readonly onAnswer: (answer: WorkerAnswer) => void;
+  readonly onAnswer: (answer: WorkerResponse) => void;
   /** Helper tasks are preempted by user requests. */
   readonly isHelp?: true;
 }
 
-interface Place {
+interface Slot {
   worker: Worker | undefined;
-  task: Task | undefined;
+  task: PoolTask | undefined;
 }
 
-type Judge = Extract<Request, { readonly kind: "judge" }>;
+type ComparisonRequest = Extract<EngineRequest, { readonly kind: "judge" }>;
 
 /** A comparison, with the seeds already started and its helper tasks. */
-interface Study {
-  readonly place: Place;
-  readonly request: Judge;
+interface RunningComparison {
+  readonly place: Slot;
+  readonly request: ComparisonRequest;
   readonly begun: Set<number>;
-  readonly helpers: Set<Task>;
+  readonly helpers: Set<PoolTask>;
 }
 
-export class Crew {
+export class PageWorkerPool {
   readonly #script: Promise<string>;
-  readonly #places: readonly Place[];
-  readonly #waiting: Task[] = [];
-  readonly #studies = new Map<number, Study>();
+  readonly #places: readonly Slot[];
+  readonly #waiting: PoolTask[] = [];
+  readonly #studies = new Map<number, RunningComparison>();
   readonly #cores: number;
   #last = 0;
 
@@ -43,14 +43,14 @@ export class Crew {
   constructor(script: Promise<string>, workers: number, cores: number) {
     this.#script = script;
     this.#cores = cores;
-    this.#places = Array.from({ length: workers }, (): Place => ({ worker: undefined, task: undefined }));
+    this.#places = Array.from({ length: workers }, (): Slot => ({ worker: undefined, task: undefined }));
   }
 
-  number(): number {
+  nextId(): number {
     return ++this.#last;
   }
 
-  add(task: Task): void {
+  add(task: PoolTask): void {
     this.#waiting.push(task);
     this.#next();
   }
@@ -60,7 +60,7 @@ export class Crew {
   }
 
   /** Cancels a task; its final response follows shortly. */
-  stop(task: Task): void {
+  stop(task: PoolTask): void {
     const { id } = task.request;
     const at = this.#waiting.indexOf(task);
     if (at >= 0) {
@@ -73,11 +73,11 @@ export class Crew {
     place.worker?.postMessage({ id, kind: "stop" } satisfies WorkerRequest);
     setTimeout(() => {
       if (place.task === task) this.#replace(place, { id, kind: "done" });
-    }, PATIENCE_MS);
+    }, STOP_GRACE_MS);
   }
 
   /** Finishes an advice task with the results so far. */
-  conclude({ request: { id } }: Task): void {
+  conclude({ request: { id } }: PoolTask): void {
     const place = this.#places.find(({ task }) => task?.request.id === id);
     place?.worker?.postMessage({ id, kind: "conclude" } satisfies WorkerRequest);
   }
@@ -97,7 +97,7 @@ export class Crew {
     this.#next();
   }
 
-  async #begin(place: Place, task: Task): Promise<void> {
+  async #begin(place: Slot, task: PoolTask): Promise<void> {
     const fail = (reason: string) => this.#replace(place, { id: task.request.id, kind: "refused", problems: [reason] });
     try {
       const script = await this.#script;
@@ -107,7 +107,7 @@ export class Crew {
       return fail(`This browser does not start the simulator here: ${error}`);
     }
     const { worker } = place;
-    worker.onmessage = ({ data }: MessageEvent<WorkerAnswer>) => this.#take(place, data);
+    worker.onmessage = ({ data }: MessageEvent<WorkerResponse>) => this.#take(place, data);
     worker.onerror = ({ message }) => this.#fail(place, message);
     worker.postMessage(task.request);
     if (task.request.kind === "judge") {
@@ -115,19 +115,19 @@ export class Crew {
     }
   }
 
-  #fail(place: Place, message: string): void {
+  #fail(place: Slot, message: string): void {
     const id = place.task?.request.id ?? 0;
     this.#replace(place, { id, kind: "refused", problems: [`The simulator stopped: ${message || "out of memory?"}.`] });
   }
 
   /** Terminates a worker and gives its task this final response. */
-  #replace(place: Place, answer: Answer): void {
+  #replace(place: Slot, answer: EngineResponse): void {
     place.worker?.terminate();
     place.worker = undefined;
     this.#take(place, answer);
   }
 
-  #take(place: Place, answer: WorkerAnswer): void {
+  #take(place: Slot, answer: WorkerResponse): void {
     const { task } = place;
     if (task?.request.id !== answer.id) return;
     if (answer.kind === "takes") {
@@ -146,36 +146,36 @@ export class Crew {
   }
 
   /** A helper task for a seed that nobody has started, if any. */
-  #help(): Task | undefined {
+  #help(): PoolTask | undefined {
     for (const study of this.#studies.values()) {
       const { request, begun } = study;
-      const world = Array.from({ length: request.worlds }, (_, i) => i).find((one) => !begun.has(one));
+      const seedIndex = Array.from({ length: request.worlds }, (_, i) => i).find((one) => !begun.has(one));
       // The comparing worker takes the first seed itself.
-      if (world !== undefined && begun.size > 0) return this.#helpWith(study, world);
+      if (seedIndex !== undefined && begun.size > 0) return this.#helpWith(study, seedIndex);
     }
     return undefined;
   }
 
-  #helpWith({ place, request, begun, helpers }: Study, world: number): Task {
+  #helpWith({ place, request, begun, helpers }: RunningComparison, seedIndex: number): PoolTask {
     const { id, asked, worlds } = request;
     const { worker } = place;
-    const tell = (more: { readonly told?: Told | null }) =>
-      worker?.postMessage({ id, kind: "help", place: world, ...more } satisfies WorkerRequest);
+    const send = (more: { readonly told?: SeedResults | null }) =>
+      worker?.postMessage({ id, kind: "help", place: seedIndex, ...more } satisfies WorkerRequest);
     // `null` hands the seed back to the comparing worker.
-    let told: Told | null = null;
-    const task: Task = {
-      request: { id: this.number(), kind: "world", asked, worlds, place: world },
+    let told: SeedResults | null = null;
+    const task: PoolTask = {
+      request: { id: this.nextId(), kind: "world", asked, worlds, place: seedIndex },
       isHelp: true,
       onAnswer: (answer) => {
         if (answer.kind === "world") told = answer.told;
         if (answer.kind !== "done" && answer.kind !== "refused") return;
         helpers.delete(task);
-        tell({ told });
+        send({ told });
       },
     };
-    begun.add(world);
+    begun.add(seedIndex);
     helpers.add(task);
-    tell({});
+    send({});
     return task;
   }
 }

@@ -6,22 +6,22 @@ import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, Trace } from "../../../sim/trace/trace.ts";
 import type { World } from "../../../sim/world.ts";
-import type { Built } from "../../experiment/build/build.ts";
-import { type Story, storyOf } from "../../experiment/explain/alarm-story.ts";
-import { logTimeOf } from "../../experiment/explain/log-time.ts";
-import { whenBy } from "../../experiment/explain/when.ts";
-import { Witness } from "../../experiment/explain/witness.ts";
-import { energyOfNode } from "../../experiment/metrics/node-energy.ts";
-import type { Instant } from "../../experiment/slices.ts";
-import { shareLeft } from "../../experiment/tables/collector.ts";
-import { isWriter } from "../../verdict/contest.ts";
-import { ENERGY, EVENTS, OUTCOMES, type Reel } from "../messages.ts";
-import { AlarmWatch } from "./alarm-watch.ts";
+import type { BuiltScenario } from "../../experiment/build/build.ts";
+import { type Story, explainAlarm } from "../../experiment/explain/alarm-story.ts";
+import { buildLogTime } from "../../experiment/explain/log-time.ts";
+import { createTimePhrases } from "../../experiment/explain/when.ts";
+import { RunRecorder } from "../../experiment/explain/witness.ts";
+import { nodeEnergyByState } from "../../experiment/metrics/node-energy.ts";
+import type { TimedCallback } from "../../experiment/slices.ts";
+import { batteryShareLeft } from "../../experiment/tables/collector.ts";
+import { isInference } from "../../verdict/contest.ts";
+import { ENERGY_COLUMNS, EVENT_KINDS, OUTCOME_KINDS, type TraceChunk } from "../messages.ts";
+import { AlarmTracker } from "./alarm-watch.ts";
 
-type What = (typeof EVENTS)[number];
-type Became = (typeof OUTCOMES)[number];
+type EventKind = (typeof EVENT_KINDS)[number];
+type OutcomeKind = (typeof OUTCOME_KINDS)[number];
 
-const BECAME: { readonly [outcome in FrameOutcome]: Became } = {
+const OUTCOME_CATEGORIES: { readonly [outcome in FrameOutcome]: OutcomeKind } = {
   received: "received",
   "link-loss": "lost",
   "receiver-down": "lost",
@@ -44,10 +44,10 @@ interface Rhythm {
   readonly periodUs: number;
 }
 
-export class Film implements Observer {
-  readonly #alarms: AlarmWatch;
-  readonly #origins = new Origins();
-  readonly #witness: Witness;
+export class TraceRecorder implements Observer {
+  readonly #alarms: AlarmTracker;
+  readonly #origins = new OriginFinder();
+  readonly #witness: RunRecorder;
   readonly #names: ReadonlyMap<string, number>;
   readonly #rhythms: (Rhythm | undefined)[];
   readonly #writes: boolean;
@@ -56,12 +56,12 @@ export class Film implements Observer {
   /** Rows of the event table. */
   #events: (readonly number[])[] = [];
 
-  constructor(built: Built) {
+  constructor(built: BuiltScenario) {
     const { world } = built;
-    this.#alarms = new AlarmWatch(built);
-    this.#witness = new Witness(built, this.#origins.trace, this.#alarms.observer, whenBy(logTimeOf(built)));
+    this.#alarms = new AlarmTracker(built);
+    this.#witness = new RunRecorder(built, this.#origins.trace, this.#alarms.observer, createTimePhrases(buildLogTime(built)));
     this.#names = new Map(world.nodes.map(({ name }, node) => [name, node]));
-    this.#writes = built.protocols.every(isWriter);
+    this.#writes = built.protocols.every(isInference);
     this.#rhythms = new Array<undefined>(world.nodes.length).fill(undefined);
   }
 
@@ -75,16 +75,16 @@ export class Film implements Observer {
   }
 
   /** Instants at which to inspect node state for alarm explanations. */
-  get looks(): readonly Instant[] {
-    return this.#witness.looks(this.#alarms.alarms);
+  get probeInstants(): readonly TimedCallback[] {
+    return this.#witness.probes(this.#alarms.alarms);
   }
 
   frameOnAir(node: number, startUs: number, airtimeUs: number, sent: number, to: number, bytes: Uint8Array): void {
-    this.#frames.push(startUs, airtimeUs, node, to, sent, this.#origins.ofTransmission(to, bytes.length === 0));
+    this.#frames.push(startUs, airtimeUs, node, to, sent, this.#origins.findOrigin(to, bytes.length === 0));
   }
 
   frameOutcome(receiver: number, transmitter: number, atUs: number, outcome: FrameOutcome): void {
-    this.#outcomes.push(atUs, receiver, transmitter, OUTCOMES.indexOf(BECAME[outcome]));
+    this.#outcomes.push(atUs, receiver, transmitter, OUTCOME_KINDS.indexOf(OUTCOME_CATEGORIES[outcome]));
   }
 
   published(node: number, _ordinal: number, _timestampMs: number, _takenAtUs: number, atUs: number): void {
@@ -107,16 +107,16 @@ export class Film implements Observer {
     this.#rhythms[node] = { beatUs, periodUs };
   }
 
-  readonly #event = (atUs: number, node: number, what: What, value = Number.NaN, origin = -1): void => {
-    this.#events.push([atUs, node, EVENTS.indexOf(what), value, origin]);
+  readonly #event = (atUs: number, node: number, what: EventKind, value = Number.NaN, origin = -1): void => {
+    this.#events.push([atUs, node, EVENT_KINDS.indexOf(what), value, origin]);
   };
 
   /** Returns what happened since the previous chunk. */
-  reel(world: World): Reel {
+  takeChunk(world: World): TraceChunk {
     const { nowUs } = world.kernel;
     const { nodes } = world.spec;
     const stories: Story[] = [];
-    this.#alarms.look(world, this.#event, (alarm) => stories.push(storyOf(this.#witness, world, alarm, nowUs)));
+    this.#alarms.update(world, this.#event, (alarm) => stories.push(explainAlarm(this.#witness, world, alarm, nowUs)));
     const reel = {
       untilUs: nowUs,
       frames: Float64Array.from(this.#frames),
@@ -124,7 +124,7 @@ export class Film implements Observer {
       // Sensor events were appended last, so sort by time.
       events: Float64Array.from(this.#events.sort(([a], [b]) => a! - b!).flat()),
       stories,
-      charge: Float64Array.from(nodes, (_, node) => shareLeft(world, node)),
+      charge: Float64Array.from(nodes, (_, node) => batteryShareLeft(world, node)),
       energyJ: Float64Array.from(nodes.flatMap((_, node) => energyRow(world, node))),
       ...(this.#writes && {
         computedUs: Float64Array.from(nodes, (_, node) => world.processors.busyUs(node, nowUs)),
@@ -141,8 +141,8 @@ export class Film implements Observer {
 }
 
 function energyRow(world: World, node: number): readonly number[] {
-  const energy = energyOfNode(world, node);
-  return ENERGY.map((state) => energy[state] ?? 0);
+  const energy = nodeEnergyByState(world, node);
+  return ENERGY_COLUMNS.map((state) => energy[state] ?? 0);
 }
 
 function phaseAt(atUs: number, rhythm: Rhythm | undefined): number {
@@ -151,17 +151,17 @@ function phaseAt(atUs: number, rhythm: Rhythm | undefined): number {
   return beats - Math.floor(beats);
 }
 
-const NOBODY = -1;
+const NO_ORIGIN = -1;
 /** 30 bytes each. Our choice: an hour of the chattiest protocol in a hall of 50 nodes takes a million. */
-const ROWS_MAX = 4_000_000;
+const MAX_TRACE_ROWS = 4_000_000;
 /** Our choice: a hop has four or five causes. */
-const STEPS_MAX = 100;
+const MAX_CAUSE_DEPTH = 100;
 /** Timers link pings and beacons to old messages too, but no reading travels this long. Our choice. */
-const AGE_MAX_US = 60e6;
+const MAX_CAUSE_AGE_US = 60e6;
 
 /** Finds the source of the reading in a frame by following the causal trace. */
-class Origins {
-  readonly trace = new Trace(ROWS_MAX);
+class OriginFinder {
+  readonly trace = new Trace(MAX_TRACE_ROWS);
   readonly #published = this.trace.kind(NODE_KINDS.published, "message");
   readonly #onAir = this.trace.kind(FRAME_KINDS.onAir, "frame");
 
@@ -170,19 +170,19 @@ class Origins {
    * @param to destination, or −1 for broadcast
    * @param isEmpty the frame has no payload (ACK, poll)
    */
-  ofTransmission(to: number, isEmpty: boolean): number {
+  findOrigin(to: number, isEmpty: boolean): number {
     const { trace } = this;
-    if (isEmpty || trace.current === NO_ROW) return NOBODY;
+    if (isEmpty || trace.current === NO_ROW) return NO_ORIGIN;
     const begun = trace.row(trace.current);
     let { cause } = begun;
-    for (let steps = 0; cause !== NO_ROW && steps < STEPS_MAX; steps++) {
+    for (let steps = 0; cause !== NO_ROW && steps < MAX_CAUSE_DEPTH; steps++) {
       const row = trace.row(cause);
-      if (begun.timeUs - row.timeUs > AGE_MAX_US) return NOBODY;
+      if (begun.timeUs - row.timeUs > MAX_CAUSE_AGE_US) return NO_ORIGIN;
       if (row.kind === this.#published) return row.node;
       // A frame going back to an earlier sender is a reply.
-      if (row.kind === this.#onAir && row.node === to) return NOBODY;
+      if (row.kind === this.#onAir && row.node === to) return NO_ORIGIN;
       cause = row.cause;
     }
-    return NOBODY;
+    return NO_ORIGIN;
   }
 }

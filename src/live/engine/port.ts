@@ -1,27 +1,27 @@
 /** Internal messages between the page's worker pool and its workers, in addition to those of the `Engine` interface. */
 import type { SweepAnswer } from "../../library/sweep/port.ts";
-import type { Answer, Asked, Request } from "../messages.ts";
+import type { EngineResponse, RunSpec, EngineRequest } from "../messages.ts";
 
 /** The results of all jobs of one seed. */
-export type Told = readonly SweepAnswer[];
+export type SeedResults = readonly SweepAnswer[];
 
 export type WorkerRequest =
-  | Request
+  | EngineRequest
   /** Finishes the `advise` request with this id, using the results so far. */
   | { readonly id: number; readonly kind: "conclude" }
   /** Simulates the seed with index `place` for another worker's comparison. */
   | {
       readonly id: number;
       readonly kind: "world";
-      readonly asked: Asked;
+      readonly asked: RunSpec;
       readonly worlds: number;
       readonly place: number;
     }
   /** Informs the `judge` request with this id that a helper has started, finished or abandoned (`null`) a seed. */
-  | { readonly id: number; readonly kind: "help"; readonly place: number; readonly told?: Told | null };
+  | { readonly id: number; readonly kind: "help"; readonly place: number; readonly told?: SeedResults | null };
 
-export type WorkerAnswer =
-  | Answer
+export type WorkerResponse =
+  | EngineResponse
   /** The comparing worker simulates this seed itself. */
   | { readonly id: number; readonly kind: "takes"; readonly place: number }
-  | { readonly id: number; readonly kind: "world"; readonly told: Told };
+  | { readonly id: number; readonly kind: "world"; readonly told: SeedResults };

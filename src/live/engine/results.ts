@@ -1,25 +1,25 @@
 /** In-memory counterpart of a sweep's result store, for pages. */
 import type { AlarmFate } from "../../experiment/alarm-fate.ts";
 import { withIdleListeningWarning } from "../../experiment/metrics/idle-listening.ts";
-import { measuresIn, type PlacedArm, parametersByArm, partedBy } from "../../experiment/sweep/arms.ts";
+import { createMeasuresReader, type PlacedArm, parametersByArm, createParameterSplitter } from "../../experiment/sweep/arms.ts";
 import { visitNumbers } from "../../experiment/sweep/flat-metrics.ts";
-import { type ArmRow, inJobs } from "../../experiment/sweep/missing.ts";
+import { type ArmRow, groupIntoJobs } from "../../experiment/sweep/missing.ts";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
-import { factsOf, headerOf } from "../../library/sweep/header.ts";
+import { pickRunMetadata, buildStudyHeader } from "../../library/sweep/header.ts";
 import type { StudyPlan, StudyRequest } from "../../library/sweep/plan.ts";
-import type { SweepAnswer, SweepJob, WorldFacts } from "../../library/sweep/port.ts";
+import type { SweepAnswer, SweepJob, RunMetadata } from "../../library/sweep/port.ts";
 
 /** As in a sweep on disk. */
-const ARMS_MAX = 16;
+const MAX_ARMS_PER_JOB = 16;
 /** These results are not persisted, so they need no code hash. */
-const CODE = "";
+const NO_CODE_HASH = "";
 
-interface KeptArm extends ArmRow {
+interface KeyedArm extends ArmRow {
   readonly key: string;
 }
 
 /** The result of one arm and seed. */
-interface Result {
+interface RunRecord {
   readonly digest: string;
   /** By column. */
   readonly numbers: readonly number[];
@@ -27,20 +27,20 @@ interface Result {
   readonly alarms: readonly AlarmFate[] | undefined;
 }
 
-export class Results {
+export class MemoryResultStore {
   readonly #plan: StudyPlan;
   readonly #request: StudyRequest;
-  readonly #arms = new Map<string, KeptArm>();
+  readonly #arms = new Map<string, KeyedArm>();
   readonly #worlds = new Map<string, { readonly id: number; readonly settings: string }>();
   readonly #placed: PlacedArm[] = [];
   /** The arms of the first cell, with their protocol names. */
   readonly #own: { readonly protocol: string; readonly arm: number }[] = [];
   readonly #columns = new Map<string, number>();
   /** By arm and seed. */
-  readonly #results = new Map<string, Result>();
+  readonly #results = new Map<string, RunRecord>();
   readonly #failures: string[] = [];
   /** From the first run that reported any. */
-  #facts: WorldFacts | undefined;
+  #facts: RunMetadata | undefined;
 
   constructor(plan: StudyPlan, request: StudyRequest) {
     this.#plan = plan;
@@ -48,9 +48,9 @@ export class Results {
     for (const { index, parameters, world, arms } of plan.cells()) {
       const { id: worldId } = this.#worldOf(world.key, world.settings);
       for (const { key, protocol, kind, entry } of arms) {
-        const kept = this.#arms.get(key);
-        const id = kept?.id ?? this.#arms.size;
-        if (kept === undefined) {
+        const existing = this.#arms.get(key);
+        const id = existing?.id ?? this.#arms.size;
+        if (existing === undefined) {
           this.#arms.set(key, { key, id, protocol, kind, entry: JSON.stringify(entry), world: worldId, own: 1 });
         }
         this.#placed.push({ arm: id, protocol, parameters: () => parameters });
@@ -70,13 +70,13 @@ export class Results {
     const { directory, hashes } = this.#plan.files;
     const worlds = [...this.#worlds.values()];
     const rows = [...this.#arms.values()].sort((a, b) => a.world - b.world || a.id - b.id);
-    return inJobs(rows, ARMS_MAX).map((arms) => {
+    return groupIntoJobs(rows, MAX_ARMS_PER_JOB).map((arms) => {
       const { world } = arms[0]!;
-      return { seed, worldPlace: world, world: worlds[world]!.settings, arms, code: CODE, directory, hashes };
+      return { seed, worldPlace: world, world: worlds[world]!.settings, arms, code: NO_CODE_HASH, directory, hashes };
     });
   }
 
-  keep(answer: SweepAnswer): void {
+  add(answer: SweepAnswer): void {
     if (answer.kind !== "finished") return;
     this.#facts ??= answer.about;
     for (const one of answer.finished) {
@@ -112,11 +112,11 @@ export class Results {
 
   /** Builds the study over these seeds. */
   study(seeds: readonly string[]): Study {
-    const facts = factsOf(this.#facts ?? {});
-    const { flip, ...header } = headerOf(this.#plan, seeds, { facts, code: CODE, request: this.#request });
+    const facts = pickRunMetadata(this.#facts ?? {});
+    const { flip, ...header } = buildStudyHeader(this.#plan, seeds, { facts, code: NO_CODE_HASH, request: this.#request });
     const parameters = parametersByArm(this.#placed);
-    const parted = partedBy(header);
-    const measuresOf = measuresIn([...this.#columns.keys()]);
+    const parted = createParameterSplitter(header);
+    const measuresOf = createMeasuresReader([...this.#columns.keys()]);
     const arms = Array.from(this.#arms.values(), ({ id, key, protocol, kind }): Arm => {
       const results = seeds.map((seed) => this.#results.get(`${id} ${seed}`));
       const hasFates = results.some((one) => one?.alarms !== undefined);

@@ -1,15 +1,15 @@
 /** Runs the stages of `advise` in a page, with results cached in memory. */
-import type { Finished } from "../../experiment/sweep/store.ts";
-import type { Ran, Rounds, RunRequest, Stage } from "../../library/advise/rounds.ts";
-import { planOfText, type StudyPlan } from "../../library/sweep/plan.ts";
-import type { SweepAnswer, SweepJob, WorldFacts } from "../../library/sweep/port.ts";
-import { Results } from "./results.ts";
+import type { SimulationOutcome } from "../../experiment/sweep/store.ts";
+import type { StageResult, StageRunner, StageRequest, Stage } from "../../library/advise/rounds.ts";
+import { planStudyFromText, type StudyPlan } from "../../library/sweep/plan.ts";
+import type { SweepAnswer, SweepJob, RunMetadata } from "../../library/sweep/port.ts";
+import { MemoryResultStore } from "./results.ts";
 
 /** Resolves to `undefined` if aborted by `end`. */
-export type Simulate = (job: SweepJob, end: AbortSignal) => Promise<readonly SweepAnswer[] | undefined>;
+export type SimulateJob = (job: SweepJob, end: AbortSignal) => Promise<readonly SweepAnswer[] | undefined>;
 
 export interface RoundsOptions {
-  readonly simulate: Simulate;
+  readonly simulate: SimulateJob;
   /** Number of concurrent jobs. */
   readonly workers: number;
   /** Aborted when time is up. */
@@ -27,12 +27,12 @@ export interface RoundProgress {
 }
 
 /** Results by arm and seed, shared between rounds. */
-export type Kept = Map<string, { readonly one: Finished; readonly about: WorldFacts | undefined }>;
+export type RunCache = Map<string, { readonly one: SimulationOutcome; readonly about: RunMetadata | undefined }>;
 
-export class RoundsInMemory implements Rounds {
+export class RoundsInMemory implements StageRunner {
   readonly #options: RoundsOptions;
   readonly #prefix: string;
-  readonly #kept: Kept;
+  readonly #kept: RunCache;
   /** Scenario text by stage. */
   readonly #written = new Map<Stage, string>();
 
@@ -40,10 +40,10 @@ export class RoundsInMemory implements Rounds {
    * @param cache results of earlier rounds for the same log
    * @param prefix for the scenarios' file names
    */
-  constructor(options: RoundsOptions, kept: Kept = new Map(), prefix = "") {
+  constructor(options: RoundsOptions, cache: RunCache = new Map(), prefix = "") {
     this.#options = options;
     this.#prefix = prefix;
-    this.#kept = kept;
+    this.#kept = cache;
   }
 
   get isOver(): boolean {
@@ -63,15 +63,15 @@ export class RoundsInMemory implements Rounds {
     return this.#written.get(stage);
   }
 
-  asideFor(name: string): Rounds {
+  asideFor(name: string): StageRunner {
     return new RoundsInMemory(this.#options, this.#kept, `${name}-`);
   }
 
-  async run(stage: Stage, scenario: string, asked: RunRequest = {}): Promise<Ran> {
+  async run(stage: Stage, scenario: string, asked: StageRequest = {}): Promise<StageResult> {
     this.write(stage, scenario);
     const request = { file: this.fileOf(stage), seed: undefined, set: [], seeds: asked.seeds };
-    const plan = planOfText(scenario, request);
-    const results = new Results(plan, request);
+    const plan = planStudyFromText(scenario, request);
+    const results = new MemoryResultStore(plan, request);
     const seeds = await this.#simulated(stage, plan, results, asked);
     const study = results.study(seeds ?? plan.seeds);
     return { study, isWhole: seeds !== undefined };
@@ -84,8 +84,8 @@ export class RoundsInMemory implements Rounds {
   async #simulated(
     stage: Stage,
     { seeds }: StudyPlan,
-    results: Results,
-    { isEnough, isNeeded = false }: RunRequest,
+    results: MemoryResultStore,
+    { isEnough, isNeeded = false }: StageRequest,
   ): Promise<readonly string[] | undefined> {
     const { workers, end, onProgress } = this.#options;
     const open = seeds.map((seed) => results.jobs(seed).flatMap((job) => this.#missing(job, results)));
@@ -102,12 +102,12 @@ export class RoundsInMemory implements Rounds {
       }
     };
     const ended = new AbortController();
-    const endInTime = (): void => {
+    const abortIfOutOfTime = (): void => {
       if (this.isOver && (!isNeeded || complete > 0)) ended.abort();
     };
-    const mayGoOn = () => enough === undefined && !ended.signal.aborted;
+    const shouldContinue = () => enough === undefined && !ended.signal.aborted;
     const work = async (): Promise<void> => {
-      while (mayGoOn()) {
+      while (shouldContinue()) {
         const next = waiting.shift();
         if (next === undefined) return;
         const answers = await this.#options.simulate(next.job, ended.signal);
@@ -116,39 +116,39 @@ export class RoundsInMemory implements Rounds {
         left[next.place]!--;
         advance();
         onProgress(stage, { simulations: ++simulations, of, worlds: complete, isAside: this.#prefix !== "" });
-        endInTime();
+        abortIfOutOfTime();
       }
     };
     advance();
-    end.addEventListener("abort", endInTime);
-    endInTime();
+    end.addEventListener("abort", abortIfOutOfTime);
+    abortIfOutOfTime();
     await Promise.all(Array.from({ length: workers }, work));
-    end.removeEventListener("abort", endInTime);
+    end.removeEventListener("abort", abortIfOutOfTime);
     if (enough !== undefined) return seeds.slice(0, enough);
     return complete === seeds.length ? seeds : undefined;
   }
 
   /** Adds cached results to `results` and returns the rest of the job. */
-  #missing(job: SweepJob, results: Results): readonly SweepJob[] {
+  #missing(job: SweepJob, results: MemoryResultStore): readonly SweepJob[] {
     const arms = job.arms.filter((arm) => {
-      const known = this.#kept.get(keyOf(job, arm));
+      const known = this.#kept.get(cacheKey(job, arm));
       if (known === undefined) return true;
-      results.keep({ kind: "finished", finished: [{ ...known.one, arm: arm.id }], about: known.about });
+      results.add({ kind: "finished", finished: [{ ...known.one, arm: arm.id }], about: known.about });
       return false;
     });
     return arms.length === 0 ? [] : [{ ...job, arms }];
   }
 
-  #keep(job: SweepJob, answer: SweepAnswer, results: Results): void {
-    results.keep(answer);
+  #keep(job: SweepJob, answer: SweepAnswer, results: MemoryResultStore): void {
+    results.add(answer);
     if (answer.kind !== "finished") return;
     for (const one of answer.finished) {
       const arm = job.arms.find(({ id }) => id === one.arm)!;
-      this.#kept.set(keyOf(job, arm), { one, about: answer.about });
+      this.#kept.set(cacheKey(job, arm), { one, about: answer.about });
     }
   }
 }
 
-function keyOf({ seed, world }: SweepJob, { kind, entry }: SweepJob["arms"][number]): string {
+function cacheKey({ seed, world }: SweepJob, { kind, entry }: SweepJob["arms"][number]): string {
   return JSON.stringify([seed, world, kind, entry]);
 }

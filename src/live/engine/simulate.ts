@@ -1,27 +1,27 @@
 /** Runs the jobs of `advise` in this worker or in nested workers. */
 
 import type { SweepAnswer } from "../../library/sweep/port.ts";
-import { simulation } from "../../library/sweep/sweep-work.ts";
-import type { Answer, Asked, Request } from "../messages.ts";
-import { filesOf } from "./asked.ts";
+import { simulateJobStepwise } from "../../library/sweep/sweep-work.ts";
+import type { EngineResponse, RunSpec, EngineRequest } from "../messages.ts";
+import { createFileReader } from "./asked.ts";
 import { createEngine } from "./client.ts";
-import type { Simulate } from "./rounds.ts";
+import type { SimulateJob } from "./rounds.ts";
 
-type Files = NonNullable<Asked["files"]>;
+type Files = NonNullable<RunSpec["files"]>;
 
-export interface Pool {
-  readonly simulate: Simulate;
+export interface JobRunner {
+  readonly simulate: SimulateJob;
   readonly workers: number;
   readonly end: () => void;
 }
 
 /** Runs a job synchronously. */
-export function simulated({
+export function runJobHere({
   job,
   files,
-}: Pick<Extract<Request, { readonly kind: "simulate" }>, "job" | "files">): readonly SweepAnswer[] {
+}: Pick<Extract<EngineRequest, { readonly kind: "simulate" }>, "job" | "files">): readonly SweepAnswer[] {
   const answers: SweepAnswer[] = [];
-  const steps = simulation(job, job.arms, (answer) => answers.push(answer), filesOf({ scenario: "", files }));
+  const steps = simulateJobStepwise(job, job.arms, (answer) => answers.push(answer), createFileReader({ scenario: "", files }));
   while (!steps.next().done);
   return answers;
 }
@@ -30,9 +30,9 @@ export function simulated({
  * Starts a runner.
  * @param script the engine's script for nested workers; `undefined` runs jobs in this one
  */
-export function startPool(files: Files, script: string | undefined): Pool {
+export function startJobRunner(files: Files, script: string | undefined): JobRunner {
   if (script === undefined) {
-    return { workers: 1, end: () => {}, simulate: async (job) => simulated({ job, files }) };
+    return { workers: 1, end: () => {}, simulate: async (job) => runJobHere({ job, files }) };
   }
   const engine = createEngine(script);
   return {
@@ -41,7 +41,7 @@ export function startPool(files: Files, script: string | undefined): Pool {
     simulate: (job, end) =>
       new Promise((resolve, reject) => {
         let answers: readonly SweepAnswer[] | undefined;
-        const stop = engine.ask({ kind: "simulate", job, files }, (answer: Answer) => {
+        const stop = engine.ask({ kind: "simulate", job, files }, (answer: EngineResponse) => {
           if (answer.kind === "simulated") answers = answer.answers;
           if (answer.kind === "refused") reject(new Error(answer.problems.join(" ")));
           if (answer.kind === "done") resolve(answers);

@@ -4,63 +4,63 @@ import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { hopDistances } from "../../../models/topology/graph.ts";
 import { ringLayout } from "../../../reports/charts/layout.ts";
 import { namedProtocols } from "../../../reports/protocols/names.ts";
-import { faultsOf, isOfPower, type WorldFault } from "../../../sim/faults/fault.ts";
+import { faultsOfKind, isPowerFault, type WorldFault } from "../../../sim/faults/fault.ts";
 import type { Medium } from "../../../sim/net/medium.ts";
-import { mediumOf } from "../../../sim/radio/media.ts";
-import type { Built } from "../../experiment/build/build.ts";
+import { createMedium } from "../../../sim/radio/media.ts";
+import type { BuiltScenario } from "../../experiment/build/build.ts";
 import { faultTimeUs } from "../../experiment/build/faults.ts";
-import { logTimeOf } from "../../experiment/explain/log-time.ts";
-import { isWriter } from "../../verdict/contest.ts";
-import type { FaultEntry, FaultsShown, ShownNode, SiteShown, Strike } from "../messages.ts";
-import { AlarmWatch } from "./alarm-watch.ts";
+import { buildLogTime } from "../../experiment/explain/log-time.ts";
+import { isInference } from "../../verdict/contest.ts";
+import type { FaultEntry, FaultTimeline, SiteNode, SiteLayout, FaultInterval } from "../messages.ts";
+import { AlarmTracker } from "./alarm-watch.ts";
 
 /** Unmodified boards only: a customised one is not shown under its product name. */
-const COMPUTERS = new Set<Board>(Object.values(boardCatalogue));
+const CATALOGUE_BOARDS = new Set<Board>(Object.values(boardCatalogue));
 
-type Role = ShownNode["role"];
+type Role = SiteNode["role"];
 
-export function siteOf(built: Built): SiteShown {
+export function buildSiteLayout(built: BuiltScenario): SiteLayout {
   const { world, positions, scenario, protocols } = built;
   const hasLeaves = world.nodes.some(({ isLeaf }) => isLeaf === true);
-  const medium = mediumOf(world.medium);
+  const medium = createMedium(world.medium);
   // Also true for measured links with positions from a map.
   const isLinked = positions === undefined || scenario.settings.topology !== undefined;
-  const pairs = isLinked ? pairsIn(medium, world.nodes.length) : undefined;
-  const places = positions ?? placesOf(world.nodes, pairs!);
-  const writes = protocols.every(isWriter);
-  const nodes = world.nodes.map(({ name, isGateway, isLeaf, battery, board }, node): ShownNode => {
+  const pairs = isLinked ? neighbourPairs(medium, world.nodes.length) : undefined;
+  const places = positions ?? layoutInRings(world.nodes, pairs!);
+  const writes = protocols.every(isInference);
+  const nodes = world.nodes.map(({ name, isGateway, isLeaf, battery, board }, node): SiteNode => {
     const role: Role = isGateway ? "gateway" : isLeaf === true ? "leaf" : hasLeaves ? "relay" : "node";
     const { x, y } = places[node]!;
-    const machine = writes && COMPUTERS.has(board) && { machine: board.name };
-    return { name, ...machine, role, isOnMains: battery === undefined, listens: listeningOf(medium, node), x, y };
+    const machine = writes && CATALOGUE_BOARDS.has(board) && { machine: board.name };
+    return { name, ...machine, role, isOnMains: battery === undefined, listens: dutyCycleMode(medium, node), x, y };
   });
-  const firstAlarmUs = new AlarmWatch(built).firstUs;
-  const log = logTimeOf(built);
+  const firstAlarmUs = new AlarmTracker(built).firstUs;
+  const log = buildLogTime(built);
   const named = namedProtocols(protocols.map(({ name, kind }) => ({ protocol: name, kind })));
   return {
     title: scenario.settings.title,
     durationUs: world.durationUs,
     nodes,
     ...(pairs !== undefined && { links: pairs.flat() }),
-    ...listenerIn(built),
+    ...findListener(built),
     samplePeriodUs: built.audience.samplePeriodUs,
     ...(firstAlarmUs < Infinity && { firstAlarmUs }),
     ...(log !== undefined && { log }),
     seeksRoutes: world.routing === "rpl",
-    faults: faultsShown(built),
+    faults: buildFaultTimeline(built),
     ...(writes && { writes }),
     protocols: protocols.map(({ name }) => ({ name, label: named.get(name)!.name })),
   };
 }
 
 /** With several subscribers, the animation follows the first. */
-function listenerIn({ audience, world }: Built): Pick<SiteShown, "listener"> {
+function findListener({ audience, world }: BuiltScenario): Pick<SiteLayout, "listener"> {
   const first = audience.judged.slotOf.indexOf(0);
   return first < 0 || world.nodes[first]!.isGateway ? {} : { listener: first };
 }
 
 /** Classifies a node's idle radio behaviour. */
-export function listeningOf(medium: Medium, node: number): NonNullable<ShownNode["listens"]> {
+export function dutyCycleMode(medium: Medium, node: number): NonNullable<SiteNode["listens"]> {
   if (medium.sleepsUnasked?.(node) || medium.hearsBroadcasts?.(node) === false) return "asleep";
   return medium.isAlwaysOn(node) ? "always" : "now and then";
 }
@@ -68,7 +68,7 @@ export function listeningOf(medium: Medium, node: number): NonNullable<ShownNode
 type Pair = readonly [from: number, to: number];
 
 /** Each undirected link once. */
-function pairsIn(medium: Medium, nodes: number): readonly Pair[] {
+function neighbourPairs(medium: Medium, nodes: number): readonly Pair[] {
   const pairs = new Map<number, Pair>();
   for (let from = 0; from < nodes; from++) {
     medium.eachHearer(from, (to) => {
@@ -80,7 +80,7 @@ function pairsIn(medium: Medium, nodes: number): readonly Pair[] {
 }
 
 /** Without positions, nodes are drawn in rings around the gateways, as in a run's charts. */
-function placesOf(nodes: Built["world"]["nodes"], pairs: readonly Pair[]) {
+function layoutInRings(nodes: BuiltScenario["world"]["nodes"], pairs: readonly Pair[]) {
   const hops = hopsFrom(
     nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : [])),
     pairs,
@@ -108,7 +108,7 @@ function hopsFrom(roots: readonly number[], pairs: readonly Pair[], nodes: numbe
   );
 }
 
-function faultsShown(built: Built): FaultsShown | undefined {
+function buildFaultTimeline(built: BuiltScenario): FaultTimeline | undefined {
   const { settings, readable } = built.scenario;
   const { faults = [] } = settings;
   if (faults.length === 0) return undefined;
@@ -118,7 +118,7 @@ function faultsShown(built: Built): FaultsShown | undefined {
       entry: written[i]!,
       atUs: at === undefined ? undefined : faultTimeUs(at, i, built),
     })),
-    strikes: [...downsIn(built.world.faults ?? []), ...jamsIn(built.world.faults)],
+    strikes: [...downIntervals(built.world.faults ?? []), ...jamIntervals(built.world.faults)],
   };
 }
 
@@ -126,11 +126,11 @@ function faultsShown(built: Built): FaultsShown | undefined {
  * Overlapping outages of a node are merged.
  * @param faults in time order
  */
-function downsIn(faults: readonly WorldFault[]): readonly Strike[] {
-  const downs: Strike[] = [];
+function downIntervals(faults: readonly WorldFault[]): readonly FaultInterval[] {
+  const downs: FaultInterval[] = [];
   const open = new Map<number, { readonly fromUs: number; faults: number }>();
   for (const fault of faults) {
-    if (!isOfPower(fault)) continue;
+    if (!isPowerFault(fault)) continue;
     const { node, atUs, kind } = fault;
     const down = open.get(node);
     if (down === undefined) open.set(node, { fromUs: atUs, faults: 1 });
@@ -140,12 +140,12 @@ function downsIn(faults: readonly WorldFault[]): readonly Strike[] {
       downs.push({ what: "down", node, fromUs: down.fromUs, untilUs: atUs });
     }
   }
-  const left = Array.from(open, ([node, { fromUs }]): Strike => ({ what: "down", node, fromUs, untilUs: Infinity }));
+  const left = Array.from(open, ([node, { fromUs }]): FaultInterval => ({ what: "down", node, fromUs, untilUs: Infinity }));
   return [...downs, ...left];
 }
 
-function jamsIn(faults: readonly WorldFault[] | undefined): readonly Strike[] {
-  return faultsOf(faults, "loss").flatMap(({ nodes, atUs: fromUs, untilUs }) =>
-    nodes.map((node): Strike => ({ what: "jammed", node, fromUs, untilUs })),
+function jamIntervals(faults: readonly WorldFault[] | undefined): readonly FaultInterval[] {
+  return faultsOfKind(faults, "loss").flatMap(({ nodes, atUs: fromUs, untilUs }) =>
+    nodes.map((node): FaultInterval => ({ what: "jammed", node, fromUs, untilUs })),
   );
 }

@@ -1,69 +1,69 @@
 /** Entry point of a page's worker: handles requests one at a time. */
 import "./node/globals.ts";
-import type { OnLog } from "../messages.ts";
-import { answerOnLog, isOnLog } from "./advise.ts";
-import { answersTo, type Task } from "./answers.ts";
-import type { WorkerAnswer, WorkerRequest } from "./port.ts";
-import { Help } from "./worlds.ts";
+import type { UploadRequest } from "../messages.ts";
+import { handleUploadRequest, isUploadRequest } from "./advise.ts";
+import { handleSimulationRequest, type SimulationRequest } from "./answers.ts";
+import type { WorkerResponse, WorkerRequest } from "./port.ts";
+import { SeedTracker } from "./worlds.ts";
 
 /** Work between checks for messages, which bounds the delay of a cancellation. Our choice. */
-const AT_A_TIME_MS = 40;
+const TIME_SLICE_MS = 40;
 
 const port = globalThis as unknown as {
   onmessage: (event: { readonly data: WorkerRequest }) => void;
-  postMessage(answer: WorkerAnswer, transfer: readonly ArrayBufferLike[]): void;
+  postMessage(answer: WorkerResponse, transfer: readonly ArrayBufferLike[]): void;
 };
-const open: (Task | OnLog)[] = [];
+const queue: (SimulationRequest | UploadRequest)[] = [];
 /** Unfinished requests by id, with their helpers' progress. */
-const wanted = new Map<number, Help>();
+const pending = new Map<number, SeedTracker>();
 /** Finishes advice early. */
-let ending = new AbortController();
-let isAtWork = false;
+let adviceAbort = new AbortController();
+let isBusy = false;
 
 port.onmessage = ({ data }) => {
-  if (data.kind === "help") wanted.get(data.id)?.note(data.place, data.told);
-  else if (data.kind === "stop") wanted.delete(data.id);
-  else if (data.kind === "conclude") ending.abort();
+  if (data.kind === "help") pending.get(data.id)?.note(data.place, data.told);
+  else if (data.kind === "stop") pending.delete(data.id);
+  else if (data.kind === "conclude") adviceAbort.abort();
   else {
-    open.push(data);
-    wanted.set(data.id, new Help());
-    if (!isAtWork) void work();
+    queue.push(data);
+    pending.set(data.id, new SeedTracker());
+    if (!isBusy) void drainQueue();
   }
 };
 
-async function work(): Promise<void> {
-  isAtWork = true;
-  for (let task = open.shift(); task !== undefined; task = open.shift()) {
+async function drainQueue(): Promise<void> {
+  isBusy = true;
+  for (let task = queue.shift(); task !== undefined; task = queue.shift()) {
     await answer(task);
-    wanted.delete(task.id);
+    pending.delete(task.id);
   }
-  isAtWork = false;
+  isBusy = false;
 }
 
-async function answer(task: Task | OnLog): Promise<void> {
-  if (isOnLog(task)) {
-    ending = new AbortController();
-    const tell = (one: WorkerAnswer) => {
-      if (wanted.has(task.id)) port.postMessage(one, []);
+async function answer(task: SimulationRequest | UploadRequest): Promise<void> {
+  if (isUploadRequest(task)) {
+    adviceAbort = new AbortController();
+    const respond = (one: WorkerResponse) => {
+      if (pending.has(task.id)) port.postMessage(one, []);
     };
-    return await answerOnLog(task, tell, ending);
+    return await handleUploadRequest(task, respond, adviceAbort);
   }
   let sinceMs = performance.now();
-  for (const one of answersTo(task, wanted.get(task.id))) {
-    if (!wanted.has(task.id)) {
+  for (const one of handleSimulationRequest(task, pending.get(task.id))) {
+    if (!pending.has(task.id)) {
       port.postMessage({ id: task.id, kind: "done" }, []);
       return;
     }
-    const isTime = one === undefined || performance.now() - sinceMs >= AT_A_TIME_MS;
+    const isTime = one === undefined || performance.now() - sinceMs >= TIME_SLICE_MS;
     // Progress is throttled to once per time slice.
-    if (one !== undefined && (isTime || one.kind !== "progress")) port.postMessage(one, buffersOf(one));
+    if (one !== undefined && (isTime || one.kind !== "progress")) port.postMessage(one, transferables(one));
     if (!isTime) continue;
-    await new Promise((resolve) => setTimeout(resolve, one === undefined ? AT_A_TIME_MS : 0));
+    await new Promise((resolve) => setTimeout(resolve, one === undefined ? TIME_SLICE_MS : 0));
     sinceMs = performance.now();
   }
 }
 
 /** Typed arrays are transferred, not copied. */
-function buffersOf(answer: WorkerAnswer): readonly ArrayBufferLike[] {
+function transferables(answer: WorkerResponse): readonly ArrayBufferLike[] {
   return Object.values(answer).flatMap((value) => (ArrayBuffer.isView(value) ? [value.buffer] : []));
 }

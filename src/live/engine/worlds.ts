@@ -1,74 +1,74 @@
 /** Simulates individual seeds of a page's comparison, in any worker. */
 import type { ReadFile } from "../../library/scenario-file.ts";
-import { planOfText, type StudyPlan, type StudyRequest } from "../../library/sweep/plan.ts";
+import { planStudyFromText, type StudyPlan, type StudyRequest } from "../../library/sweep/plan.ts";
 import type { SweepAnswer } from "../../library/sweep/port.ts";
-import { simulation } from "../../library/sweep/sweep-work.ts";
-import type { Asked } from "../messages.ts";
-import { filesOf, requestOf } from "./asked.ts";
-import type { Told } from "./port.ts";
-import { Results } from "./results.ts";
+import { simulateJobStepwise } from "../../library/sweep/sweep-work.ts";
+import type { RunSpec } from "../messages.ts";
+import { createFileReader, toScenarioRequest } from "./asked.ts";
+import type { SeedResults } from "./port.ts";
+import { MemoryResultStore } from "./results.ts";
 
-export class Worlds {
-  readonly asked: Asked;
+export class SeedRunner {
+  readonly asked: RunSpec;
   readonly plan: StudyPlan;
-  readonly results: Results;
+  readonly results: MemoryResultStore;
   readonly #read: ReadFile;
 
   /** @throws {ScenarioError} */
-  constructor(asked: Asked, worlds: number) {
-    const request: StudyRequest = { ...requestOf(asked), seeds: worlds };
+  constructor(asked: RunSpec, worlds: number) {
+    const request: StudyRequest = { ...toScenarioRequest(asked), seeds: worlds };
     this.asked = asked;
-    this.#read = filesOf(asked);
-    this.plan = planOfText(asked.scenario, request, this.#read);
-    this.results = new Results(this.plan, request);
+    this.#read = createFileReader(asked);
+    this.plan = planStudyFromText(asked.scenario, request, this.#read);
+    this.results = new MemoryResultStore(this.plan, request);
   }
 
   /** Simulates one seed, yielding the fraction done. */
-  *simulate(place: number): Generator<number, Told> {
+  *simulate(seedIndex: number): Generator<number, SeedResults> {
     const told: SweepAnswer[] = [];
-    const jobs = this.results.jobs(this.plan.seeds[place]!);
+    const jobs = this.results.jobs(this.plan.seeds[seedIndex]!);
     for (const [i, job] of jobs.entries()) {
-      const steps = simulation(job, job.arms, (answer) => told.push(answer), this.#read);
+      const steps = simulateJobStepwise(job, job.arms, (answer) => told.push(answer), this.#read);
       for (const done of steps) yield (i + done) / jobs.length;
     }
     return told;
   }
 }
 
-let last: { readonly key: string; readonly worlds: Worlds } | undefined;
+let last: { readonly key: string; readonly worlds: SeedRunner } | undefined;
 
 /**
  * Returns a runner, reusing the last one for the same study.
  * @throws {ScenarioError}
  */
-export function worldsOf(asked: Asked, worlds: number): Worlds {
+export function getSeedRunner(asked: RunSpec, worlds: number): SeedRunner {
   const key = JSON.stringify([asked, worlds]);
-  if (last?.key !== key) last = { key, worlds: new Worlds(asked, worlds) };
+  if (last?.key !== key) last = { key, worlds: new SeedRunner(asked, worlds) };
   return last.worlds;
 }
 
 /** Tracks which seeds of a comparison helper workers have started or finished. */
-export class Help {
+export class SeedTracker {
   /** Results by seed index, including the comparing worker's own. */
-  readonly told = new Map<number, Told>();
+  readonly told = new Map<number, SeedResults>();
   readonly #begun = new Set<number>();
 
   /** @param told the results; omitted when a helper starts the seed, `null` when it abandons it */
-  note(place: number, told?: Told | null): void {
-    if (told === undefined) this.#begun.add(place);
-    else if (told === null) this.#begun.delete(place);
-    else this.told.set(place, told);
+  note(seedIndex: number, told?: SeedResults | null): void {
+    if (told === undefined) this.#begun.add(seedIndex);
+    else if (told === null) this.#begun.delete(seedIndex);
+    else this.told.set(seedIndex, told);
   }
 
   /** Adds cached results. */
-  recall(told: ReadonlyMap<number, Told>): void {
-    for (const [place, one] of told) this.told.set(place, one);
+  restore(told: ReadonlyMap<number, SeedResults>): void {
+    for (const [seedIndex, one] of told) this.told.set(seedIndex, one);
   }
 
   /** Returns the first seed that is neither started nor finished, if any. */
-  nextOpen(worlds: number): number | undefined {
-    for (let place = 0; place < worlds; place++) {
-      if (!this.told.has(place) && !this.#begun.has(place)) return place;
+  nextUnclaimed(worlds: number): number | undefined {
+    for (let seedIndex = 0; seedIndex < worlds; seedIndex++) {
+      if (!this.told.has(seedIndex) && !this.#begun.has(seedIndex)) return seedIndex;
     }
     return undefined;
   }

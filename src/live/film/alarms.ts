@@ -1,6 +1,6 @@
 /** An alarm in one protocol's run: its onset, and whether it was detected. */
 
-export interface Alarm {
+export interface RecordedAlarm {
   readonly node: number;
   readonly beginUs: number;
   /** The first reading beyond the limit. */
@@ -19,17 +19,17 @@ export interface AlarmCounts {
   readonly missed: number;
 }
 
-export class Alarms {
+export class AlarmLog {
   /** In order of onset. */
-  readonly list: Alarm[] = [];
-  readonly #ofNode = new Map<number, Alarm[]>();
+  readonly list: RecordedAlarm[] = [];
+  readonly #ofNode = new Map<number, RecordedAlarm[]>();
 
   begin(node: number, beginUs: number, value: number): void {
     const alarm = { node, beginUs, value, endUs: Infinity, heardUs: Infinity, missedUs: Infinity };
-    insert(this.list, alarm);
+    insertSorted(this.list, alarm);
     const own = this.#ofNode.get(node);
     if (own === undefined) this.#ofNode.set(node, [alarm]);
-    else insert(own, alarm);
+    else insertSorted(own, alarm);
   }
 
   /** Ends the node's latest alarm. */
@@ -57,13 +57,13 @@ export class Alarms {
   }
 
   /** Finds the counterpart of an alarm from another protocol's run on the same seed. */
-  like({ node, beginUs }: Alarm): Alarm | undefined {
+  findSame({ node, beginUs }: RecordedAlarm): RecordedAlarm | undefined {
     return this.#ofNode.get(node)?.find((alarm) => alarm.beginUs === beginUs);
   }
 }
 
 /** Searches from the end, where new alarms nearly always belong. */
-function insert(alarms: Alarm[], alarm: Alarm): void {
+function insertSorted(alarms: RecordedAlarm[], alarm: RecordedAlarm): void {
   const after = alarms.findLastIndex(({ beginUs }) => beginUs <= alarm.beginUs);
   alarms.splice(after + 1, 0, alarm);
 }

@@ -1,11 +1,11 @@
 /** Lets the user move nodes and add gateways on the animation's map. */
 import { button } from "../dom.ts";
-import type { ShownNode, SiteShown } from "../messages.ts";
+import type { SiteNode, SiteLayout } from "../messages.ts";
 
 type Metres = readonly [x: number, y: number];
 
 /** Distance per button press, as a fraction of the field's width. Our choice. */
-const STEP = 1 / 40;
+const NUDGE_FRACTION = 1 / 40;
 const DIRECTIONS = [
   ["←", "left", -1, 0],
   ["↑", "up", 0, 1],
@@ -13,26 +13,26 @@ const DIRECTIONS = [
   ["→", "right", 1, 0],
 ] as const;
 
-export interface Tools {
+export interface LayoutButtons {
   /** Buttons for the selected node. */
   readonly ofNode: readonly HTMLElement[];
   readonly ofAll: readonly HTMLElement[];
 }
 
-export class Arrangement {
+export class LayoutEditor {
   /** The site with the current positions. */
-  readonly site: SiteShown;
-  readonly #nodes: { -readonly [key in keyof ShownNode]: ShownNode[key] }[];
-  readonly #onPlaced: ((nodes: readonly ShownNode[]) => void) | undefined;
+  readonly site: SiteLayout;
+  readonly #nodes: { -readonly [key in keyof SiteNode]: SiteNode[key] }[];
+  readonly #onPlaced: ((nodes: readonly SiteNode[]) => void) | undefined;
 
-  constructor(site: SiteShown, onPlaced: ((nodes: readonly ShownNode[]) => void) | undefined) {
+  constructor(site: SiteLayout, onPlaced: ((nodes: readonly SiteNode[]) => void) | undefined) {
     this.#nodes = site.nodes.map((node) => ({ ...node }));
     this.site = { ...site, nodes: this.#nodes };
     this.#onPlaced = onPlaced;
   }
 
   /** Positions have no effect in a topology defined by links. */
-  get isFree(): boolean {
+  get isEditable(): boolean {
     return this.#onPlaced !== undefined && this.site.links === undefined;
   }
 
@@ -42,7 +42,7 @@ export class Arrangement {
   }
 
   /** Reports the new positions, which starts a new simulation. */
-  settle(): void {
+  commit(): void {
     this.#onPlaced?.(this.#nodes);
   }
 
@@ -50,51 +50,51 @@ export class Arrangement {
    * Creates buttons as an alternative to dragging.
    * @param move also moves the node on the maps
    */
-  tools(chosen: () => number | undefined, move: (node: number, byMetres: Metres) => void): Tools {
-    if (!this.isFree) return { ofNode: [], ofAll: [] };
+  createButtons(chosen: () => number | undefined, move: (node: number, byMetres: Metres) => void): LayoutButtons {
+    if (!this.isEditable) return { ofNode: [], ofAll: [] };
     const xs = this.#nodes.map(({ x }) => x);
-    const stepM = Math.max(1, (Math.max(...xs) - Math.min(...xs)) * STEP);
+    const stepM = Math.max(1, (Math.max(...xs) - Math.min(...xs)) * NUDGE_FRACTION);
     const arrows = DIRECTIONS.map(([arrow, name, x, y]) =>
-      named(arrow, `Move the node ${name}`, () => {
+      labelledButton(arrow, `Move the node ${name}`, () => {
         const node = chosen();
         if (node === undefined) return;
         move(node, [x * stepM, y * stepM]);
-        this.settle();
+        this.commit();
       }),
     );
-    const adder = named("Add a gateway", "Add a gateway", () => this.#onPlaced?.(withGateway(this.#nodes)));
+    const adder = labelledButton("Add a gateway", "Add a gateway", () => this.#onPlaced?.(withGateway(this.#nodes)));
     return { ofNode: arrows, ofAll: [adder] };
   }
 }
 
 /** Adds a gateway next to the node that is farthest from any gateway. */
-export function withGateway(nodes: readonly ShownNode[]): readonly ShownNode[] {
+export function withGateway(nodes: readonly SiteNode[]): readonly SiteNode[] {
   const gateways = nodes.filter(({ role }) => role === "gateway");
-  const way = (node: ShownNode) => distance(node, gateways);
-  const farthest = nodes.reduce((best, node) => (way(node) > way(best) ? node : best));
+  const gatewayDistance = (node: SiteNode) => distanceToNearest(node, gateways);
+  const farthest = nodes.reduce((best, node) => (gatewayDistance(node) > gatewayDistance(best) ? node : best));
   const gateway = { name: "gateway", role: "gateway", isOnMains: true, listens: "always" } as const;
-  return [...nodes, { ...gateway, ...freePlaceBeside(farthest, nodes) }];
+  return [...nodes, { ...gateway, ...freePositionNear(farthest, nodes) }];
 }
 
-type Place = Pick<ShownNode, "x" | "y">;
+type Point = Pick<SiteNode, "x" | "y">;
 
-const distance = ({ x, y }: Place, others: readonly Place[]) =>
+const distanceToNearest = ({ x, y }: Point, others: readonly Point[]) =>
   Math.min(...others.map((other) => Math.hypot(other.x - x, other.y - y)));
 
 /** At half the distance to the nearest neighbour, inside the field, in the emptiest direction. */
-function freePlaceBeside(node: ShownNode, nodes: readonly ShownNode[]): Place {
+function freePositionNear(node: SiteNode, nodes: readonly SiteNode[]): Point {
   const others = nodes.filter(({ x, y }) => x !== node.x || y !== node.y);
-  const away = others.length === 0 ? 1 : distance(node, others) / 2;
+  const away = others.length === 0 ? 1 : distanceToNearest(node, others) / 2;
   const places = DIRECTIONS.map(([, , x, y]) => ({ x: node.x + x * away, y: node.y + y * away }));
-  const isWithin = ({ x, y }: Place) =>
+  const isWithin = ({ x, y }: Point) =>
     nodes.some((one) => one.x <= x) &&
     nodes.some((one) => one.x >= x) &&
     nodes.some((one) => one.y <= y) &&
     nodes.some((one) => one.y >= y);
   const free = places.filter(isWithin);
   return (free.length > 0 ? free : places).reduce((best, place) =>
-    distance(place, others) > distance(best, others) ? place : best,
+    distanceToNearest(place, others) > distanceToNearest(best, others) ? place : best,
   );
 }
 
-const named = (text: string, name: string, act: () => void) => button(text, act, { "aria-label": name, title: name });
+const labelledButton = (text: string, name: string, act: () => void) => button(text, act, { "aria-label": name, title: name });

@@ -1,44 +1,44 @@
 /** Tracks the alarm that the viewer is watching or waiting for, across changes of settings. */
-import type { SiteShown } from "../messages.ts";
-import type { Alarm } from "./alarms.ts";
-import { alarmFor, type Followed, followed, type Goal, lookingFor, noneFor } from "./goal.ts";
+import type { SiteLayout } from "../messages.ts";
+import type { RecordedAlarm } from "./alarms.ts";
+import { findGoalAlarm, type FollowedAlarm, followAlarm, type AlarmGoal, formatSearching, formatNotFound } from "./goal.ts";
 import type { Playhead } from "./playhead.ts";
-import type { Filming } from "./reels.ts";
-import { type Shown, sentenceAt, sentenceOf } from "./sentences.ts";
-import { waitFor } from "./status.ts";
-import { clock } from "./words.ts";
+import type { RecordingSession } from "./reels.ts";
+import { type DisplayedProtocol, captionAt, alarmCaption } from "./sentences.ts";
+import { formatWaitTime } from "./status.ts";
+import { formatClock } from "./words.ts";
 
 /** Real time for which an alarm stays in the caption after it ends. Our choice: enough to read it. */
 const LINGER_MS = 3000;
 
-interface Looked {
-  readonly alarm: Alarm;
+interface FocusedAlarm {
+  readonly alarm: RecordedAlarm;
   /** Its outcome under earlier settings. */
-  readonly before: Followed | undefined;
+  readonly before: FollowedAlarm | undefined;
   /** Passed on to the next animation. */
-  readonly followed: Followed;
+  readonly followed: FollowedAlarm;
 }
 
-export class Attention {
-  readonly #site: SiteShown;
+export class AlarmFocus {
+  readonly #site: SiteLayout;
   readonly #playhead: Playhead;
-  readonly #shown: readonly Shown[];
+  readonly #shown: readonly DisplayedProtocol[];
   readonly #asksOn: boolean;
-  #goal: Goal | undefined;
-  #looked: Looked | undefined;
+  #goal: AlarmGoal | undefined;
+  #looked: FocusedAlarm | undefined;
   /** Why the requested alarm is not shown. */
   #missing = "";
 
-  constructor(site: SiteShown, playhead: Playhead, shown: readonly Shown[], goal: Goal | undefined, asksOn: boolean) {
+  constructor(site: SiteLayout, playhead: Playhead, shown: readonly DisplayedProtocol[], goal: AlarmGoal | undefined, hasWhatIfPanel: boolean) {
     this.#site = site;
     this.#playhead = playhead;
     this.#shown = shown;
     this.#goal = goal;
-    this.#asksOn = asksOn;
+    this.#asksOn = hasWhatIfPanel;
   }
 
   /** The focused alarm. */
-  get alarm(): Alarm | undefined {
+  get alarm(): RecordedAlarm | undefined {
     return this.#looked?.alarm;
   }
 
@@ -53,28 +53,28 @@ export class Attention {
   }
 
   /** The alarm to show after a change of settings. */
-  get goal(): Goal | undefined {
+  get goal(): AlarmGoal | undefined {
     if (this.#looked === undefined) return this.#goal;
-    return followed(this.#looked.alarm, this.#site, this.#shown, this.#looked.followed);
+    return followAlarm(this.#looked.alarm, this.#site, this.#shown, this.#looked.followed);
   }
 
   /**
    * Focuses the awaited alarm once it is simulated.
    * @returns whether the wait is over: it was found or does not occur
    */
-  pursue(): boolean {
+  resolveGoal(): boolean {
     const goal = this.#goal;
-    const alarm = goal && alarmFor(goal, this.#site, this.#shown);
+    const alarm = goal && findGoalAlarm(goal, this.#site, this.#shown);
     if (goal === undefined || alarm === undefined) return false;
-    if (alarm === null) this.#missing = noneFor(goal, this.#shown);
-    else this.look(alarm, goal === "missed" ? undefined : goal);
+    if (alarm === null) this.#missing = formatNotFound(goal, this.#shown);
+    else this.focusOn(alarm, goal === "missed" ? undefined : goal);
     this.#goal = undefined;
     return true;
   }
 
   /** @param before its outcome under earlier settings */
-  look(alarm: Alarm, before?: Followed): void {
-    this.#looked = { alarm, before, followed: followed(alarm, this.#site, this.#shown, before) };
+  focusOn(alarm: RecordedAlarm, before?: FollowedAlarm): void {
+    this.#looked = { alarm, before, followed: followAlarm(alarm, this.#site, this.#shown, before) };
   }
 
   stopWaiting(): void {
@@ -82,33 +82,33 @@ export class Attention {
     this.#missing = "";
   }
 
-  leave(): void {
+  clear(): void {
     this.stopWaiting();
     this.#looked = undefined;
   }
 
   /** Drops the focus if the viewer has moved away from the alarm. */
-  wander(): void {
+  handleSeek(): void {
     this.stopWaiting();
     if (!this.#isAtAlarm()) this.#looked = undefined;
   }
 
   /** Describes what is shown or awaited. */
-  sentence(): string {
+  caption(): string {
     const { atUs } = this.#playhead;
-    if (this.#goal !== undefined) return lookingFor(this.#goal, this.#shown);
-    if (this.#isAhead()) return `On the way to ${clock(atUs)} …`;
+    if (this.#goal !== undefined) return formatSearching(this.#goal, this.#shown);
+    if (this.#isAhead()) return `On the way to ${formatClock(atUs)} …`;
     const looked = this.#isAtAlarm() ? this.alarm : undefined;
-    if (looked !== undefined) return sentenceOf(this.#site, this.#shown, looked, this.before);
-    return sentenceAt(this.#site, this.#shown, atUs, this.#lingerUs);
+    if (looked !== undefined) return alarmCaption(this.#site, this.#shown, looked, this.before);
+    return captionAt(this.#site, this.#shown, atUs, this.#lingerUs);
   }
 
   /** Estimated time until the awaited instant is simulated; `undefined` if not waiting. */
-  wait(filmings: readonly Filming[]): string | undefined {
+  waitText(filmings: readonly RecordingSession[]): string | undefined {
     const { durationUs } = this.#site;
     if (this.#goal !== undefined)
-      return waitFor(filmings, this.#goal === "missed" ? durationUs : this.#goal.measuredUs);
-    return this.#isAhead() ? waitFor(filmings, this.#playhead.atUs) : undefined;
+      return formatWaitTime(filmings, this.#goal === "missed" ? durationUs : this.#goal.measuredUs);
+    return this.#isAhead() ? formatWaitTime(filmings, this.#playhead.atUs) : undefined;
   }
 
   /** Suggests what to do next, or explains why the alarm is not shown. */

@@ -1,14 +1,14 @@
 /** The card below the maps that shows the selected node's status under each protocol. */
 import { make } from "../dom.ts";
-import { ENERGY, type ShownNode, type SiteShown } from "../messages.ts";
-import type { Tools } from "./arrangement.ts";
-import type { Breaking } from "./breaking.ts";
-import { factsOf, type NodeFacts, type Said } from "./facts.ts";
-import { troubleOf } from "./fault-words.ts";
-import type { Shown } from "./sentences.ts";
-import { clock, count, energy, percent, reading } from "./words.ts";
+import { ENERGY_COLUMNS, type SiteNode, type SiteLayout } from "../messages.ts";
+import type { LayoutButtons } from "./arrangement.ts";
+import type { FaultMenu } from "./breaking.ts";
+import { nodeStatusAt, type NodeStatus, type TimedValue } from "./facts.ts";
+import { formatNodeFaults } from "./fault-words.ts";
+import type { DisplayedProtocol } from "./sentences.ts";
+import { formatClock, count, formatEnergy, percent, formatReading } from "./words.ts";
 
-const SPENT: { readonly [state in (typeof ENERGY)[number]]: string } = {
+const STATE_LABELS: { readonly [state in (typeof ENERGY_COLUMNS)[number]]: string } = {
   sleep: "sleeping",
   cpu: "computing",
   transmit: "sending",
@@ -17,73 +17,73 @@ const SPENT: { readonly [state in (typeof ENERGY)[number]]: string } = {
   parts: "sensors and other parts",
 };
 
-const SPENT_MAX = 3;
-const LEAST_TOLD = 0.005;
+const MAX_LISTED_STATES = 3;
+const MIN_LISTED_SHARE = 0.005;
 
-const ROLES = {
+const ROLE_LABELS = {
   gateway: "gateway",
   relay: "passes messages on",
   leaf: "passes nothing on",
   node: "passes messages on",
 };
-const LISTENS = {
+const LISTENING_LABELS = {
   always: "always listens",
   "now and then": "listens now and then",
   asleep: "sleeps between messages",
 };
 
-const said = (one: Said | undefined) =>
-  one === undefined ? "not known" : `${reading(one.value)}, at ${clock(one.atUs)}`;
+const formatTimedValue = (one: TimedValue | undefined) =>
+  one === undefined ? "not known" : `${formatReading(one.value)}, at ${formatClock(one.atUs)}`;
 
-const AWAITED = "being simulated …";
+const PENDING = "being simulated …";
 
-const ROWS: readonly (readonly [name: string, of: (facts: NodeFacts, node: ShownNode) => string])[] = [
-  ["It measured", ({ measured }) => said(measured)],
-  ["Known of it", ({ believed }) => said(believed)],
-  ["Frames sent or forwarded", messagesOf],
-  ["Battery", batteryOf],
-  ["Energy went into", ({ energyJ, isSimulated }) => (isSimulated ? spent(energyJ) : AWAITED)],
+const ROWS: readonly (readonly [name: string, of: (statuses: NodeStatus, node: SiteNode) => string])[] = [
+  ["It measured", ({ measured }) => formatTimedValue(measured)],
+  ["Known of it", ({ estimate: believed }) => formatTimedValue(believed)],
+  ["Frames sent or forwarded", formatMessages],
+  ["Battery", formatBattery],
+  ["Energy went into", ({ energyJ, isSimulated }) => (isSimulated ? formatEnergyBreakdown(energyJ) : PENDING)],
 ];
 
-function messagesOf({ keptFromUs, sent, lost }: NodeFacts): string {
+function formatMessages({ keptFromUs, sent, lost }: NodeStatus): string {
   if (keptFromUs === undefined) return "not known";
-  const since = keptFromUs > 0 ? ` since ${clock(keptFromUs)}` : "";
+  const since = keptFromUs > 0 ? ` since ${formatClock(keptFromUs)}` : "";
   return `${count(sent)}${since}${lost > 0 ? `, ${count(lost)} of them lost` : ""}`;
 }
 
-function batteryOf({ charge, isSimulated }: NodeFacts, { isOnMains }: ShownNode): string {
+function formatBattery({ charge, isSimulated }: NodeStatus, { isOnMains }: SiteNode): string {
   if (isOnMains) return "mains-powered";
   if (charge !== undefined) return `${percent(charge)} left`;
-  return isSimulated ? "not known" : AWAITED;
+  return isSimulated ? "not known" : PENDING;
 }
 
 /** Formats the largest shares: "listening for nothing 61 %, sleeping 30 %, sending 5 % (of 1.2 J)". */
-function spent(energyJ: readonly number[] | undefined): string {
+function formatEnergyBreakdown(energyJ: readonly number[] | undefined): string {
   const total = energyJ?.reduce((sum, one) => sum + one, 0) ?? 0;
   if (energyJ === undefined || total === 0) return "not known";
-  const parts = ENERGY.map((state, i) => [SPENT[state], energyJ[i]! / total] as const);
+  const parts = ENERGY_COLUMNS.map((state, i) => [STATE_LABELS[state], energyJ[i]! / total] as const);
   const told = parts
-    .filter(([, share]) => share >= LEAST_TOLD)
+    .filter(([, share]) => share >= MIN_LISTED_SHARE)
     .sort(([, a], [, b]) => b - a)
-    .slice(0, SPENT_MAX);
-  return `${told.map(([name, share]) => `${name} ${percent(share)}`).join(", ")} (of ${energy(total)})`;
+    .slice(0, MAX_LISTED_STATES);
+  return `${told.map(([name, share]) => `${name} ${percent(share)}`).join(", ")} (of ${formatEnergy(total)})`;
 }
 
 /** Shows one node, selected on a map or from a list. */
-export class Card {
+export class NodeInspector {
   readonly element: HTMLElement;
-  readonly #site: SiteShown;
+  readonly #site: SiteLayout;
   readonly #nodes: HTMLSelectElement;
   readonly #content = make("div", { class: "film-card", hidden: "" });
   readonly #tools: HTMLElement;
   readonly #changed: () => void;
-  readonly breaking: Breaking | undefined;
+  readonly faultMenu: FaultMenu | undefined;
   #told = "";
 
-  constructor(site: SiteShown, changed: () => void, { ofNode, ofAll }: Tools, breaking: Breaking | undefined) {
+  constructor(site: SiteLayout, onSelect: () => void, { ofNode, ofAll }: LayoutButtons, breaking: FaultMenu | undefined) {
     this.#site = site;
-    this.breaking = breaking;
-    this.#changed = changed;
+    this.faultMenu = breaking;
+    this.#changed = onSelect;
     const nodes = site.nodes.map(({ name }, i) => make("option", { value: `${i}` }, name));
     this.#nodes = make("select", {}, make("option", { value: "" }, "none"), ...nodes);
     this.#nodes.addEventListener("change", () => this.choose(this.node));
@@ -102,15 +102,15 @@ export class Card {
     this.#changed();
   }
 
-  show(shown: readonly Shown[], atUs: number): void {
+  show(shown: readonly DisplayedProtocol[], atUs: number): void {
     const { node } = this;
-    this.breaking?.show(node, atUs);
+    this.faultMenu?.show(node, atUs);
     this.#content.hidden = node === undefined;
     this.#tools.hidden = node === undefined;
     if (node === undefined) return;
     const { name, role, listens = "always" } = this.#site.nodes[node]!;
-    const table = tableOf(this.#site, shown, node, atUs);
-    const title = `${name}: ${ROLES[role]}, ${LISTENS[listens]}${troubleOf(this.#site, node, atUs)}`;
+    const table = renderTable(this.#site, shown, node, atUs);
+    const title = `${name}: ${ROLE_LABELS[role]}, ${LISTENING_LABELS[listens]}${formatNodeFaults(this.#site, node, atUs)}`;
     const told = `${title}${table.textContent}`;
     if (told === this.#told) return;
     this.#told = told;
@@ -119,15 +119,15 @@ export class Card {
 }
 
 /** One column per protocol. */
-function tableOf(site: SiteShown, shown: readonly Shown[], node: number, atUs: number): HTMLElement {
-  const facts = shown.map(({ recording }) => factsOf(recording, site, node, atUs));
+function renderTable(site: SiteLayout, shown: readonly DisplayedProtocol[], node: number, atUs: number): HTMLElement {
+  const statuses = shown.map(({ recording }) => nodeStatusAt(recording, site, node, atUs));
   const heads = shown.map(({ label }) => make("th", { scope: "col" }, label));
   const rows = ROWS.map(([title, of]) =>
     make(
       "tr",
       {},
       make("th", { scope: "row" }, title),
-      ...facts.map((one) => make("td", {}, of(one, site.nodes[node]!))),
+      ...statuses.map((one) => make("td", {}, of(one, site.nodes[node]!))),
     ),
   );
   return make("table", {}, make("thead", {}, make("tr", {}, make("td"), ...heads)), make("tbody", {}, ...rows));

@@ -1,6 +1,6 @@
 /** The animation's palette, derived from the page's theme. */
 
-export interface Colours {
+export interface AnimationColours {
   readonly ground: string;
   readonly ink: string;
   readonly soft: string;
@@ -13,10 +13,10 @@ export interface Colours {
 const NAMES = ["ground", "ink", "soft", "faint", "message", "alarm", "heard"] as const;
 
 /** Reads the palette from an element's CSS variables. */
-export function coloursOf(element: HTMLElement): Colours {
+export function readColours(element: HTMLElement): AnimationColours {
   const style = getComputedStyle(element);
   const entries = NAMES.map((name) => [name, style.getPropertyValue(`--film-${name}`).trim()]);
-  return Object.fromEntries(entries) as Colours;
+  return Object.fromEntries(entries) as AnimationColours;
 }
 
 /** Maps a phase, 0 … 1, to a hue, so that phase-locked nodes share a colour. */

@@ -1,57 +1,57 @@
 /** Playback controls: play, step, speed and time slider. */
-import { button, make, say } from "../dom.ts";
-import { coloursOf } from "./colours.ts";
-import { type Playhead, SPEEDS } from "./playhead.ts";
+import { button, make, setText } from "../dom.ts";
+import { readColours } from "./colours.ts";
+import { type Playhead, PLAYBACK_SPEEDS } from "./playhead.ts";
 import type { Recording } from "./recording.ts";
-import { clock, clockOf } from "./words.ts";
+import { formatClock, formatPlayhead } from "./words.ts";
 
-const STEPS = 2000;
+const SLIDER_STEPS = 2000;
 
-export interface ControlWishes {
+export interface PlaybackCallbacks {
   readonly play: () => void;
   readonly step: () => void;
   readonly speed: (speed: number) => void;
   readonly seek: (atUs: number) => void;
 }
 
-export class Controls {
+export class PlaybackControls {
   readonly element: HTMLElement;
   readonly #durationUs: number;
   readonly #play = make("button", { type: "button", class: "film-play" }, "Play");
   readonly #speed: HTMLSelectElement;
-  readonly #time = make("input", { type: "range", min: "0", max: `${STEPS}`, value: "0", "aria-label": "Time" });
+  readonly #time = make("input", { type: "range", min: "0", max: `${SLIDER_STEPS}`, value: "0", "aria-label": "Time" });
   readonly #clock = make("span", { class: "film-clock" });
   readonly #strip = make("canvas", { class: "film-strip", "aria-hidden": "true", height: "10" });
   /** Key of the timeline last drawn, to skip redrawing. */
   #marked = "";
 
-  constructor(durationUs: number, wishes: ControlWishes) {
+  constructor(durationUs: number, callbacks: PlaybackCallbacks) {
     this.#durationUs = durationUs;
-    const step = button("Step", wishes.step, { title: "To the next message or alarm" });
+    const step = button("Step", callbacks.step, { title: "To the next message or alarm" });
     this.#speed = make(
       "select",
       { "aria-label": "Speed" },
-      ...SPEEDS.map(({ label }, i) => make("option", { value: `${i}` }, label)),
+      ...PLAYBACK_SPEEDS.map(({ label }, i) => make("option", { value: `${i}` }, label)),
     );
     const row = make("div", { class: "film-row" }, this.#play, step, this.#speed, this.#clock);
     this.element = make("div", { class: "film-controls" }, this.#strip, this.#time, row);
-    this.#play.addEventListener("click", wishes.play);
-    this.#speed.addEventListener("change", () => wishes.speed(Number(this.#speed.value)));
-    this.#time.addEventListener("input", () => wishes.seek((this.#time.valueAsNumber / STEPS) * durationUs));
+    this.#play.addEventListener("click", callbacks.play);
+    this.#speed.addEventListener("change", () => callbacks.speed(Number(this.#speed.value)));
+    this.#time.addEventListener("input", () => callbacks.seek((this.#time.valueAsNumber / SLIDER_STEPS) * durationUs));
   }
 
   show({ atUs, isPlaying, speed }: Playhead): void {
-    say(this.#play, isPlaying ? "Pause" : "Play");
+    setText(this.#play, isPlaying ? "Pause" : "Play");
     this.#speed.value = `${speed}`;
-    this.#time.value = `${Math.round((atUs / this.#durationUs) * STEPS)}`;
-    this.#time.setAttribute("aria-valuetext", clock(atUs));
-    say(this.#clock, clockOf(atUs, this.#durationUs));
+    this.#time.value = `${Math.round((atUs / this.#durationUs) * SLIDER_STEPS)}`;
+    this.#time.setAttribute("aria-valuetext", formatClock(atUs));
+    setText(this.#clock, formatPlayhead(atUs, this.#durationUs));
   }
 
   /** Draws the simulated span and the alarms above the slider, highlighting missed ones. */
-  mark(recordings: readonly Recording[]): void {
+  drawTimeline(recordings: readonly Recording[]): void {
     const strip = this.#strip;
-    const colours = coloursOf(strip);
+    const colours = readColours(strip);
     const marked = [strip.clientWidth, colours.faint, ...recordings.map((one) => one.untilUs)].join();
     if (marked === this.#marked) return;
     this.#marked = marked;

@@ -1,26 +1,26 @@
 /** Finds the nodes whose observed route leads through a node that is down. */
-import type { SiteShown, Strike } from "../messages.ts";
-import { namesOf, strikesAt } from "./fault-words.ts";
+import type { SiteLayout, FaultInterval } from "../messages.ts";
+import { formatNodeNames, activeFaultsAt } from "./fault-words.ts";
 import type { Recording } from "./recording.ts";
-import { clock } from "./words.ts";
+import { formatClock } from "./words.ts";
 
 /** Our choice. */
-const HOPS_MAX = 16;
+const MAX_HOPS = 16;
 /** Newest first. Our choice: about a millisecond of work. */
-const ROWS_MAX = 100_000;
+const MAX_SCANNED_FRAMES = 100_000;
 const UNKNOWN = -1;
 
 /** Maps each cut-off node to the outage that causes it. Empty if all gateways are down, which is reported separately. */
-export function cutOffAt(site: SiteShown, recording: Recording, atUs: number): ReadonlyMap<number, Strike> {
-  const downs = new Map(strikesAt(site, atUs).flatMap((one) => (one.what === "down" ? [[one.node, one]] : [])));
-  const cutOff = new Map<number, Strike>();
+export function findCutOffNodes(site: SiteLayout, recording: Recording, atUs: number): ReadonlyMap<number, FaultInterval> {
+  const downs = new Map(activeFaultsAt(site, atUs).flatMap((one) => (one.what === "down" ? [[one.node, one]] : [])));
+  const cutOff = new Map<number, FaultInterval>();
   if (downs.size === 0 || site.nodes.every(({ role }, node) => role !== "gateway" || downs.has(node))) return cutOff;
   // With route repair, only frames sent since the outage show the current route.
   const fromUs = site.seeksRoutes ? Math.min(...Array.from(downs.values(), (one) => one.fromUs)) : 0;
   const next = nextHops(site, recording, fromUs, atUs);
   for (const node of next.keys()) {
     let at = node;
-    for (let hops = 0; hops < HOPS_MAX && at !== UNKNOWN && !downs.has(at); hops++) at = next[at]!;
+    for (let hops = 0; hops < MAX_HOPS && at !== UNKNOWN && !downs.has(at); hops++) at = next[at]!;
     const down = downs.get(at);
     if (down !== undefined && at !== node) cutOff.set(node, down);
   }
@@ -28,28 +28,28 @@ export function cutOffAt(site: SiteShown, recording: Recording, atUs: number): R
 }
 
 /** The destination of each node's latest frame with a reading of its own. */
-function nextHops({ nodes }: SiteShown, { frames }: Recording, fromUs: number, atUs: number): Int32Array {
+function nextHops({ nodes }: SiteLayout, { frames }: Recording, fromUs: number, atUs: number): Int32Array {
   const { from, to, origin, atUs: sentUs } = frames.columns;
   const next = new Int32Array(nodes.length).fill(UNKNOWN);
   const isKnown = new Uint8Array(nodes.length);
-  let open = nodes.length;
+  let remaining = nodes.length;
   const last = frames.before(atUs) - 1;
-  for (let row = last; row >= 0 && row > last - ROWS_MAX && open > 0 && sentUs[row]! >= fromUs; row--) {
+  for (let row = last; row >= 0 && row > last - MAX_SCANNED_FRAMES && remaining > 0 && sentUs[row]! >= fromUs; row--) {
     const node = from[row]!;
     if (isKnown[node] === 1 || origin[row] !== node) continue;
     isKnown[node] = 1;
     next[node] = to[row]!;
-    open--;
+    remaining--;
   }
   return next;
 }
 
 /** Formats "node-7 has been cut off since 12:34: its alarms would be missed."; "" if there is none. */
-export function cutOffWords(site: SiteShown, cutOff: ReadonlyMap<number, Strike>): string {
+export function formatCutOff(site: SiteLayout, cutOff: ReadonlyMap<number, FaultInterval>): string {
   if (cutOff.size === 0) return "";
   const strikes = [...cutOff.values()];
-  const since = clock(Math.min(...strikes.map(({ fromUs }) => fromUs)));
+  const since = formatClock(Math.min(...strikes.map(({ fromUs }) => fromUs)));
   const [has, its] = cutOff.size === 1 ? ["has", "its"] : ["have", "their"];
   const fate = strikes.some(({ untilUs }) => untilUs < Infinity) ? "late or missed" : "missed";
-  return `${namesOf(site, [...cutOff.keys()])} ${has} been cut off since ${since}: ${its} alarms would be ${fate}.`;
+  return `${formatNodeNames(site, [...cutOff.keys()])} ${has} been cut off since ${since}: ${its} alarms would be ${fate}.`;
 }

@@ -1,6 +1,6 @@
 /** Dragging of nodes on a map. A mouse drags any node; touch drags only the selected one, so that the page still scrolls. */
 
-export interface Grip {
+export interface DragTarget {
   /** The node at a point, in px. */
   readonly at: (x: number, y: number) => number | undefined;
   readonly isChosen: (node: number) => boolean;
@@ -12,38 +12,38 @@ export interface Grip {
 /** A smaller movement is a click. */
 const CLICK_PX = 5;
 
-interface Held {
+interface DragState {
   readonly node: number;
   x: number;
   y: number;
   isMoving: boolean;
 }
 
-export function letDrag(canvas: HTMLCanvasElement, grip: Grip): void {
-  let held: Held | undefined;
+export function enableNodeDrag(canvas: HTMLCanvasElement, target: DragTarget): void {
+  let drag: DragState | undefined;
   let hasDropped = false;
-  const isHeldBy = (event: PointerEvent, node: number) => event.pointerType === "mouse" || grip.isChosen(node);
+  const canDrag = (event: PointerEvent, node: number) => event.pointerType === "mouse" || target.isChosen(node);
 
   canvas.addEventListener("pointerdown", (event) => {
-    const node = grip.at(event.offsetX, event.offsetY);
-    if (node === undefined || event.button !== 0 || !isHeldBy(event, node)) return;
+    const node = target.at(event.offsetX, event.offsetY);
+    if (node === undefined || event.button !== 0 || !canDrag(event, node)) return;
     hasDropped = false;
-    held = { node, x: event.clientX, y: event.clientY, isMoving: false };
+    drag = { node, x: event.clientX, y: event.clientY, isMoving: false };
     canvas.setPointerCapture(event.pointerId);
   });
   canvas.addEventListener("pointermove", ({ clientX, clientY }) => {
-    if (held === undefined) return;
-    const [byX, byY] = [clientX - held.x, clientY - held.y];
-    held.isMoving ||= Math.hypot(byX, byY) > CLICK_PX;
-    if (!held.isMoving) return;
-    grip.move(held.node, byX, byY);
-    [held.x, held.y] = [clientX, clientY];
+    if (drag === undefined) return;
+    const [byX, byY] = [clientX - drag.x, clientY - drag.y];
+    drag.isMoving ||= Math.hypot(byX, byY) > CLICK_PX;
+    if (!drag.isMoving) return;
+    target.move(drag.node, byX, byY);
+    [drag.x, drag.y] = [clientX, clientY];
   });
   const release = () => {
-    const dropped = held?.isMoving === true ? held.node : undefined;
-    held = undefined;
+    const dropped = drag?.isMoving === true ? drag.node : undefined;
+    drag = undefined;
     hasDropped = dropped !== undefined;
-    if (dropped !== undefined) grip.drop(dropped);
+    if (dropped !== undefined) target.drop(dropped);
   };
   // Ignore the click that ends a drag: the page may have moved under the pointer.
   const ignoreOnce = (event: Event) => {
@@ -59,8 +59,8 @@ export function letDrag(canvas: HTMLCanvasElement, grip: Grip): void {
     (event) => {
       const { left, top } = canvas.getBoundingClientRect();
       const { clientX, clientY } = event.touches[0]!;
-      const node = grip.at(clientX - left, clientY - top);
-      if (node !== undefined && grip.isChosen(node)) event.preventDefault();
+      const node = target.at(clientX - left, clientY - top);
+      if (node !== undefined && target.isChosen(node)) event.preventDefault();
     },
     { passive: false },
   );

@@ -1,17 +1,17 @@
 /** A reading with its time. The queries below derive a node's status at an instant from a recording. */
-import { ENERGY, type SiteShown } from "../messages.ts";
-import { numberOf, RECEIVED, type Recording, UNKNOWN } from "./recording.ts";
+import { ENERGY_COLUMNS, type SiteLayout } from "../messages.ts";
+import { eventCode, OUTCOME_RECEIVED, type Recording, OUTCOME_UNKNOWN } from "./recording.ts";
 
-export interface Said {
+export interface TimedValue {
   readonly value: number;
   readonly atUs: number;
 }
 
-export interface NodeFacts {
+export interface NodeStatus {
   /** Its latest reading in the recorded window, if any. */
-  readonly measured: Said | undefined;
+  readonly measured: TimedValue | undefined;
   /** Its latest reading that reached the sink. */
-  readonly believed: Said | undefined;
+  readonly estimate: TimedValue | undefined;
   /** Start of the recorded window; `undefined` if the instant is outside it. */
   readonly keptFromUs: number | undefined;
   /** Messages sent in the window, and how many were lost. */
@@ -21,19 +21,19 @@ export interface NodeFacts {
   readonly isSimulated: boolean;
   /** 0 … 1; `undefined` if mains-powered or unknown. */
   readonly charge: number | undefined;
-  /** In the order of {@link ENERGY}, if known. */
+  /** In the order of {@link ENERGY_COLUMNS}, if known. */
   readonly energyJ: readonly number[] | undefined;
 }
 
-export function factsOf(recording: Recording, site: SiteShown, node: number, atUs: number): NodeFacts {
+export function nodeStatusAt(recording: Recording, site: SiteLayout, node: number, atUs: number): NodeStatus {
   const snapshot = recording.snapshots.at(atUs) ?? recording.snapshots.first;
   const charge = snapshot?.charge[node];
-  const energyJ = snapshot?.energyJ?.subarray(node * ENERGY.length, (node + 1) * ENERGY.length);
-  const [sent, lost] = sentBy(recording, node, atUs);
+  const energyJ = snapshot?.energyJ?.subarray(node * ENERGY_COLUMNS.length, (node + 1) * ENERGY_COLUMNS.length);
+  const [sent, lost] = countFrames(recording, node, atUs);
   return {
-    measured: lastSaid(recording, atUs, numberOf("sampled"), measuredBy(site, node)),
-    believed: beliefIn(recording, site, node, atUs),
-    keptFromUs: recording.keeps(atUs) ? recording.stretch.fromUs : undefined,
+    measured: findLastEvent(recording, atUs, eventCode("sampled"), isSampleOf(site, node)),
+    estimate: sinkEstimateAt(recording, site, node, atUs),
+    keptFromUs: recording.covers(atUs) ? recording.window.fromUs : undefined,
     sent,
     lost,
     isSimulated: recording.untilUs > 0,
@@ -49,21 +49,21 @@ export function measuredUs(
 ) {
   const { columns, length } = events;
   for (let row = events.before(beginUs); row < length; row++)
-    if (columns.node[row] === node && columns.what[row] === numberOf("sampled")) return columns.atUs[row]!;
+    if (columns.node[row] === node && columns.what[row] === eventCode("sampled")) return columns.atUs[row]!;
   return beginUs;
 }
 
 /** Returns the latest reading of a node that reached the sink. */
-export function beliefIn(recording: Recording, site: SiteShown, node: number, atUs: number): Said | undefined {
-  return lastSaid(recording, atUs, numberOf("delivered"), (row, columns) => {
+export function sinkEstimateAt(recording: Recording, site: SiteLayout, node: number, atUs: number): TimedValue | undefined {
+  return findLastEvent(recording, atUs, eventCode("delivered"), (row, columns) => {
     if (columns.origin[row] !== node) return false;
-    const learner = columns.node[row]!;
-    return site.listener === undefined ? site.nodes[learner]!.role === "gateway" : learner === site.listener;
+    const receiver = columns.node[row]!;
+    return site.listener === undefined ? site.nodes[receiver]!.role === "gateway" : receiver === site.listener;
   });
 }
 
 /** The trace has samples even while a node is down, so exclude those. */
-function measuredBy({ faults }: SiteShown, node: number) {
+function isSampleOf({ faults }: SiteLayout, node: number) {
   const downs = faults?.strikes.filter((one) => one.node === node && one.what === "down") ?? [];
   return (row: number, { node: who, atUs }: EventColumns) =>
     who[row] === node && !downs.some(({ fromUs, untilUs }) => fromUs <= atUs[row]! && atUs[row]! < untilUs);
@@ -71,27 +71,27 @@ function measuredBy({ faults }: SiteShown, node: number) {
 
 type EventColumns = Recording["events"]["columns"];
 
-function lastSaid(
+function findLastEvent(
   { events }: Recording,
   atUs: number,
   what: number,
-  fits: (row: number, columns: EventColumns) => boolean,
-): Said | undefined {
+  matches: (row: number, columns: EventColumns) => boolean,
+): TimedValue | undefined {
   const { columns } = events;
   for (let row = events.before(atUs + 1) - 1; row >= 0; row--) {
-    if (columns.what[row] !== what || !fits(row, columns)) continue;
+    if (columns.what[row] !== what || !matches(row, columns)) continue;
     return { value: columns.value[row]!, atUs: columns.atUs[row]! };
   }
   return undefined;
 }
 
-function sentBy({ frames }: Recording, node: number, atUs: number): readonly [sent: number, lost: number] {
+function countFrames({ frames }: Recording, node: number, atUs: number): readonly [sent: number, lost: number] {
   const { from, became } = frames.columns;
   let [sent, lost] = [0, 0];
   for (let row = frames.before(atUs + 1) - 1; row >= 0; row--) {
     if (from[row] !== node) continue;
     sent++;
-    if (became[row] !== RECEIVED && became[row] !== UNKNOWN) lost++;
+    if (became[row] !== OUTCOME_RECEIVED && became[row] !== OUTCOME_UNKNOWN) lost++;
   }
   return [sent, lost];
 }

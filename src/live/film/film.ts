@@ -1,61 +1,61 @@
 /** Plays an animation of two protocols side by side, on the same seed and clock. */
-import { make, onOtherSurroundings } from "../dom.ts";
-import type { Asked, Engine, ShownNode, SiteShown } from "../messages.ts";
-import type { Alarm } from "./alarms.ts";
-import { Arrangement } from "./arrangement.ts";
-import { Attention } from "./attention.ts";
-import { Breaking, type OnStruck } from "./breaking.ts";
-import { Card } from "./card.ts";
-import { type Chosen, protocolsOf } from "./chosen.ts";
-import { Controls } from "./controls.ts";
-import { countsAt, largestOf } from "./counters.ts";
-import type { Goal } from "./goal.ts";
+import { make, onResizeOrThemeChange } from "../dom.ts";
+import type { RunSpec, Engine, SiteNode, SiteLayout } from "../messages.ts";
+import type { RecordedAlarm } from "./alarms.ts";
+import { LayoutEditor } from "./arrangement.ts";
+import { AlarmFocus } from "./attention.ts";
+import { FaultMenu, type OnFaultsChanged } from "./breaking.ts";
+import { NodeInspector } from "./card.ts";
+import { type PlayerState, initialProtocols } from "./chosen.ts";
+import { PlaybackControls } from "./controls.ts";
+import { countsAt, maxCounters } from "./counters.ts";
+import type { AlarmGoal } from "./goal.ts";
 import { Legend } from "./legend.ts";
-import { Panel } from "./panel.ts";
-import { Playhead, SLOW, usualSpeed } from "./playhead.ts";
+import { ProtocolPanel } from "./panel.ts";
+import { Playhead, SLOW_MOTION, defaultPlaybackSpeed } from "./playhead.ts";
 import { Recording } from "./recording.ts";
-import { type Filming, film } from "./reels.ts";
-import { Headline, Progress } from "./status.ts";
-import { tellTimesBy } from "./words.ts";
+import { type RecordingSession, startRecording } from "./reels.ts";
+import { CaptionLine, ProgressLine } from "./status.ts";
+import { setTimeBase } from "./words.ts";
 
 /** Faster updates are unreadable. Our choice. */
-const NUMBERS_MS = 200;
+const TEXT_UPDATE_MS = 200;
 /** Limits the jump after the browser has paused. */
-const LONGEST_STEP_MS = 100;
+const MAX_STEP_MS = 100;
 /** Frame interval while the engine needs the CPU. Our choice: 30 frames a second look smooth. */
-const PICTURE_MS = 30;
+const BUSY_FRAME_MS = 30;
 /** When re-recording around an alarm, the part of the window before it, which shows earlier deliveries. Our choice. */
-const BEFORE_ALARM = 0.25;
+const PRE_ALARM_FRACTION = 0.25;
 
-export interface FilmOptions {
+export interface PlayerOptions {
   readonly engine: Engine;
-  readonly asked: Asked;
-  readonly site: SiteShown;
-  readonly chosen?: Chosen | undefined;
+  readonly asked: RunSpec;
+  readonly site: SiteLayout;
+  readonly chosen?: PlayerState | undefined;
   /** Enables moving nodes and adding gateways. */
-  readonly onPlaced?: ((nodes: readonly ShownNode[]) => void) | undefined;
+  readonly onPlaced?: ((nodes: readonly SiteNode[]) => void) | undefined;
   /** Enables fault injection. */
-  readonly onStruck?: OnStruck | undefined;
+  readonly onStruck?: OnFaultsChanged | undefined;
   /** The alarm to jump to. Default: the first. */
-  readonly goal?: Goal | undefined;
+  readonly goal?: AlarmGoal | undefined;
 }
 
-export class Film {
+export class AnimationPlayer {
   readonly #engine: Engine;
-  readonly #asked: Asked;
-  readonly #site: SiteShown;
-  readonly #arrangement: Arrangement;
-  readonly #panels: readonly Panel[];
-  readonly #filmings = new Map<Panel, Filming>();
+  readonly #asked: RunSpec;
+  readonly #site: SiteLayout;
+  readonly #arrangement: LayoutEditor;
+  readonly #panels: readonly ProtocolPanel[];
+  readonly #filmings = new Map<ProtocolPanel, RecordingSession>();
   readonly #playhead: Playhead;
-  readonly #controls: Controls;
-  readonly #headline = new Headline();
+  readonly #controls: PlaybackControls;
+  readonly #headline = new CaptionLine();
   readonly #legend: Legend;
-  readonly #progress: Progress;
-  readonly #card: Card;
+  readonly #progress: ProgressLine;
+  readonly #card: NodeInspector;
   readonly #calm = matchMedia("(prefers-reduced-motion: reduce)");
   readonly #ended = new AbortController();
-  readonly #attention: Attention;
+  readonly #attention: AlarmFocus;
   /** Playhead position before the settings changed. */
   readonly #beforeUs: number | undefined;
   #speed: number | undefined;
@@ -65,25 +65,25 @@ export class Film {
   #lastMs = 0;
   #numbersMs = 0;
 
-  constructor(place: HTMLElement, { engine, asked, site: given, chosen, onPlaced, onStruck, goal }: FilmOptions) {
+  constructor(container: HTMLElement, { engine, asked, site: given, chosen, onPlaced, onStruck, goal }: PlayerOptions) {
     this.#engine = engine;
     this.#asked = asked;
-    this.#arrangement = new Arrangement(given, onPlaced);
+    this.#arrangement = new LayoutEditor(given, onPlaced);
     const { site } = this.#arrangement;
     this.#site = site;
-    tellTimesBy(site.log);
-    this.#playhead = new Playhead(site.durationUs, usualSpeed(site));
-    this.#panels = protocolsOf(site, chosen).map((name) => this.#panelFor(name));
-    this.#attention = new Attention(site, this.#playhead, this.#panels, goal, onPlaced !== undefined);
-    const tools = this.#arrangement.tools(() => this.#card.node, this.#move);
-    const strike: OnStruck = (...faults) => {
+    setTimeBase(site.log);
+    this.#playhead = new Playhead(site.durationUs, defaultPlaybackSpeed(site));
+    this.#panels = initialProtocols(site, chosen).map((name) => this.#panelFor(name));
+    this.#attention = new AlarmFocus(site, this.#playhead, this.#panels, goal, onPlaced !== undefined);
+    const tools = this.#arrangement.createButtons(() => this.#card.node, this.#move);
+    const strike: OnFaultsChanged = (...faults) => {
       this.#hold();
       onStruck?.(...faults);
     };
-    const breaking = onStruck && new Breaking(site, strike, chosen?.isBreaking);
-    this.#card = new Card(site, () => this.#change(), tools, breaking);
-    this.#progress = new Progress(site.durationUs, () => this.#filmAll(this.#playhead.atUs));
-    this.#controls = new Controls(site.durationUs, {
+    const breaking = onStruck && new FaultMenu(site, strike, chosen?.isBreaking);
+    this.#card = new NodeInspector(site, () => this.#change(), tools, breaking);
+    this.#progress = new ProgressLine(site.durationUs, () => this.#filmAll(this.#playhead.atUs));
+    this.#controls = new PlaybackControls(site.durationUs, {
       play: () => this.#play(!this.#playhead.isPlaying),
       step: () => this.#step(),
       speed: (speed) => this.#setSpeed(speed),
@@ -92,13 +92,13 @@ export class Film {
     this.#legend = new Legend(site);
     const panels = make("div", { class: "film-panels" }, ...this.#panels.map(({ element }) => element));
     const below = [this.#legend, this.#controls, this.#progress, this.#card].map(({ element }) => element);
-    place.append(this.#headline.element, panels, ...below);
+    container.append(this.#headline.element, panels, ...below);
     this.#filmAll(typeof goal === "object" ? goal.keepFromUs : 0);
     const fit = () => {
       for (const panel of this.#panels) panel.map.fit();
       this.#change();
     };
-    onOtherSurroundings(place, fit, this.#ended.signal);
+    onResizeOrThemeChange(container, fit, this.#ended.signal);
     this.#beforeUs = chosen?.atUs;
     this.#card.choose(chosen?.node);
     if (chosen?.speed !== undefined) this.#setSpeed(chosen.speed);
@@ -106,16 +106,16 @@ export class Film {
     requestAnimationFrame(this.#tick);
   }
 
-  get chosen(): Chosen {
+  get chosen(): PlayerState {
     const protocols = this.#panels.map(({ protocol }) => protocol);
     const { atUs, isPlaying: plays } = this.#playhead;
-    const { node, breaking } = this.#card;
+    const { node, faultMenu: breaking } = this.#card;
     const isPlaying = this.#held ?? plays;
     return { protocols, speed: this.#speed, isPlaying, node, isBreaking: breaking?.isOpen, atUs };
   }
 
   /** The alarm to show after a change of settings. */
-  get goal(): Goal | undefined {
+  get goal(): AlarmGoal | undefined {
     return this.#attention.goal;
   }
 
@@ -124,16 +124,16 @@ export class Film {
     for (const { stop } of this.#filmings.values()) stop();
   }
 
-  #panelFor(protocol: string): Panel {
-    const panel: Panel = new Panel(this.#site, protocol, this.#blank(0), {
+  #panelFor(protocol: string): ProtocolPanel {
+    const panel: ProtocolPanel = new ProtocolPanel(this.#site, protocol, this.#blank(0), {
       node: (node) => this.#card.choose(node),
-      ...(this.#arrangement.isFree && { move: this.#move }),
-      drop: () => this.#arrangement.settle(),
+      ...(this.#arrangement.isEditable && { move: this.#move }),
+      drop: () => this.#arrangement.commit(),
       alarm: (alarm) => {
-        this.#attention.look(alarm);
+        this.#attention.focusOn(alarm);
         this.#approach(alarm);
       },
-      protocol: () => this.#film(panel, this.#filmings.get(panel)!.recording.stretch.fromUs),
+      protocol: () => this.#film(panel, this.#filmings.get(panel)!.recording.window.fromUs),
     });
     return panel;
   }
@@ -153,10 +153,10 @@ export class Film {
     for (const panel of this.#panels) this.#film(panel, keepFromUs);
   }
 
-  #film(panel: Panel, keepFromUs: number): void {
+  #film(panel: ProtocolPanel, keepFromUs: number): void {
     this.#filmings.get(panel)?.stop();
     panel.recording = this.#blank(keepFromUs);
-    this.#filmings.set(panel, film(this.#engine, this.#asked, panel.protocol, panel.recording));
+    this.#filmings.set(panel, startRecording(this.#engine, this.#asked, panel.protocol, panel.recording));
     this.#change();
   }
 
@@ -164,12 +164,12 @@ export class Film {
   #change(): void {
     this.#isStale = true;
     this.#numbersMs = 0;
-    this.#headline.hurry();
+    this.#headline.skipThrottle();
   }
 
   /** Starts at the previous position, or else just before the first alarm. */
   #begin(isPlaying = !this.#calm.matches): void {
-    if (this.#beforeUs === undefined) this.#playhead.approach(this.#site.firstAlarmUs ?? 0);
+    if (this.#beforeUs === undefined) this.#playhead.seekBefore(this.#site.firstAlarmUs ?? 0);
     else this.#playhead.atUs = Math.min(this.#beforeUs, this.#site.durationUs);
     this.#playhead.isPlaying = isPlaying;
     this.#change();
@@ -180,13 +180,13 @@ export class Film {
     this.#held ??= this.#playhead.isPlaying;
     for (const { stop } of this.#filmings.values()) stop();
     this.#playhead.isPlaying = false;
-    this.#attention.leave();
+    this.#attention.clear();
     this.#change();
   }
 
   #play(isPlaying: boolean): void {
     // Playing while held resumes without the change, which may have been rejected.
-    if (this.#held !== undefined) this.#filmAll(this.#panels[0]!.recording.stretch.fromUs);
+    if (this.#held !== undefined) this.#filmAll(this.#panels[0]!.recording.window.fromUs);
     this.#held = undefined;
     if (isPlaying && this.#playhead.atUs >= this.#site.durationUs) this.#playhead.atUs = 0;
     this.#playhead.isPlaying = isPlaying;
@@ -196,7 +196,7 @@ export class Film {
 
   /** Called after the viewer moves the playhead. */
   #wander(): void {
-    this.#attention.wander();
+    this.#attention.handleSeek();
     this.#change();
   }
 
@@ -215,21 +215,21 @@ export class Film {
   #step(): void {
     const { atUs } = this.#playhead;
     const nextUs = Math.min(...this.#panels.map(({ recording }) => recording.nextAfter(atUs)));
-    this.#playhead.speed = SLOW;
+    this.#playhead.speed = SLOW_MOTION;
     this.#playhead.isPlaying = false;
     if (nextUs < Infinity) this.#playhead.atUs = nextUs + this.#playhead.glowUs / 3;
     this.#wander();
   }
 
   /** Plays an alarm in real time. */
-  #approach({ node, beginUs }: Alarm): void {
+  #approach({ node, beginUs }: RecordedAlarm): void {
     this.#card.choose(node);
-    if (!this.#panels.every(({ recording }) => recording.keeps(beginUs))) {
-      const { fromUs, untilUs } = this.#panels[0]!.recording.stretch;
-      this.#filmAll(Math.max(0, beginUs - (untilUs - fromUs) * BEFORE_ALARM));
+    if (!this.#panels.every(({ recording }) => recording.covers(beginUs))) {
+      const { fromUs, untilUs } = this.#panels[0]!.recording.window;
+      this.#filmAll(Math.max(0, beginUs - (untilUs - fromUs) * PRE_ALARM_FRACTION));
     }
     const { measuredUs } = this.#attention;
-    this.#playhead.approachClosely(measuredUs, this.#speed);
+    this.#playhead.startCloseUp(measuredUs, this.#speed);
     // With reduced motion, jump straight to the alarm.
     if (this.#calm.matches) this.#playhead.atUs = measuredUs;
     this.#playhead.isPlaying = !this.#calm.matches;
@@ -240,12 +240,12 @@ export class Film {
     if (this.#ended.signal.aborted) return;
     requestAnimationFrame(this.#tick);
     const simulatedUs = this.#simulatedUs;
-    if (simulatedUs < this.#site.durationUs && nowMs - this.#lastMs < PICTURE_MS) return;
-    const elapsedMs = Math.min(LONGEST_STEP_MS, nowMs - this.#lastMs);
+    if (simulatedUs < this.#site.durationUs && nowMs - this.#lastMs < BUSY_FRAME_MS) return;
+    const elapsedMs = Math.min(MAX_STEP_MS, nowMs - this.#lastMs);
     this.#lastMs = nowMs;
     const hasMoved = this.#playhead.advance(elapsedMs, simulatedUs);
     if (hasMoved || this.#isStale) this.#draw();
-    if (nowMs - this.#numbersMs >= NUMBERS_MS) this.#tell(nowMs);
+    if (nowMs - this.#numbersMs >= TEXT_UPDATE_MS) this.#tell(nowMs);
   };
 
   /** The time up to which all panels are simulated. */
@@ -261,14 +261,14 @@ export class Film {
   }
 
   #sentence(): string {
-    return this.#held === undefined ? this.#attention.sentence() : "The network is simulated again, with this change …";
+    return this.#held === undefined ? this.#attention.caption() : "The network is simulated again, with this change …";
   }
 
   /** Updates counters and captions. */
   #tell(nowMs: number): void {
     this.#numbersMs = nowMs;
-    const isSought = this.#attention.goal === "missed";
-    const hasArrived = this.#attention.pursue();
+    const wasSeekingMiss = this.#attention.goal === "missed";
+    const hasArrived = this.#attention.resolveGoal();
     if (hasArrived) {
       const { alarm } = this.#attention;
       if (alarm === undefined) this.#begin();
@@ -278,20 +278,20 @@ export class Film {
     const { alarm, before } = this.#attention;
     const recordings = this.#panels.map(({ recording }) => recording);
     const counts = recordings.map((recording) => countsAt(recording, atUs));
-    const largest = largestOf(counts);
+    const largest = maxCounters(counts);
     this.#panels.forEach((panel, i) => {
-      panel.tell(atUs, counts[i]!, largest);
+      panel.update(atUs, counts[i]!, largest);
       panel.explain(alarm, before.get(panel.protocol));
     });
-    this.#legend.tell(recordings);
+    this.#legend.update(recordings);
     this.#controls.show(this.#playhead);
-    this.#controls.mark(recordings);
+    this.#controls.drawTimeline(recordings);
     const filmings = [...this.#filmings.values()];
-    const wait = this.#attention.wait(filmings);
-    this.#progress.tell(filmings, atUs, wait !== undefined);
+    const wait = this.#attention.waitText(filmings);
+    this.#progress.update(filmings, atUs, wait !== undefined);
     this.#card.show(this.#panels, atUs);
-    this.#headline.tell(nowMs, () => this.#sentence(), wait ?? this.#attention.hint());
+    this.#headline.update(nowMs, () => this.#sentence(), wait ?? this.#attention.hint());
     // The explanation may have pushed the animation out of view.
-    if (isSought && hasArrived) this.#headline.element.scrollIntoView({ block: "nearest" });
+    if (wasSeekingMiss && hasArrived) this.#headline.element.scrollIntoView({ block: "nearest" });
   }
 }

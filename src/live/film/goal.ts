@@ -1,11 +1,11 @@
-import type { SiteShown } from "../messages.ts";
-import type { Alarm } from "./alarms.ts";
+import type { SiteLayout } from "../messages.ts";
+import type { RecordedAlarm } from "./alarms.ts";
 import { measuredUs } from "./facts.ts";
-import { becameOf, type Shown } from "./sentences.ts";
-import { clock } from "./words.ts";
+import { formatAlarmOutcome, type DisplayedProtocol } from "./sentences.ts";
+import { formatClock } from "./words.ts";
 
 /** An alarm followed across changes of settings. It recurs because sensor readings do not depend on them. */
-export interface Followed {
+export interface FollowedAlarm {
   /** By name, since adding a gateway renumbers the nodes. */
   readonly node: string;
   readonly beginUs: number;
@@ -18,10 +18,10 @@ export interface Followed {
 }
 
 /** The alarm to jump to; "missed" is the first one that the first protocol missed. */
-export type Goal = "missed" | Followed;
+export type AlarmGoal = "missed" | FollowedAlarm;
 
 /** Finds the goal's alarm; `undefined` if not yet simulated, `null` if there is none. */
-export function alarmFor(goal: Goal, site: SiteShown, [first]: readonly Shown[]): Alarm | undefined | null {
+export function findGoalAlarm(goal: AlarmGoal, site: SiteLayout, [first]: readonly DisplayedProtocol[]): RecordedAlarm | undefined | null {
   const { alarms, untilUs } = first!.recording;
   const isOver = untilUs >= site.durationUs;
   if (goal === "missed") return alarms.list.find(({ missedUs }) => missedUs < Infinity) ?? (isOver ? null : undefined);
@@ -32,33 +32,33 @@ export function alarmFor(goal: Goal, site: SiteShown, [first]: readonly Shown[])
 }
 
 /** Caption while searching for the alarm. */
-export function lookingFor(goal: Goal, [first]: readonly Shown[]): string {
+export function formatSearching(goal: AlarmGoal, [first]: readonly DisplayedProtocol[]): string {
   if (goal === "missed") return `Looking for an alarm that ${first!.label} missed …`;
-  return `The same alarm with the new settings: ${goal.node} at ${clock(goal.beginUs)} …`;
+  return `The same alarm with the new settings: ${goal.node} at ${formatClock(goal.beginUs)} …`;
 }
 
 /** Caption if the alarm does not occur. */
-export function noneFor(goal: Goal, [first]: readonly Shown[]): string {
+export function formatNotFound(goal: AlarmGoal, [first]: readonly DisplayedProtocol[]): string {
   if (goal === "missed") return `${first!.label} missed no alarm in this run.`;
-  return `The changed run has no alarm of ${goal.node} at ${clock(goal.beginUs)}.`;
+  return `The changed run has no alarm of ${goal.node} at ${formatClock(goal.beginUs)}.`;
 }
 
 /**
  * Describes an alarm so that the next animation can find it.
  * @param before the alarm followed so far
  */
-export function followed(alarm: Alarm, site: SiteShown, shown: readonly Shown[], before?: Followed): Followed {
+export function followAlarm(alarm: RecordedAlarm, site: SiteLayout, shown: readonly DisplayedProtocol[], before?: FollowedAlarm): FollowedAlarm {
   const node = site.nodes[alarm.node]!.name;
   const isSame = before?.node === node && before.beginUs === alarm.beginUs;
   const now = shown.flatMap(({ protocol, recording }): readonly (readonly [string, string])[] => {
-    const became = becameOf(recording.alarms.like(alarm), recording.untilUs);
+    const became = formatAlarmOutcome(recording.alarms.findSame(alarm), recording.untilUs);
     return became === undefined ? [] : [[protocol, became]];
   });
   return {
     node,
     beginUs: alarm.beginUs,
     measuredUs: measuredUs(shown[0]!.recording, alarm),
-    keepFromUs: shown[0]!.recording.stretch.fromUs,
+    keepFromUs: shown[0]!.recording.window.fromUs,
     before: new Map([...now, ...(isSame ? before.before : [])]),
   };
 }

@@ -1,8 +1,8 @@
 /** The animation's legend. It lists only the symbols that occur. */
 import { make } from "../dom.ts";
-import type { SiteShown } from "../messages.ts";
+import type { SiteLayout } from "../messages.ts";
 import type { Recording } from "./recording.ts";
-import { listening } from "./still.ts";
+import { listeningMode } from "./still.ts";
 
 const SVG = "http://www.w3.org/2000/svg";
 
@@ -38,7 +38,7 @@ const SHAPES = {
 type Shape = keyof typeof SHAPES;
 
 /** Entries that appear once a recording contains their symbol. */
-const MOVING: readonly (readonly [shape: Shape, text: string, isIn: (recording: Recording) => boolean])[] = [
+const DYNAMIC_ENTRIES: readonly (readonly [shape: Shape, text: string, isIn: (recording: Recording) => boolean])[] = [
   ["message", "reading on its way", ({ has }) => has.readings],
   ["other", "other radio traffic", ({ has }) => has.others],
   ["cut off", "cut off", ({ has }) => has.cutOff],
@@ -51,39 +51,39 @@ export class Legend {
   readonly element = make("ul", { class: "film-legend", "aria-label": "What the marks mean" });
   readonly #moving: readonly { readonly element: HTMLElement; readonly isIn: (recording: Recording) => boolean }[];
 
-  constructor(site: SiteShown) {
-    this.#moving = MOVING.map(([shape, text, isIn]) => {
-      const said = shape === "message" && site.writes ? "message on its way" : text;
-      return { element: entry(shape, said), isIn };
+  constructor(site: SiteLayout) {
+    this.#moving = DYNAMIC_ENTRIES.map(([shape, text, isIn]) => {
+      const label = shape === "message" && site.writes ? "message on its way" : text;
+      return { element: createEntry(shape, label), isIn };
     });
-    const computing = site.writes ? [entry("heard", "computes")] : [];
-    this.element.append(...standing(site), ...computing, ...this.#moving.map(({ element }) => element));
+    const computing = site.writes ? [createEntry("heard", "computes")] : [];
+    this.element.append(...staticEntries(site), ...computing, ...this.#moving.map(({ element }) => element));
     for (const { element } of this.#moving) element.hidden = true;
   }
 
   /** Reveals the entries that now occur. */
-  tell(recordings: readonly Recording[]): void {
+  update(recordings: readonly Recording[]): void {
     for (const { element, isIn } of this.#moving) if (element.hidden) element.hidden = !recordings.some(isIn);
   }
 }
 
 /** Entries for gateways, duty-cycling modes and faults. */
-function standing({ nodes, faults }: SiteShown): readonly HTMLElement[] {
+function staticEntries({ nodes, faults }: SiteLayout): readonly HTMLElement[] {
   const others = nodes.filter(({ role }) => role !== "gateway");
-  const ways = new Set(others.map(listening));
+  const modes = new Set(others.map(listeningMode));
   const strikes = new Set(faults?.strikes.map(({ what }) => what));
-  const always = ways.size === 1 ? "node" : "always listens";
+  const always = modes.size === 1 ? "node" : "always listens";
   return [
-    ...(others.length < nodes.length ? [entry("gateway", "gateway")] : []),
-    ...(ways.has("always") ? [entry("always", always)] : []),
-    ...(ways.has("now and then") ? [entry("now and then", "listens now and then")] : []),
-    ...(ways.has("asleep") ? [entry("asleep", "sleeps")] : []),
-    ...(strikes.has("down") ? [entry("down", "down")] : []),
-    ...(strikes.has("jammed") ? [entry("jammed", "jammed")] : []),
+    ...(others.length < nodes.length ? [createEntry("gateway", "gateway")] : []),
+    ...(modes.has("always") ? [createEntry("always", always)] : []),
+    ...(modes.has("now and then") ? [createEntry("now and then", "listens now and then")] : []),
+    ...(modes.has("asleep") ? [createEntry("asleep", "sleeps")] : []),
+    ...(strikes.has("down") ? [createEntry("down", "down")] : []),
+    ...(strikes.has("jammed") ? [createEntry("jammed", "jammed")] : []),
   ];
 }
 
-function entry(shape: Shape, text: string): HTMLElement {
+function createEntry(shape: Shape, text: string): HTMLElement {
   const picture = document.createElementNS(SVG, "svg");
   for (const [tag, attributes] of SHAPES[shape]) {
     const part = document.createElementNS(SVG, tag);

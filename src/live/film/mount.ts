@@ -1,18 +1,18 @@
 /** Mounts an animation in a page. */
-import { dress, make, say } from "../dom.ts";
-import type { Asked, Engine, Scene, ShownNode } from "../messages.ts";
-import type { OnStruck } from "./breaking.ts";
-import { Film } from "./film.ts";
-import { STYLE } from "./style.ts";
+import { addStyleSheet, make, setText } from "../dom.ts";
+import type { RunSpec, Engine, Scene, SiteNode } from "../messages.ts";
+import type { OnFaultsChanged } from "./breaking.ts";
+import { AnimationPlayer } from "./film.ts";
+import { ANIMATION_STYLE } from "./style.ts";
 
 /** Handle of a mounted animation. Calling it unmounts the animation. */
-export interface Showing {
+export interface AnimationHandle {
   (): void;
   /**
    * Shows the scenario with other settings, keeping the viewer's choices. After {@link AnimationHandle.watch} the scene's seed stays in
    * effect, since a missed alarm recurs only with that seed.
    */
-  readonly show: (asked: Asked) => void;
+  readonly show: (asked: RunSpec) => void;
   /**
    * Shows a scene and jumps to the first alarm that its first protocol missed. Give the what-if panel `scene.asked` too, so that both
    * agree.
@@ -25,40 +25,40 @@ export interface Showing {
  * @param onPlaced enables moving nodes and adding gateways; called with all nodes
  * @param onStruck enables fault injection; called with the new faults
  */
-export function mountFilm(
-  place: HTMLElement,
+export function mountAnimation(
+  container: HTMLElement,
   engine: Engine,
-  asked: Asked,
-  onPlaced?: (nodes: readonly ShownNode[]) => void,
-  onStruck?: OnStruck,
-): Showing {
-  dress(STYLE);
-  place.classList.add("film");
-  const said = make("p", { role: "status" }, "Preparing the animation …");
+  asked: RunSpec,
+  onPlaced?: (nodes: readonly SiteNode[]) => void,
+  onStruck?: OnFaultsChanged,
+): AnimationHandle {
+  addStyleSheet(ANIMATION_STYLE);
+  container.classList.add("film");
+  const status = make("p", { role: "status" }, "Preparing the animation …");
   const unlike = make("p", { class: "film-note" });
   const stage = make("div");
-  place.append(said, unlike, stage);
-  let film: Film | undefined;
+  container.append(status, unlike, stage);
+  let player: AnimationPlayer | undefined;
   let stop = () => {};
   /** Seed of the most recent scene. */
-  let seed: Pick<Asked, "seed"> = {};
+  let seed: Pick<RunSpec, "seed"> = {};
 
-  const open = (next: Asked, scene?: Scene) => {
+  const open = (next: RunSpec, scene?: Scene) => {
     stop();
     stop = engine.ask({ kind: "open", asked: next }, (answer) => {
-      if (answer.kind === "refused") say(said, answer.problems.join(" "));
+      if (answer.kind === "refused") setText(status, answer.problems.join(" "));
       if (answer.kind !== "site") return;
-      say(said, "");
-      say(unlike, next.unlike ?? "");
-      const focused = controlsIn(stage).indexOf(document.activeElement as HTMLElement);
+      setText(status, "");
+      setText(unlike, next.unlike ?? "");
+      const focused = focusableControls(stage).indexOf(document.activeElement as HTMLElement);
       const first = next.protocols && { protocols: next.protocols };
-      const chosen = scene === undefined ? (film?.chosen ?? first) : { protocols: scene.protocols };
-      const goal = scene === undefined ? film?.goal : "missed";
-      film?.end();
+      const chosen = scene === undefined ? (player?.chosen ?? first) : { protocols: scene.protocols };
+      const goal = scene === undefined ? player?.goal : "missed";
+      player?.end();
       // Keep the height until the new maps are sized, or the page would scroll.
       stage.style.minHeight = `${stage.offsetHeight}px`;
       stage.replaceChildren();
-      film = new Film(stage, {
+      player = new AnimationPlayer(stage, {
         engine,
         asked: next,
         site: answer,
@@ -73,16 +73,16 @@ export function mountFilm(
         }),
       );
       // Keep the focus on the same button, for repeated moves.
-      controlsIn(stage)[focused]?.focus({ preventScroll: true });
+      focusableControls(stage)[focused]?.focus({ preventScroll: true });
     });
   };
   const end = () => {
     stop();
-    film?.end();
-    place.classList.remove("film");
-    place.replaceChildren();
+    player?.end();
+    container.classList.remove("film");
+    container.replaceChildren();
   };
-  const show = (next: Asked) => open({ ...next, ...seed });
+  const show = (next: RunSpec) => open({ ...next, ...seed });
   const watch = (scene: Scene) => {
     seed = scene.asked.seed === undefined ? {} : { seed: scene.asked.seed };
     open(scene.asked, scene);
@@ -91,4 +91,4 @@ export function mountFilm(
   return Object.assign(end, { show, watch });
 }
 
-const controlsIn = (element: HTMLElement) => [...element.querySelectorAll<HTMLElement>("button,select,input")];
+const focusableControls = (element: HTMLElement) => [...element.querySelectorAll<HTMLElement>("button,select,input")];

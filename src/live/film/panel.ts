@@ -1,44 +1,44 @@
 /** One protocol's panel in the animation: selector, counters, map and alarm outcomes. */
-import { make, say } from "../dom.ts";
-import type { SiteShown } from "../messages.ts";
-import type { Alarm, Alarms } from "./alarms.ts";
-import { Counters, type Counts } from "./counters.ts";
-import { type MapWishes, NodeMap } from "./map.ts";
+import { make, setText } from "../dom.ts";
+import type { SiteLayout } from "../messages.ts";
+import type { RecordedAlarm, AlarmLog } from "./alarms.ts";
+import { CounterBars, type CounterValues } from "./counters.ts";
+import { type MapCallbacks, NodeMap } from "./map.ts";
 import type { Recording } from "./recording.ts";
-import { becameOf } from "./sentences.ts";
+import { formatAlarmOutcome } from "./sentences.ts";
 import type { Snapshot } from "./snapshots.ts";
-import { FULL } from "./still.ts";
-import { Story } from "./story.ts";
-import { clock } from "./words.ts";
+import { FULL_CHARGE } from "./still.ts";
+import { ExplanationView } from "./story.ts";
+import { formatClock } from "./words.ts";
 
-export interface PanelWishes extends MapWishes {
-  readonly alarm: (alarm: Alarm) => void;
+export interface PanelCallbacks extends MapCallbacks {
+  readonly alarm: (alarm: RecordedAlarm) => void;
   readonly protocol: () => void;
 }
 
-export class Panel {
+export class ProtocolPanel {
   readonly element: HTMLElement;
-  readonly #site: SiteShown;
+  readonly #site: SiteLayout;
   readonly #choice: HTMLSelectElement;
   readonly map: NodeMap;
-  readonly #counters: Counters;
-  readonly #missed: MissedAlarms;
-  readonly #became = new Became();
-  readonly #story: Story;
+  readonly #counters: CounterBars;
+  readonly #missed: MissedAlarmButton;
+  readonly #became = new AlarmOutcomeLine();
+  readonly #story: ExplanationView;
   readonly #note = make("p", { class: "film-note" });
   #recording: Recording;
 
-  constructor(site: SiteShown, protocol: string, recording: Recording, wishes: PanelWishes) {
+  constructor(site: SiteLayout, protocol: string, recording: Recording, callbacks: PanelCallbacks) {
     this.#site = site;
     this.#recording = recording;
     const options = site.protocols.map(({ name, label }) => make("option", { value: name }, label));
     this.#choice = make("select", { "aria-label": "Protocol" }, ...options);
     this.#choice.value = protocol;
-    this.#choice.addEventListener("change", wishes.protocol);
-    this.map = new NodeMap(site, recording, wishes);
-    this.#counters = new Counters(site);
-    this.#missed = new MissedAlarms(wishes.alarm);
-    this.#story = new Story(site);
+    this.#choice.addEventListener("change", callbacks.protocol);
+    this.map = new NodeMap(site, recording, callbacks);
+    this.#counters = new CounterBars(site);
+    this.#missed = new MissedAlarmButton(callbacks.alarm);
+    this.#story = new ExplanationView(site);
     const parts = [this.#counters, this.map, { element: this.#note }, this.#became, this.#story, this.#missed];
     const elements = parts.map(({ element }) => element);
     this.element = make("section", { class: "film-panel" }, make("h3", {}, this.#choice), ...elements);
@@ -66,55 +66,55 @@ export class Panel {
    * @param alarm from any protocol's run; `undefined` clears the text
    * @param before its outcome under earlier settings, if any
    */
-  explain(alarm: Alarm | undefined, before: string | undefined): void {
-    this.#became.tell(this.#site, this.#recording, alarm, before);
+  explain(alarm: RecordedAlarm | undefined, before: string | undefined): void {
+    this.#became.update(this.#site, this.#recording, alarm, before);
     // The alarm may come from another protocol's run, with another outcome.
-    const own = alarm && (this.#recording.alarms.like(alarm) ?? { ...alarm, heardUs: Infinity, missedUs: Infinity });
-    this.#story.tell(this.#recording, own);
-    this.#missed.tell(this.#recording.alarms, alarm);
+    const own = alarm && (this.#recording.alarms.findSame(alarm) ?? { ...alarm, heardUs: Infinity, missedUs: Infinity });
+    this.#story.update(this.#recording, own);
+    this.#missed.update(this.#recording.alarms, alarm);
   }
 
   /** @param largest the maxima over all panels */
-  tell(atUs: number, counts: Counts, largest: Counts): void {
-    say(this.#note, noteOn(this.#recording.snapshots.at(atUs)));
+  update(atUs: number, counts: CounterValues, largest: CounterValues): void {
+    setText(this.#note, mapFootnote(this.#recording.snapshots.at(atUs)));
     this.#counters.show(counts, largest);
   }
 }
 
 /** The line below a map with the focused alarm's current and previous outcome. */
-class Became {
+class AlarmOutcomeLine {
   readonly element = make("p", { class: "film-became", hidden: "" });
 
-  tell(site: SiteShown, recording: Recording, alarm: Alarm | undefined, before: string | undefined): void {
+  update(site: SiteLayout, recording: Recording, alarm: RecordedAlarm | undefined, before: string | undefined): void {
     this.element.hidden = alarm === undefined;
     if (alarm === undefined) return;
-    const known = becameOf(recording.alarms.like(alarm), recording.untilUs);
+    const known = formatAlarmOutcome(recording.alarms.findSame(alarm), recording.untilUs);
     this.element.dataset.now = known?.split(" ")[0] ?? "";
     const now = known ?? "being simulated …";
-    const name = `${site.nodes[alarm.node]!.name} at ${clock(alarm.beginUs)}`;
+    const name = `${site.nodes[alarm.node]!.name} at ${formatClock(alarm.beginUs)}`;
     const isOther = before !== undefined && before !== now;
     const asBefore = before === now ? ", as before" : "";
-    say(this.element, isOther ? `${name}. Before: ${before}. Now: ${now}.` : `${name}: ${now}${asBefore}.`);
+    setText(this.element, isOther ? `${name}. Before: ${before}. Now: ${now}.` : `${name}: ${now}${asBefore}.`);
   }
 }
 
 /** Button that cycles through a protocol's missed alarms. */
-class MissedAlarms {
+class MissedAlarmButton {
   readonly element = make("button", { type: "button", class: "film-missed", hidden: "" });
-  #next: Alarm | undefined;
+  #next: RecordedAlarm | undefined;
 
-  constructor(show: (alarm: Alarm) => void) {
+  constructor(show: (alarm: RecordedAlarm) => void) {
     this.element.addEventListener("click", () => show(this.#next!));
   }
 
   /** @param shown the focused alarm */
-  tell(alarms: Alarms, shown: Alarm | undefined): void {
+  update(alarms: AlarmLog, shown: RecordedAlarm | undefined): void {
     const missed = alarms.list.filter(({ missedUs }) => missedUs < Infinity);
-    const now = shown === undefined ? -1 : missed.indexOf(alarms.like(shown)!);
+    const now = shown === undefined ? -1 : missed.indexOf(alarms.findSame(shown)!);
     const next = now + 1 < missed.length ? now + 1 : 0;
     this.#next = missed[next];
     this.element.hidden = missed.length === 0 || (missed.length === 1 && now === 0);
-    say(
+    setText(
       this.element,
       missed.length === 1 ? "See the missed alarm" : `See missed alarm ${next + 1} of ${missed.length}`,
     );
@@ -122,10 +122,10 @@ class MissedAlarms {
 }
 
 /** Explains phase colours and battery arcs, if present. */
-function noteOn(snapshot: Snapshot | undefined): string {
+function mapFootnote(snapshot: Snapshot | undefined): string {
   const notes = [
     snapshot?.phase === undefined ? "" : "Nodes of one colour wake at the same phase.",
-    snapshot?.charge.some((charge) => charge <= FULL) ? "The arc around a node is what its battery has left." : "",
+    snapshot?.charge.some((charge) => charge <= FULL_CHARGE) ? "The arc around a node is what its battery has left." : "",
   ];
   return notes.join(" ").trim();
 }

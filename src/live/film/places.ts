@@ -1,7 +1,7 @@
 /** Node positions on the canvas, in px. */
-import type { ShownNode } from "../messages.ts";
+import type { SiteNode } from "../messages.ts";
 
-export interface Places {
+export interface MapProjection {
   readonly x: Float32Array;
   readonly y: Float32Array;
   /** Radius of an ordinary node. */
@@ -13,16 +13,16 @@ export interface Places {
 }
 
 /** Height over width. Our choice. */
-const FLATTEST = 0.3;
-const TALLEST = 0.7;
-const LARGEST_PX = 7;
-const SMALLEST_PX = 1.4;
+const MIN_ASPECT = 0.3;
+const MAX_ASPECT = 0.7;
+const MAX_RADIUS_PX = 7;
+const MIN_RADIUS_PX = 1.4;
 /** Our choice. */
-const OF_ROOM = 0.16;
+const RADIUS_PER_SPACING = 0.16;
 /** Room for labels around the outermost nodes. */
 const MARGIN_PX = 24;
 /** Large enough for a finger. */
-const REACH_PX = 22;
+const HIT_RADIUS_PX = 22;
 
 interface Box {
   readonly left: number;
@@ -31,7 +31,7 @@ interface Box {
   readonly height: number;
 }
 
-function boxOf(nodes: readonly ShownNode[]): Box {
+function boundingBox(nodes: readonly SiteNode[]): Box {
   let [left, bottom, right, top] = [Infinity, Infinity, -Infinity, -Infinity];
   for (const { x, y } of nodes) {
     left = Math.min(left, x);
@@ -43,41 +43,41 @@ function boxOf(nodes: readonly ShownNode[]): Box {
 }
 
 /** Returns the canvas height for a given width. */
-export function heightFor(nodes: readonly ShownNode[], widthPx: number): number {
-  const { width, height } = boxOf(nodes);
+export function mapHeightPx(nodes: readonly SiteNode[], widthPx: number): number {
+  const { width, height } = boundingBox(nodes);
   const share = width > 0 ? height / width : 1;
   const roomPx = widthPx - 2 * MARGIN_PX;
-  return Math.round(2 * MARGIN_PX + roomPx * Math.min(TALLEST, Math.max(FLATTEST, share)));
+  return Math.round(2 * MARGIN_PX + roomPx * Math.min(MAX_ASPECT, Math.max(MIN_ASPECT, share)));
 }
 
 /** Fits the nodes into a canvas with one scale for both axes, north up. */
-export function placesIn(nodes: readonly ShownNode[], widthPx: number, heightPx: number): Places {
-  const box = boxOf(nodes);
+export function projectNodes(nodes: readonly SiteNode[], widthPx: number, heightPx: number): MapProjection {
+  const box = boundingBox(nodes);
   const [roomX, roomY] = [widthPx - 2 * MARGIN_PX, heightPx - 2 * MARGIN_PX];
   const scale = Math.min(box.width > 0 ? roomX / box.width : Infinity, box.height > 0 ? roomY / box.height : Infinity);
   const pxPerMetre = scale === Infinity ? 0 : scale;
-  const place = (from: number, extent: number, roomPx: number, pxPer: number) => (value: number) =>
+  const project = (from: number, extent: number, roomPx: number, pxPer: number) => (value: number) =>
     MARGIN_PX + roomPx / 2 + (value - from - extent / 2) * pxPer;
-  const apartPx = Math.sqrt((roomX * roomY) / Math.max(1, nodes.length));
+  const spacingPx = Math.sqrt((roomX * roomY) / Math.max(1, nodes.length));
   return {
     x: Float32Array.from(
       nodes.map(({ x }) => x),
-      place(box.left, box.width, roomX, pxPerMetre),
+      project(box.left, box.width, roomX, pxPerMetre),
     ),
     y: Float32Array.from(
       nodes.map(({ y }) => y),
-      place(box.bottom, box.height, roomY, -pxPerMetre),
+      project(box.bottom, box.height, roomY, -pxPerMetre),
     ),
-    radius: Math.min(LARGEST_PX, Math.max(SMALLEST_PX, apartPx * OF_ROOM)),
+    radius: Math.min(MAX_RADIUS_PX, Math.max(MIN_RADIUS_PX, spacingPx * RADIUS_PER_SPACING)),
     width: widthPx,
     pxPerMetre,
   };
 }
 
 /** Returns the node nearest to a point, if any is within reach. */
-export function nodeAt({ x, y }: Places, atX: number, atY: number): number | undefined {
+export function nodeAt({ x, y }: MapProjection, atX: number, atY: number): number | undefined {
   let nearest: number | undefined;
-  let least = REACH_PX * REACH_PX;
+  let least = HIT_RADIUS_PX * HIT_RADIUS_PX;
   for (let node = 0; node < x.length; node++) {
     const distance = (x[node]! - atX) ** 2 + (y[node]! - atY) ** 2;
     if (distance >= least) continue;

@@ -1,5 +1,5 @@
 /** Playback position and speed of an animation. */
-import type { SiteShown } from "../messages.ts";
+import type { SiteLayout } from "../messages.ts";
 
 const US_PER_MS = 1000;
 const US_PER_S = 1e6;
@@ -12,7 +12,7 @@ export interface Speed {
 }
 
 /** From slow motion, which shows single hops, to the whole run in 20 s. */
-export const SPEEDS: readonly Speed[] = [
+export const PLAYBACK_SPEEDS: readonly Speed[] = [
   { label: "slow motion", factor: () => 0.02 },
   { label: "real time", factor: () => 1 },
   { label: "10 ×", factor: () => 10 },
@@ -20,30 +20,30 @@ export const SPEEDS: readonly Speed[] = [
   { label: "600 ×", factor: () => 600 },
   { label: "all in 20 s", factor: (durationUs) => Math.max(1, durationUs / US_PER_MS / WHOLE_RUN_MS) },
 ];
-export const SLOW = 0;
+export const SLOW_MOTION = 0;
 const REAL_TIME = 1;
-const USUAL = [2, 3, 4] as const;
+const DEFAULT_SPEED_CANDIDATES = [2, 3, 4] as const;
 
 /** Real time for which a message is visible. Our choice: shorter flickers, longer blurs. */
 const GLOW_MS = 500;
 /** Our choice. */
-const LONGEST_S = 1200;
+const MAX_WATCH_S = 1200;
 /** Language model runs up to this length play in real time. Our choice. */
-const READ_US = 120e6;
+const MAX_REAL_TIME_RUN_US = 120e6;
 /** Real time played before an alarm. Our choice: enough to find it on the map. */
 const RUN_UP_MS = 1500;
 /** Real time to buffer after catching up with the simulation, to avoid stutter. Our choice. */
-const AHEAD_MS = 1000;
+const BUFFER_MS = 1000;
 /** How long an alarm is played in real time. Our choice: by then most messages have arrived or been dropped. */
-const CLOSE_US = 5e6;
+const CLOSE_UP_US = 5e6;
 
 /** Chooses a speed with about one reading per node and second, and a bounded playing time. */
-export function usualSpeed({ samplePeriodUs = 0, durationUs, writes }: SiteShown): number {
+export function defaultPlaybackSpeed({ samplePeriodUs = 0, durationUs, writes }: SiteLayout): number {
   // Tokens appear at the pace that a user would see.
-  if (writes && durationUs <= READ_US) return REAL_TIME;
-  const wanted = Math.max(samplePeriodUs, durationUs / LONGEST_S) / US_PER_S;
-  const away = (speed: number) => Math.abs(Math.log(SPEEDS[speed]!.factor(durationUs) / wanted));
-  return USUAL.reduce((best, speed) => (away(speed) < away(best) ? speed : best));
+  if (writes && durationUs <= MAX_REAL_TIME_RUN_US) return REAL_TIME;
+  const targetFactor = Math.max(samplePeriodUs, durationUs / MAX_WATCH_S) / US_PER_S;
+  const logDistance = (speed: number) => Math.abs(Math.log(PLAYBACK_SPEEDS[speed]!.factor(durationUs) / targetFactor));
+  return DEFAULT_SPEED_CANDIDATES.reduce((best, speed) => (logDistance(speed) < logDistance(best) ? speed : best));
 }
 
 export class Playhead {
@@ -76,7 +76,7 @@ export class Playhead {
   }
 
   get factor(): number {
-    return SPEEDS[this.speed]!.factor(this.#durationUs);
+    return PLAYBACK_SPEEDS[this.speed]!.factor(this.#durationUs);
   }
 
   /** Simulated time for which a message is visible. */
@@ -85,7 +85,7 @@ export class Playhead {
   }
 
   /** Seeks to shortly before an instant. */
-  approach(atUs: number): void {
+  seekBefore(atUs: number): void {
     this.atUs = Math.max(0, atUs - RUN_UP_MS * US_PER_MS * this.factor);
   }
 
@@ -93,11 +93,11 @@ export class Playhead {
    * Seeks to shortly before an instant and plays it in real time.
    * @param after the speed afterwards
    */
-  approachClosely(atUs: number, after = this.#usual): void {
+  startCloseUp(atUs: number, after = this.#usual): void {
     this.speed = REAL_TIME;
     this.#speedAfter = after;
-    this.#closeUntilUs = atUs + CLOSE_US;
-    this.approach(atUs);
+    this.#closeUntilUs = atUs + CLOSE_UP_US;
+    this.seekBefore(atUs);
   }
 
   /**
@@ -107,7 +107,7 @@ export class Playhead {
   advance(elapsedMs: number, simulatedUs: number): boolean {
     if (!this.isPlaying) return false;
     const beforeUs = this.atUs;
-    const enoughUs = beforeUs + (this.#isWaiting ? AHEAD_MS * US_PER_MS * this.factor : 0);
+    const enoughUs = beforeUs + (this.#isWaiting ? BUFFER_MS * US_PER_MS * this.factor : 0);
     this.#isWaiting = simulatedUs < Math.min(this.#durationUs, enoughUs);
     if (this.#isWaiting) return false;
     const atUs = Math.min(simulatedUs, beforeUs + elapsedMs * US_PER_MS * this.factor);

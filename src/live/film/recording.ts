@@ -1,33 +1,33 @@
 /** The recording of one protocol's run, assembled from the engine's trace chunks. */
-import { EVENT, EVENTS, FRAME, OUTCOME, OUTCOMES, type Reel } from "../messages.ts";
-import { Alarms } from "./alarms.ts";
+import { EVENT_COLUMNS, EVENT_KINDS, FRAME_COLUMNS, OUTCOME_COLUMNS, OUTCOME_KINDS, type TraceChunk } from "../messages.ts";
+import { AlarmLog } from "./alarms.ts";
 import { Snapshots } from "./snapshots.ts";
-import { Table } from "./table.ts";
+import { ColumnTable } from "./table.ts";
 
 /** Per table; about 50 MB per protocol. Our choice. */
-export const ROWS_MAX = 1_000_000;
+export const MAX_RECORDED_ROWS = 1_000_000;
 /** Our choice. */
-const ALARMS_MAX = 20_000;
+const MAX_ALARMS = 20_000;
 
-type What = (typeof EVENTS)[number];
+type EventKind = (typeof EVENT_KINDS)[number];
 
 /** A frame whose outcome has not been reported. */
-export const UNKNOWN = 255;
-export const RECEIVED = OUTCOMES.indexOf("received");
-const COLLISION = OUTCOMES.indexOf("collision");
-const TO_ALL = -1;
+export const OUTCOME_UNKNOWN = 255;
+export const OUTCOME_RECEIVED = OUTCOME_KINDS.indexOf("received");
+const COLLISION = OUTCOME_KINDS.indexOf("collision");
+const BROADCAST = -1;
 const NO_ROW = -1;
 /**
  * A reply this soon is an ACK and is not shown: IEEE 802.15.4-2020, 6.7.2, allows nothing else before it, and the turnaround time is 192
  * µs.
  */
-const ACKNOWLEDGED_US = 200;
+const ACK_WINDOW_US = 200;
 /** Per node; abstract links allow several at once. Our choice. */
-const UNDER_WAY = 8;
+const MAX_IN_FLIGHT = 8;
 
-export const numberOf = (what: What) => EVENTS.indexOf(what);
+export const eventCode = (what: EventKind) => EVENT_KINDS.indexOf(what);
 
-export interface Stretch {
+export interface RecordedWindow {
   readonly fromUs: number;
   readonly untilUs: number;
 }
@@ -35,12 +35,12 @@ export interface Stretch {
 export class Recording {
   /** End of the simulated time. */
   untilUs = 0;
-  readonly alarms = new Alarms();
+  readonly alarms = new AlarmLog();
   readonly snapshots: Snapshots;
   /** Alarm explanations by node and onset. */
   readonly #stories = new Map<string, readonly string[]>();
-  /** Transmissions. `became` indexes {@link OUTCOMES}: the outcome at the addressee, or the best one for a broadcast. */
-  readonly frames = new Table({
+  /** Transmissions. `became` indexes {@link OUTCOME_KINDS}: the outcome at the addressee, or the best one for a broadcast. */
+  readonly frames = new ColumnTable({
     atUs: new Float64Array(),
     from: new Int32Array(),
     to: new Int32Array(),
@@ -49,7 +49,7 @@ export class Recording {
     /** Row of the sender's previous transmission. */
     previous: new Int32Array(),
   });
-  readonly losses = new Table({
+  readonly losses = new ColumnTable({
     atUs: new Float64Array(),
     node: new Int32Array(),
     what: new Uint8Array(),
@@ -57,7 +57,7 @@ export class Recording {
     to: new Int32Array(),
   });
   /** Samples, publications and deliveries. */
-  readonly events = new Table({
+  readonly events = new ColumnTable({
     atUs: new Float64Array(),
     node: new Int32Array(),
     what: new Uint8Array(),
@@ -83,7 +83,7 @@ export class Recording {
   readonly #acknowledgedUs: Float64Array;
 
   /** @param keepFromUs earlier traffic is counted but not recorded */
-  constructor(nodes: number, durationUs: number, keepFromUs = 0, rowsMax = ROWS_MAX) {
+  constructor(nodes: number, durationUs: number, keepFromUs = 0, rowsMax = MAX_RECORDED_ROWS) {
     this.snapshots = new Snapshots(durationUs);
     this.#keepFromUs = keepFromUs;
     this.#rowsMax = rowsMax;
@@ -94,12 +94,12 @@ export class Recording {
   }
 
   /** The interval whose messages are recorded. */
-  get stretch(): Stretch {
+  get window(): RecordedWindow {
     return { fromUs: this.#keepFromUs, untilUs: Math.min(this.untilUs, this.#endUs) };
   }
 
   /** Whether an instant is recorded, or will be once it is simulated. */
-  keeps(atUs: number): boolean {
+  covers(atUs: number): boolean {
     return atUs >= this.#keepFromUs && atUs < this.#endUs;
   }
 
@@ -108,32 +108,32 @@ export class Recording {
   }
 
   /** Appends the next chunk. */
-  add(reel: Reel): void {
-    const isKept = !this.isFull && reel.untilUs > this.#keepFromUs;
-    this.#addFrames(reel, isKept);
-    if (reel.untilUs <= this.#keepFromUs) this.#sentBefore = this.#sent;
-    this.#addEvents(reel, isKept);
-    for (const { node, beginUs, sentences } of reel.stories ?? []) this.#stories.set(`${node} ${beginUs}`, sentences);
-    this.snapshots.add(reel, this.#sent);
-    this.untilUs = reel.untilUs;
+  add(chunk: TraceChunk): void {
+    const isRecorded = !this.isFull && chunk.untilUs > this.#keepFromUs;
+    this.#addFrames(chunk, isRecorded);
+    if (chunk.untilUs <= this.#keepFromUs) this.#sentBefore = this.#sent;
+    this.#addEvents(chunk, isRecorded);
+    for (const { node, beginUs, sentences } of chunk.stories ?? []) this.#stories.set(`${node} ${beginUs}`, sentences);
+    this.snapshots.add(chunk, this.#sent);
+    this.untilUs = chunk.untilUs;
     const rows = Math.max(this.frames.length, this.events.length, this.losses.length);
-    if (isKept && (rows >= this.#rowsMax || this.alarms.list.length >= ALARMS_MAX)) this.#endUs = reel.untilUs;
+    if (isRecorded && (rows >= this.#rowsMax || this.alarms.list.length >= MAX_ALARMS)) this.#endUs = chunk.untilUs;
   }
 
   /** Why an alarm was detected or missed, if known yet. */
-  storyOf({ node, beginUs }: { readonly node: number; readonly beginUs: number }): readonly string[] | undefined {
+  explanationOf({ node, beginUs }: { readonly node: number; readonly beginUs: number }): readonly string[] | undefined {
     return this.#stories.get(`${node} ${beginUs}`);
   }
 
   /** Cumulative number of transmissions at an instant. */
   sentAt(atUs: number): number {
-    const { fromUs, untilUs } = this.stretch;
+    const { fromUs, untilUs } = this.window;
     if (atUs >= fromUs && atUs <= untilUs) return this.#sentBefore + this.frames.before(atUs);
-    return Math.round(this.snapshots.between(atUs, "sent") ?? 0);
+    return Math.round(this.snapshots.interpolate(atUs, "sent") ?? 0);
   }
 
   /** Cumulative number of tokens at an instant. */
-  writtenAt(atUs: number): number {
+  tokensAt(atUs: number): number {
     const after = this.#tokensUs.findIndex((tokenUs) => tokenUs > atUs);
     return after < 0 ? this.#tokensUs.length : after;
   }
@@ -151,16 +151,16 @@ export class Recording {
     return Math.min(messageUs, this.alarms.list.find(({ beginUs }) => beginUs > atUs)?.beginUs ?? Infinity);
   }
 
-  #addFrames({ frames, outcomes }: Reel, isKept: boolean): void {
+  #addFrames({ frames, outcomes }: TraceChunk, isRecorded: boolean): void {
     let next = 0;
-    for (let i = 0; i < frames.length; i += FRAME.length) {
-      for (; isKept && next < outcomes.length && outcomes[next]! <= frames[i]!; next += OUTCOME.length)
+    for (let i = 0; i < frames.length; i += FRAME_COLUMNS.length) {
+      for (; isRecorded && next < outcomes.length && outcomes[next]! <= frames[i]!; next += OUTCOME_COLUMNS.length)
         this.#addOutcome(outcomes, next);
       if (this.#isAcknowledgement(frames, i)) continue;
       this.#sent++;
-      if (isKept) this.#addFrame(frames, i);
+      if (isRecorded) this.#addFrame(frames, i);
     }
-    for (; isKept && next < outcomes.length; next += OUTCOME.length) this.#addOutcome(outcomes, next);
+    for (; isRecorded && next < outcomes.length; next += OUTCOME_COLUMNS.length) this.#addOutcome(outcomes, next);
   }
 
   #isAcknowledgement(frames: Float64Array, at: number): boolean {
@@ -168,7 +168,7 @@ export class Recording {
     const endUs = atUs + frames[at + 1]!;
     const from = frames[at + 2]!;
     const to = frames[at + 3]!;
-    const isAnswer = to !== TO_ALL && this.#lastTo[to] === from && atUs - this.#lastEndUs[to]! <= ACKNOWLEDGED_US;
+    const isAnswer = to !== BROADCAST && this.#lastTo[to] === from && atUs - this.#lastEndUs[to]! <= ACK_WINDOW_US;
     if (isAnswer && atUs >= this.#lastEndUs[to]!) {
       this.#acknowledgedUs[from] = endUs;
       return true;
@@ -189,7 +189,7 @@ export class Recording {
     this.#knowsOrigins ||= frames[at + 5]! >= 0;
     if (this.hasReading(row)) this.has.readings = true;
     else this.has.others = true;
-    columns.became[row] = UNKNOWN;
+    columns.became[row] = OUTCOME_UNKNOWN;
     columns.previous[row] = this.#lastFrame[from]!;
     this.#lastFrame[from] = row;
   }
@@ -206,18 +206,18 @@ export class Recording {
       const row = this.#frameFor(from, receiver, atUs);
       if (row === NO_ROW) return;
       const { to, became } = this.frames.columns;
-      const isForAll = to[row] === TO_ALL;
-      isCopy = isForAll;
-      if (!isForAll || became[row] !== RECEIVED) became[row] = what;
+      const isBroadcast = to[row] === BROADCAST;
+      isCopy = isBroadcast;
+      if (!isBroadcast || became[row] !== OUTCOME_RECEIVED) became[row] = what;
       // A broadcast counts as lost only in a collision, not at sleeping or distant nodes.
-      if (what === RECEIVED || (isForAll && what !== COLLISION)) return;
+      if (what === OUTCOME_RECEIVED || (isBroadcast && what !== COLLISION)) return;
     }
     const loss = this.losses.add();
     const { columns } = this.losses;
     columns.atUs[loss] = atUs;
     columns.node[loss] = receiver;
     columns.what[loss] = what;
-    columns.to[loss] = isCopy ? TO_ALL : receiver;
+    columns.to[loss] = isCopy ? BROADCAST : receiver;
   }
 
   /**
@@ -227,25 +227,25 @@ export class Recording {
   #frameFor(from: number, receiver: number, atUs: number): number {
     const { columns } = this.frames;
     let row = this.#lastFrame[from]!;
-    for (let tries = 0; row !== NO_ROW && tries < UNDER_WAY; tries++, row = columns.previous[row]!) {
+    for (let tries = 0; row !== NO_ROW && tries < MAX_IN_FLIGHT; tries++, row = columns.previous[row]!) {
       const to = columns.to[row]!;
-      const isOpen = tries === 0 || columns.became[row] === UNKNOWN;
-      if (isOpen && (to === TO_ALL || to === receiver) && columns.atUs[row]! <= atUs) return row;
+      const isOpen = tries === 0 || columns.became[row] === OUTCOME_UNKNOWN;
+      if (isOpen && (to === BROADCAST || to === receiver) && columns.atUs[row]! <= atUs) return row;
     }
     return NO_ROW;
   }
 
-  #addEvents({ events }: Reel, isKept: boolean): void {
-    for (let i = 0; i < events.length; i += EVENT.length) {
+  #addEvents({ events }: TraceChunk, isRecorded: boolean): void {
+    for (let i = 0; i < events.length; i += EVENT_COLUMNS.length) {
       const atUs = events[i]!;
       const node = events[i + 1]!;
       const what = events[i + 2]!;
       const value = events[i + 3]!;
-      if (EVENTS[what] === "token") {
+      if (EVENT_KINDS[what] === "token") {
         this.#tokensUs.push(atUs);
         continue;
       }
-      if (this.#isOfAlarm(EVENTS[what]!, node, atUs, value) || !isKept) continue;
+      if (this.#isOfAlarm(EVENT_KINDS[what]!, node, atUs, value) || !isRecorded) continue;
       const row = this.events.add();
       const { columns } = this.events;
       columns.atUs[row] = atUs;
@@ -256,7 +256,7 @@ export class Recording {
     }
   }
 
-  #isOfAlarm(what: What, node: number, atUs: number, value: number): boolean {
+  #isOfAlarm(what: EventKind, node: number, atUs: number, value: number): boolean {
     if (what === "alarm begins") this.alarms.begin(node, atUs, value);
     else if (what === "alarm ends") this.alarms.end(node, atUs);
     else if (what === "heard") this.alarms.decide(node, value, "heardUs", atUs);

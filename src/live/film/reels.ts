@@ -1,22 +1,22 @@
 /** Streams a protocol's trace from the engine into a recording, with estimates of the remaining time. */
-import type { Asked, Engine } from "../messages.ts";
+import type { RunSpec, Engine } from "../messages.ts";
 import type { Recording } from "./recording.ts";
 
-export interface Filming {
+export interface RecordingSession {
   readonly recording: Recording;
   /** Estimated time until an instant is simulated; `undefined` if not yet known. */
   readonly msUntil: (atUs: number) => number | undefined;
   /** Estimated time to simulate from the start to an instant; NaN if not yet known. */
-  readonly msAgain: (atUs: number) => number;
+  readonly msToRerun: (atUs: number) => number;
   /** The engine's errors, if it rejected the request. */
   readonly problems: () => readonly string[];
   readonly stop: () => void;
 }
 
 /** Recent chunks used for the estimate, since the first are slower. Our choice. */
-const RECENT = 8;
+const RATE_WINDOW = 8;
 
-export function film(engine: Engine, asked: Asked, protocol: string, recording: Recording): Filming {
+export function startRecording(engine: Engine, asked: RunSpec, protocol: string, recording: Recording): RecordingSession {
   let problems: readonly string[] = [];
   let beganMs: number | undefined;
   let tookMs = Number.NaN;
@@ -29,7 +29,7 @@ export function film(engine: Engine, asked: Asked, protocol: string, recording: 
       recording.add(answer);
       tookMs = nowMs - beganMs;
       recent.push([nowMs, answer.untilUs]);
-      if (recent.length > RECENT) recent.shift();
+      if (recent.length > RATE_WINDOW) recent.shift();
     }
     if (answer.kind === "refused") problems = answer.problems;
   });
@@ -39,5 +39,5 @@ export function film(engine: Engine, asked: Asked, protocol: string, recording: 
     const [[fromMs, fromUs], [toMs, toUs]] = [recent[0] ?? [0, 0], recent.at(-1) ?? [0, 0]];
     return toUs > fromUs ? ((toMs - fromMs) / (toUs - fromUs)) * (atUs - toUs) : undefined;
   };
-  return { recording, msUntil, msAgain, problems: () => problems, stop };
+  return { recording, msUntil, msToRerun: msAgain, problems: () => problems, stop };
 }

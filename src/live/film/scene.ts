@@ -1,13 +1,13 @@
 /** Collects the marks of a recording that are visible at an instant. Arrays are reused, since this runs for every animation frame. */
-import type { Alarm } from "./alarms.ts";
-import { numberOf, type Recording } from "./recording.ts";
+import type { RecordedAlarm } from "./alarms.ts";
+import { eventCode, type Recording } from "./recording.ts";
 
 /** Per kind; more are slow and unreadable. Our choice. */
-const MARKS_MAX = 3000;
+const MAX_MARKS = 3000;
 /** Newest first. Our choice: about a millisecond of work. */
-const ROWS_MAX = 100_000;
-const TO_ALL = -1;
-const DELIVERED = numberOf("delivered");
+const MAX_SCANNED_ROWS = 100_000;
+const BROADCAST = -1;
+const DELIVERED = eventCode("delivered");
 
 /** Marks in columns; the first `count` entries are valid. */
 export interface Marks {
@@ -19,7 +19,7 @@ export interface Marks {
   readonly age: Float32Array;
 }
 
-export interface Scene {
+export interface VisibleMarks {
   /** Frames that carry readings, the newest per node pair. */
   readonly readings: Marks;
   /** Other traffic: polls, replies, beacons. */
@@ -27,21 +27,21 @@ export interface Scene {
   /** Lost frames, at the node that lost them. */
   readonly losses: Marks;
   /** Nodes that received another node's reading. */
-  readonly learnt: Marks;
+  readonly deliveries: Marks;
   /** Active alarms. */
-  readonly alarms: Alarm[];
+  readonly alarms: RecordedAlarm[];
 }
 
-const noMarks = (): Marks => ({
+const emptyMarks = (): Marks => ({
   count: 0,
-  node: new Int32Array(MARKS_MAX),
-  to: new Int32Array(MARKS_MAX),
-  age: new Float32Array(MARKS_MAX),
+  node: new Int32Array(MAX_MARKS),
+  to: new Int32Array(MAX_MARKS),
+  age: new Float32Array(MAX_MARKS),
 });
 
 /** Extracts the visible marks from a recording. */
-export class Viewer {
-  readonly #scene: Scene = { readings: noMarks(), others: noMarks(), losses: noMarks(), learnt: noMarks(), alarms: [] };
+export class MarkCollector {
+  readonly #scene: VisibleMarks = { readings: emptyMarks(), others: emptyMarks(), losses: emptyMarks(), deliveries: emptyMarks(), alarms: [] };
   readonly #recording: Recording;
   /** Per node: the last destination seen, and in which pass. */
   readonly #seenTo: Int32Array;
@@ -58,25 +58,25 @@ export class Viewer {
    * Returns the marks at an instant, valid until the next call.
    * @param glowUs how long a message stays visible
    */
-  at(atUs: number, glowUs: number): Scene {
+  at(atUs: number, glowUs: number): VisibleMarks {
     const { frames, losses, events, alarms } = this.#recording;
     const scene = this.#scene;
     const { from, to } = frames.columns;
-    for (const [marks, haveReadings] of [
+    for (const [marks, withReading] of [
       [scene.readings, true],
       [scene.others, false],
     ] as const) {
       const sender = (row: number) =>
-        this.#recording.hasReading(row) === haveReadings && this.#isNew(from[row]!, to[row]!) && from[row]!;
+        this.#recording.hasReading(row) === withReading && this.#isNew(from[row]!, to[row]!) && from[row]!;
       this.#collect(marks, frames, atUs, glowUs, sender, to);
     }
     const { node: lostAt, to: lostFor } = losses.columns;
-    const loser = (row: number) => this.#isNew(lostAt[row]!, lostFor[row]!) && lostAt[row]!;
-    this.#collect(scene.losses, losses, atUs, glowUs, loser, lostFor);
+    const lossNode = (row: number) => this.#isNew(lostAt[row]!, lostFor[row]!) && lostAt[row]!;
+    this.#collect(scene.losses, losses, atUs, glowUs, lossNode, lostFor);
     const { node, what, origin } = events.columns;
-    const learner = (row: number) =>
-      what[row] === DELIVERED && origin[row] !== node[row] && this.#isNew(node[row]!, TO_ALL) && node[row]!;
-    this.#collect(scene.learnt, events, atUs, glowUs, learner);
+    const receiver = (row: number) =>
+      what[row] === DELIVERED && origin[row] !== node[row] && this.#isNew(node[row]!, BROADCAST) && node[row]!;
+    this.#collect(scene.deliveries, events, atUs, glowUs, receiver);
     scene.alarms.length = 0;
     for (const alarm of alarms.list) {
       if (alarm.beginUs > atUs) break;
@@ -106,13 +106,13 @@ export class Viewer {
     marks.count = 0;
     const times = table.columns.atUs;
     const last = table.before(atUs + 1) - 1;
-    for (let row = last; row >= 0 && row > last - ROWS_MAX && marks.count < MARKS_MAX; row--) {
+    for (let row = last; row >= 0 && row > last - MAX_SCANNED_ROWS && marks.count < MAX_MARKS; row--) {
       const age = (atUs - times[row]!) / glowUs;
       if (age >= 1) return;
       const node = nodeOf(row);
       if (node === false) continue;
       marks.node[marks.count] = node;
-      marks.to[marks.count] = to === undefined ? TO_ALL : to[row]!;
+      marks.to[marks.count] = to === undefined ? BROADCAST : to[row]!;
       marks.age[marks.count++] = age;
     }
   }

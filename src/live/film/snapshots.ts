@@ -1,11 +1,11 @@
 /** Node state at the end of each trace chunk: charge, energy, phase and transmission count. */
-import { ENERGY, type Reel } from "../messages.ts";
+import { ENERGY_COLUMNS, type TraceChunk } from "../messages.ts";
 
 /** Our choice: the number of chunks that the engine cuts a run into. */
-const SNAPSHOTS_MAX = 200;
+const MAX_SNAPSHOTS = 200;
 
 /** Snapshots over which processor load is averaged, to keep it readable. Our choice. */
-const SHORTLY = 5;
+const LOAD_WINDOW = 5;
 
 export interface Snapshot {
   readonly atUs: number;
@@ -26,11 +26,11 @@ export class Snapshots {
   readonly #leastApartUs: number;
 
   constructor(durationUs: number) {
-    this.#leastApartUs = durationUs / SNAPSHOTS_MAX;
+    this.#leastApartUs = durationUs / MAX_SNAPSHOTS;
   }
 
-  add(reel: Reel, sent: number): void {
-    const { untilUs: atUs, charge, phase, energyJ, computedUs } = reel;
+  add(chunk: TraceChunk, sent: number): void {
+    const { untilUs: atUs, charge, phase, energyJ, computedUs } = chunk;
     const snapshot = {
       atUs,
       sent,
@@ -56,18 +56,18 @@ export class Snapshots {
   }
 
   /** Interpolates a total linearly, from zero at the start of the run. */
-  between(atUs: number, total: "sent" | "batteriesJ"): number | undefined {
+  interpolate(atUs: number, total: "sent" | "batteriesJ"): number | undefined {
     const after = this.#after(atUs);
     const [from, to] = [this.#list[after - 1], this.#list[after]];
-    const [fromUs, had] = from === undefined ? [0, 0] : [from.atUs, from[total]];
-    if (to === undefined || had === undefined) return had;
-    return had + ((to[total] ?? had) - had) * ((atUs - fromUs) / (to.atUs - fromUs));
+    const [fromUs, start] = from === undefined ? [0, 0] : [from.atUs, from[total]];
+    if (to === undefined || start === undefined) return start;
+    return start + ((to[total] ?? start) - start) * ((atUs - fromUs) / (to.atUs - fromUs));
   }
 
   /** Fraction of the recent past in which a node computed; 0 if unknown. */
-  computing(node: number, atUs: number): number {
+  busyShare(node: number, atUs: number): number {
     const last = Math.min(this.#after(atUs), this.#list.length - 1);
-    const [from, to] = [this.#list[last - SHORTLY], this.#list[last]];
+    const [from, to] = [this.#list[last - LOAD_WINDOW], this.#list[last]];
     if (to?.computedUs === undefined) return 0;
     return (to.computedUs[node]! - (from?.computedUs?.[node] ?? 0)) / (to.atUs - (from?.atUs ?? 0));
   }
@@ -82,6 +82,6 @@ export class Snapshots {
 function drawnByBatteries(energyJ: Float64Array, charge: Float64Array): number {
   let sumJ = 0;
   for (let i = 0; i < energyJ.length; i++)
-    if (!Number.isNaN(charge[Math.floor(i / ENERGY.length)]!)) sumJ += energyJ[i]!;
+    if (!Number.isNaN(charge[Math.floor(i / ENERGY_COLUMNS.length)]!)) sumJ += energyJ[i]!;
   return sumJ;
 }

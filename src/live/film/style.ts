@@ -1,5 +1,5 @@
 /** CSS of the animation. Uses the page's colour variables if defined. */
-export const STYLE = `
+export const ANIMATION_STYLE = `
 .film{--film-ground:var(--background,#fff);--film-ink:var(--ink,#1f2328);--film-soft:var(--soft-ink,#57606a);--film-faint:var(--grid,#e3e6ea);
 --film-message:var(--c0,#0072b2);--film-alarm:var(--c1,#d55e00);--film-heard:var(--c2,#009e73);color:var(--film-ink)}
 .film button,.film select{font:inherit;font-size:.9rem;color:inherit;background:var(--film-ground);border:1px solid var(--film-faint);border-radius:.4rem;padding:.3rem .7rem;min-height:2.2rem;max-width:100%}

@@ -7,16 +7,16 @@ interface Columns {
   readonly [name: string]: Column;
 }
 
-const FIRST_ROWS = 1024;
+const INITIAL_CAPACITY = 1024;
 
 /** Rows in time order. */
-export class Table<Shape extends Columns> {
+export class ColumnTable<Shape extends Columns> {
   columns: Shape;
   length = 0;
 
   /** @param empty an empty array for each column */
   constructor(empty: Shape) {
-    this.columns = resized(empty, FIRST_ROWS);
+    this.columns = resized(empty, INITIAL_CAPACITY);
   }
 
   /**

@@ -1,32 +1,32 @@
 /** Formats times and numbers for the animation. */
-import { clockBy } from "../../experiment/explain/times.ts";
+import { createTimeFormatter } from "../../experiment/explain/times.ts";
 import type { LogTime } from "../messages.ts";
 
-export { lasting } from "../../experiment/explain/times.ts";
+export { formatRoundedDuration } from "../../experiment/explain/times.ts";
 
 /** Global, since a page shows one animation at a time. */
-let told: LogTime | undefined;
+let timeBase: LogTime | undefined;
 
 /** Shows times by a log's clock or, if `undefined`, relative to the start of the run. */
-export function tellTimesBy(log: LogTime | undefined): void {
-  told = log;
+export function setTimeBase(log: LogTime | undefined): void {
+  timeBase = log;
 }
 
 /** Formats a time: "12:03", "1:12:03", "3 d 01:12:03". */
-export function clock(atUs: number): string {
-  return clockBy(told)(atUs);
+export function formatClock(atUs: number): string {
+  return createTimeFormatter(timeBase)(atUs);
 }
 
 /** Formats the playhead: "12:03 / 2:00:00", or only the time for a log. */
-export function clockOf(atUs: number, durationUs: number): string {
-  return told === undefined ? `${clock(atUs)} / ${clock(durationUs)}` : clock(atUs);
+export function formatPlayhead(atUs: number, durationUs: number): string {
+  return timeBase === undefined ? `${formatClock(atUs)} / ${formatClock(durationUs)}` : formatClock(atUs);
 }
 
 /** Formats an integer: "2,007". */
 export const count = (value: number) => Math.round(value).toLocaleString("en");
 
 /** Formats energy with three digits: "1.24 J", "13.2 mJ". */
-export function energy(joules: number): string {
+export function formatEnergy(joules: number): string {
   if (joules === 0) return "0 J";
   const [scale, unit] =
     joules >= 1000 ? [1e-3, "kJ"] : joules >= 1 ? [1, "J"] : joules >= 1e-3 ? [1e3, "mJ"] : [1e6, "µJ"];
@@ -34,7 +34,7 @@ export function energy(joules: number): string {
 }
 
 /** Formats a reading with up to four significant digits. */
-export const reading = (value: number) => value.toLocaleString("en", { maximumSignificantDigits: 4 });
+export const formatReading = (value: number) => value.toLocaleString("en", { maximumSignificantDigits: 4 });
 
 /** Formats a fraction: "98 %". */
 export const percent = (share: number) => `${Math.round(share * 100)} %`;

@@ -1,9 +1,9 @@
 /** Renders a recommendation, with buttons that open the animation of a missed alarm. */
 import { button, make } from "../dom.ts";
-import type { AdviceShown, Scene } from "../messages.ts";
+import type { AdviceView, Scene } from "../messages.ts";
 
 /** The table row whose cells get "Watch" buttons. */
-const MISSED = "alarms missed";
+const MISSED_ROW = "alarms missed";
 
 export interface AdviceActions {
   readonly onScene: (scene: Scene) => void;
@@ -11,11 +11,11 @@ export interface AdviceActions {
   readonly onWatch: () => void;
 }
 
-export function adviceView(found: Omit<AdviceShown, "asked">, actions: AdviceActions): HTMLElement {
-  const { headline, table, scenes, sentences, silence } = found;
+export function renderAdvice(advice: Omit<AdviceView, "asked">, actions: AdviceActions): HTMLElement {
+  const { headline, table, scenes, sentences, silence } = advice;
   const [names] = table;
   const watch = (row: string, column: number) => {
-    const scene = row === MISSED ? scenes[column] : undefined;
+    const scene = row === MISSED_ROW ? scenes[column] : undefined;
     if (!scene) return [];
     const name = `Watch an alarm that ${names![column + 1]} missed`;
     return [" ", button("Watch", () => actions.onScene(scene), { "aria-label": name })];
@@ -30,30 +30,30 @@ export function adviceView(found: Omit<AdviceShown, "asked">, actions: AdviceAct
   return make(
     "div",
     {},
-    verdictOf(headline, make("p", {}, nextStep(found, actions))),
-    comparisonOf(table, watch),
-    ...termsIn([headline, ...table.flat()].join("\n")),
+    renderConclusion(headline, make("p", {}, nextStepButton(advice, actions))),
+    renderComparisonTable(table, watch),
+    ...renderGlossary([headline, ...table.flat()].join("\n")),
     make("ul", { class: "log-reasons" }, ...reasons),
   );
 }
 
 /** Prefers a missed alarm that another protocol detected. */
-function nextStep(found: Omit<AdviceShown, "asked">, { onScene, onWatch }: AdviceActions): HTMLElement {
-  const { table, scenes, silence } = found;
+function nextStepButton(advice: Omit<AdviceView, "asked">, { onScene, onWatch }: AdviceActions): HTMLElement {
+  const { table, scenes, silence } = advice;
   const compares = scenes.findIndex((scene) => scene !== null && scene.protocols.length > 1);
-  const place = compares >= 0 ? compares : scenes.findIndex((scene) => scene !== null);
-  const scene = scenes[place] ?? silence?.scene;
-  const words = scenes[place]
-    ? `See how ${table[0]![place + 1]} missed an alarm`
+  const index = compares >= 0 ? compares : scenes.findIndex((scene) => scene !== null);
+  const scene = scenes[index] ?? silence?.scene;
+  const label = scenes[index]
+    ? `See how ${table[0]![index + 1]} missed an alarm`
     : scene
       ? "See what is missed if sensors report less"
       : "Watch the network";
-  return button(words, () => (scene ? onScene(scene) : onWatch()), { "aria-label": words, class: "log-go" });
+  return button(label, () => (scene ? onScene(scene) : onWatch()), { "aria-label": label, class: "log-go" });
 }
 
 type Term = readonly [RegExp, name: string, meaning: string];
 
-const TERMS: readonly Term[] = [
+const GLOSSARY: readonly Term[] = [
   [/\bnodes?\b/, "Node", "a sensor with its radio and its battery."],
   [/\bgateways?\b/, "Gateway", "the device on mains power that receives what the nodes send."],
   [/\brelays?\b/, "Relay", "a node that passes on what others send that are too far away from the gateway."],
@@ -78,24 +78,24 @@ const TERMS: readonly Term[] = [
 ];
 
 /** A collapsed glossary of the terms in a text; empty if there are none. */
-function termsIn(text: string): readonly HTMLElement[] {
-  const found = TERMS.filter(([pattern]) => pattern.test(text));
-  if (found.length === 0) return [];
-  const list = found.flatMap(([, name, meaning]) => [make("dt", {}, name), make("dd", {}, meaning)]);
-  const words = make("summary", {}, "What these words mean");
-  return [make("details", { class: "log-terms" }, words, make("dl", { class: "glossary" }, ...list))];
+function renderGlossary(text: string): readonly HTMLElement[] {
+  const advice = GLOSSARY.filter(([pattern]) => pattern.test(text));
+  if (advice.length === 0) return [];
+  const list = advice.flatMap(([, name, meaning]) => [make("dt", {}, name), make("dd", {}, meaning)]);
+  const label = make("summary", {}, "What these words mean");
+  return [make("details", { class: "log-terms" }, label, make("dl", { class: "glossary" }, ...list))];
 }
 
 /** The first row has protocol names, the first column row labels. */
-export type Cells = readonly (readonly string[])[];
+export type TableCells = readonly (readonly string[])[];
 
 /**
  * Renders the table of protocols.
  * @param more extra content after a cell's text
  * @param isNew whether to highlight a cell as changed
  */
-export function comparisonOf(
-  [names = [], ...rows]: Cells,
+export function renderComparisonTable(
+  [names = [], ...rows]: TableCells,
   more: (row: string, column: number) => readonly (Node | string)[],
   isNew: (row: string, name: string, cell: string) => boolean = () => false,
 ): HTMLElement {
@@ -116,7 +116,7 @@ export function comparisonOf(
 }
 
 /** Reorders columns to match an earlier table, so that they do not jump. */
-export function inOrderOf(cells: Cells, earlier: Cells | undefined): Cells {
+export function alignColumns(cells: TableCells, earlier: TableCells | undefined): TableCells {
   const [names = []] = cells;
   const before = earlier?.[0]?.slice(1) ?? [];
   const own = names.slice(1);
@@ -125,7 +125,7 @@ export function inOrderOf(cells: Cells, earlier: Cells | undefined): Cells {
 }
 
 /** Renders the box with the page's conclusion. */
-export function verdictOf(headline: string, below: HTMLElement): HTMLElement {
+export function renderConclusion(headline: string, below: HTMLElement): HTMLElement {
   return make(
     "section",
     { class: "verdict", "aria-label": "Verdict" },

@@ -1,35 +1,35 @@
 /** A running advice request in a page: status, interim results and final answer. It can be stopped early and resumed. */
 import { make } from "../dom.ts";
-import type { Advising, PageEngine } from "../engine/client.ts";
-import type { AdviceWanted, Answer, Asked, Scene } from "../messages.ts";
-import { adviceView, type Cells, comparisonOf, inOrderOf, verdictOf } from "./advice-view.ts";
-import { inFields } from "./log-fields.ts";
+import type { AdviceHandle, PageEngine } from "../engine/client.ts";
+import type { AdviceRequest, EngineResponse, RunSpec, Scene } from "../messages.ts";
+import { renderAdvice, type TableCells, renderComparisonTable, alignColumns, renderConclusion } from "./advice-view.ts";
+import { optionsToFieldNames } from "./log-fields.ts";
 
 /** Callbacks for the animation and what-if panel that follow advice. */
-export interface Follow {
+export interface AdviceFollowUp {
   /** Called when new advice starts. */
   readonly restart: () => void;
   /** Receives the advice's scenario. */
-  readonly advised: (asked: Asked) => void;
+  readonly advised: (asked: RunSpec) => void;
   /** Opens the animation, optionally at a missed alarm. */
   readonly watch: (scene?: Scene) => void;
 }
 
-export interface AdviceOptions {
-  readonly follow: Follow;
+export interface AdviceSessionOptions {
+  readonly follow: AdviceFollowUp;
   /** Shows errors; an empty list clears them. */
   readonly refuse: (problems: readonly string[]) => void;
   readonly onBusy: (isBusy: boolean) => void;
 }
 
-type Advised = Extract<Answer, { readonly kind: "advised" }>;
+type AdviceResponse = Extract<EngineResponse, { readonly kind: "advised" }>;
 
-const ENOUGH = "That is enough: end with the best so far";
+const STOP_LABEL = "That is enough: end with the best so far";
 
-export class AdviceCourse {
+export class AdviceSession {
   readonly element: HTMLElement;
   readonly #engine: PageEngine;
-  readonly #options: AdviceOptions;
+  readonly #options: AdviceSessionOptions;
   readonly #doing = make("span", { role: "status" });
   /** First in its line, so that it does not move when the status changes. */
   readonly #button = make("button", { type: "button" });
@@ -37,10 +37,10 @@ export class AdviceCourse {
   readonly #found = make("ul", { "aria-label": "Found so far" });
   readonly #advice = make("div");
   #interim: InterimView | undefined;
-  #wanted: AdviceWanted | undefined;
-  #advising: Advising | undefined;
+  #wanted: AdviceRequest | undefined;
+  #advising: AdviceHandle | undefined;
 
-  constructor(engine: PageEngine, options: AdviceOptions) {
+  constructor(engine: PageEngine, options: AdviceSessionOptions) {
     this.#engine = engine;
     this.#options = options;
     this.element = make("div", {}, this.#course, this.#found, this.#advice);
@@ -50,18 +50,18 @@ export class AdviceCourse {
     });
   }
 
-  ask(wanted: AdviceWanted): void {
+  ask(request: AdviceRequest): void {
     const { follow, refuse, onBusy } = this.#options;
     this.stop();
     follow.restart();
     refuse([]);
     onBusy(true);
-    this.#wanted = wanted;
+    this.#wanted = request;
     this.#interim = undefined;
     this.#found.replaceChildren();
     this.#advice.replaceChildren();
-    this.#tell("running", "The simulator begins …", ENOUGH);
-    const advising = this.#engine.advise(wanted, (answer) => {
+    this.#tell("running", "The simulator begins …", STOP_LABEL);
+    const advising = this.#engine.advise(request, (answer) => {
       if (this.#advising === advising) this.#take(answer);
     });
     this.#advising = advising;
@@ -81,15 +81,15 @@ export class AdviceCourse {
     this.#advising?.conclude();
   }
 
-  #take(answer: Answer): void {
+  #take(answer: EngineResponse): void {
     if (answer.kind === "refused") this.#options.refuse(answer.problems);
-    if (answer.kind === "doing" && !this.#button.disabled) this.#doing.textContent = inFields(answer.words);
-    if (answer.kind === "found") this.#found.append(make("li", {}, inFields(answer.words)));
+    if (answer.kind === "doing" && !this.#button.disabled) this.#doing.textContent = optionsToFieldNames(answer.words);
+    if (answer.kind === "found") this.#found.append(make("li", {}, optionsToFieldNames(answer.words)));
     if (answer.kind === "advised") this.#show(answer);
     if (answer.kind === "refused" || answer.kind === "done") this.stop();
   }
 
-  #show(found: Advised): void {
+  #show(found: AdviceResponse): void {
     const isFirst = this.#advice.childElementCount === 0;
     if (found.isFinal === undefined) this.#showSoFar(found);
     else this.#showLast(found, found.isFinal);
@@ -97,7 +97,7 @@ export class AdviceCourse {
     if (isFirst) this.#course.scrollIntoView({ block: "start" });
   }
 
-  #showSoFar({ table }: Advised): void {
+  #showSoFar({ table }: AdviceResponse): void {
     if (this.#interim === undefined) {
       this.#interim = new InterimView();
       this.#advice.replaceChildren(this.#interim.element);
@@ -105,10 +105,10 @@ export class AdviceCourse {
     this.#interim.show(table);
   }
 
-  #showLast(found: Advised, isFinal: boolean): void {
+  #showLast(found: AdviceResponse, isFinal: boolean): void {
     const { watch } = this.#options.follow;
     const actions = { onScene: watch, onWatch: () => watch() };
-    this.#advice.replaceChildren(adviceView({ ...found, sentences: found.sentences.map(inFields) }, actions));
+    this.#advice.replaceChildren(renderAdvice({ ...found, sentences: found.sentences.map(optionsToFieldNames) }, actions));
     const who = this.#button.disabled ? "You" : "The time limit";
     if (isFinal) this.#tell("final", "Done: this answer is final.");
     else
@@ -116,10 +116,10 @@ export class AdviceCourse {
   }
 
   /** @param button label of the action, if there is one */
-  #tell(state: "running" | "ended" | "final", words: string, button?: string): void {
+  #tell(state: "running" | "ended" | "final", text: string, button?: string): void {
     this.#course.dataset.state = state;
     this.#course.hidden = false;
-    this.#doing.textContent = words;
+    this.#doing.textContent = text;
     this.#button.disabled = false;
     this.#button.hidden = button === undefined;
     this.#button.textContent = button ?? "";
@@ -130,7 +130,7 @@ export class AdviceCourse {
 class InterimView {
   readonly element: HTMLElement;
   readonly #table = make("div");
-  #shown: Cells | undefined;
+  #shown: TableCells | undefined;
 
   constructor() {
     const note = make(
@@ -138,29 +138,29 @@ class InterimView {
       { class: "confidence" },
       "These are the figures so far. Those that have just changed are marked.",
     );
-    const verdict = verdictOf("Still comparing: it is not yet certain which suits best.", note);
+    const verdict = renderConclusion("Still comparing: it is not yet certain which suits best.", note);
     this.element = make("div", {}, verdict, this.#table);
   }
 
   /** Replaces the table, keeping the column order. */
-  show(found: Cells): void {
+  show(found: TableCells): void {
     const earlier = this.#shown;
-    const [names = [], ...rows] = inOrderOf(found, earlier);
+    const [names = [], ...rows] = alignColumns(found, earlier);
     const cells = [["so far", ...names.slice(1)], ...rows];
     if (JSON.stringify(cells) === JSON.stringify(earlier)) return;
-    const was = cellsBy(earlier);
-    const isNew = (row: string, name: string, cell: string) => (was.get(keyOf(row, name)) ?? cell) !== cell;
+    const was = indexCells(earlier);
+    const isNew = (row: string, name: string, cell: string) => (was.get(cellKey(row, name)) ?? cell) !== cell;
     // Never shrink, so that the content below does not jump.
     this.#table.style.minHeight = `${this.#table.offsetHeight}px`;
-    this.#table.replaceChildren(comparisonOf(cells, () => [], isNew));
+    this.#table.replaceChildren(renderComparisonTable(cells, () => [], isNew));
     this.#shown = cells;
   }
 }
 
-const keyOf = (row: string, name: string) => JSON.stringify([row, name]);
+const cellKey = (row: string, name: string) => JSON.stringify([row, name]);
 
-function cellsBy([names = [], ...rows]: Cells = []): ReadonlyMap<string, string> {
+function indexCells([names = [], ...rows]: TableCells = []): ReadonlyMap<string, string> {
   return new Map(
-    rows.flatMap(([row = "", ...cells]) => cells.map((cell, i) => [keyOf(row, names[i + 1]!), cell] as const)),
+    rows.flatMap(([row = "", ...cells]) => cells.map((cell, i) => [cellKey(row, names[i + 1]!), cell] as const)),
   );
 }

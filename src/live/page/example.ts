@@ -1,21 +1,21 @@
 /** One of the example files embedded in a page. */
-import type { Answers } from "./fields.ts";
-import { unpacked } from "./unpacked.ts";
+import type { FormValues } from "./fields.ts";
+import { readEmbeddedPart } from "./unpacked.ts";
 
-export interface ShownExample {
+export interface PageExample {
   /** Its button's label. */
   readonly title: string;
   /** Preset form values, such as the alarm, by field name. */
-  readonly known: Answers;
+  readonly known: FormValues;
 }
 
 /** Returns the example with this file's name and content, if any. */
-export async function exampleOf(file: {
+export async function findExample(file: {
   readonly name: string;
   readonly text: string;
-}): Promise<ShownExample | undefined> {
+}): Promise<PageExample | undefined> {
   const buttons = [...document.querySelectorAll<HTMLElement>("[data-example]")];
   const button = buttons.find(({ dataset }) => dataset.name === file.name);
-  if (button === undefined || (await unpacked(button.dataset.example!)) !== file.text) return undefined;
+  if (button === undefined || (await readEmbeddedPart(button.dataset.example!)) !== file.text) return undefined;
   return { title: button.textContent!, known: JSON.parse(button.dataset.known ?? "null") ?? {} };
 }

@@ -1,7 +1,7 @@
 /** A form field for a command-line option. */
 import { make } from "../dom.ts";
 
-export interface Field {
+export interface FormField {
   /** The option's name without dashes. */
   readonly name: string;
   readonly label: string;
@@ -15,14 +15,14 @@ export interface Field {
 }
 
 /** Values by field name; empty fields are omitted. */
-export type Answers = { readonly [name: string]: string | undefined };
+export type FormValues = { readonly [name: string]: string | undefined };
 
 export class FieldSet {
   readonly element: HTMLElement;
   readonly #inputs: ReadonlyMap<string, HTMLInputElement | HTMLSelectElement>;
 
-  constructor(fields: readonly Field[], known: Answers) {
-    this.#inputs = new Map(fields.map((field) => [field.name, inputFor(field, known[field.name] ?? "")]));
+  constructor(fields: readonly FormField[], initial: FormValues) {
+    this.#inputs = new Map(fields.map((field) => [field.name, createInput(field, initial[field.name] ?? "")]));
     const labels = fields.map(({ name, label, about }) => {
       const why = about === undefined ? [] : [make("small", {}, about)];
       return make("label", {}, make("span", {}, label), this.#inputs.get(name)!, ...why);
@@ -35,24 +35,24 @@ export class FieldSet {
   }
 
   /** Sets a field's placeholder. */
-  hint(name: string, words: string): void {
-    (this.#inputs.get(name) as HTMLInputElement).placeholder = words;
+  hint(name: string, text: string): void {
+    (this.#inputs.get(name) as HTMLInputElement).placeholder = text;
   }
 
-  get answers(): Answers {
-    const said = Array.from(this.#inputs, ([name, { value }]) => [name, value.trim()] as const);
-    return Object.fromEntries(said.filter(([, text]) => text !== ""));
+  get answers(): FormValues {
+    const entries = Array.from(this.#inputs, ([name, { value }]) => [name, value.trim()] as const);
+    return Object.fromEntries(entries.filter(([, text]) => text !== ""));
   }
 }
 
-function inputFor({ name, example, width, options }: Field, value: string): HTMLInputElement | HTMLSelectElement {
+function createInput({ name, example, width, options }: FormField, value: string): HTMLInputElement | HTMLSelectElement {
   if (options === undefined) {
     const input = make("input", { name, placeholder: example === undefined ? "" : `such as ${example}` });
     if (width !== undefined) input.style.width = width;
     input.value = value;
     return input;
   }
-  const choices = Object.entries(options).map(([key, words]) => make("option", { value: key }, words));
+  const choices = Object.entries(options).map(([key, text]) => make("option", { value: key }, text));
   const select = make("select", { name }, ...choices);
   select.value = value;
   return select;

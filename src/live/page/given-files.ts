@@ -1,5 +1,5 @@
 /** File input of a page: drop zone and text decoding. Files stay in the browser. */
-import { utf16Of } from "../../scenario/utf16.ts";
+import { detectUtf16 } from "../../scenario/utf16.ts";
 import { make } from "../dom.ts";
 
 /**
@@ -7,39 +7,39 @@ import { make } from "../dom.ts";
  * @param part one of several tables
  * @throws Error with a message for the user
  */
-export type ReadText = (file: GivenFile, part?: string) => Promise<string>;
+export type ReadText = (file: UploadedFile, part?: string) => Promise<string>;
 
 /** Decodes UTF-16 or UTF-8 without its byte order mark, falling back to ISO 8859-1. */
-export async function textOf({ content }: Pick<GivenFile, "content">): Promise<string> {
+export async function decodeUpload({ content }: Pick<UploadedFile, "content">): Promise<string> {
   const bytes = new Uint8Array(await content.arrayBuffer());
-  const wide = utf16Of(bytes);
+  const wide = detectUtf16(bytes);
   if (wide !== undefined) return new TextDecoder(wide === "utf16le" ? "utf-16le" : "utf-16be").decode(bytes);
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
   } catch {
-    return latin1(bytes);
+    return decodeLatin1(bytes);
   }
 }
 
 /** Within every browser's limit on the number of arguments. */
-const PIECE = 32_768;
+const CHUNK_CHARS = 32_768;
 
 /** TextDecoder's "latin1" is really windows-1252. */
-function latin1(bytes: Uint8Array): string {
+function decodeLatin1(bytes: Uint8Array): string {
   const pieces: string[] = [];
-  for (let from = 0; from < bytes.length; from += PIECE) {
-    pieces.push(String.fromCharCode(...bytes.subarray(from, from + PIECE)));
+  for (let from = 0; from < bytes.length; from += CHUNK_CHARS) {
+    pieces.push(String.fromCharCode(...bytes.subarray(from, from + CHUNK_CHARS)));
   }
   return pieces.join("");
 }
 
-export interface GivenFile {
+export interface UploadedFile {
   readonly name: string;
   readonly content: Blob;
 }
 
 /** Converts a `FileList`. */
-export function givenIn(files: FileList | null | undefined): readonly GivenFile[] {
+export function toUploadedFiles(files: FileList | null | undefined): readonly UploadedFile[] {
   return [...(files ?? [])].map((file) => ({ name: file.name, content: file }));
 }
 
@@ -47,18 +47,18 @@ export function givenIn(files: FileList | null | undefined): readonly GivenFile[
  * Creates a file chooser that also accepts drops.
  * @param onFiles called with at least one file
  */
-export function filePlace(label: string, onFiles: (files: readonly GivenFile[]) => void): HTMLElement {
+export function createDropZone(label: string, onFiles: (files: readonly UploadedFile[]) => void): HTMLElement {
   const input = make("input", { type: "file", multiple: "" });
-  const place = make("label", { class: "log-place" }, make("span", {}, label), input);
+  const zone = make("label", { class: "log-place" }, make("span", {}, label), input);
   const take = (files: FileList | undefined | null): void => {
-    if (files && files.length > 0) onFiles(givenIn(files));
+    if (files && files.length > 0) onFiles(toUploadedFiles(files));
   };
   input.addEventListener("change", () => take(input.files));
-  place.addEventListener("dragover", (event) => event.preventDefault());
-  place.addEventListener("drop", (event) => {
+  zone.addEventListener("dragover", (event) => event.preventDefault());
+  zone.addEventListener("drop", (event) => {
     event.preventDefault();
     event.stopPropagation(); // the page has its own drop handler
     take(event.dataTransfer?.files);
   });
-  return place;
+  return zone;
 }

@@ -1,41 +1,41 @@
 /** Entry point of the simulator in a report page, run once it is unpacked. */
 import type { PageScenario } from "../../../reports/page/simulator.ts";
 import { createEngine } from "../engine/client.ts";
-import type { Asked } from "../messages.ts";
-import { MissingFiles } from "./missing-files.ts";
-import type { LiveOfResults, OfPage } from "./of-page.ts";
-import { Stage } from "./stage.ts";
-import { unpacked } from "./unpacked.ts";
+import type { RunSpec } from "../messages.ts";
+import { MissingFilesPrompt } from "./missing-files.ts";
+import type { ReportPageApi, PageGlobals } from "./of-page.ts";
+import { ScenarioStage } from "./stage.ts";
+import { readEmbeddedPart } from "./unpacked.ts";
 
-const stage = new Stage(createEngine(unpacked("engine")));
-let own: Promise<Asked> | undefined;
+const stage = new ScenarioStage(createEngine(readEmbeddedPart("engine")));
+let cachedScenario: Promise<RunSpec> | undefined;
 
 /** Resolves once all the scenario's input files are available. */
-function ownScenario(place: HTMLElement): Promise<Asked> {
-  own ??= readScenario(place);
-  return own;
+function getPageScenario(place: HTMLElement): Promise<RunSpec> {
+  cachedScenario ??= readScenario(place);
+  return cachedScenario;
 }
 
-async function readScenario(place: HTMLElement): Promise<Asked> {
+async function readScenario(place: HTMLElement): Promise<RunSpec> {
   const { scenario, files, missing, protocols } = JSON.parse(
     document.getElementById("live-data")!.textContent!,
   ) as PageScenario;
   if (missing.length === 0) return { scenario, files, ...(protocols && { protocols }) };
-  const asking = new MissingFiles(missing).ask(place);
+  const asking = new MissingFilesPrompt(missing).ask(place);
   place.scrollIntoView({ block: "center" });
   return { scenario, files: { ...files, ...(await asking) }, ...(protocols && { protocols }) };
 }
 
-const live: LiveOfResults = {
+const live: ReportPageApi = {
   run: stage.engine.run,
-  offer: stage.offer,
+  offer: stage.previewLink,
   show: async (part, place) => {
-    const asked = await ownScenario(place);
-    (stage.parts ?? stage.begin(place, asked)).show(part);
+    const asked = await getPageScenario(place);
+    (stage.view ?? stage.begin(place, asked)).show(part);
   },
   watch: async ({ seed, set, protocols }, place) => {
-    const asked = await ownScenario(place);
-    (stage.parts ?? stage.begin(place, asked)).watch({ asked: { ...asked, seed, set }, protocols });
+    const asked = await getPageScenario(place);
+    (stage.view ?? stage.begin(place, asked)).watch({ asked: { ...asked, seed, set }, protocols });
   },
 };
-Object.assign(globalThis, { resonanceLive: live } as Partial<OfPage>);
+Object.assign(globalThis, { resonanceLive: live } as Partial<PageGlobals>);

@@ -1,40 +1,40 @@
 /** View of an uploaded log: a form about the deployment, the advice, and how the log was parsed. */
 import { make } from "../dom.ts";
 import type { PageEngine } from "../engine/client.ts";
-import type { Answer, GivenLog, LogShown } from "../messages.ts";
-import { AdviceCourse, type Follow } from "./advising.ts";
-import type { ShownExample } from "./example.ts";
-import { type Answers, FieldSet } from "./fields.ts";
-import { EACH_A_NODE, inFields, MORE, NODES, WRITTEN } from "./log-fields.ts";
+import type { EngineResponse, UploadedLog, LogDescription } from "../messages.ts";
+import { AdviceSession, type AdviceFollowUp } from "./advising.ts";
+import type { PageExample } from "./example.ts";
+import { type FormValues, FieldSet } from "./fields.ts";
+import { ALL_COLUMNS_OPTION, optionsToFieldNames, ADVANCED_FIELDS, DEPLOYMENT_FIELDS, LOG_FORMAT_FIELDS } from "./log-fields.ts";
 
-export interface LogOptions {
+export interface LogViewOptions {
   /** Set if the log is one of the page's examples. */
-  readonly example: ShownExample | undefined;
+  readonly example: PageExample | undefined;
   /** The engine's script. */
   readonly script: string;
-  readonly follow: Follow;
+  readonly follow: AdviceFollowUp;
 }
 
 /**
  * Mounts the view.
  * @returns a function that unmounts it
  */
-export function mountLog(
-  place: HTMLElement,
+export function mountLogView(
+  container: HTMLElement,
   engine: PageEngine,
-  log: Pick<GivenLog, "name" | "text">,
-  { example, script, follow }: LogOptions,
+  log: Pick<UploadedLog, "name" | "text">,
+  { example, script, follow }: LogViewOptions,
 ): () => void {
-  const known = example?.known ?? {};
+  const presets = example?.known ?? {};
   const gist = make("p", { role: "status", class: "log-gist" }, "Reading the log …");
-  const trouble = make("p", { role: "alert", class: "log-trouble" });
-  const { form, button, nodes, more } = formFor(known);
-  const written = new FieldSet(WRITTEN, known);
+  const errorLine = make("p", { role: "alert", class: "log-trouble" });
+  const { form, button, nodes, more } = createForm(presets);
+  const formatFields = new FieldSet(LOG_FORMAT_FIELDS, presets);
   const refuse = (problems: readonly string[]): void => {
-    trouble.textContent = problems.map(inFields).join(" ");
-    if (problems.length > 0) trouble.scrollIntoView({ block: "nearest" });
+    errorLine.textContent = problems.map(optionsToFieldNames).join(" ");
+    if (problems.length > 0) errorLine.scrollIntoView({ block: "nearest" });
   };
-  const advice = new AdviceCourse(engine, {
+  const advice = new AdviceSession(engine, {
     follow,
     refuse,
     onBusy: (isBusy) => {
@@ -42,56 +42,56 @@ export function mountLog(
     },
   });
   let stopReading = (): void => {};
-  const given = (): GivenLog => ({ ...log, wishes: wishesIn(written.answers) });
-  const reading = new ReadingView(written);
+  const currentLog = (): UploadedLog => ({ ...log, wishes: toParseOptions(formatFields.answers) });
+  const reading = new ParseDetailsView(formatFields);
   const readAll = make("button", { type: "button" }, "Each column is a sensor");
   readAll.addEventListener("click", () => {
-    written.set("value", "all");
+    formatFields.set("value", "all");
     inspect();
   });
-  const understood = ({ gist: line = "", sensors, notes }: LogShown): void => {
-    const isPart = notes.some((note) => note.includes(EACH_A_NODE));
+  const showSummary = ({ gist: line = "", sensors, notes }: LogDescription): void => {
+    const isPart = notes.some((note) => note.includes(ALL_COLUMNS_OPTION));
     gist.replaceChildren(line, ...(isPart ? [" Other columns like it are left out. ", readAll] : []));
     nodes.hint("nodes", sensors === undefined ? "such as 8" : `${sensors}, as in the log`);
     if (!form.hidden) return;
     form.hidden = false;
-    place.scrollIntoView({ block: "start" });
+    container.scrollIntoView({ block: "start" });
   };
   const inspect = (): void => {
     stopReading();
     advice.stop();
     refuse([]);
-    stopReading = engine.ask({ kind: "inspect", log: given() }, (answer) => {
-      if (answer.kind === "inspected") understood(answer);
+    stopReading = engine.ask({ kind: "inspect", log: currentLog() }, (answer) => {
+      if (answer.kind === "inspected") showSummary(answer);
       if (answer.kind === "refused") {
         gist.textContent = "";
         form.hidden = true;
         refuse(answer.problems);
       }
-      reading.take(answer);
+      reading.handleResponse(answer);
     });
   };
-  written.element.addEventListener("change", inspect);
+  formatFields.element.addEventListener("change", inspect);
   form.addEventListener("submit", (event) => {
     event.preventDefault();
-    const { unit } = written.answers;
-    advice.ask({ log: given(), said: saidIn({ ...nodes.answers, ...more.answers }), unit, script });
+    const { unit } = formatFields.answers;
+    advice.ask({ log: currentLog(), said: toAdviceOptions({ ...nodes.answers, ...more.answers }), unit, script });
   });
   const title = make("h2", {}, example?.title ?? log.name);
-  place.replaceChildren(title, gist, form, trouble, reading.element, advice.element);
+  container.replaceChildren(title, gist, form, errorLine, reading.element, advice.element);
   inspect();
   return () => {
     stopReading();
     advice.stop();
-    place.replaceChildren();
+    container.replaceChildren();
   };
 }
 
 /** The deployment form, hidden until the log has been parsed. */
-function formFor(known: Answers) {
-  const [nodes, more] = [new FieldSet(NODES, known), new FieldSet(MORE, known)];
+function createForm(presets: FormValues) {
+  const [nodes, more] = [new FieldSet(DEPLOYMENT_FIELDS, presets), new FieldSet(ADVANCED_FIELDS, presets)];
   const button = make("button", { type: "submit", class: "log-go" }, "What suits them?");
-  const isKnown = Object.keys(known).length > 0;
+  const isKnown = Object.keys(presets).length > 0;
   const form = make(
     "form",
     { class: "log-form", hidden: "" },
@@ -103,13 +103,13 @@ function formFor(known: Answers) {
   return { form, button, nodes, more };
 }
 
-function wishesIn(answers: Answers): GivenLog["wishes"] {
+function toParseOptions(answers: FormValues): UploadedLog["wishes"] {
   const { timestamp, value, node, event, metric, timezone, decimal } = answers;
   const wishes = { timestamp, value, node, event, metric, timezone, decimal, dateOrder: answers["date-order"] };
-  return wishes as GivenLog["wishes"];
+  return wishes as UploadedLog["wishes"];
 }
 
-function saidIn(answers: Answers) {
+function toAdviceOptions(answers: FormValues) {
   const { alarm, area, battery, time, nodes, mains, sockets } = answers;
   const number = (text: string | undefined) => (text === undefined ? undefined : Number(text));
   const said = { alarm, area, battery, time, mayMiss: answers["may-miss"] };
@@ -117,19 +117,19 @@ function saidIn(answers: Answers) {
 }
 
 /** Collapsed details of how the log was parsed, with format fields. Opens if parsing needs them. */
-class ReadingView {
+class ParseDetailsView {
   readonly element: HTMLDetailsElement;
   readonly #words = make("summary");
   readonly #facts = make("pre", { tabindex: "0", "aria-label": "How the log is understood" });
   readonly #notes = make("ul");
 
-  constructor(written: FieldSet) {
+  constructor(formatFields: FieldSet) {
     const wrong = make("p", {}, "Is it read wrongly? Say how it is written:");
-    const content = [this.#facts, this.#notes, wrong, written.element];
+    const content = [this.#facts, this.#notes, wrong, formatFields.element];
     this.element = make("details", { class: "log-reading", hidden: "" }, this.#words, ...content);
   }
 
-  take(answer: Answer): void {
+  handleResponse(answer: EngineResponse): void {
     if (answer.kind === "inspected") this.#show(answer.text, answer.notes);
     if (answer.kind === "refused") this.#askFor(answer.problems);
   }
@@ -137,8 +137,8 @@ class ReadingView {
   #show(text: string, notes: readonly string[]): void {
     const count = notes.length === 0 ? "" : `, with ${notes.length} ${notes.length === 1 ? "note" : "notes"}`;
     this.#words.textContent = `How the log was read${count}`;
-    this.#facts.textContent = inFields(text.trimEnd());
-    this.#notes.replaceChildren(...notes.map((note) => make("li", {}, inFields(note))));
+    this.#facts.textContent = optionsToFieldNames(text.trimEnd());
+    this.#notes.replaceChildren(...notes.map((note) => make("li", {}, optionsToFieldNames(note))));
     this.#facts.hidden = false;
     this.element.hidden = false;
   }
@@ -148,7 +148,7 @@ class ReadingView {
     this.#words.textContent = "Say how the log is written";
     this.#facts.hidden = true;
     this.#notes.replaceChildren();
-    const isCurable = problems.some((problem) => inFields(problem) !== problem);
+    const isCurable = problems.some((problem) => optionsToFieldNames(problem) !== problem);
     this.element.hidden = !isCurable;
     this.element.open = isCurable;
   }

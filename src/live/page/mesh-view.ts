@@ -1,21 +1,21 @@
 /** View of an uploaded mesh: answers from its graph, and fields for the gateway and positions. */
 import { make } from "../dom.ts";
-import type { Asked, Engine, GivenMesh, GivenText, MeshShown } from "../messages.ts";
-import { filePlace, type GivenFile } from "./given-files.ts";
-import { givenText } from "./packed-file.ts";
+import type { RunSpec, Engine, UploadedMesh, UploadedText, MeshDescription } from "../messages.ts";
+import { createDropZone, type UploadedFile } from "./given-files.ts";
+import { readUpload } from "./packed-file.ts";
 
 /** By option of `resonance advise`. */
-const FIELDS = { gateway: "Gateway", places: "Places" } as const;
+const FIELD_LABELS = { gateway: "Gateway", places: "Places" } as const;
 
 /** Replaces only these two options, since messages also name those of other programs. */
-function inFields(sentence: string): string {
-  return sentence.replace(/--(gateway|places)\b/g, (_, name: keyof typeof FIELDS) => `“${FIELDS[name]}”`);
+function replaceMeshOptions(sentence: string): string {
+  return sentence.replace(/--(gateway|places)\b/g, (_, name: keyof typeof FIELD_LABELS) => `“${FIELD_LABELS[name]}”`);
 }
 
-export type FoundMesh = MeshShown | { readonly problems: readonly string[] };
+export type MeshResponse = MeshDescription | { readonly problems: readonly string[] };
 
 /** Analyses files; `undefined` if they describe no mesh. */
-export function meshIn(engine: Engine, mesh: GivenMesh): Promise<FoundMesh | undefined> {
+export function requestMeshAnalysis(engine: Engine, mesh: UploadedMesh): Promise<MeshResponse | undefined> {
   return new Promise((resolve) => {
     engine.ask({ kind: "mesh", mesh }, (answer) => {
       if (answer.kind === "mesh" || answer.kind === "refused") resolve(answer);
@@ -27,25 +27,25 @@ export function meshIn(engine: Engine, mesh: GivenMesh): Promise<FoundMesh | und
 export class MeshView {
   readonly element: HTMLElement;
   readonly #engine: Engine;
-  readonly #onAsked: (asked: Asked | undefined) => void;
+  readonly #onAsked: (asked: RunSpec | undefined) => void;
   readonly #title = make("h2");
   readonly #taken = make("p", { role: "status", class: "log-gist" });
   readonly #trouble = make("p", { role: "alert", class: "log-trouble" });
   readonly #answers = make("dl", { class: "glossary" });
   readonly #gateway = make("select", { name: "gateway" });
-  readonly #gatewayField = make("div", {}, make("label", {}, make("span", {}, FIELDS.gateway), this.#gateway));
+  readonly #gatewayField = make("div", {}, make("label", {}, make("span", {}, FIELD_LABELS.gateway), this.#gateway));
   readonly #places = make(
     "div",
     {},
-    filePlace(`${FIELDS.places}: a file with them, such as the output of meshtastic --info`, (files) => {
+    createDropZone(`${FIELD_LABELS.places}: a file with them, such as the output of meshtastic --info`, (files) => {
       void this.#add(files);
     }),
   );
-  #files: readonly GivenText[];
+  #files: readonly UploadedText[];
   #isEnded = false;
 
   /** @param onAsked receives the mesh's scenario, or `undefined` if it cannot be simulated */
-  constructor(engine: Engine, files: readonly GivenText[], onAsked: (asked: Asked | undefined) => void) {
+  constructor(engine: Engine, files: readonly UploadedText[], onAsked: (asked: RunSpec | undefined) => void) {
     this.#engine = engine;
     this.#files = files;
     this.#onAsked = onAsked;
@@ -61,7 +61,7 @@ export class MeshView {
     this.#isEnded = true;
   }
 
-  show(found: FoundMesh): void {
+  show(found: MeshResponse): void {
     const isFirst = this.#title.textContent === "";
     this.#title.textContent = ("files" in found ? found.files : this.#files.map(({ name }) => name)).join(" and ");
     if ("problems" in found) this.#refuse(found.problems);
@@ -70,7 +70,7 @@ export class MeshView {
   }
 
   #refuse(problems: readonly string[]): void {
-    this.#trouble.textContent = problems.map(inFields).join(" ");
+    this.#trouble.textContent = problems.map(replaceMeshOptions).join(" ");
     this.#taken.textContent = "";
     this.#answers.replaceChildren();
     this.#gatewayField.hidden = this.#gateway.options.length === 0;
@@ -78,13 +78,13 @@ export class MeshView {
     this.#onAsked(undefined);
   }
 
-  #tell({ taken, answers, nodes, gateways, files, lacksPlaces, asked }: MeshShown): void {
-    const aside = this.#files.filter(({ name }) => !files.includes(name)).map(({ name }) => name);
-    const left = aside.length === 0 ? "" : ` Left aside: ${aside.join(", ")}.`;
-    this.#taken.textContent = `${inFields(taken)}${left}`;
-    this.#trouble.textContent = typeof asked === "string" ? inFields(asked) : "";
+  #tell({ taken, answers, nodes, gateways, files, lacksPlaces, asked }: MeshDescription): void {
+    const unused = this.#files.filter(({ name }) => !files.includes(name)).map(({ name }) => name);
+    const left = unused.length === 0 ? "" : ` Left aside: ${unused.join(", ")}.`;
+    this.#taken.textContent = `${replaceMeshOptions(taken)}${left}`;
+    this.#trouble.textContent = typeof asked === "string" ? replaceMeshOptions(asked) : "";
     this.#answers.replaceChildren(
-      ...answers.flatMap(({ question, answer }) => [make("dt", {}, question), make("dd", {}, inFields(answer))]),
+      ...answers.flatMap(({ question, answer }) => [make("dt", {}, question), make("dd", {}, replaceMeshOptions(answer))]),
     );
     if (this.#gateway.options.length === 0) this.#offer(nodes, gateways);
     this.#gatewayField.hidden = false;
@@ -101,9 +101,9 @@ export class MeshView {
     );
   }
 
-  async #add(given: readonly GivenFile[]): Promise<void> {
+  async #add(given: readonly UploadedFile[]): Promise<void> {
     try {
-      const added = await Promise.all(given.map((file) => givenText(this.#engine, this.element, file)));
+      const added = await Promise.all(given.map((file) => readUpload(this.#engine, this.element, file)));
       this.#files = [...this.#files, ...added];
     } catch (error) {
       this.#trouble.textContent = (error as Error).message;
@@ -115,7 +115,7 @@ export class MeshView {
 
   async #ask(): Promise<void> {
     const { value } = this.#gateway;
-    const found = await meshIn(this.#engine, { files: this.#files, ...(value !== "" && { gateway: value }) });
+    const found = await requestMeshAnalysis(this.#engine, { files: this.#files, ...(value !== "" && { gateway: value }) });
     if (!this.#isEnded && found !== undefined) this.show(found);
   }
 }

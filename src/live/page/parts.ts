@@ -1,39 +1,39 @@
 /** Shows the animation and the what-if panel of one scenario side by side. */
-import { type Asking, mountAsk } from "../ask/mount.ts";
-import { button, dress, make } from "../dom.ts";
-import { mountFilm, type Showing } from "../film/mount.ts";
-import type { Asked, Engine, Scene, ShownNode } from "../messages.ts";
+import { type WhatIfPanel, mountWhatIfPanel } from "../ask/mount.ts";
+import { button, addStyleSheet, make } from "../dom.ts";
+import { mountAnimation, type AnimationHandle } from "../film/mount.ts";
+import type { RunSpec, Engine, Scene, SiteNode } from "../messages.ts";
 
 /** The `data-live` values of the page's buttons. */
-export type Part = "watch" | "ask";
+export type PaneId = "watch" | "ask";
 
-const TITLES: { readonly [part in Part]: string } = { watch: "The network at work", ask: "What if?" };
+const TITLES: { readonly [part in PaneId]: string } = { watch: "The network at work", ask: "What if?" };
 
 /** Buttons between the panes when they are stacked. */
-const LEADS: { readonly [part in Part]: readonly [words: string, to: Part] } = {
+const CROSS_LINKS: { readonly [part in PaneId]: readonly [words: string, to: PaneId] } = {
   watch: ["What if?", "ask"],
   ask: ["See the animation", "watch"],
 };
 
-interface Frame {
+interface Pane {
   readonly section: HTMLElement;
   readonly title: HTMLElement;
   readonly place: HTMLElement;
 }
 
-export class Parts {
+export class SplitView {
   readonly #engine: Engine;
   readonly #place: HTMLElement;
   readonly #grid = make("div", { class: "live-parts" });
-  readonly #frames: { readonly [part in Part]: Frame };
+  readonly #frames: { readonly [part in PaneId]: Pane };
   /** The default scenario; a missed-alarm scene may temporarily replace it. */
-  asked: Asked;
+  asked: RunSpec;
   /** The current scenario without what-if changes. */
-  #own: Asked;
+  #own: RunSpec;
   /** The same with them. */
-  #changed: Asked;
-  #film: Showing | undefined;
-  #asking: Asking | undefined;
+  #changed: RunSpec;
+  #film: AnimationHandle | undefined;
+  #asking: WhatIfPanel | undefined;
   /** Keeps the animation in view beside a long panel; its bottom edge, if it is taller than the window. */
   readonly #resized = new ResizeObserver(() => {
     const { section } = this.#frames.watch;
@@ -43,8 +43,8 @@ export class Parts {
   #opener: Element | null = null;
 
   /** @param place is emptied */
-  constructor(place: HTMLElement, engine: Engine, asked: Asked) {
-    dress(STYLE);
+  constructor(place: HTMLElement, engine: Engine, asked: RunSpec) {
+    addStyleSheet(STYLE);
     this.#engine = engine;
     this.#place = place;
     this.asked = asked;
@@ -56,18 +56,18 @@ export class Parts {
     this.#resized.observe(this.#frames.watch.section);
   }
 
-  #frame(part: Part): Frame {
+  #frame(part: PaneId): Pane {
     const title = make("h3", { tabindex: "-1" }, TITLES[part]);
     const close = button("Close", () => this.#close(part), { "aria-label": `Close “${TITLES[part]}”` });
-    const [words, other] = LEADS[part];
-    const lead = button(words, () => this.#bring(other), { class: "live-lead" });
+    const [label, other] = CROSS_LINKS[part];
+    const crossLink = button(label, () => this.#bring(other), { class: "live-lead" });
     const place = make("div");
-    const head = make("div", { class: "live-head" }, title, lead, close);
+    const head = make("div", { class: "live-head" }, title, crossLink, close);
     return { title, place, section: make("section", { "aria-label": TITLES[part], hidden: "" }, head, place) };
   }
 
   /** Adds buttons that open the panes, for pages without their own. */
-  offer(): void {
+  addOpenButtons(): void {
     // A pane is still empty when scrolled to, so reserve room for it.
     this.#place.style.minHeight = "100vh";
     const buttons = [
@@ -78,14 +78,14 @@ export class Parts {
   }
 
   /** Opens a pane and scrolls to it. */
-  show(part: Part): void {
+  show(part: PaneId): void {
     this.#opener = document.activeElement;
     this.open(part);
     this.#bring(part);
   }
 
   /** Opens a pane without scrolling. The what-if panel always opens with the animation. */
-  open(part: Part): void {
+  open(part: PaneId): void {
     if (this.#film === undefined && this.#asking === undefined) {
       this.#own = this.asked;
       this.#changed = this.asked;
@@ -121,7 +121,7 @@ export class Parts {
 
   #beginFilm(): void {
     const { place } = this.#frames.watch;
-    this.#film ??= mountFilm(
+    this.#film ??= mountAnimation(
       place,
       this.#engine,
       this.#changed,
@@ -135,7 +135,7 @@ export class Parts {
   }
 
   #beginAsking(): void {
-    this.#asking ??= mountAsk(
+    this.#asking ??= mountWhatIfPanel(
       this.#frames.ask.place,
       this.#engine,
       this.#own,
@@ -150,7 +150,7 @@ export class Parts {
     this.#asking = undefined;
   }
 
-  #close(part: Part): void {
+  #close(part: PaneId): void {
     if (part === "watch") {
       this.#film?.();
       this.#film = undefined;
@@ -169,19 +169,19 @@ export class Parts {
     this.#grid.classList.toggle("live-both", this.#film !== undefined && this.#asking !== undefined);
   }
 
-  #bring(part: Part): void {
+  #bring(part: PaneId): void {
     const { section, title } = this.#frames[part];
     section.scrollIntoView({ block: "start" });
     title.focus({ preventScroll: true });
   }
 
   /** Moving nodes on the map is a what-if change too. */
-  #put(nodes: readonly ShownNode[]): void {
+  #put(nodes: readonly SiteNode[]): void {
     this.#beginAsking();
     this.#asking!.place(nodes);
   }
 
-  #change(asked: Asked): void {
+  #change(asked: RunSpec): void {
     this.#changed = asked;
     this.#film?.show(asked);
   }

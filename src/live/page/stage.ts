@@ -1,13 +1,13 @@
 /** Holds the one scenario that a page shows: its own, an uploaded one, or one from a link. */
-import { bringsScenario } from "../ask/link.ts";
-import { offerLinked } from "../ask/offer.ts";
+import { isShareLink } from "../ask/link.ts";
+import { previewSharedScenario } from "../ask/offer.ts";
 import type { PageEngine } from "../engine/client.ts";
-import type { Asked } from "../messages.ts";
-import { Parts } from "./parts.ts";
+import type { RunSpec } from "../messages.ts";
+import { SplitView } from "./parts.ts";
 
-export class Stage {
+export class ScenarioStage {
   readonly engine: PageEngine;
-  #parts: Parts | undefined;
+  #parts: SplitView | undefined;
   #endOffer = (): void => {};
   /** Generation counter, to abandon asynchronous work that has been superseded. */
   #turn = 0;
@@ -17,14 +17,14 @@ export class Stage {
   }
 
   /** `undefined` if no scenario is shown. */
-  get parts(): Parts | undefined {
+  get view(): SplitView | undefined {
     return this.#parts;
   }
 
   /** Replaces the current scenario. */
-  begin(place: HTMLElement, asked: Asked): Parts {
+  begin(place: HTMLElement, asked: RunSpec): SplitView {
     this.end();
-    this.#parts = new Parts(place, this.engine, asked);
+    this.#parts = new SplitView(place, this.engine, asked);
     return this.#parts;
   }
 
@@ -38,31 +38,31 @@ export class Stage {
    * @returns a check that nothing newer has cleared it since
    */
   clear(): () => boolean {
-    const mine = ++this.#turn;
+    const generation = ++this.#turn;
     this.#endOffer();
     this.end();
-    return () => this.#turn === mine;
+    return () => this.#turn === generation;
   }
 
   /** Previews the scenario in the page's URL. */
-  readonly offer = (place: HTMLElement): void => {
+  readonly previewLink = (place: HTMLElement): void => {
     this.clear();
-    this.#endOffer = offerLinked(place, this.engine, location.hash, (asked) => {
+    this.#endOffer = previewSharedScenario(place, this.engine, location.hash, (asked) => {
       const linked = this.begin(place, asked);
-      if (document.querySelector("[data-live]") === null) linked.offer();
+      if (document.querySelector("[data-live]") === null) linked.addOpenButtons();
       linked.show("watch");
       linked.show("ask");
     });
-    place.addEventListener("click", forgetIfLeft);
+    place.addEventListener("click", clearLinkIfClosed);
   };
 }
 
 /** Removes a scenario from the URL once it is no longer shown, so that a reload does not bring it back. */
-export function forgetLink(): void {
-  if (bringsScenario(location.hash)) history.replaceState(null, "", location.pathname + location.search);
+export function clearShareLink(): void {
+  if (isShareLink(location.hash)) history.replaceState(null, "", location.pathname + location.search);
 }
 
 /** The element is empty once the user has left the linked scenario. */
-function forgetIfLeft({ currentTarget }: Event): void {
-  if ((currentTarget as HTMLElement).childElementCount === 0) forgetLink();
+function clearLinkIfClosed({ currentTarget }: Event): void {
+  if ((currentTarget as HTMLElement).childElementCount === 0) clearShareLink();
 }

@@ -1,64 +1,64 @@
 /** Opens files given to the standalone page: a log, a mesh, or a scenario with its input files. */
 import { make } from "../dom.ts";
-import type { Asked, GivenText } from "../messages.ts";
-import type { Follow } from "./advising.ts";
-import { exampleOf } from "./example.ts";
-import { type GivenFile, textOf } from "./given-files.ts";
-import { mountLog } from "./log-view.ts";
-import { MeshView, meshIn } from "./mesh-view.ts";
-import { MissingFiles } from "./missing-files.ts";
-import { givenText } from "./packed-file.ts";
-import { forgetLink, type Stage } from "./stage.ts";
+import type { RunSpec, UploadedText } from "../messages.ts";
+import type { AdviceFollowUp } from "./advising.ts";
+import { findExample } from "./example.ts";
+import { type UploadedFile, decodeUpload } from "./given-files.ts";
+import { mountLogView } from "./log-view.ts";
+import { MeshView, requestMeshAnalysis } from "./mesh-view.ts";
+import { MissingFilesPrompt } from "./missing-files.ts";
+import { readUpload } from "./packed-file.ts";
+import { clearShareLink, type ScenarioStage } from "./stage.ts";
 
-interface Places {
+interface Containers {
   /** For the file's view. */
   readonly place: HTMLElement;
   /** For the animation and what-if panel. */
   readonly partsPlace: HTMLElement;
 }
 
-const SCENARIO = /\.ya?ml$/i;
+const SCENARIO_EXTENSION = /\.ya?ml$/i;
 
-export class Taking {
-  readonly #stage: Stage;
+export class UploadHandler {
+  readonly #stage: ScenarioStage;
   readonly #script: Promise<string>;
   /** Set while a scenario waits for input files. */
-  #missing: MissingFiles | undefined;
+  #missing: MissingFilesPrompt | undefined;
   #endShown = (): void => {};
 
   /** @param script the engine's script */
-  constructor(stage: Stage, script: Promise<string>) {
+  constructor(stage: ScenarioStage, script: Promise<string>) {
     this.#stage = stage;
     this.#script = script;
   }
 
-  readonly take = async (files: readonly GivenFile[], place: HTMLElement, partsPlace: HTMLElement): Promise<string> => {
-    const scenario = files.find(({ name }) => SCENARIO.test(name));
+  readonly take = async (files: readonly UploadedFile[], place: HTMLElement, partsPlace: HTMLElement): Promise<string> => {
+    const scenario = files.find(({ name }) => SCENARIO_EXTENSION.test(name));
     if (scenario === undefined && (await this.#missing?.offer(files))) return "";
     this.#missing = undefined;
-    forgetLink();
+    clearShareLink();
     this.#endShown();
     this.#endShown = () => {};
-    const isLast = this.#stage.clear();
-    if (scenario === undefined) return await this.#takeData(files, { place, partsPlace }, isLast);
-    await this.#takeScenario(scenario, files, { place, partsPlace }, isLast);
+    const isCurrent = this.#stage.clear();
+    if (scenario === undefined) return await this.#takeData(files, { place, partsPlace }, isCurrent);
+    await this.#takeScenario(scenario, files, { place, partsPlace }, isCurrent);
     return "";
   };
 
-  async #takeData(files: readonly GivenFile[], { place, partsPlace }: Places, isLast: () => boolean): Promise<string> {
+  async #takeData(files: readonly UploadedFile[], { place, partsPlace }: Containers, isCurrent: () => boolean): Promise<string> {
     const reading = make("div", {}, make("p", { role: "status" }, "Reading …"));
     place.replaceChildren(make("h2", {}, files.map(({ name }) => name).join(" and ")), reading);
     const { engine } = this.#stage;
-    const texts: GivenText[] = [];
+    const texts: UploadedText[] = [];
     try {
-      for (const file of files) texts.push(await givenText(engine, reading, file));
+      for (const file of files) texts.push(await readUpload(engine, reading, file));
     } catch (error) {
-      if (isLast()) reading.replaceWith(make("p", { role: "alert", class: "log-trouble" }, (error as Error).message));
+      if (isCurrent()) reading.replaceWith(make("p", { role: "alert", class: "log-trouble" }, (error as Error).message));
       return "";
     }
-    const [log] = texts as [GivenText];
-    const [example, mesh, script] = await Promise.all([exampleOf(log), meshIn(engine, { files: texts }), this.#script]);
-    if (!isLast()) return "";
+    const [log] = texts as [UploadedText];
+    const [example, mesh, script] = await Promise.all([findExample(log), requestMeshAnalysis(engine, { files: texts }), this.#script]);
+    if (!isCurrent()) return "";
     if (mesh !== undefined) {
       const view = new MeshView(engine, texts, (asked) => this.#showMesh(partsPlace, asked));
       place.replaceChildren(view.element);
@@ -69,52 +69,52 @@ export class Taking {
       };
       return "";
     }
-    this.#endShown = mountLog(place, engine, log, { example, script, follow: this.#followIn(partsPlace) });
+    this.#endShown = mountLogView(place, engine, log, { example, script, follow: this.#followIn(partsPlace) });
     return files.length === 1 ? "" : `One log at a time: this is ${log.name}.`;
   }
 
   /** Opens the animation without scrolling away from the answers. */
-  #showMesh(place: HTMLElement, asked: Asked | undefined): void {
+  #showMesh(place: HTMLElement, asked: RunSpec | undefined): void {
     this.#stage.end();
     if (asked === undefined) return;
     const parts = this.#stage.begin(place, asked);
-    parts.offer();
+    parts.addOpenButtons();
     parts.open("watch");
   }
 
-  #followIn(place: HTMLElement): Follow {
+  #followIn(place: HTMLElement): AdviceFollowUp {
     const stage = this.#stage;
     return {
       restart: () => stage.end(),
       advised: (asked) => {
-        if (stage.parts === undefined) stage.begin(place, asked).offer();
-        else stage.parts.asked = asked;
+        if (stage.view === undefined) stage.begin(place, asked).addOpenButtons();
+        else stage.view.asked = asked;
       },
       watch: (scene) => {
-        if (scene === undefined) stage.parts?.show("watch");
-        else stage.parts?.watch(scene);
+        if (scene === undefined) stage.view?.show("watch");
+        else stage.view?.watch(scene);
       },
     };
   }
 
   /** Shows a scenario once all its input files are available. */
   async #takeScenario(
-    { name, content }: GivenFile,
-    files: readonly GivenFile[],
-    { place, partsPlace }: Places,
-    isLast: () => boolean,
+    { name, content }: UploadedFile,
+    files: readonly UploadedFile[],
+    { place, partsPlace }: Containers,
+    isCurrent: () => boolean,
   ): Promise<void> {
     const waiting = make("div");
-    const text = await textOf({ content });
-    const example = await exampleOf({ name, text });
-    if (!isLast()) return;
+    const text = await decodeUpload({ content });
+    const example = await findExample({ name, text });
+    if (!isCurrent()) return;
     place.replaceChildren(make("h2", {}, example?.title ?? name), waiting);
     const { scenario, names } = await this.#filesIn(text);
-    if (!isLast()) return;
+    if (!isCurrent()) return;
     let texts = {};
     if (names.length > 0) {
-      const asked = new MissingFiles(names, async (file, part) => {
-        return (await givenText(this.#stage.engine, waiting, file, part)).text;
+      const asked = new MissingFilesPrompt(names, async (file, part) => {
+        return (await readUpload(this.#stage.engine, waiting, file, part)).text;
       });
       this.#missing = asked;
       await asked.offer(files.filter((file) => file.name !== name));
@@ -123,7 +123,7 @@ export class Taking {
     }
     waiting.remove();
     const parts = this.#stage.begin(partsPlace, { scenario, files: texts });
-    parts.offer();
+    parts.addOpenButtons();
     parts.show("watch");
   }
 

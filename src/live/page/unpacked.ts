@@ -1,8 +1,8 @@
 /** Reads the gzipped parts embedded in a page. */
-import { bytesOf } from "../../../reports/page/base85.ts";
+import { decodeBase85 } from "../../../reports/page/base85.ts";
 
 /** Links and early clicks may be handled before the document is fully parsed. */
-export const whole = new Promise<void>((resolve) => {
+export const documentReady = new Promise<void>((resolve) => {
   if (document.readyState !== "loading") resolve();
   else document.addEventListener("DOMContentLoaded", () => resolve(), { once: true });
 });
@@ -11,10 +11,10 @@ export const whole = new Promise<void>((resolve) => {
  * Decompresses a part by name: see `packed.ts`.
  * @throws {Error} if the page has no such part
  */
-export async function unpacked(name: string): Promise<string> {
-  await whole;
+export async function readEmbeddedPart(name: string): Promise<string> {
+  await documentReady;
   const packed = document.getElementById(`packed-${name}`)?.textContent;
   if (packed === undefined || packed === null) throw new Error(`This page does not hold the part "${name}".`);
-  const stream = new Blob([bytesOf(packed)]).stream().pipeThrough(new DecompressionStream("gzip"));
+  const stream = new Blob([decodeBase85(packed)]).stream().pipeThrough(new DecompressionStream("gzip"));
   return await new Response(stream).text();
 }

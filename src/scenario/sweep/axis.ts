@@ -4,17 +4,17 @@
  * A swept value in `--set` syntax: 0.1, "10 s", "[20 Hz, 80 Hz]", "{kind: kibam}". A string that would parse as something else is quoted:
  * "\"true\"".
  */
-export type Written = string | number | boolean | null;
+export type SweptValue = string | number | boolean | null;
 
 /** Swept values by path ("protocols.resonance.threshold"). */
-export type Parameters = { readonly [path: string]: Written };
+export type Parameters = { readonly [path: string]: SweptValue };
 
 /** Settings that are varied together, with their values in order. */
 export interface SweptAxis {
   /** Several if they are zipped. */
   readonly paths: readonly string[];
   /** For each step, a value per path. */
-  readonly steps: readonly (readonly Written[])[];
+  readonly steps: readonly (readonly SweptValue[])[];
   /**
    * True for a parameter tuned per protocol (its own settings, duty cycling); false for an environmental factor (field size, loss, fault
    * rate).

@@ -1,7 +1,7 @@
 /** Enumerates a sweep's parameter combinations lazily, in constant memory. */
 import type { Parameters, SweptAxis } from "./axis.ts";
-import { type Columns, type Exclusion, type Test, testOf } from "./exclusion.ts";
-import { assignmentOf } from "./written.ts";
+import { type AxisColumns, type Exclusion, type StepPredicate, compileComparison } from "./exclusion.ts";
+import { formatAssignment } from "./written.ts";
 
 /** One combination of swept values. */
 export interface Cell {
@@ -11,13 +11,13 @@ export interface Cell {
 }
 
 /** Yields all cells that are not excluded, the last axis changing fastest. Without axes there is one empty cell. */
-export function* cellsOf(axes: readonly SweptAxis[], except: readonly Exclusion[] = []): Generator<Cell, void, void> {
+export function* enumerateCells(axes: readonly SweptAxis[], except: readonly Exclusion[] = []): Generator<Cell, void, void> {
   let index = 0;
   for (const steps of combinations(axes, except)) yield { index: index++, parameters: parametersAt(axes, steps) };
 }
 
 /** Yields the first cell in which each swept value occurs. */
-export function* samplesOf(axes: readonly SweptAxis[], except: readonly Exclusion[]): Generator<Cell, void, void> {
+export function* sampleCells(axes: readonly SweptAxis[], except: readonly Exclusion[]): Generator<Cell, void, void> {
   const unseen = axes.map(({ steps }) => new Set(steps.keys()));
   let index = 0;
   for (const steps of combinations(axes, except)) {
@@ -38,18 +38,18 @@ export function countCells(axes: readonly SweptAxis[], except: readonly Exclusio
 }
 
 /** Returns a cell's `--set` overrides, parents before children so that none is overwritten. */
-export function overridesOf(parameters: Parameters): readonly string[] {
-  return outerFirst(Object.keys(parameters)).map((path) => assignmentOf(path, parameters[path]!));
+export function cellOverrides(parameters: Parameters): readonly string[] {
+  return sortOuterFirst(Object.keys(parameters)).map((path) => formatAssignment(path, parameters[path]!));
 }
 
 /** Sorts paths by depth. */
-export function outerFirst(paths: readonly string[]): readonly string[] {
+export function sortOuterFirst(paths: readonly string[]): readonly string[] {
   const depth = (path: string): number => path.split(/[.[]/u).length;
   return [...paths].sort((a, b) => depth(a) - depth(b));
 }
 
 /** Maps each swept path to its axis and values. */
-export function columnsOf(axes: readonly SweptAxis[]): Columns {
+export function indexAxisColumns(axes: readonly SweptAxis[]): AxisColumns {
   const columns = axes.flatMap(({ paths, steps }, axis) =>
     paths.map((path, at) => [path, { axis, values: steps.map((step) => step[at]!) }] as const),
   );
@@ -61,8 +61,8 @@ function* combinations(
   axes: readonly SweptAxis[],
   except: readonly Exclusion[],
 ): Generator<readonly number[], void, void> {
-  const columns = columnsOf(axes);
-  const exclusions: readonly (readonly Test[])[] = except.map((all) => all.map((one) => testOf(one, columns)));
+  const columns = indexAxisColumns(axes);
+  const exclusions: readonly (readonly StepPredicate[])[] = except.map((all) => all.map((one) => compileComparison(one, columns)));
   if (axes.some(({ steps }) => steps.length === 0)) return;
   const steps: number[] = axes.map(() => 0);
   do {

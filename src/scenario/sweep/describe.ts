@@ -1,12 +1,12 @@
 /** Help texts and JSON Schemas of the `sweep` and `repeat` sections. */
 import { MAXIMUM_SEEDS } from "./seeds.ts";
 
-export const STUDY_PARTS = {
+export const STUDY_SECTION_DOCS = {
   sweep: "Settings to vary: path → list of values, or a range. A single run ignores it.",
   repeat: "How often to repeat with other seeds, or which seeds. A single run ignores it.",
 } as const;
 
-export const STUDY_FORMS = {
+export const STUDY_SYNTAX_EXAMPLES = {
   sweep: {
     values: "protocols.resonance.threshold: [0.05, 0.1, 0.2]",
     range: "sensor.every: 10 s..60 s:10 s",
@@ -21,11 +21,11 @@ export const STUDY_FORMS = {
   },
 } as const;
 
-const VALUE = ["string", "number", "boolean", "null"];
+const SCALAR_TYPES = ["string", "number", "boolean", "null"];
 
 export const STUDY_SCHEMAS = {
   sweep: {
-    description: STUDY_PARTS.sweep,
+    description: STUDY_SECTION_DOCS.sweep,
     type: "object",
     properties: {
       together: {
@@ -42,13 +42,13 @@ export const STUDY_SCHEMAS = {
     },
     additionalProperties: {
       description: "Values, or a range: 1..5, 10 s..60 s:10 s, or 1 s..64 s:x2 for doubled values.",
-      type: ["array", ...VALUE],
+      type: ["array", ...SCALAR_TYPES],
       minItems: 1,
     },
     examples: [{ "protocols.resonance.threshold": [0.05, 0.1, 0.2], "sensor.every": "10 s..60 s:10 s" }],
   },
   repeat: {
-    description: STUDY_PARTS.repeat,
+    description: STUDY_SECTION_DOCS.repeat,
     type: "object",
     properties: {
       seeds: {

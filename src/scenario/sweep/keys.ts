@@ -2,17 +2,17 @@
 import type { Dimension } from "../../../sim/base/parameters.ts";
 import { parseQuantity } from "../quantity.ts";
 import { UNITS } from "../units.ts";
-import type { Written } from "./axis.ts";
+import type { SweptValue } from "./axis.ts";
 
 /** A number if values can be ordered, otherwise a string. */
-export type Key = number | string;
+export type ComparisonKey = number | string;
 
 const DIMENSIONS = [...Object.keys(UNITS), "sensor"] as Dimension[];
 
 /** Returns mutually comparable keys: numbers if one dimension fits all values. */
-export function keysOf(values: readonly Written[]): readonly Key[] {
+export function toComparisonKeys(values: readonly SweptValue[]): readonly ComparisonKey[] {
   const isPlain = values.every((value) => typeof value !== "string");
-  const amounts = isPlain ? values : measured(values);
+  const amounts = isPlain ? values : parseInCommonDimension(values);
   return values.map((value, index) => {
     const amount = amounts?.[index];
     return typeof amount === "number" ? amount : String(value);
@@ -20,15 +20,15 @@ export function keysOf(values: readonly Written[]): readonly Key[] {
 }
 
 /** Uses the first dimension that fits. Booleans and null are skipped. */
-function measured(values: readonly Written[]): readonly (number | undefined)[] | undefined {
+function parseInCommonDimension(values: readonly SweptValue[]): readonly (number | undefined)[] | undefined {
   for (const dimension of DIMENSIONS) {
-    const amounts = measuredAs(dimension, values);
+    const amounts = parseAllAs(dimension, values);
     if (amounts !== undefined) return amounts;
   }
   return undefined;
 }
 
-function measuredAs(dimension: Dimension, values: readonly Written[]): readonly (number | undefined)[] | undefined {
+function parseAllAs(dimension: Dimension, values: readonly SweptValue[]): readonly (number | undefined)[] | undefined {
   const amounts: (number | undefined)[] = [];
   let word: string | undefined;
   for (const value of values) {

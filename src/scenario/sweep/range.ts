@@ -5,18 +5,18 @@
 import * as BigDecimal from "effect/BigDecimal";
 import { log10 } from "../../../sim/base/maths.ts";
 import type { Dimension } from "../../../sim/base/parameters.ts";
-import type { Fault } from "../fault.ts";
+import type { InvalidValue } from "../fault.ts";
 import { printQuantity } from "../quantity.ts";
 import { UNITS } from "../units.ts";
-import type { Written } from "./axis.ts";
+import type { SweptValue } from "./axis.ts";
 
-export type Range = { readonly ok: true; readonly values: readonly Written[] } | ({ readonly ok: false } & Fault);
+export type ParsedRange = { readonly ok: true; readonly values: readonly SweptValue[] } | ({ readonly ok: false } & InvalidValue);
 
 /** Per swept setting. */
 export const MAXIMUM_VALUES = 100_000;
 
 /** Significant digits with a fractional factor: 1, 1.5, 2.25, 3.38. */
-const DIGITS_OF_POWERS = 3;
+const GEOMETRIC_DIGITS = 3;
 /** Working precision of a geometric series. */
 const DIGITS_CARRIED = 40;
 
@@ -31,7 +31,7 @@ const LONGEST_TEXT = 200;
 export const RANGE_EXPECTED = "a range such as 10 s..60 s:10 s, 1..5, or 1 s..64 s:x2 for doubled values";
 
 /** Parses a range, including its end if a step lands on it; `undefined` if the text is not a range. */
-export function readRange(input: string): Range | undefined {
+export function readRange(input: string): ParsedRange | undefined {
   const text = input.trim().replaceAll("−", "-");
   if (text.length > LONGEST_TEXT || !LIKE_A_RANGE.test(text)) return undefined;
   const match = RANGE.exec(text);
@@ -40,19 +40,19 @@ export function readRange(input: string): Range | undefined {
   const unit = fromUnit ?? toUnit ?? stepUnit;
   // A range in dBm has steps in dB.
   const units = [unit, toUnit ?? unit, stepUnit === "dB" && unit === "dBm" ? unit : (stepUnit ?? unit)];
-  const scale = scaleOf(units);
+  const scale = commonScale(units);
   if (scale === undefined) return { ok: false, expected: "a range whose ends and step have units that go together" };
   const [low, high] = [scale.read(from!, units[0]), scale.read(to!, units[1])];
   if (BigDecimal.isGreaterThan(low, high))
     return { ok: false, expected: "a range from the smaller value to the larger" };
   const values =
-    factor === undefined ? sums(low, high, scale.read(step, units[2])) : powers(low, high, decimal(factor));
+    factor === undefined ? arithmeticSeries(low, high, scale.read(step, units[2])) : geometricSeries(low, high, decimal(factor));
   return "expected" in values ? { ok: false, ...values } : { ok: true, values: values.map(scale.write) };
 }
 
 type Decimal = BigDecimal.BigDecimal;
 
-function sums(low: Decimal, high: Decimal, step: Decimal): readonly Decimal[] | Fault {
+function arithmeticSeries(low: Decimal, high: Decimal, step: Decimal): readonly Decimal[] | InvalidValue {
   if (!BigDecimal.isPositive(step)) return { expected: "a step above 0" };
   const steps = BigDecimal.toNumberUnsafe(BigDecimal.subtract(high, low)) / BigDecimal.toNumberUnsafe(step);
   if (!(steps < MAXIMUM_VALUES)) return tooMany;
@@ -62,7 +62,7 @@ function sums(low: Decimal, high: Decimal, step: Decimal): readonly Decimal[] | 
   return { expected: "a step that is smaller than the range", hint: "a range goes by one where it names no step" };
 }
 
-function powers(low: Decimal, high: Decimal, factor: Decimal): readonly Decimal[] | Fault {
+function geometricSeries(low: Decimal, high: Decimal, factor: Decimal): readonly Decimal[] | InvalidValue {
   if (!BigDecimal.isPositive(low)) return { expected: "a range that begins above 0, to multiply" };
   if (!BigDecimal.isGreaterThan(factor, decimal("1"))) return { expected: "a factor above 1, such as x2" };
   if (BigDecimal.equals(low, high)) return [low];
@@ -72,21 +72,21 @@ function powers(low: Decimal, high: Decimal, factor: Decimal): readonly Decimal[
   const values: Decimal[] = [];
   let at = low;
   while (!BigDecimal.isGreaterThan(at, high)) {
-    values.push(isWhole ? at : rounded(at, DIGITS_OF_POWERS));
-    at = rounded(BigDecimal.multiply(at, factor), DIGITS_CARRIED);
+    values.push(isWhole ? at : roundToDigits(at, GEOMETRIC_DIGITS));
+    at = roundToDigits(BigDecimal.multiply(at, factor), DIGITS_CARRIED);
   }
   return values;
 }
 
-const tooMany: Fault = { found: "a range of very many values", expected: `at most ${MAXIMUM_VALUES} values` };
+const tooMany: InvalidValue = { found: "a range of very many values", expected: `at most ${MAXIMUM_VALUES} values` };
 
 interface Scale {
   read(digits: string, unit: string | undefined): Decimal;
-  write(value: Decimal): Written;
+  write(value: Decimal): SweptValue;
 }
 
 /** Keeps a common unit, or converts exactly between several; `undefined` if they are incompatible. */
-function scaleOf(units: readonly (string | undefined)[]): Scale | undefined {
+function commonScale(units: readonly (string | undefined)[]): Scale | undefined {
   const [unit] = units;
   if (unit === undefined) return { read: decimal, write: BigDecimal.toNumberUnsafe };
   if (units.every((one) => one === unit))
@@ -105,7 +105,7 @@ function decimal(digits: string): Decimal {
 }
 
 /** Rounds to significant digits. */
-function rounded(value: Decimal, digits: number): Decimal {
+function roundToDigits(value: Decimal, digits: number): Decimal {
   const { value: figures, scale } = BigDecimal.normalize(value);
   const excess = String(figures).length - digits;
   return excess > 0 ? BigDecimal.round(value, { scale: scale - excess }) : value;

@@ -1,15 +1,15 @@
-import type { Fault } from "../fault.ts";
-import { type Place, problemAt, type ScenarioProblem } from "../problem.ts";
+import type { InvalidValue } from "../fault.ts";
+import { type ProblemLocation, problemAt, type ScenarioProblem } from "../problem.ts";
 
 /** Returns the source location of a setting's key or value. */
-export type PlaceOf = (path: readonly (string | number)[], about: "key" | "value") => Place;
+export type LocateSetting = (path: readonly (string | number)[], about: "key" | "value") => ProblemLocation;
 
 /** Collects the problems found while reading a sweep. */
-export class Report {
+export class ProblemCollector {
   readonly problems: ScenarioProblem[] = [];
 
   /** @param path the formatted setting path */
-  add(place: Place, path: string, fault: Fault): void {
+  add(place: ProblemLocation, path: string, fault: InvalidValue): void {
     this.problems.push(problemAt(place, [path], fault, "nothing"));
   }
 }

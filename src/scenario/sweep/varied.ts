@@ -1,40 +1,40 @@
 /** Reads and checks swept settings, for both `sweep` and `--set`. */
-import { type Fault, inWords } from "../fault.ts";
+import { type InvalidValue, describeValue } from "../fault.ts";
 import { readOverrides } from "../overrides.ts";
-import type { Place } from "../problem.ts";
+import type { ProblemLocation } from "../problem.ts";
 import { isSettings } from "../shape.ts";
-import type { Written } from "./axis.ts";
+import type { SweptValue } from "./axis.ts";
 import { MAXIMUM_VALUES, RANGE_EXPECTED, readRange } from "./range.ts";
-import { writtenOf } from "./written.ts";
+import { toSweptValue } from "./written.ts";
 
 /** A swept setting with its values and their source location. */
-export interface Varied {
+export interface SweptSetting {
   readonly path: string;
-  readonly values: readonly Written[];
-  readonly place: Place;
+  readonly values: readonly SweptValue[];
+  readonly place: ProblemLocation;
 }
 
 /** Settings that vary together; usually one. */
-export type Group = readonly Varied[];
+export type ZippedSettings = readonly SweptSetting[];
 
 /** Reads a range, or a list of values and ranges. A nested list or mapping is one value. */
-export function readValues(input: unknown): readonly Written[] | Fault {
+export function readSweptValues(input: unknown): readonly SweptValue[] | InvalidValue {
   if (isSettings(input)) {
     const [name = "count"] = Object.keys(input);
     return { expected: "a list of values, or a range", hint: `join names by dots, as in nodes.${name}: [20, 50]` };
   }
-  const values: Written[] = [];
+  const values: SweptValue[] = [];
   for (const item of Array.isArray(input) ? input : [input]) {
     const range = typeof item === "string" ? readRange(item) : undefined;
-    if (range?.ok === false) return { found: inWords(item), ...range };
-    for (const value of range?.values ?? [writtenOf(item)]) values.push(value);
+    if (range?.ok === false) return { found: describeValue(item), ...range };
+    for (const value of range?.values ?? [toSweptValue(item)]) values.push(value);
   }
   if (values.length > 0 && values.length <= MAXIMUM_VALUES) return values;
   return { expected: `from 1 to ${MAXIMUM_VALUES} values: a list, or ${RANGE_EXPECTED}` };
 }
 
 /** Returns an error if a path cannot be swept. */
-export function pathFault(path: string): Fault | undefined {
+export function checkSweptPath(path: string): InvalidValue | undefined {
   const [problem] = readOverrides([`${path}=0`], undefined).problems;
   if (problem !== undefined) return { found: problem.found, expected: problem.expected };
   if (path === "seed") {
@@ -44,10 +44,10 @@ export function pathFault(path: string): Fault | undefined {
       hint: "name seeds by repeat: { seeds: [hall-1, hall-2] }",
     };
   }
-  return isAboutStudy(path) ? { found: path, expected: "settings of the network or of a protocol" } : undefined;
+  return isStudyLevelPath(path) ? { found: path, expected: "settings of the network or of a protocol" } : undefined;
 }
 
 /** Whether a path belongs to the study as a whole, and so cannot differ between runs. */
-export function isAboutStudy(path: string): boolean {
+export function isStudyLevelPath(path: string): boolean {
   return /^(title|description|expect|verdict|references|sweep|repeat)\b/u.test(path);
 }

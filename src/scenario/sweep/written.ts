@@ -1,6 +1,6 @@
 /** Formats plain data in the syntax of swept values and `--set`. */
 import { stringify } from "yaml";
-import type { Written } from "./axis.ts";
+import type { SweptValue } from "./axis.ts";
 
 const FLOW = {
   collectionStyle: "flow",
@@ -13,7 +13,7 @@ const FLOW = {
 const QUANTITY = /^-?\d+(\.\d+)? [A-Za-z%]+$/u;
 
 /** Converts plain data to a swept value: a number, "10 s", "[20 Hz, 80 Hz]". */
-export function writtenOf(value: unknown): Written {
+export function toSweptValue(value: unknown): SweptValue {
   if (value === null || value === undefined) return null;
   if (typeof value === "number") return value + 0; // no negative zero
   if (typeof value === "boolean" || (typeof value === "string" && QUANTITY.test(value))) return value;
@@ -21,6 +21,6 @@ export function writtenOf(value: unknown): Written {
 }
 
 /** Formats `path=value`. */
-export function assignmentOf(path: string, written: Written): string {
+export function formatAssignment(path: string, written: SweptValue): string {
   return `${path}=${written}`;
 }

@@ -1,7 +1,7 @@
 /** The clock of a node on real sockets: the wall clock, or one stepped externally. */
 
 /** A cancellable scheduled callback. */
-export interface Alarm {
+export interface ClockTimer {
   cancel(): void;
 }
 
@@ -16,7 +16,7 @@ export interface Clock {
   localUsAt(runUs: number): number;
   runUs(): number;
   /** Calls back after `delayUs` of local time: possibly late, never early, never synchronously. */
-  after(delayUs: number, act: () => void): Alarm;
+  after(delayUs: number, callback: () => void): ClockTimer;
   /** Calls back at a run time, or as soon as possible if that is past; never synchronously. */
-  at(runUs: number, act: () => void): Alarm;
+  at(runUs: number, callback: () => void): ClockTimer;
 }

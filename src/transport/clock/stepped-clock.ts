@@ -1,6 +1,6 @@
 /** A clock that advances only when stepped, so that callbacks run in a deterministic order. */
 import { US_PER_MS } from "../../../sim/base/units.ts";
-import type { Alarm, Clock } from "./clock.ts";
+import type { ClockTimer, Clock } from "./clock.ts";
 
 const PER_MILLION = 1e6;
 
@@ -16,7 +16,7 @@ export class StepError extends Error {
   override readonly name = "StepError";
 }
 
-interface Entry extends Alarm {
+interface Entry extends ClockTimer {
   readonly atUs: number;
   readonly act: () => void;
 }
@@ -44,12 +44,12 @@ export class SteppedClock implements Clock {
     return this.#nowUs;
   }
 
-  after(delayUs: number, act: () => void): Alarm {
+  after(delayUs: number, act: () => void): ClockTimer {
     const rate = 1 + this.#options.driftPpm / PER_MILLION;
     return this.at(this.#nowUs + Math.ceil(Math.max(0, delayUs) / rate), act);
   }
 
-  at(runUs: number, act: () => void): Alarm {
+  at(runUs: number, act: () => void): ClockTimer {
     const entry: Entry = { atUs: Math.max(runUs, this.#nowUs), act, cancel: () => this.#callOff(entry) };
     const behind = this.#entries.findLastIndex(({ atUs }) => atUs <= entry.atUs);
     this.#entries.splice(behind + 1, 0, entry);
@@ -77,7 +77,7 @@ export class SteppedClock implements Clock {
   }
 
   #callOff(entry: Entry): void {
-    const place = this.#entries.indexOf(entry);
-    if (place >= 0) this.#entries.splice(place, 1);
+    const index = this.#entries.indexOf(entry);
+    if (index >= 0) this.#entries.splice(index, 1);
   }
 }

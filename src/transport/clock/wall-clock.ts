@@ -1,9 +1,9 @@
 /** The machine's real-time clock. */
 import { US_PER_MS } from "../../../sim/base/units.ts";
-import type { Alarm, Clock } from "./clock.ts";
+import type { ClockTimer, Clock } from "./clock.ts";
 
 /** The limit of setTimeout (signed 32 bits). */
-const DELAY_MAX_MS = 2_147_483_647;
+const MAX_TIMEOUT_MS = 2_147_483_647;
 
 /** Monotonic: unaffected by changes to the system time. */
 export class WallClock implements Clock {
@@ -26,12 +26,12 @@ export class WallClock implements Clock {
     return nowUs() - this.#startUs;
   }
 
-  after(delayUs: number, act: () => void): Alarm {
-    return new WallAlarm(delayUs / US_PER_MS, act);
+  after(delayUs: number, callback: () => void): ClockTimer {
+    return new WallTimer(delayUs / US_PER_MS, callback);
   }
 
-  at(runUs: number, act: () => void): Alarm {
-    return new WallAlarm(Math.max(0, runUs - this.runUs()) / US_PER_MS, act);
+  at(runUs: number, callback: () => void): ClockTimer {
+    return new WallTimer(Math.max(0, runUs - this.runUs()) / US_PER_MS, callback);
   }
 }
 
@@ -40,13 +40,13 @@ function nowUs(): number {
 }
 
 /** Splits delays beyond the setTimeout limit; a zero delay uses setImmediate. */
-class WallAlarm implements Alarm {
+class WallTimer implements ClockTimer {
   #timer: NodeJS.Timeout | undefined;
   #immediate: NodeJS.Immediate | undefined;
 
-  constructor(delayMs: number, act: () => void) {
-    if (delayMs <= 0) this.#immediate = setImmediate(act);
-    else this.#wait(delayMs, act);
+  constructor(delayMs: number, callback: () => void) {
+    if (delayMs <= 0) this.#immediate = setImmediate(callback);
+    else this.#wait(delayMs, callback);
   }
 
   cancel(): void {
@@ -54,11 +54,11 @@ class WallAlarm implements Alarm {
     clearImmediate(this.#immediate);
   }
 
-  #wait(delayMs: number, act: () => void): void {
-    const pieceMs = Math.min(delayMs, DELAY_MAX_MS);
+  #wait(delayMs: number, callback: () => void): void {
+    const pieceMs = Math.min(delayMs, MAX_TIMEOUT_MS);
     this.#timer = setTimeout(() => {
-      if (delayMs > pieceMs) this.#wait(delayMs - pieceMs, act);
-      else act();
+      if (delayMs > pieceMs) this.#wait(delayMs - pieceMs, callback);
+      else callback();
     }, Math.ceil(pieceMs));
   }
 }

@@ -1,6 +1,6 @@
 
 /** A message received from a reference program. These have no mesh names, hop counts or ACKs. */
-export type Heard =
+export type InteropMessage =
   | {
       readonly kind: "state";
       /** The sender's name or stream id. */

@@ -1,12 +1,12 @@
 /** Types for exchanging messages with the published reference programs. */
 import { EventError } from "../../../sim/protocol/mesh/event-error.ts";
-import { type Capabilities, spaceName } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
+import { type Capabilities, formatSpace } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
 import type { SemanticEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { VectorError } from "../../../sim/protocol/resonance/vector/packing.ts";
 import { FrameError } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
 
 /** For a protocol whose messages are semantic events. */
-export interface EventOutlet {
+export interface EventAdapter {
   readonly kind: "events";
   /** The embedding space of the mesh's vectors. */
   readonly space: Capabilities;
@@ -18,18 +18,18 @@ export interface EventOutlet {
 }
 
 /** How a protocol's messages are translated for the reference programs. */
-export type Outlet =
-  | EventOutlet
+export type InteropAdapter =
+  | EventAdapter
   /** Its messages are V-Frames, which the UDP programs read unchanged. */
   | { readonly kind: "frames"; readonly space: Capabilities };
 
 /** Returns the name of a node's embedding space, if it has one. */
-export function eventSpaceOf(outlet: Outlet | undefined): string | undefined {
-  return outlet?.kind === "events" ? spaceName(outlet.space) : undefined;
+export function eventSpaceName(outlet: InteropAdapter | undefined): string | undefined {
+  return outlet?.kind === "events" ? formatSpace(outlet.space) : undefined;
 }
 
 /** Returns the bytes from `write`, or the reason why encoding failed. */
-export function bytesOrFault(write: () => Uint8Array): Uint8Array | "too-long" | "untranslatable" {
+export function tryEncode(write: () => Uint8Array): Uint8Array | "too-long" | "untranslatable" {
   try {
     return write();
   } catch (error) {

@@ -2,13 +2,13 @@
  * Interoperation with the published UDP programs: one V-Frame per datagram, without an envelope.
  * Source: ryssroad/resonant.layer-chan.tun, python/send_think.py, python/recv_think.py and specs/capability_handshake.md.
  */
-import { unless } from "../../../sim/base/errors.ts";
+import { catchExpected } from "../../../sim/base/errors.ts";
 import {
   type Capabilities,
   negotiate,
   type Refusal,
   spaceMismatch,
-  spaceName,
+  formatSpace,
 } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
 import {
   capabilityDocument,
@@ -19,16 +19,16 @@ import { HandshakeError } from "../../../sim/protocol/resonance/handshake/handsh
 import { decodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
-import { FrameError, hex } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
+import { FrameError, formatHex } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
 import type { JsonObject } from "../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { MODALITY } from "../../../sim/protocol/resonance/vframe/layout.ts";
 import { type Message, readMessage, sync, think } from "../../../sim/protocol/resonance/vframe/message.ts";
 import { f16Slice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
-import type { Heard } from "./heard.ts";
-import type { EventOutlet, Outlet } from "./outlet.ts";
+import type { InteropMessage } from "./heard.ts";
+import type { EventAdapter, InteropAdapter } from "./outlet.ts";
 
 /** The reference programs' embedding space. A gateway forwards their vectors unchanged, so it can adopt it. */
-export const PUBLISHED: Capabilities = {
+export const REFERENCE_CAPABILITIES: Capabilities = {
   protocols: [1],
   dModel: 4096,
   spaceId: "universal-llm-v3",
@@ -42,7 +42,7 @@ export const PUBLISHED: Capabilities = {
 
 /** A received message and the reply to send. */
 export interface Exchange {
-  readonly heard: Heard;
+  readonly heard: InteropMessage;
   readonly answer?: Uint8Array;
 }
 
@@ -50,42 +50,42 @@ export interface Exchange {
  * Parses a reference sender's datagram; `undefined` if it is not one.
  * @param name the sender's name; defaults to its stream id, which the reference programs print
  */
-export function exchangeOver(datagram: Uint8Array, name: string | undefined): Exchange | undefined {
-  return unless([FrameError, HandshakeError], () => {
+export function handleReferenceDatagram(datagram: Uint8Array, name: string | undefined): Exchange | undefined {
+  return catchExpected([FrameError, HandshakeError], () => {
     const frame = decodeFrame(datagram);
     const { streamId, spaceHash32 } = frame;
-    const source = name ?? hex(streamId, 4);
+    const source = name ?? formatHex(streamId, 4);
     const message = readMessage(frame);
-    if (message.kind === "sync") return answerTo(message.document, source, streamId);
+    if (message.kind === "sync") return answerHandshake(message.document, source, streamId);
     if (message.kind === "critique") {
       const explanation = JSON.stringify(message.explanation ?? {});
       return { heard: { kind: "critique", source, explanation } };
     }
     if (message.kind !== "think" && message.kind !== "cache") return undefined;
-    if (spaceHash32 === PUBLISHED.spaceHash32)
+    if (spaceHash32 === REFERENCE_CAPABILITIES.spaceHash32)
       return { heard: { kind: "state", source, timestampMs: undefined, label: undefined } };
     // A state identifies its space only by hash.
-    return refusal({ ...spaceMismatch(PUBLISHED, PUBLISHED), got: hex(spaceHash32, 4) }, source, streamId);
+    return refuse({ ...spaceMismatch(REFERENCE_CAPABILITIES, REFERENCE_CAPABILITIES), got: formatHex(spaceHash32, 4) }, source, streamId);
   });
 }
 
 /** A reference ping carries no offer, so assume the same space. Ours may carry one. */
-function answerTo(document: JsonObject, source: string, streamId: number): Exchange | undefined {
+function answerHandshake(document: JsonObject, source: string, streamId: number): Exchange | undefined {
   const ping = readHandshake(document);
   if (ping?.kind !== "ping") return undefined;
-  const terms = negotiate(PUBLISHED, ping.offer ?? PUBLISHED, false);
-  if ("code" in terms) return refusal(terms, source, streamId);
-  return { heard: { kind: "greeting" }, answer: syncFrame(capabilityDocument(PUBLISHED, terms), streamId) };
+  const terms = negotiate(REFERENCE_CAPABILITIES, ping.offer ?? REFERENCE_CAPABILITIES, false);
+  if ("code" in terms) return refuse(terms, source, streamId);
+  return { heard: { kind: "greeting" }, answer: syncFrame(capabilityDocument(REFERENCE_CAPABILITIES, terms), streamId) };
 }
 
-function refusal(why: Refusal, source: string, streamId: number): Exchange {
+function refuse(why: Refusal, source: string, streamId: number): Exchange {
   const heard = { kind: "other-space", source, theirs: `${why.got}`, own: `${why.expected}` } as const;
   return { heard, answer: syncFrame(errorDocument(why), streamId) };
 }
 
 /** As in the specification's example, a reply is frame 0 of the requesting stream. */
 function syncFrame(document: JsonObject, streamId: number): Uint8Array {
-  return plainFrame(sync(document), PUBLISHED, streamId, 0n);
+  return plainFrame(sync(document), REFERENCE_CAPABILITIES, streamId, 0n);
 }
 
 function plainFrame(message: Message, { spaceHash32 }: Capabilities, streamId: number, frameSeq: bigint): Uint8Array {
@@ -96,7 +96,7 @@ function plainFrame(message: Message, { spaceHash32 }: Capabilities, streamId: n
  * Builds the ping that opens a session.
  * @param timestampMs since the Unix epoch
  */
-export function pingFrame({ space }: EventOutlet, streamId: number, timestampMs: number): Uint8Array {
+export function pingFrame({ space }: EventAdapter, streamId: number, timestampMs: number): Uint8Array {
   const document = { method: "ping", ts: Math.floor(timestampMs / 1000) };
   return plainFrame(sync(document), space, streamId, 0n);
 }
@@ -105,26 +105,26 @@ export function pingFrame({ space }: EventOutlet, streamId: number, timestampMs:
  * Translates a mesh event to a Think frame with one row of float16.
  * @throws EventError, VectorError or FrameError if the frame is not a valid event
  */
-export function thinkFrame(frame: Uint8Array, outlet: EventOutlet, streamId: number, frameSeq: bigint): Uint8Array {
+export function thinkFrame(frame: Uint8Array, outlet: EventAdapter, streamId: number, frameSeq: bigint): Uint8Array {
   const vector = outlet.vectorOf(decodeEvent(frame));
   return plainFrame(think(f16Slice(vector, [1, vector.length])), outlet.space, streamId, frameSeq);
 }
 
 /** Builds the error frame for an embedding space mismatch. */
 export function refusalFrame(own: string, theirs: string, streamId: number): Uint8Array {
-  return syncFrame(errorDocument({ ...spaceMismatch(PUBLISHED, PUBLISHED), expected: own, got: theirs }), streamId);
+  return syncFrame(errorDocument({ ...spaceMismatch(REFERENCE_CAPABILITIES, REFERENCE_CAPABILITIES), expected: own, got: theirs }), streamId);
 }
 
 /** Parses a receiver's handshake reply; `undefined` if it is not one. */
-export function answerIn(datagram: Uint8Array, { space }: Outlet, source: string): Heard | undefined {
-  return unless([FrameError, HandshakeError], () => {
+export function parseHandshakeReply(datagram: Uint8Array, { space }: InteropAdapter, source: string): InteropMessage | undefined {
+  return catchExpected([FrameError, HandshakeError], () => {
     const message = readMessage(decodeFrame(datagram));
     const answer = message.kind === "sync" ? readHandshake(message.document) : undefined;
-    const own = spaceName(space);
+    const own = formatSpace(space);
     if (answer?.kind === "error" && answer.refusal.code === "SPACE_MISMATCH")
       return { kind: "other-space", source, theirs: `${answer.refusal.expected}`, own };
     if (answer?.kind !== "capability") return undefined;
     const isOwn = answer.offer.spaceHash32 === space.spaceHash32;
-    return isOwn ? { kind: "greeting" } : { kind: "other-space", source, theirs: spaceName(answer.offer), own };
+    return isOwn ? { kind: "greeting" } : { kind: "other-space", source, theirs: formatSpace(answer.offer), own };
   });
 }

@@ -2,19 +2,19 @@
  * Interoperation with the published TCP programs: point events, in the same framing as ours.
  * Source: nick-yudin/resonance-protocol, reference_impl/python/basic/sender.py and receiver.py.
  */
-import { unless } from "../../../sim/base/errors.ts";
+import { catchExpected } from "../../../sim/base/errors.ts";
 import { MS_PER_S } from "../../../sim/base/units.ts";
 import { EventError } from "../../../sim/protocol/mesh/event-error.ts";
 import { decodePointEvent, encodePointEvent } from "../../../sim/protocol/resonance/point-event.ts";
 import { decodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
-import type { Heard } from "./heard.ts";
-import type { EventOutlet } from "./outlet.ts";
+import type { InteropMessage } from "./heard.ts";
+import type { EventAdapter } from "./outlet.ts";
 
 /**
  * Translates a mesh event to a point event.
  * @throws EventError, VectorError if the frame is not a valid event
  */
-export function asPointEvent(frame: Uint8Array, { vectorOf }: EventOutlet): Uint8Array {
+export function toPointEvent(frame: Uint8Array, { vectorOf }: EventAdapter): Uint8Array {
   const event = decodeEvent(frame);
   return encodePointEvent({
     sourceId: event.nodeId,
@@ -25,8 +25,8 @@ export function asPointEvent(frame: Uint8Array, { vectorOf }: EventOutlet): Uint
 }
 
 /** Parses a reference sender's state; `undefined` if it is not one. Our events use the same field numbers, but set `dimensions`. */
-export function pointStateIn(message: Uint8Array): Heard | undefined {
-  return unless([EventError], () => {
+export function parsePointState(message: Uint8Array): InteropMessage | undefined {
+  return catchExpected([EventError], () => {
     const { sourceId, createdAtS, embedding, debugLabel } = decodePointEvent(message);
     if (embedding.length === 0 || decodeEvent(message).dimensions > 0) return undefined;
     const timestampMs = createdAtS * MS_PER_S;

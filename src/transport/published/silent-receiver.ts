@@ -11,7 +11,7 @@ import { ackDocument } from "../../../sim/protocol/resonance/vstream/control.ts"
 import { FEEDBACK_BASE } from "../../../sim/protocol/resonance/vstream/numbering.ts";
 
 /** Returns the reply that a sent frame awaits, if any. */
-export function answerInPlace(sent: Uint8Array): Uint8Array | undefined {
+export function synthesizeReply(sent: Uint8Array): Uint8Array | undefined {
   const frame = decodeFrame(sent);
   const message = readMessage(frame);
   if (message.kind !== "sync") return undefined;

@@ -1,34 +1,34 @@
 /** A TCP connection to a neighbour or a reference program: length-prefixed messages, starting with an introduction. */
 
 import type { Socket } from "node:net";
-import { unless } from "../../../sim/base/errors.ts";
+import { catchExpected } from "../../../sim/base/errors.ts";
 import { EventError } from "../../../sim/protocol/mesh/event-error.ts";
-import { framed, StreamParser } from "../../../sim/protocol/resonance/stream-framing.ts";
-import type { Handover, LinkFault } from "../links.ts";
-import type { Heard } from "../published/heard.ts";
-import { pointStateIn } from "../published/point-events.ts";
-import { type Introduced, introducedIn } from "./introduction.ts";
+import { withLengthPrefix, StreamParser } from "../../../sim/protocol/resonance/stream-framing.ts";
+import type { SendResult, RejectReason } from "../links.ts";
+import type { InteropMessage } from "../published/heard.ts";
+import { parsePointState } from "../published/point-events.ts";
+import { type PeerIdentity, parseIntroduction } from "./introduction.ts";
 
 /** Frames are dropped beyond this. Our choice: sixteen maximum-size frames. */
-const WAITING_BYTES_MAX = 1_048_576;
+const MAX_BUFFERED_BYTES = 1_048_576;
 /** Our choice. */
-const INTRODUCTION_MS = 10_000;
+const INTRODUCTION_TIMEOUT_MS = 10_000;
 
 export interface ConnectionListener {
   /** The peer has identified itself. Returns whether to accept it. */
-  introduced(other: Introduced): boolean;
+  introduced(other: PeerIdentity): boolean;
   frame(frame: Uint8Array): void;
   /** A reference sender's message arrived. Returns whether to accept it. */
-  published(heard: Heard, bytes: number): boolean;
-  refused(fault: LinkFault): void;
+  published(heard: InteropMessage, bytes: number): boolean;
+  refused(reason: RejectReason): void;
   /** Called once, whichever side closed. */
   closed(): void;
 }
 
 /** The peer: an unidentified incoming caller, a neighbour that we dialled, or a reference receiver. */
-export type OtherEnd = "caller" | "called" | { readonly publishedReceiver: string };
+export type PeerRole = "caller" | "called" | { readonly publishedReceiver: string };
 
-export class Connection {
+export class PeerConnection {
   readonly #socket: Socket;
   readonly #introduction: Uint8Array;
   readonly #listener: ConnectionListener;
@@ -42,12 +42,12 @@ export class Connection {
    * @param socket connected or connecting
    * @param introduction this node's
    */
-  constructor(socket: Socket, introduction: Uint8Array, otherEnd: OtherEnd, listener: ConnectionListener) {
+  constructor(socket: Socket, introduction: Uint8Array, peerRole: PeerRole, listener: ConnectionListener) {
     this.#socket = socket;
     this.#introduction = introduction;
     this.#listener = listener;
-    this.#isCalled = otherEnd === "caller";
-    this.#patience = setTimeout(() => this.#refuse("stranger"), INTRODUCTION_MS);
+    this.#isCalled = peerRole === "caller";
+    this.#patience = setTimeout(() => this.#refuse("stranger"), INTRODUCTION_TIMEOUT_MS);
     socket.setNoDelay(true);
     socket.setKeepAlive(true);
     socket.on("data", (bytes) => this.#take(bytes));
@@ -57,10 +57,10 @@ export class Connection {
       clearTimeout(this.#patience);
       listener.closed();
     });
-    if (otherEnd === "called") this.#introduce();
-    else if (otherEnd !== "caller") {
+    if (peerRole === "called") this.#introduce();
+    else if (peerRole !== "caller") {
       // A reference receiver never sends.
-      const { publishedReceiver } = otherEnd;
+      const { publishedReceiver } = peerRole;
       socket.once("connect", () => this.#know({ name: publishedReceiver, space: undefined }));
     }
   }
@@ -70,10 +70,10 @@ export class Connection {
     return this.#speaker === "neighbour" && this.#socket.writable;
   }
 
-  send(frame: Uint8Array): Handover {
+  send(frame: Uint8Array): SendResult {
     if (!this.isOpen) return "unlinked";
-    if (this.#socket.writableLength > WAITING_BYTES_MAX) return "overflow";
-    const bytes = unless([EventError], () => framed(frame));
+    if (this.#socket.writableLength > MAX_BUFFERED_BYTES) return "overflow";
+    const bytes = catchExpected([EventError], () => withLengthPrefix(frame));
     if (bytes === undefined) return "too-long";
     this.#socket.write(bytes);
     return "sent";
@@ -84,7 +84,7 @@ export class Connection {
   }
 
   #take(bytes: Uint8Array): void {
-    const messages = unless([EventError], () => this.#parser.push(bytes));
+    const messages = catchExpected([EventError], () => this.#parser.push(bytes));
     if (messages === undefined) this.#refuse("too-long");
     for (const message of messages ?? []) {
       if (this.#socket.destroyed) return;
@@ -95,8 +95,8 @@ export class Connection {
 
   /** Neighbours start with an introduction, reference senders with a state. */
   #meet(message: Uint8Array): void {
-    const other = this.#speaker === "unknown" ? introducedIn(message) : undefined;
-    const heard = other === undefined && this.#isCalled ? pointStateIn(message) : undefined;
+    const other = this.#speaker === "unknown" ? parseIntroduction(message) : undefined;
+    const heard = other === undefined && this.#isCalled ? parsePointState(message) : undefined;
     if (other !== undefined) {
       if (this.#isCalled) this.#introduce();
       this.#know(other);
@@ -108,18 +108,18 @@ export class Connection {
     }
   }
 
-  #know(other: Introduced): void {
+  #know(other: PeerIdentity): void {
     this.#speaker = "neighbour";
     if (this.#listener.introduced(other)) clearTimeout(this.#patience);
     else this.#refuse("stranger");
   }
 
   #introduce(): void {
-    this.#socket.write(framed(this.#introduction));
+    this.#socket.write(withLengthPrefix(this.#introduction));
   }
 
-  #refuse(fault: LinkFault): void {
+  #refuse(reason: RejectReason): void {
     this.close();
-    this.#listener.refused(fault);
+    this.#listener.refused(reason);
   }
 }

@@ -1,8 +1,8 @@
 /** Byte streams over the operating system's TCP, opened to the gateway or accepted as the gateway. */
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import type { ProtocolNode, StreamClosure, StreamId } from "../../../sim/host.ts";
-import { listening } from "../links.ts";
-import { textOf } from "../socket-address.ts";
+import { waitUntilListening } from "../links.ts";
+import { formatEndpoint } from "../socket-address.ts";
 
 /** The gateway's host, and its port if it differs from the protocol's. */
 export interface StreamTarget {
@@ -10,7 +10,7 @@ export interface StreamTarget {
   readonly port?: number;
 }
 
-export type StreamReactions = Pick<
+export type StreamCallbacks = Pick<
   ProtocolNode,
   "onStreamOpen" | "onStreamData" | "onStreamWritable" | "onStreamClosed"
 >;
@@ -22,7 +22,7 @@ export class TcpStreams {
   /** Totals over all streams. */
   bytesSent = 0;
   bytesReceived = 0;
-  readonly #reactions: StreamReactions;
+  readonly #reactions: StreamCallbacks;
   readonly #target: StreamTarget;
   readonly #unanswered: (at: string) => void;
   readonly #sockets = new Map<StreamId, Socket>();
@@ -33,11 +33,11 @@ export class TcpStreams {
 
   /** @param unanswered called with the gateway's address when a connection attempt fails */
   constructor(
-    reactions: StreamReactions,
+    callbacks: StreamCallbacks,
     target: StreamTarget = { hostname: "127.0.0.1" },
     unanswered: (at: string) => void = () => {},
   ) {
-    this.#reactions = reactions;
+    this.#reactions = callbacks;
     this.#target = target;
     this.#unanswered = unanswered;
   }
@@ -63,14 +63,14 @@ export class TcpStreams {
     this.#servers.push(server);
     // After a failed accept, the caller retries.
     server.on("error", () => {});
-    await listening(server.listen(port, hostname), { carriage: "tcp", ip: hostname, port });
+    await waitUntilListening(server.listen(port, hostname), { carriage: "tcp", ip: hostname, port });
     return (server.address() as AddressInfo).port;
   }
 
   open(port: number): StreamId {
     const target = { host: this.#target.hostname, port: this.#target.port ?? port };
     const socket = connect(target);
-    const unanswered = () => this.#unanswered(textOf({ carriage: "tcp", ip: target.host, port: target.port }));
+    const unanswered = () => this.#unanswered(formatEndpoint({ carriage: "tcp", ip: target.host, port: target.port }));
     socket.once("error", unanswered);
     const stream = this.#adopt(socket);
     socket.once("connect", () => {
@@ -126,7 +126,7 @@ export class TcpStreams {
       if (this.#sockets.has(stream)) this.#reactions.onStreamWritable(stream);
     });
     socket.on("error", (error: NodeJS.ErrnoException) => {
-      why = closureOf(error.code);
+      why = closeReason(error.code);
     });
     socket.on("close", () => {
       if (this.#sockets.delete(stream)) this.#reactions.onStreamClosed(stream, why);
@@ -135,7 +135,7 @@ export class TcpStreams {
   }
 }
 
-function closureOf(code: string | undefined): StreamClosure {
+function closeReason(code: string | undefined): StreamClosure {
   if (code === "ECONNREFUSED") return "refused";
   return code === "ETIMEDOUT" ? "timed-out" : "reset";
 }

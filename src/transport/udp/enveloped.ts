@@ -14,7 +14,7 @@ const METHOD = "x-mesh";
 /** Maximum UDP payload over IPv4: 65,535 less the IP and UDP headers (RFC 768, RFC 791). */
 export const DATAGRAM_BYTES_MAX = Math.min(FRAME_BYTES_MAX, 65_507);
 
-export interface Enveloped {
+export interface MeshEnvelope {
   readonly frame: Uint8Array;
   /** The sender's address. */
   readonly sender: number;
@@ -30,7 +30,7 @@ export interface Enveloped {
  * Encodes a datagram.
  * @throws FrameError `too-long`, or `out-of-range` if a number does not fit its field
  */
-export function envelope({ frame, sender, number, space, spaceName }: Enveloped): Uint8Array {
+export function encodeEnvelope({ frame, sender, number, space, spaceName }: MeshEnvelope): Uint8Array {
   const datagram = encodeFrame({
     ...sync({ method: METHOD, ...(spaceName !== undefined && { space: spaceName }) }, [byteSlice(frame)]),
     streamId: sender,
@@ -47,7 +47,7 @@ export function envelope({ frame, sender, number, space, spaceName }: Enveloped)
  * Decodes a datagram, copying the frame.
  * @throws FrameError only
  */
-export function opened(datagram: Uint8Array): Enveloped {
+export function decodeEnvelope(datagram: Uint8Array): MeshEnvelope {
   const { streamId, frameSeq, spaceHash32, ...rest } = decodeFrame(datagram);
   const message = readMessage(rest);
   const isMesh = message.kind === "sync" && message.document.method === METHOD && message.attachments.length === 1;

@@ -2,29 +2,29 @@
 
 import { createSocket, type Socket } from "node:dgram";
 import { isIPv6 } from "node:net";
-import { unless } from "../../../sim/base/errors.ts";
+import { catchExpected } from "../../../sim/base/errors.ts";
 import type { Address } from "../../../sim/host.ts";
 import { decodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { FrameError } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
 import {
-  type Handover,
+  type SendResult,
   type LinkListener,
   type Links,
-  listening,
-  noCounts,
+  waitUntilListening,
+  zeroLinkCounts,
   type Peer,
-  type PublishedOptions,
+  type InteropOptions,
 } from "../links.ts";
-import { bytesOrFault, eventSpaceOf } from "../published/outlet.ts";
-import { answerIn, exchangeOver, pingFrame, refusalFrame, thinkFrame } from "../published/plain-frames.ts";
-import { answerInPlace } from "../published/silent-receiver.ts";
-import { type Endpoint, textOf } from "../socket-address.ts";
-import { DATAGRAM_BYTES_MAX, type Enveloped, envelope, opened } from "./enveloped.ts";
+import { tryEncode, eventSpaceName } from "../published/outlet.ts";
+import { parseHandshakeReply, handleReferenceDatagram, pingFrame, refusalFrame, thinkFrame } from "../published/plain-frames.ts";
+import { synthesizeReply } from "../published/silent-receiver.ts";
+import { type Endpoint, formatEndpoint } from "../socket-address.ts";
+import { DATAGRAM_BYTES_MAX, type MeshEnvelope, encodeEnvelope, decodeEnvelope } from "./enveloped.ts";
 
 /** Frames are dropped beyond this. Our choice: a burst of a few hundred large frames. */
-const WAITING_BYTES_MAX = 4_194_304;
+const MAX_BUFFERED_BYTES = 4_194_304;
 
-export interface UdpOptions extends PublishedOptions {
+export interface UdpOptions extends InteropOptions {
   readonly endpoint: Endpoint;
   /** This node's mesh address. */
   readonly address: Address;
@@ -33,7 +33,7 @@ export interface UdpOptions extends PublishedOptions {
 }
 
 export class UdpLinks implements Links {
-  readonly counts = noCounts();
+  readonly counts = zeroLinkCounts();
   /** UDP has no connections to wait for. */
   readonly unsent = 0;
   readonly endpoint: Endpoint;
@@ -60,7 +60,7 @@ export class UdpLinks implements Links {
   static async open(options: UdpOptions, listener: LinkListener): Promise<UdpLinks> {
     const { ip, port } = options.endpoint;
     const socket = createSocket(isIPv6(ip) ? "udp6" : "udp4");
-    await listening(socket.bind({ address: ip, port, exclusive: true }), options.endpoint).catch((error) => {
+    await waitUntilListening(socket.bind({ address: ip, port, exclusive: true }), options.endpoint).catch((error) => {
       socket.close();
       throw error;
     });
@@ -75,22 +75,22 @@ export class UdpLinks implements Links {
     for (const peer of peers) {
       this.#peers.set(peer.address, { ...peer, sent: 0n });
       const { ip, port } = peer.endpoint;
-      this.#byEndpoint.set(textOf({ carriage: "udp", ip, port }), peer.address);
+      this.#byEndpoint.set(formatEndpoint({ carriage: "udp", ip, port }), peer.address);
       this.#machines.add(ip);
     }
   }
 
-  send(to: Address, frame: Uint8Array): Handover {
+  send(to: Address, frame: Uint8Array): SendResult {
     const peer = this.#peers.get(to);
     if (peer === undefined || peer.endpoint.port === 0 || this.#isStopped) return "unlinked";
-    if (this.#socket.getSendQueueSize() > WAITING_BYTES_MAX) return "overflow";
-    const datagram = bytesOrFault(() => this.#datagram(frame, peer));
+    if (this.#socket.getSendQueueSize() > MAX_BUFFERED_BYTES) return "overflow";
+    const datagram = tryEncode(() => this.#datagram(frame, peer));
     if (typeof datagram === "string") return datagram;
     if (datagram.length > DATAGRAM_BYTES_MAX) return "too-long";
     peer.sent++;
     this.#post(datagram, peer.endpoint, peer.endpoint.isPublished === true ? datagram.length : frame.length);
     // An unwrapped frame went to a reference receiver, which never replies.
-    const answer = datagram === frame ? answerInPlace(frame) : undefined;
+    const answer = datagram === frame ? synthesizeReply(frame) : undefined;
     if (answer !== undefined) setImmediate(() => this.#isStopped || this.#listener.frame(answer, to));
     return "sent";
   }
@@ -105,7 +105,7 @@ export class UdpLinks implements Links {
   #datagram(frame: Uint8Array, { endpoint, sent }: Peer & { sent: bigint }): Uint8Array {
     const { address, space, outlet } = this.#options;
     if (endpoint.isPublished !== true || outlet === undefined)
-      return envelope({ frame, sender: address, number: sent, space, spaceName: eventSpaceOf(outlet) });
+      return encodeEnvelope({ frame, sender: address, number: sent, space, spaceName: eventSpaceName(outlet) });
     if (outlet.kind === "frames") return frame;
     // Frame 0 is the ping, which needs no reply.
     const state = thinkFrame(frame, outlet, address, sent + 1n);
@@ -125,23 +125,23 @@ export class UdpLinks implements Links {
 
   #arrived(datagram: Uint8Array, ip: string, port: number): void {
     if (this.#isStopped) return;
-    const from = this.#byEndpoint.get(textOf({ carriage: "udp", ip, port }));
-    const letter = from === undefined ? undefined : unless([FrameError], () => opened(datagram));
-    if (letter === undefined && this.#hearPublished(datagram, from, { ip, port })) return;
+    const from = this.#byEndpoint.get(formatEndpoint({ carriage: "udp", ip, port }));
+    const decoded = from === undefined ? undefined : catchExpected([FrameError], () => decodeEnvelope(datagram));
+    if (decoded === undefined && this.#hearPublished(datagram, from, { ip, port })) return;
     if (from === undefined) this.#listener.refused("stranger");
-    else if (letter === undefined) this.#listener.refused("malformed");
-    else if (letter.sender !== from) this.#listener.refused("stranger");
-    else if (letter.space !== this.#options.space) this.#refuse(letter, this.#peers.get(from)!);
+    else if (decoded === undefined) this.#listener.refused("malformed");
+    else if (decoded.sender !== from) this.#listener.refused("stranger");
+    else if (decoded.space !== this.#options.space) this.#refuse(decoded, this.#peers.get(from)!);
     else {
       this.counts.framesReceived++;
-      this.counts.bytesReceived += letter.frame.length;
-      this.#listener.frame(letter.frame, from);
+      this.counts.bytesReceived += decoded.frame.length;
+      this.#listener.frame(decoded.frame, from);
     }
   }
 
   /** Another network is rejected; another embedding space is reported to both sides. */
-  #refuse({ spaceName: theirs }: Enveloped, { name, endpoint }: Peer): void {
-    const own = eventSpaceOf(this.#options.outlet);
+  #refuse({ spaceName: theirs }: MeshEnvelope, { name, endpoint }: Peer): void {
+    const own = eventSpaceName(this.#options.outlet);
     if (own === undefined || theirs === undefined || own === theirs) this.#listener.refused("stranger");
     else {
       this.#post(refusalFrame(own, theirs, this.#options.address), endpoint);
@@ -156,9 +156,9 @@ export class UdpLinks implements Links {
   #hearPublished(datagram: Uint8Array, from: Address | undefined, at: Pick<Endpoint, "port" | "ip">): boolean {
     const { isGateway, outlet } = this.#options;
     const peer = from === undefined ? undefined : this.#peers.get(from);
-    const reply = peer === undefined || outlet === undefined ? undefined : answerIn(datagram, outlet, peer.name);
-    const isWelcome = isGateway === true && this.#machines.has(at.ip);
-    const exchange = reply === undefined && isWelcome ? exchangeOver(datagram, peer?.name) : undefined;
+    const reply = peer === undefined || outlet === undefined ? undefined : parseHandshakeReply(datagram, outlet, peer.name);
+    const isAccepted = isGateway === true && this.#machines.has(at.ip);
+    const exchange = reply === undefined && isAccepted ? handleReferenceDatagram(datagram, peer?.name) : undefined;
     const heard = reply ?? exchange?.heard;
     if (heard === undefined) return false;
     this.counts.framesReceived++;

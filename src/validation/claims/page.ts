@@ -1,6 +1,6 @@
 /** The page of `npm run claims`. */
-import { type Html, html, prose, tight } from "../../../reports/page/html.ts";
-import { plainPage } from "../../../reports/page/plain-page.ts";
+import { type Html, html, renderInlineCode, keepUnitsTogether } from "../../../reports/page/html.ts";
+import { renderStaticPage } from "../../../reports/page/plain-page.ts";
 import type { Chapter } from "./claim.ts";
 import { type JudgedClaim, type TriedCase, type TriedTrial, VERDICTS } from "./judge.ts";
 import type { SystemChapter } from "./systems.ts";
@@ -36,7 +36,7 @@ export interface JudgedChapter extends Pick<Chapter, "title"> {
 /** The whole page, UTF-8. */
 export function renderClaims(chapters: readonly JudgedChapter[], systems: readonly SystemChapter[]): string {
   const claims = chapters.flatMap((chapter) => chapter.claims);
-  return plainPage(
+  return renderStaticPage(
     "Published claims, tried",
     html`resonance-sim · claims`,
     CLAIMS_STYLE,
@@ -53,7 +53,7 @@ ${systemsOf(systems)}`,
 function overview(claims: readonly JudgedClaim[]): Html {
   const rows = claims.map((claim) => {
     const number = String(claim.number);
-    return html`<tr><th scope="row"><a href="#claim-${number}">${number}</a></th><td>${tight(claim.says)}</td><td>${tight(verdictText(claim))}</td><td>${tight(oursText(claim))}</td></tr>`;
+    return html`<tr><th scope="row"><a href="#claim-${number}">${number}</a></th><td>${keepUnitsTogether(claim.says)}</td><td>${keepUnitsTogether(verdictText(claim))}</td><td>${keepUnitsTogether(oursText(claim))}</td></tr>`;
   });
   const seen = VERDICTS.filter((verdict) => claims.some((claim) => claim.verdict === verdict));
   return html`<section><h2>All verdicts</h2>
@@ -71,21 +71,21 @@ ${claims.map(claimOf)}
 
 function claimOf(claim: JudgedClaim): Html {
   const { number, says, source, conditions, later, remark, untried, trials } = claim;
-  return html`<article id="claim-${String(number)}"><h3>${String(number)}. ${tight(says)}</h3>
-<p class="judged">${tight(verdictText(claim))}</p>
+  return html`<article id="claim-${String(number)}"><h3>${String(number)}. ${keepUnitsTogether(says)}</h3>
+<p class="judged">${keepUnitsTogether(verdictText(claim))}</p>
 <dl>${entry("Source", source)}${entry("Stated conditions", conditions)}${entry("Later versions", later)}${entry("Why", untried?.reason)}${entry("Where it turns", turnTexts(claim).join("; "))}${entry("To know", remark)}</dl>
 ${trials.map(trialOf)}
 </article>`;
 }
 
 function entry(name: string, text: string | undefined): Html {
-  return text === undefined || text === "" ? html`` : html`<dt>${name}</dt><dd>${prose(tight(text))}</dd>`;
+  return text === undefined || text === "" ? html`` : html`<dt>${name}</dt><dd>${renderInlineCode(keepUnitsTogether(text))}</dd>`;
 }
 
 function trialOf(trial: TriedTrial): Html {
   const claimed = trial.claimed === undefined ? "" : figureText(trial.claimed, trial);
   return html`<div class="scroll" tabindex="0" role="region" aria-label="${trial.what}"><table>
-<thead><tr><th scope="col">${trial.what}<small>${tight(claimed)}</small></th><th scope="col">Our value</th><th scope="col">Computed by</th></tr></thead>
+<thead><tr><th scope="col">${trial.what}<small>${keepUnitsTogether(claimed)}</small></th><th scope="col">Our value</th><th scope="col">Computed by</th></tr></thead>
 <tbody>${trial.cases.map((one) => caseOf(one, trial))}</tbody></table></div>`;
 }
 
@@ -97,7 +97,7 @@ function caseOf(one: TriedCase, trial: TriedTrial): Html {
     command === undefined
       ? html``
       : html`<details><summary>Repeat one world</summary><code>${command}</code></details>`;
-  return html`<tr><th scope="row">if ${when}${beside}</th><td>${tight(foundText(one, trial))}<small>${outcome ?? ""}</small></td><td>${tight(how)}${repeated}</td></tr>`;
+  return html`<tr><th scope="row">if ${when}${beside}</th><td>${keepUnitsTogether(foundText(one, trial))}<small>${outcome ?? ""}</small></td><td>${keepUnitsTogether(how)}${repeated}</td></tr>`;
 }
 
 function systemsOf(chapters: readonly SystemChapter[]): Html {
@@ -105,7 +105,7 @@ function systemsOf(chapters: readonly SystemChapter[]): Html {
     html`<tr class="section"><th colspan="3" scope="colgroup"><span>${title}</span></th></tr>`,
     ...systems.map(
       ({ number, name, command, note = "" }) =>
-        html`<tr><th scope="row">${String(number)}</th><td>${name}</td><td>${command === undefined ? html`` : html`<code class="command">${command}</code>`}${prose(note)}</td></tr>`,
+        html`<tr><th scope="row">${String(number)}</th><td>${name}</td><td>${command === undefined ? html`` : html`<code class="command">${command}</code>`}${renderInlineCode(note)}</td></tr>`,
     ),
   ]);
   return html`<section><h2 id="systems">What the documents describe, and how to reach it here</h2>

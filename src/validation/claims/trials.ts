@@ -2,7 +2,7 @@
 import { fileURLToPath } from "node:url";
 import { duration } from "../../../reports/number.ts";
 import type { Metrics, RunResult } from "../../experiment/result.ts";
-import { intervalOf, sampleOf } from "../../experiment/statistics/interval.ts";
+import { anytimeValidInterval, summarizeSample } from "../../experiment/statistics/interval.ts";
 import { loadScenario } from "../../library/load-scenario.ts";
 import { run } from "../../library/run.ts";
 import type { Case, Found } from "./claim.ts";
@@ -19,8 +19,8 @@ export function reckoned(value: number): Found {
 
 /** The mean of several worlds or measurements, with its 95 % interval. @param over what these are */
 export function typical(values: readonly number[], over: string): Found {
-  const sample = sampleOf(values);
-  return { value: sample.mean, ...intervalOf(sample, ALPHA), over };
+  const sample = summarizeSample(values);
+  return { value: sample.mean, ...anytimeValidInterval(sample, ALPHA), over };
 }
 
 export function arithmetic(when: string, compute: () => number, more: Partial<Case> = {}): Case {

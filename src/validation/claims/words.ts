@@ -1,6 +1,6 @@
 /** How claims, values and verdicts are put into words. */
 import { count } from "../../../reports/number.ts";
-import { listWords } from "../../../reports/protocols/words.ts";
+import { joinList } from "../../../reports/protocols/words.ts";
 import { printedText } from "../words.ts";
 import type { Figure, Trial } from "./claim.ts";
 import { type JudgedClaim, type TriedCase, type TriedTrial, VERDICTS, type Verdict, verdictOf } from "./judge.ts";
@@ -32,7 +32,7 @@ export function countsText(claims: readonly JudgedClaim[]): string {
     const count = claims.filter((claim) => claim.verdict === verdict).length;
     return count === 0 ? [] : [`${count} ${COUNTED[verdict][count === 1 ? 0 : 1]}`];
   });
-  return `Of ${claims.length} published ${claims.length === 1 ? "claim" : "claims"}, ${listWords(parts)}.`;
+  return `Of ${claims.length} published ${claims.length === 1 ? "claim" : "claims"}, ${joinList(parts)}.`;
 }
 
 const COUNTED: { readonly [V in Verdict]: readonly [one: string, several: string] } = {
@@ -63,7 +63,7 @@ export function oursText({ trials, verdict }: Pick<JudgedClaim, "trials" | "verd
   if (trial === undefined) return "–";
   const stated = trial.cases.filter(({ isBeside }) => isBeside !== true);
   return `${trial.what}: ${withUnit(
-    listWords(
+    joinList(
       stated.map(({ found }) => shortText(found.value)),
       "or",
     ),

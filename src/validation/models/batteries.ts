@@ -1,5 +1,5 @@
 /** Lifetimes of batteries under loads that change. */
-import { type BatteryModel, fullState, type Load } from "../../../models/battery/battery.ts";
+import { type BatteryModel, createFullState, type Load } from "../../../models/battery/battery.ts";
 import { createKibam } from "../../../models/battery/kibam.ts";
 import { S_PER_MIN } from "../../../sim/base/units.ts";
 import type { PublishedModel, PublishedRow } from "../published.ts";
@@ -11,7 +11,7 @@ const minutes = (currentMa: number, count: number): Load => ({
 
 /** Minutes until a battery is empty under loads that begin again after the last. */
 function lifeMin(battery: BatteryModel, loads: readonly Load[]): number {
-  const state = fullState(battery);
+  const state = createFullState(battery);
   for (let elapsedS = 0, i = 0; ; i++) {
     const load = loads[i % loads.length]!;
     const leftS = battery.secondsToEmpty(state, 0, load.currentA);

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { toDecibel } from "../../../sim/base/maths.ts";
 import type { FrameOutcome } from "../../../sim/net/outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
-import { packetIn } from "../../../sim/protocol/baseline/meshtastic/packet.ts";
+import { decodePacket } from "../../../sim/protocol/baseline/meshtastic/packet.ts";
 import { sumOf } from "../../experiment/statistics/averages.ts";
 import { cited, once, type PublishedModel, type PublishedRow } from "../published.ts";
 import { simulated, watched, worldOf } from "../simulated.ts";
@@ -43,7 +43,7 @@ class Mesh implements Observer {
   }
 
   frameOnAir(node: number, _startUs: number, airtimeUs: number, _bytes: number, _to: number, frame: Uint8Array): void {
-    const packet = packetIn(frame.slice())!.identity;
+    const packet = decodePacket(frame.slice())!.identity;
     const airtimeS = airtimeUs / 1e6;
     this.#sending[node] = { packet, airtimeS };
     this.#sentS[node] += airtimeS;

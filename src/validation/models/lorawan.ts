@@ -1,5 +1,5 @@
 /** What a device of LoRaWAN draws, and for how long it listens, against what others measured on theirs. */
-import { windowFor } from "../../../sim/radio/lora/class-a.ts";
+import { receiveWindow } from "../../../sim/radio/lora/class-a.ts";
 import { symbolUs } from "../../../sim/radio/lora/modulation.ts";
 import { presetsByRegion } from "../../../sim/radio/lora/presets.ts";
 import type { PublishedModel, PublishedRow } from "../published.ts";
@@ -59,7 +59,7 @@ const windows = (
     source:
       "L. Casals, B. Mir, R. Vidal, C. Gomez, Modeling the Energy Performance of LoRaWAN, Sensors 17(10), 2364, 2017: MultiConnect mDot; as quoted in lkrzak/ijet2023, lora_transaction.m",
     kind: "measured",
-    ours: () => windowFor(symbolUs(presetsByRegion.eu868[name])).lengthUs / MILLI,
+    ours: () => receiveWindow(symbolUs(presetsByRegion.eu868[name])).lengthUs / MILLI,
     reason:
       "the mDot listens for 12 symbols, or 8 of the longest; ours, as LoRaMac-node, for 6, and for longer where clocks may be off by more",
   }),

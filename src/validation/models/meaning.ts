@@ -3,8 +3,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
-import { keyOf } from "../../../sim/base/chance.ts";
-import { randomRotation, rotated } from "../../../sim/protocol/resonance/alignment/random-rotation.ts";
+import { streamKey } from "../../../sim/base/chance.ts";
+import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/random-rotation.ts";
 import { alignSpaces } from "../../experiment/meaning/alignment.ts";
 import type { EncodersResult } from "../../experiment/meaning/result.ts";
 import { measureEncoders } from "../../library/encoder/measure-encoders.ts";
@@ -39,14 +39,14 @@ const DIMENSIONS = 32;
 /** One encoder twice, its space turned the second time. */
 function recognisedInCopy(): number {
   const letters = new LetterGrams(DIMENSIONS);
-  const rotation = randomRotation(keyOf("validation", "encoder"), DIMENSIONS);
+  const rotation = randomRotation(streamKey("validation", "encoder"), DIMENSIONS);
   const texts = [...new Set(MESSAGE_PAIRS.flatMap(({ first, second }) => [first, second]))];
   const spaceOf = (name: string, turn: (vector: Float32Array) => ArrayLike<number>) => ({
     name,
     dimensions: DIMENSIONS,
     vectors: new Map(texts.map((text) => [text, Float32Array.from(turn(letters.vectorOf(text)))])),
   });
-  const turned = spaceOf("turned", (vector) => rotated(vector, rotation));
+  const turned = spaceOf("turned", (vector) => rotateVector(vector, rotation));
   return (
     alignSpaces(
       turned,

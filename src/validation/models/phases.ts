@@ -1,7 +1,7 @@
 /** Oscillators that follow each other: the coupling of Proof-of-Resonance. */
-import { deriveKey, keyOf, uniform } from "../../../sim/base/chance.ts";
+import { deriveKey, streamKey, uniform } from "../../../sim/base/chance.ts";
 import { meanShift } from "../../../sim/protocol/resonance/por/coupling.ts";
-import { wrap } from "../../../sim/protocol/resonance/por/phase.ts";
+import { wrapPhaseDifference } from "../../../sim/protocol/resonance/por/phase.ts";
 import type { PublishedModel } from "../published.ts";
 
 const RINGS = 1000;
@@ -12,9 +12,9 @@ const RING_STRENGTH = 0.2;
 function windingDeviation(order: number): number {
   let squares = 0;
   for (let ring = 0; ring < RINGS; ring++) {
-    const key = deriveKey(keyOf("validation", "node"), `ring ${order} ${ring}`);
+    const key = deriveKey(streamKey("validation", "node"), `ring ${order} ${ring}`);
     let phases = Float64Array.from({ length: order }, (_, i) => uniform(key, i));
-    const ahead = (i: number, j: number) => wrap(phases[(j + order) % order]! - phases[i]!);
+    const ahead = (i: number, j: number) => wrapPhaseDifference(phases[(j + order) % order]! - phases[i]!);
     for (let step = 0; step < RING_STEPS; step++)
       phases = phases.map((phase, i) => phase + meanShift(RING_STRENGTH, [ahead(i, i - 1), ahead(i, i + 1)]));
     let winding = 0;

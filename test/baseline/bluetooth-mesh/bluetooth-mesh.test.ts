@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { bluetoothMesh } from "../../../sim/protocol/baseline/bluetooth-mesh/bluetooth-mesh.ts";
-import { encodePacket, PACKET_BYTES, packetIn } from "../../../sim/protocol/baseline/bluetooth-mesh/packet.ts";
+import { encodePacket, PACKET_BYTES, decodePacket } from "../../../sim/protocol/baseline/bluetooth-mesh/packet.ts";
 import { Instruments } from "../../../src/experiment/trace/instruments.ts";
 import { defaultsOf } from "../../support/defaults.ts";
 import { FakeNetwork, lineOf } from "../../support/fake-network.ts";
@@ -22,7 +22,7 @@ function networkOf(settings: object = {}, nodes = 5): FakeNetwork {
 
 /** How often each node has sent, and the hops that its messages could still travel. */
 const spoken = ({ hosts }: FakeNetwork) =>
-  hosts.map(({ sent }) => ({ times: sent.length, ttl: sent[0] && packetIn(sent[0].frame)!.ttl }));
+  hosts.map(({ sent }) => ({ times: sent.length, ttl: sent[0] && decodePacket(sent[0].frame)!.ttl }));
 
 describe("a message", () => {
   it("goes out as often as it is set to, and relays pass it on with a hop less", () => {
@@ -83,15 +83,15 @@ describe("a packet", () => {
 
   it("fills an advertisement, and says what was put into it", () => {
     expect(PACKET_BYTES).toBe(29);
-    expect(packetIn(encodePacket(reading))).toEqual({ ...reading, identity: "77/70000" });
+    expect(decodePacket(encodePacket(reading))).toEqual({ ...reading, identity: "77/70000" });
   });
 
   it("is known by its origin and number, however many hops it has left", () => {
-    expect(packetIn(encodePacket({ ...reading, ttl: 2 }))!.identity).toBe("77/70000");
+    expect(decodePacket(encodePacket({ ...reading, ttl: 2 }))!.identity).toBe("77/70000");
   });
 
   it.each([new Uint8Array(0), new Uint8Array(29), encodePacket(reading).subarray(1)])("is none: %j", (frame) => {
-    expect(packetIn(frame)).toBeUndefined();
+    expect(decodePacket(frame)).toBeUndefined();
   });
 });
 

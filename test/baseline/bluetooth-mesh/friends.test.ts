@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { BEARER_TIMER, Bearer } from "../../../sim/protocol/baseline/bluetooth-mesh/bearer.ts";
+import { BEARER_TIMER, AdvertisingBearer } from "../../../sim/protocol/baseline/bluetooth-mesh/bearer.ts";
 import { Friend } from "../../../sim/protocol/baseline/bluetooth-mesh/friend.ts";
 import {
   encodePoll,
   encodeUpdate,
   isUpdate,
-  pollIn,
+  decodePoll,
 } from "../../../sim/protocol/baseline/bluetooth-mesh/friend-packets.ts";
-import { LowPower, POLL_TIMER } from "../../../sim/protocol/baseline/bluetooth-mesh/low-power.ts";
-import { packetIn } from "../../../sim/protocol/baseline/bluetooth-mesh/packet.ts";
+import { LowPowerNode, POLL_TIMER } from "../../../sim/protocol/baseline/bluetooth-mesh/low-power.ts";
+import { decodePacket } from "../../../sim/protocol/baseline/bluetooth-mesh/packet.ts";
 import { FakeHost } from "../../support/fake-host.ts";
 import { runText } from "../../support/scenarios.ts";
 
@@ -59,11 +59,11 @@ function fire(host: FakeHost, timer: number, act: () => void): void {
 
 it("a friend that does not answer six questions is given up for the next", () => {
   const host = new FakeHost({ neighbours: [3, 5] });
-  const bearer = new Bearer(host, { buffers: 6 });
-  let lowPower = new LowPower(host, bearer, 1, 30_000_000);
+  const bearer = new AdvertisingBearer(host, { buffers: 6 });
+  let lowPower = new LowPowerNode(host, bearer, 1, 30_000_000);
   lowPower.start();
   while (host.sent.length < 14) {
-    lowPower = new LowPower(host, bearer, 1, 30_000_000, structuredClone(lowPower.snapshot()));
+    lowPower = new LowPowerNode(host, bearer, 1, 30_000_000, structuredClone(lowPower.snapshot()));
     const next = [...host.timers].sort(([, a], [, b]) => a - b)[0]![0];
     if (next === POLL_TIMER) fire(host, next, () => lowPower.onTimer());
     else fire(host, BEARER_TIMER, () => lowPower.onSent(bearer.onTimer() ?? new Uint8Array(0)));
@@ -78,16 +78,16 @@ describe("a friend", () => {
   /** What it answers to questions with these turns, one after another. */
   function answersTo(turns: readonly number[]): (string | undefined)[] {
     const host = new FakeHost({ neighbours: [1] });
-    const bearer = new Bearer(host, { buffers: 6 });
+    const bearer = new AdvertisingBearer(host, { buffers: 6 });
     let friend = new Friend(host, bearer);
     return turns.map((turn, i) => {
       friend = new Friend(host, bearer, structuredClone(friend.snapshot()));
       friend.onPoll(1, { from: 7, turn });
       fire(host, 4, () => friend.onTimer());
-      if (i === 0) for (const from of [9, 7]) friend.keep({ ...reading, from });
+      if (i === 0) for (const from of [9, 7]) friend.enqueue({ ...reading, from });
       while (host.timers.has(BEARER_TIMER)) fire(host, BEARER_TIMER, () => bearer.onTimer());
       const { frame } = host.sent.at(-1)!;
-      return isUpdate(frame) ? "nothing" : packetIn(frame)?.identity;
+      return isUpdate(frame) ? "nothing" : decodePacket(frame)?.identity;
     });
   }
 
@@ -98,7 +98,7 @@ describe("a friend", () => {
 
 it("questions and answers are as long as in the standard, and no readings", () => {
   const poll = encodePoll({ from: 300, turn: 1 });
-  expect(pollIn(poll)).toEqual({ from: 300, turn: 1 });
+  expect(decodePoll(poll)).toEqual({ from: 300, turn: 1 });
   expect([poll.length, encodeUpdate().length]).toEqual([19, 24]);
-  expect([pollIn(encodeUpdate()), packetIn(poll), isUpdate(poll)]).toEqual([undefined, undefined, false]);
+  expect([decodePoll(encodeUpdate()), decodePacket(poll), isUpdate(poll)]).toEqual([undefined, undefined, false]);
 });

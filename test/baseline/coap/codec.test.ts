@@ -2,7 +2,7 @@ import { generate, parse } from "coap-packet";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeMessage, encodeMessage } from "../../../sim/protocol/baseline/coap/codec.ts";
-import { CODE, emptyMessage, numberIn, numberOption, OPTION } from "../../../sim/protocol/baseline/coap/message.ts";
+import { CODE, emptyMessage, readNumberOption, numberOption, OPTION } from "../../../sim/protocol/baseline/coap/message.ts";
 
 const bytes = (maxLength: number) => fc.uint8Array({ maxLength });
 const option = fc.record({
@@ -85,7 +85,7 @@ describe("a message", () => {
   it("holds numbers in as few bytes as they take", () => {
     const lengths = [0, 1, 255, 256, 65_536, 4_294_967_295].map((value) => {
       const options = [numberOption(OPTION.maxAge, value)];
-      expect(numberIn({ ...emptyMessage("ack", 1), options }, OPTION.maxAge)).toBe(value);
+      expect(readNumberOption({ ...emptyMessage("ack", 1), options }, OPTION.maxAge)).toBe(value);
       return options[0].value.length;
     });
     expect(lengths).toEqual([0, 1, 1, 2, 3, 4]);

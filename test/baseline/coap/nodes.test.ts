@@ -5,10 +5,10 @@ import { encodeMessage } from "../../../sim/protocol/baseline/coap/codec.ts";
 import {
   CODE,
   emptyMessage,
-  numberIn,
+  readNumberOption,
   numberOption,
   OPTION,
-  pathIn,
+  readUriPath,
   pathOptions,
   request,
 } from "../../../sim/protocol/baseline/coap/message.ts";
@@ -25,11 +25,11 @@ describe("the first reading", () => {
     pair.report(50.2345);
     const [registration, created, get, content] = pair.heard;
     expect(pair.talk()).toEqual(["con post", "ack created", "con get", "ack content"]);
-    expect([pathIn(registration), text(registration.payload)]).toEqual(["rd", "</reading>;obs"]);
+    expect([readUriPath(registration), text(registration.payload)]).toEqual(["rd", "</reading>;obs"]);
     expect(text(registration.options.find(({ number }) => number === OPTION.uriQuery).value)).toBe("ep=vib_01");
     expect(created.id).toBe(registration.id);
-    expect([pathIn(get), numberIn(get, OPTION.observe), get.token.length]).toEqual(["reading", 0, 4]);
-    expect([numberIn(content, OPTION.observe), numberIn(content, OPTION.maxAge)]).toEqual([1, 600]);
+    expect([readUriPath(get), readNumberOption(get, OPTION.observe), get.token.length]).toEqual(["reading", 0, 4]);
+    expect([readNumberOption(content, OPTION.observe), readNumberOption(content, OPTION.maxAge)]).toEqual([1, 600]);
     expect([...content.token]).toEqual([...get.token]);
     expect(text(content.payload)).toBe(
       `{"sensor_id":"vib_01","timestamp":${EPOCH_US / 1000},"value":50.23,"unit":"Hz"}`,

@@ -1,6 +1,6 @@
 /** A device and its network server, which lets it in and chooses how it sends, on the air. */
 import { describe, expect, it } from "vitest";
-import { STATE } from "../../../sim/energy/ledger.ts";
+import { POWER_STATE } from "../../../sim/energy/ledger.ts";
 import { lorawan } from "../../../sim/protocol/baseline/lorawan/lorawan.ts";
 import type { LoraSpec } from "../../../sim/radio/lora/spec.ts";
 import { World } from "../../../sim/world.ts";
@@ -49,7 +49,7 @@ function run(aboveNoiseDb: number, samples: number, settings: object = {}, chang
   );
   world.run();
   const sentUs = sentMs[1].reduce((sum, ms) => sum + ms, 0) * 1000;
-  const sendingA = (world.stateChargeC(1, STATE.transmit, world.kernel.nowUs) / sentUs) * US_PER_S;
+  const sendingA = (world.stateChargeC(1, POWER_STATE.transmit, world.kernel.nowUs) / sentUs) * US_PER_S;
   return { device: sentMs[1], gateway: sentMs[0], facts, sendingA, settlingUs: world.carrier.settlingUs!(1) };
 }
 

@@ -1,8 +1,8 @@
 /** How devices join, how often they may ask, and what becomes of their session. */
 import { describe, expect, it } from "vitest";
-import { takeRate } from "../../../sim/protocol/baseline/lorawan/device-stacks.ts";
-import { allowanceFrom, spend } from "../../../sim/protocol/baseline/lorawan/join-allowance.ts";
-import { decodeJoin, encodeAccept, encodeRequest } from "../../../sim/protocol/baseline/lorawan/join-frame.ts";
+import { drawDataRate } from "../../../sim/protocol/baseline/lorawan/device-stacks.ts";
+import { createJoinBudget, spendJoinBudget } from "../../../sim/protocol/baseline/lorawan/join-allowance.ts";
+import { decodeJoin, encodeJoinAccept, encodeJoinRequest } from "../../../sim/protocol/baseline/lorawan/join-frame.ts";
 
 const HOUR_US = 3.6e9;
 /** 23 bytes at spreading factor 12. */
@@ -11,10 +11,10 @@ const REQUEST_US = 1_482_752;
 /** When a device sends requests that asks every minute, from its boot to so long after it, h. */
 function requestHours(untilH: number): number[] {
   const bootedUs = 5 * HOUR_US;
-  let allowance = allowanceFrom(bootedUs);
+  let allowance = createJoinBudget(bootedUs);
   const hours: number[] = [];
   for (let afterUs = 0; afterUs < untilH * HOUR_US; afterUs += HOUR_US / 60) {
-    const left = spend(allowance, REQUEST_US, bootedUs + afterUs);
+    const left = spendJoinBudget(allowance, REQUEST_US, bootedUs + afterUs);
     if (left !== undefined) hours.push(afterUs / HOUR_US);
     allowance = left ?? allowance;
   }
@@ -35,7 +35,7 @@ it("data rates for requests are drawn until each has had its share", () => {
   const counts = shares.map(() => 0);
   let left: readonly number[] = [];
   for (let i = 0; i < 40; i++) {
-    const taken = takeRate(shares, left, (i * 0.37) % 1);
+    const taken = drawDataRate(shares, left, (i * 0.37) % 1);
     counts[taken.dataRate]++;
     left = taken.left;
   }
@@ -44,11 +44,11 @@ it("data rates for requests are drawn until each has had its share", () => {
 
 describe("frames to join", () => {
   it("name the device, and are not taken for others", () => {
-    expect(decodeJoin(encodeRequest(0x1234567, 65_537))).toEqual({ kind: "request", device: 0x1234567 });
-    expect(decodeJoin(encodeAccept(7))).toEqual({ kind: "accept", device: 7 });
-    expect(encodeRequest(7, 0)).toHaveLength(23);
-    expect(encodeRequest(7, 1)).not.toEqual(encodeRequest(7, 0));
-    expect(decodeJoin(encodeAccept(7).subarray(1))).toBeUndefined();
+    expect(decodeJoin(encodeJoinRequest(0x1234567, 65_537))).toEqual({ kind: "request", device: 0x1234567 });
+    expect(decodeJoin(encodeJoinAccept(7))).toEqual({ kind: "accept", device: 7 });
+    expect(encodeJoinRequest(7, 0)).toHaveLength(23);
+    expect(encodeJoinRequest(7, 1)).not.toEqual(encodeJoinRequest(7, 0));
+    expect(decodeJoin(encodeJoinAccept(7).subarray(1))).toBeUndefined();
     expect(decodeJoin(new Uint8Array(0))).toBeUndefined();
   });
 });

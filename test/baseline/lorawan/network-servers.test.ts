@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { HISTORY, type LinkRecord, networkServers } from "../../../sim/protocol/baseline/lorawan/network-servers.ts";
+import { ADR_HISTORY_LENGTH, type LinkRecord, networkServers } from "../../../sim/protocol/baseline/lorawan/network-servers.ts";
 
 const EUROPE = { thresholdsDb: [-20, -17.5, -15, -12.5, -10, -7.5], weakestPower: 7 };
 const FIRST = { dataRate: 0, power: 0, transmissions: 1 };
@@ -18,17 +18,17 @@ describe("The Things Stack", () => {
 
   it("keeps 15 dB, and 2.5 more where it has heard little", () => {
     // At spreading factor 12 a signal at 5 dB has 25 dB to spare: 10 beyond the margin, or 7.5.
-    expect(choose(link(5, HISTORY), EUROPE).dataRate).toBe(4);
+    expect(choose(link(5, ADR_HISTORY_LENGTH), EUROPE).dataRate).toBe(4);
     expect(choose(link(5, 1), EUROPE).dataRate).toBe(3);
-    expect(choose(link(-5, HISTORY), EUROPE)).toEqual(FIRST);
+    expect(choose(link(-5, ADR_HISTORY_LENGTH), EUROPE)).toEqual(FIRST);
   });
 
   it("lowers the power of the fastest devices, and raises it again, but not for little after few messages", () => {
     const fast = { dataRate: 5, power: 0, transmissions: 1 };
-    expect(choose(link(14, HISTORY, fast), EUROPE).power).toBe(3);
-    expect(choose(link(40, HISTORY, fast), EUROPE).power).toBe(7);
+    expect(choose(link(14, ADR_HISTORY_LENGTH, fast), EUROPE).power).toBe(3);
+    expect(choose(link(40, ADR_HISTORY_LENGTH, fast), EUROPE).power).toBe(7);
     const weak = { ...fast, power: 3 };
-    expect(choose(link(6, HISTORY, weak), EUROPE).power).toBe(2);
+    expect(choose(link(6, ADR_HISTORY_LENGTH, weak), EUROPE).power).toBe(2);
     expect(choose(link(8.5, 1, weak), EUROPE).power).toBe(3);
     expect(choose(link(0, 1, weak), EUROPE).power).toBe(0);
   });
@@ -52,15 +52,15 @@ describe("ChirpStack", () => {
 
   it("raises the power only after twenty messages, and never lowers the data rate", () => {
     const weak = { dataRate: 4, power: 1, transmissions: 1 };
-    expect(choose(link(-6, HISTORY - 1, weak), EUROPE)).toEqual(weak);
-    expect(choose(link(-6, HISTORY, weak), EUROPE)).toEqual({ ...weak, power: 0 });
-    expect(choose(link(-30, HISTORY, weak), EUROPE)).toEqual({ ...weak, power: 0 });
+    expect(choose(link(-6, ADR_HISTORY_LENGTH - 1, weak), EUROPE)).toEqual(weak);
+    expect(choose(link(-6, ADR_HISTORY_LENGTH, weak), EUROPE)).toEqual({ ...weak, power: 0 });
+    expect(choose(link(-30, ADR_HISTORY_LENGTH, weak), EUROPE)).toEqual({ ...weak, power: 0 });
   });
 
   it("asks for repeats by its table", () => {
     // The cases of ChirpStack's own test: just below 5 and 10 %, and 30 %.
     const repeats = (missed: number, transmissions: number) =>
-      choose(link(-12, HISTORY, { ...FIRST, transmissions }, missed), EUROPE).transmissions;
+      choose(link(-12, ADR_HISTORY_LENGTH, { ...FIRST, transmissions }, missed), EUROPE).transmissions;
     expect([repeats(0, 3), repeats(1, 2), repeats(6, 3)]).toEqual([2, 2, 3]);
   });
 });

@@ -1,21 +1,21 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
-  ackIn,
+  decodeAck,
   encodeAck,
   encodeAdvert,
   encodePathReturn,
   encodeReading,
   encodeText,
-  pathReturnIn,
-  readingIn,
+  decodePathReturn,
+  decodeReading,
 } from "../../../sim/protocol/baseline/meshcore/contents.ts";
 import {
   encodePacket,
   type MeshCorePacket,
   PATH_MAX,
   PAYLOAD_BYTES_MAX,
-  packetIn,
+  decodePacket,
   TYPE,
   withPath,
 } from "../../../sim/protocol/baseline/meshcore/packet.ts";
@@ -29,16 +29,16 @@ const draft = fc.record({
 });
 
 function sent(type: number, payload: Uint8Array): MeshCorePacket {
-  return packetIn(encodePacket({ route: "flood", type, path: [], payload }))!;
+  return decodePacket(encodePacket({ route: "flood", type, path: [], payload }))!;
 }
 
 describe("a packet", () => {
   it("says what was written, and is the same whatever way it takes", () => {
     fc.assert(
       fc.property(draft, steps, (said, path) => {
-        const packet = packetIn(encodePacket(said))!;
+        const packet = decodePacket(encodePacket(said))!;
         expect(packet).toMatchObject(said);
-        const other = packetIn(withPath(packet, path).slice())!;
+        const other = decodePacket(withPath(packet, path).slice())!;
         expect(other).toEqual({ ...packet, path });
       }),
     );
@@ -47,13 +47,13 @@ describe("a packet", () => {
   it("is found in no garbage that lacks it, and never throws", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
-        const packet = packetIn(bytes);
+        const packet = decodePacket(bytes);
         if (packet === undefined) return;
         expect(packet.path.length + packet.payload.length + 2).toBe(bytes.length);
-        for (const read of [readingIn, ackIn, pathReturnIn]) read(packet);
+        for (const read of [decodeReading, decodeAck, decodePathReturn]) read(packet);
       }),
     );
-    expect([[], [9], [9, 1], [0xc9, 0], [9, 0x41]].map((bytes) => packetIn(Uint8Array.from(bytes)))).toEqual(
+    expect([[], [9], [9, 1], [0xc9, 0], [9, 0x41]].map((bytes) => decodePacket(Uint8Array.from(bytes)))).toEqual(
       Array(5).fill(undefined),
     );
     expect(() =>
@@ -75,12 +75,12 @@ describe("contents", () => {
   });
 
   it("say what was written", () => {
-    expect(readingIn(sent(TYPE.text, encodeReading(reading, 255)))).toEqual(reading);
-    expect(readingIn(sent(TYPE.groupData, encodeReading(reading, undefined)))).toEqual(reading);
-    expect(ackIn(sent(TYPE.ack, encodeAck(4_000_000_000)))).toBe(4_000_000_000);
+    expect(decodeReading(sent(TYPE.text, encodeReading(reading, 255)))).toEqual(reading);
+    expect(decodeReading(sent(TYPE.groupData, encodeReading(reading, undefined)))).toEqual(reading);
+    expect(decodeAck(sent(TYPE.ack, encodeAck(4_000_000_000)))).toBe(4_000_000_000);
     for (const extra of [{ ack: 0 }, { from: 77 }]) {
       const told = { path: [3, 200], extra };
-      expect(pathReturnIn(sent(TYPE.path, encodePathReturn(told, 9)))).toEqual(told);
+      expect(decodePathReturn(sent(TYPE.path, encodePathReturn(told, 9)))).toEqual(told);
     }
   });
 });

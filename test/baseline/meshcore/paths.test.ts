@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { meshcore } from "../../../sim/protocol/baseline/meshcore/meshcore.ts";
-import { packetIn, TYPE } from "../../../sim/protocol/baseline/meshcore/packet.ts";
+import { decodePacket, TYPE } from "../../../sim/protocol/baseline/meshcore/packet.ts";
 import { defaultsOf } from "../../support/defaults.ts";
 import { FakeNetwork, lineOf } from "../../support/fake-network.ts";
 
@@ -27,7 +27,7 @@ function networkOf(settings: object = {}): FakeNetwork {
 function spoken(network: FakeNetwork): readonly string[] {
   const said = network.hosts.flatMap((host, node) =>
     host.sent.splice(0).map(({ frame }) => {
-      const { route, type } = packetIn(frame)!;
+      const { route, type } = decodePacket(frame)!;
       return `${node}: ${route} ${Object.entries(TYPE).find(([, number]) => number === type)![0]}`;
     }),
   );
@@ -79,7 +79,7 @@ describe("a reading for the gateway", () => {
     spoken(network);
     let direct = 0;
     network.carries = (_from, _to, frame) => {
-      const isBroken = packetIn(frame)!.route === "direct" && packetIn(frame)!.type === TYPE.text;
+      const isBroken = decodePacket(frame)!.route === "direct" && decodePacket(frame)!.type === TYPE.text;
       if (isBroken) direct++;
       return !isBroken;
     };

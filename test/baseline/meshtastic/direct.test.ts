@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { meshtastic } from "../../../sim/protocol/baseline/meshtastic/meshtastic.ts";
-import { packetIn } from "../../../sim/protocol/baseline/meshtastic/packet.ts";
+import { decodePacket } from "../../../sim/protocol/baseline/meshtastic/packet.ts";
 import { defaultsOf } from "../../support/defaults.ts";
 import { FakeNetwork } from "../../support/fake-network.ts";
 
@@ -33,7 +33,7 @@ function write(network: FakeNetwork): readonly number[] {
   while (sender.count("message-sent") < written) network.pass(1_000_000);
   network.pass(HOUR_US / 60);
   return network.hosts.flatMap((host, i) => {
-    const own = host.sent.slice(before[i]).filter(({ frame }) => packetIn(frame)!.port === 1);
+    const own = host.sent.slice(before[i]).filter(({ frame }) => decodePacket(frame)!.port === 1);
     return own.map(() => i);
   });
 }

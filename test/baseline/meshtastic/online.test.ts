@@ -7,7 +7,7 @@ const HOUR_US = 3_600_000_000;
 test("forgets the node that it has not heard for longest, where it can remember no more", () => {
   const online = new OnlineNodes(3);
   const heard = [7, 4_000_000_000, 9, 7, 5];
-  for (const [second, node] of heard.entries()) online.heard(node, second);
+  for (const [second, node] of heard.entries()) online.markHeard(node, second);
   const state = [
     [9, 2],
     [7, 3],
@@ -15,8 +15,8 @@ test("forgets the node that it has not heard for longest, where it can remember 
   ];
   expect(online.snapshot()).toEqual(state);
   const restored = new OnlineNodes(3, state);
-  restored.heard(9, 5);
-  restored.heard(8, 6);
+  restored.markHeard(9, 5);
+  restored.markHeard(8, 6);
   expect(restored.snapshot()).toEqual([
     [5, 4],
     [9, 5],
@@ -26,7 +26,7 @@ test("forgets the node that it has not heard for longest, where it can remember 
 
 test("counts itself and those whom it has heard within two hours", () => {
   const online = new OnlineNodes(80);
-  for (let node = 1; node <= 60; node++) online.heard(node, node < 20 ? 0 : HOUR_US);
+  for (let node = 1; node <= 60; node++) online.markHeard(node, node < 20 ? 0 : HOUR_US);
   expect(online.count(HOUR_US)).toBe(61);
   expect(online.count(2 * HOUR_US)).toBe(42);
 });

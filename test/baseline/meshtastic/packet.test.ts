@@ -7,10 +7,10 @@ import {
   HOPS_MAX,
   PAYLOAD_BYTES_MAX,
   PORT,
-  packetIn,
+  decodePacket,
   relayedCopy,
 } from "../../../sim/protocol/baseline/meshtastic/packet.ts";
-import { encodeReading, readingIn } from "../../../sim/protocol/baseline/meshtastic/telemetry.ts";
+import { encodeReading, decodeReading } from "../../../sim/protocol/baseline/meshtastic/telemetry.ts";
 
 const hops = fc.integer({ min: 0, max: HOPS_MAX });
 const number = fc.integer({ min: 1, max: 2 ** 32 - 1 });
@@ -28,7 +28,7 @@ describe("a packet", () => {
     fc.assert(
       fc.property(draft, (said) => {
         const frame = encodePacket(said);
-        expect(packetIn(frame)).toMatchObject(said);
+        expect(decodePacket(frame)).toMatchObject(said);
         expect(frame.length - said.payload.length).toBe(HEADER_BYTES + (said.payload.length < 128 ? 6 : 7));
         expect(frame.length).toBeLessThanOrEqual(255);
       }),
@@ -36,10 +36,10 @@ describe("a packet", () => {
   });
 
   it("keeps everything but a hop when it is passed on", () => {
-    const packet = packetIn(
+    const packet = decodePacket(
       encodePacket({ from: 7, id: 9, hopLimit: 3, hopStart: 3, port: 1, payload: new Uint8Array(5) }),
     )!;
-    expect(packetIn(relayedCopy(packet))).toEqual({ ...packet, hopLimit: 2 });
+    expect(decodePacket(relayedCopy(packet))).toEqual({ ...packet, hopLimit: 2 });
     expect(relayedCopy(packet)).toBe(relayedCopy(packet));
     expect(() => relayedCopy({ ...packet, hopLimit: 0 })).toThrow(RangeError);
   });
@@ -47,13 +47,13 @@ describe("a packet", () => {
   it("is found in no garbage that lacks it, and never throws", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
-        const packet = packetIn(bytes);
+        const packet = decodePacket(bytes);
         if (bytes.length < HEADER_BYTES || bytes.length > 255) expect(packet).toBeUndefined();
       }),
     );
     const whole = encodePacket({ from: 7, id: 9, hopLimit: 3, hopStart: 3, port: 1, payload: new Uint8Array(5) });
-    expect(packetIn(whole.slice(0, -4))).toBeUndefined();
-    expect(packetIn(whole.with(4, 0))).toBeUndefined();
+    expect(decodePacket(whole.slice(0, -4))).toBeUndefined();
+    expect(decodePacket(whole.with(4, 0))).toBeUndefined();
   });
 });
 
@@ -66,9 +66,9 @@ describe("a reading", () => {
   });
 
   it("is none where a payload holds something else", () => {
-    fc.assert(fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => void readingIn(bytes)));
-    expect(readingIn(new Uint8Array(28))).toBeUndefined();
-    expect(readingIn(encodeReading({ timeS: 5, value: Number.NaN }))).toBeUndefined();
-    expect(readingIn(encodeReading({ timeS: 5, value: 2 }).slice(0, 10))).toBeUndefined();
+    fc.assert(fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => void decodeReading(bytes)));
+    expect(decodeReading(new Uint8Array(28))).toBeUndefined();
+    expect(decodeReading(encodeReading({ timeS: 5, value: Number.NaN }))).toBeUndefined();
+    expect(decodeReading(encodeReading({ timeS: 5, value: 2 }).slice(0, 10))).toBeUndefined();
   });
 });

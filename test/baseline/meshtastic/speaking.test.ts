@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ProtocolNode } from "../../../sim/host.ts";
 import { meshtastic } from "../../../sim/protocol/baseline/meshtastic/meshtastic.ts";
-import { encodePacket, PORT, packetIn } from "../../../sim/protocol/baseline/meshtastic/packet.ts";
+import { encodePacket, PORT, decodePacket } from "../../../sim/protocol/baseline/meshtastic/packet.ts";
 import { defaultsOf } from "../../support/defaults.ts";
 import { FakeHost } from "../../support/fake-host.ts";
 
@@ -27,7 +27,7 @@ function ports(host: FakeHost, node: ProtocolNode, hours: number): readonly numb
       for (; told < host.sent.length; told++) node.onSendOutcome(host.sent[told].token, "sent");
     }
   }
-  return host.sent.slice(before).map(({ frame }) => packetIn(frame)!.port);
+  return host.sent.slice(before).map(({ frame }) => decodePacket(frame)!.port);
 }
 
 const count = (of: readonly number[], port: number) => of.filter((one) => one === port).length;
@@ -148,7 +148,7 @@ describe("a text", () => {
     host.advance(1_000_000, node);
     expect(host.sent).toHaveLength(1);
     node.onSendOutcome(host.sent[0].token, "sent");
-    const said = packetIn(host.sent[0].frame)!;
+    const said = decodePacket(host.sent[0].frame)!;
     node.onFrame(encodePacket({ ...said, hopLimit: said.hopLimit - 1 }), 1);
     host.advance(60_000_000, node);
     expect(host.sent).toHaveLength(1);

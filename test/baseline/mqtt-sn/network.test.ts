@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../models/link/bernoulli.ts";
 import { mqttSn } from "../../../sim/protocol/baseline/mqtt-sn/mqtt-sn.ts";
 import { World } from "../../../sim/world.ts";
-import { knownCatalogues } from "../../../src/scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../../src/scenario/known-catalogues.ts";
 import { runText } from "../../support/scenarios.ts";
 import { Tally, tallied } from "../../support/tally.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
@@ -136,6 +136,6 @@ protocols: { mqtt: { payload: compact }, mqtt-sn: { payload: compact } }
     const [mqtt, sn] = ["mqtt", "mqtt-sn"].map((name) => protocols[name].metrics);
     expect(sn.deliveries).toBe(mqtt.deliveries);
     expect(sn.bytesOnAir).toBeLessThan(0.8 * mqtt.bytesOnAir);
-    expect(knownCatalogues.protocols["mqtt-sn"]).toBe(mqttSn);
+    expect(builtInCatalogues.protocols["mqtt-sn"]).toBe(mqttSn);
   });
 });

@@ -26,7 +26,7 @@ function pair(settings) {
       { retryAfterUs: 10 * S, retries: 3, queueMessages: 1000 },
       {
         clockUs: () => world.nowUs,
-        send: (_, packet) => queue.push(() => client.received(packet)),
+        send: (_, packet) => queue.push(() => client.onPacket(packet)),
         startTimer: (delayUs) => startTimer(GATEWAY, delayUs),
         message: () => {},
         predefinedTopic: () => "sensors/a",
@@ -66,7 +66,7 @@ function pair(settings) {
       world.timers.delete(next[0]);
       world.nowUs = next[1];
       if (next[0] === GATEWAY) world.gateway.timer();
-      else client.timer(next[0]);
+      else client.onTimer(next[0]);
       settle();
     }
     world.nowUs = untilUs;
@@ -118,7 +118,7 @@ describe("A sleeping subscriber", () => {
     world.gateway = { received: () => {}, timer: () => {} };
     for (let i = 0; i < 12; i++) {
       runTo(300 * S + i * 9 * S);
-      client.received({ cmd: "register", topicId: 1, messageId: i, topic: "sensors/b" });
+      client.onPacket({ cmd: "register", topicId: 1, messageId: i, topic: "sensors/b" });
     }
     world.gateway = held;
     expect(world.sent.filter((cmd) => cmd === "connect")).toHaveLength(1);

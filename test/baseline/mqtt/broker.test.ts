@@ -57,13 +57,13 @@ class Bench {
   }
 
   connect(stream: number, more: { will?: Message; clientId?: string; cleanSession?: boolean } = {}): this {
-    this.step((broker) => broker.opened(stream));
+    this.step((broker) => broker.onOpen(stream));
     const usual = { clientId: `c${stream}`, keepAliveS: 10, cleanSession: true, protocolLevel: 4 };
     return this.say(stream, { cmd: "connect", ...usual, ...more }).forget(stream);
   }
 
   say(stream: number, packet: MqttPacket): this {
-    return this.step((broker) => broker.received(stream, encodePacket(packet)));
+    return this.step((broker) => broker.onData(stream, encodePacket(packet)));
   }
 
   subscribe(stream: number, filter: string, qos = 0): this {
@@ -94,7 +94,7 @@ describe("a will", () => {
   const watched = () => new Bench().connect(1, { will }).connect(2).subscribe(2, "status/+", 1).forget(2);
 
   it("is done when the stream breaks", () => {
-    const bench = watched().step((broker) => broker.closed(1));
+    const bench = watched().step((broker) => broker.onClose(1));
     expect([bench.heard(2), bench.application]).toEqual([["status/a gone q1"], ["status/a gone"]]);
   });
 
@@ -102,9 +102,9 @@ describe("a will", () => {
     const bench = watched();
     bench.nowUs = 14 * S;
     bench.say(2, { cmd: "pingreq" }).forget(2);
-    expect(bench.step((broker) => broker.timer()).heard(2)).toEqual([]);
+    expect(bench.step((broker) => broker.onTimer()).heard(2)).toEqual([]);
     bench.nowUs = 15 * S;
-    expect(bench.step((broker) => broker.timer()).heard(2)).toEqual(["status/a gone q1"]);
+    expect(bench.step((broker) => broker.onTimer()).heard(2)).toEqual(["status/a gone q1"]);
   });
 
   it("is done when the client breaks the protocol, or another takes its name", () => {
@@ -152,7 +152,7 @@ it("a subscriber that was away gets of QoS 2 what it has not acknowledged, and n
   bench.publish(1, message("a", "1", { qos: 2 }), 1).publish(1, message("a", "2", { qos: 2 }), 2);
   expect(bench.heard(2)).toEqual(["a 1 q2", "a 2 q2"]);
   expect(bench.say(2, { cmd: "pubrec", messageId: 1 }).heard(2).at(-1)).toBe("pubrel 1");
-  bench.step((broker) => broker.closed(2)).step((broker) => broker.opened(3));
+  bench.step((broker) => broker.onClose(2)).step((broker) => broker.onOpen(3));
   bench.say(3, { cmd: "connect", clientId: "c2", keepAliveS: 0, cleanSession: false, protocolLevel: 4 });
   expect(bench.heard(3)).toEqual(["connack", "pubrel 1", "a 2 q2 again"]);
 });
@@ -170,17 +170,17 @@ it("keeps the sessions of clients that are away, the oldest up to a limit", () =
   bench.step((broker) => {
     for (let client = 0; client <= 65_536; client++) {
       const settings = { clientId: `c${client}`, keepAliveS: 10, cleanSession: false, protocolLevel: 4 };
-      broker.opened(1);
-      broker.received(1, encodePacket({ cmd: "connect", ...settings }));
-      broker.closed(1);
+      broker.onOpen(1);
+      broker.onData(1, encodePacket({ cmd: "connect", ...settings }));
+      broker.onClose(1);
     }
   });
   bench.isListening = true;
   // Not a step of its own each: a snapshot of so many sessions takes long.
   const isKnown = (clientId: string, stream: number) => {
     const settings = { clientId, keepAliveS: 10, cleanSession: false, protocolLevel: 4 };
-    bench.broker.opened(stream);
-    bench.broker.received(stream, encodePacket({ cmd: "connect", ...settings }));
+    bench.broker.onOpen(stream);
+    bench.broker.onData(stream, encodePacket({ cmd: "connect", ...settings }));
     return (bench.written.get(stream)![0] as { readonly sessionPresent: boolean }).sessionPresent;
   };
   expect([isKnown("c1", 2), isKnown("c0", 3)]).toEqual([true, false]);

@@ -50,10 +50,10 @@ describe("topic filters", () => {
 describe("topic templates", () => {
   it("find the sender again", () => {
     const template = TopicTemplate.parse("plant/{node}/vibration") as TopicTemplate;
-    expect(template.topicOf("vib_01")).toBe("plant/vib_01/vibration");
-    expect(template.senderOf("plant/vib_01/vibration")).toBe("vib_01");
-    expect(template.senderOf("plant/vib_01/temperature")).toBeUndefined();
-    expect(topicMatches(template.filter, template.topicOf("vib_01"))).toBe(true);
+    expect(template.topicFor("vib_01")).toBe("plant/vib_01/vibration");
+    expect(template.parseSender("plant/vib_01/vibration")).toBe("vib_01");
+    expect(template.parseSender("plant/vib_01/temperature")).toBeUndefined();
+    expect(topicMatches(template.filter, template.topicFor("vib_01"))).toBe(true);
   });
 
   it.each(["sensors", "s{node}", "{node}/{node}", "+/{node}"])("refuse %s with a sentence", (text) => {

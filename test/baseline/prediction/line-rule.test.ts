@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { LineRule } from "../../../sim/protocol/baseline/prediction/line-rule.ts";
+import { LinearPredictionRule } from "../../../sim/protocol/baseline/prediction/line-rule.ts";
 import { ValueRule } from "../../../sim/protocol/baseline/scalar-rule.ts";
 import { run } from "../../../src/experiment/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
@@ -18,7 +18,7 @@ function reports(rule, values) {
 describe("a node that predicts", () => {
   it("learns a steady climb, and is silent from then on", () => {
     const climb = Array.from({ length: 200 }, (_, i) => 20 + i / 4);
-    const sent = reports(new LineRule(settings, undefined), climb);
+    const sent = reports(new LinearPredictionRule(settings, undefined), climb);
     expect(sent.length).toBeLessThan(4);
     expect(sent.at(-1)).toMatchObject({ sample: 10, perSample: 0.25 });
     // A deadband has to follow it for ever.
@@ -27,7 +27,7 @@ describe("a node that predicts", () => {
 
   it("tells of a jump at once, without a trend that there is not", () => {
     const jump = [...new Array(20).fill(20), ...new Array(20).fill(50)];
-    expect(reports(new LineRule(settings, undefined), jump)).toEqual([
+    expect(reports(new LinearPredictionRule(settings, undefined), jump)).toEqual([
       { sample: 0, value: 20, perSample: 0 },
       { sample: 20, value: 50, perSample: 0 },
     ]);
@@ -41,11 +41,11 @@ describe("a node that predicts", () => {
         fc.nat(60),
         fc.integer({ min: 1, max: 3 }),
         (values, at, patience) => {
-          let rule = new LineRule({ ...settings, patience }, undefined);
+          let rule = new LinearPredictionRule({ ...settings, patience }, undefined);
           let believed = { value: Number.NaN, perSample: 0 };
           let off = 0;
           values.forEach((sample, i) => {
-            if (i === at) rule = new LineRule({ ...settings, patience }, JSON.parse(JSON.stringify(rule.snapshot())));
+            if (i === at) rule = new LinearPredictionRule({ ...settings, patience }, JSON.parse(JSON.stringify(rule.snapshot())));
             believed.value += believed.perSample;
             const report = rule.take(sample, () => true);
             if (report !== undefined) believed = { ...report };

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { MOST_LINES } from "../../../src/library/advise/text.ts";
+import { MAX_LINES } from "../../../src/library/advise/text.ts";
 import { checkScenario } from "../../../src/library/scenario-file.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 import { called, calledInTerminal } from "../call.ts";
@@ -36,7 +36,7 @@ it("leads from a log to a recommendation and a scenario that runs", async () => 
     ...["advise", log, "--alarm", ">60 °C", "--nodes", "3", "--battery-cost", "3 €", "--out", out],
   );
   expect([code, code === 0 ? "" : stderr]).toEqual([0, ""]);
-  expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(MOST_LINES);
+  expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(MAX_LINES);
   expect(stdout).toMatch(/^(Use [^:]*, report .* and listen |[^:]* are equally good|Interim answer|[^:]* times the )/);
   expect(stdout).toMatch(/alarms missed +none of \d+ \(at most/);
   expect(stdout).toContain("€ a year");

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { longerCommand } from "../../../src/cli/advise/given.ts";
-import { deployed } from "../../../src/library/advise/deployment.ts";
-import { standInFor } from "../../../src/library/advise/drafted.ts";
-import { alarmOf } from "../../../src/library/draft/alarm.ts";
-import { areaOf, batteryOf, moneyOf } from "../../../src/library/draft/amounts.ts";
-import { beyondLog, constantAlarm } from "../../../src/library/draft/beyond-log.ts";
+import { applyDeployment } from "../../../src/library/advise/deployment.ts";
+import { substituteAlarmNote } from "../../../src/library/advise/drafted.ts";
+import { parseAlarmOption } from "../../../src/library/draft/alarm.ts";
+import { parseArea, parseBattery, parseMoney } from "../../../src/library/draft/amounts.ts";
+import { checkAlarmReached, constantAlarmWarning } from "../../../src/library/draft/beyond-log.ts";
 
 describe("a rule of alarm as people say it", () => {
   it.each([
@@ -18,13 +18,13 @@ describe("a rule of alarm as people say it", () => {
     ["0,5 °C in 1,5 h", { rate: { change: "0.5 °C", within: "1.5 h" } }, "°C"],
     ["10 °C in 15 min", { rate: { change: "10 °C", within: "15 min" } }, "°C"],
   ])("%s", (text, rule, unit) => {
-    expect(alarmOf(text)).toEqual({ rule, unit });
+    expect(parseAlarmOption(text)).toEqual({ rule, unit });
   });
 
   it.each(["62 °C", "", ">", "hot", ">5 or >6", "<30 or >5", "<5 °C or >90 °F", "10 °C in a while", ">1,500"])(
     "is refused: %s",
     (text) => {
-      expect(alarmOf(text)).toBeUndefined();
+      expect(parseAlarmOption(text)).toBeUndefined();
     },
   );
 });
@@ -40,7 +40,7 @@ describe("amounts as people type them", () => {
     ["0 m x 80 m", undefined],
     ["1 x 2 x 3", undefined],
   ])("area %s", (text, sides) => {
-    expect(areaOf(text)).toEqual(sides);
+    expect(parseArea(text)).toEqual(sides);
   });
 
   it.each([
@@ -50,7 +50,7 @@ describe("amounts as people type them", () => {
     ["-4 €", undefined],
     ["cheap", undefined],
   ])("money %s", (text, money) => {
-    expect(moneyOf(text)).toEqual(money);
+    expect(parseMoney(text)).toEqual(money);
   });
 });
 
@@ -74,12 +74,12 @@ describe("a battery as people say it", () => {
     ["LiPo 7 mAh", undefined],
     ["2000", undefined],
   ])("%s", (text, battery) => {
-    expect(batteryOf(text)).toBe(battery);
+    expect(parseBattery(text)).toBe(battery);
   });
 
   it("is that of each node", () => {
     const drafted = { nodes: {}, battery: { kind: "linear", capacity: "2000 mAh" } };
-    const of = (battery: string) => deployed(drafted, { battery }, 8).battery;
+    const of = (battery: string) => applyDeployment(drafted, { battery }, 8).battery;
     expect(of("cr2032")).toEqual({ kind: "cr2032" });
     expect(of("1 Ah")).toEqual({ kind: "linear", capacity: "1 Ah" });
   });
@@ -96,13 +96,13 @@ describe("an alarm that the log never reaches", () => {
     [{ rate: { change: "1 °C", within: "1 h" } }, undefined, undefined],
     [undefined, undefined, undefined],
   ])("%j", (rule, words, isFar) => {
-    const beyond = beyondLog(rule, { min: 50, max: 114.5 });
+    const beyond = checkAlarmReached(rule, { min: 50, max: 114.5 });
     expect([beyond?.words, beyond?.isFar]).toEqual([words, isFar]);
   });
 });
 
 it("lets another alarm stand in for one that the log never gets to, and asks whether a digit slipped in", () => {
-  const standIn = (above) => standInFor({ extremes: { min: 50, max: 114.5 } }, { rule: { above } });
+  const standIn = (above) => substituteAlarmNote({ extremes: { min: 50, max: 114.5 } }, { rule: { above } });
   expect([standIn(98), standIn(120)?.includes("digit"), standIn(980)?.includes("digit")]).toEqual([
     undefined,
     false,
@@ -123,7 +123,7 @@ describe("an alarm that some nodes never leave", () => {
     [{ rate: { change: "1 °C", within: "1 h" } }, undefined],
     [undefined, undefined],
   ])("%j", (rule, nodes) => {
-    expect(constantAlarm(rule, ranges)?.match(/All readings of (.*?) are an alarm/)?.[1]).toBe(nodes);
+    expect(constantAlarmWarning(rule, ranges)?.match(/All readings of (.*?) are an alarm/)?.[1]).toBe(nodes);
   });
 });
 

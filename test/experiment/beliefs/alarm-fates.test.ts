@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { MOST_ALARMS } from "../../../src/experiment/beliefs/alarm-fates.ts";
+import { MAX_ALARMS } from "../../../src/experiment/beliefs/alarm-fates.ts";
 import { run } from "../../../src/experiment/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
@@ -92,7 +92,7 @@ describe("the alarms of a log", () => {
   it("are left out where nothing says what they are, where they are too many, and where there is no log", () => {
     expect(protocolsOf(["audience.alarm=null"])["send-all"]).not.toHaveProperty("alarms");
     expect(protocolsOf(["audience.alarm.above=100"])["send-all"].alarms).toEqual([]);
-    const restless = Array.from({ length: 2 * MOST_ALARMS + 2 }, (_, k) => `${k},${k % 2 === 0 ? 0 : 9}`);
+    const restless = Array.from({ length: 2 * MAX_ALARMS + 2 }, (_, k) => `${k},${k % 2 === 0 ? 0 : 9}`);
     const many = (rows) => protocolsOf(["nodes.count=1"], ["timestamp,value", ...rows].join("\n"))["send-all"].alarms;
     expect(many(restless.slice(0, 100))).toHaveLength(50);
     expect(many(restless)).toBeUndefined();

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { courseOf } from "../../../src/experiment/beliefs/course.ts";
+import { extrapolateTrends } from "../../../src/experiment/beliefs/course.ts";
 
 const known = (news) => ({
   length: news.length,
@@ -16,7 +16,7 @@ it("moves a belief on with every sample, from when the news came until the next"
     { atUs: 33, takenUs: 30, value: 1 },
   ];
   const trendOf = (i) => (i === 0 ? { perSample: 2, publishedUs: 11 } : undefined);
-  expect(told(courseOf(known(news), trendOf, 10, 100))).toEqual([
+  expect(told(extrapolateTrends(known(news), trendOf, 10, 100))).toEqual([
     [12, 5],
     [20, 7],
     [30, 9],
@@ -26,12 +26,12 @@ it("moves a belief on with every sample, from when the news came until the next"
 
 it("counts the samples that were taken while news were under way, and from a repetition on", () => {
   const late = [{ atUs: 35, takenUs: 10, value: 5 }];
-  expect(told(courseOf(known(late), () => ({ perSample: 2, publishedUs: 11 }), 10, 50))).toEqual([
+  expect(told(extrapolateTrends(known(late), () => ({ perSample: 2, publishedUs: 11 }), 10, 50))).toEqual([
     [35, 9],
     [40, 11],
   ]);
   // Repeated at 28: the value is that of the sample at 20.
-  expect(told(courseOf(known(late), () => ({ perSample: 2, publishedUs: 28 }), 10, 50))).toEqual([
+  expect(told(extrapolateTrends(known(late), () => ({ perSample: 2, publishedUs: 28 }), 10, 50))).toEqual([
     [35, 7],
     [40, 9],
   ]);
@@ -48,7 +48,7 @@ it("says at any time what the line says", () => {
         perSample,
       }));
       const trendOf = (i) => ({ perSample: news[i].perSample, publishedUs: news[i].takenUs + 1 });
-      const course = told(courseOf(known(news), trendOf, 10, 300));
+      const course = told(extrapolateTrends(known(news), trendOf, 10, 300));
       for (let atUs = 0; atUs < 300; atUs++) {
         const newest = news.findLast((one) => one.atUs <= atUs);
         const line = newest && newest.value + newest.perSample * Math.floor((atUs - newest.takenUs) / 10);

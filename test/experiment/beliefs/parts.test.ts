@@ -1,15 +1,15 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { AlarmRuns } from "../../../src/experiment/beliefs/alarm.ts";
-import { BeliefRecord } from "../../../src/experiment/beliefs/belief-record.ts";
-import { judgedMembers } from "../../../src/experiment/beliefs/judged-members.ts";
+import { AlarmIntervals } from "../../../src/experiment/beliefs/alarm.ts";
+import { EstimateRecord } from "../../../src/experiment/beliefs/belief-record.ts";
+import { selectSubscribers } from "../../../src/experiment/beliefs/judged-members.ts";
 import { TimeDistribution } from "../../../src/experiment/beliefs/time-distribution.ts";
 
 describe("a record of beliefs", () => {
   const all = { slotOf: Int32Array.of(-1, 0, 0, 1), slots: 2, members: 2 };
 
   it("holds the gateways of one sink for one member, and keeps news only", () => {
-    const record = new BeliefRecord(["a", "gateway-1", "gateway-2", "b"], all);
+    const record = new EstimateRecord(["a", "gateway-1", "gateway-2", "b"], all);
     record.published(0, 0, 1000, 5);
     record.published(0, 1, 1001, 15);
     record.delivered(1, "a", 1000, 1, 1, 10);
@@ -22,7 +22,7 @@ describe("a record of beliefs", () => {
     record.delivered(3, "b", 1, 1, 1, 40);
     record.delivered(1, "a", 7777, 1, 1, 40);
     const told = (slot: number, node: number) => {
-      const known = record.knowledge(slot, node);
+      const known = record.updates(slot, node);
       return Array.from({ length: known.length }, (_, i) => [known.atUs(i), known.takenUs(i), known.value(i)]);
     };
     expect(told(0, 0)).toEqual([
@@ -45,11 +45,11 @@ describe("the members judged", () => {
     order.filter((_, i) => slotOf[i] >= 0).map(({ name }) => name);
 
   it("are all, or as many as the budget allows, and one at least", () => {
-    expect(judgedMembers(everyone, nodes, "s")).toMatchObject({ slots: 40, members: 40 });
-    expect(judgedMembers(everyone, nodes, "s", 4400)).toMatchObject({ slots: 11, members: 40 });
-    expect(judgedMembers(everyone, nodes, "s", 1)).toMatchObject({ slots: 1, members: 40 });
+    expect(selectSubscribers(everyone, nodes, "s")).toMatchObject({ slots: 40, members: 40 });
+    expect(selectSubscribers(everyone, nodes, "s", 4400)).toMatchObject({ slots: 11, members: 40 });
+    expect(selectSubscribers(everyone, nodes, "s", 1)).toMatchObject({ slots: 1, members: 40 });
     expect(
-      judgedMembers(
+      selectSubscribers(
         everyone.map(() => -1),
         nodes,
         "s",
@@ -58,11 +58,11 @@ describe("the members judged", () => {
   });
 
   it("are drawn by the seed and by name, wherever a node stands in the list", () => {
-    const chosen = namesOf(nodes, judgedMembers(everyone, nodes, "s", 4000).slotOf);
+    const chosen = namesOf(nodes, selectSubscribers(everyone, nodes, "s", 4000).slotOf);
     const turned = [...nodes].reverse();
-    const again = namesOf(turned, judgedMembers(everyone, turned, "s", 4000).slotOf);
+    const again = namesOf(turned, selectSubscribers(everyone, turned, "s", 4000).slotOf);
     expect([...again].sort()).toEqual([...chosen].sort());
-    expect(namesOf(nodes, judgedMembers(everyone, nodes, "t", 4000).slotOf)).not.toEqual(chosen);
+    expect(namesOf(nodes, selectSubscribers(everyone, nodes, "t", 4000).slotOf)).not.toEqual(chosen);
   });
 });
 
@@ -113,7 +113,7 @@ describe("an alarm by rate", () => {
       [15, 3],
       [46, 250],
     ] as const) {
-      const runs = new AlarmRuns({ rate: { change, within } } as never);
+      const runs = new AlarmIntervals({ rate: { change, within } } as never);
       for (const [t, value] of course.entries()) runs.step(t, value);
       runs.end(course.length);
       const alarmed = course.map((value, t) =>

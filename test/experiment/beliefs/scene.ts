@@ -4,11 +4,11 @@ import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import { TextTable } from "../../../sim/base/texts.ts";
 import type { SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { BeliefRecord } from "../../../src/experiment/beliefs/belief-record.ts";
-import type { AudienceRules, Case } from "../../../src/experiment/beliefs/case.ts";
-import { judge } from "../../../src/experiment/beliefs/judge.ts";
-import { judgedMembers } from "../../../src/experiment/beliefs/judged-members.ts";
-import type { Judgement } from "../../../src/experiment/beliefs/judgement.ts";
+import { EstimateRecord } from "../../../src/experiment/beliefs/belief-record.ts";
+import type { EvaluationRules, EvaluationInput } from "../../../src/experiment/beliefs/case.ts";
+import { evaluateEstimates } from "../../../src/experiment/beliefs/judge.ts";
+import { selectSubscribers } from "../../../src/experiment/beliefs/judged-members.ts";
+import type { Evaluation } from "../../../src/experiment/beliefs/judgement.ts";
 
 /** A message that arrived: which sample it tells of, and when it was there. */
 export interface News {
@@ -31,7 +31,7 @@ export interface Scene {
   readonly heard: readonly (readonly News[])[];
   /** When each member was told by a broker that the node is connected, or lost. */
   readonly told?: readonly (readonly (readonly [atUs: number, isConnected: boolean])[])[];
-  readonly rules?: Partial<AudienceRules>;
+  readonly rules?: Partial<EvaluationRules>;
   readonly signsOfLife?: readonly SignOfLife[];
   /** When the sensor's node died. */
   readonly diedUs?: number;
@@ -45,10 +45,10 @@ export interface Scene {
 
 const OF_TEXTS = { tolerance: 0, bySubject: true } as const;
 
-export function judgeScene(scene: Scene): Judgement {
+export function judgeScene(scene: Scene): Evaluation {
   const { durationUs, periodUs, rules, signsOfLife, diedUs = Infinity, membersDiedUs = Infinity } = scene;
   const nodes = nodesOf(scene);
-  const subject: Case = {
+  const subject: EvaluationInput = {
     nodes,
     durationUs,
     samplePeriodUs: periodUs,
@@ -56,7 +56,7 @@ export function judgeScene(scene: Scene): Judgement {
     signsOfLife: signsOfLife ?? [],
     diedUs: Float64Array.from(nodes, (_, node) => (node === 0 ? diedUs : membersDiedUs)),
   };
-  return judge(recordOf(scene, nodes), subject);
+  return evaluateEstimates(recordOf(scene, nodes), subject);
 }
 
 function nodesOf(scene: Scene): NodeSpec[] {
@@ -70,12 +70,12 @@ function nodesOf(scene: Scene): NodeSpec[] {
 }
 
 /** Every sample is published, under its ordinal as time stamp. */
-function recordOf({ samples, heard, told }: Scene, nodes: readonly NodeSpec[]): BeliefRecord {
+function recordOf({ samples, heard, told }: Scene, nodes: readonly NodeSpec[]): EstimateRecord {
   const members = Int32Array.from(nodes, (_, node) => (node === 0 ? -1 : node));
   const sampled = nodes.map(({ name }) => ({ name, samples: samples.length }));
-  const record = new BeliefRecord(
+  const record = new EstimateRecord(
     nodes.map(({ name }) => name),
-    judgedMembers(members, sampled, "seed"),
+    selectSubscribers(members, sampled, "seed"),
   );
   for (const [ordinal, [atUs]] of samples.entries()) record.published(0, ordinal, ordinal, atUs);
   heard.forEach((news, i) => {

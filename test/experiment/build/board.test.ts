@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { withCurrents } from "../../../models/board/own-currents.ts";
-import { boardOf } from "../../../src/experiment/build/board.ts";
+import { buildBoard } from "../../../src/experiment/build/board.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const { nrf52840, rak4631 } = boardCatalogue;
@@ -15,7 +15,7 @@ protocols: { lorawan: }
 
 describe("a board of one's own", () => {
   it("is the catalogue's, but for the currents that it states", () => {
-    expect(boardOf({ board: "nrf52840" })).toBe(nrf52840);
+    expect(buildBoard({ board: "nrf52840" })).toBe(nrf52840);
     expect(withCurrents(rak4631, {})).toEqual(rak4631);
     const own = withCurrents(rak4631, { sleep: 11e-6, transmit: 75e-3 });
     const moreA = 11e-6 - rak4631.sleepA;

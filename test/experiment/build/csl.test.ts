@@ -2,10 +2,10 @@
 import { describe, expect, it } from "vitest";
 import { nrf52840 } from "../../../models/board/nrf52840.ts";
 import { World } from "../../../sim/world.ts";
-import { assumptionsOf } from "../../../src/experiment/build/assumptions.ts";
+import { describeAssumptions } from "../../../src/experiment/build/assumptions.ts";
 import { build } from "../../../src/experiment/build/build.ts";
 import { SetupError } from "../../../src/experiment/build/setup-error.ts";
-import { energyOfNode } from "../../../src/experiment/metrics/node-energy.ts";
+import { nodeEnergyByState } from "../../../src/experiment/metrics/node-energy.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const UC = 1e6;
@@ -31,7 +31,7 @@ function drawnUc(radio: string): { windows: number; polls: number } {
   const { world: spec, protocols } = built(radio);
   const world = new World(spec, protocols[0].protocol);
   world.run();
-  const { idleListening, receive, transmit } = energyOfNode(world, 0);
+  const { idleListening, receive, transmit } = nodeEnergyByState(world, 0);
   const perMinute = UC / nrf52840.supplyV / MINUTES;
   return { windows: idleListening * perMinute, polls: (receive + transmit) * perMinute };
 }
@@ -68,9 +68,9 @@ describe("a leaf that listens once a second", () => {
   });
 
   it("is among the assumptions", () => {
-    const said = assumptionsOf(built("listening: { kind: csl, period: 500 ms }").world, [{}]).join("\n");
+    const said = describeAssumptions(built("listening: { kind: csl, period: 500 ms }").world, [{}]).join("\n");
     expect(said).toContain("every 500 ms they listen for their parent");
-    expect(assumptionsOf(built("listening: always-on").world, [{}]).join("\n")).not.toContain("Synchronised leaves");
+    expect(describeAssumptions(built("listening: always-on").world, [{}]).join("\n")).not.toContain("Synchronised leaves");
   });
 });
 

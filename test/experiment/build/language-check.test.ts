@@ -1,14 +1,14 @@
 import { expect, it } from "vitest";
-import { aboutLanguage } from "../../../src/experiment/build/protocol.ts";
+import { languageNotes } from "../../../src/experiment/build/protocol.ts";
 
 it("says which language an encoder knows, and that texts seem to be in another one", () => {
   const english = { language: "English" };
   const texts = ["Oil leaks at 45 °C", "All well", "12 µm"];
-  expect(aboutLanguage(english, { texts })).toEqual({
+  expect(languageNotes(english, { texts })).toEqual({
     notes: [expect.stringContaining("English only")],
     warnings: [],
   });
-  const { warnings } = aboutLanguage(english, { texts: [...texts, "Öl läuft aus"] });
+  const { warnings } = languageNotes(english, { texts: [...texts, "Öl läuft aus"] });
   expect(warnings).toEqual([expect.stringContaining("1 of 4 texts")]);
-  expect(aboutLanguage({}, { texts: ["Öl läuft aus"] })).toEqual({ notes: [], warnings: [] });
+  expect(languageNotes({}, { texts: ["Öl läuft aus"] })).toEqual({ notes: [], warnings: [] });
 });

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { boardOf, boardsOf } from "../../../src/experiment/build/board.ts";
+import { buildBoard, createBoardLookup } from "../../../src/experiment/build/board.ts";
 import { machineAssumptions } from "../../../src/experiment/build/machines.ts";
-import { machinesOf } from "../../../src/library/cluster/machines.ts";
+import { parseMachines } from "../../../src/library/cluster/machines.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const known = boardCatalogue["mac-mini-m4"];
-const own = (machine: object) => boardOf({ board: "mac-mini-m4", machine });
+const own = (machine: object) => buildBoard({ board: "mac-mini-m4", machine });
 
 describe("a computer of one's own", () => {
   it("is the catalogue's, but for what it states and what follows from that", () => {
@@ -36,8 +36,8 @@ protocols: { inference: { split: one-machine } }
   it("is the same in a scenario as with `resonance cluster`, whatever the others are", () => {
     const machine = { memory: 16e9, bandwidth: 8 * 100e9, power: 40 };
     const nodes = { board: "pc-rtx-4090", groups: [{ who: ["laptop"], machine }] };
-    const board = boardsOf(nodes as never)([0]);
-    const { speed } = machinesOf("laptop: 16 GB, 100 GB/s, 40 W")[0]!;
+    const board = createBoardLookup(nodes as never)([0]);
+    const { speed } = parseMachines("laptop: 16 GB, 100 GB/s, 40 W")[0]!;
     expect([board.operationsPerS, board.layerUs, board.memoryBytesPerS, board.models.keptBytes]).toEqual([
       speed.operationsPerS,
       speed.layerUs,
@@ -56,6 +56,6 @@ protocols: { inference: { split: one-machine } }
   });
 
   it("is not made of a sensor's board", () => {
-    expect(() => boardOf({ board: "telosb", machine: { memory: 1e9 } })).toThrow("expected the board of a computer");
+    expect(() => buildBoard({ board: "telosb", machine: { memory: 1e9 } })).toThrow("expected the board of a computer");
   });
 });

@@ -83,7 +83,7 @@ describe.each(Object.entries(PROTOCOLS))("%s", (_, protocol) => {
     const world: WorldSpec = { ...specOf(20), faults: [{ kind: "replay", ...always, ageUs: 5e6, everyUs: 700_000 }] };
     let felt = new Set();
     const found = violationsOf(world, protocol, ({ failures }) => {
-      felt = failures.felt;
+      felt = failures.effectiveFaults;
     });
     expect(found).toEqual([]);
     expect(felt.size).toBe(1);
@@ -96,6 +96,6 @@ describe.each(Object.entries(PROTOCOLS))("%s", (_, protocol) => {
       return nodes.reduce((sum, node) => sum + JSON.stringify(world.protocolNode(node)!.snapshot()).length, 0);
     });
     expect(lengths[1] / lengths[0]).toBeLessThan(2);
-    expect(world.failures.felt.size).toBe(1);
+    expect(world.failures.effectiveFaults.size).toBe(1);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { mediumOf } from "../../../sim/radio/media.ts";
+import { createMedium } from "../../../sim/radio/media.ts";
 import { build } from "../../../src/experiment/build/build.ts";
 import { run } from "../../../src/experiment/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
@@ -24,7 +24,7 @@ const LORA = "topology: { kind: file, path: mesh.csv }\nradio: lora";
 
 /** Who receives whom, in dBm. */
 function levels({ world }: ReturnType<typeof built>, spec = world.medium) {
-  const medium = mediumOf(spec);
+  const medium = createMedium(spec);
   const found = new Map<string, number>();
   world.nodes.forEach(({ name }, from) => {
     medium.eachHearer(from, (to, edge) => {

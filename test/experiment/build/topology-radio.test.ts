@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { topologyCatalogue } from "../../../models/topology/catalogue.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
-import { mediumOf } from "../../../sim/radio/media.ts";
+import { createMedium } from "../../../sim/radio/media.ts";
 import { build } from "../../../src/experiment/build/build.ts";
-import { hearingIn } from "../../../src/experiment/build/hearing.ts";
+import { networkConnectivity } from "../../../src/experiment/build/hearing.ts";
 import { run } from "../../../src/experiment/run.ts";
-import { siteOf } from "../../../src/live/engine/site.ts";
+import { buildSiteLayout } from "../../../src/live/engine/site.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const TEXT = `title: topology with a radio
@@ -49,7 +49,7 @@ function observed(set: readonly string[], file = "") {
 
 /** The directed edges of a topology, as plain links have them. */
 function edgesOf(set: readonly string[]): Set<string> {
-  const { neighbours } = hearingIn(built(set.concat("radio=link"))).graph;
+  const { neighbours } = networkConnectivity(built(set.concat("radio=link"))).graph;
   return new Set(neighbours.flatMap((others, from) => others.map((to) => `${from} ${to}`)));
 }
 
@@ -57,7 +57,7 @@ describe("a generated topology with a radio", () => {
   it.each(RADIOS)("has the graph and the gateways that it has with plain links: %s", (radio) => {
     for (const kind of GENERATED) {
       const set = [`topology={ kind: ${kind}, ${REQUIRED[kind] ?? ""} }`, "nodes.gateways=2", "nodes.count=18", FLOOD];
-      expect(hearingIn(built([...set, LISTENING[radio]!])), kind).toEqual(hearingIn(built([...set, "radio=link"])));
+      expect(networkConnectivity(built([...set, LISTENING[radio]!])), kind).toEqual(networkConnectivity(built([...set, "radio=link"])));
     }
   });
 
@@ -101,7 +101,7 @@ describe("a generated topology with a radio", () => {
   it("stores one link for each edge of a large graph", () => {
     const { world } = built(["nodes.count=4999"]);
     expect(world.medium.kind === "ieee802154" && world.medium.rows.receiver.length).toBe(2 * 5000);
-    expect(mediumOf(world.medium).isShared).toBe(true);
+    expect(createMedium(world.medium).isShared).toBe(true);
   });
 
   it("continues from a checkpoint with the same digest, and forks with another seed", () => {
@@ -115,7 +115,7 @@ describe("a generated topology with a radio", () => {
   });
 
   it("is drawn with its edges in the page", () => {
-    expect(siteOf(built([])).links).toHaveLength(2 * 12);
+    expect(buildSiteLayout(built([])).links).toHaveLength(2 * 12);
   });
 });
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
 import { SetupError } from "../../../src/experiment/build/setup-error.ts";
-import { CHANGEABLE, changesBetween } from "../../../src/experiment/checkpoint/changed-settings.ts";
+import { FORKABLE_SETTINGS, changesBetween } from "../../../src/experiment/checkpoint/changed-settings.ts";
 import { buildForked } from "../../../src/experiment/checkpoint/forked.ts";
-import { replay } from "../../../src/experiment/checkpoint/replay.ts";
+import { replayDigests } from "../../../src/experiment/checkpoint/replay.ts";
 import { run } from "../../../src/experiment/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
@@ -22,7 +22,7 @@ protocols:
 `;
 
 /** For each setting that may change, a protocol that has it and another value. */
-const OTHERS: { readonly [setting in (typeof CHANGEABLE)[number]]: readonly [protocol: string, value: string] } = {
+const OTHERS: { readonly [setting in (typeof FORKABLE_SETTINGS)[number]]: readonly [protocol: string, value: string] } = {
   threshold: ["resonance", "0.02"],
   delta: ["deadband", "1 Hz"],
   "filter.scope": ["resonance", "mesh"],
@@ -47,7 +47,7 @@ function windows(protocol: string, set: readonly string[]): string[] {
   const one = protocols.find(({ name }) => name === protocol)!;
   const forked = new World(world, one.protocol, [], one.changes);
   forked.run();
-  return Array.from({ length: forked.digest.windows }, (_, window) => forked.digest.ofWindow(window));
+  return Array.from({ length: forked.digest.windows }, (_, window) => forked.digest.windowDigest(window));
 }
 
 function refusal(set: readonly string[]): SetupError {
@@ -61,7 +61,7 @@ function refusal(set: readonly string[]): SetupError {
 }
 
 describe("a setting that may change on the way", () => {
-  it.each(CHANGEABLE)("changes nothing before the instant: %s", (setting) => {
+  it.each(FORKABLE_SETTINGS)("changes nothing before the instant: %s", (setting) => {
     const [protocol, value] = OTHERS[setting];
     const straight = windows(protocol, []);
     const forked = windows(protocol, [`protocols.${protocol}.${setting}=${value}`]);
@@ -123,7 +123,7 @@ it("a replay comes to the digests of the run, and to those of a mark on the way"
   const { protocols } = run(scenario, () => "", { marks }).result;
   const built = buildForked(scenario, () => "", []);
   const digestsOf = (untilUs: number) => {
-    const steps = replay(built, untilUs);
+    const steps = replayDigests(built, untilUs);
     for (;;) {
       const step = steps.next();
       if (step.done) return Object.values(step.value);

@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import {
   CheckpointError,
   checkpointDocument,
-  checkpointFrom,
-  verify,
+  parseCheckpoint,
+  verifyCheckpoint,
 } from "../../../src/experiment/checkpoint/checkpoint.ts";
 
 const CHECKPOINT = {
@@ -20,7 +20,7 @@ const CHECKPOINT = {
 
 const messageOf = (document: string): string => {
   try {
-    checkpointFrom(document, "there.json");
+    parseCheckpoint(document, "there.json");
     return "none";
   } catch (error) {
     expect(error).toBeInstanceOf(CheckpointError);
@@ -33,7 +33,7 @@ const changed = (change: object) => checkpointDocument({ ...CHECKPOINT, ...chang
 
 describe("a checkpoint", () => {
   it("comes back from its document", () => {
-    const read = checkpointFrom(checkpointDocument(CHECKPOINT), "there.json");
+    const read = parseCheckpoint(checkpointDocument(CHECKPOINT), "there.json");
     expect(read).toEqual({ kind: "checkpoint", format: 1, ...CHECKPOINT });
   });
 
@@ -69,10 +69,10 @@ describe("a checkpoint", () => {
 });
 
 describe("a run that comes to a checkpoint", () => {
-  const checkpoint = checkpointFrom(checkpointDocument(CHECKPOINT), "there.json");
+  const checkpoint = parseCheckpoint(checkpointDocument(CHECKPOINT), "there.json");
 
   it("may go on where its digest is the same", () => {
-    expect(() => verify(checkpoint, "mqtt", "0123456789abcdef", "0.1.0")).not.toThrow();
+    expect(() => verifyCheckpoint(checkpoint, "mqtt", "0123456789abcdef", "0.1.0")).not.toThrow();
   });
 
   it.each([
@@ -80,7 +80,7 @@ describe("a run that comes to a checkpoint", () => {
     ["mqtt", "0123456789abcdee", "0.2.0", "written by resonance-sim 0.1.0, and this is 0.2.0"],
     ["other", "0123456789abcdef", "0.1.0", "was not noted"],
   ])("may not where it is another (%s %s %s)", (protocol, digest, version, part) => {
-    expect(() => verify(checkpoint, protocol, digest, version)).toThrow(part);
-    expect(() => verify(checkpoint, protocol, digest, version)).toThrow(CheckpointError);
+    expect(() => verifyCheckpoint(checkpoint, protocol, digest, version)).toThrow(part);
+    expect(() => verifyCheckpoint(checkpoint, protocol, digest, version)).toThrow(CheckpointError);
   });
 });

@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
-import type { Built } from "../../../src/experiment/build/build.ts";
+import type { BuiltScenario } from "../../../src/experiment/build/build.ts";
 import { buildForked, type Fork } from "../../../src/experiment/checkpoint/forked.ts";
-import type { Mark } from "../../../src/experiment/protocol-run.ts";
+import type { DigestMark } from "../../../src/experiment/protocol-run.ts";
 import { run } from "../../../src/experiment/run.ts";
 import type { Scenario } from "../../../src/scenario/resolved.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
@@ -56,15 +56,15 @@ protocols:
     return { text, atUs: Math.floor(atS * 1e6), livesOn: capacity === "2000 mAh" };
   });
 
-const digestsOf = (scenario: Scenario, forks: readonly Fork[] = [], marks: readonly Mark[] = []) =>
+const digestsOf = (scenario: Scenario, forks: readonly Fork[] = [], marks: readonly DigestMark[] = []) =>
   Object.entries(run(scenario, () => "", { forks, marks }).result.protocols).map(([, { digest }]) => digest);
 
 /** Sums of the digest's windows of each protocol, one after the other. */
-function windowsOf({ world, protocols }: Built): string[][] {
+function windowsOf({ world, protocols }: BuiltScenario): string[][] {
   return protocols.map(({ protocol, changes }) => {
     const one = new World(world, protocol, [], changes);
     one.run();
-    return Array.from({ length: one.digest.windows }, (_, window) => one.digest.ofWindow(window));
+    return Array.from({ length: one.digest.windows }, (_, window) => one.digest.windowDigest(window));
   });
 }
 

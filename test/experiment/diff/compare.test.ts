@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { buildForked } from "../../../src/experiment/checkpoint/forked.ts";
-import { type Comparison, compare } from "../../../src/experiment/diff/compare.ts";
+import { type RunComparison, compareRuns } from "../../../src/experiment/diff/compare.ts";
 import type { Observable } from "../../../src/experiment/diff/observable.ts";
 import { observableDocument } from "../../../src/experiment/diff/observable.ts";
-import { Side } from "../../../src/experiment/diff/side.ts";
-import { wordsOf } from "../../../src/experiment/diff/words.ts";
+import { ComparedRun } from "../../../src/experiment/diff/side.ts";
+import { formatObservable } from "../../../src/experiment/diff/words.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const TEXT = `title: compared
@@ -26,15 +26,15 @@ function sideOf(
   set: readonly string[] = [],
   forkAtUs?: number,
   forkSet: readonly string[] = [],
-): Side {
+): ComparedRun {
   const scenario = scenarioOf(TEXT, set);
   const forks = forkAtUs === undefined ? [] : [{ atUs: forkAtUs, scenario: scenarioOf(TEXT, [...set, ...forkSet]) }];
   const built = buildForked(scenario, () => "", forks);
-  return new Side(built, built.protocols.find(({ name }) => name === protocol)!);
+  return new ComparedRun(built, built.protocols.find(({ name }) => name === protocol)!);
 }
 
-function outcome(a: Side, b: Side, options: Partial<Parameters<typeof compare>[2]> = {}): Comparison {
-  const steps = compare(a, b, { context: 3, ...options });
+function outcome(a: ComparedRun, b: ComparedRun, options: Partial<Parameters<typeof compareRuns>[2]> = {}): RunComparison {
+  const steps = compareRuns(a, b, { context: 3, ...options });
   for (;;) {
     const step = steps.next();
     if (step.done) return step.value;
@@ -148,19 +148,19 @@ describe("words", () => {
   ])("tell the layers of a frame of %s: %s", (protocol, part) => {
     expect(
       everything([], protocol)
-        .map(wordsOf)
+        .map(formatObservable)
         .some((words) => words.includes(part)),
     ).toBe(true);
   });
 
   it("are there for everything else", () => {
     const at = { atUs: 1, node: "a" };
-    expect(wordsOf({ ...at, what: "death" })).toMatch(/dies/);
-    expect(wordsOf({ ...at, what: "copies on air", copies: 3, airtimeUs: 90 })).toContain("3 times");
-    expect(wordsOf({ ...at, what: "frame outcome", from: "a", outcome: "queue-full" })).toContain("drops a frame");
+    expect(formatObservable({ ...at, what: "death" })).toMatch(/dies/);
+    expect(formatObservable({ ...at, what: "copies on air", copies: 3, airtimeUs: 90 })).toContain("3 times");
+    expect(formatObservable({ ...at, what: "frame outcome", from: "a", outcome: "queue-full" })).toContain("drops a frame");
     const delivery = { ...at, what: "delivery", origin: "b", timestampMs: 5, value: -0, hops: 2 } as const;
-    expect(wordsOf(delivery)).toBe("receives b:5 (value -0, 2 hops)");
-    expect(wordsOf({ ...delivery, value: null })).toContain("no value");
+    expect(formatObservable(delivery)).toBe("receives b:5 (value -0, 2 hops)");
+    expect(formatObservable({ ...delivery, value: null })).toContain("no value");
     const frame = {
       ...at,
       what: "frame on air",
@@ -168,6 +168,6 @@ describe("words", () => {
       onAirBytes: 60,
       frame: new Uint8Array(50).fill(255),
     } as const;
-    expect(wordsOf(frame)).toMatch(/^sends 60 B to all in range \(link 60\): 50 B \[(ff){48}…\]$/);
+    expect(formatObservable(frame)).toMatch(/^sends 60 B to all in range \(link 60\): 50 B \[(ff){48}…\]$/);
   });
 });

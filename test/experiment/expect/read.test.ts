@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { found } from "../../../src/experiment/expect/check.ts";
+import { evaluateExpectation } from "../../../src/experiment/expect/check.ts";
 import type { Expectation } from "../../../src/experiment/expect/expectation.ts";
-import { metricNames, namedMetric } from "../../../src/experiment/expect/named-metrics.ts";
+import { metricNames, findMetric } from "../../../src/experiment/expect/named-metrics.ts";
 import { readExpectation } from "../../../src/experiment/expect/read.ts";
 import { mqttMetrics } from "../../reports/sample.ts";
 
@@ -18,7 +18,7 @@ const faultOf = (text: string) => {
   const read = readExpectation(text, PROTOCOLS);
   return "expected" in read ? `found ${read.found}, expected ${read.expected}. ${read.hint ?? ""}` : "no fault";
 };
-const isMet = (text: string, metrics: object = mqttMetrics) => found(understood(text), metrics).isMet;
+const isMet = (text: string, metrics: object = mqttMetrics) => evaluateExpectation(understood(text), metrics).isMet;
 
 describe("an expectation", () => {
   const metrics = {
@@ -63,7 +63,7 @@ describe("an expectation", () => {
   });
 
   it("is not met where its metric is not known, and says why", () => {
-    const told = (text: string, some: object) => found(understood(text), { ...metrics, ...some });
+    const told = (text: string, some: object) => evaluateExpectation(understood(text), { ...metrics, ...some });
     const unknown = (why: string) => ({ isMet: false, value: null, why });
     const none = { missedEvents: null, unheardEvents: null, events: null };
     expect(told("missedAlarms = 0", { missedEvents: 0, events: 0 })).toEqual(unknown("no alarm happened"));
@@ -79,9 +79,9 @@ describe("an expectation", () => {
 
   it("asks the low end of the range of a battery's life for a lower limit, and says so", () => {
     const lives = { ...metrics, lifeAtWorstDays: { ...metrics.lifeDays, firstDead: 365 } };
-    expect(found(understood("battery life > 1.5 years"), lives)).toMatchObject({ isMet: false, isAtWorst: true });
-    expect(found(understood("battery life > 0.9 years"), lives)).toMatchObject({ isMet: true, isAtWorst: true });
-    expect(found(understood("battery life < 1.5 years"), lives)).toEqual({ isMet: false, value: 2 });
+    expect(evaluateExpectation(understood("battery life > 1.5 years"), lives)).toMatchObject({ isMet: false, isAtWorst: true });
+    expect(evaluateExpectation(understood("battery life > 0.9 years"), lives)).toMatchObject({ isMet: true, isAtWorst: true });
+    expect(evaluateExpectation(understood("battery life < 1.5 years"), lives)).toEqual({ isMet: false, value: 2 });
   });
 
   it("holds of a battery that never is empty", () => {
@@ -140,7 +140,7 @@ describe("what is no expectation", () => {
     fc.assert(
       fc.property(garbage, (text) => {
         const read = readExpectation(text, PROTOCOLS);
-        if (!("expected" in read)) return expect(found(read, mqttMetrics).isMet).toBeTypeOf("boolean");
+        if (!("expected" in read)) return expect(evaluateExpectation(read, mqttMetrics).isMet).toBeTypeOf("boolean");
         faults++;
         expect(read.found).not.toBe("");
         expect(`${read.found} ${read.expected} ${read.hint ?? ""}`).not.toMatch(/undefined|\[object|NaN|\n/);
@@ -154,7 +154,7 @@ describe("what is no expectation", () => {
 describe("the names of metrics", () => {
   it("are those of results and tables, however they are written", () => {
     const paths = (name: string) => {
-      const meant = namedMetric(name);
+      const meant = findMetric(name);
       return meant && "paths" in meant ? meant.paths[0] : undefined;
     };
     const written = [

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { Trace } from "../../../sim/trace/trace.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { droppedBy, fateOf } from "../../../src/experiment/explain/fates.ts";
-import { journeysIn } from "../../../src/experiment/explain/journeys.ts";
+import { countDroppedReadings, explainDeliveryFailure } from "../../../src/experiment/explain/fates.ts";
+import { traceJourneys } from "../../../src/experiment/explain/journeys.ts";
 
 const names = ["gateway", "node-7", "node-3", "node-9"];
 const [GATEWAY, RELAY, ORIGIN, OTHER, ALL] = [0, 1, 2, 3, -1];
@@ -28,9 +28,9 @@ function fate(
 ) {
   const trace = traceOf(rows);
   const listeners = new Set([GATEWAY]);
-  const [journey] = journeysIn(trace, { node: ORIGIN, fromUs: AT, untilUs: AT + 80e6, listeners });
+  const [journey] = traceJourneys(trace, { node: ORIGIN, fromUs: AT, untilUs: AT + 80e6, listeners });
   const medium = { eachHearer: (_: number, tell: (node: number, link: number) => void) => hearers.forEach(tell) };
-  return fateOf(journey!, {
+  return explainDeliveryFailure(journey!, {
     ...{ trace, names, listeners, medium, faults, untilUs: AT + 10e6 },
     hasForgotten: () => hasForgotten,
     bootUs: (node) => (node === OTHER ? 2 * AT : 0),
@@ -127,6 +127,6 @@ it("readings that a node drops as it takes them are told apart from others'", ()
     [20, RELAY, "overflow", 3],
     [30, ORIGIN, "overflow", 0],
   ]);
-  expect(droppedBy(trace, ORIGIN, AT, AT + 100)).toEqual({ why: "its queue was full", count: 1 });
-  expect(droppedBy(trace, OTHER, AT, AT + 100)).toBeUndefined();
+  expect(countDroppedReadings(trace, ORIGIN, AT, AT + 100)).toEqual({ why: "its queue was full", count: 1 });
+  expect(countDroppedReadings(trace, OTHER, AT, AT + 100)).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 /** A line of four nodes, with the gateway in the middle. node-1 measures 50 °C, and 70 °C in minutes 5 and 6: stories of its one alarm. */
 import { build } from "../../../src/experiment/build/build.ts";
-import { type Explained, explanationOf, type Question } from "../../../src/experiment/explain/explain.ts";
+import { type Explained, explainRun, type Question } from "../../../src/experiment/explain/explain.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const LOG = ["timestamp,value,node"];
@@ -33,7 +33,7 @@ protocols:
 export function explained(set: readonly string[], protocol: string, question: Question): Explained {
   const built = build(scenarioOf(SCENARIO, set), () => LOG.join("\n"));
   const one = built.protocols.find(({ name }) => name === protocol)!;
-  const steps = explanationOf(built, one, question);
+  const steps = explainRun(built, one, question);
   for (;;) {
     const step = steps.next();
     if (step.done) return step.value;

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { readTime, stretchAt } from "../../../src/experiment/explain/asked-time.ts";
-import { whenBy } from "../../../src/experiment/explain/when.ts";
+import { parseTime, dateToInterval } from "../../../src/experiment/explain/asked-time.ts";
+import { createTimePhrases } from "../../../src/experiment/explain/when.ts";
 import { explained } from "./told.ts";
 
 const H = 3600e6;
@@ -14,8 +14,8 @@ const dates = {
   periodMs: 600_000,
   speedup: 1,
 } as const;
-const dated = whenBy(dates);
-const undated = whenBy(undefined);
+const dated = createTimePhrases(dates);
+const undated = createTimePhrases(undefined);
 
 describe("a time of a run is written", () => {
   it("as the log has it, in a story without the day that it has told", () => {
@@ -48,21 +48,21 @@ describe("a time is read", () => {
   it("as it is written", () => {
     fc.assert(
       fc.property(fc.nat(4 * 3600), (s) => {
-        expect(readTime(undated.text(s * 1e6))).toBe(s * 1e6);
-        const asked = readTime(dated.text(s * 1e6));
-        const { atUs, untilUs } = stretchAt(dates, asked as Exclude<typeof asked, number | undefined>)!;
+        expect(parseTime(undated.text(s * 1e6))).toBe(s * 1e6);
+        const asked = parseTime(dated.text(s * 1e6));
+        const { atUs, untilUs } = dateToInterval(dates, asked as Exclude<typeof asked, number | undefined>)!;
         expect(atUs <= s * 1e6 && s * 1e6 < untilUs).toBe(true);
       }),
     );
   });
 
   it("as clocks write it, too, and not where it is none", () => {
-    expect(["1:12:03", "12:03", "after 2 h", "1 d 01:00:00"].map(readTime)).toEqual([4323e6, 723e6, 2 * H, 25 * H]);
-    expect(["soon", "", "after", "5", "2026-13-45 03:40"].map(readTime)).toEqual(Array(5).fill(undefined));
+    expect(["1:12:03", "12:03", "after 2 h", "1 d 01:00:00"].map(parseTime)).toEqual([4323e6, 723e6, 2 * H, 25 * H]);
+    expect(["soon", "", "after", "5", "2026-13-45 03:40"].map(parseTime)).toEqual(Array(5).fill(undefined));
   });
 
   it("between two readings, and not where a run has no such date", () => {
-    const at = (text: string) => stretchAt(dates, readTime(text) as never);
+    const at = (text: string) => dateToInterval(dates, parseTime(text) as never);
     expect(at("2026-12-14 06:15 UTC")).toEqual({ atUs: 900e6, untilUs: 960e6 });
     expect([at("2026-12-14 05:00"), at("2026-12-14 20:00")]).toEqual([undefined, undefined]);
   });
@@ -70,7 +70,7 @@ describe("a time is read", () => {
 
 describe("a question by a date", () => {
   const asked = (text: string, set: readonly string[] = []) =>
-    explained(set, "deadband", { node: "node-1", atUs: readTime(text) }).stories[0]!.sentences[0];
+    explained(set, "deadband", { node: "node-1", atUs: parseTime(text) }).stories[0]!.sentences[0];
 
   it("finds the alarm that is written so", () => {
     const [finding] = explained(["protocols.deadband.delta=30 °C"], "deadband", {}).survey!.findings;

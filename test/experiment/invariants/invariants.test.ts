@@ -1,10 +1,10 @@
 /** Each invariant with a world or a protocol that breaks it. That none does otherwise is tested in `test/faults/`. */
 import { describe, expect, it } from "vitest";
-import { STATE } from "../../../sim/energy/ledger.ts";
+import { POWER_STATE } from "../../../sim/energy/ledger.ts";
 import { World } from "../../../sim/world.ts";
-import { DutyCycleWatch } from "../../../src/experiment/invariants/duty-cycle.ts";
-import { MemoryWatch } from "../../../src/experiment/invariants/memory.ts";
-import { MessageWatch } from "../../../src/experiment/invariants/messages.ts";
+import { DutyCycleChecker } from "../../../src/experiment/invariants/duty-cycle.ts";
+import { MemoryChecker } from "../../../src/experiment/invariants/memory.ts";
+import { MessageChecker } from "../../../src/experiment/invariants/messages.ts";
 import { Violations } from "../../../src/experiment/invariants/violation.ts";
 import { withOutages } from "../../support/drawn-faults.ts";
 import { broken, violationsOf } from "../../support/invariants.ts";
@@ -31,7 +31,7 @@ describe("messages", () => {
 
   it("are seen at nodes that are down", () => {
     const violations = new Violations(NAMES);
-    const watch = new MessageWatch(spec, violations);
+    const watch = new MessageChecker(spec, violations);
     // A real node that is down says nothing: the watch is not told that it has booted.
     new World(spec, talker, [
       {
@@ -50,7 +50,7 @@ describe("energy", () => {
   it("is missed where frames cost nothing", () => {
     const found = violationsOf(spec, talker, ({ ledger }) => {
       const setRadio = ledger.setRadio.bind(ledger);
-      ledger.setRadio = (node, state, atUs) => setRadio(node, state === STATE.transmit ? STATE.listen : state, atUs);
+      ledger.setRadio = (node, state, atUs) => setRadio(node, state === POWER_STATE.transmit ? POWER_STATE.listen : state, atUs);
     });
     expect(found.join()).toMatch(/^energy: node-\d (drew|was billed)/);
   });
@@ -67,7 +67,7 @@ describe("energy", () => {
   });
 
   it("is missed where a node pays for a radio that is off", () => {
-    const found = violationsOf(spec, talker, ({ ledger }) => ledger.book(1, STATE.listen, 1));
+    const found = violationsOf(spec, talker, ({ ledger }) => ledger.book(1, POWER_STATE.listen, 1));
     expect(found.join()).toContain("energy: node-1 was up for");
   });
 });
@@ -79,7 +79,7 @@ it("a node that sends for too long is seen", () => {
     const sensors = worldOf({ ...PLAIN, nodes: 3, samples: 500 }).nodes;
     const nodes = world.nodes.map((node, i) => ({ ...node, sensor: sensors[i].sensor }));
     const violations = new Violations(NAMES);
-    const watch = new DutyCycleWatch(violations);
+    const watch = new DutyCycleChecker(violations);
     watch.begin(
       new World(
         loraWorld(3, () => 10, limited),
@@ -96,10 +96,10 @@ it("a node that sends for too long is seen", () => {
 it("a node that forgets nothing is seen", () => {
   const found = (protocol: typeof hoarder) => {
     const violations = new Violations(NAMES);
-    const watch = new MemoryWatch(violations, 40);
+    const watch = new MemoryChecker(violations, 40);
     const world = new World(worldOf({ ...PLAIN, nodes: 3, samples: 400 }), protocol);
     world.runUntil(world.spec.durationUs / 2);
-    watch.half(world);
+    watch.atMidpoint(world);
     world.run();
     watch.end(world);
     return violations.all().map(({ invariant }) => invariant);

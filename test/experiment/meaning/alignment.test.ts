@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { keyOf, normals } from "../../../sim/base/chance.ts";
-import { randomRotation, rotated } from "../../../sim/protocol/resonance/alignment/random-rotation.ts";
-import { alignSpaces, type Space } from "../../../src/experiment/meaning/alignment.ts";
+import { streamKey, normals } from "../../../sim/base/chance.ts";
+import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/random-rotation.ts";
+import { alignSpaces, type EmbeddingSpace } from "../../../src/experiment/meaning/alignment.ts";
 
 const DIMENSIONS = 8;
-const key = keyOf("alignment of encoders", "encoder");
+const key = streamKey("alignment of encoders", "encoder");
 const texts = Array.from({ length: 120 }, (_, i) => `text ${i}`);
 /** Each second text repeats the one before it, more or less. */
 const pairs = texts.flatMap((first, i) => (i % 2 === 0 ? [{ first, second: texts[i + 1]!, score: (i / 2) % 6 }] : []));
 
-function spaceOf(name: string, vectorOf: (i: number) => ArrayLike<number>): Space {
+function spaceOf(name: string, vectorOf: (i: number) => ArrayLike<number>): EmbeddingSpace {
   return {
     name,
     dimensions: DIMENSIONS,
@@ -26,7 +26,7 @@ const one = spaceOf("one", (i) => {
 describe("vectors of another encoder", () => {
   it("tell all where it is a turned copy", () => {
     const rotation = randomRotation(key, DIMENSIONS);
-    const turned = spaceOf("turned", (i) => rotated(one.vectors.get(texts[i]!)!, rotation));
+    const turned = spaceOf("turned", (i) => rotateVector(one.vectors.get(texts[i]!)!, rotation));
     const found = alignSpaces(turned, one, pairs)!;
     expect(found.residual).toBeLessThan(1e-6);
     expect(found.recognised).toBe(1);

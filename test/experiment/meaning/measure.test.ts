@@ -3,20 +3,20 @@ import { describe, expect, it } from "vitest";
 import {
   correlation,
   correlationInterval,
-  curveOf,
-  partedBy,
-  wantedOperation,
+  errorTradeoffCurve,
+  splitDistances,
+  findTargetOperatingPoint,
 } from "../../../src/experiment/meaning/measure.ts";
 
 const pair = (score: number) => ({ first: "a", second: "b", score });
 /** Four changes, four repeats, and a pair that is neither. */
 const scores = [0, 1, 2, 2, 3, 4, 4, 5, 5];
 const distances = [0.9, 0.6, 0.3, 0.1, 0.0, 0.5, 0.2, 0.1, 0.0];
-const parted = partedBy(scores.map(pair), distances);
+const parted = splitDistances(scores.map(pair), distances);
 
 describe("a semantic filter", () => {
   it("misses changes within its threshold, and sends repeats beyond it", () => {
-    const at = (threshold: number) => curveOf(parted).find((one) => one.threshold === threshold);
+    const at = (threshold: number) => errorTradeoffCurve(parted).find((one) => one.threshold === threshold);
     expect(at(0)).toMatchObject({ changesMissed: 0, repeatsSent: 0.75 });
     expect(at(0.1)).toMatchObject({ changesMissed: 0.25, repeatsSent: 0.5 });
     expect(at(0.35)).toMatchObject({ changesMissed: 0.5, repeatsSent: 0.25 });
@@ -24,13 +24,13 @@ describe("a semantic filter", () => {
   });
 
   it("has the largest threshold that misses no more than wanted", () => {
-    expect(wantedOperation(0.25, parted)).toMatchObject({ threshold: 0.299, changesMissed: 0.25, repeatsSent: 0.25 });
-    expect(wantedOperation(0.05, parted)).toMatchObject({ threshold: 0.099, changesMissed: 0, repeatsSent: 0.75 });
+    expect(findTargetOperatingPoint(0.25, parted)).toMatchObject({ threshold: 0.299, changesMissed: 0.25, repeatsSent: 0.25 });
+    expect(findTargetOperatingPoint(0.05, parted)).toMatchObject({ threshold: 0.099, changesMissed: 0, repeatsSent: 0.75 });
     const share = fc.double({ min: 0, max: 1, noNaN: true });
     fc.assert(
       fc.property(share, fc.array(share, { minLength: 1 }), (mayMiss, different) => {
         const part = { different: different.toSorted((a, b) => a - b), same: [0.5] };
-        const { threshold, changesMissed } = wantedOperation(mayMiss, part);
+        const { threshold, changesMissed } = findTargetOperatingPoint(mayMiss, part);
         expect(changesMissed).toBeLessThanOrEqual(mayMiss);
         const more = different.filter((distance) => distance <= threshold + 0.001).length / different.length;
         expect(more > mayMiss || threshold > 1).toBe(true);
@@ -41,7 +41,7 @@ describe("a semantic filter", () => {
   it("costs as many repeats as few changes can tell", () => {
     const evenly = (count: number) => Array.from({ length: count }, (_, i) => (i + 0.5) / count);
     const widthBy = (changes: number) => {
-      const { repeatsSentInterval } = wantedOperation(0.2, { different: evenly(changes), same: evenly(1000) });
+      const { repeatsSentInterval } = findTargetOperatingPoint(0.2, { different: evenly(changes), same: evenly(1000) });
       return repeatsSentInterval.high - repeatsSentInterval.low;
     };
     expect(widthBy(100_000)).toBeCloseTo(0.05, 2); // Wilson's, of a thousand repeats
@@ -49,7 +49,7 @@ describe("a semantic filter", () => {
   });
 
   it("says how little few pairs tell", () => {
-    const { changesMissedInterval } = wantedOperation(0, parted);
+    const { changesMissedInterval } = findTargetOperatingPoint(0, parted);
     expect(changesMissedInterval.low).toBe(0);
     expect(changesMissedInterval.high).toBeCloseTo(0.49, 2); // Wilson's, none of four
   });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { keyOf, normals } from "../../../sim/base/chance.ts";
-import { observed } from "../../../src/experiment/meaning/observer.ts";
+import { streamKey, normals } from "../../../sim/base/chance.ts";
+import { measureRotationLeakage } from "../../../src/experiment/meaning/observer.ts";
 
 const DIMENSIONS = 64;
-const key = keyOf("observer of encoders", "encoder");
+const key = streamKey("observer of encoders", "encoder");
 const texts = Array.from({ length: 80 }, (_, i) => `text ${i}`);
 const vectors = new Map(
   texts.map((text, i) => [text, Float32Array.from(normals(key, i * DIMENSIONS, DIMENSIONS))] as const),
@@ -15,7 +15,7 @@ const pairs = texts.flatMap((first, i) => [
 ]);
 
 describe("an observer of turned vectors", () => {
-  const results = observed({ name: "random", dimensions: DIMENSIONS, vectors }, pairs);
+  const results = measureRotationLeakage({ name: "random", dimensions: DIMENSIONS, vectors }, pairs);
   const of = (travels: string) => results.find((one) => one.travels === travels)!;
 
   it("names all others by a few known texts, since a rotation keeps all angles", () => {

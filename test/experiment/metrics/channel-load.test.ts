@@ -2,8 +2,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { COPY_GAP_US } from "../../../sim/radio/ieee802154/low-power-listening.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { channelLoadOf, loadWarning } from "../../../src/experiment/metrics/channel-load.ts";
-import { Traffic } from "../../../src/experiment/metrics/traffic.ts";
+import { computeChannelLoad, loadWarning } from "../../../src/experiment/metrics/channel-load.ts";
+import { TrafficCounters } from "../../../src/experiment/metrics/traffic.ts";
 import { radioRecipe, radioWorldOf } from "../../support/radio-worlds.ts";
 import { runText } from "../../support/scenarios.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
@@ -18,8 +18,8 @@ function line(shared: boolean, bitRate = 250_000): WorldSpec {
 }
 
 /** Traffic in which node i was on the air for so many µs, in one frame. */
-function trafficOf(airtimesUs: readonly number[]): Traffic {
-  const traffic = new Traffic(airtimesUs.length);
+function trafficOf(airtimesUs: readonly number[]): TrafficCounters {
+  const traffic = new TrafficCounters(airtimesUs.length);
   airtimesUs.forEach((us, node) => {
     if (us > 0) traffic.frameOnAir(node, 0, us, 37, -1, FRAME);
   });
@@ -29,9 +29,9 @@ function trafficOf(airtimesUs: readonly number[]): Traffic {
 describe("the load of a channel", () => {
   it("is a node's own time on links of its own, its neighbours' too on a shared medium", () => {
     const traffic = trafficOf([1 * SECOND_US, 2 * SECOND_US, 0, 4 * SECOND_US]);
-    expect(channelLoadOf(line(false), traffic)).toEqual({ mean: 0.175, max: 0.4, busiest: 3 });
+    expect(computeChannelLoad(line(false), traffic)).toEqual({ mean: 0.175, max: 0.4, busiest: 3 });
     // Along the line: 1 + 2, 1 + 2 + 0, 2 + 0 + 4, 0 + 4 seconds.
-    expect(channelLoadOf(line(true), traffic)).toEqual({ mean: 0.4, max: 0.6, busiest: 2 });
+    expect(computeChannelLoad(line(true), traffic)).toEqual({ mean: 0.4, max: 0.6, busiest: 2 });
   });
 
   it("is, by radio, the time of all whom a node can lock on, and its own", () => {
@@ -41,7 +41,7 @@ describe("the load of a channel", () => {
         const spec = radioWorldOf(recipe, true);
         if (spec.medium.kind !== "ieee802154") throw new Error("no radio");
         const { rows } = spec.medium;
-        const load = channelLoadOf(spec, trafficOf([us, ...spec.nodes.slice(1).map(() => 0)]))!;
+        const load = computeChannelLoad(spec, trafficOf([us, ...spec.nodes.slice(1).map(() => 0)]))!;
         const heardBy = rows.split[0] - rows.start[0];
         expect(load.mean * spec.nodes.length * spec.durationUs).toBeCloseTo(us * (1 + heardBy), 6);
         expect(load.max * spec.durationUs).toBeCloseTo(us, 6);
@@ -57,23 +57,23 @@ describe("the load of a channel", () => {
     for (const outcome of ["queue-full", "channel-access-failure", "no-acknowledgement", "collision"] as const)
       traffic.frameOutcome(1, 1, 0, outcome);
     // 30 + 10 + 0.5 ms sent; two frames dropped, of 20 ms each.
-    expect(channelLoadOf(line(false), traffic)!.max).toBeCloseTo(0.0805 / 10, 12);
+    expect(computeChannelLoad(line(false), traffic)!.max).toBeCloseTo(0.0805 / 10, 12);
     // Who sent nothing would have sent what others did.
     traffic.frameOutcome(3, 3, 0, "queue-full");
-    expect(channelLoadOf(line(false), traffic)!.mean).toBeCloseTo((0.0805 + 0.02) / 4 / 10, 12);
+    expect(computeChannelLoad(line(false), traffic)!.mean).toBeCloseTo((0.0805 + 0.02) / 4 / 10, 12);
   });
 
   it("counts a strobe from its first copy to its last, and drops as strobes", () => {
     const traffic = trafficOf([1000, 0, 0, 0]);
     traffic.copiesOnAir(0, 0, 9, 9000);
-    expect(channelLoadOf(line(false), traffic)!.max * 10 * SECOND_US).toBeCloseTo(10_000 + 9 * COPY_GAP_US, 6);
+    expect(computeChannelLoad(line(false), traffic)!.max * 10 * SECOND_US).toBeCloseTo(10_000 + 9 * COPY_GAP_US, 6);
     traffic.frameOutcome(0, 0, 0, "channel-access-failure");
-    expect(channelLoadOf(line(false), traffic)!.max * 10 * SECOND_US).toBeCloseTo(2 * (10_000 + 9 * COPY_GAP_US), 6);
+    expect(computeChannelLoad(line(false), traffic)!.max * 10 * SECOND_US).toBeCloseTo(2 * (10_000 + 9 * COPY_GAP_US), 6);
   });
 
   it("is nothing where nothing was offered, and undefined where transmissions take no time", () => {
-    expect(channelLoadOf(line(true), new Traffic(4))).toEqual({ mean: 0, max: 0, busiest: 0 });
-    expect(channelLoadOf(line(true, Number.POSITIVE_INFINITY), new Traffic(4))).toBeUndefined();
+    expect(computeChannelLoad(line(true), new TrafficCounters(4))).toEqual({ mean: 0, max: 0, busiest: 0 });
+    expect(computeChannelLoad(line(true, Number.POSITIVE_INFINITY), new TrafficCounters(4))).toBeUndefined();
   });
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { CoherenceRecord } from "../../../src/experiment/metrics/coherence.ts";
-import { computed } from "../../../src/experiment/metrics/declaration.ts";
-import { COHERENCE } from "../../../src/experiment/metrics/declared/coherence.ts";
+import { computeMetricGroup } from "../../../src/experiment/metrics/declaration.ts";
+import { COHERENCE_METRICS } from "../../../src/experiment/metrics/declared/coherence.ts";
 import { outputOfShipped } from "../../support/scenarios.ts";
 
 const PERIOD = 100_000;
@@ -20,7 +20,7 @@ describe("the record of coherence", () => {
   it("tells nothing of nodes without a rhythm", () => {
     const record = new CoherenceRecord(3);
     record.look(1);
-    expect(computed(COHERENCE, record)).toEqual({
+    expect(computeMetricGroup(COHERENCE_METRICS, record)).toEqual({
       orderParameter: null,
       lockTimeS: null,
       residualJitterUs: null,
@@ -30,16 +30,16 @@ describe("the record of coherence", () => {
   });
 
   it("finds the order parameter, whoever is in step by his own judgement", () => {
-    expect(computed(COHERENCE, recordOf([0.2, 0.2, 0.2])).orderParameter).toBeCloseTo(1, 12);
-    expect(computed(COHERENCE, recordOf([0, 0.25, 0.5, 0.75])).orderParameter).toBeLessThan(1e-9);
-    expect(computed(COHERENCE, recordOf([0.2, 0.2, 0.2]))).toMatchObject({ lockTimeS: null, residualJitterUs: null });
+    expect(computeMetricGroup(COHERENCE_METRICS, recordOf([0.2, 0.2, 0.2])).orderParameter).toBeCloseTo(1, 12);
+    expect(computeMetricGroup(COHERENCE_METRICS, recordOf([0, 0.25, 0.5, 0.75])).orderParameter).toBeLessThan(1e-9);
+    expect(computeMetricGroup(COHERENCE_METRICS, recordOf([0.2, 0.2, 0.2]))).toMatchObject({ lockTimeS: null, residualJitterUs: null });
   });
 
   it("measures distances from the middle, from the instant at which nearly all are in step", () => {
     const record = recordOf([0.1, 0.1, 0.13, 0.07], 5000);
-    expect(computed(COHERENCE, record).lockTimeS).toBeCloseTo(0.001003, 12);
+    expect(computeMetricGroup(COHERENCE_METRICS, record).lockTimeS).toBeCloseTo(0.001003, 12);
     // Two are off by 0.03 of a cycle, 3000 µs, and two are not.
-    expect(computed(COHERENCE, record).residualJitterUs!).toBeCloseTo(3000 / Math.SQRT2, 6);
+    expect(computeMetricGroup(COHERENCE_METRICS, record).residualJitterUs!).toBeCloseTo(3000 / Math.SQRT2, 6);
     expect([...record.looks.at(-1)!.aheadUs].map(Math.round)).toEqual([0, 0, 3000, -3000]);
     expect(record.looks.at(-1)!.inStepShare).toBe(1);
   });
@@ -59,7 +59,7 @@ describe("the record of coherence", () => {
     record.died(2);
     record.died(2);
     record.look(3_000_000);
-    expect(computed(COHERENCE, record).orderParameter).toBeCloseTo(1, 12);
+    expect(computeMetricGroup(COHERENCE_METRICS, record).orderParameter).toBeCloseTo(1, 12);
     expect(record.looks.at(-1)!.inStepShare).toBe(1);
     expect(record.looks.at(-1)!.aheadUs[2]).toBeNaN();
     record.booted(2);

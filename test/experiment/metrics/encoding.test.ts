@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { processorOf } from "../../../models/accelerator/processor.ts";
+import { boardProcessor } from "../../../models/accelerator/processor.ts";
 import { nrf52840 } from "../../../models/board/nrf52840.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
 import { Processors } from "../../../sim/node/processor.ts";
@@ -37,7 +37,7 @@ describe("the stages of latency", () => {
 
   it("include a job at whose end a node publishes, and no other", () => {
     const kernel = new Kernel(1);
-    const processor = { ...processorOf(nrf52840), wakeUs: 100, operationsPerS: 1e6 };
+    const processor = { ...boardProcessor(nrf52840), wakeUs: 100, operationsPerS: 1e6 };
     const seen: number[][] = [];
     const look = () => void seen.push([processors.encodingUs(0), processors.wakingUs(0)]);
     const listener = { beforeLoadChange() {}, afterLoadChange() {}, workDone: look };

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { EnergyCourse } from "../../../src/experiment/metrics/energy-course.ts";
+import { EnergyTimeline } from "../../../src/experiment/metrics/energy-course.ts";
 
 /** What the busiest tenth took, of energies (J) drawn in 50 parts by two nodes and a gateway. */
 function busiestOf(parts) {
-  const course = new EnergyCourse();
+  const course = new EnergyTimeline();
   let drawnC = 0;
   const board = { supplyV: 2 };
   const nodes = [{ battery: {}, board }, { board }, { battery: {}, board }];

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { fragment } from "../../../sim/net/sixlowpan/fragment.ts";
 import { compress, type Packet, UDP_PORT_BASE } from "../../../sim/net/sixlowpan/iphc.ts";
 import { encodeSegment, FLAG } from "../../../sim/net/tcp/segment.ts";
-import { LAYERS, LayerTally, layersOf } from "../../../src/experiment/metrics/layers.ts";
+import { LAYERS, LayerTally, splitFrameByLayer } from "../../../src/experiment/metrics/layers.ts";
 import type { ByLayer } from "../../../src/experiment/result.ts";
 
 const NONE: ByLayer = {
@@ -37,29 +37,29 @@ const sumOf = (layers: ByLayer) => LAYERS.reduce((sum, layer) => sum + layers[la
 
 describe("the layers of a frame", () => {
   it("are those of a datagram: 10 bytes of compressed IPv6 and UDP", () => {
-    expect(layersOf(compress(udp(50)), 60 + LINK)).toEqual({ ...NONE, application: 50, network: 10, link: LINK });
+    expect(splitFrameByLayer(compress(udp(50)), 60 + LINK)).toEqual({ ...NONE, application: 50, network: 10, link: LINK });
   });
 
   it("are those of a segment: 7 of compressed IPv6, 20 of TCP, 24 with an announced segment size", () => {
-    expect(layersOf(compress(tcp(50)), 77 + LINK)).toEqual({
+    expect(splitFrameByLayer(compress(tcp(50)), 77 + LINK)).toEqual({
       ...NONE,
       application: 50,
       transport: 20,
       network: 7,
       link: LINK,
     });
-    expect(layersOf(compress(tcp(0, 64)), 31 + LINK)).toEqual({ ...NONE, transport: 24, network: 7, link: LINK });
+    expect(splitFrameByLayer(compress(tcp(0, 64)), 31 + LINK)).toEqual({ ...NONE, transport: 24, network: 7, link: LINK });
     // A hop limit on the way is not one of those that compress: one byte more.
-    expect(layersOf(compress(tcp(0, 0, 63)), 28 + LINK).network).toBe(8);
+    expect(splitFrameByLayer(compress(tcp(0, 0, 63)), 28 + LINK).network).toBe(8);
   });
 
   it("are all acknowledgement, or all the link's, where no packet is carried", () => {
-    expect(layersOf(new Uint8Array(0), 11)).toEqual({ ...NONE, acknowledgements: 11 });
-    expect(layersOf(Uint8Array.of(4), 18)).toEqual({ ...NONE, link: 18 });
+    expect(splitFrameByLayer(new Uint8Array(0), 11)).toEqual({ ...NONE, acknowledgements: 11 });
+    expect(splitFrameByLayer(Uint8Array.of(4), 18)).toEqual({ ...NONE, link: 18 });
   });
 
   it("count padding to the link", () => {
-    expect(layersOf(compress(udp(1)), 40)).toEqual({ ...NONE, application: 1, network: 10, link: 29 });
+    expect(splitFrameByLayer(compress(udp(1)), 40)).toEqual({ ...NONE, application: 1, network: 10, link: 29 });
   });
 
   it("add up over the fragments of a packet to what the packet has, and 4 or 5 bytes a fragment", () => {
@@ -67,7 +67,7 @@ describe("the layers of a frame", () => {
       fc.property(fc.integer({ min: 0, max: 1200 }), fc.boolean(), (bytes, isTcp) => {
         const whole = isTcp ? { transport: 20, network: 7 } : { transport: 0, network: 10 };
         const frames = fragment(compress(isTcp ? tcp(bytes) : udp(bytes)), 116, 7);
-        const layers = frames.map((frame) => layersOf(frame, frame.length + LINK));
+        const layers = frames.map((frame) => splitFrameByLayer(frame, frame.length + LINK));
         const total = Object.fromEntries(
           LAYERS.map((name) => [name, layers.reduce((sum, layer) => sum + layer[name], 0)]),
         );
@@ -80,7 +80,7 @@ describe("the layers of a frame", () => {
   it("always add up to the bytes on air, whatever the bytes are", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 127 }), fc.nat(50), (frame, overhead) => {
-        const layers = layersOf(frame, frame.length + overhead);
+        const layers = splitFrameByLayer(frame, frame.length + overhead);
         expect(sumOf(layers)).toBe(frame.length + overhead);
         for (const layer of LAYERS) expect(layers[layer]).toBeGreaterThanOrEqual(0);
       }),
@@ -134,7 +134,7 @@ describe("a tally of layers", () => {
 
   it("would lose some, were each layer's share rounded by itself", () => {
     const frame = compress(udp(50));
-    const rounded = LAYERS.reduce((sum, layer) => sum + Math.floor((1000 * layersOf(frame, 77)[layer]) / 77), 0);
+    const rounded = LAYERS.reduce((sum, layer) => sum + Math.floor((1000 * splitFrameByLayer(frame, 77)[layer]) / 77), 0);
     expect(rounded).not.toBe(1000);
   });
 });

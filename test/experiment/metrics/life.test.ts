@@ -3,9 +3,9 @@ import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { World } from "../../../sim/world.ts";
-import { type LifeSource, lifeDays } from "../../../src/experiment/metrics/life.ts";
+import { type LifetimeInput, networkLifetimeDays } from "../../../src/experiment/metrics/life.ts";
 import { RunRecord } from "../../../src/experiment/metrics/record.ts";
-import { seenMetrics } from "../../../src/experiment/protocol-run.ts";
+import { observedMetrics } from "../../../src/experiment/protocol-run.ts";
 import { silent } from "../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
 
@@ -13,7 +13,7 @@ const DAY_US = 86_400e6;
 const battery = createLinearBattery(864);
 
 /** A node that died after so many days. */
-const dead = (days: number, bootUs = 0): LifeSource => ({
+const dead = (days: number, bootUs = 0): LifetimeInput => ({
   battery,
   diedUs: bootUs + days * DAY_US,
   bootUs,
@@ -21,7 +21,7 @@ const dead = (days: number, bootUs = 0): LifeSource => ({
   drawnC: 864,
 });
 /** A node seen alive for a day that drew so much: 864 C last so many days. */
-const alive = (days: number, bootUs = 0): LifeSource => ({
+const alive = (days: number, bootUs = 0): LifetimeInput => ({
   battery,
   diedUs: Number.POSITIVE_INFINITY,
   bootUs,
@@ -32,7 +32,7 @@ const alive = (days: number, bootUs = 0): LifeSource => ({
 describe("the life of a network", () => {
   it("is that of its first, its tenth in a hundred, and its middle node", () => {
     const days = Array.from({ length: 100 }, (_, i) => ((i * 37) % 100) + 1);
-    expect(lifeDays(days.map((one) => dead(one)))).toEqual({
+    expect(networkLifetimeDays(days.map((one) => dead(one)))).toEqual({
       firstDead: 1,
       tenthDead: 10,
       median: 50,
@@ -40,44 +40,44 @@ describe("the life of a network", () => {
       atShelfLife: false,
     });
     // Of eleven nodes, two are a tenth; of five, one; half of five is three.
-    expect(lifeDays([11, 2, 3, 4, 5, 6, 7, 8, 9, 10, 1].map((one) => dead(one)))).toMatchObject({
+    expect(networkLifetimeDays([11, 2, 3, 4, 5, 6, 7, 8, 9, 10, 1].map((one) => dead(one)))).toMatchObject({
       tenthDead: 2,
       median: 6,
     });
-    expect(lifeDays([5, 3, 1, 4, 2].map((one) => dead(one)))).toMatchObject({ firstDead: 1, tenthDead: 1, median: 3 });
+    expect(networkLifetimeDays([5, 3, 1, 4, 2].map((one) => dead(one)))).toMatchObject({ firstDead: 1, tenthDead: 1, median: 3 });
   });
 
   it("is projected on a full battery where nodes live on, and says so only where one of the three is", () => {
-    expect(lifeDays([alive(40), alive(20), alive(30)])).toEqual({
+    expect(networkLifetimeDays([alive(40), alive(20), alive(30)])).toEqual({
       firstDead: 20,
       tenthDead: 20,
       median: 30,
       projected: true,
       atShelfLife: false,
     });
-    expect(lifeDays([dead(0.5), dead(0.75), alive(30)])).toMatchObject({ median: 0.75, projected: false });
-    expect(lifeDays([dead(0.5), alive(20), alive(30)])).toMatchObject({ firstDead: 0.5, median: 20, projected: true });
-    expect(lifeDays([])).toBeNull();
+    expect(networkLifetimeDays([dead(0.5), dead(0.75), alive(30)])).toMatchObject({ median: 0.75, projected: false });
+    expect(networkLifetimeDays([dead(0.5), alive(20), alive(30)])).toMatchObject({ firstDead: 0.5, median: 20, projected: true });
+    expect(networkLifetimeDays([])).toBeNull();
   });
 
   it("counts from each node's boot, and is never less than was seen", () => {
-    expect(lifeDays([dead(2, DAY_US)])!.firstDead).toBe(2);
-    expect(lifeDays([alive(0.5)])!.firstDead).toBe(1);
-    expect(lifeDays([{ ...alive(1), drawnC: 0 }])!.firstDead).toBe(Number.POSITIVE_INFINITY);
+    expect(networkLifetimeDays([dead(2, DAY_US)])!.firstDead).toBe(2);
+    expect(networkLifetimeDays([alive(0.5)])!.firstDead).toBe(1);
+    expect(networkLifetimeDays([{ ...alive(1), drawnC: 0 }])!.firstDead).toBe(Number.POSITIVE_INFINITY);
   });
 
   it("is projected up to the shelf life, and says where that ends it", () => {
     const ageing = createLinearBattery(864, { leakA: 0, shelfLifeS: 25 * 86_400 });
     const nodes = [alive(40), alive(20), alive(30)].map((source) => ({ ...source, battery: ageing }));
-    expect(lifeDays(nodes)).toEqual({ firstDead: 20, tenthDead: 20, median: 25, projected: true, atShelfLife: true });
-    expect(lifeDays([nodes[1]])).toMatchObject({ median: 20, atShelfLife: false });
-    expect(lifeDays([{ ...nodes[1], drawnC: 0 }])).toMatchObject({ median: 25, atShelfLife: true });
-    expect(lifeDays([{ ...dead(26), battery: ageing }])).toMatchObject({ median: 26, atShelfLife: false });
+    expect(networkLifetimeDays(nodes)).toEqual({ firstDead: 20, tenthDead: 20, median: 25, projected: true, atShelfLife: true });
+    expect(networkLifetimeDays([nodes[1]])).toMatchObject({ median: 20, atShelfLife: false });
+    expect(networkLifetimeDays([{ ...nodes[1], drawnC: 0 }])).toMatchObject({ median: 25, atShelfLife: true });
+    expect(networkLifetimeDays([{ ...dead(26), battery: ageing }])).toMatchObject({ median: 26, atShelfLife: false });
   });
 
   it("counts what batteries lose by themselves", () => {
     const leaking = createLinearBattery(864, { leakA: 864 / (20 * 86_400), shelfLifeS: 1e9 });
-    expect(lifeDays([{ ...alive(20), battery: leaking }])!.median).toBeCloseTo(10, 9);
+    expect(networkLifetimeDays([{ ...alive(20), battery: leaking }])!.median).toBeCloseTo(10, 9);
   });
 
   it("is what capacity ÷ current says of nodes that listen till the end, died or not", () => {
@@ -99,7 +99,7 @@ describe("the life of a network", () => {
           );
           const world = new World(spec, silent(0), [record]);
           world.run();
-          const { lifeDays: life, deaths } = seenMetrics(world, record, members);
+          const { lifeDays: life, deaths } = observedMetrics(world, record, members);
           const sorted = lives.toSorted((a, b) => a - b);
           const at = (share: number) => sorted[Math.ceil(share * lives.length) - 1] / 86_400;
           expect(deaths).toBe(lives.filter((one) => one < durationS).length);

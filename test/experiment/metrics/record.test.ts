@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import type { Column } from "../../../src/experiment/metrics/column.ts";
+import type { NumberColumn } from "../../../src/experiment/metrics/column.ts";
 import { RunRecord } from "../../../src/experiment/metrics/record.ts";
 import { runText } from "../../support/scenarios.ts";
 
-const latencies = (record: RunRecord) => Array.from((record.latencyS as Column).values());
+const latencies = (record: RunRecord) => Array.from((record.latencyS as NumberColumn).values());
 
 describe("latency", () => {
   it("counts from the sample, and for a message that repeats it, from its own publication", () => {

@@ -7,8 +7,8 @@ import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
 import { buildForked } from "../../../src/experiment/checkpoint/forked.ts";
-import { computed } from "../../../src/experiment/metrics/declaration.ts";
-import { SET_UP } from "../../../src/experiment/metrics/declared/set-up.ts";
+import { computeMetricGroup } from "../../../src/experiment/metrics/declaration.ts";
+import { SET_UP_METRICS } from "../../../src/experiment/metrics/declared/set-up.ts";
 import { SetUpRecord } from "../../../src/experiment/metrics/set-up.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
@@ -35,11 +35,11 @@ describe("set-up traffic", () => {
     record.frameOnAir(0, 0, 100, 50, 1, whole);
     record.copiesOnAir(0, 0, 3, 300);
     record.frameOnAir(1, 0, 10, 11, 0, new Uint8Array(0));
-    expect(computed(SET_UP, record).setUp).toEqual({ frames: 5, bytes: 50 + 150 + 11, airtimeS: 410e-6 });
+    expect(computeMetricGroup(SET_UP_METRICS, record).setUp).toEqual({ frames: 5, bytes: 50 + 150 + 11, airtimeS: 410e-6 });
     const parts = fragment(session(300), 90, 7);
     expect(parts.length).toBeGreaterThan(2);
     for (const part of parts) record.frameOnAir(0, 0, 1, 1, 1, part);
-    expect(computed(SET_UP, record).setUp.frames).toBe(5 + parts.length);
+    expect(computeMetricGroup(SET_UP_METRICS, record).setUp.frames).toBe(5 + parts.length);
   });
 
   it("is told of streams of V-Frames by their handshakes, in one packet or in fragments", () => {
@@ -51,10 +51,10 @@ describe("set-up traffic", () => {
     record.frameOnAir(0, 0, 100, 50, 1, frame(0, 3));
     const parts = fragment(frame(0, 3), 90, 7);
     for (const part of parts) record.frameOnAir(0, 0, 1, 1, 1, part);
-    expect(computed(SET_UP, record).setUp.frames).toBe(1 + parts.length);
+    expect(computeMetricGroup(SET_UP_METRICS, record).setUp.frames).toBe(1 + parts.length);
     // Frames of a stream, and beacons, which are Think frames of the stream 0.
     for (const other of [frame(1, 3), frame(0, 0), frame(256, 3)]) record.frameOnAir(0, 0, 1, 1, 1, other);
-    expect(computed(SET_UP, record).setUp.frames).toBe(1 + parts.length);
+    expect(computeMetricGroup(SET_UP_METRICS, record).setUp.frames).toBe(1 + parts.length);
   });
 
   it("is no message, nor what acknowledges or repeats one, nor a fragment of it", () => {
@@ -67,7 +67,7 @@ describe("set-up traffic", () => {
     // A part of a packet whose first part was never heard of, and bytes that are no packet.
     record.frameOnAir(1, 0, 1, 1, 0, fragment(session(300), 90, 9)[1]);
     record.frameOnAir(1, 0, 1, 1, 0, Uint8Array.of(4));
-    expect(computed(SET_UP, record).setUp.frames).toBe(1);
+    expect(computeMetricGroup(SET_UP_METRICS, record).setUp.frames).toBe(1);
   });
 
   it("lasts from setting out to being told, each time", () => {
@@ -77,10 +77,10 @@ describe("set-up traffic", () => {
     record.noted(1, "aligning", 2e6);
     record.noted(1, "aligned", 4e6, 0.1);
     record.noted(1, "drifted", 5e6, 0.2);
-    const { alignmentS, alignmentResidual } = computed(SET_UP, record);
+    const { alignmentS, alignmentResidual } = computeMetricGroup(SET_UP_METRICS, record);
     expect(alignmentS).toMatchObject({ count: 1, max: 3 });
     expect(alignmentResidual).toMatchObject({ count: 2, max: 0.5 });
-    expect(computed(SET_UP, new SetUpRecord(1))).toMatchObject({ alignmentS: null, alignmentResidual: null });
+    expect(computeMetricGroup(SET_UP_METRICS, new SetUpRecord(1))).toMatchObject({ alignmentS: null, alignmentResidual: null });
   });
 });
 

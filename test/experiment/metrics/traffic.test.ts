@@ -8,9 +8,9 @@ import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { LAYERS } from "../../../src/experiment/metrics/layers.ts";
 import { RunRecord } from "../../../src/experiment/metrics/record.ts";
-import { Traffic } from "../../../src/experiment/metrics/traffic.ts";
-import { seenMetrics } from "../../../src/experiment/protocol-run.ts";
-import type { SeenMetrics } from "../../../src/experiment/result.ts";
+import { TrafficCounters } from "../../../src/experiment/metrics/traffic.ts";
+import { observedMetrics } from "../../../src/experiment/protocol-run.ts";
+import type { ObservedMetrics } from "../../../src/experiment/result.ts";
 import { protocol as mqtt } from "../../baseline/mqtt/support.ts";
 import { radioRecipe, radioWorldOf } from "../../support/radio-worlds.ts";
 import { flooder } from "../../support/toy-protocols.ts";
@@ -47,7 +47,7 @@ class Plain implements Observer {
   }
 }
 
-function run(world: WorldSpec, of: Protocol): { readonly metrics: SeenMetrics; readonly plain: Plain } {
+function run(world: WorldSpec, of: Protocol): { readonly metrics: ObservedMetrics; readonly plain: Plain } {
   const plain = new Plain();
   const members = Int32Array.from(world.nodes.keys());
   const record = new RunRecord(
@@ -56,7 +56,7 @@ function run(world: WorldSpec, of: Protocol): { readonly metrics: SeenMetrics; r
   );
   const running = new World(world, of, [record, plain]);
   running.run();
-  return { metrics: seenMetrics(running, record, members), plain };
+  return { metrics: observedMetrics(running, record, members), plain };
 }
 
 const microseconds = (seconds: number) => Math.round(seconds * 1e6);
@@ -95,7 +95,7 @@ describe("what is on the air, in any small world", () => {
 
   it("would be seen not to add up, were a copy forgotten", () => {
     const frame = new Uint8Array(20);
-    const traffic = new Traffic(1);
+    const traffic = new TrafficCounters(1);
     const plain = new Plain();
     for (const observer of [traffic, plain]) observer.frameOnAir(0, 0, 1184, 37, -1, frame);
     traffic.copiesOnAir(0, 0, 2, 2368);
@@ -106,7 +106,7 @@ describe("what is on the air, in any small world", () => {
 
 describe("a strobe", () => {
   it("counts its copies as frames, with their bytes and airtime, and takes the channel through its gaps", () => {
-    const traffic = new Traffic(2);
+    const traffic = new TrafficCounters(2);
     traffic.frameOnAir(1, 1000, 1184, 37, -1, new Uint8Array(20));
     traffic.copiesOnAir(1, 1000, 3, 3 * 1184);
     expect([traffic.frames, traffic.copies, traffic.bytes, traffic.airtimeUs]).toEqual([4, 3, 148, 4736]);

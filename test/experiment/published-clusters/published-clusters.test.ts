@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { languageModels } from "../../../sim/protocol/resonance/inference/language-models.ts";
 import { clusterErrors, publishedTokensPerS } from "../../../src/experiment/published-clusters/errors.ts";
-import { machineOf, machineOfRuns } from "../../../src/experiment/published-clusters/machine-of-runs.ts";
-import { reckonedTokensPerS } from "../../../src/experiment/published-clusters/reckon.ts";
+import { fitBandwidth, fitMachine } from "../../../src/experiment/published-clusters/machine-of-runs.ts";
+import { estimateTokensPerS } from "../../../src/experiment/published-clusters/reckon.ts";
 import { publishedRuns } from "../../../src/experiment/published-clusters/runs.ts";
 import { simulatedTokensPerS } from "../../../src/experiment/published-clusters/simulate.ts";
 
@@ -10,7 +10,7 @@ const ofOneUser = publishedRuns.filter(({ cluster }) => (cluster.settings.users 
 
 describe("published clusters", () => {
   it.each(ofOneUser)("simulator and formula agree within 5 %%: $row", ({ cluster }) => {
-    expect(Math.abs(reckonedTokensPerS(cluster) / simulatedTokensPerS(cluster) - 1)).toBeLessThan(0.05);
+    expect(Math.abs(estimateTokensPerS(cluster) / simulatedTokensPerS(cluster) - 1)).toBeLessThan(0.05);
   });
 
   it("are predicted as well as the page of validation says, and fitted ones do not count", () => {
@@ -31,7 +31,7 @@ describe("published clusters", () => {
       { model: small, ms: 10 },
       { model: large, ms: 200 },
     ];
-    for (const machine of [machineOfRuns(runs), machineOf(runs[1]!)]) {
+    for (const machine of [fitMachine(runs), fitBandwidth(runs[1]!)]) {
       const cluster = {
         machines: [machine],
         network: { network: "gigabit" },

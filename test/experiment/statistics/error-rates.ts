@@ -3,16 +3,16 @@
  * the rule is asked after each of them: one wrong answer on the way makes a study wrong.
  */
 import seedrandom from "seedrandom";
-import { compare, type Outcome } from "../../../src/experiment/statistics/comparison.ts";
-import { FAR_WORLDS, isFarMore } from "../../../src/experiment/statistics/far-more.ts";
-import { sampleOf } from "../../../src/experiment/statistics/interval.ts";
+import { comparePaired, type ComparisonOutcome } from "../../../src/experiment/statistics/comparison.ts";
+import { ELIMINATION_MIN_SEEDS, isClearlyWorse } from "../../../src/experiment/statistics/far-more.ts";
+import { summarizeSample } from "../../../src/experiment/statistics/interval.ts";
 import { tFactor } from "../../../src/experiment/statistics/t-sequence.ts";
-import { MARGIN } from "../../../src/verdict/need.ts";
+import { EQUIVALENCE_MARGIN } from "../../../src/verdict/need.ts";
 import real from "./real-pairs.json" with { type: "json" };
 
 export const ALPHA = 0.05;
 /** The log ratio at which two stop being practically equal. */
-export const LIMIT = -Math.log(1 - MARGIN);
+export const LIMIT = -Math.log(1 - EQUIVALENCE_MARGIN);
 
 export interface Pairs {
   readonly name: string;
@@ -47,26 +47,26 @@ export function withStorms(values: readonly number[]): readonly number[] {
 }
 
 /** A rule that says who needs less. */
-export type Judge = (ratios: readonly number[]) => Outcome;
+export type Judge = (ratios: readonly number[]) => ComparisonOutcome;
 
 /** The rule of the product. */
-export const judge: Judge = (ratios) => compare(ratios, { alpha: ALPHA, margin: MARGIN }).outcome;
+export const judge: Judge = (ratios) => comparePaired(ratios, { alpha: ALPHA, margin: EQUIVALENCE_MARGIN }).outcome;
 
 /** The same with `--until certain`, where one that needs far more is dropped after a few worlds. */
-export const judgeWithDrops: Judge = (ratios) => droppingAfter(FAR_WORLDS)(ratios);
+export const judgeWithDrops: Judge = (ratios) => droppingAfter(ELIMINATION_MIN_SEEDS)(ratios);
 
 /** @param worlds it takes so many to drop one */
 export function droppingAfter(worlds: number): Judge {
   return (ratios) => {
-    if (isFarMore(ratios, worlds)) return "second";
+    if (isClearlyWorse(ratios, worlds)) return "second";
     const opposite = ratios.map((ratio) => -ratio);
-    return isFarMore(opposite, worlds) ? "first" : judge(ratios);
+    return isClearlyWorse(opposite, worlds) ? "first" : judge(ratios);
   };
 }
 
 /** The t-sequence by itself, which promises its error rate for normal differences only. */
 export const tSequenceAlone: Judge = (ratios) => {
-  const { mean, deviation } = sampleOf(ratios);
+  const { mean, deviation } = summarizeSample(ratios);
   return outcomeWithin(mean, tFactor(ratios.length, ALPHA) * deviation);
 };
 
@@ -78,12 +78,12 @@ const STUDENT = [
 
 /** The broken twin: the interval of every textbook, right when looked at once. */
 export const ordinaryTInterval: Judge = (ratios) => {
-  const { mean, deviation } = sampleOf(ratios);
+  const { mean, deviation } = summarizeSample(ratios);
   const quantile = STUDENT[ratios.length - 2];
   return quantile === undefined ? "open" : outcomeWithin(mean, (quantile * deviation) / Math.sqrt(ratios.length - 1));
 };
 
-function outcomeWithin(mean: number, radius: number): Outcome {
+function outcomeWithin(mean: number, radius: number): ComparisonOutcome {
   if (mean - radius >= -LIMIT && mean + radius <= LIMIT) return "equal";
   if (mean + radius < 0) return "first";
   return mean - radius > 0 ? "second" : "open";
@@ -101,7 +101,7 @@ export interface Trial {
 /** The share of studies in which the rule declares something wrong after any of the worlds. */
 export function errorRate({ truth, population, worlds, studies, judge }: Trial): number {
   const draw = seedrandom("error rate");
-  const isWrong = (outcome: Outcome) =>
+  const isWrong = (outcome: ComparisonOutcome) =>
     truth === 0 ? outcome === "first" || outcome === "second" : outcome === "equal" || outcome === "first";
   let wrong = 0;
   for (let study = 0; study < studies; study++) {

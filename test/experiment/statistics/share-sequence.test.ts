@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import { shareBounds } from "../../../src/experiment/statistics/share-sequence.ts";
+import { proportionBounds } from "../../../src/experiment/statistics/share-sequence.ts";
 
 const errors = { low: 0.05, high: 0.05 };
-const bounds = (holds: number, worlds: number) => shareBounds({ holds, worlds }, errors);
+const bounds = (holds: number, worlds: number) => proportionBounds({ holds, worlds }, errors);
 
 describe("the share of worlds in which something holds", () => {
   it("is at least 90 % for certain after 32 worlds without exception, and less after three without success", () => {

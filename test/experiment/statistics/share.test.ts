@@ -1,21 +1,21 @@
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import { shareInterval } from "../../../src/experiment/statistics/share.ts";
+import { wilsonInterval } from "../../../src/experiment/statistics/share.ts";
 
 describe("the interval of a share", () => {
   it("is Wilson's for independent cases", () => {
     // 10 of 100 give 5.5 to 17.4 %, and none of 96 at most 3.85 %: E. B. Wilson's formula, worked out by hand.
-    const { low, high } = shareInterval([{ hits: 10, of: 100 }])!;
+    const { low, high } = wilsonInterval([{ hits: 10, of: 100 }])!;
     expect(low).toBeCloseTo(0.0552, 4);
     expect(high).toBeCloseTo(0.1744, 4);
-    const none = shareInterval([{ hits: 0, of: 96 }])!;
+    const none = wilsonInterval([{ hits: 0, of: 96 }])!;
     expect(none.low).toBe(0);
     expect(none.high).toBeCloseTo(0.0385, 4);
   });
 
   it("is wider where a few worlds hold all hits", () => {
-    const even = shareInterval(Array.from({ length: 10 }, () => ({ hits: 2, of: 20 })))!;
-    const uneven = shareInterval(Array.from({ length: 10 }, (_, i) => ({ hits: i === 0 ? 20 : 0, of: 20 })))!;
+    const even = wilsonInterval(Array.from({ length: 10 }, () => ({ hits: 2, of: 20 })))!;
+    const uneven = wilsonInterval(Array.from({ length: 10 }, (_, i) => ({ hits: i === 0 ? 20 : 0, of: 20 })))!;
     expect(uneven.high - uneven.low).toBeGreaterThan(2 * (even.high - even.low));
   });
 
@@ -26,12 +26,12 @@ describe("the interval of a share", () => {
       const share = draw() < 0.5 ? 0.05 : 0.25;
       return { hits: Array.from({ length: 60 }, () => draw() < share).filter(Boolean).length, of: 60 };
     };
-    const intervals = Array.from({ length: 1000 }, () => shareInterval(Array.from({ length: 6 }, world))!);
+    const intervals = Array.from({ length: 1000 }, () => wilsonInterval(Array.from({ length: 6 }, world))!);
     const holding = intervals.filter(({ low, high }) => low <= 0.15 && 0.15 <= high).length;
     expect(holding / intervals.length).toBeGreaterThan(0.92);
   });
 
   it("does not exist without cases", () => {
-    expect(shareInterval([{ hits: 0, of: 0 }])).toBeUndefined();
+    expect(wilsonInterval([{ hits: 0, of: 0 }])).toBeUndefined();
   });
 });

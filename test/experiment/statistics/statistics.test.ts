@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import { isChoosing, partOfLast } from "../../../src/experiment/statistics/choosing.ts";
-import { compare, logRatios, quotientsOf, worldsMissing } from "../../../src/experiment/statistics/comparison.ts";
-import { isExcessive, stakeOn } from "../../../src/experiment/statistics/excess.ts";
-import { intervalOf, sampleOf } from "../../../src/experiment/statistics/interval.ts";
-import { partOutliers, unseenShare } from "../../../src/experiment/statistics/outliers.ts";
-import { majorityOf, stakeAfter } from "../../../src/experiment/statistics/sign-sequence.ts";
+import { isTuningSeed, alphaShareOfLastChoice } from "../../../src/experiment/statistics/choosing.ts";
+import { comparePaired, logRatios, toRatioInterval, forecastExtraSeeds } from "../../../src/experiment/statistics/comparison.ts";
+import { isExcessive, bettingWealth } from "../../../src/experiment/statistics/excess.ts";
+import { anytimeValidInterval, summarizeSample } from "../../../src/experiment/statistics/interval.ts";
+import { splitOutliers, unseenShare } from "../../../src/experiment/statistics/outliers.ts";
+import { requiredMajority, signTestWealth } from "../../../src/experiment/statistics/sign-sequence.ts";
 import { PRIOR_PRECISION, tFactor } from "../../../src/experiment/statistics/t-sequence.ts";
 
 const rule = { alpha: 0.05, margin: 0.05 };
@@ -35,7 +35,7 @@ describe("the t-sequence", () => {
 
   it("ends where the averaged likelihood ratio reaches 1 / α", () => {
     const values = [0.31, 0.12, 0.44, 0.2, 0.27];
-    const { mean, deviation } = sampleOf(values);
+    const { mean, deviation } = summarizeSample(values);
     const low = mean - tFactor(values.length, 0.05) * deviation;
     expect(integrated(values.map((value) => value - low)) / 20).toBeCloseTo(1, 3);
   });
@@ -53,18 +53,18 @@ describe("the sign sequence", () => {
   it("gains nothing on average from a fair coin", () => {
     fc.assert(
       fc.property(fc.nat(40), fc.nat(40), (hits, misses) => {
-        const next = (stakeAfter(hits + 1, misses) + stakeAfter(hits, misses + 1)) / 2;
-        expect(next / stakeAfter(hits, misses)).toBeCloseTo(1, 9);
+        const next = (signTestWealth(hits + 1, misses) + signTestWealth(hits, misses + 1)) / 2;
+        expect(next / signTestWealth(hits, misses)).toBeCloseTo(1, 9);
       }),
     );
-    expect(stakeAfter(0, 0)).toBeCloseTo(1, 12);
+    expect(signTestWealth(0, 0)).toBeCloseTo(1, 12);
   });
 
   it("needs six worlds that agree, and tolerates exceptions among many", () => {
-    expect(majorityOf(5, 0.05)).toBe(6);
-    expect(majorityOf(6, 0.05)).toBe(6);
-    expect(majorityOf(20, 0.05)).toBe(18);
-    expect(majorityOf(100, 0.05)).toBe(68);
+    expect(requiredMajority(5, 0.05)).toBe(6);
+    expect(requiredMajority(6, 0.05)).toBe(6);
+    expect(requiredMajority(20, 0.05)).toBe(18);
+    expect(requiredMajority(100, 0.05)).toBe(68);
   });
 });
 
@@ -79,21 +79,21 @@ describe("a comparison", () => {
     ["one world", [-0.2], "open"],
     ["no world", [], "open"],
   ] as const)("of %s", (_, ratios, outcome) => {
-    expect(compare(ratios, rule).outcome).toBe(outcome);
+    expect(comparePaired(ratios, rule).outcome).toBe(outcome);
   });
 
   it("gives the same bits in any order of arrival", () => {
     const value = fc.double({ min: -3, max: 3, noNaN: true });
     fc.assert(
       fc.property(fc.array(value, { maxLength: 20 }), (ratios) => {
-        expect(compare(ratios.toReversed(), rule)).toEqual(compare(ratios, rule));
+        expect(comparePaired(ratios.toReversed(), rule)).toEqual(comparePaired(ratios, rule));
       }),
     );
   });
 
   it("is the other way round for the other", () => {
     const ratios = [0.21, 0.19, 0.25, 0.2, 0.22, 0.18];
-    const [ahead, behind] = [ratios, ratios.map((ratio) => -ratio)].map((one) => compare(one, rule));
+    const [ahead, behind] = [ratios, ratios.map((ratio) => -ratio)].map((one) => comparePaired(one, rule));
     expect([ahead!.outcome, behind!.outcome]).toEqual(["second", "first"]);
     expect(behind!.interval.low).toBeCloseTo(-ahead!.interval.high, 12);
   });
@@ -101,20 +101,20 @@ describe("a comparison", () => {
   it("leaves out worlds that one of them lacks", () => {
     const ratios = logRatios([1, undefined, 3, 0, Number.NaN, 0], [2, 2, undefined, 0, 1, 4]);
     expect(ratios).toEqual([Math.log(0.5), 0, Number.NEGATIVE_INFINITY]);
-    expect(quotientsOf({ low: Math.log(0.5), high: 0 }).low).toBeCloseTo(0.5, 12);
+    expect(toRatioInterval({ low: Math.log(0.5), high: 0 }).low).toBeCloseTo(0.5, 12);
   });
 
   it("foresees how many more worlds it takes", () => {
     const draw = seedrandom("foresight");
     const worlds = Array.from({ length: 400 }, () => -0.08 + 0.1 * normal(draw));
-    const missing = worldsMissing(worlds.slice(0, 10), rule)!;
+    const missing = forecastExtraSeeds(worlds.slice(0, 10), rule)!;
     let settled = 10;
-    while (compare(worlds.slice(0, settled), rule).outcome === "open") settled++;
+    while (comparePaired(worlds.slice(0, settled), rule).outcome === "open") settled++;
     expect(missing).toBeGreaterThan((settled - 10) / 4);
     expect(missing).toBeLessThan((settled - 10) * 4);
-    expect(worldsMissing([-0.2, -0.2], rule)).toBe(4);
-    expect(worldsMissing([-0.2, -0.21, -0.2], rule)).toBe(3);
-    expect(worldsMissing(Array(6).fill(-0.2), rule)).toBe(0);
+    expect(forecastExtraSeeds([-0.2, -0.2], rule)).toBe(4);
+    expect(forecastExtraSeeds([-0.2, -0.21, -0.2], rule)).toBe(3);
+    expect(forecastExtraSeeds(Array(6).fill(-0.2), rule)).toBe(0);
   });
 });
 
@@ -146,38 +146,38 @@ describe("missed shares", () => {
   it("beyond that are found, in most worlds or in some", () => {
     expect(isExcessive([0.3, 0.2, 0.4, 0.3, 0.25, 0.3], 0.02, 0.05)).toBe(true);
     const someWorlds = Array.from({ length: 100 }, (_, i) => (i % 4 === 0 ? 0.6 : 0));
-    expect(intervalOf(sampleOf(someWorlds), 0.05).low).toBeLessThan(0.02);
-    expect(stakeOn(someWorlds, 0.02)).toBeGreaterThan(40);
+    expect(anytimeValidInterval(summarizeSample(someWorlds), 0.05).low).toBeLessThan(0.02);
+    expect(bettingWealth(someWorlds, 0.02)).toBeGreaterThan(40);
     expect(isExcessive(someWorlds, 0.02, 0.05)).toBe(true);
   });
 });
 
 describe("choosing", () => {
   it("takes one world in four, the first included", () => {
-    expect(Array.from({ length: 9 }, (_, i) => i).filter(isChoosing)).toEqual([0, 4, 8]);
+    expect(Array.from({ length: 9 }, (_, i) => i).filter(isTuningSeed)).toEqual([0, 4, 8]);
   });
 
   it("never gives all choices together more than the whole probability of an error", () => {
-    expect(partOfLast(["a"])).toBe(0.85);
-    expect(partOfLast(["a", "b", "a"])).toBe(0.85);
+    expect(alphaShareOfLastChoice(["a"])).toBe(0.85);
+    expect(alphaShareOfLastChoice(["a", "b", "a"])).toBe(0.85);
     const names = Array.from({ length: 30 }, (_, i) => String(i));
-    const parts = names.map((_, i) => partOfLast(names.slice(0, i + 1)));
+    const parts = names.map((_, i) => alphaShareOfLastChoice(names.slice(0, i + 1)));
     expect(parts.reduce((sum, part) => sum + part, 0)).toBeCloseTo(1, 9);
   });
 
   it("leaves six worlds that agree enough for the first choice", () => {
-    const alpha = 0.05 * partOfLast(["a"]);
-    expect(compare(Array(6).fill(-0.2), { ...rule, alpha }).outcome).toBe("first");
+    const alpha = 0.05 * alphaShareOfLastChoice(["a"]);
+    expect(comparePaired(Array(6).fill(-0.2), { ...rule, alpha }).outcome).toBe("first");
   });
 });
 
 describe("outliers", () => {
   it("are the few far from all others", () => {
     const usual = [0.13, 0.12, 0.14, 0.13, 0.12, 0.13, 0.14, 0.15, 0.13];
-    expect(partOutliers([...usual, 0.9])).toEqual({ ordinary: usual, outliers: [0.9] });
-    expect(partOutliers(usual).outliers).toEqual([]);
-    expect(partOutliers([0.1, 0.1, 0.9]).outliers).toEqual([]);
-    expect(partOutliers([...usual, 0.9, 0.91, 0.92, 0.93]).outliers).toEqual([]);
+    expect(splitOutliers([...usual, 0.9])).toEqual({ ordinary: usual, outliers: [0.9] });
+    expect(splitOutliers(usual).outliers).toEqual([]);
+    expect(splitOutliers([0.1, 0.1, 0.9]).outliers).toEqual([]);
+    expect(splitOutliers([...usual, 0.9, 0.91, 0.92, 0.93]).outliers).toEqual([]);
   });
 
   it("may all be unseen in few worlds", () => {

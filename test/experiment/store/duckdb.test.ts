@@ -2,7 +2,7 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { type DuckDBConnection, DuckDBInstance } from "@duckdb/node-api";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { RARE_TABLES, TABLE_NAMES, tableFile } from "../../../src/experiment/store/layout.ts";
+import { OPTIONAL_TABLES, TABLE_NAMES, tableFile } from "../../../src/experiment/store/layout.ts";
 import { type ColumnDescription, TABLES } from "../../../src/experiment/tables/description.ts";
 import { outputOfShipped } from "../../support/scenarios.ts";
 import { filesOfRun, folderWith } from "./stored-run.ts";
@@ -28,7 +28,7 @@ async function rows(query: string): Promise<{ readonly [column: string]: unknown
 }
 
 describe("DuckDB", () => {
-  it.each(TABLE_NAMES.filter((name) => !RARE_TABLES.includes(name)))(
+  it.each(TABLE_NAMES.filter((name) => !OPTIONAL_TABLES.includes(name)))(
     "opens %s, with its columns and types, and counts its rows",
     async (name) => {
       const columns = Object.entries(TABLES[name] as { readonly [column: string]: ColumnDescription });

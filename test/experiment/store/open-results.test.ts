@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { run } from "../../../src/experiment/run.ts";
 import { openResults } from "../../../src/experiment/store/open-results.ts";
-import { sha256Of } from "../../../src/experiment/store/sha256.ts";
+import { sha256Hex } from "../../../src/experiment/store/sha256.ts";
 import { StoreError } from "../../../src/experiment/store/store-error.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 import { filesOfRun, folderWith } from "./stored-run.ts";
@@ -111,7 +111,7 @@ describe("a folder", () => {
   it("with a table cut short says so, even where the manifest vouches for it", async () => {
     const file = join(folder, "tables/timeline.parquet");
     truncateSync(file, 500);
-    const contents = { ...manifest.contents, "tables/timeline.parquet": sha256Of(readFileSync(file)) };
+    const contents = { ...manifest.contents, "tables/timeline.parquet": sha256Hex(readFileSync(file)) };
     rewrite({ contents });
     const error = await failure();
     expect(error).toMatchObject({ file, expected: "a Parquet file" });
@@ -120,7 +120,7 @@ describe("a folder", () => {
 
   it("with a result that is none says so, even where the manifest vouches for it", async () => {
     writeFileSync(join(folder, "result.json"), "[]");
-    rewrite({ contents: { ...manifest.contents, "result.json": sha256Of("[]") } });
+    rewrite({ contents: { ...manifest.contents, "result.json": sha256Hex("[]") } });
     expect(await failure()).toMatchObject({ found: "something else", expected: "the result of a run" });
   });
 

@@ -3,9 +3,9 @@ import { parquetMetadata } from "hyparquet";
 import { parquetWriteBuffer } from "hyparquet-writer";
 import { describe, expect, it } from "vitest";
 import { TABLE_NAMES } from "../../../src/experiment/store/layout.ts";
-import { tableFrom } from "../../../src/experiment/store/read-table.ts";
+import { readParquetTable } from "../../../src/experiment/store/read-table.ts";
 import { StoreError } from "../../../src/experiment/store/store-error.ts";
-import { COLUMNS_KEY, parquetOf, schemaOf } from "../../../src/experiment/store/write-table.ts";
+import { COLUMNS_KEY, encodeParquetTable, tableSchema } from "../../../src/experiment/store/write-table.ts";
 import {
   type ColumnDescription,
   TABLES,
@@ -41,7 +41,7 @@ const anyTable = fc.tuple(fc.constantFrom(...TABLE_NAMES), fc.oneof(fc.constant(
   }),
 );
 
-const written = (name: TableName, table: AnyTable) => parquetOf(name, table as never);
+const written = (name: TableName, table: AnyTable) => encodeParquetTable(name, table as never);
 
 const LOSSES: Table<"losses"> = {
   protocol: ["a", "b"],
@@ -53,7 +53,7 @@ describe("a table in a Parquet file", () => {
   it("comes back as it was", async () => {
     await fc.assert(
       fc.asyncProperty(anyTable, async ({ name, table }) => {
-        expect(await tableFrom(name, written(name, table), "x")).toEqual(table);
+        expect(await readParquetTable(name, written(name, table), "x")).toEqual(table);
       }),
     );
   });
@@ -71,7 +71,7 @@ describe("a table in a Parquet file", () => {
     const rows = 150_000;
     const frames = Float64Array.from({ length: rows }, (_, i) => i);
     const table = { protocol: Array(rows).fill("p"), cause: Array.from(frames, (i) => `c${i % 7}`), frames };
-    const back = await tableFrom("losses", parquetOf("losses", table), "x");
+    const back = await readParquetTable("losses", encodeParquetTable("losses", table), "x");
     expect(Buffer.compare(Buffer.from(back.frames.buffer), Buffer.from(frames.buffer))).toBe(0);
     expect(back.cause.join() === table.cause.join()).toBe(true);
   });
@@ -80,7 +80,7 @@ describe("a table in a Parquet file", () => {
     const { nodes } = outputOfShipped("line-of-ten", ["duration=10 s"], { tables: true }).tables!;
     const without = (column: string) => {
       const kept = Object.entries(TABLES.nodes).filter(([name]) => name !== column);
-      const schema = schemaOf("nodes").filter(({ name }) => name !== column);
+      const schema = tableSchema("nodes").filter(({ name }) => name !== column);
       return parquetWriteBuffer({
         schema: [{ ...schema[0]!, num_children: kept.length }, ...schema.slice(1)],
         columnData: kept.map(([name, { type }]) => {
@@ -90,13 +90,13 @@ describe("a table in a Parquet file", () => {
         }),
       });
     };
-    const back = await tableFrom("nodes", new Uint8Array(without("partsJ")), "x");
+    const back = await readParquetTable("nodes", new Uint8Array(without("partsJ")), "x");
     expect(back).toEqual({ ...nodes, partsJ: nodes.partsJ.map(() => Number.NaN) });
-    await expect(tableFrom("nodes", new Uint8Array(without("sleepJ")), "x")).rejects.toThrow(StoreError);
+    await expect(readParquetTable("nodes", new Uint8Array(without("sleepJ")), "x")).rejects.toThrow(StoreError);
   });
 
   it("says what its columns mean", () => {
-    const bytes = parquetOf("losses", LOSSES);
+    const bytes = encodeParquetTable("losses", LOSSES);
     const { key_value_metadata: pairs } = parquetMetadata(bytes.buffer);
     const meaning = JSON.parse(pairs?.find(({ key }) => key === COLUMNS_KEY)?.value ?? "");
     expect(meaning.frames).toEqual({ doc: TABLES.losses.frames.doc });
@@ -105,7 +105,7 @@ describe("a table in a Parquet file", () => {
   it("says what the sensor's values are counted in, where that is known", () => {
     const truth: Table<"truth"> = { node: ["a"], atS: Float64Array.of(0), value: Float64Array.of(21.5) };
     const unitOf = (unit: string | null) => {
-      const { key_value_metadata: pairs } = parquetMetadata(parquetOf("truth", truth, unit).buffer);
+      const { key_value_metadata: pairs } = parquetMetadata(encodeParquetTable("truth", truth, unit).buffer);
       return JSON.parse(pairs?.find(({ key }) => key === COLUMNS_KEY)?.value ?? "").value.unit;
     };
     expect([unitOf("°C"), unitOf(null)]).toEqual(["°C", undefined]);
@@ -114,7 +114,7 @@ describe("a table in a Parquet file", () => {
   it("says without rows, too, that row groups are structs: strict readers ask", () => {
     // Thrift compact protocol: field 4, a list; its size and the type of its elements.
     const header = (table: Table<"losses">) => {
-      const bytes = Buffer.from(parquetOf("losses", table));
+      const bytes = Buffer.from(encodeParquetTable("losses", table));
       const footer = bytes.subarray(bytes.length - 8 - bytes.readUInt32LE(bytes.length - 8));
       const rows = Uint8Array.of(0x16, 2 * table.frames.length, 0x19);
       return footer[footer.indexOf(rows) + rows.length];
@@ -124,14 +124,14 @@ describe("a table in a Parquet file", () => {
   });
 
   it("always has a value where its description says so", () => {
-    expect(() => parquetOf("losses", { ...LOSSES, frames: Float64Array.of(1, Number.NaN) })).toThrow("losses.frames");
+    expect(() => encodeParquetTable("losses", { ...LOSSES, frames: Float64Array.of(1, Number.NaN) })).toThrow("losses.frames");
   });
 });
 
 describe("a file that is no such table", () => {
   const failure = async (name: TableName, bytes: Uint8Array<ArrayBuffer>) => {
     try {
-      await tableFrom(name, bytes, "tables/x.parquet");
+      await readParquetTable(name, bytes, "tables/x.parquet");
       return undefined;
     } catch (error) {
       expect(error).toBeInstanceOf(StoreError);
@@ -140,7 +140,7 @@ describe("a file that is no such table", () => {
   };
 
   it("is refused with what was found and what was expected", async () => {
-    expect(await failure("links", parquetOf("losses", LOSSES))).toMatchObject({
+    expect(await failure("links", encodeParquetTable("losses", LOSSES))).toMatchObject({
       file: "tables/x.parquet",
       found: "protocol REQUIRED BYTE_ARRAY",
       expected: "from REQUIRED BYTE_ARRAY",
@@ -150,7 +150,7 @@ describe("a file that is no such table", () => {
   });
 
   it("is refused, or read, wherever it is cut or changed; it never crashes or hangs", async () => {
-    const whole = parquetOf("losses", LOSSES);
+    const whole = encodeParquetTable("losses", LOSSES);
     await fc.assert(
       fc.asyncProperty(fc.nat(whole.length - 1), fc.nat(255), fc.boolean(), async (at, byte, isCut) => {
         const changed = isCut ? whole.slice(0, at) : whole.slice();

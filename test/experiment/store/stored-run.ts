@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import type { RunResult } from "../../../src/experiment/result.ts";
 import type { RunOutput } from "../../../src/experiment/run.ts";
-import { filesOf } from "../../../src/experiment/store/folder-files.ts";
+import { serializeRun } from "../../../src/experiment/store/folder-files.ts";
 import type { FolderFiles } from "../../../src/experiment/store/layout.ts";
 import type { Manifest } from "../../../src/experiment/store/manifest.ts";
 import type { RunTables } from "../../../src/experiment/tables/description.ts";
@@ -33,7 +33,7 @@ export function filesOfRun(
   const inputs = { "inputs/märz.csv": "timestamp,value\n" };
   const texts = { scenarioText: "title: as given\n", resolvedText: "title: resolved\n" };
   const kept = { result, tables: tables as RunTables, ...texts, inputs, traces, manifest: manifestOf(result) };
-  return filesOf(kept) as FolderFiles & { readonly "manifest.json": string };
+  return serializeRun(kept) as FolderFiles & { readonly "manifest.json": string };
 }
 
 /** Writes files into a folder of their own; returns its path. */

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { determinantsOf } from "../../../src/experiment/sweep/determinants.ts";
+import { computeCacheKeys } from "../../../src/experiment/sweep/determinants.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 it("the scenario's encoder determines the results of those that compare meanings, rivals with a semantic filter too", () => {
@@ -12,7 +12,7 @@ encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 audience: sink
 protocols: { resonance: {}, mqtt: {}, meshtastic: {}, filtered: { kind: meshtastic, report: { kind: semantic } } }
 `;
-  const { arms } = determinantsOf(scenarioOf(text), []);
+  const { arms } = computeCacheKeys(scenarioOf(text), []);
   expect(arms.filter(({ entry }) => entry.encoder !== undefined).map(({ protocol }) => protocol)).toEqual([
     "resonance",
     "filtered",

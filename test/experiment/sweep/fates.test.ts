@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { addResults } from "../../../src/experiment/sweep/merge.ts";
+import { mergeResults } from "../../../src/experiment/sweep/merge.ts";
 import { readStudy } from "../../../src/experiment/sweep/read-study.ts";
 import { SweepStore } from "../../../src/experiment/sweep/store.ts";
 import { madeCells, madeResult, madeSeeds, PLANNED } from "../../support/made-sweep.ts";
@@ -23,7 +23,7 @@ async function storeWith(name, alarmsOf) {
   const store = await open(name);
   store.plan(madeCells(1), PLANNED);
   for (const { seed, arms } of store.missing(PLANNED.code, seeds, 16)) {
-    store.keep(
+    store.saveResults(
       PLANNED.code,
       "1",
       arms.map((arm) => ({ ...madeResult(arm, seed, {}), ...alarmsOf(arm, seed) })),
@@ -39,7 +39,7 @@ describe("fates of alarms", () => {
     );
     const other = await open("joined.sqlite");
     other.plan(madeCells(1), PLANNED);
-    addResults(other, store);
+    mergeResults(other, store);
     for (const one of [store, other]) {
       const [mqtt, resonance] = studyIn(one).arms;
       expect(mqtt.fates).toEqual([fatesOf("hall"), undefined, fatesOf("hall/3")]);

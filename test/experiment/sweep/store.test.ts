@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
-import { metricsFrom, visitNumbers } from "../../../src/experiment/sweep/flat-metrics.ts";
-import { plannedIn } from "../../../src/experiment/sweep/planned.ts";
+import { unflattenMetrics, visitNumbers } from "../../../src/experiment/sweep/flat-metrics.ts";
+import { readPlanIdentity } from "../../../src/experiment/sweep/planned.ts";
 import { readStudy } from "../../../src/experiment/sweep/read-study.ts";
 import { SweepStore, SweepStoreError } from "../../../src/experiment/sweep/store.ts";
 
@@ -74,7 +74,7 @@ describe("a store of results", () => {
         const expected = new Map();
         for (const { arm, seed, code, fails, reopens } of steps) {
           const key = `${code} ${seed} ${arm}`;
-          store.keep(code, "1", [fails ? { arm: ids[arm], seed, tookS: 0, failure: "no" } : resultOf(ids[arm], seed)]);
+          store.saveResults(code, "1", [fails ? { arm: ids[arm], seed, tookS: 0, failure: "no" } : resultOf(ids[arm], seed)]);
           // A result is never undone by a later failure.
           if (expected.get(key) !== "done") expected.set(key, fails ? "failed" : "done");
           if (reopens) {
@@ -117,10 +117,10 @@ describe("a store of results", () => {
     const pagesMax = (count) => store.statement(`PRAGMA max_page_count = ${count}`).get();
     const many = Array.from({ length: 400 }, (_, i) => resultOf(arms[0].id, `s${i}`));
     pagesMax(1);
-    expect(() => store.keep("code", "1", many)).toThrow("full");
+    expect(() => store.saveResults("code", "1", many)).toThrow("full");
     expect(store.counts("code", ["s1"]).done).toBe(0);
     pagesMax(10_000);
-    store.keep("code", "1", many);
+    store.saveResults("code", "1", many);
     expect(store.counts("code", ["s1"]).done).toBe(1);
     store.close();
   });
@@ -137,7 +137,7 @@ describe("a store of results", () => {
         { fingerprint: "other", code: "code" },
       ),
     ).toThrow("second cell");
-    expect(plannedIn(store)).toEqual(planned);
+    expect(readPlanIdentity(store)).toEqual(planned);
     expect(store.counts("code", ["s1"])).toMatchObject({ cells: 1, arms: 2 });
     store.close();
   });
@@ -197,7 +197,7 @@ describe("metrics as columns", () => {
           paths.push(path);
           values.push(value);
         });
-        expect(metricsFrom(paths, (index) => values[index])).toEqual(normal(metrics) ?? {});
+        expect(unflattenMetrics(paths, (index) => values[index])).toEqual(normal(metrics) ?? {});
       }),
     );
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { PLAUSIBLE_RANGES } from "../../../src/experiment/sweep/flip/ranges.ts";
-import { variedAlone } from "../../../src/experiment/sweep/flip/varied-alone.ts";
+import { findSensitivityRanges } from "../../../src/experiment/sweep/flip/varied-alone.ts";
 import { parseScenario } from "../../../src/scenario/load.ts";
 
 const HALL = `title: hall
@@ -15,9 +15,9 @@ protocols: { mqtt: { keepAlive: 60 s }, resonance: { threshold: 0.1 } }
 const variedIn = (text: string, taken?: ReadonlySet<string>) => {
   const loaded = parseScenario(text, { file: "hall.yaml" });
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
-  return Object.fromEntries(variedAlone(loaded.scenario, taken).map((one) => [one.name, one]));
+  return Object.fromEntries(findSensitivityRanges(loaded.scenario, taken).map((one) => [one.name, one]));
 };
-const valuesOf = ({ steps }: ReturnType<typeof variedAlone>[number]) => steps.map(({ value }) => value);
+const valuesOf = ({ steps }: ReturnType<typeof findSensitivityRanges>[number]) => steps.map(({ value }) => value);
 
 describe("settings that are varied alone", () => {
   it("have sources, and those that a scenario has are tried around its own value", () => {

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import type { BeliefTrace, Judgement } from "../../../src/experiment/beliefs/judgement.ts";
-import { chosenNodes, coursesOf } from "../../../src/experiment/tables/courses.ts";
+import type { EstimateTrace, Evaluation } from "../../../src/experiment/beliefs/judgement.ts";
+import { selectPlottedNodes, buildTimeSeriesTables } from "../../../src/experiment/tables/courses.ts";
 
 const range = (count: number) => Array.from({ length: count }, (_, i) => i);
 
@@ -13,7 +13,7 @@ describe("the nodes that are shown", () => {
     missed[1][41] = 2;
     missed[0][41] = 2;
     missed[1][7] = Number.NaN;
-    const chosen = chosenNodes(range(100), missed);
+    const chosen = selectPlottedNodes(range(100), missed);
     expect(chosen).toEqual([0, 9, 19, 29, 39, 40, 41, 51, 60, 70, 80, 90]);
   });
 
@@ -21,7 +21,7 @@ describe("the nodes that are shown", () => {
     fc.assert(
       fc.property(fc.array(fc.nat(3), { maxLength: 60 }), (missed) => {
         const nodes = range(missed.length);
-        const chosen = chosenNodes(nodes, [Float64Array.from(missed)]);
+        const chosen = selectPlottedNodes(nodes, [Float64Array.from(missed)]);
         expect(chosen).toHaveLength(Math.min(12, missed.length));
         expect([...new Set(chosen)].sort((a, b) => a - b)).toEqual(chosen);
         const worst = Math.max(0, ...missed);
@@ -32,7 +32,7 @@ describe("the nodes that are shown", () => {
   });
 
   it("are none in a network without sensors", () => {
-    expect(chosenNodes([], [])).toEqual([]);
+    expect(selectPlottedNodes([], [])).toEqual([]);
   });
 });
 
@@ -40,8 +40,8 @@ describe("courses", () => {
   const spec = (name: string) => ({ name, sensor: name === "gateway" ? undefined : {} }) as NodeSpec;
   const nodes = [spec("a"), spec("gateway"), spec("b")];
   const asked: [readonly number[], number][] = [];
-  const judgement = (trace: Partial<BeliefTrace>): Judgement => ({
-    metrics: {} as Judgement["metrics"],
+  const judgement = (trace: Partial<EstimateTrace>): Evaluation => ({
+    metrics: {} as Evaluation["metrics"],
     events: Float64Array.of(1, Number.NaN, 0),
     missedEvents: Float64Array.of(1, Number.NaN, 0),
     falseAlarms: new Float64Array(3),
@@ -58,7 +58,7 @@ describe("courses", () => {
     const first = judgement({ truth, beliefs: [{ node: 0, atS: 2, value: 5, takenS: 1.5 }] });
     const event = { node: 0, startS: 1, endS: 2, isDetected: false, delayS: Number.NaN };
     const second = judgement({ truth, events: [event] });
-    const courses = coursesOf(nodes, [
+    const courses = buildTimeSeriesTables(nodes, [
       { protocol: "p", judgement: first },
       { protocol: "q", judgement: second },
     ]);
@@ -94,7 +94,7 @@ describe("courses", () => {
         events: [],
       }),
     };
-    const { truth, beliefs } = coursesOf(
+    const { truth, beliefs } = buildTimeSeriesTables(
       range(30).map((node) => spec(`n${node}`)),
       range(10).map((i) => ({ protocol: `p${i}`, judgement: long })),
     );

@@ -1,26 +1,26 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { BeliefRow, CourseRow } from "../../../src/experiment/beliefs/judgement.ts";
-import { type Lines, thinned } from "../../../src/experiment/tables/thinning.ts";
+import type { EstimateRow, StepRow } from "../../../src/experiment/beliefs/judgement.ts";
+import { type NodeSeries, downsampleSeries } from "../../../src/experiment/tables/thinning.ts";
 
 /** A sample a second, of which each protocol hears some, 0.1 s later. */
-function linesOf(values: readonly number[], heard: readonly ((sample: number) => boolean)[]): Lines {
-  const truth = values.map((value, i): CourseRow => ({ node: 0, atS: i, value }));
+function linesOf(values: readonly number[], heard: readonly ((sample: number) => boolean)[]): NodeSeries {
+  const truth = values.map((value, i): StepRow => ({ node: 0, atS: i, value }));
   const beliefs = heard.map((isHeard) =>
-    truth.filter(({ atS }) => isHeard(atS)).map((row): BeliefRow => ({ ...row, atS: row.atS + 0.1, takenS: row.atS })),
+    truth.filter(({ atS }) => isHeard(atS)).map((row): EstimateRow => ({ ...row, atS: row.atS + 0.1, takenS: row.atS })),
   );
   return { truth, beliefs };
 }
 
-const at = (rows: readonly CourseRow[], atS: number) => rows.findLast((row) => row.atS <= atS);
-const rowsOf = ({ truth, beliefs }: Lines) => beliefs.reduce((sum, { length }) => sum + length, truth.length);
+const at = (rows: readonly StepRow[], atS: number) => rows.findLast((row) => row.atS <= atS);
+const rowsOf = ({ truth, beliefs }: NodeSeries) => beliefs.reduce((sum, { length }) => sum + length, truth.length);
 
 /** Beliefs that rest on a value which the truth, as it is drawn, had not then. */
-const unfounded = ({ truth, beliefs }: Lines) =>
+const unfounded = ({ truth, beliefs }: NodeSeries) =>
   beliefs.flat().filter(({ takenS, value }) => at(truth, takenS)?.value !== value).length;
 
 /** Values of the truth after which a protocol seems not to have heard of what it had heard of in truth. */
-const late = (drawn: Lines, whole: Lines, protocol: number) =>
+const late = (drawn: NodeSeries, whole: NodeSeries, protocol: number) =>
   drawn.truth.filter(({ atS }) => {
     const end = drawn.truth.find((row) => row.atS > atS)?.atS ?? Number.POSITIVE_INFINITY;
     const held = Math.min(end, atS + 1) - 1e-3;
@@ -36,7 +36,7 @@ describe("thinning truth and beliefs", () => {
     fc.assert(
       fc.property(series, fc.integer({ min: 60, max: 600 }), (one, most) => {
         const lines = linesOf(one, [() => true, (k) => k % 4 === 1]);
-        const kept = thinned(lines, most);
+        const kept = downsampleSeries(lines, most);
         if (rowsOf(lines) <= most) expect(kept).toBe(lines);
         expect(rowsOf(kept)).toBeLessThanOrEqual(Math.max(most, 60));
         for (const rows of [kept.truth, ...kept.beliefs]) {
@@ -47,13 +47,13 @@ describe("thinning truth and beliefs", () => {
   });
 
   it("keeps the first, the last and the peaks of the truth", () => {
-    const { truth } = thinned(whole, 600);
+    const { truth } = downsampleSeries(whole, 600);
     expect([truth[0].atS, truth.at(-1)!.atS]).toEqual([0, 3999]);
     expect([999, -999].map((peak) => truth.find(({ value }) => value === peak)?.atS)).toEqual([1777, 2222]);
   });
 
   it("lets no belief change before what it rests on, and hardly any seem late: none of who sends all", () => {
-    const kept = thinned(whole, 600);
+    const kept = downsampleSeries(whole, 600);
     expect(rowsOf(kept)).toBeGreaterThan(300);
     expect(unfounded(kept)).toBe(0);
     const seemLate = whole.beliefs.map((_, protocol) => late(kept, whole, protocol));

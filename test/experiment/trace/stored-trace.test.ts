@@ -6,13 +6,13 @@ import { Trace } from "../../../sim/trace/trace.ts";
 import { tracedProtocol, traceFile } from "../../../src/experiment/store/layout.ts";
 import { openResults } from "../../../src/experiment/store/open-results.ts";
 import { StoreError } from "../../../src/experiment/store/store-error.ts";
-import { chainTo, lastRowOf, rowsOfMessage } from "../../../src/experiment/trace/chain.ts";
+import { causeChain, findLastRow, findMessageRows } from "../../../src/experiment/trace/chain.ts";
 import { TRACE_COLUMNS, type TraceColumn } from "../../../src/experiment/trace/columns.ts";
 import { Instruments } from "../../../src/experiment/trace/instruments.ts";
 import { openTrace } from "../../../src/experiment/trace/open-trace.ts";
-import { traceFrom } from "../../../src/experiment/trace/read-trace.ts";
-import { sentenceOf } from "../../../src/experiment/trace/sentences.ts";
-import { KINDS_KEY, parquetOfTrace } from "../../../src/experiment/trace/write-trace.ts";
+import { parseTrace } from "../../../src/experiment/trace/read-trace.ts";
+import { formatTraceRow } from "../../../src/experiment/trace/sentences.ts";
+import { KINDS_KEY, encodeParquetTrace } from "../../../src/experiment/trace/write-trace.ts";
 import { outputOfShipped } from "../../support/scenarios.ts";
 import { filesOfRun, folderWith } from "../store/stored-run.ts";
 
@@ -25,7 +25,7 @@ const LIMIT = 20_000;
 const kept: Trace[] = [];
 const write = (trace: Trace, names: readonly string[]) => {
   kept.push(trace);
-  return parquetOfTrace(trace, names);
+  return encodeParquetTrace(trace, names);
 };
 const instruments = new Instruments({ trace: { rows: LIMIT, write }, clockNs: () => 0 });
 const output = outputOfShipped("battery-hall", SET, { tables: true, instruments });
@@ -114,14 +114,14 @@ describe("a stored trace", () => {
       expect(read).toEqual([timeUs, cause, original.kinds[kind].name, a, b]);
     }
     const delivery = trace.kind.lastIndexOf("delivered");
-    const chain = chainTo(trace, delivery);
-    const message = rowsOfMessage(trace, trace.origin[delivery]!, trace.timestampMs[delivery]);
+    const chain = causeChain(trace, delivery);
+    const message = findMessageRows(trace, trace.origin[delivery]!, trace.timestampMs[delivery]);
     expect(chain).toContain(message.published);
     expect(message.delivered).toContain(delivery);
     expect(trace.kind[chain[0]]).toBe("sample");
-    expect(sentenceOf(trace, delivery)).toMatch(/^\d+\.\d{6} s {2}gateway: receives node-\d+:\d+ after \d hops?$/);
-    expect(lastRowOf(trace, trace.node[delivery], trace.timeUs[delivery] - 1)).toBeLessThan(delivery);
-    expect(rowsOfMessage(trace, "nobody", 1)).toEqual({ published: undefined, delivered: [] });
+    expect(formatTraceRow(trace, delivery)).toMatch(/^\d+\.\d{6} s {2}gateway: receives node-\d+:\d+ after \d hops?$/);
+    expect(findLastRow(trace, trace.node[delivery], trace.timeUs[delivery] - 1)).toBeLessThan(delivery);
+    expect(findMessageRows(trace, "nobody", 1)).toEqual({ published: undefined, delivered: [] });
   });
 
   it("is one of several, named by its protocol, and no part of what a report reads", async () => {
@@ -135,7 +135,7 @@ describe("a stored trace", () => {
 
   it("is refused where it is damaged, another table, or goes round in circles", async () => {
     const [{ bytes }] = traces;
-    const refused = (file: Uint8Array<ArrayBuffer>) => expect(traceFrom(file, "f")).rejects.toThrow(StoreError);
+    const refused = (file: Uint8Array<ArrayBuffer>) => expect(parseTrace(file, "f")).rejects.toThrow(StoreError);
     await refused(new Uint8Array(0));
     await refused(bytes.slice(0, bytes.length / 2));
     await refused(bytes.slice(bytes.length / 2));
@@ -145,8 +145,8 @@ describe("a stored trace", () => {
     const kind = circle.kind("tick", "event");
     circle.add(0, 0, kind, 1, -1, 0, 0);
     circle.add(1, 0, kind, 0, -1, 0, 0);
-    await expect(traceFrom(parquetOfTrace(circle, ["a"]), "f")).rejects.toThrow("found row 0 caused by 1");
-    await expect(traceFrom(parquetOfTrace(new Trace(1), ["a"]), "f")).resolves.toMatchObject({ length: 0 });
+    await expect(parseTrace(encodeParquetTrace(circle, ["a"]), "f")).rejects.toThrow("found row 0 caused by 1");
+    await expect(parseTrace(encodeParquetTrace(new Trace(1), ["a"]), "f")).resolves.toMatchObject({ length: 0 });
   });
 
   it("is refused where its folder was changed", async () => {

@@ -1,12 +1,12 @@
 /** The reading among what else devices, gateways and historians write beside it. */
 import { describe, expect, it } from "vitest";
-import { settle } from "../../../src/files/log/settle.ts";
-import { textOf } from "../../../src/files/table/sample.ts";
+import { detectLog } from "../../../src/files/log/settle.ts";
+import { toLogText } from "../../../src/files/table/sample.ts";
 
 const at = (i, stepS = 600) => new Date(Date.UTC(2026, 11, 1) + i * stepS * 1000).toISOString();
 const warmth = (i) => (21 + Math.sin(i)).toFixed(2);
 const rows = (make, count = 24) => Array.from({ length: count }, (_, i) => make(i));
-const read = (lines, wishes = {}) => settle(textOf(lines.join("\n")), "log.csv", wishes);
+const read = (lines, wishes = {}) => detectLog(toLogText(lines.join("\n")), "log.csv", wishes);
 
 describe("the reading", () => {
   it.each([

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { fileText } from "../../../src/library/file-text.ts";
+import { decodeText } from "../../../src/library/file-text.ts";
 import { lines, understood } from "./support.ts";
 
 /** A log with these bytes for its column's name. */
 const log = (...name: number[]) =>
   understood(
-    fileText(
+    decodeText(
       Buffer.concat([Buffer.from("time,"), Buffer.from(name), Buffer.from(`\n${lines((r) => `${r.iso},${r.value}`)}`)]),
     ),
   );

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { SettingError } from "../../../sim/base/setting-error.ts";
-import { summarySentence } from "../../../src/library/draft/log-summary.ts";
+import { formatLogSummary } from "../../../src/library/draft/log-summary.ts";
 import { lines, understood } from "./support.ts";
 
 /** "13:0:0", as small programs write it. */
@@ -120,7 +120,7 @@ describe("a log", () => {
   it("takes times of day alone, newest first and over midnight", () => {
     const log = understood("Time,T\n01:00,4\n0:00,3\n23:00,2\n22:00,1\n");
     expect([log.spanS, log.periodS, log.first.value, log.last.value]).toEqual([3 * 3600, 3600, 1, 4]);
-    expect(summarySentence(log)).toContain("first 1 at 22:00:00 on day 1, last 4 at 01:00:00 on day 2");
+    expect(formatLogSummary(log)).toContain("first 1 at 22:00:00 on day 1, last 4 at 01:00:00 on day 2");
   });
 
   const twoDigits = (number: number) => String(number).padStart(2, "0");
@@ -134,7 +134,7 @@ describe("a log", () => {
   ])("takes elapsed time that counts %s", (_, written) => {
     const log = understood(`time;temp\n${lines((r) => `${written(7 * r.i)};${r.value}`)}`);
     expect([log.rows, log.spanS, log.periodS, log.warnings]).toEqual([12, 77 * 3600, 7 * 3600, []]);
-    expect(summarySentence(log)).toContain("first 21.4 at 0:00:30, last 21.1 at 77:00:30");
+    expect(formatLogSummary(log)).toContain("first 21.4 at 0:00:30, last 21.1 at 77:00:30");
   });
 
   it("takes two numbers for minutes and seconds where the name says so, and else says how it reads them", () => {
@@ -198,7 +198,7 @@ describe("long lines", () => {
     const text = `time,${names.join()}\n${lines((r) => `${r.iso}${`,${r.value}`.repeat(names.length)}`)}`;
     const log = understood(text.repeat(2), { value: "all" }); // more than a sample's worth
     expect([log.nodes.length, log.min, log.max]).toEqual([6000, 21.1, 23.1]);
-    expect(summarySentence(log)).toContain("sensor 0 + sensor 1 + sensor 2 and 5,997 more of 6,000 nodes");
+    expect(formatLogSummary(log)).toContain("sensor 0 + sensor 1 + sensor 2 and 5,997 more of 6,000 nodes");
   });
 
   it("beyond the limit are named as the cause", () => {

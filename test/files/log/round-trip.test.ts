@@ -1,10 +1,10 @@
 /** A table written in any combination of forms is read back to the same readings. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { settle } from "../../../src/files/log/settle.ts";
-import type { Wishes } from "../../../src/files/log/wishes.ts";
-import { textOf } from "../../../src/files/table/sample.ts";
-import { fileText } from "../../../src/library/file-text.ts";
+import { detectLog } from "../../../src/files/log/settle.ts";
+import type { LogHints } from "../../../src/files/log/wishes.ts";
+import { toLogText } from "../../../src/files/table/sample.ts";
+import { decodeText } from "../../../src/library/file-text.ts";
 
 const two = (number: number) => String(number).padStart(2, "0");
 const calendar = (date: Date) => [date.getUTCFullYear(), two(date.getUTCMonth() + 1), two(date.getUTCDate())] as const;
@@ -109,9 +109,9 @@ function tableText(form: Form, rows: readonly Written[]): string {
 }
 
 /** Whether a table gives back what was written into it. */
-function isReadBack(form: Form, rows: readonly Written[], wishes: Wishes = {}): void {
-  const text = fileText(ENCODINGS[form.encoding]!(tableText(form, rows)));
-  const { recordings, rows: read, columns } = settle(textOf(text), "my.csv", wishes);
+function isReadBack(form: Form, rows: readonly Written[], wishes: LogHints = {}): void {
+  const text = decodeText(ENCODINGS[form.encoding]!(tableText(form, rows)));
+  const { recordings, rows: read, columns } = detectLog(toLogText(text), "my.csv", wishes);
   const [node] = recordings.nodes;
   const times = Array.from(node!.timesUs, (us) => (us + recordings.originUs) / 1000);
   expect(times).toEqual(rows.map(({ date }) => date.getTime()));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { settleTexts } from "../../../src/files/log/settle-texts.ts";
-import { textOf } from "../../../src/files/table/sample.ts";
+import { detectTextLog } from "../../../src/files/log/settle-texts.ts";
+import { toLogText } from "../../../src/files/table/sample.ts";
 
 const ROWS = [
   "01.03.2026 08:00;Presse 1;Alles in Ordnung;",
@@ -11,7 +11,7 @@ const ROWS = [
   "13.03.2026 08:20;Presse 2;Alles in Ordnung;",
 ];
 const settled = (head: string, rows: readonly string[], wishes = {}) =>
-  settleTexts(textOf([head, ...rows].join("\n")), "log.csv", wishes);
+  detectTextLog(toLogText([head, ...rows].join("\n")), "log.csv", wishes);
 
 describe("a log of texts", () => {
   it("is understood by its longest texts, whatever its columns are called", () => {

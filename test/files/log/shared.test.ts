@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { LogError } from "../../../src/files/log/log-error.ts";
-import { settle } from "../../../src/files/log/settle.ts";
-import { summaryOf } from "../../../src/library/draft/log-summary.ts";
+import { detectLog } from "../../../src/files/log/settle.ts";
+import { summarizeLog } from "../../../src/library/draft/log-summary.ts";
 import { openLog } from "../../../src/library/open-log.ts";
 
 interface Instant {
@@ -31,9 +31,9 @@ const expected: [string, Expected][] = isThere
 
 describe.skipIf(!isThere)(`logs as people have them ${HERE}`, () => {
   it.each(expected)("%s", (name, { rows, first, last, spanS, refusalIsFine }) => {
-    let log: ReturnType<typeof summaryOf>;
+    let log: ReturnType<typeof summarizeLog>;
     try {
-      log = summaryOf(settle(openLog(join(folder!, name)), name));
+      log = summarizeLog(detectLog(openLog(join(folder!, name)), name));
     } catch (error) {
       expect([refusalIsFine, error instanceof LogError]).toEqual([true, true]);
       return;

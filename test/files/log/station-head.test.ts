@@ -1,6 +1,6 @@
 /** A log below the name and the place of its station, as Netatmo exports it. */
 import { expect, it } from "vitest";
-import { meshOf } from "../../../src/library/mesh/read-mesh.ts";
+import { parseMeshFile } from "../../../src/library/mesh/read-mesh.ts";
 import { lines, understood } from "./support.ts";
 
 const station = 'Name;Long;Lat;ModuleName\n"Home";"2.3";"48.8";"Outdoor"\n';
@@ -8,7 +8,7 @@ const station = 'Name;Long;Lat;ModuleName\n"Home";"2.3";"48.8";"Outdoor"\n';
 it("is no list of places", () => {
   const rows = lines((r) => `${r.date.getTime() / 1000};"${r.iso.replace("T", " ")}";${r.value}`);
   const log = `${station}Timestamp;"Timezone : UTC";Temperature\n${rows}`;
-  expect(meshOf(log, "outdoor.csv")).toBeUndefined();
+  expect(parseMeshFile(log, "outdoor.csv")).toBeUndefined();
   expect(understood(log)).toMatchObject({ value: "Temperature", rows: 12 });
-  expect(meshOf(station, "stations.csv")?.nodes).toHaveLength(1);
+  expect(parseMeshFile(station, "stations.csv")?.nodes).toHaveLength(1);
 });

@@ -1,12 +1,12 @@
 /** Short ways to understand logs in tests. */
 
-import { settle } from "../../../src/files/log/settle.ts";
-import type { Wishes } from "../../../src/files/log/wishes.ts";
-import { textOf } from "../../../src/files/table/sample.ts";
-import { type LogSummary, summaryOf } from "../../../src/library/draft/log-summary.ts";
+import { detectLog } from "../../../src/files/log/settle.ts";
+import type { LogHints } from "../../../src/files/log/wishes.ts";
+import { toLogText } from "../../../src/files/table/sample.ts";
+import { type LogSummary, summarizeLog } from "../../../src/library/draft/log-summary.ts";
 
-export function understood(text: string, wishes: Wishes = {}): LogSummary {
-  return summaryOf(settle(textOf(text), "my.csv", wishes));
+export function understood(text: string, wishes: LogHints = {}): LogSummary {
+  return summarizeLog(detectLog(toLogText(text), "my.csv", wishes));
 }
 
 const HOUR = [21.4, 21.6, 21.9, 22.3, 22.8, 23.1, 22.9, 22.4, 21.8, 21.5, 21.2, 21.1];

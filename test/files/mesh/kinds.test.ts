@@ -1,21 +1,21 @@
 import { describe, expect, it } from "vitest";
-import { meshIn } from "../../../src/files/mesh/mesh-in.ts";
-import { MESH_KINDS } from "../../../src/files/mesh/mesh-kinds.ts";
+import { parseMesh } from "../../../src/files/mesh/mesh-in.ts";
+import { MESH_FORMATS } from "../../../src/files/mesh/mesh-kinds.ts";
 import { MeshText } from "../../../src/files/mesh/mesh-text.ts";
-import { plainTable } from "../../../src/files/mesh/plain-table.ts";
+import { meshToCsv } from "../../../src/files/mesh/plain-table.ts";
 import { neighbourTable } from "../../../src/files/site/neighbour-table.ts";
-import { placesIn } from "../../../src/files/site/place-table.ts";
+import { parsePositions } from "../../../src/files/site/place-table.ts";
 import { EXAMPLES } from "./examples.ts";
 
 describe("each kind of file with a mesh", () => {
   it("has an example", () => {
-    expect(Object.keys(EXAMPLES).sort()).toEqual(MESH_KINDS.map(({ name }) => name).sort());
+    expect(Object.keys(EXAMPLES).sort()).toEqual(MESH_FORMATS.map(({ name }) => name).sort());
   });
 
   it.each(Object.entries(EXAMPLES))("is known from all others, and read: %s", (name, { text, nodes, links, place }) => {
-    const known = MESH_KINDS.filter((kind) => kind.is(new MeshText(text)));
+    const known = MESH_FORMATS.filter((kind) => kind.is(new MeshText(text)));
     expect(known.map((kind) => kind.name)).toEqual([name]);
-    const mesh = meshIn(`\uFEFF${text}`)!;
+    const mesh = parseMesh(`\uFEFF${text}`)!;
     expect(mesh.nodes.map((node) => node.name)).toEqual(nodes);
     const told = mesh.links.map(
       ({ hearer, heard, quality }) => `${hearer} < ${heard}: ${quality?.kind} ${Number(quality?.value.toFixed(6))}`,
@@ -26,15 +26,15 @@ describe("each kind of file with a mesh", () => {
   });
 
   it.each(Object.entries(EXAMPLES))("means the same as a plain table: %s", (_name, { text, links }) => {
-    const mesh = meshIn(text)!;
-    const table = plainTable(mesh);
+    const mesh = parseMesh(text)!;
+    const table = meshToCsv(mesh);
     const placed = mesh.nodes.filter(({ place }) => place !== undefined);
     if (links.length > 0) {
       const told = neighbourTable(table, "mesh")!.map(({ hearer, heard, quality }) => [hearer, heard, quality]);
       expect(told).toEqual(mesh.links.map(({ hearer, heard, quality }) => [hearer, heard, quality]));
     }
     if (placed.length > 0) {
-      const told = placesIn(table, "mesh").map(({ name, x, y, heightM }) => [name, x, y, heightM]);
+      const told = parsePositions(table, "mesh").map(({ name, x, y, heightM }) => [name, x, y, heightM]);
       expect(told).toEqual(placed.map(({ name, place }) => [name, place!.x, place!.y, place!.heightM]));
     }
   });
@@ -49,12 +49,12 @@ describe("each kind of file with a mesh", () => {
       "",
       "[",
     ];
-    for (const text of others) expect(meshIn(text)).toBeUndefined();
+    for (const text of others) expect(parseMesh(text)).toBeUndefined();
   });
 });
 
 describe("a file with a mesh", () => {
-  const namesIn = (text) => meshIn(text).nodes.map(({ name }) => name);
+  const namesIn = (text) => parseMesh(text).nodes.map(({ name }) => name);
 
   it("may have the topic in front of each line, as mosquitto_sub -v prints it", () => {
     const { text, nodes } = EXAMPLES["Meshtastic's NeighborInfo"];
@@ -83,7 +83,7 @@ describe("a file with a mesh", () => {
   });
 
   it("is refused where it has no nodes", () => {
-    expect(() => meshIn('<gpx><trk><trkseg><trkpt lat="1" lon="2"/></trkseg></trk></gpx>')).toThrow(
+    expect(() => parseMesh('<gpx><trk><trkseg><trkpt lat="1" lon="2"/></trkseg></trk></gpx>')).toThrow(
       "GPX without a node",
     );
   });

@@ -2,7 +2,7 @@
 import { createGunzip } from "node:zlib";
 import { gzipSync, strToU8, zipSync } from "fflate";
 import type { Compressors } from "hyparquet";
-import { unpacked } from "../../../src/files/packed/unpacked.ts";
+import { unpackFile } from "../../../src/files/packed/unpacked.ts";
 
 type Cell = string | number | Date;
 
@@ -82,7 +82,7 @@ export async function textIn(
   { part, most, compressors = {} }: { part?: string; most?: number; compressors?: Compressors } = {},
 ): Promise<string> {
   const file = { bytes: new Uint8Array(bytes), name: "my.file", part, most };
-  const pieces = await unpacked(file, { gunzip, compressors: async () => compressors });
+  const pieces = await unpackFile(file, { gunzip, compressors: async () => compressors });
   return new TextDecoder().decode(Buffer.concat(pieces));
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { keyOf } from "../../../sim/base/chance.ts";
+import { streamKey } from "../../../sim/base/chance.ts";
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { readWindows } from "../../../src/files/recording/windows-file.ts";
 import { csvSensor, MINUTE, minutely } from "../../models/sensor/support.ts";
@@ -87,7 +87,7 @@ describe("a file of windows", () => {
     ];
     const texts = { "data/readings.csv": minutely([0, 1, 2, 3, 4, 5, 6, 7, 8]), "w.json": JSON.stringify(w) };
     const sensor = csvSensor(texts, { windows: "w.json" });
-    const series = sensor.series("a", 0, keyOf("", "sensor"), 0, sensor.durationUs!);
+    const series = sensor.series("a", 0, streamKey("", "sensor"), 0, sensor.durationUs!);
     expect(samplesOf(series).labels).toEqual([1, 0, 0, 1, 1, 1, 1, 0, 0]);
     expect(series.windows).toEqual([
       [0, MINUTE / 2 + 1],

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { file, namesInFile } from "../../../models/topology/file.ts";
+import { file, readTopologyNodeNames } from "../../../models/topology/file.ts";
 
 function read(text: string) {
-  const names = namesInFile(text, "mesh.csv");
+  const names = readTopologyNodeNames(text, "mesh.csv");
   const context = { order: names.length, names, text: () => text, random: () => 0 };
   const { neighbours, measured } = file.build({ path: "mesh.csv", gatewayNodes: undefined }, context);
   /** How well `to` hears `from`. */

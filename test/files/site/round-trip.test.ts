@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { neighbourTable } from "../../../src/files/site/neighbour-table.ts";
-import { placesIn } from "../../../src/files/site/place-table.ts";
+import { parsePositions } from "../../../src/files/site/place-table.ts";
 
 /** Names that are no numbers, gaps or words of headings. */
 const name = fc
@@ -70,7 +70,7 @@ it("a list of places", () => {
       spelling,
       (own, head, values, how) => {
         const places = own.map((one, i) => [one, values[2 * i], values[2 * i + 1]]);
-        const read = placesIn(written([head, ...places], how), "nodes.csv");
+        const read = parsePositions(written([head, ...places], how), "nodes.csv");
         expect(read.map((one) => [one.name, one.y, one.x])).toEqual(places);
       },
     ),

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { logLineReader, logLinesIn } from "../../../src/files/table/log-lines.ts";
+import { logLineReader, detectLog } from "../../../src/files/table/log-lines.ts";
 
 const cellsOf = (line: string) => logLineReader()(line);
 
@@ -37,7 +37,7 @@ describe("lines of a log", () => {
 
   it("are no table, and a table is none of them", () => {
     const isLog = (of: (i: number) => string) =>
-      logLinesIn(Array.from({ length: 30 }, (_, i) => of(i)).join("\n")) !== undefined;
+      detectLog(Array.from({ length: 30 }, (_, i) => of(i)).join("\n")) !== undefined;
     const words = (i: number) => ["Oil leaks", "The belt slips, again", "All well"][i % 3]!;
     const time = (i: number) => `2026-03-02 00:${10 + i}:00`;
     expect(isLog((i) => `${time(i)} ${words(i)}`)).toBe(true);

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { commonFaults } from "../../../src/experiment/common-faults/faults.ts";
-import { affordableOf, brokenIn } from "../../../src/library/advise/broken.ts";
-import { withoutFaults } from "../../../src/library/advise/hints.ts";
-import { planOfText } from "../../../src/library/sweep/plan.ts";
+import { planFaultRuns, runFaultStage } from "../../../src/library/advise/broken.ts";
+import { noFaultsNote } from "../../../src/library/advise/hints.ts";
+import { planStudyFromText } from "../../../src/library/sweep/plan.ts";
 
 const FAULTS = commonFaults(86_400, { gateways: 1, hasRelays: true });
 const costOf = ({ worlds, pairs }) => worlds * pairs.length;
@@ -12,16 +12,16 @@ it("never simulates more faults than there is room for, and the first protocol's
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 0, max: 200 }), (protocols, most) => {
       const names = Array.from({ length: protocols }, (_, i) => i);
-      expect(costOf(affordableOf(names, FAULTS, most))).toBeLessThanOrEqual(most);
+      expect(costOf(planFaultRuns(names, FAULTS, most))).toBeLessThanOrEqual(most);
     }),
   );
-  const { pairs } = affordableOf(["mqtt", "resonance"], FAULTS, 2);
+  const { pairs } = planFaultRuns(["mqtt", "resonance"], FAULTS, 2);
   expect(pairs.map(({ one, fault }) => [one, fault.name])).toEqual([
     ["mqtt", "gateway"],
     ["mqtt", "jam"],
   ]);
   // With one world more than there is room for, the check would notice.
-  const many = affordableOf(["mqtt"], FAULTS, 6);
+  const many = planFaultRuns(["mqtt"], FAULTS, 6);
   expect(costOf({ ...many, worlds: many.worlds + 1 })).toBeGreaterThan(6);
 });
 
@@ -41,7 +41,7 @@ async function asked(names, isAlike, isWhole = true) {
   const protocols = Object.fromEntries(names.map((name) => [name, {}]));
   const plans = [];
   const run = async (_stage, text) => {
-    const { varied, opened, cellCount, seeds } = planOfText(text, { file: "faults.yaml", set: [] });
+    const { varied, opened, cellCount, seeds } = planStudyFromText(text, { file: "faults.yaml", set: [] });
     const ran = Object.keys(opened.scenario.settings.protocols);
     plans.push(ran.length * cellCount);
     const struck = ran.flatMap((protocol) =>
@@ -53,7 +53,7 @@ async function asked(names, isAlike, isWhole = true) {
     ...{ best, taken: best[1], answer: { recommended: names }, study: { durationS: 86_400, seeds: ["1"], arms } },
     ...{ question: { world: WORLD, protocols, relays: 0, nodes: 3 }, part: { fixed: {}, varied: [], seed: "1" } },
   };
-  return { told: await brokenIn(judged, 40, { run, isOver: false }), plans };
+  return { told: await runFaultStage(judged, 40, { run, isOver: false }), plans };
 }
 
 it("simulates together what shares its radio's settings, and tells each protocol its own", async () => {
@@ -68,7 +68,7 @@ it("tells nothing of a part, which depends on the machine, and says why", async 
   const part = await asked(["mqtt", "resonance"], true, false);
   expect(part.told).toBeUndefined();
   const final = { missing: undefined, study: { durationS: 86_400 } };
-  expect(withoutFaults({ ...final, broken: part.told })).toEqual([expect.stringContaining("no time was left")]);
+  expect(noFaultsNote({ ...final, broken: part.told })).toEqual([expect.stringContaining("no time was left")]);
   const { told } = await asked(["mqtt", "resonance"], true);
-  expect(withoutFaults({ ...final, broken: told })).toEqual([]);
+  expect(noFaultsNote({ ...final, broken: told })).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { lostUnseen, middleOf } from "../../../src/library/advise/choice.ts";
-import { measureOf, passing, triedOn } from "../../../src/library/advise/thresholds.ts";
+import { crossValidatedMisses, holdoutStartUs } from "../../../src/library/advise/choice.ts";
+import { signalStats, safeThresholds, tryThresholds } from "../../../src/library/advise/thresholds.ts";
 import { logOf } from "./made-question.ts";
 
 const HOUR_US = 3600e6;
@@ -11,15 +11,15 @@ describe("the middle of a log", () => {
   const everyFifthHour = Array.from({ length: 20 }, (_, i) => 2 + 5 * i);
 
   it("parts it where both halves hold enough alarms, and cuts none", () => {
-    expect(middleOf({ alarms: alarmsAt(everyFifthHour), durationUs: 100 * HOUR_US })).toBe(50 * HOUR_US);
-    const over = middleOf({ alarms: alarmsAt(everyFifthHour, 4), durationUs: 100 * HOUR_US })!;
+    expect(holdoutStartUs({ alarms: alarmsAt(everyFifthHour), durationUs: 100 * HOUR_US })).toBe(50 * HOUR_US);
+    const over = holdoutStartUs({ alarms: alarmsAt(everyFifthHour, 4), durationUs: 100 * HOUR_US })!;
     expect(over).toBeGreaterThan(51 * HOUR_US);
     expect(over).toBeLessThan(52 * HOUR_US);
   });
 
   it("is of no use with few alarms, or where all are in one half", () => {
-    expect(middleOf({ alarms: alarmsAt([10, 80]), durationUs: 100 * HOUR_US })).toBeUndefined();
-    expect(middleOf({ alarms: alarmsAt(everyFifthHour), durationUs: 400 * HOUR_US })).toBeUndefined();
+    expect(holdoutStartUs({ alarms: alarmsAt([10, 80]), durationUs: 100 * HOUR_US })).toBeUndefined();
+    expect(holdoutStartUs({ alarms: alarmsAt(everyFifthHour), durationUs: 400 * HOUR_US })).toBeUndefined();
   });
 });
 
@@ -33,10 +33,10 @@ it("counts what half of the alarms would not have foreseen", () => {
       }),
     );
   const lostIn = (readings: ReturnType<typeof logOf>) => {
-    const measure = measureOf(readings);
-    const tried = triedOn(readings, measure);
-    const chosen = passing(tried, measure, 0.01).at(-1)!;
-    return lostUnseen({ path: "", values: [], tried }, measure, 0.01, chosen.change);
+    const measure = signalStats(readings);
+    const tried = tryThresholds(readings, measure);
+    const chosen = safeThresholds(tried, measure, 0.01).at(-1)!;
+    return crossValidatedMisses({ path: "", values: [], tried }, measure, 0.01, chosen.change);
   };
   expect(lostIn(log(23.9))).toBe(10);
   expect(lostIn(log(20))).toBe(0);

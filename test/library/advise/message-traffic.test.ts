@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { TextTable } from "../../../sim/base/texts.ts";
-import { hasCodes, sendOn, trafficWords } from "../../../src/library/advise/message-traffic.ts";
+import { isCodable, filterLog, trafficLines } from "../../../src/library/advise/message-traffic.ts";
 
 const HOUR = 3600e6;
 const texts = (urgent?: readonly number[]) =>
@@ -25,37 +25,37 @@ describe("what is left to send of a log of texts", () => {
   const log = logOf([0, 0, 0, 1, 2, 2, 0, 0, 0], [0, 0, 0, 0, 0, 0, 0, 0, 0]);
 
   it("is counted, with the alarms that are heard of and how long they are believed in", () => {
-    const changed = sendOn(log, (text, last) => text !== last);
+    const changed = filterLog(log, (text, last) => text !== last);
     expect([changed.texts, changed.noticed, changed.staleUs]).toEqual([[0, 1, 2, 0, 0], [true], 0]);
-    const urgent = sendOn(log, (text) => text === 1);
+    const urgent = filterLog(log, (text) => text === 1);
     expect([urgent.texts, urgent.noticed, urgent.staleUs]).toEqual([[1], [true], 5 * HOUR]);
-    expect(sendOn(log, (text) => text === 2).noticed).toEqual([false]);
+    expect(filterLog(log, (text) => text === 2).noticed).toEqual([false]);
   });
 
   it("stands in messages and bytes, with what stays believed", () => {
     const safest = { change: 0.7, reports: 3, noticed: [true], staleUs: 3 * HOUR };
-    expect(trafficWords(texts([1]), log, safest)).toEqual([
+    expect(trafficLines(texts([1]), log, safest)).toEqual([
       "Of the log’s 18 messages (149 bytes of text), 5 without repetitions (43 bytes), 1 by priority (9 bytes) and 3 with Resonance at 0.7 are left to send.",
       "That has its price: by priority, an alarm stays raised for up to 5 h after its end; with Resonance at 0.7, an alarm stays raised for up to 3 h after its end.",
       "A code for each of the 3 texts takes 1 byte a message.",
     ]);
     // Where nobody knows what matters, nothing is to be left out.
-    expect(trafficWords(texts(), log, undefined)[0]).toBe("The log has 18 messages (149 bytes of text).");
+    expect(trafficLines(texts(), log, undefined)[0]).toBe("The log has 18 messages (149 bytes of text).");
   });
 
   it("names alarms that are missed, such as one that repeats another word by word", () => {
     const again = { ...logOf([0, 1, 1, 0]), alarms: [1, 2].map((hour) => alarmAt(0, hour)) };
     const fine = { change: 0.1, reports: 3, noticed: [true, true], staleUs: 0 };
-    expect(trafficWords(texts(), again, fine)).toContain(
+    expect(trafficLines(texts(), again, fine)).toContain(
       "That has its price: without repetitions, 1 of 2 alarms is missed.",
     );
   });
 
   it("has codes where its second half brings no new text", () => {
-    expect(hasCodes(texts(), logOf([0, 1, 2, 0, 1, 2, 0]).series)).toBe(true);
-    expect(hasCodes(texts(), logOf([0, 1, 0, 1, 0, 1, 2]).series)).toBe(false);
+    expect(isCodable(texts(), logOf([0, 1, 2, 0, 1, 2, 0]).series)).toBe(true);
+    expect(isCodable(texts(), logOf([0, 1, 0, 1, 0, 1, 2]).series)).toBe(false);
     const many = new TextTable(Array.from({ length: 257 }, (_, i) => `Cycle ${i}`));
     const twice = logOf([...many.texts.keys(), ...many.texts.keys()]);
-    expect(hasCodes(many, twice.series)).toBe(false);
+    expect(isCodable(many, twice.series)).toBe(false);
   });
 });

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { busynessOf, lengthOf, partsFor } from "../../../src/library/advise/parts.ts";
+import { relativeActivity, partsLengthUs, selectParts } from "../../../src/library/advise/parts.ts";
 import type { LogAlarm, Readings } from "../../../src/library/advise/readings.ts";
 import { DAY_US, logOf } from "./made-question.ts";
 
@@ -14,20 +14,20 @@ const twentyDays = (...hours: readonly number[]): Readings => ({
   graceUs: 0,
 });
 
-const holds = (parts: ReturnType<typeof partsFor>, { startUs, endUs }: LogAlarm) =>
+const holds = (parts: ReturnType<typeof selectParts>, { startUs, endUs }: LogAlarm) =>
   parts!.some(([from, to]) => from <= startUs && to >= endUs);
 
 it("takes the whole log where the work allows", () => {
-  expect(partsFor(twentyDays(30), { samples: 20_000, nodes: 1 })).toBeUndefined();
+  expect(selectParts(twentyDays(30), { samples: 20_000, nodes: 1 })).toBeUndefined();
 });
 
 it("takes days with alarms first, whole, and others evenly spread", () => {
   // The second alarm goes on beyond midnight.
   const log = twentyDays(30, 23 + 24 * 17);
-  const parts = partsFor(log, { samples: 6000, nodes: 1 })!;
+  const parts = selectParts(log, { samples: 6000, nodes: 1 })!;
   expect(log.alarms.every((alarm) => holds(parts, alarm))).toBe(true);
-  expect(lengthOf(parts) / DAY_US).toBeGreaterThan(5.9);
-  expect(lengthOf(parts) / DAY_US).toBeLessThan(7.1);
+  expect(partsLengthUs(parts) / DAY_US).toBeGreaterThan(5.9);
+  expect(partsLengthUs(parts) / DAY_US).toBeLessThan(7.1);
   const calm = parts.filter(([from]) => from > 2 * DAY_US && from < 17 * DAY_US);
   expect(calm.length).toBeGreaterThanOrEqual(3);
   // In order, and disjoint.
@@ -36,8 +36,8 @@ it("takes days with alarms first, whole, and others evenly spread", () => {
 
 it("keeps to the part of the log that it may use", () => {
   const within = [10 * DAY_US, 20 * DAY_US] as const;
-  expect(partsFor(twentyDays(30), { samples: 20_000, nodes: 1, within })).toEqual([within]);
-  const parts = partsFor(twentyDays(30, 300), { samples: 3000, nodes: 1, within })!;
+  expect(selectParts(twentyDays(30), { samples: 20_000, nodes: 1, within })).toEqual([within]);
+  const parts = selectParts(twentyDays(30, 300), { samples: 3000, nodes: 1, within })!;
   expect(parts[0]![0]).toBeGreaterThanOrEqual(within[0]);
   expect(holds(parts, twentyDays(300).alarms[0]!)).toBe(true);
 });
@@ -45,6 +45,6 @@ it("keeps to the part of the log that it may use", () => {
 it("tells by the log how many more changes a part has", () => {
   // Half of the time nothing changes.
   const log = logOf(Array.from({ length: 2000 }, (_, i) => (i < 1000 ? i % 2 : 0)));
-  expect(busynessOf([[0, 1000 * 60e6]], log, 0.5)).toBeCloseTo(2, 1);
-  expect(busynessOf([[0, 2000 * 60e6]], log, 0.5)).toBe(1);
+  expect(relativeActivity([[0, 1000 * 60e6]], log, 0.5)).toBeCloseTo(2, 1);
+  expect(relativeActivity([[0, 2000 * 60e6]], log, 0.5)).toBe(1);
 });

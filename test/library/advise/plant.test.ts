@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { BATTERIES, plantOf, relaysIn, worldIn } from "../../../src/library/advise/plant.ts";
+import { BATTERIES, choosePowerPlan, countRelays, applyPowerPlan } from "../../../src/library/advise/plant.ts";
 import { checkScenario } from "../../../src/library/scenario-file.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 
@@ -14,24 +14,24 @@ const world = (spacing: string) => ({
 });
 
 it("knows whether nodes have to relay for others", () => {
-  expect(relaysIn(world("10 m"), 9, REQUEST)).toBe(0);
-  expect(relaysIn(world("50 m"), 40, REQUEST)).toBeGreaterThan(0);
-  expect(relaysIn(world("9 km"), 9, REQUEST)).toBeUndefined();
+  expect(countRelays(world("10 m"), 9, REQUEST)).toBe(0);
+  expect(countRelays(world("50 m"), 40, REQUEST)).toBeGreaterThan(0);
+  expect(countRelays(world("9 km"), 9, REQUEST)).toBeUndefined();
 });
 
 it("needs no socket where nobody relays, and asks for none where there are none", () => {
-  expect(plantOf(undefined, 0).kind).toBe("direct");
-  expect(plantOf(false, 0).kind).toBe("direct");
-  expect(plantOf(undefined, 3).kind).toBe("sockets");
-  expect(plantOf(false, 3).kind).toBe("batteries");
-  expect(plantOf(true, 0).kind).toBe("sockets");
+  expect(choosePowerPlan(undefined, 0).kind).toBe("direct");
+  expect(choosePowerPlan(false, 0).kind).toBe("direct");
+  expect(choosePowerPlan(undefined, 3).kind).toBe("sockets");
+  expect(choosePowerPlan(false, 3).kind).toBe("batteries");
+  expect(choosePowerPlan(true, 0).kind).toBe("sockets");
 });
 
 it("powers nodes in ways that can be simulated with each way to listen", () => {
   const folder = temporaryFolder();
   try {
-    for (const plant of [plantOf(true, 3), BATTERIES, plantOf(undefined, 0)]) {
-      const file = folder.write("plant.yaml", JSON.stringify(worldIn(plant, world("25 m"))));
+    for (const plant of [choosePowerPlan(true, 3), BATTERIES, choosePowerPlan(undefined, 0)]) {
+      const file = folder.write("plant.yaml", JSON.stringify(applyPowerPlan(plant, world("25 m"))));
       for (const value of plant.radio.values) {
         const checked = checkScenario({ file, seed: "1", set: [`${plant.radio.path}=${value}`] });
         expect([value, checked.ok ? [] : checked.problems]).toEqual([value, []]);

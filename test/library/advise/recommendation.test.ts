@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { recommendationIn } from "../../../src/library/advise/recommendation.ts";
-import { headlineOf, settingSentences, wholeHeadline } from "../../../src/library/advise/words.ts";
-import { recommendedIn } from "../../../src/verdict/answer.ts";
-import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
+import { recommend } from "../../../src/library/advise/recommendation.ts";
+import { headlineOf, settingSentences, fullHeadline } from "../../../src/library/advise/words.ts";
+import { recommendedArms } from "../../../src/verdict/answer.ts";
+import { concludeStudy } from "../../../src/verdict/verdict.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";
 import { logOf, questionFor } from "./made-question.ts";
 
@@ -32,12 +32,12 @@ function told(protocols: readonly MadeArm[], { mayMiss = 0.01, worlds = 12, isSp
   const leavesOpen = ["cell"] as const;
   const study = { ...studyOf(protocols, worlds), leavesOpen, verdict: { by: "battery-life" as const, mayMiss } };
   const question = questionFor(protocols.map(({ protocol }) => protocol));
-  const found = recommendationIn(study, { question, fixed: FIXED, isSpent });
+  const found = recommend(study, { question, fixed: FIXED, isSpent });
   return {
     ...found,
     headline: headlineOf(found, question),
     named: found.best.filter(({ arm }) => found.answer.recommended.includes(arm.id)).map(({ arm }) => arm.protocol),
-    swept: recommendedIn(verdictOfStudy(study, { isSpent }).circumstances[0]).map(({ protocol }) => protocol),
+    swept: recommendedArms(concludeStudy(study, { isSpent }).circumstances[0]).map(({ protocol }) => protocol),
   };
 }
 
@@ -92,7 +92,7 @@ describe("the advice with sockets for relays and without", () => {
   const readings = logOf(Array.from({ length: 100 }, (_, i) => 20 + (i % 3)));
   const question = questionFor(["resonance", "mqtt-sn"], { readings });
   const judged = (found: object) => ({ ...found, question, missing: undefined });
-  const said = (withoutSockets: object | string) => wholeHeadline({ ...judged(with_), withoutSockets } as never);
+  const said = (withoutSockets: object | string) => fullHeadline({ ...judged(with_), withoutSockets } as never);
   const set = (withoutSockets: object | string) => settingSentences({ ...judged(with_), withoutSockets } as never);
 
   it("is a short sentence for each", () => {

@@ -5,7 +5,7 @@ import { setTimeout as wait } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { afterAll, describe, expect, it } from "vitest";
-import { Runs } from "../../../src/library/advise/runs.ts";
+import { FolderRunner } from "../../../src/library/advise/runs.ts";
 
 setFlagsFromString("--expose-gc");
 const collectGarbage = runInNewContext("gc") as () => void;
@@ -14,7 +14,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 describe("the time that a recommendation may take", () => {
   it("ends, however much memory was tidied up before", async () => {
-    const runs = new Runs({ folder, code: "", timeS: 1, signal: new AbortController().signal });
+    const runs = new FolderRunner({ folder, code: "", timeS: 1, signal: new AbortController().signal });
     expect(runs.isOver).toBe(false);
     for (let round = 0; round < 2; round++) {
       await wait(100);
@@ -26,7 +26,7 @@ describe("the time that a recommendation may take", () => {
 
   it("ends early where it is told to", () => {
     const early = new AbortController();
-    const runs = new Runs({ folder, code: "", timeS: 60, signal: early.signal });
+    const runs = new FolderRunner({ folder, code: "", timeS: 60, signal: early.signal });
     early.abort();
     expect(runs.isOver).toBe(true);
   });

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { contendersIn, unbeatableIn } from "../../../src/library/advise/search.ts";
+import { pickContenders, findUnbeatable } from "../../../src/library/advise/search.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";
 import { questionFor } from "./made-question.ts";
 
@@ -12,14 +12,14 @@ const lasting = (protocol: string, years: number): MadeArm => ({
 it("goes on with MQTT and Resonance, and with the others that last longest", () => {
   const years = { mqtt: 1, "mqtt-deadband": 2, "mqtt-sn": 6, coap: 3, deadband: 5, prediction: 7, resonance: 4 };
   const arms = Object.entries(years).map(([protocol, years]) => lasting(protocol, years));
-  const left = contendersIn(studyOf(arms, 1).arms, questionFor(Object.keys(years)));
+  const left = pickContenders(studyOf(arms, 1).arms, questionFor(Object.keys(years)));
   expect(left.map(({ protocol }) => protocol)).toEqual(["mqtt", "mqtt-deadband", "mqtt-sn", "prediction", "resonance"]);
 });
 
 it("goes no further where MQTT lasts as long as anything can", () => {
   const protocols = ["mqtt", "resonance"];
   const found = (years: number) =>
-    unbeatableIn(
+    findUnbeatable(
       studyOf(
         protocols.map((name) => lasting(name, years)),
         4,

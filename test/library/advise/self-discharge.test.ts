@@ -1,14 +1,14 @@
 import { expect, it } from "vitest";
-import { ageingOf } from "../../../models/battery/ageing.ts";
-import { fullState } from "../../../models/battery/battery.ts";
+import { computeAgeing } from "../../../models/battery/ageing.ts";
+import { createFullState } from "../../../models/battery/battery.ts";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
-import { selfDischargeWords, yearsWithLoss } from "../../../src/library/advise/self-discharge.ts";
+import { selfDischargeNotes, yearsWithLoss } from "../../../src/library/advise/self-discharge.ts";
 
 const PLAIN = { kind: "linear", capacity: "2000 mAh" };
 
 function modelYears(currentA: number, selfDischarge: number): number {
-  const battery = createLinearBattery(7200, ageingOf(7200, { selfDischarge, shelfLife: 3650 }));
-  return battery.secondsToEmpty(fullState(battery), 0, currentA) / (365 * 86_400);
+  const battery = createLinearBattery(7200, computeAgeing(7200, { selfDischarge, shelfLife: 3650 }));
+  return battery.secondsToEmpty(createFullState(battery), 0, currentA) / (365 * 86_400);
 }
 
 it.each([25e-6, 70e-6, 1e-3])("agrees with the model of a battery at %d A", (currentA) => {
@@ -21,16 +21,16 @@ it("gives an upper bound where the life ends at the shelf life", () => {
 
 it("names the ways whose life a Li-ion cell shortens, and no others", () => {
   const lives = [10, 10, 8.2, 0.3].map((years, i) => ({ years, over: "ABCD"[i]! }));
-  expect(selfDischargeWords(PLAIN, lives)).toEqual([
+  expect(selfDischargeNotes(PLAIN, lives)).toEqual([
     expect.stringMatching(/some 30 % .* not 1 %.* at most 3\.3 years over A or B, 2\.4 years over C\.$/),
   ]);
-  expect(selfDischargeWords(PLAIN, [{ years: 0.3 }])).toEqual([]);
+  expect(selfDischargeNotes(PLAIN, [{ years: 0.3 }])).toEqual([]);
 });
 
 it("speaks of a cell that was named only where it loses more than the node draws", () => {
-  expect(selfDischargeWords({ kind: "cr2032" }, [{ years: 8 }])).toEqual([]);
-  expect(selfDischargeWords({ kind: "li-ion-18650" }, [{ years: 1 }])).toEqual([]);
-  expect(selfDischargeWords({ kind: "li-ion-18650" }, [{ years: 2.7 }])).toEqual([
+  expect(selfDischargeNotes({ kind: "cr2032" }, [{ years: 8 }])).toEqual([]);
+  expect(selfDischargeNotes({ kind: "li-ion-18650" }, [{ years: 1 }])).toEqual([]);
+  expect(selfDischargeNotes({ kind: "li-ion-18650" }, [{ years: 2.7 }])).toEqual([
     expect.stringMatching(/loses 30 % a year .* within 3\.3 years/),
   ]);
 });

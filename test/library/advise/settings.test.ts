@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { bestOfEach } from "../../../src/library/advise/settings.ts";
+import { bestPerProtocol } from "../../../src/library/advise/settings.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";
 import { questionFor } from "./made-question.ts";
 
@@ -16,7 +16,7 @@ const made = (delta: number, interval: string, { years, missed = 0 }): MadeArm =
 });
 
 const best = (...arms: readonly MadeArm[]) => {
-  const [found] = bestOfEach(studyOf(arms, 1).arms, questionFor(["resonance"]));
+  const [found] = bestPerProtocol(studyOf(arms, 1).arms, questionFor(["resonance"]));
   return Object.values(found!.choices);
 };
 
@@ -44,6 +44,6 @@ it("lets no single world of luck decide", () => {
     world: (i) => ({ lifeDays: { firstDead: years[i]! * 365.25, median: 3650, atShelfLife: false } }),
   });
   const lucky = studyOf([arm("4 s", [7, 0.3]), arm("2 s", [6, 5.5])], 2);
-  const [found] = bestOfEach(lucky.arms, questionFor(["resonance"]));
+  const [found] = bestPerProtocol(lucky.arms, questionFor(["resonance"]));
   expect(found!.choices["radio.listening.interval"]).toBe("2 s");
 });

@@ -2,9 +2,9 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { parse } from "yaml";
-import { thresholdOf } from "../../../src/library/advise/choice.ts";
-import { questionOf } from "../../../src/library/advise/question.ts";
-import { scenarioOf } from "../../../src/library/advise/scenario.ts";
+import { thresholdChoice } from "../../../src/library/advise/choice.ts";
+import { buildQuestion } from "../../../src/library/advise/question.ts";
+import { renderScenario } from "../../../src/library/advise/scenario.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 
 const temporary = temporaryFolder();
@@ -28,13 +28,13 @@ function asked(event: string | undefined, mayMiss: number, more = {}, texts = TE
     sensor: { kind: "text", file: "log.csv", ...(event !== undefined && { event }), ...more },
     audience: "sink",
   };
-  return questionOf(drafted, {}, join(temporary.folder, "scenario.yaml"), mayMiss);
+  return buildQuestion(drafted, {}, join(temporary.folder, "scenario.yaml"), mayMiss);
 }
 
 it("a log of texts is tried at the thresholds that miss no more of its events than allowed", () => {
   const strict = asked("event", 0);
-  const { values, tried } = thresholdOf(strict, "resonance")!;
-  expect(values.length).toBeLessThan(thresholdOf(asked("event", 0.5), "resonance")!.values.length);
+  const { values, tried } = thresholdChoice(strict, "resonance")!;
+  expect(values.length).toBeLessThan(thresholdChoice(asked("event", 0.5), "resonance")!.values.length);
   for (const { change, noticed } of tried!) if (values.includes(change)) expect(noticed).toEqual([true, true]);
   expect(strict.world.encoder).toEqual({ kind: "letter-grams" });
 });
@@ -60,11 +60,11 @@ it("lets MQTT-SN and CoAP send every message, too", () => {
   const question = asked("event", 0);
   const written = (delta: 0 | null) =>
     parse(
-      scenarioOf(question, {
+      renderScenario(question, {
         ...{ protocols: ["coap"], varied: [], parts: undefined, seed: "1" },
         fixed: { "protocols.coap.delta": delta },
       }),
     ).protocols.coap;
-  expect(thresholdOf(question, "coap")!.values).toEqual([null, 0]);
+  expect(thresholdChoice(question, "coap")!.values).toEqual([null, 0]);
   expect([written(0), written(null)]).toEqual([{ delta: 0, payload: "compact" }, { payload: "compact" }]);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { spreadOver } from "../../../src/library/advise/deployment.ts";
-import { measureOf, passing, triedOn } from "../../../src/library/advise/thresholds.ts";
+import { gridPlacement } from "../../../src/library/advise/deployment.ts";
+import { signalStats, safeThresholds, tryThresholds } from "../../../src/library/advise/thresholds.ts";
 import { logOf } from "./made-question.ts";
 
 /** Twenty, and a hundredth to a tenth more; every fiftieth reading is in alarm. */
@@ -8,8 +8,8 @@ const quiet = Array.from({ length: 500 }, (_, i) => (i % 50 === 49 ? 25 : 20 + (
 
 function thresholds(values: readonly number[], mayMiss: number) {
   const log = logOf(values);
-  const measure = measureOf(log);
-  return passing(triedOn(log, measure), measure, mayMiss);
+  const measure = signalStats(log);
+  return safeThresholds(tryThresholds(log, measure), measure, mayMiss);
 }
 
 describe("thresholds for a log", () => {
@@ -30,13 +30,13 @@ describe("thresholds for a log", () => {
   it("leave a step in reserve where the limit lies in the noise", () => {
     const noisy = Array.from({ length: 500 }, (_, i) => 23.5 + ((i * 7) % 10) / 10);
     const log = logOf(noisy);
-    const measure = measureOf(log);
-    const all = triedOn(log, measure);
+    const measure = signalStats(log);
+    const all = tryThresholds(log, measure);
     const able = all.slice(
       0,
       all.findIndex(({ noticed }) => noticed.includes(false)),
     );
-    expect(passing(all, measure, 0.01).at(-1)!.change).toBeLessThan(able.at(-1)!.change);
+    expect(safeThresholds(all, measure, 0.01).at(-1)!.change).toBeLessThan(able.at(-1)!.change);
   });
 
   it("begin with the noise, also where binary fractions make it a hair larger", () => {
@@ -52,6 +52,6 @@ describe("thresholds for a log", () => {
 });
 
 it("spreads nodes over an area", () => {
-  expect(spreadOver([120, 80], 24)).toEqual({ kind: "grid", spacing: "20 m", columns: 6 });
-  expect(spreadOver([1000, 1], 10)).toEqual({ kind: "grid", spacing: "10 m", columns: 10 });
+  expect(gridPlacement([120, 80], 24)).toEqual({ kind: "grid", spacing: "20 m", columns: 6 });
+  expect(gridPlacement([1000, 1], 10)).toEqual({ kind: "grid", spacing: "10 m", columns: 10 });
 });

@@ -1,21 +1,21 @@
 /** What is said of the errors of answers about clusters. */
 import { expect, it } from "vitest";
 import { publishedRuns } from "../../../src/experiment/published-clusters/runs.ts";
-import { askedCluster } from "../../../src/library/cluster/cluster.ts";
-import { toldErrors } from "../../../src/library/cluster/errors.ts";
+import { parseCluster } from "../../../src/library/cluster/cluster.ts";
+import { predictionErrors } from "../../../src/library/cluster/errors.ts";
 
 it("errors are those of answers that people get, with the catalogue's machines", () => {
   const row = publishedRuns.find(
     (run) => run.row.includes("Llama 3 8B on 4 Raspberry Pi 5") && run.row.includes("0.16"),
   )!;
-  const { ways } = askedCluster({ model: "llama-3-8b", machines: "4 raspberry-pi-5", prompt: 1, answer: 100 });
+  const { ways } = parseCluster({ model: "llama-3-8b", machines: "4 raspberry-pi-5", prompt: 1, answer: 100 });
   const told = ways.find(({ kind }) => kind === "tensor")!.parts[0]!.expected.tokensPerS;
-  const closest = toldErrors("tensor").map((error) => Math.abs((1 + error) * Number(row.published) - told) / told);
+  const closest = predictionErrors("tensor").map((error) => Math.abs((1 + error) * Number(row.published) - told) / told);
   // It was measured with weights in 4.5 bits; the answer has 4.8.
   expect(Math.min(...closest)).toBeLessThan(0.08);
 });
 
 it("eight machines and more were always slower than told", () => {
-  expect(toldErrors("tensor", 8).length).toBeGreaterThan(2);
-  expect(Math.min(...toldErrors("tensor", 8))).toBeGreaterThan(0.5);
+  expect(predictionErrors("tensor", 8).length).toBeGreaterThan(2);
+  expect(Math.min(...predictionErrors("tensor", 8))).toBeGreaterThan(0.5);
 });

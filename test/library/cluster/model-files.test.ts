@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { languageModels } from "../../../sim/protocol/resonance/inference/language-models.ts";
-import { modelOf } from "../../../src/library/cluster/model.ts";
+import { resolveModel } from "../../../src/library/cluster/model.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-models-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -49,7 +49,7 @@ const CONFIG = {
 
 describe("a model's file", () => {
   it("tells its shape and its bits: GGUF", () => {
-    const { model, setting } = modelOf(file("own.gguf", gguf()), undefined);
+    const { model, setting } = resolveModel(file("own.gguf", gguf()), undefined);
     expect(model).toMatchObject({ ...LLAMA, name: "own", weightBits: 4.5 });
     expect(setting).toMatchObject(LLAMA);
   });
@@ -57,25 +57,25 @@ describe("a model's file", () => {
   it("tells them together with config.json: safetensors", () => {
     const header = JSON.stringify({ __metadata__: {}, a: { dtype: "BF16", shape: [8], data_offsets: [0, 16] } });
     const path = file("tuned/model.safetensors", Buffer.concat([u64(header.length), Buffer.from(header)]));
-    expect(() => modelOf(path, undefined)).toThrow("no config.json beside it");
+    expect(() => resolveModel(path, undefined)).toThrow("no config.json beside it");
     file("tuned/config.json", JSON.stringify(CONFIG));
-    expect(modelOf(path, undefined).model).toMatchObject({ ...LLAMA, weightBits: 16 });
-    expect(modelOf(path, "q4").model.weightBits).toBe(4.5);
+    expect(resolveModel(path, undefined).model).toMatchObject({ ...LLAMA, weightBits: 16 });
+    expect(resolveModel(path, "q4").model.weightBits).toBe(4.5);
   });
 
   it("tells it alone: config.json, or its folder", () => {
     const quantized = { ...CONFIG, quantization_config: { bits: 4, group_size: 32 } };
     const path = file("four/config.json", JSON.stringify(quantized));
-    expect(modelOf(path, undefined).model).toMatchObject({ ...LLAMA, name: "four", weightBits: 4.5 });
-    expect(modelOf(join(folder, "four"), undefined).model.name).toBe("four");
+    expect(resolveModel(path, undefined).model).toMatchObject({ ...LLAMA, name: "four", weightBits: 4.5 });
+    expect(resolveModel(join(folder, "four"), undefined).model.name).toBe("four");
     const mixture = { ...CONFIG, num_local_experts: 8, num_experts_per_tok: 2 };
-    const experts = modelOf(file("moe/config.json", JSON.stringify({ text_config: mixture })), undefined);
+    const experts = resolveModel(file("moe/config.json", JSON.stringify({ text_config: mixture })), undefined);
     expect(experts.model.experts).toEqual({ all: 8, active: 2 });
   });
 
   it("tells its bits by the type of its numbers, where they are not quantized", () => {
     const of = (name: string, more: object) =>
-      modelOf(file(`${name}/config.json`, JSON.stringify({ ...CONFIG, ...more })), undefined);
+      resolveModel(file(`${name}/config.json`, JSON.stringify({ ...CONFIG, ...more })), undefined);
     expect(of("brain", { torch_dtype: "bfloat16" })).toMatchObject({ model: { weightBits: 16 }, assumed: [] });
     expect(of("new", { dtype: "float32" }).model.weightBits).toBe(32);
     const quantized = { torch_dtype: "bfloat16", quantization_config: { quant_method: "fp8" } };
@@ -94,6 +94,6 @@ describe("a model's file", () => {
     ["b/config.json", '{"model":"x"}', "does not say hidden_size"],
     ["c/config.json", JSON.stringify({ ...CONFIG, vocab_size: -1 }), "vocab_size in config.json is -1"],
   ])("that is wrong is refused: %s", (name, content, message) => {
-    expect(() => modelOf(file(name, content), undefined)).toThrow(message);
+    expect(() => resolveModel(file(name, content), undefined)).toThrow(message);
   });
 });

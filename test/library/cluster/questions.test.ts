@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Result } from "../../../src/library/cluster/answer.ts";
-import { answeredCluster, askedCluster, type SaidOfCluster } from "../../../src/library/cluster/cluster.ts";
-import { bestOf, machinesIn } from "../../../src/library/cluster/sentences.ts";
-import type { WayKind } from "../../../src/library/cluster/ways.ts";
+import type { ClusterResult } from "../../../src/library/cluster/answer.ts";
+import { simulateCluster, parseCluster, type ClusterInput } from "../../../src/library/cluster/cluster.ts";
+import { chooseStrategy, machinesUsed } from "../../../src/library/cluster/sentences.ts";
+import type { StrategyKind } from "../../../src/library/cluster/ways.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
 let folder: string;
@@ -17,21 +17,21 @@ afterAll(() => rmSync(folder, { recursive: true }));
 sweepHere();
 
 let asked = 0;
-async function answerTo(said: SaidOfCluster) {
-  const question = askedCluster(said);
+async function answerTo(said: ClusterInput) {
+  const question = parseCluster(said);
   const runs = { folder: join(folder, String(asked++)), code: "test", workers: 1 };
-  const { sentences, results } = await answeredCluster(question, runs);
+  const { sentences, results } = await simulateCluster(question, runs);
   /** The fastest of a kind. */
-  const speed = (kind: WayKind, machines?: number) =>
-    results.find((one) => one.kind === kind && machinesIn(one).length === (machines ?? machinesIn(one).length))
+  const speed = (kind: StrategyKind, machines?: number) =>
+    results.find((one) => one.kind === kind && machinesUsed(one).length === (machines ?? machinesUsed(one).length))
       ?.tokensPerS;
-  return { text: sentences.join(" "), best: results.length > 0 ? bestOf(results).kind : undefined, results, speed };
+  return { text: sentences.join(" "), best: results.length > 0 ? chooseStrategy(results).kind : undefined, results, speed };
 }
 
 /** By the formula that chooses what to simulate, which simulations agree with: for questions that would take seconds. */
-function reckoned(said: SaidOfCluster) {
-  const { ways } = askedCluster(said);
-  return (kind: WayKind, machines?: number): number | undefined =>
+function reckoned(said: ClusterInput) {
+  const { ways } = parseCluster(said);
+  return (kind: StrategyKind, machines?: number): number | undefined =>
     ways
       .filter((way) => way.kind === kind && [undefined, way.parts[0]!.machines.length].includes(machines))
       .map(({ parts }) => parts.reduce((sum, { expected, times }) => sum + times * expected.tokensPerS, 0))
@@ -60,14 +60,14 @@ describe("people ask", () => {
   });
 
   it("do machines help to read long questions? Not if their answers come later as a whole", () => {
-    const result = (kind: WayKind, tokensPerS: number, answerS: number) => ({ kind, tokensPerS, answerS }) as Result;
-    expect(bestOf([result("alone", 19, 23), result("tensor", 23, 31)]).kind).toBe("alone");
-    expect(bestOf([result("tensor", 40, 12), result("alone", 19, 23)]).kind).toBe("tensor");
+    const result = (kind: StrategyKind, tokensPerS: number, answerS: number) => ({ kind, tokensPerS, answerS }) as ClusterResult;
+    expect(chooseStrategy([result("alone", 19, 23), result("tensor", 23, 31)]).kind).toBe("alone");
+    expect(chooseStrategy([result("tensor", 40, 12), result("alone", 19, 23)]).kind).toBe("tensor");
   });
 
   it("do two machines hold a long conversation that neither holds alone? By cutting where their memories end", () => {
     const machines = "macbook m1, mac mini m4";
-    const { ways } = askedCluster({ model: "llama 2 13b", machines, prompt: 8000, answer: 100 });
+    const { ways } = parseCluster({ model: "llama 2 13b", machines, prompt: 8000, answer: 100 });
     expect(ways.map(({ kind }) => kind)).toContain("pipeline");
     expect(ways.map(({ kind }) => kind)).not.toContain("alone");
   });
@@ -95,8 +95,8 @@ describe("people ask", () => {
 
   it("can I use three machines? (exo, issue 1834) Not for tensor parallelism", async () => {
     const { results } = await answerTo({ model: "llama-3-8b", machines: "3 mac mini m4" });
-    const most = (kind: WayKind) =>
-      Math.max(...results.filter((one) => one.kind === kind).map((one) => machinesIn(one).length));
+    const most = (kind: StrategyKind) =>
+      Math.max(...results.filter((one) => one.kind === kind).map((one) => machinesUsed(one).length));
     expect([most("pipeline"), most("tensor")]).toEqual([3, 2]);
   });
 

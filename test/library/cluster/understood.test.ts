@@ -1,11 +1,11 @@
 /** What people write after the options of `resonance cluster`. */
 import { describe, expect, it } from "vitest";
-import { machinesOf } from "../../../src/library/cluster/machines.ts";
-import { modelOf } from "../../../src/library/cluster/model.ts";
-import { networkOf } from "../../../src/library/cluster/network.ts";
+import { parseMachines } from "../../../src/library/cluster/machines.ts";
+import { resolveModel } from "../../../src/library/cluster/model.ts";
+import { parseClusterNetwork } from "../../../src/library/cluster/network.ts";
 
 describe("--machines", () => {
-  const read = (text: string) => machinesOf(text).map(({ count, board }) => `${count} ${board}`);
+  const read = (text: string) => parseMachines(text).map(({ count, board }) => `${count} ${board}`);
 
   it.each([
     ["mac-mini-m4, 2 raspberry-pi-5", ["1 mac-mini-m4", "2 raspberry-pi-5"]],
@@ -24,7 +24,7 @@ describe("--machines", () => {
   });
 
   it("may say how much memory one of the catalogue has: models get the same share of it", () => {
-    const machine = (text: string) => machinesOf(text)[0]!;
+    const machine = (text: string) => parseMachines(text)[0]!;
     const known = machine("mac mini m4");
     expect(machine("mac mini m4 16gb").speed).toEqual(known.speed);
     const other = machine("mac mini m4 24gb");
@@ -40,7 +40,7 @@ describe("--machines", () => {
   });
 
   it("tells which one was taken, and with how much memory", () => {
-    const assumed = (text: string) => machinesOf(text)[0]!.assumed;
+    const assumed = (text: string) => parseMachines(text)[0]!.assumed;
     expect(assumed("mac-mini-m4")).toEqual(["Mac mini M4 with 16 GB"]);
     expect(assumed("MacBook Pro M4 Max")).toEqual(['Mac Studio M4 Max with 128 GB for "MacBook Pro M4 Max"']);
     expect(assumed("box: 64 GB, 100 GB/s")[0]).toMatch(/^that box computes like a MacBook M2/);
@@ -48,11 +48,11 @@ describe("--machines", () => {
   });
 
   it("may describe one's own", () => {
-    const [own, more] = machinesOf("2 my-box: 64 GB, 200 GB/s, 100 W, mac mini m4");
+    const [own, more] = parseMachines("2 my-box: 64 GB, 200 GB/s, 100 W, mac mini m4");
     expect(own).toMatchObject({ name: "my-box", count: 2, own: { memory: 64e9, bandwidth: 1600e9, power: 100 } });
     expect(own!.speed).toMatchObject({ memoryBytes: 64e9, bytesPerS: 160e9 });
     expect(more!.board).toBe("mac-mini-m4");
-    expect(machinesOf("big: 1.5tb, 1 TB/s")[0]!.own).toEqual({ memory: 1500e9, bandwidth: 8000e9 });
+    expect(parseMachines("big: 1.5tb, 1 TB/s")[0]!.own).toEqual({ memory: 1500e9, bandwidth: 8000e9 });
   });
 
   it.each([
@@ -71,7 +71,7 @@ describe("--machines", () => {
     ["0 mac mini m4", "one or more"],
     ["1000 mac mini m4", "up to 64"],
   ])("%s is refused, with what would do", (text, message) => {
-    expect(() => machinesOf(text)).toThrow(message);
+    expect(() => parseMachines(text)).toThrow(message);
   });
 });
 
@@ -92,7 +92,7 @@ describe("--model", () => {
     ["mistral", "mistral-7b"],
     ["phi4:14b", "phi-4"],
   ])("may be %s", (text, id) => {
-    expect(modelOf(text, undefined).setting).toBe(id);
+    expect(resolveModel(text, undefined).setting).toBe(id);
   });
 
   it.each([
@@ -104,7 +104,7 @@ describe("--model", () => {
     ["qwen2.5", "qwen-2.5-7b"],
     ["gpt oss", "gpt-oss-20b"],
   ])("%s is what Ollama gives by that name, which is said", (text, id) => {
-    const { setting, model, assumed } = modelOf(text, undefined);
+    const { setting, model, assumed } = resolveModel(text, undefined);
     expect(setting).toBe(id);
     expect(assumed[0]).toBe(`${model.name} for ${JSON.stringify(text)}`);
   });
@@ -115,11 +115,11 @@ describe("--model", () => {
     ["llama 70b", /which one\? There are llama-2-70b and llama-3-70b/],
     ["llama3.1:13b", /no model is called/],
   ])("%s is not guessed at", (text, message) => {
-    expect(() => modelOf(text, undefined)).toThrow(message);
+    expect(() => resolveModel(text, undefined)).toThrow(message);
   });
 
   it("says in how many bits weights were taken to be, unless somebody said it", () => {
-    const said = (name: string, quantization?: string) => modelOf(name, quantization).assumed;
+    const said = (name: string, quantization?: string) => resolveModel(name, quantization).assumed;
     expect(said("llama-3-8b")).toEqual(["weights in 4 bits (--quantization)"]);
     expect([said("llama-3-8b", "q8"), said("llama3:8b-q4_0"), said("gpt-oss-20b"), said("bitnet-2b")]).toEqual([
       [],
@@ -130,15 +130,15 @@ describe("--model", () => {
   });
 
   it("may say how weights are kept, as --quantization does", () => {
-    const bits = (name: string, quantization?: string) => modelOf(name, quantization).model.weightBits;
+    const bits = (name: string, quantization?: string) => resolveModel(name, quantization).model.weightBits;
     expect([bits("llama3:8b-q8_0"), bits("llama-3-8b", "8bit"), bits("llama-3-8b", "f16")]).toEqual([8.5, 8.5, 16]);
     expect(() => bits("llama-3-8b", "q99")).toThrow("expected one of f32, f16");
     expect(() => bits("bitnet-2b", "q4")).toThrow("no other form");
   });
 
   it("has near matches where nobody knows it", () => {
-    expect(() => modelOf("llama 9 8b", undefined)).toThrow(/Near matches: .*llama-3-8b/);
-    expect(() => modelOf("nowhere/model.gguf", undefined)).toThrow("there is no such file");
+    expect(() => resolveModel("llama 9 8b", undefined)).toThrow(/Near matches: .*llama-3-8b/);
+    expect(() => resolveModel("nowhere/model.gguf", undefined)).toThrow("there is no such file");
   });
 });
 
@@ -152,10 +152,10 @@ describe("--network", () => {
     ["40 ms", { network: "gigabit", roundTrip: "40 ms" }],
     ["wifi, 5 ms, 100 Mbit/s", { network: "wifi", roundTrip: "5 ms", bitRate: "100 Mbit/s" }],
   ])("may be %s", (text, link) => {
-    expect(networkOf(text).link).toEqual(link);
+    expect(parseClusterNetwork(text).link).toEqual(link);
   });
 
   it("is refused with what would do", () => {
-    expect(() => networkOf("pigeons")).toThrow("expected gigabit");
+    expect(() => parseClusterNetwork("pigeons")).toThrow("expected gigabit");
   });
 });

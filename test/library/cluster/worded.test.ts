@@ -1,21 +1,21 @@
 /** How answers name machines. */
 import { describe, expect, it } from "vitest";
-import { askedCluster } from "../../../src/library/cluster/cluster.ts";
+import { parseCluster } from "../../../src/library/cluster/cluster.ts";
 import { tooLargeSentences } from "../../../src/library/cluster/larger.ts";
-import { layerWords } from "../../../src/library/cluster/table.ts";
+import { formatLayerAssignment } from "../../../src/library/cluster/table.ts";
 
 describe("an answer", () => {
   it("names machines to buy with their memory", () => {
     const advice = (model: string, quantization: string) =>
-      tooLargeSentences(askedCluster({ model, quantization, machines: "mac mini m4" }).question).join(" ");
+      tooLargeSentences(parseCluster({ model, quantization, machines: "mac mini m4" }).question).join(" ");
     expect(advice("qwen-2.5-14b", "q8")).toContain("the Mac mini M4 has 12.9 GB for models: ");
     expect(advice("qwen-2.5-14b", "q8")).toContain("a Raspberry Pi 5 with 16 GB alone (about ");
     expect(advice("qwen-2.5-32b", "q4")).toContain("a PC with NVIDIA RTX 3090 and 24 GB alone (about ");
   });
 
   it("tells between which machines layers are split", () => {
-    const { ways } = askedCluster({ model: "llama-3-8b", machines: "mac mini m4, 2 raspberry pi 5" });
+    const { ways } = parseCluster({ model: "llama-3-8b", machines: "mac mini m4, 2 raspberry pi 5" });
     const way = ways.find(({ kind }) => kind === "tensor")!;
-    expect(layerWords({ kind: "tensor", way } as never)).toBe("1/2 of each on 2 Raspberry Pi 5");
+    expect(formatLayerAssignment({ kind: "tensor", way } as never)).toBe("1/2 of each on 2 Raspberry Pi 5");
   });
 });

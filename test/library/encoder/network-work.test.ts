@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { workOfNetwork } from "../../../src/library/encoder/network-work.ts";
+import { countInferenceWork } from "../../../src/library/encoder/network-work.ts";
 
 const kernel = (name: string, inputShapes: number[][], ...outputShapes: number[][]) => ({
   name,
@@ -65,5 +65,5 @@ it.each([
   ["rows of a table", kernel("GatherV2", [[8000, 256], [3]], [3, 256]), 0, 6144],
   ["another name", kernel("Reshape", [[3, 4]], [12]), 0, 0],
 ])("counts %s", (_, run, operations, bytes) => {
-  expect(workOfNetwork([run])).toEqual({ operations, bytes, forAccelerator: true });
+  expect(countInferenceWork([run])).toEqual({ operations, bytes, forAccelerator: true });
 });

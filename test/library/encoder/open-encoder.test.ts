@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { EXAMPLE_TEXT, SENTENCE_ENCODER } from "../../../src/experiment/break-even/encoders.ts";
 import { openEncoder } from "../../../src/library/encoder/open-encoder.ts";
-import { INSTALL, missing } from "../../../src/library/encoder/tensorflow.ts";
+import { TFJS_INSTALL_COMMAND, missingPackageError } from "../../../src/library/encoder/tensorflow.ts";
 import { isInstalled } from "../../support/installed.ts";
 import { TEXTS, VECTORS_DIGEST, vectorsDigest } from "../../support/vectors-digest.ts";
 import { GRAPH, writeNetwork } from "./small-network.ts";
@@ -119,10 +119,10 @@ describe("an encoder", () => {
 
   it("names the command that installs what it lacks", () => {
     const absent = Object.assign(new Error("Cannot find package"), { code: "ERR_MODULE_NOT_FOUND" });
-    expect(missing("TensorFlow.js", absent)).toMatchObject({
+    expect(missingPackageError("TensorFlow.js", absent)).toMatchObject({
       message: "TensorFlow.js, which this encoder needs, is not installed.",
-      hint: `Install it: ${INSTALL}`,
+      hint: `Install it: ${TFJS_INSTALL_COMMAND}`,
     });
-    expect(missing("TensorFlow.js", new Error("bad\nstack")).message).toContain("could not be loaded (bad)");
+    expect(missingPackageError("TensorFlow.js", new Error("bad\nstack")).message).toContain("could not be loaded (bad)");
   });
 });

@@ -2,7 +2,7 @@ import { existsSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, describe, expect, it } from "vitest";
-import { inTurn } from "../../../src/library/encoder/vector-cache.ts";
+import { withFileLock } from "../../../src/library/encoder/vector-cache.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 
 const temporary = temporaryFolder();
@@ -17,8 +17,8 @@ describe("work in turns", () => {
       await sleep(5);
       atIt--;
     };
-    const failing = inTurn(file, () => Promise.reject(new Error("broken"))).catch((error) => error.message);
-    await Promise.all([inTurn(file, work), inTurn(file, work), inTurn(file, work)]);
+    const failing = withFileLock(file, () => Promise.reject(new Error("broken"))).catch((error) => error.message);
+    await Promise.all([withFileLock(file, work), withFileLock(file, work), withFileLock(file, work)]);
     expect([most, await failing, existsSync(file)]).toEqual([1, "broken", false]);
   });
 
@@ -26,7 +26,7 @@ describe("work in turns", () => {
     const file = temporary.write("left", "");
     const before = new Date(Date.now() - 60_000);
     utimesSync(file, before, before);
-    expect(await inTurn(file, async () => "done")).toBe("done");
-    expect(await inTurn(join(temporary.write("file", ""), "turn"), async () => "done")).toBe("done");
+    expect(await withFileLock(file, async () => "done")).toBe("done");
+    expect(await withFileLock(join(temporary.write("file", ""), "turn"), async () => "done")).toBe("done");
   });
 });

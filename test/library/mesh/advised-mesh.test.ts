@@ -2,10 +2,10 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { SaidError } from "../../../src/library/advise/said.ts";
-import { advisedMesh } from "../../../src/library/mesh/advised-mesh.ts";
-import { graphAnswers } from "../../../src/library/mesh/graph-answers.ts";
-import { meshOf } from "../../../src/library/mesh/read-mesh.ts";
-import { takenWords } from "../../../src/library/mesh/taken-words.ts";
+import { analyzeMesh } from "../../../src/library/mesh/advised-mesh.ts";
+import { answerTopologyQuestions } from "../../../src/library/mesh/graph-answers.ts";
+import { parseMeshFile } from "../../../src/library/mesh/read-mesh.ts";
+import { formatMeshAssumptions } from "../../../src/library/mesh/taken-words.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { EXAMPLES } from "../../files/mesh/examples.ts";
 
@@ -15,7 +15,7 @@ afterAll(() => temporary.remove());
 function advisedOf(text, said = {}) {
   writeFileSync(join(temporary.folder, "mesh.txt"), text);
   const file = join(temporary.folder, "scenario.yaml");
-  return advisedMesh({ mesh: meshOf(text, "mesh.txt"), paths: { mesh: "mesh.txt" }, title: "A mesh", file, said });
+  return analyzeMesh({ mesh: parseMeshFile(text, "mesh.txt"), paths: { mesh: "mesh.txt" }, title: "A mesh", file, said });
 }
 
 const TABLE = "node,neighbour,snr\nroof,tower,-3\ntower,mill,-25\ntower,farm,4\nfarm,barn,5\n";
@@ -44,7 +44,7 @@ describe("a mesh to be asked about", () => {
   it("counts all links where most nodes are out of reach, and says so", () => {
     const advised = advisedOf("node,neighbour,snr\nroof,tower,-25\ntower,mill,-25\n");
     expect([advised.basis, advised.scenario]).toEqual(["all", undefined]);
-    expect(takenWords(advised)).toContain("however bad");
+    expect(formatMeshAssumptions(advised)).toContain("however bad");
   });
 
   it("guesses from distances where there are no links", () => {
@@ -52,7 +52,7 @@ describe("a mesh to be asked about", () => {
     const advised = advisedOf(["name,x,y", place("a", 0), place("b", 500), place("c", 1000)].join("\n"));
     expect(advised.basis).toBe("town");
     expect(advised.plan.gateways).toEqual(["b"]);
-    const [{ answer }, ...others] = graphAnswers(advised);
+    const [{ answer }, ...others] = answerTopologyQuestions(advised);
     expect(answer).toMatch(/^Not known: no links were measured\./u);
     expect([others, advised.scenario.includes("few-relays")]).toEqual([[], false]);
     expect(() => advisedOf(["name,x,y", place("a", 0), place("b", 9e6)].join("\n"))).toThrow(/too far/u);

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { dependenceIn } from "../../../src/library/mesh/dependence.ts";
+import { computeRelayDependence } from "../../../src/library/mesh/dependence.ts";
 
 /** Vertices that reach a gateway where `gone` is not there, by walking. */
 function reachedWithout({ graph, gateways, isLeaf }, gone) {
@@ -37,7 +37,7 @@ describe("who depends on a node", () => {
   it("is who reaches no gateway without it", () => {
     fc.assert(
       fc.property(ways, (mesh) => {
-        const { isReached, cutOff } = dependenceIn(mesh);
+        const { isReached, cutOff } = computeRelayDependence(mesh);
         const all = reachedWithout(mesh, undefined);
         expect(isReached).toEqual(isReached.map((_, vertex) => all.has(vertex)));
         for (const [vertex, others] of cutOff.entries()) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { cutOffWith, meshAnswers } from "../../../src/library/mesh/mesh-answers.ts";
+import { cutOffAnswerForPreset, buildTopologyAnswers } from "../../../src/library/mesh/mesh-answers.ts";
 
 /** A mesh of links such as "roof-tower"; the first name is the gateway. */
 function waysOf(links, { alone = [], leaves = [], mains = [] } = {}) {
@@ -23,7 +23,7 @@ function waysOf(links, { alone = [], leaves = [], mains = [] } = {}) {
 
 const SYSTEM = { system: "meshtastic" };
 /** Who is cut off, what if the gateway fails, who hears nobody, and who should relay. */
-const answersTo = (...given) => meshAnswers(waysOf(...given), SYSTEM).map(({ answer }) => answer);
+const answersTo = (...given) => buildTopologyAnswers(waysOf(...given), SYSTEM).map(({ answer }) => answer);
 
 describe("answers from the graph of a mesh", () => {
   it("name who cuts off most, and whom", () => {
@@ -64,7 +64,7 @@ describe("answers from the graph of a mesh", () => {
 
   it("say what is lost with the gateway, and less where it is a guess", () => {
     const ways = waysOf(["roof-tower", "tower-mill", "roof-school"]);
-    const lossOf = (isGatewayGuessed) => meshAnswers(ways, { ...SYSTEM, isGatewayGuessed })[1];
+    const lossOf = (isGatewayGuessed) => buildTopologyAnswers(ways, { ...SYSTEM, isGatewayGuessed })[1];
     expect(lossOf(false)).toEqual({
       question: "And if roof itself fails?",
       answer: "No readings arrive until it is back. 1 node loses the others (school).",
@@ -74,21 +74,21 @@ describe("answers from the graph of a mesh", () => {
 
   it("count each of several gateways among those that may fail", () => {
     const ways = { ...waysOf(["roof-tower", "tower-mill", "roof-school"]), gateways: [0, 1] };
-    expect(meshAnswers(ways, SYSTEM)[0].answer).toBe(
+    expect(buildTopologyAnswers(ways, SYSTEM)[0].answer).toBe(
       "Without roof, 1 node is cut off from roof and tower (school); without tower, 1 node (mill).",
     );
   });
 
   it("tell all names, or as many as are asked for", () => {
     const ways = waysOf(["roof-tower", "tower-a", "tower-b", "tower-c", "tower-d"]);
-    expect(meshAnswers(ways, SYSTEM)[0].answer).toContain("(a, b, c and d)");
-    expect(meshAnswers(ways, { ...SYSTEM, most: 2 })[0].answer).toContain("(a, b and 2 more)");
+    expect(buildTopologyAnswers(ways, SYSTEM)[0].answer).toContain("(a, b, c and d)");
+    expect(buildTopologyAnswers(ways, { ...SYSTEM, most: 2 })[0].answer).toContain("(a, b and 2 more)");
   });
 
   it("say who is cut off with another preset where that differs", () => {
     const ring = waysOf(["roof-tower", "tower-mill", "mill-roof"]);
     const line = waysOf(["roof-tower", "tower-mill"]);
-    expect(cutOffWith("ShortFast", ring, ring)).toEqual([]);
-    expect(cutOffWith("ShortFast", line, ring)[0].answer).toBe("Without tower, 1 node is cut off from roof (mill).");
+    expect(cutOffAnswerForPreset("ShortFast", ring, ring)).toEqual([]);
+    expect(cutOffAnswerForPreset("ShortFast", line, ring)[0].answer).toBe("Without tower, 1 node is cut off from roof (mill).");
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { simulatedAnswers } from "../../../src/library/mesh/simulated-answers.ts";
+import { answerFromSimulation } from "../../../src/library/mesh/simulated-answers.ts";
 
 /** An arm whose worlds have these shares of readings delivered. */
 function arm(protocol, preset, shares, { load = 0.1, events = 10, missed = 0, lives } = {}) {
@@ -11,7 +11,7 @@ function arm(protocol, preset, shares, { load = 0.1, events = 10, missed = 0, li
 }
 
 const answerTo = (question, arms) =>
-  simulatedAnswers({ arms }).find((one) => one.question.startsWith(question))?.answer;
+  answerFromSimulation({ arms }).find((one) => one.question.startsWith(question))?.answer;
 
 describe("answers from simulated worlds", () => {
   it("name the preset that brings most in each world", () => {
@@ -106,7 +106,7 @@ describe("answers from simulated worlds", () => {
 
   it("say whether one ROUTER helps", () => {
     const arms = (...shares) => [arm("by-the-clock", "LongFast", [0.5, 0.6]), arm("one-router", "LongFast", shares)];
-    const router = (...shares) => simulatedAnswers({ arms: arms(...shares) }, "tower")[1];
+    const router = (...shares) => answerFromSimulation({ arms: arms(...shares) }, "tower")[1];
     expect(router(0.9, 0.92)).toMatchObject({ question: "Does it help if tower is a ROUTER?" });
     expect(router(0.9, 0.92).answer).toMatch(/^Yes: 91 %.* 55 % as it is now/u);
     expect(router(0.3, 0.4).answer).toMatch(/^No: 35 %/u);

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { weakAnswers } from "../../../src/library/mesh/node-by-node.ts";
+import { lowPdrAnswers } from "../../../src/library/mesh/node-by-node.ts";
 
 it("names the nodes whose readings mostly get lost, the worst first", () => {
   const arriving = new Map([
@@ -7,6 +7,6 @@ it("names the nodes whose readings mostly get lost, the worst first", () => {
     ["mill", 0.22],
     ["hut", 0.34],
   ]);
-  expect(weakAnswers(arriving)[0].answer).toMatch(/^Those of 2 nodes, .*: mill 22 % and hut 34 %\.$/);
-  expect(weakAnswers(new Map([["roof", 0.98]]))).toEqual([]);
+  expect(lowPdrAnswers(arriving)[0].answer).toMatch(/^Those of 2 nodes, .*: mill 22 % and hut 34 %\.$/);
+  expect(lowPdrAnswers(new Map([["roof", 0.98]]))).toEqual([]);
 });

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { OWN_FAMILIES } from "../../../sim/protocol/own/kind.ts";
+import { CUSTOM_FAMILIES } from "../../../sim/protocol/own/kind.ts";
 import { loadScenario, run } from "../../../src/index.ts";
 import { calledIn } from "../../cli/call.ts";
 import { resonance } from "../../cli/launch.ts";
@@ -10,7 +10,7 @@ import { read, root } from "../../house/project.ts";
 import { projects } from "./project.ts";
 
 const project = projects();
-const FAMILIES = OWN_FAMILIES.filter((family) => family !== "protocol");
+const FAMILIES = CUSTOM_FAMILIES.filter((family) => family !== "protocol");
 
 function replaced(text: string, passage: string, instead: string): string {
   if (!text.includes(passage)) throw new Error(`the example has no ${passage}`);

@@ -2,7 +2,7 @@ import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, wri
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadScenario, run, sweep } from "../../../src/index.ts";
-import { readCode } from "../../../src/library/own-module/code.ts";
+import { scanModule } from "../../../src/library/own-module/code.ts";
 import { defineProtocol } from "../../../src/protocol.ts";
 import { calledIn } from "../../cli/call.ts";
 import { resonance } from "../../cli/launch.ts";
@@ -115,7 +115,7 @@ describe("a sweep with a protocol of one's own", () => {
         "node_modules/.x": "",
       });
       symlinkSync(join(folder, "linked"), join(folder, "node_modules/linked"), "junction");
-      return readCode(join(folder, "gossip.ts")).sha256;
+      return scanModule(join(folder, "gossip.ts")).sha256;
     };
     expect(hashWith("1")).not.toBe(hashWith("3"));
   });
@@ -124,7 +124,7 @@ describe("a sweep with a protocol of one's own", () => {
     const hashWith = (version: string) => {
       const files = { "gossip.ts": 'import "left";', "node_modules/left/index.js": "" };
       const folder = project({ ...files, "node_modules/left/package.json": JSON.stringify({ name: "left", version }) });
-      return readCode(join(folder, "gossip.ts")).sha256;
+      return scanModule(join(folder, "gossip.ts")).sha256;
     };
     expect(hashWith("1.0.0")).toBe(hashWith("1.0.0"));
     expect(hashWith("1.0.0")).not.toBe(hashWith("1.0.1"));

@@ -1,10 +1,10 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { sha256Of } from "../../../src/experiment/store/sha256.ts";
+import { sha256Hex } from "../../../src/experiment/store/sha256.ts";
 import { openLog } from "../../../src/library/open-log.ts";
-import { packedText } from "../../../src/library/packed/packed-text.ts";
-import { checkScenario, readNamed } from "../../../src/library/scenario-file.ts";
+import { readPackedTextSync } from "../../../src/library/packed/packed-text.ts";
+import { checkScenario, readInputFile } from "../../../src/library/scenario-file.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { archive, gzip, workbook } from "../../files/packed/support.ts";
 
@@ -32,18 +32,18 @@ describe("a packed file", () => {
     const bytes = gzip(new TextEncoder().encode(LOG));
     const path = write("log.csv.gz", bytes);
     expect(openLog(path).slice(0, 1e6)).toBe(LOG);
-    expect(readNamed(path)).toEqual({ text: LOG, sha256: sha256Of(bytes) });
-    expect(packedText(write("plain.csv", Buffer.from(LOG)))).toBeUndefined();
+    expect(readInputFile(path)).toEqual({ text: LOG, sha256: sha256Hex(bytes) });
+    expect(readPackedTextSync(write("plain.csv", Buffer.from(LOG)))).toBeUndefined();
   });
 
   it("has tables that are told apart, by name and by content", () => {
     const path = write("two #1.xlsx", workbook({ May: TABLE, June: TABLE.slice(0, 30) }));
     expect(openLog(`${path}#May`).slice(0, 1e6)).toBe(LOG);
-    const [may, june] = [packedText(`${path}#May`), packedText(`${path}#June`)];
+    const [may, june] = [readPackedTextSync(`${path}#May`), readPackedTextSync(`${path}#June`)];
     expect(may!.sha256).not.toBe(june!.sha256);
     expect(() => openLog(path)).toThrow(/two #1\.xlsx holds 2 sheets with tables: there are May, June/);
-    expect(readNamed(path)).toEqual({ reason: expect.stringContaining("there are May, June") });
-    expect(readNamed(`${path}.none#May`)).toEqual({ reason: "no such file or directory" });
+    expect(readInputFile(path)).toEqual({ reason: expect.stringContaining("there are May, June") });
+    expect(readInputFile(`${path}.none#May`)).toEqual({ reason: "no such file or directory" });
   });
 
   it("serves a scenario wherever that names a file", () => {

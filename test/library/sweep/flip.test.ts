@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { codeIdentity } from "../../../src/bundle/code-identity.ts";
-import { planOf } from "../../../src/library/sweep/plan.ts";
-import { storedStudy, sweep } from "../../../src/library/sweep/sweep.ts";
+import { planStudy } from "../../../src/library/sweep/plan.ts";
+import { loadStoredStudy, sweep } from "../../../src/library/sweep/sweep.ts";
 import { called } from "../../cli/call.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
@@ -50,21 +50,21 @@ describe("a sweep that looks for what turns its verdict", () => {
     const encoder = ranges.find(({ name }) => name === "encoder range");
     const rival = first.study.arms.find(({ protocol }) => protocol === "deadband").id;
     expect(encoder.steps.every((step) => step.arms.includes(rival))).toBe(true);
-    expect((await storedStudy(place)).flip).toEqual(first.study.flip);
+    expect((await loadStoredStudy(place)).flip).toEqual(first.study.flip);
     const { code: exit, stdout } = await called("sweep", file, "--flip", "--out", place, "--json");
     expect(exit).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({ flip: { comparisons: expect.any(Number) }, savings: [] });
   });
 
   it("refuses several circumstances, and leaves alone what is swept as a choice", () => {
-    expect(() => planOf(ask(["nodes.count=3,4"]))).toThrow(/nodes\.count.*--set nodes\.count=3/su);
-    const { flip, cellCount } = planOf(ask(["protocols.resonance.threshold=0.1,0.2"]));
+    expect(() => planStudy(ask(["nodes.count=3,4"]))).toThrow(/nodes\.count.*--set nodes\.count=3/su);
+    const { flip, cellCount } = planStudy(ask(["protocols.resonance.threshold=0.1,0.2"]));
     expect(cellCount).toBe(2 * flip.steps.length);
     expect(flip.planned.cells).toBe(2);
   });
 
   it("plans the same as before where it was not asked for", () => {
-    expect(planOf(ask([], false)).fingerprint).toBe(planOf({ ...ask(), flip: undefined }).fingerprint);
-    expect(planOf(ask([], false)).fingerprint).not.toBe(planOf(ask()).fingerprint);
+    expect(planStudy(ask([], false)).fingerprint).toBe(planStudy({ ...ask(), flip: undefined }).fingerprint);
+    expect(planStudy(ask([], false)).fingerprint).not.toBe(planStudy(ask()).fingerprint);
   });
 });

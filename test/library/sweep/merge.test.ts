@@ -4,13 +4,13 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { codeIdentity } from "../../../src/bundle/code-identity.ts";
-import { addResults } from "../../../src/experiment/sweep/merge.ts";
+import { mergeResults } from "../../../src/experiment/sweep/merge.ts";
 import { listResults } from "../../../src/experiment/sweep/result-list.ts";
 import { SweepStore } from "../../../src/experiment/sweep/store.ts";
-import { FORMS } from "../../../src/library/sweep/export/forms.ts";
-import { merge } from "../../../src/library/sweep/merge.ts";
-import { resultsIn } from "../../../src/library/sweep/stored-study.ts";
-import { storedStudy, sweep } from "../../../src/library/sweep/sweep.ts";
+import { EXPORT_FORMATS } from "../../../src/library/sweep/export/forms.ts";
+import { mergeShards } from "../../../src/library/sweep/merge.ts";
+import { openResults } from "../../../src/library/sweep/stored-study.ts";
+import { loadStoredStudy, sweep } from "../../../src/library/sweep/sweep.ts";
 import { called } from "../../cli/call.ts";
 import { madeCells, madeResult, madeSeeds, PLANNED } from "../../support/made-sweep.ts";
 import { sweepHere } from "../../support/threads-here.ts";
@@ -24,7 +24,7 @@ async function open() {
   store.statement("PRAGMA synchronous = OFF").run(); // no power fails here
   return store;
 }
-const listed = (store) => [...FORMS.csv(listResults(store))].join("");
+const listed = (store) => [...EXPORT_FORMATS.csv(listResults(store))].join("");
 
 describe("results of one key from several stores", () => {
   const cells = [...madeCells(2)];
@@ -41,7 +41,7 @@ describe("results of one key from several stores", () => {
         const result = madeResult(arms[0], seed, { [`metric${place}`]: 1 });
         const failed = { arm: arms[0].id, seed, tookS: 0, failure: `no ${results.length}` };
         const wrong = { ...result, digest: "f".repeat(16) };
-        store.keep(PLANNED.code, "1", [{ right: result, wrong, failed }[outcome]]);
+        store.saveResults(PLANNED.code, "1", [{ right: result, wrong, failed }[outcome]]);
       }
     });
     return store;
@@ -56,12 +56,12 @@ describe("results of one key from several stores", () => {
         for (const order of [stores, [...stores].reverse(), [...stores, ...stores]]) {
           const into = await open();
           into.plan(cells, PLANNED);
-          const differences = order.flatMap((store) => addResults(into, store));
+          const differences = order.flatMap((store) => mergeResults(into, store));
           outcomes.push([listed(into), new Set(differences.map(({ protocol, seed }) => `${protocol} ${seed}`)).size]);
           // Merged folders are merged again.
           const above = await open();
           above.plan(cells, PLANNED);
-          addResults(above, into);
+          mergeResults(above, into);
           expect(listed(above)).toBe(outcomes.at(-1)[0]);
           for (const one of [into, above]) one.close();
         }
@@ -98,7 +98,7 @@ describe("the shards of a sweep", () => {
   const code = codeIdentity();
 
   async function bytesIn(place) {
-    const store = await resultsIn(place);
+    const store = await openResults(place);
     const text = listed(store);
     store.close();
     return text;
@@ -125,12 +125,12 @@ protocols: { deadband: { delta: 10 Hz }, resonance: { threshold: 0.15 } }
   });
 
   it("are joined to what one run gives: its results, its study, its page", async () => {
-    const first = await merge(joined, [shards[2], shards[0]]);
+    const first = await mergeShards(joined, [shards[2], shards[0]]);
     expect(first.counts.done).toBeLessThan(18);
-    const { differences, counts } = await merge(joined, [shards[1], joined]);
+    const { differences, counts } = await mergeShards(joined, [shards[1], joined]);
     expect([differences, counts.done]).toEqual([[], 18]);
     expect(await bytesIn(joined)).toBe(await bytesIn(whole));
-    expect(await storedStudy(joined)).toEqual(await storedStudy(whole));
+    expect(await loadStoredStudy(joined)).toEqual(await loadStoredStudy(whole));
     const again = await called("merge", joined, ...shards);
     expect(again).toMatchObject({ code: 0, stdout: expect.stringMatching(/^small: .*3 seeds/) });
     expect(await bytesIn(joined)).toBe(await bytesIn(whole));
@@ -157,7 +157,7 @@ protocols: { deadband: { delta: 10 Hz }, resonance: { threshold: 0.15 } }
     const out = join(folder, "disputed");
     const ended = await called("merge", out, shards[0], wrong);
     expect(ended).toMatchObject({ code: 1, stderr: expect.stringContaining(`in ${wrong}: `) });
-    expect((await merge(out, [shards[0]])).differences).toHaveLength(1);
+    expect((await mergeShards(out, [shards[0]])).differences).toHaveLength(1);
     expect(await bytesIn(out)).toContain("Machines disagree");
     const { simulated } = await sweep(ask(), out, await code, { workers: 1 });
     expect(simulated).toBeGreaterThan(0);
@@ -169,7 +169,7 @@ protocols: { deadband: { delta: 10 Hz }, resonance: { threshold: 0.15 } }
     await sweep(ask(["nodes.count=2"]), other, await code, { workers: 1, shard: { part: 1, of: 3 } });
     cpSync(shards[1], older, { recursive: true });
     const store = await SweepStore.open(join(older, "results.sqlite"));
-    store.note("planned", store.about("planned").replace(await code, "0".repeat(32)));
+    store.note("planned", store.getMeta("planned").replace(await code, "0".repeat(32)));
     store.close();
     const begun = join(folder, "begun");
     cpSync(shards[1], begun, { recursive: true });
@@ -222,7 +222,7 @@ sweep: { sensor.file: [a.csv, b.csv] }
       /different content of b\.csv\. Give every machine the same/,
     );
     expect(existsSync(all)).toBe(false);
-    expect((await merge(all, [one, three])).differences).toEqual([]);
-    await expect(merge(all, [two])).rejects.toThrow("different content of b.csv");
+    expect((await mergeShards(all, [one, three])).differences).toEqual([]);
+    await expect(mergeShards(all, [two])).rejects.toThrow("different content of b.csv");
   });
 });

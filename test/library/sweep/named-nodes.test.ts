@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { planOf } from "../../../src/library/sweep/plan.ts";
+import { planStudy } from "../../../src/library/sweep/plan.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 
 const temporary = temporaryFolder();
@@ -27,7 +27,7 @@ protocols: { meshtastic: { report: { interval: 15 min } } }
 `,
   );
   const planned = (routers: string) =>
-    planOf({ file, seed: undefined, set: [`protocols.meshtastic.roles.router=${routers}`], seeds: 2 });
+    planStudy({ file, seed: undefined, set: [`protocols.meshtastic.roles.router=${routers}`], seeds: 2 });
   expect(planned("[tower],[hill]").cellCount).toBe(2);
   expect(() => planned("[tower],[towre]")).toThrow(/no node "towre".* Did you mean tower\?/);
 });

@@ -5,12 +5,12 @@ import { parse } from "csv-parse/sync";
 import fc from "fast-check";
 import { parquetReadObjects } from "hyparquet";
 import { afterAll, describe, expect, it } from "vitest";
-import { jsonDocument } from "../../../src/experiment/store/result-json.ts";
+import { formatJsonDocument } from "../../../src/experiment/store/result-json.ts";
 import { readStudy } from "../../../src/experiment/sweep/read-study.ts";
 import { listResults } from "../../../src/experiment/sweep/result-list.ts";
 import { SweepStore } from "../../../src/experiment/sweep/store.ts";
-import { FORMS } from "../../../src/library/sweep/export/forms.ts";
-import { resultsIn } from "../../../src/library/sweep/stored-study.ts";
+import { EXPORT_FORMATS } from "../../../src/library/sweep/export/forms.ts";
+import { openResults } from "../../../src/library/sweep/stored-study.ts";
 import { called } from "../../cli/call.ts";
 import { mqttMetrics, sample } from "../../reports/sample.ts";
 import { madeCells, madeResult, madeSeeds, madeStore, PLANNED } from "../../support/made-sweep.ts";
@@ -21,7 +21,7 @@ let files = 0;
 const place = () => join(folder, `${++files}.sqlite`);
 
 const exported = (store, form, isDistinct = false) =>
-  Buffer.concat([...FORMS[form](listResults(store, isDistinct))].map((piece) => Buffer.from(piece)));
+  Buffer.concat([...EXPORT_FORMATS[form](listResults(store, isDistinct))].map((piece) => Buffer.from(piece)));
 const rowsOf = (store) => JSON.parse(exported(store, "json").toString());
 const tableOf = (store) => parse(exported(store, "csv"), { columns: true });
 
@@ -37,7 +37,7 @@ describe("the list of a sweep's results", () => {
   it("is the same, byte for byte, in whatever order and pieces results arrived", async () => {
     const seeds = madeSeeds(11);
     const whole = await madeStore(place(), madeCells(3), seeds, mqttMetrics);
-    const expected = Object.keys(FORMS).map((form) => exported(whole, form).toString("latin1"));
+    const expected = Object.keys(EXPORT_FORMATS).map((form) => exported(whole, form).toString("latin1"));
     whole.close();
     await fc.assert(
       fc.asyncProperty(fc.infiniteStream(fc.nat(1000)), fc.integer({ min: 1, max: 7 }), async (order, piece) => {
@@ -51,14 +51,14 @@ describe("the list of a sweep's results", () => {
         all.sort(([a], [b]) => a - b);
         for (let i = 0; i < all.length; i += piece) {
           const results = all.slice(i, i + piece).map(([, result]) => result);
-          store.keep(
+          store.saveResults(
             PLANNED.code,
             "1",
             results.map(({ arm, seed }) => ({ arm, seed, tookS: 1, failure: "no" })),
           );
-          store.keep(PLANNED.code, "1", results);
+          store.saveResults(PLANNED.code, "1", results);
         }
-        expect(Object.keys(FORMS).map((form) => exported(store, form).toString("latin1"))).toEqual(expected);
+        expect(Object.keys(EXPORT_FORMATS).map((form) => exported(store, form).toString("latin1"))).toEqual(expected);
         store.close();
       }),
       { numRuns: 10 },
@@ -126,7 +126,7 @@ describe("the list of a sweep's results", () => {
     const { arms } = JSON.parse(JSON.stringify(readStudy(store, header)));
     expect(arms[0].worlds[0].lifeDays).toEqual({ ...endless, firstDead: null, tenthDead: null, median: null });
     const run = { ...sample, protocols: { mqtt: { ...sample.protocols.mqtt, metrics: { lifeDays: endless } } } };
-    expect(JSON.parse(jsonDocument(run)).protocols.mqtt.metrics.lifeDays).toEqual(arms[0].worlds[0].lifeDays);
+    expect(JSON.parse(formatJsonDocument(run)).protocols.mqtt.metrics.lifeDays).toEqual(arms[0].worlds[0].lifeDays);
     const unknown = await madeStore(place(), madeCells(1, ["mqtt"]), ["s"], { lifeDays: null });
     expect([rowsOf(unknown)[0]["lifeDays.firstDead"], rowsOf(unknown)[0]["lifeDays.projected"]]).toEqual([null, null]);
     expect(tableOf(unknown)[0]["lifeDays.firstDead"]).toBe("");
@@ -136,9 +136,9 @@ describe("the list of a sweep's results", () => {
   it("counts what did not happen as 0, and leaves empty what is undefined", async () => {
     const store = await madeStore(place(), madeCells(1, ["mqtt"]), ["s"], { losses: {}, latencyS: null });
     const [{ id }] = [...store.missing(PLANNED.code, ["t", "u"], 9)][0].arms;
-    const keep = (seed, metrics) => store.keep(PLANNED.code, "1", [madeResult({ id, entry: "" }, seed, metrics)]);
+    const keep = (seed, metrics) => store.saveResults(PLANNED.code, "1", [madeResult({ id, entry: "" }, seed, metrics)]);
     keep("t", { losses: { collision: 7 }, latencyS: { count: 1 } });
-    store.keep(PLANNED.code, "1", [{ arm: id, seed: "u", tookS: 0, failure: "it broke" }]);
+    store.saveResults(PLANNED.code, "1", [{ arm: id, seed: "u", tookS: 0, failure: "it broke" }]);
     const shown = rowsOf(store).map((row) => [row["losses.collision"], row["latencyS.count"], row.failure]);
     expect(shown).toEqual([
       [0, null, null],
@@ -203,7 +203,7 @@ describe("resonance results", () => {
     expect(await called("results", place, "--out", file)).toMatchObject({ code: 0, stdout: "" });
     expect(readFileSync(file).equals(parquet)).toBe(true);
     expect(readdirSync(join(place, "new"))).toEqual(["all.parquet"]);
-    const store2 = await resultsIn(place);
+    const store2 = await openResults(place);
     expect(rowsOf(store2)).toHaveLength(8);
     store2.close();
   });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { silencePairsIn } from "../../../src/library/sweep/header.ts";
+import { findSuppressionPairs } from "../../../src/library/sweep/header.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const pairsIn = (protocols: string) =>
-  silencePairsIn(
+  findSuppressionPairs(
     scenarioOf(`
 title: pairs
 seed: "1"

@@ -7,9 +7,9 @@ import { listResults } from "../../../src/experiment/sweep/result-list.ts";
 import { SweepStore } from "../../../src/experiment/sweep/store.ts";
 import { loadScenario } from "../../../src/library/load-scenario.ts";
 import { run } from "../../../src/library/run.ts";
-import { merge } from "../../../src/library/sweep/merge.ts";
+import { mergeShards } from "../../../src/library/sweep/merge.ts";
 import { IdleThreads } from "../../../src/library/sweep/pool.ts";
-import { SweepStoreError, storedStudy, sweep } from "../../../src/library/sweep/sweep.ts";
+import { SweepStoreError, loadStoredStudy, sweep } from "../../../src/library/sweep/sweep.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-sweep-"));
@@ -97,8 +97,8 @@ describe("a sweep", () => {
       const [one, three] = [await dropping("dropped-1", () => true, 1), await dropping("dropped-3", () => true, 3)];
       expect(worldsOf(one.study)).toEqual({ "send-all": 2, deadband: seeds, resonance: seeds });
       expect(three.study.arms).toEqual(one.study.arms);
-      expect(await storedStudy(join(folder, "dropped-3"))).toMatchObject({ arms: one.study.arms });
-      expect((await storedStudy(join(folder, "dropped-3"))).missing).toBeUndefined();
+      expect(await loadStoredStudy(join(folder, "dropped-3"))).toMatchObject({ arms: one.study.arms });
+      expect((await loadStoredStudy(join(folder, "dropped-3"))).missing).toBeUndefined();
     });
 
     it("lists just the results that the study holds, also where there are more", async () => {
@@ -130,7 +130,7 @@ describe("a sweep", () => {
       workers: 1,
       isEnough: (study) => asked.push(study.seeds.length) === seeds,
       onProgress: ({ simulationsDone }) => {
-        if (simulationsDone > 0 && added.length === 0) added.push(merge(place, [other]));
+        if (simulationsDone > 0 && added.length === 0) added.push(mergeShards(place, [other]));
       },
     });
     await added[0];
@@ -216,7 +216,7 @@ sweep: { sensor.file: [a.csv, b.csv] }
     const store = await SweepStore.open(join(place, "results.sqlite"));
     store.statement("UPDATE results SET sum = sum + 1 WHERE id = 2").run();
     store.close();
-    await expect(storedStudy(place)).rejects.toThrow("Run the same sweep again");
+    await expect(loadStoredStudy(place)).rejects.toThrow("Run the same sweep again");
     const said = [];
     const mended = await sweep(ask([], 2), place, code, { workers: 1, onNotes: (notes) => said.push(...notes) });
     expect([mended.simulated, said.join()]).toEqual([1, expect.stringContaining("damaged")]);
@@ -260,7 +260,7 @@ describe("the threads of a sweep", () => {
       const { study } = await sweep(ask([], 9), place, code, { workers, threads, isEnough });
       expect([asked, study.seeds.length]).toEqual([[1, 2, 3], 3]);
       expect(study.arms.every(({ worlds }) => worlds.every((one) => one !== undefined))).toBe(true);
-      expect((await storedStudy(place)).arms).toEqual(study.arms);
+      expect((await loadStoredStudy(place)).arms).toEqual(study.arms);
     }
   });
 });

@@ -1,20 +1,20 @@
 /** A page from disk that asks "what if?", under the policy that reports have. */
 import { resolve } from "node:path";
 import { rolldown } from "rolldown";
-import { policyFor } from "../../../reports/page/policy.ts";
+import { buildContentSecurityPolicy } from "../../../reports/page/policy.ts";
 import { STYLE } from "../../../reports/page/style.ts";
-import { settingsShown } from "../../../src/live/engine/settings.ts";
-import type { Asked } from "../../../src/live/messages.ts";
+import { listAdjustableSettings } from "../../../src/live/engine/settings.ts";
+import type { RunSpec } from "../../../src/live/messages.ts";
 
 /** Its HTML. @param worldMs how long the made-up engine takes for a world */
-export async function askPage(asked: Asked, worldMs: number): Promise<string> {
+export async function askPage(asked: RunSpec, worldMs: number): Promise<string> {
   const made = await rolldown({ input: resolve(import.meta.dirname, "./trial.ts"), platform: "browser" });
   const { output } = await made.generate({ format: "iife", minify: true });
   await made.close();
   const script = output[0].code;
-  const data = JSON.stringify({ asked, settings: settingsShown(asked), worldMs }).replaceAll("<", "\\u003c");
+  const data = JSON.stringify({ asked, settings: listAdjustableSettings(asked), worldMs }).replaceAll("<", "\\u003c");
   return `<!doctype html><html lang="en"><head><meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${policyFor([script], [STYLE])}">
+<meta http-equiv="Content-Security-Policy" content="${buildContentSecurityPolicy([script], [STYLE])}">
 <meta name="viewport" content="width=device-width, initial-scale=1"><title>What if?</title><style>${STYLE}</style></head>
 <body><main><h1>What if?</h1><div id="ask"></div></main>
 <script type="application/json" id="scenario">${data}</script><script>${script}</script></body></html>`;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { linkTo } from "../../../src/live/ask/link.ts";
+import { encodeShareLink } from "../../../src/live/ask/link.ts";
 import { chromiumPath, launch } from "../../reports/page/browser.ts";
 import { askPage } from "./ask-page.ts";
 
@@ -120,7 +120,7 @@ describe.skipIf(!found)(found ? "what if?, in Chromium" : "what if? (skipped: no
 
   test("a link's scenario is shown as text, and simulated only if somebody says so", async () => {
     const own = 'title: "<img src=x onerror=alert(1)>"\nnodes: { count: 5 }';
-    const page = await opened(await linkTo({ scenario: own, set: ["nodes.count=7"] }));
+    const page = await opened(await encodeShareLink({ scenario: own, set: ["nodes.count=7"] }));
     await page.getByText("Nothing has been simulated yet.").waitFor();
     expect(await page.locator("pre").textContent()).toBe(own);
     expect(await page.getByText("nodes.count=7").isVisible()).toBe(false);

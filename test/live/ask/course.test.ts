@@ -1,43 +1,43 @@
 import { describe, expect, test } from "vitest";
 import {
-  awaiting,
-  BEGUN,
+  placeholderRows,
+  INITIAL_PROGRESS,
   compared,
-  comparisonBasis,
-  further,
-  latest,
-  matched,
-  sureness,
+  formatComparisonBasis,
+  applyResponse,
+  latestUpdate,
+  matchUpdatesBySeeds,
+  formatCertainty,
 } from "../../../src/live/ask/course.ts";
-import type { Answer } from "../../../src/live/messages.ts";
+import type { EngineResponse } from "../../../src/live/messages.ts";
 import { madeUpJudged } from "./made-up.ts";
 
-const judged = (worlds: number): Answer => ({ id: 1, kind: "judged", ...madeUpJudged({ scenario: "" }, worlds) });
-const courseOf = (...answers: readonly Answer[]) => answers.reduce(further, BEGUN);
+const judged = (worlds: number): EngineResponse => ({ id: 1, kind: "judged", ...madeUpJudged({ scenario: "" }, worlds) });
+const courseOf = (...answers: readonly EngineResponse[]) => answers.reduce(applyResponse, INITIAL_PROGRESS);
 
 describe("an answer", () => {
   test("says how sure it is", () => {
-    expect(sureness(BEGUN)).toBe("Simulating …");
-    expect(sureness(courseOf(judged(0)))).toMatch(/^A rough answer/);
-    expect(sureness(courseOf(judged(1)))).toBe("Not certain yet, after 1 simulation.");
-    expect(sureness(courseOf(judged(6)))).toBe("Certain after 6 simulations.");
-    expect(sureness(courseOf(judged(5), { id: 1, kind: "done" }))).toBe("Still not certain after 5 simulations.");
-    expect(sureness(courseOf({ id: 1, kind: "done" }))).toBe("There is no answer.");
+    expect(formatCertainty(INITIAL_PROGRESS)).toBe("Simulating …");
+    expect(formatCertainty(courseOf(judged(0)))).toMatch(/^A rough answer/);
+    expect(formatCertainty(courseOf(judged(1)))).toBe("Not certain yet, after 1 simulation.");
+    expect(formatCertainty(courseOf(judged(6)))).toBe("Certain after 6 simulations.");
+    expect(formatCertainty(courseOf(judged(5), { id: 1, kind: "done" }))).toBe("Still not certain after 5 simulations.");
+    expect(formatCertainty(courseOf({ id: 1, kind: "done" }))).toBe("There is no answer.");
   });
 
   test("compared with the old one is not called certain: verdicts are so of protocols only", () => {
-    expect(comparisonBasis(madeUpJudged({ scenario: "" }, 6))).toBe("Compared over 6 simulations of 24 h each.");
-    expect(comparisonBasis(madeUpJudged({ scenario: "" }, 0))).toMatch(/^A rough answer: only the first 24 h are/);
+    expect(formatComparisonBasis(madeUpJudged({ scenario: "" }, 6))).toBe("Compared over 6 simulations of 24 h each.");
+    expect(formatComparisonBasis(madeUpJudged({ scenario: "" }, 0))).toMatch(/^A rough answer: only the first 24 h are/);
   });
 
   test("grows surer, and no less sure where it is asked for again", () => {
-    expect(latest(courseOf(judged(0), judged(1), judged(2), judged(0)))?.worlds).toBe(2);
+    expect(latestUpdate(courseOf(judged(0), judged(1), judged(2), judged(0)))?.worlds).toBe(2);
   });
 
   test("is compared with one that rests on the same worlds", () => {
     const [now, before] = [courseOf(judged(0), judged(1)), courseOf(judged(0), judged(1), judged(2))];
-    expect(matched(now, before)).toMatchObject({ now: { worlds: 1 }, before: { worlds: 1 } });
-    expect(matched(courseOf(judged(0)), courseOf(judged(1)))).toBeUndefined();
+    expect(matchUpdatesBySeeds(now, before)).toMatchObject({ now: { worlds: 1 }, before: { worlds: 1 } });
+    expect(matchUpdatesBySeeds(courseOf(judged(0)), courseOf(judged(1)))).toBeUndefined();
   });
 
   test("that is refused says why, without places in files that a page does not have", () => {
@@ -79,7 +79,7 @@ describe("an answer", () => {
 
   test("that has no world yet leaves the old one in sight", () => {
     const before = madeUpJudged({ scenario: "" }, 1);
-    const [first] = awaiting(before);
+    const [first] = placeholderRows(before);
     expect(first).toEqual({
       label: before.rows[0]!.label,
       cost: { now: "…", before: before.rows[0]!.amount },

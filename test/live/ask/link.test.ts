@@ -1,7 +1,7 @@
 import { deflateRawSync } from "node:zlib";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { askedIn, bringsScenario, linkTo, tooMuch } from "../../../src/live/ask/link.ts";
+import { decodeShareLink, isShareLink, encodeShareLink, checkLinkLimits } from "../../../src/live/ask/link.ts";
 
 const packed = (text: string) => `#ask=${deflateRawSync(text).toString("base64url")}`;
 
@@ -10,18 +10,18 @@ describe("links", () => {
     const text = fc.string({ unit: "grapheme" });
     await fc.assert(
       fc.asyncProperty(text, fc.array(text), text, async (scenario, set, seed) => {
-        const link = (await linkTo({ scenario, set, seed }))!;
+        const link = (await encodeShareLink({ scenario, set, seed }))!;
         expect(link).toMatch(/^#ask=[\w-]+$/);
-        expect(bringsScenario(link)).toBe(true);
-        expect(await askedIn(link)).toEqual({ scenario, set, seed });
+        expect(isShareLink(link)).toBe(true);
+        expect(await decodeShareLink(link)).toEqual({ scenario, set, seed });
       }),
       { numRuns: 10 },
     );
   });
 
   test("do not carry logs, nor scenarios without end", async () => {
-    expect(await linkTo({ scenario: "", files: { "log.csv": "private" } })).toBeUndefined();
-    expect(await linkTo({ scenario: "x".repeat(300_000) })).toBeUndefined();
+    expect(await encodeShareLink({ scenario: "", files: { "log.csv": "private" } })).toBeUndefined();
+    expect(await encodeShareLink({ scenario: "x".repeat(300_000) })).toBeUndefined();
   });
 
   test.each([
@@ -35,14 +35,14 @@ describe("links", () => {
     ["short, and unfolds to 5 MB", packed(JSON.stringify({ scenario: " ".repeat(5e6), set: [] }).slice(0, 5e6))],
     ["long", packed(JSON.stringify({ scenario: "", set: [] })) + "A".repeat(40_000)],
   ])("that are damaged are refused: %s", async (_, link) => {
-    expect(await askedIn(link)).toBeUndefined();
+    expect(await decodeShareLink(link)).toBeUndefined();
   });
 
   test("may ask for so much and no more", () => {
     const usual = { title: "", settings: [], command: "", nodes: 50, durationUs: 7_200_000_000 };
-    expect(tooMuch(usual)).toBeUndefined();
-    expect(tooMuch({ ...usual, nodes: null, durationUs: null })).toBeUndefined();
-    expect(tooMuch({ ...usual, nodes: 2001 })).toMatch(/2001 sensors/);
-    expect(tooMuch({ ...usual, durationUs: 40 * 86_400_000_000 })).toMatch(/40 days/);
+    expect(checkLinkLimits(usual)).toBeUndefined();
+    expect(checkLinkLimits({ ...usual, nodes: null, durationUs: null })).toBeUndefined();
+    expect(checkLinkLimits({ ...usual, nodes: 2001 })).toMatch(/2001 sensors/);
+    expect(checkLinkLimits({ ...usual, durationUs: 40 * 86_400_000_000 })).toMatch(/40 days/);
   });
 });

@@ -1,12 +1,12 @@
 /** A made-up engine that judges at once: batteries last longer the more changes there are, six worlds make it certain, and there is one battery. */
-import type { Answer, Asked, Engine, Judged, SettingsShown } from "../../../src/live/messages.ts";
+import type { EngineResponse, RunSpec, Engine, ComparisonUpdate, AdjustableSettings } from "../../../src/live/messages.ts";
 
 const PROTOCOLS = ["MQTT (compact)", "Raw UDP with deadband", "Resonance (tree)", "CoAP"];
 const CERTAIN = 6;
 const FIRST_DAYS = 400;
 const YEAR_DAYS = 365;
 
-export function madeUpJudged(asked: Asked, worlds: number): Judged {
+export function madeUpJudged(asked: RunSpec, worlds: number): ComparisonUpdate {
   const { set = [] } = asked;
   const rows = PROTOCOLS.map((label, i) => {
     const firstBatteryDays = FIRST_DAYS * (i + 1 + set.length / 2);
@@ -43,19 +43,19 @@ export function madeUpJudged(asked: Asked, worlds: number): Judged {
 
 export interface MadeUpEngine extends Engine {
   /** Questions that were neither answered nor ended. */
-  readonly open: Set<Asked>;
+  readonly open: Set<RunSpec>;
 }
 
 /** @param worldMs how long a world takes */
-export function madeUpEngine(settings: SettingsShown, worldMs: number): MadeUpEngine {
-  const open = new Set<Asked>();
+export function madeUpEngine(settings: AdjustableSettings, worldMs: number): MadeUpEngine {
+  const open = new Set<RunSpec>();
   let id = 0;
   return {
     open,
     ask: (wanted, onAnswer) => {
       const own = ++id;
       const { asked } = wanted;
-      const say = (answer: Omit<Answer, "id">) => onAnswer({ id: own, ...answer } as Answer);
+      const say = (answer: Omit<EngineResponse, "id">) => onAnswer({ id: own, ...answer } as EngineResponse);
       open.add(asked);
       const end = () => {
         clearInterval(timer);
@@ -67,10 +67,10 @@ export function madeUpEngine(settings: SettingsShown, worldMs: number): MadeUpEn
         if (asked.set?.some((one) => one.startsWith("battery"))) {
           clearInterval(timer);
           open.delete(asked);
-          return say({ kind: "refused", problems: ["No such battery."] } as Omit<Answer, "id">);
+          return say({ kind: "refused", problems: ["No such battery."] } as Omit<EngineResponse, "id">);
         }
-        if (wanted.kind === "settings") say({ kind: "settings", ...settings } as Omit<Answer, "id">);
-        else say({ kind: "judged", ...madeUpJudged(asked, ++worlds) } as Omit<Answer, "id">);
+        if (wanted.kind === "settings") say({ kind: "settings", ...settings } as Omit<EngineResponse, "id">);
+        else say({ kind: "judged", ...madeUpJudged(asked, ++worlds) } as Omit<EngineResponse, "id">);
         if (wanted.kind === "settings" || worlds === CERTAIN) end();
       }, worldMs);
       return end;

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { Questions } from "../../../src/live/ask/questions.ts";
-import type { Answer, Asked, Engine } from "../../../src/live/messages.ts";
+import { ComparisonScheduler } from "../../../src/live/ask/questions.ts";
+import type { EngineResponse, RunSpec, Engine } from "../../../src/live/messages.ts";
 import { madeUpJudged } from "./made-up.ts";
 
 /** An engine that answers when it is told to, and keeps what it was asked. */
 function slowEngine() {
   const asked: string[] = [];
-  const open = new Map<string, (answer: Answer) => void>();
-  const nameOf = ({ set = [] }: Asked) => set.join() || "own";
+  const open = new Map<string, (answer: EngineResponse) => void>();
+  const nameOf = ({ set = [] }: RunSpec) => set.join() || "own";
   const engine: Engine = {
     ask: (wanted, onAnswer) => {
       const name = nameOf(wanted.asked!);
@@ -19,7 +19,7 @@ function slowEngine() {
   const say = (name: string, answer: object) => {
     const hear = open.get(name)!;
     if ("kind" in answer && answer.kind === "done") open.delete(name);
-    hear({ id: 1, ...answer } as Answer);
+    hear({ id: 1, ...answer } as EngineResponse);
   };
   const judge = (name: string, worlds: number) =>
     say(name, { kind: "judged", ...madeUpJudged({ scenario: "" }, worlds) });
@@ -30,11 +30,11 @@ test("one question is asked at a time: what is moved, then what was, which is no
   const { engine, asked, open, say, judge } = slowEngine();
   const own = { scenario: "x" };
   const changed = { ...own, set: ["a=1"] };
-  const questions = new Questions(engine, () => {});
+  const questions = new ComparisonScheduler(engine, () => {});
 
-  questions.want(own);
+  questions.schedule(own);
   judge("own", 0);
-  questions.want(changed, own);
+  questions.schedule(changed, own);
   expect([...open.keys()]).toEqual(["a=1"]);
   judge("a=1", 0);
   judge("a=1", 1);
@@ -44,16 +44,16 @@ test("one question is asked at a time: what is moved, then what was, which is no
   say("own", { kind: "done" });
   expect(asked).toEqual(["own", "a=1", "own"]);
 
-  const again = new Questions(engine, () => {});
-  again.want(changed, own);
+  const again = new ComparisonScheduler(engine, () => {});
+  again.schedule(changed, own);
   expect(asked).toHaveLength(3);
-  expect(again.courseOf(own).isOver).toBe(true);
+  expect(again.progressFor(own).isOver).toBe(true);
 });
 
 test("both grow surer by turns", () => {
   const { engine, asked, judge } = slowEngine();
-  const questions = new Questions(engine, () => {});
-  questions.want({ scenario: "x", set: ["a=1"] }, { scenario: "x" });
+  const questions = new ComparisonScheduler(engine, () => {});
+  questions.schedule({ scenario: "x", set: ["a=1"] }, { scenario: "x" });
   judge("a=1", 0);
   judge("own", 0);
   expect(asked).toEqual(["a=1", "own", "a=1"]);
@@ -65,19 +65,19 @@ test("both grow surer by turns", () => {
 
 test("what has no first look is compared with one world of the other as soon as it has its own", () => {
   const { engine, asked, judge } = slowEngine();
-  const questions = new Questions(engine, () => {});
-  questions.want({ scenario: "x" });
+  const questions = new ComparisonScheduler(engine, () => {});
+  questions.schedule({ scenario: "x" });
   judge("own", 0);
-  questions.want({ scenario: "x", set: ["a=1"] }, { scenario: "x" });
+  questions.schedule({ scenario: "x", set: ["a=1"] }, { scenario: "x" });
   judge("a=1", 1);
   expect(asked).toEqual(["own", "a=1", "own"]);
 });
 
 test("logs of one name and length are told apart", () => {
   const { engine, asked, say } = slowEngine();
-  const questions = new Questions(engine, () => {});
-  questions.want({ scenario: "x", files: { "log.csv": "1" } });
+  const questions = new ComparisonScheduler(engine, () => {});
+  questions.schedule({ scenario: "x", files: { "log.csv": "1" } });
   say("own", { kind: "done" });
-  questions.want({ scenario: "x", files: { "log.csv": "2" } });
+  questions.schedule({ scenario: "x", files: { "log.csv": "2" } });
   expect(asked).toHaveLength(2);
 });

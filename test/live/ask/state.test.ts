@@ -1,28 +1,28 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import {
-  asItIs,
-  askedIn,
-  changesIn,
-  commandIn,
-  isThere,
+  baselineState,
+  toRunSpec,
+  listChanges,
+  toShellCommand,
+  isSettingVisible,
   moved,
-  restored,
-  unmoved,
+  restoreState,
+  baselineSpec,
   withFaults,
-  withPlaces,
+  withPositions,
 } from "../../../src/live/ask/state.ts";
-import { openAsked } from "../../../src/live/engine/asked.ts";
-import type { MovableSetting, SettingsShown } from "../../../src/live/messages.ts";
+import { openRunSpec } from "../../../src/live/engine/asked.ts";
+import type { AdjustableSetting, AdjustableSettings } from "../../../src/live/messages.ts";
 
 const step = (label: string, ...set: string[]) => ({ label, set, typed: set.map((one) => ` --set ${one}`).join("") });
-const relays: MovableSetting = {
+const relays: AdjustableSetting = {
   name: "nodes that relay",
   isOrdered: false,
   own: 1,
   steps: [step("on batteries", "nodes.mains=none"), step("on the mains")],
 };
-const polls: MovableSetting = {
+const polls: AdjustableSetting = {
   name: "listening interval",
   doing: "Polling",
   isOrdered: true,
@@ -30,83 +30,83 @@ const polls: MovableSetting = {
   steps: [step("every 10 s", "radio.leaves.pollInterval=10s"), step("every 20 s")],
   onlyWith: { setting: 0, step: 1 },
 };
-const shown: SettingsShown = {
+const shown: AdjustableSettings = {
   title: "x",
   settings: [relays, polls],
   command: "npx resonance run x",
   nodes: 5,
   durationUs: 1,
 };
-const own = asItIs({ scenario: "title: x", set: ["nodes.count=5"] }, shown);
+const own = baselineState({ scenario: "title: x", set: ["nodes.count=5"] }, shown);
 
 describe("what is moved", () => {
   test("begins as the scenario is", () => {
-    expect(changesIn(own)).toEqual([]);
-    expect(askedIn(own)).toBe(own.asked);
-    expect(commandIn(own)).toBe(shown.command);
+    expect(listChanges(own)).toEqual([]);
+    expect(toRunSpec(own)).toBe(own.asked);
+    expect(toShellCommand(own)).toBe(shown.command);
   });
 
   test("is added to what was set, and to the command", () => {
     const state = moved(own, 1, 0);
-    expect(changesIn(state)).toEqual([{ doing: "Polling", label: "every 10 s", before: "every 20 s" }]);
-    expect(askedIn(state).set).toEqual(["nodes.count=5", "radio.leaves.pollInterval=10s"]);
-    expect(commandIn(state)).toBe("npx resonance run x --set radio.leaves.pollInterval=10s");
+    expect(listChanges(state)).toEqual([{ doing: "Polling", label: "every 10 s", before: "every 20 s" }]);
+    expect(toRunSpec(state).set).toEqual(["nodes.count=5", "radio.leaves.pollInterval=10s"]);
+    expect(toShellCommand(state)).toBe("npx resonance run x --set radio.leaves.pollInterval=10s");
   });
 
   test("counts only while it is there, and comes back as it was left", () => {
     const without = moved(moved(own, 1, 0), 0, 0);
-    expect(isThere(without, 1)).toBe(false);
-    expect(askedIn(without).set).toEqual(["nodes.count=5", "nodes.mains=none"]);
-    expect(askedIn(moved(without, 0, 1))).toEqual(askedIn(moved(own, 1, 0)));
+    expect(isSettingVisible(without, 1)).toBe(false);
+    expect(toRunSpec(without).set).toEqual(["nodes.count=5", "nodes.mains=none"]);
+    expect(toRunSpec(moved(without, 0, 1))).toEqual(toRunSpec(moved(own, 1, 0)));
   });
 
   test("sets first what others depend on, wherever that stands", () => {
     const listens = { ...polls, onlyWith: { setting: 1, step: 0 } };
-    const state = moved(moved(asItIs({ scenario: "" }, { ...shown, settings: [listens, relays] }), 1, 0), 0, 0);
-    expect(askedIn(state).set).toEqual(["nodes.mains=none", "radio.leaves.pollInterval=10s"]);
+    const state = moved(moved(baselineState({ scenario: "" }, { ...shown, settings: [listens, relays] }), 1, 0), 0, 0);
+    expect(toRunSpec(state).set).toEqual(["nodes.mains=none", "radio.leaves.pollInterval=10s"]);
   });
 
   test("is moved again for whom a link brings it", () => {
     const sent = moved(own, 1, 0);
-    const asked = askedIn(sent);
-    expect(unmoved(asked)).toEqual(own.asked);
-    expect(restored(own, asked)).toEqual(sent);
-    expect(restored(own, own.asked)).toEqual(own);
-    const placed = withPlaces(sent, [
+    const asked = toRunSpec(sent);
+    expect(baselineSpec(asked)).toEqual(own.asked);
+    expect(restoreState(own, asked)).toEqual(sent);
+    expect(restoreState(own, own.asked)).toEqual(own);
+    const placed = withPositions(sent, [
       { role: "leaf", x: 0, y: 0 },
       { role: "gateway", x: 5, y: 5 },
     ]);
-    const again = restored(own, askedIn(placed));
-    expect(askedIn(again)).toEqual(askedIn(placed));
-    expect(changesIn(again)).toEqual(changesIn(placed));
+    const again = restoreState(own, toRunSpec(placed));
+    expect(toRunSpec(again)).toEqual(toRunSpec(placed));
+    expect(listChanges(again)).toEqual(listChanges(placed));
   });
 
   test("is said, and quoted for shells, whatever a link brings", () => {
-    const state = restored(own, { scenario: "title: x", set: ["nodes.count=5", "title=';ls'"], moved: 1 });
-    expect(changesIn(state)).toEqual([{ doing: "with", label: "title=';ls'" }]);
-    expect(commandIn(state)).toBe(`${shown.command} --set 'title='\\'';ls'\\'''`);
+    const state = restoreState(own, { scenario: "title: x", set: ["nodes.count=5", "title=';ls'"], moved: 1 });
+    expect(listChanges(state)).toEqual([{ doing: "with", label: "title=';ls'" }]);
+    expect(toShellCommand(state)).toBe(`${shown.command} --set 'title='\\'';ls'\\'''`);
   });
 
   test("may be what is broken, and taken back", () => {
     const fault = { kind: "down", who: ["gateway"], at: "1.5 s", for: "1 h" };
     const state = withFaults(own, [fault], []);
     const set = 'faults=[{"kind":"down","who":["gateway"],"at":"1.5 s","for":"1 h"}]';
-    expect(askedIn(state)).toMatchObject({ set: ["nodes.count=5", set], moved: 1 });
-    expect(commandIn(state)).toBe(`${shown.command} --set '${set}'`);
-    expect(askedIn(restored(own, askedIn(state)))).toEqual(askedIn(state));
-    expect(changesIn(state)).toMatchObject([{ isPassing: true }]);
+    expect(toRunSpec(state)).toMatchObject({ set: ["nodes.count=5", set], moved: 1 });
+    expect(toShellCommand(state)).toBe(`${shown.command} --set '${set}'`);
+    expect(toRunSpec(restoreState(own, toRunSpec(state)))).toEqual(toRunSpec(state));
+    expect(listChanges(state)).toMatchObject([{ isPassing: true }]);
     const { for: _passes, ...lasting } = fault;
-    expect(changesIn(withFaults(state, [fault, lasting], [fault]))).toMatchObject([{ isPassing: false }]);
-    expect(changesIn(withFaults(own, [], [fault]))).toMatchObject([{ isPassing: false }]);
+    expect(listChanges(withFaults(state, [fault, lasting], [fault]))).toMatchObject([{ isPassing: false }]);
+    expect(listChanges(withFaults(own, [], [fault]))).toMatchObject([{ isPassing: false }]);
     const again = withFaults(state, [], [fault]);
-    expect([askedIn(again), changesIn(again)]).toEqual([own.asked, []]);
+    expect([toRunSpec(again), listChanges(again)]).toEqual([own.asked, []]);
     // The scenario's own are taken out by saying that there are none.
-    expect(askedIn(withFaults(own, [], [fault])).set?.at(-1)).toBe("faults=[]");
+    expect(toRunSpec(withFaults(own, [], [fault])).set?.at(-1)).toBe("faults=[]");
     // Of two gateways, the first is the one that there was.
     const gateways = [0, 5].map((x) => ({ role: "gateway", x, y: 0 }) as const);
-    expect(askedIn(withPlaces(state, [...gateways, { role: "leaf", x: 1, y: 1 }])).set?.at(-1)).toContain("gateway-1");
+    expect(toRunSpec(withPositions(state, [...gateways, { role: "leaf", x: 1, y: 1 }])).set?.at(-1)).toContain("gateway-1");
     const hall = { scenario: readFileSync("scenarios/factory-hall.yaml", "utf8"), set: [set] };
-    expect(openAsked(hall).opened.scenario.settings.faults).toMatchObject([{ ...fault, at: 1.5e6, for: 3600e6 }]);
+    expect(openRunSpec(hall).opened.scenario.settings.faults).toMatchObject([{ ...fault, at: 1.5e6, for: 3600e6 }]);
   });
 
   test("may be nodes on the map, as a scenario can say it", () => {
@@ -115,15 +115,15 @@ describe("what is moved", () => {
       { role: "gateway", x: 2.504, y: 5 },
       { role: "relay", x: 0, y: 25 },
     ] as const;
-    const state = withPlaces(moved(own, 1, 0), placed);
+    const state = withPositions(moved(own, 1, 0), placed);
     const placement = "nodes.placement={kind: points,nodes: [[0m,0m],[10m,20m]],gateways: [[12.5m,0m]]}";
-    expect(askedIn(state).set?.slice(2)).toEqual(["nodes.gateways=1", placement]);
-    expect(commandIn(state)).toMatch(`10s --set 'nodes.gateways=1' --set '${placement}'`);
-    const byFile = withPlaces(asItIs({ scenario: "" }, { ...shown, nodes: null }), placed);
-    expect(askedIn(byFile).set).toEqual(["nodes.count=2", "nodes.gateways=1", placement]);
-    expect(changesIn(state).at(-1)).toEqual({ doing: "nodes", label: "as put on the map" });
+    expect(toRunSpec(state).set?.slice(2)).toEqual(["nodes.gateways=1", placement]);
+    expect(toShellCommand(state)).toMatch(`10s --set 'nodes.gateways=1' --set '${placement}'`);
+    const byFile = withPositions(baselineState({ scenario: "" }, { ...shown, nodes: null }), placed);
+    expect(toRunSpec(byFile).set).toEqual(["nodes.count=2", "nodes.gateways=1", placement]);
+    expect(listChanges(state).at(-1)).toEqual({ doing: "nodes", label: "as put on the map" });
     const hall = { scenario: readFileSync("scenarios/factory-hall.yaml", "utf8") };
-    const { settings } = openAsked({ ...hall, set: ["nodes.count=2", ...askedIn(state).set!.slice(2)] }).opened
+    const { settings } = openRunSpec({ ...hall, set: ["nodes.count=2", ...toRunSpec(state).set!.slice(2)] }).opened
       .scenario;
     expect(settings.nodes.placement).toEqual({
       kind: "points",

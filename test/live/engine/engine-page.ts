@@ -6,11 +6,11 @@ import { pathToFileURL } from "node:url";
 import { gunzipSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { rolldown } from "rolldown";
-import { bytesOf } from "../../../reports/page/base85.ts";
-import { policyFor } from "../../../reports/page/policy.ts";
+import { decodeBase85 } from "../../../reports/page/base85.ts";
+import { buildContentSecurityPolicy } from "../../../reports/page/policy.ts";
 import { pageParts } from "../../../src/bundle/page-parts.ts";
 import type { RunResult } from "../../../src/experiment/result.ts";
-import type { Answer, Asked, Wanted } from "../../../src/live/messages.ts";
+import type { EngineResponse, RunSpec, RequestBody } from "../../../src/live/messages.ts";
 import { collectFiles } from "../../../src/scenario/files.ts";
 import { launch } from "../../reports/page/browser.ts";
 import { fileOfShipped, scenarioOf } from "../../support/scenarios.ts";
@@ -28,14 +28,14 @@ export async function enginePage(more = ""): Promise<string> {
   const script = `${output[0].code}\n${START}\n${more}`;
   const parts = await pageParts();
   if (typeof parts === "string") throw new Error(parts);
-  const engine = gunzipSync(bytesOf(parts.results.packed.engine)).toString().replaceAll("</script", "<\\/script");
-  const policy = `${policyFor([script], [])}; worker-src blob:`;
+  const engine = gunzipSync(decodeBase85(parts.results.packed.engine)).toString().replaceAll("</script", "<\\/script");
+  const policy = `${buildContentSecurityPolicy([script], [])}; worker-src blob:`;
   return `<!doctype html><html lang="en"><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${policy}">
 <title>engine</title><script type="text/plain" id="engine">${engine}</script><script>${script}</script></html>`;
 }
 
 /** A shipped scenario as a page asks for it, its files with it. */
-export function askedOfShipped(name: string, set: readonly string[] = []): Asked {
+export function askedOfShipped(name: string, set: readonly string[] = []): RunSpec {
   const file = fileOfShipped(name);
   const scenario = readFileSync(file, "utf8");
   const named = collectFiles(scenarioOf(scenario, set, file).settings, dirname(file));
@@ -49,15 +49,15 @@ interface Asking {
   /** So many answers are enough. */
   readonly stopAfter?: number;
   /** Asked before it, and stopped with it; their answers count. */
-  readonly besides?: readonly Wanted[];
+  readonly besides?: readonly RequestBody[];
 }
 
 /** The engine in a page that a browser has opened from disk. */
 export interface EngineInBrowser {
   /** What `engine.run` gives. */
-  run(asked: Asked): Promise<RunResult>;
+  run(asked: RunSpec): Promise<RunResult>;
   /** All answers to a request, but those of its progress. */
-  answers(wanted: Wanted, more?: Asking): Promise<readonly Answer[]>;
+  answers(wanted: RequestBody, more?: Asking): Promise<readonly EngineResponse[]>;
   /** What the page complained of. */
   readonly complaints: readonly string[];
   close(): Promise<void>;

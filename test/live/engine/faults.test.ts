@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { answersTo } from "../../../src/live/engine/answers.ts";
+import { handleSimulationRequest } from "../../../src/live/engine/answers.ts";
 import { askedOfShipped } from "./engine-page.ts";
 
 function faultsOf(...faults) {
   const set = faults.length > 0 ? [`faults=${JSON.stringify(faults)}`] : [];
-  return [...answersTo({ id: 1, kind: "open", asked: askedOfShipped("factory-hall", set) })][0].faults;
+  return [...handleSimulationRequest({ id: 1, kind: "open", asked: askedOfShipped("factory-hall", set) })][0].faults;
 }
 
 test("a site has what goes wrong there, as entries that can be written again", () => {

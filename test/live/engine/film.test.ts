@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { explain, loadScenario } from "../../../src/index.ts";
-import { answersTo } from "../../../src/live/engine/answers.ts";
+import { handleSimulationRequest } from "../../../src/live/engine/answers.ts";
 import { Recording } from "../../../src/live/film/recording.ts";
-import { EVENT, EVENTS, FRAME } from "../../../src/live/messages.ts";
+import { EVENT_COLUMNS, EVENT_KINDS, FRAME_COLUMNS } from "../../../src/live/messages.ts";
 import { fileOfShipped, runShipped } from "../../support/scenarios.ts";
 import { askedOfShipped } from "./engine-page.ts";
 
@@ -16,21 +16,21 @@ function rowsOf(reels, column, names) {
 }
 
 function filmed(name, protocol, set) {
-  const answers = [...answersTo({ id: 7, kind: "film", protocol, asked: askedOfShipped(name, set) })];
+  const answers = [...handleSimulationRequest({ id: 7, kind: "film", protocol, asked: askedOfShipped(name, set) })];
   const reels = answers.filter(({ kind }) => kind === "reel");
-  const events = rowsOf(reels, "events", EVENT);
+  const events = rowsOf(reels, "events", EVENT_COLUMNS);
   return {
     answers,
     reels,
     site: answers[0],
-    frames: rowsOf(reels, "frames", FRAME),
-    count: (what) => events.filter((event) => EVENTS[event.what] === what).length,
-    events: events.map((event) => ({ ...event, what: EVENTS[event.what] })),
+    frames: rowsOf(reels, "frames", FRAME_COLUMNS),
+    count: (what) => events.filter((event) => EVENT_KINDS[event.what] === what).length,
+    events: events.map((event) => ({ ...event, what: EVENT_KINDS[event.what] })),
   };
 }
 
 describe("a site", () => {
-  const siteOf = (name, set) => [...answersTo({ id: 1, kind: "open", asked: askedOfShipped(name, set) })][0];
+  const siteOf = (name, set) => [...handleSimulationRequest({ id: 1, kind: "open", asked: askedOfShipped(name, set) })][0];
   const waysIn = ({ nodes }) => [...new Set(nodes.map(({ listens }) => listens))].sort();
 
   it("says how radios listen", () => {
@@ -58,7 +58,7 @@ topology: { kind: line }
 audience: { who: sink, alarm: { above: 25 } }
 protocols: { mqtt: {} }`;
       const asked = { scenario, files: { "log.csv": ["time,node,value", ...rows].join("\n") } };
-      return [...answersTo({ id: 1, kind: "open", asked })][0].log;
+      return [...handleSimulationRequest({ id: 1, kind: "open", asked })][0].log;
     };
     const atHour = (hours) => Date.UTC(2024, 0, 8, hours);
     const rhythm = { periodMs: 600_000, speedup: 1, zone: "UTC" };
@@ -89,7 +89,7 @@ describe("a film", () => {
     const { site, count, reels } = filmed("studies/cluster-lost-machine", "one-pi", set);
     const recording = new Recording(site.nodes.length, site.durationUs);
     for (const reel of reels) recording.add(reel);
-    const busy = site.nodes.map((_, node) => Math.round(recording.snapshots.computing(node, 5e6)));
+    const busy = site.nodes.map((_, node) => Math.round(recording.snapshots.busyShare(node, 5e6)));
     expect(busy.toSorted((a, b) => b - a)).toEqual([1, ...busy.slice(1).fill(0)]);
     expect(site.nodes[busy.indexOf(1)].machine).toMatch(/^Raspberry Pi/);
     expect(site.writes).toBe(true);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { answersTo } from "../../../src/live/engine/answers.ts";
+import { handleSimulationRequest } from "../../../src/live/engine/answers.ts";
 
 const SCENARIO = `
 title: Long enough for a first look
@@ -12,7 +12,7 @@ protocols: { send-all: {}, deadband: { delta: 5 Hz } }
 `;
 
 const answersIn = (set: readonly string[], worlds: number) =>
-  [...answersTo({ id: 1, kind: "judge", asked: { scenario: SCENARIO, set }, worlds })].flatMap((one) =>
+  [...handleSimulationRequest({ id: 1, kind: "judge", asked: { scenario: SCENARIO, set }, worlds })].flatMap((one) =>
     one === undefined || one.kind === "progress" ? [] : [one],
   );
 

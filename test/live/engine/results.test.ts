@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { codeIdentity } from "../../../src/bundle/code-identity.ts";
-import { planOf } from "../../../src/library/sweep/plan.ts";
+import { planStudy } from "../../../src/library/sweep/plan.ts";
 import { sweep } from "../../../src/library/sweep/sweep.ts";
-import { simulation } from "../../../src/library/sweep/sweep-work.ts";
-import { Results } from "../../../src/live/engine/results.ts";
+import { simulateJobStepwise } from "../../../src/library/sweep/sweep-work.ts";
+import { MemoryResultStore } from "../../../src/live/engine/results.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
 sweepHere();
@@ -14,11 +14,11 @@ const folder = mkdtempSync(join(tmpdir(), "resonance-results-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 function inMemory(request) {
-  const plan = planOf(request);
-  const results = new Results(plan, request);
+  const plan = planStudy(request);
+  const results = new MemoryResultStore(plan, request);
   for (const seed of plan.seeds) {
     for (const job of results.jobs(seed)) {
-      for (const _ of simulation(job, job.arms, (answer) => results.keep(answer)));
+      for (const _ of simulateJobStepwise(job, job.arms, (answer) => results.add(answer)));
     }
   }
   return results.study(plan.seeds);

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { answersTo } from "../../../src/live/engine/answers.ts";
-import { EVENT, EVENTS } from "../../../src/live/messages.ts";
+import { handleSimulationRequest } from "../../../src/live/engine/answers.ts";
+import { EVENT_COLUMNS, EVENT_KINDS } from "../../../src/live/messages.ts";
 
 /** Coarse reports miss half of the episodes, which raise readings by less than they tell. */
 const SCENARIO = `
@@ -13,13 +13,13 @@ audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] } }
 protocols: { coarse: { kind: deadband, delta: 25 Hz }, fine: { kind: deadband, delta: 2 Hz } }
 `;
 
-const answersIn = (task) => [...answersTo({ id: 1, ...task })].filter((answer) => answer !== undefined);
+const answersIn = (task) => [...handleSimulationRequest({ id: 1, ...task })].filter((answer) => answer !== undefined);
 
 function missedIn(asked, protocol) {
   const events = answersIn({ kind: "film", asked, protocol }).flatMap((answer) =>
     answer.kind === "reel" ? [...answer.events] : [],
   );
-  return events.filter((value, i) => i % EVENT.length === 2 && EVENTS[value] === "missed").length;
+  return events.filter((value, i) => i % EVENT_COLUMNS.length === 2 && EVENT_KINDS[value] === "missed").length;
 }
 
 it("leads from a missed alarm to a world in which the protocol misses one, and another fewer", () => {

@@ -1,19 +1,19 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { build } from "../../../src/experiment/build/build.ts";
-import { answersTo } from "../../../src/live/engine/answers.ts";
-import { openAsked } from "../../../src/live/engine/asked.ts";
-import { settingsShown } from "../../../src/live/engine/settings.ts";
-import type { Asked } from "../../../src/live/messages.ts";
+import { handleSimulationRequest } from "../../../src/live/engine/answers.ts";
+import { openRunSpec } from "../../../src/live/engine/asked.ts";
+import { listAdjustableSettings } from "../../../src/live/engine/settings.ts";
+import type { RunSpec } from "../../../src/live/messages.ts";
 
 /** What the scenarios read. */
 const files = Object.fromEntries(
   ["data/town-links.csv"].map((name) => [name, readFileSync(`scenarios/${name}`, "utf8")]),
 );
 
-function shown(name: string, more: Partial<Asked> = {}) {
+function shown(name: string, more: Partial<RunSpec> = {}) {
   const asked = { scenario: readFileSync(`scenarios/${name}.yaml`, "utf8"), files, ...more };
-  return { asked, ...settingsShown(asked) };
+  return { asked, ...listAdjustableSettings(asked) };
 }
 
 /** As they are shipped: several tests look at them. */
@@ -61,7 +61,7 @@ sensor: { kind: vibration, every: 5 min }
 encoder: { kind: level-hdc, range: [48.53, 120.6] }
 protocols: { mqtt: {}, resonance: { threshold: 0.00278 } }`,
     };
-    expect(labels({ asked: advised, ...settingsShown(advised) }, "what is reported")?.[2]).toMatch(
+    expect(labels({ asked: advised, ...listAdjustableSettings(advised) }, "what is reported")?.[2]).toMatch(
       /^\[changes above 0\.2\b/,
     );
   });
@@ -113,7 +113,7 @@ protocols: { mqtt: {}, resonance: { threshold: 0.00278 } }`,
 
   test.each(Object.entries(SHIPPED))("the ends of each setting of %s make other worlds", (_, { asked, settings }) => {
     const readable = (set: readonly string[]) => {
-      const { scenario, text } = openAsked({ ...asked, set }).opened;
+      const { scenario, text } = openRunSpec({ ...asked, set }).opened;
       build(scenario, text);
       return scenario.readable;
     };
@@ -132,7 +132,7 @@ protocols: { mqtt: {}, resonance: { threshold: 0.00278 } }`,
 test("pages refuse more nodes than a browser can bear, before any is built", () => {
   const asked = { scenario: readFileSync("scenarios/line-of-ten.yaml", "utf8"), set: ["nodes.count=1000000"] };
   for (const kind of ["open", "run"] as const) {
-    const answers = [...answersTo({ id: 1, kind, asked })];
+    const answers = [...handleSimulationRequest({ id: 1, kind, asked })];
     expect(answers).toEqual([{ id: 1, kind: "refused", problems: [expect.stringContaining("1000000 nodes")] }]);
   }
 });

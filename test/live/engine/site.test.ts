@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { build } from "../../../src/experiment/build/build.ts";
 import { loadScenario } from "../../../src/library/load-scenario.ts";
-import { siteOf } from "../../../src/live/engine/site.ts";
+import { buildSiteLayout } from "../../../src/live/engine/site.ts";
 import { type Temporary, temporaryFolder } from "../../cli/temporary.ts";
 
 let temporary: Temporary;
@@ -18,7 +18,7 @@ const PLACED = "nodes: { placement: { kind: file, path: places.csv } }";
 function siteWith(name: string, ...lines: readonly string[]) {
   const rest = ["title: t", "duration: 1 h", "radio: lora", "sensor: { kind: vibration }", "protocols: { send-all: }"];
   const { scenario, text } = loadScenario(temporary.write(name, [...rest, ...lines].join("\n")));
-  return siteOf(build(scenario, text));
+  return buildSiteLayout(build(scenario, text));
 }
 
 it("tells who hears whom where links were measured, also on a map: places then change nothing", () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { cutOffAt, cutOffWords } from "../../../src/live/film/cut-off.ts";
+import { findCutOffNodes, formatCutOff } from "../../../src/live/film/cut-off.ts";
 import { Recording } from "../../../src/live/film/recording.ts";
-import { sentenceAt } from "../../../src/live/film/sentences.ts";
+import { captionAt } from "../../../src/live/film/sentences.ts";
 import { madeUpSite, reelOf } from "./made-up.ts";
 
 const whole = madeUpSite({ nodes: 50, durationUs: 6e8 });
@@ -25,7 +25,7 @@ function recorded(more = []) {
   recording.add(reelOf(whole, { untilUs: 1e8, frames }));
   return recording;
 }
-const nodesOf = (site, recording = recorded(), atUs = 9e7) => [...cutOffAt(site, recording, atUs).keys()];
+const nodesOf = (site, recording = recorded(), atUs = 9e7) => [...findCutOffNodes(site, recording, atUs).keys()];
 
 describe("nodes are cut off", () => {
   it("that speak through one that is down, while it is", () => {
@@ -46,7 +46,7 @@ describe("nodes are cut off", () => {
   });
 
   it("and named, with what becomes of their alarms", () => {
-    const said = (site) => cutOffWords(site, cutOffAt(site, recorded(), 9e7));
+    const said = (site) => formatCutOff(site, findCutOffNodes(site, recorded(), 9e7));
     expect(said(withDown(4))).toBe("node-3 has been cut off since 01:00: its alarms would be missed.");
     expect(said(withDown(5, 12e7))).toBe(
       "node-3, node-4 have been cut off since 01:00: their alarms would be late or missed.",
@@ -56,7 +56,7 @@ describe("nodes are cut off", () => {
 
 describe("while something is broken, a film says", () => {
   const at = (site, ...recordings) =>
-    sentenceAt(
+    captionAt(
       site,
       recordings.map((recording, i) => ({ protocol: `${i}`, label: `P${i}`, recording })),
       9e7,

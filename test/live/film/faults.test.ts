@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { answersTo } from "../../../src/live/engine/answers.ts";
-import { cornerOf } from "../../../src/live/film/breaking.ts";
-import { factsOf } from "../../../src/live/film/facts.ts";
-import { faultWords, troubleOf } from "../../../src/live/film/fault-words.ts";
+import { handleSimulationRequest } from "../../../src/live/engine/answers.ts";
+import { jammedArea } from "../../../src/live/film/breaking.ts";
+import { nodeStatusAt } from "../../../src/live/film/facts.ts";
+import { formatFaultEntry, formatNodeFaults } from "../../../src/live/film/fault-words.ts";
 import { Recording } from "../../../src/live/film/recording.ts";
-import { downOnWay } from "../../../src/live/film/story.ts";
+import { explainRelayOutage } from "../../../src/live/film/story.ts";
 import { askedOfShipped } from "../engine/engine-page.ts";
 import { madeUpSite, reelOf } from "./made-up.ts";
 
@@ -34,7 +34,7 @@ function recorded() {
 
 describe("faults in a film", () => {
   it("are said in a line", () => {
-    const said = (entry, atUs) => faultWords({ entry, atUs });
+    const said = (entry, atUs) => formatFaultEntry({ entry, atUs });
     expect(said({ who: ["node-7"], for: "10 min" }, 754e6)).toBe("node-7 down from 12:34 for 10 min");
     expect(said({ kind: "sensor-stuck", who: ["a", "b", "c", "d"] }, 0)).toBe("4 nodes sensor stuck from 00:00 on");
     expect(said({ kind: "jammed", who: { near: "node-7", within: "9 m" }, for: "1 min" }, 0)).toMatch(/^node-7 and ar/);
@@ -43,15 +43,15 @@ describe("faults in a film", () => {
 
   it("are said of a node while they last", () => {
     const site = downAt(3, 60e6, 120e6);
-    expect(troubleOf(site, 3, 60e6)).toBe("; down since 01:00, until 02:00");
-    expect([troubleOf(site, 3, 120e6), troubleOf(site, 4, 60e6)]).toEqual(["", ""]);
-    expect(troubleOf(downAt(3, 60e6), 3, 5e8)).toBe("; down since 01:00, for good");
+    expect(formatNodeFaults(site, 3, 60e6)).toBe("; down since 01:00, until 02:00");
+    expect([formatNodeFaults(site, 3, 120e6), formatNodeFaults(site, 4, 60e6)]).toEqual(["", ""]);
+    expect(formatNodeFaults(downAt(3, 60e6), 3, 5e8)).toBe("; down since 01:00, for good");
   });
 
   it("jam a node's corner, or its neighbours where nodes have no places", () => {
-    const opened = (name, set) => [...answersTo({ id: 1, kind: "open", asked: askedOfShipped(name, set) })][0];
+    const opened = (name, set) => [...handleSimulationRequest({ id: 1, kind: "open", asked: askedOfShipped(name, set) })][0];
     const jammed = (name, node) => {
-      const who = cornerOf(opened(name), node);
+      const who = jammedArea(opened(name), node);
       const { faults } = opened(name, [`faults=${JSON.stringify([{ kind: "jammed", who, at: "1 s", for: "1 min" }])}`]);
       return faults.strikes.map((one) => one.node);
     };
@@ -60,13 +60,13 @@ describe("faults in a film", () => {
   });
 
   it("keep a node that is down from measuring", () => {
-    expect(factsOf(recorded(), whole, 3, 70e6).measured?.value).toBe(70);
-    expect(factsOf(recorded(), downAt(3, 55e6), 3, 70e6).measured).toBeUndefined();
+    expect(nodeStatusAt(recorded(), whole, 3, 70e6).measured?.value).toBe(70);
+    expect(nodeStatusAt(recorded(), downAt(3, 55e6), 3, 70e6).measured).toBeUndefined();
   });
 
   it("are found on the way of a missed alarm, if they struck it", () => {
     const recording = recorded();
-    const told = (site) => downOnWay(site, recording, recording.alarms.list[0]);
+    const told = (site) => explainRelayOutage(site, recording, recording.alarms.list[0]);
     expect(told(downAt(4, 55e6, 120e6))).toBe(
       "node-4, through which it speaks, was down from 00:55 to 02:00: a fault.",
     );

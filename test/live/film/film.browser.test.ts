@@ -6,7 +6,7 @@ import type { Browser, Locator, Page } from "playwright-core";
 import { rolldown } from "rolldown";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 
-import { policyFor } from "../../../reports/page/policy.ts";
+import { buildContentSecurityPolicy } from "../../../reports/page/policy.ts";
 import { STYLE } from "../../../reports/page/style.ts";
 import { chromiumPath, launch } from "../../reports/page/browser.ts";
 import { LOSSLESS } from "./made-up.ts";
@@ -25,7 +25,7 @@ async function pageWithFilm(): Promise<string> {
   await made.close();
   const script = output[0].code.replaceAll("</script", "<\\/script");
   return `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-<meta http-equiv="Content-Security-Policy" content="${policyFor([script], [STYLE])}"><title>Film</title>
+<meta http-equiv="Content-Security-Policy" content="${buildContentSecurityPolicy([script], [STYLE])}"><title>Film</title>
 <style>${STYLE}</style><main><div id="film"></div></main><script>${script}</script></html>`;
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Attention } from "../../../src/live/film/attention.ts";
+import { AlarmFocus } from "../../../src/live/film/attention.ts";
 import { Playhead } from "../../../src/live/film/playhead.ts";
 import { Recording } from "../../../src/live/film/recording.ts";
 import { madeUpSite, reelOf } from "./made-up.ts";
@@ -27,17 +27,17 @@ const hearing = (protocol = "mqtt") => shown(protocol, [63e6, 3, heard, 60e6, -1
 
 function watching(goal, ...all) {
   const playhead = new Playhead(site.durationUs, 2);
-  return { attention: new Attention(site, playhead, all, goal, true), playhead };
+  return { attention: new AlarmFocus(site, playhead, all, goal, true), playhead };
 }
 
 /** The first film, which has found the missed alarm. */
 function found() {
   const all = [missing(), hearing("resonance")];
   const { attention, playhead } = watching("missed", ...all);
-  expect(attention.pursue()).toBe(false);
-  expect(attention.sentence()).toBe("Looking for an alarm that mqtt missed …");
+  expect(attention.resolveGoal()).toBe(false);
+  expect(attention.caption()).toBe("Looking for an alarm that mqtt missed …");
   for (const one of all) one.simulate();
-  expect(attention.pursue()).toBe(true);
+  expect(attention.resolveGoal()).toBe(true);
   playhead.atUs = 61e6;
   return attention;
 }
@@ -46,14 +46,14 @@ describe("a film that looks for a missed alarm", () => {
   it("finds the first that its first protocol missed", () => {
     const attention = found();
     expect(attention.alarm).toMatchObject({ node: 3, beginUs: 60e6 });
-    expect(attention.sentence()).toBe("01:00: an alarm of node-3. mqtt: missed. resonance: heard after 3 s.");
+    expect(attention.caption()).toBe("01:00: an alarm of node-3. mqtt: missed. resonance: heard after 3 s.");
   });
 
   it("goes to the first reading that shows it", () => {
     const late = shown("mqtt", [75e6, 3, sampled, 70, -1], [80e6, 3, missed, 60e6, -1]);
     const { attention } = watching("missed", late);
     late.simulate();
-    attention.pursue();
+    attention.resolveGoal();
     expect(attention.measuredUs).toBe(75e6);
   });
 
@@ -61,9 +61,9 @@ describe("a film that looks for a missed alarm", () => {
     const all = [hearing()];
     const { attention } = watching("missed", ...all);
     all[0].simulate(3e8);
-    expect(attention.pursue()).toBe(false);
+    expect(attention.resolveGoal()).toBe(false);
     all[0].simulate();
-    expect([attention.pursue(), attention.alarm, attention.hint()]).toEqual([
+    expect([attention.resolveGoal(), attention.alarm, attention.hint()]).toEqual([
       true,
       undefined,
       "mqtt missed no alarm in this run.",
@@ -75,7 +75,7 @@ describe("a film of other settings", () => {
   const later = (goal, ...all) => {
     const { attention, playhead } = watching(goal, ...all);
     for (const one of all) one.simulate();
-    attention.pursue();
+    attention.resolveGoal();
     playhead.atUs = 61e6;
     return attention;
   };
@@ -83,7 +83,7 @@ describe("a film of other settings", () => {
   it("goes to the same alarm, and says what became of it before and now", () => {
     const again = later(found().goal, hearing(), hearing("resonance"));
     expect(again.alarm).toMatchObject({ node: 3, beginUs: 60e6 });
-    expect(again.sentence()).toBe(
+    expect(again.caption()).toBe(
       "01:00: an alarm of node-3. mqtt: before missed, now heard after 3 s. resonance: heard after 3 s.",
     );
     // However often settings are changed, "before" is how it was when somebody first looked.
@@ -93,7 +93,7 @@ describe("a film of other settings", () => {
   it("is not led there once the viewer has gone elsewhere", () => {
     const { attention, playhead } = watching("missed", missing());
     playhead.atUs = 5e8;
-    attention.wander();
+    attention.handleSeek();
     expect(attention.goal).toBeUndefined();
   });
 

@@ -4,17 +4,17 @@
  */
 import type { Story } from "../../../src/experiment/explain/alarm-story.ts";
 import {
-  type Answer,
-  type Asked,
-  ENERGY,
+  type EngineResponse,
+  type RunSpec,
+  ENERGY_COLUMNS,
   type Engine,
-  EVENTS,
+  EVENT_KINDS,
   type FaultEntry,
-  OUTCOMES,
-  type Reel,
-  type ShownNode,
-  type SiteShown,
-  type Strike,
+  OUTCOME_KINDS,
+  type TraceChunk,
+  type SiteNode,
+  type SiteLayout,
+  type FaultInterval,
 } from "../../../src/live/messages.ts";
 
 const READING_US = 10_000_000;
@@ -38,7 +38,7 @@ export interface MadeUp {
 export const LOSSLESS = "channel.loss=none";
 
 /** With the faults that are asked for: nodes by name, for good. */
-function struck(site: SiteShown, { set = [] }: Asked): SiteShown {
+function struck(site: SiteLayout, { set = [] }: RunSpec): SiteLayout {
   const written = set.find((one) => one.startsWith("faults="));
   if (written === undefined) return site;
   const entries = (JSON.parse(written.slice("faults=".length)) as FaultEntry[]).map((entry) => ({
@@ -46,7 +46,7 @@ function struck(site: SiteShown, { set = [] }: Asked): SiteShown {
     atUs: Number.parseFloat(String(entry.at)) * 1e6,
   }));
   const strikes = entries.flatMap(({ entry: { who }, atUs: fromUs }) =>
-    site.nodes.flatMap(({ name }, node): Strike[] =>
+    site.nodes.flatMap(({ name }, node): FaultInterval[] =>
       (who as string[]).includes(name) ? [{ what: "down", node, fromUs, untilUs: Infinity }] : [],
     ),
   );
@@ -62,7 +62,7 @@ function draws(seed: number): () => number {
   };
 }
 
-export function madeUpSite({ nodes, durationUs }: MadeUp): SiteShown {
+export function madeUpSite({ nodes, durationUs }: MadeUp): SiteLayout {
   const columns = Math.ceil(Math.sqrt(nodes * 1.8));
   const rows = Math.ceil(nodes / columns);
   const middle = Math.floor(rows / 2) * columns + Math.floor(columns / 2);
@@ -70,7 +70,7 @@ export function madeUpSite({ nodes, durationUs }: MadeUp): SiteShown {
   return {
     title: "Made up",
     durationUs,
-    nodes: Array.from({ length: nodes }, (_, i): ShownNode => {
+    nodes: Array.from({ length: nodes }, (_, i): SiteNode => {
       const [column, row] = [i % columns, Math.floor(i / columns)];
       const isRelay = column % HOP_PLACES === Math.floor(columns / 2) % HOP_PLACES && row % 2 === 0;
       const role = i === middle ? "gateway" : isRelay ? "relay" : "leaf";
@@ -86,7 +86,7 @@ export function madeUpSite({ nodes, durationUs }: MadeUp): SiteShown {
 }
 
 /** For each node the next on its way to the gateway. */
-function routesOf({ nodes }: SiteShown): Int32Array {
+function routesOf({ nodes }: SiteLayout): Int32Array {
   const gateway = nodes.findIndex(({ role }) => role === "gateway");
   const way = (a: number, b: number) => Math.hypot(nodes[a]!.x - nodes[b]!.x, nodes[a]!.y - nodes[b]!.y);
   const relays = nodes.flatMap(({ role }, i) => (role === "leaf" ? [] : [i]));
@@ -99,9 +99,9 @@ function routesOf({ nodes }: SiteShown): Int32Array {
 
 /** A reel of given rows, where nothing else happens. */
 export function reelOf(
-  site: SiteShown,
+  site: SiteLayout,
   rows: { readonly untilUs: number; readonly [part: string]: number | readonly (number | readonly number[])[] },
-): Reel {
+): TraceChunk {
   const columns = Object.entries(rows).filter(([name]) => name !== "untilUs");
   const none = { frames: new Float64Array(), outcomes: new Float64Array(), events: new Float64Array() };
   const charge = new Float64Array(site.nodes.length).fill(1);
@@ -109,11 +109,11 @@ export function reelOf(
   return { ...none, charge, ...Object.fromEntries(given), untilUs: rows.untilUs };
 }
 
-const eventOf = (what: (typeof EVENTS)[number]) => EVENTS.indexOf(what);
-const becameOf = (what: (typeof OUTCOMES)[number]) => OUTCOMES.indexOf(what);
+const eventOf = (what: (typeof EVENT_KINDS)[number]) => EVENT_KINDS.indexOf(what);
+const becameOf = (what: (typeof OUTCOME_KINDS)[number]) => OUTCOME_KINDS.indexOf(what);
 
 /** The reels of a protocol, one after the other. @param asked with a seed, the world has other alarms */
-export function* madeUpReels(site: SiteShown, protocol: string, { seed, set }: Partial<Asked> = {}): Generator<Reel> {
+export function* madeUpReels(site: SiteLayout, protocol: string, { seed, set }: Partial<RunSpec> = {}): Generator<TraceChunk> {
   const isLossless = set?.includes(LOSSLESS) === true;
   const routes = routesOf(site);
   const world = draws(Number(seed ?? 2));
@@ -151,7 +151,7 @@ export function* madeUpReels(site: SiteShown, protocol: string, { seed, set }: P
       stories,
       charge: Float64Array.from(site.nodes, ({ isOnMains }) => (isOnMains ? Number.NaN : 1 - untilUs / 1e12)),
       energyJ: Float64Array.from(
-        { length: site.nodes.length * ENERGY.length },
+        { length: site.nodes.length * ENERGY_COLUMNS.length },
         () => (sent / site.nodes.length) * 1e-4,
       ),
     };
@@ -191,14 +191,14 @@ export function* madeUpReels(site: SiteShown, protocol: string, { seed, set }: P
 export function madeUpEngine(size: MadeUp): Engine {
   const site = madeUpSite(size);
   const reels = new Map(site.protocols.map(({ name }) => [name, [...madeUpReels(site, name)]]));
-  const filmOf = ({ protocol, asked }: { protocol: string; asked: Asked }) =>
+  const filmOf = ({ protocol, asked }: { protocol: string; asked: RunSpec }) =>
     asked.set || asked.seed ? [...madeUpReels(site, protocol, asked)] : reels.get(protocol)!;
   return {
     ask: (wanted, onAnswer) => {
       const film = wanted.kind === "film" ? filmOf(wanted) : [];
-      const answers: Answer[] = [
+      const answers: EngineResponse[] = [
         { id: 1, kind: "site", ...struck(site, wanted.asked) },
-        ...film.map((reel): Answer => ({ id: 1, kind: "reel", ...reel })),
+        ...film.map((reel): EngineResponse => ({ id: 1, kind: "reel", ...reel })),
         { id: 1, kind: "done" },
       ];
       let timer = setTimeout(function next() {

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { placesIn } from "../../../src/live/film/places.ts";
+import { projectNodes } from "../../../src/live/film/places.ts";
 
 const node = (x: number, y: number) => ({ name: `${x} ${y}`, role: "node", isOnMains: false, x, y }) as const;
 
 it("draws maps with the north above, and the east to the right", () => {
-  const { x, y } = placesIn([node(0, 0), node(100, 50)], 400, 300);
+  const { x, y } = projectNodes([node(0, 0), node(100, 50)], 400, 300);
   expect(x[1]).toBeGreaterThan(x[0]!);
   expect(y[1]).toBeLessThan(y[0]!);
   expect(Math.min(...x, ...y)).toBeGreaterThan(0);

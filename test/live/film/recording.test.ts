@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { Recording } from "../../../src/live/film/recording.ts";
-import { Viewer } from "../../../src/live/film/scene.ts";
-import { ENERGY } from "../../../src/live/messages.ts";
+import { MarkCollector } from "../../../src/live/film/scene.ts";
+import { ENERGY_COLUMNS } from "../../../src/live/messages.ts";
 import { madeUpReels, madeUpSite, reelOf } from "./made-up.ts";
 
 const SIZE = { nodes: 50, durationUs: 600_000_000 };
@@ -24,7 +24,7 @@ describe("a recording", () => {
 
   it("that keeps only a later stretch counts what was before", () => {
     const later = recorded(300_000_000);
-    expect(later.stretch).toEqual({ fromUs: 300_000_000, untilUs: 600_000_000 });
+    expect(later.window).toEqual({ fromUs: 300_000_000, untilUs: 600_000_000 });
     expect(later.frames.length).toBeLessThan(0.51 * whole.frames.length);
     expect(later.sentAt(400_000_000)).toBe(framesUntil(400_000_000));
     // Between reels it is read from a line.
@@ -35,7 +35,7 @@ describe("a recording", () => {
     const short = recorded(0, 1000);
     expect(short.isFull).toBe(true);
     expect(short.frames.length).toBeLessThan(1000 + framesUntil(site.durationUs) / 100);
-    expect(short.stretch.untilUs).toBeLessThan(site.durationUs / 2);
+    expect(short.window.untilUs).toBeLessThan(site.durationUs / 2);
     expect(short.untilUs).toBe(site.durationUs);
     expect(short.alarms.list).toHaveLength(whole.alarms.list.length);
   });
@@ -79,15 +79,15 @@ describe("a recording", () => {
 
   it("adds up what batteries gave, and nothing of the mains", () => {
     const recording = new Recording(2, 1e9);
-    const energyJ = [...ENERGY.map(() => 1), ...ENERGY.map(() => 10)];
+    const energyJ = [...ENERGY_COLUMNS.map(() => 1), ...ENERGY_COLUMNS.map(() => 10)];
     recording.add(reelOf(site, { untilUs: 1e6, charge: [0.5, Number.NaN], energyJ }));
-    expect(recording.snapshots.between(1e6, "batteriesJ")).toBe(ENERGY.length);
-    expect(recording.snapshots.between(5e5, "batteriesJ")).toBe(ENERGY.length / 2);
+    expect(recording.snapshots.interpolate(1e6, "batteriesJ")).toBe(ENERGY_COLUMNS.length);
+    expect(recording.snapshots.interpolate(5e5, "batteriesJ")).toBe(ENERGY_COLUMNS.length / 2);
   });
 });
 
 describe("a scene", () => {
-  const viewer = new Viewer(whole, site.nodes.length);
+  const viewer = new MarkCollector(whole, site.nodes.length);
   const atUs = 60_000_000;
   const glowUs = 5_000_000;
 

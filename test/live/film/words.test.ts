@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { withGateway } from "../../../src/live/film/arrangement.ts";
-import { factsOf } from "../../../src/live/film/facts.ts";
-import { heightFor, nodeAt, placesIn } from "../../../src/live/film/places.ts";
-import { Playhead, SPEEDS, usualSpeed } from "../../../src/live/film/playhead.ts";
+import { nodeStatusAt } from "../../../src/live/film/facts.ts";
+import { mapHeightPx, nodeAt, projectNodes } from "../../../src/live/film/places.ts";
+import { Playhead, PLAYBACK_SPEEDS, defaultPlaybackSpeed } from "../../../src/live/film/playhead.ts";
 import { Recording } from "../../../src/live/film/recording.ts";
-import { sentenceAt } from "../../../src/live/film/sentences.ts";
-import { clock, energy, lasting, tellTimesBy } from "../../../src/live/film/words.ts";
+import { captionAt } from "../../../src/live/film/sentences.ts";
+import { formatClock, formatEnergy, formatRoundedDuration, setTimeBase } from "../../../src/live/film/words.ts";
 import { madeUpSite, reelOf } from "./made-up.ts";
 
 const site = madeUpSite({ nodes: 50, durationUs: 6e8 });
@@ -38,46 +38,46 @@ describe("a film says", () => {
       { protocol: "loud", label: "MQTT", recording: loud },
       { protocol: "silent", label: "Resonance", recording: silent },
     ];
-    const at = (s: number) => sentenceAt(site, shown, s * 1e6, 5e6);
+    const at = (s: number) => captionAt(site, shown, s * 1e6, 5e6);
     expect(at(30)).toBe("00:30: no alarm. Frames sent: MQTT 0, Resonance 0.");
     expect(at(61)).toBe("01:00: node-3 is in alarm. MQTT: heard after 0.2 s. Resonance: not heard yet.");
     expect(at(82)).toBe("01:00: node-3 was in alarm. MQTT: heard after 0.2 s. Resonance: missed.");
     expect(at(90)).toMatch(/no alarm/);
     // A node that is in alarm on any map is, also where another protocol is not simulated that far.
     const behind = { protocol: "new", label: "CoAP", recording: new Recording(site.nodes.length, site.durationUs) };
-    expect(sentenceAt(site, [behind, ...shown], 61e6, 5e6)).toMatch(/^01:00: node-3 is in alarm. CoAP: not known\./);
+    expect(captionAt(site, [behind, ...shown], 61e6, 5e6)).toMatch(/^01:00: node-3 is in alarm. CoAP: not known\./);
   });
 
   it("why an alarm was missed, as the engine tells it", () => {
     const sentences = ["Alarm of 01:00 at node-3: never heard.", "Its message was lost."];
     const [alarm] = silent.alarms.list;
-    expect(silent.storyOf(alarm!)).toBeUndefined();
+    expect(silent.explanationOf(alarm!)).toBeUndefined();
     const told = recordingWith({ events: [[80e6, 3, missed, 60e6, -1]] });
     told.add({ ...reelOf(site, { untilUs: 1.1e8 }), stories: [{ node: 3, beginUs: 60e6, sentences }] });
-    expect(told.storyOf(alarm!)).toEqual(sentences);
-    expect(told.storyOf({ node: 4, beginUs: 60e6 })).toBeUndefined();
+    expect(told.explanationOf(alarm!)).toEqual(sentences);
+    expect(told.explanationOf({ node: 4, beginUs: 60e6 })).toBeUndefined();
   });
 
   it("that it does not know what it has not kept", () => {
     const later = new Recording(site.nodes.length, site.durationUs, 90e6);
-    expect(factsOf(later, site, 3, 70e6).keptFromUs).toBeUndefined();
+    expect(nodeStatusAt(later, site, 3, 70e6).keptFromUs).toBeUndefined();
   });
 
   it("what is known of a node", () => {
-    const facts = factsOf(silent, site, 3, 70e6);
+    const facts = nodeStatusAt(silent, site, 3, 70e6);
     expect(facts.measured).toEqual({ value: 70, atUs: 60e6 });
-    expect(facts.believed).toEqual({ value: 50, atUs: 10e6 });
+    expect(facts.estimate).toEqual({ value: 50, atUs: 10e6 });
   });
 
   it.each([
-    [clock(723e6), "12:03"],
-    [clock(4323e6), "1:12:03"],
-    [clock(263_523e6), "3 d 01:12:03"],
-    [lasting(14_000), "14 ms"],
-    [lasting(9e6), "9 s"],
-    [lasting(300e6), "5 min"],
-    [energy(0.01324), "13.2 mJ"],
-    [energy(1240), "1.24 kJ"],
+    [formatClock(723e6), "12:03"],
+    [formatClock(4323e6), "1:12:03"],
+    [formatClock(263_523e6), "3 d 01:12:03"],
+    [formatRoundedDuration(14_000), "14 ms"],
+    [formatRoundedDuration(9e6), "9 s"],
+    [formatRoundedDuration(300e6), "5 min"],
+    [formatEnergy(0.01324), "13.2 mJ"],
+    [formatEnergy(1240), "1.24 kJ"],
   ])("%s", (said, expected) => {
     expect(said).toBe(expected);
   });
@@ -88,24 +88,24 @@ it("a film of a log tells the log's own time, also in its second part", () => {
     { fromUs: 0, logMs: Date.UTC(2024, 0, 8, 6) },
     { fromUs: 3600e6, logMs: Date.UTC(2024, 0, 12, 12, 2) },
   ];
-  tellTimesBy({ zone: "UTC", stretches, periodMs: 600_000, speedup: 1 });
+  setTimeBase({ zone: "UTC", stretches, periodMs: 600_000, speedup: 1 });
   try {
     // A node sends up to 10 minutes later than the log has its reading.
-    expect([clock(599e6), clock(4800e6), clock(5399e6)]).toEqual([
+    expect([formatClock(599e6), formatClock(4800e6), formatClock(5399e6)]).toEqual([
       "2024-01-08 06:00 UTC",
       "2024-01-12 12:22 UTC",
       "2024-01-12 12:22 UTC",
     ]);
   } finally {
-    tellTimesBy(undefined);
+    setTimeBase(undefined);
   }
-  expect(clock(599e6)).toBe("09:59");
+  expect(formatClock(599e6)).toBe("09:59");
 });
 
 describe("a map", () => {
   it("has room for each node, which is found where it is drawn", () => {
-    const height = heightFor(site.nodes, 390);
-    const places = placesIn(site.nodes, 390, height);
+    const height = mapHeightPx(site.nodes, 390);
+    const places = projectNodes(site.nodes, 390, height);
     site.nodes.forEach((_, node) => {
       expect(places.x[node]! > 0 && places.x[node]! < 390 && places.y[node]! > 0 && places.y[node]! < height).toBe(
         true,
@@ -113,7 +113,7 @@ describe("a map", () => {
       expect(nodeAt(places, places.x[node]!, places.y[node]!)).toBe(node);
     });
     expect(nodeAt(places, -100, -100)).toBeUndefined();
-    expect(placesIn([site.nodes[0]!], 100, 50)).toMatchObject({ x: Float32Array.of(50), y: Float32Array.of(25) });
+    expect(projectNodes([site.nodes[0]!], 100, 50)).toMatchObject({ x: Float32Array.of(50), y: Float32Array.of(25) });
   });
 
   it("gets a gateway where there is none near, beside the nodes", () => {
@@ -131,7 +131,7 @@ describe("a film", () => {
   it("shows an alarm in real time, and then goes on as before", () => {
     const head = new Playhead(1e9, 3);
     head.isPlaying = true;
-    head.approachClosely(6e7);
+    head.startCloseUp(6e7);
     expect([head.atUs, head.factor]).toEqual([58.5e6, 1]);
     head.advance(5000, 1e9);
     expect(head.factor).toBe(1);
@@ -145,8 +145,8 @@ describe("a film", () => {
     ["a log of 42 h, with a reading every 5 min", 300, 151_200, 600],
     ["a log of 42 h, with a reading every 10 s", 10, 151_200, 60],
   ])("has a speed for %s", (_, periodS, durationS, factor) => {
-    const speed = usualSpeed({ ...site, samplePeriodUs: periodS * 1e6, durationUs: durationS * 1e6 });
-    expect(SPEEDS[speed].factor(durationS * 1e6)).toBe(factor);
+    const speed = defaultPlaybackSpeed({ ...site, samplePeriodUs: periodS * 1e6, durationUs: durationS * 1e6 });
+    expect(PLAYBACK_SPEEDS[speed].factor(durationS * 1e6)).toBe(factor);
   });
 
   it("waits for the simulation, and ends with the run", () => {

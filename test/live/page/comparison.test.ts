@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { inOrderOf } from "../../../src/live/page/advice-view.ts";
+import { alignColumns } from "../../../src/live/page/advice-view.ts";
 
 const BEFORE = [
   ["so far", "MQTT", "CoAP", "Resonance"],
@@ -11,9 +11,9 @@ const NOW = [
 ];
 
 it("leaves columns where they were while they are read, each with its own figures", () => {
-  expect(inOrderOf(NOW, BEFORE)).toEqual([
+  expect(alignColumns(NOW, BEFORE)).toEqual([
     ["best first", "MQTT", "Resonance", "MQTT-SN"],
     ["lasts", "3 years", "6 years", "4.5 years"],
   ]);
-  expect(inOrderOf(NOW, undefined)).toEqual(NOW);
+  expect(alignColumns(NOW, undefined)).toEqual(NOW);
 });

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { littleWords } from "../../../src/library/advise/words.ts";
+import { shortLogNote } from "../../../src/library/advise/words.ts";
 import { logOf, questionFor } from "../../library/advise/made-question.ts";
 
 const wordsFor = (readings: number) =>
-  littleWords(questionFor(["mqtt"], { readings: logOf(Array.from({ length: readings }, () => 20)) }));
+  shortLogNote(questionFor(["mqtt"], { readings: logOf(Array.from({ length: readings }, () => 20)) }));
 
 it("says first how little an answer rests on, where a log has hardly any readings", () => {
   expect(wordsFor(2)).toBe("The log has only 2 readings, so take this as a guess. ");

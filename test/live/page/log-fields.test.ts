@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { inFields } from "../../../src/live/page/log-fields.ts";
+import { optionsToFieldNames } from "../../../src/live/page/log-fields.ts";
 
 describe("sentences of the command line in a page", () => {
   it.each([
@@ -16,6 +16,6 @@ describe("sentences of the command line in a page", () => {
     ["--timezone changes nothing", "“Time zone” changes nothing"],
     ["npx resonance advise --prices", "npx resonance advise --prices"],
   ])("name fields: %s", (typed, shown) => {
-    expect(inFields(typed)).toBe(shown);
+    expect(optionsToFieldNames(typed)).toBe(shown);
   });
 });

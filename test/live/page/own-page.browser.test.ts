@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { parquetWriteBuffer } from "hyparquet-writer";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { linkTo } from "../../../src/live/ask/link.ts";
+import { encodeShareLink } from "../../../src/live/ask/link.ts";
 import { called } from "../../cli/call.ts";
 import { type Temporary, temporaryFolder } from "../../cli/temporary.ts";
 import { archive, gzip } from "../../files/packed/support.ts";
@@ -219,7 +219,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
   it("offers what its address brings, once, and then all that it does with a scenario", async () => {
     const { page } = await openedIn(browser, file, "#ask=nonsense");
     await expect.poll(() => page.textContent(".live-place"), PATIENT).toContain("damaged");
-    await page.evaluate(`location.hash = ${JSON.stringify(await linkTo({ scenario: SCENARIO }))}`);
+    await page.evaluate(`location.hash = ${JSON.stringify(await encodeShareLink({ scenario: SCENARIO }))}`);
     await page.waitForSelector("text=Nothing has been simulated yet", PATIENT);
     expect(await page.textContent(".live-place")).not.toContain("damaged");
     await page.click("text=Simulate it");

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import { POWER_SCOPES } from "../../../models/accelerator/machine.ts";
-import { type Processor, processorFor, processorOf, workDurationUs } from "../../../models/accelerator/processor.ts";
+import { type Processor, selectProcessor, boardProcessor, workDurationUs } from "../../../models/accelerator/processor.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { Work } from "../../../sim/host.ts";
 
@@ -81,16 +81,16 @@ describe("a node's processor", () => {
   const accelerator: Processor = { wakeUs: 50, operationsPerS: 1e9, bytesPerS: 1e9, activeA: 0.01, sleepA: 1e-6 };
 
   it("is the board's where there is no accelerator", () => {
-    expect(processorFor(encoding, { board: nrf52840 })).toEqual(processorOf(nrf52840));
+    expect(selectProcessor(encoding, { board: nrf52840 })).toEqual(boardProcessor(nrf52840));
     // 1155 ÷ 128 MOPS = 9.02 µs, 1152 ÷ 256 MB/s = 4.5 µs; 1155 ÷ 0.8388608 MOPS = 1376.9 µs
-    expect(workDurationUs(encoding, processorOf(nrf52840))).toBe(10);
-    expect(workDurationUs(encoding, processorOf(telosb))).toBe(1377);
+    expect(workDurationUs(encoding, boardProcessor(nrf52840))).toBe(10);
+    expect(workDurationUs(encoding, boardProcessor(telosb))).toBe(1377);
   });
 
   it("is the accelerator for encoding; for anything else the board's, beside the sleeping accelerator", () => {
-    expect(processorFor(encoding, { board: nrf52840, accelerator })).toBe(accelerator);
-    const other = processorFor({ operations: 2, bytes: 16 }, { board: nrf52840, accelerator });
-    expect(other).toEqual({ ...processorOf(nrf52840), sleepA: 1e-6 });
+    expect(selectProcessor(encoding, { board: nrf52840, accelerator })).toBe(accelerator);
+    const other = selectProcessor({ operations: 2, bytes: 16 }, { board: nrf52840, accelerator });
+    expect(other).toEqual({ ...boardProcessor(nrf52840), sleepA: 1e-6 });
   });
 });
 
@@ -152,7 +152,7 @@ describe("the accelerators", () => {
   it("of kind mcu-dsp compute twice as fast as the board's scalar code, at the same current of the whole chip", () => {
     const values = { wakeUp: 0, operationsPerSecond: 256e6, memory: 256e6 * 8, current: 3.3e-3 };
     const dsp = acceleratorCatalogue["mcu-dsp"].build(values, context)!;
-    const own = processorOf(context.board);
+    const own = boardProcessor(context.board);
     expect(dsp).toMatchObject({ ...own, operationsPerS: 2 * own.operationsPerS, models: { keptBytes: 1 << 20 } });
     // Neural networks were measured with these instructions, so that they are no faster by them.
     const network: Work = { operations: 1e6, bytes: 1e3, modelBytes: 1e3 };

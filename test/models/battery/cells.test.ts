@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { LEAST_SHARE } from "../../../models/battery/battery.ts";
-import { type CellSheet, usableC } from "../../../models/battery/cell.ts";
+import { WORST_CASE_USABLE_SHARE } from "../../../models/battery/battery.ts";
+import { type CellDataSheet, usableChargeC } from "../../../models/battery/cell.ts";
 import { cells } from "../../../models/battery/cells.ts";
 import { checkBatteryLaws } from "../../support/laws/battery.ts";
 import { loads } from "./loads.ts";
@@ -31,7 +31,7 @@ describe("cells by name", () => {
     const share = (kind: keyof typeof cells, temperature?: number) =>
       cells[kind].build({ temperature, cutOff: undefined, ...AGEING, solar: undefined }).leastShare;
     const all = (Object.keys(cells) as (keyof typeof cells)[]).map((kind) => share(kind));
-    expect(Math.min(...all)).toBe(LEAST_SHARE);
+    expect(Math.min(...all)).toBe(WORST_CASE_USABLE_SHARE);
     expect(share("2-aa-alkaline")).toBeCloseTo(0.58, 9);
     expect(share("2-aa-alkaline", 20)).toBe(1);
   });
@@ -84,9 +84,9 @@ describe("cells by name", () => {
         [2, 1],
         [3, 0],
       ],
-    } as unknown as CellSheet;
-    expect(usableC(sheet, { temperature: 10, cutOff: 2.5 })).toBeCloseTo(3600 * 0.75 * 0.5, 9);
-    expect(usableC(sheet, { temperature: 40, cutOff: 1 })).toBe(3600);
-    expect(usableC(sheet, { temperature: -40, cutOff: 3.5 })).toBe(0);
+    } as unknown as CellDataSheet;
+    expect(usableChargeC(sheet, { temperature: 10, cutOff: 2.5 })).toBeCloseTo(3600 * 0.75 * 0.5, 9);
+    expect(usableChargeC(sheet, { temperature: 40, cutOff: 1 })).toBe(3600);
+    expect(usableChargeC(sheet, { temperature: -40, cutOff: 3.5 })).toBe(0);
   });
 });

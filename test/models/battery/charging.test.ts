@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type BatteryModel, fullState } from "../../../models/battery/battery.ts";
+import { type BatteryModel, createFullState } from "../../../models/battery/battery.ts";
 import { createKibam } from "../../../models/battery/kibam.ts";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { checkBatteryLaws, checkChargingLaws } from "../../support/laws/battery.ts";
@@ -28,7 +28,7 @@ describe.each(Object.entries(batteries))("a battery that is charged: %s", (_name
   });
 
   it("comes back from empty to full, and then takes no more than it loses", () => {
-    const state = fullState(battery);
+    const state = createFullState(battery);
     battery.draw(state, 0, { currentA: 1, durationS: 1e5 });
     expect(battery.remainingC(state, 0)).toBe(0);
     battery.charge(state, 0, { currentA: 0.1, durationS: 1e6 });
@@ -40,7 +40,7 @@ describe.each(Object.entries(batteries))("a battery that is charged: %s", (_name
 describe("a battery of two wells", () => {
   it("is charged as a fine-grained integration of its wells has it, also once the first is full", () => {
     const battery = createKibam(CELL, undefined, true);
-    const state = fullState(battery);
+    const state = createFullState(battery);
     battery.draw(state, 0, { currentA: 0.96, durationS: 5000 });
     let [y1, y2] = [0.625 * 7200, 0.375 * 7200];
     const stepS = 0.1;

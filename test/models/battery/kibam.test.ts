@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type BatteryModel, fullState, type Load } from "../../../models/battery/battery.ts";
+import { type BatteryModel, createFullState, type Load } from "../../../models/battery/battery.ts";
 import { createKibam, kibam } from "../../../models/battery/kibam.ts";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { checkBatteryLaws, drawn } from "../../support/laws/battery.ts";
@@ -16,7 +16,7 @@ const LEAKING = { leakA: 1e-5, shelfLifeS: 1e8 };
 
 /** Minutes until the battery is empty under a load that repeats. */
 function lifetimeMin(battery: BatteryModel, cycle: readonly Load[]): number {
-  const state = fullState(battery);
+  const state = createFullState(battery);
   let elapsedS = 0;
   for (let i = 0; elapsedS < 1e6; i++) {
     const { currentA, durationS } = cycle[i % cycle.length];
@@ -39,7 +39,7 @@ describe("the kinetic battery model", () => {
 
   it("reproduces the lifetimes of Rao et al.'s cell: 91 and 203 minutes", () => {
     const battery = createKibam(rao);
-    expect(battery.secondsToEmpty(fullState(battery), 0, 0.96) / 60).toBeCloseTo(91.14, 2);
+    expect(battery.secondsToEmpty(createFullState(battery), 0, 0.96) / 60).toBeCloseTo(91.14, 2);
     const squareWave = (periodS: number) => [
       { currentA: 0.96, durationS: periodS / 2 },
       { currentA: 0, durationS: periodS / 2 },
@@ -84,13 +84,13 @@ describe("the kinetic battery model", () => {
       y2 -= stepS * across;
     }
     const battery = createKibam(rao);
-    const [chargeC, gapC] = drawn(battery, fullState(battery), 0.96, 3000);
+    const [chargeC, gapC] = drawn(battery, createFullState(battery), 0.96, 3000);
     expect(0.625 * (chargeC - 0.375 * gapC)).toBeCloseTo(y1, 1);
   });
 
   it("recovers at rest, without gaining charge", () => {
     const battery = createKibam(rao);
-    const tired = drawn(battery, fullState(battery), 0.96, 5000);
+    const tired = drawn(battery, createFullState(battery), 0.96, 5000);
     const rested = drawn(battery, tired, 0, 5000);
     expect(battery.remainingC(rested, 0)).toBe(battery.remainingC(tired, 0));
     expect(battery.secondsToEmpty(rested, 0, 0.96)).toBeGreaterThan(battery.secondsToEmpty(tired, 0, 0.96));
@@ -101,7 +101,7 @@ describe("the kinetic battery model", () => {
     const tank = createLinearBattery(rao.capacityC);
     fc.assert(
       fc.property(fc.double({ min: 1e-9, max: 100, noNaN: true }), (currentA) => {
-        const [a, b] = [battery, tank].map((one) => one.secondsToEmpty(fullState(one), 0, currentA));
+        const [a, b] = [battery, tank].map((one) => one.secondsToEmpty(createFullState(one), 0, currentA));
         expect(Math.abs(a - b)).toBeLessThanOrEqual(1e-14 * b);
       }),
     );
@@ -109,15 +109,15 @@ describe("the kinetic battery model", () => {
 
   it("delivers nearly everything at a vanishing load, and only the available well at a huge one", () => {
     const battery = createKibam(rao);
-    expect((battery.secondsToEmpty(fullState(battery), 0, 1e-6) * 1e-6) / 7200).toBeCloseTo(1, 4);
-    expect((battery.secondsToEmpty(fullState(battery), 0, 1e6) * 1e6) / 7200).toBeCloseTo(0.625, 4);
-    expect(battery.secondsToEmpty(fullState(battery), 0, Number.MIN_VALUE)).toBe(Number.POSITIVE_INFINITY);
+    expect((battery.secondsToEmpty(createFullState(battery), 0, 1e-6) * 1e-6) / 7200).toBeCloseTo(1, 4);
+    expect((battery.secondsToEmpty(createFullState(battery), 0, 1e6) * 1e6) / 7200).toBeCloseTo(0.625, 4);
+    expect(battery.secondsToEmpty(createFullState(battery), 0, Number.MIN_VALUE)).toBe(Number.POSITIVE_INFINITY);
   });
 
   it("takes k' in the units of a scenario: the default cell is Rao et al.'s", () => {
     const cell = { capacity: 7200, availableFraction: 0.625, recoveryTime: 5208333333 };
     const battery = kibam.build({ ...cell, selfDischarge: 0, shelfLife: 3650 }, undefined);
-    expect(battery.secondsToEmpty(fullState(battery), 0, 0.96) / 60).toBeCloseTo(91.14, 2);
+    expect(battery.secondsToEmpty(createFullState(battery), 0, 0.96) / 60).toBeCloseTo(91.14, 2);
   });
 });
 

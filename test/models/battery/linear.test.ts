@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { fullState, type Load } from "../../../models/battery/battery.ts";
+import { createFullState, type Load } from "../../../models/battery/battery.ts";
 import { createLinearBattery, linear } from "../../../models/battery/linear.ts";
 import { checkBatteryLaws, drawn } from "../../support/laws/battery.ts";
 import { loads } from "./loads.ts";
@@ -15,20 +15,20 @@ describe("the linear battery", () => {
   it("loses by itself what its settings say: 1 % of 2000 mAh a year, under a load or at rest", () => {
     const battery = linear.build({ capacity: 7200, selfDischarge: 0.01, shelfLife: 3650 }, undefined);
     const yearS = 365 * 86_400;
-    expect(battery.remainingC(drawn(battery, fullState(battery), 0, yearS), 0)).toBeCloseTo(7200 - 72, 9);
-    expect(battery.remainingC(drawn(battery, fullState(battery), 1e-5, yearS), 0)).toBeCloseTo(7200 - 72 - 315.36, 9);
-    expect(battery.secondsToEmpty(fullState(battery), 0, 0) / yearS).toBeCloseTo(100, 9);
+    expect(battery.remainingC(drawn(battery, createFullState(battery), 0, yearS), 0)).toBeCloseTo(7200 - 72, 9);
+    expect(battery.remainingC(drawn(battery, createFullState(battery), 1e-5, yearS), 0)).toBeCloseTo(7200 - 72 - 315.36, 9);
+    expect(battery.secondsToEmpty(createFullState(battery), 0, 0) / yearS).toBeCloseTo(100, 9);
     expect(battery.shelfLifeS / yearS).toBe(10);
   });
 
   it("lasts charge over current: 2000 mAh at 6.53 mA are 12.76 days", () => {
     const battery = linear.build({ capacity: 7200, selfDischarge: 0, shelfLife: 3650 }, undefined);
-    expect(battery.secondsToEmpty(fullState(battery), 0, 6.53e-3) / 86400).toBeCloseTo(12.762, 3);
+    expect(battery.secondsToEmpty(createFullState(battery), 0, 6.53e-3) / 86400).toBeCloseTo(12.762, 3);
   });
 
   it("refuses loads that make no sense", () => {
     const battery = createLinearBattery(10);
-    const state = fullState(battery);
+    const state = createFullState(battery);
     expect(() => drawn(battery, state, -1, 1)).toThrow(RangeError);
     expect(() => drawn(battery, state, Number.NaN, 1)).toThrow(RangeError);
     expect(() => drawn(battery, state, 1, -1)).toThrow(RangeError);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { type Board, figuresOf, radioOf } from "../../../models/board/board.ts";
+import { type Board, radioFiguresForMedium, boardRadio } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { withCurrents } from "../../../models/board/own-currents.ts";
-import { underFirmware } from "../../../models/board/under-firmware.ts";
+import { withFirmwareCurrents } from "../../../models/board/under-firmware.ts";
 
 /** @throws Error where a board's figures contradict each other */
 function checkBoardLaws(board: Board): void {
@@ -45,7 +45,7 @@ describe("the boards", () => {
   });
 
   it("send a 127-byte IEEE 802.15.4 frame for what V · I · t says: 81.7 µJ and 222 µJ", () => {
-    const energyUj = (board: Board) => board.supplyV * new Map(radioOf(board, "ieee802154").transmitA).get(0)! * 4256;
+    const energyUj = (board: Board) => board.supplyV * new Map(boardRadio(board, "ieee802154").transmitA).get(0)! * 4256;
     expect(energyUj(boardCatalogue.nrf52840)).toBeCloseTo(81.7, 1);
     expect(energyUj(boardCatalogue.telosb)).toBeCloseTo(222.2, 1);
   });
@@ -61,25 +61,25 @@ describe("the boards", () => {
 
   it("draw under the firmware of a mesh what was measured with it, sending included", () => {
     const { rak4631, nrf52840 } = boardCatalogue;
-    const drawn = (sleep: "none" | "light") => radioOf(underFirmware(rak4631, "meshcore", sleep), "lora");
+    const drawn = (sleep: "none" | "light") => boardRadio(withFirmwareCurrents(rak4631, "meshcore", sleep), "lora");
     expect([drawn("none").receiveA, drawn("light").receiveA]).toEqual([12e-3, 7.5e-3]);
     const addedA = 12e-3 - rak4631.radios.lora.receiveA;
     expect(new Map(drawn("none").transmitA).get(22)).toBeCloseTo(117.9e-3 + 3.16e-6 + addedA, 12);
-    expect(underFirmware(rak4631, "another", "none")).toBe(rak4631);
-    expect(underFirmware(nrf52840, "meshcore", "none")).toBe(nrf52840);
+    expect(withFirmwareCurrents(rak4631, "another", "none")).toBe(rak4631);
+    expect(withFirmwareCurrents(nrf52840, "meshcore", "none")).toBe(nrf52840);
   });
 
   it("draw what their owner measured while listening, whatever the firmware", () => {
     const own = withCurrents(boardCatalogue.rak4631, { receive: 6e-3 });
-    expect(radioOf(underFirmware(own, "meshcore", "none"), "lora").receiveA).toBe(6e-3);
+    expect(boardRadio(withFirmwareCurrents(own, "meshcore", "none"), "lora").receiveA).toBe(6e-3);
     const thirsty = withCurrents(boardCatalogue.rak4631, { sleep: boardCatalogue.rak4631.sleepA + 1e-3 });
-    expect(radioOf(underFirmware(thirsty, "meshcore", "none"), "lora").receiveA).toBeCloseTo(13e-3, 12);
+    expect(boardRadio(withFirmwareCurrents(thirsty, "meshcore", "none"), "lora").receiveA).toBeCloseTo(13e-3, 12);
   });
 
   it("draw over bare links what their first radio does, and nothing for a radio that they lack", () => {
     const { rak4631, "t-beam": tBeam } = boardCatalogue;
-    expect(figuresOf(rak4631, "links")).toBe(boardCatalogue.nrf52840.radios.ieee802154);
-    expect(figuresOf(tBeam, "links")).toBe(tBeam.radios.lora);
-    expect(() => radioOf(tBeam, "ieee802154")).toThrow("without a radio");
+    expect(radioFiguresForMedium(rak4631, "links")).toBe(boardCatalogue.nrf52840.radios.ieee802154);
+    expect(radioFiguresForMedium(tBeam, "links")).toBe(tBeam.radios.lora);
+    expect(() => boardRadio(tBeam, "ieee802154")).toThrow("without a radio");
   });
 });

@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { byDistance } from "../../../models/channel/by-distance.ts";
+import { memoiseByDistance } from "../../../models/channel/by-distance.ts";
 
 test("gives what the function gives, whatever was asked before", () => {
   const few = fc.constantFrom(0, 25, 25 * Math.SQRT2, 50);
   const any = fc.double({ min: 0, noNaN: true });
   fc.assert(
     fc.property(fc.array(fc.oneof(few, any), { minLength: 1, maxLength: 200 }), (distances) => {
-      const remembered = byDistance((distance) => 3 * distance - 1);
+      const remembered = memoiseByDistance((distance) => 3 * distance - 1);
       expect(distances.map(remembered)).toEqual(distances.map((distance) => 3 * distance - 1));
     }),
   );
@@ -15,7 +15,7 @@ test("gives what the function gives, whatever was asked before", () => {
 
 test("distances that fall on the same place do not pass for each other, and one that comes again is not worked out", () => {
   const asked: number[] = [];
-  const remembered = byDistance((distance) => {
+  const remembered = memoiseByDistance((distance) => {
     asked.push(distance);
     return -distance;
   });

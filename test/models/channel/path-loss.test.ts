@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { freeSpaceLossDb, logDistance, type PathLoss } from "../../../models/channel/path-loss.ts";
-import { deriveKey, keyOf } from "../../../sim/base/chance.ts";
+import { deriveKey, streamKey } from "../../../sim/base/chance.ts";
 import { exp, fromDecibel } from "../../../sim/base/maths.ts";
 import { layer } from "../../../sim/radio/ieee802154/layer.ts";
 import { logBitSuccess } from "../../../sim/radio/ieee802154/oqpsk.ts";
 
 const chunkSuccess = (sinr: number, bits: number): number => exp(bits * logBitSuccess(sinr));
 
-const KEYS = Array.from({ length: 200 }, (_, i) => deriveKey(keyOf("fades", "shadowing"), `node-${i}`));
+const KEYS = Array.from({ length: 200 }, (_, i) => deriveKey(streamKey("fades", "shadowing"), `node-${i}`));
 const NS3 = { exponent: 3, referenceLoss: 46.6777, referenceDistance: 1, shadowing: 0, asymmetry: 0 };
 
 function lossWith(changes: Partial<typeof NS3>, nodeKeys = KEYS): PathLoss {

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { dotProduct, encodeAndCompare } from "../../../models/encoder/kernels/comparison.ts";
-import { Tally } from "../../../models/encoder/kernels/tally.ts";
-import { multiply, TernaryMatrix } from "../../../models/encoder/kernels/ternary-matrix.ts";
+import { WorkCounter } from "../../../models/encoder/kernels/tally.ts";
+import { multiplyTernary, TernaryMatrix } from "../../../models/encoder/kernels/ternary-matrix.ts";
 import { levelHdc } from "../../../models/encoder/level-hdc.ts";
 import { oracleLabel } from "../../../models/encoder/oracle-label.ts";
 import { transformerWork } from "../../../models/encoder/text/transformer.ts";
-import { keyOf } from "../../../sim/base/chance.ts";
+import { streamKey } from "../../../sim/base/chance.ts";
 import { Meter, metered } from "../../support/metered.ts";
 
 const trit = fc.constantFrom(-1, 0, 1);
@@ -24,7 +24,7 @@ describe("the ternary kernel", () => {
     fc.assert(
       fc.property(matrix, ({ rows, columns, weights, input }) => {
         const output = new Int32Array(rows);
-        multiply(new TernaryMatrix(weights, rows, columns), Int8Array.from(input), output, new Tally());
+        multiplyTernary(new TernaryMatrix(weights, rows, columns), Int8Array.from(input), output, new WorkCounter());
         const plain = Array.from({ length: rows }, (_, row) =>
           input.reduce((sum, x, column) => sum + x * weights[row * columns + column], 0),
         );
@@ -37,7 +37,7 @@ describe("the ternary kernel", () => {
     fc.assert(
       fc.property(matrix, ({ rows, columns, weights, input }) => {
         const packed = new TernaryMatrix(weights, rows, columns);
-        const tally = new Tally();
+        const tally = new WorkCounter();
         const [words, numbers] = [new Meter(), new Meter()];
         // Words are plain numbers to the kernel's loops, so their reads alone are counted.
         const planes = new Proxy(packed.planes as Uint32Array, {
@@ -47,7 +47,7 @@ describe("the ternary kernel", () => {
           },
         });
         const output = metered(new Int32Array(rows), numbers);
-        multiply({ ...packed, planes }, metered(Int8Array.from(input), numbers), output, tally);
+        multiplyTernary({ ...packed, planes }, metered(Int8Array.from(input), numbers), output, tally);
         const nonZeros = weights.filter((weight) => weight !== 0).length;
         expect(numbers.uses).toBe(nonZeros);
         expect(packed.additions).toBe(nonZeros);
@@ -66,14 +66,14 @@ describe("the ternary kernel", () => {
 
 describe("an encoder states what its kernel does", () => {
   const dimensions = 384;
-  const context = { key: keyOf("any", "encoder"), earlyRange: undefined };
+  const context = { key: streamKey("any", "encoder"), earlyRange: undefined };
   const vector = (meter: Meter) => metered(new Int8Array(dimensions).fill(1), meter);
 
   it("level-hdc", () => {
     const { work } = levelHdc.build({ dimensions, range: [0, 1], levels: undefined }, context);
     const meter = new Meter();
     const scale = { low: 0, levelsAUnit: 192, flipsALevel: 1 };
-    const dot = encodeAndCompare(0.5, scale, vector(meter), vector(meter), vector(meter), new Tally());
+    const dot = encodeAndCompare(0.5, scale, vector(meter), vector(meter), vector(meter), new WorkCounter());
     expect(dot).toBe(384 - 2 * 96); // 96 of 192 levels up: as many signs differ
     expect(work.bytes).toBe(meter.bytes);
     // Of the three operations a component, a negation and a multiplication take an element's value, and the addition does not.
@@ -83,13 +83,13 @@ describe("an encoder states what its kernel does", () => {
   it("oracle-label", () => {
     const { work } = oracleLabel.build({ dimensions }, context);
     const meter = new Meter();
-    expect(dotProduct(vector(meter), vector(meter), new Tally())).toBe(384);
+    expect(dotProduct(vector(meter), vector(meter), new WorkCounter())).toBe(384);
     expect(work).toEqual({ operations: 2 * dimensions, bytes: meter.bytes, forAccelerator: true });
   });
 
   it("a transformer, run in small", () => {
     const [layers, width, inner, tokens] = [2, 6, 10, 3];
-    const tally = new Tally();
+    const tally = new WorkCounter();
     const times = (outputs: number, inputs: number) => {
       for (let i = 0; i < outputs; i++) dotProduct(new Int8Array(inputs), new Int8Array(inputs), tally);
     };
@@ -100,7 +100,7 @@ describe("an encoder states what its kernel does", () => {
       times(tokens, width); // how much it minds each token
       times(width, tokens); // and what it takes from them
     }
-    const work = transformerWork({ layers, width, inner, bitsAWeight: 8 }, tokens);
+    const work = transformerWork({ layers, width, inner, bitsPerWeight: 8 }, tokens);
     expect(work.operations).toBe(tally.operations);
     expect(work.modelBytes).toBe(layers * (4 * width * width + 2 * width * inner));
   });

@@ -3,10 +3,10 @@ import { describe, expect, test } from "vitest";
 import { EncoderError } from "../../../models/encoder/encoder-model.ts";
 import { LevelCodebook } from "../../../models/encoder/level-codebook.ts";
 import { type LevelHdcEncoder, levelHdc } from "../../../models/encoder/level-hdc.ts";
-import { keyOf } from "../../../sim/base/chance.ts";
+import { streamKey } from "../../../sim/base/chance.ts";
 import { cosineDistance } from "../../../sim/base/cosine.ts";
 
-const key = keyOf("any", "encoder");
+const key = streamKey("any", "encoder");
 
 function encoder(range: readonly [number, number] | "auto", levels?: number, dimensions = 384): LevelHdcEncoder {
   return levelHdc.build({ dimensions, range, levels }, { key, earlyRange: [40, 60] });
@@ -21,7 +21,7 @@ describe("the codebook", () => {
   test("levels i and j are |i − j| / (levels − 1) apart", () => {
     fc.assert(
       fc.property(shape, fc.string(), fc.nat(), fc.nat(), ({ dimensions, levels }, seed, a, b) => {
-        const codebook = new LevelCodebook(keyOf(seed, "encoder"), dimensions, levels);
+        const codebook = new LevelCodebook(streamKey(seed, "encoder"), dimensions, levels);
         const i = a % levels;
         const j = b % levels;
         const expected = Math.abs(i - j) / (levels - 1);
@@ -43,7 +43,7 @@ describe("the codebook", () => {
 
   test("one key, one codebook; another key, another", () => {
     const [a, b] = [new LevelCodebook(key, 64, 5), new LevelCodebook(key, 64, 5)];
-    const other = new LevelCodebook(keyOf("other", "encoder"), 64, 5);
+    const other = new LevelCodebook(streamKey("other", "encoder"), 64, 5);
     for (let level = 0; level < 5; level++) {
       expect(a.codeword(level).components).toEqual(b.codeword(level).components);
       expect(a.codeword(level).components).not.toEqual(other.codeword(level).components);

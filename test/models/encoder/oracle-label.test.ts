@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { EncoderError } from "../../../models/encoder/encoder-model.ts";
 import { oracleLabel } from "../../../models/encoder/oracle-label.ts";
-import { keyOf } from "../../../sim/base/chance.ts";
+import { streamKey } from "../../../sim/base/chance.ts";
 
-const context = { key: keyOf("any", "encoder"), earlyRange: undefined };
+const context = { key: streamKey("any", "encoder"), earlyRange: undefined };
 const made = oracleLabel.build({ dimensions: 384 }, context);
 
 test("two orthogonal codewords, chosen by the label alone", () => {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { createGilbertElliott } from "../../../models/link/gilbert-elliott.ts";
 import type { LossModel } from "../../../models/link/link.ts";
-import { keyOf, uniform } from "../../../sim/base/chance.ts";
+import { streamKey, uniform } from "../../../sim/base/chance.ts";
 import { linkNamed } from "../../support/laws/loss.ts";
 
 const PAIRS = 20_000;
-const chance = keyOf("gilbert-elliott", "faults");
+const chance = streamKey("gilbert-elliott", "faults");
 
 /** The correlation of a link's states `lagUs` apart: λ = 1/(L(1 − π)) makes it e^(−λ·lag) at every place. */
 const theory = (rate: number, burstUs: number, lagUs: number) => Math.exp(-lagUs / (burstUs * (1 - rate)));

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { file, namesPlaced } from "../../../models/placement/file.ts";
+import { file, readPlacedNodeNames } from "../../../models/placement/file.ts";
 import { distanceM } from "../../../models/placement/placement.ts";
 
 function placed(text: string, gatewayNames: readonly string[] = ["gateway"]) {
-  const all = namesPlaced(text, "nodes.csv");
+  const all = readPlacedNodeNames(text, "nodes.csv");
   const names = all.filter((name) => !gatewayNames.includes(name));
   const context = { count: names.length, gateways: 1, names, gatewayNames, text: () => text, random: () => 0 };
   const { nodes, gateways } = file.build({ path: "nodes.csv", gatewayNodes: undefined }, context);

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { sensors } from "../../../models/sensor/catalogue.ts";
 import { drawEpisodes } from "../../../models/sensor/episode-process.ts";
-import { deriveKey, keyOf } from "../../../sim/base/chance.ts";
+import { deriveKey, streamKey } from "../../../sim/base/chance.ts";
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { samplesOf } from "../../support/laws/sensor.ts";
 import { HOUR, MINUTE, noFiles, SECOND } from "./support.ts";
 
-const key = keyOf("episodes", "sensor");
+const key = streamKey("episodes", "sensor");
 const faults = { gapUs: 30 * MINUTE, lastsUs: 2 * MINUTE, magnitude: [15, 30] as const };
 const settings = {
   every: 10 * SECOND,

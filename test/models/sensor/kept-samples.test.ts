@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { SampleRoom } from "../../../models/sensor/kept-samples.ts";
+import { SampleCacheBudget } from "../../../models/sensor/kept-samples.ts";
 
 /** Whose sample k is k, labelled where it is odd; counts what it draws. */
 class Counting {
@@ -16,7 +16,7 @@ class Counting {
 describe("kept samples", () => {
   it("are drawn once, however often and in whatever order they are read", () => {
     const source = new Counting();
-    const kept = new SampleRoom().take(1000)!;
+    const kept = new SampleCacheBudget().allocate(1000)!;
     const values = new Float64Array(4);
     const labels = new Uint8Array(4);
     for (const from of [500, 3, 996, 500, 0]) {
@@ -28,9 +28,9 @@ describe("kept samples", () => {
   });
 
   it("take no more than their room", () => {
-    const room = new SampleRoom();
-    expect(room.take(3_000_000)).toBeDefined();
-    expect(room.take(3_000_000)).toBeUndefined();
-    expect(room.take(900_000)).toBeDefined();
+    const room = new SampleCacheBudget();
+    expect(room.allocate(3_000_000)).toBeDefined();
+    expect(room.allocate(3_000_000)).toBeUndefined();
+    expect(room.allocate(900_000)).toBeDefined();
   });
 });

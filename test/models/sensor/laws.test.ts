@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { sensors } from "../../../models/sensor/catalogue.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
-import { deriveKey, keyOf } from "../../../sim/base/chance.ts";
+import { deriveKey, streamKey } from "../../../sim/base/chance.ts";
 import {
   countsWhatComesBefore,
   isMadeAlike,
@@ -39,7 +39,7 @@ describe("sensor series", () => {
           noFiles,
         );
         const make = (name: string) => () =>
-          sensor.series(name, 0, deriveKey(keyOf(seed, "sensor"), name), Math.floor(phase * every), durationUs);
+          sensor.series(name, 0, deriveKey(streamKey(seed, "sensor"), name), Math.floor(phase * every), durationUs);
         obeysSensorLaws(make("a"), make("b"), durationUs, points);
       }),
       RUNS,
@@ -51,7 +51,7 @@ describe("sensor series", () => {
       fc.property(sampling, ({ every, phase, samples, rest, points }) => {
         const durationUs = Math.floor((samples + rest) * every) + 1;
         const sensor = sensors["published-vibration"].build({ every, samples: 150 }, noFiles);
-        const make = () => sensor.series("a", 0, keyOf("", "sensor"), Math.floor(phase * every), durationUs);
+        const make = () => sensor.series("a", 0, streamKey("", "sensor"), Math.floor(phase * every), durationUs);
         obeysSensorLaws(make, make, durationUs, points);
       }),
       RUNS,
@@ -78,7 +78,7 @@ describe("sensor series", () => {
           noFiles,
         );
         const make = (name: string) => () =>
-          sensor.series(name, 0, deriveKey(keyOf(seed, "sensor"), name), Math.floor(phase * periodUs), durationUs);
+          sensor.series(name, 0, deriveKey(streamKey(seed, "sensor"), name), Math.floor(phase * periodUs), durationUs);
         obeysSensorLaws(make("a"), make("b"), durationUs, points);
       }),
       { numRuns: 100 },
@@ -127,7 +127,7 @@ describe("sensor series", () => {
           sensor.series(
             `n${index % 3}`,
             index,
-            keyOf("", "sensor"),
+            streamKey("", "sensor"),
             Math.floor(use.phase * sensor.periodUs),
             durationUs,
           );
@@ -140,7 +140,7 @@ describe("sensor series", () => {
 
 describe("the laws", () => {
   const good = csvSensor({ "data/readings.csv": minutely([1, 1, 9, 9, 1, 1]) }, { truth: { change: 5, hold: 0 } });
-  const series = good.series("a", 0, keyOf("", "sensor"), 0, 6 * MINUTE);
+  const series = good.series("a", 0, streamKey("", "sensor"), 0, 6 * MINUTE);
   const twin = (part: Partial<SensorSeries>): SensorSeries => ({ ...series, ...part });
 
   it("are kept by the series that the twins are made of", () => {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { sensors } from "../../../models/sensor/catalogue.ts";
 import { publishedSamples } from "../../../models/sensor/published-vibration.ts";
-import { keyOf } from "../../../sim/base/chance.ts";
+import { streamKey } from "../../../sim/base/chance.ts";
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { samplesOf } from "../../support/laws/sensor.ts";
 import { noFiles, SECOND } from "./support.ts";
 
-const key = keyOf("any", "sensor");
+const key = streamKey("any", "sensor");
 const sensor = sensors["published-vibration"].build({ every: SECOND, samples: 12_000 }, noFiles);
 const series = sensor.series("vib_01", 0, key, 0, sensor.durationUs!);
 const { values, labels } = samplesOf(series);

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { sensors } from "../../../models/sensor/catalogue.ts";
-import { deriveKey, keyOf } from "../../../sim/base/chance.ts";
+import { deriveKey, streamKey } from "../../../sim/base/chance.ts";
 import { samplesOf } from "../../support/laws/sensor.ts";
 import { noFiles, SECOND } from "./support.ts";
 
-const key = keyOf("vibration", "sensor");
+const key = streamKey("vibration", "sensor");
 const settings = { every: SECOND, baseline: 50, noise: 2, probability: 0.05, spike: [15, 30] as const };
 const sensor = sensors.vibration.build(settings, noFiles);
 const COUNT = 40_000;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { periodicTimes } from "../../../models/sensor/periodic-times.ts";
-import { clipWindows, labelRuns, lazily, mergeWindows } from "../../../models/sensor/windows.ts";
+import { clipWindows, windowsFromLabels, lazily, mergeWindows } from "../../../models/sensor/windows.ts";
 
 describe("windows", () => {
   it("become one where they overlap or touch, and stay apart otherwise", () => {
@@ -34,7 +34,7 @@ describe("windows", () => {
   it("of labels last until the next sample is due, also across the blocks in which they are read", () => {
     const times = periodicTimes({ periodUs: 2, phaseUs: 1, durationUs: 20_000 });
     const anomalous = (k: number) => (k >= 4090 && k < 4100) || k === 0 || k === times.count - 1;
-    const windows = labelRuns(times, 20_000, (from, to, _values, labels) => {
+    const windows = windowsFromLabels(times, 20_000, (from, to, _values, labels) => {
       for (let k = from; k < to; k++) labels[k - from] = anomalous(k) ? 1 : 0;
     });
     expect(windows).toEqual([

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { batteryCatalogue } from "../../../models/battery/catalogue.ts";
-import { Clouds } from "../../../models/solar/clouds.ts";
+import { CloudModel } from "../../../models/solar/clouds.ts";
 import { createPanel } from "../../../models/solar/panel.ts";
-import { keyOf } from "../../../sim/base/chance.ts";
+import { streamKey } from "../../../sim/base/chance.ts";
 import { defaultsOf } from "../../support/defaults.ts";
 
 const STEPS_A_DAY = 144;
 const settings = { panel: 1, latitude: 48, tilt: 0, clearness: 0.4, efficiency: 0.7, restart: 0.05 };
 const JANUARY = Date.UTC(2026, 0, 1);
-const charging = { epochMs: JANUARY, key: keyOf("seed", "clouds") };
+const charging = { epochMs: JANUARY, key: streamKey("seed", "clouds") };
 
 const CELL_V = 3.7;
 
@@ -24,7 +24,7 @@ function sunHours(month: number, change: Partial<typeof settings>): number {
 
 describe("clouds", () => {
   const days = (key: string, mean: number) => {
-    const clouds = new Clouds(keyOf(key, "clouds"));
+    const clouds = new CloudModel(streamKey(key, "clouds"));
     return Array.from({ length: 4000 }, (_, day) => clouds.clearnessOf(day, mean, 0.75));
   };
   const meanOf = (values: readonly number[]) => values.reduce((sum, one) => sum + one, 0) / values.length;
@@ -48,7 +48,7 @@ describe("clouds", () => {
   });
 
   it("come from the seed, whatever is asked first", () => {
-    const [one, other] = [new Clouds(keyOf("c", "clouds")), new Clouds(keyOf("c", "clouds"))];
+    const [one, other] = [new CloudModel(streamKey("c", "clouds")), new CloudModel(streamKey("c", "clouds"))];
     const late = one.clearnessOf(9, 0.4, 0.75);
     expect(other.clearnessOf(3, 0.4, 0.75)).toBe(one.clearnessOf(3, 0.4, 0.75));
     expect(other.clearnessOf(9, 0.4, 0.75)).toBe(late);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { aboveAir, clearSky, onPanel, sunPosition } from "../../../models/solar/sun.ts";
+import { extraterrestrialIrradiance, clearSkyIrradiance, panelIrradiance, sunPosition } from "../../../models/solar/sun.ts";
 
 /** Days of the year: equinox in March, solstice in June, and in December. */
 const [MARCH, JUNE, DECEMBER] = [81, 172, 355];
@@ -21,14 +21,14 @@ describe("the sun", () => {
     expect(Math.abs(heightOf(50, MARCH, 6))).toBeLessThan(0.5);
     expect(heightOf(70, DECEMBER, 12)).toBeLessThan(0);
     expect(heightOf(70, JUNE, 0)).toBeGreaterThan(0);
-    expect(clearSky(sunPosition(level(70), DECEMBER, 12))).toBe(0);
+    expect(clearSkyIrradiance(sunPosition(level(70), DECEMBER, 12))).toBe(0);
   });
 
   it("gives 1098 · e^(−0.059) = 1035 W/m² from the zenith (Haurwitz), and never more than there is above the air", () => {
-    expect(clearSky({ zenith: 1, panel: 1 })).toBeCloseTo(1035.1, 1);
+    expect(clearSkyIrradiance({ zenith: 1, panel: 1 })).toBeCloseTo(1035.1, 1);
     for (let hour = 0; hour < 24; hour++) {
       const sun = sunPosition(level(48), JUNE, hour);
-      expect(clearSky(sun)).toBeLessThanOrEqual(aboveAir(sun, JUNE));
+      expect(clearSkyIrradiance(sun)).toBeLessThanOrEqual(extraterrestrialIrradiance(sun, JUNE));
     }
   });
 
@@ -36,9 +36,9 @@ describe("the sun", () => {
     const noon = (tilt: number, day: number, latitude = 48) => {
       const site = { latitude, tilt };
       const sun = sunPosition(site, day, 12);
-      return onPanel(site, sun, clearSky(sun), clearSky(sun) / aboveAir(sun, day));
+      return panelIrradiance(site, sun, clearSkyIrradiance(sun), clearSkyIrradiance(sun) / extraterrestrialIrradiance(sun, day));
     };
-    expect(noon(0, DECEMBER)).toBe(clearSky(sunPosition(level(48), DECEMBER, 12)));
+    expect(noon(0, DECEMBER)).toBe(clearSkyIrradiance(sunPosition(level(48), DECEMBER, 12)));
     expect(noon(60, DECEMBER)).toBeGreaterThan(1.8 * noon(0, DECEMBER));
     expect(noon(60, JUNE)).toBeLessThan(noon(0, JUNE));
     // South of the equator a panel faces north.

@@ -1,6 +1,6 @@
 /** A gateway, a relay and a sensor in a row, and a channel that loses, doubles, damages and overtakes what they send. */
 import { levelHdc } from "../../../models/encoder/level-hdc.ts";
-import { keyOf } from "../../../sim/base/chance.ts";
+import { streamKey } from "../../../sim/base/chance.ts";
 import type { Values } from "../../../sim/base/parameters.ts";
 import type { PlainData, Protocol, ProtocolNode, SendOutcome } from "../../../sim/host.ts";
 import type { GatewayAlignedState } from "../../../sim/protocol/resonance/alignment/gateway-aligned-node.ts";
@@ -17,7 +17,7 @@ export const SENSOR = 2;
 
 export const encoder = levelHdc.build(
   { dimensions: 16, range: [0, 80], levels: undefined },
-  { key: keyOf("alignment tests", "encoder"), earlyRange: undefined },
+  { key: streamKey("alignment tests", "encoder"), earlyRange: undefined },
 );
 
 /** 20 anchors of 16 dimensions, each in two frames. */

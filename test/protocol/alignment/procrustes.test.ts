@@ -5,13 +5,13 @@ import { solvingWork } from "../../../sim/protocol/resonance/alignment/alignment
 import type { PointSet } from "../../../sim/protocol/resonance/alignment/point-set.ts";
 import {
   type Alignment,
-  aligned,
+  applyAlignment,
   HALF_PRECISION,
   procrustes,
-  residualOf,
+  alignmentResidual,
 } from "../../../sim/protocol/resonance/alignment/procrustes.ts";
-import { rotatedBack } from "../../../sim/protocol/resonance/alignment/random-rotation.ts";
-import { solveOnce } from "../../../sim/protocol/resonance/alignment/solve-once.ts";
+import { rotateVectorBack } from "../../../sim/protocol/resonance/alignment/random-rotation.ts";
+import { cachedProcrustes } from "../../../sim/protocol/resonance/alignment/solve-once.ts";
 import {
   anchors,
   asHalves,
@@ -28,7 +28,7 @@ import {
 function worstDistance(alignment: Alignment, by: Float64Array): number {
   const fresh = rowsOf(anchors(2100, alignment.dimensions)).slice(2000);
   const truth = rowsOf(turned(pointsOf(fresh), by));
-  return Math.max(...fresh.map((row, i) => cosineDistance(aligned(alignment, row), truth[i])));
+  return Math.max(...fresh.map((row, i) => cosineDistance(applyAlignment(alignment, row), truth[i])));
 }
 
 function faultOf(a: PointSet, b: PointSet, options = {}): string {
@@ -45,7 +45,7 @@ describe("a random rotation", () => {
   it("is orthogonal", () => {
     const by = rotation(24);
     for (const row of rowsOf(anchors(3, 24))) {
-      const back = rotatedBack(rowsOf(turned(pointsOf([row]), by))[0], by);
+      const back = rotateVectorBack(rowsOf(turned(pointsOf([row]), by))[0], by);
       expect(cosineDistance(back, row)).toBeLessThan(1e-28);
     }
   });
@@ -73,7 +73,7 @@ describe("an alignment", () => {
     const alignment = procrustes(a, b);
     expect(worstDistance(alignment, by)).toBeLessThan(1e-10);
     expect(alignment.residual).toBeLessThan(1e-6);
-    expect(residualOf(alignment, a, b)).toBeLessThan(1e-13);
+    expect(alignmentResidual(alignment, a, b)).toBeLessThan(1e-13);
   });
 
   it("of anchors sent as halves leaves one below 1e-5", () => {
@@ -111,16 +111,16 @@ describe("an alignment", () => {
     expect(alignment.scale).toBeCloseTo(2.5, 10);
     expect(squareDistance(alignment.rotation, by)).toBeLessThan(1e-20);
     const [row] = rowsOf(a);
-    expect(cosineDistance(aligned(alignment, row), rowsOf(moved)[0])).toBeLessThan(1e-20);
+    expect(cosineDistance(applyAlignment(alignment, row), rowsOf(moved)[0])).toBeLessThan(1e-20);
     expect(procrustes(a, moved).residual).toBeGreaterThan(0.5);
   });
 
   it("tells drift by anchors that are looked at again", () => {
     const alignment = procrustes(a, b);
     const few = pointsOf(rowsOf(a).slice(0, 8));
-    expect(residualOf(alignment, few, pointsOf(rowsOf(b).slice(0, 8)))).toBeLessThan(1e-12);
+    expect(alignmentResidual(alignment, few, pointsOf(rowsOf(b).slice(0, 8)))).toBeLessThan(1e-12);
     // Unrelated vectors of one length are √2 of it apart.
-    expect(residualOf(alignment, turned(few, rotation(d, "drifted")), pointsOf(rowsOf(b).slice(0, 8)))).toBeCloseTo(
+    expect(alignmentResidual(alignment, turned(few, rotation(d, "drifted")), pointsOf(rowsOf(b).slice(0, 8)))).toBeCloseTo(
       1.4,
       0,
     );
@@ -137,8 +137,8 @@ describe("an alignment", () => {
           const y = noisy(turned(x, rotation(dims, seed)), sigma, seed);
           const best = procrustes(x, y);
           const other = { ...best, rotation: rotation(dims, `${seed}, another`) };
-          expect(residualOf(best, x, y)).toBeLessThanOrEqual(residualOf(other, x, y) + 1e-12);
-          expect(best.residual).toBeCloseTo(residualOf(best, x, y), 6);
+          expect(alignmentResidual(best, x, y)).toBeLessThanOrEqual(alignmentResidual(other, x, y) + 1e-12);
+          expect(best.residual).toBeCloseTo(alignmentResidual(best, x, y), 6);
         },
       ),
       { numRuns: 100 },
@@ -163,7 +163,7 @@ describe("an alignment", () => {
     expect(faultOf(a, { ...b, values: b.values && Float64Array.from(b.values).fill(Number.NaN, 0, 1) })).toBe(
       "not-finite",
     );
-    expect(() => aligned(procrustes(a, b), [1])).toThrow(AlignmentError);
+    expect(() => applyAlignment(procrustes(a, b), [1])).toThrow(AlignmentError);
   });
 });
 
@@ -171,13 +171,13 @@ describe("the work of an alignment", () => {
   it("is found once a process, and the same", () => {
     const a = anchors(40, 8);
     const b = turned(a, rotation(8));
-    const first = solveOnce(a, b, {});
-    expect(solveOnce(anchors(40, 8), b, {})).toBe(first);
-    expect(solveOnce(a, b, { scaling: true })).not.toBe(first);
+    const first = cachedProcrustes(a, b, {});
+    expect(cachedProcrustes(anchors(40, 8), b, {})).toBe(first);
+    expect(cachedProcrustes(a, b, { scaling: true })).not.toBe(first);
     expect(first).toEqual(procrustes(a, b));
-    for (let i = 0; i < 70; i++) solveOnce(a, turned(a, rotation(8, `other-${i}`)), {});
-    expect(solveOnce(a, b, {})).not.toBe(first);
-    expect(solveOnce(a, b, {})).toEqual(first);
+    for (let i = 0; i < 70; i++) cachedProcrustes(a, turned(a, rotation(8, `other-${i}`)), {});
+    expect(cachedProcrustes(a, b, {})).not.toBe(first);
+    expect(cachedProcrustes(a, b, {})).toEqual(first);
   });
 
   it("is 2 N d² + 23 d³ operations", () => {

@@ -62,14 +62,14 @@ describe("a plan of anchors", () => {
         const held = new Set<number>();
         for (const number of order) {
           const chunk = number % plan.chunks;
-          expect(collection.take(chunk, part(chunk))).toBe(!held.has(chunk));
+          expect(collection.addChunk(chunk, part(chunk))).toBe(!held.has(chunk));
           held.add(chunk);
           if (isRestored) collection = new AnchorCollection(plan, structuredClone(collection.state));
           expect(collection.isComplete).toBe(held.size === plan.chunks);
         }
         const missing = collection.missing().flatMap(([a, b]) => Array.from({ length: b - a + 1 }, (_, i) => a + i));
         expect([...held, ...missing].sort((a, b) => a - b)).toEqual(Array.from({ length: plan.chunks }, (_, i) => i));
-        for (const chunk of missing) collection.take(chunk, part(chunk));
+        for (const chunk of missing) collection.addChunk(chunk, part(chunk));
         expect(collection.isComplete).toBe(true);
         expect(collection.bytes).toEqual(halves);
       }),
@@ -78,8 +78,8 @@ describe("a plan of anchors", () => {
 
   it("refuses chunks that are none of it", () => {
     const collection = new AnchorCollection(anchorPlan(3, 4, 64));
-    for (const chunk of [-1, 0.5, 2, Number.NaN]) expect(collection.take(chunk, new Uint8Array(16))).toBe(false);
-    expect(collection.take(0, new Uint8Array(15))).toBe(false);
+    for (const chunk of [-1, 0.5, 2, Number.NaN]) expect(collection.addChunk(chunk, new Uint8Array(16))).toBe(false);
+    expect(collection.addChunk(0, new Uint8Array(15))).toBe(false);
     const bad = [
       [0, 4, 64],
       [4, 0, 64],
@@ -128,39 +128,39 @@ describe("the ways of sessions", () => {
   it("lead up the tree, and down where the last frame came from", () => {
     const host = new FakeHost({ name: "relay", nextHopToGateway: 9 });
     const routes = new SessionRoutes(host);
-    expect(routes.hear(up("a"), 3)).toBeUndefined();
-    expect(routes.hear(down("a"), 9)).toBeUndefined();
-    expect(routes.hear(up("a"), 4)).toBeUndefined();
+    expect(routes.receive(up("a"), 3)).toBeUndefined();
+    expect(routes.receive(down("a"), 9)).toBeUndefined();
+    expect(routes.receive(up("a"), 4)).toBeUndefined();
     const restored = new SessionRoutes(host, structuredClone(routes.state));
-    expect(restored.hear(down("a"), 9)).toBeUndefined();
+    expect(restored.receive(down("a"), 9)).toBeUndefined();
     expect(host.sent.map(({ to, frame }) => [to, decodeEnvelope(frame)!.hops])).toEqual([
       [9, 4],
       [3, 4],
       [9, 4],
       [4, 4],
     ]);
-    expect(routes.hear(down("relay"), 9)?.name).toBe("relay");
+    expect(routes.receive(down("relay"), 9)?.name).toBe("relay");
     expect(host.notes).toEqual([]);
   });
 
   it("end where nobody leads on, where the hops are used up, and at the gateway", () => {
     const host = new FakeHost({ name: "relay" });
     const routes = new SessionRoutes(host);
-    routes.hear(down("a"), 9);
-    routes.hear(up("a"), 3);
-    routes.hear(down("a", 0), 3);
-    routes.hear(Uint8Array.of(2, 0), 3);
+    routes.receive(down("a"), 9);
+    routes.receive(up("a"), 3);
+    routes.receive(down("a", 0), 3);
+    routes.receive(Uint8Array.of(2, 0), 3);
     expect(routes.sendUp(Uint8Array.of(1))).toBe(false);
     expect(host.notes).toEqual(["not-routed", "not-routed", "ttl-expired", "malformed", "not-routed"]);
     expect(host.sent).toEqual([]);
     const gateway = new SessionRoutes(new FakeHost({ name: "gateway", isGateway: true }));
-    expect(gateway.hear(up("a", 0), 3)?.name).toBe("a");
+    expect(gateway.receive(up("a", 0), 3)?.name).toBe("a");
   });
 
   it("are remembered for so many sensors only", () => {
     const host = new FakeHost({ name: "relay", nextHopToGateway: 9 });
     const routes = new SessionRoutes(host);
-    for (let i = 0; i < 4200; i++) routes.hear(up(`n${i}`), 3);
+    for (let i = 0; i < 4200; i++) routes.receive(up(`n${i}`), 3);
     expect(routes.state.length).toBe(4096);
     expect(routes.state[0][0]).toBe("n104");
   });

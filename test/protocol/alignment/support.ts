@@ -1,11 +1,11 @@
 /** Anchors in two spaces, for tests. */
-import { keyOf, normals } from "../../../sim/base/chance.ts";
+import { streamKey, normals } from "../../../sim/base/chance.ts";
 import { anchor } from "../../../sim/protocol/resonance/alignment/dialect.ts";
 import type { PointSet } from "../../../sim/protocol/resonance/alignment/point-set.ts";
-import { randomRotation, rotated } from "../../../sim/protocol/resonance/alignment/random-rotation.ts";
-import { fromHalves, toHalves } from "../../../sim/protocol/resonance/vframe/half-array.ts";
+import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/random-rotation.ts";
+import { decodeFloat16, encodeFloat16 } from "../../../sim/protocol/resonance/vframe/half-array.ts";
 
-const key = keyOf("alignment", "encoder");
+const key = streamKey("alignment", "encoder");
 
 export function anchors(count: number, dimensions: number): PointSet {
   return pointsOf(Array.from({ length: count }, (_, row) => anchor(key, row, dimensions)));
@@ -22,22 +22,22 @@ export function rowsOf({ count, dimensions, values }: PointSet): readonly number
 }
 
 export function rotation(dimensions: number, seed = "r"): Float64Array {
-  return randomRotation(keyOf(seed, "encoder"), dimensions);
+  return randomRotation(streamKey(seed, "encoder"), dimensions);
 }
 
 export function turned(points: PointSet, by: Float64Array): PointSet {
-  return pointsOf(rowsOf(points).map((row) => rotated(row, by)));
+  return pointsOf(rowsOf(points).map((row) => rotateVector(row, by)));
 }
 
 /** Independent noise on every component. */
 export function noisy({ count, dimensions, values }: PointSet, sigma: number, seed: string): PointSet {
-  const noise = normals(keyOf(seed, "node"), 0, count * dimensions);
+  const noise = normals(streamKey(seed, "node"), 0, count * dimensions);
   return { count, dimensions, values: Float64Array.from(values, (value, i) => value + sigma * noise[i]) };
 }
 
 /** As the anchors look after they have travelled as halves. */
 export function asHalves({ count, dimensions, values }: PointSet): PointSet {
-  return { count, dimensions, values: fromHalves(toHalves(values)) };
+  return { count, dimensions, values: decodeFloat16(encodeFloat16(values)) };
 }
 
 /** 1 − a·b/(‖a‖‖b‖), without the cancellation of that form: half the square of the distance of the directions. */

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import {
   encodingWork,
   solvingWork,
-  translatingWork,
+  rotationWork,
 } from "../../../sim/protocol/resonance/alignment/alignment-work.ts";
 import { Exchange, encoder, GATEWAY, SENSOR, settings } from "./exchange.ts";
 
@@ -24,7 +24,7 @@ it("is booked: anchors encoded by both, one solution a sensor, each event and ea
   expect(worked(GATEWAY)).toEqual([...aligning, aligning[1]]);
   exchange.sample(20);
   exchange.settle(30_000_000);
-  const reading = each(translatingWork(1, DIMENSIONS));
+  const reading = each(rotationWork(1, DIMENSIONS));
   expect(worked(GATEWAY).slice(3)).toEqual([reading]);
   exchange.settle(3_700_000_000, 60_000_000);
   const probing = [each(encodingWork(1, encoder.work)), reading];

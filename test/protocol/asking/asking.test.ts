@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { Keywords } from "../../../sim/protocol/resonance/asking/keywords.ts";
-import { LearntModel } from "../../../sim/protocol/resonance/asking/learnt-model.ts";
-import { QuestionParts, questionFrames } from "../../../sim/protocol/resonance/asking/question-frames.ts";
+import { KeywordRouter } from "../../../sim/protocol/resonance/asking/keywords.ts";
+import { CentroidClassifier } from "../../../sim/protocol/resonance/asking/learnt-model.ts";
+import { QuestionReassembler, questionFrames } from "../../../sim/protocol/resonance/asking/question-frames.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { run } from "../../../src/experiment/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
@@ -103,25 +103,25 @@ describe("a learnt model", () => {
   ];
 
   it("takes a vector for one of the class that is most like it", () => {
-    const model = new LearntModel(examples, { weights: 8, part: 0 });
-    expect([model.classOf([3, 1, 0, 0]), model.classOf([1, 3, 0, 0])]).toEqual([7, 9]);
+    const model = new CentroidClassifier(examples, { weights: 8, part: 0 });
+    expect([model.classify([3, 1, 0, 0]), model.classify([1, 3, 0, 0])]).toEqual([7, 9]);
     expect(model.work).toEqual({ operations: 16, bytes: 32 });
   });
 
   it("sees a part only where it has little room", () => {
-    const [first, second] = [0, 1].map((part) => new LearntModel(examples, { weights: 4, part }));
-    expect([first!.classOf([1, 0, 0, 5]), second!.classOf([1, 0, 0, 5])]).toEqual([7, 9]);
+    const [first, second] = [0, 1].map((part) => new CentroidClassifier(examples, { weights: 4, part }));
+    expect([first!.classify([1, 0, 0, 5]), second!.classify([1, 0, 0, 5])]).toEqual([7, 9]);
   });
 });
 
 describe("keywords", () => {
   it("speak for the topic that has them more often", () => {
-    const keywords = new Keywords([
+    const keywords = new KeywordRouter([
       { text: "The door is stuck", topic: 0 },
       { text: "The lamp is dark", topic: 1 },
       { text: "The lamp above the door", topic: 1 },
     ]);
-    expect(["lamp!", "DOOR stuck", "above"].map((text) => keywords.topicOf(text))).toEqual([1, 0, 1]);
+    expect(["lamp!", "DOOR stuck", "above"].map((text) => keywords.classify(text))).toEqual([1, 0, 1]);
   });
 });
 
@@ -130,7 +130,7 @@ describe("a long question", () => {
   const frames = questionFrames({ stream: 5, about: "12/node-1", query }).map((bytes) => decodeFrame(bytes));
 
   it("travels in frames, and is put together again", () => {
-    const parts = new QuestionParts();
+    const parts = new QuestionReassembler();
     expect(frames.map((frame) => parts.add(frame, 3))).toEqual([
       undefined,
       { from: 3, stream: 5, about: "12/node-1", query },
@@ -139,7 +139,7 @@ describe("a long question", () => {
   });
 
   it("is not mixed with another node's, nor with one that lost its end", () => {
-    const parts = new QuestionParts();
+    const parts = new QuestionReassembler();
     const [other] = questionFrames({ stream: 6, about: "13/node-1", query: query.subarray(0, 9) });
     parts.add(frames[0]!, 3);
     expect(parts.add(frames[1]!, 4)!.query).toHaveLength(1024);

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { keyOf, uniform } from "../../../sim/base/chance.ts";
+import { streamKey, uniform } from "../../../sim/base/chance.ts";
 import type { Agreement } from "../../../sim/protocol/resonance/handshake/agreement.ts";
-import { Responder } from "../../../sim/protocol/resonance/handshake/responder.ts";
+import { HandshakeResponder } from "../../../sim/protocol/resonance/handshake/responder.ts";
 import { Conversation, defaultResponder } from "./conversation.ts";
 
 const index = fc.nat(7);
@@ -21,7 +21,7 @@ const step = fc.oneof(
 type Step = typeof step extends fc.Arbitrary<infer S> ? S : never;
 
 function draws(): () => number {
-  const key = keyOf("conversation", "node");
+  const key = streamKey("conversation", "node");
   let ordinal = 0;
   return () => uniform(key, ordinal++);
 }
@@ -65,23 +65,23 @@ describe("a handshake over a channel that loses, doubles and overtakes", () => {
   });
 
   it("would be caught taking an offer for an agreement", () => {
-    class Hasty extends Responder {
+    class Hasty extends HandshakeResponder {
       override get agreement(): Agreement | undefined {
         return super.agreement ?? this.state.offered?.agreement;
       }
     }
-    const hasty = (...parts: ConstructorParameters<typeof Responder>) => new Hasty(...parts);
+    const hasty = (...parts: ConstructorParameters<typeof HandshakeResponder>) => new Hasty(...parts);
     const found = faultsOf([{ do: "begin" }, { do: "deliver", index: 0, keeps: false }], hasty);
     expect(found).toContain("the responder holds what was never agreed to");
   });
 
   it("would be caught forgetting who asked last", () => {
-    class Stubborn extends Responder {
-      override dataCame(): boolean {
+    class Stubborn extends HandshakeResponder {
+      override onDataWithoutSession(): boolean {
         return true;
       }
     }
-    const stubborn = (...parts: ConstructorParameters<typeof Responder>) => new Stubborn(...parts);
+    const stubborn = (...parts: ConstructorParameters<typeof HandshakeResponder>) => new Stubborn(...parts);
     const lost = [
       { do: "begin" },
       { do: "deliver", index: 0, keeps: false },

@@ -2,8 +2,8 @@
 import type { Agreement } from "../../../sim/protocol/resonance/handshake/agreement.ts";
 import type { Capabilities } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
 import { readHandshake } from "../../../sim/protocol/resonance/handshake/documents.ts";
-import { Initiator } from "../../../sim/protocol/resonance/handshake/initiator.ts";
-import { Responder } from "../../../sim/protocol/resonance/handshake/responder.ts";
+import { HandshakeInitiator } from "../../../sim/protocol/resonance/handshake/initiator.ts";
+import { HandshakeResponder } from "../../../sim/protocol/resonance/handshake/responder.ts";
 import type { JsonObject } from "../../../sim/protocol/resonance/vframe/json-slice.ts";
 
 export const CAPABILITIES: Capabilities = {
@@ -28,8 +28,8 @@ export class Conversation {
   readonly taken: { readonly by: Side; readonly agreement: Agreement | undefined }[] = [];
   /** Who was told that the spaces differ. */
   readonly differences: { readonly side: Side; readonly theirs: string; readonly own: string }[] = [];
-  initiator: Initiator;
-  responder: Responder;
+  initiator: HandshakeInitiator;
+  responder: HandshakeResponder;
   nowUs = 1_767_225_600_000_000;
   timerUs: number | undefined;
   readonly #draw: () => number;
@@ -77,7 +77,7 @@ export class Conversation {
     if (parcel.document !== "data") {
       const heard = readHandshake(parcel.document);
       if (heard !== undefined) side.receive(heard);
-    } else if (side.agreement !== undefined || side.dataCame() === true)
+    } else if (side.agreement !== undefined || side.onDataWithoutSession() === true)
       this.taken.push({ by: parcel.to, agreement: this.agreementOf(parcel.to) });
   }
 
@@ -100,7 +100,7 @@ export class Conversation {
     while (this.inFlight.length > 0) this.deliver(0);
   }
 
-  #newInitiator(state?: Initiator["state"]): Initiator {
+  #newInitiator(state?: HandshakeInitiator["state"]): HandshakeInitiator {
     const port = {
       ...this.#port("responder"),
       setTimer: (delayUs: number) => {
@@ -110,10 +110,10 @@ export class Conversation {
         this.timerUs = undefined;
       },
     };
-    return new Initiator(port, this.#own[0], state);
+    return new HandshakeInitiator(port, this.#own[0], state);
   }
 
-  #newResponder(state?: Responder["state"]): Responder {
+  #newResponder(state?: HandshakeResponder["state"]): HandshakeResponder {
     return this.#makeResponder(this.#port("initiator"), this.#own[1], state);
   }
 
@@ -131,8 +131,8 @@ export class Conversation {
   }
 }
 
-export function defaultResponder(...parts: ConstructorParameters<typeof Responder>): Responder {
-  return new Responder(...parts);
+export function defaultResponder(...parts: ConstructorParameters<typeof HandshakeResponder>): HandshakeResponder {
+  return new HandshakeResponder(...parts);
 }
 
 function other(side: Side): Side {

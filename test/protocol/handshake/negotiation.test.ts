@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { saltOf } from "../../../sim/protocol/resonance/handshake/agreement.ts";
+import { sessionSalt } from "../../../sim/protocol/resonance/handshake/agreement.ts";
 import { type Capabilities, negotiate, type Terms } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
 import {
   capabilityDocument,
@@ -9,10 +9,10 @@ import {
   readHandshake,
   readyDocument,
 } from "../../../sim/protocol/resonance/handshake/documents.ts";
-import { passageOf } from "../../../sim/protocol/resonance/handshake/gate.ts";
+import { admitFrame } from "../../../sim/protocol/resonance/handshake/gate.ts";
 import { HandshakeError } from "../../../sim/protocol/resonance/handshake/handshake-error.ts";
 import { PINGS_MAX } from "../../../sim/protocol/resonance/handshake/initiator.ts";
-import { OFFER_LASTS_US } from "../../../sim/protocol/resonance/handshake/responder.ts";
+import { OFFER_LIFETIME_US } from "../../../sim/protocol/resonance/handshake/responder.ts";
 import type { JsonObject } from "../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { TYPE } from "../../../sim/protocol/resonance/vframe/layout.ts";
 import { CAPABILITIES, Conversation } from "./conversation.ts";
@@ -39,10 +39,10 @@ describe("the terms of a session", () => {
 
   it("hold a salt of both sides", () => {
     const { initiator, responder } = agreedWith({});
-    const salt = saltOf(initiator.agreement!);
+    const salt = sessionSalt(initiator.agreement!);
     expect(salt.length).toBe(12);
-    expect(saltOf(responder.agreement!)).toEqual(salt);
-    expect(() => saltOf({ ...initiator.agreement!, session: null })).toThrow(RangeError);
+    expect(sessionSalt(responder.agreement!)).toEqual(salt);
+    expect(() => sessionSalt({ ...initiator.agreement!, session: null })).toThrow(RangeError);
   });
 
   it("do not exist between versions that do not know each other", () => {
@@ -171,7 +171,7 @@ describe("an offer", () => {
     talk.initiator.begin();
     talk.deliver(0);
     talk.deliver(0);
-    talk.nowUs += OFFER_LASTS_US + 1;
+    talk.nowUs += OFFER_LIFETIME_US + 1;
     talk.deliver(0);
     expect(talk.responder.agreement).toBeUndefined();
     talk.settle();
@@ -270,9 +270,9 @@ describe("the gate of a session", () => {
 
   it("lets control through always, data of the agreed space only, and none without a session", () => {
     const data = { type: TYPE.think, spaceHash32: 7 };
-    expect(passageOf({ type: TYPE.sync, spaceHash32: 1 }, undefined)).toBe("control");
-    expect(passageOf(data, undefined)).toBe("no-session");
-    expect(passageOf(data, agreement)).toBe("data");
-    expect(passageOf({ ...data, spaceHash32: 8 }, agreement)).toBe("wrong-space");
+    expect(admitFrame({ type: TYPE.sync, spaceHash32: 1 }, undefined)).toBe("control");
+    expect(admitFrame(data, undefined)).toBe("no-session");
+    expect(admitFrame(data, agreement)).toBe("data");
+    expect(admitFrame({ ...data, spaceHash32: 8 }, agreement)).toBe("wrong-space");
   });
 });

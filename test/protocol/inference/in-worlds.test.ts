@@ -1,7 +1,7 @@
 /** Language models on simulated machines, held against arithmetic on paper. */
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { cacheBytes, layerNeeds, outputNeeds } from "../../../sim/protocol/resonance/inference/language-model.ts";
+import { kvCacheBytes, layerCost, outputCost } from "../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../sim/protocol/resonance/inference/language-models.ts";
 import { runText } from "../../support/scenarios.ts";
 
@@ -28,8 +28,8 @@ const CONTEXT = 150;
 
 /** Seconds that a board takes for layers and a part of the output matrix. @param part of each layer */
 function computingS({ memoryBytesPerS, layerUs = 0 }: typeof mini, layers: number, output: number, part = 1): number {
-  const layerBytes = layerNeeds(model).readBytes + CONTEXT * cacheBytes(model);
-  const bytes = layers * part * layerBytes + output * outputNeeds(model).readBytes;
+  const layerBytes = layerCost(model).readBytes + CONTEXT * kvCacheBytes(model);
+  const bytes = layers * part * layerBytes + output * outputCost(model).readBytes;
   return bytes / memoryBytesPerS + (layers * layerUs) / 1e6;
 }
 

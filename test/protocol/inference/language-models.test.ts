@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import {
   type LanguageModel,
-  layerNeeds,
-  outputNeeds,
+  layerCost,
+  outputCost,
 } from "../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../sim/protocol/resonance/inference/language-models.ts";
 import { parseScenario } from "../../../src/scenario/load.ts";
@@ -12,11 +12,11 @@ type Name = keyof typeof languageModels;
 const GIB = 2 ** 30;
 const OF_8 = { weightBits: 8, expertBits: 8, outputBits: 8 } as const;
 /** Bytes that the whole model takes in memory. */
-const heldBytes = (model: LanguageModel) => model.layers * layerNeeds(model).heldBytes + outputNeeds(model).heldBytes;
+const heldBytes = (model: LanguageModel) => model.layers * layerCost(model).heldBytes + outputCost(model).heldBytes;
 /** Billions of weights: all, and those that a token uses. */
 const weightsOf = (model: LanguageModel) => {
   const bytes: LanguageModel = { ...model, ...OF_8 };
-  const [layer, output] = [layerNeeds(bytes), outputNeeds(bytes)];
+  const [layer, output] = [layerCost(bytes), outputCost(bytes)];
   return [heldBytes(bytes), bytes.layers * layer.readBytes + output.readBytes].map((one) => one / 1e9);
 };
 

@@ -2,11 +2,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../sim/host.ts";
-import type { DownlinkState } from "../../../sim/protocol/resonance/latent/downlink.ts";
+import type { SessionReceiverState } from "../../../sim/protocol/resonance/latent/downlink.ts";
 import type { LatentNodeState } from "../../../sim/protocol/resonance/latent/latent-node.ts";
-import { extensionsOf, messagesOf } from "../../../sim/protocol/resonance/latent/latent-state.ts";
+import { headExtensions, splitState } from "../../../sim/protocol/resonance/latent/latent-state.ts";
 import { latentStream } from "../../../sim/protocol/resonance/latent/latent-stream.ts";
-import { capabilitiesOf } from "../../../sim/protocol/resonance/latent/session.ts";
+import { latentCapabilities } from "../../../sim/protocol/resonance/latent/session.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
 import { readHeader } from "../../../sim/protocol/resonance/vframe/header.ts";
 import type { JsonObject } from "../../../sim/protocol/resonance/vframe/json-slice.ts";
@@ -61,19 +61,19 @@ describe("a network that seals", () => {
 });
 
 /** A node's state, other than it was in what it holds of those who send to it. */
-const withDownlink = (state: PlainData, change: Partial<DownlinkState>): PlainData => {
+const withDownlink = (state: PlainData, change: Partial<SessionReceiverState>): PlainData => {
   const { downlinks, ...rest } = state as unknown as LatentNodeState;
-  const changed = downlinks.map(([peer, downlink]) => [peer, { ...(downlink as DownlinkState), ...change }]);
+  const changed = downlinks.map(([peer, downlink]) => [peer, { ...(downlink as SessionReceiverState), ...change }]);
   return { ...rest, downlinks: changed } as unknown as PlainData;
 };
 
-const { spaceHash32 } = capabilitiesOf(SETTINGS.dimensions, false, false);
+const { spaceHash32 } = latentCapabilities(SETTINGS.dimensions, false, false);
 /** All frames of a stream in the open. */
 const streamOf = (streamId: number, hops: number, tokens: number = SETTINGS.tokens) => {
   const halves = new Uint8Array(2 * SETTINGS.dimensions * tokens);
   const latent = { origin: "far", timestampMs: streamId, hops, halves };
   const common = { streamId, spaceHash32, modality: MODALITY.mixed, direction: "initiator" } as const;
-  const sender = new StreamSender(messagesOf(latent, "think", 200), { ...common, extensions: extensionsOf(latent) });
+  const sender = new StreamSender(splitState(latent, "think", 200), { ...common, extensions: headExtensions(latent) });
   const frames: Uint8Array[] = [];
   for (let wire = sender.next(); wire !== undefined; wire = sender.next()) frames.push(wire);
   return frames;

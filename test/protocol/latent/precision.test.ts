@@ -3,21 +3,21 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   chunkElements,
-  extensionsOf,
-  messagesOf,
-  stateOf,
+  headExtensions,
+  splitState,
+  reassembleState,
 } from "../../../sim/protocol/resonance/latent/latent-state.ts";
 import {
-  ended,
-  FIRST_PACE,
-  offered,
-  type PaceState,
-  precisionAt,
+  recordTransfer,
+  INITIAL_ADAPTIVE_PRECISION,
+  recordOffer,
+  type AdaptivePrecisionState,
+  currentPrecision,
 } from "../../../sim/protocol/resonance/latent/pace.ts";
-import { errorOf, PRECISIONS, type Precision, stepOf } from "../../../sim/protocol/resonance/latent/precision.ts";
+import { relativeError, PRECISIONS, type Precision, i8Scale } from "../../../sim/protocol/resonance/latent/precision.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
-import { toHalves } from "../../../sim/protocol/resonance/vframe/half-array.ts";
+import { encodeFloat16 } from "../../../sim/protocol/resonance/vframe/half-array.ts";
 import { MODALITY } from "../../../sim/protocol/resonance/vframe/layout.ts";
 import { runText } from "../../support/scenarios.ts";
 
@@ -28,13 +28,13 @@ const kinds = fc.constantFrom("think" as const, "cache" as const);
 function travelled(halves: Uint8Array, kind: "think" | "cache", precision: Precision) {
   const latent = { origin: "node-1", timestampMs: 5, hops: 0, halves };
   const plan = { frameBytes: 640, kind, parity: undefined, seal: false };
-  const step = precision === "i8" ? stepOf(halves) : undefined;
+  const step = precision === "i8" ? i8Scale(halves) : undefined;
   const common = { streamId: 1, frameSeq: 1n, spaceHash32: 0, modality: MODALITY.mixed };
-  const wires = messagesOf(latent, kind, chunkElements(plan, precision), precision, step).map((message) =>
+  const wires = splitState(latent, kind, chunkElements(plan, precision), precision, step).map((message) =>
     encodeFrame({ ...message, ...common }),
   );
-  const arrived = stateOf(
-    extensionsOf(latent, step),
+  const arrived = reassembleState(
+    headExtensions(latent, step),
     wires.map((wire) => decodeFrame(wire)),
   )!;
   return { halves: arrived.halves, longest: Math.max(...wires.map(({ length }) => length)) };
@@ -44,7 +44,7 @@ describe("elements", () => {
   it("arrive as they were with 16 bits, and within half a step with fewer; no frame is too long", () => {
     fc.assert(
       fc.property(elements, kinds, (values, kind) => {
-        const even = toHalves(values.slice(0, values.length & ~1));
+        const even = encodeFloat16(values.slice(0, values.length & ~1));
         const largest = values.reduce((most, value) => Math.max(most, Math.abs(value)), 0);
         const bounds = { f16: 0, i8: largest / 127, q4: largest / 7 };
         for (const precision of PRECISIONS) {
@@ -54,7 +54,7 @@ describe("elements", () => {
           // Half a step each, and what rounding to halves adds.
           const length = Math.sqrt(even.length / 2) * (0.51 * bounds[precision] + largest / 1000);
           const norm = Math.hypot(...values.slice(0, values.length & ~1));
-          expect(errorOf(halves, even) * norm).toBeLessThanOrEqual(precision === "f16" ? 0 : length + 1e-6);
+          expect(relativeError(halves, even) * norm).toBeLessThanOrEqual(precision === "f16" ? 0 : length + 1e-6);
         }
       }),
       { numRuns: 100 },
@@ -62,37 +62,37 @@ describe("elements", () => {
   });
 
   it("of a state that no frame holds properly make no state", () => {
-    expect(stateOf({ "x-origin": "a", "x-time": 1, "x-hops": 0, "x-step": "wide" }, [])).toBeUndefined();
+    expect(reassembleState({ "x-origin": "a", "x-time": 1, "x-hops": 0, "x-step": "wide" }, [])).toBeUndefined();
   });
 });
 
 describe("an adaptive node", () => {
   /** A state every second, each of which takes so long per bit of its elements, µs. */
-  const paced = (pace: PaceState, states: number, usPerBit: number, nowUs = 0) => {
+  const paced = (pace: AdaptivePrecisionState, states: number, usPerBit: number, nowUs = 0) => {
     const bits = { f16: 16, i8: 8, q4: 4.5 };
     let now = pace;
     for (let n = 1; n <= states; n++) {
-      now = offered(now, nowUs + n * 1_000_000);
-      now = ended(now, usPerBit * bits[precisionAt(now)]);
+      now = recordOffer(now, nowUs + n * 1_000_000);
+      now = recordTransfer(now, usPerBit * bits[currentPrecision(now)]);
     }
     return now;
   };
 
   it("sends as finely as states keep up with those that follow, and turns back when the link is better", () => {
-    const good = paced(FIRST_PACE, 50, 30_000);
-    expect(precisionAt(good)).toBe("f16");
+    const good = paced(INITIAL_ADAPTIVE_PRECISION, 50, 30_000);
+    expect(currentPrecision(good)).toBe("f16");
     const poor = paced(good, 100, 100_000, 1e9);
-    expect(precisionAt(poor)).toBe("i8");
+    expect(currentPrecision(poor)).toBe("i8");
     const bad = paced(poor, 100, 200_000, 2e9);
-    expect(precisionAt(bad)).toBe("q4");
-    expect(precisionAt(paced(bad, 100, 30_000, 3e9))).toBe("f16");
+    expect(currentPrecision(bad)).toBe("q4");
+    expect(currentPrecision(paced(bad, 100, 30_000, 3e9))).toBe("f16");
   });
 
   it("does not turn back and forth where the finer form would just fit", () => {
-    const between = paced(FIRST_PACE, 100, 70_000);
-    expect(precisionAt(between)).toBe("i8");
+    const between = paced(INITIAL_ADAPTIVE_PRECISION, 100, 70_000);
+    expect(currentPrecision(between)).toBe("i8");
     // 16 bits would take 0.8 s of each second.
-    for (let n = 0; n < 50; n++) expect(precisionAt(paced(between, n, 50_000, 1e8))).toBe("i8");
+    for (let n = 0; n < 50; n++) expect(currentPrecision(paced(between, n, 50_000, 1e8))).toBe("i8");
   });
 });
 

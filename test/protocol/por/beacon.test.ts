@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
-  BeaconSpace,
-  BeaconSpaces,
+  BeaconCodec,
+  BeaconCodecs,
   decodeBeacon,
   encodeBeacon,
   looksLikeBeacon,
-  phaseSpace,
+  beaconSpaceHash,
 } from "../../../sim/protocol/resonance/por/beacon.ts";
 import { encodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
@@ -14,7 +14,7 @@ import { FrameError } from "../../../sim/protocol/resonance/vframe/frame-error.t
 import { heart, think } from "../../../sim/protocol/resonance/vframe/message.ts";
 import { f16Slice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 
-const SPACE = phaseSpace(125_000);
+const SPACE = beaconSpaceHash(125_000);
 const BEACON = { cycles: 3.25, isAsking: false, ordinal: 7 };
 const head = { streamId: 0, frameSeq: 0n, spaceHash32: SPACE, modality: 4 } as const;
 
@@ -44,7 +44,7 @@ describe("a beacon", () => {
   });
 
   it("of another period is refused", () => {
-    const frame = encodeBeacon(BEACON, phaseSpace(100_000));
+    const frame = encodeBeacon(BEACON, beaconSpaceHash(100_000));
     expect(() => decodeBeacon(frame, SPACE)).toThrow(expect.objectContaining({ fault: "space-mismatch" }));
   });
 
@@ -75,10 +75,10 @@ describe("a beacon", () => {
   });
 
   it("is decoded once for all who hear it", () => {
-    const spaces = new BeaconSpaces();
+    const spaces = new BeaconCodecs();
     const frame = encodeBeacon(BEACON, spaces.of(125_000).hash);
     expect(spaces.of(125_000)).toBe(spaces.of(125_000));
-    expect(spaces.of(125_000).look(frame)).toBe(spaces.of(125_000).look(frame));
-    expect(new BeaconSpace(1).look(frame)).toBeInstanceOf(FrameError);
+    expect(spaces.of(125_000).decodeOrError(frame)).toBe(spaces.of(125_000).decodeOrError(frame));
+    expect(new BeaconCodec(1).decodeOrError(frame)).toBeInstanceOf(FrameError);
   });
 });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { keyOf, uniform } from "../../../sim/base/chance.ts";
+import { streamKey, uniform } from "../../../sim/base/chance.ts";
 import { normalFromUniforms } from "../../../sim/base/maths.ts";
 import {
   lockChain,
-  REFERENCE,
+  REFERENCE_CHAIN_SETTINGS,
   REFERENCE_LENGTH,
   ResonanceChain,
   stepChain,
@@ -48,8 +48,8 @@ function referenceRun(steps: number, step = stepChain) {
   let chain: Float64Array = Float64Array.from({ length: REFERENCE_LENGTH }, (_, i) => thousandth(i, 0));
   for (let n = 1; n <= steps; n++) {
     before = chain;
-    const noise = chain.map((_, i) => thousandth(i, n) * REFERENCE.noise * 1.5);
-    chain = step(chain, noise, REFERENCE.strength);
+    const noise = chain.map((_, i) => thousandth(i, n) * REFERENCE_CHAIN_SETTINGS.noise * 1.5);
+    chain = step(chain, noise, REFERENCE_CHAIN_SETTINGS.strength);
   }
   return { chain, before };
 }
@@ -101,14 +101,14 @@ describe("the published chain", () => {
 });
 
 const draws = (purpose: string) => {
-  const key = keyOf(purpose, "node");
+  const key = streamKey(purpose, "node");
   let drawn = 0;
   return () => uniform(key, drawn++);
 };
 
-function drawnChain(seed: string, settings: typeof REFERENCE, length: number): ResonanceChain {
+function drawnChain(seed: string, settings: typeof REFERENCE_CHAIN_SETTINGS, length: number): ResonanceChain {
   const next = draws(seed);
-  return ResonanceChain.drawn(settings, length, next, () => normalFromUniforms(next(), next()));
+  return ResonanceChain.createRandom(settings, length, next, () => normalFromUniforms(next(), next()));
 }
 
 /** Mean square of the deviation of the interior from the chord between the ends. */
@@ -129,7 +129,7 @@ const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + 
  * With m = n − 1 and λ_k = 1 − (4s/3) sin²(πk/2m): the mean of the chord's error after t steps is
  * 1/(n − 2) Σ w_k [v₀ λ_k^{2t} + σ² λ_k² (1 − λ_k^{2t})/(1 − λ_k²)], w_k = 1 + cot²(πk/2m)/m, v₀ = 1/3.
  */
-function expectedChordError(length: number, { strength, noise }: typeof REFERENCE, steps: number): number {
+function expectedChordError(length: number, { strength, noise }: typeof REFERENCE_CHAIN_SETTINGS, steps: number): number {
   const m = length - 1;
   let sum = 0;
   for (let k = 1; k <= m - 1; k++) {
@@ -151,19 +151,19 @@ describe("the chain's statistics", () => {
   ])("grow as the closed form says: %i values, after so many steps %o", (length, published) => {
     const found = new Map(Object.keys(published).map((steps) => [Number(steps), [] as number[]]));
     for (let run = 0; run < RUNS; run++) {
-      const chain = drawnChain(`chain/${length}/${run}`, REFERENCE, length);
+      const chain = drawnChain(`chain/${length}/${run}`, REFERENCE_CHAIN_SETTINGS, length);
       for (let step = 1; step <= 200; step++) {
         chain.step();
         found.get(step)?.push(chordError(chain.values));
       }
     }
     for (const [steps, error] of Object.entries(published)) {
-      const expected = expectedChordError(length, REFERENCE, Number(steps));
+      const expected = expectedChordError(length, REFERENCE_CHAIN_SETTINGS, Number(steps));
       expect(expected).toBeCloseTo(error, 5);
       const measured = mean(found.get(Number(steps))!);
       expect(Math.abs(measured / expected - 1)).toBeLessThan(0.1);
       // Were the ends averaged too, or the noise twice as strong, it would be seen.
-      const twice = expectedChordError(length, { ...REFERENCE, noise: 2 * REFERENCE.noise }, Number(steps));
+      const twice = expectedChordError(length, { ...REFERENCE_CHAIN_SETTINGS, noise: 2 * REFERENCE_CHAIN_SETTINGS.noise }, Number(steps));
       expect(Math.abs(measured / twice - 1)).toBeGreaterThan(0.1);
     }
   });

@@ -1,24 +1,24 @@
 import { describe, expect, it } from "vitest";
-import { keyOf, uniform } from "../../../sim/base/chance.ts";
-import { angleOf, normalFromUniforms } from "../../../sim/base/maths.ts";
+import { streamKey, uniform } from "../../../sim/base/chance.ts";
+import { vectorAngle, normalFromUniforms } from "../../../sim/base/maths.ts";
 import { kuramotoShift, meanShift, pulseShift, REFRACTORY } from "../../../sim/protocol/resonance/por/coupling.ts";
-import { agreementOf, fraction, wrap } from "../../../sim/protocol/resonance/por/phase.ts";
+import { phaseCoherence, wrapPhase, wrapPhaseDifference } from "../../../sim/protocol/resonance/por/phase.ts";
 
 describe("phases", () => {
   it("differ by at most half a cycle, and lie in one", () => {
-    expect([0.75, -0.75, 0.5, -0.5, 3.25].map(wrap)).toEqual([-0.25, 0.25, -0.5, -0.5, 0.25]);
-    expect([1.25, -0.25, 0, 2].map(fraction)).toEqual([0.25, 0.75, 0, 0]);
-    expect(fraction(-1e-20)).toBe(0);
+    expect([0.75, -0.75, 0.5, -0.5, 3.25].map(wrapPhaseDifference)).toEqual([-0.25, 0.25, -0.5, -0.5, 0.25]);
+    expect([1.25, -0.25, 0, 2].map(wrapPhase)).toEqual([0.25, 0.75, 0, 0]);
+    expect(wrapPhase(-1e-20)).toBe(0);
   });
 
   it("agree wholly, or not at all", () => {
-    expect(agreementOf([0.3, 0.3, 0.3])).toEqual({
+    expect(phaseCoherence([0.3, 0.3, 0.3])).toEqual({
       orderParameter: expect.closeTo(1, 12),
       meanPhase: expect.closeTo(0.3, 12),
     });
-    expect(agreementOf([0, 0.25, 0.5, 0.75]).orderParameter).toBeLessThan(1e-12);
-    expect(agreementOf([0.9, 0.1]).meanPhase % 1).toBeCloseTo(0, 12);
-    expect(agreementOf([]).orderParameter).toBeNaN();
+    expect(phaseCoherence([0, 0.25, 0.5, 0.75]).orderParameter).toBeLessThan(1e-12);
+    expect(phaseCoherence([0.9, 0.1]).meanPhase % 1).toBeCloseTo(0, 12);
+    expect(phaseCoherence([]).orderParameter).toBeNaN();
   });
 
   it("are angles that the built-in function finds too", () => {
@@ -26,26 +26,26 @@ describe("phases", () => {
     for (let i = 0; i <= 2000; i++) {
       const angle = (i / 1000 - 1) * Math.PI;
       const length = 10 ** ((i % 40) - 20);
-      const found = angleOf(length * Math.cos(angle), length * Math.sin(angle));
+      const found = vectorAngle(length * Math.cos(angle), length * Math.sin(angle));
       worst = Math.max(worst, Math.abs(found - Math.atan2(Math.sin(angle), Math.cos(angle))));
     }
     expect(worst).toBeLessThan(1e-15);
-    expect([angleOf(0, 0), angleOf(3, 0), angleOf(-1, 0), angleOf(0, -2)]).toEqual([0, 0, Math.PI, -Math.PI / 2]);
+    expect([vectorAngle(0, 0), vectorAngle(3, 0), vectorAngle(-1, 0), vectorAngle(0, -2)]).toEqual([0, 0, Math.PI, -Math.PI / 2]);
   });
 });
 
 /** r at the end of the mean-field model, averaged over its last third; angles in cycles, K in radians as in the rule. */
 function meanField(coupling: number, frequencies: readonly number[], steps = 1500, stepLength = 0.05): number {
-  let phases = frequencies.map((_, i) => fraction(i * 0.618034));
+  let phases = frequencies.map((_, i) => wrapPhase(i * 0.618034));
   let sum = 0;
   for (let step = 0; step < steps; step++) {
-    const { orderParameter, meanPhase } = agreementOf(phases);
+    const { orderParameter, meanPhase } = phaseCoherence(phases);
     if (step >= (2 * steps) / 3) sum += orderParameter;
     // Mean of sin(φⱼ − φᵢ) over all j is r sin(ψ − φᵢ): one other at the mean phase, with strength K r.
     const strength = stepLength * coupling * orderParameter;
     phases = phases.map(
       (phase, i) =>
-        phase + (stepLength * frequencies[i]) / (2 * Math.PI) + kuramotoShift(strength, [wrap(meanPhase - phase)]),
+        phase + (stepLength * frequencies[i]) / (2 * Math.PI) + kuramotoShift(strength, [wrapPhaseDifference(meanPhase - phase)]),
     );
   }
   return sum / Math.ceil(steps / 3);
@@ -58,13 +58,13 @@ const uniformly = quantiles((share) => 2 * share - 1);
 describe("Kuramoto's coupling", () => {
   it("of all with all is the mean of the sines", () => {
     const phases = [0.1, 0.25, 0.7];
-    const { orderParameter, meanPhase } = agreementOf(phases);
+    const { orderParameter, meanPhase } = phaseCoherence(phases);
     phases.forEach((phase) => {
       const all = kuramotoShift(
         0.8,
-        phases.map((other) => wrap(other - phase)),
+        phases.map((other) => wrapPhaseDifference(other - phase)),
       );
-      expect(all).toBeCloseTo(kuramotoShift(0.8 * orderParameter, [wrap(meanPhase - phase)]), 12);
+      expect(all).toBeCloseTo(kuramotoShift(0.8 * orderParameter, [wrapPhaseDifference(meanPhase - phase)]), 12);
     });
     expect(kuramotoShift(1, [])).toBe(0);
   });
@@ -95,7 +95,7 @@ function ringRound(phases: readonly number[], strength: number): number[] {
       phase +
       meanShift(
         strength,
-        others.map((other) => wrap(other - phase)),
+        others.map((other) => wrapPhaseDifference(other - phase)),
       )
     );
   });
@@ -135,7 +135,7 @@ describe("following the mean", () => {
 
   it("leaves the stationary variance that noise and eigenvalues make", () => {
     // n = 10, s = 0.5 of three, noise after averaging: V/σ² = 2.756186.
-    const key = keyOf("ring noise", "node");
+    const key = streamKey("ring noise", "node");
     let drawn = 0;
     const normal = () => normalFromUniforms(uniform(key, drawn++), uniform(key, drawn++));
     let phases: number[] = new Array(10).fill(0);
@@ -169,15 +169,15 @@ describe("pulses", () => {
   it("bring two oscillators of one rate together, whatever apart they begin", () => {
     for (let i = 1; i < 50; i++) {
       let [a, b] = [0, i / 50];
-      for (let pulse = 0; pulse < 200 && Math.abs(wrap(a - b)) > 1e-12; pulse++) {
+      for (let pulse = 0; pulse < 200 && Math.abs(wrapPhaseDifference(a - b)) > 1e-12; pulse++) {
         // The next to fire is the one nearer to the end of its cycle; the other hears it.
         const wait = 1 - Math.max(a, b);
         const fires = a >= b ? "a" : "b";
         [a, b] = [a + wait, b + wait];
-        if (fires === "a") [a, b] = [0, fraction(b + pulseShift(0.3, b))];
-        else [a, b] = [fraction(a + pulseShift(0.3, a)), 0];
+        if (fires === "a") [a, b] = [0, wrapPhase(b + pulseShift(0.3, b))];
+        else [a, b] = [wrapPhase(a + pulseShift(0.3, a)), 0];
       }
-      expect(Math.abs(wrap(a - b))).toBeLessThan(1e-9);
+      expect(Math.abs(wrapPhaseDifference(a - b))).toBeLessThan(1e-9);
     }
   });
 });

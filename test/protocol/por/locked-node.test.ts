@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import type { Protocol, SendOutcome } from "../../../sim/host.ts";
-import { FrameNode } from "../../../sim/protocol/mesh/frame-node.ts";
-import { BeaconSpaces } from "../../../sim/protocol/resonance/por/beacon.ts";
-import { locked } from "../../../sim/protocol/resonance/por/locked-node.ts";
+import { BaseNode } from "../../../sim/protocol/mesh/frame-node.ts";
+import { BeaconCodecs } from "../../../sim/protocol/resonance/por/beacon.ts";
+import { withPhaseLock } from "../../../sim/protocol/resonance/por/locked-node.ts";
 import { BEACON_TIMER, BEACON_TOKEN } from "../../../sim/protocol/resonance/por/phase-lock.ts";
 import { FakeHost } from "../../support/fake-host.ts";
 
 const heard: unknown[] = [];
-class Inner extends FrameNode {
+class Inner extends BaseNode {
   start(): void {}
   scanSamples(_block: unknown, _from: number, to: number): number {
     return to;
@@ -35,7 +35,7 @@ const network = { rule: "mean", strength: 0.5, beaconUs: 60e6, searchUs: 5e6, gu
 
 it("keeps beacons, their timer and what becomes of them from the protocol, and nothing else", () => {
   const host = new FakeHost();
-  const node = locked(inner, { ...network, spaces: new BeaconSpaces() }).create(host);
+  const node = withPhaseLock(inner, { ...network, spaces: new BeaconCodecs() }).create(host);
   node.start();
   host.nowUs += network.searchUs;
   node.onTimer(BEACON_TIMER);
@@ -54,7 +54,7 @@ it("keeps beacons, their timer and what becomes of them from the protocol, and n
 it("ends rounds up to half an interval earlier or later, so that others speak first each time", () => {
   const delayWith = (draw: number) => {
     const host = new FakeHost({ draws: [draw] });
-    const node = locked(inner, { ...network, spaces: new BeaconSpaces() }).create(host);
+    const node = withPhaseLock(inner, { ...network, spaces: new BeaconCodecs() }).create(host);
     node.onTimer(BEACON_TIMER);
     return (host.timers.get(BEACON_TIMER)! - host.nowUs) / network.searchUs;
   };

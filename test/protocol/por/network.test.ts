@@ -1,6 +1,6 @@
 /** Phase locking where it is meant to run: on virtual nodes whose clocks drift. */
 import { describe, expect, it } from "vitest";
-import { wrap } from "../../../sim/protocol/resonance/por/phase.ts";
+import { wrapPhaseDifference } from "../../../sim/protocol/resonance/por/phase.ts";
 import { por } from "../../../sim/protocol/resonance/por/por.ts";
 import { World } from "../../../sim/world.ts";
 import { runText } from "../../support/scenarios.ts";
@@ -55,7 +55,7 @@ describe("a network of oscillators", () => {
     const world = new World({ ...spec, durationUs: 15e6 }, protocol, [
       {
         keptRhythm(node, beatUs, periodUs, guardUs) {
-          const apart = () => Math.abs(wrap((beats[0] - beats[1]) / periodUs));
+          const apart = () => Math.abs(wrapPhaseDifference((beats[0] - beats[1]) / periodUs));
           const before = apart();
           beats[node] = beatUs;
           // In step, they learn how their clocks run as well.

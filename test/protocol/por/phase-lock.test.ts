@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../sim/host.ts";
-import { BeaconSpaces, encodeBeacon } from "../../../sim/protocol/resonance/por/beacon.ts";
+import { BeaconCodecs, encodeBeacon } from "../../../sim/protocol/resonance/por/beacon.ts";
 import {
   BEACON_TIMER,
   BEACON_TOKEN,
@@ -20,7 +20,7 @@ const network: PhaseNetwork = {
   searchUs: 5_000_000,
   guardUs: 5000,
   periodUs: PERIOD,
-  spaces: new BeaconSpaces(),
+  spaces: new BeaconCodecs(),
 };
 const space = network.spaces.of(PERIOD);
 /** When locks of these tests began to count, by all clocks. */
@@ -35,7 +35,7 @@ function lockAt(host: FakeHost, settings: Partial<PhaseNetwork> = {}): PhaseLock
     roundEndUs: host.nowUs,
     aheadUs: [],
     agreeing: 0,
-    isCalled: false,
+    owesReply: false,
     steadyRounds: 0,
     silentRounds: 0,
     beacons: 0,
@@ -77,7 +77,7 @@ function inStep(settings: Partial<PhaseNetwork> = {}) {
   const host = new TimedHost();
   const lock = lockAt(host, settings);
   rounds(host, lock, 3, 0);
-  expect(lock.isInStep).toBe(true);
+  expect(lock.isLocked).toBe(true);
   host.sent.length = 0;
   return { host, lock };
 }
@@ -115,7 +115,7 @@ describe("a round", () => {
       host.nowUs += 25_000;
       lock.onTimer();
       expect(host.sent).toEqual([expect.objectContaining({ to: undefined, token: BEACON_TOKEN })]);
-      expect(space.look(host.sent[0].frame)).toMatchObject({ cycles: expect.closeTo(10.25, 6), isAsking: true });
+      expect(space.decodeOrError(host.sent[0].frame)).toMatchObject({ cycles: expect.closeTo(10.25, 6), isAsking: true });
       expect(host.timers.has(BEACON_TIMER)).toBe(true);
     }
   });
@@ -155,10 +155,10 @@ describe("a node", () => {
     const host = new TimedHost({ draws: [0.5] });
     const lock = lockAt(host);
     rounds(host, lock, 2, 1000);
-    expect([lock.isInStep, host.rhythm.guardUs]).toEqual([false, undefined]);
+    expect([lock.isLocked, host.rhythm.guardUs]).toEqual([false, undefined]);
     expect(roundOf(lock)).toBe(network.searchUs);
     rounds(host, lock, 1, 1000);
-    expect([lock.isInStep, host.rhythm.guardUs]).toEqual([true, network.guardUs]);
+    expect([lock.isLocked, host.rhythm.guardUs]).toEqual([true, network.guardUs]);
     expect(host.count("in-step")).toBe(1);
     const lengths = [1, 2, 3, 4].map(() => {
       rounds(host, lock, 1, 0);
@@ -171,26 +171,26 @@ describe("a node", () => {
     const host = new TimedHost();
     const lock = lockAt(host, { strength: 1e-9 });
     rounds(host, lock, 6, 0.6 * network.guardUs);
-    expect(lock.isInStep).toBe(false);
+    expect(lock.isLocked).toBe(false);
     rounds(host, lock, 3, 0.4 * network.guardUs);
-    expect(lock.isInStep).toBe(true);
+    expect(lock.isLocked).toBe(true);
     rounds(host, lock, 3, 0.6 * network.guardUs);
-    expect(lock.isInStep).toBe(true);
+    expect(lock.isLocked).toBe(true);
   });
 
   it("that is alone never is", () => {
     const host = new TimedHost();
     const lock = lockAt(host);
     for (let round = 0; round < 10; round++) endRound(host, lock);
-    expect(lock.isInStep).toBe(false);
+    expect(lock.isLocked).toBe(false);
   });
 
   it("falls out of step at once where one is ahead by more than the guard, and not for less", () => {
     const { host, lock } = inStep();
     lock.onFrame(beaconAhead(host, network.guardUs - 100), 0);
-    expect(lock.isInStep).toBe(true);
+    expect(lock.isLocked).toBe(true);
     lock.onFrame(beaconAhead(host, network.guardUs + 100), 0);
-    expect([lock.isInStep, host.rhythm.guardUs, host.count("out-of-step")]).toEqual([false, undefined, 1]);
+    expect([lock.isLocked, host.rhythm.guardUs, host.count("out-of-step")]).toEqual([false, undefined, 1]);
     expect(host.timers.get(BEACON_TIMER)! - host.nowUs).toBeLessThanOrEqual(network.searchUs);
   });
 
@@ -200,7 +200,7 @@ describe("a node", () => {
   ])("in step answers soon who %s, whenever that one is awake", (_, offUs, isAsking) => {
     const { host, lock } = inStep();
     lock.onFrame(beaconAhead(host, offUs, { isAsking }), 0);
-    expect(lock.isInStep).toBe(true);
+    expect(lock.isLocked).toBe(true);
     expect(host.timers.get(BEACON_TIMER)! - host.nowUs).toBeLessThanOrEqual(network.searchUs);
     endRound(host, lock);
     expect([host.sent.length, host.rhythm.guardUs]).toEqual([1, undefined]);
@@ -228,8 +228,8 @@ describe("a node", () => {
     const seen = [1, 2, 3].map(() => {
       endRound(host, lock);
       lock.onSent();
-      const { isAsking } = space.look(host.sent.at(-1)!.frame) as { isAsking: boolean };
-      return [isAsking, lock.isInStep];
+      const { isAsking } = space.decodeOrError(host.sent.at(-1)!.frame) as { isAsking: boolean };
+      return [isAsking, lock.isLocked];
     });
     expect(seen).toEqual([
       [false, true],

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { decodeFrame, UNCOMPRESSED_WARNING } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
 import type { Frame } from "../../../sim/protocol/resonance/vframe/frame.ts";
-import { FrameError, type FrameFault } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
+import { FrameError, type FrameErrorCode } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
 import { readHeader } from "../../../sim/protocol/resonance/vframe/header.ts";
 import { byteSlice, f16Slice, sparseSlice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 import { compress } from "../../../sim/protocol/resonance/vframe/zstd.ts";
@@ -28,7 +28,7 @@ function withBody(bytes: Uint8Array, body: Uint8Array) {
   return changed(bytes, { 2: 1 }, Uint8Array.from([...bytes.subarray(0, readHeader(bytes).bodyStart), ...body]));
 }
 
-function faultOf(work: () => unknown): readonly [FrameFault | undefined, number | undefined] {
+function faultOf(work: () => unknown): readonly [FrameErrorCode | undefined, number | undefined] {
   try {
     work();
     return [undefined, undefined];
@@ -42,7 +42,7 @@ function faultOf(work: () => unknown): readonly [FrameFault | undefined, number 
 const zstdThink = compress(THINK.subarray(33, -4));
 
 describe("decoding", () => {
-  const CASES: readonly (readonly [string, Uint8Array, FrameFault | undefined, number | undefined])[] = [
+  const CASES: readonly (readonly [string, Uint8Array, FrameErrorCode | undefined, number | undefined])[] = [
     ["the frame itself", changed(THINK, {}), undefined, undefined],
     ["nothing", new Uint8Array(0), "too-short", 0],
     ["a byte too few for any frame", THINK.subarray(0, 32), "too-short", 32],
@@ -123,7 +123,7 @@ describe("decoding", () => {
 
 describe("encoding", () => {
   const slice = f16Slice([1]);
-  const CASES: readonly (readonly [FrameFault | undefined, Partial<Frame>])[] = [
+  const CASES: readonly (readonly [FrameErrorCode | undefined, Partial<Frame>])[] = [
     [undefined, { slices: [byteSlice(new Uint8Array(65_536 - 33 - 6 - 4))] }],
     ["too-long", { slices: [byteSlice(new Uint8Array(65_536 - 33 - 6 - 3))] }],
     ["unknown-type", { type: 5 as 0 }],

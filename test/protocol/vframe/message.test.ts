@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { JSON_DEPTH_MAX, jsonSlice, lookAtJson } from "../../../sim/protocol/resonance/vframe/json-slice.ts";
+import { JSON_DEPTH_MAX, jsonSlice, tryReadJson } from "../../../sim/protocol/resonance/vframe/json-slice.ts";
 import {
   ask,
   cache,
@@ -84,8 +84,8 @@ describe("a message", () => {
 });
 
 it("JSON is UTF-8, and only where it is well-formed", () => {
-  expect(lookAtJson(jsonSlice({ é: "✓" }))).toEqual({ é: "✓" });
-  expect(lookAtJson(byteSlice(new TextEncoder().encode("[".repeat(60_000))))).toBeUndefined();
+  expect(tryReadJson(jsonSlice({ é: "✓" }))).toEqual({ é: "✓" });
+  expect(tryReadJson(byteSlice(new TextEncoder().encode("[".repeat(60_000))))).toBeUndefined();
 });
 
 it("a space is hashed by SHA-256 (value of another program)", () => {
@@ -95,7 +95,7 @@ it("a space is hashed by SHA-256 (value of another program)", () => {
 
 describe("a document", () => {
   const nested = (depth: number, inner = "") => `{"a":${"[".repeat(depth - 1)}${inner}${"]".repeat(depth - 1)}}`;
-  const read = (words: string) => lookAtJson(byteSlice(new TextEncoder().encode(words)));
+  const read = (words: string) => tryReadJson(byteSlice(new TextEncoder().encode(words)));
 
   it("nests no deeper than whoever reads it can bear, and braces in its texts are no depth", () => {
     expect(read(nested(JSON_DEPTH_MAX))).toBeDefined();

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { fromHalf, toHalf } from "../../../sim/protocol/resonance/vector/half.ts";
-import { fromHalves, toHalves } from "../../../sim/protocol/resonance/vframe/half-array.ts";
+import { fromFloat16Bits, toFloat16Bits } from "../../../sim/protocol/resonance/vector/half.ts";
+import { decodeFloat16, encodeFloat16 } from "../../../sim/protocol/resonance/vframe/half-array.ts";
 import {
   f16Slice,
   i8Slice,
@@ -18,22 +18,22 @@ describe("halves by the table", () => {
 
   it("are the same, one and all, as those converted one by one", () => {
     const all = Uint8Array.from({ length: 131_072 }, (_, i) => (i & 1 ? i >>> 9 : (i >>> 1) & 0xff));
-    const values = fromHalves(all);
+    const values = decodeFloat16(all);
     for (let bits = 0; bits < 65_536; bits++) {
-      if (!Object.is(values[bits], fromHalf(bits))) expect.fail(`${bits}`);
+      if (!Object.is(values[bits], fromFloat16Bits(bits))) expect.fail(`${bits}`);
       const isNumber = (bits & 0x7c00) !== 0x7c00;
-      if (isNumber && bitsOf(toHalves([values[bits]])) !== bits) expect.fail(`${bits} does not survive`);
+      if (isNumber && bitsOf(encodeFloat16([values[bits]])) !== bits) expect.fail(`${bits} does not survive`);
     }
   });
 
   it("are the nearest, ties to even, between any two neighbours", () => {
-    const truncated = (value: number) => bitsOf(toHalves([value])) & 0xfffe;
+    const truncated = (value: number) => bitsOf(encodeFloat16([value])) & 0xfffe;
     let differences = 0;
     for (let bits = 0; bits < 0x7bff; bits++) {
-      const middle = (fromHalf(bits) + fromHalf(bits + 1)) / 2;
+      const middle = (fromFloat16Bits(bits) + fromFloat16Bits(bits + 1)) / 2;
       for (const value of [middle, middle * (1 - 2 ** -23), middle * (1 + 2 ** -23), -middle]) {
-        if (bitsOf(toHalves([value])) !== toHalf(value)) expect.fail(`${value}`);
-        if (truncated(value) !== toHalf(value)) differences++;
+        if (bitsOf(encodeFloat16([value])) !== toFloat16Bits(value)) expect.fail(`${value}`);
+        if (truncated(value) !== toFloat16Bits(value)) differences++;
       }
     }
     expect(differences).toBeGreaterThan(0);
@@ -42,15 +42,15 @@ describe("halves by the table", () => {
   it("round any single as one by one", () => {
     fc.assert(
       fc.property(fc.float({ min: -65_504, max: 65_504, noNaN: true }), (value) => {
-        expect(bitsOf(toHalves([value]))).toBe(toHalf(value));
+        expect(bitsOf(encodeFloat16([value]))).toBe(toFloat16Bits(value));
       }),
       { numRuns: 2000 },
     );
   });
 
   it.each([65_520, -1e9, Number.POSITIVE_INFINITY, Number.NaN])("do not hold %s", (value) => {
-    expect(() => toHalves([0, value])).toThrow(/^out-of-range: found element 1/);
-    expect(toHalves([65_519])).toHaveLength(2);
+    expect(() => encodeFloat16([0, value])).toThrow(/^out-of-range: found element 1/);
+    expect(encodeFloat16([65_519])).toHaveLength(2);
   });
 });
 

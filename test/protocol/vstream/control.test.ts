@@ -4,7 +4,7 @@ import type { JsonObject } from "../../../sim/protocol/resonance/vframe/json-sli
 import { byteSlice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 import {
   ackDocument,
-  type Control,
+  type StreamControl,
   headDocument,
   nackDocument,
   parityDocument,
@@ -38,7 +38,7 @@ const parity = fc.record({ first: count, count, index: count, shard: fc.uint8Arr
 /** As it travels: through text. */
 const travelled = (document: JsonObject): JsonObject => JSON.parse(JSON.stringify(document));
 
-const controls: fc.Arbitrary<readonly [Control, JsonObject, Uint8Array | undefined]> = fc.oneof(
+const controls: fc.Arbitrary<readonly [StreamControl, JsonObject, Uint8Array | undefined]> = fc.oneof(
   head.map((said) => [{ kind: "head", head: said }, headDocument(said), undefined] as const),
   tail.map((said) => [{ kind: "tail", tail: said }, tailDocument(said), undefined] as const),
   parity.map((said) => [{ kind: "parity", parity: said }, parityDocument(said), said.shard] as const),

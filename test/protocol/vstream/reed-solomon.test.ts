@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { addScaled, inverse, multiply } from "../../../sim/protocol/resonance/vstream/galois.ts";
+import { addScaled, gfInverse, gfMultiply } from "../../../sim/protocol/resonance/vstream/galois.ts";
 import { parityShards, recoverShards } from "../../../sim/protocol/resonance/vstream/reed-solomon.ts";
 
 /** The product by its definition: polynomials over GF(2), modulo 0x11d. */
@@ -14,13 +14,13 @@ function slowProduct(a: number, b: number): number {
 describe("the field", () => {
   it("multiplies as polynomials do", () => {
     for (let a = 0; a < 256; a++)
-      for (let b = 0; b < 256; b++) if (multiply(a, b) !== slowProduct(a, b)) expect.fail(`${a} × ${b}`);
-    expect(multiply(0x80, 2)).toBe(0x1d);
+      for (let b = 0; b < 256; b++) if (gfMultiply(a, b) !== slowProduct(a, b)) expect.fail(`${a} × ${b}`);
+    expect(gfMultiply(0x80, 2)).toBe(0x1d);
   });
 
   it("has the inverse of 2 that RAID 6 publishes, and one of every other element", () => {
-    expect(inverse(2)).toBe(0x8e);
-    for (let a = 1; a < 256; a++) expect(slowProduct(a, inverse(a))).toBe(1);
+    expect(gfInverse(2)).toBe(0x8e);
+    for (let a = 1; a < 256; a++) expect(slowProduct(a, gfInverse(a))).toBe(1);
   });
 
   it("adds a multiple", () => {

@@ -7,7 +7,7 @@ import { sync, think } from "../../../sim/protocol/resonance/vframe/message.ts";
 import { Opener, Sealer } from "../../../sim/protocol/resonance/vframe/seal.ts";
 import { byteSlice, f16Slice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 import { headDocument, parityDocument, readControl } from "../../../sim/protocol/resonance/vstream/control.ts";
-import { gaps } from "../../../sim/protocol/resonance/vstream/ranges.ts";
+import { missingRanges } from "../../../sim/protocol/resonance/vstream/ranges.ts";
 import { RECEIVER_LIMITS, StreamReceiver } from "../../../sim/protocol/resonance/vstream/receiver.ts";
 import { type StreamOptions, StreamSender } from "../../../sim/protocol/resonance/vstream/sender.ts";
 import type { StreamError } from "../../../sim/protocol/resonance/vstream/stream-error.ts";
@@ -277,11 +277,11 @@ describe("parity", () => {
 });
 
 it("gaps are where no number is held", () => {
-  expect(gaps([4, 0, 1, 7, 9], 9)).toEqual([
+  expect(missingRanges([4, 0, 1, 7, 9], 9)).toEqual([
     [2, 3],
     [5, 6],
     [8, 8],
   ]);
-  expect(gaps([], 0)).toEqual([]);
-  expect(gaps([0, 1], 2)).toEqual([]);
+  expect(missingRanges([], 0)).toEqual([]);
+  expect(missingRanges([0, 1], 2)).toEqual([]);
 });

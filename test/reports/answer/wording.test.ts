@@ -3,10 +3,10 @@ import { expect, it } from "vitest";
 import { answerLatex } from "../../../reports/answer/latex.ts";
 import { answerMarkdown } from "../../../reports/answer/markdown.ts";
 import { answerText } from "../../../reports/answer/terminal.ts";
-import { viewOf } from "../../../reports/study/view.ts";
+import { buildStudyView } from "../../../reports/study/view.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { sweepAnswer } from "../../../src/features/compare/sweep-answer.ts";
-import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
+import { concludeStudy } from "../../../src/verdict/verdict.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";
 import { lives, resultOf } from "../verdict/made.ts";
 
@@ -22,8 +22,8 @@ const arms = [
   arm("resonance", 4, 560, 1),
 ];
 const { verdict: _, ...study } = studyOf(arms, 8);
-const verdict = verdictOfStudy(study);
-const sweep = sweepAnswer(study, verdict, viewOf(study, verdict));
+const verdict = concludeStudy(study);
+const sweep = sweepAnswer(study, verdict, buildStudyView(study, verdict));
 const run = runAnswer(
   resultOf({
     mqtt: { kind: "mqtt", ...lives(1.2) },

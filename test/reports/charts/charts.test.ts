@@ -3,8 +3,8 @@ import { parse, View } from "vega";
 import { expressionInterpreter } from "vega-interpreter";
 import { describe, expect, it } from "vitest";
 import type { Chart, Theme } from "../../../reports/charts/chart.ts";
-import { chartsOf } from "../../../reports/charts/charts.ts";
-import { compileChart, compilePicture, vegaConfigOf } from "../../../reports/charts/compile.ts";
+import { buildRunCharts } from "../../../reports/charts/charts.ts";
+import { compileChart, compilePicture, vegaConfigForTheme } from "../../../reports/charts/compile.ts";
 import { printable } from "../../../reports/text.ts";
 import type { RunResult } from "../../../src/experiment/result.ts";
 import { type Made, madeResult, madeTables, NO_TABLES } from "./synthetic.ts";
@@ -27,7 +27,7 @@ const ODD = [
 const ODD_NAMES = ODD.map(printable);
 const hall: Made = { protocols: ["mqtt", "deadband", "resonance"], nodes: 12 };
 const HALL_NAMES = ["MQTT", "Raw UDP with deadband", "Resonance"];
-const charts = (made: Made) => chartsOf(madeResult(made), madeTables(made));
+const charts = (made: Made) => buildRunCharts(madeResult(made), madeTables(made));
 const named = (made: Made, id: string) => charts(made).find((chart) => chart.id === id)!;
 
 /** Everything that compiling and drawing a chart warns of; drawn as in a page that forbids `eval`. */
@@ -109,7 +109,7 @@ describe("charts of a run", () => {
         { ...one, metrics: { ...one.metrics, ...metrics, ...(i === 0 ? { lockTimeS: null } : {}) } },
       ]),
     );
-    const all = chartsOf({ ...made, protocols: locked }, madeTables({ ...hall, keepsStep: true }));
+    const all = buildRunCharts({ ...made, protocols: locked }, madeTables({ ...hall, keepsStep: true }));
     const coherence = all.find(({ id }) => id === "coherence")!;
     expect(coherence.signals.protocols).toHaveLength(3);
     const map = all.find(({ id }) => id === "phases")!;
@@ -135,11 +135,11 @@ describe("charts of a run", () => {
   });
 
   it("are left out where there is nothing to show", () => {
-    const empty = chartsOf(madeResult(hall), NO_TABLES);
+    const empty = buildRunCharts(madeResult(hall), NO_TABLES);
     expect(empty.map(({ id }) => id)).toEqual(["trade-off", "energy", "bytes"]);
-    const without = chartsOf(withoutQuantities(madeResult(hall)), NO_TABLES);
+    const without = buildRunCharts(withoutQuantities(madeResult(hall)), NO_TABLES);
     expect(without.map(({ id }) => id)).toEqual(["trade-off"]);
-    expect(chartsOf({ ...madeResult(hall), protocols: {} }, NO_TABLES)).toEqual([]);
+    expect(buildRunCharts({ ...madeResult(hall), protocols: {} }, NO_TABLES)).toEqual([]);
   });
 
   it("differ between themes in their configuration only", () => {
@@ -148,8 +148,8 @@ describe("charts of a run", () => {
       const { config: dark, ...other } = compileChart(chart, "dark");
       expect(one).toEqual(other);
       expect(light).not.toEqual(dark);
-      expect(light).toEqual(vegaConfigOf("light"));
-      expect(dark).toEqual(vegaConfigOf("dark"));
+      expect(light).toEqual(vegaConfigForTheme("light"));
+      expect(dark).toEqual(vegaConfigForTheme("dark"));
     }
   });
 
@@ -246,7 +246,7 @@ describe("numbers", () => {
       fc.property(fc.double({ min: 1e-6, max: 1e6, noNaN: true }), fc.integer({ min: 1, max: 8 }), (size, count) => {
         const protocols = ODD.slice(0, count);
         const result = madeResult({ protocols, nodes: 3, size });
-        const chart = chartsOf(result, NO_TABLES).find(({ id }) => id === "energy")!;
+        const chart = buildRunCharts(result, NO_TABLES).find(({ id }) => id === "energy")!;
         for (const protocol of protocols) {
           const states = Object.values(result.protocols[protocol]!.metrics.energyByStateJ);
           const told = states.reduce((a, b) => a + b, 0);

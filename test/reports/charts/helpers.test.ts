@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { ringLayout } from "../../../reports/charts/layout.ts";
-import { mapData } from "../../../reports/charts/map-data.ts";
-import { quantity } from "../../../reports/charts/prose.ts";
-import { decades, timeUnitOf } from "../../../reports/charts/values.ts";
+import { buildMapData } from "../../../reports/charts/map-data.ts";
+import { formatSiQuantity } from "../../../reports/charts/prose.ts";
+import { logTicks, chooseTimeUnit } from "../../../reports/charts/values.ts";
 import { madeTables } from "./synthetic.ts";
 
 describe("places without positions", () => {
@@ -45,32 +45,32 @@ describe("places without positions", () => {
 
 describe("a map", () => {
   it("of more nodes than can be seen draws some, gateways among them, and says so", () => {
-    const data = mapData(madeTables({ protocols: ["mqtt"], nodes: 5_000 }))!;
+    const data = buildMapData(madeTables({ protocols: ["mqtt"], nodes: 5_000 }))!;
     expect([data.nodes.length, data.nodesInAll]).toEqual([2_000, 5_001]);
     expect(data.nodes.filter(({ isGateway }) => isGateway)).toHaveLength(1);
-    const small = mapData(madeTables({ protocols: ["mqtt"], nodes: 50 }))!;
+    const small = buildMapData(madeTables({ protocols: ["mqtt"], nodes: 50 }))!;
     expect([small.nodes.length, small.nodesInAll, small.routes.length]).toEqual([51, 51, 50]);
   });
 });
 
 describe("words and ticks", () => {
   it("tell quantities by SI prefixes", () => {
-    expect([0, 159.57, 36_200_694, 0.0125].map((value) => quantity(value, "J"))).toEqual([
+    expect([0, 159.57, 36_200_694, 0.0125].map((value) => formatSiQuantity(value, "J"))).toEqual([
       "0 J",
       "160 J",
       "36.2 MJ",
       "12.5 mJ",
     ]);
-    expect(quantity(630_183, "")).toBe("630,183");
+    expect(formatSiQuantity(630_183, "")).toBe("630,183");
   });
 
   it("put round numbers on logarithmic axes", () => {
-    expect(decades([0.02, 3])).toEqual([0.02, 0.05, 0.1, 0.2, 0.5, 1, 2]);
-    expect(decades([1e-3, 1e3])).toEqual([0.001, 0.01, 0.1, 1, 10, 100, 1000]);
-    expect(decades([])).toEqual([]);
+    expect(logTicks([0.02, 3])).toEqual([0.02, 0.05, 0.1, 0.2, 0.5, 1, 2]);
+    expect(logTicks([1e-3, 1e3])).toEqual([0.001, 0.01, 0.1, 1, 10, 100, 1000]);
+    expect(logTicks([])).toEqual([]);
   });
 
   it("count time in the fitting unit", () => {
-    expect([1, 179, 180, 10_800, 259_200].map((s) => timeUnitOf(s).unit)).toEqual(["s", "s", "min", "h", "d"]);
+    expect([1, 179, 180, 10_800, 259_200].map((s) => chooseTimeUnit(s).unit)).toEqual(["s", "s", "min", "h", "d"]);
   });
 });

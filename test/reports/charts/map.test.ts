@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { chartsOf } from "../../../reports/charts/charts.ts";
+import { buildRunCharts } from "../../../reports/charts/charts.ts";
 import { type Made, madeResult, madeTables } from "./synthetic.ts";
 
 const hall: Made = { protocols: ["mqtt", "resonance"], nodes: 12 };
@@ -8,7 +8,7 @@ it("the map tells which nodes are mains-powered", () => {
   const [all, some] = [madeTables(hall), madeTables(hall)];
   for (const column of ["batteryLeft", "lifeDays"] as const) some.nodes[column][2] = Number.NaN;
   const [before, after] = [all, some].map(
-    (tables) => chartsOf(madeResult(hall), tables).find(({ id }) => id === "map")!.description,
+    (tables) => buildRunCharts(madeResult(hall), tables).find(({ id }) => id === "map")!.description,
   );
   expect(before).not.toContain("mains-powered");
   expect(after).toContain("Nodes without a colour are mains-powered");

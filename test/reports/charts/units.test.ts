@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { chartsOf } from "../../../reports/charts/charts.ts";
+import { buildRunCharts } from "../../../reports/charts/charts.ts";
 import { renderSvg } from "../../../reports/render/svg.ts";
 import { type Made, madeResult, madeTables } from "./synthetic.ts";
 
@@ -7,7 +7,7 @@ const hall: Made = { protocols: ["mqtt", "resonance"], nodes: 12 };
 
 /** The texts in a drawn chart. */
 async function textsOf(id: string, made: Made, sensorUnit: string | null = null): Promise<readonly string[]> {
-  const chart = chartsOf({ ...madeResult(made), sensorUnit }, madeTables(made)).find((one) => one.id === id)!;
+  const chart = buildRunCharts({ ...madeResult(made), sensorUnit }, madeTables(made)).find((one) => one.id === id)!;
   return [...(await renderSvg(chart, "light")).matchAll(/<text[^>]*>([^<]*)<\/text>/g)].map(([, text]) => text!);
 }
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { faultTable } from "../../../reports/faults/rows.ts";
+import { buildFaultTable } from "../../../reports/faults/rows.ts";
 import { faultNotes, faultSentences } from "../../../reports/faults/words.ts";
 
 const harm = (more = {}) => ({
@@ -44,14 +44,14 @@ it("is no surer than it is", () => {
 it("says that all gateways fail together", () => {
   const several = { ...told(harm()), gateways: 2 };
   expect(faultSentences(several)[0]).toContain("Gateways down for 1 h");
-  expect(faultTable(several).rows[0].fault).toBe("all gateways are down for 1 h");
+  expect(buildFaultTable(several).rows[0].fault).toBe("all gateways are down for 1 h");
 });
 
 it("has no row and no column of which nothing is known", () => {
-  const { titles, rows } = faultTable(told(harm({ late: undefined })));
+  const { titles, rows } = buildFaultTable(told(harm({ late: undefined })));
   expect(titles).not.toContain("late");
   expect(rows.map(({ protocol }) => protocol)).toEqual(["MQTT"]);
-  const mixed = faultTable(told(harm({ late: undefined }), harm()));
+  const mixed = buildFaultTable(told(harm({ late: undefined }), harm()));
   expect(mixed.rows.map(({ cells }) => cells[mixed.titles.indexOf("late")])).toEqual(["not known", "2"]);
 });
 

@@ -6,8 +6,8 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { PALETTES } from "../../../reports/charts/palette.ts";
 import { count } from "../../../reports/number.ts";
-import { tight } from "../../../reports/page/html.ts";
-import { runAnswerOf } from "../../../reports/verdict/run.ts";
+import { keepUnitsTogether } from "../../../reports/page/html.ts";
+import { rankRun } from "../../../reports/verdict/run.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { chromiumPath, launch, reachAllCharts } from "./browser.ts";
 import { pageCharts, pageResult, samplePage } from "./sample-page.ts";
@@ -109,9 +109,9 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
   });
 
   it("shows the numbers of the result", async () => {
-    const { rows } = runAnswerOf(pageResult);
+    const { rows } = rankRun(pageResult);
     const headline = runAnswer(pageResult).headline.join(" ");
-    expect(await page.locator(".headline").textContent()).toBe(tight(headline));
+    expect(await page.locator(".headline").textContent()).toBe(keepUnitsTogether(headline));
     const row = (label: string) =>
       page
         .locator(".scroll")
@@ -162,7 +162,7 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
     await drawing("energy").locator(".mark-rect path").first().hover();
     await expect
       .poll(() => page.locator(".tip dd").allTextContents())
-      .toContain(runAnswerOf(pageResult).rows[0]!.named.name);
+      .toContain(rankRun(pageResult).rows[0]!.named.name);
   });
 
   it("saves charts as SVG and PNG", async () => {

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { embeddedJson, escaped, html, tight } from "../../../reports/page/html.ts";
+import { embeddedJson, escapeHtml, html, keepUnitsTogether } from "../../../reports/page/html.ts";
 import { PAGE_SCRIPTS } from "../../../reports/page/scripts.ts";
 import { STYLE } from "../../../reports/page/style.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
@@ -16,14 +16,14 @@ const markupOf = (text: string) => text.replace(/<script[\s\S]*?<\/script>/g, ""
 describe("the page", () => {
   it("begins with the verdict, and holds what a run gives", () => {
     const headline = runAnswer(pageResult).headline.join(" ");
-    expect(markupOf(page)).toContain(escaped(tight(headline)));
+    expect(markupOf(page)).toContain(escapeHtml(keepUnitsTogether(headline)));
     for (const { digest } of Object.values(pageResult.protocols)) expect(page).toContain(digest);
-    for (const assumption of pageResult.assumptions) expect(page).toContain(escaped(tight(assumption)));
-    for (const warning of pageResult.warnings) expect(page).toContain(escaped(tight(warning)));
+    for (const assumption of pageResult.assumptions) expect(page).toContain(escapeHtml(keepUnitsTogether(assumption)));
+    for (const warning of pageResult.warnings) expect(page).toContain(escapeHtml(keepUnitsTogether(warning)));
     expect(markupOf(page).replace(/<[^>]*>/g, "")).toContain(`npx ${provenance.command}`);
     expect(page).toContain(provenance.resolved);
     expect(page).toContain(provenance.files[0]!.sha256);
-    for (const { chart } of pageCharts) expect(markupOf(page)).toContain(escaped(tight(chart.description)));
+    for (const { chart } of pageCharts) expect(markupOf(page)).toContain(escapeHtml(keepUnitsTogether(chart.description)));
   });
 
   it("is small enough to send", () => {
@@ -143,7 +143,7 @@ describe("text from outside", () => {
   it("is escaped in markup and in JSON, and comes back as it was", () => {
     fc.assert(
       fc.property(text, (words) => {
-        expect(escaped(words)).not.toMatch(/[<>"']/);
+        expect(escapeHtml(words)).not.toMatch(/[<>"']/);
         expect(html`<i title="${words}">${words}</i>`.markup.match(/[<>]/g)).toHaveLength(4);
         const { markup } = embeddedJson({ [words]: words });
         expect(markup).not.toMatch(/[<>&]/);
@@ -154,11 +154,11 @@ describe("text from outside", () => {
   });
 
   it("keeps its own direction to itself", () => {
-    expect(escaped("\u202egnp.exe")).toBe("\u2068gnp.exe\u2069");
-    expect(escaped("plain")).toBe("plain");
+    expect(escapeHtml("\u202egnp.exe")).toBe("\u2068gnp.exe\u2069");
+    expect(escapeHtml("plain")).toBe("plain");
   });
 
   it("keeps numbers by their units", () => {
-    expect(tight("124.2 J against 3 % of 5 days")).toBe("124.2\u00a0J against 3\u00a0% of 5 days");
+    expect(keepUnitsTogether("124.2 J against 3 % of 5 days")).toBe("124.2\u00a0J against 3\u00a0% of 5 days");
   });
 });

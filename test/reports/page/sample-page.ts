@@ -1,7 +1,7 @@
 /** A page of a made-up run, with charts, for tests. */
 
 import type { PageChart } from "../../../reports/charts/chart.ts";
-import { chartsOf } from "../../../reports/charts/charts.ts";
+import { buildRunCharts } from "../../../reports/charts/charts.ts";
 import { type PageInput, renderPage } from "../../../reports/page/page.ts";
 import type { RunResult } from "../../../src/experiment/result.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
@@ -13,7 +13,7 @@ const made = { protocols: PROTOCOLS, nodes: 12, hasPositions: true, shown: 3, ch
 export const pageResult: RunResult = madeResult(made);
 
 /** The charts of the made-up run, with a stand-in for their pictures. */
-export const pageCharts: readonly PageChart[] = chartsOf(pageResult, madeTables(made)).map((chart) => ({
+export const pageCharts: readonly PageChart[] = buildRunCharts(pageResult, madeTables(made)).map((chart) => ({
   chart,
   svg: '<?xml version="1.0"?><svg xmlns="http://www.w3.org/2000/svg" style="x: y"><text>picture</text></svg>',
 }));

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { chartsOf } from "../../../reports/charts/charts.ts";
+import { buildRunCharts } from "../../../reports/charts/charts.ts";
 import { renderPng } from "../../../reports/render/png.ts";
 import { renderSvg } from "../../../reports/render/svg.ts";
 import { type Made, madeResult, madeTables } from "../charts/synthetic.ts";
 
 const made: Made = { protocols: ["mqtt", `<"a.b">`, "c\u0001d"], nodes: 6 };
-const charts = chartsOf(madeResult(made), madeTables(made));
+const charts = buildRunCharts(madeResult(made), madeTables(made));
 
 describe("a picture of a chart", () => {
   it("says its title, and is the same twice", async () => {

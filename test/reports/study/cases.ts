@@ -1,9 +1,9 @@
 /** Studies of every kind that a page must cope with. */
-import { type StudyView, viewOf } from "../../../reports/study/view.ts";
+import { type StudyView, buildStudyView } from "../../../reports/study/view.ts";
 import type { Study } from "../../../src/experiment/sweep/study.ts";
-import { explorerOf } from "../../../src/features/plot/explorer.ts";
-import { quoted } from "../../../src/library/command.ts";
-import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
+import { buildExplorer } from "../../../src/features/plot/explorer.ts";
+import { shellQuote } from "../../../src/library/command.ts";
+import { concludeStudy } from "../../../src/verdict/verdict.ts";
 import { circumstancesOf, madeUp } from "../../support/made-studies.ts";
 
 /** A name that would do harm as markup, as a formula, and in an expression of a chart. */
@@ -83,5 +83,5 @@ export const LARGE: Study = madeUp({
 /** A view with the explorer that a folder's page has; the cell of an arm is its index. */
 export function exploredView(study: Study): StudyView {
   const cells = new Map(study.arms.map(({ id }, i) => [id, i]));
-  return { ...viewOf(study, verdictOfStudy(study)), explorer: explorerOf(study, { folder: "out", cells, quoted }) };
+  return { ...buildStudyView(study, concludeStudy(study)), explorer: buildExplorer(study, { folder: "out", cells, quoted: shellQuote }) };
 }

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { renderSvg } from "../../../reports/render/svg.ts";
-import { viewOf } from "../../../reports/study/view.ts";
+import { buildStudyView } from "../../../reports/study/view.ts";
 import type { Study } from "../../../src/experiment/sweep/study.ts";
-import { isSettled, verdictOfStudy } from "../../../src/verdict/verdict.ts";
+import { isSettled, concludeStudy } from "../../../src/verdict/verdict.ts";
 import { CASES } from "./cases.ts";
 
-const chartsOf = (study: Study) => viewOf(study, verdictOfStudy(study)).charts.map(({ chart }) => chart);
+const chartsOf = (study: Study) => buildStudyView(study, concludeStudy(study)).charts.map(({ chart }) => chart);
 const pictureOf = (name: string, id: string) =>
   renderSvg(chartsOf(CASES[name]!).find((one) => one.id === id)!, "light");
 
@@ -25,7 +25,7 @@ describe("pictures of a study", () => {
   });
 
   it("hatch what is not certain, and nothing else", async () => {
-    const settledIn = (name: string) => verdictOfStudy(CASES[name]!).circumstances.map(isSettled);
+    const settledIn = (name: string) => concludeStudy(CASES[name]!).circumstances.map(isSettled);
     expect(settledIn("two circumstances")).not.toContain(false);
     expect(await pictureOf("two circumstances", "map")).not.toContain("<linearGradient");
     expect(settledIn("three circumstances")).toContain(false);

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { filesOf } from "../../../reports/study/page.ts";
-import { viewOf } from "../../../reports/study/view.ts";
+import { renderStudyFiles } from "../../../reports/study/page.ts";
+import { buildStudyView } from "../../../reports/study/view.ts";
 import type { Study } from "../../../src/experiment/sweep/study.ts";
-import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
+import { concludeStudy } from "../../../src/verdict/verdict.ts";
 import { sweepText } from "../../support/sweep-text.ts";
 import { range, varied } from "./made-flip.ts";
 
-const flipOf = (study: Study) => viewOf(study, verdictOfStudy(study)).flip!;
+const flipOf = (study: Study) => buildStudyView(study, concludeStudy(study)).flip!;
 describe("what would turn a verdict", () => {
   it("is ranked by whether it turns, and by how near the value is", () => {
     const { verdict, words } = flipOf(
@@ -56,14 +56,14 @@ describe("what would turn a verdict", () => {
 
   it("stands on the page, in the data and in the terminal", async () => {
     const study = varied([range("<b>soon", 120), range("steady", 81)]);
-    const verdict = verdictOfStudy(study);
-    const files = await filesOf(viewOf(study, verdict));
+    const verdict = concludeStudy(study);
+    const files = await renderStudyFiles(buildStudyView(study, verdict));
     const page = String(files["report.html"]);
     expect(page).toContain('id="flip"');
     expect(page).toContain("&lt;b&gt;soon");
     expect(String(files["data/flip.csv"]).split("\r\n")).toHaveLength(1 + 4 + 1);
     expect(sweepText(study)).toContain(flipOf(study).words.headline);
     const { flip, ...plain } = study;
-    expect(String((await filesOf(viewOf(plain, verdict)))["report.html"])).not.toContain('id="flip"');
+    expect(String((await renderStudyFiles(buildStudyView(plain, verdict)))["report.html"])).not.toContain('id="flip"');
   });
 });

@@ -1,12 +1,12 @@
 /** Made-up studies in which settings were varied alone. */
-import type { Study, Written } from "../../../src/experiment/sweep/study.ts";
+import type { Study, SweptValue } from "../../../src/experiment/sweep/study.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";
 
 const mqtt: MadeArm = { protocol: "mqtt", energyJ: 100 };
 const resonance: MadeArm = { protocol: "resonance", energyJ: 80 };
 
 /** What Resonance needs, J, with each value of a setting; MQTT always needs 100 J, and the scenario's own value comes first. */
-export type Range = readonly [name: string, values: readonly (readonly [Written, number])[]];
+export type Range = readonly [name: string, values: readonly (readonly [SweptValue, number])[]];
 
 /** A study with these ranges. */
 export function varied(ranges: readonly Range[], worlds = 12): Study {

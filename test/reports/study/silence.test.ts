@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { filesOf } from "../../../reports/study/page.ts";
-import { viewOf } from "../../../reports/study/view.ts";
+import { renderStudyFiles } from "../../../reports/study/page.ts";
+import { buildStudyView } from "../../../reports/study/view.ts";
 import type { Study } from "../../../src/experiment/sweep/study.ts";
-import { silenceMapOf } from "../../../src/verdict/silence-map.ts";
-import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
+import { buildSuppressionMap } from "../../../src/verdict/silence-map.ts";
+import { concludeStudy } from "../../../src/verdict/verdict.ts";
 import { madeUp } from "../../support/made-studies.ts";
 import { axisOf } from "../../support/studies.ts";
 import { sweepText } from "../../support/sweep-text.ts";
@@ -34,7 +34,7 @@ function studyOf(years: Years, worlds = 3, missed = 0): Study {
 }
 
 const PAYING: Years = (sampling) => ({ "10 s": 5, "1 min": 3 })[sampling] ?? 2.04;
-const viewIn = (study: Study) => viewOf(study, verdictOfStudy(study));
+const viewIn = (study: Study) => buildStudyView(study, concludeStudy(study));
 
 describe("when silence pays", () => {
   it("is told by sampling interval, in the words of the map", () => {
@@ -81,15 +81,15 @@ describe("when silence pays", () => {
   it("is no question where protocols differ in more, or other settings were varied", () => {
     const study = studyOf(PAYING);
     const { silencePairs: _, ...others } = study;
-    expect(silenceMapOf(study)).toBeDefined();
-    expect(silenceMapOf(others)).toBeUndefined();
-    expect(silenceMapOf({ ...study, axes: study.axes.slice(1) })).toBeUndefined();
+    expect(buildSuppressionMap(study)).toBeDefined();
+    expect(buildSuppressionMap(others)).toBeUndefined();
+    expect(buildSuppressionMap({ ...study, axes: study.axes.slice(1) })).toBeUndefined();
     const named = axisOf("nodes.board", ["nrf52840", "telosb"], false);
-    expect(silenceMapOf({ ...study, axes: [SAMPLING, named] })).toBeUndefined();
+    expect(buildSuppressionMap({ ...study, axes: [SAMPLING, named] })).toBeUndefined();
   });
 
   it("has a map, its numbers as a table, and its data as a file", async () => {
-    const files = await filesOf(viewOf(studyOf(PAYING), verdictOfStudy(studyOf(PAYING))));
+    const files = await renderStudyFiles(buildStudyView(studyOf(PAYING), concludeStudy(studyOf(PAYING))));
     for (const text of ["2.5 ×", "2.0 → 5.0 y", "1.0 ×", "10 min"])
       expect(files["charts/silence.svg"]).toContain(`>${text}<`);
     expect(files["report.html"]).toContain("<td>2.5 ×</td>");

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { viewOf } from "../../../reports/study/view.ts";
-import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
+import { buildStudyView } from "../../../reports/study/view.ts";
+import { concludeStudy } from "../../../src/verdict/verdict.ts";
 import { madeUp } from "../../support/made-studies.ts";
 
 /** Each protocol with two thresholds: the higher one misses two alarms more, and lasts so many times as long. */
@@ -23,7 +23,7 @@ function bestWhere(longer: number) {
       };
     },
   });
-  const { best } = viewOf(study, verdictOfStudy(study)).sites[0]!;
+  const { best } = buildStudyView(study, concludeStudy(study)).sites[0]!;
   return Object.fromEntries(best.map(({ arm }) => [arm.protocol, Object.values(arm.choices)[0]]));
 }
 

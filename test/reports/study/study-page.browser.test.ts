@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { filesOf } from "../../../reports/study/page.ts";
-import { viewOf } from "../../../reports/study/view.ts";
-import { estimateOf } from "../../../src/study/quantity.ts";
-import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
+import { renderStudyFiles } from "../../../reports/study/page.ts";
+import { buildStudyView } from "../../../reports/study/view.ts";
+import { estimateMetric } from "../../../src/study/quantity.ts";
+import { concludeStudy } from "../../../src/verdict/verdict.ts";
 import { circumstancesOf, madeUp } from "../../support/made-studies.ts";
 import { chromiumPath, launch, reachAllCharts } from "../page/browser.ts";
 import { exploredView } from "./cases.ts";
@@ -25,10 +25,10 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
   const complaints: string[] = [];
   let browser: Browser;
   let page: Page;
-  let files: Awaited<ReturnType<typeof filesOf>>;
+  let files: Awaited<ReturnType<typeof renderStudyFiles>>;
 
   beforeAll(async () => {
-    files = await filesOf(viewOf(study, verdictOfStudy(study)));
+    files = await renderStudyFiles(buildStudyView(study, concludeStudy(study)));
     const file = join(folder, "report.html");
     writeFileSync(file, files["report.html"]!);
     browser = await launch();
@@ -80,7 +80,7 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
     const circumstances = circumstancesOf({ "nodes.count": 3, "radio.txPower": 2 });
     const study = madeUp({ protocols: [["resonance", "resonance"]], thresholds: [0.1, 0.2, 0.3], circumstances });
     const file = join(folder, "explorer.html");
-    writeFileSync(file, (await filesOf(exploredView(study)))["report.html"]!);
+    writeFileSync(file, (await renderStudyFiles(exploredView(study)))["report.html"]!);
     await page.goto(pathToFileURL(file).href);
     const card = page.locator('[data-view="lines"]');
     const controls = page.locator("form[name=explorer]");
@@ -98,7 +98,7 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
     const linear = await drawn();
     expect(linear.length).toBeGreaterThan(0);
     for (const { arm, mean } of linear)
-      expect(mean / estimateOf(study.arms[arm], "energyJ", "student")!.mean).toBeCloseTo(1, 3);
+      expect(mean / estimateMetric(study.arms[arm], "energyJ", "student")!.mean).toBeCloseTo(1, 3);
 
     await controls.locator("[name=log]").check();
     const sorted = (await drawn()).toSorted((a, b) => a.mean - b.mean);
@@ -139,7 +139,7 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
   it("shows what would turn the verdict on a phone without scripts", async () => {
     const flipped = varied([range("listening interval", 120, 130), range("a setting with a long name", 81, 79, 82)]);
     const file = join(folder, "flip.html");
-    writeFileSync(file, (await filesOf(viewOf(flipped, verdictOfStudy(flipped))))["report.html"]!);
+    writeFileSync(file, (await renderStudyFiles(buildStudyView(flipped, concludeStudy(flipped))))["report.html"]!);
     const phone = await browser.newPage({ viewport: { width: 390, height: 800 }, javaScriptEnabled: false });
     await phone.goto(pathToFileURL(file).href);
     const boxes = await phone.locator(".flip .steps li").all();

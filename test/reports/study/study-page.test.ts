@@ -2,17 +2,17 @@ import { createHash } from "node:crypto";
 import { parse as parseCsv } from "csv-parse/sync";
 import { describe, expect, it } from "vitest";
 import type { PageChart } from "../../../reports/charts/chart.ts";
-import { escaped, tight } from "../../../reports/page/html.ts";
+import { escapeHtml, keepUnitsTogether } from "../../../reports/page/html.ts";
 import { renderSvg } from "../../../reports/render/svg.ts";
-import { filesOf, renderStudyPage } from "../../../reports/study/page.ts";
-import { viewOf } from "../../../reports/study/view.ts";
+import { renderStudyFiles, renderStudyPage } from "../../../reports/study/page.ts";
+import { buildStudyView } from "../../../reports/study/view.ts";
 import type { Study } from "../../../src/experiment/sweep/study.ts";
-import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
+import { concludeStudy } from "../../../src/verdict/verdict.ts";
 import { madeUp } from "../../support/made-studies.ts";
 import { axisOf, studyByRuns } from "../../support/studies.ts";
 import { CASES, exploredView, LARGE, ODD_NAME } from "./cases.ts";
 
-const pageOf = async (study: Study) => String((await filesOf(viewOf(study, verdictOfStudy(study))))["report.html"]);
+const pageOf = async (study: Study) => String((await renderStudyFiles(buildStudyView(study, concludeStudy(study))))["report.html"]);
 /** The page without what its scripts hold. */
 const markupOf = (page: string) => page.replace(/<script[\s\S]*?<\/script>/g, "");
 const headlineOf = (page: string) => /<p class="headline">([^<]*)</.exec(page)![1]!.replaceAll("\u00a0", " ");
@@ -48,8 +48,8 @@ describe("the page of a study", () => {
     expect(headlineOf(page).length).toBeGreaterThan(20);
     expect(headlineOf(page)).not.toMatch(/NaN|undefined|null|Infinity/);
     expect(markup.replace(/href="data:[^"]*"/g, "")).not.toMatch(/>[^<]*\b(NaN|undefined|Infinity)\b/);
-    expect(markup).toContain(escaped(study.command));
-    for (const failure of study.failures) expect(markup).toContain(escaped(tight(failure)));
+    expect(markup).toContain(escapeHtml(study.command));
+    for (const failure of study.failures) expect(markup).toContain(escapeHtml(keepUnitsTogether(failure)));
   });
 
   it("would be caught with a tag left open", () => {
@@ -95,7 +95,7 @@ describe("the page of a study", () => {
 
   it("stays small with very many settings, and says what it leaves out", async () => {
     expect(LARGE.arms.length).toBeGreaterThan(1900);
-    const page = String((await filesOf(exploredView(LARGE)))["report.html"]);
+    const page = String((await renderStudyFiles(exploredView(LARGE)))["report.html"]);
     expect(page.length).toBeLessThan(2_500_000);
     expect(markupOf(page)).toMatch(/The first 200 of 1,950/);
   });
@@ -106,7 +106,7 @@ describe("the data of a study", () => {
 
   it("is the same in the page and beside it, and matches the study", async () => {
     const study = CASES["several settings"]!;
-    const files = await filesOf(exploredView(study));
+    const files = await renderStudyFiles(exploredView(study));
     expect(Object.keys(files)).toEqual(["data/settings.csv", "charts/trade-off.svg", "report.html"]);
     const address = /href="data:text\/csv;charset=utf-8,([^"]*)" download="settings.csv"/.exec(
       fileIn(files, "report.html"),
@@ -129,7 +129,7 @@ describe("the data of a study", () => {
 
   it("has no text that a spreadsheet takes for a formula", async () => {
     const study = CASES["odd names"]!;
-    const files = await filesOf(viewOf(study, verdictOfStudy(study)));
+    const files = await renderStudyFiles(buildStudyView(study, concludeStudy(study)));
     const cells = ["data/settings.csv", "data/circumstances.csv"].flatMap((path) =>
       (parseCsv(fileIn(files, path)) as readonly (readonly string[])[]).flat(),
     );
@@ -162,6 +162,6 @@ protocols:
     expect(page).toContain("Resonance (tree)");
     expect(page).toContain("MQTT with deadband");
     expect(page).toMatch(/batter(y|ies)[^<]*years/);
-    for (const assumption of study.assumptions) expect(page).toContain(escaped(tight(assumption)));
+    for (const assumption of study.assumptions) expect(page).toContain(escapeHtml(keepUnitsTogether(assumption)));
   });
 });

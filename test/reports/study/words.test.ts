@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
 import type { Board } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { bytesWords, yearsWords } from "../../../reports/protocols/gauge.ts";
-import { glossaryOf, namedProtocols } from "../../../reports/protocols/names.ts";
-import { missedOf } from "../../../reports/protocols/sentences.ts";
-import type { Summary } from "../../../reports/protocols/summary.ts";
-import { capital, missedWords, shareWords } from "../../../reports/protocols/words.ts";
-import { SettingWords } from "../../../reports/study/settings.ts";
+import { formatSize, formatYears } from "../../../reports/protocols/gauge.ts";
+import { glossaryEntries, namedProtocols } from "../../../reports/protocols/names.ts";
+import { missedClause } from "../../../reports/protocols/sentences.ts";
+import type { ArmSummary } from "../../../reports/protocols/summary.ts";
+import { capital, formatMissed, formatShare } from "../../../reports/protocols/words.ts";
+import { SettingNames } from "../../../reports/study/settings.ts";
 import { baselineProtocols } from "../../../sim/protocol/baseline/catalogue.ts";
 import { resonanceProtocols } from "../../../sim/protocol/resonance/catalogue.ts";
-import type { Missed } from "../../../src/verdict/alarms.ts";
+import type { MissStatistics } from "../../../src/verdict/alarms.ts";
 import { axisOf } from "../../support/studies.ts";
 
 describe("names of protocols", () => {
@@ -39,7 +39,7 @@ describe("names of protocols", () => {
 
   it("exist for every kind that a scenario may name", () => {
     const kinds = Object.keys({ ...baselineProtocols, ...resonanceProtocols });
-    expect(glossaryOf(kinds)).toHaveLength(kinds.length);
+    expect(glossaryEntries(kinds)).toHaveLength(kinds.length);
   });
 });
 
@@ -50,7 +50,7 @@ describe("settings", () => {
     axisOf("channel.pathLoss.exponent", [3], false),
     axisOf("nodes.count", [3], false),
   ];
-  const words = new SettingWords({ axes, arms: [] });
+  const words = new SettingNames({ axes, arms: [] });
 
   it("have the shortest words that tell them apart", () => {
     expect(axes.map(({ paths }) => words.name(paths[0]!))).toEqual([
@@ -60,7 +60,7 @@ describe("settings", () => {
       "number of nodes",
     ]);
     const twins = [axisOf("a.link.delay", [1], false), axisOf("b.link.delay", [1], false)];
-    expect(new SettingWords({ axes: twins, arms: [] }).name("b.link.delay")).toBe("b link delay");
+    expect(new SettingNames({ axes: twins, arms: [] }).name("b.link.delay")).toBe("b link delay");
   });
 
   it("are listed with their values", () => {
@@ -72,27 +72,27 @@ describe("settings", () => {
 
 describe("quantities", () => {
   it("have the unit that people use", () => {
-    expect([6.789, 1, 0.13, 0.0006].map(yearsWords)).toEqual(["6.8 years", "1 year", "47 days", "5.3 hours"]);
-    expect([10, 29.2, Number.POSITIVE_INFINITY].map(yearsWords)).toEqual([
+    expect([6.789, 1, 0.13, 0.0006].map(formatYears)).toEqual(["6.8 years", "1 year", "47 days", "5.3 hours"]);
+    expect([10, 29.2, Number.POSITIVE_INFINITY].map(formatYears)).toEqual([
       "10 years",
       "more than 10 years",
       "more than 10 years",
     ]);
-    expect([442_123, 12, 1_900_000].map(bytesWords)).toEqual(["442 kB", "12 B", "1.9 MB"]);
+    expect([442_123, 12, 1_900_000].map(formatSize)).toEqual(["442 kB", "12 B", "1.9 MB"]);
   });
 
   it("never round a few to none, or almost all to all", () => {
-    expect([0, 0.0047, 0.12, 0.996, 1].map(shareWords)).toEqual(["0 %", "0.47 %", "12 %", "over 99 %", "100 %"]);
+    expect([0, 0.0047, 0.12, 0.996, 1].map(formatShare)).toEqual(["0 %", "0.47 %", "12 %", "over 99 %", "100 %"]);
     const spread = { median: 0, low: 0, high: 0 };
     const all = { spread, interval: undefined, everMissed: undefined };
-    expect(missedWords({ ...all, missed: 0, events: 1, share: 0, alarms: 1 })).toBe("none of 1");
-    expect(missedWords({ ...all, missed: 2, events: 1430, share: 2 / 1430, alarms: 1430 })).toBe("2 of 1,430 (0.14 %)");
+    expect(formatMissed({ ...all, missed: 0, events: 1, share: 0, alarms: 1 })).toBe("none of 1");
+    expect(formatMissed({ ...all, missed: 2, events: 1430, share: 2 / 1430, alarms: 1430 })).toBe("2 of 1,430 (0.14 %)");
   });
 
   it("say of few alarms how many were missed, and no share that looks like a wrong division", () => {
     const spread = { median: 0, low: 0, high: 0 };
     const few = { spread, interval: undefined, everMissed: undefined, alarms: 3 };
-    const said = (missed: Missed) => [missedWords(missed), missedOf({ missed, arm: { kind: "mqtt" } } as Summary)];
+    const said = (missed: MissStatistics) => [formatMissed(missed), missedClause({ missed, arm: { kind: "mqtt" } } as ArmSummary)];
     expect(said({ ...few, missed: 12, events: 80, share: 0.15 })).toEqual([
       "1 of 3 at times",
       "1 of 3 alarms is missed at times",

@@ -1,25 +1,25 @@
 import { describe, expect, it } from "vitest";
-import { lifeAssumptions, worstCaseWords } from "../../../reports/verdict/left-open.ts";
-import { runAnswerOf } from "../../../reports/verdict/run.ts";
+import { lifeAssumptions, worstCaseNote } from "../../../reports/verdict/left-open.ts";
+import { rankRun } from "../../../reports/verdict/run.ts";
 import type { RunResult } from "../../../src/experiment/result.ts";
 import { lives, resultOf } from "./made.ts";
 
 function rowsOf(worstYears: number, leavesOpen: RunResult["leavesOpen"]) {
   const made = resultOf({ mqtt: { kind: "mqtt", ...lives(3), lifeAtWorstDays: lives(worstYears).lifeDays } });
-  return runAnswerOf({ ...made, leavesOpen }).rows;
+  return rankRun({ ...made, leavesOpen }).rows;
 }
 
 describe("what a scenario leaves open of lifetimes", () => {
   it("gives a worst case, and names its causes", () => {
     const rows = rowsOf(1, ["cell", "parts"]);
     expect(rows[0].worstYears).toBe(1);
-    expect(worstCaseWords(rows, ["cell", "parts"])).toMatch(/cell.*parts/);
+    expect(worstCaseNote(rows, ["cell", "parts"])).toMatch(/cell.*parts/);
     expect(lifeAssumptions(["cell", "parts"])).toMatch(/charge.*parts/);
   });
 
   it("gives none where it changes little, nothing is open, or an older result does not record it", () => {
     for (const rows of [rowsOf(2.9, ["cell"]), rowsOf(1, []), rowsOf(1, undefined)])
-      expect(worstCaseWords(rows, ["cell"])).toBeUndefined();
+      expect(worstCaseNote(rows, ["cell"])).toBeUndefined();
     expect(lifeAssumptions([])).toBeUndefined();
   });
 });

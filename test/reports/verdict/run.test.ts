@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { runAnswerOf } from "../../../reports/verdict/run.ts";
+import { rankRun } from "../../../reports/verdict/run.ts";
 import type { Metrics } from "../../../src/experiment/result.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { verdictOf } from "../../../src/features/compare/run-verdict.ts";
@@ -9,7 +9,7 @@ import { all, lives, type Made, resultOf } from "./made.ts";
 
 const alarms = { events: 400, trueEvents: 400, missedEvents: 0 };
 const answer = (protocols: { readonly [name: string]: Made }) =>
-  runAnswerOf(
+  rankRun(
     resultOf(Object.fromEntries(Object.entries(protocols).map(([name, one]) => [name, { ...alarms, ...one }]))),
   );
 const m = { kind: "mqtt", ...lives(5) };

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { savingsOf as allSavingsOf } from "../../../reports/verdict/savings.ts";
-import { attributionOf } from "../../../src/verdict/savings.ts";
+import { describeSavings as allSavingsOf } from "../../../reports/verdict/savings.ts";
+import { attributeSavings } from "../../../src/verdict/savings.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";
 import { mqttMetrics } from "../sample.ts";
 
 const savingsOf = (study: Parameters<typeof allSavingsOf>[0]) =>
-  allSavingsOf(study, attributionOf(study)).map(({ sentence }) => sentence);
+  allSavingsOf(study, attributeSavings(study)).map(({ sentence }) => sentence);
 const traffic =
   (transmissions: number, bytes: number, missedEvents = 0) =>
   () => ({
@@ -25,19 +25,19 @@ const arms: readonly MadeArm[] = [
 
 describe("what each difference saves", () => {
   it("compares pairs that differ in one thing, with intervals", () => {
-    const parts = attributionOf(studyOf(arms, 12));
+    const parts = attributeSavings(studyOf(arms, 12));
     expect(parts.map(({ part, comparison }) => [part, comparison.outcome, Math.exp(comparison.mean)])).toEqual([
       ["silence", "first", expect.closeTo(0.5)],
       ["form", "first", expect.closeTo(0.9)],
       ["transport", "first", expect.closeTo(0.8)],
     ]);
-    expect(attributionOf(studyOf(arms, 2))[0].comparison.outcome).toBe("open");
+    expect(attributeSavings(studyOf(arms, 2))[0].comparison.outcome).toBe("open");
   });
 
   it("calls no saving fair that was paid with missed alarms", () => {
     const deaf = arms.map((arm) => (arm.protocol === "mqtt-deadband" ? { ...arm, world: traffic(100, 80, 30) } : arm));
-    expect(attributionOf(studyOf(arms, 12)).map(({ missedMore }) => missedMore)).toEqual([0, 0, 0]);
-    const [silence] = attributionOf(studyOf(deaf, 12));
+    expect(attributeSavings(studyOf(arms, 12)).map(({ missedMore }) => missedMore)).toEqual([0, 0, 0]);
+    const [silence] = attributeSavings(studyOf(deaf, 12));
     expect(silence).toMatchObject({ part: "silence", missedMore: 0.3 });
     expect(savingsOf(studyOf(deaf, 12))[0]).toContain("30 % more");
   });
@@ -50,22 +50,22 @@ describe("what each difference saves", () => {
       world: traffic(100, 80, missed),
     });
     const settings = [arms[0]!, delta(1, 70, 0), delta(2, 50, 0), delta(9, 20, 40)];
-    const [silence] = attributionOf(studyOf(settings, 16));
+    const [silence] = attributeSavings(studyOf(settings, 16));
     expect(silence!.to.choices).toEqual({ "protocols.mqtt-deadband.delta": 2 });
     expect(silence!.comparison.worlds).toBe(12);
   });
 
   it("finds the transport in any rival that sends as much in datagrams", () => {
     const light = { protocol: "mqtt-sn", energyJ: 60, world: traffic(1010, 75) };
-    expect(attributionOf(studyOf([arms[0]!, light], 12)).map(({ part, to }) => [part, to.kind])).toEqual([
+    expect(attributeSavings(studyOf([arms[0]!, light], 12)).map(({ part, to }) => [part, to.kind])).toEqual([
       ["transport", "mqtt-sn"],
     ]);
-    expect(attributionOf(studyOf([arms[0]!, { ...light, world: traffic(500, 75) }], 12))).toEqual([]);
+    expect(attributeSavings(studyOf([arms[0]!, { ...light, world: traffic(500, 75) }], 12))).toEqual([]);
   });
 
   it("leaves out who did not deliver, and what has no partner", () => {
     const lost = { ...arms[2]!, world: (i: number) => ({ ...traffic(100, 80)(), deliveries: i === -1 ? 1 : 0 }) };
-    expect(attributionOf(studyOf([arms[0]!, lost], 12))).toEqual([]);
+    expect(attributeSavings(studyOf([arms[0]!, lost], 12))).toEqual([]);
     expect(savingsOf(studyOf([arms[0]!], 12))).toEqual([]);
   });
 });

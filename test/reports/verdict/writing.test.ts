@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { renderInShort } from "../../../src/features/compare/run-text.ts";
+import { renderSummary } from "../../../src/features/compare/run-text.ts";
 import { compareStudy } from "../../../src/study/comparison.ts";
-import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
+import { concludeStudy } from "../../../src/verdict/verdict.ts";
 import { sweepText } from "../../support/sweep-text.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";
 import { all, resultOf } from "./made.ts";
@@ -25,7 +25,7 @@ const NOT_THEIRS = /alarm|missed|batter|bytes|arrive|deliver/i;
 describe("what is said of language models", () => {
   it("is how fast each writes, the fastest first, and nothing of alarms, bytes or batteries", () => {
     const result = resultOf({ pipeline: writer(14.2), alone: writer(23.4) });
-    expect(renderInShort(result)).toMatch(/alone +23\.4 /);
+    expect(renderSummary(result)).toMatch(/alone +23\.4 /);
     expect(all(result)).not.toMatch(NOT_THEIRS);
   });
 
@@ -47,7 +47,7 @@ describe("what is said of language models", () => {
 
   it("recommends none that writes nothing, however many worlds there are", () => {
     const study = studyOf([arm("stuck", () => null), arm("alone", () => 3)], 12);
-    const [finding] = verdictOfStudy(study).circumstances;
+    const [finding] = concludeStudy(study).circumstances;
     expect(finding).toMatchObject({ kind: "tokenTime", outcome: "alone" });
     expect(compareStudy(study).groups[0].arms.map(({ failing }) => failing)).toEqual(["silent", undefined]);
   });

@@ -2,9 +2,9 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { readOverrides } from "../../../src/scenario/overrides.ts";
 import type { SweptAxis } from "../../../src/scenario/sweep/axis.ts";
-import { cellsOf, countCells, overridesOf } from "../../../src/scenario/sweep/cells.ts";
+import { enumerateCells, countCells, cellOverrides } from "../../../src/scenario/sweep/cells.ts";
 import type { Exclusion } from "../../../src/scenario/sweep/exclusion.ts";
-import { writtenOf } from "../../../src/scenario/sweep/written.ts";
+import { toSweptValue } from "../../../src/scenario/sweep/written.ts";
 
 const names = ["a", "b", "c", "d"] as const;
 
@@ -44,7 +44,7 @@ describe("cells", () => {
   it("are all combinations that no condition excludes, the last axis fastest", () => {
     fc.assert(
       fc.property(sweeps, ({ axes, except }) => {
-        const cells = [...cellsOf(axes, except)];
+        const cells = [...enumerateCells(axes, except)];
         expect(cells.map(({ parameters }) => parameters)).toEqual(modelCells(axes, except));
         expect(cells.map(({ index }) => index)).toEqual([...cells.keys()]);
         expect(countCells(axes, except)).toBe(cells.length);
@@ -56,13 +56,13 @@ describe("cells", () => {
     const steps = Array.from({ length: 1000 }, (_, value) => [value]);
     const axes = names.map((name): SweptAxis => ({ paths: [name], steps, isChoice: false }));
     expect(countCells(axes)).toBe(1e12);
-    const [first] = cellsOf(axes); // the rest would not fit into memory
+    const [first] = enumerateCells(axes); // the rest would not fit into memory
     expect(first).toEqual({ index: 0, parameters: { a: 0, b: 0, c: 0, d: 0 } });
   });
 
   it("set what a setting is part of before the setting", () => {
     const parameters = { "radio.listening.interval": "60 ms", "nodes.count": 5, "radio.listening": "lpl" };
-    expect(overridesOf(parameters)).toEqual(["nodes.count=5", "radio.listening=lpl", "radio.listening.interval=60 ms"]);
+    expect(cellOverrides(parameters)).toEqual(["nodes.count=5", "radio.listening=lpl", "radio.listening.interval=60 ms"]);
   });
 
   it("bring back the plain data that they were written from", () => {
@@ -77,7 +77,7 @@ describe("cells", () => {
     const value = fc.oneof(leaf, fc.array(inner, { maxLength: 3 }), fc.dictionary(key, inner));
     fc.assert(
       fc.property(value, (value) => {
-        const [override] = readOverrides(overridesOf({ x: writtenOf(value) }), undefined).overrides;
+        const [override] = readOverrides(cellOverrides({ x: toSweptValue(value) }), undefined).overrides;
         expect(override?.value).toEqual(JSON.parse(JSON.stringify(value)));
       }),
     );

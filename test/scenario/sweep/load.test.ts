@@ -2,8 +2,8 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseScenario } from "../../../src/scenario/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
-import { cellsOf, overridesOf } from "../../../src/scenario/sweep/cells.ts";
-import { loadSweep, type SweepOptions } from "../../../src/scenario/sweep/load.ts";
+import { enumerateCells, cellOverrides } from "../../../src/scenario/sweep/cells.ts";
+import { loadSweep, type LoadSweepOptions } from "../../../src/scenario/sweep/load.ts";
 import { readSweep } from "../../../src/scenario/sweep/read.ts";
 
 const HALL = `title: Ten machines
@@ -18,16 +18,16 @@ protocols: { send-all: , resonance: { threshold: 0.15 } }
 /** What `sweep` and `repeat` came to when version 0.2.0 described them: path → list of values, a number of seeds. */
 const FIRST_FORM = `${HALL}sweep: { protocols.resonance.threshold: [0.05, 0.1] }\nrepeat: { seeds: 10 }\n`;
 
-const load = (more: string, options: Partial<SweepOptions> = {}) =>
+const load = (more: string, options: Partial<LoadSweepOptions> = {}) =>
   loadSweep(HALL + more, { file: "hall.yaml", ...options });
 
-function sweep(more: string, options?: Partial<SweepOptions>) {
+function sweep(more: string, options?: Partial<LoadSweepOptions>) {
   const loaded = load(more, options);
   if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
   return loaded;
 }
 
-function problems(more: string, options?: Partial<SweepOptions>): readonly string[] {
+function problems(more: string, options?: Partial<LoadSweepOptions>): readonly string[] {
   const loaded = load(more, options);
   return loaded.ok ? [] : loaded.problems.map(formatProblem);
 }
@@ -35,7 +35,7 @@ function problems(more: string, options?: Partial<SweepOptions>): readonly strin
 /** Each combination, its values in the order of the axes. */
 function combinations(more: string, ...set: readonly string[]): readonly string[] {
   const { axes, except } = sweep(more, { set });
-  return [...cellsOf(axes, except)].map(({ parameters }) => Object.values(parameters).join(", "));
+  return [...enumerateCells(axes, except)].map(({ parameters }) => Object.values(parameters).join(", "));
 }
 
 describe("a sweep", () => {
@@ -113,9 +113,9 @@ describe("a sweep", () => {
   it("gives for each combination what its settings as overrides give", () => {
     const set = ["protocols.resonance.threshold=0.1..0.3:0.1", "battery=kibam,linear", "radio.txPower=4 dBm"];
     const { axes, except, seeds, scenario } = sweep("", { set, seeds: 2 });
-    for (const { parameters } of cellsOf(axes, except)) {
+    for (const { parameters } of enumerateCells(axes, except)) {
       for (const seed of seeds) {
-        const overrides = ["radio.txPower=4 dBm", ...overridesOf(parameters)];
+        const overrides = ["radio.txPower=4 dBm", ...cellOverrides(parameters)];
         expect(scenario(parameters, seed)).toStrictEqual(
           parseScenario(HALL, { file: "hall.yaml", set: overrides, seed }),
         );
@@ -127,7 +127,7 @@ describe("a sweep", () => {
     const more = "sweep: { sensor: [{ kind: csv, file: a.csv }], sensor.windows: w.json }";
     const files = (set: readonly string[]) => {
       const study = sweep(more, { file: "scenarios/hall.yaml", workingDirectory: "/work", set });
-      return [...cellsOf(study.axes)].map(({ parameters }) => {
+      return [...enumerateCells(study.axes)].map(({ parameters }) => {
         const loaded = study.scenario(parameters);
         return loaded.ok && loaded.scenario.settings.sensor;
       });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
-import { Awake } from "../../../sim/energy/awake.ts";
-import { STATE } from "../../../sim/energy/ledger.ts";
+import { AwakeOverhead } from "../../../sim/energy/awake.ts";
+import { POWER_STATE } from "../../../sim/energy/ledger.ts";
 import { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { flooder } from "../../support/toy-protocols.ts";
@@ -21,7 +21,7 @@ describe("a processor that stays awake around messages", () => {
   it("draws for each of the node's own, and changes nothing else", () => {
     const [asleep, awake] = [ran(30, {}), ran(30, { awake: AWAKE })];
     const { nowUs } = awake.kernel;
-    const cpuC = (world: World) => world.stateChargeC(1, STATE.cpu, nowUs);
+    const cpuC = (world: World) => world.stateChargeC(1, POWER_STATE.cpu, nowUs);
     expect(cpuC(awake) - cpuC(asleep)).toBeCloseTo(30 * 0.003 * 0.2, 12);
     expect(awake.chargeC(1, nowUs) - asleep.chargeC(1, nowUs)).toBeCloseTo(30 * 0.003 * 0.2, 12);
     expect(awake.digest.total).toEqual(asleep.digest.total);
@@ -38,7 +38,7 @@ describe("a processor that stays awake around messages", () => {
   });
 
   it("is awake once for messages that leave together", () => {
-    const awake = Awake.of([{ awake: AWAKE }, {}])!;
+    const awake = AwakeOverhead.of([{ awake: AWAKE }, {}])!;
     awake.prolong(0, 1_000_000);
     awake.prolong(0, 1_000_000);
     expect(awake.drawnC(0)).toBeCloseTo(0.0006, 15);
@@ -46,6 +46,6 @@ describe("a processor that stays awake around messages", () => {
     expect(awake.drawnC(0)).toBeCloseTo(0.003 * 0.35, 15);
     awake.prolong(1, 1_150_000);
     expect(awake.drawnC(1)).toBe(0);
-    expect(Awake.of([{}])).toBeUndefined();
+    expect(AwakeOverhead.of([{}])).toBeUndefined();
   });
 });

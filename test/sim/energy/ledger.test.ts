@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { Charges } from "../../../sim/energy/charges.ts";
-import { EnergyLedger, STATE, STATES, type State } from "../../../sim/energy/ledger.ts";
-import type { Reading } from "../../../sim/energy/reading.ts";
+import { ChargeMeter } from "../../../sim/energy/charges.ts";
+import { EnergyLedger, POWER_STATE, POWER_STATE_COUNT, type PowerState } from "../../../sim/energy/ledger.ts";
+import type { ChargeReading } from "../../../sim/energy/reading.ts";
 
 const BOARDS = [boardCatalogue.nrf52840, boardCatalogue.telosb].map(({ sleepA, radios }) => ({
   ...radios.ieee802154,
@@ -20,7 +20,7 @@ interface Step {
   readonly node: number;
   readonly afterUs: number;
   readonly what: "up" | "down" | "radio" | "power" | "book" | "wake";
-  readonly state: State;
+  readonly state: PowerState;
 }
 
 /** What a node's chip does next, after so many µs. */
@@ -28,7 +28,7 @@ const step: fc.Arbitrary<Step> = fc.record({
   node: fc.nat(1),
   afterUs: fc.integer({ min: 0, max: 1e9 }),
   what: fc.constantFrom<Step["what"]>("up", "down", "radio", "power", "book", "wake"),
-  state: fc.constantFrom<State>(STATE.listen, STATE.sample, STATE.transmit, STATE.off),
+  state: fc.constantFrom<PowerState>(POWER_STATE.listen, POWER_STATE.sample, POWER_STATE.transmit, POWER_STATE.off),
 });
 const course = fc.array(step, { maxLength: 40 });
 
@@ -47,8 +47,8 @@ function live(steps: readonly Step[], look: Look): void {
     if (what === "up" && !ledger.isUp(node)) ledger.powerUp(node, nowUs);
     else if (what === "down" && ledger.isUp(node)) ledger.powerDown(node, nowUs);
     else if (what === "radio" && ledger.isUp(node)) ledger.setRadio(node, state, nowUs);
-    else if (what === "power" && ledger.radio(node) !== STATE.transmit) ledger.setPowerBelowFull(node, 5 * state);
-    else if (what === "book") ledger.book(node, STATE.cpu, afterUs);
+    else if (what === "power" && ledger.radio(node) !== POWER_STATE.transmit) ledger.setPowerBelowFull(node, 5 * state);
+    else if (what === "book") ledger.book(node, POWER_STATE.cpu, afterUs);
     else if (what === "wake") ledger.bookWakeUp(node);
     for (const one of [0, 1]) look(ledger, one, nowUs + 17);
   }
@@ -57,18 +57,18 @@ function live(steps: readonly Step[], look: Look): void {
 /** Both nodes' processors computed for so long. */
 const chargeC = (ledger: EnergyLedger, node: number, atUs: number, busyUs: number) => {
   const computing = {
-    readBusy: (_node: number, reading: Reading) => {
+    readBusy: (_node: number, reading: ChargeReading) => {
       reading.busyUs = busyUs;
     },
   };
-  return new Charges(ledger, computing).drawnC(node, atUs);
+  return new ChargeMeter(ledger, computing).drawnC(node, atUs);
 };
 
 const summed = (ledger: EnergyLedger, node: number, atUs: number, busyUs: number) => {
   let sumC = 0;
-  for (let state = 0; state < STATES; state++) {
-    let stateC = ledger.stateChargeC(node, state as State, atUs);
-    if (state === STATE.cpu) stateC += ledger.chargeOfC(node, STATE.cpu, busyUs);
+  for (let state = 0; state < POWER_STATE_COUNT; state++) {
+    let stateC = ledger.stateChargeC(node, state as PowerState, atUs);
+    if (state === POWER_STATE.cpu) stateC += ledger.chargeOfC(node, POWER_STATE.cpu, busyUs);
     sumC += stateC;
   }
   return sumC;
@@ -85,20 +85,20 @@ test("the whole charge is the sum of the states', to the last bit", () => {
 });
 
 test("the comparison would notice a processor left out, and nodes of another board", () => {
-  live([{ node: 1, afterUs: 1e6, what: "up", state: STATE.off }], (ledger, node, atUs) => {
+  live([{ node: 1, afterUs: 1e6, what: "up", state: POWER_STATE.off }], (ledger, node, atUs) => {
     expect(chargeC(ledger, node, atUs, 0)).not.toBe(summed(ledger, node, atUs, 1e6));
     if (node === 1) expect(chargeC(ledger, 1, atUs, 0)).toBeGreaterThan(chargeC(ledger, 0, atUs, 0));
   });
 });
 
 test("a wake-up draws its own charge, which counts as listening, and takes no time", () => {
-  const wake: Step = { node: 1, afterUs: 0, what: "wake", state: STATE.off };
+  const wake: Step = { node: 1, afterUs: 0, what: "wake", state: POWER_STATE.off };
   const drawnC = (steps: readonly Step[]) => {
     let [listenC, listenUs] = [0, 0];
     live(steps, (ledger, node, atUs) => {
       if (node === 0) return;
-      listenC = ledger.stateChargeC(1, STATE.listen, atUs);
-      listenUs = ledger.residency(1, STATE.listen, atUs);
+      listenC = ledger.stateChargeC(1, POWER_STATE.listen, atUs);
+      listenUs = ledger.residency(1, POWER_STATE.listen, atUs);
     });
     return [listenC, listenUs];
   };
@@ -110,9 +110,9 @@ test("a node draws its current, also where it sends with less power", () => {
   const ledger = new EnergyLedger(BOARDS, [PROCESSOR, PROCESSOR], 0, () => 0);
   ledger.powerUp(1, 0);
   const currentsA = [0, 20, 0].map((lessDb, second) => {
-    ledger.setRadio(1, STATE.off, second * 1e6);
+    ledger.setRadio(1, POWER_STATE.off, second * 1e6);
     ledger.setPowerBelowFull(1, lessDb);
-    ledger.setRadio(1, STATE.transmit, second * 1e6);
+    ledger.setRadio(1, POWER_STATE.transmit, second * 1e6);
     return ledger.currentA(1, false);
   });
   const [full, weaker, again] = currentsA;

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { STATE } from "../../../sim/energy/ledger.ts";
+import { POWER_STATE } from "../../../sim/energy/ledger.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { silent, toyProtocol } from "../../support/toy-protocols.ts";
@@ -103,7 +103,7 @@ describe("death of a node", () => {
       run.run();
       const drawnC = run.chargeC(1, Math.min(run.diedUs[1], 32_000_000));
       expect(Math.abs(drawnC + run.mortality.remainingC(1)! - capacityC)).toBeLessThan(2e-8); // what flows in one µs
-      expect(run.stateChargeC(1, STATE.cpu, run.kernel.nowUs)).toBeGreaterThan(0);
+      expect(run.stateChargeC(1, POWER_STATE.cpu, run.kernel.nowUs)).toBeGreaterThan(0);
     }
   });
 });

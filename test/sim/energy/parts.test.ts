@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { createKibam } from "../../../models/battery/kibam.ts";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import type { Draw } from "../../../models/part/part.ts";
+import type { PeripheralDraw } from "../../../models/part/part.ts";
 import type { Panel } from "../../../models/solar/panel.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
@@ -13,7 +13,7 @@ import { PLAIN, type WorldRecipe, worldOf } from "../../support/worlds.ts";
 const { receiveA } = boardCatalogue.nrf52840.radios.ieee802154;
 const S = 1_000_000;
 
-function equipped(recipe: Partial<WorldRecipe>, parts: readonly Draw[], more: Partial<WorldSpec["nodes"][0]> = {}) {
+function equipped(recipe: Partial<WorldRecipe>, parts: readonly PeripheralDraw[], more: Partial<WorldSpec["nodes"][0]> = {}) {
   const spec = worldOf({ ...PLAIN, ...recipe });
   return { ...spec, nodes: spec.nodes.map((node) => (node.isGateway ? node : { ...node, parts, ...more })) };
 }
@@ -35,10 +35,10 @@ const anyParts = fc.array(
     ),
   }),
   { maxLength: 3 },
-) as fc.Arbitrary<readonly Draw[]>;
+) as fc.Arbitrary<readonly PeripheralDraw[]>;
 
 /** When a node is dead whose radio always listens, from its loads one by one, µs. */
-function deathByHand(parts: readonly Draw[], capacityC: number, periodUs: number): number {
+function deathByHand(parts: readonly PeripheralDraw[], capacityC: number, periodUs: number): number {
   const ends = parts.flatMap(({ sample }) => (sample === undefined ? [] : [sample.lastsUs]));
   const steps = [...new Set([0, ...ends, periodUs])].sort((a, b) => a - b);
   let leftC = capacityC;

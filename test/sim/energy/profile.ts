@@ -1,6 +1,6 @@
 /** Batteries under loads that are known beforehand: the mortality's verdict, and an integration step by step. */
 import type { BatteryModel } from "../../../models/battery/battery.ts";
-import { Mortality } from "../../../sim/energy/mortality.ts";
+import { BatteryDepletion } from "../../../sim/energy/mortality.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
 
 /** Currents that follow each other again and again; lengths in ms. */
@@ -35,7 +35,7 @@ export function deathUs(
   let doneC = 0;
   let isNear = false;
   const currentA = () => profile[step % profile.length].currentA;
-  const mortality = new Mortality(kernel, [{ battery }], {
+  const mortality = new BatteryDepletion(kernel, [{ battery }], {
     endUs,
     readCharge: (_node, reading) => {
       reading.chargeC = doneC + (currentA() * (kernel.nowUs - sinceUs)) / 1e6;

@@ -4,7 +4,7 @@ import { createKibam } from "../../../models/battery/kibam.ts";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { Panel } from "../../../models/solar/panel.ts";
-import { STATE } from "../../../sim/energy/ledger.ts";
+import { POWER_STATE } from "../../../sim/energy/ledger.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { flooder, silent } from "../../support/toy-protocols.ts";
@@ -59,8 +59,8 @@ describe("a battery in the sun", () => {
           if (!(isKibam && isDown))
             expect(Math.abs(capacityC + givenC - drawnC - leftC)).toBeLessThan(1e-7 * (1 + of.length));
           expect(leftC).toBeLessThanOrEqual(capacityC * (1 + 1e-9));
-          const downUs = world.mortality.outages.lastedUs(node, world.kernel.nowUs);
-          expect(world.ledger.residency(node, STATE.sleep, world.kernel.nowUs)).toBe(90 * S - bootUs - downUs);
+          const downUs = world.mortality.outages.downtimeUs(node, world.kernel.nowUs);
+          expect(world.ledger.residency(node, POWER_STATE.sleep, world.kernel.nowUs)).toBe(90 * S - bootUs - downUs);
         });
       }),
       { numRuns: 60 },

@@ -1,7 +1,7 @@
 /** The board nrf52840 against Nordic's measurements of Thread on it (nRF Connect SDK, "OpenThread power consumption"). */
 import { expect, test } from "vitest";
 import { nrf52840 } from "../../../models/board/nrf52840.ts";
-import { STATE } from "../../../sim/energy/ledger.ts";
+import { POWER_STATE } from "../../../sim/energy/ledger.ts";
 import { BYTE_US } from "../../../sim/radio/ieee802154/standard.ts";
 import { frameWakeC } from "../../../sim/radio/ieee802154/wake-up.ts";
 import { World } from "../../../sim/world.ts";
@@ -47,7 +47,7 @@ function minuteOfPollsUc(frameWorkUs = RADIO.frameWorkUs): { minuteUc: number; p
   const world = new World({ ...spec, nodes, durationUs: MINUTE_US + 100_000 }, silent(0));
   world.run();
   const longerUc = POLLS * THREAD_BYTES * BYTE_US * (TRANSMIT_A - nrf52840.sleepA);
-  const sleepUc = world.stateChargeC(1, STATE.sleep, world.kernel.nowUs) * UC;
+  const sleepUc = world.stateChargeC(1, POWER_STATE.sleep, world.kernel.nowUs) * UC;
   const pollsUc = world.chargeC(1, world.kernel.nowUs) * UC - sleepUc + longerUc;
   return { minuteUc: pollsUc + nrf52840.sleepA * MINUTE_US, pollUc: pollsUc / POLLS };
 }

@@ -55,7 +55,7 @@ it("faults that repeat frames go unnoticed where each is dropped as a copy", () 
   const noticedIn = (protocol: keyof typeof PROTOCOLS, fault: WorldFault) => {
     const world = new World({ ...spec, faults: [fault] }, PROTOCOLS[protocol]);
     world.run();
-    return [world.failures.felt.has(fault), world.copies!.noticed.has(fault)];
+    return [world.failures.effectiveFaults.has(fault), world.copies!.noticed.has(fault)];
   };
   expect(noticedIn("send-all", twice)).toEqual([true, false]);
   expect(noticedIn("latent-stream", twice)).toEqual([true, true]);

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { datagramFramesOf } from "../../../sim/net/datagram-frames.ts";
+import { countDatagramFrames } from "../../../sim/net/datagram-frames.ts";
 import { fragment } from "../../../sim/net/sixlowpan/fragment.ts";
 import { compress, SERVICE_PORT } from "../../../sim/net/sixlowpan/iphc.ts";
 import { MAX_PAYLOAD_BYTES } from "../../../sim/radio/ieee802154/standard.ts";
-import { mediumOf } from "../../../sim/radio/media.ts";
+import { createMedium } from "../../../sim/radio/media.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
 
 it("a datagram takes the frames that the network layer makes of it", () => {
@@ -12,7 +12,7 @@ it("a datagram takes the frames that the network layer makes of it", () => {
     const payload = new Uint8Array(bytes);
     const packet = compress({ kind: "udp", source: 1, destination: 2, hopLimit: 63, ...ports, payload });
     const frames = fragment(packet, MAX_PAYLOAD_BYTES, 0).length;
-    expect([bytes, datagramFramesOf(bytes, { payloadBytes: MAX_PAYLOAD_BYTES })]).toEqual([bytes, frames]);
+    expect([bytes, countDatagramFrames(bytes, { payloadBytes: MAX_PAYLOAD_BYTES })]).toEqual([bytes, frames]);
   }
-  expect(datagramFramesOf(1200, mediumOf(worldOf(PLAIN).medium))).toBe(1);
+  expect(countDatagramFrames(1200, createMedium(worldOf(PLAIN).medium))).toBe(1);
 });

@@ -2,12 +2,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { SendOutcome } from "../../../sim/host.ts";
-import { DatagramLedger } from "../../../sim/net/datagrams.ts";
+import { DatagramTracker } from "../../../sim/net/datagrams.ts";
 
 const OUTCOMES: readonly SendOutcome[] = ["acknowledged", "sent", "lost", "dropped"];
 
 /** What the tests need of a ledger, so that broken ones can be put in its place. */
-type Ledger = Pick<DatagramLedger, "begin" | "frameEnded" | "forget">;
+type Ledger = Pick<DatagramTracker, "begin" | "frameEnded" | "forget">;
 type Ended = (node: number, token: number, outcome: SendOutcome) => void;
 
 type Step =
@@ -80,7 +80,7 @@ function compare(make: (ended: Ended) => Ledger, script: readonly Step[]) {
   return { told, expected, isShared };
 }
 
-const real = (ended: Ended): Ledger => new DatagramLedger(ended);
+const real = (ended: Ended): Ledger => new DatagramTracker(ended);
 
 describe("the ledger of datagrams", () => {
   it("tells each sender once, with the worst outcome of all its frames, and the dead nothing", () => {
@@ -96,7 +96,7 @@ describe("the ledger of datagrams", () => {
 
   it("lets a sender begin its next datagram while it is told of the last", () => {
     const told: string[] = [];
-    const ledger: DatagramLedger = new DatagramLedger((node, token, outcome) => {
+    const ledger: DatagramTracker = new DatagramTracker((node, token, outcome) => {
       told.push(`${node} ${token} ${outcome}`);
       if (token < 3) ledger.frameEnded(ledger.begin(node, token + 1, 1), "sent");
     });
@@ -120,7 +120,7 @@ describe("the model", () => {
     const broken =
       (fault: "last" | "remembers" | "reuses") =>
       (ended: Ended): Ledger => {
-        const inner = new DatagramLedger((node, token, outcome) =>
+        const inner = new DatagramTracker((node, token, outcome) =>
           ended(node, token, fault === "last" ? last : outcome),
         );
         let last: SendOutcome = "sent";

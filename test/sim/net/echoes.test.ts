@@ -2,10 +2,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { levelHdc } from "../../../models/encoder/level-hdc.ts";
-import { keyOf } from "../../../sim/base/chance.ts";
+import { streamKey } from "../../../sim/base/chance.ts";
 import type { Protocol } from "../../../sim/host.ts";
-import { Echoes } from "../../../sim/net/echoes.ts";
-import { rememberPacket } from "../../../sim/net/packet-memo.ts";
+import { DuplicateFilter } from "../../../sim/net/echoes.ts";
+import { cachePacket } from "../../../sim/net/packet-memo.ts";
 import { UDP_PORT_BASE } from "../../../sim/net/sixlowpan/iphc.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { resonance } from "../../../sim/protocol/resonance/resonance.ts";
@@ -20,7 +20,7 @@ const TRACE_ROWS = 100_000;
 
 const encoder = levelHdc.build(
   { dimensions: 384, range: [20, 80], levels: undefined },
-  { key: keyOf("echoes", "encoder"), earlyRange: undefined },
+  { key: streamKey("echoes", "encoder"), earlyRange: undefined },
 );
 
 const settings = fc.record({
@@ -140,13 +140,13 @@ describe("echoes", () => {
   });
 
   it("are told from all other messages, however many there are", () => {
-    const echoes = new Echoes(2, (datagram) => String(new DataView(datagram.buffer).getUint32(0)));
+    const echoes = new DuplicateFilter(2, (datagram) => String(new DataView(datagram.buffer).getUint32(0)));
     const messageOf = (identity: number) => {
       const payload = new Uint8Array(4);
       new DataView(payload.buffer).setUint32(0, identity);
       const ports = { sourcePort: UDP_PORT_BASE, destinationPort: UDP_PORT_BASE };
       const frame = new Uint8Array(1);
-      rememberPacket(frame, { kind: "udp", source: 1, destination: 2, hopLimit: 64, ...ports, payload });
+      cachePacket(frame, { kind: "udp", source: 1, destination: 2, hopLimit: 64, ...ports, payload });
       return echoes.messageIn(frame);
     };
     echoes.ignore(0, "1");

@@ -3,8 +3,8 @@ import fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
 import { FlightPool } from "../../../sim/net/flight-pool.ts";
-import { FrameBuffers } from "../../../sim/net/frame-buffers.ts";
-import { rememberPacket } from "../../../sim/net/packet-memo.ts";
+import { FrameBufferPool } from "../../../sim/net/frame-buffers.ts";
+import { cachePacket } from "../../../sim/net/packet-memo.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
 import { World } from "../../../sim/world.ts";
@@ -22,18 +22,18 @@ let takenBack = 0;
 function spoil(frame: Uint8Array): void {
   frame.fill(POISON);
   const ports = { sourcePort: 0xf0b0, destinationPort: 0xf0b0 };
-  rememberPacket(frame, { kind: "udp", source: 0, destination: 0, hopLimit: 1, ...ports, payload: frame }, 0);
+  cachePacket(frame, { kind: "udp", source: 0, destination: 0, hopLimit: 1, ...ports, payload: frame }, 0);
 }
 
 /** From now on buffers are spoilt as they are given and as they are free again; or, too early, as soon as anybody has heard its frame. */
 function poison(isTooEarly = false): void {
-  const { give, takeBack } = FrameBuffers.prototype;
-  vi.spyOn(FrameBuffers.prototype, "give").mockImplementation(function (this: FrameBuffers, bytes) {
+  const { give, takeBack } = FrameBufferPool.prototype;
+  vi.spyOn(FrameBufferPool.prototype, "give").mockImplementation(function (this: FrameBufferPool, bytes) {
     const given = give.call(this, bytes);
     spoil(given);
     return given;
   });
-  vi.spyOn(FrameBuffers.prototype, "takeBack").mockImplementation(function (this: FrameBuffers, frame) {
+  vi.spyOn(FrameBufferPool.prototype, "takeBack").mockImplementation(function (this: FrameBufferPool, frame) {
     spoil(frame);
     takeBack.call(this, frame);
     takenBack++;
@@ -138,8 +138,8 @@ describe("buffers for frames", () => {
   });
 
   it.each([Number.POSITIVE_INFINITY, 250_000])("is all free again in the end, at %f bit/s", (bitRate) => {
-    const give = vi.spyOn(FrameBuffers.prototype, "give");
-    const takeBack = vi.spyOn(FrameBuffers.prototype, "takeBack");
+    const give = vi.spyOn(FrameBufferPool.prototype, "give");
+    const takeBack = vi.spyOn(FrameBufferPool.prototype, "takeBack");
     // A ring: whoever passes a frame on has somebody to pass it on to.
     const recipe = { ...PLAIN, nodes: 5, chords: [[0, 4]] as const, samples: 20, bitRate, queueFrames: 99 };
     for (const shared of [true, false]) {

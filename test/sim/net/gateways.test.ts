@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../models/link/bernoulli.ts";
 import { Routes } from "../../../sim/net/routes.ts";
-import { mediumOf } from "../../../sim/radio/media.ts";
+import { createMedium } from "../../../sim/radio/media.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { protocol as mqtt } from "../../baseline/mqtt/support.ts";
 import { radioRecipe, radioWorldOf } from "../../support/radio-worlds.ts";
@@ -22,7 +22,7 @@ function withGateways(spec: WorldSpec, gateways: readonly number[]): WorldSpec {
 
 /** What each gateway should have, from the routes alone, and what it has. */
 function compare(spec: WorldSpec, gateways: readonly number[], tally: Tally) {
-  const { graph, meanLoss } = mediumOf(spec.medium).reachability();
+  const { graph, meanLoss } = createMedium(spec.medium).reachability();
   const routes = new Routes(graph, gateways, meanLoss);
   const homeOf = new Map(spec.nodes.map(({ name }, node) => [name, routes.gatewayOf(node)]));
   const of = (node: number) => tally.sent.filter((message) => homeOf.get(message.split("/")[0]) === node).sort();

@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
 import { parseFragment } from "../../../sim/net/sixlowpan/fragment.ts";
-import { withoutAddresses } from "../../../sim/net/sixlowpan/iphc.ts";
-import { lookAtSegment } from "../../../sim/net/tcp/segment.ts";
+import { decompressWithoutAddresses } from "../../../sim/net/sixlowpan/iphc.ts";
+import { decodeSegmentUnchecked } from "../../../sim/net/tcp/segment.ts";
 import { World } from "../../../sim/world.ts";
 import { build } from "../../../src/experiment/build/build.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
@@ -63,9 +63,9 @@ function framesOf(text: string, speaker?: string): { frames: Heard[]; delivered:
 /** What a frame of a TCP connection is: an acknowledgement of the MAC, or a segment with its flags and its data. */
 function label({ frame }: Heard): string {
   if (frame.length === 0) return "mac-ack";
-  const packet = withoutAddresses(frame);
+  const packet = decompressWithoutAddresses(frame);
   if (packet.kind !== "tcp") return "udp";
-  const segment = lookAtSegment(packet.payload);
+  const segment = decodeSegmentUnchecked(packet.payload);
   return `${letters(segment)} ${segment.payload.length}`;
 }
 

@@ -1,20 +1,20 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { processorFor } from "../../../models/accelerator/processor.ts";
+import { selectProcessor } from "../../../models/accelerator/processor.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { createBernoulli } from "../../../models/link/bernoulli.ts";
 import { createGilbertElliott } from "../../../models/link/gilbert-elliott.ts";
-import { deriveKey, keyOf } from "../../../sim/base/chance.ts";
-import { Keys } from "../../../sim/base/keys.ts";
+import { deriveKey, streamKey } from "../../../sim/base/chance.ts";
+import { RngKeyArray } from "../../../sim/base/keys.ts";
 import { EnergyLedger } from "../../../sim/energy/ledger.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
-import type { Carrier } from "../../../sim/net/carrier.ts";
-import { Echoes } from "../../../sim/net/echoes.ts";
+import type { LinkLayer } from "../../../sim/net/carrier.ts";
+import { DuplicateFilter } from "../../../sim/net/echoes.ts";
 import { InstantLinks } from "../../../sim/net/instant-links.ts";
 import { linkMedium } from "../../../sim/net/link-medium.ts";
 import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
-import { LinkCarrier } from "../../../sim/net/links.ts";
-import type { CarrierParts } from "../../../sim/net/medium.ts";
+import { QueuedLinks } from "../../../sim/net/links.ts";
+import type { LinkLayerParts } from "../../../sim/net/medium.ts";
 
 const NODES = 4;
 const SQUARE = [
@@ -46,20 +46,20 @@ const medium: fc.Arbitrary<LinkMediumSpec> = fc.record({
 });
 
 /** Everything that a carrier tells of some acts, apart from when a send is over. */
-function toldBy(Kind: new (spec: LinkMediumSpec, parts: CarrierParts) => Carrier, spec: LinkMediumSpec, acts: Act[]) {
+function toldBy(Kind: new (spec: LinkMediumSpec, parts: LinkLayerParts) => LinkLayer, spec: LinkMediumSpec, acts: Act[]) {
   const told: unknown[] = [];
   const kernel = new Kernel();
   const boards = Array.from({ length: NODES }, () => boardCatalogue.nrf52840);
-  const processors = boards.map((board) => processorFor({ operations: 0, bytes: 0 }, { board }));
+  const processors = boards.map((board) => selectProcessor({ operations: 0, bytes: 0 }, { board }));
   const currents = boards.map(({ sleepA, radios }) => ({ ...radios.ieee802154, sleepA }));
   const ledger = new EnergyLedger(currents, processors, 0, () => 0);
-  const nodeKeys = new Keys(NODES, (node) => deriveKey(keyOf("links", "node"), `node-${node}`));
+  const nodeKeys = new RngKeyArray(NODES, (node) => deriveKey(streamKey("links", "node"), `node-${node}`));
   const carrier = new Kind(spec, {
     kernel,
     ledger,
     seed: "links",
     nodeKeys,
-    echoes: new Echoes(NODES, () => undefined),
+    echoes: new DuplicateFilter(NODES, () => undefined),
     listener: {
       echoArrived: () => told.push("echo"),
       frameArrived: (node, frame, from) => told.push(["arrived", kernel.nowUs, node, [...frame], from]),
@@ -100,7 +100,7 @@ describe("links that take no time", () => {
     fc.assert(
       fc.property(medium, fc.array(act, { maxLength: 20 }), (spec, acts) => {
         expect(linkMedium(spec).isInstant).toBe(true);
-        expect(toldBy(InstantLinks, spec, acts)).toEqual(toldBy(LinkCarrier, spec, acts));
+        expect(toldBy(InstantLinks, spec, acts)).toEqual(toldBy(QueuedLinks, spec, acts));
       }),
     );
   });
@@ -109,7 +109,7 @@ describe("links that take no time", () => {
     const spec = { ...fc.sample(medium, { numRuns: 1, seed: 1 })[0], shared: false, latencyUs: [1, 3000] as const };
     const acts = Array.from({ length: 20 }, (_, i): Act => ({ atUs: i * 100, node: i % NODES, what: "broadcast" }));
     const some = toldBy(InstantLinks, { ...spec, loss: createBernoulli(0.4) }, acts);
-    expect(some).not.toEqual(toldBy(LinkCarrier, { ...spec, loss: createBernoulli(0.5) }, acts));
+    expect(some).not.toEqual(toldBy(QueuedLinks, { ...spec, loss: createBernoulli(0.5) }, acts));
   });
 
   it("would be told from links that lay a frame where another still is", () => {
@@ -122,7 +122,7 @@ describe("links that take no time", () => {
     const [spec] = fc.sample(medium, { numRuns: 1, seed: 1 });
     const acts = Array.from({ length: 20 }, (_, i): Act => ({ atUs: i * 100, node: i % NODES, what: "broadcast" }));
     const slow = { ...spec, latencyUs: [700, 700] as const, loss: createBernoulli(0) };
-    expect(toldBy(Careless, slow, acts)).not.toEqual(toldBy(LinkCarrier, slow, acts));
+    expect(toldBy(Careless, slow, acts)).not.toEqual(toldBy(QueuedLinks, slow, acts));
   });
 
   it("are no links with a bit rate or acknowledgements", () => {
@@ -131,7 +131,7 @@ describe("links that take no time", () => {
     expect(linkMedium({ ...spec, retries: 1 }).isInstant).toBe(false);
   });
 
-  it.each([InstantLinks, LinkCarrier])("refuse a frame to someone out of reach", (Kind) => {
+  it.each([InstantLinks, QueuedLinks])("refuse a frame to someone out of reach", (Kind) => {
     const [spec] = fc.sample(medium, { numRuns: 1, seed: 1 });
     const { order } = spec.graph;
     const apart = { ...spec, graph: { order, neighbours: [[3], [2], [1], [0]] } };

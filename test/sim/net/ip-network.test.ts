@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { SendOutcome } from "../../../sim/host.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
-import type { Carrier } from "../../../sim/net/carrier.ts";
+import type { LinkLayer } from "../../../sim/net/carrier.ts";
 import { IpNetwork } from "../../../sim/net/ip-network.ts";
 import { Routes } from "../../../sim/net/routes.ts";
 import { compress, decompress } from "../../../sim/net/sixlowpan/iphc.ts";
@@ -47,7 +47,7 @@ class Line {
       }
       this.kernel.schedule(this.kernel.nowUs + HOP_US, node, ending, token, isLost ? 1 : 0);
     };
-    const carrier: Carrier = {
+    const carrier: LinkLayer = {
       sharedMedium: true,
       mtuBytes: FRAME_BYTES,
       isInstant: false,

@@ -1,25 +1,25 @@
 /** What must hold in every small world of radios, whatever protocol runs in it. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { keyOf } from "../../../sim/base/chance.ts";
-import { STATE, STATES, type State } from "../../../sim/energy/ledger.ts";
+import { streamKey } from "../../../sim/base/chance.ts";
+import { POWER_STATE, POWER_STATE_COUNT, type PowerState } from "../../../sim/energy/ledger.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { knownCatalogues } from "../../../src/scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../../src/scenario/known-catalogues.ts";
 import { protocol as mqtt } from "../../baseline/mqtt/support.ts";
 import { broken, violationsOf } from "../../support/invariants.ts";
 import { type RadioRecipe, radioRecipe, radioWorldOf, withWindows } from "../../support/radio-worlds.ts";
 import { toyProtocol } from "../../support/toy-protocols.ts";
 
-const encoder = knownCatalogues.encoders["level-hdc"].build(
+const encoder = builtInCatalogues.encoders["level-hdc"].build(
   { dimensions: 384, range: [0, 100], levels: undefined },
-  { key: keyOf("test", "encoder"), earlyRange: undefined },
+  { key: streamKey("test", "encoder"), earlyRange: undefined },
 );
 const context = { encoder, epochMs: 1_767_225_600_000, audience: "all" as const };
 const flood = { forward: { kind: "flood" as const }, ttl: 4, jitter: 20_000, seenCache: 64, heartbeat: "off" as const };
-const { resonance, "resonance-por": resonancePor, deadband } = knownCatalogues.protocols;
+const { resonance, "resonance-por": resonancePor, deadband } = builtInCatalogues.protocols;
 const phase = {
   coupling: "mean",
   strength: 0.5,
@@ -59,7 +59,7 @@ function chains(spec: WorldSpec, protocol: Protocol, observers: readonly Observe
 }
 
 function chainsOf(spec: WorldSpec, world: World): string[] {
-  return [...spec.nodes.map((_, node) => world.digest.ofNode(node)), world.digest.total()];
+  return [...spec.nodes.map((_, node) => world.digest.nodeDigest(node)), world.digest.total()];
 }
 
 /** A world, and beside its ledger a second account of the time in which each living node's radio was off. */
@@ -68,7 +68,7 @@ function withOffHours(spec: WorldSpec, protocol: Protocol) {
   const { ledger } = world;
   const offUs = spec.nodes.map(() => 0);
   const settle = (node: number, atUs: number) => {
-    if (ledger.isUp(node) && ledger.radio(node) === STATE.off) offUs[node] += atUs - ledger.radioSince(node);
+    if (ledger.isUp(node) && ledger.radio(node) === POWER_STATE.off) offUs[node] += atUs - ledger.radioSince(node);
   };
   const setRadio = ledger.setRadio.bind(ledger);
   ledger.setRadio = (node, state, atUs) => {
@@ -78,7 +78,7 @@ function withOffHours(spec: WorldSpec, protocol: Protocol) {
   const book = ledger.book.bind(ledger);
   ledger.book = (node, state, durationUs) => {
     // A look at the channel on the way: the radio was not off for so long.
-    if (state !== STATE.cpu && ledger.radio(node) === STATE.off) offUs[node] -= durationUs;
+    if (state !== POWER_STATE.cpu && ledger.radio(node) === POWER_STATE.off) offUs[node] -= durationUs;
     book(node, state, durationUs);
   };
   world.run();
@@ -94,12 +94,12 @@ function energyViolations(spec: WorldSpec, protocol: Protocol, tamper: (world: W
   spec.nodes.forEach(({ bootUs, battery, name }, node) => {
     const endUs = Math.min(world.diedUs[node], world.kernel.nowUs);
     const aliveUs = Math.max(0, endUs - bootUs);
-    const of = (state: State) => world.ledger.residency(node, state, endUs);
-    const radioUs = of(STATE.listen) + of(STATE.sample) + of(STATE.transmit) + offUs[node];
-    if (of(STATE.sleep) !== aliveUs) violations.push(`${name} was alive for ${aliveUs}, floor ${of(STATE.sleep)}`);
+    const of = (state: PowerState) => world.ledger.residency(node, state, endUs);
+    const radioUs = of(POWER_STATE.listen) + of(POWER_STATE.sample) + of(POWER_STATE.transmit) + offUs[node];
+    if (of(POWER_STATE.sleep) !== aliveUs) violations.push(`${name} was alive for ${aliveUs}, floor ${of(POWER_STATE.sleep)}`);
     if (radioUs !== aliveUs) violations.push(`${name} was alive for ${aliveUs}, its radio for ${radioUs}`);
-    for (let state = 0; state < STATES; state++) {
-      if (of(state as State) < 0) violations.push(`${name} was in state ${state} for ${of(state as State)}`);
+    for (let state = 0; state < POWER_STATE_COUNT; state++) {
+      if (of(state as PowerState) < 0) violations.push(`${name} was in state ${state} for ${of(state as PowerState)}`);
     }
     if (battery === undefined) return;
     const missingC = world.chargeC(node, endUs) + world.mortality.remainingC(node)! - battery.capacityC;
@@ -238,7 +238,7 @@ describe("the checks themselves", () => {
   });
 
   it("notice a microsecond that the ledger loses or makes", () => {
-    for (const state of [STATE.sleep, STATE.listen, STATE.sample, STATE.transmit]) {
+    for (const state of [POWER_STATE.sleep, POWER_STATE.listen, POWER_STATE.sample, POWER_STATE.transmit]) {
       const tamper = (world: World) => world.ledger.book(1, state, 1);
       expect(energyViolations(spec, PROTOCOLS.deadband, tamper)).not.toEqual([]);
     }

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../models/link/bernoulli.ts";
 import { buildRows } from "../../../sim/net/air/rows.ts";
 import type { Ieee802154Spec, ListeningSpec } from "../../../sim/radio/ieee802154/spec.ts";
-import { mediumOf } from "../../../sim/radio/media.ts";
+import { createMedium } from "../../../sim/radio/media.ts";
 
 const NOISE_DBM = -100;
 const ON: ListeningSpec = { kind: "always-on" };
@@ -38,7 +38,7 @@ function neighbours(listening: readonly ListeningSpec[], ccaAboveNoiseDb: number
     access: "csma-ca",
     queueFrames: 8,
   };
-  return mediumOf(medium)
+  return createMedium(medium)
     .reachability()
     .graph.neighbours.map((list) => [...list]);
 }

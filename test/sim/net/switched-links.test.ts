@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../models/link/bernoulli.ts";
-import type { LosesFrames } from "../../../sim/faults/fault.ts";
+import type { FrameLossFault } from "../../../sim/faults/fault.ts";
 import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
 import type { SwitchedChoice } from "../../../src/experiment/build/network.ts";
 import { type Act, switchedSpec, type Told, toldOf } from "./switched-network.ts";
@@ -28,7 +28,7 @@ const link: fc.Arbitrary<Partial<SwitchedChoice>> = fc.record({
   buffer: fc.constantFrom(undefined, 1538, 8000, 60_000),
 });
 
-const losses: fc.Arbitrary<LosesFrames[]> = fc.array(
+const losses: fc.Arbitrary<FrameLossFault[]> = fc.array(
   fc.record({
     kind: fc.constant("loss"),
     atUs: fc.nat(3000),
@@ -40,7 +40,7 @@ const losses: fc.Arbitrary<LosesFrames[]> = fc.array(
     share: fc.constantFrom(0.3, 1),
   }),
   { maxLength: 2 },
-) as fc.Arbitrary<LosesFrames[]>;
+) as fc.Arbitrary<FrameLossFault[]>;
 
 /** What TCP promises: every message arrives once, whole, and in the order in which it was sent to that machine. */
 function brokenPromises({ arrived }: Told, sent: readonly Message[]): string[] {
@@ -156,7 +156,7 @@ describe("a local network", () => {
   });
 
   describe("with faults", () => {
-    const cut: LosesFrames = {
+    const cut: FrameLossFault = {
       kind: "loss",
       atUs: 0,
       untilUs: 1e6,

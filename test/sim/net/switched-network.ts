@@ -1,18 +1,18 @@
 /** A switched network by itself, for tests: what it tells of messages that machines hand to it. */
-import { processorFor } from "../../../models/accelerator/processor.ts";
+import { selectProcessor } from "../../../models/accelerator/processor.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { deriveKey, keyOf } from "../../../sim/base/chance.ts";
-import { Keys } from "../../../sim/base/keys.ts";
+import { deriveKey, streamKey } from "../../../sim/base/chance.ts";
+import { RngKeyArray } from "../../../sim/base/keys.ts";
 import { EnergyLedger } from "../../../sim/energy/ledger.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
-import { Echoes } from "../../../sim/net/echoes.ts";
+import { DuplicateFilter } from "../../../sim/net/echoes.ts";
 import { LinkFaults } from "../../../sim/net/link-faults.ts";
 import { linkMedium } from "../../../sim/net/link-medium.ts";
 import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
-import type { CarrierParts } from "../../../sim/net/medium.ts";
+import type { LinkLayerParts } from "../../../sim/net/medium.ts";
 import type { FrameOutcome } from "../../../sim/net/outcome.ts";
-import { buildNetwork, type SwitchedChoice } from "../../../src/experiment/build/network.ts";
+import { buildLinkNetwork, type SwitchedChoice } from "../../../src/experiment/build/network.ts";
 
 /** A message that a machine sends, or a machine that goes down or up. */
 export type Act =
@@ -29,7 +29,7 @@ export interface Told {
 }
 
 export function switchedSpec(machines: number, link: Partial<SwitchedChoice> = {}): LinkMediumSpec {
-  const plan = buildNetwork({
+  const plan = buildLinkNetwork({
     seed: "switch",
     topology: {
       kind: "complete",
@@ -53,18 +53,18 @@ export function toldOf(spec: LinkMediumSpec, acts: readonly Act[], faults: reado
   const nodes = spec.graph.order;
   const kernel = new Kernel();
   const boards = Array.from({ length: nodes }, () => boardCatalogue.nrf52840);
-  const processors = boards.map((board) => processorFor({ operations: 0, bytes: 0 }, { board }));
+  const processors = boards.map((board) => selectProcessor({ operations: 0, bytes: 0 }, { board }));
   const currents = boards.map(({ sleepA, radios }) => ({ ...radios.ieee802154, sleepA }));
   const ledger = new EnergyLedger(currents, processors, 0, () => 0);
   const nothing = () => {};
-  const nodeKeys = new Keys(nodes, (node) => deriveKey(keyOf("switch", "node"), `machine-${node}`));
+  const nodeKeys = new RngKeyArray(nodes, (node) => deriveKey(streamKey("switch", "node"), `machine-${node}`));
   const carrier = linkMedium(spec).carrier({
-    faults: LinkFaults.of(faults, { kernel, nodeKeys, seed: "switch", felt: new Set() }),
+    faults: LinkFaults.of(faults, { kernel, nodeKeys, seed: "switch", effectiveFaults: new Set() }),
     kernel,
     ledger,
     seed: "switch",
     nodeKeys,
-    echoes: new Echoes(nodes, () => undefined),
+    echoes: new DuplicateFilter(nodes, () => undefined),
     listener: {
       echoArrived: nothing,
       frameArrived: (to, frame) =>
@@ -82,7 +82,7 @@ export function toldOf(spec: LinkMediumSpec, acts: readonly Act[], faults: reado
       beforeLoadChange: nothing,
       afterLoadChange: nothing,
     },
-  } as CarrierParts);
+  } as LinkLayerParts);
   const kind = kernel.register("act", (node, index) => {
     const act = acts[index]!;
     if ("turns" in act) {

@@ -17,7 +17,7 @@ test("queues do what arrays do, and take out only their own", () => {
       const models: number[][] = Array.from({ length: NODES }, () => []);
       for (const { node, leaves, of, place } of steps) {
         if (!leaves) {
-          const index = pool.take(node, 0, FRAME, 0, 0);
+          const index = pool.allocate(node, 0, FRAME, 0, 0);
           queues.push(node, index);
           models[node].push(index);
         } else if (place < models[of].length) {

@@ -1,5 +1,5 @@
 /** What every battery model has to satisfy, whatever its chemistry. */
-import { type BatteryModel, fullState, type Load } from "../../../models/battery/battery.ts";
+import { type BatteryModel, createFullState, type Load } from "../../../models/battery/battery.ts";
 
 /** Rounding allowed, relative to the capacity. */
 const TOLERANCE = 1e-12;
@@ -14,7 +14,7 @@ export function drawn(battery: BatteryModel, state: Float64Array, currentA: numb
 /** @throws Error naming the first law that this battery breaks under these loads */
 export function checkBatteryLaws(battery: BatteryModel, loads: readonly Load[]): void {
   const slackC = TOLERANCE * battery.capacityC;
-  let state = fullState(battery);
+  let state = createFullState(battery);
   if (battery.remainingC(state, 0) !== battery.capacityC) throw new Error("a full battery holds its capacity");
   for (const { currentA, durationS } of loads) {
     checkTimeToEmpty(battery, state, currentA);
@@ -44,7 +44,7 @@ function checkPlace(battery: BatteryModel, state: Float64Array, load: Load): voi
   if (column.join() !== [-1, ...alone, -1].join())
     throw new Error("drawn where it has no place, or otherwise than alone");
   battery.fill(column, 1);
-  if (column.join() !== [-1, ...fullState(battery), -1].join()) throw new Error("filled where it has no place");
+  if (column.join() !== [-1, ...createFullState(battery), -1].join()) throw new Error("filled where it has no place");
 }
 
 function checkSplitting(battery: BatteryModel, state: Float64Array, load: Load, slackC: number): void {
@@ -77,7 +77,7 @@ function checkTimeToEmpty(battery: BatteryModel, state: Float64Array, currentA: 
 /** @throws Error where charge appears or disappears while a battery is drawn from and (currents below zero) charged in turn */
 export function checkChargingLaws(battery: BatteryModel, flows: readonly Load[]): void {
   const slackC = 1e-9 * battery.capacityC;
-  const state = fullState(battery);
+  const state = createFullState(battery);
   for (const { currentA, durationS } of flows) {
     const beforeC = battery.remainingC(state, 0);
     const leakC = battery.leakA * durationS;
@@ -100,5 +100,5 @@ export function checkChargingLaws(battery: BatteryModel, flows: readonly Load[])
 }
 
 function fullShare(battery: BatteryModel): number {
-  return battery.readyShare(fullState(battery), 0);
+  return battery.readyShare(createFullState(battery), 0);
 }

@@ -1,14 +1,14 @@
 /** What every loss model has to satisfy. */
 
-import type { LinkIdentity, LossModel } from "../../../models/link/link.ts";
-import { deriveKey, keyOf, uniformAt } from "../../../sim/base/chance.ts";
+import type { LinkRngKeys, LossModel } from "../../../models/link/link.ts";
+import { deriveKey, streamKey, uniformAt } from "../../../sim/base/chance.ts";
 
-const losses = keyOf("loss-laws", "link-loss");
+const losses = streamKey("loss-laws", "link-loss");
 const frames = deriveKey(losses, "frame");
 const states = deriveKey(losses, "state");
 
 /** The identity of a link: one key for frames, one for its state. */
-export function linkNamed(name: string): LinkIdentity {
+export function linkNamed(name: string): LinkRngKeys {
   return { frame: deriveKey(frames, name), state: deriveKey(states, name) };
 }
 

@@ -13,9 +13,9 @@ import { trit5 } from "../../../sim/protocol/resonance/vector/trit5.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
 import type { JsonObject } from "../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { sync } from "../../../sim/protocol/resonance/vframe/message.ts";
-import { answerIn, exchangeOver } from "../../../src/transport/published/plain-frames.ts";
-import { pointStateIn } from "../../../src/transport/published/point-events.ts";
-import { endpointOf } from "../../../src/transport/socket-address.ts";
+import { parseHandshakeReply, handleReferenceDatagram } from "../../../src/transport/published/plain-frames.ts";
+import { parsePointState } from "../../../src/transport/published/point-events.ts";
+import { parseEndpoint } from "../../../src/transport/socket-address.ts";
 import { TcpLinks } from "../../../src/transport/tcp/tcp-links.ts";
 import { UdpLinks } from "../../../src/transport/udp/udp-links.ts";
 import { anyPort, Listening, outletOf, peer, until } from "../listening.ts";
@@ -99,7 +99,7 @@ async function tcp(isGateway: boolean) {
 describe("published programs over UDP", () => {
   it("are heard and answered by a gateway, from any port of a peer's machine", async () => {
     const { heard, links } = await udp(true);
-    links.linkTo([peer(2, endpointOf("published+udp://127.0.0.1:0")!)]);
+    links.linkTo([peer(2, parseEndpoint("published+udp://127.0.0.1:0")!)]);
     const { socket, got } = await program();
     for (const datagram of [PING, THINK, CRITIQUE]) socket.send(datagram, links.endpoint.port, "127.0.0.1");
     await until("all have come", () => heard.said.length === 3 && got.length === 1);
@@ -140,7 +140,7 @@ describe("published programs over UDP", () => {
   it("are sent a ping and states, and may answer", async () => {
     const { heard, links } = await udp(false);
     const { socket, got } = await program();
-    links.linkTo([peer(2, endpointOf(`published+udp://127.0.0.1:${socket.address().port}`)!)]);
+    links.linkTo([peer(2, parseEndpoint(`published+udp://127.0.0.1:${socket.address().port}`)!)]);
     expect(links.send(2, FRAME)).toBe("sent");
     expect(links.send(2, Uint8Array.of(255))).toBe("untranslatable");
     await until("both have come", () => got.length === 2);
@@ -168,18 +168,18 @@ describe("what a published program might say", () => {
       fc.property(documents, fc.nat(0xffff_ffff), (document, streamId) => {
         const message = sync(document as JsonObject);
         const datagram = encodeFrame({ ...message, streamId, frameSeq: 0n, spaceHash32: 7, modality: 0 });
-        const answer = exchangeOver(datagram, undefined)?.answer;
+        const answer = handleReferenceDatagram(datagram, undefined)?.answer;
         // Nobody answers an answer.
-        expect(answer === undefined || exchangeOver(answer, undefined) === undefined).toBe(true);
-        answerIn(datagram, outlet, "node-2");
+        expect(answer === undefined || handleReferenceDatagram(answer, undefined) === undefined).toBe(true);
+        parseHandshakeReply(datagram, outlet, "node-2");
       }),
     );
     fc.assert(
       fc.property(fc.uint8Array(), fc.nat(EVENT.length - 5), fc.nat(255), (noise, at, byte) => {
         const event = Uint8Array.from(EVENT.subarray(4));
         event[at] = byte;
-        for (const message of [noise, event]) expect(["state", undefined]).toContain(pointStateIn(message)?.kind);
-        expect(exchangeOver(noise, undefined)).toBeUndefined();
+        for (const message of [noise, event]) expect(["state", undefined]).toContain(parsePointState(message)?.kind);
+        expect(handleReferenceDatagram(noise, undefined)).toBeUndefined();
       }),
     );
   });
@@ -188,7 +188,7 @@ describe("what a published program might say", () => {
 describe("published programs over TCP", () => {
   it("are heard by a gateway, which says nothing, until they send what is no state", async () => {
     const { heard, links } = await tcp(true);
-    links.linkTo([peer(2, endpointOf("published+tcp://127.0.0.1:0")!)]);
+    links.linkTo([peer(2, parseEndpoint("published+tcp://127.0.0.1:0")!)]);
     expect(links.isReady).toBe(true);
     const socket = connect({ host: "127.0.0.1", port: links.endpoint.port });
     cleanUp.push(() => socket.destroy());
@@ -233,7 +233,7 @@ describe("published programs over TCP", () => {
     cleanUp.push(() => receiver.close());
     const { port } = receiver.address() as { port: number };
     // Whose address is lower does not matter.
-    links.linkTo([peer(0, endpointOf(`published+tcp://127.0.0.1:${port}`)!)]);
+    links.linkTo([peer(0, parseEndpoint(`published+tcp://127.0.0.1:${port}`)!)]);
     expect(links.send(0, FRAME)).toBe("waited-for-link");
     await until("it is called", () => links.isReady);
     expect(links.send(0, FRAME)).toBe("sent");

@@ -1,14 +1,14 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { pingDocument, readHandshake } from "../../../sim/protocol/resonance/handshake/documents.ts";
-import { Initiator } from "../../../sim/protocol/resonance/handshake/initiator.ts";
-import { capabilitiesOf } from "../../../sim/protocol/resonance/latent/session.ts";
+import { HandshakeInitiator } from "../../../sim/protocol/resonance/handshake/initiator.ts";
+import { latentCapabilities } from "../../../sim/protocol/resonance/latent/session.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
 import type { JsonObject } from "../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { type Message, readMessage, sync, think } from "../../../sim/protocol/resonance/vframe/message.ts";
 import { f16Slice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 import { tailDocument } from "../../../sim/protocol/resonance/vstream/control.ts";
-import { counterOf } from "../../../sim/protocol/resonance/vstream/numbering.ts";
+import { sequenceSpace } from "../../../sim/protocol/resonance/vstream/numbering.ts";
 import { UdpLinks } from "../../../src/transport/udp/udp-links.ts";
 import { anyPort, Listening, peer, until } from "../listening.ts";
 
@@ -17,7 +17,7 @@ afterEach(async () => {
   for (const end of cleanUp.splice(0)) await end();
 });
 
-const space = capabilitiesOf(2048, false, false);
+const space = latentCapabilities(2048, false, false);
 
 function frameOf(message: Message, streamId: number): Uint8Array {
   return encodeFrame({ ...message, streamId, frameSeq: 0n, spaceHash32: space.spaceHash32, modality: 0 });
@@ -36,7 +36,7 @@ describe("a published receiver of streams", () => {
     program.linkTo([peer(1, links.endpoint)]);
     links.linkTo([peer(2, { ...program.endpoint, isPublished: true })]);
     const sent: JsonObject[] = [];
-    const initiator = new Initiator(
+    const initiator = new HandshakeInitiator(
       {
         ...{ clockUs: () => 0, random: () => 0.5, setTimer: () => {}, cancelTimer: () => {} },
         send: (document) => sent.push(document),
@@ -57,6 +57,6 @@ describe("a published receiver of streams", () => {
     initiator.receive(readHandshake((readMessage(decodeFrame(capability)) as { document: JsonObject }).document)!);
     expect(initiator.agreement).toMatchObject({ session: null, peer: { spaceId: "latent-stream" } });
     expect(readMessage(decodeFrame(ack))).toMatchObject({ document: { method: "ack" } });
-    expect(counterOf(decodeFrame(ack).frameSeq)).toBe("feedback");
+    expect(sequenceSpace(decodeFrame(ack).frameSeq)).toBe("feedback");
   });
 });

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { promisify } from "node:util";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { WallClock } from "../../../src/transport/clock/wall-clock.ts";
-import { RealHost } from "../../../src/transport/real-host.ts";
+import { SocketHost } from "../../../src/transport/real-host.ts";
 import { protocol } from "../../baseline/mqtt/support.ts";
 import { findMosquitto } from "./mosquitto.ts";
 
@@ -13,12 +13,12 @@ const PUB = findMosquitto("mosquitto_pub");
 const BY_LINES = findMosquitto("stdbuf");
 const LOOPBACK = "127.0.0.1";
 
-let gateway: RealHost;
+let gateway: SocketHost;
 let port: string;
 const started: ChildProcess[] = [];
 
 beforeAll(async () => {
-  gateway = new RealHost({ name: "gateway", clock: new WallClock(), isGateway: true, random: () => 0.5 });
+  gateway = new SocketHost({ name: "gateway", clock: new WallClock(), isGateway: true, random: () => 0.5 });
   gateway.run(protocol().create(gateway));
   port = String(await gateway.streams.listen(0, LOOPBACK));
 });

@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
 import type { MqttClientNode } from "../../../sim/protocol/baseline/mqtt/client-node.ts";
 import { WallClock } from "../../../src/transport/clock/wall-clock.ts";
-import { RealHost } from "../../../src/transport/real-host.ts";
+import { SocketHost } from "../../../src/transport/real-host.ts";
 import { protocol, samples } from "../../baseline/mqtt/support.ts";
 import { findMosquitto, startMosquitto } from "./mosquitto.ts";
 
@@ -23,14 +23,14 @@ async function until(what: string, holds: () => boolean): Promise<void> {
 }
 
 interface Client {
-  readonly host: RealHost;
+  readonly host: SocketHost;
   readonly node: MqttClientNode;
   readonly heard: number[];
 }
 
 async function client(name: string, of: Protocol, port: number): Promise<Client> {
   const heard: number[] = [];
-  const host = new RealHost({
+  const host = new SocketHost({
     name,
     clock: new WallClock(),
     gateway: { hostname: "127.0.0.1", port },
@@ -79,7 +79,7 @@ describe("MQTT over the operating system's TCP", () => {
   it.for(BYTES)("says the same to the gateway of its own kind, QoS %i", async ([qos, sent, received]) => {
     const of = protocol({ ...GOLDEN, qos });
     const heard: number[] = [];
-    const gateway = new RealHost({
+    const gateway = new SocketHost({
       name: "gateway",
       clock: new WallClock(),
       isGateway: true,
@@ -97,7 +97,7 @@ describe("MQTT over the operating system's TCP", () => {
   });
 
   it("serves those who came before the gateway was up", async () => {
-    const gateway = new RealHost({ name: "gateway", clock: new WallClock(), isGateway: true, random: () => 0.5 });
+    const gateway = new SocketHost({ name: "gateway", clock: new WallClock(), isGateway: true, random: () => 0.5 });
     cleanUp.push(() => gateway.stop());
     const port = await gateway.streams.listen(0, "127.0.0.1");
     const early = client("n1", protocol(), port);
@@ -108,7 +108,7 @@ describe("MQTT over the operating system's TCP", () => {
 
   it("tells a refused connection, and tries again", async () => {
     const of = protocol({ reconnectMin: 10_000, reconnectMax: 10_000 });
-    const host = new RealHost({
+    const host = new SocketHost({
       name: "n1",
       clock: new WallClock(),
       gateway: { hostname: "127.0.0.1", port: 1 },

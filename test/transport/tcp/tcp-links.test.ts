@@ -1,9 +1,9 @@
 import { connect, createServer, type Socket } from "node:net";
 import { afterEach, describe, expect, it } from "vitest";
 import { encodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
-import { framed } from "../../../sim/protocol/resonance/stream-framing.ts";
+import { withLengthPrefix } from "../../../sim/protocol/resonance/stream-framing.ts";
 import { ListenError } from "../../../src/transport/links.ts";
-import { introducedIn, introduction } from "../../../src/transport/tcp/introduction.ts";
+import { parseIntroduction, encodeIntroduction } from "../../../src/transport/tcp/introduction.ts";
 import { TcpLinks } from "../../../src/transport/tcp/tcp-links.ts";
 import { anyPort, Listening, outletOf, peer, until } from "../listening.ts";
 
@@ -63,7 +63,7 @@ describe("links over TCP", () => {
   it("drop frames rather than pile them up for who does not read", async () => {
     const { links, socket } = await caller();
     socket.pause();
-    socket.write(framed(introduction("node-1")));
+    socket.write(withLengthPrefix(encodeIntroduction("node-1")));
     await until("it is linked", () => links.isReady);
     const handovers = Array.from({ length: 400 }, () => links.send(1, new Uint8Array(65_536)));
     expect(handovers).toContain("overflow");
@@ -100,12 +100,12 @@ describe("links over TCP", () => {
 
   it.each([
     ["too-long", Uint8Array.of(255, 255, 255, 255)],
-    ["malformed", framed(Uint8Array.of(255, 255))],
+    ["malformed", withLengthPrefix(Uint8Array.of(255, 255))],
     [
       "malformed",
-      framed(encodeEvent({ nodeId: "node-1", timestampMs: 1, vector: Uint8Array.of(1), dimensions: 3, ttl: 0 })),
+      withLengthPrefix(encodeEvent({ nodeId: "node-1", timestampMs: 1, vector: Uint8Array.of(1), dimensions: 3, ttl: 0 })),
     ],
-    ["stranger", framed(introduction("node-7"))],
+    ["stranger", withLengthPrefix(encodeIntroduction("node-7"))],
   ] as const)("are closed to who begins with something %s", async (fault, bytes) => {
     const { heard, socket, links } = await caller();
     socket.write(bytes);
@@ -116,8 +116,8 @@ describe("links over TCP", () => {
 
   it("are closed by a length beyond the limit, after what came before it was heard", async () => {
     const { heard, socket, links } = await caller();
-    socket.write(framed(introduction("node-1")));
-    socket.write(framed(Uint8Array.of(1)));
+    socket.write(withLengthPrefix(encodeIntroduction("node-1")));
+    socket.write(withLengthPrefix(Uint8Array.of(1)));
     await until("it has come", () => heard.frames.length === 1);
     socket.write(Uint8Array.of(0, 1, 0, 1, 5));
     await closed(socket);
@@ -127,13 +127,13 @@ describe("links over TCP", () => {
 
   it("give way to a neighbour that calls anew", async () => {
     const { links, heard, socket } = await caller();
-    socket.write(framed(introduction("node-1")));
+    socket.write(withLengthPrefix(encodeIntroduction("node-1")));
     await until("it is linked", () => links.isReady);
     const again = connect({ host: "127.0.0.1", port: links.endpoint.port });
     cleanUp.push(() => again.destroy());
-    again.write(framed(introduction("node-1")));
+    again.write(withLengthPrefix(encodeIntroduction("node-1")));
     await closed(socket);
-    again.write(framed(Uint8Array.of(8)));
+    again.write(withLengthPrefix(Uint8Array.of(8)));
     await until("it has come", () => heard.frames.length === 1);
     expect(links.isReady).toBe(true);
   });
@@ -141,7 +141,7 @@ describe("links over TCP", () => {
   it("do not hear who answers in another's name", async () => {
     const impostor = createServer((socket) => {
       socket.on("error", () => {});
-      socket.write(framed(introduction("node-3")));
+      socket.write(withLengthPrefix(encodeIntroduction("node-3")));
     });
     await new Promise<void>((resolve) => impostor.listen(0, "127.0.0.1", resolve));
     cleanUp.push(() => impostor.close());
@@ -182,11 +182,11 @@ describe("links over TCP", () => {
 
 describe("an introduction", () => {
   it("names its node, and nothing else is one", () => {
-    expect(introducedIn(introduction("node-1"))).toEqual({ name: "node-1", space: undefined });
-    expect(introducedIn(introduction("node-1", "levels"))).toEqual({ name: "node-1", space: "levels" });
-    expect(introducedIn(Uint8Array.of())).toBeUndefined();
+    expect(parseIntroduction(encodeIntroduction("node-1"))).toEqual({ name: "node-1", space: undefined });
+    expect(parseIntroduction(encodeIntroduction("node-1", "levels"))).toEqual({ name: "node-1", space: "levels" });
+    expect(parseIntroduction(Uint8Array.of())).toBeUndefined();
     expect(
-      introducedIn(encodeEvent({ nodeId: "x", timestampMs: 0, vector: new Uint8Array(0), dimensions: 0, ttl: 2 })),
+      parseIntroduction(encodeEvent({ nodeId: "x", timestampMs: 0, vector: new Uint8Array(0), dimensions: 0, ttl: 2 })),
     ).toBe(undefined);
   });
 });

@@ -1,7 +1,7 @@
 import { createSocket, type Socket } from "node:dgram";
 import { afterEach, describe, expect, it } from "vitest";
 import { ListenError } from "../../../src/transport/links.ts";
-import { envelope } from "../../../src/transport/udp/enveloped.ts";
+import { encodeEnvelope } from "../../../src/transport/udp/enveloped.ts";
 import { UdpLinks } from "../../../src/transport/udp/udp-links.ts";
 import { anyPort, Listening, outletOf, peer, until } from "../listening.ts";
 
@@ -54,17 +54,17 @@ describe("links over UDP", () => {
     links.linkTo([peer(2, { carriage: "udp", ip: "127.0.0.1", port: neighbour.address().port })]);
     const to = (socket: Socket, bytes: Uint8Array) => socket.send(bytes, links.endpoint.port, "127.0.0.1");
     const letter = { frame: Uint8Array.of(5), sender: 2, number: 0n, space: SPACE };
-    const damaged = envelope(letter);
+    const damaged = encodeEnvelope(letter);
     damaged[20] ^= 1;
-    to(stranger, envelope(letter));
+    to(stranger, encodeEnvelope(letter));
     await until("the stranger is refused", () => heard.faults.length === 1);
     for (const bytes of [
       new Uint8Array(0),
       Uint8Array.of(1, 2, 3),
       damaged,
-      envelope({ ...letter, sender: 3 }),
-      envelope({ ...letter, space: SPACE + 1 }),
-      envelope(letter),
+      encodeEnvelope({ ...letter, sender: 3 }),
+      encodeEnvelope({ ...letter, space: SPACE + 1 }),
+      encodeEnvelope(letter),
     ])
       to(neighbour, bytes);
     await until("the good one has come", () => heard.frames.length === 1);

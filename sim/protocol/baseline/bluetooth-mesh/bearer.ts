@@ -6,14 +6,14 @@
  */
 import type { Address, Host, PlainData } from "../../../host.ts";
 
-export interface Transmit {
+export interface TransmitSettings {
   /** Total transmissions. */
   readonly times: number;
   /** Time between transmissions, µs, plus up to {@link ADV_DELAY_MAX_US}. */
   readonly interval: number;
 }
 
-export interface Advertiser {
+export interface AdvertiserSettings {
   /** Queue capacity, including the message being sent. */
   readonly buffers: number;
   /** Processing delay before each message, µs. */
@@ -23,9 +23,9 @@ export interface Advertiser {
 export const BEARER_TIMER = 1;
 const SHORTEST_INTERVAL_US = 20_000;
 /** Bluetooth Core Specification, volume 6, part B, 4.4.2.2: advDelay. */
-const RANDOM_US = 10_000;
+const ADV_DELAY_MAX_US = 10_000;
 
-interface Waiting {
+interface QueuedMessage {
   readonly frame: Uint8Array;
   /** Omitted for broadcast. */
   readonly to?: Address;
@@ -36,63 +36,63 @@ interface Waiting {
   readonly heldUs: number;
 }
 
-export class Bearer {
+export class AdvertisingBearer {
   readonly #host: Host;
   readonly #buffers: number;
   readonly #processingUs: number;
-  readonly #waiting: Waiting[];
+  readonly #queue: QueuedMessage[];
 
-  constructor(host: Host, { buffers, processing = 0 }: Advertiser, state?: PlainData) {
+  constructor(host: Host, { buffers, processing = 0 }: AdvertiserSettings, state?: PlainData) {
     this.#host = host;
     this.#buffers = buffers;
     this.#processingUs = processing;
-    this.#waiting = [...((state as unknown as readonly Waiting[] | undefined) ?? [])];
+    this.#queue = [...((state as unknown as readonly QueuedMessage[] | undefined) ?? [])];
   }
 
   start(): void {
-    if (this.#waiting.length > 0) this.#host.setTimer(BEARER_TIMER, 0);
+    if (this.#queue.length > 0) this.#host.setTimer(BEARER_TIMER, 0);
   }
 
   /**
    * Queues a frame; returns false if no buffer is free.
    * @param to omit to broadcast
    */
-  add(frame: Uint8Array, { times, interval }: Transmit, isRelayed: boolean, to?: Address): boolean {
-    if (this.#waiting.length >= this.#buffers) return false;
+  add(frame: Uint8Array, { times, interval }: TransmitSettings, isRelayed: boolean, to?: Address): boolean {
+    if (this.#queue.length >= this.#buffers) return false;
     const intervalUs = Math.max(SHORTEST_INTERVAL_US, interval);
-    const heldUs = this.#processingUs + intervalUs + times * (intervalUs + RANDOM_US);
-    this.#waiting.push({ frame, ...(to !== undefined && { to }), isRelayed, intervalUs, left: times, heldUs });
-    if (this.#waiting.length === 1) this.#begin(this.#waiting[0]!);
+    const heldUs = this.#processingUs + intervalUs + times * (intervalUs + ADV_DELAY_MAX_US);
+    this.#queue.push({ frame, ...(to !== undefined && { to }), isRelayed, intervalUs, left: times, heldUs });
+    if (this.#queue.length === 1) this.#begin(this.#queue[0]!);
     return true;
   }
 
   /** Runs the next advertising event or starts the next message. Returns the frame sent, if any. */
   onTimer(): Uint8Array | undefined {
-    const [first] = this.#waiting;
+    const [first] = this.#queue;
     if (first === undefined) return undefined;
     if (first.left > 0) {
       if (first.to === undefined) this.#host.broadcast(first.frame, 0);
       else this.#host.send(first.to, first.frame, 0);
       if (first.isRelayed && first.left === 1) this.#host.note("forwarded");
-      const delayUs = first.left === 1 ? first.heldUs : first.intervalUs + this.#host.random() * RANDOM_US;
+      const delayUs = first.left === 1 ? first.heldUs : first.intervalUs + this.#host.random() * ADV_DELAY_MAX_US;
       this.#wait(first, first.left - 1, delayUs);
       return first.frame;
     }
-    this.#waiting.shift();
-    if (this.#waiting.length > 0) this.#begin(this.#waiting[0]!);
+    this.#queue.shift();
+    if (this.#queue.length > 0) this.#begin(this.#queue[0]!);
     return undefined;
   }
 
   snapshot(): PlainData {
-    return [...this.#waiting] as unknown as PlainData;
+    return [...this.#queue] as unknown as PlainData;
   }
 
-  #begin(first: Waiting): void {
+  #begin(first: QueuedMessage): void {
     this.#wait(first, first.left, this.#processingUs + this.#host.random() * first.intervalUs);
   }
 
-  #wait(first: Waiting, left: number, delayUs: number): void {
-    this.#waiting[0] = { ...first, left, heldUs: first.heldUs - Math.floor(delayUs) };
+  #wait(first: QueuedMessage, left: number, delayUs: number): void {
+    this.#queue[0] = { ...first, left, heldUs: first.heldUs - Math.floor(delayUs) };
     this.#host.setTimer(BEARER_TIMER, Math.floor(delayUs));
   }
 }

@@ -1,22 +1,22 @@
 /** Bluetooth mesh protocol definition and settings: managed flooding over advertisements. */
 import { describe, setting, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
-import { CROWDED_OUT_FACT, FORWARDING_FACTS } from "../../mesh/facts.ts";
-import { IdentityNumbers } from "../../mesh/identity-numbers.ts";
+import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
+import { MessageIdTable } from "../../mesh/identity-numbers.ts";
 import { defineProtocol, type ProtocolContext } from "../../mesh/protocol-model.ts";
-import { choiceOf, chosenNodes } from "../chosen-nodes.ts";
-import { NameNumbers } from "../name-numbers.ts";
-import { reportCatalogue, reportingOf, reportNotes, reportSigns } from "../report-settings.ts";
-import { BluetoothMeshNode, storedOf } from "./mesh-node.ts";
+import { createRoleAssigner, nodeSelectionSetting } from "../chosen-nodes.ts";
+import { NumericIds } from "../name-numbers.ts";
+import { reportCatalogue, resolveReportingPolicy, reportNotes, reportHeartbeats } from "../report-settings.ts";
+import { BluetoothMeshNode, persistentState } from "./mesh-node.ts";
 import { ADDRESS_MAX, PACKET_BYTES, TTL_MAX } from "./packet.ts";
 
 const ZEPHYR = "zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/Kconfig";
 /** Payload bytes: time and value. */
 const READING_BYTES = 8;
 /** BT_MESH_LPN_POLL_TIMEOUT, µs. */
-const USUAL_POLL_US = 30_000_000;
+const DEFAULT_POLL_US = 30_000_000;
 /** Maximum poll timeout: four days minus 100 ms (subsys/bluetooth/mesh/friend.c). */
-const LONGEST_POLL_US = 345_599_900_000;
+const MAX_POLL_US = 345_599_900_000;
 
 function transmit(doc: string, source: string) {
   return setting({
@@ -44,7 +44,7 @@ const parameters = describe({
     catalogue: reportCatalogue({ default: "1 min", source: "own choice: the standard leaves it to the installer" }),
     default: "clock",
   },
-  relays: chosenNodes(
+  relays: nodeSelectionSetting(
     "Nodes that forward messages, and therefore always listen.",
     "100 %",
     "own choice: any node that need not sleep can relay; which do is set when a network is installed",
@@ -80,7 +80,7 @@ const parameters = describe({
         dimension: "time",
         doc: "The poll interval.",
         minimum: 1_000_000,
-        maximum: LONGEST_POLL_US,
+        maximum: MAX_POLL_US,
       },
     ],
     optional: true,
@@ -107,23 +107,23 @@ const parameters = describe({
 type Settings = Values<typeof parameters>;
 
 /** Poll interval of Low Power nodes, µs; `undefined` if none poll. */
-function pollUsOf(
+function pollIntervalUs(
   { poll }: Pick<Settings, "poll">,
   { relays, nodes, sleepingMembers = 0 }: ProtocolContext,
 ): number | undefined {
   if (poll === "off" || relays === undefined || nodes === undefined) return undefined;
-  return poll ?? (sleepingMembers > 0 ? USUAL_POLL_US : undefined);
+  return poll ?? (sleepingMembers > 0 ? DEFAULT_POLL_US : undefined);
 }
 
 function build(settings: Settings, context: ProtocolContext): Protocol {
   const { report, relays, poll: _, ...rest } = settings;
-  const pollUs = pollUsOf(settings, context);
-  const reporting = reportingOf(report, context);
-  const choose = choiceOf({ relay: relays }, context.networkKey);
+  const pollUs = pollIntervalUs(settings, context);
+  const reporting = resolveReportingPolicy(report, context);
+  const choose = createRoleAssigner({ relay: relays }, context.networkKey);
   const network = {
     ...rest,
-    numbers: new NameNumbers(ADDRESS_MAX),
-    identities: new IdentityNumbers(),
+    numbers: new NumericIds(ADDRESS_MAX),
+    identities: new MessageIdTable(),
     isRelay: (name: string) => choose(name) === "relay",
     isForGateway: context.audience === "sink" && context.gateways === 1,
     reporting,
@@ -138,20 +138,20 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
     hasIntegrityCode: true,
     payloadBytesIn: (frame) => (frame.length === PACKET_BYTES ? READING_BYTES : 0),
     create: (host) => new BluetoothMeshNode(host, network),
-    storedOf,
+    storedOf: persistentState,
     restore: (host, state) => new BluetoothMeshNode(host, network, state),
   };
 }
 
 function friendNotes(settings: Pick<Settings, "poll">, context: ProtocolContext): string[] {
-  const pollUs = pollUsOf(settings, context);
+  const pollUs = pollIntervalUs(settings, context);
   if (pollUs === undefined) return [];
   return [
     `Low-power nodes poll a friend every ${pollUs / 1e6} s for messages (poll). Friendships exist from the start.`,
   ];
 }
 
-const { duplicate, forwarded, malformed } = FORWARDING_FACTS;
+const { duplicate, forwarded, malformed } = FORWARDING_COUNTERS;
 
 export const bluetoothMesh = defineProtocol({
   summary:
@@ -165,12 +165,12 @@ export const bluetoothMesh = defineProtocol({
     ...reportNotes(report, context),
     ...(report.kind === "clock" ? ["Readings are sent periodically: alarms between two of them are not seen."] : []),
   ],
-  signsOfLife: ({ report }, context) => reportSigns(report, context),
+  signsOfLife: ({ report }, context) => reportHeartbeats(report, context),
   facts: {
     duplicate,
     forwarded,
     malformed,
-    "ttl-expired": FORWARDING_FACTS["ttl-expired"],
-    ...CROWDED_OUT_FACT,
+    "ttl-expired": FORWARDING_COUNTERS["ttl-expired"],
+    ...CROWDED_OUT_COUNTER,
   },
 });

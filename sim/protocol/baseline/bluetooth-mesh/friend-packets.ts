@@ -23,29 +23,29 @@ export interface Poll {
   readonly turn: number;
 }
 
-function encode(bytes: number, opcode: number): Uint8Array {
+function encodeControl(bytes: number, opcode: number): Uint8Array {
   const frame = new Uint8Array(bytes);
   frame[1] = CONTROL;
   frame[OPCODE_AT] = opcode;
   return frame;
 }
 
-const holds = (frame: Uint8Array, bytes: number, opcode: number) =>
+const isControlMessage = (frame: Uint8Array, bytes: number, opcode: number) =>
   frame.length === bytes && frame[1] === CONTROL && frame[OPCODE_AT] === opcode;
 
 export function encodePoll({ from, turn }: Poll): Uint8Array {
-  const frame = encode(POLL_BYTES, POLL);
+  const frame = encodeControl(POLL_BYTES, POLL);
   new DataView(frame.buffer).setUint16(5, from);
   frame[OPCODE_AT + 1] = turn;
   return frame;
 }
 
 /** Decodes a Friend Poll; `undefined` for any other frame. */
-export function pollIn(frame: Uint8Array): Poll | undefined {
-  if (!holds(frame, POLL_BYTES, POLL)) return undefined;
+export function decodePoll(frame: Uint8Array): Poll | undefined {
+  if (!isControlMessage(frame, POLL_BYTES, POLL)) return undefined;
   return { from: (frame[5]! << 8) | frame[6]!, turn: frame[OPCODE_AT + 1]! & 1 };
 }
 
 /** Encodes a Friend Update, which signals an empty queue. */
-export const encodeUpdate = (): Uint8Array => encode(UPDATE_BYTES, UPDATE);
-export const isUpdate = (frame: Uint8Array): boolean => holds(frame, UPDATE_BYTES, UPDATE);
+export const encodeUpdate = (): Uint8Array => encodeControl(UPDATE_BYTES, UPDATE);
+export const isUpdate = (frame: Uint8Array): boolean => isControlMessage(frame, UPDATE_BYTES, UPDATE);

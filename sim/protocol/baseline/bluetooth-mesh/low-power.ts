@@ -4,23 +4,23 @@
  * Source: zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/lpn.c and Kconfig.
  */
 import type { Address, Host, PlainData } from "../../../host.ts";
-import type { Bearer } from "./bearer.ts";
+import type { AdvertisingBearer } from "./bearer.ts";
 import { RECEIVE_DELAY_US, RECEIVE_WINDOW_US } from "./friend.ts";
-import { encodePoll, pollIn } from "./friend-packets.ts";
+import { encodePoll, decodePoll } from "./friend-packets.ts";
 
 export const POLL_TIMER = 3;
 /** Polls are sent twice (POLL_XMIT), which counts as 80 ms (adv_legacy.c). */
-const QUESTION = { times: 2, interval: 20_000 };
-const QUESTION_US = 80_000;
+const POLL_TRANSMIT = { times: 2, interval: 20_000 };
+const POLL_DURATION_US = 80_000;
 /** Guard time around the receive window (BT_MESH_LPN_SCAN_LATENCY). */
-const MARGIN_US = 10_000;
+const SCAN_LATENCY_US = 10_000;
 /** POLL_RETRY_TIMEOUT and REQ_ATTEMPTS_MAX. */
-const AGAIN_US = 100_000;
-const ATTEMPTS = 6;
+const POLL_RETRY_US = 100_000;
+const POLL_ATTEMPTS_MAX = 6;
 
 type Phase = "asleep" | "asking" | "waiting" | "listening";
 
-type State = {
+type LowPowerState = {
   readonly phase: Phase;
   readonly turn: number;
   readonly attempts: number;
@@ -28,49 +28,49 @@ type State = {
   readonly givenUp: number;
 };
 
-export class LowPower {
+export class LowPowerNode {
   readonly #host: Host;
-  readonly #bearer: Bearer;
+  readonly #bearer: AdvertisingBearer;
   readonly #address: number;
   readonly #intervalUs: number;
-  #state: State;
+  #state: LowPowerState;
 
   /** @param intervalUs poll interval */
-  constructor(host: Host, bearer: Bearer, address: number, intervalUs: number, state?: PlainData) {
+  constructor(host: Host, bearer: AdvertisingBearer, address: number, intervalUs: number, state?: PlainData) {
     this.#host = host;
     this.#bearer = bearer;
     this.#address = address;
     this.#intervalUs = intervalUs;
-    this.#state = (state as State | undefined) ?? { phase: "asleep", turn: 0, attempts: 0, givenUp: 0 };
+    this.#state = (state as LowPowerState | undefined) ?? { phase: "asleep", turn: 0, attempts: 0, givenUp: 0 };
   }
 
   /** Starts with a random offset, to desynchronise nodes. */
   start(): void {
-    this.#rest(this.#host.random() * this.#intervalUs);
+    this.#sleep(this.#host.random() * this.#intervalUs);
   }
 
   onTimer(): void {
     const { phase } = this.#state;
-    if (phase === "asleep") this.#ask();
+    if (phase === "asleep") this.#poll();
     else if (phase === "waiting") this.#listen();
-    else if (phase === "listening") this.#missed();
+    else if (phase === "listening") this.#onTimeout();
   }
 
   /** The receive delay starts at a poll's first transmission. */
   onSent(frame: Uint8Array): void {
-    if (this.#state.phase !== "asking" || pollIn(frame) === undefined) return;
+    if (this.#state.phase !== "asking" || decodePoll(frame) === undefined) return;
     this.#state = { ...this.#state, phase: "waiting" };
-    this.#host.setTimer(POLL_TIMER, RECEIVE_DELAY_US - MARGIN_US);
+    this.#host.setTimer(POLL_TIMER, RECEIVE_DELAY_US - SCAN_LATENCY_US);
   }
 
-  awaits(from: Address): boolean {
+  expectsResponseFrom(from: Address): boolean {
     return this.#state.phase === "listening" && from === this.#friend();
   }
 
   /** @param isMessage more may be queued, so poll again at once */
-  answered(isMessage: boolean): void {
+  onResponse(isMessage: boolean): void {
     this.#state = { ...this.#state, attempts: 0, turn: 1 - this.#state.turn };
-    this.#rest(isMessage ? 0 : this.#intervalUs);
+    this.#sleep(isMessage ? 0 : this.#intervalUs);
   }
 
   snapshot(): PlainData {
@@ -83,29 +83,29 @@ export class LowPower {
     return friends[this.#state.givenUp % friends.length];
   }
 
-  #ask(): void {
+  #poll(): void {
     const friend = this.#friend();
     if (friend === undefined) return;
-    const question = encodePoll({ from: this.#address, turn: this.#state.turn });
-    if (this.#bearer.add(question, QUESTION, false, friend)) this.#state = { ...this.#state, phase: "asking" };
-    else this.#rest(AGAIN_US);
+    const poll = encodePoll({ from: this.#address, turn: this.#state.turn });
+    if (this.#bearer.add(poll, POLL_TRANSMIT, false, friend)) this.#state = { ...this.#state, phase: "asking" };
+    else this.#sleep(POLL_RETRY_US);
   }
 
   #listen(): void {
     this.#state = { ...this.#state, phase: "listening" };
     this.#host.restRadio?.(false);
-    this.#host.setTimer(POLL_TIMER, QUESTION_US + MARGIN_US + RECEIVE_WINDOW_US);
+    this.#host.setTimer(POLL_TIMER, POLL_DURATION_US + SCAN_LATENCY_US + RECEIVE_WINDOW_US);
   }
 
-  #missed(): void {
+  #onTimeout(): void {
     const attempts = this.#state.attempts + 1;
-    const isOver = attempts === ATTEMPTS;
+    const isOver = attempts === POLL_ATTEMPTS_MAX;
     const { givenUp } = this.#state;
     this.#state = { ...this.#state, attempts: isOver ? 0 : attempts, givenUp: givenUp + (isOver ? 1 : 0) };
-    this.#rest(isOver ? this.#intervalUs : AGAIN_US);
+    this.#sleep(isOver ? this.#intervalUs : POLL_RETRY_US);
   }
 
-  #rest(forUs: number): void {
+  #sleep(forUs: number): void {
     this.#state = { ...this.#state, phase: "asleep" };
     this.#host.restRadio?.(true);
     this.#host.setTimer(POLL_TIMER, Math.floor(forUs));

@@ -6,35 +6,35 @@
 import { MS_PER_S } from "../../../base/units.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../../host.ts";
 import type { Comparison } from "../../mesh/comparing.ts";
-import { FrameNode } from "../../mesh/frame-node.ts";
-import type { IdentityNumbers } from "../../mesh/identity-numbers.ts";
+import { BaseNode } from "../../mesh/frame-node.ts";
+import type { MessageIdTable } from "../../mesh/identity-numbers.ts";
 import { SeenCache } from "../../mesh/seen-cache.ts";
-import { MeshReadings, type ReadingsState } from "../mesh-readings.ts";
-import type { NameNumbers } from "../name-numbers.ts";
-import type { Reporting } from "../report-settings.ts";
-import { type Advertiser, BEARER_TIMER, Bearer, type Transmit } from "./bearer.ts";
-import { ANSWER_TIMER, Friend } from "./friend.ts";
-import { isUpdate, pollIn } from "./friend-packets.ts";
-import { LowPower, POLL_TIMER } from "./low-power.ts";
-import { encodePacket, type MeshPacket, packetIn } from "./packet.ts";
+import { MeshReporter, type MeshReporterState } from "../mesh-readings.ts";
+import type { NumericIds } from "../name-numbers.ts";
+import type { ReportingPolicy } from "../report-settings.ts";
+import { type AdvertiserSettings, BEARER_TIMER, AdvertisingBearer, type TransmitSettings } from "./bearer.ts";
+import { RESPONSE_TIMER, Friend } from "./friend.ts";
+import { isUpdate, decodePoll } from "./friend-packets.ts";
+import { LowPowerNode, POLL_TIMER } from "./low-power.ts";
+import { encodePacket, type MeshPacket, decodePacket } from "./packet.ts";
 
 /** Configuration shared by all nodes. */
-export interface MeshNetwork extends Advertiser {
-  readonly numbers: NameNumbers;
-  readonly identities: IdentityNumbers;
+export interface BluetoothMeshConfig extends AdvertiserSettings {
+  readonly numbers: NumericIds;
+  readonly identities: MessageIdTable;
   readonly seenCache: number;
   readonly isRelay: (name: string) => boolean;
   readonly ttl: number;
-  readonly transmit: Transmit;
-  readonly relayTransmit: Transmit;
+  readonly transmit: TransmitSettings;
+  readonly relayTransmit: TransmitSettings;
   /** Whether all messages are addressed to the gateway, which then relays none. */
   readonly isForGateway: boolean;
-  readonly reporting: Reporting;
+  readonly reporting: ReportingPolicy;
   /** Poll interval of Low Power nodes, µs; omitted for no polling. */
   readonly pollUs?: number;
 }
 
-type State = ReadingsState & {
+type State = MeshReporterState & {
   readonly address: number;
   readonly sequence: number;
   readonly seen: readonly string[];
@@ -45,27 +45,27 @@ type State = ReadingsState & {
 };
 
 /** The state kept in flash: the node's sequence number and its replay protection list. */
-export function storedOf(state: PlainData): PlainData {
+export function persistentState(state: PlainData): PlainData {
   const { address, sequence, lastStampS, newest } = state as State;
   return { address, sequence, lastStampS, newest };
 }
 
-export class BluetoothMeshNode extends FrameNode {
+export class BluetoothMeshNode extends BaseNode {
   readonly #host: Host;
-  readonly #network: MeshNetwork;
+  readonly #network: BluetoothMeshConfig;
   readonly #address: number;
   readonly #isRelay: boolean;
   readonly #seen: SeenCache;
   /** Replay protection list: highest sequence number per origin. Unbounded here. */
-  readonly #newest: Map<number, number>;
-  readonly #readings: MeshReadings;
-  readonly #bearer: Bearer;
+  readonly #replayList: Map<number, number>;
+  readonly #readings: MeshReporter;
+  readonly #bearer: AdvertisingBearer;
   readonly #friend: Friend;
   /** Set only on Low Power nodes that poll. */
-  readonly #lowPower: LowPower | undefined;
+  readonly #lowPower: LowPowerNode | undefined;
   #sequence: number;
 
-  constructor(host: Host, network: MeshNetwork, state?: PlainData) {
+  constructor(host: Host, network: BluetoothMeshConfig, state?: PlainData) {
     super();
     const saved = state as State | undefined;
     this.#host = host;
@@ -73,12 +73,12 @@ export class BluetoothMeshNode extends FrameNode {
     this.#address = network.numbers.numberFor(host.name, saved?.address);
     this.#isRelay = host.isLeaf !== true && network.isRelay(host.name) && !(host.isGateway && network.isForGateway);
     this.#seen = new SeenCache(network, saved?.seen);
-    this.#newest = new Map(saved?.newest);
-    this.#readings = new MeshReadings(host, network.reporting, saved);
-    this.#bearer = new Bearer(host, network, saved?.bearer);
+    this.#replayList = new Map(saved?.newest);
+    this.#readings = new MeshReporter(host, network.reporting, saved);
+    this.#bearer = new AdvertisingBearer(host, network, saved?.bearer);
     this.#friend = new Friend(host, this.#bearer, saved?.friend);
     if (host.isLeaf === true && network.pollUs !== undefined)
-      this.#lowPower = new LowPower(host, this.#bearer, this.#address, network.pollUs, saved?.lowPower ?? undefined);
+      this.#lowPower = new LowPowerNode(host, this.#bearer, this.#address, network.pollUs, saved?.lowPower ?? undefined);
     this.#sequence = saved?.sequence ?? 0;
   }
 
@@ -106,26 +106,26 @@ export class BluetoothMeshNode extends FrameNode {
     const { ttl, transmit } = this.#network;
     const reading = { from: this.#address, sequence: this.#sequence++, ttl, timeS };
     const frame = encodePacket({ ...reading, value: block.values[index] });
-    this.#seen.add(packetIn(frame)!.identity);
+    this.#seen.add(decodePacket(frame)!.identity);
     if (!this.#bearer.add(frame, transmit, false)) this.#host.note("crowded-out");
-    if (!this.#network.isForGateway) this.#friend.keep({ ...reading, value: block.values[index] });
+    if (!this.#network.isForGateway) this.#friend.enqueue({ ...reading, value: block.values[index] });
   }
 
   override onFrame(frame: Uint8Array, from: Address): void {
-    const poll = pollIn(frame);
-    if (this.#lowPower !== undefined) this.#onAnswer(this.#lowPower, frame, from);
+    const poll = decodePoll(frame);
+    if (this.#lowPower !== undefined) this.#onFriendResponse(this.#lowPower, frame, from);
     else if (poll !== undefined) this.#friend.onPoll(from, poll);
     else this.#onMessage(frame);
   }
 
-  #onAnswer(lowPower: LowPower, frame: Uint8Array, from: Address): void {
-    if (!lowPower.awaits(from)) return;
-    lowPower.answered(!isUpdate(frame));
+  #onFriendResponse(lowPower: LowPowerNode, frame: Uint8Array, from: Address): void {
+    if (!lowPower.expectsResponseFrom(from)) return;
+    lowPower.onResponse(!isUpdate(frame));
     if (!isUpdate(frame)) this.#onMessage(frame);
   }
 
   #onMessage(frame: Uint8Array): void {
-    const packet = packetIn(frame);
+    const packet = decodePacket(frame);
     if (packet === undefined) this.#host.note("malformed");
     else if (this.#seen.has(packet.identity)) this.#host.note("duplicate");
     else {
@@ -139,7 +139,7 @@ export class BluetoothMeshNode extends FrameNode {
     if (timer === BEARER_TIMER) {
       const sent = this.#bearer.onTimer();
       if (sent !== undefined) this.#lowPower?.onSent(sent);
-    } else if (timer === ANSWER_TIMER) this.#friend.onTimer();
+    } else if (timer === RESPONSE_TIMER) this.#friend.onTimer();
     else if (timer === POLL_TIMER) this.#lowPower?.onTimer();
     else this.#readings.onTimer();
   }
@@ -149,7 +149,7 @@ export class BluetoothMeshNode extends FrameNode {
       address: this.#address,
       sequence: this.#sequence,
       seen: this.#seen.identities,
-      newest: [...this.#newest],
+      newest: [...this.#replayList],
       ...this.#readings.snapshot(),
       bearer: this.#bearer.snapshot(),
       friend: this.#friend.snapshot(),
@@ -161,9 +161,9 @@ export class BluetoothMeshNode extends FrameNode {
   #deliver(packet: MeshPacket): void {
     const { from, sequence, timeS, value, ttl } = packet;
     if (this.#network.isForGateway && !this.#host.isGateway) return;
-    if (from === this.#address || sequence <= (this.#newest.get(from) ?? -1)) return;
-    this.#newest.set(from, sequence);
-    if (!this.#network.isForGateway && ttl > 1) this.#friend.keep({ ...packet, ttl: ttl - 1 });
+    if (from === this.#address || sequence <= (this.#replayList.get(from) ?? -1)) return;
+    this.#replayList.set(from, sequence);
+    if (!this.#network.isForGateway && ttl > 1) this.#friend.enqueue({ ...packet, ttl: ttl - 1 });
     const origin = this.#network.numbers.nameOf(from);
     if (origin === undefined) this.#host.note("malformed");
     else this.#host.deliver(origin, timeS * MS_PER_S, value, 1 + this.#network.ttl - ttl);

@@ -17,7 +17,7 @@
  * transport.c.
  */
 import { EventError } from "../../mesh/event-error.ts";
-import { FrameMemo } from "../../mesh/frame-memo.ts";
+import { DecodeCache } from "../../mesh/frame-memo.ts";
 
 const HEADER_BYTES = 9;
 const CONTENT_AT = HEADER_BYTES + 1 + 3;
@@ -27,7 +27,7 @@ export const PACKET_BYTES: number = CONTENT_AT + 8 + 2 * MIC_BYTES;
 export const TTL_MAX = 127;
 /** Highest unicast address. */
 export const ADDRESS_MAX = 0x7fff;
-const SEQUENCES = 1 << 24;
+const SEQUENCE_MODULUS = 1 << 24;
 
 export interface MeshReading {
   /** Source address. */
@@ -48,7 +48,7 @@ export interface MeshPacket extends MeshReading {
 export function encodePacket({ from, sequence, ttl, timeS, value }: MeshReading): Uint8Array {
   const bytes = new Uint8Array(PACKET_BYTES);
   const view = new DataView(bytes.buffer);
-  view.setUint32(1, ((ttl << 24) | (sequence % SEQUENCES)) >>> 0);
+  view.setUint32(1, ((ttl << 24) | (sequence % SEQUENCE_MODULUS)) >>> 0);
   view.setUint16(5, from);
   view.setUint32(CONTENT_AT, timeS);
   view.setFloat32(CONTENT_AT + 4, value);
@@ -60,15 +60,15 @@ function decode(frame: Uint8Array): MeshPacket {
     throw new EventError("malformed", `A reading takes ${PACKET_BYTES} bytes, not ${frame.length}.`);
   const view = new DataView(frame.buffer, frame.byteOffset);
   const [control, value] = [view.getUint32(1), view.getFloat32(CONTENT_AT + 4)];
-  const [ttl, sequence, from] = [control >>> 24, control % SEQUENCES, view.getUint16(5)];
+  const [ttl, sequence, from] = [control >>> 24, control % SEQUENCE_MODULUS, view.getUint16(5)];
   if (ttl > TTL_MAX || from === 0 || from > ADDRESS_MAX || !Number.isFinite(value))
     throw new EventError("malformed", "The frame holds no reading of a single node.");
   return { from, sequence, ttl, timeS: view.getUint32(CONTENT_AT), value, identity: `${from}/${sequence}` };
 }
 
-const memo = new FrameMemo(decode, EventError);
+const memo = new DecodeCache(decode, EventError);
 
 /** Decodes a frame; `undefined` if malformed. Cached per frame, whose bytes must not change. */
-export function packetIn(frame: Uint8Array): MeshPacket | undefined {
-  return memo.messageIn(frame);
+export function decodePacket(frame: Uint8Array): MeshPacket | undefined {
+  return memo.tryDecode(frame);
 }

@@ -1,20 +1,20 @@
 /** CoAP protocol definition and settings: nodes are servers, and the gateway observes their readings. */
 import type { Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
-import { CROWDED_OUT_FACT, FORWARDING_FACTS } from "../../mesh/facts.ts";
+import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
 import {
   defineProtocol,
   type ProtocolContext,
   ProtocolSettingError,
   type SignOfLife,
 } from "../../mesh/protocol-model.ts";
-import { paceOf, silenceUsOf } from "../../mesh/report-pace.ts";
-import { batchNotes, batchUs, everySampleSign } from "../batch.ts";
+import { rateLimitSettings, defaultHeartbeatUs } from "../../mesh/report-pace.ts";
+import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
 import { encodeReadings } from "../payload.ts";
 import { deadbandNotes, reportingWork } from "../report-rule.ts";
-import { usualReading, writtenAs } from "../written-as.ts";
+import { typicalReading, resolvePayloadFormat } from "../written-as.ts";
 import { encodeMessage } from "./codec.ts";
 import { CoapGatewayNode } from "./gateway-node.ts";
-import { notification, TOKEN_BYTES } from "./notification.ts";
+import { buildNotification, TOKEN_BYTES } from "./notification.ts";
 import { CoapServerNode } from "./server-node.ts";
 import type { ServerSettings } from "./server-settings.ts";
 import { COAP_PARAMETERS, type CoapValues } from "./settings.ts";
@@ -22,13 +22,13 @@ import { COAP_PARAMETERS, type CoapValues } from "./settings.ts";
 const US_PER_S = 1_000_000;
 const DAY_US = 86_400 * US_PER_S;
 /** Encodes to two bytes, like most Observe values. */
-const USUAL_SEQUENCE = 1000;
+const TYPICAL_SEQUENCE = 1000;
 /** Segments of unreserved characters (RFC 3986 §2.3), which need no escape in links. */
 const PATH = /^[\w.~-]+(\/[\w.~-]+)*$/;
 
 function build(values: CoapValues, context: ProtocolContext): Protocol {
-  checkAudience(context);
-  const settings = settingsOf(values, context);
+  requireGatewaySink(context);
+  const settings = resolveServerSettings(values, context);
   const make = (host: Host, state?: PlainData): ProtocolNode =>
     host.isGateway ? new CoapGatewayNode(host, settings, state) : new CoapServerNode(host, settings, state);
   return {
@@ -40,7 +40,7 @@ function build(values: CoapValues, context: ProtocolContext): Protocol {
 }
 
 /** @throws ProtocolSettingError unless a gateway exists and is the only subscriber */
-function checkAudience({ audience, gateways }: ProtocolContext): void {
+function requireGatewaySink({ audience, gateways }: ProtocolContext): void {
   if (audience !== "sink")
     throw new ProtocolSettingError(
       "CoAP nodes are observed by their gateway, so readings reach no other node",
@@ -55,7 +55,7 @@ function checkAudience({ audience, gateways }: ProtocolContext): void {
     );
 }
 
-function settingsOf(values: CoapValues, context: ProtocolContext): ServerSettings {
+function resolveServerSettings(values: CoapValues, context: ProtocolContext): ServerSettings {
   const { path, confirmable, delta, queueMessages } = values;
   if (!PATH.test(path))
     throw new ProtocolSettingError(
@@ -63,18 +63,18 @@ function settingsOf(values: CoapValues, context: ProtocolContext): ServerSetting
       ["path"],
       "write sensors/reading, for example",
     );
-  const format = writtenAs(values, context);
+  const format = resolvePayloadFormat(values, context);
   const maxAgeS = Math.floor(silenceUs(values, context) / US_PER_S);
-  const pace = paceOf(context, delta === undefined ? "samples" : "changes");
+  const pace = rateLimitSettings(context, delta === undefined ? "samples" : "changes");
   return { pace, path, confirmable, delta, format, batchUs: batchUs(values), maxAgeS, queueReadings: queueMessages };
 }
 
 function notes(values: CoapValues, context: ProtocolContext): string[] {
-  const said = [reportNote(values, context)];
-  said.push(...deadbandNotes(values.delta, context), ...batchNotes(values.batch, context));
-  if (values.confirmable) said.push("Each reading is acknowledged by the gateway with 4 bytes.");
-  said.push("The processor's work for composing a message is not counted; its bytes and airtime are.");
-  return said;
+  const lines = [reportNote(values, context)];
+  lines.push(...deadbandNotes(values.delta, context), ...batchNotes(values.batch, context));
+  if (values.confirmable) lines.push("Each reading is acknowledged by the gateway with 4 bytes.");
+  lines.push("The processor's work for composing a message is not counted; its bytes and airtime are.");
+  return lines;
 }
 
 function warnings(_values: CoapValues, { hearsAfterSending }: ProtocolContext): string[] {
@@ -86,17 +86,17 @@ function warnings(_values: CoapValues, { hearsAfterSending }: ProtocolContext): 
 
 /** Longest gap between a live node's messages; batches may be up to twice the batching delay apart. */
 function silenceUs({ maxAge, batch }: CoapValues, context: ProtocolContext): number {
-  const longestUs = maxAge ?? silenceUsOf(context) ?? DAY_US;
+  const longestUs = maxAge ?? defaultHeartbeatUs(context) ?? DAY_US;
   return Math.min(batch === "off" ? longestUs : Math.max(longestUs, 2 * batch), DAY_US);
 }
 
 /** Describes a typical report's size and frame count. */
 function reportNote(values: CoapValues, context: ProtocolContext): string {
-  const settings = settingsOf(values, context);
-  const payload = encodeReadings([usualReading(context)], settings.format);
+  const settings = resolveServerSettings(values, context);
+  const payload = encodeReadings([typicalReading(context)], settings.format);
   const token = new Uint8Array(TOKEN_BYTES);
   const bytes = encodeMessage(
-    notification(settings, { type: "non", id: 1, token, sequence: USUAL_SEQUENCE, payload }),
+    buildNotification(settings, { type: "non", id: 1, token, sequence: TYPICAL_SEQUENCE, payload }),
   ).length;
   const frames = context.datagramFrames?.(bytes);
   const travels = frames === undefined ? "" : `, in ${frames === 1 ? "one frame" : `${frames} frames`}`;
@@ -105,10 +105,10 @@ function reportNote(values: CoapValues, context: ProtocolContext): string {
 
 function signsOfLife(values: CoapValues, context: ProtocolContext): SignOfLife[] {
   const silence: SignOfLife = { everyUs: silenceUs(values, context), carriedBy: "messages" };
-  return values.delta === undefined ? [everySampleSign(values.batch), silence] : [silence];
+  return values.delta === undefined ? [everySampleHeartbeat(values.batch), silence] : [silence];
 }
 
-const { duplicate, malformed } = FORWARDING_FACTS;
+const { duplicate, malformed } = FORWARDING_COUNTERS;
 
 export const coap = defineProtocol({
   summary: "CoAP over UDP: each node is a server, and the gateway observes its readings.",
@@ -122,7 +122,7 @@ export const coap = defineProtocol({
   facts: {
     duplicate,
     malformed,
-    ...CROWDED_OUT_FACT,
+    ...CROWDED_OUT_COUNTER,
     "given-up": "a confirmable message was repeated as often as allowed, and never acknowledged",
     outdated: "a reading arrived after a newer one, and was discarded",
   },

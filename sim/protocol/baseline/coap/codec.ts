@@ -1,5 +1,5 @@
 /** Wire format (RFC 7252 §3): 4-byte header, token, delta-encoded options in ascending order, payload marker, payload. */
-import type { CoapMessage, MessageType, Option } from "./message.ts";
+import type { CoapMessage, MessageType, CoapOption } from "./message.ts";
 
 const VERSION = 1;
 const TYPES: readonly MessageType[] = ["con", "non", "ack", "rst"];
@@ -22,7 +22,7 @@ export function encodeMessage({ type, code, id, token, options, payload }: CoapM
   let before = 0;
   for (const { number, value } of options.toSorted((a, b) => a.number - b.number)) {
     const delta = number - before;
-    bytes.push((nibbleOf(delta) << 4) | nibbleOf(value.length), ...restOf(delta), ...restOf(value.length), ...value);
+    bytes.push((optionNibble(delta) << 4) | optionNibble(value.length), ...extendedBytes(delta), ...extendedBytes(value.length), ...value);
     before = number;
   }
   if (payload.length > 0) bytes.push(PAYLOAD_MARKER);
@@ -53,7 +53,7 @@ export function decodeMessage(datagram: Uint8Array): CoapMessage | undefined {
 }
 
 function readOptions(bytes: Uint8Array, from: number): Pick<CoapMessage, "options" | "payload"> | undefined {
-  const options: Option[] = [];
+  const options: CoapOption[] = [];
   let at = from;
   let number = 0;
   /** Reads a nibble's value with its extended bytes; NaN if invalid. */
@@ -76,12 +76,12 @@ function readOptions(bytes: Uint8Array, from: number): Pick<CoapMessage, "option
   return { options, payload: bytes.subarray(at + 1) };
 }
 
-function nibbleOf(value: number): number {
+function optionNibble(value: number): number {
   if (value < ONE_BYTE.from) return value;
   return value < TWO_BYTES.from ? ONE_BYTE.nibble : TWO_BYTES.nibble;
 }
 
-function restOf(value: number): readonly number[] {
+function extendedBytes(value: number): readonly number[] {
   if (value < ONE_BYTE.from) return [];
   if (value < TWO_BYTES.from) return [value - ONE_BYTE.from];
   return [(value - TWO_BYTES.from) >>> 8, (value - TWO_BYTES.from) & 0xff];

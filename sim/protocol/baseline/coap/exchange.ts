@@ -28,7 +28,7 @@ interface ExchangeState {
   readonly timeoutUs: number;
 }
 
-export class Exchange {
+export class ConfirmableExchange {
   readonly #port: ExchangePort;
   #outstanding: ExchangeState | undefined;
 
@@ -57,7 +57,7 @@ export class Exchange {
     if (this.#outstanding !== undefined) this.#port.startTimer(this.#outstanding.timeoutUs);
   }
 
-  isAbout(id: number): boolean {
+  matches(id: number): boolean {
     return this.#outstanding?.id === id;
   }
 
@@ -69,7 +69,7 @@ export class Exchange {
   }
 
   /** Retransmits on timeout; returns false after the last attempt. */
-  repeat(): boolean {
+  retransmit(): boolean {
     const before = this.#outstanding;
     if (before === undefined) return true;
     if (before.retransmissions === MAX_RETRANSMIT) {

@@ -1,13 +1,13 @@
 /** The CoAP gateway: a resource directory for node registrations, and a client that observes each node. */
 
 import type { Address, Host, PlainData } from "../../../host.ts";
-import { NOWHERE, ReportingNode, type SampleReporterSettings } from "../sample-reporter.ts";
-import { stampFor } from "../stamp-for.ts";
+import { NULL_SINK, ReportingNode, type SampleReporterSettings } from "../sample-reporter.ts";
+import { recoverTimestamp } from "../stamp-for.ts";
 import { decodeMessage, encodeMessage } from "./codec.ts";
-import { answerTo, CODE, type CoapMessage, emptyMessage, isRequest, OPTION, pathIn, textOption } from "./message.ts";
+import { piggybackedResponse, CODE, type CoapMessage, emptyMessage, isRequest, OPTION, readUriPath, textOption } from "./message.ts";
 import { TOKEN_BYTES } from "./notification.ts";
 import { Observation, type ObservationPort, type ObservedResource } from "./observation.ts";
-import { DIRECTORY_PATH, endpointIn } from "./registration.ts";
+import { DIRECTORY_PATH, readEndpointName } from "./registration.ts";
 
 export interface GatewaySettings extends SampleReporterSettings {
   /** Path of the nodes' resource, without a leading slash. */
@@ -20,11 +20,11 @@ type GatewayState = {
   readonly observations: readonly (readonly [Address, PlainData])[];
 };
 
-const IDS = 65_536;
+const MESSAGE_ID_COUNT = 65_536;
 const BYTE_VALUES = 256;
 
 export class CoapGatewayNode extends ReportingNode {
-  protected readonly outlet = NOWHERE;
+  protected readonly outlet = NULL_SINK;
   readonly #resource: ObservedResource;
   /** By node address, which is also the observation's timer ID. */
   readonly #observations: Map<Address, Observation>;
@@ -38,13 +38,13 @@ export class CoapGatewayNode extends ReportingNode {
     this.#observations = new Map(
       saved?.observations.map(([node, observation]) => [
         node,
-        Observation.restore(observation, this.#resource, this.#portOf(node)),
+        Observation.restore(observation, this.#resource, this.#createPort(node)),
       ]),
     );
   }
 
   override start(): void {
-    this.#nextId = Math.floor(this.host.random() * IDS);
+    this.#nextId = Math.floor(this.host.random() * MESSAGE_ID_COUNT);
     this.reporter.start();
     for (const observation of this.#observations.values()) observation.resume();
   }
@@ -57,13 +57,13 @@ export class CoapGatewayNode extends ReportingNode {
   onDatagram(datagram: Uint8Array, from: Address): void {
     const message = decodeMessage(datagram);
     if (message === undefined) this.host.note("malformed");
-    else if (message.type === "ack" || message.type === "rst") this.#observations.get(from)?.settle(message);
-    else if (isRequest(message.code)) this.#answer(message, from);
-    else this.#take(message, from);
+    else if (message.type === "ack" || message.type === "rst") this.#observations.get(from)?.onAckOrReset(message);
+    else if (isRequest(message.code)) this.#handleRequest(message, from);
+    else this.#handleNotification(message, from);
   }
 
   override onTimer(timer: number): void {
-    if (this.#observations.get(timer)?.timer() === false) this.#observations.delete(timer);
+    if (this.#observations.get(timer)?.onTimer() === false) this.#observations.delete(timer);
   }
 
   snapshot(): PlainData {
@@ -75,48 +75,48 @@ export class CoapGatewayNode extends ReportingNode {
   }
 
   /** Acknowledges a confirmable notification; resets anything that matches no observation. */
-  #take(message: CoapMessage, from: Address): void {
-    const isKnown = message.code !== CODE.empty && this.#observations.get(from)?.takes(message) === true;
+  #handleNotification(message: CoapMessage, from: Address): void {
+    const isKnown = message.code !== CODE.empty && this.#observations.get(from)?.onNotification(message) === true;
     if (!isKnown) this.#send(emptyMessage("rst", message.id), from);
     else if (message.type === "con") this.#send(emptyMessage("ack", message.id), from);
   }
 
-  #answer(message: CoapMessage, from: Address): void {
-    const endpoint = endpointIn(message);
-    if (pathIn(message) !== DIRECTORY_PATH) this.#send(answerTo(message, { code: CODE.notFound }), from);
-    else if (message.code !== CODE.post) this.#send(answerTo(message, { code: CODE.methodNotAllowed }), from);
-    else if (endpoint === undefined) this.#send(answerTo(message, { code: CODE.badRequest }), from);
+  #handleRequest(message: CoapMessage, from: Address): void {
+    const endpoint = readEndpointName(message);
+    if (readUriPath(message) !== DIRECTORY_PATH) this.#send(piggybackedResponse(message, { code: CODE.notFound }), from);
+    else if (message.code !== CODE.post) this.#send(piggybackedResponse(message, { code: CODE.methodNotAllowed }), from);
+    else if (endpoint === undefined) this.#send(piggybackedResponse(message, { code: CODE.badRequest }), from);
     else {
       const options = [DIRECTORY_PATH, `${from}`].map((segment) => textOption(OPTION.locationPath, segment));
-      this.#send(answerTo(message, { code: CODE.created, options }), from);
-      this.#observationOf(from, endpoint).registered(message.id);
+      this.#send(piggybackedResponse(message, { code: CODE.created, options }), from);
+      this.#getOrCreateObservation(from, endpoint).onRegistration(message.id);
     }
   }
 
-  #observationOf(node: Address, endpoint: string): Observation {
+  #getOrCreateObservation(node: Address, endpoint: string): Observation {
     const known = this.#observations.get(node);
     if (known?.endpoint === endpoint) return known;
     const token = Uint8Array.from({ length: TOKEN_BYTES }, () => this.host.random() * BYTE_VALUES);
-    const observation = Observation.of(endpoint, token, this.#resource, this.#portOf(node));
+    const observation = Observation.create(endpoint, token, this.#resource, this.#createPort(node));
     this.#observations.set(node, observation);
     return observation;
   }
 
-  #portOf(node: Address): ObservationPort {
+  #createPort(node: Address): ObservationPort {
     const host = this.host;
     return {
       clockUs: () => host.clockUs(),
       random: () => host.random(),
       takeId: () => {
         const id = this.#nextId;
-        this.#nextId = (id + 1) % IDS;
+        this.#nextId = (id + 1) % MESSAGE_ID_COUNT;
         return id;
       },
       send: (datagram) => host.sendDatagram!(datagram, node),
       startTimer: (delayUs) => host.setTimer(node, delayUs),
       stopTimer: () => host.cancelTimer(node),
       deliver: ({ origin, timestampMs, value }) => host.deliver(origin, timestampMs, value, 0),
-      stampFor: (origin, value, afterMs) => stampFor(host, origin, value, afterMs),
+      stampFor: (origin, value, afterMs) => recoverTimestamp(host, origin, value, afterMs),
       note: (fact) => host.note(fact),
     };
   }

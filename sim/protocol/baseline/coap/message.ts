@@ -4,7 +4,7 @@
 export type MessageType = "con" | "non" | "ack" | "rst";
 
 /** One option; repeatable options appear several times. */
-export interface Option {
+export interface CoapOption {
   readonly number: number;
   readonly value: Uint8Array;
 }
@@ -17,7 +17,7 @@ export interface CoapMessage {
   readonly id: number;
   /** Up to 8 bytes. */
   readonly token: Uint8Array;
-  readonly options: readonly Option[];
+  readonly options: readonly CoapOption[];
   readonly payload: Uint8Array;
 }
 
@@ -72,7 +72,7 @@ export function isSuccess(code: number): boolean {
 }
 
 /** Builds a confirmable request with no token or payload. */
-export function request(code: number, id: number, options: readonly Option[]): CoapMessage {
+export function request(code: number, id: number, options: readonly CoapOption[]): CoapMessage {
   return { type: "con", code, id, token: NO_BYTES, options, payload: NO_BYTES };
 }
 
@@ -82,38 +82,38 @@ export function emptyMessage(type: "ack" | "rst", id: number): CoapMessage {
 }
 
 /** Builds the piggybacked response to a confirmable request (§5.2.1). */
-export function answerTo(request: CoapMessage, answer: Partial<CoapMessage> & Pick<CoapMessage, "code">): CoapMessage {
+export function piggybackedResponse(request: CoapMessage, answer: Partial<CoapMessage> & Pick<CoapMessage, "code">): CoapMessage {
   return { options: [], payload: NO_BYTES, ...answer, type: "ack", id: request.id, token: request.token };
 }
 
 /** Builds a uint option of minimal length (§3.2). */
-export function numberOption(number: number, value: number): Option {
+export function numberOption(number: number, value: number): CoapOption {
   const bytes: number[] = [];
   for (let rest = value; rest > 0; rest = Math.floor(rest / 256)) bytes.unshift(rest % 256);
   return { number, value: Uint8Array.from(bytes) };
 }
 
 /** Reads a uint option; `undefined` if absent. */
-export function numberIn({ options }: CoapMessage, number: number): number | undefined {
+export function readNumberOption({ options }: CoapMessage, number: number): number | undefined {
   const option = options.find((one) => one.number === number);
   return option?.value.reduce((sum, byte) => sum * 256 + byte, 0);
 }
 
-export function textOption(number: number, text: string): Option {
+export function textOption(number: number, text: string): CoapOption {
   return { number, value: utf8.encode(text) };
 }
 
 /** Reads all string options with this number, in order. */
-export function textsIn({ options }: CoapMessage, number: number): readonly string[] {
+export function readTextOptions({ options }: CoapMessage, number: number): readonly string[] {
   return options.filter((one) => one.number === number).map(({ value }) => fromUtf8.decode(value));
 }
 
 /** Splits a path into Uri-Path options. */
-export function pathOptions(path: string): readonly Option[] {
+export function pathOptions(path: string): readonly CoapOption[] {
   return path.split("/").map((segment) => textOption(OPTION.uriPath, segment));
 }
 
 /** Joins a request's Uri-Path options. */
-export function pathIn(request: CoapMessage): string {
-  return textsIn(request, OPTION.uriPath).join("/");
+export function readUriPath(request: CoapMessage): string {
+  return readTextOptions(request, OPTION.uriPath).join("/");
 }

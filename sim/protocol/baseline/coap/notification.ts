@@ -12,7 +12,7 @@ export interface ContentSettings {
 export const TOKEN_BYTES = 4;
 
 /** Builds a 2.05 Content response with a reading. */
-export function contentOf(
+export function contentResponse(
   { format, maxAgeS }: ContentSettings,
   payload: Uint8Array,
 ): Pick<CoapMessage, "code" | "options" | "payload"> {
@@ -25,10 +25,10 @@ export function contentOf(
  * Builds a notification (RFC 7641 §4.2).
  * @param sequence the Observe value
  */
-export function notification(
+export function buildNotification(
   settings: ContentSettings,
   { sequence, payload, ...addressed }: Pick<CoapMessage, "type" | "id" | "token" | "payload"> & { sequence: number },
 ): CoapMessage {
-  const { options, ...content } = contentOf(settings, payload);
+  const { options, ...content } = contentResponse(settings, payload);
   return { ...content, ...addressed, options: [numberOption(OPTION.observe, sequence), ...options] };
 }

@@ -3,23 +3,23 @@
  * timeout.
  */
 import type { PlainData } from "../../../host.ts";
-import { isNews } from "../news.ts";
+import { isNewerReading } from "../news.ts";
 import { decodeReadings, type PayloadFormat, type Reading } from "../payload.ts";
-import { Exchange, type ExchangePort, MAX_TRANSMIT_WAIT_US } from "./exchange.ts";
+import { ConfirmableExchange, type ExchangePort, MAX_TRANSMIT_WAIT_US } from "./exchange.ts";
 import {
   CODE,
   type CoapMessage,
   DEFAULT_MAX_AGE_S,
   isSuccess,
-  numberIn,
+  readNumberOption,
   numberOption,
   OPTION,
   pathOptions,
   request,
 } from "./message.ts";
-import { LIFETIME_US } from "./registration.ts";
+import { REGISTRATION_LIFETIME_US } from "./registration.ts";
 
-export type ObservationFact = "duplicate" | "outdated" | "malformed" | "given-up";
+export type ObservationCounter = "duplicate" | "outdated" | "malformed" | "given-up";
 
 /** Services that the gateway provides. */
 export interface ObservationPort extends ExchangePort {
@@ -28,7 +28,7 @@ export interface ObservationPort extends ExchangePort {
   deliver(reading: Reading): void;
   /** Timestamp of a bare value, ms; see `recoverTimestamp`. */
   stampFor(origin: string, value: number, afterMs: number): number;
-  note(fact: ObservationFact): void;
+  note(fact: ObservationCounter): void;
 }
 
 /** The observed resource and its payload format. */
@@ -56,16 +56,16 @@ interface ObservationState {
 
 const US_PER_S = 1_000_000;
 /** Our choice: while retransmitting a notification, a node sends no others except responses to requests. */
-const REMEMBERED = 4;
+const RECENT_NOTIFICATIONS = 4;
 /** Observe values are 24-bit serial numbers (RFC 7641 §3.4). */
-const HALF_OF_SEQUENCES = 0x80_00_00;
+const SEQUENCE_HALF_RANGE = 0x80_00_00;
 /** After this time, Observe values no longer order notifications (RFC 7641 §3.4). */
-const SEQUENCE_LASTS_US = 128 * US_PER_S;
+const SEQUENCE_VALIDITY_US = 128 * US_PER_S;
 
 export class Observation {
   readonly #resource: ObservedResource;
   readonly #port: ObservationPort;
-  readonly #exchange: Exchange;
+  readonly #exchange: ConfirmableExchange;
   readonly #s: ObservationState;
 
   private constructor(
@@ -77,11 +77,11 @@ export class Observation {
     this.#resource = resource;
     this.#port = port;
     this.#s = state;
-    this.#exchange = new Exchange(port, exchange);
+    this.#exchange = new ConfirmableExchange(port, exchange);
   }
 
   /** @param token identifies this observation */
-  static of(endpoint: string, token: Uint8Array, resource: ObservedResource, port: ObservationPort): Observation {
+  static create(endpoint: string, token: Uint8Array, resource: ObservedResource, port: ObservationPort): Observation {
     return new Observation(resource, port, {
       endpoint,
       token,
@@ -105,50 +105,50 @@ export class Observation {
   /** Restarts the timers after a reboot. */
   resume(): void {
     if (this.#exchange.isBusy) this.#exchange.resume();
-    else this.#wait();
+    else this.#armTimeout();
   }
 
   /**
    * Starts observing a node that has registered.
    * @param id the registration's message ID
    */
-  registered(id: number): void {
+  onRegistration(id: number): void {
     if (id === this.#s.registrationId) return;
     this.#s.registrationId = id;
     this.#s.registeredUs = this.#port.clockUs();
     this.#s.newest = null;
-    this.#ask();
+    this.#sendObserveRequest();
   }
 
   /** Handles an ACK (empty or piggybacked) or RST. */
-  settle(message: CoapMessage): void {
-    if (!this.#exchange.isAbout(message.id)) return;
+  onAckOrReset(message: CoapMessage): void {
+    if (!this.#exchange.matches(message.id)) return;
     this.#exchange.end();
-    if (isSuccess(message.code)) this.#notified(message);
-    else this.#wait();
+    if (isSuccess(message.code)) this.#processResponse(message);
+    else this.#armTimeout();
   }
 
   /** Handles a notification; returns false if its token does not match. */
-  takes(message: CoapMessage): boolean {
+  onNotification(message: CoapMessage): boolean {
     const { token } = this.#s;
     if (message.token.length !== token.length || message.token.some((byte, i) => byte !== token[i])) return false;
     // A separate response also ends the request's retransmission (RFC 7252 §5.2.2).
     this.#exchange.end();
-    this.#notified(message);
+    this.#processResponse(message);
     return true;
   }
 
   /** Returns false if the node's registration has expired. */
-  timer(): boolean {
+  onTimer(): boolean {
     if (this.#exchange.isBusy) {
-      if (this.#exchange.repeat()) return true;
+      if (this.#exchange.retransmit()) return true;
       this.#port.note("given-up");
       this.#s.patience *= 2;
-      this.#wait();
+      this.#armTimeout();
       return true;
     }
-    if (this.#port.clockUs() - this.#s.registeredUs > LIFETIME_US) return false;
-    this.#ask();
+    if (this.#port.clockUs() - this.#s.registeredUs > REGISTRATION_LIFETIME_US) return false;
+    this.#sendObserveRequest();
     return true;
   }
 
@@ -156,20 +156,20 @@ export class Observation {
     return { ...this.#s, exchange: this.#exchange.snapshot() };
   }
 
-  #ask(): void {
+  #sendObserveRequest(): void {
     const options = [numberOption(OPTION.observe, 0), ...pathOptions(this.#resource.path)];
     this.#exchange.begin({ ...request(CODE.get, this.#port.takeId(), options), token: this.#s.token });
   }
 
   /** Waits for Max-Age plus the retransmission time, doubled after each failed request. */
-  #wait(): void {
+  #armTimeout(): void {
     this.#port.startTimer((this.#s.maxAgeUs + MAX_TRANSMIT_WAIT_US) * this.#s.patience);
   }
 
-  #notified(message: CoapMessage): void {
+  #processResponse(message: CoapMessage): void {
     this.#s.patience = 1;
-    this.#s.maxAgeUs = (numberIn(message, OPTION.maxAge) ?? DEFAULT_MAX_AGE_S) * US_PER_S;
-    this.#wait();
+    this.#s.maxAgeUs = (readNumberOption(message, OPTION.maxAge) ?? DEFAULT_MAX_AGE_S) * US_PER_S;
+    this.#armTimeout();
     const readings = decodeReadings(message.payload, this.#resource.format, this.#s.endpoint, (origin, value) =>
       this.#port.stampFor(origin, value, this.#s.newestMs),
     );
@@ -177,36 +177,36 @@ export class Observation {
       this.#port.note("malformed");
       return;
     }
-    const sequence = numberIn(message, OPTION.observe);
-    const age = this.#ageOf(sequence);
-    const taken = readings.filter((reading) => this.#take(reading, age));
+    const sequence = readNumberOption(message, OPTION.observe);
+    const age = this.#classifyFreshness(sequence);
+    const taken = readings.filter((reading) => this.#deliverIfNew(reading, age));
     if (taken.length > 0) {
       const times = [taken[0]!.timestampMs, taken.at(-1)!.timestampMs] as const;
-      this.#s.taken = [...(this.#s.taken ?? []).slice(1 - REMEMBERED), times];
+      this.#s.taken = [...(this.#s.taken ?? []).slice(1 - RECENT_NOTIFICATIONS), times];
     }
     if (sequence !== undefined && (age === "newer" || taken.length > 0))
       this.#s.newest = { sequence, atUs: this.#port.clockUs() };
   }
 
   /** Orders a notification by its Observe value. A plain response, which has none, counts as newer. */
-  #ageOf(sequence: number | undefined): "newer" | "older" | "unknown" {
+  #classifyFreshness(sequence: number | undefined): "newer" | "older" | "unknown" {
     const { newest } = this.#s;
     if (sequence === undefined || !newest || isAhead(sequence, newest.sequence)) return "newer";
-    return this.#port.clockUs() - newest.atUs > SEQUENCE_LASTS_US ? "unknown" : "older";
+    return this.#port.clockUs() - newest.atUs > SEQUENCE_VALIDITY_US ? "unknown" : "older";
   }
 
   /**
    * Delivers a reading unless it is stale. A newer notification may carry an earlier timestamp if the node's clock was set back, so such a
    * reading is stale only if already received. Once Observe values have expired, timestamps decide.
    */
-  #take(reading: Reading, age: "newer" | "older" | "unknown"): boolean {
+  #deliverIfNew(reading: Reading, age: "newer" | "older" | "unknown"): boolean {
     const { timestampMs } = reading;
     const { newestMs, taken = [] } = this.#s;
     const isKnown = () => taken.some(([fromMs, toMs]) => timestampMs >= fromMs && timestampMs <= toMs);
     const isNew =
       age === "newer"
         ? timestampMs > newestMs || (timestampMs < newestMs && !isKnown())
-        : age === "unknown" && isNews(timestampMs, newestMs, this.#port.clockUs());
+        : age === "unknown" && isNewerReading(timestampMs, newestMs, this.#port.clockUs());
     if (!isNew) {
       this.#port.note(timestampMs === newestMs ? "duplicate" : "outdated");
       return false;
@@ -219,5 +219,5 @@ export class Observation {
 
 /** RFC 7641 §3.4. */
 function isAhead(sequence: number, other: number): boolean {
-  return sequence > other ? sequence - other < HALF_OF_SEQUENCES : other - sequence > HALF_OF_SEQUENCES;
+  return sequence > other ? sequence - other < SEQUENCE_HALF_RANGE : other - sequence > SEQUENCE_HALF_RANGE;
 }

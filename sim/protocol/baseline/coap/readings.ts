@@ -1,18 +1,18 @@
 /** Bounded queue of readings awaiting notification, plus the resource's latest value. */
 import type { PlainData } from "../../../host.ts";
 
-type ReadingsState = {
+type ReadingQueueState = {
   readonly waiting: readonly Uint8Array[];
   readonly latest: Uint8Array | null;
 };
 
-export class Readings {
+export class ReadingQueue {
   readonly #limit: number;
   readonly #waiting: Uint8Array[];
   #latest: Uint8Array | undefined;
 
   constructor(limit: number, state?: PlainData) {
-    const saved = state as ReadingsState | undefined;
+    const saved = state as ReadingQueueState | undefined;
     this.#limit = limit;
     this.#waiting = [...(saved?.waiting ?? [])];
     this.#latest = saved?.latest ?? undefined;
@@ -32,7 +32,7 @@ export class Readings {
   add(reading: Uint8Array): boolean {
     this.#latest = reading;
     this.#waiting.push(reading);
-    return this.#hasFitted();
+    return this.#enforceLimit();
   }
 
   take(): Uint8Array | undefined {
@@ -42,14 +42,14 @@ export class Readings {
   /** Requeues an undelivered reading; returns false if there is no room. */
   putBack(reading: Uint8Array): boolean {
     this.#waiting.unshift(reading);
-    return this.#hasFitted();
+    return this.#enforceLimit();
   }
 
   snapshot(): PlainData {
-    return { waiting: [...this.#waiting], latest: this.#latest ?? null } satisfies ReadingsState;
+    return { waiting: [...this.#waiting], latest: this.#latest ?? null } satisfies ReadingQueueState;
   }
 
-  #hasFitted(): boolean {
+  #enforceLimit(): boolean {
     if (this.#waiting.length <= this.#limit) return true;
     this.#waiting.shift();
     return false;

@@ -11,33 +11,33 @@ import {
   pathOptions,
   request,
   textOption,
-  textsIn,
+  readTextOptions,
 } from "./message.ts";
 
 /** The path that RFC 9176 uses in its examples. */
 export const DIRECTORY_PATH = "rd";
-const ENDPOINT = "ep=";
+const ENDPOINT_QUERY = "ep=";
 /** Default registration lifetime: 25 hours (RFC 9176 §5). */
-export const LIFETIME_US = 90_000_000_000;
+export const REGISTRATION_LIFETIME_US = 90_000_000_000;
 /** One notification a day must be confirmable (RFC 7641 §4.5); registrations are renewed as often. */
 export const DAY_US = 86_400_000_000;
 /** Our choice: a regular notification this close to the deadline is made confirmable, which saves an extra one. */
-export const EARLY_US = 3_600_000_000;
+export const CONFIRM_EARLY_US = 3_600_000_000;
 
 const utf8 = new TextEncoder();
 
 /** Builds the request that registers a node's resource as observable (RFC 7641 §6). */
-export function registration(id: number, endpoint: string, path: string): CoapMessage {
+export function buildRegistration(id: number, endpoint: string, path: string): CoapMessage {
   const options = [
     ...pathOptions(DIRECTORY_PATH),
     numberOption(OPTION.contentFormat, CONTENT_FORMAT.linkFormat),
-    textOption(OPTION.uriQuery, `${ENDPOINT}${endpoint}`),
+    textOption(OPTION.uriQuery, `${ENDPOINT_QUERY}${endpoint}`),
   ];
   return { ...request(CODE.post, id, options), payload: utf8.encode(`</${path}>;obs`) };
 }
 
 /** The endpoint name in a registration, or `undefined`. */
-export function endpointIn(message: CoapMessage): string | undefined {
-  const named = textsIn(message, OPTION.uriQuery).find((query) => query.startsWith(ENDPOINT));
-  return named === undefined || named === ENDPOINT ? undefined : named.slice(ENDPOINT.length);
+export function readEndpointName(message: CoapMessage): string | undefined {
+  const named = readTextOptions(message, OPTION.uriQuery).find((query) => query.startsWith(ENDPOINT_QUERY));
+  return named === undefined || named === ENDPOINT_QUERY ? undefined : named.slice(ENDPOINT_QUERY.length);
 }

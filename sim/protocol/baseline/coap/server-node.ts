@@ -8,52 +8,52 @@
 
 import type { Host, PlainData } from "../../../host.ts";
 import type { Comparison } from "../../mesh/comparing.ts";
-import { type PayloadOutlet, ReportingNode } from "../sample-reporter.ts";
+import { type PayloadSink, ReportingNode } from "../sample-reporter.ts";
 import { decodeMessage, encodeMessage } from "./codec.ts";
-import { Exchange, MAX_TRANSMIT_WAIT_US } from "./exchange.ts";
+import { ConfirmableExchange, MAX_TRANSMIT_WAIT_US } from "./exchange.ts";
 import {
-  answerTo,
+  piggybackedResponse,
   CODE,
   type CoapMessage,
   emptyMessage,
   isRequest,
   isSuccess,
-  numberIn,
+  readNumberOption,
   OPTION,
-  pathIn,
+  readUriPath,
 } from "./message.ts";
-import { contentOf, notification } from "./notification.ts";
-import { Readings } from "./readings.ts";
-import { DAY_US, EARLY_US, registration } from "./registration.ts";
+import { contentResponse, buildNotification } from "./notification.ts";
+import { ReadingQueue } from "./readings.ts";
+import { DAY_US, CONFIRM_EARLY_US, buildRegistration } from "./registration.ts";
 import type { ServerSettings } from "./server-settings.ts";
-import { NEW_SERVER, type SavedServer, type ServerState } from "./server-state.ts";
+import { INITIAL_SERVER_STATE, type ServerSnapshot, type ServerState } from "./server-state.ts";
 
 const SERVER_TIMERS = { exchange: 0, silence: 1, pace: 2 } as const;
 const US_PER_S = 1_000_000;
-const IDS = 65_536;
+const MESSAGE_ID_COUNT = 65_536;
 /** An Observe option has up to three bytes. */
 const SEQUENCE_LIMIT = 0x1_00_00_00;
 
 export class CoapServerNode extends ReportingNode {
   readonly #settings: ServerSettings;
-  readonly #readings: Readings;
-  readonly #exchange: Exchange;
+  readonly #readings: ReadingQueue;
+  readonly #exchange: ConfirmableExchange;
   readonly #s: ServerState;
-  protected readonly outlet: PayloadOutlet = {
+  protected readonly outlet: PayloadSink = {
     hasRoom: () => true,
     publish: (reading) => {
-      this.#s.saidUs = this.host.clockUs();
+      this.#s.lastReportUs = this.host.clockUs();
       if (!this.#readings.add(reading)) this.host.note("crowded-out");
       this.#sendNext();
     },
   };
 
   constructor(host: Host, settings: ServerSettings, state?: PlainData) {
-    const saved = state as SavedServer | undefined;
+    const saved = state as ServerSnapshot | undefined;
     super(host, settings, saved?.reporter);
     this.#settings = settings;
-    this.#readings = new Readings(settings.queueReadings, saved?.readings);
-    this.#exchange = new Exchange(
+    this.#readings = new ReadingQueue(settings.queueReadings, saved?.readings);
+    this.#exchange = new ConfirmableExchange(
       {
         random: () => host.random(),
         send: (datagram) => host.sendDatagram!(datagram),
@@ -68,7 +68,7 @@ export class CoapServerNode extends ReportingNode {
       },
       saved?.exchange,
     );
-    this.#s = { ...(saved?.server ?? NEW_SERVER) };
+    this.#s = { ...(saved?.server ?? INITIAL_SERVER_STATE) };
   }
 
   /** Whether the gateway observes the resource. */
@@ -78,10 +78,10 @@ export class CoapServerNode extends ReportingNode {
 
   /** After a reboot, sends any retained reading at once, since Max-Age may have expired. */
   override start(): void {
-    this.#s.nextId = Math.floor(this.host.random() * IDS);
+    this.#s.nextId = Math.floor(this.host.random() * MESSAGE_ID_COUNT);
     this.reporter.start();
     if (this.#readings.latest === undefined) return;
-    this.#s.isAwaited = this.isObserved;
+    this.#s.isNotificationDue = this.isObserved;
     if (this.#exchange.isBusy) this.#exchange.resume();
     else if (this.isObserved) this.#sendNext();
     else this.#registerSoon();
@@ -99,15 +99,15 @@ export class CoapServerNode extends ReportingNode {
   onDatagram(datagram: Uint8Array): void {
     const message = decodeMessage(datagram);
     if (message === undefined) this.host.note("malformed");
-    else if (message.type === "ack" || message.type === "rst") this.#settle(message);
-    else if (message.type === "con") this.#answer(message);
+    else if (message.type === "ack" || message.type === "rst") this.#onAckOrReset(message);
+    else if (message.type === "con") this.#handleRequest(message);
   }
 
   override onTimer(timer: number): void {
     if (timer === SERVER_TIMERS.exchange) {
-      if (!this.#exchange.repeat()) this.#giveUp();
+      if (!this.#exchange.retransmit()) this.#giveUp();
     } else if (timer === SERVER_TIMERS.silence || timer === SERVER_TIMERS.pace) {
-      if (timer === SERVER_TIMERS.silence && this.isObserved && !this.#exchange.isBusy) this.#s.isAwaited = true;
+      if (timer === SERVER_TIMERS.silence && this.isObserved && !this.#exchange.isBusy) this.#s.isNotificationDue = true;
       this.#sendNext();
     } else this.reporter.onTimer(timer, this.outlet);
   }
@@ -118,24 +118,24 @@ export class CoapServerNode extends ReportingNode {
       reporter: this.reporter.snapshot(),
       readings: this.#readings.snapshot(),
       exchange: this.#exchange.snapshot(),
-    } satisfies SavedServer;
+    } satisfies ServerSnapshot;
   }
 
   /** Sends what is due, if nothing is outstanding. */
   #sendNext(): void {
     if (this.#exchange.isBusy) return;
     const nowUs = this.host.clockUs();
-    const isUnknown = !this.isObserved || nowUs - this.#s.registeredUs >= DAY_US;
-    if (isUnknown && nowUs >= this.#s.quietUntilUs) this.#register();
-    else if (this.isObserved && (this.#readings.isWaiting || this.#s.isAwaited)) this.#notify(nowUs);
+    const needsRegistration = !this.isObserved || nowUs - this.#s.registeredUs >= DAY_US;
+    if (needsRegistration && nowUs >= this.#s.quietUntilUs) this.#register();
+    else if (this.isObserved && (this.#readings.isWaiting || this.#s.isNotificationDue)) this.#notify(nowUs);
   }
 
   #register(): void {
-    this.#begin(registration(this.#takeId(), this.host.name, this.#settings.path), null);
+    this.#sendConfirmable(buildRegistration(this.#takeId(), this.host.name, this.#settings.path), null);
   }
 
   #notify(nowUs: number): void {
-    const isConfirmable = this.#hasToConfirm(nowUs);
+    const isConfirmable = this.#needsConfirmable(nowUs);
     if (!isConfirmable && nowUs < this.#s.pausedUntilUs) {
       this.host.setTimer(SERVER_TIMERS.pace, this.#s.pausedUntilUs - nowUs);
       return;
@@ -143,7 +143,7 @@ export class CoapServerNode extends ReportingNode {
     const reading = this.#takeReading();
     const id = this.#takeId();
     if (isConfirmable) {
-      this.#begin(this.#notification("con", id, reading), reading);
+      this.#sendConfirmable(this.#notification("con", id, reading), reading);
       return;
     }
     this.#s.lastNonId = id;
@@ -152,21 +152,21 @@ export class CoapServerNode extends ReportingNode {
     this.#sendNext();
   }
 
-  #hasToConfirm(nowUs: number): boolean {
-    return this.#settings.confirmable || nowUs + EARLY_US >= this.#s.confirmedUs + DAY_US;
+  #needsConfirmable(nowUs: number): boolean {
+    return this.#settings.confirmable || nowUs + CONFIRM_EARLY_US >= this.#s.confirmedUs + DAY_US;
   }
 
   /**
    * The oldest queued reading, or else a heartbeat. A recent reading is resent unchanged, since a repeated request needs no new message.
    */
   #takeReading(): Uint8Array {
-    this.#s.isAwaited = false;
+    this.#s.isNotificationDue = false;
     if (this.#readings.isWaiting) return this.#readings.take()!;
     const nowUs = this.host.clockUs();
     const freshUs = Math.min(MAX_TRANSMIT_WAIT_US, this.#settings.maxAgeS * US_PER_S);
-    if (nowUs - this.#s.saidUs < freshUs) return this.#readings.latest!;
-    this.#s.saidUs = nowUs;
-    this.reporter.repeat({ hasRoom: () => true, publish: (reading) => this.#readings.add(reading) });
+    if (nowUs - this.#s.lastReportUs < freshUs) return this.#readings.latest!;
+    this.#s.lastReportUs = nowUs;
+    this.reporter.sendHeartbeat({ hasRoom: () => true, publish: (reading) => this.#readings.add(reading) });
     return this.#readings.take()!;
   }
 
@@ -175,22 +175,22 @@ export class CoapServerNode extends ReportingNode {
     const untilDueUs = type === "con" ? maxAgeUs : this.#s.confirmedUs + DAY_US - this.host.clockUs();
     this.host.setTimer(SERVER_TIMERS.silence, Math.max(0, Math.min(maxAgeUs, untilDueUs)));
     this.#s.sequence = (this.#s.sequence + 1) % SEQUENCE_LIMIT;
-    return notification(this.#settings, { type, id, token: this.#s.observer!, sequence: this.#s.sequence, payload });
+    return buildNotification(this.#settings, { type, id, token: this.#s.observer!, sequence: this.#s.sequence, payload });
   }
 
-  #begin(message: CoapMessage, reading: Uint8Array | null): void {
+  #sendConfirmable(message: CoapMessage, reading: Uint8Array | null): void {
     this.#s.sending = reading;
     this.#s.sentUs = this.host.clockUs();
     this.#exchange.begin(message);
   }
 
-  #settle({ type, code, id }: CoapMessage): void {
+  #onAckOrReset({ type, code, id }: CoapMessage): void {
     const isRejected = type === "rst";
     if (isRejected && id === this.#s.lastNonId) {
       this.#loseObserver();
       this.#registerSoon();
     }
-    if (!this.#exchange.isAbout(id)) return;
+    if (!this.#exchange.matches(id)) return;
     const nowUs = this.host.clockUs();
     if (this.#exchange.isFirstTry) this.#s.roundTripUs = nowUs - this.#s.sentUs;
     this.#exchange.end();
@@ -238,16 +238,16 @@ export class CoapServerNode extends ReportingNode {
 
   #loseObserver(): void {
     this.#s.observer = null;
-    this.#s.isAwaited = false;
+    this.#s.isNotificationDue = false;
   }
 
-  #answer(message: CoapMessage): void {
+  #handleRequest(message: CoapMessage): void {
     if (!isRequest(message.code)) this.#send(emptyMessage("rst", message.id));
-    else if (pathIn(message) !== this.#settings.path) this.#send(answerTo(message, { code: CODE.notFound }));
-    else if (message.code !== CODE.get) this.#send(answerTo(message, { code: CODE.methodNotAllowed }));
-    else if (this.#readings.latest === undefined) this.#send(answerTo(message, { code: CODE.serviceUnavailable }));
-    else if (numberIn(message, OPTION.observe) === 0) this.#observe(message);
-    else this.#send(answerTo(message, contentOf(this.#settings, this.#readings.latest)));
+    else if (readUriPath(message) !== this.#settings.path) this.#send(piggybackedResponse(message, { code: CODE.notFound }));
+    else if (message.code !== CODE.get) this.#send(piggybackedResponse(message, { code: CODE.methodNotAllowed }));
+    else if (this.#readings.latest === undefined) this.#send(piggybackedResponse(message, { code: CODE.serviceUnavailable }));
+    else if (readNumberOption(message, OPTION.observe) === 0) this.#observe(message);
+    else this.#send(piggybackedResponse(message, contentResponse(this.#settings, this.#readings.latest)));
   }
 
   #observe({ id, token }: CoapMessage): void {
@@ -260,19 +260,19 @@ export class CoapServerNode extends ReportingNode {
       this.#exchange.end();
       this.#registrationEnded(true);
     }
-    if (!this.#hasToConfirm(this.host.clockUs())) {
+    if (!this.#needsConfirmable(this.host.clockUs())) {
       this.#send(this.#notification("ack", id, this.#takeReading()));
     } else {
       // Use a separate confirmable response, since ACKs are not retransmitted (RFC 7252 §5.2.2).
       this.#send(emptyMessage("ack", id));
-      if (!isRepeated && !this.#exchange.isBusy) this.#s.isAwaited = true;
+      if (!isRepeated && !this.#exchange.isBusy) this.#s.isNotificationDue = true;
     }
     this.#sendNext();
   }
 
   #takeId(): number {
     const id = this.#s.nextId;
-    this.#s.nextId = (id + 1) % IDS;
+    this.#s.nextId = (id + 1) % MESSAGE_ID_COUNT;
     return id;
   }
 

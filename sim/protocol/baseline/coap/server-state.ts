@@ -19,9 +19,9 @@ export interface ServerState {
   /** ID of the last Observe request; −1 if none. */
   lastRequestId: number;
   /** Whether to notify even without a new reading. */
-  isAwaited: boolean;
+  isNotificationDue: boolean;
   /** When the value was last repeated or reported. */
-  saidUs: number;
+  lastReportUs: number;
   registeredUs: number;
   /** No registration before this instant. */
   quietUntilUs: number;
@@ -32,7 +32,7 @@ export interface ServerState {
   pausedUntilUs: number;
 }
 
-export const NEW_SERVER: ServerState = {
+export const INITIAL_SERVER_STATE: ServerState = {
   nextId: 0,
   observer: null,
   sequence: 0,
@@ -40,8 +40,8 @@ export const NEW_SERVER: ServerState = {
   sentUs: 0,
   lastNonId: -1,
   lastRequestId: -1,
-  isAwaited: false,
-  saidUs: Number.MIN_SAFE_INTEGER,
+  isNotificationDue: false,
+  lastReportUs: Number.MIN_SAFE_INTEGER,
   registeredUs: 0,
   quietUntilUs: 0,
   confirmedUs: 0,
@@ -49,7 +49,7 @@ export const NEW_SERVER: ServerState = {
   pausedUntilUs: 0,
 };
 
-export type SavedServer = {
+export type ServerSnapshot = {
   readonly server: ServerState;
   readonly reporter: PlainData;
   readonly readings: PlainData;

@@ -3,12 +3,12 @@
 import type { LorawanHost } from "../../../base/lorawan-radio.ts";
 import type { PlainData, SampleBlock } from "../../../host.ts";
 import type { Comparison } from "../../mesh/comparing.ts";
-import { type PayloadOutlet, ReportingNode } from "../sample-reporter.ts";
+import { type PayloadSink, ReportingNode } from "../sample-reporter.ts";
 import { decodeFrame } from "./frame.ts";
 import { decodeJoin, type JoinFrame } from "./join-frame.ts";
-import { Joining, joiningAtFirst, withoutSession } from "./joining.ts";
+import { JoinProcedure, initialJoinState, withoutSession } from "./joining.ts";
 import type { LorawanNetwork } from "./network.ts";
-import { countersOf, UPLINK_TIMER, Uplinks } from "./uplinks.ts";
+import { persistentUplinkState, UPLINK_TIMER, ClassAMac } from "./uplinks.ts";
 
 type DeviceState = {
   readonly address: number;
@@ -23,28 +23,28 @@ type DeviceState = {
  * The state kept in flash. ABP devices keep their session and frame counters (LoRaWAN 1.0.4, clause 4.3.1, FCnt; LoRaMac-node v4.7,
  * NvmDataMgmt.c).
  */
-export function storedOfDevice(state: PlainData, { joins }: Pick<LorawanNetwork, "joins">): PlainData {
+export function persistentDeviceState(state: PlainData, { joins }: Pick<LorawanNetwork, "joins">): PlainData {
   const { address, uplinks, joining } = state as DeviceState;
-  if (joins === false) return { address, reporter: null, uplinks: countersOf(uplinks), joining };
+  if (joins === false) return { address, reporter: null, uplinks: persistentUplinkState(uplinks), joining };
   return { address, reporter: null, uplinks: null, joining: withoutSession(joining) };
 }
 
 export class LorawanDeviceNode extends ReportingNode<LorawanHost> {
   readonly #address: number;
-  readonly #uplinks: Uplinks;
-  readonly #joining: Joining;
+  readonly #uplinks: ClassAMac;
+  readonly #joining: JoinProcedure;
   readonly #server: string;
   /** Before joining, single readings are dropped and counted once; a dropped batch makes the next sample due. */
-  protected readonly outlet: PayloadOutlet;
+  protected readonly outlet: PayloadSink;
 
   constructor(host: LorawanHost, network: LorawanNetwork, state?: PlainData) {
     const saved = state as DeviceState | undefined;
     super(host, network.reporter, saved?.reporter);
     this.#server = network.server;
     this.#address = network.addresses.numberFor(host.name, saved?.address);
-    this.#uplinks = new Uplinks(host, network.uplinks, this.#address, saved?.uplinks ?? undefined);
-    const joining = saved?.joining ?? joiningAtFirst(network.joins !== true);
-    this.#joining = new Joining(host, this.#address, network.deviceStack, joining);
+    this.#uplinks = new ClassAMac(host, network.uplinks, this.#address, saved?.uplinks ?? undefined);
+    const joining = saved?.joining ?? initialJoinState(network.joins !== true);
+    this.#joining = new JoinProcedure(host, this.#address, network.deviceStack, joining);
     const isBatched = network.reporter.batchUs !== undefined;
     this.outlet = {
       hasRoom: () => (this.#joining.isJoined ? this.#uplinks.hasRoom : !isBatched),
@@ -56,7 +56,7 @@ export class LorawanDeviceNode extends ReportingNode<LorawanHost> {
   }
 
   override start(): void {
-    if (this.#joining.isJoined) this.#goOn();
+    if (this.#joining.isJoined) this.#startSession();
     else this.#joining.start();
     this.reporter.start();
   }
@@ -66,7 +66,7 @@ export class LorawanDeviceNode extends ReportingNode<LorawanHost> {
   }
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
-    if (!this.#joining.isJoined) this.#joining.ask();
+    if (!this.#joining.isJoined) this.#joining.requestJoin();
     this.reporter.report(block, index, takenAtUs, this.outlet);
   }
 
@@ -74,20 +74,20 @@ export class LorawanDeviceNode extends ReportingNode<LorawanHost> {
   override onFrame(bytes: Uint8Array): void {
     const join = decodeJoin(bytes);
     const frame = decodeFrame(bytes);
-    if (join !== undefined) this.#answered(join);
+    if (join !== undefined) this.#onJoinFrame(join);
     else if (frame === undefined) this.host.note("malformed");
-    else if (frame.direction === "down" && frame.device === this.#address) this.#uplinks.received(frame);
+    else if (frame.direction === "down" && frame.device === this.#address) this.#uplinks.onDownlink(frame);
   }
 
   override onSendOutcome(token: number): void {
-    if (this.#joining.isJoined) this.#uplinks.transmitted(token);
-    else this.#joining.transmitted();
+    if (this.#joining.isJoined) this.#uplinks.onTransmitted(token);
+    else this.#joining.onTransmitted();
   }
 
   override onTimer(timer: number): void {
     if (timer === UPLINK_TIMER) (this.#joining.isJoined ? this.#uplinks : this.#joining).onTimer();
     else {
-      if (!this.#joining.isJoined) this.#joining.ask();
+      if (!this.#joining.isJoined) this.#joining.requestJoin();
       this.reporter.onTimer(timer, this.outlet);
     }
   }
@@ -101,15 +101,15 @@ export class LorawanDeviceNode extends ReportingNode<LorawanHost> {
     } satisfies DeviceState;
   }
 
-  #answered({ kind, device }: JoinFrame): void {
+  #onJoinFrame({ kind, device }: JoinFrame): void {
     if (kind !== "accept" || device !== this.#address || this.#joining.isJoined) return;
-    this.#joining.accepted();
-    this.#goOn(this.#joining.dataRate);
-    this.reporter.renew(this.outlet);
+    this.#joining.onAccepted();
+    this.#startSession(this.#joining.dataRate);
+    this.reporter.republishLast(this.outlet);
   }
 
   /** @param dataRate defaults to the previous one */
-  #goOn(dataRate?: number): void {
+  #startSession(dataRate?: number): void {
     this.host.setServer?.(this.#server);
     this.#uplinks.start(dataRate);
   }

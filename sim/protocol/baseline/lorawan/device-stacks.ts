@@ -2,8 +2,8 @@
  * Join retry strategies of LoRaWAN device stacks, which determine recovery time when all devices reboot at once. The specification limits
  * only the airtime (`joining.ts`).
  */
-const S = 1_000_000;
-const HOUR_US = 3600 * S;
+const US_PER_S = 1_000_000;
+const HOUR_US = 3600 * US_PER_S;
 
 interface DeviceStack {
   readonly summary: string;
@@ -22,7 +22,7 @@ interface DeviceStack {
 }
 
 /** Join-Accept in RX2 at SF12 (Semtech AN1200.13). */
-const ACCEPT_US = 1_810_432;
+const JOIN_ACCEPT_AIRTIME_US = 1_810_432;
 
 export const deviceStacks = {
   "loramac-node": {
@@ -34,19 +34,19 @@ export const deviceStacks = {
      * Retries must be desynchronised (LoRaWAN 1.0.3, clause 7). LoRaMac-node leaves that to the application, so this uses its
      * RETRANSMIT_TIMEOUT for confirmed messages.
      */
-    againAfterUs: (random) => Math.max(ACCEPT_US, S + Math.floor(2 * S * random)),
+    againAfterUs: (random) => Math.max(JOIN_ACCEPT_AIRTIME_US, US_PER_S + Math.floor(2 * US_PER_S * random)),
   },
   "lora-basics-modem": {
     summary: "LoRa Basics Modem 4.8: at data rates in turn, mostly fast ones, with pauses of 100 requests and more",
     source:
       "Lora-net/SWL2001 v4.8.0, lorawan_join_management.c; lr1_stack_mac_layer.c: lr1_stack_mac_update; smtc_real.c: " +
       "smtc_real_get_next_tx_dr",
-    firstWithinUs: 5 * S,
+    firstWithinUs: 5 * US_PER_S,
     variesRateUs: 11 * HOUR_US,
     againAfterUs: (random, airtimeUs, upUs) => {
       const isWithin = (hours: number, requests: number) => upUs + requests * airtimeUs < hours * HOUR_US;
       const requests = isWithin(1, 100) ? 100 : isWithin(11, 1000) ? 1200 : 12_000;
-      return ACCEPT_US + requests * airtimeUs + Math.floor(5 * S * random);
+      return JOIN_ACCEPT_AIRTIME_US + requests * airtimeUs + Math.floor(5 * US_PER_S * random);
     },
   },
 } as const satisfies { readonly [name: string]: DeviceStack };
@@ -57,7 +57,7 @@ export type DeviceStackName = keyof typeof deviceStacks;
  * Draws uniformly among the data rates with quota left, and returns the remaining quotas. They reset when all are used.
  * @param shares quota per data rate; not all 0
  */
-export function takeRate(
+export function drawDataRate(
   shares: readonly number[],
   before: readonly number[],
   random: number,

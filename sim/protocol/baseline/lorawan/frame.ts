@@ -37,16 +37,16 @@ export interface DataFrame {
 /** Header, FPort and MIC. */
 export const OVERHEAD_BYTES = 13;
 /** FCnt is 16 bits on the air. */
-export const COUNTERS = 65_536;
+export const FCNT_MODULUS = 65_536;
 
-const INTEGRITY_BYTES = 4;
+const MIC_BYTES = 4;
 const OPTIONS_AT = 8;
-const ADAPTIVE = 0x80;
-const ASKS_FOR_ANSWER = 0x40;
-const ACKNOWLEDGES = 0x20;
-const OPTIONS_LENGTH = 0x0f;
+const FCTRL_ADR = 0x80;
+const FCTRL_ADR_ACK_REQ = 0x40;
+const FCTRL_ACK = 0x20;
+const FCTRL_FOPTS_LEN = 0x0f;
 /** Indexed by MType; the others are join or proprietary frames. */
-const KINDS: readonly (Pick<DataFrame, "direction" | "isConfirmed"> | undefined)[] = [
+const MESSAGE_TYPES: readonly (Pick<DataFrame, "direction" | "isConfirmed"> | undefined)[] = [
   undefined,
   undefined,
   { direction: "up", isConfirmed: false },
@@ -54,22 +54,22 @@ const KINDS: readonly (Pick<DataFrame, "direction" | "isConfirmed"> | undefined)
   { direction: "up", isConfirmed: true },
   { direction: "down", isConfirmed: true },
 ];
-const KIND_SHIFT = 5;
-const NOTHING = new Uint8Array(0);
+const MTYPE_SHIFT = 5;
+const EMPTY_BYTES = new Uint8Array(0);
 
 export function encodeFrame(frame: DataFrame): Uint8Array {
-  const { direction, isConfirmed, device, acknowledges, counter, port, payload, options = NOTHING } = frame;
+  const { direction, isConfirmed, device, acknowledges, counter, port, payload, options = EMPTY_BYTES } = frame;
   const portAt = OPTIONS_AT + options.length;
   const payloadAt = portAt + (port === undefined ? 0 : 1);
-  const bytes = new Uint8Array(payloadAt + payload.length + INTEGRITY_BYTES);
+  const bytes = new Uint8Array(payloadAt + payload.length + MIC_BYTES);
   const view = new DataView(bytes.buffer);
-  const kind = KINDS.findIndex((one) => one?.direction === direction && one.isConfirmed === isConfirmed);
-  bytes[0] = kind << KIND_SHIFT;
+  const kind = MESSAGE_TYPES.findIndex((one) => one?.direction === direction && one.isConfirmed === isConfirmed);
+  bytes[0] = kind << MTYPE_SHIFT;
   view.setUint32(1, device, true);
   bytes[5] =
-    (frame.isAdaptive ? ADAPTIVE : 0) |
-    (frame.asksForAnswer ? ASKS_FOR_ANSWER : 0) |
-    (acknowledges ? ACKNOWLEDGES : 0) |
+    (frame.isAdaptive ? FCTRL_ADR : 0) |
+    (frame.asksForAnswer ? FCTRL_ADR_ACK_REQ : 0) |
+    (acknowledges ? FCTRL_ACK : 0) |
     options.length;
   view.setUint16(6, counter, true);
   bytes.set(options, OPTIONS_AT);
@@ -80,19 +80,19 @@ export function encodeFrame(frame: DataFrame): Uint8Array {
 
 /** Decodes a data frame; `undefined` for anything else. Never throws. The payload is a view of `bytes`. */
 export function decodeFrame(bytes: Uint8Array): DataFrame | undefined {
-  if (bytes.length < OPTIONS_AT + INTEGRITY_BYTES) return undefined;
-  const isFirstVersion = (bytes[0] & ((1 << KIND_SHIFT) - 1)) === 0;
-  const kind = isFirstVersion ? KINDS[bytes[0] >>> KIND_SHIFT] : undefined;
-  const portAt = OPTIONS_AT + (bytes[5] & OPTIONS_LENGTH);
-  const endAt = bytes.length - INTEGRITY_BYTES;
+  if (bytes.length < OPTIONS_AT + MIC_BYTES) return undefined;
+  const isFirstVersion = (bytes[0] & ((1 << MTYPE_SHIFT) - 1)) === 0;
+  const kind = isFirstVersion ? MESSAGE_TYPES[bytes[0] >>> MTYPE_SHIFT] : undefined;
+  const portAt = OPTIONS_AT + (bytes[5] & FCTRL_FOPTS_LEN);
+  const endAt = bytes.length - MIC_BYTES;
   if (kind === undefined || portAt > endAt) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   return {
     ...kind,
     device: view.getUint32(1, true),
-    acknowledges: (bytes[5] & ACKNOWLEDGES) !== 0,
-    isAdaptive: (bytes[5] & ADAPTIVE) !== 0 || undefined,
-    asksForAnswer: (bytes[5] & ASKS_FOR_ANSWER) !== 0 || undefined,
+    acknowledges: (bytes[5] & FCTRL_ACK) !== 0,
+    isAdaptive: (bytes[5] & FCTRL_ADR) !== 0 || undefined,
+    asksForAnswer: (bytes[5] & FCTRL_ADR_ACK_REQ) !== 0 || undefined,
     counter: view.getUint16(6, true),
     options: portAt > OPTIONS_AT ? bytes.subarray(OPTIONS_AT, portAt) : undefined,
     port: portAt < endAt ? bytes[portAt] : undefined,

@@ -2,7 +2,7 @@
 
 import type { LorawanHost } from "../../../base/lorawan-radio.ts";
 import type { Address, PlainData } from "../../../host.ts";
-import { NOWHERE, ReportingNode } from "../sample-reporter.ts";
+import { NULL_SINK, ReportingNode } from "../sample-reporter.ts";
 import { decodeFrame } from "./frame.ts";
 import { decodeJoin } from "./join-frame.ts";
 import type { LorawanNetwork } from "./network.ts";
@@ -15,7 +15,7 @@ type GatewayState = {
 };
 
 /** The state that survives a reboot. The network server is remote, so only pending uplinks are lost. */
-export function storedOfGateway(state: PlainData): PlainData {
+export function persistentGatewayState(state: PlainData): PlainData {
   const { server } = state as GatewayState;
   return { reporter: null, server: { ...(server as { readonly [key: string]: PlainData }), pending: [] } };
 }
@@ -24,7 +24,7 @@ export function storedOfGateway(state: PlainData): PlainData {
 const UNKNOWN_SIGNAL_DB = 0;
 
 export class LorawanGatewayNode extends ReportingNode<LorawanHost> {
-  protected readonly outlet = NOWHERE;
+  protected readonly outlet = NULL_SINK;
   readonly #server: NetworkServer;
 
   constructor(host: LorawanHost, network: LorawanNetwork, state?: PlainData) {
@@ -48,16 +48,16 @@ export class LorawanGatewayNode extends ReportingNode<LorawanHost> {
     const dataRate = this.host.lorawan?.dataRateOf(from) ?? 0;
     const reception: Reception = { gateway: this.host.name, signalToNoiseDb, dataRate, bytes: bytes.slice() };
     this.host.sendBackhaul?.(reception);
-    this.#server.take(reception, from);
+    this.#server.onReception(reception, from);
   }
 
   onBackhaul(message: PlainData): void {
-    this.#server.take(message as Reception, undefined);
+    this.#server.onReception(message as Reception, undefined);
   }
 
   override onTimer(timer: number): void {
     if (timer === SERVER_TIMER) this.#server.onTimer();
-    else this.reporter.onTimer(timer, NOWHERE);
+    else this.reporter.onTimer(timer, NULL_SINK);
   }
 
   snapshot(): PlainData {

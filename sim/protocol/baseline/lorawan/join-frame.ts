@@ -17,12 +17,12 @@ export interface JoinFrame {
   readonly device: number;
 }
 
-export const REQUEST_BYTES = 23;
-const LAYOUTS = {
-  request: { header: 0x00, bytes: REQUEST_BYTES, deviceAt: 9 },
+export const JOIN_REQUEST_BYTES = 23;
+const JOIN_LAYOUTS = {
+  request: { header: 0x00, bytes: JOIN_REQUEST_BYTES, deviceAt: 9 },
   accept: { header: 0x20, bytes: 33, deviceAt: 7 },
 } as const;
-const KINDS = ["request", "accept"] as const;
+const JOIN_KINDS = ["request", "accept"] as const;
 const NONCE_AT = 17;
 const NONCES = 65_536;
 
@@ -30,26 +30,26 @@ const NONCES = 65_536;
  * Encodes a Join-Request.
  * @param requestCount requests sent so far
  */
-export function encodeRequest(device: number, before: number): Uint8Array {
-  const bytes = encode("request", device);
-  new DataView(bytes.buffer).setUint16(NONCE_AT, before % NONCES, true);
+export function encodeJoinRequest(device: number, requestCount: number): Uint8Array {
+  const bytes = encodeJoin("request", device);
+  new DataView(bytes.buffer).setUint16(NONCE_AT, requestCount % NONCES, true);
   return bytes;
 }
 
-export function encodeAccept(device: number): Uint8Array {
-  return encode("accept", device);
+export function encodeJoinAccept(device: number): Uint8Array {
+  return encodeJoin("accept", device);
 }
 
 /** Decodes a join frame; `undefined` for anything else. Never throws. */
 export function decodeJoin(bytes: Uint8Array): JoinFrame | undefined {
-  const kind = KINDS.find((one) => LAYOUTS[one].header === bytes[0] && LAYOUTS[one].bytes === bytes.length);
+  const kind = JOIN_KINDS.find((one) => JOIN_LAYOUTS[one].header === bytes[0] && JOIN_LAYOUTS[one].bytes === bytes.length);
   if (kind === undefined) return undefined;
-  const device = new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getUint32(LAYOUTS[kind].deviceAt, true);
+  const device = new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getUint32(JOIN_LAYOUTS[kind].deviceAt, true);
   return { kind, device };
 }
 
-function encode(kind: JoinFrame["kind"], device: number): Uint8Array {
-  const { header, bytes: length, deviceAt } = LAYOUTS[kind];
+function encodeJoin(kind: JoinFrame["kind"], device: number): Uint8Array {
+  const { header, bytes: length, deviceAt } = JOIN_LAYOUTS[kind];
   const bytes = new Uint8Array(length);
   bytes[0] = header;
   new DataView(bytes.buffer).setUint32(deviceAt, device, true);

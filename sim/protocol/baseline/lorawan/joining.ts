@@ -4,15 +4,15 @@
  */
 import type { LorawanHost } from "../../../base/lorawan-radio.ts";
 import type { PlainData } from "../../../host.ts";
-import { type DeviceStackName, deviceStacks, takeRate } from "./device-stacks.ts";
-import { allowanceFrom, type JoinAllowance, spend } from "./join-allowance.ts";
-import { encodeRequest, REQUEST_BYTES } from "./join-frame.ts";
-import { FIRST_SETTINGS } from "./link-settings.ts";
+import { type DeviceStackName, deviceStacks, drawDataRate } from "./device-stacks.ts";
+import { createJoinBudget, type JoinBudget, spendJoinBudget } from "./join-allowance.ts";
+import { encodeJoinRequest, JOIN_REQUEST_BYTES } from "./join-frame.ts";
+import { DEFAULT_LINK_SETTINGS } from "./link-settings.ts";
 import { UPLINK_TIMER } from "./uplinks.ts";
 
 const US_PER_S = 1_000_000;
 /** From the end of a request to RX2 (LoRaMac-node v4.7, RegionCommon.h). */
-const SECOND_WINDOW_US = 6 * US_PER_S;
+const JOIN_ACCEPT_DELAY2_US = 6 * US_PER_S;
 const TOKEN = 0;
 
 type JoiningState = {
@@ -21,33 +21,33 @@ type JoiningState = {
   /** Whether a Join-Accept is awaited. */
   readonly isAsking: boolean;
   /** `null` until joining starts after a boot. */
-  readonly allowance: JoinAllowance | null;
+  readonly allowance: JoinBudget | null;
   /** Data rate of the last request, and remaining quota per data rate. */
   readonly dataRate: number;
   readonly ratesLeft: readonly number[];
 };
 
-const AS_BOOTED = { isAsking: false, allowance: null, dataRate: FIRST_SETTINGS.dataRate, ratesLeft: [] } as const;
+const BOOT_STATE = { isAsking: false, allowance: null, dataRate: DEFAULT_LINK_SETTINGS.dataRate, ratesLeft: [] } as const;
 
 /** Join state at first boot, with or without a session. */
-export function joiningAtFirst(isJoined: boolean): PlainData {
-  return { isJoined, requests: 0, ...AS_BOOTED };
+export function initialJoinState(isJoined: boolean): PlainData {
+  return { isJoined, requests: 0, ...BOOT_STATE };
 }
 
 /** Join state after losing the session: only the request count (DevNonce) remains. */
 export function withoutSession(state: PlainData): PlainData {
   const { requests } = state as JoiningState;
-  return { isJoined: false, requests, ...AS_BOOTED };
+  return { isJoined: false, requests, ...BOOT_STATE };
 }
 
-export class Joining {
+export class JoinProcedure {
   readonly #host: LorawanHost;
   readonly #device: number;
   readonly #stack: DeviceStackName;
   #isJoined: boolean;
   #requests: number;
   #isAsking: boolean;
-  #allowance: JoinAllowance | null;
+  #allowance: JoinBudget | null;
   #dataRate: number;
   #ratesLeft: readonly number[];
 
@@ -78,37 +78,37 @@ export class Joining {
     const { firstWithinUs } = deviceStacks[this.#stack];
     this.#host.setServer?.(undefined);
     this.#host.note("joining");
-    this.#allowance = allowanceFrom(this.#host.clockUs());
+    this.#allowance = createJoinBudget(this.#host.clockUs());
     this.#isAsking = firstWithinUs > 0;
     if (this.#isAsking) this.#host.setTimer(UPLINK_TIMER, Math.floor(firstWithinUs * this.#host.random()));
-    else this.ask();
+    else this.requestJoin();
   }
 
   /** Sends a Join-Request unless one is pending or the budget is spent. */
-  ask(): void {
+  requestJoin(): void {
     if (this.#isAsking || this.#allowance === null) return;
     this.#chooseRate();
-    const left = spend(this.#allowance, this.#requestUs, this.#host.clockUs());
+    const left = spendJoinBudget(this.#allowance, this.#requestAirtimeUs, this.#host.clockUs());
     if (left === undefined) return;
     this.#allowance = left;
     this.#isAsking = true;
-    this.#host.broadcast(encodeRequest(this.#device, this.#requests++), TOKEN);
+    this.#host.broadcast(encodeJoinRequest(this.#device, this.#requests++), TOKEN);
   }
 
   /** Schedules the retry after a request's receive windows. */
-  transmitted(): void {
+  onTransmitted(): void {
     const { againAfterUs } = deviceStacks[this.#stack];
-    const againUs = againAfterUs(this.#host.random(), this.#requestUs, this.#upUs);
-    this.#host.setTimer(UPLINK_TIMER, SECOND_WINDOW_US + againUs);
+    const againUs = againAfterUs(this.#host.random(), this.#requestAirtimeUs, this.#upUs);
+    this.#host.setTimer(UPLINK_TIMER, JOIN_ACCEPT_DELAY2_US + againUs);
   }
 
   /** No Join-Accept arrived. */
   onTimer(): void {
     this.#isAsking = false;
-    this.ask();
+    this.requestJoin();
   }
 
-  accepted(): void {
+  onAccepted(): void {
     this.#host.cancelTimer(UPLINK_TIMER);
     this.#host.note("joined");
     this.#isJoined = true;
@@ -126,8 +126,8 @@ export class Joining {
     } satisfies JoiningState;
   }
 
-  get #requestUs(): number {
-    return this.#host.airtimeUs?.(REQUEST_BYTES) ?? 0;
+  get #requestAirtimeUs(): number {
+    return this.#host.airtimeUs?.(JOIN_REQUEST_BYTES) ?? 0;
   }
 
   get #upUs(): number {
@@ -137,9 +137,9 @@ export class Joining {
   #chooseRate(): void {
     const { lorawan } = this.#host;
     const shares = lorawan?.dataRates.joinShares;
-    this.#dataRate = FIRST_SETTINGS.dataRate;
+    this.#dataRate = DEFAULT_LINK_SETTINGS.dataRate;
     if (shares !== undefined && this.#upUs < deviceStacks[this.#stack].variesRateUs)
-      ({ dataRate: this.#dataRate, left: this.#ratesLeft } = takeRate(shares, this.#ratesLeft, this.#host.random()));
-    lorawan?.set(this.#dataRate, FIRST_SETTINGS.power, true);
+      ({ dataRate: this.#dataRate, left: this.#ratesLeft } = drawDataRate(shares, this.#ratesLeft, this.#host.random()));
+    lorawan?.set(this.#dataRate, DEFAULT_LINK_SETTINGS.power, true);
   }
 }

@@ -13,29 +13,29 @@ export type LinkSettings = {
 };
 
 /** Settings after joining (LoRaMac-node v4.7, RegionEU868.h: DEFAULT_DATARATE and DEFAULT_TX_POWER). */
-export const FIRST_SETTINGS: LinkSettings = { dataRate: 0, power: 0, transmissions: 1 };
+export const DEFAULT_LINK_SETTINGS: LinkSettings = { dataRate: 0, power: 0, transmissions: 1 };
 
 const LINK_ADR = 0x03;
 const REQUEST_BYTES = 5;
 /** Channel mask, data rate and power are all accepted. */
-export const ACCEPTED = Uint8Array.of(LINK_ADR, 0x07);
+export const LINK_ADR_ANS_OK = Uint8Array.of(LINK_ADR, 0x07);
 /** The first eight channels. */
-const CHANNELS = 0xff;
+const CHANNEL_MASK = 0xff;
 
-export function requestFor({ dataRate, power, transmissions }: LinkSettings): Uint8Array {
-  return Uint8Array.of(LINK_ADR, (dataRate << 4) | power, CHANNELS, 0, transmissions);
+export function encodeLinkAdrReq({ dataRate, power, transmissions }: LinkSettings): Uint8Array {
+  return Uint8Array.of(LINK_ADR, (dataRate << 4) | power, CHANNEL_MASK, 0, transmissions);
 }
 
 /** Decodes a LinkADRReq; `undefined` for anything else. */
-export function requestIn(options: Uint8Array | undefined): LinkSettings | undefined {
+export function decodeLinkAdrReq(options: Uint8Array | undefined): LinkSettings | undefined {
   if (options?.length !== REQUEST_BYTES || options[0] !== LINK_ADR) return undefined;
   return { dataRate: options[1] >> 4, power: options[1] & 0x0f, transmissions: Math.max(1, options[4] & 0x0f) };
 }
 
-export function isAccepted(options: Uint8Array | undefined): boolean {
-  return options?.length === ACCEPTED.length && options[0] === LINK_ADR && options[1] === ACCEPTED[1];
+export function isLinkAdrAnsOk(options: Uint8Array | undefined): boolean {
+  return options?.length === LINK_ADR_ANS_OK.length && options[0] === LINK_ADR && options[1] === LINK_ADR_ANS_OK[1];
 }
 
-export function isSame(one: LinkSettings, other: LinkSettings): boolean {
+export function linkSettingsEqual(one: LinkSettings, other: LinkSettings): boolean {
   return one.dataRate === other.dataRate && one.power === other.power && one.transmissions === other.transmissions;
 }

@@ -4,28 +4,28 @@
  */
 import type { LorawanHost, LorawanRadio } from "../../../base/lorawan-radio.ts";
 import type { DataFrame } from "./frame.ts";
-import { ACCEPTED, FIRST_SETTINGS, type LinkSettings, requestIn } from "./link-settings.ts";
+import { LINK_ADR_ANS_OK, DEFAULT_LINK_SETTINGS, type LinkSettings, decodeLinkAdrReq } from "./link-settings.ts";
 
 /** Uplinks before setting ADRACKReq, and between back-off steps (REGION_COMMON_DEFAULT_ADR_ACK_…). */
-const PATIENCE = { limit: 64, delay: 32 } as const;
+const ADR_ACK = { limit: 64, delay: 32 } as const;
 
-export type LinkState = {
+export type DeviceAdrState = {
   readonly settings: LinkSettings;
   /** Uplinks since the last downlink (ADR_ACK_CNT). */
   readonly unanswered: number;
   readonly owesAnswer: boolean;
 };
 
-export class Link {
+export class DeviceAdr {
   /** `undefined` if ADR is off. */
   readonly #radio: LorawanRadio | undefined;
   #settings: LinkSettings;
   #unanswered: number;
   #owesAnswer: boolean;
 
-  constructor({ lorawan }: LorawanHost, saved?: LinkState) {
+  constructor({ lorawan }: LorawanHost, saved?: DeviceAdrState) {
     this.#radio = lorawan;
-    this.#settings = saved?.settings ?? FIRST_SETTINGS;
+    this.#settings = saved?.settings ?? DEFAULT_LINK_SETTINGS;
     this.#unanswered = saved?.unanswered ?? 0;
     this.#owesAnswer = saved?.owesAnswer ?? false;
   }
@@ -47,33 +47,33 @@ export class Link {
    * ADR fields of the next uplink.
    * @param hasRoom whether a LinkADRAns fits
    */
-  next(hasRoom: boolean): Pick<DataFrame, "isAdaptive" | "asksForAnswer" | "options"> {
+  nextUplinkFields(hasRoom: boolean): Pick<DataFrame, "isAdaptive" | "asksForAnswer" | "options"> {
     if (this.#radio === undefined) return {};
     this.#fallBack();
-    const asksForAnswer = this.#unanswered >= PATIENCE.limit || undefined;
+    const asksForAnswer = this.#unanswered >= ADR_ACK.limit || undefined;
     this.#unanswered++;
     if (!this.#owesAnswer || !hasRoom) return { isAdaptive: true, asksForAnswer };
     this.#owesAnswer = false;
-    return { isAdaptive: true, asksForAnswer, options: ACCEPTED };
+    return { isAdaptive: true, asksForAnswer, options: LINK_ADR_ANS_OK };
   }
 
-  heard({ options }: DataFrame): void {
+  onDownlink({ options }: DataFrame): void {
     this.#unanswered = 0;
-    const asked = requestIn(options);
-    if (asked === undefined || this.#radio === undefined) return;
+    const requested = decodeLinkAdrReq(options);
+    if (requested === undefined || this.#radio === undefined) return;
     this.#owesAnswer = true;
-    this.#apply(asked);
+    this.#apply(requested);
   }
 
-  snapshot(): LinkState {
+  snapshot(): DeviceAdrState {
     return { settings: this.#settings, unanswered: this.#unanswered, owesAnswer: this.#owesAnswer };
   }
 
   #fallBack(): void {
-    const beyond = this.#unanswered - PATIENCE.limit;
-    if (beyond < PATIENCE.delay || beyond % PATIENCE.delay !== 0) return;
+    const beyond = this.#unanswered - ADR_ACK.limit;
+    if (beyond < ADR_ACK.delay || beyond % ADR_ACK.delay !== 0) return;
     const { dataRate, transmissions } = this.#settings;
-    const isLater = beyond >= 2 * PATIENCE.delay;
+    const isLater = beyond >= 2 * ADR_ACK.delay;
     this.#apply({
       dataRate: isLater ? Math.max(0, dataRate - 1) : dataRate,
       power: 0,

@@ -1,29 +1,29 @@
 /** LoRaWAN protocol definition: end devices, gateways, and a network server with an MQTT broker behind it. */
 import type { Protocol } from "../../../host.ts";
-import { FORWARDING_FACTS, OVERFLOW_FACT } from "../../mesh/facts.ts";
+import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/facts.ts";
 import {
   defineProtocol,
   type ProtocolContext,
   ProtocolSettingError,
   type SignOfLife,
 } from "../../mesh/protocol-model.ts";
-import { paceOf, silenceUsOf } from "../../mesh/report-pace.ts";
-import { batchNotes, batchUs, everySampleSign } from "../batch.ts";
-import { NameNumbers } from "../name-numbers.ts";
+import { rateLimitSettings, defaultHeartbeatUs } from "../../mesh/report-pace.ts";
+import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
+import { NumericIds } from "../name-numbers.ts";
 import { BATCH_BYTES_MAX, encodeReadings, type Reading } from "../payload.ts";
 import { deadbandNotes, reportingWork } from "../report-rule.ts";
-import { usualReading, writtenAs } from "../written-as.ts";
-import { LorawanDeviceNode, storedOfDevice } from "./device-node.ts";
+import { typicalReading, resolvePayloadFormat } from "../written-as.ts";
+import { LorawanDeviceNode, persistentDeviceState } from "./device-node.ts";
 import { deviceStacks } from "./device-stacks.ts";
 import { decodeFrame, OVERHEAD_BYTES } from "./frame.ts";
-import { LorawanGatewayNode, storedOfGateway } from "./gateway-node.ts";
+import { LorawanGatewayNode, persistentGatewayState } from "./gateway-node.ts";
 import { decodeJoin } from "./join-frame.ts";
 import { DEVICE_ADDRESS_MAX, type LorawanNetwork } from "./network.ts";
 import { LORAWAN_PARAMETERS, type LorawanValues } from "./settings.ts";
 
 function build(values: LorawanValues, context: ProtocolContext): Protocol {
-  checkAudience(context);
-  const network = networkOf(values, context);
+  requireGatewaySink(context);
+  const network = buildNetworkConfig(values, context);
   return {
     sampleWork: reportingWork(values, context),
     drivesRadio: true,
@@ -33,14 +33,14 @@ function build(values: LorawanValues, context: ProtocolContext): Protocol {
     isSetUp: (frame) => decodeJoin(frame) !== undefined,
     messageBytes: OVERHEAD_BYTES + payloadBytes(values, context),
     create: (host) => (host.isGateway ? new LorawanGatewayNode(host, network) : new LorawanDeviceNode(host, network)),
-    storedOf: (state) => ("server" in (state as object) ? storedOfGateway(state) : storedOfDevice(state, network)),
+    storedOf: (state) => ("server" in (state as object) ? persistentGatewayState(state) : persistentDeviceState(state, network)),
     restore: (host, state) =>
       host.isGateway ? new LorawanGatewayNode(host, network, state) : new LorawanDeviceNode(host, network, state),
   };
 }
 
 /** @throws ProtocolSettingError unless a gateway exists and is the only subscriber */
-function checkAudience({ audience, gateways }: ProtocolContext): void {
+function requireGatewaySink({ audience, gateways }: ProtocolContext): void {
   if (audience !== "sink")
     throw new ProtocolSettingError(
       "LoRaWAN devices talk to gateways only, so readings reach no other node",
@@ -58,7 +58,7 @@ function checkAudience({ audience, gateways }: ProtocolContext): void {
 function payloadLimit(values: LorawanValues, context: ProtocolContext): number | undefined {
   const frameBytes = context.lorawanFrameBytes?.();
   if (frameBytes === undefined) return undefined;
-  const lengths = readingsLike(context).map((one) => encodeReadings([one], writtenAs(values, context)).length);
+  const lengths = representativeReadings(context).map((one) => encodeReadings([one], resolvePayloadFormat(values, context)).length);
   const [needed, most] = [Math.max(...lengths), frameBytes - OVERHEAD_BYTES];
   if (needed <= most) return most;
   const isText = context.texts !== undefined;
@@ -70,22 +70,22 @@ function payloadLimit(values: LorawanValues, context: ProtocolContext): number |
 }
 
 /** All texts, or one typical reading. */
-function readingsLike(context: ProtocolContext): readonly Reading[] {
-  const usual = usualReading(context);
-  return context.texts === undefined ? [usual] : context.texts.texts.map((_, value) => ({ ...usual, value }));
+function representativeReadings(context: ProtocolContext): readonly Reading[] {
+  const typical = typicalReading(context);
+  return context.texts === undefined ? [typical] : context.texts.texts.map((_, value) => ({ ...typical, value }));
 }
 
-function networkOf(values: LorawanValues, context: ProtocolContext): LorawanNetwork {
+function buildNetworkConfig(values: LorawanValues, context: ProtocolContext): LorawanNetwork {
   const { confirmed, transmissions, networkServer, joins, deviceStack, delta, queueMessages } = values;
   const payloadBytes = payloadLimit(values, context);
   return {
-    addresses: new NameNumbers(DEVICE_ADDRESS_MAX),
+    addresses: new NumericIds(DEVICE_ADDRESS_MAX),
     reporter: {
-      format: writtenAs(values, context),
+      format: resolvePayloadFormat(values, context),
       delta,
       batchUs: batchUs(values),
-      silenceUs: silenceUsOf(context),
-      pace: paceOf(context, delta === undefined ? "samples" : "changes"),
+      silenceUs: defaultHeartbeatUs(context),
+      pace: rateLimitSettings(context, delta === undefined ? "samples" : "changes"),
       payloadBytes,
     },
     uplinks: { isConfirmed: confirmed, transmissions, payloadBytes, queueMessages },
@@ -97,11 +97,11 @@ function networkOf(values: LorawanValues, context: ProtocolContext): LorawanNetw
 
 /** Payload size of one typical reading. */
 function payloadBytes(values: LorawanValues, context: ProtocolContext): number {
-  return encodeReadings([usualReading(context)], writtenAs(values, context)).length;
+  return encodeReadings([typicalReading(context)], resolvePayloadFormat(values, context)).length;
 }
 
 /** By the setting `joins`. */
-const JOINS = {
+const JOIN_NOTES = {
   again: "Devices joined the network before the run, and join again after they were without power.",
   true: "Devices join the network whenever they boot.",
   false: "Devices never have to join the network.",
@@ -109,27 +109,27 @@ const JOINS = {
 
 function notes(values: LorawanValues, context: ProtocolContext): string[] {
   const payload = payloadBytes(values, context);
-  const said = [
+  const lines = [
     `A report is a frame of ${OVERHEAD_BYTES + payload} bytes, ${payload} of them payload, to all gateways in reach. The network server forwards it to an MQTT broker, which delivers it to the subscribers.`,
   ];
   const bytes = Math.min(BATCH_BYTES_MAX, payloadLimit(values, context) ?? BATCH_BYTES_MAX);
-  said.push(...deadbandNotes(values.delta, context), ...batchNotes(values.batch, context, { bytes }));
-  if (values.confirmed) said.push("The network server acknowledges each message with a frame of 12 bytes.");
-  said.push(JOINS[`${values.joins ?? "again"}`]);
-  if (values.joins !== false) said.push(`They ask to join as ${deviceStacks[values.deviceStack].summary}.`);
-  said.push("Encryption is a part of LoRaWAN, regardless of the security setting.");
-  return said;
+  lines.push(...deadbandNotes(values.delta, context), ...batchNotes(values.batch, context, { bytes }));
+  if (values.confirmed) lines.push("The network server acknowledges each message with a frame of 12 bytes.");
+  lines.push(JOIN_NOTES[`${values.joins ?? "again"}`]);
+  if (values.joins !== false) lines.push(`They ask to join as ${deviceStacks[values.deviceStack].summary}.`);
+  lines.push("Encryption is a part of LoRaWAN, regardless of the security setting.");
+  return lines;
 }
 
 function signsOfLife({ delta, batch }: LorawanValues, context: ProtocolContext): SignOfLife[] {
-  const everyUs = silenceUsOf(context);
+  const everyUs = defaultHeartbeatUs(context);
   return [
-    ...(delta === undefined ? [everySampleSign(batch)] : []),
+    ...(delta === undefined ? [everySampleHeartbeat(batch)] : []),
     ...(everyUs === undefined ? [] : [{ everyUs, carriedBy: "messages" } as const]),
   ];
 }
 
-const { duplicate, malformed } = FORWARDING_FACTS;
+const { duplicate, malformed } = FORWARDING_COUNTERS;
 
 export const lorawan = defineProtocol({
   summary: "LoRaWAN class A: devices send to gateways, and readings reach an MQTT broker behind the network server.",
@@ -142,7 +142,7 @@ export const lorawan = defineProtocol({
   facts: {
     duplicate,
     malformed,
-    ...OVERFLOW_FACT,
+    ...OVERFLOW_COUNTER,
     repeated: "a device sent a message again",
     joining: "a device began to ask whether it may join the network",
     joined: "a device joined the network",

@@ -7,14 +7,14 @@ import type { MqttValues } from "../mqtt/settings.ts";
 import { lorawan } from "./lorawan.ts";
 import { LORAWAN_PARAMETERS, type LorawanValues } from "./settings.ts";
 
-const ABOUT =
+const LORAWAN_NOTE =
   "On LoRa, MQTT begins behind the network server of LoRaWAN: nodes send bare values without TCP, and the server publishes them. Of MQTT's settings, qos: 1 stands for confirmed messages; topic, payload (but for code), keepAlive and what else concerns a client's connection change nothing on the air.";
 
 /**
  * Wraps an MQTT variant so that it runs as LoRaWAN on LoRa.
  * @param deltaOf returns its deadband, if any
  */
-export function alsoOnLora<G extends Parameters>(
+export function withLorawanFallback<G extends Parameters>(
   model: ProtocolModel<G>,
   deltaOf: (values: Values<G>) => number | undefined,
 ): ProtocolModel<G> {
@@ -24,7 +24,7 @@ export function alsoOnLora<G extends Parameters>(
     build: (values, context) =>
       isLora(context) ? lorawan.build(settingsOf(values), context) : model.build(values, context),
     notes: (values, context) =>
-      isLora(context) ? [ABOUT, ...lorawan.notes(settingsOf(values), context)] : model.notes(values, context),
+      isLora(context) ? [LORAWAN_NOTE, ...lorawan.notes(settingsOf(values), context)] : model.notes(values, context),
     signsOfLife: (values, context) =>
       isLora(context) ? lorawan.signsOfLife(settingsOf(values), context) : model.signsOfLife(values, context),
     facts: { ...lorawan.facts, ...model.facts },
@@ -37,7 +37,7 @@ function isLora({ symbolUs }: ProtocolContext): boolean {
 
 /** @throws ProtocolSettingError for `will` or `only`, which LoRaWAN cannot support */
 function lorawanSettings(
-  { qos, will, batch, unit, decimals, payload: asked, only }: MqttValues & { readonly only?: "urgent" | undefined },
+  { qos, will, batch, unit, decimals, payload: requested, only }: MqttValues & { readonly only?: "urgent" | undefined },
   delta: number | undefined,
 ): LorawanValues {
   if (only !== undefined)
@@ -53,7 +53,7 @@ function lorawanSettings(
       "write will: off",
     );
   // Batched readings need timestamps.
-  const payload = asked === "code" ? asked : batch === "off" ? "float" : "binary";
+  const payload = requested === "code" ? requested : batch === "off" ? "float" : "binary";
   const { networkServer, deviceStack, queueMessages } = LORAWAN_PARAMETERS;
   return {
     confirmed: qos === 1,

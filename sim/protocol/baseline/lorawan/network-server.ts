@@ -6,12 +6,12 @@ import { isSameBytes } from "../../../base/bytes.ts";
 import type { LorawanHost, LorawanRadio } from "../../../base/lorawan-radio.ts";
 import type { Address, PlainData } from "../../../host.ts";
 import { decodeReadings } from "../payload.ts";
-import { stampFor } from "../stamp-for.ts";
-import { COUNTERS, type DataFrame, decodeFrame, encodeFrame } from "./frame.ts";
-import { decodeJoin, encodeAccept } from "./join-frame.ts";
-import { FIRST_SETTINGS, isAccepted, isSame as isSameSetting, type LinkSettings, requestFor } from "./link-settings.ts";
+import { recoverTimestamp } from "../stamp-for.ts";
+import { FCNT_MODULUS, type DataFrame, decodeFrame, encodeFrame } from "./frame.ts";
+import { decodeJoin, encodeJoinAccept } from "./join-frame.ts";
+import { DEFAULT_LINK_SETTINGS, isLinkAdrAnsOk, linkSettingsEqual as isSameSetting, type LinkSettings, encodeLinkAdrReq } from "./link-settings.ts";
 import type { LorawanNetwork } from "./network.ts";
-import { type HeardMessage, HISTORY, type LinkRecord, networkServers } from "./network-servers.ts";
+import { type UplinkRecord, ADR_HISTORY_LENGTH, type LinkRecord, networkServers } from "./network-servers.ts";
 
 /** A frame as a gateway received it. */
 export type Reception = {
@@ -22,7 +22,7 @@ export type Reception = {
 };
 
 /** An uplink within its deduplication window. */
-type Pending = {
+type PendingUplink = {
   readonly best: Reception;
   /** The sender's link address; `null` if this gateway did not receive the frame. */
   readonly from: Address | null;
@@ -36,16 +36,16 @@ type DeviceRecord = {
   /** FCnt of the next downlink. */
   readonly downCounter: number;
   /** `null` if ADR is off. */
-  readonly link: ServedLink | null;
+  readonly link: ServerLinkState | null;
 };
 
-type ServedLink = LinkRecord & {
+type ServerLinkState = LinkRecord & {
   /** The settings requested by ADR. */
   readonly asked: LinkSettings;
 };
 
 type ServerState = {
-  readonly pending: readonly Pending[];
+  readonly pending: readonly PendingUplink[];
   readonly devices: readonly (readonly [number, DeviceRecord])[];
 };
 
@@ -55,14 +55,14 @@ export const SERVER_TIMER = 0;
 const DEDUPLICATION_US = 200_000;
 /** Every uplink is a single hop. */
 const HOPS = 1;
-const NOTHING = new Uint8Array(0);
+const EMPTY_PAYLOAD = new Uint8Array(0);
 const NEW_DEVICE: DeviceRecord = { counter: -1, newestMs: 0, downCounter: 0, link: null };
 
 export class NetworkServer {
   readonly #host: LorawanHost;
   readonly #radio: LorawanRadio | undefined;
   readonly #network: LorawanNetwork;
-  #pending: readonly Pending[];
+  #pending: readonly PendingUplink[];
   /** By address. */
   readonly #devices: Map<number, DeviceRecord>;
 
@@ -85,7 +85,7 @@ export class NetworkServer {
    * Records a reception by any gateway.
    * @param from the sender, if this gateway received it
    */
-  take(reception: Reception, from: Address | undefined): void {
+  onReception(reception: Reception, from: Address | undefined): void {
     const known = this.#pending.find(({ best }) => isSameBytes(best.bytes, reception.bytes));
     if (known === undefined) {
       const dueUs = this.#host.clockUs() + DEDUPLICATION_US;
@@ -104,7 +104,7 @@ export class NetworkServer {
     const due = this.#pending.filter(({ dueUs }) => dueUs <= nowUs);
     this.#pending = this.#pending.slice(due.length);
     if (this.#pending.length > 0) this.#host.setTimer(SERVER_TIMER, Math.max(1, this.#pending[0].dueUs - nowUs));
-    for (const one of due) this.#settle(one);
+    for (const one of due) this.#processUplink(one);
   }
 
   snapshot(): PlainData {
@@ -112,49 +112,49 @@ export class NetworkServer {
     return state;
   }
 
-  #settle({ best, from }: Pending): void {
+  #processUplink({ best, from }: PendingUplink): void {
     const join = decodeJoin(best.bytes);
     const frame = decodeFrame(best.bytes);
     const name = this.#network.addresses.nameOf((join ?? frame)!.device);
     if (name === undefined) return; // a device of another network
-    if (join !== undefined) this.#admit(join.device, best, from);
-    else this.#serve(name, frame!, best, from);
+    if (join !== undefined) this.#acceptJoin(join.device, best, from);
+    else this.#handleDataFrame(name, frame!, best, from);
   }
 
   /** Resets the device's frame counters and sends a Join-Accept. */
-  #admit(device: number, { gateway }: Reception, from: Address | null): void {
+  #acceptJoin(device: number, { gateway }: Reception, from: Address | null): void {
     this.#devices.set(device, { ...NEW_DEVICE, newestMs: this.#devices.get(device)?.newestMs ?? 0 });
-    if (from !== null && gateway === this.#host.name) this.#host.send(from, encodeAccept(device), 0);
+    if (from !== null && gateway === this.#host.name) this.#host.send(from, encodeJoinAccept(device), 0);
   }
 
-  #serve(name: string, frame: DataFrame, best: Reception, from: Address | null): void {
+  #handleDataFrame(name: string, frame: DataFrame, best: Reception, from: Address | null): void {
     const before = this.#devices.get(frame.device) ?? NEW_DEVICE;
     const isNew = before.counter < 0 || isLater(frame.counter, before.counter);
     const isBestHere = best.gateway === this.#host.name;
     if (from !== null && !(isNew && isBestHere)) this.#host.note("duplicate");
-    const link = frame.isAdaptive && isNew ? this.#adapt(before.link, frame, best) : before.link;
-    const wanted = link === null || isSameSetting(link.asked, link.current) ? undefined : link.asked;
-    const isAnswered = frame.isConfirmed || frame.asksForAnswer === true || wanted !== undefined;
+    const link = frame.isAdaptive && isNew ? this.#updateAdr(before.link, frame, best) : before.link;
+    const newSettings = link === null || isSameSetting(link.asked, link.current) ? undefined : link.asked;
+    const needsDownlink = frame.isConfirmed || frame.asksForAnswer === true || newSettings !== undefined;
     this.#devices.set(frame.device, {
       counter: isNew ? frame.counter : before.counter,
       newestMs: isNew ? this.#publish(name, frame, before.newestMs, isBestHere) : before.newestMs,
-      downCounter: (before.downCounter + (isAnswered ? 1 : 0)) % COUNTERS,
+      downCounter: (before.downCounter + (needsDownlink ? 1 : 0)) % FCNT_MODULUS,
       link,
     });
-    if (isAnswered && isBestHere && from !== null) this.#answer(frame, before.downCounter, wanted, from);
+    if (needsDownlink && isBestHere && from !== null) this.#sendDownlink(frame, before.downCounter, newSettings, from);
   }
 
-  #adapt(before: ServedLink | null, { counter, options }: DataFrame, best: Reception): ServedLink | null {
+  #updateAdr(before: ServerLinkState | null, { counter, options }: DataFrame, best: Reception): ServerLinkState | null {
     if (this.#radio === undefined) return null;
     const { signalToNoiseDb, dataRate } = best;
-    let current = before?.current ?? FIRST_SETTINGS;
-    if (before !== null && isAccepted(options)) current = before.asked;
+    let current = before?.current ?? DEFAULT_LINK_SETTINGS;
+    if (before !== null && isLinkAdrAnsOk(options)) current = before.asked;
     // ADR back-off restores full power before lowering the data rate.
     if (dataRate !== current.dataRate)
       current = { ...current, dataRate, power: dataRate < current.dataRate ? 0 : current.power };
     const isChanged = before === null || !isSameSetting(current, before.current);
-    const newest: HeardMessage = [counter, signalToNoiseDb];
-    const heard = [...(isChanged ? [] : before.heard), newest].slice(-HISTORY);
+    const newest: UplinkRecord = [counter, signalToNoiseDb];
+    const heard = [...(isChanged ? [] : before.heard), newest].slice(-ADR_HISTORY_LENGTH);
     const asked = networkServers[this.#network.server].choose({ current, heard }, this.#radio.dataRates);
     return { current, heard, asked };
   }
@@ -163,7 +163,7 @@ export class NetworkServer {
   #publish(name: string, { payload }: DataFrame, newestMs: number, isDoneHere: boolean): number {
     const { format } = this.#network.reporter;
     const readings = decodeReadings(payload, format, name, (origin, value) =>
-      stampFor(this.#host, origin, value, newestMs),
+      recoverTimestamp(this.#host, origin, value, newestMs),
     );
     if (readings === undefined) {
       if (isDoneHere) this.#host.note("malformed");
@@ -175,9 +175,9 @@ export class NetworkServer {
   }
 
   /** Sends an ACK or LinkADRReq for the device's next receive window. */
-  #answer({ device, isConfirmed }: DataFrame, counter: number, wanted: LinkSettings | undefined, to: Address): void {
-    const options = wanted && requestFor(wanted);
-    const frame = { direction: "down", isConfirmed: false, port: undefined, payload: NOTHING } as const;
+  #sendDownlink({ device, isConfirmed }: DataFrame, counter: number, newSettings: LinkSettings | undefined, to: Address): void {
+    const options = newSettings && encodeLinkAdrReq(newSettings);
+    const frame = { direction: "down", isConfirmed: false, port: undefined, payload: EMPTY_PAYLOAD } as const;
     this.#host.send(to, encodeFrame({ ...frame, device, counter, options, acknowledges: isConfirmed }), 0);
   }
 }
@@ -190,6 +190,6 @@ function isBetter(one: Reception, other: Reception): boolean {
 
 /** Serial number comparison of 16-bit frame counters. */
 function isLater(counter: number, than: number): boolean {
-  const ahead = (counter - than + COUNTERS) % COUNTERS;
-  return ahead > 0 && ahead < COUNTERS / 2;
+  const ahead = (counter - than + FCNT_MODULUS) % FCNT_MODULUS;
+  return ahead > 0 && ahead < FCNT_MODULUS / 2;
 }

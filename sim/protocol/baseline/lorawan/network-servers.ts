@@ -3,20 +3,20 @@
  * differently gets its own entry.
  */
 import type { DataRates } from "../../../base/lorawan-radio.ts";
-import { COUNTERS } from "./frame.ts";
+import { FCNT_MODULUS } from "./frame.ts";
 import type { LinkSettings } from "./link-settings.ts";
 
 /** An uplink's FCnt and best SNR. */
-export type HeardMessage = readonly [counter: number, signalToNoiseDb: number];
+export type UplinkRecord = readonly [counter: number, signalToNoiseDb: number];
 
 /** A server's view of one device's link. */
 export type LinkRecord = {
   readonly current: LinkSettings;
-  /** The last {@link HISTORY} uplinks with these settings, oldest first; never empty. */
-  readonly heard: readonly HeardMessage[];
+  /** The last {@link ADR_HISTORY_LENGTH} uplinks with these settings, oldest first; never empty. */
+  readonly heard: readonly UplinkRecord[];
 };
 
-interface ServerModel {
+interface AdrAlgorithm {
   readonly summary: string;
   readonly source: string;
   /** The device's next settings. */
@@ -24,9 +24,9 @@ interface ServerModel {
 }
 
 /** Uplinks that ADR considers (recentUplinkCount; required_history_count). */
-export const HISTORY = 20;
+export const ADR_HISTORY_LENGTH = 20;
 const POWER_STEP_DB = 2;
-const MOST_TRANSMISSIONS = 3;
+const NB_TRANS_MAX = 3;
 
 export const networkServers = {
   "the-things-stack": {
@@ -39,7 +39,7 @@ export const networkServers = {
     source: "chirpstack/chirpstack v4, src/adr/default.rs; config.rs: installation_margin",
     choose: chirpstack,
   },
-} as const satisfies { readonly [name: string]: ServerModel };
+} as const satisfies { readonly [name: string]: AdrAlgorithm };
 
 export type NetworkServerName = keyof typeof networkServers;
 
@@ -50,48 +50,48 @@ function marginDb({ current, heard }: LinkRecord, { thresholdsDb }: DataRates): 
 }
 
 /** Uplinks lost between the first and last received. */
-function missed(heard: readonly HeardMessage[]): number {
-  return spanOf(heard) - heard.length;
+function countLost(heard: readonly UplinkRecord[]): number {
+  return counterSpan(heard) - heard.length;
 }
 
-function spanOf(heard: readonly HeardMessage[]): number {
+function counterSpan(heard: readonly UplinkRecord[]): number {
   const [[first], [last]] = [heard[0], heard[heard.length - 1]];
-  return ((last - first + COUNTERS) % COUNTERS) + 1;
+  return ((last - first + FCNT_MODULUS) % FCNT_MODULUS) + 1;
 }
 
 /** Extra margin while the history is short. */
-const UNSURE_DB = 2.5;
+const SHORT_HISTORY_MARGIN_DB = 2.5;
 const RATE_STEP_DB = 2.5;
 
 function theThingsStack(link: LinkRecord, rates: DataRates): LinkSettings {
   const { current, heard } = link;
-  const isSure = heard.length >= HISTORY;
-  let spareDb = marginDb(link, rates) - 15 - (isSure ? 0 : UNSURE_DB);
+  const hasFullHistory = heard.length >= ADR_HISTORY_LENGTH;
+  let spareDb = marginDb(link, rates) - 15 - (hasFullHistory ? 0 : SHORT_HISTORY_MARGIN_DB);
   const steps = Math.max(0, Math.trunc(spareDb / RATE_STEP_DB));
   const dataRate = Math.min(rates.thresholdsDb.length - 1, current.dataRate + steps);
   spareDb -= (dataRate - current.dataRate) * RATE_STEP_DB;
   const before = dataRate > current.dataRate ? 0 : current.power;
   return {
     dataRate,
-    power: weakestWithin(before, spareDb, rates.weakestPower, isSure),
+    power: choosePower(before, spareDb, rates.weakestPower, hasFullHistory),
     transmissions: theThingsTransmissions(current.transmissions, heard),
   };
 }
 
 /** The lowest power that keeps the margin. With a short history, small increases are skipped. */
-function weakestWithin(before: number, spareDb: number, weakest: number, isSure: boolean): number {
+function choosePower(before: number, spareDb: number, weakest: number, hasFullHistory: boolean): number {
   let power = weakest;
   while (power > 0 && (power - before) * POWER_STEP_DB > spareDb) power--;
   const moreDb = (before - power) * POWER_STEP_DB;
-  return !isSure && moreDb > 0 && moreDb <= UNSURE_DB ? before : power;
+  return !hasFullHistory && moreDb > 0 && moreDb <= SHORT_HISTORY_MARGIN_DB ? before : power;
 }
 
-function theThingsTransmissions(before: number, heard: readonly HeardMessage[]): number {
-  if (heard.length < HISTORY / 2) return before;
-  const lost = missed(heard) / spanOf(heard);
+function theThingsTransmissions(before: number, heard: readonly UplinkRecord[]): number {
+  if (heard.length < ADR_HISTORY_LENGTH / 2) return before;
+  const lost = countLost(heard) / counterSpan(heard);
   if (lost < 0.05) return 1 + Math.trunc(before / 3);
   if (lost < 0.1) return before;
-  return lost < 0.3 ? 2 + Math.trunc(before / 2) : MOST_TRANSMISSIONS;
+  return lost < 0.3 ? 2 + Math.trunc(before / 2) : NB_TRANS_MAX;
 }
 
 /** By upper bound on the loss ratio: the next NbTrans after 1, 2 and 3. */
@@ -104,12 +104,12 @@ const CHIRPSTACK_TRANSMISSIONS = [
 
 function chirpstack(link: LinkRecord, rates: DataRates): LinkSettings {
   const { current, heard } = link;
-  const lost = heard.length < HISTORY ? 0 : missed(heard) / heard.length;
+  const lost = heard.length < ADR_HISTORY_LENGTH ? 0 : countLost(heard) / heard.length;
   const [, following] = CHIRPSTACK_TRANSMISSIONS.find(([below]) => lost < below)!;
-  const transmissions = following[Math.min(MOST_TRANSMISSIONS, current.transmissions) - 1];
+  const transmissions = following[Math.min(NB_TRANS_MAX, current.transmissions) - 1];
   const steps = Math.trunc((marginDb(link, rates) - 10) / 3);
   if (steps < 0) {
-    const power = heard.length < HISTORY ? current.power : Math.max(0, current.power + steps);
+    const power = heard.length < ADR_HISTORY_LENGTH ? current.power : Math.max(0, current.power + steps);
     return { ...current, power, transmissions };
   }
   const dataRate = Math.min(rates.thresholdsDb.length - 1, current.dataRate + steps);

@@ -1,5 +1,5 @@
 /** Configuration shared by all nodes of a LoRaWAN network. */
-import type { NameNumbers } from "../name-numbers.ts";
+import type { NumericIds } from "../name-numbers.ts";
 import type { SampleReporterSettings } from "../sample-reporter.ts";
 import type { DeviceStackName } from "./device-stacks.ts";
 import type { NetworkServerName } from "./network-servers.ts";
@@ -7,7 +7,7 @@ import type { UplinkSettings } from "./uplinks.ts";
 
 export interface LorawanNetwork {
   /** Device addresses by name. */
-  readonly addresses: NameNumbers;
+  readonly addresses: NumericIds;
   readonly reporter: SampleReporterSettings;
   readonly uplinks: UplinkSettings;
   readonly server: NetworkServerName;

@@ -4,9 +4,9 @@
  */
 import type { LorawanHost } from "../../../base/lorawan-radio.ts";
 import type { PlainData } from "../../../host.ts";
-import { COUNTERS, type DataFrame, encodeFrame } from "./frame.ts";
-import { Link, type LinkState } from "./link.ts";
-import { ACCEPTED } from "./link-settings.ts";
+import { FCNT_MODULUS, type DataFrame, encodeFrame } from "./frame.ts";
+import { DeviceAdr, type DeviceAdrState } from "./link.ts";
+import { LINK_ADR_ANS_OK } from "./link-settings.ts";
 
 export interface UplinkSettings {
   readonly isConfirmed: boolean;
@@ -22,11 +22,11 @@ export const UPLINK_TIMER = 0;
 
 const US_PER_S = 1_000_000;
 /** From the end of an uplink to RX2 (LoRaMac-node v4.7, RegionCommon.h). */
-const SECOND_WINDOW_US = 2 * US_PER_S;
+const RECEIVE_DELAY2_US = 2 * US_PER_S;
 /** An empty receive window: six symbols at SF12 (LoRaMac-node v4.7: MinRxSymbols). */
-const WINDOW_US = 196_608;
+const RX_WINDOW_US = 196_608;
 /** Longest ACK in RX2, at SF12 (Semtech AN1200.13). */
-const ANSWER_US = 1_155_072;
+const ACK_AIRTIME_US = 1_155_072;
 /** Wait of 1 to 3 s after RX2 before retransmitting a confirmed uplink (RETRANSMIT_TIMEOUT). */
 const RETRY = { leastUs: US_PER_S, spreadUs: 2 * US_PER_S } as const;
 /** FPort; applications may use 1 to 223. */
@@ -38,20 +38,20 @@ type UplinkState = {
   readonly sent: number;
   readonly counter: number;
   readonly token: number;
-  readonly link: LinkState;
+  readonly link: DeviceAdrState;
 };
 
 /** The state kept with a stored session: frame counter and ADR state. */
-export function countersOf(state: PlainData): PlainData {
+export function persistentUplinkState(state: PlainData): PlainData {
   const { counter, link } = state as UplinkState;
   return { waiting: [], current: null, sent: 0, counter, token: 0, link };
 }
 
-export class Uplinks {
+export class ClassAMac {
   readonly #host: LorawanHost;
   readonly #settings: UplinkSettings;
   readonly #device: number;
-  readonly #link: Link;
+  readonly #link: DeviceAdr;
   readonly #waiting: Uint8Array[];
   /** The frame being sent, until acknowledged or out of transmissions. */
   #current: Uint8Array | undefined;
@@ -66,7 +66,7 @@ export class Uplinks {
     this.#host = host;
     this.#settings = settings;
     this.#device = device;
-    this.#link = new Link(host, saved?.link);
+    this.#link = new DeviceAdr(host, saved?.link);
     this.#waiting = [...(saved?.waiting ?? [])];
     this.#current = saved?.current ?? undefined;
     this.#sent = saved?.sent ?? 0;
@@ -84,25 +84,25 @@ export class Uplinks {
    */
   start(dataRate?: number): void {
     this.#link.start(dataRate);
-    if (this.#current === undefined) this.#next();
+    if (this.#current === undefined) this.#sendNext();
     else this.#transmit();
   }
 
   publish(payload: Uint8Array): void {
     this.#waiting.push(payload);
-    if (this.#current === undefined) this.#next();
+    if (this.#current === undefined) this.#sendNext();
   }
 
   /** Waits out the receive windows. A frame that the radio refused counts as sent. */
-  transmitted(token: number): void {
+  onTransmitted(token: number): void {
     if (token !== this.#token) return;
     const { isConfirmed } = this.#settings;
-    const retryUs = Math.max(ANSWER_US, RETRY.leastUs + Math.floor(RETRY.spreadUs * this.#host.random()));
-    this.#host.setTimer(UPLINK_TIMER, SECOND_WINDOW_US + (isConfirmed ? retryUs : WINDOW_US));
+    const retryUs = Math.max(ACK_AIRTIME_US, RETRY.leastUs + Math.floor(RETRY.spreadUs * this.#host.random()));
+    this.#host.setTimer(UPLINK_TIMER, RECEIVE_DELAY2_US + (isConfirmed ? retryUs : RX_WINDOW_US));
   }
 
-  received(frame: DataFrame): void {
-    this.#link.heard(frame);
+  onDownlink(frame: DataFrame): void {
+    this.#link.onDownlink(frame);
     const { acknowledges } = frame;
     if (this.#current === undefined || (this.#settings.isConfirmed && !acknowledges)) return;
     this.#host.cancelTimer(UPLINK_TIMER);
@@ -134,15 +134,15 @@ export class Uplinks {
 
   #finish(): void {
     this.#current = undefined;
-    this.#next();
+    this.#sendNext();
   }
 
-  #next(): void {
+  #sendNext(): void {
     const payload = this.#waiting.shift();
     if (payload === undefined) return;
     const { isConfirmed, payloadBytes = Number.POSITIVE_INFINITY } = this.#settings;
     this.#current = encodeFrame({
-      ...this.#link.next(payload.length + ACCEPTED.length <= payloadBytes),
+      ...this.#link.nextUplinkFields(payload.length + LINK_ADR_ANS_OK.length <= payloadBytes),
       direction: "up",
       isConfirmed,
       device: this.#device,
@@ -151,7 +151,7 @@ export class Uplinks {
       port: PORT,
       payload,
     });
-    this.#counter = (this.#counter + 1) % COUNTERS;
+    this.#counter = (this.#counter + 1) % FCNT_MODULUS;
     this.#sent = 0;
     this.#transmit();
   }

@@ -3,12 +3,12 @@
  * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), examples/simple_repeater/MyMesh.cpp.
  */
 import type { Host, PlainData } from "../../../host.ts";
-import { Recurrence, randomGap } from "../recurrence.ts";
+import { PeriodicTimer, exponentialGap } from "../recurrence.ts";
 import { encodeAdvert, encodeText } from "./contents.ts";
-import { type Outgoing, PRIORITY } from "./outgoing.ts";
+import { type OutgoingPacket, PRIORITY } from "./outgoing.ts";
 import { TYPE } from "./packet.ts";
 
-export interface ChatterSettings {
+export interface BackgroundTrafficSettings {
   /** Intervals of flooded and zero-hop adverts, µs; `undefined` for none. */
   readonly advertUs: number | undefined;
   readonly localAdvertUs: number | undefined;
@@ -17,24 +17,24 @@ export interface ChatterSettings {
   readonly textBytes: number;
 }
 
-interface ChatterState {
+interface BackgroundTrafficState {
   readonly serial: number;
   readonly recurrences: readonly PlainData[];
 }
 
 const TIMERS = { advert: 4, localAdvert: 5, text: 6 } as const;
 
-export class Chatter {
+export class BackgroundTraffic {
   readonly #host: Host;
   readonly #number: number;
   readonly #textBytes: number;
-  readonly #recurrences: { readonly [name in keyof typeof TIMERS]: Recurrence | undefined };
+  readonly #recurrences: { readonly [name in keyof typeof TIMERS]: PeriodicTimer | undefined };
   #serial: number;
 
-  constructor(host: Host, number: number, settings: ChatterSettings, state?: PlainData) {
-    const saved = state as unknown as ChatterState | undefined;
+  constructor(host: Host, number: number, settings: BackgroundTrafficSettings, state?: PlainData) {
+    const saved = state as unknown as BackgroundTrafficState | undefined;
     const every = (timer: number, us: number | undefined, before: PlainData | undefined) =>
-      us === undefined ? undefined : new Recurrence(host, timer, () => us, before ?? undefined);
+      us === undefined ? undefined : new PeriodicTimer(host, timer, () => us, before ?? undefined);
     const [advert, localAdvert, text] = saved?.recurrences ?? [];
     this.#host = host;
     this.#number = number;
@@ -51,14 +51,14 @@ export class Chatter {
     const { advert, localAdvert, text } = this.#recurrences;
     advert?.start();
     localAdvert?.start();
-    text?.start(randomGap);
+    text?.start(exponentialGap);
   }
 
   /** Returns the packet due on this timer, if any. */
-  onTimer(timer: number): Outgoing | undefined {
+  onTimer(timer: number): OutgoingPacket | undefined {
     const { advert, localAdvert, text } = this.#recurrences;
     if (timer === TIMERS.text && text?.isDue() === true) {
-      text.restart(randomGap(this.#host.random()));
+      text.restart(exponentialGap(this.#host.random()));
       const payload = encodeText(this.#number, ++this.#serial, this.#textBytes);
       return { content: { type: TYPE.groupText, payload }, priority: PRIORITY.flood };
     }
@@ -79,7 +79,7 @@ export class Chatter {
     return { serial: this.#serial, recurrences };
   }
 
-  #advert(): Outgoing["content"] {
+  #advert(): OutgoingPacket["content"] {
     return { type: TYPE.advert, payload: encodeAdvert(this.#number, this.#host.name, ++this.#serial) };
   }
 }

@@ -3,7 +3,7 @@
  * secret; here its ID is stored in the padding.
  * Source: docs/payloads.md, src/Mesh.cpp and src/Utils.cpp.
  */
-import { hashOfName } from "../../../base/name-index.ts";
+import { hashName } from "../../../base/name-index.ts";
 import { type MeshCorePacket, TYPE } from "./packet.ts";
 
 export interface MeshCoreReading {
@@ -25,8 +25,8 @@ export interface PathReturn {
 }
 
 /** Direct header: destination hash, source hash, MAC. Channel header: channel hash, MAC. */
-const SEALED_BYTES = 4;
-const CHANNEL_BYTES = 3;
+const DIRECT_HEADER_BYTES = 4;
+const CHANNEL_HEADER_BYTES = 3;
 const BLOCK_BYTES = 16;
 /** Key, time and signature of an advert; flags, position and name follow. */
 const ADVERT_KEY_BYTES = 32 + 4 + 64;
@@ -41,12 +41,12 @@ const TEXT_FROM_AT = TEXT_AT + 8;
 /** Dummy type after a path without ACK; its four random bytes hold the sender's ID here. */
 const NO_EXTRA = 0xff;
 
-function padded(before: number, bytes: number): Uint8Array {
+function allocatePadded(before: number, bytes: number): Uint8Array {
   return new Uint8Array(before + Math.ceil(bytes / BLOCK_BYTES) * BLOCK_BYTES);
 }
 
 /** A node's one-byte hash in paths and headers: the first byte of its key, never 0 or 255. */
-export function hashOf(number: number): number {
+export function nodeHash(number: number): number {
   return 1 + (number % 254);
 }
 
@@ -58,9 +58,9 @@ export function encodeReading(
   { from, timeS, value, attempt, text }: MeshCoreReading,
   to: number | undefined,
 ): Uint8Array {
-  const start = to === undefined ? CHANNEL_BYTES : SEALED_BYTES;
-  const bytes = padded(start, text === undefined ? READING_BYTES : TEXT_AT + text.length);
-  if (to !== undefined) bytes.set([to, hashOf(from)]);
+  const start = to === undefined ? CHANNEL_HEADER_BYTES : DIRECT_HEADER_BYTES;
+  const bytes = allocatePadded(start, text === undefined ? READING_BYTES : TEXT_AT + text.length);
+  if (to !== undefined) bytes.set([to, nodeHash(from)]);
   const view = new DataView(bytes.buffer, start);
   view.setUint32(0, timeS, true);
   view.setUint8(4, attempt);
@@ -71,17 +71,17 @@ export function encodeReading(
 }
 
 /** Decodes a direct text; `undefined` for any other packet. */
-export function textIn({ type, payload }: MeshCorePacket): MeshCoreReading | undefined {
-  if (type !== TYPE.text || payload.length <= SEALED_BYTES + BLOCK_BYTES) return undefined;
-  const view = new DataView(payload.buffer, payload.byteOffset + SEALED_BYTES);
+export function decodeDirectText({ type, payload }: MeshCorePacket): MeshCoreReading | undefined {
+  if (type !== TYPE.text || payload.length <= DIRECT_HEADER_BYTES + BLOCK_BYTES) return undefined;
+  const view = new DataView(payload.buffer, payload.byteOffset + DIRECT_HEADER_BYTES);
   const from = view.getUint32(TEXT_FROM_AT, true);
-  const text = payload.subarray(SEALED_BYTES + TEXT_AT);
+  const text = payload.subarray(DIRECT_HEADER_BYTES + TEXT_AT);
   return { from, timeS: view.getUint32(0, true), value: 0, attempt: view.getUint8(4), text };
 }
 
 /** Decodes a reading; `undefined` for any other packet. */
-export function readingIn({ type, payload }: MeshCorePacket): MeshCoreReading | undefined {
-  const start = type === TYPE.groupData ? CHANNEL_BYTES : SEALED_BYTES;
+export function decodeReading({ type, payload }: MeshCorePacket): MeshCoreReading | undefined {
+  const start = type === TYPE.groupData ? CHANNEL_HEADER_BYTES : DIRECT_HEADER_BYTES;
   if ((type !== TYPE.groupData && type !== TYPE.text) || payload.length !== start + BLOCK_BYTES) return undefined;
   const view = new DataView(payload.buffer, payload.byteOffset + start);
   const value = view.getFloat32(7);
@@ -91,8 +91,8 @@ export function readingIn({ type, payload }: MeshCorePacket): MeshCoreReading | 
 }
 
 /** The four-byte ACK code derived from a message. */
-export function ackOf(identity: string): number {
-  return hashOfName(identity) >>> 0;
+export function ackCode(identity: string): number {
+  return hashName(identity) >>> 0;
 }
 
 export function encodeAck(ack: number): Uint8Array {
@@ -101,7 +101,7 @@ export function encodeAck(ack: number): Uint8Array {
   return bytes;
 }
 
-export function ackIn({ type, payload }: MeshCorePacket): number | undefined {
+export function decodeAck({ type, payload }: MeshCorePacket): number | undefined {
   if (type !== TYPE.ack || payload.length !== 4) return undefined;
   return new DataView(payload.buffer, payload.byteOffset).getUint32(0, true);
 }
@@ -111,22 +111,22 @@ export function ackIn({ type, payload }: MeshCorePacket): number | undefined {
  * @param to the destination's hash
  */
 export function encodePathReturn({ path, extra }: PathReturn, to: number): Uint8Array {
-  const bytes = padded(SEALED_BYTES, 1 + path.length + 5);
+  const bytes = allocatePadded(DIRECT_HEADER_BYTES, 1 + path.length + 5);
   bytes[0] = to;
-  bytes[SEALED_BYTES] = path.length;
-  bytes.set(path, SEALED_BYTES + 1);
-  const view = new DataView(bytes.buffer, SEALED_BYTES + 1 + path.length);
+  bytes[DIRECT_HEADER_BYTES] = path.length;
+  bytes.set(path, DIRECT_HEADER_BYTES + 1);
+  const view = new DataView(bytes.buffer, DIRECT_HEADER_BYTES + 1 + path.length);
   view.setUint8(0, "ack" in extra ? TYPE.ack : NO_EXTRA);
   view.setUint32(1, "ack" in extra ? extra.ack : extra.from, true);
   return bytes;
 }
 
-export function pathReturnIn({ type, payload }: MeshCorePacket): PathReturn | undefined {
-  const steps = payload[SEALED_BYTES];
-  const end = SEALED_BYTES + 1 + steps;
+export function decodePathReturn({ type, payload }: MeshCorePacket): PathReturn | undefined {
+  const steps = payload[DIRECT_HEADER_BYTES];
+  const end = DIRECT_HEADER_BYTES + 1 + steps;
   if (type !== TYPE.path || !(end + 5 <= payload.length)) return undefined;
   const number = new DataView(payload.buffer, payload.byteOffset).getUint32(end + 1, true);
-  const path = [...payload.subarray(SEALED_BYTES + 1, end)];
+  const path = [...payload.subarray(DIRECT_HEADER_BYTES + 1, end)];
   if (payload[end] === TYPE.ack) return { path, extra: { ack: number } };
   return payload[end] === NO_EXTRA && number > 0 ? { path, extra: { from: number } } : undefined;
 }
@@ -149,8 +149,8 @@ export function encodeAdvert(from: number, name: string, serial: number): Uint8A
  * @param serial makes the packet unique, in place of a timestamp
  */
 export function encodeText(from: number, serial: number, textBytes: number): Uint8Array {
-  const bytes = padded(CHANNEL_BYTES, 5 + textBytes);
-  const view = new DataView(bytes.buffer, CHANNEL_BYTES);
+  const bytes = allocatePadded(CHANNEL_HEADER_BYTES, 5 + textBytes);
+  const view = new DataView(bytes.buffer, CHANNEL_HEADER_BYTES);
   view.setUint32(0, from, true);
   view.setUint32(4, serial, true);
   return bytes;

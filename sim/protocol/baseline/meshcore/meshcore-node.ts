@@ -6,17 +6,17 @@
 import { MS_PER_S, US_PER_S } from "../../../base/units.ts";
 import type { Host, PlainData, SampleBlock, SendOutcome } from "../../../host.ts";
 import type { Comparison } from "../../mesh/comparing.ts";
-import { FrameNode } from "../../mesh/frame-node.ts";
+import { BaseNode } from "../../mesh/frame-node.ts";
 import { SeenCache } from "../../mesh/seen-cache.ts";
-import { type Correspondence, Messages } from "../direct-messages.ts";
-import { MeshReadings, REPORT_TIMER, type ReadingsState } from "../mesh-readings.ts";
-import type { Reporting } from "../report-settings.ts";
-import { Chatter, type ChatterSettings } from "./chatter.ts";
-import { hashOf } from "./contents.ts";
-import { Delivery, type DeliveryNetwork, pathsOf } from "./delivery.ts";
-import { readingsToGateway, textsTo } from "./exchanges.ts";
-import { type Outgoing, PRIORITY } from "./outgoing.ts";
-import { encodePacket, type MeshCorePacket, packetIn, type Route, TYPE, withPath } from "./packet.ts";
+import { type DirectMessageTraffic, DirectMessageSource } from "../direct-messages.ts";
+import { MeshReporter, REPORT_TIMER, type MeshReporterState } from "../mesh-readings.ts";
+import type { ReportingPolicy } from "../report-settings.ts";
+import { BackgroundTraffic, type BackgroundTrafficSettings } from "./chatter.ts";
+import { nodeHash } from "./contents.ts";
+import { Delivery, type DeliveryNetwork, persistentPaths } from "./delivery.ts";
+import { createReadingFlow, createTextFlow } from "./exchanges.ts";
+import { type OutgoingPacket, PRIORITY } from "./outgoing.ts";
+import { encodePacket, type MeshCorePacket, decodePacket, type Route, TYPE, withPath } from "./packet.ts";
 import { SEND_TIMER, SendQueue } from "./send-queue.ts";
 
 /** Configuration shared by all nodes. */
@@ -24,12 +24,12 @@ export interface MeshCoreNetwork extends DeliveryNetwork {
   readonly isRepeater: (name: string) => boolean;
   /** Maximum repeaters on a flood's path. */
   readonly floodMax: number;
-  readonly reporting: Reporting;
-  readonly chatter: ChatterSettings;
-  readonly correspondence: Correspondence | undefined;
+  readonly reporting: ReportingPolicy;
+  readonly chatter: BackgroundTrafficSettings;
+  readonly correspondence: DirectMessageTraffic | undefined;
 }
 
-type State = ReadingsState & {
+type State = MeshReporterState & {
   readonly number: number;
   readonly seen: readonly string[];
   readonly chatter: PlainData;
@@ -40,32 +40,32 @@ type State = ReadingsState & {
 };
 
 /** The state kept in flash, including paths (examples/companion_radio/DataStore.cpp, `saveContacts`). */
-export function storedOf(state: PlainData): PlainData {
+export function persistentState(state: PlainData): PlainData {
   const { number, lastStampS, usedStampS = 0, delivery } = state as State;
-  return { number, usedStampS: Math.max(lastStampS, usedStampS), delivery: pathsOf(delivery) };
+  return { number, usedStampS: Math.max(lastStampS, usedStampS), delivery: persistentPaths(delivery) };
 }
 
 const MESSAGE_TIMER = 7;
 /** `flood_max_advert` */
 const ADVERT_HOPS_MAX = 8;
 /** Repeaters wait up to five times this fraction of the airtime (`tx_delay_factor`, `direct_tx_delay_factor`). */
-const RELAY_SHARE = { flood: 0.5, direct: 0.3 } as const;
+const TX_DELAY_FACTOR = { flood: 0.5, direct: 0.3 } as const;
 const RELAY_TIMES = 5;
 /** Used without an airtime model, as on point-to-point links: 30 bytes at the default SF8, 62.5 kHz. */
-const USUAL_AIRTIME_US = 280_000;
+const FALLBACK_AIRTIME_US = 280_000;
 
-export class MeshCoreNode extends FrameNode {
+export class MeshCoreNode extends BaseNode {
   readonly #host: Host;
   readonly #network: MeshCoreNetwork;
   readonly #number: number;
   readonly #isRepeater: boolean;
   readonly #seen: SeenCache;
-  readonly #readings: MeshReadings;
-  readonly #chatter: Chatter;
+  readonly #readings: MeshReporter;
+  readonly #background: BackgroundTraffic;
   readonly #queue: SendQueue;
   readonly #delivery: Delivery;
   /** Source and delivery of direct texts, if the scenario has any. */
-  readonly #messages: Messages | undefined;
+  readonly #messages: DirectMessageSource | undefined;
   readonly #texts: Delivery | undefined;
 
   constructor(host: Host, network: MeshCoreNetwork, state?: PlainData) {
@@ -76,26 +76,26 @@ export class MeshCoreNode extends FrameNode {
     this.#number = network.numbers.numberFor(host.name, saved?.number);
     this.#isRepeater = host.isLeaf !== true && network.isRepeater(host.name);
     this.#seen = new SeenCache(network, saved?.seen);
-    this.#readings = new MeshReadings(host, network.reporting, saved);
-    this.#chatter = new Chatter(host, this.#number, network.chatter, saved?.chatter);
+    this.#readings = new MeshReporter(host, network.reporting, saved);
+    this.#background = new BackgroundTraffic(host, this.#number, network.chatter, saved?.chatter);
     this.#queue = new SendQueue(host, saved?.queue);
     const node = {
       number: this.#number,
-      send: (outgoing: Outgoing) => this.#send(outgoing),
+      send: (outgoing: OutgoingPacket) => this.#send(outgoing),
       airtimeUs: (bytes: number) => this.#airtimeUs(bytes),
     };
     const { numbers, correspondence } = network;
-    this.#delivery = new Delivery(host, network, readingsToGateway(host, numbers), node, saved?.delivery);
+    this.#delivery = new Delivery(host, network, createReadingFlow(host, numbers), node, saved?.delivery);
     if (correspondence !== undefined) {
       const { to, everyUs, bytes, writes } = correspondence;
-      if (writes(host.name)) this.#messages = new Messages(host, MESSAGE_TIMER, everyUs, bytes, saved?.messages);
-      this.#texts = new Delivery(host, network, textsTo(to, host, numbers, this.#messages), node, saved?.texts);
+      if (writes(host.name)) this.#messages = new DirectMessageSource(host, MESSAGE_TIMER, everyUs, bytes, saved?.messages);
+      this.#texts = new Delivery(host, network, createTextFlow(to, host, numbers, this.#messages), node, saved?.texts);
     }
   }
 
   override start(): void {
     this.#readings.start();
-    this.#chatter.start();
+    this.#background.start();
     this.#queue.start();
     this.#delivery.start();
     this.#messages?.start();
@@ -120,10 +120,10 @@ export class MeshCoreNode extends FrameNode {
   }
 
   override onFrame(frame: Uint8Array): void {
-    const packet = packetIn(frame);
+    const packet = decodePacket(frame);
     if (packet === undefined) this.#host.note("malformed");
-    else if (packet.route === "direct" && packet.path.length > 0) this.#passOn(packet);
-    else if (this.#isNew(packet) && !this.#take(packet) && packet.route === "flood") this.#repeat(packet);
+    else if (packet.route === "direct" && packet.path.length > 0) this.#forwardDirect(packet);
+    else if (this.#isNew(packet) && !this.#receive(packet) && packet.route === "flood") this.#forwardFlood(packet);
   }
 
   override onSendOutcome(_token: number, outcome: SendOutcome): void {
@@ -134,10 +134,10 @@ export class MeshCoreNode extends FrameNode {
     if (timer === SEND_TIMER) this.#queue.onTimer();
     else if (timer === this.#delivery.timer) this.#delivery.onTimer();
     else if (timer === this.#texts?.timer) this.#texts.onTimer();
-    else if (timer === MESSAGE_TIMER) this.#write();
+    else if (timer === MESSAGE_TIMER) this.#sendUserText();
     else if (timer === REPORT_TIMER) this.#readings.onTimer();
     else {
-      const due = this.#chatter.onTimer(timer);
+      const due = this.#background.onTimer(timer);
       if (due !== undefined) this.#send(due);
     }
   }
@@ -147,7 +147,7 @@ export class MeshCoreNode extends FrameNode {
       number: this.#number,
       seen: this.#seen.identities,
       ...this.#readings.snapshot(),
-      chatter: this.#chatter.snapshot(),
+      chatter: this.#background.snapshot(),
       queue: this.#queue.snapshot(),
       delivery: this.#delivery.snapshot(),
       ...(this.#messages && { messages: this.#messages.snapshot() }),
@@ -156,15 +156,15 @@ export class MeshCoreNode extends FrameNode {
   }
 
   /** Returns whether the packet was addressed to this node alone. */
-  #take(packet: MeshCorePacket): boolean {
-    return this.#delivery.take(packet) || this.#texts?.take(packet) === true;
+  #receive(packet: MeshCorePacket): boolean {
+    return this.#delivery.receive(packet) || this.#texts?.receive(packet) === true;
   }
 
-  #write(): void {
+  #sendUserText(): void {
     const text = this.#messages?.onTimer();
     if (text === undefined) return;
     const timeS = Math.floor(this.#host.clockUs() / US_PER_S);
-    this.#messages?.awaits(timeS);
+    this.#messages?.expectAck(timeS);
     this.#texts?.send({ from: this.#number, timeS, value: 0, attempt: 0, text });
   }
 
@@ -178,40 +178,40 @@ export class MeshCoreNode extends FrameNode {
     return true;
   }
 
-  #send({ content, path, priority, delayUs = 0 }: Outgoing): { readonly identity: string; readonly bytes: number } {
+  #send({ content, path, priority, delayUs = 0 }: OutgoingPacket): { readonly identity: string; readonly bytes: number } {
     const route: Route = path === undefined ? "flood" : "direct";
     const frame = encodePacket({ ...content, route, path: path ?? [] });
-    const { identity } = packetIn(frame)!;
+    const { identity } = decodePacket(frame)!;
     if (!this.#seen.has(identity)) this.#seen.add(identity);
     if (!this.#queue.add(frame, priority, delayUs, false)) this.#host.note("crowded-out");
     return { identity, bytes: frame.length };
   }
 
   /** The next repeater on a direct packet's path removes itself and forwards it. */
-  #passOn(packet: MeshCorePacket): void {
+  #forwardDirect(packet: MeshCorePacket): void {
     this.#delivery.overhear(packet);
     this.#texts?.overhear(packet);
-    if (!this.#isRepeater || packet.path[0] !== hashOf(this.#number) || !this.#isNew(packet)) return;
+    if (!this.#isRepeater || packet.path[0] !== nodeHash(this.#number) || !this.#isNew(packet)) return;
     this.#relay(withPath(packet, packet.path.slice(1)), "direct", PRIORITY.direct);
   }
 
   /** A repeater appends itself to a flood's path and forwards it. */
-  #repeat(packet: MeshCorePacket): void {
+  #forwardFlood(packet: MeshCorePacket): void {
     if (!this.#isRepeater) return;
     const { floodMax } = this.#network;
     const hopsMax = packet.type === TYPE.advert ? Math.min(ADVERT_HOPS_MAX, floodMax) : floodMax;
     const { path } = packet;
     if (path.length >= hopsMax) this.#host.note("ttl-expired");
-    else this.#relay(withPath(packet, [...path, hashOf(this.#number)]), "flood", path.length + 1);
+    else this.#relay(withPath(packet, [...path, nodeHash(this.#number)]), "flood", path.length + 1);
   }
 
   #relay(frame: Uint8Array, route: Route, priority: number): void {
-    const mostUs = RELAY_TIMES * RELAY_SHARE[route] * this.#airtimeUs(frame.length);
+    const mostUs = RELAY_TIMES * TX_DELAY_FACTOR[route] * this.#airtimeUs(frame.length);
     if (!this.#queue.add(frame, priority, Math.floor(this.#host.random() * mostUs), true))
       this.#host.note("crowded-out");
   }
 
   #airtimeUs(bytes: number): number {
-    return this.#host.airtimeUs?.(bytes) ?? USUAL_AIRTIME_US;
+    return this.#host.airtimeUs?.(bytes) ?? FALLBACK_AIRTIME_US;
   }
 }

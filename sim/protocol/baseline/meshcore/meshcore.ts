@@ -1,21 +1,21 @@
 /** MeshCore protocol definition and settings: a LoRa mesh in which only repeaters forward. */
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
-import { CROWDED_OUT_FACT, FORWARDING_FACTS } from "../../mesh/facts.ts";
-import { IdentityNumbers } from "../../mesh/identity-numbers.ts";
+import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
+import { MessageIdTable } from "../../mesh/identity-numbers.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { choiceOf, chosenNodes } from "../chosen-nodes.ts";
-import { correspondenceOf, MESSAGE_FACTS, MESSAGE_PARAMETERS } from "../direct-messages.ts";
-import { NameNumbers } from "../name-numbers.ts";
-import { repeatWarnings, reportCatalogue, reportingOf, reportNotes, reportSigns } from "../report-settings.ts";
+import { createRoleAssigner, nodeSelectionSetting } from "../chosen-nodes.ts";
+import { resolveDirectMessageTraffic, DIRECT_MESSAGE_COUNTERS, MESSAGE_PARAMETERS } from "../direct-messages.ts";
+import { NumericIds } from "../name-numbers.ts";
+import { reportIntervalWarnings, reportCatalogue, resolveReportingPolicy, reportNotes, reportHeartbeats } from "../report-settings.ts";
 import { encodeReading } from "./contents.ts";
-import { MeshCoreNode, storedOf } from "./meshcore-node.ts";
-import { frameBytes, PATH_MAX, packetIn } from "./packet.ts";
+import { MeshCoreNode, persistentState } from "./meshcore-node.ts";
+import { frameBytes, PATH_MAX, decodePacket } from "./packet.ts";
 
 const FIRMWARE = "meshcore-dev/MeshCore v1.17.1 (commit d929643)";
 const NODE_NUMBER_MAX = 4_294_967_294;
 
-function interval<const D extends string>(doc: string, usual: D, source: string) {
+function interval<const D extends string>(doc: string, defaultValue: D, source: string) {
   return {
     type: "one-of",
     doc,
@@ -23,7 +23,7 @@ function interval<const D extends string>(doc: string, usual: D, source: string)
       { type: "choice", doc: "Never.", options: ["off"] },
       { type: "quantity", dimension: "time", doc: "The time between two.", exclusiveMinimum: 0 },
     ],
-    default: usual,
+    default: defaultValue,
     source,
   } as const;
 }
@@ -44,7 +44,7 @@ const parameters = describe({
     options: ["gateway", "channel"],
     optional: true,
   },
-  repeaters: chosenNodes(
+  repeaters: nodeSelectionSetting(
     "Nodes that forward messages. All others do not.",
     "20 %",
     "own choice: the firmware leaves it to the installer, and advises few, at high sites",
@@ -114,35 +114,35 @@ function isForGateway({ to }: Settings, { audience, gateways }: ProtocolContext)
   return chosen === "gateway";
 }
 
-const given = (interval: "off" | number) => (interval === "off" ? undefined : interval);
+const unlessOff = (interval: "off" | number) => (interval === "off" ? undefined : interval);
 
 /** Rescales a fraction of all nodes to the nodes that are not leaves. */
-function repeatersIn({ repeaters }: Settings, { relays, nodes }: ProtocolContext): Settings["repeaters"] {
+function effectiveRepeaters({ repeaters }: Settings, { relays, nodes }: ProtocolContext): Settings["repeaters"] {
   if (typeof repeaters !== "number" || relays === undefined || nodes === undefined) return repeaters;
   return Math.min(1, (repeaters * nodes) / relays.size);
 }
 
 function build(settings: Settings, context: ProtocolContext): Protocol {
-  const reporting = reportingOf(settings.report, context);
-  const choose = choiceOf({ repeater: repeatersIn(settings, context) }, context.networkKey);
+  const reporting = resolveReportingPolicy(settings.report, context);
+  const choose = createRoleAssigner({ repeater: effectiveRepeaters(settings, context) }, context.networkKey);
   const isRepeater = (name: string) => choose(name) === "repeater";
-  const correspondence = correspondenceOf(settings.messages, context.networkKey);
+  const correspondence = resolveDirectMessageTraffic(settings.messages, context.networkKey);
   // Companions and sensors run different firmware: examples/companion_radio and examples/simple_sensor.
   const hasPhone = (name: string) =>
     settings.text !== "off" || correspondence?.writes(name) === true || correspondence?.to === name;
   const network = {
     correspondence,
-    numbers: new NameNumbers(NODE_NUMBER_MAX),
-    identities: new IdentityNumbers(),
+    numbers: new NumericIds(NODE_NUMBER_MAX),
+    identities: new MessageIdTable(),
     seenCache: settings.seenCache,
     isRepeater,
     isDirect: isForGateway(settings, context),
     floodMax: settings.floodMax,
     reporting,
     chatter: {
-      advertUs: given(settings.advert),
-      localAdvertUs: given(settings.localAdvert),
-      textUs: given(settings.text),
+      advertUs: unlessOff(settings.advert),
+      localAdvertUs: unlessOff(settings.localAdvert),
+      textUs: unlessOff(settings.text),
       textBytes: settings.textBytes,
     },
   };
@@ -159,9 +159,9 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
       detectsFrames: false,
     },
     hasIntegrityCode: true,
-    payloadBytesIn: (frame) => packetIn(frame)?.payload.length ?? 0,
+    payloadBytesIn: (frame) => decodePacket(frame)?.payload.length ?? 0,
     create: (host) => new MeshCoreNode(host, network),
-    storedOf,
+    storedOf: persistentState,
     restore: (host, state) => new MeshCoreNode(host, network, state),
   };
 }
@@ -187,7 +187,7 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
   ];
 }
 
-const { duplicate, forwarded, malformed } = FORWARDING_FACTS;
+const { duplicate, forwarded, malformed } = FORWARDING_COUNTERS;
 
 /** Repeater placement dominates the results, and random placement is unrealistic. */
 function repeaterWarnings(settings: Settings, context: ProtocolContext): string[] {
@@ -200,7 +200,7 @@ function repeaterWarnings(settings: Settings, context: ProtocolContext): string[
       `${leaves.join(", ")} ${leaves.length === 1 ? "is a leaf and repeats" : "are leaves and repeat"} nothing, whatever repeaters says: name repeaters in nodes.mains or nodes.relays too.`,
     ];
   }
-  const share = repeatersIn(settings, context) as number;
+  const share = effectiveRepeaters(settings, context) as number;
   if (share === 0 || share === 1) return [];
   const among = relays === undefined ? "the nodes" : "the nodes that relay";
   return [
@@ -210,7 +210,7 @@ function repeaterWarnings(settings: Settings, context: ProtocolContext): string[
 
 function warnings(settings: Settings, context: ProtocolContext): string[] {
   const { report } = settings;
-  const slow = report.kind === "clock" && report.interval !== undefined ? repeatWarnings(report.interval, context) : [];
+  const slow = report.kind === "clock" && report.interval !== undefined ? reportIntervalWarnings(report.interval, context) : [];
   return [...slow, ...repeaterWarnings(settings, context)];
 }
 
@@ -221,15 +221,15 @@ export const meshcore = defineProtocol({
   build,
   notes,
   warnings,
-  signsOfLife: ({ report }, context) => reportSigns(report, context),
+  signsOfLife: ({ report }, context) => reportHeartbeats(report, context),
   facts: {
     duplicate,
     forwarded,
     malformed,
-    "ttl-expired": FORWARDING_FACTS["ttl-expired"],
-    ...CROWDED_OUT_FACT,
+    "ttl-expired": FORWARDING_COUNTERS["ttl-expired"],
+    ...CROWDED_OUT_COUNTER,
     repeated: "a node sent a reading again, because it was not acknowledged in time",
-    ...MESSAGE_FACTS,
+    ...DIRECT_MESSAGE_COUNTERS,
     "given-up": "a reading, or a direct message, was sent as often as allowed, and never acknowledged",
   },
 });

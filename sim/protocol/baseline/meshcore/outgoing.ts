@@ -4,7 +4,7 @@ import type { MeshCorePacket } from "./packet.ts";
 /** Lower is more urgent. A relayed flood's priority is its hop count (src/Mesh.cpp, `sendFlood` and `sendDirect`). */
 export const PRIORITY = { direct: 0, flood: 1, path: 2, advert: 3 } as const;
 
-export interface Outgoing {
+export interface OutgoingPacket {
   readonly content: Pick<MeshCorePacket, "type" | "payload">;
   /** Repeaters to route through; empty for zero-hop; omitted to flood. */
   readonly path?: readonly number[] | undefined;
@@ -13,4 +13,4 @@ export interface Outgoing {
 }
 
 /** Sends a locally originated packet; returns its identity and length. */
-export type Send = (outgoing: Outgoing) => { readonly identity: string; readonly bytes: number };
+export type SendPacket = (outgoing: OutgoingPacket) => { readonly identity: string; readonly bytes: number };

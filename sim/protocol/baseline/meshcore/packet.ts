@@ -11,7 +11,7 @@
  * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), docs/packet_format.md, src/Packet.cpp and src/MeshCore.h.
  */
 import { EventError } from "../../mesh/event-error.ts";
-import { FrameMemo } from "../../mesh/frame-memo.ts";
+import { DecodeCache } from "../../mesh/frame-memo.ts";
 
 export const PAYLOAD_BYTES_MAX = 184;
 /** `MAX_PATH_SIZE`; the length has six bits. */
@@ -50,7 +50,7 @@ export function encodePacket({ route, type, path, payload }: Omit<MeshCorePacket
 }
 
 function decode(frame: Uint8Array): MeshCorePacket {
-  const route = frame.length < 2 ? undefined : routeOf(frame[0]);
+  const route = frame.length < 2 ? undefined : decodeRoute(frame[0]);
   if (route === undefined)
     throw new EventError("malformed", "The frame is neither a flood nor a direct packet of this version.");
   const pathBytes = frame[1];
@@ -62,22 +62,22 @@ function decode(frame: Uint8Array): MeshCorePacket {
   return { route, type, path: [...frame.subarray(2, 2 + pathBytes)], payload, identity };
 }
 
-function routeOf(header: number): Route | undefined {
+function decodeRoute(header: number): Route | undefined {
   if (header >> 6 !== 0) return undefined;
   return (header & 3) === ROUTES.flood ? "flood" : (header & 3) === ROUTES.direct ? "direct" : undefined;
 }
 
-const memo = new FrameMemo(decode, EventError);
+const memo = new DecodeCache(decode, EventError);
 
 /** Decodes a frame; `undefined` if malformed. Cached per frame, whose bytes must not change. */
-export function packetIn(frame: Uint8Array): MeshCorePacket | undefined {
-  return memo.messageIn(frame);
+export function decodePacket(frame: Uint8Array): MeshCorePacket | undefined {
+  return memo.tryDecode(frame);
 }
 
 /** Re-encodes a packet with another path. */
 export function withPath(packet: MeshCorePacket, path: readonly number[]): Uint8Array {
   const next = { ...packet, path };
   const frame = encodePacket(next);
-  memo.teach(frame, next);
+  memo.prime(frame, next);
   return frame;
 }

@@ -8,10 +8,10 @@ import type { Host, PlainData } from "../../../host.ts";
 const QUEUE_MAX = 32;
 export const SEND_TIMER = 1;
 /** On a busy channel, retry after one to three slots (src/Mesh.cpp, `getCADFailRetryDelay`). */
-const BUSY_US = 120_000;
-const BUSY_TIMES = 3;
+const CAD_RETRY_SLOT_US = 120_000;
+const CAD_RETRY_SLOTS_MAX = 3;
 
-type Scheduled = {
+type QueuedPacket = {
   readonly frame: Uint8Array;
   /** Lower is more urgent. */
   readonly priority: number;
@@ -20,70 +20,70 @@ type Scheduled = {
 };
 
 type QueueState = {
-  readonly packets: readonly Scheduled[];
-  readonly leaving: Scheduled | null;
+  readonly packets: readonly QueuedPacket[];
+  readonly leaving: QueuedPacket | null;
 };
 
 export class SendQueue {
   readonly #host: Host;
-  readonly #packets: Scheduled[];
+  readonly #packets: QueuedPacket[];
   /** The packet handed to the radio, until sent. */
-  #leaving: Scheduled | undefined;
+  #inFlight: QueuedPacket | undefined;
 
   constructor(host: Host, state?: PlainData) {
     const saved = state as QueueState | undefined;
     this.#host = host;
     this.#packets = [...(saved?.packets ?? [])];
-    this.#leaving = saved?.leaving ?? undefined;
+    this.#inFlight = saved?.leaving ?? undefined;
   }
 
   /** Restarts after a boot; the packet in the radio is lost. */
   start(): void {
-    this.#leaving = undefined;
-    this.#wait();
+    this.#inFlight = undefined;
+    this.#armTimer();
   }
 
   /** Returns false if the queue is full. */
   add(frame: Uint8Array, priority: number, delayUs: number, isRelayed: boolean): boolean {
     if (this.#packets.length >= QUEUE_MAX) return false;
     this.#packets.push({ frame, priority, dueUs: this.#host.clockUs() + delayUs, isRelayed });
-    this.#wait();
+    this.#armTimer();
     return true;
   }
 
   onTimer(): void {
-    if (this.#leaving !== undefined) return;
+    if (this.#inFlight !== undefined) return;
     const nowUs = this.#host.clockUs();
-    let next: Scheduled | undefined;
+    let next: QueuedPacket | undefined;
     for (const one of this.#packets)
       if (one.dueUs <= nowUs && (next === undefined || one.priority < next.priority)) next = one;
     if (next === undefined) {
-      this.#wait();
+      this.#armTimer();
       return;
     }
     if (this.#host.isChannelBusy?.() === true) {
-      this.#host.setTimer(SEND_TIMER, (1 + Math.floor(this.#host.random() * BUSY_TIMES)) * BUSY_US);
+      this.#host.setTimer(SEND_TIMER, (1 + Math.floor(this.#host.random() * CAD_RETRY_SLOTS_MAX)) * CAD_RETRY_SLOT_US);
       return;
     }
     this.#packets.splice(this.#packets.indexOf(next), 1);
-    this.#leaving = next;
+    this.#inFlight = next;
     this.#host.broadcast(next.frame, 0);
   }
 
   /** Called when the radio is free; returns whether the packet sent was relayed. */
   onSent(): boolean {
-    const isRelayed = this.#leaving?.isRelayed === true;
-    this.#leaving = undefined;
-    this.#wait();
+    const isRelayed = this.#inFlight?.isRelayed === true;
+    this.#inFlight = undefined;
+    this.#armTimer();
     return isRelayed;
   }
 
   snapshot(): PlainData {
-    return { packets: [...this.#packets], leaving: this.#leaving ?? null } satisfies QueueState;
+    return { packets: [...this.#packets], leaving: this.#inFlight ?? null } satisfies QueueState;
   }
 
-  #wait(): void {
-    if (this.#leaving !== undefined || this.#packets.length === 0) return;
+  #armTimer(): void {
+    if (this.#inFlight !== undefined || this.#packets.length === 0) return;
     let dueUs = Number.POSITIVE_INFINITY;
     for (const one of this.#packets) dueUs = Math.min(dueUs, one.dueUs);
     this.#host.setTimer(SEND_TIMER, Math.max(0, dueUs - this.#host.clockUs()));

@@ -1,7 +1,7 @@
 /** Meshtastic background traffic: node info, position, device metrics and users' texts. */
 import { describe, setting, type Values } from "../../../base/parameters.ts";
 import type { Host, PlainData } from "../../../host.ts";
-import { Recurrence, randomGap } from "../recurrence.ts";
+import { PeriodicTimer, exponentialGap } from "../recurrence.ts";
 import { PAYLOAD_BYTES_MAX, PORT } from "./packet.ts";
 import { PRIORITY } from "./transmit-queue.ts";
 
@@ -9,7 +9,7 @@ const FIRMWARE = "meshtastic/firmware v2.7.26 (commit 54e0d8d), src/mesh";
 
 function interval<const U extends { readonly default: string } | { readonly optional: true }>(
   what: string,
-  usual: U,
+  defaults: U,
   source: string,
 ) {
   return setting({
@@ -20,7 +20,7 @@ function interval<const U extends { readonly default: string } | { readonly opti
       { type: "quantity", dimension: "time", doc: "The time between two.", exclusiveMinimum: 0 },
     ],
     source,
-    ...usual,
+    ...defaults,
   });
 }
 
@@ -76,9 +76,9 @@ export const BACKGROUND_PARAMETERS = describe({
 export type BackgroundSettings = Values<typeof BACKGROUND_PARAMETERS>;
 
 /** Channel utilisation at which periodic packets are deferred (`isTxAllowedChannelUtil` in src/airtime.cpp). */
-export const BUSY = { polite: 0.25, most: 0.4 } as const;
+export const UTILISATION_LIMIT = { polite: 0.25, most: 0.4 } as const;
 /** Retry interval on a busy channel (`RUNONCE_INTERVAL` in src/modules/PositionModule.cpp). */
-const ASK_AGAIN_US = 5_000_000;
+const BUSY_RETRY_US = 5_000_000;
 
 export interface BackgroundPacket {
   readonly port: number;
@@ -88,75 +88,75 @@ export interface BackgroundPacket {
   readonly isRepeated: boolean;
 }
 
-interface Kind {
+interface TrafficKind {
   readonly name: "nodeInfo" | "position" | "deviceMetrics" | "text";
   readonly port: number;
   readonly timer: number;
   /** Channel utilisation at which it is deferred. */
-  readonly busy: number;
+  readonly utilisationLimit: number;
   /** Whether its interval grows with the number of online nodes, and is longer on routers. */
   readonly isScaled: boolean;
 }
 
-const KINDS: readonly Kind[] = [
-  { name: "nodeInfo", port: PORT.nodeInfo, timer: 4, busy: BUSY.most, isScaled: false },
-  { name: "position", port: PORT.position, timer: 5, busy: BUSY.polite, isScaled: true },
-  { name: "deviceMetrics", port: PORT.telemetry, timer: 6, busy: BUSY.polite, isScaled: true },
-  { name: "text", port: PORT.text, timer: 7, busy: Number.POSITIVE_INFINITY, isScaled: false },
+const TRAFFIC_KINDS: readonly TrafficKind[] = [
+  { name: "nodeInfo", port: PORT.nodeInfo, timer: 4, utilisationLimit: UTILISATION_LIMIT.most, isScaled: false },
+  { name: "position", port: PORT.position, timer: 5, utilisationLimit: UTILISATION_LIMIT.polite, isScaled: true },
+  { name: "deviceMetrics", port: PORT.telemetry, timer: 6, utilisationLimit: UTILISATION_LIMIT.polite, isScaled: true },
+  { name: "text", port: PORT.text, timer: 7, utilisationLimit: Number.POSITIVE_INFINITY, isScaled: false },
 ];
 
 /** A packet set to `once` is sent within this time after boot. */
 const ONCE_US = 3_600_000_000;
 
-export class Background {
+export class BackgroundTraffic {
   readonly #host: Host;
   readonly #settings: BackgroundSettings;
-  readonly #recurrences: readonly (Recurrence | undefined)[];
-  readonly #isOver: boolean[];
+  readonly #recurrences: readonly (PeriodicTimer | undefined)[];
+  readonly #isDone: boolean[];
 
   /** @param scaledUs applies this node's current congestion scaling to an interval */
   constructor(host: Host, settings: BackgroundSettings, scaledUs: (intervalUs: number) => number, state?: PlainData) {
     const saved = state as readonly (PlainData | undefined)[] | undefined;
     this.#host = host;
     this.#settings = settings;
-    this.#isOver = KINDS.map((_, i) => saved?.[i] === "over");
-    this.#recurrences = KINDS.map(({ name, timer, isScaled }, i) => {
+    this.#isDone = TRAFFIC_KINDS.map((_, i) => saved?.[i] === "over");
+    this.#recurrences = TRAFFIC_KINDS.map(({ name, timer, isScaled }, i) => {
       const every = settings[name];
       if (every === "off" || every === undefined) return undefined;
       const everyUs = every === "once" ? ONCE_US : every;
       const intervalUs = isScaled && every !== "once" ? () => scaledUs(everyUs) : () => everyUs;
       const before = saved?.[i];
-      return new Recurrence(host, timer, intervalUs, before === "over" || before === null ? undefined : before);
+      return new PeriodicTimer(host, timer, intervalUs, before === "over" || before === null ? undefined : before);
     });
   }
 
   start(): void {
     this.#recurrences.forEach((recurrence, i) => {
-      if (!this.#isOver[i]) recurrence?.start(KINDS[i].name === "text" ? randomGap : undefined);
+      if (!this.#isDone[i]) recurrence?.start(TRAFFIC_KINDS[i].name === "text" ? exponentialGap : undefined);
     });
   }
 
   /** Returns the packet due on this timer, if any and if the channel allows. */
   onTimer(timer: number): BackgroundPacket | undefined {
-    const i = KINDS.findIndex((kind) => kind.timer === timer);
+    const i = TRAFFIC_KINDS.findIndex((kind) => kind.timer === timer);
     const recurrence = this.#recurrences[i];
     if (recurrence?.isDue() !== true) return undefined;
-    const { name, port, busy } = KINDS[i];
+    const { name, port, utilisationLimit: busy } = TRAFFIC_KINDS[i];
     if ((this.#host.channelUtilisation?.() ?? 0) >= busy) {
       this.#host.note("put-off");
       // Node info waits for its next period, as in src/modules/NodeInfoModule.cpp.
       if (name === "nodeInfo" && this.#settings.nodeInfo !== "once") recurrence.restart();
-      else recurrence.retry(ASK_AGAIN_US);
+      else recurrence.retry(BUSY_RETRY_US);
       return undefined;
     }
     const isText = name === "text";
-    if (this.#settings[name] === "once") this.#isOver[i] = true;
-    else recurrence.restart(isText ? randomGap(this.#host.random()) : 1);
+    if (this.#settings[name] === "once") this.#isDone[i] = true;
+    else recurrence.restart(isText ? exponentialGap(this.#host.random()) : 1);
     const payload = new Uint8Array(this.#settings[`${name}Bytes`]);
     return { port, payload, priority: isText ? PRIORITY.high : PRIORITY.background, isRepeated: isText };
   }
 
   snapshot(): PlainData {
-    return this.#recurrences.map((recurrence, i) => (this.#isOver[i] ? "over" : (recurrence?.snapshot() ?? null)));
+    return this.#recurrences.map((recurrence, i) => (this.#isDone[i] ? "over" : (recurrence?.snapshot() ?? null)));
   }
 }

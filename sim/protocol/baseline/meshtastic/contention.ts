@@ -24,14 +24,14 @@ export function slotUs(symbolUs: number): number {
 }
 
 /** Window exponent for originated packets; grows with channel utilisation (0 to 1). */
-function windowByUse(use: number): number {
-  return WINDOW_MIN + Math.floor(use * (WINDOW_MAX - WINDOW_MIN));
+function windowForUtilisation(utilisation: number): number {
+  return WINDOW_MIN + Math.floor(utilisation * (WINDOW_MAX - WINDOW_MIN));
 }
 
 /** Window exponent for relayed packets; smaller at low SNR, so that distant nodes relay first. */
-function windowBySignal(signalToNoiseDb: number | undefined): number {
-  const heardDb = Math.min(SIGNAL_MAX_DB, Math.max(SIGNAL_MIN_DB, Math.trunc(signalToNoiseDb ?? UNKNOWN_SIGNAL_DB)));
-  const share = (heardDb - SIGNAL_MIN_DB) / (SIGNAL_MAX_DB - SIGNAL_MIN_DB);
+function windowForSnr(signalToNoiseDb: number | undefined): number {
+  const snrDb = Math.min(SIGNAL_MAX_DB, Math.max(SIGNAL_MIN_DB, Math.trunc(signalToNoiseDb ?? UNKNOWN_SIGNAL_DB)));
+  const share = (snrDb - SIGNAL_MIN_DB) / (SIGNAL_MAX_DB - SIGNAL_MIN_DB);
   return WINDOW_MIN + Math.floor(share * (WINDOW_MAX - WINDOW_MIN));
 }
 
@@ -39,23 +39,23 @@ function windowBySignal(signalToNoiseDb: number | undefined): number {
  * Back-off before an originated packet, in slots.
  * @param draw in [0, 1)
  */
-export function ownSlots(use: number, draw: number): number {
-  return Math.floor(draw * (1 << windowByUse(use)));
+export function originBackoffSlots(utilisation: number, draw: number): number {
+  return Math.floor(draw * (1 << windowForUtilisation(utilisation)));
 }
 
 /** Back-off before a relayed packet, in slots. Other roles wait out the routers' longest window. */
-export function relaySlots(signalToNoiseDb: number | undefined, isEarly: boolean, draw: number): number {
-  const window = windowBySignal(signalToNoiseDb);
+export function relayBackoffSlots(signalToNoiseDb: number | undefined, isEarly: boolean, draw: number): number {
+  const window = windowForSnr(signalToNoiseDb);
   return isEarly ? Math.floor(draw * 2 * window) : 2 * WINDOW_MAX + Math.floor(draw * (1 << window));
 }
 
 /** Slots after which all other nodes with this SNR have relayed. */
-export function lateSlots(signalToNoiseDb: number | undefined): number {
-  return 2 * WINDOW_MAX + (1 << windowBySignal(signalToNoiseDb));
+export function lateRelaySlots(signalToNoiseDb: number | undefined): number {
+  return 2 * WINDOW_MAX + (1 << windowForSnr(signalToNoiseDb));
 }
 
 /** Time to wait for an implicit ACK before retransmitting (`getRetransmissionMsec`). */
-export function repetitionUs(airtimeUs: number, slot: number, use: number): number {
-  const slots = (1 << windowByUse(use)) + 2 * WINDOW_MAX + (1 << Math.floor((WINDOW_MAX + WINDOW_MIN) / 2));
+export function retransmissionTimeoutUs(airtimeUs: number, slot: number, utilisation: number): number {
+  const slots = (1 << windowForUtilisation(utilisation)) + 2 * WINDOW_MAX + (1 << Math.floor((WINDOW_MAX + WINDOW_MIN) / 2));
   return 2 * airtimeUs + slots * slot + PROCESSING_US;
 }

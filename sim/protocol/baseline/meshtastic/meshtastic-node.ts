@@ -5,14 +5,14 @@
 
 import type { Address, Host, PlainData, SampleBlock, SendOutcome } from "../../../host.ts";
 import type { Comparison } from "../../mesh/comparing.ts";
-import { FrameNode } from "../../mesh/frame-node.ts";
-import { type Correspondence, Messages, noteArrival } from "../direct-messages.ts";
-import { MeshReadings, REPORT_TIMER, type ReadingsState } from "../mesh-readings.ts";
-import type { NameNumbers } from "../name-numbers.ts";
-import type { Reporting } from "../report-settings.ts";
-import { Background, type BackgroundSettings, BUSY } from "./background.ts";
-import { type IntervalSettings, paceOf } from "./intervals.ts";
-import { NAME_AGAIN_US, NAP_TIMER, Naps } from "./naps.ts";
+import { BaseNode } from "../../mesh/frame-node.ts";
+import { type DirectMessageTraffic, DirectMessageSource, countDirectMessageArrival } from "../direct-messages.ts";
+import { MeshReporter, REPORT_TIMER, type MeshReporterState } from "../mesh-readings.ts";
+import type { NumericIds } from "../name-numbers.ts";
+import type { ReportingPolicy } from "../report-settings.ts";
+import { BackgroundTraffic, type BackgroundSettings, UTILISATION_LIMIT } from "./background.ts";
+import { type IntervalSettings, effectiveIntervals } from "./intervals.ts";
+import { NODE_INFO_MIN_GAP_US, SLEEP_TIMER, SensorSleep } from "./naps.ts";
 import { congestionFactor, OnlineNodes } from "./online.ts";
 import { type Packet, PORT } from "./packet.ts";
 import type { Role } from "./roles.ts";
@@ -22,19 +22,19 @@ import { PRIORITY } from "./transmit-queue.ts";
 
 /** Configuration shared by all nodes. */
 export interface MeshtasticNetwork extends RoutingNetwork {
-  readonly numbers: NameNumbers;
+  readonly numbers: NumericIds;
   readonly nodeDatabase: number;
   readonly roleOf: (name: string) => Role;
   readonly symbolUs: number;
-  readonly reporting: Reporting;
+  readonly reporting: ReportingPolicy;
   readonly scaleIntervals: boolean;
   readonly repeatReadings: boolean;
   readonly powerSaving: boolean;
   readonly intervals: IntervalSettings;
-  readonly correspondence: Correspondence | undefined;
+  readonly correspondence: DirectMessageTraffic | undefined;
 }
 
-type State = ReadingsState &
+type State = MeshReporterState &
   RouterState & {
     readonly number: number;
     readonly online: PlainData;
@@ -44,7 +44,7 @@ type State = ReadingsState &
   };
 
 /** The state kept in flash, including the node database (src/mesh/NodeDB.cpp, `saveToDisk`). */
-export function storedOf(state: PlainData): PlainData {
+export function persistentState(state: PlainData): PlainData {
   const { number, lastStampS, usedStampS = 0, online } = state as State;
   return { number, usedStampS: Math.max(lastStampS, usedStampS), online };
 }
@@ -52,19 +52,19 @@ export function storedOf(state: PlainData): PlainData {
 const MESSAGE_TIMER = 9;
 const MS_PER_S = 1000;
 
-export class MeshtasticNode extends FrameNode {
+export class MeshtasticNode extends BaseNode {
   readonly #host: Host;
   readonly #network: MeshtasticNetwork;
   readonly #role: Role;
   readonly #number: number;
-  readonly #readings: MeshReadings;
+  readonly #readings: MeshReporter;
   readonly #router: Router;
   readonly #online: OnlineNodes;
-  readonly #background: Background | undefined;
+  readonly #background: BackgroundTraffic | undefined;
   /** Set only on sensors that sleep between readings. */
-  readonly #naps: Naps | undefined;
+  readonly #sleep: SensorSleep | undefined;
   /** Set only on nodes that send direct texts. */
-  readonly #messages: Messages | undefined;
+  readonly #messages: DirectMessageSource | undefined;
 
   constructor(host: Host, network: MeshtasticNetwork, state?: PlainData) {
     super();
@@ -75,26 +75,26 @@ export class MeshtasticNode extends FrameNode {
     this.#role = network.roleOf(host.name);
     this.#number = network.numbers.numberFor(host.name, saved?.number);
     this.#online = new OnlineNodes(network.nodeDatabase, saved?.online);
-    const { reading, ...pace } = paceOf(network.intervals, this.#role);
+    const { reading, ...intervals } = effectiveIntervals(network.intervals, this.#role);
     const silenceUs = typeof reading === "number" ? reading : reporting.silenceUs;
     const intervalUs = reporting.filter === undefined ? (us: number) => this.#scaledUs(us) : undefined;
-    this.#readings = new MeshReadings(host, { ...reporting, silenceUs }, saved, intervalUs);
+    this.#readings = new MeshReporter(host, { ...reporting, silenceUs }, saved, intervalUs);
     this.#router = new Router(
       { host, network, role: this.#role, number: this.#number },
-      (packet) => this.#hear(packet),
+      (packet) => this.#onPacket(packet),
       saved,
     );
-    if (this.#role.isSensor && network.powerSaving && !host.isGateway) this.#naps = new Naps(host, saved?.naps);
-    if (this.#role.speaks) {
+    if (this.#role.isSensor && network.powerSaving && !host.isGateway) this.#sleep = new SensorSleep(host, saved?.naps);
+    if (this.#role.originates) {
       const scaledUs = (intervalUs: number) => this.#scaledUs(intervalUs);
-      const said = { ...network.intervals.background, ...pace };
-      const settings = this.#naps === undefined ? said : withNameAtBoot(said);
-      this.#background = new Background(host, settings, scaledUs, saved?.background ?? undefined);
+      const configured = { ...network.intervals.background, ...intervals };
+      const settings = this.#sleep === undefined ? configured : withNodeInfoAtWake(configured);
+      this.#background = new BackgroundTraffic(host, settings, scaledUs, saved?.background ?? undefined);
     }
     const { correspondence } = network;
-    if (this.#role.speaks && correspondence?.writes(host.name) === true) {
+    if (this.#role.originates && correspondence?.writes(host.name) === true) {
       const { everyUs, bytes } = correspondence;
-      this.#messages = new Messages(host, MESSAGE_TIMER, everyUs, bytes, saved?.messages);
+      this.#messages = new DirectMessageSource(host, MESSAGE_TIMER, everyUs, bytes, saved?.messages);
     }
   }
 
@@ -102,12 +102,12 @@ export class MeshtasticNode extends FrameNode {
     this.#readings.start();
     this.#router.start();
     this.#background?.start();
-    this.#naps?.start();
+    this.#sleep?.start();
     this.#messages?.start();
   }
 
   override scanSamples(block: SampleBlock, from: number, to: number): number {
-    return this.#role.speaks ? this.#readings.choice.scan(block, from, to) : to;
+    return this.#role.originates ? this.#readings.choice.scan(block, from, to) : to;
   }
 
   compare(value: number, label: number): Comparison | undefined {
@@ -115,8 +115,8 @@ export class MeshtasticNode extends FrameNode {
   }
 
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
-    if (!this.#role.speaks || !this.#readings.choice.isDue(block, index)) return;
-    if (this.#isPutOff()) return;
+    if (!this.#role.originates || !this.#readings.choice.isDue(block, index)) return;
+    if (this.#deferIfBusy()) return;
     const timeS = this.#readings.report(block, index, takenAtUs);
     this.#wake();
     this.#host.published(block.firstOrdinal + index, timeS * MS_PER_S);
@@ -128,7 +128,7 @@ export class MeshtasticNode extends FrameNode {
   }
 
   override onFrame(frame: Uint8Array, from: Address): void {
-    if (this.#naps?.isAsleep === true) return;
+    if (this.#sleep?.isAsleep === true) return;
     this.#router.onFrame(frame, from);
   }
 
@@ -139,9 +139,9 @@ export class MeshtasticNode extends FrameNode {
   override onTimer(timer: number): void {
     if (this.#router.onTimer(timer)) return;
     if (timer === REPORT_TIMER) this.#readings.onTimer();
-    else if (timer === NAP_TIMER) this.#nap();
-    else if (timer === MESSAGE_TIMER) this.#write();
-    else if (this.#naps?.isAsleep !== true) {
+    else if (timer === SLEEP_TIMER) this.#onSleepTimer();
+    else if (timer === MESSAGE_TIMER) this.#sendUserText();
+    else if (this.#sleep?.isAsleep !== true) {
       const due = this.#background?.onTimer(timer);
       if (due !== undefined) this.#router.originate(due, due.priority, due.isRepeated);
     }
@@ -154,59 +154,59 @@ export class MeshtasticNode extends FrameNode {
       ...this.#readings.snapshot(),
       online: this.#online.snapshot(),
       background: this.#background?.snapshot() ?? null,
-      ...(this.#naps && { naps: this.#naps.snapshot() }),
+      ...(this.#sleep && { naps: this.#sleep.snapshot() }),
       ...(this.#messages && { messages: this.#messages.snapshot() }),
     } satisfies State;
   }
 
-  #nap(): void {
-    if (this.#naps?.onTimer(this.#router.isSending) === true) this.#router.clear();
+  #onSleepTimer(): void {
+    if (this.#sleep?.onTimer(this.#router.isSending) === true) this.#router.clear();
   }
 
   /** Sends a direct text if one is due, waking the node. */
-  #write(): void {
+  #sendUserText(): void {
     const text = this.#messages?.onTimer();
     if (text === undefined) return;
     this.#wake();
     const { numbers, correspondence } = this.#network;
-    this.#messages?.awaits(this.#router.sendTo(numbers.numberFor(correspondence!.to), text));
+    this.#messages?.expectAck(this.#router.sendTo(numbers.numberFor(correspondence!.to), text));
   }
 
   #wake(): void {
-    if (this.#naps?.wake() === true) this.#background?.start();
+    if (this.#sleep?.wake() === true) this.#background?.start();
   }
 
-  #hear({ from, to, port, payload, requestId, reading, hopStart, hopLimit }: Packet): void {
-    this.#online.heard(from, this.#host.clockUs());
-    if (to === this.#number && port === PORT.text) noteArrival(this.#host, payload);
-    else if (to === this.#number) this.#messages?.answered(requestId);
+  #onPacket({ from, to, port, payload, requestId, reading, hopStart, hopLimit }: Packet): void {
+    this.#online.markHeard(from, this.#host.clockUs());
+    if (to === this.#number && port === PORT.text) countDirectMessageArrival(this.#host, payload);
+    else if (to === this.#number) this.#messages?.onAck(requestId);
     if (reading === undefined) return;
-    const origin = this.#network.numbers.nameOf(from) ?? nodeIdOf(from);
+    const origin = this.#network.numbers.nameOf(from) ?? formatNodeId(from);
     this.#host.deliver(origin, reading.timeS * MS_PER_S, reading.value, Math.max(0, hopStart - hopLimit + 1));
   }
 
   /** Periodic readings defer to a busy channel; change reports do not. */
-  #isPutOff(): boolean {
+  #deferIfBusy(): boolean {
     if (this.#network.reporting.filter !== undefined) return false;
-    const isBusy = (this.#host.channelUtilisation?.() ?? 0) >= (this.#role.isSensor ? BUSY.most : BUSY.polite);
+    const isBusy = (this.#host.channelUtilisation?.() ?? 0) >= (this.#role.isSensor ? UTILISATION_LIMIT.most : UTILISATION_LIMIT.polite);
     if (isBusy) this.#host.note("put-off");
     return isBusy;
   }
 
   #scaledUs(intervalUs: number): number {
     const { scaleIntervals, symbolUs } = this.#network;
-    return scaleIntervals && !this.#role.isSensor && !this.#role.isReserved
+    return scaleIntervals && !this.#role.isSensor && !this.#role.isInfrastructure
       ? intervalUs * congestionFactor(this.#online.count(this.#host.clockUs()), symbolUs)
       : intervalUs;
   }
 }
 
-function withNameAtBoot(settings: BackgroundSettings): BackgroundSettings {
+function withNodeInfoAtWake(settings: BackgroundSettings): BackgroundSettings {
   const { nodeInfo } = settings;
-  return typeof nodeInfo === "number" ? { ...settings, nodeInfo: Math.min(nodeInfo, NAME_AGAIN_US) } : settings;
+  return typeof nodeInfo === "number" ? { ...settings, nodeInfo: Math.min(nodeInfo, NODE_INFO_MIN_GAP_US) } : settings;
 }
 
 /** Meshtastic's display ID, for a node of unknown name. */
-function nodeIdOf(number: number): string {
+function formatNodeId(number: number): string {
   return `!${number.toString(16).padStart(8, "0")}`;
 }

@@ -1,25 +1,25 @@
 /** Meshtastic protocol definition and settings: a LoRa mesh with managed flooding. */
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
-import { CROWDED_OUT_FACT, FORWARDING_FACTS } from "../../mesh/facts.ts";
-import { IdentityNumbers } from "../../mesh/identity-numbers.ts";
+import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
+import { MessageIdTable } from "../../mesh/identity-numbers.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { correspondenceOf, MESSAGE_FACTS, MESSAGE_PARAMETERS } from "../direct-messages.ts";
-import { NameNumbers } from "../name-numbers.ts";
-import { reportCatalogue, reportingOf, reportNotes, reportSigns } from "../report-settings.ts";
+import { resolveDirectMessageTraffic, DIRECT_MESSAGE_COUNTERS, MESSAGE_PARAMETERS } from "../direct-messages.ts";
+import { NumericIds } from "../name-numbers.ts";
+import { reportCatalogue, resolveReportingPolicy, reportNotes, reportHeartbeats } from "../report-settings.ts";
 import { BACKGROUND_PARAMETERS } from "./background.ts";
 import { slotUs } from "./contention.ts";
 import {
-  greatMeshWarnings,
+  largeMeshWarnings,
   LONG_FAST_SYMBOL_US,
-  raisedWarnings,
+  raisedIntervalWarnings,
   slowSensorWarnings,
-  usualIntervals,
+  defaultIntervalNotes,
 } from "./interval-words.ts";
-import { MeshtasticNode, storedOf } from "./meshtastic-node.ts";
+import { MeshtasticNode, persistentState } from "./meshtastic-node.ts";
 import { lastByte } from "./next-hops.ts";
-import { encodePacket, HOPS_MAX, PORT, packetIn } from "./packet.ts";
-import { ROLE_PARAMETERS, rolesOf } from "./roles.ts";
+import { encodePacket, HOPS_MAX, PORT, decodePacket } from "./packet.ts";
+import { ROLE_PARAMETERS, assignRoles } from "./roles.ts";
 import { encodeReading } from "./telemetry.ts";
 
 const FIRMWARE = "meshtastic/firmware v2.7.26 (commit 54e0d8d)";
@@ -107,18 +107,18 @@ type Settings = Values<typeof parameters>;
 
 function build(settings: Settings, context: ProtocolContext): Protocol {
   checkRoles(settings);
-  const reporting = reportingOf(settings.report, context);
+  const reporting = resolveReportingPolicy(settings.report, context);
   const symbolUs = context.symbolUs ?? LONG_FAST_SYMBOL_US;
-  const roleOf = rolesOf(settings.roles, context.networkKey);
-  const numbers = new NameNumbers(NODE_NUMBER_MAX);
-  const relays = settings.favourites.filter((name) => roleOf(name).sparesHops);
+  const roleOf = assignRoles(settings.roles, context.networkKey);
+  const numbers = new NumericIds(NODE_NUMBER_MAX);
+  const relays = settings.favourites.filter((name) => roleOf(name).preservesHopLimit);
   const network = {
     ...settings,
     favourites: new Set(settings.favourites.map((name) => numbers.numberFor(name))),
     favouriteRelays: new Set(relays.map((name) => lastByte(numbers.numberFor(name)))),
-    correspondence: correspondenceOf(settings.messages, context.networkKey),
+    correspondence: resolveDirectMessageTraffic(settings.messages, context.networkKey),
     numbers,
-    identities: new IdentityNumbers(),
+    identities: new MessageIdTable(),
     roleOf,
     slotUs: slotUs(symbolUs),
     symbolUs,
@@ -126,7 +126,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
     intervals: settings,
   };
   const sleepOf = (name: string) => {
-    const { isSensor, isReserved } = roleOf(name);
+    const { isSensor, isInfrastructure: isReserved } = roleOf(name);
     if (!settings.powerSaving && !isReserved) return "none";
     return isSensor ? "deep" : "light";
   };
@@ -134,9 +134,9 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
     sampleWork: reporting.sampleWork,
     drivesRadio: true,
     firmware: { name: "meshtastic", sleepOf },
-    payloadBytesIn: (frame) => packetIn(frame)?.payload.length ?? 0,
+    payloadBytesIn: (frame) => decodePacket(frame)?.payload.length ?? 0,
     create: (host) => new MeshtasticNode(host, network),
-    storedOf,
+    storedOf: persistentState,
     restore: (host, state) => new MeshtasticNode(host, network, state),
   };
 }
@@ -156,7 +156,7 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
   const { length } = encodePacket({ from: 1, id: 1, hopLimit: 0, hopStart: 0, ...reading });
   return [
     `A reading is a packet of ${length} bytes, forwarded up to ${settings.hopLimit} times.`,
-    ...usualIntervals(settings),
+    ...defaultIntervalNotes(settings),
     ...reportNotes(settings.report, context),
     LISTENING_NOTE,
     settings.report.kind === "clock"
@@ -167,34 +167,34 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
 
 function warnings(settings: Settings, context: ProtocolContext): string[] {
   return [
-    ...raisedWarnings(settings),
+    ...raisedIntervalWarnings(settings),
     ...slowSensorWarnings(settings, context),
     ...(settings.roles.clientBase !== 0 && settings.favourites.length === 0
       ? ["a base without favourites relays as any client does: name some (favourites)."]
       : []),
-    ...idleFavourites(settings),
-    ...twoRoles(settings),
-    ...greatMeshWarnings(settings, context),
+    ...unusedFavouriteWarnings(settings),
+    ...duplicateRoleWarnings(settings),
+    ...largeMeshWarnings(settings, context),
   ];
 }
 
 /** Only bases and routers use favourites. */
-function idleFavourites({ roles: { clientBase, router, routerLate }, favourites }: Settings): string[] {
-  if (favourites.length === 0 || [clientBase, router, routerLate].some((who) => who !== 0)) return [];
+function unusedFavouriteWarnings({ roles: { clientBase, router, routerLate }, favourites }: Settings): string[] {
+  if (favourites.length === 0 || [clientBase, router, routerLate].some((selection) => selection !== 0)) return [];
   return ["favourites change nothing without a base or a router (roles.clientBase, roles.router)."];
 }
 
 /** A node has one role, and the precedence is not obvious. */
-function twoRoles({ roles }: Settings): string[] {
-  const named = Object.values(roles).flatMap((who) => (Array.isArray(who) ? (who as readonly string[]) : []));
+function duplicateRoleWarnings({ roles }: Settings): string[] {
+  const named = Object.values(roles).flatMap((selection) => (Array.isArray(selection) ? (selection as readonly string[]) : []));
   const twice = [...new Set(named.filter((name, place) => named.indexOf(name) < place))];
   return twice.map((name) => `${name} is named in two roles, and a node has one.`);
 }
 
-const { duplicate, forwarded, malformed, withheld } = FORWARDING_FACTS;
+const { duplicate, forwarded, malformed, withheld } = FORWARDING_COUNTERS;
 
 /** Counters in addition to the forwarding ones. */
-export const CLOCK_FACTS = {
+export const DEFERRAL_COUNTERS = {
   "put-off": "a periodic packet was due, and was deferred because the channel was busy",
 } as const;
 
@@ -206,16 +206,16 @@ export const meshtastic = defineProtocol({
   build,
   notes,
   warnings,
-  signsOfLife: ({ report }, context) => reportSigns(report, context),
+  signsOfLife: ({ report }, context) => reportHeartbeats(report, context),
   facts: {
     duplicate,
     forwarded,
     malformed,
     withheld,
-    "ttl-expired": FORWARDING_FACTS["ttl-expired"],
-    ...CROWDED_OUT_FACT,
-    ...CLOCK_FACTS,
-    ...MESSAGE_FACTS,
+    "ttl-expired": FORWARDING_COUNTERS["ttl-expired"],
+    ...CROWDED_OUT_COUNTER,
+    ...DEFERRAL_COUNTERS,
+    ...DIRECT_MESSAGE_COUNTERS,
     repeated: "a node sent its own packet again, because no neighbour was heard to forward it",
   },
 });

@@ -4,7 +4,7 @@
  */
 import type { Host, PlainData } from "../../../host.ts";
 
-export const NAP_TIMER = 8;
+export const SLEEP_TIMER = 8;
 const US_PER_S = 1e6;
 /**
  * After waking, the firmware sends node info at 30 s, position at 45, device metrics at 60 and the reading at 75, and sleeps at 80. Here
@@ -12,11 +12,11 @@ const US_PER_S = 1e6;
  */
 const AWAKE_US = 80 * US_PER_S;
 /** Sleep is postponed while a frame is on the air. */
-const SENDING_US = US_PER_S;
+const SLEEP_RETRY_US = US_PER_S;
 /** Node info is sent at each wake-up unless sent within this time (`NodeInfoModule::allocReply`). */
-export const NAME_AGAIN_US = 600 * US_PER_S;
+export const NODE_INFO_MIN_GAP_US = 600 * US_PER_S;
 
-export class Naps {
+export class SensorSleep {
   readonly #host: Host;
   #isAsleep: boolean;
 
@@ -32,7 +32,7 @@ export class Naps {
   /** The radio is on at boot. */
   start(): void {
     this.#isAsleep = false;
-    this.#host.setTimer(NAP_TIMER, AWAKE_US);
+    this.#host.setTimer(SLEEP_TIMER, AWAKE_US);
   }
 
   /** Wakes the node to send; returns whether it was asleep. */
@@ -45,7 +45,7 @@ export class Naps {
 
   /** Ends the awake period; returns whether the node is now asleep. */
   onTimer(isSending: boolean): boolean {
-    if (isSending) this.#host.setTimer(NAP_TIMER, SENDING_US);
+    if (isSending) this.#host.setTimer(SLEEP_TIMER, SLEEP_RETRY_US);
     else this.#host.restRadio?.(true);
     this.#isAsleep = !isSending;
     return this.#isAsleep;

@@ -6,7 +6,7 @@ import type { PlainData } from "../../../host.ts";
 import { encodePacket, type Packet, type PacketDraft } from "./packet.ts";
 
 /** History of a direct packet that this node sent or received. */
-interface Known {
+interface PacketRecord {
   /** Whether this node was the designated next hop. */
   readonly isAsked: boolean;
   /** Hop limit of the copy that this node sent; −1 if none. */
@@ -17,12 +17,12 @@ interface Known {
 
 interface NextHopsState {
   readonly routes: readonly (readonly [number, number])[];
-  readonly known: readonly (readonly [string, Known])[];
+  readonly known: readonly (readonly [string, PacketRecord])[];
 }
 
-const UNKNOWN: Known = { isAsked: false, hopLimit: -1, relays: [] };
+const EMPTY_RECORD: PacketRecord = { isAsked: false, hopLimit: -1, relays: [] };
 /** Our choice: messages are answered or abandoned before this many others arrive. */
-const KNOWN_MAX = 32;
+const HISTORY_MAX = 32;
 
 /** A node's one-byte relay ID (`getLastByteOfNodeNum`). */
 export function lastByte(number: number): number {
@@ -34,31 +34,31 @@ export function hopsAway({ hopStart, hopLimit }: Pick<Packet, "hopStart" | "hopL
   return Math.max(0, hopStart - hopLimit);
 }
 
-export class NextHops {
-  readonly #own: number;
+export class NextHopTable {
+  readonly #ownByte: number;
   /** Next hop by destination. */
   readonly #routes: Map<number, number>;
   /** By packet identity, oldest first. */
-  readonly #known: Map<string, Known>;
+  readonly #history: Map<string, PacketRecord>;
 
   constructor(number: number, state?: PlainData) {
     const saved = state as unknown as NextHopsState | undefined;
-    this.#own = lastByte(number);
+    this.#ownByte = lastByte(number);
     this.#routes = new Map(saved?.routes);
-    this.#known = new Map(saved?.known);
+    this.#history = new Map(saved?.known);
   }
 
   /** Whether the packet is flooded or names this node as next hop. */
-  asks({ nextHop }: Packet): boolean {
-    return nextHop === 0 || nextHop === this.#own;
+  mayRelay({ nextHop }: Packet): boolean {
+    return nextHop === 0 || nextHop === this.#ownByte;
   }
 
-  wasAsked(identity: string): boolean {
-    return this.#known.get(identity)?.isAsked === true;
+  wasNextHop(identity: string): boolean {
+    return this.#history.get(identity)?.isAsked === true;
   }
 
   /** The next hop to a destination; 0 to flood. */
-  to(number: number): number {
+  nextHopFor(number: number): number {
     return this.#routes.get(number) ?? 0;
   }
 
@@ -66,34 +66,34 @@ export class NextHops {
     this.#routes.delete(number);
   }
 
-  heard({ identity, nextHop, hopLimit, relay }: Packet): void {
-    const known = this.#known.get(identity);
-    if (known === undefined) this.#know(identity, { ...UNKNOWN, isAsked: nextHop === this.#own });
+  onReceived({ identity, nextHop, hopLimit, relay }: Packet): void {
+    const known = this.#history.get(identity);
+    if (known === undefined) this.#remember(identity, { ...EMPTY_RECORD, isAsked: nextHop === this.#ownByte });
     else if (hopLimit === known.hopLimit || hopLimit === known.hopLimit - 1)
-      this.#know(identity, { ...known, relays: [...new Set([...known.relays, relay])] });
+      this.#remember(identity, { ...known, relays: [...new Set([...known.relays, relay])] });
   }
 
   /** Encodes a direct packet with this node as relay, and records it. */
-  frameOf(draft: PacketDraft, nextHop: number): Uint8Array {
+  encodeAndRecord(draft: PacketDraft, nextHop: number): Uint8Array {
     const identity = `${draft.from}/${draft.id}`;
-    this.#know(identity, { ...(this.#known.get(identity) ?? UNKNOWN), hopLimit: draft.hopLimit });
-    return encodePacket({ ...draft, nextHop, relay: this.#own });
+    this.#remember(identity, { ...(this.#history.get(identity) ?? EMPTY_RECORD), hopLimit: draft.hopLimit });
+    return encodePacket({ ...draft, nextHop, relay: this.#ownByte });
   }
 
   /** Adopts a reply's relay as next hop if it also relayed the request. */
   learn(answer: Packet): void {
-    const known = this.#known.get(`${answer.to}/${answer.requestId}`);
+    const known = this.#history.get(`${answer.to}/${answer.requestId}`);
     if (known === undefined || known.hopLimit < 0) return;
     const isDirect = hopsAway(answer) === 0 && known.relays.length === 0;
     if (isDirect || known.relays.includes(answer.relay)) this.#routes.set(answer.from, answer.relay);
   }
 
   snapshot(): PlainData {
-    return { routes: [...this.#routes], known: [...this.#known] } as unknown as PlainData;
+    return { routes: [...this.#routes], known: [...this.#history] } as unknown as PlainData;
   }
 
-  #know(identity: string, known: Known): void {
-    this.#known.set(identity, known);
-    if (this.#known.size > KNOWN_MAX) this.#known.delete(this.#known.keys().next().value!);
+  #remember(identity: string, known: PacketRecord): void {
+    this.#history.set(identity, known);
+    if (this.#history.size > HISTORY_MAX) this.#history.delete(this.#history.keys().next().value!);
   }
 }

@@ -4,37 +4,37 @@ import type { PlainData } from "../../../host.ts";
 /** Two hours: `NUM_ONLINE_SECS` in src/mesh/NodeDB.cpp (meshtastic/firmware v2.7.26). */
 const ONLINE_US = 7_200_000_000;
 /** Intervals grow above this many nodes (`congestionScalingCoefficient` in src/mesh/Default.h). */
-const FEW = 40;
+const SCALING_THRESHOLD = 40;
 /** Each further node adds symbol time / 100 ms to the factor. */
-const SYMBOLS_US = 100_000;
+const SCALING_SYMBOL_US = 100_000;
 
-const ROOM = 16;
+const INITIAL_CAPACITY = 16;
 
 /** Nodes in least-recently-heard order. At this size, arrays are faster than an ordered map. */
 export class OnlineNodes {
   readonly #limit: number;
   #size = 0;
-  #nodes = new Uint32Array(ROOM);
+  #nodes = new Uint32Array(INITIAL_CAPACITY);
   /** When each was last heard. */
-  #heardUs = new Float64Array(ROOM);
+  #heardUs = new Float64Array(INITIAL_CAPACITY);
 
   /** @param limit size of the node database */
   constructor(limit: number, state?: PlainData) {
     this.#limit = limit;
-    for (const [node, heardUs] of (state ?? []) as readonly [number, number][]) this.heard(node, heardUs);
+    for (const [node, heardUs] of (state ?? []) as readonly [number, number][]) this.markHeard(node, heardUs);
   }
 
-  heard(node: number, nowUs: number): void {
-    const known = this.#placeOf(node);
+  markHeard(node: number, nowUs: number): void {
+    const known = this.#indexOf(node);
     const isFull = this.#size >= this.#limit;
-    if (known < 0 && !isFull) this.#makeRoom();
+    if (known < 0 && !isFull) this.#grow();
     const nodes = this.#nodes;
     const heardUs = this.#heardUs;
     const last = this.#size - 1;
     const first = known < 0 ? (isFull ? 0 : last) : known;
-    for (let place = first; place < last; place++) {
-      nodes[place] = nodes[place + 1];
-      heardUs[place] = heardUs[place + 1];
+    for (let index = first; index < last; index++) {
+      nodes[index] = nodes[index + 1];
+      heardUs[index] = heardUs[index + 1];
     }
     nodes[last] = node;
     heardUs[last] = nowUs;
@@ -43,23 +43,23 @@ export class OnlineNodes {
   /** Online nodes, including this one. */
   count(nowUs: number): number {
     let online = 1;
-    for (let place = 0; place < this.#size; place++) if (nowUs - this.#heardUs[place] < ONLINE_US) online++;
+    for (let index = 0; index < this.#size; index++) if (nowUs - this.#heardUs[index] < ONLINE_US) online++;
     return online;
   }
 
   snapshot(): PlainData {
-    return Array.from({ length: this.#size }, (_, place) => [this.#nodes[place], this.#heardUs[place]]);
+    return Array.from({ length: this.#size }, (_, index) => [this.#nodes[index], this.#heardUs[index]]);
   }
 
   /** −1 if absent. */
-  #placeOf(node: number): number {
+  #indexOf(node: number): number {
     const nodes = this.#nodes;
-    let place = this.#size - 1;
-    while (place >= 0 && nodes[place] !== node) place--;
-    return place;
+    let index = this.#size - 1;
+    while (index >= 0 && nodes[index] !== node) index--;
+    return index;
   }
 
-  #makeRoom(): void {
+  #grow(): void {
     if (this.#size++ < this.#nodes.length) return;
     const [nodes, heardUs] = [this.#nodes, this.#heardUs];
     this.#nodes = new Uint32Array(2 * nodes.length);
@@ -71,5 +71,5 @@ export class OnlineNodes {
 
 /** Interval multiplier for a number of online nodes. */
 export function congestionFactor(nodes: number, symbolUs: number): number {
-  return nodes <= FEW ? 1 : 1 + ((nodes - FEW) * symbolUs) / SYMBOLS_US;
+  return nodes <= SCALING_THRESHOLD ? 1 : 1 + ((nodes - SCALING_THRESHOLD) * symbolUs) / SCALING_SYMBOL_US;
 }

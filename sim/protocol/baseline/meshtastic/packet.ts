@@ -15,9 +15,9 @@
  * telemetry.proto.
  */
 import { EventError } from "../../mesh/event-error.ts";
-import { FrameMemo } from "../../mesh/frame-memo.ts";
-import { FIXED_32, LENGTH_DELIMITED, readFields, tagOf, VARINT } from "../../mesh/protobuf-fields.ts";
-import { readingIn, type TelemetryReading } from "./telemetry.ts";
+import { DecodeCache } from "../../mesh/frame-memo.ts";
+import { FIXED_32, LENGTH_DELIMITED, readFields, fieldTag, VARINT } from "../../mesh/protobuf-fields.ts";
+import { decodeReading, type TelemetryReading } from "./telemetry.ts";
 
 export const HEADER_BYTES = 16;
 /** The hop limit has three bits. */
@@ -57,22 +57,22 @@ type Addressing = "to" | "wantsAck" | "nextHop" | "relay" | "requestId";
 /** A packet before encoding; broadcast by default. */
 export type PacketDraft = Omit<Packet, "identity" | "reading" | Addressing> & Partial<Pick<Packet, Addressing>>;
 
-export const EVERYONE = 0xffffffff;
+export const BROADCAST = 0xffffffff;
 const WANTS_ACK = 8;
 /** Hash of the default channel: LongFast with its public key. */
 const CHANNEL_HASH = 8;
-const PORTNUM = tagOf(1, VARINT);
-const PAYLOAD = tagOf(2, LENGTH_DELIMITED);
-const REQUEST_ID = tagOf(6, FIXED_32);
-const REQUEST_BYTES = 5;
-const BITFIELD = tagOf(9, VARINT);
+const PORTNUM = fieldTag(1, VARINT);
+const PAYLOAD = fieldTag(2, LENGTH_DELIMITED);
+const REQUEST_ID = fieldTag(6, FIXED_32);
+const REQUEST_ID_BYTES = 5;
+const BITFIELD = fieldTag(9, VARINT);
 
 export function encodePacket(packet: PacketDraft): Uint8Array {
-  const { payload, port, to = EVERYONE, wantsAck = false, nextHop = 0, relay = 0, requestId = 0 } = packet;
+  const { payload, port, to = BROADCAST, wantsAck = false, nextHop = 0, relay = 0, requestId = 0 } = packet;
   if (payload.length > PAYLOAD_BYTES_MAX)
     throw new EventError("too-long", `A packet holds ${PAYLOAD_BYTES_MAX} bytes.`);
   const lengthBytes = payload.length < 128 ? 1 : 2;
-  const requestBytes = requestId === 0 ? 0 : REQUEST_BYTES;
+  const requestBytes = requestId === 0 ? 0 : REQUEST_ID_BYTES;
   const bytes = new Uint8Array(HEADER_BYTES + 5 + lengthBytes + payload.length + requestBytes);
   const view = new DataView(bytes.buffer);
   view.setUint32(0, to, true);
@@ -112,18 +112,18 @@ function decode(frame: Uint8Array): Packet {
     else return false;
     return true;
   });
-  const reading = port === PORT.telemetry ? readingIn(payload) : undefined;
+  const reading = port === PORT.telemetry ? decodeReading(payload) : undefined;
   const [hopLimit, hopStart] = [frame[12] & 7, frame[12] >> 5];
   const [to, wantsAck] = [view.getUint32(0, true), (frame[12] & WANTS_ACK) > 0];
   const addressing = { to, wantsAck, nextHop: frame[14], relay: frame[15], requestId };
   return { from, id, identity: `${from}/${id}`, hopLimit, hopStart, port, payload, ...addressing, reading };
 }
 
-const memo = new FrameMemo(decode, EventError);
+const memo = new DecodeCache(decode, EventError);
 
 /** Decodes a frame; `undefined` if malformed. Cached per frame, whose bytes must not change. */
-export function packetIn(frame: Uint8Array): Packet | undefined {
-  return memo.messageIn(frame);
+export function decodePacket(frame: Uint8Array): Packet | undefined {
+  return memo.tryDecode(frame);
 }
 
 const copies = new WeakMap<Packet, Uint8Array>();
@@ -136,6 +136,6 @@ export function relayedCopy(packet: Packet): Uint8Array {
   const next = { ...packet, hopLimit: packet.hopLimit - 1, relay: 0 };
   const copy = encodePacket(next);
   copies.set(packet, copy);
-  memo.teach(copy, next);
+  memo.prime(copy, next);
   return copy;
 }

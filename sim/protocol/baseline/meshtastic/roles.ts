@@ -1,7 +1,7 @@
 /** Meshtastic device roles, which determine whether and when a node relays. */
-import type { Key } from "../../../base/chance.ts";
+import type { RngKey } from "../../../base/chance.ts";
 import { describe, type Values } from "../../../base/parameters.ts";
-import { choiceOf, chosenNodes } from "../chosen-nodes.ts";
+import { createRoleAssigner, nodeSelectionSetting } from "../chosen-nodes.ts";
 
 export type RoleName = "client" | "clientMute" | "router" | "routerLate" | "repeater" | "sensor" | "clientBase";
 
@@ -14,64 +14,64 @@ export interface Role {
   /** Relays in the early contention window. */
   readonly isEarly: boolean;
   /** Relays even after a neighbour has. */
-  readonly insists: boolean;
+  readonly alwaysRelays: boolean;
   /** After a neighbour has relayed, waits until all others are done. */
   readonly isLate: boolean;
   /** Sends its own packets. */
-  readonly speaks: boolean;
+  readonly originates: boolean;
   /** Broadcasts rarely and lets its processor sleep: `IF_ROUTER` in src/mesh/Default.h. */
-  readonly isReserved: boolean;
+  readonly isInfrastructure: boolean;
   /** Readings have priority and are exempt from congestion scaling. */
   readonly isSensor: boolean;
   /** Acts as a late router for its favourites. */
   readonly isBase: boolean;
   /** Keeps the hop limit of packets relayed by a favourite router or base (`shouldDecrementHopLimit` in src/mesh/Router.cpp). */
-  readonly sparesHops: boolean;
+  readonly preservesHopLimit: boolean;
 }
 
 const CLIENT: Role = {
   relays: true,
   isEarly: false,
-  insists: false,
+  alwaysRelays: false,
   isLate: false,
-  speaks: true,
-  isReserved: false,
+  originates: true,
+  isInfrastructure: false,
   isSensor: false,
   isBase: false,
-  sparesHops: false,
+  preservesHopLimit: false,
 };
 
 export const ROLES: { readonly [name in RoleName]: Role } = {
   client: CLIENT,
   clientMute: { ...CLIENT, relays: false },
-  router: { ...CLIENT, isEarly: true, insists: true, isReserved: true, sparesHops: true },
-  routerLate: { ...CLIENT, insists: true, isLate: true, isReserved: true, sparesHops: true },
-  repeater: { ...CLIENT, isEarly: true, insists: true, speaks: false },
+  router: { ...CLIENT, isEarly: true, alwaysRelays: true, isInfrastructure: true, preservesHopLimit: true },
+  routerLate: { ...CLIENT, alwaysRelays: true, isLate: true, isInfrastructure: true, preservesHopLimit: true },
+  repeater: { ...CLIENT, isEarly: true, alwaysRelays: true, originates: false },
   sensor: { ...CLIENT, isSensor: true },
-  clientBase: { ...CLIENT, isBase: true, sparesHops: true },
+  clientBase: { ...CLIENT, isBase: true, preservesHopLimit: true },
 };
 
 const SOURCE = "the firmware's default role is CLIENT";
 
 export const ROLE_PARAMETERS = describe({
-  router: chosenNodes("Nodes that relay first, and always: for a few sites with a wide view.", "0 %", SOURCE),
-  routerLate: chosenNodes(
+  router: nodeSelectionSetting("Nodes that relay first, and always: for a few sites with a wide view.", "0 %", SOURCE),
+  routerLate: nodeSelectionSetting(
     "Nodes that relay always, but after everyone else where a neighbour has done so.",
     "0 %",
     SOURCE,
   ),
-  repeater: chosenNodes(
+  repeater: nodeSelectionSetting(
     "Nodes that relay as routers do and send nothing of their own, not even readings.",
     "0 %",
     SOURCE,
   ),
-  clientMute: chosenNodes("Nodes that relay nothing.", "0 %", SOURCE),
-  clientBase: chosenNodes(
+  clientMute: nodeSelectionSetting("Nodes that relay nothing.", "0 %", SOURCE),
+  clientBase: nodeSelectionSetting(
     "Clients on a roof that always relay what is from or for their favourites, after everyone else where a neighbour has done so.",
     "0 %",
     SOURCE,
   ),
-  sensor: chosenNodes(
+  sensor: nodeSelectionSetting(
     "Nodes whose readings matter most: they are more frequent, stay so in a large mesh, and come first. With powerSaving they sleep between them, hear nothing and relay nothing.",
     "0 %",
     SOURCE,
@@ -79,10 +79,10 @@ export const ROLE_PARAMETERS = describe({
 });
 
 /** The role in which a base relays for its favourites (`roleAllowsCancelingDupe` in src/mesh/FloodingRouter.cpp). */
-export const FOR_FAVOURITES = ROLES.routerLate;
+export const BASE_ROLE_FOR_FAVOURITES = ROLES.routerLate;
 
 /** Returns a function that gives each node's role. */
-export function rolesOf(settings: Values<typeof ROLE_PARAMETERS>, networkKey?: Key): (name: string) => Role {
-  const choose = choiceOf(settings, networkKey);
+export function assignRoles(settings: Values<typeof ROLE_PARAMETERS>, networkKey?: RngKey): (name: string) => Role {
+  const choose = createRoleAssigner(settings, networkKey);
   return (name) => ROLES[choose(name) ?? "client"];
 }

@@ -4,17 +4,17 @@
  * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/mesh/FloodingRouter.cpp, NextHopRouter.cpp and ReliableRouter.cpp.
  */
 import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
-import type { IdentityNumbers } from "../../mesh/identity-numbers.ts";
+import type { MessageIdTable } from "../../mesh/identity-numbers.ts";
 import { SeenCache } from "../../mesh/seen-cache.ts";
-import { hopsAway, lastByte, NextHops } from "./next-hops.ts";
-import { type OwnPacket, OwnRepeats, REPEAT_TIMER, REPEATS } from "./own-repeats.ts";
-import { EVERYONE, encodePacket, type Packet, type PacketDraft, PORT, packetIn, relayedCopy } from "./packet.ts";
-import { FOR_FAVOURITES, type Role } from "./roles.ts";
+import { hopsAway, lastByte, NextHopTable } from "./next-hops.ts";
+import { type OutgoingPacket, Retransmissions, RETRANSMIT_TIMER, RETRANSMISSIONS } from "./own-repeats.ts";
+import { BROADCAST, encodePacket, type Packet, type PacketDraft, PORT, decodePacket, relayedCopy } from "./packet.ts";
+import { BASE_ROLE_FOR_FAVOURITES, type Role } from "./roles.ts";
 import { PRIORITY, TRANSMIT_TIMER, TransmitQueue } from "./transmit-queue.ts";
 
 /** Routing configuration shared by all nodes. */
 export interface RoutingNetwork {
-  readonly identities: IdentityNumbers;
+  readonly identities: MessageIdTable;
   readonly seenCache: number;
   readonly hopLimit: number;
   /** Numbers of the nodes that are favourites of all bases and routers. */
@@ -33,44 +33,44 @@ export type RouterState = {
 };
 
 /** Nonce and authentication tag of a direct text (`MESHTASTIC_PKC_OVERHEAD`). */
-const SEALED_BYTES = 12;
+const PKC_OVERHEAD_BYTES = 12;
 /** `Routing` without an error (mesh.proto). */
 const NO_ERROR = Uint8Array.of(24, 0);
-const IDS = 4_294_967_296;
+const PACKET_ID_COUNT = 4_294_967_296;
 
 export class Router {
   readonly #host: Host;
   readonly #network: RoutingNetwork;
   readonly #role: Role;
   readonly #number: number;
-  readonly #hear: (packet: Packet) => void;
+  readonly #onNewPacket: (packet: Packet) => void;
   readonly #seen: SeenCache;
   readonly #queue: TransmitQueue;
-  readonly #repeats: OwnRepeats;
-  readonly #nextHops: NextHops;
+  readonly #retransmissions: Retransmissions;
+  readonly #nextHops: NextHopTable;
   #lastId: number;
 
   /** @param onNewPacket called for each new packet before it is relayed */
   constructor(
     { host, network, role, number }: { host: Host; network: RoutingNetwork; role: Role; number: number },
-    hear: (packet: Packet) => void,
+    onNewPacket: (packet: Packet) => void,
     state?: RouterState,
   ) {
     this.#host = host;
     this.#network = network;
     this.#role = role;
     this.#number = number;
-    this.#hear = hear;
+    this.#onNewPacket = onNewPacket;
     this.#seen = new SeenCache(network, state?.seen);
     this.#queue = new TransmitQueue(host, network.slotUs, role, state?.queue);
-    this.#repeats = new OwnRepeats(host, network.slotUs, state?.repeats);
-    this.#nextHops = new NextHops(number, state?.nextHops);
-    this.#lastId = state?.lastId ?? Math.floor(host.random() * IDS);
+    this.#retransmissions = new Retransmissions(host, network.slotUs, state?.repeats);
+    this.#nextHops = new NextHopTable(number, state?.nextHops);
+    this.#lastId = state?.lastId ?? Math.floor(host.random() * PACKET_ID_COUNT);
   }
 
   start(): void {
     this.#queue.start();
-    this.#repeats.start();
+    this.#retransmissions.start();
   }
 
   get isSending(): boolean {
@@ -80,16 +80,16 @@ export class Router {
   /** Drops all unsent packets when the node sleeps. */
   clear(): void {
     this.#queue.clear();
-    this.#repeats.clear();
+    this.#retransmissions.clear();
   }
 
   onFrame(frame: Uint8Array, from: Address): void {
-    this.#queue.heard();
-    this.#repeats.wasBusyFor(frame);
-    const packet = packetIn(frame);
+    this.#queue.onFrameReceived();
+    this.#retransmissions.extendByAirtime(frame);
+    const packet = decodePacket(frame);
     if (packet === undefined) this.#host.note("malformed");
-    else if (packet.from === this.#number || this.#seen.has(packet.identity)) this.#hearAgain(packet, from);
-    else this.#hearFirst(packet, from);
+    else if (packet.from === this.#number || this.#seen.has(packet.identity)) this.#handleDuplicate(packet, from);
+    else this.#handleNew(packet, from);
   }
 
   onSendOutcome(outcome: SendOutcome): void {
@@ -99,10 +99,10 @@ export class Router {
   /** Returns whether the timer was the router's. */
   onTimer(timer: number): boolean {
     if (timer === TRANSMIT_TIMER) this.#queue.onTimer();
-    else if (timer === REPEAT_TIMER) {
-      for (const packet of this.#repeats.onTimer()) this.#repeat(packet, packet.left === 0);
+    else if (timer === RETRANSMIT_TIMER) {
+      for (const packet of this.#retransmissions.onTimer()) this.#retransmit(packet, packet.left === 0);
     }
-    return timer === TRANSMIT_TIMER || timer === REPEAT_TIMER;
+    return timer === TRANSMIT_TIMER || timer === RETRANSMIT_TIMER;
   }
 
   snapshot(): RouterState {
@@ -110,7 +110,7 @@ export class Router {
       lastId: this.#lastId,
       seen: this.#seen.identities,
       queue: this.#queue.snapshot(),
-      repeats: this.#repeats.snapshot(),
+      repeats: this.#retransmissions.snapshot(),
       nextHops: this.#nextHops.snapshot(),
     };
   }
@@ -124,14 +124,14 @@ export class Router {
     const { port, payload } = content;
     const draft = { from: this.#number, id: this.#nextId(), hopLimit, hopStart: hopLimit, port, payload };
     const frame = encodePacket(draft);
-    const { identity } = packetIn(frame)!;
+    const { identity } = decodePacket(frame)!;
     this.#send({ frame, identity, priority });
-    if (isRepeated) this.#repeats.add({ frame, identity, priority });
+    if (isRepeated) this.#retransmissions.add({ frame, identity, priority });
   }
 
   /** Sends a text to one node, which acknowledges it. Returns the packet's id. */
   sendTo(to: number, text: Uint8Array): number {
-    const payload = new Uint8Array(text.length + SEALED_BYTES);
+    const payload = new Uint8Array(text.length + PKC_OVERHEAD_BYTES);
     payload.set(text);
     const { hopLimit } = this.#network;
     this.#sendDirect({ to, port: PORT.text, payload, hopLimit, wantsAck: true }, PRIORITY.high);
@@ -140,46 +140,46 @@ export class Router {
 
   #sendDirect(content: Omit<PacketDraft, "from" | "id" | "hopStart"> & { to: number }, priority: number): void {
     const draft = { ...content, from: this.#number, id: this.#nextId(), hopStart: content.hopLimit };
-    const frame = this.#nextHops.frameOf(draft, this.#nextHops.to(content.to));
-    const { identity } = packetIn(frame)!;
+    const frame = this.#nextHops.encodeAndRecord(draft, this.#nextHops.nextHopFor(content.to));
+    const { identity } = decodePacket(frame)!;
     this.#send({ frame, identity, priority });
-    if (content.wantsAck) this.#repeats.add({ frame, identity, priority });
+    if (content.wantsAck) this.#retransmissions.add({ frame, identity, priority });
   }
 
   #nextId(): number {
-    this.#lastId = (this.#lastId % (IDS - 1)) + 1;
+    this.#lastId = (this.#lastId % (PACKET_ID_COUNT - 1)) + 1;
     return this.#lastId;
   }
 
-  #send({ frame, identity, priority }: OwnPacket): void {
-    const { hopLimit, from } = packetIn(frame)!;
+  #send({ frame, identity, priority }: OutgoingPacket): void {
+    const { hopLimit, from } = decodePacket(frame)!;
     const isOwn = from === this.#number;
     const waiting = { frame, identity, priority, hopLimit, signalToNoiseDb: undefined, isOwn, lateUs: 0 };
     if (!this.#queue.add(waiting)) this.#host.note("crowded-out");
   }
 
   /** On the last retransmission, a direct packet's route is dropped and it is flooded. */
-  #repeat(packet: OwnPacket, isLast: boolean): void {
-    const said = packetIn(packet.frame)!;
-    if (said.from === this.#number)
-      this.#host.note(said.to !== EVERYONE && said.port === PORT.text ? "message-repeated" : "repeated");
-    if (said.to === EVERYONE) {
+  #retransmit(packet: OutgoingPacket, isLast: boolean): void {
+    const decoded = decodePacket(packet.frame)!;
+    if (decoded.from === this.#number)
+      this.#host.note(decoded.to !== BROADCAST && decoded.port === PORT.text ? "message-repeated" : "repeated");
+    if (decoded.to === BROADCAST) {
       this.#send(packet);
       return;
     }
-    if (isLast) this.#nextHops.forget(said.to);
-    this.#send({ ...packet, frame: this.#nextHops.frameOf(said, this.#nextHops.to(said.to)) });
+    if (isLast) this.#nextHops.forget(decoded.to);
+    this.#send({ ...packet, frame: this.#nextHops.encodeAndRecord(decoded, this.#nextHops.nextHopFor(decoded.to)) });
   }
 
   /** Learns routes from replies, cancels answered packets, and sends an ACK if this node is the destination. */
-  #heed(packet: Packet, isNew: boolean): void {
+  #handleDirect(packet: Packet, isNew: boolean): void {
     const { to, from, id, requestId, wantsAck, nextHop, port, hopStart } = packet;
     const isForThis = to === this.#number;
     if (requestId !== 0) {
       this.#nextHops.learn(packet);
       const answered = `${to}/${requestId}`;
       this.#queue.cancel(answered);
-      this.#repeats.settle(answered);
+      this.#retransmissions.cancel(answered);
     }
     if (!isForThis || !wantsAck) return;
     const answer = { to: from, port: PORT.routing, payload: NO_ERROR, requestId: id };
@@ -191,43 +191,43 @@ export class Router {
     } else if (hopsAway(packet) === 0 || nextHop !== 0) this.#sendDirect({ ...answer, hopLimit: 0 }, PRIORITY.ack);
   }
 
-  #hearFirst(packet: Packet, from: Address): void {
+  #handleNew(packet: Packet, from: Address): void {
     this.#seen.add(packet.identity);
-    this.#hear(packet);
-    if (packet.to !== EVERYONE) {
-      this.#nextHops.heard(packet);
-      this.#heed(packet, true);
+    this.#onNewPacket(packet);
+    if (packet.to !== BROADCAST) {
+      this.#nextHops.onReceived(packet);
+      this.#handleDirect(packet, true);
     }
     this.#relay(packet, from);
   }
 
-  #hearAgain(packet: Packet, from: Address): void {
+  #handleDuplicate(packet: Packet, from: Address): void {
     this.#host.note("duplicate");
     const { identity, hopStart, hopLimit, to } = packet;
-    if (to !== EVERYONE) {
-      this.#nextHops.heard(packet);
-      this.#repeats.settle(identity);
+    if (to !== BROADCAST) {
+      this.#nextHops.onReceived(packet);
+      this.#retransmissions.cancel(identity);
     }
     if (packet.from === this.#number) {
-      this.#repeats.settle(identity);
+      this.#retransmissions.cancel(identity);
       this.#queue.cancel(identity);
       return;
     }
     const waiting = this.#queue.find(identity);
     // A retransmission by the origin, which heard no relay: relay again.
     if (hopStart > 0 && hopStart === hopLimit) {
-      if (to === this.#number) this.#heed(packet, false);
+      if (to === this.#number) this.#handleDirect(packet, false);
       else if (waiting === undefined) this.#relay(packet, from);
-    } else if (waiting !== undefined && !this.#nextHops.wasAsked(identity))
-      this.#reconsider(packet, from, waiting.hopLimit);
+    } else if (waiting !== undefined && !this.#nextHops.wasNextHop(identity))
+      this.#reconsiderRelay(packet, from, waiting.hopLimit);
   }
 
   /** Handles a duplicate of a packet that is queued for relay. */
-  #reconsider(packet: Packet, from: Address, waitingHops: number): void {
+  #reconsiderRelay(packet: Packet, from: Address, waitingHops: number): void {
     const { identity, hopLimit, to } = packet;
     const { favourites } = this.#network;
     const isFavoured = this.#role.isBase && (favourites.has(packet.from) || favourites.has(to));
-    const { isLate, insists } = isFavoured ? FOR_FAVOURITES : this.#role;
+    const { isLate, alwaysRelays: insists } = isFavoured ? BASE_ROLE_FOR_FAVOURITES : this.#role;
     if (hopLimit > waitingHops + 1) {
       // This copy has more hops left than the queued one.
       this.#queue.cancel(identity);
@@ -238,18 +238,18 @@ export class Router {
 
   #relay(packet: Packet, from: Address): void {
     if (!this.#role.relays || this.#host.isLeaf === true) return;
-    if (packet.to === this.#number || !this.#nextHops.asks(packet)) return;
+    if (packet.to === this.#number || !this.#nextHops.mayRelay(packet)) return;
     if (packet.hopLimit === 0) {
       this.#host.note("ttl-expired");
       return;
     }
     const { identity, port, to } = packet;
     const priority = port === PORT.text ? PRIORITY.high : PRIORITY.default;
-    const nextHop = packet.nextHop === 0 ? 0 : this.#nextHops.to(to);
-    const hopLimit = packet.hopLimit - (this.#sparesHop(packet) ? 0 : 1);
+    const nextHop = packet.nextHop === 0 ? 0 : this.#nextHops.nextHopFor(to);
+    const hopLimit = packet.hopLimit - (this.#keepsHopLimit(packet) ? 0 : 1);
     const frame =
-      to === EVERYONE ? this.#flooded(packet, hopLimit) : this.#nextHops.frameOf({ ...packet, hopLimit }, nextHop);
-    if (nextHop !== 0) this.#repeats.add({ frame, identity, priority }, REPEATS.relayed);
+      to === BROADCAST ? this.#floodCopy(packet, hopLimit) : this.#nextHops.encodeAndRecord({ ...packet, hopLimit }, nextHop);
+    if (nextHop !== 0) this.#retransmissions.add({ frame, identity, priority }, RETRANSMISSIONS.relayed);
     const relayed = {
       ...{ frame, identity, priority },
       hopLimit,
@@ -261,14 +261,14 @@ export class Router {
   }
 
   /** Hops between favourite routers and bases are free, except the first. */
-  #sparesHop(packet: Packet): boolean {
-    return this.#role.sparesHops && hopsAway(packet) > 0 && this.#network.favouriteRelays.has(packet.relay);
+  #keepsHopLimit(packet: Packet): boolean {
+    return this.#role.preservesHopLimit && hopsAway(packet) > 0 && this.#network.favouriteRelays.has(packet.relay);
   }
 
   /** The frame to rebroadcast; usually identical for all relays. */
-  #flooded(packet: Packet, hopLimit: number): Uint8Array {
+  #floodCopy(packet: Packet, hopLimit: number): Uint8Array {
     const { favourites } = this.#network;
-    const isNamed = this.#role.sparesHops && favourites.has(this.#number);
+    const isNamed = this.#role.preservesHopLimit && favourites.has(this.#number);
     if (!isNamed && hopLimit < packet.hopLimit) return relayedCopy(packet);
     return encodePacket({ ...packet, hopLimit, relay: isNamed ? lastByte(this.#number) : 0 });
   }

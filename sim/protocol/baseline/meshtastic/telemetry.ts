@@ -1,6 +1,6 @@
 /** A reading as `Telemetry` with `EnvironmentMetrics` (telemetry.proto), in the first field, timestamped in whole seconds. */
 import { EventError } from "../../mesh/event-error.ts";
-import { FIXED_32, LENGTH_DELIMITED, readFields, tagOf } from "../../mesh/protobuf-fields.ts";
+import { FIXED_32, LENGTH_DELIMITED, readFields, fieldTag } from "../../mesh/protobuf-fields.ts";
 
 export interface TelemetryReading {
   /** Seconds since the Unix epoch, 32 bits. */
@@ -9,9 +9,9 @@ export interface TelemetryReading {
   readonly value: number;
 }
 
-const TIME = tagOf(1, FIXED_32);
-const ENVIRONMENT = tagOf(3, LENGTH_DELIMITED);
-const FIRST_VALUE = tagOf(1, FIXED_32);
+const TIME = fieldTag(1, FIXED_32);
+const ENVIRONMENT = fieldTag(3, LENGTH_DELIMITED);
+const FIRST_VALUE = fieldTag(1, FIXED_32);
 const READING_BYTES = 12;
 const METRICS_BYTES = 5;
 
@@ -28,13 +28,13 @@ export function encodeReading({ timeS, value }: TelemetryReading): Uint8Array {
 }
 
 /** Decodes a reading; `undefined` for other telemetry or malformed input. */
-export function readingIn(payload: Uint8Array): TelemetryReading | undefined {
+export function decodeReading(payload: Uint8Array): TelemetryReading | undefined {
   let timeS = 0;
   let value: number | undefined;
   try {
     readFields(payload, (tag, reader) => {
       if (tag === TIME) timeS = reader.fixed32();
-      else if (tag === ENVIRONMENT) value = firstValueIn(reader.bytes());
+      else if (tag === ENVIRONMENT) value = decodeFirstValue(reader.bytes());
       else return false;
       return true;
     });
@@ -45,7 +45,7 @@ export function readingIn(payload: Uint8Array): TelemetryReading | undefined {
   return value === undefined || !Number.isFinite(value) ? undefined : { timeS, value };
 }
 
-function firstValueIn(metrics: Uint8Array): number | undefined {
+function decodeFirstValue(metrics: Uint8Array): number | undefined {
   let value: number | undefined;
   readFields(metrics, (tag, reader) => {
     if (tag !== FIRST_VALUE) return false;

@@ -4,7 +4,7 @@
  * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/mesh/RadioLibInterface.cpp and MeshPacketQueue.cpp.
  */
 import type { Host, PlainData } from "../../../host.ts";
-import { lateSlots, ownSlots, relaySlots } from "./contention.ts";
+import { lateRelaySlots, originBackoffSlots, relayBackoffSlots } from "./contention.ts";
 import type { Role } from "./roles.ts";
 
 /** `MAX_TX_QUEUE` */
@@ -13,7 +13,7 @@ const QUEUE_MAX = 16;
 export const PRIORITY = { background: 10, default: 64, reliable: 70, high: 100, ack: 120 } as const;
 export const TRANSMIT_TIMER = 1;
 
-export interface WaitingPacket {
+export interface QueuedPacket {
   readonly frame: Uint8Array;
   readonly identity: string;
   readonly priority: number;
@@ -26,9 +26,9 @@ export interface WaitingPacket {
 }
 
 interface QueueState {
-  readonly packets: readonly WaitingPacket[];
+  readonly packets: readonly QueuedPacket[];
   readonly dueUs: number | null;
-  readonly leaving: WaitingPacket | null;
+  readonly leaving: QueuedPacket | null;
   readonly token: number;
 }
 
@@ -36,11 +36,11 @@ export class TransmitQueue {
   readonly #host: Host;
   readonly #slotUs: number;
   readonly #role: Role;
-  readonly #packets: WaitingPacket[];
+  readonly #packets: QueuedPacket[];
   /** End of the running back-off, if any. */
   #dueUs: number | undefined;
   /** The packet handed to the radio, until sent; it may still await a free channel. */
-  #leaving: WaitingPacket | undefined;
+  #inFlight: QueuedPacket | undefined;
   #token: number;
 
   constructor(host: Host, slotUs: number, role: Role, state?: PlainData) {
@@ -50,12 +50,12 @@ export class TransmitQueue {
     this.#role = role;
     this.#packets = [...(saved?.packets ?? [])];
     this.#dueUs = saved?.dueUs ?? undefined;
-    this.#leaving = saved?.leaving ?? undefined;
+    this.#inFlight = saved?.leaving ?? undefined;
     this.#token = saved?.token ?? 0;
   }
 
   get isSending(): boolean {
-    return this.#leaving !== undefined;
+    return this.#inFlight !== undefined;
   }
 
   /** Drops all unsent packets when the node sleeps. */
@@ -67,30 +67,30 @@ export class TransmitQueue {
 
   /** Restarts after a boot; the packet in the radio is lost. */
   start(): void {
-    this.#leaving = undefined;
-    if (this.#dueUs !== undefined) this.#wait(Math.max(0, this.#dueUs - this.#host.clockUs()));
-    else this.#waitForFront();
+    this.#inFlight = undefined;
+    if (this.#dueUs !== undefined) this.#armTimer(Math.max(0, this.#dueUs - this.#host.clockUs()));
+    else this.#startBackoff();
   }
 
   /** Returns false if the queue is full of higher-priority packets. */
-  add(packet: WaitingPacket): boolean {
+  add(packet: QueuedPacket): boolean {
     if (this.#packets.length >= QUEUE_MAX && !this.#makeRoomFor(packet)) return false;
-    let place = this.#packets.length;
-    while (place > 0 && comesBefore(packet, this.#packets[place - 1])) place--;
-    this.#packets.splice(place, 0, packet);
-    if (this.#dueUs === undefined) this.#waitForFront();
+    let index = this.#packets.length;
+    while (index > 0 && comesBefore(packet, this.#packets[index - 1])) index--;
+    this.#packets.splice(index, 0, packet);
+    if (this.#dueUs === undefined) this.#startBackoff();
     return true;
   }
 
-  find(identity: string): WaitingPacket | undefined {
+  find(identity: string): QueuedPacket | undefined {
     return this.#packets.find((packet) => packet.identity === identity);
   }
 
   /** Returns whether the packet was queued. The running back-off carries over to the next one. */
   cancel(identity: string): boolean {
-    const place = this.#packets.findIndex((packet) => packet.identity === identity);
-    if (place >= 0) this.#packets.splice(place, 1);
-    return place >= 0;
+    const index = this.#packets.findIndex((packet) => packet.identity === identity);
+    if (index >= 0) this.#packets.splice(index, 1);
+    return index >= 0;
   }
 
   /** Moves a packet to the late window, once. */
@@ -98,41 +98,41 @@ export class TransmitQueue {
     const packet = this.find(identity);
     if (packet === undefined || packet.lateUs > 0) return;
     this.cancel(identity);
-    const lateUs = this.#host.clockUs() + lateSlots(packet.signalToNoiseDb) * this.#slotUs;
+    const lateUs = this.#host.clockUs() + lateRelaySlots(packet.signalToNoiseDb) * this.#slotUs;
     this.add({ ...packet, lateUs });
   }
 
   /** Restarts the back-off, so that nodes do not all transmit when a frame ends. */
-  heard(): void {
-    const leaving = this.#leaving;
+  onFrameReceived(): void {
+    const leaving = this.#inFlight;
     if (leaving !== undefined && this.#host.withdraw?.(this.#token) === true) this.#packets.unshift(leaving);
-    if (this.#packets.length > 0) this.#waitForFront();
+    if (this.#packets.length > 0) this.#startBackoff();
   }
 
   /** The back-off has ended. */
   onTimer(): void {
     this.#dueUs = undefined;
     const front = this.#packets[0];
-    if (front === undefined || this.#leaving !== undefined) return;
+    if (front === undefined || this.#inFlight !== undefined) return;
     const remainingUs = front.lateUs - this.#host.clockUs();
     if (remainingUs > 0) {
-      this.#wait(remainingUs);
+      this.#armTimer(remainingUs);
       return;
     }
     if (this.#host.isChannelBusy?.() === true) {
-      this.#waitForFront();
+      this.#startBackoff();
       return;
     }
     this.#packets.shift();
-    this.#leaving = front;
+    this.#inFlight = front;
     this.#host.broadcast(front.frame, ++this.#token);
   }
 
   /** Called when the radio is free; returns the packet sent. */
-  onSent(): WaitingPacket | undefined {
-    const left = this.#leaving;
-    this.#leaving = undefined;
-    this.#waitForFront();
+  onSent(): QueuedPacket | undefined {
+    const left = this.#inFlight;
+    this.#inFlight = undefined;
+    this.#startBackoff();
     return left;
   }
 
@@ -140,43 +140,43 @@ export class TransmitQueue {
     const state: QueueState = {
       packets: [...this.#packets],
       dueUs: this.#dueUs ?? null,
-      leaving: this.#leaving ?? null,
+      leaving: this.#inFlight ?? null,
       token: this.#token,
     };
     return state as unknown as PlainData;
   }
 
-  #waitForFront(): void {
+  #startBackoff(): void {
     const front = this.#packets[0];
-    if (front === undefined || this.#leaving !== undefined) return;
+    if (front === undefined || this.#inFlight !== undefined) return;
     const delayUs = this.#slotsFor(front) * this.#slotUs;
     if (front.lateUs === 0) {
-      this.#wait(delayUs);
+      this.#armTimer(delayUs);
       return;
     }
     const nowUs = this.#host.clockUs();
-    const latestUs = nowUs + 2 * lateSlots(front.signalToNoiseDb) * this.#slotUs;
+    const latestUs = nowUs + 2 * lateRelaySlots(front.signalToNoiseDb) * this.#slotUs;
     const lateUs = Math.min(Math.max(front.lateUs, nowUs) + delayUs, latestUs);
     this.#packets[0] = { ...front, lateUs };
-    this.#wait(lateUs - nowUs);
+    this.#armTimer(lateUs - nowUs);
   }
 
-  #slotsFor({ isOwn, signalToNoiseDb }: WaitingPacket): number {
+  #slotsFor({ isOwn, signalToNoiseDb }: QueuedPacket): number {
     const draw = this.#host.random();
-    if (isOwn) return ownSlots(this.#host.channelUtilisation?.() ?? 0, draw);
-    return relaySlots(signalToNoiseDb, this.#role.isEarly, draw);
+    if (isOwn) return originBackoffSlots(this.#host.channelUtilisation?.() ?? 0, draw);
+    return relayBackoffSlots(signalToNoiseDb, this.#role.isEarly, draw);
   }
 
-  #wait(delayUs: number): void {
+  #armTimer(delayUs: number): void {
     this.#dueUs = this.#host.clockUs() + delayUs;
     this.#host.setTimer(TRANSMIT_TIMER, delayUs);
   }
 
   /** Evicts the last lower-priority packet, or an overdue postponed one. */
-  #makeRoomFor({ priority, lateUs }: WaitingPacket): boolean {
-    const place = this.#packets.findLastIndex((packet) => packet.lateUs === 0);
+  #makeRoomFor({ priority, lateUs }: QueuedPacket): boolean {
+    const index = this.#packets.findLastIndex((packet) => packet.lateUs === 0);
     const last = this.#packets[this.#packets.length - 1];
-    if (place >= 0 && this.#packets[place].priority < priority) this.#packets.splice(place, 1);
+    if (index >= 0 && this.#packets[index].priority < priority) this.#packets.splice(index, 1);
     else if (last.lateUs > 0 && last.lateUs < this.#host.clockUs() && (lateUs === 0 || last.lateUs > lateUs))
       this.#packets.pop();
     else return false;
@@ -185,7 +185,7 @@ export class TransmitQueue {
 }
 
 /** Queue order: postponed last, then by priority, then relayed before originated. */
-function comesBefore(one: WaitingPacket, other: WaitingPacket): boolean {
+function comesBefore(one: QueuedPacket, other: QueuedPacket): boolean {
   if (one.lateUs > 0 !== other.lateUs > 0) return other.lateUs > 0;
   if (one.priority !== other.priority) return one.priority > other.priority;
   return !one.isOwn && other.isOwn;

@@ -3,7 +3,7 @@ import type { SnPacket } from "./packet.ts";
 
 export type Phase = "off" | "connecting" | "active" | "asleep" | "waiting";
 
-export interface Request {
+export interface PendingRequest {
   readonly packet: SnPacket;
   readonly triesLeft: number;
 }
@@ -12,7 +12,7 @@ export type SnClientState = {
   readonly phase: Phase;
   /** Connection attempts since the last session was lost. */
   readonly attempts: number;
-  readonly request: Request | null;
+  readonly request: PendingRequest | null;
   readonly queue: readonly Uint8Array[];
   readonly topicId: number | null;
   readonly isSubscribed: boolean;

@@ -7,7 +7,7 @@
 import type { PlainData } from "../../../host.ts";
 import { backoffUs } from "../backoff.ts";
 import { SN_TIMERS, type SnClientPort, type SnClientSettings, type SnTimer } from "./client-port.ts";
-import type { Phase, Request, SnClientState } from "./client-state.ts";
+import type { Phase, PendingRequest, SnClientState } from "./client-state.ts";
 import type { PublishPacket, SnPacket } from "./packet.ts";
 import { RETURN_CODE } from "./packet.ts";
 
@@ -23,7 +23,7 @@ export class SnClient {
   readonly #topics: Map<number, string>;
   #phase: Phase;
   #attempts: number;
-  #request: Request | undefined;
+  #request: PendingRequest | undefined;
   #queue: Uint8Array[];
   #topicId: number | undefined;
   #isSubscribed: boolean;
@@ -62,56 +62,56 @@ export class SnClient {
   /** Connects, at boot or after a crash. A client that only publishes with QoS −1 never does. */
   start(): void {
     this.#attempts = this.#phase === "off" ? 0 : 1;
-    this.#forget();
+    this.#resetSession();
     if (this.#needsConnection) this.#connect();
   }
 
   /** Queues a message's payload, and sends it as soon as that is possible. */
   publish(payload: Uint8Array): void {
     this.#queue.push(payload);
-    this.#goOn();
+    this.#advance();
   }
 
-  timer(timer: SnTimer): void {
-    if (timer === SN_TIMERS.response) this.#repeat();
+  onTimer(timer: SnTimer): void {
+    if (timer === SN_TIMERS.response) this.#retransmit();
     else if (timer === SN_TIMERS.reconnect) this.#connect();
-    else this.#stayAlive();
+    else this.#onKeepAliveTimer();
   }
 
-  received(packet: SnPacket): void {
-    this.#bePatient(packet);
+  onPacket(packet: SnPacket): void {
+    this.#extendPollTimeout(packet);
     switch (packet.cmd) {
       case "connack":
-        if (this.#isAnswered("connect")) this.#connected(packet.returnCode);
+        if (this.#completeRequest("connect")) this.#onConnack(packet.returnCode);
         break;
       case "regack":
-        if (!this.#isAnswered("register", packet.messageId)) break;
+        if (!this.#completeRequest("register", packet.messageId)) break;
         if (packet.returnCode === RETURN_CODE.accepted) this.#topicId = packet.topicId;
-        else this.#lost();
+        else this.#onSessionLost();
         break;
       case "suback":
-        if (!this.#isAnswered("subscribe", packet.messageId)) break;
+        if (!this.#completeRequest("subscribe", packet.messageId)) break;
         if (packet.returnCode === RETURN_CODE.accepted) this.#isSubscribed = true;
-        else this.#lost();
+        else this.#onSessionLost();
         break;
       case "puback":
-        this.#published(packet.messageId, packet.returnCode);
+        this.#onPuback(packet.messageId, packet.returnCode);
         break;
       case "pingresp":
-        this.#isAnswered("pingreq");
+        this.#completeRequest("pingreq");
         break;
       case "disconnect":
-        if (this.#isAnswered("disconnect")) this.#fallAsleep();
-        else this.#lost();
+        if (this.#completeRequest("disconnect")) this.#fallAsleep();
+        else this.#onSessionLost();
         break;
       case "register":
         this.#topics.set(packet.topicId, packet.topic);
         this.#send({ ...packet, cmd: "regack", returnCode: RETURN_CODE.accepted });
         break;
       case "publish":
-        this.#heard(packet);
+        this.#onPublish(packet);
     }
-    this.#goOn();
+    this.#advance();
   }
 
   snapshot(): PlainData {
@@ -135,7 +135,7 @@ export class SnClient {
   }
 
   /** Takes the next step unless a request is outstanding. */
-  #goOn(): void {
+  #advance(): void {
     const { qos, filter, sleepUs } = this.#settings;
     if (qos === -1) this.#sendAll();
     if (this.#request !== undefined) return;
@@ -143,22 +143,22 @@ export class SnClient {
     if ((this.#phase === "asleep" || this.#phase === "off") && this.#queue.length > 0) this.#connect();
     if (this.#phase !== "active" || this.#request !== undefined) return;
     if (filter !== undefined && !this.#isSubscribed) {
-      this.#ask({ cmd: "subscribe", messageId: this.#nextId(), qos: qos === 1 ? 1 : 0, topic: filter });
+      this.#sendRequest({ cmd: "subscribe", messageId: this.#nextId(), qos: qos === 1 ? 1 : 0, topic: filter });
     } else if (qos >= 0 && this.#queue.length > 0 && this.#topicId === undefined) {
-      this.#ask({ cmd: "register", topicId: 0, messageId: this.#nextId(), topic: this.#topic });
-    } else if (qos === 1 && this.#queue.length > 0) this.#ask(this.#publishOf(this.#queue[0], this.#nextId()));
+      this.#sendRequest({ cmd: "register", topicId: 0, messageId: this.#nextId(), topic: this.#topic });
+    } else if (qos === 1 && this.#queue.length > 0) this.#sendRequest(this.#buildPublish(this.#queue[0], this.#nextId()));
     else {
       this.#sendAll();
-      if (sleepUs !== undefined) this.#ask({ cmd: "disconnect", durationS: Math.ceil(sleepUs / US_PER_S) });
+      if (sleepUs !== undefined) this.#sendRequest({ cmd: "disconnect", durationS: Math.ceil(sleepUs / US_PER_S) });
     }
   }
 
   #sendAll(): void {
-    for (const payload of this.#queue) this.#send(this.#publishOf(payload, 0));
+    for (const payload of this.#queue) this.#send(this.#buildPublish(payload, 0));
     this.#queue = [];
   }
 
-  #publishOf(payload: Uint8Array, messageId: number): PublishPacket {
+  #buildPublish(payload: Uint8Array, messageId: number): PublishPacket {
     const { qos } = this.#settings;
     const topicKind = qos === -1 ? "predefined" : "registered";
     const topicId = qos === -1 ? this.#predefinedId : this.#topicId!;
@@ -171,36 +171,36 @@ export class SnClient {
     // A waking client resumes its session; after a loss it starts a clean one.
     const cleanSession = this.#phase !== "asleep";
     if (cleanSession) {
-      this.#forget();
+      this.#resetSession();
       this.#fetchedUs = this.#port.clockUs();
     }
     this.#phase = "connecting";
     const { clientId } = this.#port;
-    this.#ask({ cmd: "connect", clientId, durationS: Math.ceil(keepAliveUs / US_PER_S), cleanSession });
+    this.#sendRequest({ cmd: "connect", clientId, durationS: Math.ceil(keepAliveUs / US_PER_S), cleanSession });
   }
 
-  #connected(returnCode: number): void {
+  #onConnack(returnCode: number): void {
     if (returnCode !== RETURN_CODE.accepted) {
-      this.#lost();
+      this.#onSessionLost();
       return;
     }
     this.#phase = "active";
-    const isRenewed = this.#attempts > 0 && this.#queue.length === 0;
+    const shouldRepublish = this.#attempts > 0 && this.#queue.length === 0;
     this.#attempts = 0;
     if (this.#settings.keepAliveUs > 0) this.#port.startTimer(SN_TIMERS.alive, this.#settings.keepAliveUs);
-    if (isRenewed) this.#port.renewed();
+    if (shouldRepublish) this.#port.renewed();
   }
 
-  #published(messageId: number, returnCode: number): void {
+  #onPuback(messageId: number, returnCode: number): void {
     const { packet } = this.#request ?? {};
     if (returnCode === RETURN_CODE.congestion) return; // retransmitted on timeout
     if (returnCode === RETURN_CODE.unknownTopic) this.#topicId = undefined;
     if (packet?.cmd !== "publish" || packet.messageId !== messageId) return;
-    this.#settle();
+    this.#clearRequest();
     if (returnCode !== RETURN_CODE.unknownTopic) this.#queue.shift();
   }
 
-  #heard({ topicId, qos, messageId, payload }: PublishPacket): void {
+  #onPublish({ topicId, qos, messageId, payload }: PublishPacket): void {
     const topic = this.#topics.get(topicId);
     const returnCode = topic === undefined ? RETURN_CODE.unknownTopic : RETURN_CODE.accepted;
     if (qos === 1 || topic === undefined) this.#send({ cmd: "puback", topicId, messageId, returnCode });
@@ -216,34 +216,34 @@ export class SnClient {
   }
 
   /** Sends PINGREQ: a keep-alive if active and idle, a poll if asleep. */
-  #stayAlive(): void {
+  #onKeepAliveTimer(): void {
     const { keepAliveUs, sleepUs } = this.#settings;
     const periodUs = this.#phase === "asleep" ? sleepUs! : keepAliveUs;
     const idleUs = this.#phase === "asleep" ? periodUs : this.#port.clockUs() - this.#lastSentUs;
     this.#port.startTimer(SN_TIMERS.alive, idleUs < periodUs ? periodUs - idleUs : periodUs);
     if (idleUs < periodUs || this.#request !== undefined) return;
     if (this.#phase === "asleep") this.#fetchedUs = this.#port.clockUs();
-    this.#ask({ cmd: "pingreq", clientId: this.#phase === "asleep" ? this.#port.clientId : "" });
+    this.#sendRequest({ cmd: "pingreq", clientId: this.#phase === "asleep" ? this.#port.clientId : "" });
   }
 
-  #ask(packet: SnPacket): void {
+  #sendRequest(packet: SnPacket): void {
     this.#request = { packet, triesLeft: this.#settings.retries };
     this.#send(packet);
     this.#port.startTimer(SN_TIMERS.response, this.#settings.retryAfterUs);
   }
 
   /** Restarts the PINGRESP timeout while buffered messages are arriving. */
-  #bePatient({ cmd }: SnPacket): void {
+  #extendPollTimeout({ cmd }: SnPacket): void {
     if (this.#request?.packet.cmd !== "pingreq" || (cmd !== "publish" && cmd !== "register")) return;
     this.#request = { ...this.#request, triesLeft: this.#settings.retries };
     this.#port.startTimer(SN_TIMERS.response, this.#settings.retryAfterUs);
   }
 
-  #repeat(): void {
+  #retransmit(): void {
     if (this.#request === undefined) return;
     const { packet, triesLeft } = this.#request;
     if (triesLeft === 0) {
-      this.#lost();
+      this.#onSessionLost();
       return;
     }
     this.#request = { packet, triesLeft: triesLeft - 1 };
@@ -252,31 +252,31 @@ export class SnClient {
   }
 
   /** Clears the outstanding request if it matches; returns whether it did. */
-  #isAnswered(cmd: SnPacket["cmd"], messageId?: number): boolean {
+  #completeRequest(cmd: SnPacket["cmd"], messageId?: number): boolean {
     const packet = this.#request?.packet;
     if (packet?.cmd !== cmd || (messageId !== undefined && (packet as { messageId?: number }).messageId !== messageId))
       return false;
-    this.#settle();
+    this.#clearRequest();
     return true;
   }
 
-  #settle(): void {
+  #clearRequest(): void {
     this.#request = undefined;
     this.#port.stopTimer(SN_TIMERS.response);
   }
 
-  #lost(): void {
+  #onSessionLost(): void {
     if (!this.#needsConnection || this.#phase === "waiting") return;
     const { reconnectMinUs, reconnectMaxUs } = this.#settings;
-    this.#forget();
+    this.#resetSession();
     this.#phase = "waiting";
     const delayUs = backoffUs(this.#attempts++, reconnectMinUs, reconnectMaxUs, this.#port.random());
     this.#port.startTimer(SN_TIMERS.reconnect, delayUs);
   }
 
   /** Clears the session state but keeps queued messages. */
-  #forget(): void {
-    this.#settle();
+  #resetSession(): void {
+    this.#clearRequest();
     this.#port.stopTimer(SN_TIMERS.alive);
     this.#port.stopTimer(SN_TIMERS.reconnect);
     this.#phase = "off";

@@ -3,13 +3,13 @@ import type { SnPacket } from "./packet.ts";
 
 const MESSAGE_IDS = 65_535;
 
-interface Waiting {
+interface QueuedMessage {
   readonly topicId: number;
   readonly payload: Uint8Array;
 }
 
 /** An unanswered request to a client. */
-export interface Request {
+export interface PendingRequest {
   readonly packet: SnPacket & { readonly messageId: number };
   readonly triesLeft: number;
   readonly dueUs: number;
@@ -21,8 +21,8 @@ export interface Session {
   subscription: { readonly filter: string; readonly qos: number } | undefined;
   /** Topic IDs registered with the client. */
   known: Set<number>;
-  waiting: Waiting[];
-  request: Request | undefined;
+  waiting: QueuedMessage[];
+  request: PendingRequest | undefined;
   isAsleep: boolean;
   /** A sleeping client has polled and awaits PINGRESP. */
   isFetching: boolean;
@@ -33,17 +33,17 @@ export interface Session {
 }
 
 /** Allocates the next message ID. */
-export function nextId(session: Session): number {
+export function nextMessageId(session: Session): number {
   session.messageId = (session.messageId % MESSAGE_IDS) + 1;
   return session.messageId;
 }
 
 /** Whether a client is asleep and not polling. */
-export function isResting({ isAsleep, isFetching }: Session): boolean {
+export function isUnreachable({ isAsleep, isFetching }: Session): boolean {
   return isAsleep && !isFetching;
 }
 
 /** Sets DUP on a PUBLISH. */
-export function repetitionOf(packet: Request["packet"]): Request["packet"] {
+export function asRetransmission(packet: PendingRequest["packet"]): PendingRequest["packet"] {
   return packet.cmd === "publish" ? { ...packet, dup: true } : packet;
 }

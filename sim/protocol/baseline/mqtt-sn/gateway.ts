@@ -5,7 +5,7 @@
  */
 import type { Address, PlainData } from "../../../host.ts";
 import { topicMatches } from "../mqtt/topic.ts";
-import { isResting, nextId, type Request, repetitionOf, type Session } from "./gateway-session.ts";
+import { isUnreachable, nextMessageId, type PendingRequest, asRetransmission, type Session } from "./gateway-session.ts";
 import type { PublishPacket, SnPacket } from "./packet.ts";
 import { RETURN_CODE } from "./packet.ts";
 
@@ -29,7 +29,7 @@ export interface SnGatewaySettings {
   readonly queueMessages: number;
 }
 
-interface SavedGateway {
+interface GatewaySnapshot {
   readonly topics: readonly string[];
   readonly sessions: readonly (readonly [Address, Omit<Session, "known"> & { readonly known: readonly number[] }])[];
   readonly isTimed: boolean;
@@ -45,47 +45,47 @@ export class SnGateway {
   readonly #port: SnGatewayPort;
   /** Topic names; the ID is the index plus one. */
   readonly #topics: string[];
-  readonly #idOf: Map<string, number>;
+  readonly #topicIds: Map<string, number>;
   readonly #sessions: Map<Address, Session>;
   /** One timer suffices: all timeouts are equal, so the oldest request expires first. */
-  #isTimed: boolean;
+  #isTimerRunning: boolean;
 
   constructor(settings: SnGatewaySettings, port: SnGatewayPort, state: PlainData | undefined) {
     this.#settings = settings;
     this.#port = port;
-    const saved = state as unknown as SavedGateway | undefined;
+    const saved = state as unknown as GatewaySnapshot | undefined;
     this.#topics = [...(saved?.topics ?? [])];
-    this.#idOf = new Map(this.#topics.map((topic, i) => [topic, i + 1]));
+    this.#topicIds = new Map(this.#topics.map((topic, i) => [topic, i + 1]));
     this.#sessions = new Map(
       saved?.sessions.map(([address, one]) => [
         address,
         { ...one, waiting: [...one.waiting], known: new Set(one.known) },
       ]),
     );
-    this.#isTimed = saved?.isTimed ?? false;
+    this.#isTimerRunning = saved?.isTimed ?? false;
   }
 
   /** At boot, retransmits the requests of any restored sessions. */
   start(): void {
-    this.timer();
+    this.onTimer();
   }
 
-  received(packet: SnPacket, from: Address): void {
+  onPacket(packet: SnPacket, from: Address): void {
     if (packet.cmd === "connect") {
       this.#connect(packet.cleanSession, packet.durationS, from);
       return;
     }
     if (packet.cmd === "publish" && packet.qos === -1) {
       const topic = packet.topicKind === "predefined" ? this.#port.predefinedTopic(packet.topicId) : undefined;
-      if (topic !== undefined) this.#take(topic, packet.payload);
+      if (topic !== undefined) this.#dispatch(topic, packet.payload);
       return;
     }
     const session = this.#sessions.get(from);
-    if (session === undefined) this.#disown(from);
+    if (session === undefined) this.#rejectUnknownClient(from);
     else {
       session.heardUs = this.#port.clockUs();
-      this.#accept(packet, session, from);
-      this.#serve(session, from);
+      this.#handlePacket(packet, session, from);
+      this.#flush(session, from);
     }
   }
 
@@ -104,38 +104,38 @@ export class SnGateway {
       }
       topicId ??= this.#register(topic);
       session.waiting.push({ topicId, payload });
-      this.#serve(session, address);
+      this.#flush(session, address);
     }
   }
 
   /** Retransmits overdue requests. */
-  timer(): void {
+  onTimer(): void {
     const nowUs = this.#port.clockUs();
-    this.#isTimed = false;
+    this.#isTimerRunning = false;
     let nextUs = Number.POSITIVE_INFINITY;
     for (const [address, session] of this.#sessions) {
       const isDue = session.request !== undefined && session.request.dueUs <= nowUs;
       // Sleeping clients are retried when they poll: see #flush.
-      if (isDue && isResting(session)) continue;
-      if (isDue) this.#repeat(session, address);
+      if (isDue && isUnreachable(session)) continue;
+      if (isDue) this.#retransmit(session, address);
       if (session.request !== undefined) nextUs = Math.min(nextUs, session.request.dueUs);
     }
-    if (nextUs < Number.POSITIVE_INFINITY) this.#callBackAfter(Math.max(1, nextUs - nowUs));
+    if (nextUs < Number.POSITIVE_INFINITY) this.#startTimer(Math.max(1, nextUs - nowUs));
   }
 
   snapshot(): PlainData {
-    const sessions = Array.from(this.#sessions, ([address, one]): SavedGateway["sessions"][number] => [
+    const sessions = Array.from(this.#sessions, ([address, one]): GatewaySnapshot["sessions"][number] => [
       address,
       { ...one, waiting: [...one.waiting], known: [...one.known] },
     ]);
-    const state: SavedGateway = { topics: [...this.#topics], sessions, isTimed: this.#isTimed };
+    const state: GatewaySnapshot = { topics: [...this.#topics], sessions, isTimed: this.#isTimerRunning };
     return state as unknown as PlainData;
   }
 
   #connect(cleanSession: boolean, aliveS: number, from: Address): void {
     const before = cleanSession ? undefined : this.#sessions.get(from);
     if (!cleanSession && before === undefined) {
-      this.#disown(from);
+      this.#rejectUnknownClient(from);
       return;
     }
     const session = before ?? {
@@ -152,15 +152,15 @@ export class SnGateway {
     Object.assign(session, { isAsleep: false, isFetching: false, aliveS, heardUs: this.#port.clockUs() });
     this.#sessions.set(from, session);
     this.#port.send(from, { cmd: "connack", returnCode: RETURN_CODE.accepted });
-    this.#serve(session, from);
+    this.#flush(session, from);
   }
 
   /** DISCONNECT makes an unknown client start a new session (§6.11); its topics and subscription are gone. */
-  #disown(client: Address): void {
+  #rejectUnknownClient(client: Address): void {
     this.#port.send(client, { cmd: "disconnect", durationS: undefined });
   }
 
-  #accept(packet: SnPacket, session: Session, from: Address): void {
+  #handlePacket(packet: SnPacket, session: Session, from: Address): void {
     const { accepted, congestion } = RETURN_CODE;
     switch (packet.cmd) {
       case "register": {
@@ -170,7 +170,7 @@ export class SnGateway {
         break;
       }
       case "publish":
-        this.#published(packet, from);
+        this.#handlePublish(packet, from);
         break;
       case "subscribe":
         session.subscription = { filter: packet.topic, qos: packet.qos };
@@ -193,46 +193,46 @@ export class SnGateway {
         else Object.assign(session, { isAsleep: true, isFetching: false, aliveS: packet.durationS });
         break;
       case "regack":
-        if (this.#isAnswered(session, packet.messageId)) session.known.add(packet.topicId);
+        if (this.#completeRequest(session, packet.messageId)) session.known.add(packet.topicId);
         break;
       case "puback":
         if (packet.returnCode === RETURN_CODE.unknownTopic) {
           session.known.delete(packet.topicId);
-          this.#isAnswered(session, packet.messageId);
-        } else if (this.#isAnswered(session, packet.messageId)) session.waiting.shift();
+          this.#completeRequest(session, packet.messageId);
+        } else if (this.#completeRequest(session, packet.messageId)) session.waiting.shift();
     }
   }
 
-  #published(packet: PublishPacket, from: Address): void {
+  #handlePublish(packet: PublishPacket, from: Address): void {
     const { topicKind, topicId, messageId, qos, payload } = packet;
     const topic = topicKind === "predefined" ? this.#port.predefinedTopic(topicId) : this.#topics[topicId - 1];
     const returnCode = topic === undefined ? RETURN_CODE.unknownTopic : RETURN_CODE.accepted;
     if (qos === 1 || topic === undefined) this.#port.send(from, { cmd: "puback", topicId, messageId, returnCode });
-    if (topic !== undefined) this.#take(topic, payload);
+    if (topic !== undefined) this.#dispatch(topic, payload);
   }
 
-  #take(topic: string, payload: Uint8Array): void {
+  #dispatch(topic: string, payload: Uint8Array): void {
     this.#port.message(topic, payload);
     this.publish(topic, payload);
   }
 
   /** Sends a client's queued messages until one needs an answer. */
-  #serve(session: Session, to: Address): void {
-    if (isResting(session)) return;
+  #flush(session: Session, to: Address): void {
+    if (isUnreachable(session)) return;
     // Only a request that timed out during sleep is overdue here.
     if (session.request !== undefined && session.request.dueUs <= this.#port.clockUs())
-      this.#ask(repetitionOf(session.request.packet), session, to);
+      this.#sendRequest(asRetransmission(session.request.packet), session, to);
     while (session.request === undefined && session.waiting.length > 0) {
       const { topicId, payload } = session.waiting[0];
       if (!session.known.has(topicId)) {
-        const messageId = nextId(session);
-        this.#ask({ cmd: "register", topicId, messageId, topic: this.#topics[topicId - 1] }, session, to);
+        const messageId = nextMessageId(session);
+        this.#sendRequest({ cmd: "register", topicId, messageId, topic: this.#topics[topicId - 1] }, session, to);
         return;
       }
       const qos = session.subscription?.qos === 1 ? 1 : 0;
       const message = { cmd: "publish", topicKind: "registered", topicId, qos, dup: false, payload } as const;
       if (qos === 1) {
-        this.#ask({ ...message, messageId: nextId(session) }, session, to);
+        this.#sendRequest({ ...message, messageId: nextMessageId(session) }, session, to);
         return;
       }
       session.waiting.shift();
@@ -244,20 +244,20 @@ export class SnGateway {
     }
   }
 
-  #ask(packet: Request["packet"], session: Session, to: Address): void {
+  #sendRequest(packet: PendingRequest["packet"], session: Session, to: Address): void {
     const { retries, retryAfterUs } = this.#settings;
     session.request = { packet, triesLeft: retries, dueUs: this.#port.clockUs() + retryAfterUs };
     this.#port.send(to, packet);
-    if (!this.#isTimed) this.#callBackAfter(retryAfterUs);
+    if (!this.#isTimerRunning) this.#startTimer(retryAfterUs);
   }
 
-  #callBackAfter(delayUs: number): void {
-    this.#isTimed = true;
+  #startTimer(delayUs: number): void {
+    this.#isTimerRunning = true;
     this.#port.startTimer(delayUs);
   }
 
   /** Drops the session when retries run out. */
-  #repeat(session: Session, to: Address): void {
+  #retransmit(session: Session, to: Address): void {
     const { packet, triesLeft } = session.request!;
     if (triesLeft === 0) {
       this.#sessions.delete(to);
@@ -266,10 +266,10 @@ export class SnGateway {
     }
     const dueUs = this.#port.clockUs() + this.#settings.retryAfterUs;
     session.request = { packet, triesLeft: triesLeft - 1, dueUs };
-    this.#port.send(to, repetitionOf(packet));
+    this.#port.send(to, asRetransmission(packet));
   }
 
-  #isAnswered(session: Session, messageId: number): boolean {
+  #completeRequest(session: Session, messageId: number): boolean {
     if (session.request?.packet.messageId !== messageId) return false;
     session.request = undefined;
     return true;
@@ -281,11 +281,11 @@ export class SnGateway {
 
   /** Returns a topic's ID; 0 if none is free. */
   #register(topic: string): number {
-    const known = this.#idOf.get(topic);
+    const known = this.#topicIds.get(topic);
     if (known !== undefined) return known;
     if (this.#topics.length === TOPIC_IDS) return 0;
     this.#topics.push(topic);
-    this.#idOf.set(topic, this.#topics.length);
+    this.#topicIds.set(topic, this.#topics.length);
     return this.#topics.length;
   }
 }

@@ -1,21 +1,21 @@
 /** MQTT-SN protocol definition and settings: MQTT for sensors, over UDP. */
 import type { Protocol } from "../../../host.ts";
-import { FORWARDING_FACTS, OVERFLOW_FACT } from "../../mesh/facts.ts";
+import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/facts.ts";
 import {
   defineProtocol,
   type ProtocolContext,
   ProtocolSettingError,
   type SignOfLife,
 } from "../../mesh/protocol-model.ts";
-import { paceOf, silenceUsOf } from "../../mesh/report-pace.ts";
-import { batchNotes, batchUs, everySampleSign } from "../batch.ts";
-import { checkGateways, memberRule } from "../mqtt/audience.ts";
-import { type LifeSigns, lifeSignsOf, signsOf } from "../mqtt/sign-of-life.ts";
+import { rateLimitSettings, defaultHeartbeatUs } from "../../mesh/report-pace.ts";
+import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
+import { checkGateways, subscriberPredicate } from "../mqtt/audience.ts";
+import { type KeepAlivePlan, planKeepAlive, heartbeatGuarantees } from "../mqtt/sign-of-life.ts";
 import { TopicTemplate } from "../mqtt/topic-template.ts";
-import { NameNumbers } from "../name-numbers.ts";
+import { NumericIds } from "../name-numbers.ts";
 import { encodeReadings } from "../payload.ts";
 import { deadbandNotes, reportingWork } from "../report-rule.ts";
-import { usualReading, writtenAs } from "../written-as.ts";
+import { typicalReading, resolvePayloadFormat } from "../written-as.ts";
 import type { SnClientSettings } from "./client-port.ts";
 import { SnClientNode, SnGatewayNode, type SnNetwork } from "./nodes.ts";
 import { encodeSn, type SnQos } from "./packet.ts";
@@ -28,31 +28,31 @@ const TOPIC_ID_MAX = 65_534;
 
 function build(values: MqttSnValues, context: ProtocolContext): Protocol {
   checkGateways("MQTT-SN", context);
-  const isMember = memberRule("MQTT-SN", context);
-  const network = networkOf(values, context);
+  const isSubscriber = subscriberPredicate("MQTT-SN", context);
+  const network = buildNetworkConfig(values, context);
   const { filter } = network.reporter.topic;
-  const { keepAliveUs } = snLifeSigns(values, context);
-  const speaker = clientSettings(values, keepAliveUs, undefined);
-  const member = clientSettings(values, keepAliveUs, filter);
+  const { keepAliveUs } = planSnKeepAlive(values, context);
+  const publisher = clientSettings(values, keepAliveUs, undefined);
+  const subscriber = clientSettings(values, keepAliveUs, filter);
   return {
     sampleWork: reportingWork(values, context),
     usesDatagrams: true,
     create: (host) =>
       host.isGateway
         ? new SnGatewayNode(host, network)
-        : new SnClientNode(host, network, isMember(host.name) ? member : speaker),
+        : new SnClientNode(host, network, isSubscriber(host.name) ? subscriber : publisher),
     restore: (host, state) =>
       host.isGateway
         ? new SnGatewayNode(host, network, state)
-        : new SnClientNode(host, network, isMember(host.name) ? member : speaker, state),
+        : new SnClientNode(host, network, isSubscriber(host.name) ? subscriber : publisher, state),
   };
 }
 
-function networkOf(values: MqttSnValues, context: ProtocolContext): SnNetwork {
+function buildNetworkConfig(values: MqttSnValues, context: ProtocolContext): SnNetwork {
   const topic = TopicTemplate.parse(values.topic);
   if (typeof topic === "string") throw new ProtocolSettingError(topic, ["topic"], "write sensors/{node}");
-  const format = writtenAs(values, context);
-  const { silenceUs } = snLifeSigns(values, context);
+  const format = resolvePayloadFormat(values, context);
+  const { silenceUs } = planSnKeepAlive(values, context);
   const reporter = {
     qos: 0,
     topic,
@@ -60,20 +60,20 @@ function networkOf(values: MqttSnValues, context: ProtocolContext): SnNetwork {
     delta: values.delta,
     batchUs: batchUs(values),
     silenceUs,
-    pace: paceOf(context, values.delta === undefined ? "samples" : "changes"),
+    pace: rateLimitSettings(context, values.delta === undefined ? "samples" : "changes"),
   } as const;
   const { retryAfter: retryAfterUs, retries } = values;
   return {
     reporter,
-    predefined: new NameNumbers(TOPIC_ID_MAX),
+    predefined: new NumericIds(TOPIC_ID_MAX),
     gateway: { retryAfterUs, retries, queueMessages: GATEWAY_QUEUE_MESSAGES },
   };
 }
 
 /** QoS −1 has no connection, so a repeated reading is the heartbeat. */
-function snLifeSigns({ qos, keepAlive }: MqttSnValues, context: ProtocolContext): LifeSigns {
-  const signs = lifeSignsOf({ keepAlive, connection: "kept" }, context);
-  return qos < 0 ? { ...signs, silenceUs: silenceUsOf(context) } : signs;
+function planSnKeepAlive({ qos, keepAlive }: MqttSnValues, context: ProtocolContext): KeepAlivePlan {
+  const signs = planKeepAlive({ keepAlive, connection: "kept" }, context);
+  return qos < 0 ? { ...signs, silenceUs: defaultHeartbeatUs(context) } : signs;
 }
 
 function clientSettings(values: MqttSnValues, keepAliveUs: number, filter: string | undefined): SnClientSettings {
@@ -91,8 +91,8 @@ function clientSettings(values: MqttSnValues, keepAliveUs: number, filter: strin
 }
 
 function notes(values: MqttSnValues, context: ProtocolContext): string[] {
-  const { reporter } = networkOf(values, context);
-  const payload = encodeReadings([usualReading(context)], reporter.format);
+  const { reporter } = buildNetworkConfig(values, context);
+  const payload = encodeReadings([typicalReading(context)], reporter.format);
   const qos = values.qos as SnQos;
   const packet = encodeSn({
     cmd: "publish",
@@ -105,26 +105,26 @@ function notes(values: MqttSnValues, context: ProtocolContext): string[] {
   });
   const frames = context.datagramFrames?.(packet.length);
   const travels = frames === undefined ? "" : `, in ${frames === 1 ? "one frame" : `${frames} frames`}`;
-  const said = [`A report is a PUBLISH of about ${packet.length} bytes in a UDP datagram${travels}.`];
-  said.push(...deadbandNotes(values.delta, context), ...batchNotes(values.batch, context));
-  if (qos === 1) said.push("QoS 1: every message is acknowledged by the gateway with a PUBACK of 7 bytes.");
+  const lines = [`A report is a PUBLISH of about ${packet.length} bytes in a UDP datagram${travels}.`];
+  lines.push(...deadbandNotes(values.delta, context), ...batchNotes(values.batch, context));
+  if (qos === 1) lines.push("QoS 1: every message is acknowledged by the gateway with a PUBACK of 7 bytes.");
   if (values.sleep !== "off" && qos >= 0)
-    said.push("A sleeping client connects for every message that it publishes, and disconnects again.");
-  said.push("The processor's work for composing a message is not counted; its bytes and airtime are.");
-  return said;
+    lines.push("A sleeping client connects for every message that it publishes, and disconnects again.");
+  lines.push("The processor's work for composing a message is not counted; its bytes and airtime are.");
+  return lines;
 }
 
 function signsOfLife(values: MqttSnValues, context: ProtocolContext): SignOfLife[] {
   const { qos, delta, sleep, batch } = values;
-  const { keepAliveUs, silenceUs } = snLifeSigns(values, context);
+  const { keepAliveUs, silenceUs } = planSnKeepAlive(values, context);
   const pingsUs = sleep === "off" ? keepAliveUs : sleep;
   return [
-    ...(delta === undefined ? [everySampleSign(batch)] : []),
-    ...signsOf({ keepAliveUs: qos < 0 ? 0 : pingsUs, silenceUs }),
+    ...(delta === undefined ? [everySampleHeartbeat(batch)] : []),
+    ...heartbeatGuarantees({ keepAliveUs: qos < 0 ? 0 : pingsUs, silenceUs }),
   ];
 }
 
-const { duplicate, malformed } = FORWARDING_FACTS;
+const { duplicate, malformed } = FORWARDING_COUNTERS;
 
 export const mqttSn = defineProtocol({
   summary: "MQTT-SN 1.2 over UDP to a gateway with a broker: MQTT with short packets, and without TCP.",
@@ -135,5 +135,5 @@ export const mqttSn = defineProtocol({
   notes,
   signsOfLife,
   carriesTexts: true,
-  facts: { duplicate, malformed, ...OVERFLOW_FACT },
+  facts: { duplicate, malformed, ...OVERFLOW_COUNTER },
 });

@@ -2,22 +2,22 @@
 
 import type { Address, Host, PlainData } from "../../../host.ts";
 import type { Comparison } from "../../mesh/comparing.ts";
-import { Reader } from "../mqtt/reader.ts";
-import type { ReporterSettings } from "../mqtt/reporter.ts";
-import type { NameNumbers } from "../name-numbers.ts";
-import { type PayloadOutlet, ReportingNode } from "../sample-reporter.ts";
+import { ReadingReceiver } from "../mqtt/reader.ts";
+import type { MqttReporterSettings } from "../mqtt/reporter.ts";
+import type { NumericIds } from "../name-numbers.ts";
+import { type PayloadSink, ReportingNode } from "../sample-reporter.ts";
 import { SnClient } from "./client.ts";
 import { SN_TIMERS, type SnClientSettings } from "./client-port.ts";
 import { SnGateway, type SnGatewaySettings } from "./gateway.ts";
 import { decodeSn, encodeSn } from "./packet.ts";
 
 export interface SnNetwork {
-  readonly reporter: ReporterSettings;
-  readonly predefined: NameNumbers;
+  readonly reporter: MqttReporterSettings;
+  readonly predefined: NumericIds;
   readonly gateway: SnGatewaySettings;
 }
 
-type SavedNode = {
+type NodeSnapshot = {
   readonly session: PlainData;
   readonly reporter: PlainData;
   readonly reader: PlainData;
@@ -29,11 +29,11 @@ const GATEWAY_TIMER = 0;
 
 /** Common base. MQTT-SN uses only datagrams, so raw frames count as malformed. */
 abstract class SnNode extends ReportingNode {
-  protected readonly reader: Reader;
+  protected readonly reader: ReadingReceiver;
 
-  constructor(host: Host, { reporter }: SnNetwork, saved: SavedNode | undefined) {
+  constructor(host: Host, { reporter }: SnNetwork, saved: NodeSnapshot | undefined) {
     super(host, reporter, saved?.reporter);
-    this.reader = new Reader(host, reporter.topic, reporter.format, saved?.reader);
+    this.reader = new ReadingReceiver(host, reporter.topic, reporter.format, saved?.reader);
   }
 
   compare(value: number): Comparison | undefined {
@@ -48,13 +48,13 @@ abstract class SnNode extends ReportingNode {
 export class SnClientNode extends SnNode {
   readonly #client: SnClient;
   readonly #predefinedId: number;
-  protected readonly outlet: PayloadOutlet = {
+  protected readonly outlet: PayloadSink = {
     hasRoom: () => this.#client.hasRoom,
     publish: (payload) => this.#client.publish(payload),
   };
 
   constructor(host: Host, network: SnNetwork, settings: SnClientSettings, state?: PlainData) {
-    const saved = state as SavedNode | undefined;
+    const saved = state as NodeSnapshot | undefined;
     super(host, network, saved);
     this.#predefinedId = network.predefined.numberFor(host.name, saved?.predefinedId);
     const port = {
@@ -70,10 +70,10 @@ export class SnClientNode extends SnNode {
         host.cancelTimer(timer);
         if (timer === SN_TIMERS.response) host.expectAnswer?.(false);
       },
-      renewed: () => this.reporter.renew(this.outlet),
+      renewed: () => this.reporter.republishLast(this.outlet),
       message: (topic: string, payload: Uint8Array) => this.reader.receive(topic, payload),
     };
-    const topic = network.reporter.topic.topicOf(host.name);
+    const topic = network.reporter.topic.topicFor(host.name);
     this.#client = new SnClient(settings, port, topic, this.#predefinedId, saved?.session);
   }
 
@@ -84,11 +84,11 @@ export class SnClientNode extends SnNode {
   onDatagram(datagram: Uint8Array): void {
     const packet = decodeSn(datagram);
     if (packet === undefined) this.host.note("malformed");
-    else this.#client.received(packet);
+    else this.#client.onPacket(packet);
   }
   override onTimer(timer: number): void {
     this.reporter.onTimer(timer, this.outlet);
-    for (const known of Object.values(SN_TIMERS)) if (known === timer) this.#client.timer(known);
+    for (const clientTimer of Object.values(SN_TIMERS)) if (clientTimer === timer) this.#client.onTimer(clientTimer);
   }
   snapshot(): PlainData {
     return {
@@ -96,21 +96,21 @@ export class SnClientNode extends SnNode {
       reporter: this.reporter.snapshot(),
       reader: this.reader.snapshot(),
       predefinedId: this.#predefinedId,
-    } satisfies SavedNode;
+    } satisfies NodeSnapshot;
   }
 }
 
 export class SnGatewayNode extends SnNode {
   readonly #gateway: SnGateway;
-  protected readonly outlet: PayloadOutlet;
+  protected readonly outlet: PayloadSink;
 
   constructor(host: Host, network: SnNetwork, state?: PlainData) {
-    const saved = state as SavedNode | undefined;
+    const saved = state as NodeSnapshot | undefined;
     super(host, network, saved);
     const { predefined, reporter } = network;
     this.outlet = {
       hasRoom: () => true,
-      publish: (payload) => this.#gateway.publish(reporter.topic.topicOf(host.name), payload),
+      publish: (payload) => this.#gateway.publish(reporter.topic.topicFor(host.name), payload),
     };
     const port = {
       clockUs: () => host.clockUs(),
@@ -119,7 +119,7 @@ export class SnGatewayNode extends SnNode {
       message: (topic: string, payload: Uint8Array) => this.reader.receive(topic, payload),
       predefinedTopic: (id: number) => {
         const name = predefined.nameOf(id);
-        return name === undefined ? undefined : reporter.topic.topicOf(name);
+        return name === undefined ? undefined : reporter.topic.topicFor(name);
       },
       overflow: () => host.note("overflow"),
     };
@@ -133,10 +133,10 @@ export class SnGatewayNode extends SnNode {
   onDatagram(datagram: Uint8Array, from: Address): void {
     const packet = decodeSn(datagram);
     if (packet === undefined) this.host.note("malformed");
-    else this.#gateway.received(packet, from);
+    else this.#gateway.onPacket(packet, from);
   }
   override onTimer(timer: number): void {
-    if (timer === GATEWAY_TIMER) this.#gateway.timer();
+    if (timer === GATEWAY_TIMER) this.#gateway.onTimer();
     else this.reporter.onTimer(timer, this.outlet);
   }
   snapshot(): PlainData {
@@ -145,6 +145,6 @@ export class SnGatewayNode extends SnNode {
       reporter: this.reporter.snapshot(),
       reader: this.reader.snapshot(),
       predefinedId: 0,
-    } satisfies SavedNode;
+    } satisfies NodeSnapshot;
   }
 }

@@ -73,7 +73,7 @@ const toUtf8 = new TextEncoder();
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 export function encodeSn(packet: SnPacket): Uint8Array {
-  const { head, tail } = partsOf(packet);
+  const { head, tail } = encodeFields(packet);
   const short = 2 + head.length + tail.length;
   const isLong = short > SHORT_BYTES_MAX;
   const length = isLong ? short + 2 : short;
@@ -90,24 +90,24 @@ export function encodeSn(packet: SnPacket): Uint8Array {
   return bytes;
 }
 
-const NOTHING = new Uint8Array(0);
+const EMPTY_BYTES = new Uint8Array(0);
 const word = (value: number): readonly [number, number] => [value >>> 8, value & 0xff];
 const qosBits = (qos: SnQos): number => (qos & 3) << QOS_SHIFT;
 
 /** Encodes the fixed-length fields and the variable-length last field. */
-function partsOf(packet: SnPacket): { readonly head: readonly number[]; readonly tail: Uint8Array } {
+function encodeFields(packet: SnPacket): { readonly head: readonly number[]; readonly tail: Uint8Array } {
   switch (packet.cmd) {
     case "connect": {
       const head = [packet.cleanSession ? CLEAN_SESSION : 0, PROTOCOL_ID, ...word(packet.durationS)];
       return { head, tail: toUtf8.encode(packet.clientId) };
     }
     case "connack":
-      return { head: [packet.returnCode], tail: NOTHING };
+      return { head: [packet.returnCode], tail: EMPTY_BYTES };
     case "register":
       return { head: [...word(packet.topicId), ...word(packet.messageId)], tail: toUtf8.encode(packet.topic) };
     case "regack":
     case "puback":
-      return { head: [...word(packet.topicId), ...word(packet.messageId), packet.returnCode], tail: NOTHING };
+      return { head: [...word(packet.topicId), ...word(packet.messageId), packet.returnCode], tail: EMPTY_BYTES };
     case "publish": {
       const flags = (packet.dup ? DUP : 0) | qosBits(packet.qos) | TOPIC_KINDS.indexOf(packet.topicKind);
       return { head: [flags, ...word(packet.topicId), ...word(packet.messageId)], tail: packet.payload };
@@ -116,14 +116,14 @@ function partsOf(packet: SnPacket): { readonly head: readonly number[]; readonly
       return { head: [qosBits(packet.qos), ...word(packet.messageId)], tail: toUtf8.encode(packet.topic) };
     case "suback": {
       const { qos, topicId, messageId, returnCode } = packet;
-      return { head: [qosBits(qos), ...word(topicId), ...word(messageId), returnCode], tail: NOTHING };
+      return { head: [qosBits(qos), ...word(topicId), ...word(messageId), returnCode], tail: EMPTY_BYTES };
     }
     case "pingreq":
       return { head: [], tail: toUtf8.encode(packet.clientId) };
     case "pingresp":
-      return { head: [], tail: NOTHING };
+      return { head: [], tail: EMPTY_BYTES };
     case "disconnect":
-      return { head: packet.durationS === undefined ? [] : word(packet.durationS), tail: NOTHING };
+      return { head: packet.durationS === undefined ? [] : word(packet.durationS), tail: EMPTY_BYTES };
   }
 }
 
@@ -134,10 +134,10 @@ export function decodeSn(bytes: Uint8Array): SnPacket | undefined {
   const start = isLong ? 4 : 2;
   if (length !== bytes.length || length < start) return undefined;
   const cmd = COMMANDS.get(bytes[start - 1]);
-  return cmd === undefined ? undefined : packetOf(cmd, new Fields(bytes.subarray(start)));
+  return cmd === undefined ? undefined : decodeBody(cmd, new FieldReader(bytes.subarray(start)));
 }
 
-class Fields {
+class FieldReader {
   private readonly bytes: Uint8Array;
   private at = 0;
 
@@ -181,12 +181,12 @@ const LENGTHS: { readonly [cmd in SnPacket["cmd"]]: { readonly least: number; re
   disconnect: { least: 0 },
 };
 
-function packetOf(cmd: SnPacket["cmd"], fields: Fields): SnPacket | undefined {
+function decodeBody(cmd: SnPacket["cmd"], fields: FieldReader): SnPacket | undefined {
   const { least, exactly } = LENGTHS[cmd];
   if (fields.left < least || (exactly && fields.left > least)) return undefined;
   switch (cmd) {
     case "connect":
-      return connectIn(fields);
+      return decodeConnect(fields);
     case "connack":
       return { cmd, returnCode: fields.byte() };
     case "register": {
@@ -197,14 +197,14 @@ function packetOf(cmd: SnPacket["cmd"], fields: Fields): SnPacket | undefined {
     case "puback":
       return { cmd, topicId: fields.word(), messageId: fields.word(), returnCode: fields.byte() };
     case "publish":
-      return publishIn(fields);
+      return decodePublish(fields);
     case "subscribe": {
       const [flags, messageId, topic] = [fields.byte(), fields.word(), fields.text()];
-      const qos = qosIn(flags);
+      const qos = decodeQos(flags);
       return topic === undefined || qos === undefined || (flags & 3) !== 0 ? undefined : { cmd, messageId, qos, topic };
     }
     case "suback": {
-      const qos = qosIn(fields.byte());
+      const qos = decodeQos(fields.byte());
       if (qos === undefined) return undefined;
       return { cmd, qos, topicId: fields.word(), messageId: fields.word(), returnCode: fields.byte() };
     }
@@ -220,22 +220,22 @@ function packetOf(cmd: SnPacket["cmd"], fields: Fields): SnPacket | undefined {
   }
 }
 
-function connectIn(fields: Fields): SnPacket | undefined {
+function decodeConnect(fields: FieldReader): SnPacket | undefined {
   const [flags, protocolId, durationS, clientId] = [fields.byte(), fields.byte(), fields.word(), fields.text()];
   if (protocolId !== PROTOCOL_ID || clientId === undefined) return undefined;
   return { cmd: "connect", clientId, durationS, cleanSession: (flags & CLEAN_SESSION) !== 0 };
 }
 
-function publishIn(fields: Fields): PublishPacket | undefined {
+function decodePublish(fields: FieldReader): PublishPacket | undefined {
   const flags = fields.byte();
-  const [qos, topicKind] = [qosIn(flags), TOPIC_KINDS[flags & 3]];
+  const [qos, topicKind] = [decodeQos(flags), TOPIC_KINDS[flags & 3]];
   if (qos === undefined || topicKind === undefined) return undefined;
   const [topicId, messageId] = [fields.word(), fields.word()];
   return { cmd: "publish", topicKind, topicId, messageId, qos, dup: (flags & DUP) !== 0, payload: fields.rest() };
 }
 
 /** QoS 2 is unsupported. */
-function qosIn(flags: number): SnQos | undefined {
+function decodeQos(flags: number): SnQos | undefined {
   const bits = (flags >>> QOS_SHIFT) & 3;
   if (bits === 2) return undefined;
   return bits === 3 ? -1 : (bits as 0 | 1);

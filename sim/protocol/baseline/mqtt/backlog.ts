@@ -1,13 +1,13 @@
 /** Buffering for short socket writes. */
-import { joinedBytes } from "../../../base/bytes.ts";
+import { concatBytes } from "../../../base/bytes.ts";
 
 const EMPTY = new Uint8Array(0);
 
 /** Returns the number of bytes accepted. */
-export type Write = (bytes: Uint8Array) => number;
+export type SocketWrite = (bytes: Uint8Array) => number;
 
 /** Bytes waiting for room in a socket's send buffer, in order. */
-export class Backlog {
+export class WriteBacklog {
   #bytes: Uint8Array;
 
   constructor(bytes: Uint8Array = EMPTY) {
@@ -23,13 +23,13 @@ export class Backlog {
   }
 
   /** Writes what the socket accepts and queues the rest. */
-  send(bytes: Uint8Array, write: Write): void {
-    this.#bytes = this.isEmpty ? rest(bytes, write(bytes)) : joinedBytes([this.#bytes, bytes]);
+  send(bytes: Uint8Array, write: SocketWrite): void {
+    this.#bytes = this.isEmpty ? unwritten(bytes, write(bytes)) : concatBytes([this.#bytes, bytes]);
   }
 
   /** Writes queued bytes when the socket has room. */
-  drain(write: Write): void {
-    if (!this.isEmpty) this.#bytes = rest(this.#bytes, write(this.#bytes));
+  drain(write: SocketWrite): void {
+    if (!this.isEmpty) this.#bytes = unwritten(this.#bytes, write(this.#bytes));
   }
 
   clear(): void {
@@ -37,6 +37,6 @@ export class Backlog {
   }
 }
 
-function rest(bytes: Uint8Array, accepted: number): Uint8Array {
+function unwritten(bytes: Uint8Array, accepted: number): Uint8Array {
   return accepted >= bytes.length ? EMPTY : bytes.slice(accepted);
 }

@@ -1,6 +1,6 @@
 /** One client's connection to the broker. */
 import type { PlainData } from "../../../host.ts";
-import { Backlog, type Write } from "./backlog.ts";
+import { WriteBacklog, type SocketWrite } from "./backlog.ts";
 import { PacketDecoder } from "./decoder.ts";
 import type { Message } from "./packet.ts";
 
@@ -15,7 +15,7 @@ interface ConnectionState {
 
 export class BrokerConnection {
   readonly decoder: PacketDecoder;
-  readonly #backlog: Backlog;
+  readonly #backlog: WriteBacklog;
   /** `undefined` until CONNECT was accepted. */
   clientId: string | undefined;
   lastHeardUs: number;
@@ -26,7 +26,7 @@ export class BrokerConnection {
 
   constructor(nowUs: number, allowanceUs: number, pending?: Uint8Array, backlog?: Uint8Array) {
     this.decoder = pending === undefined ? new PacketDecoder() : PacketDecoder.resume(pending);
-    this.#backlog = new Backlog(backlog);
+    this.#backlog = new WriteBacklog(backlog);
     this.lastHeardUs = nowUs;
     this.allowanceUs = allowanceUs;
   }
@@ -47,7 +47,7 @@ export class BrokerConnection {
   }
 
   /** Whether the socket has accepted everything sent. */
-  get isFlowing(): boolean {
+  get isWritable(): boolean {
     return this.#backlog.isEmpty;
   }
 
@@ -55,11 +55,11 @@ export class BrokerConnection {
     return this.#backlog.bytes.length;
   }
 
-  send(bytes: Uint8Array, write: Write): void {
+  send(bytes: Uint8Array, write: SocketWrite): void {
     this.#backlog.send(bytes, write);
   }
 
-  drain(write: Write): void {
+  drain(write: SocketWrite): void {
     this.#backlog.drain(write);
   }
 

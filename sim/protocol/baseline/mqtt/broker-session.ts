@@ -64,7 +64,7 @@ export class BrokerSession {
   }
 
   /** Highest QoS among the filters matching a topic, or `undefined`. */
-  wants(topic: string): Qos | undefined {
+  subscribedQos(topic: string): Qos | undefined {
     let best: Qos | undefined;
     for (const [filter, qos] of this.#subscriptions)
       if ((best === undefined || qos > best) && topicMatches(filter, topic)) best = qos;
@@ -82,7 +82,7 @@ export class BrokerSession {
 }
 
 /** Above the session limit, evicts the oldest disconnected session. */
-export function forgetBeyondLimit(sessions: Map<string, BrokerSession>): void {
+export function evictExcessSession(sessions: Map<string, BrokerSession>): void {
   if (sessions.size <= SESSIONS_MAX) return;
   for (const { clientId, stream } of sessions.values()) {
     if (stream !== NO_STREAM) continue;

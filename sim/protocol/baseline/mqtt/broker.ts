@@ -2,7 +2,7 @@
 import type { PlainData } from "../../../host.ts";
 import { BrokerConnection } from "./broker-connection.ts";
 import type { BrokerPort, BrokerSettings } from "./broker-port.ts";
-import { BrokerSession, forgetBeyondLimit, NO_STREAM } from "./broker-session.ts";
+import { BrokerSession, evictExcessSession, NO_STREAM } from "./broker-session.ts";
 import {
   type ConnectPacket,
   type Message,
@@ -12,9 +12,9 @@ import {
   type Qos,
   type SubscribePacket,
 } from "./packet.ts";
-import { bytesOf } from "./packet-memo.ts";
+import { encodeAndCache } from "./packet-memo.ts";
 import { RetainedMessages } from "./retained.ts";
-import { ACCEPTED, returnCodeOf } from "./return-code.ts";
+import { ACCEPTED, connackReturnCode } from "./return-code.ts";
 import { isTopicFilter } from "./topic.ts";
 
 type BrokerState = {
@@ -65,18 +65,18 @@ export class Broker {
   start(): void {
     for (const [stream, connection] of [...this.#connections]) {
       connection.will = undefined;
-      this.closed(stream);
+      this.onClose(stream);
     }
     this.#timerAtUs = Number.POSITIVE_INFINITY;
   }
 
-  opened(stream: number): void {
+  onOpen(stream: number): void {
     const connection = new BrokerConnection(this.#port.clockUs(), this.#settings.connectTimeoutUs);
     this.#connections.set(stream, connection);
     this.#armTimer(connection.deadlineUs);
   }
 
-  received(stream: number, bytes: Uint8Array): void {
+  onData(stream: number, bytes: Uint8Array): void {
     const connection = this.#connections.get(stream);
     if (connection === undefined) return;
     const { packets, failure } = connection.decoder.push(bytes);
@@ -84,15 +84,15 @@ export class Broker {
     if (packets.length > 0) connection.lastHeardUs = this.#port.clockUs();
     for (const packet of packets) {
       if (!this.#connections.has(stream)) return;
-      if (!this.#accept(stream, connection, packet)) {
-        this.#refuse(stream);
+      if (!this.#handlePacket(stream, connection, packet)) {
+        this.#dropMalformed(stream);
         return;
       }
     }
-    if (failure !== undefined && this.#connections.has(stream)) this.#refuse(stream);
+    if (failure !== undefined && this.#connections.has(stream)) this.#dropMalformed(stream);
   }
 
-  writable(stream: number): void {
+  onWritable(stream: number): void {
     const connection = this.#connections.get(stream);
     if (connection === undefined) return;
     connection.drain((bytes) => this.#port.write(stream, bytes));
@@ -101,7 +101,7 @@ export class Broker {
   }
 
   /** Handles a closed stream; publishes the will unless the client sent DISCONNECT (clause 3.1.2.5). */
-  closed(stream: number): void {
+  onClose(stream: number): void {
     const connection = this.#connections.get(stream);
     if (connection === undefined) return;
     this.#connections.delete(stream);
@@ -111,11 +111,11 @@ export class Broker {
       session.outbox.connectionLost();
       if (session.cleanSession) this.#sessions.delete(session.clientId);
     }
-    if (connection.will !== undefined) this.#take(connection.will);
+    if (connection.will !== undefined) this.#dispatch(connection.will);
   }
 
   /** Disconnects clients whose idle timeout has expired. */
-  timer(): void {
+  onTimer(): void {
     this.#timerAtUs = Number.POSITIVE_INFINITY;
     const nowUs = this.#port.clockUs();
     for (const [stream, connection] of [...this.#connections]) if (connection.deadlineUs <= nowUs) this.#drop(stream);
@@ -126,10 +126,10 @@ export class Broker {
 
   /** Sends a message to every subscriber in session order, and retains it if flagged. */
   publish({ topic, payload, qos, retain }: Message): void {
-    if (retain && !this.#retained.keep({ topic, payload, qos, retain })) this.#port.overflow();
+    if (retain && !this.#retained.store({ topic, payload, qos, retain })) this.#port.overflow();
     for (const session of this.#sessions.values()) {
-      const wanted = session.wants(topic);
-      if (wanted !== undefined) this.#pass(session, { topic, payload, qos: lower(wanted, qos) });
+      const wanted = session.subscribedQos(topic);
+      if (wanted !== undefined) this.#enqueue(session, { topic, payload, qos: minQos(wanted, qos) });
     }
   }
 
@@ -146,19 +146,19 @@ export class Broker {
   }
 
   /** Returns false on a protocol violation. */
-  #accept(stream: number, connection: BrokerConnection, packet: MqttPacket): boolean {
+  #handlePacket(stream: number, connection: BrokerConnection, packet: MqttPacket): boolean {
     const session = this.#sessionOf(connection);
     if (session === undefined) return packet.cmd === "connect" && this.#connect(stream, connection, packet);
     switch (packet.cmd) {
       case "publish":
-        this.#published(stream, session, packet);
+        this.#handlePublish(stream, session, packet);
         return true;
       case "pubrel":
         session.release(packet.messageId);
         this.#send(stream, { cmd: "pubcomp", messageId: packet.messageId });
         return true;
       case "pubrec":
-        session.outbox.received(packet.messageId);
+        session.outbox.onPubrec(packet.messageId);
         this.#send(stream, { cmd: "pubrel", messageId: packet.messageId });
         return true;
       case "puback":
@@ -186,7 +186,7 @@ export class Broker {
   }
 
   #connect(stream: number, connection: BrokerConnection, packet: ConnectPacket): boolean {
-    const returnCode = returnCodeOf(packet);
+    const returnCode = connackReturnCode(packet);
     if (returnCode !== ACCEPTED) {
       this.#send(stream, { cmd: "connack", sessionPresent: false, returnCode });
       this.#drop(stream);
@@ -202,7 +202,7 @@ export class Broker {
     session.stream = stream;
     session.cleanSession = packet.cleanSession;
     this.#sessions.set(clientId, session);
-    forgetBeyondLimit(this.#sessions);
+    evictExcessSession(this.#sessions);
     connection.clientId = clientId;
     connection.will = packet.will;
     connection.allowanceUs =
@@ -213,15 +213,15 @@ export class Broker {
     return true;
   }
 
-  #published(stream: number, session: BrokerSession, packet: PublishPacket): void {
+  #handlePublish(stream: number, session: BrokerSession, packet: PublishPacket): void {
     const { topic, payload, qos, retain, messageId } = packet;
     const isNew = qos < 2 || session.receive(messageId);
     if (qos > 0) this.#send(stream, { cmd: qos === 1 ? "puback" : "pubrec", messageId });
-    if (isNew) this.#take({ topic, payload, qos, ...(retain && { retain }) });
+    if (isNew) this.#dispatch({ topic, payload, qos, ...(retain && { retain }) });
   }
 
   /** Passes a message to the application and the subscribers. */
-  #take(message: Message): void {
+  #dispatch(message: Message): void {
     this.#port.message(message.topic, message.payload);
     this.publish(message);
   }
@@ -233,10 +233,10 @@ export class Broker {
     this.#send(stream, { cmd: "suback", messageId, granted });
     for (const { filter, qos } of valid)
       for (const kept of this.#retained.matching(filter))
-        this.#pass(session, { ...kept, qos: lower(qos as Qos, kept.qos) });
+        this.#enqueue(session, { ...kept, qos: minQos(qos as Qos, kept.qos) });
   }
 
-  #pass(session: BrokerSession, message: Message): void {
+  #enqueue(session: BrokerSession, message: Message): void {
     const connection = this.#connections.get(session.stream);
     // QoS 0 is not queued for disconnected clients (clause 4.3.1: at most once).
     if (connection === undefined && message.qos === 0) return;
@@ -245,7 +245,7 @@ export class Broker {
   }
 
   #flush(session: BrokerSession, connection: BrokerConnection): void {
-    while (connection.isFlowing && this.#connections.has(session.stream)) {
+    while (connection.isWritable && this.#connections.has(session.stream)) {
       const packet = session.outbox.next();
       if (packet === undefined) return;
       this.#send(session.stream, packet);
@@ -255,7 +255,7 @@ export class Broker {
   #send(stream: number, packet: MqttPacket): void {
     const connection = this.#connections.get(stream);
     if (connection === undefined) return;
-    connection.send(bytesOf(packet), (bytes) => this.#port.write(stream, bytes));
+    connection.send(encodeAndCache(packet), (bytes) => this.#port.write(stream, bytes));
     // Drop a client that does not read its responses, to bound memory.
     if (connection.waitingBytes > PACKET_LIMIT) this.#drop(stream);
   }
@@ -264,13 +264,13 @@ export class Broker {
     return connection.clientId === undefined ? undefined : this.#sessions.get(connection.clientId);
   }
 
-  #refuse(stream: number): void {
+  #dropMalformed(stream: number): void {
     this.#port.malformed();
     this.#drop(stream);
   }
 
   #drop(stream: number): void {
-    this.closed(stream);
+    this.onClose(stream);
     this.#port.close(stream);
   }
 
@@ -282,6 +282,6 @@ export class Broker {
   }
 }
 
-function lower(a: Qos, b: Qos): Qos {
+function minQos(a: Qos, b: Qos): Qos {
   return a < b ? a : b;
 }

@@ -2,14 +2,14 @@
 
 import type { Host, PlainData, SampleBlock, StreamClosure, StreamId } from "../../../host.ts";
 import type { Comparison } from "../../mesh/comparing.ts";
-import { type PayloadOutlet, ReportingNode } from "../sample-reporter.ts";
+import { type PayloadSink, ReportingNode } from "../sample-reporter.ts";
 import { ClientSession } from "./client.ts";
 import { CLIENT_TIMERS, type ClientPort, type ClientSettings, type ClientTimer } from "./client-port.ts";
-import { Reader } from "./reader.ts";
-import { type ReporterSettings, reportOf } from "./reporter.ts";
+import { ReadingReceiver } from "./reader.ts";
+import { type MqttReporterSettings, buildReportMessage } from "./reporter.ts";
 import type { StatusMessages } from "./status.ts";
 
-export interface ClientNodeSettings extends ReporterSettings {
+export interface ClientNodeSettings extends MqttReporterSettings {
   readonly port: number;
   /** The session's settings; the client identifier is the node's name. */
   readonly session: ClientSettings;
@@ -24,17 +24,17 @@ type ClientNodeState = {
 
 export class MqttClientNode extends ReportingNode {
   readonly #session: ClientSession;
-  readonly #port: NodePort;
-  protected readonly outlet: PayloadOutlet;
+  readonly #port: HostClientPort;
+  protected readonly outlet: PayloadSink;
 
   constructor(host: Host, settings: ClientNodeSettings, state?: PlainData) {
     const saved = state as ClientNodeState | undefined;
     super(host, settings, saved?.reporter);
     this.outlet = {
       hasRoom: () => this.#session.hasRoom,
-      publish: (payload) => this.#session.publish(reportOf(settings, host.name, payload)),
+      publish: (payload) => this.#session.publish(buildReportMessage(settings, host.name, payload)),
     };
-    this.#port = new NodePort(host, settings, saved, () => this.reporter.renew(this.outlet));
+    this.#port = new HostClientPort(host, settings, saved, () => this.reporter.republishLast(this.outlet));
     this.#session = new ClientSession(settings.session, this.#port, saved?.session);
   }
 
@@ -70,25 +70,25 @@ export class MqttClientNode extends ReportingNode {
 
   override onTimer(timer: number): void {
     this.reporter.onTimer(timer, this.outlet);
-    for (const known of Object.values(CLIENT_TIMERS)) if (known === timer) this.#session.timer(known);
+    for (const clientTimer of Object.values(CLIENT_TIMERS)) if (clientTimer === timer) this.#session.onTimer(clientTimer);
   }
 
   override onStreamOpen(stream: StreamId): void {
-    if (stream === this.#port.stream) this.#session.opened();
+    if (stream === this.#port.stream) this.#session.onOpen();
   }
 
   override onStreamData(stream: StreamId, bytes: Uint8Array): void {
-    if (stream === this.#port.stream) this.#session.received(bytes);
+    if (stream === this.#port.stream) this.#session.onData(bytes);
   }
 
   override onStreamWritable(stream: StreamId): void {
-    if (stream === this.#port.stream) this.#session.writable();
+    if (stream === this.#port.stream) this.#session.onWritable();
   }
 
   override onStreamClosed(stream: StreamId, _why: StreamClosure): void {
     if (stream !== this.#port.stream) return;
     this.#port.stream = undefined;
-    this.#session.closed();
+    this.#session.onClose();
   }
 
   snapshot(): PlainData {
@@ -102,8 +102,8 @@ export class MqttClientNode extends ReportingNode {
 }
 
 /** Adapts the node's host to the session's I/O interface. */
-class NodePort implements ClientPort {
-  readonly reader: Reader;
+class HostClientPort implements ClientPort {
+  readonly reader: ReadingReceiver;
   readonly #host: Host;
   readonly #brokerPort: number;
   readonly #status: StatusMessages | undefined;
@@ -120,7 +120,7 @@ class NodePort implements ClientPort {
     this.#host = host;
     this.#brokerPort = port;
     this.#status = session.status;
-    this.reader = new Reader(host, topic, format, saved?.reader);
+    this.reader = new ReadingReceiver(host, topic, format, saved?.reader);
     this.stream = saved?.stream ?? undefined;
   }
 
@@ -158,7 +158,7 @@ class NodePort implements ClientPort {
   }
 
   message(topic: string, payload: Uint8Array): void {
-    if (!this.#status?.isTold(this.#host, topic, payload)) this.reader.receive(topic, payload);
+    if (!this.#status?.handleStatus(this.#host, topic, payload)) this.reader.receive(topic, payload);
   }
 
   malformed(): void {

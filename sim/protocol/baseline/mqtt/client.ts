@@ -7,12 +7,12 @@
  */
 import type { PlainData } from "../../../host.ts";
 import { backoffUs } from "../backoff.ts";
-import { Backlog } from "./backlog.ts";
+import { WriteBacklog } from "./backlog.ts";
 import { CLIENT_TIMERS, type ClientPort, type ClientSettings, type ClientTimer } from "./client-port.ts";
 import { PacketDecoder } from "./decoder.ts";
 import { Outbox } from "./outbox.ts";
 import { type Message, type MqttPacket, PROTOCOL_LEVEL } from "./packet.ts";
-import { bytesOf } from "./packet-memo.ts";
+import { encodeAndCache } from "./packet-memo.ts";
 
 type Phase = "off" | "opening" | "connecting" | "connected" | "waiting";
 
@@ -32,14 +32,14 @@ const US_PER_S = 1_000_000;
  * With unacknowledged messages and nothing received for this many keep-alives, the connection is dead. Matches Eclipse Paho, which pings
  * after one and gives up after another.
  */
-const DEAF_KEEP_ALIVES = 2;
+const DEAD_AFTER_KEEP_ALIVES = 2;
 
 export class ClientSession {
   readonly #settings: ClientSettings;
   readonly #port: ClientPort;
   readonly #outbox: Outbox;
   #decoder = new PacketDecoder();
-  #backlog = new Backlog();
+  #backlog = new WriteBacklog();
   #phase: Phase = "off";
   /** Connection attempts since the last loss. */
   #attempts = 0;
@@ -59,7 +59,7 @@ export class ClientSession {
     this.#lastHeardUs = saved.lastHeardUs;
     this.#awaitsPing = saved.awaitsPing;
     this.#decoder = PacketDecoder.resume(saved.pending);
-    this.#backlog = new Backlog(saved.backlog);
+    this.#backlog = new WriteBacklog(saved.backlog);
   }
 
   get isConnected(): boolean {
@@ -78,7 +78,7 @@ export class ClientSession {
   /** Connects at boot, discarding any earlier connection. */
   start(): void {
     const wasConnected = this.#phase !== "off";
-    this.#forgetConnection();
+    this.#resetConnection();
     this.#attempts = wasConnected ? 1 : 0;
     if (this.#settings.isBrief !== true || this.#outbox.size > 0) this.#open();
   }
@@ -100,51 +100,51 @@ export class ClientSession {
   disconnect(): void {
     if (this.#phase === "connected") this.#send({ cmd: "disconnect" });
     if (this.#phase === "connected" || this.#phase === "connecting") this.#port.close();
-    this.#forgetConnection();
+    this.#resetConnection();
   }
 
-  opened(): void {
+  onOpen(): void {
     if (this.#phase !== "opening") return;
     this.#phase = "connecting";
     const { clientId } = this.#port;
     const { cleanSession, keepAliveUs, responseTimeoutUs, status } = this.#settings;
     const keepAliveS = Math.ceil(keepAliveUs / US_PER_S);
-    const will = status && { will: status.willOf(clientId) };
+    const will = status && { will: status.willMessage(clientId) };
     this.#send({ cmd: "connect", clientId, cleanSession, keepAliveS, protocolLevel: PROTOCOL_LEVEL, ...will });
     this.#port.startTimer(CLIENT_TIMERS.response, responseTimeoutUs);
   }
 
-  received(bytes: Uint8Array): void {
+  onData(bytes: Uint8Array): void {
     const { packets, failure } = this.#decoder.push(bytes);
     if (packets.length > 0) this.#lastHeardUs = this.#port.clockUs();
     for (const packet of packets) {
       if (this.#phase !== "connecting" && this.#phase !== "connected") return;
-      if (!this.#accept(packet)) {
+      if (!this.#handlePacket(packet)) {
         this.#port.malformed();
-        this.#giveUp();
+        this.#abortConnection();
         return;
       }
     }
     if (failure === undefined || this.#phase === "off" || this.#phase === "waiting") return;
     this.#port.malformed();
-    this.#giveUp();
+    this.#abortConnection();
   }
 
-  writable(): void {
+  onWritable(): void {
     this.#backlog.drain((bytes) => this.#port.write(bytes));
     this.#flush();
   }
 
   /** The stream closed, or could not be opened. */
-  closed(): void {
+  onClose(): void {
     if (this.#phase === "off" || this.#phase === "waiting") return;
-    this.#forgetConnection();
+    this.#resetConnection();
     this.#waitToReconnect();
   }
 
-  timer(timer: ClientTimer): void {
+  onTimer(timer: ClientTimer): void {
     if (timer === CLIENT_TIMERS.keepAlive) this.#keepAlive();
-    else if (timer === CLIENT_TIMERS.response) this.#giveUp();
+    else if (timer === CLIENT_TIMERS.response) this.#abortConnection();
     else if (this.#phase === "waiting") this.#open();
   }
 
@@ -162,7 +162,7 @@ export class ClientSession {
   }
 
   /** Returns false on a protocol violation. */
-  #accept(packet: MqttPacket): boolean {
+  #handlePacket(packet: MqttPacket): boolean {
     if (this.#phase === "connecting") return packet.cmd === "connack" && this.#connack(packet.returnCode);
     switch (packet.cmd) {
       case "publish":
@@ -186,19 +186,19 @@ export class ClientSession {
   #connack(returnCode: number): boolean {
     this.#port.stopTimer(CLIENT_TIMERS.response);
     if (returnCode !== 0) {
-      this.#giveUp();
+      this.#abortConnection();
       return true;
     }
     this.#phase = "connected";
-    const isRenewed = this.#attempts > 0 && this.#outbox.size === 0;
+    const shouldRepublish = this.#attempts > 0 && this.#outbox.size === 0;
     this.#attempts = 0;
     const { subscriptions, keepAliveUs, status } = this.#settings;
-    if (status !== undefined) this.#outbox.offerFirst(status.birthOf(this.#port.clientId));
+    if (status !== undefined) this.#outbox.offerFirst(status.birthMessage(this.#port.clientId));
     if (subscriptions.length > 0)
       this.#send({ cmd: "subscribe", messageId: this.#outbox.allocateMessageId(), subscriptions });
     if (keepAliveUs > 0) this.#port.startTimer(CLIENT_TIMERS.keepAlive, keepAliveUs);
     this.#flush();
-    if (isRenewed) this.#port.renewed();
+    if (shouldRepublish) this.#port.renewed();
     return true;
   }
 
@@ -211,8 +211,8 @@ export class ClientSession {
     const { keepAliveUs, responseTimeoutUs } = this.#settings;
     const nowUs = this.#port.clockUs();
     const idleUs = nowUs - this.#lastSentUs;
-    if (this.#outbox.isUnanswered && nowUs - this.#lastHeardUs >= DEAF_KEEP_ALIVES * keepAliveUs) {
-      this.#giveUp();
+    if (this.#outbox.awaitsAck && nowUs - this.#lastHeardUs >= DEAD_AFTER_KEEP_ALIVES * keepAliveUs) {
+      this.#abortConnection();
       return;
     }
     if (idleUs < keepAliveUs) {
@@ -220,7 +220,7 @@ export class ClientSession {
       return;
     }
     if (this.#awaitsPing && idleUs >= responseTimeoutUs) {
-      this.#giveUp();
+      this.#abortConnection();
       return;
     }
     this.#port.startTimer(CLIENT_TIMERS.keepAlive, keepAliveUs);
@@ -242,7 +242,7 @@ export class ClientSession {
 
   #send(packet: MqttPacket): void {
     this.#lastSentUs = this.#port.clockUs();
-    this.#backlog.send(bytesOf(packet), (bytes) => this.#port.write(bytes));
+    this.#backlog.send(encodeAndCache(packet), (bytes) => this.#port.write(bytes));
   }
 
   #open(): void {
@@ -253,14 +253,14 @@ export class ClientSession {
       this.#port.startTimer(CLIENT_TIMERS.response, this.#settings.responseTimeoutUs);
   }
 
-  #giveUp(): void {
+  #abortConnection(): void {
     if (this.#phase === "off" || this.#phase === "waiting") return;
     this.#port.close();
-    this.#forgetConnection();
+    this.#resetConnection();
     this.#waitToReconnect();
   }
 
-  #forgetConnection(): void {
+  #resetConnection(): void {
     this.#phase = "off";
     this.#awaitsPing = false;
     this.#decoder = new PacketDecoder();

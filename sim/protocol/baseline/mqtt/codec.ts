@@ -31,7 +31,7 @@ export function encodePacket(packet: MqttPacket): Uint8Array {
       packet.cmd === "publish" ? writePublish(packet) : new Uint8Array(generate(asLibraryPacket(packet), VERSION));
   } catch (cause) {
     if (cause instanceof MqttError) throw cause;
-    throw new MqttError("malformed", `A ${packet.cmd} packet cannot be written: ${describe(cause)}.`);
+    throw new MqttError("malformed", `A ${packet.cmd} packet cannot be written: ${errorMessage(cause)}.`);
   }
   if (bytes.length > PACKET_LIMIT)
     throw new MqttError("too-long", `A ${packet.cmd} packet of ${bytes.length} bytes exceeds ${PACKET_LIMIT}.`);
@@ -49,9 +49,9 @@ export function decodePacket(bytes: Uint8Array): MqttPacket {
     packet = parsePacket(asBuffer(bytes));
   } catch (cause) {
     if (cause instanceof MqttError) throw cause;
-    throw new MqttError("malformed", `Not an MQTT packet: ${describe(cause)}.`);
+    throw new MqttError("malformed", `Not an MQTT packet: ${errorMessage(cause)}.`);
   }
-  return checked(packet);
+  return fromLibraryPacket(packet);
 }
 
 /**
@@ -60,12 +60,12 @@ export function decodePacket(bytes: Uint8Array): MqttPacket {
  */
 function parsePacket(bytes: Buffer): Packet {
   const found: Packet[] = [];
-  const reading = parser(VERSION);
-  reading.on("packet", (packet) => found.push(packet));
-  reading.on("error", (error) => {
+  const packetParser = parser(VERSION);
+  packetParser.on("packet", (packet) => found.push(packet));
+  packetParser.on("error", (error) => {
     throw error;
   });
-  reading.parse(bytes);
+  packetParser.parse(bytes);
   if (found.length === 0) throw new MqttError("malformed", "An MQTT packet is shorter than it says.");
   return found.at(-1)!;
 }
@@ -103,7 +103,7 @@ function asLibraryMessage({ topic, payload, qos, retain }: Message) {
   return { topic, payload: asBuffer(payload), qos, retain: retain === true };
 }
 
-function checked(packet: Packet): MqttPacket {
+function fromLibraryPacket(packet: Packet): MqttPacket {
   switch (packet.cmd) {
     case "connect":
       return {
@@ -112,49 +112,49 @@ function checked(packet: Packet): MqttPacket {
         keepAliveS: packet.keepalive ?? 0,
         cleanSession: packet.clean === true,
         protocolLevel: packet.protocolVersion ?? 0,
-        ...(packet.will !== undefined && { will: messageOf(packet, packet.will) }),
+        ...(packet.will !== undefined && { will: toMessage(packet, packet.will) }),
       };
     case "connack":
-      exactly(packet, TWO_BYTES);
+      requireLength(packet, TWO_BYTES);
       return { cmd: "connack", sessionPresent: packet.sessionPresent, returnCode: packet.returnCode ?? 0 };
     case "publish":
       return {
         cmd: "publish",
-        ...messageOf(packet, packet),
+        ...toMessage(packet, packet),
         dup: packet.dup,
-        messageId: packet.qos === 0 ? 0 : messageIdOf(packet),
+        messageId: packet.qos === 0 ? 0 : requireMessageId(packet),
       };
     case "puback":
     case "pubrec":
     case "pubrel":
     case "pubcomp":
     case "unsuback":
-      exactly(packet, TWO_BYTES);
-      return { cmd: packet.cmd, messageId: messageIdOf(packet) };
+      requireLength(packet, TWO_BYTES);
+      return { cmd: packet.cmd, messageId: requireMessageId(packet) };
     case "subscribe":
       if (packet.subscriptions.length === 0) throw new MqttError("malformed", "A SUBSCRIBE names no topic filter.");
       return {
         cmd: "subscribe",
-        messageId: messageIdOf(packet),
+        messageId: requireMessageId(packet),
         subscriptions: packet.subscriptions.map(({ topic, qos }) => ({ filter: topic, qos })),
       };
     case "suback":
-      return { cmd: "suback", messageId: messageIdOf(packet), granted: packet.granted.map(Number) };
+      return { cmd: "suback", messageId: requireMessageId(packet), granted: packet.granted.map(Number) };
     case "unsubscribe":
       if (packet.unsubscriptions.length === 0)
         throw new MqttError("malformed", "An UNSUBSCRIBE names no topic filter.");
-      return { cmd: "unsubscribe", messageId: messageIdOf(packet), filters: packet.unsubscriptions };
+      return { cmd: "unsubscribe", messageId: requireMessageId(packet), filters: packet.unsubscriptions };
     case "pingreq":
     case "pingresp":
     case "disconnect":
-      exactly(packet, 0);
+      requireLength(packet, 0);
       return { cmd: packet.cmd };
     default:
       throw new MqttError("unsupported", `A ${packet.cmd} packet came; this baseline does not use it.`);
   }
 }
 
-function exactly(packet: Packet, length: number): void {
+function requireLength(packet: Packet, length: number): void {
   if (packet.length !== length)
     throw new MqttError(
       "malformed",
@@ -162,7 +162,7 @@ function exactly(packet: Packet, length: number): void {
     );
 }
 
-function messageIdOf(packet: Packet): number {
+function requireMessageId(packet: Packet): number {
   const id = packet.messageId;
   // The library returns −1 at the end of the buffer, and otherwise reads past the packet's end.
   if (id === undefined || !(id >= 1 && id <= MESSAGE_ID_MAX) || (packet.length ?? 0) < TWO_BYTES)
@@ -171,17 +171,17 @@ function messageIdOf(packet: Packet): number {
 }
 
 /** Extracts a PUBLISH's message or a CONNECT's will. */
-function messageOf(
+function toMessage(
   { cmd }: Packet,
   found: { readonly topic: string; readonly payload: string | Buffer; readonly qos?: Qos; readonly retain?: boolean },
 ): Message {
   const { topic, payload, qos = 0, retain = false } = found;
   if (!isTopicName(topic))
     throw new MqttError("malformed", `A ${cmd} packet names no topic, or one with a wildcard in it.`);
-  return { topic, payload: payloadOf(payload), qos, ...(retain && { retain }) };
+  return { topic, payload: toBytes(payload), qos, ...(retain && { retain }) };
 }
 
-function payloadOf(payload: string | Buffer): Uint8Array {
+function toBytes(payload: string | Buffer): Uint8Array {
   return new Uint8Array(typeof payload === "string" ? Buffer.from(payload) : payload);
 }
 
@@ -189,6 +189,6 @@ function asBuffer(bytes: Uint8Array): Buffer {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
-function describe(cause: unknown): string {
+function errorMessage(cause: unknown): string {
   return cause instanceof Error ? cause.message : String(cause);
 }

@@ -1,15 +1,15 @@
 /** Stream decoder: splits a byte stream into packets, however it is chunked. */
-import { joinedBytes } from "../../../base/bytes.ts";
+import { concatBytes } from "../../../base/bytes.ts";
 import { decodePacket } from "./codec.ts";
 import { MqttError, type MqttPacket, PACKET_LIMIT } from "./packet.ts";
-import { packetKnown } from "./packet-memo.ts";
+import { cachedPacket } from "./packet-memo.ts";
 
 const EMPTY = new Uint8Array(0);
 /** The remaining length is a variable byte integer of at most four bytes (clause 2.2.3). */
 const LENGTH_BYTES_MAX = 4;
 
 /** After a failure, every later chunk returns the same failure. */
-export interface Decoded {
+export interface DecodeResult {
   readonly packets: readonly MqttPacket[];
   readonly failure: MqttError | undefined;
 }
@@ -32,13 +32,13 @@ export class PacketDecoder {
   }
 
   /** Decodes the next chunk; never throws. */
-  push(chunk: Uint8Array): Decoded {
-    const known = packetKnown(chunk);
-    if (known !== undefined && this.#pending.length === 0 && this.#failure === undefined)
-      return { packets: [known], failure: undefined };
+  push(chunk: Uint8Array): DecodeResult {
+    const cached = cachedPacket(chunk);
+    if (cached !== undefined && this.#pending.length === 0 && this.#failure === undefined)
+      return { packets: [cached], failure: undefined };
     const packets: MqttPacket[] = [];
     if (this.#failure !== undefined) return { packets, failure: this.#failure };
-    const bytes = this.#pending.length === 0 ? chunk : joinedBytes([this.#pending, chunk]);
+    const bytes = this.#pending.length === 0 ? chunk : concatBytes([this.#pending, chunk]);
     let offset = 0;
     try {
       for (

@@ -1,14 +1,14 @@
 /** The MQTT gateway node: runs the broker and delivers received readings to the application. */
 
 import type { Host, PlainData, StreamId } from "../../../host.ts";
-import { type PayloadOutlet, ReportingNode } from "../sample-reporter.ts";
+import { type PayloadSink, ReportingNode } from "../sample-reporter.ts";
 import { Broker } from "./broker.ts";
 import type { BrokerSettings } from "./broker-port.ts";
-import { Reader } from "./reader.ts";
-import { type ReporterSettings, reportOf } from "./reporter.ts";
+import { ReadingReceiver } from "./reader.ts";
+import { type MqttReporterSettings, buildReportMessage } from "./reporter.ts";
 import type { StatusMessages } from "./status.ts";
 
-export interface GatewayNodeSettings extends ReporterSettings {
+export interface GatewayNodeSettings extends MqttReporterSettings {
   readonly broker: BrokerSettings;
   /** Clients' birth and last-will messages, if any. */
   readonly status?: StatusMessages;
@@ -25,17 +25,17 @@ const BROKER_TIMER = 0;
 
 export class MqttGatewayNode extends ReportingNode {
   readonly #broker: Broker;
-  readonly #reader: Reader;
+  readonly #reader: ReadingReceiver;
   /** The gateway's own sensor publishes directly to the broker. */
-  protected readonly outlet: PayloadOutlet;
+  protected readonly outlet: PayloadSink;
 
   constructor(host: Host, settings: GatewayNodeSettings, state?: PlainData) {
     const saved = state as GatewayNodeState | undefined;
     super(host, settings, saved?.reporter);
-    this.#reader = new Reader(host, settings.topic, settings.format, saved?.reader);
+    this.#reader = new ReadingReceiver(host, settings.topic, settings.format, saved?.reader);
     this.outlet = {
       hasRoom: () => true,
-      publish: (payload) => this.#broker.publish(reportOf(settings, host.name, payload)),
+      publish: (payload) => this.#broker.publish(buildReportMessage(settings, host.name, payload)),
     };
     const port = {
       clockUs: () => host.clockUs(),
@@ -43,7 +43,7 @@ export class MqttGatewayNode extends ReportingNode {
       close: (stream: StreamId) => host.closeStream(stream),
       startTimer: (delayUs: number) => host.setTimer(BROKER_TIMER, delayUs),
       message: (topic: string, payload: Uint8Array) => {
-        if (!settings.status?.isTold(host, topic, payload)) this.#reader.receive(topic, payload);
+        if (!settings.status?.handleStatus(host, topic, payload)) this.#reader.receive(topic, payload);
       },
       malformed: () => host.note("malformed"),
       overflow: () => host.note("overflow"),
@@ -62,24 +62,24 @@ export class MqttGatewayNode extends ReportingNode {
   }
 
   override onTimer(timer: number): void {
-    if (timer === BROKER_TIMER) this.#broker.timer();
+    if (timer === BROKER_TIMER) this.#broker.onTimer();
     else this.reporter.onTimer(timer, this.outlet);
   }
 
   override onStreamOpen(stream: StreamId, incoming: boolean): void {
-    if (incoming) this.#broker.opened(stream);
+    if (incoming) this.#broker.onOpen(stream);
   }
 
   override onStreamData(stream: StreamId, bytes: Uint8Array): void {
-    this.#broker.received(stream, bytes);
+    this.#broker.onData(stream, bytes);
   }
 
   override onStreamWritable(stream: StreamId): void {
-    this.#broker.writable(stream);
+    this.#broker.onWritable(stream);
   }
 
   override onStreamClosed(stream: StreamId): void {
-    this.#broker.closed(stream);
+    this.#broker.onClose(stream);
   }
 
   snapshot(): PlainData {

@@ -1,16 +1,16 @@
 /** `only: urgent` publishes only texts of urgent priority, like a syslog filter. */
 import { type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { lifeSignsOf } from "./sign-of-life.ts";
+import { planKeepAlive } from "./sign-of-life.ts";
 
-type Only = "urgent" | undefined;
+type OnlySetting = "urgent" | undefined;
 
-type Values = Parameters<typeof lifeSignsOf>[0] & { readonly only: Only };
+type OnlyValues = Parameters<typeof planKeepAlive>[0] & { readonly only: OnlySetting };
 
 /**
  * The sample filter for `only`, or `undefined`.
  * @throws ProtocolSettingError if texts have no priority, or heartbeats would repeat the last one
  */
-export function wantedBy(values: Values, context: ProtocolContext): ((value: number) => boolean) | undefined {
+export function urgentFilter(values: OnlyValues, context: ProtocolContext): ((value: number) => boolean) | undefined {
   if (values.only === undefined) return undefined;
   const urgent = context.texts?.urgent;
   if (urgent === undefined)
@@ -19,7 +19,7 @@ export function wantedBy(values: Values, context: ProtocolContext): ((value: num
       ["only"],
       "name the column of a priority under sensor.event, and those of its values that count under sensor.eventValues",
     );
-  if (lifeSignsOf(values, context).silenceUs !== undefined)
+  if (planKeepAlive(values, context).silenceUs !== undefined)
     throw new ProtocolSettingError(
       "nodes repeat their last message as a heartbeat here, which would be an old alarm",
       ["only"],
@@ -28,7 +28,7 @@ export function wantedBy(values: Values, context: ProtocolContext): ((value: num
   return (value) => urgent.has(value);
 }
 
-export function onlyNotes(only: Only, { texts }: Pick<ProtocolContext, "texts">): readonly string[] {
+export function urgentOnlyNotes(only: OnlySetting, { texts }: Pick<ProtocolContext, "texts">): readonly string[] {
   if (only === undefined || texts?.urgent === undefined) return [];
   const { size } = texts.urgent;
   return [

@@ -3,7 +3,7 @@
  * (MQTT 3.1.1 clauses 4.3 and 4.4).
  */
 import type { PlainData } from "../../../host.ts";
-import type { AcknowledgingPacket, Message, PublishPacket } from "./packet.ts";
+import type { AckPacket, Message, PublishPacket } from "./packet.ts";
 
 const MESSAGE_ID_MAX = 65_535;
 
@@ -49,7 +49,7 @@ export class Outbox {
   }
 
   /** Whether an acknowledgement is expected on the current connection. */
-  get isUnanswered(): boolean {
+  get awaitsAck(): boolean {
     return this.#unacknowledged.some((entry) => entry.sentNow);
   }
 
@@ -67,35 +67,35 @@ export class Outbox {
   }
 
   /** The next packet to send, or `undefined`. What was sent on an earlier connection goes first, in order, marked DUP. */
-  next(): PublishPacket | AcknowledgingPacket | undefined {
+  next(): PublishPacket | AckPacket | undefined {
     const again = this.#unacknowledged.findIndex((entry) => !entry.sentNow);
     if (again >= 0) {
       const entry = this.#unacknowledged[again];
       this.#unacknowledged[again] = { ...entry, sentNow: true };
       if (entry.isReceived) return { cmd: "pubrel", messageId: entry.messageId };
-      return publish(entry.message, entry.messageId, true);
+      return toPublishPacket(entry.message, entry.messageId, true);
     }
     const [message] = this.#waiting;
     if (message === undefined) return undefined;
     if (message.qos > 0 && this.#unacknowledged.length >= this.#limits.inflightMessages) return undefined;
     this.#waiting.shift();
-    if (message.qos === 0) return publish(message, 0, false);
+    if (message.qos === 0) return toPublishPacket(message, 0, false);
     const messageId = this.allocateMessageId();
     this.#unacknowledged.push({ message, messageId, sentNow: true });
-    return publish(message, messageId, false);
+    return toPublishPacket(message, messageId, false);
   }
 
   /** Handles PUBACK or PUBCOMP. Returns false for an unknown ID. */
   acknowledge(messageId: number): boolean {
-    const at = this.#sent(messageId);
+    const at = this.#indexOfSent(messageId);
     if (at < 0) return false;
     this.#unacknowledged.splice(at, 1);
     return true;
   }
 
   /** After PUBREC the message is never resent, even on a new connection. */
-  received(messageId: number): void {
-    const at = this.#sent(messageId);
+  onPubrec(messageId: number): void {
+    const at = this.#indexOfSent(messageId);
     if (at >= 0) this.#unacknowledged[at] = { ...this.#unacknowledged[at], isReceived: true };
   }
 
@@ -111,7 +111,7 @@ export class Outbox {
     return this.#lastMessageId;
   }
 
-  #sent(messageId: number): number {
+  #indexOfSent(messageId: number): number {
     return this.#unacknowledged.findIndex((entry) => entry.messageId === messageId && entry.sentNow);
   }
 
@@ -125,6 +125,6 @@ export class Outbox {
   }
 }
 
-function publish(message: Message, messageId: number, dup: boolean): PublishPacket {
+function toPublishPacket(message: Message, messageId: number, dup: boolean): PublishPacket {
   return { cmd: "publish", ...message, dup, messageId };
 }

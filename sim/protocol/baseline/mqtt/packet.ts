@@ -1,5 +1,5 @@
 /** MQTT 3.1.1 control packets (OASIS Standard "MQTT Version 3.1.1", 2014-10-29, clause 3). User names and passwords are ignored. */
-import { FaultError } from "../../../base/errors.ts";
+import { CodedError } from "../../../base/errors.ts";
 
 /** Quality of service: 0 at most once, 1 at least once, 2 exactly once. */
 export type Qos = 0 | 1 | 2;
@@ -40,7 +40,7 @@ export interface PublishPacket extends Message {
 }
 
 /** PUBACK (QoS 1); PUBREC, PUBREL, PUBCOMP (QoS 2); UNSUBACK. */
-export interface AcknowledgingPacket {
+export interface AckPacket {
   readonly cmd: "puback" | "pubrec" | "pubrel" | "pubcomp" | "unsuback";
   readonly messageId: number;
 }
@@ -79,7 +79,7 @@ export type MqttPacket =
   | ConnectPacket
   | ConnackPacket
   | PublishPacket
-  | AcknowledgingPacket
+  | AckPacket
   | SubscribePacket
   | SubackPacket
   | UnsubscribePacket
@@ -94,6 +94,6 @@ export const PACKET_LIMIT = 65_536;
 export type MqttErrorKind = "malformed" | "too-long" | "unsupported";
 
 /** A decoding error, after which the connection must be closed (clause 4.8). */
-export class MqttError extends FaultError<MqttErrorKind> {
+export class MqttError extends CodedError<MqttErrorKind> {
   override readonly name = "MqttError";
 }

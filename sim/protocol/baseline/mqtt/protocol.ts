@@ -1,18 +1,18 @@
 /** Builds the MQTT protocol, a factory of client and gateway nodes, from its settings. */
 import type { Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { paceOf } from "../../mesh/report-pace.ts";
+import { rateLimitSettings } from "../../mesh/report-pace.ts";
 import { batchUs } from "../batch.ts";
 import { reportingWork } from "../report-rule.ts";
-import { writtenAs } from "../written-as.ts";
-import { checkGateways, memberRule } from "./audience.ts";
+import { resolvePayloadFormat } from "../written-as.ts";
+import { checkGateways, subscriberPredicate } from "./audience.ts";
 import type { BrokerSettings } from "./broker-port.ts";
 import { MqttClientNode } from "./client-node.ts";
 import { MqttGatewayNode } from "./gateway-node.ts";
 import type { Message } from "./packet.ts";
-import type { ReporterSettings } from "./reporter.ts";
+import type { MqttReporterSettings } from "./reporter.ts";
 import type { MqttValues } from "./settings.ts";
-import { isBrief, lifeSignsOf } from "./sign-of-life.ts";
+import { isBrief, planKeepAlive } from "./sign-of-life.ts";
 import { StatusMessages } from "./status.ts";
 import { TopicTemplate } from "./topic-template.ts";
 
@@ -25,7 +25,7 @@ const BROKER_QUEUE_MESSAGES = 1000;
  * @param isWanted optional sample filter
  * @throws ProtocolSettingError if a topic lacks `{node}` or the subscribers are unknown
  */
-export function mqttProtocol(
+export function buildMqttProtocol(
   values: MqttValues,
   delta: number | undefined,
   context: ProtocolContext,
@@ -34,17 +34,17 @@ export function mqttProtocol(
   const topic = TopicTemplate.parse(values.topic);
   if (typeof topic === "string") throw new ProtocolSettingError(topic, ["topic"], "write sensors/{node}");
   checkGateways("MQTT", context);
-  const isMember = memberRule("MQTT", context);
+  const isSubscriber = subscriberPredicate("MQTT", context);
   const qos = values.qos === 0 ? 0 : 1;
   const retain = values.retain ? { retain: true as const } : {};
-  const status = statusOf(values, topic, { qos, ...retain });
+  const status = createStatusMessages(values, topic, { qos, ...retain });
   const { queueMessages, inflightMessages, port, cleanSession } = values;
-  const format = writtenAs({ ...values, delta }, context);
-  const pace = paceOf(context, delta === undefined ? "samples" : "changes");
-  const { keepAliveUs, silenceUs } = lifeSignsOf(values, context);
+  const format = resolvePayloadFormat({ ...values, delta }, context);
+  const pace = rateLimitSettings(context, delta === undefined ? "samples" : "changes");
+  const { keepAliveUs, silenceUs } = planKeepAlive(values, context);
   const brief = isBrief(values.connection, context) ? { isBrief: true as const } : {};
   checkConnection(values, context);
-  const reporter: ReporterSettings = {
+  const reporter: MqttReporterSettings = {
     qos,
     topic,
     format,
@@ -74,13 +74,13 @@ export function mqttProtocol(
   const filters = [topic.filter, ...(status === undefined ? [] : [status.filter])];
   // Shared by all nodes, of which there may be 100,000.
   const gateway = { ...reporter, broker, ...(status && { status }) };
-  const speaker = { ...reporter, port, session: { ...session, subscriptions: [] } };
+  const publisher = { ...reporter, port, session: { ...session, subscriptions: [] } };
   const subscriptions = filters.map((filter) => ({ filter, qos }));
   // Subscribers must stay connected.
-  const member = { ...reporter, port, session: { ...session, isBrief: undefined, subscriptions } };
+  const subscriber = { ...reporter, port, session: { ...session, isBrief: undefined, subscriptions } };
   const make = (host: Host, state?: PlainData): ProtocolNode => {
     if (host.isGateway) return new MqttGatewayNode(host, gateway, state);
-    return new MqttClientNode(host, isMember(host.name) ? member : speaker, state);
+    return new MqttClientNode(host, isSubscriber(host.name) ? subscriber : publisher, state);
   };
   return {
     sampleWork: reportingWork({ ...values, delta }, context),
@@ -103,16 +103,16 @@ function checkConnection({ connection }: MqttValues, { forgetsConnections, audie
 }
 
 /** @throws ProtocolSettingError if the will topic is invalid or equals the readings' topic */
-function statusOf(
+function createStatusMessages(
   { will }: MqttValues,
   readings: TopicTemplate,
   common: Pick<Message, "qos" | "retain">,
 ): StatusMessages | undefined {
   if (will === "off") return undefined;
   const topic = TopicTemplate.parse(will);
-  const cure = "write sensors/{node}/status, or off";
-  if (typeof topic === "string") throw new ProtocolSettingError(topic, ["will"], cure);
+  const hint = "write sensors/{node}/status, or off";
+  if (typeof topic === "string") throw new ProtocolSettingError(topic, ["will"], hint);
   if (topic.filter === readings.filter)
-    throw new ProtocolSettingError("A last will needs another topic than readings.", ["will"], cure);
+    throw new ProtocolSettingError("A last will needs another topic than readings.", ["will"], hint);
   return new StatusMessages(topic, common);
 }

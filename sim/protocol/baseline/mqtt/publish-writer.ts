@@ -6,7 +6,7 @@ import { MqttError, type PublishPacket } from "./packet.ts";
 const PUBLISH = 0x30;
 const DUP = 0x08;
 const RETAIN = 0x01;
-const TWO_BYTES_MAX = 65_535;
+const UINT16_MAX = 65_535;
 
 /**
  * Encodes a PUBLISH (clause 3.3).
@@ -14,9 +14,9 @@ const TWO_BYTES_MAX = 65_535;
  */
 export function writePublish({ topic, payload, qos, retain, dup, messageId }: PublishPacket): Uint8Array {
   const name = utf8Bytes(topic);
-  if (name.length === 0 || name.length > TWO_BYTES_MAX)
+  if (name.length === 0 || name.length > UINT16_MAX)
     throw new MqttError("malformed", `A topic of ${name.length} bytes cannot be written.`);
-  if (qos > 0 && !(messageId >= 1 && messageId <= TWO_BYTES_MAX))
+  if (qos > 0 && !(messageId >= 1 && messageId <= UINT16_MAX))
     throw new MqttError("malformed", `${messageId} is no packet identifier.`);
   const length = 2 + name.length + (qos > 0 ? 2 : 0) + payload.length;
   const headerBytes = 1 + lengthBytes(length);

@@ -1,21 +1,21 @@
 /** Decodes received MQTT messages, drops duplicates and delivers the readings. */
 import type { Host, PlainData } from "../../../host.ts";
-import { isNews } from "../news.ts";
+import { isNewerReading } from "../news.ts";
 import { decodeReadings, type PayloadFormat, type Reading } from "../payload.ts";
-import { stampFor } from "../stamp-for.ts";
+import { recoverTimestamp } from "../stamp-for.ts";
 import type { TopicTemplate } from "./topic-template.ts";
 
 /** Updated in place: a number stored directly in the map would allocate on each update. */
-interface Newest {
+interface LatestTimestamp {
   timestampMs: number;
 }
 
-export class Reader {
+export class ReadingReceiver {
   readonly #host: Host;
   readonly #topic: TopicTemplate;
   readonly #format: PayloadFormat;
   /** By origin. Its timestamps only increase, and TCP preserves their order. */
-  readonly #newest: Map<string, Newest>;
+  readonly #newest: Map<string, LatestTimestamp>;
 
   constructor(host: Host, topic: TopicTemplate, format: PayloadFormat, state?: PlainData) {
     this.#host = host;
@@ -27,22 +27,22 @@ export class Reader {
 
   /** Counts QoS 1 redeliveries as duplicates, and ignores the node's own readings. */
   receive(topic: string, payload: Uint8Array): void {
-    const readings = decodeReadings(payload, this.#format, this.#topic.senderOf(topic), (origin, value) =>
-      stampFor(this.#host, origin, value, this.#newest.get(origin)?.timestampMs ?? 0),
+    const readings = decodeReadings(payload, this.#format, this.#topic.parseSender(topic), (origin, value) =>
+      recoverTimestamp(this.#host, origin, value, this.#newest.get(origin)?.timestampMs ?? 0),
     );
     if (readings === undefined) this.#host.note("malformed");
-    else for (const reading of readings) this.#take(reading);
+    else for (const reading of readings) this.#deliverIfNew(reading);
   }
 
   snapshot(): PlainData {
     return Array.from(this.#newest, ([origin, { timestampMs }]) => [origin, timestampMs]);
   }
 
-  #take({ origin, timestampMs, value }: Reading): void {
+  #deliverIfNew({ origin, timestampMs, value }: Reading): void {
     if (origin === this.#host.name) return;
     const newest = this.#newest.get(origin);
     if (newest === undefined) this.#newest.set(origin, { timestampMs });
-    else if (isNews(timestampMs, newest.timestampMs, this.#host.clockUs())) newest.timestampMs = timestampMs;
+    else if (isNewerReading(timestampMs, newest.timestampMs, this.#host.clockUs())) newest.timestampMs = timestampMs;
     else {
       this.#host.note("duplicate");
       return;

@@ -3,7 +3,7 @@ import type { SampleReporterSettings } from "../sample-reporter.ts";
 import type { Message, Qos } from "./packet.ts";
 import type { TopicTemplate } from "./topic-template.ts";
 
-export interface ReporterSettings extends SampleReporterSettings {
+export interface MqttReporterSettings extends SampleReporterSettings {
   readonly qos: Qos;
   readonly topic: TopicTemplate;
   /** Sets the RETAIN flag. */
@@ -11,6 +11,6 @@ export interface ReporterSettings extends SampleReporterSettings {
 }
 
 /** Builds the message in which a node publishes a payload. */
-export function reportOf({ qos, topic, retain }: ReporterSettings, origin: string, payload: Uint8Array): Message {
-  return { topic: topic.topicOf(origin), qos, payload, ...(retain && { retain }) };
+export function buildReportMessage({ qos, topic, retain }: MqttReporterSettings, origin: string, payload: Uint8Array): Message {
+  return { topic: topic.topicFor(origin), qos, payload, ...(retain && { retain }) };
 }

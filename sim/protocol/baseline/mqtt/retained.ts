@@ -4,24 +4,24 @@ import type { Message } from "./packet.ts";
 import { topicMatches } from "./topic.ts";
 
 /** Our choice: about 100 bytes for each of half a million topics. */
-const BYTES_MAX = 64 * 1024 * 1024;
+const RETAINED_BYTES_MAX = 64 * 1024 * 1024;
 
 export class RetainedMessages {
   readonly #byTopic = new Map<string, Message>();
   #bytes = 0;
 
   constructor(state?: PlainData) {
-    for (const message of (state as unknown as readonly Message[] | undefined) ?? []) this.keep(message);
+    for (const message of (state as unknown as readonly Message[] | undefined) ?? []) this.store(message);
   }
 
   /** Replaces the topic's message; an empty payload deletes it. Returns false if there is no room. */
-  keep(message: Message): boolean {
+  store(message: Message): boolean {
     const before = this.#byTopic.get(message.topic);
-    if (before !== undefined) this.#bytes -= bytesOf(before);
+    if (before !== undefined) this.#bytes -= retainedSize(before);
     this.#byTopic.delete(message.topic);
     if (message.payload.length === 0) return true;
-    if (this.#bytes + bytesOf(message) > BYTES_MAX) return false;
-    this.#bytes += bytesOf(message);
+    if (this.#bytes + retainedSize(message) > RETAINED_BYTES_MAX) return false;
+    this.#bytes += retainedSize(message);
     // Copy, since the payload may be a view that keeps a large buffer alive.
     this.#byTopic.set(message.topic, { ...message, payload: message.payload.slice() });
     return true;
@@ -37,6 +37,6 @@ export class RetainedMessages {
   }
 }
 
-function bytesOf({ topic, payload }: Message): number {
+function retainedSize({ topic, payload }: Message): number {
   return topic.length + payload.length;
 }

@@ -5,7 +5,7 @@ export const ACCEPTED = 0;
 const UNACCEPTABLE_PROTOCOL = 1;
 const IDENTIFIER_REJECTED = 2;
 
-export function returnCodeOf(packet: ConnectPacket): number {
+export function connackReturnCode(packet: ConnectPacket): number {
   if (packet.protocolLevel !== PROTOCOL_LEVEL) return UNACCEPTABLE_PROTOCOL;
   return packet.clientId === "" && !packet.cleanSession ? IDENTIFIER_REJECTED : ACCEPTED;
 }

@@ -26,24 +26,24 @@ export class StatusMessages {
   }
 
   /** Published by a client on connecting. */
-  birthOf(node: string): Message {
-    return this.#messageOf(node, ONLINE);
+  birthMessage(node: string): Message {
+    return this.#statusMessage(node, ONLINE);
   }
 
   /** Published by the broker when the client is lost. */
-  willOf(node: string): Message {
-    return this.#messageOf(node, OFFLINE);
+  willMessage(node: string): Message {
+    return this.#statusMessage(node, OFFLINE);
   }
 
   /** Passes another node's status to the host. Returns false if the message is not a status. */
-  isTold(host: Host, topic: string, payload: Uint8Array): boolean {
-    const node = this.#topic.senderOf(topic);
+  handleStatus(host: Host, topic: string, payload: Uint8Array): boolean {
+    const node = this.#topic.parseSender(topic);
     if (node === undefined) return false;
     if (node !== host.name) host.connection?.(node, fromUtf8.decode(payload) !== OFFLINE);
     return true;
   }
 
-  #messageOf(node: string, status: string): Message {
-    return { topic: this.#topic.topicOf(node), payload: toUtf8.encode(status), ...this.#common };
+  #statusMessage(node: string, status: string): Message {
+    return { topic: this.#topic.topicFor(node), payload: toUtf8.encode(status), ...this.#common };
   }
 }

@@ -4,12 +4,12 @@ import { isTopicName } from "./topic.ts";
 const PLACEHOLDER = "{node}";
 
 export class TopicTemplate {
-  readonly #before: string;
-  readonly #after: string;
+  readonly #prefix: string;
+  readonly #suffix: string;
 
   private constructor(before: string, after: string) {
-    this.#before = before;
-    this.#after = after;
+    this.#prefix = before;
+    this.#suffix = after;
   }
 
   /** Parses a template; returns an error message if it is invalid. */
@@ -23,21 +23,21 @@ export class TopicTemplate {
     return new TopicTemplate(text.slice(0, start), text.slice(start + PLACEHOLDER.length));
   }
 
-  topicOf(node: string): string {
-    return this.#before + node + this.#after;
+  topicFor(node: string): string {
+    return this.#prefix + node + this.#suffix;
   }
 
   /** The filter that matches every node's topic. */
   get filter(): string {
-    return `${this.#before}+${this.#after}`;
+    return `${this.#prefix}+${this.#suffix}`;
   }
 
   /** The node name in a topic; `undefined` if the topic does not match. */
-  senderOf(topic: string): string | undefined {
+  parseSender(topic: string): string | undefined {
     const fits =
-      topic.startsWith(this.#before) &&
-      topic.endsWith(this.#after) &&
-      topic.length > this.#before.length + this.#after.length;
-    return fits ? topic.slice(this.#before.length, topic.length - this.#after.length) : undefined;
+      topic.startsWith(this.#prefix) &&
+      topic.endsWith(this.#suffix) &&
+      topic.length > this.#prefix.length + this.#suffix.length;
+    return fits ? topic.slice(this.#prefix.length, topic.length - this.#suffix.length) : undefined;
   }
 }

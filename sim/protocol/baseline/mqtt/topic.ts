@@ -21,13 +21,13 @@ export function isTopicName(name: string): boolean {
  */
 export function topicMatches(filter: string, topic: string): boolean {
   if (filter === topic) return true;
-  const wanted = filter.split("/");
+  const filterLevels = filter.split("/");
   const levels = topic.split("/");
-  if (topic.startsWith("$") && (wanted[0] === "+" || wanted[0] === "#")) return false;
-  for (let i = 0; i < wanted.length; i++) {
-    if (wanted[i] === "#") return true;
+  if (topic.startsWith("$") && (filterLevels[0] === "+" || filterLevels[0] === "#")) return false;
+  for (let i = 0; i < filterLevels.length; i++) {
+    if (filterLevels[i] === "#") return true;
     if (i >= levels.length) return false;
-    if (wanted[i] !== "+" && wanted[i] !== levels[i]) return false;
+    if (filterLevels[i] !== "+" && filterLevels[i] !== levels[i]) return false;
   }
-  return wanted.length === levels.length;
+  return filterLevels.length === levels.length;
 }

@@ -3,9 +3,9 @@
  * window's first and last few samples. Our changes: the line starts at the newest sample, so that jumps are reported at once, and the slope
  * is 0 until the window covers enough of the new trend.
  */
-import { decimalOf } from "../../../base/digits.ts";
+import { shortestFloat32Decimal } from "../../../base/digits.ts";
 import type { PlainData, SampleBlock } from "../../../host.ts";
-import type { Report, ScalarRule } from "../scalar-rule.ts";
+import type { ScalarReport, ScalarRule } from "../scalar-rule.ts";
 
 export interface LineSettings {
   /** Allowed deviation from the line, in sensor units. */
@@ -19,24 +19,24 @@ export interface LineSettings {
 
 type LineState = {
   readonly recent: readonly number[];
-  readonly line: Report | null;
+  readonly line: ScalarReport | null;
   readonly off: number;
 };
 
-export class LineRule implements ScalarRule {
+export class LinearPredictionRule implements ScalarRule {
   readonly #settings: LineSettings;
   /** Recent samples, newest last. */
   readonly #recent: number[];
   /** The receivers' current estimate, advanced with every sample. */
-  #line: Report | undefined;
-  #off: number;
+  #line: ScalarReport | undefined;
+  #misses: number;
 
   constructor(settings: LineSettings, state?: PlainData) {
     const saved = state as LineState | undefined;
     this.#settings = settings;
     this.#recent = [...(saved?.recent ?? [])];
     this.#line = saved?.line ?? undefined;
-    this.#off = saved?.off ?? 0;
+    this.#misses = saved?.off ?? 0;
   }
 
   /** No lookahead: every sample advances the line and the window. */
@@ -44,28 +44,28 @@ export class LineRule implements ScalarRule {
     return from;
   }
 
-  take(value: number, mayGo: () => boolean): Report | undefined {
+  take(value: number, isAllowed: () => boolean): ScalarReport | undefined {
     const { tolerance, patience, window } = this.#settings;
     if (this.#line !== undefined) this.#line = { ...this.#line, value: this.#line.value + this.#line.perSample };
     if (!Number.isFinite(value)) return undefined;
     this.#recent.push(value);
     if (this.#recent.length > window) this.#recent.shift();
     if (this.#line !== undefined) {
-      this.#off = Math.abs(value - this.#line.value) > tolerance ? this.#off + 1 : 0;
-      if (this.#off < patience) return undefined;
+      this.#misses = Math.abs(value - this.#line.value) > tolerance ? this.#misses + 1 : 0;
+      if (this.#misses < patience) return undefined;
     }
-    if (!mayGo()) return undefined;
-    this.#off = 0;
-    this.#line = { value: decimalOf(Math.fround(value)), perSample: Math.fround(this.#slope(value)) };
+    if (!isAllowed()) return undefined;
+    this.#misses = 0;
+    this.#line = { value: shortestFloat32Decimal(Math.fround(value)), perSample: Math.fround(this.#slope(value)) };
     return this.#line;
   }
 
-  current(): Report | undefined {
+  current(): ScalarReport | undefined {
     return this.#line;
   }
 
   snapshot(): PlainData {
-    return { recent: [...this.#recent], line: this.#line ?? null, off: this.#off } satisfies LineState;
+    return { recent: [...this.#recent], line: this.#line ?? null, off: this.#misses } satisfies LineState;
   }
 
   /** Slope per sample. 0 if the window is not full, or its line misses the newest sample (a jump, not a trend). */

@@ -4,13 +4,13 @@
  */
 
 import { describe } from "../../../base/parameters.ts";
-import { FORWARDING_FACTS } from "../../mesh/facts.ts";
-import { heartbeatSigns } from "../../mesh/flood-parameters.ts";
+import { FORWARDING_COUNTERS } from "../../mesh/facts.ts";
+import { meshHeartbeats } from "../../mesh/flood-parameters.ts";
 import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { routeWarnings } from "../../mesh/route.ts";
-import { unitOf } from "../report-rule.ts";
-import { scalarNotes, scalarParameters, scalarProtocol } from "../scalar-settings.ts";
-import { LineRule } from "./line-rule.ts";
+import { unitSuffix } from "../report-rule.ts";
+import { scalarNotes, scalarParameters, buildScalarProtocol } from "../scalar-settings.ts";
+import { LinearPredictionRule } from "./line-rule.ts";
 
 /** Addition, subtraction, absolute value and comparison, plus storing the sample. */
 const SAMPLE_WORK = { operations: 4, bytes: 16 };
@@ -61,13 +61,13 @@ export const prediction = defineProtocol({
         `write edge: ${Math.floor(window / 2)} or less`,
       );
     const line = { tolerance, patience, window, edge };
-    return scalarProtocol(settings, (state) => new LineRule(line, state), SAMPLE_WORK, context, { saysChange: true });
+    return buildScalarProtocol(settings, (state) => new LinearPredictionRule(line, state), SAMPLE_WORK, context, { saysChange: true });
   },
   notes: (settings, context) => [
-    `A line is sent when ${settings.patience === 1 ? "a sample is" : `${settings.patience} samples in a row are`} more than ${settings.delta}${unitOf(context)} off the last one.`,
+    `A line is sent when ${settings.patience === 1 ? "a sample is" : `${settings.patience} samples in a row are`} more than ${settings.delta}${unitSuffix(context)} off the last one.`,
     ...scalarNotes(settings, context),
   ],
   warnings: routeWarnings,
-  signsOfLife: heartbeatSigns,
-  facts: FORWARDING_FACTS,
+  signsOfLife: meshHeartbeats,
+  facts: FORWARDING_COUNTERS,
 });

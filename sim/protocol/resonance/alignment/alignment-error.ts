@@ -1,7 +1,7 @@
 /** The error for anchors from which no alignment follows. */
-import { FaultError } from "../../../base/errors.ts";
+import { CodedError } from "../../../base/errors.ts";
 
-export type AlignmentFault =
+export type AlignmentErrorCode =
   | "wrong-shape" // the two sets differ in size, or are empty
   | "too-few-anchors" // fewer than the dimensions, so underdetermined
   | "not-finite" // an anchor is infinite or not a number
@@ -9,6 +9,6 @@ export type AlignmentFault =
   | "bad-plan"; // no anchors, or frames too short for any data
 
 /** The only error that alignment throws. */
-export class AlignmentError extends FaultError<AlignmentFault> {
+export class AlignmentError extends CodedError<AlignmentErrorCode> {
   override readonly name = "AlignmentError";
 }

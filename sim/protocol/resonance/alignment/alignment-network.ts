@@ -1,51 +1,51 @@
 /** State shared by all nodes of a network with embedding-space alignment: anchors, cached solutions and true errors. */
-import { unless } from "../../../base/errors.ts";
-import { stored } from "../../../base/stored.ts";
+import { catchExpected } from "../../../base/errors.ts";
+import { setAndReturn } from "../../../base/stored.ts";
 import type { Host } from "../../../host.ts";
 import type { Capabilities } from "../handshake/capabilities.ts";
 import type { Packing } from "../vector/packing.ts";
-import { fromHalves, toHalves } from "../vframe/half-array.ts";
+import { decodeFloat16, encodeFloat16 } from "../vframe/half-array.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
 import { AlignmentError } from "./alignment-error.ts";
-import { AnchorCollection, type AnchorPlan, pointsFrom } from "./anchor-plan.ts";
-import type { Dialect, Dialects } from "./dialect.ts";
+import { AnchorCollection, type AnchorPlan, buildPointSet } from "./anchor-plan.ts";
+import type { NodeEmbeddingSpace, NodeEmbeddingSpaces } from "./dialect.ts";
 import type { PointSet } from "./point-set.ts";
-import { type Alignment, HALF_PRECISION, residualOf } from "./procrustes.ts";
-import { solveOnce } from "./solve-once.ts";
+import { type Alignment, HALF_PRECISION, alignmentResidual } from "./procrustes.ts";
+import { cachedProcrustes } from "./solve-once.ts";
 
 /** Fires when the node's encoder is replaced, to record the new true error. */
 export const REPLACED_TIMER = 15;
 /** Token for work that costs time and energy but needs no completion handler. */
-export const UNAWAITED_WORK = 0;
+export const BACKGROUND_WORK = 0;
 
 /**
  * Anchors travel between neighbours as int8, with this many steps per σ. Our choice: a range of ±4σ, a rounding error (0.009σ) within the
  * default noise, and half the airtime of float16.
  */
-const ANCHOR_STEPS = 32;
+const STEPS_PER_SIGMA = 32;
 
-function toSteps(values: ArrayLike<number>): Uint8Array {
-  return Uint8Array.from(values, (value) => Math.max(-127, Math.min(127, Math.round(value * ANCHOR_STEPS))));
+function quantiseAnchors(values: ArrayLike<number>): Uint8Array {
+  return Uint8Array.from(values, (value) => Math.max(-127, Math.min(127, Math.round(value * STEPS_PER_SIGMA))));
 }
 
-function fromSteps(bytes: Uint8Array): Float64Array {
+function dequantiseAnchors(bytes: Uint8Array): Float64Array {
   return Float64Array.from(
     new Int8Array(bytes.buffer, bytes.byteOffset, bytes.length),
-    (steps) => steps / ANCHOR_STEPS,
+    (steps) => steps / STEPS_PER_SIGMA,
   );
 }
 
 /** A rotation into the gateways' space, with its true error for each encoder that it was applied to. */
 export interface Solution {
   readonly alignment: Alignment;
-  readonly errors: Map<Dialect, number>;
+  readonly errors: Map<NodeEmbeddingSpace, number>;
 }
 
 export interface AlignmentSettings {
   readonly plan: AnchorPlan;
   /** The plan of a single anchor, for probes. */
   readonly probePlan: AnchorPlan;
-  readonly dialects: Dialects;
+  readonly dialects: NodeEmbeddingSpaces;
   /** Residual above which an alignment is rejected. */
   readonly residualMax: number;
   /** Interval between a sensor's drift probes, µs; `undefined` for none. */
@@ -67,17 +67,17 @@ export class AlignmentNetwork {
   #gatewayAnchors: PointSet | undefined;
   #commonAnchors: AnchorCollection | undefined;
   /** Cache by target anchors, then by encoder. Each node is still charged the simulated work. */
-  readonly #solutions = new WeakMap<object, Map<Dialect, Solution | undefined>>();
+  readonly #solutions = new WeakMap<object, Map<NodeEmbeddingSpace, Solution | undefined>>();
 
   constructor(settings: AlignmentSettings) {
     const { count, dimensions, chunkComponents } = settings.plan;
-    const dataSig = `${count}/${chunkComponents}/${settings.dialects.drawn(0)[0]}`;
+    const dataSig = `${count}/${chunkComponents}/${settings.dialects.baseAnchor(0)[0]}`;
     this.settings = settings;
     this.anchorSpace = spaceHash32({ spaceId: "anchors", arch: `${dimensions}`, dataSig });
   }
 
   /** A node's current embedding space. */
-  dialectOf(host: Pick<Host, "name" | "isGateway" | "clockUs">): Dialect {
+  spaceOf(host: Pick<Host, "name" | "isGateway" | "clockUs">): NodeEmbeddingSpace {
     const { dialects } = this.settings;
     return host.isGateway ? dialects.ofGateways() : dialects.ofSensor(host.name, this.generationOf(host));
   }
@@ -91,8 +91,8 @@ export class AlignmentNetwork {
   /** The anchors in the gateways' space. */
   get gatewayAnchors(): PointSet {
     const { plan, dialects } = this.settings;
-    const dialect = dialects.ofGateways();
-    this.#gatewayAnchors ??= pointsFrom(plan.count, plan.dimensions, (row) => dialect.anchor(row));
+    const space = dialects.ofGateways();
+    this.#gatewayAnchors ??= buildPointSet(plan.count, plan.dimensions, (row) => space.anchor(row));
     return this.#gatewayAnchors;
   }
 
@@ -100,14 +100,14 @@ export class AlignmentNetwork {
   get commonAnchors(): AnchorCollection {
     const { plan } = this.settings;
     this.#commonAnchors ??= new AnchorCollection(plan, {
-      bytes: toSteps(this.gatewayAnchors.values),
+      bytes: quantiseAnchors(this.gatewayAnchors.values),
       held: new Uint8Array(plan.chunks).fill(1),
     });
     return this.#commonAnchors;
   }
 
   /** Shares one object among all complete copies of the common anchors, to save memory and repeated solving. */
-  deduplicated(anchors: AnchorCollection): AnchorCollection {
+  intern(anchors: AnchorCollection): AnchorCollection {
     if (!anchors.isComplete) return anchors;
     const { bytes } = this.commonAnchors;
     return anchors.bytes.every((byte, i) => byte === bytes[i]) ? this.commonAnchors : anchors;
@@ -117,14 +117,14 @@ export class AlignmentNetwork {
   solveAtNode(node: string, generation: number, received: AnchorCollection): Solution | undefined {
     return this.#solve(received, this.settings.dialects.ofSensor(node, generation), (own) => [
       own,
-      { ...own, values: fromSteps(received.bytes) },
+      { ...own, values: dequantiseAnchors(received.bytes) },
     ]);
   }
 
-  /** The gateway's solution for a sensor. Only for {@link noteError}: the sensor has no access to it. */
+  /** The gateway's solution for a sensor. Only for {@link recordTrueError}: the sensor has no access to it. */
   solveAtGateway(node: string, generation: number): Solution | undefined {
     return this.#solve(this, this.settings.dialects.ofSensor(node, generation), (own) => [
-      { ...own, values: fromHalves(toHalves(own.values)) },
+      { ...own, values: decodeFloat16(encodeFloat16(own.values)) },
       this.gatewayAnchors,
     ]);
   }
@@ -133,36 +133,36 @@ export class AlignmentNetwork {
   probeResidual(host: Host, { alignment }: Solution, received: AnchorCollection): number {
     const { dimensions } = alignment;
     const point = (values: ArrayLike<number>): PointSet => ({ count: 1, dimensions, values });
-    const common = fromSteps(received.bytes.subarray(0, dimensions));
-    return residualOf(alignment, point(this.dialectOf(host).anchor(0)), point(common));
+    const common = dequantiseAnchors(received.bytes.subarray(0, dimensions));
+    return alignmentResidual(alignment, point(this.spaceOf(host).anchor(0)), point(common));
   }
 
   /** Records the true error of a sensor's rotation, and arms the timer for its next change. For metrics only. */
-  noteError(host: Host, solution: Solution | undefined): void {
+  recordTrueError(host: Host, solution: Solution | undefined): void {
     if (solution === undefined) return;
     const { dialects, errorMax, replacedAtUs } = this.settings;
     const { alignment, errors } = solution;
-    const dialect = this.dialectOf(host);
+    const space = this.spaceOf(host);
     const error =
-      errors.get(dialect) ?? stored(errors, dialect, dialect.errorOf(alignment.rotation, dialects.ofGateways()));
+      errors.get(space) ?? setAndReturn(errors, space, space.trueError(alignment.rotation, dialects.ofGateways()));
     host.note("alignment-error", error, errorMax);
     if (replacedAtUs !== undefined && host.clockUs() < replacedAtUs)
       host.setTimer(REPLACED_TIMER, replacedAtUs - host.clockUs());
   }
 
-  #solve(against: object, dialect: Dialect, pair: (own: PointSet) => [PointSet, PointSet]): Solution | undefined {
+  #solve(against: object, space: NodeEmbeddingSpace, pair: (own: PointSet) => [PointSet, PointSet]): Solution | undefined {
     const { plan, residualMax } = this.settings;
-    const known = this.#solutions.get(against) ?? new Map<Dialect, Solution | undefined>();
+    const known = this.#solutions.get(against) ?? new Map<NodeEmbeddingSpace, Solution | undefined>();
     this.#solutions.set(against, known);
-    if (known.has(dialect)) return known.get(dialect);
-    const [from, to] = pair(pointsFrom(plan.count, plan.dimensions, (row) => dialect.anchor(row)));
-    const alignment = unless([AlignmentError], () => solveOnce(from, to, { precision: HALF_PRECISION }));
+    if (known.has(space)) return known.get(space);
+    const [from, to] = pair(buildPointSet(plan.count, plan.dimensions, (row) => space.anchor(row)));
+    const alignment = catchExpected([AlignmentError], () => cachedProcrustes(from, to, { precision: HALF_PRECISION }));
     const fits = alignment !== undefined && alignment.residual <= residualMax;
-    return stored(known, dialect, fits ? { alignment, errors: new Map() } : undefined);
+    return setAndReturn(known, space, fits ? { alignment, errors: new Map() } : undefined);
   }
 
   /** A node's handshake capabilities. */
-  capabilitiesOf({ spaceId, spaceHash32 }: Dialect): Capabilities {
+  capabilitiesOf({ spaceId, spaceHash32 }: NodeEmbeddingSpace): Capabilities {
     return {
       protocols: [1],
       dModel: this.settings.plan.dimensions,

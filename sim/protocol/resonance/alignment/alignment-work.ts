@@ -23,7 +23,7 @@ export function solvingMemoryBytes(dimensions: number): number {
 }
 
 /** Cost of rotating vectors; the matrix is read once per vector. */
-export function translatingWork(vectors: number, dimensions: number): Work {
+export function rotationWork(vectors: number, dimensions: number): Work {
   const square = dimensions * dimensions;
   return { operations: 2 * vectors * square, bytes: vectors * (square + 2 * dimensions) * SINGLE_BYTES };
 }

@@ -2,7 +2,7 @@
  * V-Frames of the anchor exchange. A chunk is a Think frame with one I8 slice and the chunk index as sequence number. A request is an Ask
  * frame with an I8 bitmap of missing chunks, LSB first, starting at the sequence number. The stream ID selects broadcast or unicast.
  */
-import { FrameMemo } from "../../mesh/frame-memo.ts";
+import { DecodeCache } from "../../mesh/frame-memo.ts";
 import { STREAM } from "../streams.ts";
 import { decodeFrame } from "../vframe/decode.ts";
 import { encodeFrame } from "../vframe/encode.ts";
@@ -19,14 +19,14 @@ export type AnchorMessage = { readonly isUnicast: boolean; readonly spaceHash32:
   | { readonly kind: "request"; readonly chunks: readonly number[] }
 );
 
-function encode(message: Message, sequence: number, isUnicast: boolean, spaceHash32: number): Uint8Array {
+function encodeAnchorFrame(message: Message, sequence: number, isUnicast: boolean, spaceHash32: number): Uint8Array {
   const streamId = isUnicast ? STREAM.unicastAnchors : STREAM.broadcastAnchors;
   return encodeFrame({ ...message, streamId, frameSeq: BigInt(sequence), spaceHash32, modality: MODALITY.mixed });
 }
 
 /** Encodes one chunk of anchors. */
 export function chunkFrame(chunk: number, bytes: Uint8Array, isUnicast: boolean, spaceHash32: number): Uint8Array {
-  return encode(think(byteSlice(bytes)), chunk, isUnicast, spaceHash32);
+  return encodeAnchorFrame(think(byteSlice(bytes)), chunk, isUnicast, spaceHash32);
 }
 
 /**
@@ -38,11 +38,11 @@ export function requestFrame(chunks: readonly number[], isUnicast: boolean, spac
   const bits = chunks.map((chunk) => chunk - first).filter((bit) => bit < REQUEST_CHUNKS);
   const bitmap = new Uint8Array((bits.at(-1)! >>> 3) + 1);
   for (const bit of bits) bitmap[bit >>> 3] |= 1 << (bit & 7);
-  return encode(ask(byteSlice(bitmap)), first, isUnicast, spaceHash32);
+  return encodeAnchorFrame(ask(byteSlice(bitmap)), first, isUnicast, spaceHash32);
 }
 
 /** @throws FrameError */
-function decode(bytes: Uint8Array): AnchorMessage {
+function decodeAnchorFrame(bytes: Uint8Array): AnchorMessage {
   const { type, streamId, frameSeq, slices, spaceHash32 } = decodeFrame(bytes);
   const common = { isUnicast: streamId === STREAM.unicastAnchors, spaceHash32 };
   const { dtype, payload } = slices.length === 1 ? slices[0] : { dtype: undefined, payload: bytes };
@@ -56,9 +56,9 @@ function decode(bytes: Uint8Array): AnchorMessage {
   return { ...common, kind: "request", chunks };
 }
 
-const memo = new FrameMemo(decode, FrameError);
+const memo = new DecodeCache(decodeAnchorFrame, FrameError);
 
 /** Decodes an anchor exchange frame; `undefined` if malformed. */
 export function readAnchorMessage(bytes: Uint8Array): AnchorMessage | undefined {
-  return memo.messageIn(bytes);
+  return memo.tryDecode(bytes);
 }

@@ -1,11 +1,11 @@
 /** Splitting and reassembly of anchor sets. Each chunk is one datagram, so that lost ones can be requested by index. */
-import { gaps, type Range } from "../vstream/ranges.ts";
+import { missingRanges, type Range } from "../vstream/ranges.ts";
 import { AlignmentError } from "./alignment-error.ts";
 import type { PointSet } from "./point-set.ts";
 
 /** Frame overhead: header, one one-dimensional slice, CRC. */
 export const ANCHOR_FRAME_BYTES = 43;
-const HALF_BYTES = 2;
+const FLOAT16_BYTES = 2;
 /** Our choice: 64 MiB of float16, far above 1000 × 4096. */
 const COMPONENTS_MAX = 33_554_432;
 
@@ -25,8 +25,8 @@ export interface AnchorPlan {
  * @throws AlignmentError `bad-plan`
  */
 export function anchorPlan(count: number, dimensions: number, frameBytes: number): AnchorPlan {
-  return planned(count, dimensions, frameBytes, HALF_BYTES, (most) =>
-    most < dimensions ? partOf(dimensions, most) : most - (most % dimensions),
+  return buildPlan(count, dimensions, frameBytes, FLOAT16_BYTES, (maxComponents) =>
+    maxComponents < dimensions ? splitAnchor(dimensions, maxComponents) : maxComponents - (maxComponents % dimensions),
   );
 }
 
@@ -35,15 +35,15 @@ export function anchorPlan(count: number, dimensions: number, frameBytes: number
  * @throws AlignmentError `bad-plan`
  */
 export function storedAnchorPlan(count: number, dimensions: number, frameBytes: number): AnchorPlan {
-  return planned(count, dimensions, frameBytes, 1, (most) => most);
+  return buildPlan(count, dimensions, frameBytes, 1, (maxComponents) => maxComponents);
 }
 
-function planned(
+function buildPlan(
   count: number,
   dimensions: number,
   frameBytes: number,
   componentBytes: number,
-  cut: (most: number) => number,
+  cut: (maxComponents: number) => number,
 ): AnchorPlan {
   const most = Math.floor((frameBytes - ANCHOR_FRAME_BYTES) / componentBytes);
   const components = count * dimensions;
@@ -57,9 +57,9 @@ function planned(
 }
 
 /** Splits an anchor into equal parts if possible; otherwise fills frames across anchors. */
-function partOf(dimensions: number, most: number): number {
-  const parts = Math.ceil(dimensions / most);
-  return dimensions % parts === 0 ? dimensions / parts : most;
+function splitAnchor(dimensions: number, maxComponents: number): number {
+  const parts = Math.ceil(dimensions / maxComponents);
+  return dimensions % parts === 0 ? dimensions / parts : maxComponents;
 }
 
 /** A chunk's components, [first, end). */
@@ -86,7 +86,7 @@ export function planBytes({ count, dimensions, chunks, componentBytes }: AnchorP
 }
 
 /** The anchor bytes, and a received flag per chunk. */
-export type HeldAnchors = { readonly bytes: Uint8Array; readonly held: Uint8Array };
+export type AnchorCollectionState = { readonly bytes: Uint8Array; readonly held: Uint8Array };
 
 /** Reassembles an anchor set from chunks in any order, ignoring duplicates. */
 export class AnchorCollection {
@@ -96,14 +96,14 @@ export class AnchorCollection {
   #missing: number;
 
   /** @param state a saved {@link state} of the same plan */
-  constructor(plan: AnchorPlan, state?: HeldAnchors) {
+  constructor(plan: AnchorPlan, state?: AnchorCollectionState) {
     this.#plan = plan;
     this.#bytes = state?.bytes.slice() ?? new Uint8Array(plan.count * plan.dimensions * plan.componentBytes);
     this.#held = state?.held.slice() ?? new Uint8Array(plan.chunks);
     this.#missing = this.#held.reduce((sum, held) => sum - held, plan.chunks);
   }
 
-  get state(): HeldAnchors {
+  get state(): AnchorCollectionState {
     return { bytes: this.#bytes.slice(), held: this.#held.slice() };
   }
 
@@ -112,7 +112,7 @@ export class AnchorCollection {
   }
 
   /** @returns whether it is a chunk of this set that was missing */
-  take(chunk: number, bytes: Uint8Array): boolean {
+  addChunk(chunk: number, bytes: Uint8Array): boolean {
     if (!(Number.isInteger(chunk) && chunk >= 0 && chunk < this.#plan.chunks) || this.#held[chunk] === 1) return false;
     const { first, end } = chunkSpan(this.#plan, chunk);
     if (bytes.length !== (end - first) * this.#plan.componentBytes) return false;
@@ -125,7 +125,7 @@ export class AnchorCollection {
   missing(): readonly Range[] {
     const held: number[] = [];
     for (let chunk = 0; chunk < this.#held.length; chunk++) if (this.#held[chunk] === 1) held.push(chunk);
-    return gaps(held, this.#plan.chunks);
+    return missingRanges(held, this.#plan.chunks);
   }
 
   /** The bytes of all anchors; those that are missing read 0. */
@@ -135,7 +135,7 @@ export class AnchorCollection {
 }
 
 /** Builds a point set from a function of the row index. */
-export function pointsFrom(count: number, dimensions: number, row: (row: number) => ArrayLike<number>): PointSet {
+export function buildPointSet(count: number, dimensions: number, row: (row: number) => ArrayLike<number>): PointSet {
   const values = new Float64Array(count * dimensions);
   for (let i = 0; i < count; i++) values.set(row(i), i * dimensions);
   return { count, dimensions, values };

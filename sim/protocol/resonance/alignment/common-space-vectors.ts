@@ -3,14 +3,14 @@ import type { Codeword } from "../../../base/encoder.ts";
 import type { Host } from "../../../host.ts";
 import type { ResonanceNetwork } from "../resonance-node.ts";
 import type { SemanticEvent } from "../semantic-event.ts";
-import type { StateCodec, Understood } from "../state-vectors.ts";
+import type { StateCodec, DecodedState } from "../state-vectors.ts";
 import { VectorError } from "../vector/packing.ts";
-import { type AlignmentNetwork, UNAWAITED_WORK } from "./alignment-network.ts";
-import { translatingWork } from "./alignment-work.ts";
-import { type Alignment, aligned } from "./procrustes.ts";
-import { rotatedBack } from "./random-rotation.ts";
+import { type AlignmentNetwork, BACKGROUND_WORK } from "./alignment-network.ts";
+import { rotationWork } from "./alignment-work.ts";
+import { type Alignment, applyAlignment } from "./procrustes.ts";
+import { rotateVectorBack } from "./random-rotation.ts";
 
-export class CommonSpaceVectors implements StateCodec {
+export class CommonSpaceCodec implements StateCodec {
   readonly #host: Host;
   readonly #resonance: ResonanceNetwork;
   readonly #network: AlignmentNetwork;
@@ -42,14 +42,14 @@ export class CommonSpaceVectors implements StateCodec {
 
   /** Quantises after rotating, so that the densest packings can carry the vector. */
   pack({ components }: Codeword): Uint8Array {
-    const common = aligned(this.#alignment()!, this.#network.dialectOf(this.#host).speak(components));
-    this.#host.work(translatingWork(1, components.length), UNAWAITED_WORK);
-    return this.#resonance.vectors.pack({ components: quantised(common, components) });
+    const common = applyAlignment(this.#alignment()!, this.#network.spaceOf(this.#host).rotate(components));
+    this.#host.work(rotationWork(1, components.length), BACKGROUND_WORK);
+    return this.#resonance.vectors.pack({ components: quantiseLike(common, components) });
   }
 
-  understand(event: SemanticEvent): Understood | VectorError | undefined {
+  unpack(event: SemanticEvent): DecodedState | VectorError | undefined {
     const { vectors, encoder } = this.#resonance;
-    const common = vectors.understand(event);
+    const common = vectors.unpack(event);
     if (common === undefined || common instanceof VectorError) return common;
     if (!this.#network.settings.reads(this.#host.name)) return undefined;
     const alignment = this.#alignment();
@@ -57,16 +57,16 @@ export class CommonSpaceVectors implements StateCodec {
       this.#host.note("not-aligned");
       return undefined;
     }
-    this.#host.work(translatingWork(1, encoder.dimensions), UNAWAITED_WORK);
+    this.#host.work(rotationWork(1, encoder.dimensions), BACKGROUND_WORK);
     const received = this.#network.settings.packing.decode(event.vector, encoder.dimensions);
-    const own = this.#network.dialectOf(this.#host).unrotated(rotatedBack(received, alignment.rotation));
-    const components = quantised(own, received);
+    const own = this.#network.spaceOf(this.#host).rotateBack(rotateVectorBack(received, alignment.rotation));
+    const components = quantiseLike(own, received);
     return { state: encoder.recognise(components), value: encoder.decode(components) };
   }
 }
 
 /** Rounds to the alphabet of the vector before rotation: whole numbers up to its largest magnitude, trits for most encoders. */
-function quantised(vector: Float64Array, original: Int8Array | Float32Array): Int8Array {
+function quantiseLike(vector: Float64Array, original: Int8Array | Float32Array): Int8Array {
   let largest = 0;
   for (const component of original) largest = Math.max(largest, Math.round(Math.abs(component)));
   return Int8Array.from(vector, (component) => Math.max(-largest, Math.min(largest, Math.round(component))));

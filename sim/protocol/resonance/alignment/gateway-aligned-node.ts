@@ -7,21 +7,21 @@ import type { FramedEvent } from "../event-framing.ts";
 import { NodeLayer } from "../node-layer.ts";
 import { type ResonanceNetwork, ResonanceNode, type ResonanceState } from "../resonance-node.ts";
 import type { AlignmentNetwork } from "./alignment-network.ts";
-import { translatingWork } from "./alignment-work.ts";
-import { DialectVectors } from "./dialect-vectors.ts";
+import { rotationWork } from "./alignment-work.ts";
+import { SensorSpaceCodec } from "./dialect-vectors.ts";
 import { COLLECT_TIMER, GatewaySessions, type GatewayState, SOLVE_WORK } from "./gateway-sessions.ts";
 import { CHUNK_TOKEN, ENCODE_WORK, SENSOR_TIMERS, SensorSession, type SensorState } from "./sensor-session.ts";
 import { isEnvelope } from "./session-envelope.ts";
-import { SessionRoutes, type WaysDown } from "./session-routes.ts";
+import { SessionRoutes, type DownwardRoutes } from "./session-routes.ts";
 
-const TRANSLATE_WORK = 14;
+const ROTATE_WORK = 14;
 /** Our choice: limit on events queued for the gateway's processor. */
 const UNREAD_MAX = 1024;
 
 export type GatewayAlignedState = {
   /** `null` for a first boot. */
   readonly protocol: ResonanceState | null;
-  readonly ways: WaysDown;
+  readonly ways: DownwardRoutes;
   readonly sensor: SensorState | null;
   readonly gateway: GatewayState | null;
   readonly unread: readonly { readonly frame: Uint8Array; readonly from: Address }[];
@@ -44,7 +44,7 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
     const gateway = host.isGateway
       ? new GatewaySessions(host, alignment, routes, state?.gateway ?? undefined)
       : undefined;
-    const vectors = new DialectVectors(host, alignment, gateway && ((event) => gateway.alignmentFor(event)));
+    const vectors = new SensorSpaceCodec(host, alignment, gateway && ((event) => gateway.alignmentFor(event)));
     this.#host = host;
     this.#resonance = resonance;
     this.#routes = routes;
@@ -52,8 +52,8 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
     this.inner = new ResonanceNode(host, { ...resonance, vectors }, state?.protocol ?? undefined);
     this.#unread = state?.unread ?? [];
     if (!host.isGateway) {
-      const understood = () => this.inner.repeat();
-      this.#sensor = new SensorSession(host, alignment, routes, understood, state?.sensor ?? undefined);
+      const onAligned = () => this.inner.resendLast();
+      this.#sensor = new SensorSession(host, alignment, routes, onAligned, state?.sensor ?? undefined);
     }
   }
 
@@ -61,13 +61,13 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
     this.inner.start();
     this.#sensor?.start();
     this.#gateway?.start();
-    for (const _ of this.#unread) this.#askToRead();
+    for (const _ of this.#unread) this.#scheduleRotation();
   }
 
   override onFrame(frame: Uint8Array, from: Address): void {
-    if (isEnvelope(frame)) this.#hearSession(frame, from);
+    if (isEnvelope(frame)) this.#onSessionFrame(frame, from);
     else if (this.#gateway === undefined) this.inner.onFrame(frame, from);
-    else this.#hearEvent(frame, from, this.#gateway);
+    else this.#onEventFrame(frame, from, this.#gateway);
   }
 
   override onSendOutcome(token: number, outcome: SendOutcome): void {
@@ -83,7 +83,7 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
   override onWorkDone(token: number): void {
     if (token === ENCODE_WORK) this.#sensor?.onEncoded();
     else if (token === SOLVE_WORK) this.#gateway?.onSolved();
-    else if (token === TRANSLATE_WORK) this.#read();
+    else if (token === ROTATE_WORK) this.#onRotated();
   }
 
   snapshot(): GatewayAlignedState {
@@ -96,14 +96,14 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
     };
   }
 
-  #hearSession(bytes: Uint8Array, from: Address): void {
-    const envelope = this.#routes.hear(bytes, from);
+  #onSessionFrame(bytes: Uint8Array, from: Address): void {
+    const envelope = this.#routes.receive(bytes, from);
     if (envelope?.isToGateway) this.#gateway?.receive(envelope.name, envelope.frame);
     else if (envelope !== undefined) this.#sensor?.receive(envelope.frame);
   }
 
   /** An event is decoded after the processor has rotated it into the gateway's space. */
-  #hearEvent(frame: Uint8Array, from: Address, gateway: GatewaySessions): void {
+  #onEventFrame(frame: Uint8Array, from: Address, gateway: GatewaySessions): void {
     const { framing, route } = this.#resonance;
     const event = framing.decode(frame);
     // Flood duplicates are not rotated.
@@ -112,7 +112,7 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
     else if (this.#unread.length >= UNREAD_MAX) this.#host.note("overflow");
     else {
       this.#unread = [...this.#unread, { frame, from }];
-      this.#askToRead();
+      this.#scheduleRotation();
     }
   }
 
@@ -122,11 +122,11 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
     if (this.#resonance.route === "flood") this.inner.onFrame(frame, from);
   }
 
-  #askToRead(): void {
-    this.#host.work(translatingWork(1, this.#resonance.encoder.dimensions), TRANSLATE_WORK);
+  #scheduleRotation(): void {
+    this.#host.work(rotationWork(1, this.#resonance.encoder.dimensions), ROTATE_WORK);
   }
 
-  #read(): void {
+  #onRotated(): void {
     const [first, ...others] = this.#unread;
     if (first === undefined || this.#gateway === undefined) return;
     this.#unread = others;
@@ -142,6 +142,6 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
  * The state kept in flash. Our choice: it includes sessions and alignments, or every gateway restart would make all sensors resend their
  * anchors.
  */
-export function storedOfGateway(state: PlainData): PlainData {
+export function persistentGatewayAlignedState(state: PlainData): PlainData {
   return { ...(state as GatewayAlignedState), protocol: null, unread: [] };
 }

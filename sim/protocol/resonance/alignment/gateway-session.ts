@@ -1,25 +1,25 @@
 /** The gateway's session with one sensor: the anchors received so far, and the resulting rotation. */
 import type { Agreement } from "../handshake/agreement.ts";
-import { Responder, type ResponderState } from "../handshake/responder.ts";
-import { fromHalves } from "../vframe/half-array.ts";
+import { HandshakeResponder, type ResponderState } from "../handshake/responder.ts";
+import { decodeFloat16 } from "../vframe/half-array.ts";
 import { AlignmentError } from "./alignment-error.ts";
 import type { AlignmentNetwork } from "./alignment-network.ts";
-import { AnchorCollection, type HeldAnchors } from "./anchor-plan.ts";
-import { type Alignment, HALF_PRECISION, residualOf } from "./procrustes.ts";
-import { solveOnce } from "./solve-once.ts";
+import { AnchorCollection, type AnchorCollectionState } from "./anchor-plan.ts";
+import { type Alignment, HALF_PRECISION, alignmentResidual } from "./procrustes.ts";
+import { cachedProcrustes } from "./solve-once.ts";
 
 /** A snapshot; the alignment is recomputed from its anchors. */
 export type GatewaySessionState = {
   readonly responder: ResponderState;
-  readonly collecting: { readonly session: string; readonly anchors: HeldAnchors } | null;
+  readonly collecting: { readonly session: string; readonly anchors: AnchorCollectionState } | null;
   readonly aligned: { readonly session: string; readonly halves: Uint8Array } | null;
-  readonly probing: { readonly session: string; readonly probe: number; readonly anchor: HeldAnchors } | null;
+  readonly probing: { readonly session: string; readonly probe: number; readonly anchor: AnchorCollectionState } | null;
 };
 
-type Port = ConstructorParameters<typeof Responder>[0];
+type Port = ConstructorParameters<typeof HandshakeResponder>[0];
 
 export class GatewaySession {
-  readonly responder: Responder;
+  readonly responder: HandshakeResponder;
   readonly #network: AlignmentNetwork;
   #collecting: { readonly session: string; readonly anchors: AnchorCollection } | undefined;
   #aligned: { readonly session: string; readonly halves: Uint8Array; readonly alignment: Alignment } | undefined;
@@ -31,7 +31,7 @@ export class GatewaySession {
   constructor(network: AlignmentNetwork, port: Port, state?: GatewaySessionState) {
     const { plan, probePlan, dialects } = network.settings;
     this.#network = network;
-    this.responder = new Responder(port, network.capabilitiesOf(dialects.ofGateways()), state?.responder);
+    this.responder = new HandshakeResponder(port, network.capabilitiesOf(dialects.ofGateways()), state?.responder);
     const { collecting, aligned, probing } = state ?? {};
     if (collecting && collecting.anchors.held.length === plan.chunks)
       this.#collecting = { ...collecting, anchors: new AnchorCollection(plan, collecting.anchors) };
@@ -81,7 +81,7 @@ export class GatewaySession {
    * @param number runs on across probes; may restart in a new session
    * @returns the anchor's residual, once it is complete and the session is aligned
    */
-  probe(number: number, halves: Uint8Array): number | undefined {
+  addProbeChunk(number: number, halves: Uint8Array): number | undefined {
     const { session, alignment } = this;
     if (session === undefined || alignment === undefined) return undefined;
     const { plan, probePlan, dialects } = this.#network.settings;
@@ -89,16 +89,16 @@ export class GatewaySession {
     if (this.#probing?.session !== session || this.#probing.probe < probe)
       this.#probing = { session, probe, anchor: new AnchorCollection(probePlan) };
     const { anchor } = this.#probing;
-    if (this.#probing.probe !== probe || !anchor.take(number - probe * probePlan.chunks, halves)) return undefined;
-    const values = fromHalves(anchor.bytes);
+    if (this.#probing.probe !== probe || !anchor.addChunk(number - probe * probePlan.chunks, halves)) return undefined;
+    const values = decodeFloat16(anchor.bytes);
     if (!anchor.isComplete || !values.every(Number.isFinite)) return undefined;
     const shape = { count: 1, dimensions: plan.dimensions };
     const ours = dialects.ofGateways().anchor(plan.count + probe);
-    return residualOf(alignment, { ...shape, values }, { ...shape, values: ours });
+    return alignmentResidual(alignment, { ...shape, values }, { ...shape, values: ours });
   }
 
   /** Discards the alignment and any collected anchors. */
-  forget(): void {
+  resetAlignment(): void {
     this.#aligned = undefined;
     this.#collecting = undefined;
   }
@@ -110,7 +110,7 @@ export class GatewaySession {
   solve(): boolean {
     const collected = this.#collecting;
     if (collected?.anchors.isComplete !== true) return false;
-    this.forget();
+    this.resetAlignment();
     return collected.session === this.session && this.#align(collected.session, collected.anchors.bytes);
   }
 
@@ -118,8 +118,8 @@ export class GatewaySession {
     const { plan, residualMax } = this.#network.settings;
     const { count, dimensions } = plan;
     try {
-      const theirs = { count, dimensions, values: fromHalves(halves) };
-      const alignment = solveOnce(theirs, this.#network.gatewayAnchors, { precision: HALF_PRECISION });
+      const theirs = { count, dimensions, values: decodeFloat16(halves) };
+      const alignment = cachedProcrustes(theirs, this.#network.gatewayAnchors, { precision: HALF_PRECISION });
       // Also rejects NaN.
       if (!(alignment.residual <= residualMax)) return false;
       this.#aligned = { session, halves, alignment };

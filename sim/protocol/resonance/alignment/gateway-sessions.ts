@@ -4,23 +4,23 @@
  */
 import type { Host } from "../../../host.ts";
 import type { FramedEvent } from "../event-framing.ts";
-import { passageOf } from "../handshake/gate.ts";
+import { admitFrame } from "../handshake/gate.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import { TYPE } from "../vframe/layout.ts";
-import { type AlignmentNetwork, UNAWAITED_WORK } from "./alignment-network.ts";
-import { encodingWork, solvingWork, translatingWork } from "./alignment-work.ts";
-import { SPACE_KEY, spaceWord } from "./dialect-vectors.ts";
+import { type AlignmentNetwork, BACKGROUND_WORK } from "./alignment-network.ts";
+import { encodingWork, solvingWork, rotationWork } from "./alignment-work.ts";
+import { SPACE_KEY, formatSpaceHash } from "./dialect-vectors.ts";
 import { GatewaySession, type GatewaySessionState } from "./gateway-session.ts";
 import type { Alignment } from "./procrustes.ts";
-import { readControl, readFrame } from "./read-control.ts";
-import { type AnchorPart, alignedDocument, controlFrame, readAnchors, requestDocument } from "./session-frames.ts";
+import { readControl, tryDecodeFrame } from "./read-control.ts";
+import { type AnchorChunk, alignedDocument, controlFrame, readAnchors, requestDocument } from "./session-frames.ts";
 import type { SessionRoutes } from "./session-routes.ts";
 
 export const COLLECT_TIMER = 13;
 export const SOLVE_WORK = 13;
 
 /** Timeout before re-requesting chunks; doubles each time. Our choice: a few strobes per hop. */
-const QUIET_US = 10_000_000;
+const CHUNK_TIMEOUT_US = 10_000_000;
 /** Our choice: unanswered requests before moving to the next sensor; the last timeout is 160 s. */
 const REQUESTS_MAX = 5;
 /** Our choice, equal to the seen cache. Unaligned sessions are evicted first, so that bogus names cannot displace aligned sensors. */
@@ -30,11 +30,11 @@ export type GatewayState = {
   /** Least recently heard first. */
   readonly sessions: readonly (readonly [name: string, session: GatewaySessionState])[];
   readonly waiting: readonly string[];
-  readonly turn: Turn | null;
+  readonly turn: CollectionTurn | null;
 };
 
 /** The sensor whose anchors are being collected. */
-type Turn = {
+type CollectionTurn = {
   readonly name: string;
   readonly session: string;
   /** Requests since the last new chunk. */
@@ -51,7 +51,7 @@ export class GatewaySessions {
   readonly #routes: SessionRoutes;
   readonly #sessions = new Map<string, GatewaySession>();
   readonly #waiting: string[];
-  #turn: Turn | undefined;
+  #turn: CollectionTurn | undefined;
 
   /** @param state a saved {@link state} to restore */
   constructor(host: Host, network: AlignmentNetwork, routes: SessionRoutes, state?: GatewayState) {
@@ -73,8 +73,8 @@ export class GatewaySessions {
 
   start(): void {
     const { plan, dialects } = this.#network.settings;
-    this.#host.work(encodingWork(plan.count, dialects.settings.encoder.work), UNAWAITED_WORK);
-    if (this.#turn?.isSolving) this.#askForSolving();
+    this.#host.work(encodingWork(plan.count, dialects.settings.encoder.work), BACKGROUND_WORK);
+    if (this.#turn?.isSolving) this.#startSolving();
     else if (this.#turn !== undefined) this.#request();
     else this.#nextTurn();
   }
@@ -85,27 +85,27 @@ export class GatewaySessions {
     const { agreement } = session ?? {};
     const space = meta.find(([key]) => key === SPACE_KEY)?.[1];
     const agreed = agreement?.peer.spaceHash32;
-    const isAgreed = agreed !== undefined && space === spaceWord(agreed) && (spaceHash32 ?? agreed) === agreed;
+    const isAgreed = agreed !== undefined && space === formatSpaceHash(agreed) && (spaceHash32 ?? agreed) === agreed;
     return isAgreed ? session?.alignment : undefined;
   }
 
   /** Handles an upstream frame of a sensor's session. */
   receive(name: string, bytes: Uint8Array): void {
-    const frame = readFrame(bytes);
+    const frame = tryDecodeFrame(bytes);
     if (frame === undefined) {
       this.#host.note("malformed");
       return;
     }
-    const session = this.#sessionOf(name);
-    if (frame.type === TYPE.sync) this.#hearControl(name, session, readControl(frame));
+    const session = this.#touchSession(name);
+    if (frame.type === TYPE.sync) this.#onControl(name, session, readControl(frame));
     else {
-      const passage = passageOf(frame, session.agreement);
+      const passage = admitFrame(frame, session.agreement);
       const anchors = readAnchors(frame);
-      if (passage === "no-session") session.responder.dataCame();
+      if (passage === "no-session") session.responder.onDataWithoutSession();
       else if (passage !== "data") this.#host.note("not-aligned");
       else if (anchors === undefined) this.#host.note("malformed");
-      else if (anchors.kind === "set") this.#hearChunk(name, session, anchors);
-      else this.#hearProbe(name, session, anchors);
+      else if (anchors.kind === "set") this.#onChunk(name, session, anchors);
+      else this.#onProbe(name, session, anchors);
     }
   }
 
@@ -120,7 +120,7 @@ export class GatewaySessions {
     if (turn?.isSolving !== true) return;
     const session = this.#sessions.get(turn.name);
     if (session?.session === turn.session) {
-      if (session.solve()) this.#sayAligned(turn.name, session);
+      if (session.solve()) this.#sendAligned(turn.name, session);
       // The anchors mix two encoder generations; the sensor will retry.
       else this.#host.note("drifted");
     }
@@ -128,10 +128,10 @@ export class GatewaySessions {
   }
 
   /** Gets or creates a sensor's session and marks it most recently heard. */
-  #sessionOf(name: string): GatewaySession {
+  #touchSession(name: string): GatewaySession {
     const known = this.#sessions.get(name);
     if (known === undefined) {
-      if (this.#sessions.size >= SESSIONS_MAX) this.#forgetOne();
+      if (this.#sessions.size >= SESSIONS_MAX) this.#evictSession();
       return this.#add(name);
     }
     this.#sessions.delete(name);
@@ -139,7 +139,7 @@ export class GatewaySessions {
     return known;
   }
 
-  #forgetOne(): void {
+  #evictSession(): void {
     let least: string | undefined;
     for (const [name, { alignment }] of this.#sessions) {
       least ??= name;
@@ -154,21 +154,21 @@ export class GatewaySessions {
     const port = {
       clockUs: () => this.#host.clockUs(),
       random: () => this.#host.random(),
-      send: (document: JsonObject) => this.#say(name, document),
+      send: (document: JsonObject) => this.#sendControl(name, document),
     };
     const session = new GatewaySession(this.#network, port, state);
     this.#sessions.set(name, session);
     return session;
   }
 
-  #hearControl(name: string, session: GatewaySession, control: ReturnType<typeof readControl>): void {
+  #onControl(name: string, session: GatewaySession, control: ReturnType<typeof readControl>): void {
     if (control?.kind !== "handshake") {
       this.#host.note("malformed");
       return;
     }
     session.responder.receive(control.document);
     if (control.document.kind !== "ready" || session.session === undefined) return;
-    if (session.alignment !== undefined) this.#sayAligned(name, session);
+    if (session.alignment !== undefined) this.#sendAligned(name, session);
     else this.#enqueue(name, session.session);
   }
 
@@ -202,31 +202,31 @@ export class GatewaySessions {
     }
     const { plan } = this.#network.settings;
     const missing = session.anchors.missing();
-    const asked = requestDocument({
+    const request = requestDocument({
       session: turn.session,
       count: plan.count,
       chunkComponents: plan.chunkComponents,
       missing,
     });
-    const ranges = asked.missing as readonly (readonly [number, number])[];
+    const ranges = request.missing as readonly (readonly [number, number])[];
     this.#turn = { ...turn, requests: turn.requests + 1, last: ranges[ranges.length - 1]?.[1] ?? 0 };
-    this.#host.setTimer(COLLECT_TIMER, QUIET_US * (1 << turn.requests));
-    this.#say(turn.name, asked);
+    this.#host.setTimer(COLLECT_TIMER, CHUNK_TIMEOUT_US * (1 << turn.requests));
+    this.#sendControl(turn.name, request);
   }
 
-  #hearChunk(name: string, session: GatewaySession, { number, halves }: AnchorPart): void {
+  #onChunk(name: string, session: GatewaySession, { number, halves }: AnchorChunk): void {
     // Ignore late and out-of-turn chunks.
     if (this.#turn?.name !== name || this.#turn.session !== session.session || this.#turn.isSolving) return;
-    const isNew = session.anchors.take(number, halves);
+    const isNew = session.anchors.addChunk(number, halves);
     if (isNew) {
       this.#turn = { ...this.#turn, requests: 0 };
-      this.#host.setTimer(COLLECT_TIMER, QUIET_US);
+      this.#host.setTimer(COLLECT_TIMER, CHUNK_TIMEOUT_US);
     }
-    if (session.anchors.isComplete) this.#askForSolving();
+    if (session.anchors.isComplete) this.#startSolving();
     else if (isNew && number === this.#turn.last) this.#request();
   }
 
-  #askForSolving(): void {
+  #startSolving(): void {
     if (this.#turn === undefined) return;
     const { count, dimensions } = this.#network.settings.plan;
     this.#turn = { ...this.#turn, isSolving: true };
@@ -234,25 +234,25 @@ export class GatewaySessions {
     this.#host.work(solvingWork(count, dimensions), SOLVE_WORK);
   }
 
-  #hearProbe(name: string, session: GatewaySession, { number, halves }: AnchorPart): void {
-    const residual = session.probe(number, halves);
+  #onProbe(name: string, session: GatewaySession, { number, halves }: AnchorChunk): void {
+    const residual = session.addProbeChunk(number, halves);
     if (residual === undefined || session.session === undefined) return;
     const { plan, dialects, residualMax } = this.#network.settings;
-    this.#host.work(encodingWork(1, dialects.settings.encoder.work), UNAWAITED_WORK);
-    this.#host.work(translatingWork(1, plan.dimensions), UNAWAITED_WORK);
+    this.#host.work(encodingWork(1, dialects.settings.encoder.work), BACKGROUND_WORK);
+    this.#host.work(rotationWork(1, plan.dimensions), BACKGROUND_WORK);
     if (residual <= residualMax) return;
     this.#host.note("drifted", residual);
-    session.forget();
+    session.resetAlignment();
     this.#enqueue(name, session.session);
   }
 
-  #sayAligned(name: string, session: GatewaySession): void {
+  #sendAligned(name: string, session: GatewaySession): void {
     const residual = session.alignment?.residual;
     if (session.session !== undefined && residual !== undefined)
-      this.#say(name, alignedDocument({ session: session.session, residual }));
+      this.#sendControl(name, alignedDocument({ session: session.session, residual }));
   }
 
-  #say(name: string, document: JsonObject): void {
+  #sendControl(name: string, document: JsonObject): void {
     this.#routes.sendDown(name, controlFrame(document, this.#network.settings.dialects.ofGateways().spaceHash32));
   }
 }

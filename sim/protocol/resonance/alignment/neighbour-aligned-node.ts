@@ -9,12 +9,12 @@
 import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
 import { NodeLayer } from "../node-layer.ts";
 import { type ResonanceNetwork, ResonanceNode, type ResonanceState } from "../resonance-node.ts";
-import { isAnchorExchange, streamOf } from "../streams.ts";
-import { type AlignmentNetwork, REPLACED_TIMER, type Solution, UNAWAITED_WORK } from "./alignment-network.ts";
-import { encodingWork, solvingWork, translatingWork } from "./alignment-work.ts";
+import { isAnchorExchange, peekStreamId } from "../streams.ts";
+import { type AlignmentNetwork, REPLACED_TIMER, type Solution, BACKGROUND_WORK } from "./alignment-network.ts";
+import { encodingWork, solvingWork, rotationWork } from "./alignment-work.ts";
 import { type AnchorMessage, chunkFrame, readAnchorMessage, requestFrame } from "./anchor-exchange-frames.ts";
-import { AnchorCollection, chunkBytes, type HeldAnchors } from "./anchor-plan.ts";
-import { CommonSpaceVectors } from "./common-space-vectors.ts";
+import { AnchorCollection, chunkBytes, type AnchorCollectionState } from "./anchor-plan.ts";
+import { CommonSpaceCodec } from "./common-space-vectors.ts";
 
 const REQUEST_TIMER = 11;
 const SEND_TIMER = 12;
@@ -24,14 +24,14 @@ const SOLVE_WORK = 12;
 const CHUNK_TOKEN = 11;
 const REQUEST_TOKEN = 12;
 /** Queue key for broadcast chunks. */
-const EVERYONE = -1;
+const BROADCAST = -1;
 
 /** A node re-requests after one to two times this without a chunk. Our choice: 1 s congested a field of 200 duty-cycled nodes. */
-const QUIET_US = 4_000_000;
+const CHUNK_TIMEOUT_US = 4_000_000;
 /** Limit on timeout doublings. Our choice: about one request a minute. */
 const DOUBLINGS_MAX = 3;
 /** Unanswered requests before also trying other neighbours and unicast. Our choice: about a minute. */
-const PATIENCE = 4;
+const REQUESTS_BEFORE_FALLBACK = 4;
 /** Maximum gap between chunks, to let other frames through. Our choice: gossip's jitter. */
 const GAP_US = 20_000;
 /** The gap after a chunk was dropped from a full queue. Our choice: a few strobes. */
@@ -60,12 +60,12 @@ type Progress = {
 export type NeighbourAlignedState = {
   /** `null` for a first boot. */
   readonly protocol: ResonanceState | null;
-  readonly anchors: HeldAnchors;
+  readonly anchors: AnchorCollectionState;
   readonly progress: Readonly<Progress>;
   readonly queues: readonly (readonly [to: Address, chunks: readonly number[]])[];
 };
 
-const NEW: Readonly<Progress> = {
+const INITIAL_PROGRESS: Readonly<Progress> = {
   generation: null,
   isSolving: false,
   source: null,
@@ -94,12 +94,12 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     const isKept = kept?.anchors.held.length === plan.chunks;
     this.#host = host;
     this.#network = network;
-    this.#progress = { ...(isKept ? kept.progress : NEW) };
+    this.#progress = { ...(isKept ? kept.progress : INITIAL_PROGRESS) };
     this.#queues = new Map(isKept ? kept.queues.map(([to, chunks]) => [to, new Set(chunks)]) : []);
     this.#anchors = host.isGateway
       ? network.commonAnchors
-      : network.deduplicated(new AnchorCollection(plan, isKept ? kept.anchors : undefined));
-    const vectors = new CommonSpaceVectors(host, resonance, network, () => this.#solution?.alignment);
+      : network.intern(new AnchorCollection(plan, isKept ? kept.anchors : undefined));
+    const vectors = new CommonSpaceCodec(host, resonance, network, () => this.#solution?.alignment);
     this.inner = new ResonanceNode(
       host,
       host.isGateway ? resonance : { ...resonance, vectors },
@@ -114,7 +114,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     this.#progress.isExpecting = false;
     this.#sendSoon(GAP_US);
     if (this.#host.isGateway) {
-      this.#host.work(encodingWork(plan.count, dialects.settings.encoder.work), UNAWAITED_WORK);
+      this.#host.work(encodingWork(plan.count, dialects.settings.encoder.work), BACKGROUND_WORK);
       return;
     }
     this.#host.note("aligning");
@@ -124,22 +124,22 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
   }
 
   override onFrame(frame: Uint8Array, from: Address): void {
-    if (!isAnchorExchange(streamOf(frame))) {
+    if (!isAnchorExchange(peekStreamId(frame))) {
       this.inner.onFrame(frame, from);
       return;
     }
     const message = readAnchorMessage(frame);
     if (message === undefined) this.#host.note("malformed");
     else if (message.spaceHash32 !== this.#network.anchorSpace) this.#host.note("unknown-space");
-    else if (message.kind === "request") this.#hearRequest(message, from);
-    else this.#hearChunk(message, from);
+    else if (message.kind === "request") this.#onRequest(message, from);
+    else this.#onChunk(message, from);
   }
 
   override onTimer(timer: number): void {
     if (timer === REQUEST_TIMER) this.#request();
     else if (timer === SEND_TIMER) this.#sendChunk();
     else if (timer === PROBE_TIMER) this.#probe();
-    else if (timer === REPLACED_TIMER) this.#network.noteError(this.#host, this.#solution);
+    else if (timer === REPLACED_TIMER) this.#network.recordTrueError(this.#host, this.#solution);
     else this.inner.onTimer(timer);
   }
 
@@ -159,9 +159,9 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     if (solution === undefined) this.#host.note("drifted");
     else this.#host.note("aligned", solution.alignment.residual);
     this.#monitor();
-    this.inner.repeat();
+    this.inner.resendLast();
     // Broadcasting one chunk prompts early requesters to retry.
-    if (this.#progress.wasAsked) this.#enqueue(EVERYONE, [0]);
+    if (this.#progress.wasAsked) this.#enqueue(BROADCAST, [0]);
     this.#progress.wasAsked = false;
   }
 
@@ -184,7 +184,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
   // Collecting anchors.
 
   #waitForChunks(): void {
-    const waitUs = QUIET_US * (1 << Math.min(DOUBLINGS_MAX, this.#progress.unanswered));
+    const waitUs = CHUNK_TIMEOUT_US * (1 << Math.min(DOUBLINGS_MAX, this.#progress.unanswered));
     this.#host.setTimer(REQUEST_TIMER, Math.floor(waitUs * (1 + this.#host.random())));
   }
 
@@ -193,20 +193,20 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     const host = this.#host;
     const progress = this.#progress;
     const source = this.#nextSource();
-    const mayBeAsleep = !progress.hearsBroadcasts && (host.isLeaf === true || progress.unanswered >= PATIENCE);
+    const mayBeAsleep = !progress.hearsBroadcasts && (host.isLeaf === true || progress.unanswered >= REQUESTS_BEFORE_FALLBACK);
     const isUnicast = !host.sharedMedium || mayBeAsleep;
     progress.source = source ?? null;
     progress.unanswered++;
-    this.#expect(isUnicast);
+    this.#setExpectingAnswer(isUnicast);
     this.#waitForChunks();
     if (source === undefined) host.note("not-routed");
-    else host.send(source, requestFrame(this.#wanted(), isUnicast, this.#network.anchorSpace), REQUEST_TOKEN);
+    else host.send(source, requestFrame(this.#pickMissingChunks(), isUnicast, this.#network.anchorSpace), REQUEST_TOKEN);
   }
 
   /**
    * A random page of missing chunks. Short lists stay current while overhearing, and random pages make neighbours send different chunks.
    */
-  #wanted(): readonly number[] {
+  #pickMissingChunks(): readonly number[] {
     const missing = this.#anchors
       .missing()
       .flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
@@ -220,28 +220,28 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     const host = this.#host;
     const { source, unanswered } = this.#progress;
     const parent = host.nextHopToGateway();
-    if (unanswered < PATIENCE && (source ?? parent) !== undefined) return source ?? parent;
-    const turn = Math.max(0, unanswered - PATIENCE);
+    if (unanswered < REQUESTS_BEFORE_FALLBACK && (source ?? parent) !== undefined) return source ?? parent;
+    const turn = Math.max(0, unanswered - REQUESTS_BEFORE_FALLBACK);
     const signalDbm = (neighbour: Address) => host.signalStrengthDbm?.(neighbour) ?? 0;
     const others = host.neighbours().filter((neighbour) => neighbour !== parent);
     if (others.length === 0 || (turn % 2 === 1 && parent !== undefined)) return parent;
     return others.sort((a, b) => signalDbm(b) - signalDbm(a))[(turn >>> 1) % others.length];
   }
 
-  #expect(isExpected: boolean): void {
+  #setExpectingAnswer(isExpected: boolean): void {
     if (isExpected !== this.#progress.isExpecting) this.#host.expectAnswer?.(isExpected);
     this.#progress.isExpecting = isExpected;
   }
 
-  #hearChunk({ chunk, bytes, isUnicast }: AnchorMessage & { kind: "chunk" }, from: Address): void {
+  #onChunk({ chunk, bytes, isUnicast }: AnchorMessage & { kind: "chunk" }, from: Address): void {
     if (this.#anchors.isComplete) return;
     const progress = this.#progress;
-    const isNew = this.#anchors.take(chunk, bytes);
+    const isNew = this.#anchors.addChunk(chunk, bytes);
     progress.hearsBroadcasts ||= !isUnicast;
     if (this.#anchors.isComplete) {
-      this.#anchors = this.#network.deduplicated(this.#anchors);
+      this.#anchors = this.#network.intern(this.#anchors);
       this.#host.cancelTimer(REQUEST_TIMER);
-      this.#expect(false);
+      this.#setExpectingAnswer(false);
       this.#solve();
       return;
     }
@@ -264,7 +264,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
 
   #monitor(): void {
     const { probeEveryUs } = this.#network.settings;
-    this.#network.noteError(this.#host, this.#solution);
+    this.#network.recordTrueError(this.#host, this.#solution);
     if (probeEveryUs !== undefined) this.#host.setTimer(PROBE_TIMER, probeEveryUs);
   }
 
@@ -273,8 +273,8 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     const { plan, dialects, residualMax, probeEveryUs } = this.#network.settings;
     const host = this.#host;
     const solution = this.#solution;
-    host.work(encodingWork(1, dialects.settings.encoder.work), UNAWAITED_WORK);
-    host.work(translatingWork(1, plan.dimensions), UNAWAITED_WORK);
+    host.work(encodingWork(1, dialects.settings.encoder.work), BACKGROUND_WORK);
+    host.work(rotationWork(1, plan.dimensions), BACKGROUND_WORK);
     const residual = solution && this.#network.probeResidual(host, solution, this.#anchors);
     if (residual !== undefined && residual <= residualMax) {
       if (probeEveryUs !== undefined) host.setTimer(PROBE_TIMER, probeEveryUs);
@@ -287,23 +287,23 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
 
   // Serving neighbours.
 
-  #hearRequest({ chunks, isUnicast }: AnchorMessage & { kind: "request" }, from: Address): void {
+  #onRequest({ chunks, isUnicast }: AnchorMessage & { kind: "request" }, from: Address): void {
     if (this.#host.isLeaf === true) return;
     const { plan } = this.#network.settings;
     if (!this.#host.isGateway && this.#progress.generation === null) this.#progress.wasAsked = true;
     else
       this.#enqueue(
-        isUnicast ? from : EVERYONE,
+        isUnicast ? from : BROADCAST,
         chunks.filter((chunk) => chunk < plan.chunks),
       );
   }
 
   #enqueue(to: Address, chunks: readonly number[]): void {
     const queues = this.#queues;
-    if (chunks.length === 0 || (queues.size >= REQUESTERS_MAX && to !== EVERYONE && !queues.has(to))) return;
+    if (chunks.length === 0 || (queues.size >= REQUESTERS_MAX && to !== BROADCAST && !queues.has(to))) return;
     const wasIdle = queues.size === 0;
     // A requester's latest list replaces its earlier one; broadcasts serve the lists of all.
-    queues.set(to, new Set(to === EVERYONE ? [...(queues.get(to) ?? []), ...chunks] : chunks));
+    queues.set(to, new Set(to === BROADCAST ? [...(queues.get(to) ?? []), ...chunks] : chunks));
     if (wasIdle) this.#sendSoon(GAP_US);
   }
 
@@ -323,15 +323,15 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     if (chunks.size > 0) this.#queues.set(to, chunks);
     this.#progress.isSending = true;
     const bytes = chunkBytes(this.#network.settings.plan, this.#anchors.bytes, chunk);
-    const frame = chunkFrame(chunk, bytes, to !== EVERYONE, this.#network.anchorSpace);
-    if (to === EVERYONE) this.#host.broadcast(frame, CHUNK_TOKEN);
+    const frame = chunkFrame(chunk, bytes, to !== BROADCAST, this.#network.anchorSpace);
+    if (to === BROADCAST) this.#host.broadcast(frame, CHUNK_TOKEN);
     else this.#host.send(to, frame, CHUNK_TOKEN);
   }
 }
 
 /** The state kept in flash. Our choice, as for gateway sessions: anchors and rotation, so that a restart costs no traffic. */
-export function storedOfNeighbour(state: PlainData): NeighbourAlignedState {
+export function persistentNeighbourAlignedState(state: PlainData): NeighbourAlignedState {
   const { anchors, progress } = state as NeighbourAlignedState;
   const generation = progress.isSolving ? null : progress.generation;
-  return { protocol: null, anchors, progress: { ...NEW, generation }, queues: [] };
+  return { protocol: null, anchors, progress: { ...INITIAL_PROGRESS, generation }, queues: [] };
 }

@@ -17,21 +17,21 @@ export function centroid({ count, dimensions, values }: PointSet): Float64Array 
 }
 
 /** Subtracts `shift` from every vector. */
-export function shifted({ count, dimensions, values }: PointSet, shift: Float64Array): PointSet {
+export function subtractFromAll({ count, dimensions, values }: PointSet, shift: Float64Array): PointSet {
   const moved = new Float64Array(count * dimensions);
   for (let i = 0; i < moved.length; i++) moved[i] = values[i] - shift[i % dimensions];
   return { count, dimensions, values: moved };
 }
 
 /** Sum of the squares of all components. */
-export function squareSum({ values }: PointSet): number {
+export function sumOfSquares({ values }: PointSet): number {
   let sum = 0;
   for (let i = 0; i < values.length; i++) sum += values[i] * values[i];
   return sum;
 }
 
 /** @throws AlignmentError `wrong-shape`, `too-few-anchors` or `not-finite` */
-export function requirePairs(from: PointSet, to: PointSet, countMin: number): void {
+export function requireMatchingSets(from: PointSet, to: PointSet, countMin: number): void {
   const { count, dimensions } = from;
   const isWhole = [from, to].every((set) => set.values.length === set.count * set.dimensions);
   if (!isWhole || dimensions < 1 || to.count !== count || to.dimensions !== dimensions)

@@ -9,8 +9,8 @@
 
 import { Matrix, SingularValueDecomposition } from "ml-matrix";
 import { AlignmentError } from "./alignment-error.ts";
-import { type PointSet, requirePairs, squareSum } from "./point-set.ts";
-import { rotated } from "./random-rotation.ts";
+import { type PointSet, requireMatchingSets, sumOfSquares } from "./point-set.ts";
+import { rotateVector } from "./random-rotation.ts";
 
 /** Unit roundoff of float64 and float16. */
 export const DOUBLE_PRECISION = Number.EPSILON / 2;
@@ -40,48 +40,48 @@ export interface Alignment {
 export function procrustes(a: PointSet, b: PointSet, options: ProcrustesOptions = {}): Alignment {
   const { scaling = false, precision = DOUBLE_PRECISION } = options;
   const { dimensions } = a;
-  requirePairs(a, b, dimensions);
+  requireMatchingSets(a, b, dimensions);
   const decomposition = new SingularValueDecomposition(crossProduct(a, b), { autoTranspose: true });
   const { diagonal } = decomposition;
   requireFullRank(diagonal, Math.max(a.count, dimensions) * 2 * DOUBLE_PRECISION + precision * precision);
   const { leftSingularVectors: u, rightSingularVectors: v } = decomposition;
-  const turned = u.mmul(v.transpose());
+  const rotation = u.mmul(v.transpose());
   const trace = diagonal.reduce((sum, value) => sum + value, 0);
-  const [sizeA, sizeB] = [squareSum(a), squareSum(b)];
+  const [sizeA, sizeB] = [sumOfSquares(a), sumOfSquares(b)];
   const scale = scaling ? trace / sizeA : 1;
   // ‖s A R − B‖² = s²‖A‖² − 2 s tr Σ + ‖B‖² saves N d² operations, but cannot resolve residuals below 1e-8.
-  const left = Math.max(0, scale * scale * sizeA - 2 * scale * trace + sizeB);
-  return { dimensions, rotation: flat(turned), scale, residual: Math.sqrt(left / sizeB) };
+  const squaredError = Math.max(0, scale * scale * sizeA - 2 * scale * trace + sizeB);
+  return { dimensions, rotation: flatten(rotation), scale, residual: Math.sqrt(squaredError / sizeB) };
 }
 
 /** Maps a vector into the other space, as a new array. */
-export function aligned({ dimensions, rotation, scale }: Alignment, vector: ArrayLike<number>): Float64Array {
+export function applyAlignment({ dimensions, rotation, scale }: Alignment, vector: ArrayLike<number>): Float64Array {
   requireLength(vector, dimensions);
   const scaled = Float64Array.from(vector, (component) => component * scale);
-  return rotated(scaled, rotation);
+  return rotateVector(scaled, rotation);
 }
 
 /**
  * The residual on held-out anchors, which rises when a space drifts.
  * @throws AlignmentError `wrong-shape`, `too-few-anchors` (none) or `not-finite`
  */
-export function residualOf(alignment: Alignment, a: PointSet, b: PointSet): number {
-  requirePairs(a, b, 1);
+export function alignmentResidual(alignment: Alignment, a: PointSet, b: PointSet): number {
+  requireMatchingSets(a, b, 1);
   const { dimensions } = a;
-  let left = 0;
+  let squaredError = 0;
   let size = 0;
   for (let row = 0; row < a.count; row++) {
-    const read = aligned(
+    const mapped = applyAlignment(
       alignment,
       Array.from({ length: dimensions }, (_, i) => a.values[row * dimensions + i]),
     );
     for (let i = 0; i < dimensions; i++) {
-      const truth = b.values[row * dimensions + i];
-      left += (read[i] - truth) * (read[i] - truth);
-      size += truth * truth;
+      const target = b.values[row * dimensions + i];
+      squaredError += (mapped[i] - target) * (mapped[i] - target);
+      size += target * target;
     }
   }
-  return Math.sqrt(left / size);
+  return Math.sqrt(squaredError / size);
 }
 
 /** Aᵀ B. */
@@ -108,7 +108,7 @@ function requireFullRank(values: readonly number[], tolerance: number): void {
     );
 }
 
-function flat(matrix: Matrix): Float64Array {
+function flatten(matrix: Matrix): Float64Array {
   return Float64Array.from(matrix.to1DArray());
 }
 

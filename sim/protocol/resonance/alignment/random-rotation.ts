@@ -4,10 +4,10 @@
  * Source: F. Mezzadri, "How to generate random matrices from the classical compact groups", Notices of the AMS 54(5), 2007.
  */
 import { Matrix, QrDecomposition } from "ml-matrix";
-import { type Key, normals } from "../../../base/chance.ts";
+import { type RngKey, normals } from "../../../base/chance.ts";
 
 /** The rotation derived from a key, row-major. */
-export function randomRotation(key: Key, dimensions: number): Float64Array {
+export function randomRotation(key: RngKey, dimensions: number): Float64Array {
   const gaussian = Matrix.from1DArray(dimensions, dimensions, normals(key, 0, dimensions * dimensions));
   const decomposition = new QrDecomposition(gaussian);
   const q = decomposition.orthogonalMatrix;
@@ -19,7 +19,7 @@ export function randomRotation(key: Key, dimensions: number): Float64Array {
 }
 
 /** v R for a row vector v. */
-export function rotated(vector: ArrayLike<number>, rotation: Float64Array): Float64Array {
+export function rotateVector(vector: ArrayLike<number>, rotation: Float64Array): Float64Array {
   const dimensions = vector.length;
   const result = new Float64Array(dimensions);
   for (let i = 0; i < dimensions; i++) {
@@ -30,7 +30,7 @@ export function rotated(vector: ArrayLike<number>, rotation: Float64Array): Floa
 }
 
 /** v Rᵀ for a row vector v: the inverse rotation. */
-export function rotatedBack(vector: ArrayLike<number>, rotation: Float64Array): Float64Array {
+export function rotateVectorBack(vector: ArrayLike<number>, rotation: Float64Array): Float64Array {
   const dimensions = vector.length;
   const result = new Float64Array(dimensions);
   for (let i = 0; i < dimensions; i++) {

@@ -1,5 +1,5 @@
 /** Reads the control frames of a session. */
-import { unless } from "../../../base/errors.ts";
+import { catchExpected } from "../../../base/errors.ts";
 import { type HandshakeDocument, readHandshake } from "../handshake/documents.ts";
 import { HandshakeError } from "../handshake/handshake-error.ts";
 import { decodeFrame } from "../vframe/decode.ts";
@@ -8,21 +8,21 @@ import { FrameError } from "../vframe/frame-error.ts";
 import { readMessage } from "../vframe/message.ts";
 import { type AlignedNotice, type AnchorRequest, readAligned, readRequest } from "./session-frames.ts";
 
-export type Control =
+export type SessionControl =
   | { readonly kind: "handshake"; readonly document: HandshakeDocument }
   | { readonly kind: "request"; readonly request: AnchorRequest }
   | { readonly kind: "aligned"; readonly notice: AlignedNotice };
 
 /** Decodes a V-Frame; `undefined` if malformed. */
-export function readFrame(bytes: Uint8Array): Frame | undefined {
-  return unless([FrameError], () => decodeFrame(bytes));
+export function tryDecodeFrame(bytes: Uint8Array): Frame | undefined {
+  return catchExpected([FrameError], () => decodeFrame(bytes));
 }
 
 /** Parses a control frame or its bytes; `undefined` if unrecognised. */
-export function readControl(received: Uint8Array | Frame): Control | undefined {
-  const frame = received instanceof Uint8Array ? readFrame(received) : received;
+export function readControl(received: Uint8Array | Frame): SessionControl | undefined {
+  const frame = received instanceof Uint8Array ? tryDecodeFrame(received) : received;
   if (frame === undefined) return undefined;
-  return unless([FrameError, HandshakeError], () => {
+  return catchExpected([FrameError, HandshakeError], () => {
     const message = readMessage(frame);
     if (message.kind !== "sync") return undefined;
     const document = readHandshake(message.document);

@@ -4,14 +4,14 @@
  */
 import type { Host, SendOutcome } from "../../../host.ts";
 import { readyDocument } from "../handshake/documents.ts";
-import { Initiator, type InitiatorState } from "../handshake/initiator.ts";
+import { HandshakeInitiator, type InitiatorState } from "../handshake/initiator.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import type { Range } from "../vstream/ranges.ts";
 import { type AlignmentNetwork, REPLACED_TIMER } from "./alignment-network.ts";
 import { encodingWork } from "./alignment-work.ts";
 import { type AnchorPlan, chunkRows, chunkSpan } from "./anchor-plan.ts";
 import { readControl } from "./read-control.ts";
-import { type AlignedNotice, type AnchorRequest, anchorFrame, type ChunkName, controlFrame } from "./session-frames.ts";
+import { type AlignedNotice, type AnchorRequest, anchorFrame, type ChunkId, controlFrame } from "./session-frames.ts";
 import type { SessionRoutes } from "./session-routes.ts";
 
 /** Timer IDs and tokens, distinct from those of the wrapped protocol. */
@@ -49,7 +49,7 @@ export type SensorState = {
   readonly waits: number;
 };
 
-const NEW: SensorState = {
+const INITIAL_STATE: SensorState = {
   initiator: { phase: "idle" },
   session: null,
   isAligned: false,
@@ -61,20 +61,20 @@ const NEW: SensorState = {
 };
 
 /** A chunk and its plan. */
-interface Place {
+interface ChunkLocation {
   readonly plan: AnchorPlan;
   readonly chunk: number;
   /** Index of the plan's first anchor. */
   readonly firstRow: number;
-  readonly name: ChunkName;
+  readonly name: ChunkId;
 }
 
 export class SensorSession {
   readonly #host: Host;
   readonly #network: AlignmentNetwork;
   readonly #routes: SessionRoutes;
-  readonly #understood: () => void;
-  readonly #initiator: Initiator;
+  readonly #onAligned: () => void;
+  readonly #initiator: HandshakeInitiator;
   #state: Omit<SensorState, "initiator">;
 
   /**
@@ -85,22 +85,22 @@ export class SensorSession {
     host: Host,
     network: AlignmentNetwork,
     routes: SessionRoutes,
-    understood: () => void,
-    { initiator, ...state }: SensorState = NEW,
+    onAligned: () => void,
+    { initiator, ...state }: SensorState = INITIAL_STATE,
   ) {
     this.#host = host;
     this.#network = network;
     this.#routes = routes;
-    this.#understood = understood;
+    this.#onAligned = onAligned;
     this.#state = state;
     const port = {
       clockUs: () => host.clockUs(),
       random: () => host.random(),
-      send: (document: JsonObject) => this.#say(document),
+      send: (document: JsonObject) => this.#sendControl(document),
       setTimer: (delayUs: number) => host.setTimer(HANDSHAKE_TIMER, delayUs),
       cancelTimer: () => host.cancelTimer(HANDSHAKE_TIMER),
     };
-    this.#initiator = new Initiator(port, network.capabilitiesOf(network.dialectOf(host)), initiator);
+    this.#initiator = new HandshakeInitiator(port, network.capabilitiesOf(network.spaceOf(host)), initiator);
   }
 
   get state(): SensorState {
@@ -109,19 +109,19 @@ export class SensorSession {
 
   start(): void {
     const { phase } = this.#initiator.state;
-    this.#change({ queue: [], isBusy: false });
+    this.#update({ queue: [], isBusy: false });
     if (phase === "idle" || phase === "failed") this.#begin();
     else if (phase === "asking") this.#initiator.resume();
-    else this.#waitInSession();
-    this.#noteError();
+    else this.#armSessionTimer();
+    this.#recordTrueError();
   }
 
   onTimer(timer: number): void {
     if (timer === HANDSHAKE_TIMER) {
       this.#initiator.onTimer();
-      this.#follow();
-    } else if (timer === PAUSE_TIMER) this.#pump();
-    else if (timer === REPLACED_TIMER) this.#noteError();
+      this.#onHandshakeProgress();
+    } else if (timer === PAUSE_TIMER) this.#encodeNextChunk();
+    else if (timer === REPLACED_TIMER) this.#recordTrueError();
     else this.#onSessionTimer();
   }
 
@@ -130,9 +130,9 @@ export class SensorSession {
     const control = readControl(frame);
     if (control?.kind === "handshake") {
       this.#initiator.receive(control.document);
-      this.#follow();
-    } else if (control?.kind === "request") this.#hearRequest(control.request);
-    else if (control?.kind === "aligned") this.#hearAligned(control.notice);
+      this.#onHandshakeProgress();
+    } else if (control?.kind === "request") this.#handleRequest(control.request);
+    else if (control?.kind === "aligned") this.#handleAligned(control.notice);
     else this.#host.note("malformed");
   }
 
@@ -140,47 +140,47 @@ export class SensorSession {
   onEncoded(): void {
     if (!this.#state.isBusy) return;
     const chunk = this.#state.queue[0]?.[0];
-    if (chunk === undefined || !this.#sendChunk(chunk)) this.#change({ queue: [], isBusy: false });
+    if (chunk === undefined || !this.#sendChunk(chunk)) this.#update({ queue: [], isBusy: false });
   }
 
   /** Advances the queue whatever the outcome; the gateway re-requests lost chunks. */
   onSent(outcome: SendOutcome): void {
     if (!this.#state.isBusy) return;
     const [[first, last] = [0, -1], ...others] = this.#state.queue;
-    this.#change({ queue: first < last ? [[first + 1, last], ...others] : others, isBusy: false });
+    this.#update({ queue: first < last ? [[first + 1, last], ...others] : others, isBusy: false });
     if (outcome === "dropped") this.#host.setTimer(PAUSE_TIMER, PAUSE_US);
-    else this.#pump();
+    else this.#encodeNextChunk();
   }
 
   #begin(): void {
-    this.#change({ session: null, isAligned: false, queue: [] });
+    this.#update({ session: null, isAligned: false, queue: [] });
     this.#host.note("aligning");
     this.#initiator.begin();
   }
 
-  #follow(): void {
+  #onHandshakeProgress(): void {
     const { state, agreement } = this.#initiator;
     if (state.phase === "failed") {
       if (state.why === "session-lost") this.#begin();
-      else this.#wait();
+      else this.#backOff();
     } else if (typeof agreement?.session === "string" && agreement.session !== this.#state.session) {
-      this.#change({ session: agreement.session, isAligned: false, queue: [], waits: 0 });
+      this.#update({ session: agreement.session, isAligned: false, queue: [], waits: 0 });
       this.#host.note("agreed");
-      this.#waitInSession();
+      this.#armSessionTimer();
     }
   }
 
-  #waitInSession(): void {
+  #armSessionTimer(): void {
     const { probeEveryUs } = this.#network.settings;
-    if (!this.#state.isAligned) this.#wait();
+    if (!this.#state.isAligned) this.#backOff();
     else if (probeEveryUs !== undefined) this.#host.setTimer(SESSION_TIMER, probeEveryUs);
     else this.#host.cancelTimer(SESSION_TIMER);
   }
 
-  #wait(): void {
+  #backOff(): void {
     const { waits } = this.#state;
     this.#host.setTimer(SESSION_TIMER, FIRST_WAIT_US * (1 << Math.min(waits, DOUBLINGS_MAX)));
-    this.#change({ waits: waits + 1 });
+    this.#update({ waits: waits + 1 });
   }
 
   #onSessionTimer(): void {
@@ -188,57 +188,57 @@ export class SensorSession {
     if (session === null) this.#begin();
     else {
       if (isAligned && this.#state.queue.length === 0) this.#sendProbe();
-      else if (!isAligned && this.#state.queue.length === 0) this.#say(readyDocument(session));
-      this.#waitInSession();
+      else if (!isAligned && this.#state.queue.length === 0) this.#sendControl(readyDocument(session));
+      this.#armSessionTimer();
     }
   }
 
-  #hearRequest({ session, count, chunkComponents, missing }: AnchorRequest): void {
+  #handleRequest({ session, count, chunkComponents, missing }: AnchorRequest): void {
     const { plan } = this.#network.settings;
     const isOurs = session === this.#state.session && count === plan.count && chunkComponents === plan.chunkComponents;
     if (!isOurs) return;
     // A new request invalidates the alignment.
     if (this.#state.isAligned) {
-      this.#change({ isAligned: false });
+      this.#update({ isAligned: false });
       this.#host.note("aligning");
     }
-    this.#change({ waits: 0, generation: this.#network.generationOf(this.#host) });
-    this.#waitInSession();
+    this.#update({ waits: 0, generation: this.#network.generationOf(this.#host) });
+    this.#armSessionTimer();
     const ranges = missing.filter(([first]) => first < plan.chunks);
     const queue = ranges.map(([first, last]): Range => [first, Math.min(last, plan.chunks - 1)]);
     // Keep the chunk in progress: it is either requested or harmless.
-    const [atHand] = this.#state.queue;
-    const isFirst = atHand !== undefined && queue[0]?.[0] === atHand[0];
-    this.#change({ queue: this.#state.isBusy && atHand && !isFirst ? [[atHand[0], atHand[0]], ...queue] : queue });
-    this.#pump();
+    const [current] = this.#state.queue;
+    const isFirst = current !== undefined && queue[0]?.[0] === current[0];
+    this.#update({ queue: this.#state.isBusy && current && !isFirst ? [[current[0], current[0]], ...queue] : queue });
+    this.#encodeNextChunk();
   }
 
-  #hearAligned({ session, residual }: AlignedNotice): void {
+  #handleAligned({ session, residual }: AlignedNotice): void {
     if (session !== this.#state.session || this.#state.isAligned) return;
-    this.#change({ isAligned: true, queue: this.#state.queue.slice(0, this.#state.isBusy ? 1 : 0) });
+    this.#update({ isAligned: true, queue: this.#state.queue.slice(0, this.#state.isBusy ? 1 : 0) });
     this.#host.note("aligned", residual);
-    this.#noteError();
-    this.#waitInSession();
-    this.#understood();
+    this.#recordTrueError();
+    this.#armSessionTimer();
+    this.#onAligned();
   }
 
-  #noteError(): void {
+  #recordTrueError(): void {
     const { isAligned, generation } = this.#state;
-    if (isAligned) this.#network.noteError(this.#host, this.#network.solveAtGateway(this.#host.name, generation));
+    if (isAligned) this.#network.recordTrueError(this.#host, this.#network.solveAtGateway(this.#host.name, generation));
   }
 
-  #pump(): void {
+  #encodeNextChunk(): void {
     const [range] = this.#state.queue;
     if (this.#state.isBusy || range === undefined) return;
-    const { plan, chunk } = this.#placeOf(range[0]);
+    const { plan, chunk } = this.#locateChunk(range[0]);
     const { first, end } = chunkRows(plan, chunk);
-    this.#change({ isBusy: true });
+    this.#update({ isBusy: true });
     this.#host.work(encodingWork(end - first, this.#network.settings.dialects.settings.encoder.work), ENCODE_WORK);
   }
 
   #sendChunk(number: number): boolean {
-    const { plan, chunk, firstRow, name } = this.#placeOf(number);
-    const dialect = this.#network.dialectOf(this.#host);
+    const { plan, chunk, firstRow, name } = this.#locateChunk(number);
+    const dialect = this.#network.spaceOf(this.#host);
     const rows = chunkRows(plan, chunk);
     const { first, end } = chunkSpan(plan, chunk);
     const components = new Float64Array((rows.end - rows.first) * plan.dimensions);
@@ -250,7 +250,7 @@ export class SensorSession {
   }
 
   /** Resolves a queue index. Each probe is a fresh anchor outside the set. */
-  #placeOf(number: number): Place {
+  #locateChunk(number: number): ChunkLocation {
     const { plan, probePlan } = this.#network.settings;
     if (number < plan.chunks) return { plan, chunk: number, firstRow: 0, name: { kind: "set", number } };
     const behind = number - plan.chunks;
@@ -262,18 +262,18 @@ export class SensorSession {
   #sendProbe(): void {
     const { plan, probePlan } = this.#network.settings;
     const first = plan.chunks + this.#state.probes * probePlan.chunks;
-    this.#change({
+    this.#update({
       probes: this.#state.probes + 1,
       queue: [...this.#state.queue, [first, first + probePlan.chunks - 1]],
     });
-    this.#pump();
+    this.#encodeNextChunk();
   }
 
-  #say(document: JsonObject): void {
-    this.#routes.sendUp(controlFrame(document, this.#network.dialectOf(this.#host).spaceHash32));
+  #sendControl(document: JsonObject): void {
+    this.#routes.sendUp(controlFrame(document, this.#network.spaceOf(this.#host).spaceHash32));
   }
 
-  #change(change: Partial<SensorState>): void {
+  #update(change: Partial<SensorState>): void {
     this.#state = { ...this.#state, ...change };
   }
 }

@@ -4,7 +4,7 @@
  */
 
 /** Invalid as the first byte of both protobuf (field 0) and a V-Frame (unknown version). */
-const ENVELOPE = 0x02;
+const ENVELOPE_MARKER = 0x02;
 const TO_GATEWAY = 0x80;
 const HOPS_MASK = 0x7f;
 const HEAD_BYTES = 4;
@@ -25,13 +25,13 @@ const toUtf8 = new TextEncoder();
 
 /** Whether bytes start with the envelope marker. */
 export function isEnvelope(bytes: Uint8Array): boolean {
-  return bytes[0] === ENVELOPE;
+  return bytes[0] === ENVELOPE_MARKER;
 }
 
 export function encodeEnvelope({ isToGateway, hops, name, frame }: Envelope): Uint8Array {
   const text = toUtf8.encode(name);
   const bytes = new Uint8Array(HEAD_BYTES + text.length + frame.length);
-  bytes[0] = ENVELOPE;
+  bytes[0] = ENVELOPE_MARKER;
   bytes[1] = (isToGateway ? TO_GATEWAY : 0) | hops;
   bytes[2] = text.length >>> 8;
   bytes[3] = text.length & 0xff;

@@ -16,39 +16,39 @@ const RANGES_MAX = 16;
  * @param spaceHash32 the sender's space
  */
 export function controlFrame(document: JsonObject, spaceHash32: number): Uint8Array {
-  return encodeFrame({ ...sync(document), ...common(STREAM.control, 0, spaceHash32) });
+  return encodeFrame({ ...sync(document), ...headerFields(STREAM.control, 0, spaceHash32) });
 }
 
 /** Identifies a chunk of the anchor set or of a drift probe. */
-export interface ChunkName {
+export interface ChunkId {
   readonly kind: "set" | "probe";
   readonly number: number;
 }
 
 /** Encodes a chunk of anchors, whose components are in the given space. */
 export function anchorFrame(
-  { kind, number }: ChunkName,
+  { kind, number }: ChunkId,
   components: ArrayLike<number>,
   spaceHash32: number,
 ): Uint8Array {
   const stream = kind === "set" ? STREAM.anchors : STREAM.probes;
-  return encodeFrame({ ...think(f16Slice(components)), ...common(stream, number, spaceHash32) });
+  return encodeFrame({ ...think(f16Slice(components)), ...headerFields(stream, number, spaceHash32) });
 }
 
 /** A received chunk, in float16. */
-export interface AnchorPart extends ChunkName {
+export interface AnchorChunk extends ChunkId {
   readonly halves: Uint8Array;
 }
 
 /** Extracts a frame's anchor chunk, if any. */
-export function readAnchors({ type, streamId, frameSeq, slices }: Frame): AnchorPart | undefined {
+export function readAnchors({ type, streamId, frameSeq, slices }: Frame): AnchorChunk | undefined {
   const isKnown = streamId === STREAM.anchors || streamId === STREAM.probes;
   if (type !== TYPE.think || !isKnown || slices.length !== 1 || slices[0].dtype !== DTYPE.f16) return undefined;
   const kind = streamId === STREAM.anchors ? "set" : "probe";
   return { kind, number: Number(frameSeq), halves: slices[0].payload };
 }
 
-function common(streamId: number, frameSeq: number, spaceHash32: number) {
+function headerFields(streamId: number, frameSeq: number, spaceHash32: number) {
   return { streamId, frameSeq: BigInt(frameSeq), spaceHash32, modality: MODALITY.mixed };
 }
 

@@ -7,24 +7,24 @@ import { TREE_HOPS_MAX } from "../../mesh/tree-route.ts";
 import { decodeEnvelope, type Envelope, encodeEnvelope } from "./session-envelope.ts";
 
 /** Our choice: downward routes per relay, evicted LRU. */
-const WAYS_MAX = 4096;
+const ROUTES_MAX = 4096;
 /** Token for frames whose outcome is ignored. */
 const NO_TOKEN = 0;
 
 /** Next hop by sensor name, least recently heard first. */
-export type WaysDown = readonly (readonly [name: string, next: Address])[];
+export type DownwardRoutes = readonly (readonly [name: string, next: Address])[];
 
 export class SessionRoutes {
   readonly #host: Host;
   readonly #down: Map<string, Address>;
 
   /** @param state a saved {@link state} to restore */
-  constructor(host: Host, state: WaysDown = []) {
+  constructor(host: Host, state: DownwardRoutes = []) {
     this.#host = host;
     this.#down = new Map(state);
   }
 
-  get state(): WaysDown {
+  get state(): DownwardRoutes {
     return [...this.#down];
   }
 
@@ -42,7 +42,7 @@ export class SessionRoutes {
   }
 
   /** Returns an envelope addressed to this node; forwards or drops others. */
-  hear(bytes: Uint8Array, from: Address): Envelope | undefined {
+  receive(bytes: Uint8Array, from: Address): Envelope | undefined {
     const envelope = decodeEnvelope(bytes);
     if (envelope === undefined) {
       this.#host.note("malformed");
@@ -60,7 +60,7 @@ export class SessionRoutes {
   #learn(name: string, from: Address): void {
     this.#down.delete(name);
     this.#down.set(name, from);
-    if (this.#down.size > WAYS_MAX) this.#down.delete(this.#down.keys().next().value!);
+    if (this.#down.size > ROUTES_MAX) this.#down.delete(this.#down.keys().next().value!);
   }
 
   #passUp(envelope: Envelope, token: number): boolean {

@@ -1,23 +1,23 @@
 /** Settings, validation and node factory for Resonance's embedding-space alignment. */
-import { deriveKey, keyOf } from "../../../base/chance.ts";
+import { deriveKey, streamKey } from "../../../base/chance.ts";
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
-import { type Facts, OVERFLOW_FACT } from "../../mesh/facts.ts";
+import { type Facts, OVERFLOW_COUNTER } from "../../mesh/facts.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import type { ResonanceNetwork } from "../resonance-node.ts";
-import { isAnchorExchange, streamOf } from "../streams.ts";
+import { isAnchorExchange, peekStreamId } from "../streams.ts";
 import type { Packing } from "../vector/packing.ts";
 import { AlignmentNetwork } from "./alignment-network.ts";
 import { solvingMemoryBytes } from "./alignment-work.ts";
 import { type AnchorPlan, anchorPlan, planBytes, storedAnchorPlan } from "./anchor-plan.ts";
-import { Dialects } from "./dialect.ts";
-import { GatewayAlignedNode, type GatewayAlignedState, storedOfGateway } from "./gateway-aligned-node.ts";
-import { NeighbourAlignedNode, type NeighbourAlignedState, storedOfNeighbour } from "./neighbour-aligned-node.ts";
+import { NodeEmbeddingSpaces } from "./dialect.ts";
+import { GatewayAlignedNode, type GatewayAlignedState, persistentGatewayAlignedState } from "./gateway-aligned-node.ts";
+import { NeighbourAlignedNode, type NeighbourAlignedState, persistentNeighbourAlignedState } from "./neighbour-aligned-node.ts";
 import { isEnvelope } from "./session-envelope.ts";
 
 const US_PER_MS = 1000;
 /** Our choice: the largest healthy residual relative to the noise. Both sides add noise (√2), and single anchors vary around the mean. */
-const HEALTHY_BY_NOISE = 2;
+const RESIDUAL_NOISE_FACTOR = 2;
 
 /** Our choice: for metrics, a node is aligned when its true cosine error is below this fraction of the threshold. */
 const ERROR_SHARE = 0.1;
@@ -139,16 +139,16 @@ function checkAnchors(settings: AlignmentValues, dimensions: number): void {
       ["alignment", "anchors"],
       `Use ${dimensions} anchors or more, or an encoder of fewer dimensions.`,
     );
-  if (residual <= HEALTHY_BY_NOISE * noise)
+  if (residual <= RESIDUAL_NOISE_FACTOR * noise)
     throw new ProtocolSettingError(
       `Noise of ${noise} leaves a residual of about ${Number((Math.sqrt(2) * noise).toPrecision(2))} by itself.`,
       ["alignment", "residual"],
-      `Use a residual above ${HEALTHY_BY_NOISE * noise}, or less noise.`,
+      `Use a residual above ${RESIDUAL_NOISE_FACTOR * noise}, or less noise.`,
     );
 }
 
 /** Neighbour chunks are unfragmented: broadcasts are not acknowledged, and one lost fragment loses the chunk. */
-function planOf(settings: AlignmentValues, dimensions: number, { datagramFrames }: ProtocolContext): AnchorPlan {
+function chooseAnchorPlan(settings: AlignmentValues, dimensions: number, { datagramFrames }: ProtocolContext): AnchorPlan {
   if (settings.with === "gateway")
     return anchorPlan(settings.anchors, dimensions, settings.frame ?? UNICAST_FRAME_BYTES);
   let frameBytes = FRAME_BYTES_MAX;
@@ -160,7 +160,7 @@ function planOf(settings: AlignmentValues, dimensions: number, { datagramFrames 
  * Builds the node factory for a network whose sensors have their own embedding spaces.
  * @throws ProtocolSettingError
  */
-export function alignedNodes(
+export function alignedNodeFactory(
   settings: AlignmentValues,
   resonance: ResonanceNetwork,
   packing: Packing,
@@ -171,11 +171,11 @@ export function alignedNodes(
   const { audience, isAudienceMember } = context;
   checkReaders(settings, resonance, context);
   checkAnchors(settings, encoder.dimensions);
-  const networkKey = deriveKey(context.networkKey ?? keyOf("alignment", "encoder"), "alignment");
+  const networkKey = deriveKey(context.networkKey ?? streamKey("alignment", "encoder"), "alignment");
   const network = new AlignmentNetwork({
-    plan: planOf(settings, encoder.dimensions, context),
+    plan: chooseAnchorPlan(settings, encoder.dimensions, context),
     probePlan: anchorPlan(1, encoder.dimensions, frame ?? UNICAST_FRAME_BYTES),
-    dialects: new Dialects({ encoder, networkKey, noise, encoders, isGatewayUnrotated: settings.with === "neighbour" }),
+    dialects: new NodeEmbeddingSpaces({ encoder, networkKey, noise, encoders, isGatewayUnrotated: settings.with === "neighbour" }),
     residualMax: residual,
     probeEveryUs: probe === "off" ? undefined : probe,
     replacedAtUs: replaced === "never" ? undefined : context.epochMs * US_PER_MS + replaced,
@@ -186,13 +186,13 @@ export function alignedNodes(
   if (settings.with === "gateway")
     return {
       isSetUp: isEnvelope,
-      storedOf: storedOfGateway,
+      storedOf: persistentGatewayAlignedState,
       create: (host) => new GatewayAlignedNode(host, resonance, network),
       restore: (host, state) => new GatewayAlignedNode(host, resonance, network, state as GatewayAlignedState),
     };
   return {
-    isSetUp: (datagram) => isAnchorExchange(streamOf(datagram)),
-    storedOf: storedOfNeighbour,
+    isSetUp: (datagram) => isAnchorExchange(peekStreamId(datagram)),
+    storedOf: persistentNeighbourAlignedState,
     create: (host) => new NeighbourAlignedNode(host, resonance, network),
     restore: (host, state) => new NeighbourAlignedNode(host, resonance, network, state as NeighbourAlignedState),
   };
@@ -200,7 +200,7 @@ export function alignedNodes(
 
 /** Describes the cost of alignment for the user. */
 export function alignmentNotes(settings: AlignmentValues, dimensions: number, context: ProtocolContext): string[] {
-  const plan = planOf(settings, dimensions, context);
+  const plan = chooseAnchorPlan(settings, dimensions, context);
   const set = `${plan.count} anchors of ${dimensions} dimensions travel in ${plan.chunks} frames of ${planBytes(plan)} bytes together`;
   if (settings.with === "gateway") return [`A sensor's ${set}, before the gateway can read its events.`];
   return [
@@ -208,8 +208,8 @@ export function alignmentNotes(settings: AlignmentValues, dimensions: number, co
   ];
 }
 
-export const ALIGNMENT_FACTS = {
-  ...OVERFLOW_FACT,
+export const ALIGNMENT_COUNTERS = {
+  ...OVERFLOW_COUNTER,
   agreed: "a handshake came to an agreement",
   aligned: "a node's embedding space is aligned with the network's",
   aligning: "a node set out to align its embedding space with the network's",

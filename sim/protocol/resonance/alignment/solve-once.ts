@@ -7,23 +7,23 @@ import type { PointSet } from "./point-set.ts";
 import { type Alignment, type ProcrustesOptions, procrustes } from "./procrustes.ts";
 
 /** LRU capacity; a 384-dimensional solution takes 1.2 MB. */
-const KEPT_MAX = 64;
-const kept = new Map<string, Alignment>();
+const CACHE_SIZE = 64;
+const cache = new Map<string, Alignment>();
 
 /**
  * {@link procrustes}, cached.
  * @throws AlignmentError
  */
-export function solveOnce(a: PointSet, b: PointSet, options: ProcrustesOptions): Alignment {
-  const key = keyOfProblem(a, b, options);
-  const alignment = kept.get(key) ?? procrustes(a, b, options);
-  kept.delete(key);
-  kept.set(key, alignment);
-  if (kept.size > KEPT_MAX) kept.delete(kept.keys().next().value!);
+export function cachedProcrustes(a: PointSet, b: PointSet, options: ProcrustesOptions): Alignment {
+  const key = cacheKey(a, b, options);
+  const alignment = cache.get(key) ?? procrustes(a, b, options);
+  cache.delete(key);
+  cache.set(key, alignment);
+  if (cache.size > CACHE_SIZE) cache.delete(cache.keys().next().value!);
   return alignment;
 }
 
-function keyOfProblem(a: PointSet, b: PointSet, { scaling, precision }: ProcrustesOptions): string {
+function cacheKey(a: PointSet, b: PointSet, { scaling, precision }: ProcrustesOptions): string {
   const hashes = [a, b].map(({ values }) => xxh3Hex([new Uint8Array(Float64Array.from(values).buffer)]));
   return `${a.count}x${a.dimensions}/${b.count}x${b.dimensions}/${hashes}/${scaling}/${precision}`;
 }

@@ -1,14 +1,14 @@
 /** Configuration and models shared by all nodes of a question-answering network. */
 import type { Host, Work } from "../../../host.ts";
 import type { Message } from "../vframe/message.ts";
-import type { LearntModel } from "./learnt-model.ts";
+import type { CentroidClassifier } from "./learnt-model.ts";
 import type { Question } from "./question-frames.ts";
 
-export interface AskingNetwork {
+export interface QuestionNetwork {
   /** Names of the specialists; empty if the gateway answers. */
   readonly specialists: readonly string[];
   /** Each specialist's model, or the gateway's alone. */
-  readonly models: readonly LearntModel[];
+  readonly models: readonly CentroidClassifier[];
   /** Indices of the specialists to ask; `undefined` for a malformed query. */
   chosenFor(query: Uint8Array): readonly number[] | undefined;
   /** The gateway's cost of that selection. */
@@ -21,19 +21,19 @@ export interface AskingNetwork {
   readonly readingWork: Work;
   readonly answerBytes: number;
   /** Training data sent with the gateway's n-th answer to a node, if any. */
-  correctionOf(vector: ArrayLike<number>, answer: number, n: number): Message | undefined;
+  correctionFor(vector: ArrayLike<number>, answer: number, n: number): Message | undefined;
   /** Index of a text that represents this answer. */
-  textOf(answer: number): number;
+  answerText(answer: number): number;
 }
 
 /** What answering a question costs. */
-export function answeringWork({ models: [model], readingWork }: AskingNetwork): Work {
+export function answeringWork({ models: [model], readingWork }: QuestionNetwork): Work {
   const { operations, bytes } = model.work;
   return { ...readingWork, operations: readingWork.operations + operations, bytes: readingWork.bytes + bytes };
 }
 
 /** FIFO of questions waiting for a node's processor. */
-export class WaitingQuestions {
+export class QuestionQueue {
   readonly #host: Host;
   readonly #work: Work;
   readonly #token: number;

@@ -1,16 +1,16 @@
 /** A node that sends questions to the gateway and, if it is a specialist, answers those routed to it. */
 import type { Address, Host, PlainData, SampleBlock } from "../../../host.ts";
-import { FrameNode } from "../../mesh/frame-node.ts";
-import { identityOf } from "../../mesh/message.ts";
-import { TimeStamps } from "../../mesh/time-stamps.ts";
+import { BaseNode } from "../../mesh/frame-node.ts";
+import { messageIdentity } from "../../mesh/message.ts";
+import { TimestampGenerator } from "../../mesh/time-stamps.ts";
 import { sync } from "../vframe/message.ts";
-import { type AskingNetwork, answeringWork, WaitingQuestions } from "./asking-network.ts";
+import { type QuestionNetwork, answeringWork, QuestionQueue } from "./asking-network.ts";
 import {
   answerFrame,
-  framed,
+  encodeDatagram,
   type Question,
-  QuestionParts,
-  type QuestionPartsState,
+  QuestionReassembler,
+  type QuestionReassemblerState,
   questionFrames,
   readDatagram,
 } from "./question-frames.ts";
@@ -20,33 +20,33 @@ const ANSWER_WORK = 1;
 /** Our choice: a specialist repeats its announcement until acknowledged. */
 const ANNOUNCE_EVERY_US = 10_000_000;
 
-export type AskingState = {
+export type QuestionNodeState = {
   readonly lastStampMs: number;
   readonly isKnown: boolean;
-  readonly parts: QuestionPartsState;
+  readonly parts: QuestionReassemblerState;
   readonly waiting: readonly Question[];
 };
 
-export class AskingNode extends FrameNode {
+export class QuestionNode extends BaseNode {
   readonly #host: Host;
-  readonly #network: AskingNetwork;
+  readonly #network: QuestionNetwork;
   /** −1 if not a specialist. */
-  readonly #place: number;
-  readonly #stamps: TimeStamps;
-  readonly #parts: QuestionParts;
-  readonly #waiting: WaitingQuestions;
+  readonly #specialistIndex: number;
+  readonly #stamps: TimestampGenerator;
+  readonly #parts: QuestionReassembler;
+  readonly #waiting: QuestionQueue;
   /** Whether the gateway has acknowledged this specialist. */
-  #isKnown: boolean;
+  #isRegistered: boolean;
 
-  constructor(host: Host, network: AskingNetwork, state?: AskingState) {
+  constructor(host: Host, network: QuestionNetwork, state?: QuestionNodeState) {
     super();
     this.#host = host;
     this.#network = network;
-    this.#place = network.specialists.indexOf(host.name);
-    this.#stamps = new TimeStamps(host, state?.lastStampMs);
-    this.#isKnown = state?.isKnown ?? false;
-    this.#parts = new QuestionParts(state?.parts);
-    this.#waiting = new WaitingQuestions(host, answeringWork(network), ANSWER_WORK, state?.waiting);
+    this.#specialistIndex = network.specialists.indexOf(host.name);
+    this.#stamps = new TimestampGenerator(host, state?.lastStampMs);
+    this.#isRegistered = state?.isKnown ?? false;
+    this.#parts = new QuestionReassembler(state?.parts);
+    this.#waiting = new QuestionQueue(host, answeringWork(network), ANSWER_WORK, state?.waiting);
   }
 
   override start(): void {
@@ -62,7 +62,7 @@ export class AskingNode extends FrameNode {
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
     const timestampMs = this.#stamps.next(takenAtUs);
     this.#host.published(block.firstOrdinal + index, timestampMs);
-    const about = identityOf(this.#host.name, timestampMs);
+    const about = messageIdentity(this.#host.name, timestampMs);
     const query = this.#network.queryOf(block.values[index]);
     for (const frame of questionFrames({ stream: timestampMs, about, query })) this.#send(frame);
     this.#host.expectAnswer?.(true);
@@ -81,7 +81,7 @@ export class AskingNode extends FrameNode {
         this.#host.note("answered");
         return;
       case "heart":
-        this.#isKnown = true;
+        this.#isRegistered = true;
         this.#host.cancelTimer(ANNOUNCE_TIMER);
         return;
       default:
@@ -95,27 +95,27 @@ export class AskingNode extends FrameNode {
 
   override onWorkDone(): void {
     const question = this.#waiting.next();
-    if (question === undefined || this.#place < 0) return;
+    if (question === undefined || this.#specialistIndex < 0) return;
     const vector = this.#network.vectorOf(question.query);
     if (vector === undefined) this.#host.note("malformed");
     else {
-      const answer = this.#network.models[this.#place].classOf(vector);
+      const answer = this.#network.models[this.#specialistIndex].classify(vector);
       this.#send(answerFrame(question.stream, answer, this.#network.answerBytes));
     }
   }
 
-  snapshot(): AskingState & PlainData {
+  snapshot(): QuestionNodeState & PlainData {
     return {
       lastStampMs: this.#stamps.lastMs,
-      isKnown: this.#isKnown,
+      isKnown: this.#isRegistered,
       parts: this.#parts.snapshot(),
       waiting: this.#waiting.snapshot(),
     };
   }
 
   #announce(): void {
-    if (this.#place < 0 || this.#isKnown) return;
-    this.#send(framed(sync({ specialist: this.#place })));
+    if (this.#specialistIndex < 0 || this.#isRegistered) return;
+    this.#send(encodeDatagram(sync({ specialist: this.#specialistIndex })));
     this.#host.setTimer(ANNOUNCE_TIMER, ANNOUNCE_EVERY_US);
   }
 

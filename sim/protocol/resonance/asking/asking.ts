@@ -1,19 +1,19 @@
 /** The `asking` protocol definition: nodes send free-text questions, which the gateway answers or routes to specialists. */
 import { describe, type Values } from "../../../base/parameters.ts";
-import type { Lesson } from "../../../base/texts.ts";
+import type { TrainingExample } from "../../../base/texts.ts";
 import type { Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
-import { type Facts, FORWARDING_FACTS } from "../../mesh/facts.ts";
+import { type Facts, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { requireEncoder } from "../../mesh/threshold.ts";
 import { packings } from "../vector/catalogue.ts";
 import { VectorError } from "../vector/packing.ts";
-import type { AskingNetwork } from "./asking-network.ts";
-import { AskingNode, type AskingState } from "./asking-node.ts";
-import type { Learning } from "./learner.ts";
+import type { QuestionNetwork } from "./asking-network.ts";
+import { QuestionNode, type QuestionNodeState } from "./asking-node.ts";
+import type { LearningSettings } from "./learner.ts";
 import { LearningNode, type LearningState } from "./learning-node.ts";
 import { questionFrames } from "./question-frames.ts";
 import { RouterNode, type RouterState } from "./router-node.ts";
-import { NO_WORK, type Taught, taughtNetwork } from "./taught-network.ts";
+import { NO_WORK, type TrainingSetup, trainNetwork } from "./taught-network.ts";
 
 const parameters = describe({
   who: {
@@ -84,7 +84,7 @@ const parameters = describe({
 
 type Settings = Values<typeof parameters>;
 
-function taughtBy(settings: Settings, context: ProtocolContext): Taught {
+function resolveTrainingSetup(settings: Settings, context: ProtocolContext): TrainingSetup {
   const { texts, audience, gateways } = context;
   if (audience !== "sink" || gateways !== 1)
     throw new ProtocolSettingError(
@@ -104,26 +104,26 @@ function taughtBy(settings: Settings, context: ProtocolContext): Taught {
   return {
     ...{ who, weights, encoder, texts, lessons, answerBytes: answer },
     packing: packings[vector],
-    specialists: specialistsOf(settings, lessons),
-    learning: learningOf(settings, lessons),
+    specialists: requireSpecialists(settings, lessons),
+    learning: resolveLearning(settings, lessons),
   };
 }
 
-function specialistsOf({ who, specialists = [] }: Settings, lessons: readonly Lesson[]): readonly string[] {
+function requireSpecialists({ who, specialists = [] }: Settings, lessons: readonly TrainingExample[]): readonly string[] {
   const topics = new Set(lessons.map(({ topic }) => topic)).size;
-  const wanted = who === "gateway" ? 0 : topics;
-  if (new Set(specialists).size === wanted && specialists.length === wanted) return specialists;
+  const required = who === "gateway" ? 0 : topics;
+  if (new Set(specialists).size === required && specialists.length === required) return specialists;
   throw new ProtocolSettingError(
-    `${specialists.length} nodes are named, and ${wanted} different ones are needed here.`,
+    `${specialists.length} nodes are named, and ${required} different ones are needed here.`,
     ["specialists"],
-    wanted === 0
+    required === 0
       ? "leave them out: the gateway answers"
       : `name a node for each of the ${topics} topics, such as [${Array.from({ length: topics }, (_, i) => `node-${i + 1}`).join(", ")}]`,
   );
 }
 
 /** @throws ProtocolSettingError if nodes learn but the gateway does not answer */
-function learningOf({ who, learns, weights }: Settings, lessons: readonly Lesson[]): Learning | undefined {
+function resolveLearning({ who, learns, weights }: Settings, lessons: readonly TrainingExample[]): LearningSettings | undefined {
   if (learns === "off") return undefined;
   if (who !== "gateway")
     throw new ProtocolSettingError(
@@ -136,10 +136,10 @@ function learningOf({ who, learns, weights }: Settings, lessons: readonly Lesson
 }
 
 /** @throws ProtocolSettingError also if the packing cannot carry the encoder's output */
-function checkedNetwork(settings: Settings, context: ProtocolContext): AskingNetwork {
-  const taught = taughtBy(settings, context);
+function buildCheckedNetwork(settings: Settings, context: ProtocolContext): QuestionNetwork {
+  const setup = resolveTrainingSetup(settings, context);
   try {
-    return taughtNetwork(taught);
+    return trainNetwork(setup);
   } catch (error) {
     if (error instanceof VectorError)
       throw new ProtocolSettingError(error.message, ["vector"], "write encoder: { form: steps }, or vector: binary");
@@ -150,12 +150,12 @@ function checkedNetwork(settings: Settings, context: ProtocolContext): AskingNet
 }
 
 function build(settings: Settings, context: ProtocolContext): Protocol {
-  const network = checkedNetwork(settings, context);
-  const learning = learningOf(settings, context.texts?.lessons ?? []);
+  const network = buildCheckedNetwork(settings, context);
+  const learning = resolveLearning(settings, context.texts?.lessons ?? []);
   const make = (host: Host, state?: PlainData): ProtocolNode => {
     if (host.isGateway) return new RouterNode(host, network, state as unknown as RouterState);
     return learning === undefined
-      ? new AskingNode(host, network, state as unknown as AskingState)
+      ? new QuestionNode(host, network, state as unknown as QuestionNodeState)
       : new LearningNode(host, network, learning, state as unknown as LearningState);
   };
   return {
@@ -169,7 +169,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
 }
 
 function notes(settings: Settings, context: ProtocolContext): string[] {
-  const network = checkedNetwork(settings, context);
+  const network = buildCheckedNetwork(settings, context);
   const datagrams = questionFrames({ stream: 0, about: `${context.epochMs}/node-10`, query: network.queryOf(0) });
   const bytes = datagrams.reduce((sum, { length }) => sum + length, 0);
   const frames = datagrams.map(({ length }) => context.datagramFrames?.(length) ?? 1).reduce((a, b) => a + b);
@@ -179,8 +179,8 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
   ];
 }
 
-const { duplicate, malformed } = FORWARDING_FACTS;
-const ASKING_FACTS = {
+const { duplicate, malformed } = FORWARDING_COUNTERS;
+const QUESTION_COUNTERS = {
   duplicate,
   malformed,
   answered: "an answer came back to the node that had asked",
@@ -196,5 +196,5 @@ export const asking = defineProtocol({
   notes,
   signsOfLife: () => [{ everyUs: "sample", carriedBy: "messages" }],
   carriesTexts: true,
-  facts: ASKING_FACTS,
+  facts: QUESTION_COUNTERS,
 });

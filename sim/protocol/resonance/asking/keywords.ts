@@ -1,5 +1,5 @@
 /** Selects a specialist without vectors: each word of a question votes for the topics whose training texts contain it. */
-export class Keywords {
+export class KeywordRouter {
   /** Per word, the number of training texts of each topic that contain it. */
   readonly #counts = new Map<string, number[]>();
   readonly #topics: number;
@@ -7,7 +7,7 @@ export class Keywords {
   constructor(lessons: readonly { readonly text: string; readonly topic: number }[]) {
     this.#topics = Math.max(...lessons.map(({ topic }) => topic)) + 1;
     for (const { text, topic } of lessons)
-      for (const word of wordsOf(text)) {
+      for (const word of tokenise(text)) {
         const counts = this.#counts.get(word) ?? Array.from({ length: this.#topics }, () => 0);
         counts[topic]++;
         this.#counts.set(word, counts);
@@ -15,9 +15,9 @@ export class Keywords {
   }
 
   /** The topic with the most votes; the first on a tie. */
-  topicOf(text: string): number {
+  classify(text: string): number {
     const votes = Array.from({ length: this.#topics }, () => 0);
-    for (const word of wordsOf(text)) {
+    for (const word of tokenise(text)) {
       const counts = this.#counts.get(word) ?? [];
       const all = counts.reduce((sum, count) => sum + count, 0);
       counts.forEach((count, topic) => {
@@ -28,6 +28,6 @@ export class Keywords {
   }
 }
 
-function wordsOf(text: string): ReadonlySet<string> {
+function tokenise(text: string): ReadonlySet<string> {
   return new Set(text.toLowerCase().match(/\p{L}+/gu));
 }

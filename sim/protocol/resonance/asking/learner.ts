@@ -1,10 +1,10 @@
 /** Trains a node's local classifier from the gateway's answers. */
-import { fromHalves } from "../vframe/half-array.ts";
+import { decodeFloat16 } from "../vframe/half-array.ts";
 import { critique, type Message, type MessageView } from "../vframe/message.ts";
 import { f16Slice, sliceValues } from "../vframe/tensor.ts";
-import { LearntModel, unit } from "./learnt-model.ts";
+import { CentroidClassifier, normalise } from "./learnt-model.ts";
 
-export interface Learning {
+export interface LearningSettings {
   /**
    * `labels`: answers only. `critiques`: also the question's offset from its class centroid. `model`: one class centroid per answer, until
    * all have arrived.
@@ -17,16 +17,16 @@ export interface Learning {
 }
 
 /** A training example in float16. */
-type Kept = { readonly halves: Uint8Array; readonly class: number };
+type StoredExample = { readonly halves: Uint8Array; readonly class: number };
 
-export type LearnerState = { readonly answers: number; readonly examples: readonly Kept[] };
+export type LearnerState = { readonly answers: number; readonly examples: readonly StoredExample[] };
 
-export class Learner {
-  readonly #learning: Learning;
+export class OnlineLearner {
+  readonly #learning: LearningSettings;
   #answers: number;
-  #examples: readonly Kept[];
+  #examples: readonly StoredExample[];
 
-  constructor(learning: Learning, state?: LearnerState) {
+  constructor(learning: LearningSettings, state?: LearnerState) {
     this.#learning = learning;
     this.#answers = state?.answers ?? 0;
     this.#examples = state?.examples ?? [];
@@ -38,31 +38,31 @@ export class Learner {
     return (from === "model" ? this.#examples.length : this.#answers) >= answers && this.#examples.length > 0;
   }
 
-  hearAnswer(vector: ArrayLike<number>, answer: number): void {
+  onAnswer(vector: ArrayLike<number>, answer: number): void {
     if (this.isReady) return;
     this.#answers++;
-    if (this.#learning.from === "labels") this.#learn(unit(Float64Array.from(vector)), answer);
+    if (this.#learning.from === "labels") this.#learn(normalise(Float64Array.from(vector)), answer);
   }
 
   /** Learns a class centroid from the correction to a question's vector. */
-  hearCritique(
+  onCritique(
     vector: ArrayLike<number>,
     { divergence, explanation }: MessageView & { readonly kind: "critique" },
   ): void {
-    const by = sliceValues(divergence.slice);
-    const own = unit(Float64Array.from(vector));
+    const delta = sliceValues(divergence.slice);
+    const own = normalise(Float64Array.from(vector));
     const answer = Number(explanation?.answer);
     // Earlier critiques of this class gave the same centroid.
     this.#examples = this.#examples.filter((one) => one.class !== answer);
     this.#learn(
-      own.map((component, i) => component + by[i]),
+      own.map((component, i) => component + delta[i]),
       answer,
     );
   }
 
-  answerTo(vector: ArrayLike<number>): number {
-    const examples = this.#examples.map((one) => ({ vector: fromHalves(one.halves), class: one.class }));
-    return new LearntModel(examples, { weights: this.#learning.weights, part: 0 }).classOf(vector);
+  classify(vector: ArrayLike<number>): number {
+    const examples = this.#examples.map((one) => ({ vector: decodeFloat16(one.halves), class: one.class }));
+    return new CentroidClassifier(examples, { weights: this.#learning.weights, part: 0 }).classify(vector);
   }
 
   snapshot(): LearnerState {
@@ -75,7 +75,7 @@ export class Learner {
 }
 
 /** Builds a critique: the offset from a question's vector to a class centroid. */
-export function critiqueOf(vector: ArrayLike<number>, middle: ArrayLike<number>, answer: number): Message {
-  const own = unit(Float64Array.from(vector));
-  return critique(f16Slice(own.map((component, i) => middle[i] - component)), undefined, { answer });
+export function buildCritique(vector: ArrayLike<number>, centroid: ArrayLike<number>, answer: number): Message {
+  const own = normalise(Float64Array.from(vector));
+  return critique(f16Slice(own.map((component, i) => centroid[i] - component)), undefined, { answer });
 }

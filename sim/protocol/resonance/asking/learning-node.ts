@@ -1,45 +1,45 @@
 /** A node that asks the gateway until it is trained, and then answers its own questions. */
 import type { Address, Host, PlainData, SampleBlock } from "../../../host.ts";
-import { FrameNode } from "../../mesh/frame-node.ts";
-import { identityOf } from "../../mesh/message.ts";
-import { TimeStamps } from "../../mesh/time-stamps.ts";
+import { BaseNode } from "../../mesh/frame-node.ts";
+import { messageIdentity } from "../../mesh/message.ts";
+import { TimestampGenerator } from "../../mesh/time-stamps.ts";
 import { sync } from "../vframe/message.ts";
-import { type AskingNetwork, answeringWork, WaitingQuestions } from "./asking-network.ts";
-import { AskingNode, type AskingState } from "./asking-node.ts";
-import { Learner, type LearnerState, type Learning } from "./learner.ts";
-import { answerIn, framed, type Question, readDatagram } from "./question-frames.ts";
+import { type QuestionNetwork, answeringWork, QuestionQueue } from "./asking-network.ts";
+import { QuestionNode, type QuestionNodeState } from "./asking-node.ts";
+import { OnlineLearner, type LearnerState, type LearningSettings } from "./learner.ts";
+import { readAnswer, encodeDatagram, type Question, readDatagram } from "./question-frames.ts";
 
 const ANSWER_WORK = 2;
 /** Sender address of locally answered questions. */
-const HERE = -1;
+const LOCAL_ADDRESS = -1;
 
 export type LearningState = {
-  readonly asking: AskingState;
+  readonly asking: QuestionNodeState;
   readonly learner: LearnerState;
   readonly lastStampMs: number;
   readonly asked: Uint8Array;
   readonly waiting: readonly Question[];
 };
 
-export class LearningNode extends FrameNode {
+export class LearningNode extends BaseNode {
   readonly #host: Host;
-  readonly #network: AskingNetwork;
-  readonly #asking: AskingNode;
-  readonly #learner: Learner;
-  readonly #stamps: TimeStamps;
-  readonly #waiting: WaitingQuestions;
+  readonly #network: QuestionNetwork;
+  readonly #asking: QuestionNode;
+  readonly #learner: OnlineLearner;
+  readonly #stamps: TimestampGenerator;
+  readonly #waiting: QuestionQueue;
   /** The last query sent to the gateway. */
-  #asked: Uint8Array;
+  #lastQuery: Uint8Array;
 
-  constructor(host: Host, network: AskingNetwork, learning: Learning, state?: LearningState) {
+  constructor(host: Host, network: QuestionNetwork, learning: LearningSettings, state?: LearningState) {
     super();
     this.#host = host;
     this.#network = network;
-    this.#asking = new AskingNode(host, network, state?.asking);
-    this.#learner = new Learner(learning, state?.learner);
-    this.#stamps = new TimeStamps(host, state?.lastStampMs);
-    this.#waiting = new WaitingQuestions(host, answeringWork(network), ANSWER_WORK, state?.waiting);
-    this.#asked = state?.asked ?? new Uint8Array();
+    this.#asking = new QuestionNode(host, network, state?.asking);
+    this.#learner = new OnlineLearner(learning, state?.learner);
+    this.#stamps = new TimestampGenerator(host, state?.lastStampMs);
+    this.#waiting = new QuestionQueue(host, answeringWork(network), ANSWER_WORK, state?.waiting);
+    this.#lastQuery = state?.asked ?? new Uint8Array();
   }
 
   override start(): void {
@@ -55,23 +55,23 @@ export class LearningNode extends FrameNode {
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
     const query = this.#network.queryOf(block.values[index]);
     if (!this.#learner.isReady) {
-      this.#asked = query;
+      this.#lastQuery = query;
       this.#asking.onSample(block, index, takenAtUs);
       return;
     }
     const timestampMs = this.#stamps.next(takenAtUs);
     this.#host.published(block.firstOrdinal + index, timestampMs);
-    this.#waiting.add({ from: HERE, stream: 0, about: identityOf(this.#host.name, timestampMs), query });
+    this.#waiting.add({ from: LOCAL_ADDRESS, stream: 0, about: messageIdentity(this.#host.name, timestampMs), query });
   }
 
   onDatagram(datagram: Uint8Array, from: Address): void {
     const read = readDatagram(datagram);
-    const vector = this.#network.vectorOf(this.#asked);
+    const vector = this.#network.vectorOf(this.#lastQuery);
     if (vector !== undefined && read?.message.kind === "critique") {
-      this.#learner.hearCritique(vector, read.message);
+      this.#learner.onCritique(vector, read.message);
       return;
     }
-    if (vector !== undefined && read?.message.kind === "think") this.#learner.hearAnswer(vector, answerIn(read.frame));
+    if (vector !== undefined && read?.message.kind === "think") this.#learner.onAnswer(vector, readAnswer(read.frame));
     this.#asking.onDatagram(datagram, from);
   }
 
@@ -85,7 +85,7 @@ export class LearningNode extends FrameNode {
     const vector = question && this.#network.vectorOf(question.query);
     if (vector === undefined) return;
     this.#host.note("answered-here");
-    this.#host.sendDatagram?.(framed(sync({ answer: this.#learner.answerTo(vector), about: question!.about })));
+    this.#host.sendDatagram?.(encodeDatagram(sync({ answer: this.#learner.classify(vector), about: question!.about })));
   }
 
   snapshot(): LearningState & PlainData {
@@ -93,7 +93,7 @@ export class LearningNode extends FrameNode {
       asking: this.#asking.snapshot(),
       learner: this.#learner.snapshot(),
       lastStampMs: this.#stamps.lastMs,
-      asked: this.#asked,
+      asked: this.#lastQuery,
       waiting: this.#waiting.snapshot(),
     };
   }

@@ -9,7 +9,7 @@ export interface Example {
   readonly class: number;
 }
 
-export interface ModelRoom {
+export interface ModelCapacity {
   /** Capacity; each class needs one weight per component. */
   readonly weights: number;
   /** Selects the subset of components if not all fit. */
@@ -18,50 +18,50 @@ export interface ModelRoom {
 
 const WEIGHT_BYTES = 4;
 
-export class LearntModel {
+export class CentroidClassifier {
   /** Cost of one classification: a multiply-accumulate per weight. */
   readonly work: Work;
   /** Indices of the components used. */
   readonly #components: readonly number[];
-  readonly #middles: readonly (readonly [name: number, middle: Float64Array])[];
+  readonly #centroids: readonly (readonly [name: number, middle: Float64Array])[];
 
   /** @throws RangeError where there are no examples, or no room for one component of each class */
-  constructor(examples: readonly Example[], { weights, part }: ModelRoom) {
+  constructor(examples: readonly Example[], { weights, part }: ModelCapacity) {
     const classes = [...new Set(examples.map((one) => one.class))];
     const dimensions = examples[0]?.vector.length ?? 0;
     const kept = Math.min(dimensions, Math.floor(weights / classes.length));
     if (!(kept >= 1)) throw new RangeError(`${weights} weights are too few for ${classes.length} classes.`);
     this.#components = Array.from({ length: kept }, (_, i) => (part * kept + i) % dimensions);
-    this.#middles = classes.map((name) => [
+    this.#centroids = classes.map((name) => [
       name,
-      unit(sumOf(examples.filter((one) => one.class === name).map(({ vector }) => this.#seen(vector)))),
+      normalise(sumVectors(examples.filter((one) => one.class === name).map(({ vector }) => this.#project(vector)))),
     ]);
     const used = kept * classes.length;
     this.work = { operations: 2 * used, bytes: WEIGHT_BYTES * used };
   }
 
   /** Each class with its centroid, a unit vector over the components used. */
-  get middles(): readonly (readonly [name: number, middle: Float64Array])[] {
-    return this.#middles;
+  get centroids(): readonly (readonly [name: number, middle: Float64Array])[] {
+    return this.#centroids;
   }
 
   /** The class with the most similar centroid; the first learned on a tie. */
-  classOf(vector: ArrayLike<number>): number {
-    const seen = this.#seen(vector);
-    let [best, most] = [this.#middles[0][0], Number.NEGATIVE_INFINITY];
-    for (const [name, middle] of this.#middles) {
-      const likeness = dot(middle, seen);
-      if (likeness > most) [best, most] = [name, likeness];
+  classify(vector: ArrayLike<number>): number {
+    const seen = this.#project(vector);
+    let [best, most] = [this.#centroids[0][0], Number.NEGATIVE_INFINITY];
+    for (const [name, centroid] of this.#centroids) {
+      const similarity = dot(centroid, seen);
+      if (similarity > most) [best, most] = [name, similarity];
     }
     return best;
   }
 
-  #seen(vector: ArrayLike<number>): Float64Array {
-    return unit(Float64Array.from(this.#components, (component) => vector[component]));
+  #project(vector: ArrayLike<number>): Float64Array {
+    return normalise(Float64Array.from(this.#components, (component) => vector[component]));
   }
 }
 
-function sumOf(vectors: readonly Float64Array[]): Float64Array {
+function sumVectors(vectors: readonly Float64Array[]): Float64Array {
   const sum = new Float64Array(vectors[0].length);
   for (const vector of vectors) for (let i = 0; i < sum.length; i++) sum[i] += vector[i];
   return sum;
@@ -74,7 +74,7 @@ function dot(a: Float64Array, b: Float64Array): number {
 }
 
 /** Scales a vector to unit length. */
-export function unit(vector: Float64Array): Float64Array {
+export function normalise(vector: Float64Array): Float64Array {
   const length = Math.sqrt(dot(vector, vector));
   return length === 0 ? vector : vector.map((component) => component / length);
 }

@@ -2,7 +2,7 @@
  * Questions and answers as V-Frames in datagrams. A question is one or more Ask frames, whose sequence number counts the frames remaining.
  * The answer is a Think frame on the same stream.
  */
-import { unless } from "../../../base/errors.ts";
+import { catchExpected } from "../../../base/errors.ts";
 import type { Address } from "../../../host.ts";
 import { decodeFrame } from "../vframe/decode.ts";
 import { encodeFrame } from "../vframe/encode.ts";
@@ -26,7 +26,7 @@ export type Question = {
 };
 
 /** Parses a question's origin and timestamp, as written by {@link identityOf}. */
-export function askerOf({ about }: Pick<Question, "about">): { readonly name: string; readonly timestampMs: number } {
+export function parseQuestionId({ about }: Pick<Question, "about">): { readonly name: string; readonly timestampMs: number } {
   const slash = about.indexOf("/");
   return { name: about.slice(slash + 1), timestampMs: Number(about.slice(0, slash)) };
 }
@@ -39,7 +39,7 @@ export function questionFrames({ stream, about, query }: Omit<Question, "from">)
   const parts = Math.max(1, Math.ceil(query.length / PART_BYTES));
   const context = about === "" ? undefined : byteSlice(toUtf8.encode(about));
   return Array.from({ length: parts }, (_, i) =>
-    framed(ask(byteSlice(query.slice(i * PART_BYTES, (i + 1) * PART_BYTES)), context), stream, parts - 1 - i),
+    encodeDatagram(ask(byteSlice(query.slice(i * PART_BYTES, (i + 1) * PART_BYTES)), context), stream, parts - 1 - i),
   );
 }
 
@@ -50,14 +50,14 @@ export function questionFrames({ stream, about, query }: Omit<Question, "from">)
 export function answerFrame(stream: number, answer: number, bytes: number): Uint8Array {
   const content = new Uint8Array(bytes);
   new DataView(content.buffer).setUint16(0, answer, true);
-  return framed(think(byteSlice(content)), stream);
+  return encodeDatagram(think(byteSlice(content)), stream);
 }
 
 /**
  * Encodes a message as a V-Frame.
  * @param left frames that follow in the stream
  */
-export function framed(message: Message, stream = 0, left = 0): Uint8Array {
+export function encodeDatagram(message: Message, stream = 0, left = 0): Uint8Array {
   const streamId = stream & UINT32_MAX;
   return encodeFrame({
     ...message,
@@ -70,45 +70,45 @@ export function framed(message: Message, stream = 0, left = 0): Uint8Array {
 
 /** Decodes a datagram; `undefined` if malformed. */
 export function readDatagram(datagram: Uint8Array) {
-  return unless([FrameError], () => {
+  return catchExpected([FrameError], () => {
     const frame = decodeFrame(datagram);
     return { frame, message: readMessage(frame) };
   });
 }
 
 /** The answer index in a Think frame; NaN if absent. */
-export function answerIn({ slices: [{ payload }] }: DecodedFrame): number {
+export function readAnswer({ slices: [{ payload }] }: DecodedFrame): number {
   return payload.length < 2 ? Number.NaN : payload[0] + 256 * payload[1];
 }
 
 /** Reassembles questions. An incomplete one is discarded when its sender starts another. */
-export class QuestionParts {
+export class QuestionReassembler {
   /** Remaining frame count and partial question, by sender. */
-  readonly #begun: Map<Address, { readonly left: number; readonly question: Question }>;
+  readonly #partial: Map<Address, { readonly left: number; readonly question: Question }>;
 
-  constructor(state: QuestionPartsState = []) {
-    this.#begun = new Map(state);
+  constructor(state: QuestionReassemblerState = []) {
+    this.#partial = new Map(state);
   }
 
   /** The whole question with its last frame, else `undefined`. */
   add({ streamId: stream, frameSeq, slices }: DecodedFrame, from: Address): Question | undefined {
     const left = Number(frameSeq);
-    const begun = this.#begun.get(from);
+    const begun = this.#partial.get(from);
     const isNext = begun?.question.stream === stream && begun.left === left + 1;
     const query = Uint8Array.from([...(isNext ? begun.question.query : []), ...slices[0].payload]);
     const question = { from, stream, about: fromUtf8.decode(slices[1]?.payload), query };
-    this.#begun.delete(from);
+    this.#partial.delete(from);
     if (left === 0) return question;
-    this.#begun.set(from, { left, question });
+    this.#partial.set(from, { left, question });
     return undefined;
   }
 
-  snapshot(): QuestionPartsState {
-    return [...this.#begun];
+  snapshot(): QuestionReassemblerState {
+    return [...this.#partial];
   }
 }
 
-export type QuestionPartsState = readonly (readonly [
+export type QuestionReassemblerState = readonly (readonly [
   Address,
   { readonly left: number; readonly question: Question },
 ])[];

@@ -1,24 +1,24 @@
 /** The gateway of a question-answering network: routes each question to specialists and returns the answer. */
 import type { Address, Host, PlainData } from "../../../host.ts";
-import { FrameNode } from "../../mesh/frame-node.ts";
+import { BaseNode } from "../../mesh/frame-node.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import { heart } from "../vframe/message.ts";
-import { type AskingNetwork, answeringWork, WaitingQuestions } from "./asking-network.ts";
+import { type QuestionNetwork, answeringWork, QuestionQueue } from "./asking-network.ts";
 import {
   answerFrame,
-  answerIn,
-  askerOf,
-  framed,
+  readAnswer,
+  parseQuestionId,
+  encodeDatagram,
   type Question,
-  QuestionParts,
-  type QuestionPartsState,
+  QuestionReassembler,
+  type QuestionReassemblerState,
   questionFrames,
   readDatagram,
 } from "./question-frames.ts";
 
 const CHOICE_WORK = 1;
 /** A question awaiting a specialist's answer. */
-type Awaited = {
+type PendingQuestion = {
   /** Stream ID of the expected answer. */
   readonly stream: number;
   readonly question: Question;
@@ -29,40 +29,40 @@ type Awaited = {
 };
 
 /** A node's latest question time and question count. */
-type Latest = { readonly timestampMs: number; readonly questions: number };
+type AskerRecord = { readonly timestampMs: number; readonly questions: number };
 
 export type RouterState = {
   readonly nextStream: number;
   readonly specialists: readonly (readonly [place: number, address: Address])[];
-  readonly latest: readonly (readonly [name: string, latest: Latest])[];
-  readonly awaited: readonly (readonly [name: string, awaited: Awaited])[];
-  readonly parts: QuestionPartsState;
+  readonly latest: readonly (readonly [name: string, latest: AskerRecord])[];
+  readonly awaited: readonly (readonly [name: string, awaited: PendingQuestion])[];
+  readonly parts: QuestionReassemblerState;
   readonly waiting: readonly Question[];
 };
 
-export class RouterNode extends FrameNode {
+export class RouterNode extends BaseNode {
   readonly #host: Host;
-  readonly #network: AskingNetwork;
+  readonly #network: QuestionNetwork;
   /** Addresses by specialist index. */
   readonly #specialists: Map<number, Address>;
   /** By asker, for duplicate detection. */
-  readonly #latest: Map<string, Latest>;
+  readonly #latest: Map<string, AskerRecord>;
   /** By asker. A new question replaces one whose answer was lost. */
-  readonly #awaited: Map<string, Awaited>;
-  readonly #parts: QuestionParts;
-  readonly #waiting: WaitingQuestions;
+  readonly #pending: Map<string, PendingQuestion>;
+  readonly #parts: QuestionReassembler;
+  readonly #waiting: QuestionQueue;
   #nextStream: number;
 
-  constructor(host: Host, network: AskingNetwork, state?: RouterState) {
+  constructor(host: Host, network: QuestionNetwork, state?: RouterState) {
     super();
     this.#host = host;
     this.#network = network;
     this.#specialists = new Map(state?.specialists);
     this.#latest = new Map(state?.latest);
-    this.#awaited = new Map(state?.awaited);
-    this.#parts = new QuestionParts(state?.parts);
+    this.#pending = new Map(state?.awaited);
+    this.#parts = new QuestionReassembler(state?.parts);
     const work = network.specialists.length === 0 ? answeringWork(network) : network.choiceWork;
-    this.#waiting = new WaitingQuestions(host, work, CHOICE_WORK, state?.waiting);
+    this.#waiting = new QuestionQueue(host, work, CHOICE_WORK, state?.waiting);
     this.#nextStream = state?.nextStream ?? 0;
   }
 
@@ -75,14 +75,14 @@ export class RouterNode extends FrameNode {
     switch (read?.message.kind) {
       case "ask": {
         const question = this.#parts.add(read.frame, from);
-        if (question !== undefined) this.#hearQuestion(question);
+        if (question !== undefined) this.#onQuestion(question);
         return;
       }
       case "think":
-        this.#hearAnswer(read.frame.streamId, answerIn(read.frame));
+        this.#onAnswer(read.frame.streamId, readAnswer(read.frame));
         return;
       case "sync":
-        this.#hearSync(read.message.document, from);
+        this.#onSync(read.message.document, from);
         return;
       default:
         this.#host.note("malformed");
@@ -92,8 +92,8 @@ export class RouterNode extends FrameNode {
   override onWorkDone(): void {
     const question = this.#waiting.next();
     if (question === undefined) return;
-    if (this.#network.specialists.length === 0) this.#answerAlone(question);
-    else this.#passOn(question);
+    if (this.#network.specialists.length === 0) this.#answerLocally(question);
+    else this.#routeToSpecialists(question);
   }
 
   snapshot(): RouterState & PlainData {
@@ -101,27 +101,27 @@ export class RouterNode extends FrameNode {
       nextStream: this.#nextStream,
       specialists: [...this.#specialists],
       latest: [...this.#latest],
-      awaited: [...this.#awaited],
+      awaited: [...this.#pending],
       parts: this.#parts.snapshot(),
       waiting: this.#waiting.snapshot(),
     };
   }
 
   /** Handles a specialist's announcement or a locally computed answer. */
-  #hearSync({ specialist, answer, about }: JsonObject, from: Address): void {
+  #onSync({ specialist, answer, about }: JsonObject, from: Address): void {
     if (answer === undefined) {
       this.#specialists.set(Number(specialist), from);
-      this.#host.sendDatagram?.(framed(heart()), from);
+      this.#host.sendDatagram?.(encodeDatagram(heart()), from);
     } else if (this.#isNew({ about: String(about) })) this.#deliver({ about: String(about) }, Number(answer));
   }
 
-  #hearQuestion(question: Question): void {
+  #onQuestion(question: Question): void {
     if (this.#isNew(question)) this.#waiting.add(question);
   }
 
   /** Counts duplicates. */
   #isNew(question: Pick<Question, "about">): boolean {
-    const { name, timestampMs } = askerOf(question);
+    const { name, timestampMs } = parseQuestionId(question);
     const latest = this.#latest.get(name) ?? { timestampMs: 0, questions: 0 };
     const isNew = timestampMs > latest.timestampMs;
     if (isNew) this.#latest.set(name, { timestampMs, questions: latest.questions + 1 });
@@ -129,55 +129,55 @@ export class RouterNode extends FrameNode {
     return isNew;
   }
 
-  #answerAlone(question: Question): void {
+  #answerLocally(question: Question): void {
     const vector = this.#network.vectorOf(question.query);
     if (vector === undefined) {
       this.#host.note("malformed");
       return;
     }
-    const answer = this.#network.models[0].classOf(vector);
-    this.#conclude(question, answer);
-    const { questions } = this.#latest.get(askerOf(question).name)!;
-    const correction = this.#network.correctionOf(vector, answer, questions);
-    if (correction !== undefined) this.#host.sendDatagram?.(framed(correction, question.stream), question.from);
+    const answer = this.#network.models[0].classify(vector);
+    this.#reply(question, answer);
+    const { questions } = this.#latest.get(parseQuestionId(question).name)!;
+    const correction = this.#network.correctionFor(vector, answer, questions);
+    if (correction !== undefined) this.#host.sendDatagram?.(encodeDatagram(correction, question.stream), question.from);
   }
 
-  #passOn(question: Question): void {
+  #routeToSpecialists(question: Question): void {
     const chosen = this.#network.chosenFor(question.query);
-    const specialists = chosen?.flatMap((place) => this.#specialists.get(place) ?? []) ?? [];
+    const specialists = chosen?.flatMap((index) => this.#specialists.get(index) ?? []) ?? [];
     if (specialists.length > 0) this.#askNext(question, specialists, []);
     else this.#host.note(chosen === undefined ? "malformed" : "no-specialist");
   }
 
   #askNext(question: Question, specialists: readonly Address[], answers: readonly number[]): void {
     const stream = this.#nextStream++;
-    this.#awaited.set(askerOf(question).name, { stream, question, specialists, answers });
+    this.#pending.set(parseQuestionId(question).name, { stream, question, specialists, answers });
     for (const frame of questionFrames({ stream, about: "", query: question.query }))
       this.#host.sendDatagram?.(frame, specialists[answers.length]);
   }
 
   /** Decides on a majority, or else on the first plurality once all have answered. */
-  #hearAnswer(stream: number, answer: number): void {
-    const awaited = [...this.#awaited.values()].find((one) => one.stream === stream);
+  #onAnswer(stream: number, answer: number): void {
+    const awaited = [...this.#pending.values()].find((one) => one.stream === stream);
     if (awaited === undefined || Number.isNaN(answer)) return;
     const { question, specialists } = awaited;
-    this.#awaited.delete(askerOf(question).name);
+    this.#pending.delete(parseQuestionId(question).name);
     const answers = [...awaited.answers, answer];
     const votesFor = (one: number) => answers.filter((other) => other === one).length;
     const leading = answers.reduce((best, one) => (votesFor(one) > votesFor(best) ? one : best));
     const isDecided = answers.length === specialists.length || 2 * votesFor(leading) > specialists.length;
-    if (isDecided) this.#conclude(question, leading);
+    if (isDecided) this.#reply(question, leading);
     else this.#askNext(question, specialists, answers);
   }
 
   /** Records the answer and returns it to the asker. */
-  #conclude(question: Question, answer: number): void {
+  #reply(question: Question, answer: number): void {
     this.#deliver(question, answer);
     this.#host.sendDatagram?.(answerFrame(question.stream, answer, this.#network.answerBytes), question.from);
   }
 
   #deliver(question: Pick<Question, "about">, answer: number): void {
-    const { name, timestampMs } = askerOf(question);
-    this.#host.deliver(name, timestampMs, this.#network.textOf(answer), 0);
+    const { name, timestampMs } = parseQuestionId(question);
+    this.#host.deliver(name, timestampMs, this.#network.answerText(answer), 0);
   }
 }

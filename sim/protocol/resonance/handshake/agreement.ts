@@ -15,7 +15,7 @@ export type Agreement = {
  * The session's 12-byte encryption salt.
  * @throws RangeError if it has none
  */
-export function saltOf({ session }: Agreement): Uint8Array {
+export function sessionSalt({ session }: Agreement): Uint8Array {
   if (session === null) throw new RangeError("A session without salts seals nothing.");
   return hexToBytes(session);
 }

@@ -1,11 +1,11 @@
 /** Node capabilities and the negotiation of session terms. */
-import { hex } from "../vframe/frame-error.ts";
+import { formatHex } from "../vframe/frame-error.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 
 /** Supported algorithms other than "none", in order of preference. */
 export const COMPRESSIONS = ["zstd"] as const;
 export const CIPHERS = ["xchacha20poly1305"] as const;
-export const DTYPE_WORDS = ["f16", "i8", "q4", "sparse"] as const;
+export const DTYPE_IDS = ["f16", "i8", "q4", "sparse"] as const;
 
 export type Capabilities = {
   /** Supported protocol versions. */
@@ -30,11 +30,11 @@ export type Capabilities = {
 };
 
 /** Space hash of a peer that names none, and so accepts the proposed space. */
-export const UNSAID_SPACE = -1;
+export const UNSPECIFIED_SPACE = -1;
 
 /** Formats a space with its hash, since two spaces can share name and dimensions. */
-export function spaceName({ spaceId, dModel, spaceHash32 }: Capabilities): string {
-  return `${spaceId} (${dModel} dimensions, hash ${hex(spaceHash32, 4)})`;
+export function formatSpace({ spaceId, dModel, spaceHash32 }: Capabilities): string {
+  return `${spaceId} (${dModel} dimensions, hash ${formatHex(spaceHash32, 4)})`;
 }
 
 /** The negotiated terms of a session. */
@@ -80,7 +80,7 @@ export function negotiate(own: Capabilities, theirs: Capabilities, isSalted: boo
     compress: firstCommon(COMPRESSIONS, own.compress, theirs.compress),
     crypto,
     critique: own.critique && theirs.critique,
-    dtypes: DTYPE_WORDS.filter((word) => own.dtypes.includes(word) && theirs.dtypes.includes(word)),
+    dtypes: DTYPE_IDS.filter((name) => own.dtypes.includes(name) && theirs.dtypes.includes(name)),
     align: !isSame,
   };
 }
@@ -90,8 +90,8 @@ export function spaceMismatch(own: Capabilities, theirs: Capabilities): Refusal 
   return {
     code: "SPACE_MISMATCH",
     message: "The embedding spaces differ, and cannot be aligned.",
-    expected: spaceName(own),
-    got: spaceName(theirs),
+    expected: formatSpace(own),
+    got: formatSpace(theirs),
   };
 }
 
@@ -106,5 +106,5 @@ function sealRequired(own: Capabilities, theirs: Capabilities): Refusal {
 }
 
 function firstCommon<W extends string>(known: readonly W[], a: readonly string[], b: readonly string[]): W | "none" {
-  return known.find((word) => a.includes(word) && b.includes(word)) ?? "none";
+  return known.find((name) => a.includes(name) && b.includes(name)) ?? "none";
 }

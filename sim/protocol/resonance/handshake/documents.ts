@@ -4,7 +4,7 @@
  * Unknown fields are ignored, except that `x-` fields are preserved.
  */
 import type { Json, JsonObject } from "../vframe/json-slice.ts";
-import { type Capabilities, type Refusal, type Terms, UNSAID_SPACE } from "./capabilities.ts";
+import { type Capabilities, type Refusal, type Terms, UNSPECIFIED_SPACE } from "./capabilities.ts";
 import { HandshakeError } from "./handshake-error.ts";
 
 /** Each side's share of the session salt: 6 bytes in hexadecimal. */
@@ -113,7 +113,7 @@ export function readHandshake(document: JsonObject): HandshakeDocument | undefin
     case "capability":
       return readCapability(document);
     case "ready":
-      return { kind: "ready", session: hexText(document, "session", 2 * SALT_DIGITS) };
+      return { kind: "ready", session: readHexText(document, "session", 2 * SALT_DIGITS) };
     case "error":
       return { kind: "error", refusal: readRefusal(document), echo: optionalSalt(document, "echo") };
     default:
@@ -124,12 +124,12 @@ export function readHandshake(document: JsonObject): HandshakeDocument | undefin
 /** The published ping carries no capabilities. */
 function readPingOffer(document: JsonObject): Capabilities | undefined {
   if (document.d_model === undefined) return undefined;
-  const protocols = document.protos === undefined ? [FIRST_PROTOCOL] : numbers(document.protos);
+  const protocols = document.protos === undefined ? [FIRST_PROTOCOL] : readNumbers(document.protos);
   return readOffer(document, protocols);
 }
 
 function readCapability(document: JsonObject): HandshakeDocument {
-  const protocol = uint32(document, "agreed_proto");
+  const protocol = readUint32(document, "agreed_proto");
   const offer = readOffer(document, [protocol]);
   const { critique, dtypes, align } = offer;
   const compress = offer.compress.includes("zstd") ? "zstd" : "none";
@@ -145,84 +145,84 @@ function readCapability(document: JsonObject): HandshakeDocument {
 }
 
 function readOffer(document: JsonObject, protocols: readonly number[]): Capabilities {
-  const supports = objectOf(document.supports ?? {}, "supports");
-  const extensions = extensionsIn(document);
-  const supportExtensions = extensionsIn(supports);
+  const supports = readObject(document.supports ?? {}, "supports");
+  const extensions = readExtensions(document);
+  const supportExtensions = readExtensions(supports);
   return {
     protocols,
-    dModel: uint32(document, "d_model"),
+    dModel: readUint32(document, "d_model"),
     // A reduced capability set omits the space.
-    spaceId: document.embedding_space_id === undefined ? "" : text(document, "embedding_space_id"),
-    spaceHash32: document.space_hash32 === undefined ? UNSAID_SPACE : uint32(document, "space_hash32"),
-    compress: words(document.compress ?? [], "compress"),
-    crypto: words(document.crypto ?? [], "crypto"),
-    critique: flag(supports, "critique"),
-    dtypes: words(supports.dtype ?? [], "supports.dtype"),
-    align: flag(supports, "align"),
+    spaceId: document.embedding_space_id === undefined ? "" : readText(document, "embedding_space_id"),
+    spaceHash32: document.space_hash32 === undefined ? UNSPECIFIED_SPACE : readUint32(document, "space_hash32"),
+    compress: readStrings(document.compress ?? [], "compress"),
+    crypto: readStrings(document.crypto ?? [], "crypto"),
+    critique: readFlag(supports, "critique"),
+    dtypes: readStrings(supports.dtype ?? [], "supports.dtype"),
+    align: readFlag(supports, "align"),
     ...(extensions !== undefined && { extensions }),
     ...(supportExtensions !== undefined && { supportExtensions }),
   };
 }
 
-function extensionsIn(document: JsonObject): JsonObject | undefined {
+function readExtensions(document: JsonObject): JsonObject | undefined {
   const kept = Object.entries(document).filter(([name]) => name.startsWith("x-"));
   return kept.length === 0 ? undefined : Object.fromEntries(kept);
 }
 
 function readRefusal(document: JsonObject): Refusal {
   return {
-    code: text(document, "code"),
-    message: document.message === undefined ? "" : text(document, "message"),
-    expected: shown(document.expected),
-    got: shown(document.got),
+    code: readText(document, "code"),
+    message: document.message === undefined ? "" : readText(document, "message"),
+    expected: toDisplayValue(document.expected),
+    got: toDisplayValue(document.got),
   };
 }
 
 /** Keeps numbers and truncates anything else to text, without calling an object's `toString`. */
-function shown(value: Json | undefined): string | number {
+function toDisplayValue(value: Json | undefined): string | number {
   if (typeof value === "number") return value;
   const words = typeof value === "string" ? value : (JSON.stringify(value) ?? "");
   return words.slice(0, TEXT_MAX);
 }
 
-function uint32(document: JsonObject, name: string): number {
+function readUint32(document: JsonObject, name: string): number {
   const value = document[name];
   if (typeof value === "number" && Number.isInteger(value) && value >= 0 && value <= UINT32_MAX) return value;
   throw new HandshakeError(name, value, "a whole number of 32 bits");
 }
 
-function text(document: JsonObject, name: string): string {
+function readText(document: JsonObject, name: string): string {
   const value = document[name];
   if (typeof value === "string" && value.length <= TEXT_MAX) return value;
   throw new HandshakeError(name, value, `a text of ${TEXT_MAX} letters or fewer`);
 }
 
-function flag(document: JsonObject, name: string): boolean {
+function readFlag(document: JsonObject, name: string): boolean {
   const value = document[name] ?? false;
   if (typeof value === "boolean") return value;
   throw new HandshakeError(name, value, "true or false");
 }
 
-function words(value: Json, name: string): readonly string[] {
+function readStrings(value: Json, name: string): readonly string[] {
   if (Array.isArray(value) && value.length <= LIST_MAX && value.every((word) => typeof word === "string")) return value;
   throw new HandshakeError(name, value, `a list of ${LIST_MAX} words or fewer`);
 }
 
-function numbers(value: Json): readonly number[] {
+function readNumbers(value: Json): readonly number[] {
   if (Array.isArray(value) && value.length <= LIST_MAX && value.every(Number.isSafeInteger)) return value;
   throw new HandshakeError("protos", value, `a list of ${LIST_MAX} numbers or fewer`);
 }
 
-function objectOf(value: Json, name: string): JsonObject {
+function readObject(value: Json, name: string): JsonObject {
   if (typeof value === "object" && value !== null && !Array.isArray(value)) return value as JsonObject;
   throw new HandshakeError(name, value, "an object");
 }
 
 function optionalSalt(document: JsonObject, name: string): string | undefined {
-  return document[name] === undefined ? undefined : hexText(document, name, SALT_DIGITS);
+  return document[name] === undefined ? undefined : readHexText(document, name, SALT_DIGITS);
 }
 
-function hexText(document: JsonObject, name: string, digits: number): string {
+function readHexText(document: JsonObject, name: string, digits: number): string {
   const value = document[name];
   if (typeof value === "string" && value.length === digits && /^[0-9a-f]*$/.test(value)) return value;
   throw new HandshakeError(name, value, `${digits} hexadecimal digits`);

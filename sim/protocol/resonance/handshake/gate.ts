@@ -4,16 +4,16 @@ import { TYPE } from "../vframe/layout.ts";
 import type { Agreement } from "./agreement.ts";
 
 /** Control frames always pass, so that errors can be reported. */
-export type Passage = "control" | "data" | "no-session" | "wrong-space";
+export type FrameAdmission = "control" | "data" | "no-session" | "wrong-space";
 
 /**
  * Classifies a peer's frame. Data needs an agreed session and the agreed space.
  * @param agreement `undefined` before the handshake completes
  */
-export function passageOf(
+export function admitFrame(
   { type, spaceHash32 }: Pick<Frame, "type" | "spaceHash32">,
   agreement: Agreement | undefined,
-): Passage {
+): FrameAdmission {
   if (type === TYPE.sync) return "control";
   if (agreement === undefined) return "no-session";
   return spaceHash32 === agreement.peer.spaceHash32 ? "data" : "wrong-space";

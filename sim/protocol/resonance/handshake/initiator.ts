@@ -4,7 +4,7 @@
  * never accepted under mismatched terms.
  */
 import { type Agreement, drawSalt } from "./agreement.ts";
-import { type Capabilities, negotiate, spaceMismatch, spaceName, type Terms, UNSAID_SPACE } from "./capabilities.ts";
+import { type Capabilities, negotiate, spaceMismatch, formatSpace, type Terms, UNSPECIFIED_SPACE } from "./capabilities.ts";
 import { errorDocument, type HandshakeDocument, pingDocument, readyDocument, UNKNOWN_SESSION } from "./documents.ts";
 import type { HandshakePort } from "./port.ts";
 
@@ -27,7 +27,7 @@ export type InitiatorState =
   | { readonly phase: "agreed"; readonly salt: string; readonly agreement: Agreement }
   | { readonly phase: "failed"; readonly why: HandshakeFailure; readonly code: string | null };
 
-export class Initiator {
+export class HandshakeInitiator {
   readonly #port: HandshakePort;
   readonly #own: Capabilities;
   #state: InitiatorState;
@@ -65,12 +65,12 @@ export class Initiator {
   }
 
   receive(document: HandshakeDocument): void {
-    if (document.kind === "capability") this.#hearOffer(document);
-    else if (document.kind === "error") this.#hearError(document);
+    if (document.kind === "capability") this.#onOffer(document);
+    else if (document.kind === "error") this.#onError(document);
   }
 
   /** Reports that data arrived without a session. */
-  dataCame(): void {
+  onDataWithoutSession(): void {
     this.#port.send(errorDocument(UNKNOWN_SESSION));
   }
 
@@ -84,22 +84,22 @@ export class Initiator {
     this.#port.send(pingDocument(this.#own, salt, Math.floor(this.#port.clockUs() / US_PER_S)));
   }
 
-  #hearOffer(answer: HandshakeDocument & { readonly kind: "capability" }): void {
+  #onOffer(answer: HandshakeDocument & { readonly kind: "capability" }): void {
     const { echo, salt } = answer;
     const { phase } = this.#state;
     // Already established: confirm the current session, whatever the offer.
-    if (phase === "agreed") this.#sayReady();
+    if (phase === "agreed") this.#sendReady();
     // Ignore answers to an earlier handshake.
     if (phase !== "asking" || (echo !== undefined && echo !== this.#state.salt)) return;
     const session = echo === undefined || salt === undefined ? null : `${echo}${salt}`;
     this.#port.cancelTimer();
     const offer = withSpace(answer.offer, this.#own);
     const terms = session === null ? this.#termsWith(offer) : answer.terms;
-    const fault = faultOf(this.#own, offer, terms, session);
-    if (terms === undefined || fault !== undefined) this.#decline(fault ?? "bad-offer", offer);
+    const problem = validateOffer(this.#own, offer, terms, session);
+    if (terms === undefined || problem !== undefined) this.#decline(problem ?? "bad-offer", offer);
     else {
       this.#state = { phase: "agreed", salt: this.#state.salt, agreement: { terms, peer: offer, session } };
-      this.#sayReady();
+      this.#sendReady();
     }
   }
 
@@ -109,12 +109,12 @@ export class Initiator {
     return "code" in terms ? undefined : terms;
   }
 
-  #sayReady(): void {
+  #sendReady(): void {
     const session = this.agreement?.session;
     if (typeof session === "string") this.#port.send(readyDocument(session));
   }
 
-  #hearError({ refusal, echo }: HandshakeDocument & { readonly kind: "error" }): void {
+  #onError({ refusal, echo }: HandshakeDocument & { readonly kind: "error" }): void {
     const { phase } = this.#state;
     if (phase === "idle" || phase === "failed") return;
     if (echo !== undefined && echo !== this.#state.salt) return;
@@ -122,32 +122,32 @@ export class Initiator {
       if (refusal.code === UNKNOWN_SESSION.code) return;
       this.#port.cancelTimer();
       const why = refusal.code === "SPACE_MISMATCH" ? "space-mismatch" : "refused";
-      if (why === "space-mismatch") this.#port.spacesDiffer?.(`${refusal.expected}`, spaceName(this.#own));
+      if (why === "space-mismatch") this.#port.spacesDiffer?.(`${refusal.expected}`, formatSpace(this.#own));
       this.#state = { phase: "failed", why, code: refusal.code };
-    } else if (refusal.code === UNKNOWN_SESSION.code) this.#hearNoSession(echo);
+    } else if (refusal.code === UNKNOWN_SESSION.code) this.#onNoSession(echo);
   }
 
   /** An error without echo may be stale: resend `ready` to get one for this session. */
-  #hearNoSession(echo: string | undefined): void {
+  #onNoSession(echo: string | undefined): void {
     if (this.#state.phase !== "agreed") return;
-    if (echo === undefined && this.#state.agreement.session !== null) this.#sayReady();
+    if (echo === undefined && this.#state.agreement.session !== null) this.#sendReady();
     else this.#state = { phase: "failed", why: "session-lost", code: UNKNOWN_SESSION.code };
   }
 
   #decline(why: "space-mismatch" | "bad-offer", offer: Capabilities): void {
     this.#state = { phase: "failed", why, code: null };
     if (why === "bad-offer") return;
-    this.#port.spacesDiffer?.(spaceName(offer), spaceName(this.#own));
+    this.#port.spacesDiffer?.(formatSpace(offer), formatSpace(this.#own));
     this.#port.send(errorDocument(spaceMismatch(this.#own, offer)));
   }
 }
 
 function withSpace(offer: Capabilities, { spaceHash32, spaceId }: Capabilities): Capabilities {
-  return offer.spaceHash32 === UNSAID_SPACE ? { ...offer, spaceHash32, spaceId } : offer;
+  return offer.spaceHash32 === UNSPECIFIED_SPACE ? { ...offer, spaceHash32, spaceId } : offer;
 }
 
 /** Why an offer is unacceptable, if it is. */
-function faultOf(
+function validateOffer(
   own: Capabilities,
   offer: Capabilities,
   terms: Terms | undefined,
@@ -157,12 +157,12 @@ function faultOf(
   if (!isSame && !(own.align && offer.align && offer.dModel === own.dModel)) return "space-mismatch";
   if (terms === undefined) return "bad-offer";
   const { protocol, compress, crypto, critique, dtypes } = terms;
-  const isOwn =
+  const isSupported =
     own.protocols.includes(protocol) &&
     (compress === "none" || own.compress.includes(compress)) &&
     (crypto === "none" ? own.sealedOnly !== true : own.crypto.includes(crypto) && session !== null) &&
     (!critique || own.critique) &&
     dtypes.every((word) => own.dtypes.includes(word)) &&
     terms.align === !isSame;
-  return isOwn ? undefined : "bad-offer";
+  return isSupported ? undefined : "bad-offer";
 }

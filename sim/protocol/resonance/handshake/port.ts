@@ -17,18 +17,18 @@ export interface HandshakePort {
 }
 
 /** A host that can show messages to the user. */
-export interface WatchedHost extends Host {
+export interface ReportingHost extends Host {
   /** Shows a message about a neighbour; the text follows its name. */
-  tell?(about: Address, words: string): void;
+  tell?(about: Address, text: string): void;
 }
 
 /** Counts a space mismatch with a neighbour and shows it to the user. */
-export function noteOtherSpace(host: WatchedHost, peer: Address | undefined, theirs: string, own: string): void {
+export function reportSpaceMismatch(host: ReportingHost, peer: Address | undefined, theirs: string, own: string): void {
   host.note("space-mismatch");
-  if (peer !== undefined) host.tell?.(peer, otherSpace(theirs, host.name, own));
+  if (peer !== undefined) host.tell?.(peer, formatSpaceMismatch(theirs, host.name, own));
 }
 
 /** The mismatch message, to follow the neighbour's name. */
-export function otherSpace(theirs: string, ownName: string, own: string): string {
+export function formatSpaceMismatch(theirs: string, ownName: string, own: string): string {
   return `has the embedding space ${theirs}, ${ownName} has ${own}: nothing is exchanged`;
 }

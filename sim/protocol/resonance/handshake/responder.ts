@@ -3,12 +3,12 @@
  * first data. A new ping suspends the current agreement, since the peer may have lost it; if the ping was merely late, `ready` restores it.
  */
 import { type Agreement, drawSalt, initiatorSalt, responderSalt } from "./agreement.ts";
-import { type Capabilities, negotiate, spaceName } from "./capabilities.ts";
+import { type Capabilities, negotiate, formatSpace } from "./capabilities.ts";
 import { capabilityDocument, errorDocument, type HandshakeDocument, UNKNOWN_SESSION } from "./documents.ts";
 import type { HandshakePort } from "./port.ts";
 
 /** Our choice: longer than all of the initiator's timeouts together. */
-export const OFFER_LASTS_US = 120_000_000;
+export const OFFER_LIFETIME_US = 120_000_000;
 
 export type ResponderState = {
   readonly offered: { readonly agreement: Agreement; readonly untilUs: number } | null;
@@ -17,17 +17,17 @@ export type ResponderState = {
   readonly suspended: Agreement | null;
 };
 
-const NOTHING: ResponderState = { offered: null, agreed: null, suspended: null };
+const INITIAL_STATE: ResponderState = { offered: null, agreed: null, suspended: null };
 
-type Heard<K extends HandshakeDocument["kind"]> = HandshakeDocument & { readonly kind: K };
+type DocumentOfKind<K extends HandshakeDocument["kind"]> = HandshakeDocument & { readonly kind: K };
 
-export class Responder {
+export class HandshakeResponder {
   readonly #port: Omit<HandshakePort, "setTimer" | "cancelTimer">;
   readonly #own: Capabilities;
   #state: ResponderState;
 
   /** @param state a saved {@link state} to restore */
-  constructor(port: Omit<HandshakePort, "setTimer" | "cancelTimer">, own: Capabilities, state = NOTHING) {
+  constructor(port: Omit<HandshakePort, "setTimer" | "cancelTimer">, own: Capabilities, state = INITIAL_STATE) {
     this.#port = port;
     this.#own = own;
     this.#state = state;
@@ -42,24 +42,24 @@ export class Responder {
   }
 
   receive(document: HandshakeDocument): void {
-    if (document.kind === "ping") this.#hearPing(document);
-    else if (document.kind === "ready") this.#hearReady(document.session);
-    else if (document.kind === "error") this.#hearError(document);
+    if (document.kind === "ping") this.#onPing(document);
+    else if (document.kind === "ready") this.#onReady(document.session);
+    else if (document.kind === "error") this.#onError(document);
   }
 
   /**
    * Handles data without an agreement: sends an error or repeats the offer.
    * @returns whether the data itself established the agreement
    */
-  dataCame(): boolean {
+  onDataWithoutSession(): boolean {
     const offered = this.#validOffer();
     if (offered === undefined) this.#port.send(errorDocument(UNKNOWN_SESSION));
     else if (offered.session !== null) this.#offer(offered);
-    else this.#state = { ...NOTHING, agreed: offered };
+    else this.#state = { ...INITIAL_STATE, agreed: offered };
     return offered?.session === null;
   }
 
-  #hearPing({ offer, salt: theirSalt }: Heard<"ping">): void {
+  #onPing({ offer, salt: theirSalt }: DocumentOfKind<"ping">): void {
     const { offered, agreed, suspended } = this.#state;
     const isSame = (known: Agreement | undefined) => theirSalt !== undefined && known?.session?.startsWith(theirSalt);
     // A retransmitted ping gets the same answer.
@@ -71,7 +71,7 @@ export class Responder {
       const peer = offer ?? { ...this.#own, crypto: [] };
       const terms = negotiate(this.#own, peer, theirSalt !== undefined);
       if ("code" in terms) {
-        if (terms.code === "SPACE_MISMATCH") this.#port.spacesDiffer?.(spaceName(peer), spaceName(this.#own));
+        if (terms.code === "SPACE_MISMATCH") this.#port.spacesDiffer?.(formatSpace(peer), formatSpace(this.#own));
         this.#port.send(errorDocument(terms, theirSalt));
       } else this.#renew({ terms, peer, session: theirSalt === undefined ? null : `${theirSalt}${this.#drawSalt()}` });
     }
@@ -82,7 +82,7 @@ export class Responder {
   }
 
   #renew(agreement: Agreement): void {
-    this.#state = { ...this.#state, offered: { agreement, untilUs: this.#port.clockUs() + OFFER_LASTS_US } };
+    this.#state = { ...this.#state, offered: { agreement, untilUs: this.#port.clockUs() + OFFER_LIFETIME_US } };
     this.#offer(agreement);
   }
 
@@ -96,19 +96,19 @@ export class Responder {
     return offered !== null && this.#port.clockUs() <= offered.untilUs ? offered.agreement : undefined;
   }
 
-  #hearReady(session: string): void {
+  #onReady(session: string): void {
     const { agreed, suspended } = this.#state;
     const known = [agreed, this.#validOffer(), suspended].find((agreement) => agreement?.session === session);
-    if (known) this.#state = { ...NOTHING, agreed: known };
+    if (known) this.#state = { ...INITIAL_STATE, agreed: known };
     else this.#port.send(errorDocument(UNKNOWN_SESSION, initiatorSalt(session)));
   }
 
   /** The peer has lost the session or rejects the offer. */
-  #hearError({ refusal }: Heard<"error">): void {
+  #onError({ refusal }: DocumentOfKind<"error">): void {
     const { offered, agreed, suspended } = this.#state;
     if (refusal.code === UNKNOWN_SESSION.code) this.#state = { offered, agreed: null, suspended: agreed ?? suspended };
     else {
-      if (refusal.code === "SPACE_MISMATCH") this.#port.spacesDiffer?.(`${refusal.expected}`, spaceName(this.#own));
+      if (refusal.code === "SPACE_MISMATCH") this.#port.spacesDiffer?.(`${refusal.expected}`, formatSpace(this.#own));
       this.#state = { ...this.#state, offered: null };
     }
   }

@@ -1,20 +1,20 @@
 /** From settings to what all machines of a cluster have in common. */
-import { keyOf } from "../../../base/chance.ts";
+import { streamKey } from "../../../base/chance.ts";
 import type { Machine, MachineSpeed } from "../../mesh/machine.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { bestCut, layerTimeUs, speedFor } from "./cut.ts";
+import { partitionLayers, layerTimeUs, effectiveSpeed } from "./cut.ts";
 import type { LanguageModel } from "./language-model.ts";
 import { languageModels } from "./language-models.ts";
 import type { InferenceNetwork } from "./network.ts";
 import type { InferenceSettings } from "./settings.ts";
-import { stateBytesOf } from "./state-bytes.ts";
-import type { Share } from "./token-work.ts";
+import { createStateSizer } from "./state-bytes.ts";
+import type { ModelShare } from "./token-work.ts";
 
 /** Our choice: a token times out after this multiple of the compute time, plus a network allowance. */
-const PATIENCE = { times: 10, networkUs: 60e6 } as const;
+const TOKEN_TIMEOUT = { times: 10, networkUs: 60e6 } as const;
 
 /** The named or user-defined model. */
-export function modelOf({ model }: InferenceSettings): LanguageModel {
+export function resolveModel({ model }: InferenceSettings): LanguageModel {
   return typeof model === "string" ? languageModels[model] : { ...model, name: "this model", source: "the scenario" };
 }
 
@@ -22,17 +22,17 @@ export function modelOf({ model }: InferenceSettings): LanguageModel {
  * The participating machines; only the first for `one-machine`.
  * @throws ProtocolSettingError for a duplicate name
  */
-export function machinesOf(settings: InferenceSettings, { machines }: ProtocolContext): readonly Machine[] {
+export function selectMachines(settings: InferenceSettings, { machines }: ProtocolContext): readonly Machine[] {
   const { machines: names, split } = settings;
   const all = machines?.() ?? [];
   if (names !== undefined && new Set(names).size < names.length)
     throw new ProtocolSettingError("A machine is named twice.", ["machines"], "name each once");
   if (names !== undefined || split !== "pipeline") {
-    const taking = names === undefined ? all : names.flatMap((name) => all.filter((machine) => machine.name === name));
-    return split === "one-machine" ? taking.slice(0, 1) : taking;
+    const participants = names === undefined ? all : names.flatMap((name) => all.filter((machine) => machine.name === name));
+    return split === "one-machine" ? participants.slice(0, 1) : participants;
   }
-  const model = modelOf(settings);
-  const timeUs = (machine: Machine) => layerTimeUs(model, speedFor(model, machine));
+  const model = resolveModel(settings);
+  const timeUs = (machine: Machine) => layerTimeUs(model, effectiveSpeed(model, machine));
   return [...all].sort((one, other) => timeUs(other) - timeUs(one));
 }
 
@@ -40,17 +40,17 @@ export function machinesOf(settings: InferenceSettings, { machines }: ProtocolCo
  * Splits the model among the machines.
  * @throws ProtocolSettingError if the split is impossible
  */
-function sharesOf(
+function assignShares(
   settings: InferenceSettings,
   model: LanguageModel,
   machines: readonly MachineSpeed[],
-): readonly Share[] {
+): readonly ModelShare[] {
   const { split, layers, users, prompt, answer } = settings;
   if (split === "tensor") {
     checkHeads(model, machines.length);
     const part = 1 / machines.length;
-    const outputOf = (place: number) => (settings.sums.through === "all" ? part : Number(place === 0));
-    return machines.map((_, place) => ({ layers: model.layers, part, output: outputOf(place) }));
+    const outputShare = (index: number) => (settings.sums.through === "all" ? part : Number(index === 0));
+    return machines.map((_, index) => ({ layers: model.layers, part, output: outputShare(index) }));
   }
   if (machines.length > model.layers)
     throw new ProtocolSettingError(
@@ -61,7 +61,7 @@ function sharesOf(
   const cut =
     split === "pipeline" && layers !== undefined
       ? layers
-      : bestCut(model, machines, { users, tokens: users * (prompt + answer) });
+      : partitionLayers(model, machines, { users, tokens: users * (prompt + answer) });
   const sum = cut.reduce((all, one) => all + one, 0);
   if (cut.length !== machines.length || sum !== model.layers)
     throw new ProtocolSettingError(
@@ -69,17 +69,17 @@ function sharesOf(
       ["layers"],
       "give each machine its layers, or leave this out",
     );
-  return cut.map((own, place) => ({ layers: own, part: 1, output: place === cut.length - 1 ? 1 : 0 }));
+  return cut.map((own, index) => ({ layers: own, part: 1, output: index === cut.length - 1 ? 1 : 0 }));
 }
 
 /** @throws ProtocolSettingError unless the machine count divides the KV heads */
 function checkHeads({ name, keyHeads }: LanguageModel, machines: number): void {
   if (keyHeads % machines === 0) return;
-  const able = Array.from({ length: keyHeads }, (_, i) => i + 1).filter((one) => keyHeads % one === 0);
+  const divisors = Array.from({ length: keyHeads }, (_, i) => i + 1).filter((one) => keyHeads % one === 0);
   throw new ProtocolSettingError(
     `${machines} machines cannot share the ${keyHeads} heads of keys of ${name} out.`,
     ["machines"],
-    `name ${able.join(" or ")} of them, or write split: pipeline`,
+    `name ${divisors.join(" or ")} of them, or write split: pipeline`,
   );
 }
 
@@ -87,16 +87,16 @@ function checkHeads({ name, keyHeads }: LanguageModel, machines: number): void {
  * Builds the cluster configuration from the settings.
  * @throws ProtocolSettingError for inconsistent settings
  */
-export function inferenceNetwork(settings: InferenceSettings, context: ProtocolContext): InferenceNetwork {
-  const model = modelOf(settings);
-  const machines = machinesOf(settings, context);
-  const speeds = machines.map((machine) => speedFor(model, machine));
-  const shares = sharesOf(settings, model, speeds);
+export function buildInferenceNetwork(settings: InferenceSettings, context: ProtocolContext): InferenceNetwork {
+  const model = resolveModel(settings);
+  const machines = selectMachines(settings, context);
+  const speeds = machines.map((machine) => effectiveSpeed(model, machine));
+  const shares = assignShares(settings, model, speeds);
   const { users, batch, prompt, answer, states, format, kept, handling, sums } = settings;
   const groups = Array.from({ length: Math.ceil(users / batch) }, (_, group) => Math.min(batch, users - group * batch));
-  const key = context.networkKey ?? keyOf("inference", "encoder");
-  const computingUs = speeds.reduce((sum, speed, place) => {
-    const { layers, part } = shares[place]!;
+  const key = context.networkKey ?? streamKey("inference", "encoder");
+  const computingUs = speeds.reduce((sum, speed, index) => {
+    const { layers, part } = shares[index]!;
     return sum + layers * part * layerTimeUs(model, speed, prompt);
   }, 0);
   return {
@@ -104,8 +104,8 @@ export function inferenceNetwork(settings: InferenceSettings, context: ProtocolC
     isAlone: machines.length === context.machines?.().length,
     promptTokens: prompt,
     answerTokens: answer,
-    stateBytes: stateBytesOf(key, model.width, { states, format, kept }),
+    stateBytes: createStateSizer(key, model.width, { states, format, kept }),
     handlingUs: handling,
-    patienceUs: PATIENCE.networkUs + PATIENCE.times * users * computingUs,
+    tokenTimeoutUs: TOKEN_TIMEOUT.networkUs + TOKEN_TIMEOUT.times * users * computingUs,
   };
 }

@@ -1,6 +1,6 @@
 /** Tracks a cluster's concurrent conversations at the first machine, which issues prompts and emits tokens. */
 import type { Host } from "../../../host.ts";
-import type { Step } from "./message.ts";
+import type { InferenceStep } from "./message.ts";
 import type { InferenceNetwork } from "./network.ts";
 
 /** State of one batch of conversations. */
@@ -11,7 +11,7 @@ export type ConversationState = {
   readonly sinceUs: number;
 };
 
-export class Conversations {
+export class ConversationTracker {
   readonly #host: Host;
   readonly #network: InferenceNetwork;
   /** By group. */
@@ -28,19 +28,19 @@ export class Conversations {
   }
 
   /** Starts a new prompt for each user of a group. */
-  ask(group: number): Step {
+  ask(group: number): InferenceStep {
     const question = this.#states[group]!.question + 1;
     this.#states[group] = { question, written: 0, sinceUs: this.#host.clockUs() };
     return { group, question, written: 0 };
   }
 
   /** Abandons the current answer after a timeout and asks again. */
-  giveUp(group: number): Step {
+  giveUp(group: number): InferenceStep {
     this.#host.note("given-up", this.#waitedUs(group));
     return this.ask(group);
   }
 
-  isAwaited({ group, question, written }: Step): boolean {
+  isCurrent({ group, question, written }: InferenceStep): boolean {
     const state = this.#states[group];
     return state?.question === question && state.written === written;
   }
@@ -49,7 +49,7 @@ export class Conversations {
    * Records the next token for each user of a group.
    * @returns the next step, of this answer or of a new prompt
    */
-  write(group: number): Step {
+  emitToken(group: number): InferenceStep {
     const { question, written } = this.#states[group]!;
     const waitedUs = this.#waitedUs(group);
     for (let user = 0; user < this.#network.groups[group]!; user++) {

@@ -1,35 +1,35 @@
 /** Partitions a model's layers among the machines of a pipeline. */
 import { US_PER_S } from "../../../base/units.ts";
 import type { Machine, MachineSpeed } from "../../mesh/machine.ts";
-import { cacheBytes, type LanguageModel, layerNeeds, outputNeeds } from "./language-model.ts";
+import { kvCacheBytes, type LanguageModel, layerCost, outputCost } from "./language-model.ts";
 
 /** A machine's accelerator if it has one and the model is ternary, else its processor. */
-export function speedFor({ isTernary }: LanguageModel, machine: Machine): MachineSpeed {
+export function effectiveSpeed({ isTernary }: LanguageModel, machine: Machine): MachineSpeed {
   return (isTernary && machine.accelerator) || machine;
 }
 
 /** Time for one layer on a batch of tokens, µs. */
 export function layerTimeUs(model: LanguageModel, speed: MachineSpeed, tokens = 1): number {
-  const { readBytes, operations } = layerNeeds(model);
+  const { readBytes, operations } = layerCost(model);
   const seconds = Math.max(readBytes / speed.bytesPerS, (tokens * operations) / speed.operationsPerS);
   return speed.layerUs + US_PER_S * seconds;
 }
 
-export interface Conversations {
+export interface ConversationLoad {
   readonly users: number;
   /** Total over all users; determines the KV cache size. */
   readonly tokens: number;
 }
 
 /** Layers that fit a machine's memory with their KV cache and, on the last machine, the embedding tables. */
-export function layersHeld(
+export function layerCapacity(
   model: LanguageModel,
   { memoryBytes }: MachineSpeed,
-  { tokens }: Conversations,
+  { tokens }: ConversationLoad,
   isLast: boolean,
 ): number {
-  const tables = isLast ? outputNeeds(model).heldBytes : 0;
-  const layer = layerNeeds(model).heldBytes + tokens * cacheBytes(model);
+  const tables = isLast ? outputCost(model).heldBytes : 0;
+  const layer = layerCost(model).heldBytes + tokens * kvCacheBytes(model);
   return Math.max(0, Math.floor((memoryBytes - tables) / layer));
 }
 
@@ -37,15 +37,15 @@ export function layersHeld(
  * Layers per machine, at least one. With one user, the fastest machine is filled first; with several, stage times are balanced. Layers that
  * fit nowhere go to the fastest, which reads them from disk.
  */
-export function bestCut(
+export function partitionLayers(
   model: LanguageModel,
   machines: readonly MachineSpeed[],
-  conversations: Conversations,
+  conversations: ConversationLoad,
 ): readonly number[] {
   const last = machines.length - 1;
   const timesUs = machines.map((machine) => layerTimeUs(model, machine));
-  const outputUs = (US_PER_S * outputNeeds(model).readBytes) / machines[last]!.bytesPerS;
-  const room = machines.map((machine, place) => layersHeld(model, machine, conversations, place === last));
+  const outputUs = (US_PER_S * outputCost(model).readBytes) / machines[last]!.bytesPerS;
+  const room = machines.map((machine, index) => layerCapacity(model, machine, conversations, index === last));
   const layers = machines.map(() => 1);
   const cost = (machine: number) =>
     conversations.users > 1

@@ -1,9 +1,9 @@
 /** The `inference` protocol definition: distributed language-model inference with pipeline or tensor parallelism. */
 import type { Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
-import { type Facts, FORWARDING_FACTS } from "../../mesh/facts.ts";
+import { type Facts, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
 import { defineProtocol, type ProtocolContext } from "../../mesh/protocol-model.ts";
-import { inferenceNetwork, machinesOf } from "./build-network.ts";
-import { speedFor } from "./cut.ts";
+import { buildInferenceNetwork, selectMachines } from "./build-network.ts";
+import { effectiveSpeed } from "./cut.ts";
 import { contextTokens } from "./network.ts";
 import { PipelineNode, type PipelineState } from "./pipeline-node.ts";
 import { type InferenceSettings, inferenceSettings } from "./settings.ts";
@@ -13,7 +13,7 @@ import { shareBytes } from "./token-work.ts";
 const BYTES_PER_GB = 1e9;
 
 function build(settings: InferenceSettings, context: ProtocolContext): Protocol {
-  const network = inferenceNetwork(settings, context);
+  const network = buildInferenceNetwork(settings, context);
   const make = (host: Host, state?: PlainData): ProtocolNode =>
     settings.split === "tensor"
       ? new TensorNode(host, network, state as unknown as TensorState)
@@ -26,12 +26,12 @@ function build(settings: InferenceSettings, context: ProtocolContext): Protocol 
 }
 
 function notes(settings: InferenceSettings, context: ProtocolContext): string[] {
-  const network = inferenceNetwork(settings, context);
+  const network = buildInferenceNetwork(settings, context);
   const { model, machines, shares } = network;
-  const who = machines.map(({ name }, place) => `${name} ${shares[place]!.layers}`).join(", ");
+  const layerCounts = machines.map(({ name }, index) => `${name} ${shares[index]!.layers}`).join(", ");
   return [
     settings.split === "pipeline"
-      ? `Layers of ${model.name}: ${who}.`
+      ? `Layers of ${model.name}: ${layerCounts}.`
       : `${model.name} on ${machines.map(({ name }) => name).join(", ")}.`,
     ...(machines.length === 1 ? [] : [`A token's hidden state travels in ${network.stateBytes(1)} bytes.`]),
   ];
@@ -39,23 +39,23 @@ function notes(settings: InferenceSettings, context: ProtocolContext): string[] 
 
 /** Machines whose share is larger than their memory. */
 function warnings(settings: InferenceSettings, context: ProtocolContext): string[] {
-  const network = inferenceNetwork(settings, context);
-  return machinesOf(settings, context).flatMap((machine, place) => {
-    const needed = shareBytes(network.model, network.shares[place]!, contextTokens(network));
-    const { memoryBytes } = speedFor(network.model, machine);
+  const network = buildInferenceNetwork(settings, context);
+  return selectMachines(settings, context).flatMap((machine, index) => {
+    const needed = shareBytes(network.model, network.shares[index]!, contextTokens(network));
+    const { memoryBytes } = effectiveSpeed(network.model, machine);
     if (needed <= memoryBytes) return [];
     return [
-      `${machine.name} holds ${gigabytes(memoryBytes)}, and its part of ${network.model.name} takes ${gigabytes(needed)}: it reads that from its disk for every token.`,
+      `${machine.name} holds ${formatGigabytes(memoryBytes)}, and its part of ${network.model.name} takes ${formatGigabytes(needed)}: it reads that from its disk for every token.`,
     ];
   });
 }
 
-function gigabytes(bytes: number): string {
+function formatGigabytes(bytes: number): string {
   return `${(bytes / BYTES_PER_GB).toFixed(1)} GB`;
 }
 
-const INFERENCE_FACTS = {
-  malformed: FORWARDING_FACTS.malformed,
+const INFERENCE_COUNTERS = {
+  malformed: FORWARDING_COUNTERS.malformed,
   "first-token": "the first token of an answer was written",
   token: "a further token was written",
   answered: "an answer was whole",
@@ -72,5 +72,5 @@ export const inference = defineProtocol({
   signsOfLife: () => [],
   answers: ({ users, answer }) => ({ users, tokens: answer }),
   needsNoSensor: true,
-  facts: INFERENCE_FACTS,
+  facts: INFERENCE_COUNTERS,
 });

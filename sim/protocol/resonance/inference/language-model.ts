@@ -41,7 +41,7 @@ export interface LanguageModel extends ModelShape {
 }
 
 /** Per-token cost of one layer or of the output matrix. */
-export interface LayerNeeds {
+export interface LayerCost {
   /** Weights read. */
   readonly readBytes: number;
   /** Weights resident in memory. */
@@ -58,10 +58,10 @@ export function withWeightBits(model: LanguageModel, weightBits: number): Langua
 
 const BITS_PER_BYTE = 8;
 /** Keys and values have 16 bits. */
-const CACHE_BYTES = 2;
+const KV_ELEMENT_BYTES = 2;
 
 /** Per-token cost of one layer. */
-export function layerNeeds(model: LanguageModel): LayerNeeds {
+export function layerCost(model: LanguageModel): LayerCost {
   const { width, queryWidth = width, keyWidth, weightBits, hidden, experts = { all: 1, active: 1 } } = model;
   const { expertBits = weightBits } = model;
   const attention = 2 * width * queryWidth + 2 * width * keyWidth;
@@ -76,18 +76,18 @@ export function layerNeeds(model: LanguageModel): LayerNeeds {
 }
 
 /** Weight bytes that a layer reads for a batch: shared weights once, plus the expected distinct experts under random routing. */
-export function readBytesOf(model: LanguageModel, tokens: number): number {
-  const { readBytes, heldBytes } = layerNeeds(model);
+export function batchReadBytes(model: LanguageModel, tokens: number): number {
+  const { readBytes, heldBytes } = layerCost(model);
   const { experts } = model;
   if (experts === undefined || tokens === 1) return readBytes;
   const idle = 1 - experts.active / experts.all;
-  const asked = (1 - pow(idle, tokens)) / (1 - idle);
-  const ofOne = (heldBytes - readBytes) / (experts.all - experts.active);
-  return readBytes + (asked - 1) * experts.active * ofOne;
+  const expertSets = (1 - pow(idle, tokens)) / (1 - idle);
+  const bytesPerExpert = (heldBytes - readBytes) / (experts.all - experts.active);
+  return readBytes + (expertSets - 1) * experts.active * bytesPerExpert;
 }
 
 /** Per-token cost of the output matrix. Memory includes the input table, which is only looked up. */
-export function outputNeeds(model: LanguageModel): LayerNeeds {
+export function outputCost(model: LanguageModel): LayerCost {
   const { width, vocabulary, tables = 2, weightBits, outputBits = weightBits } = model;
   const weights = width * vocabulary;
   const readBytes = (weights * outputBits) / BITS_PER_BYTE;
@@ -95,6 +95,6 @@ export function outputNeeds(model: LanguageModel): LayerNeeds {
 }
 
 /** KV cache bytes per layer and token, read for every later token. */
-export function cacheBytes({ keyWidth }: ModelShape): number {
-  return 2 * keyWidth * CACHE_BYTES;
+export function kvCacheBytes({ keyWidth }: ModelShape): number {
+  return 2 * keyWidth * KV_ELEMENT_BYTES;
 }

@@ -12,18 +12,18 @@ const MXFP4 = { weightBits: 8.5, expertBits: 4.25, outputBits: 8.5 } as const;
 /** Source string for shapes taken from Lightning-AI's litgpt. */
 const litgpt = (configuration: string) => `${configuration}, config.json, by Lightning-AI/litgpt, config.py`;
 
-const LLAMA_2_TOKENS = 32_000;
-const LLAMA_3_TOKENS = 128_256;
-const LLAMA_4_TOKENS = 202_048;
-const GEMMA_TOKENS = 262_144;
-const GPT_OSS_TOKENS = 201_088;
+const LLAMA_2_VOCABULARY = 32_000;
+const LLAMA_3_VOCABULARY = 128_256;
+const LLAMA_4_VOCABULARY = 202_048;
+const GEMMA_VOCABULARY = 262_144;
+const GPT_OSS_VOCABULARY = 201_088;
 
-const llama2 = { ...Q4_K_M, vocabulary: LLAMA_2_TOKENS } as const;
-const llama3 = { ...Q4_K_M, keyWidth: 1024, keyHeads: 8, vocabulary: LLAMA_3_TOKENS } as const;
-const llama4 = { ...Q4_K_M, layers: 48, width: 5120, keyWidth: 1024, keyHeads: 8, vocabulary: LLAMA_4_TOKENS } as const;
+const llama2 = { ...Q4_K_M, vocabulary: LLAMA_2_VOCABULARY } as const;
+const llama3 = { ...Q4_K_M, keyWidth: 1024, keyHeads: 8, vocabulary: LLAMA_3_VOCABULARY } as const;
+const llama4 = { ...Q4_K_M, layers: 48, width: 5120, keyWidth: 1024, keyHeads: 8, vocabulary: LLAMA_4_VOCABULARY } as const;
 const qwen = { ...Q4_K_M, keyWidth: 1024, keyHeads: 8 } as const;
 /** Five of six layers use a 1024-token sliding window, so memory for long contexts is overestimated. */
-const gemma3 = { ...Q4_K_M, vocabulary: GEMMA_TOKENS, tables: 1 } as const;
+const gemma3 = { ...Q4_K_M, vocabulary: GEMMA_VOCABULARY, tables: 1 } as const;
 /** Every second layer uses a 128-token sliding window, so memory for long contexts is overestimated. */
 const gptOss = {
   ...MXFP4,
@@ -32,7 +32,7 @@ const gptOss = {
   keyWidth: 512,
   keyHeads: 8,
   hidden: 2880,
-  vocabulary: GPT_OSS_TOKENS,
+  vocabulary: GPT_OSS_VOCABULARY,
 } as const;
 
 const model = (name: string, source: string, shape: Omit<LanguageModel, "name" | "source">): LanguageModel => ({
@@ -270,7 +270,7 @@ export const languageModels = {
     keyWidth: 640,
     keyHeads: 5,
     hidden: 6912,
-    vocabulary: LLAMA_3_TOKENS,
+    vocabulary: LLAMA_3_VOCABULARY,
     weightBits: 2,
     outputBits: 16,
     tables: 1,

@@ -5,11 +5,11 @@ import { HEAD_BYTES } from "./state-bytes.ts";
  * `state`: hidden states for the next pipeline stage; `token`: the result; `begin`: start of a tensor-parallel step; `part`: a partial sum;
  * `sum`: the total.
  */
-export const KINDS = ["state", "token", "begin", "part", "sum"] as const;
-export type Kind = (typeof KINDS)[number];
+export const MESSAGE_KINDS = ["state", "token", "begin", "part", "sum"] as const;
+export type MessageKind = (typeof MESSAGE_KINDS)[number];
 
 /** One forward pass. */
-export type Step = {
+export type InferenceStep = {
   /** The batch of conversations. */
   readonly group: number;
   /** Prompt counter, to discard messages of abandoned prompts. */
@@ -18,8 +18,8 @@ export type Step = {
   readonly written: number;
 };
 
-export type Message = Step & {
-  readonly kind: Kind;
+export type InferenceMessage = InferenceStep & {
+  readonly kind: MessageKind;
   /** For `part` and `sum`: index of the all-reduce within the step. */
   readonly sum: number;
 };
@@ -28,15 +28,15 @@ export type Message = Step & {
 const TOKEN_BYTES = 4;
 
 /** Length of a message with so many tokens, bytes. */
-export function tokenBytes(tokens: number): number {
+export function tokenMessageBytes(tokens: number): number {
   return HEAD_BYTES + tokens * TOKEN_BYTES;
 }
 
 /** Encodes a message, padded to `bytes`. */
-export function writeMessage(message: Message, bytes: number): Uint8Array {
+export function writeMessage(message: InferenceMessage, bytes: number): Uint8Array {
   const frame = new Uint8Array(Math.max(HEAD_BYTES, bytes));
   const view = new DataView(frame.buffer);
-  view.setUint16(0, KINDS.indexOf(message.kind), true);
+  view.setUint16(0, MESSAGE_KINDS.indexOf(message.kind), true);
   view.setUint16(2, message.group, true);
   view.setUint32(4, message.question, true);
   view.setUint32(8, message.written, true);
@@ -45,10 +45,10 @@ export function writeMessage(message: Message, bytes: number): Uint8Array {
 }
 
 /** Decodes a message; `undefined` if malformed. */
-export function readMessage(frame: Uint8Array): Message | undefined {
+export function readMessage(frame: Uint8Array): InferenceMessage | undefined {
   if (frame.length < HEAD_BYTES) return undefined;
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
-  const kind = KINDS[view.getUint16(0, true)];
+  const kind = MESSAGE_KINDS[view.getUint16(0, true)];
   if (kind === undefined) return undefined;
   return {
     kind,

@@ -1,8 +1,8 @@
 /** Configuration shared by an inference cluster: the model, its partition and message sizes. */
 import type { Machine } from "../../mesh/machine.ts";
 import type { LanguageModel } from "./language-model.ts";
-import type { Step } from "./message.ts";
-import type { Batch, Share } from "./token-work.ts";
+import type { InferenceStep } from "./message.ts";
+import type { TokenBatch, ModelShare } from "./token-work.ts";
 
 export interface InferenceNetwork {
   readonly model: LanguageModel;
@@ -11,7 +11,7 @@ export interface InferenceNetwork {
   /** Whether every node participates. */
   readonly isAlone: boolean;
   /** Each machine's share of the model. */
-  readonly shares: readonly Share[];
+  readonly shares: readonly ModelShare[];
   /** Users per batch. */
   readonly groups: readonly number[];
   readonly promptTokens: number;
@@ -23,11 +23,11 @@ export interface InferenceNetwork {
   /** All-reduces per layer, and whether they go through the first machine. */
   readonly sums: { readonly perLayer: number; readonly through: "all" | "first" };
   /** Time without a token after which the prompt is repeated. */
-  readonly patienceUs: number;
+  readonly tokenTimeoutUs: number;
 }
 
 /** The batch that a step computes: the whole prompt first, then one token. */
-export function batchOf({ groups, promptTokens }: InferenceNetwork, { group, written }: Step): Batch {
+export function batchForStep({ groups, promptTokens }: InferenceNetwork, { group, written }: InferenceStep): TokenBatch {
   const users = groups[group]!;
   if (written === 0) return { users, tokens: promptTokens, before: 0 };
   return { users, tokens: 1, before: promptTokens + written - 1 };

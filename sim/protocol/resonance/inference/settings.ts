@@ -6,7 +6,7 @@ import { FORMATS } from "./state-bytes.ts";
 
 const OTHER_BITS = { type: "number", exclusiveMinimum: 0, maximum: 64, optional: true } as const;
 
-const OWN_SHAPE = describe({
+const CUSTOM_SHAPE = describe({
   layers: { type: "integer", doc: "Layers, one behind the other.", minimum: 1, maximum: 10_000 },
   width: { type: "integer", doc: "Elements of a hidden state.", minimum: 1, maximum: 1_000_000 },
   queryWidth: { type: "integer", doc: "Elements of a query. Left out: the width.", minimum: 1, optional: true },
@@ -52,7 +52,7 @@ export const inferenceSettings = describe({
         doc: "One that many run.",
         options: Object.keys(languageModels) as (keyof typeof languageModels)[],
       },
-      { type: "group", doc: "One's own: its configuration has these figures.", members: OWN_SHAPE },
+      { type: "group", doc: "One's own: its configuration has these figures.", members: CUSTOM_SHAPE },
     ],
     default: "llama-3-8b",
     source: "own choice: of this size most published clusters are",

@@ -1,10 +1,10 @@
 /** Size of messages with hidden states, by precision and format. */
-import { type Key, normals } from "../../../base/chance.ts";
-import { type Precision, stepOf, tensorOf } from "../latent/precision.ts";
+import { type RngKey, normals } from "../../../base/chance.ts";
+import { type Precision, i8Scale, quantise } from "../latent/precision.ts";
 import { encodeFrame } from "../vframe/encode.ts";
 import type { Slice } from "../vframe/frame.ts";
 import { FrameError } from "../vframe/frame-error.ts";
-import { fromHalves, toHalves } from "../vframe/half-array.ts";
+import { decodeFloat16, encodeFloat16 } from "../vframe/half-array.ts";
 import { MODALITY } from "../vframe/layout.ts";
 import { type TensorSlices, think } from "../vframe/message.ts";
 import { sliceValues, sparseSlice } from "../vframe/tensor.ts";
@@ -12,7 +12,7 @@ import { sliceValues, sparseSlice } from "../vframe/tensor.ts";
 export const FORMATS = ["v-frame", "tensor", "json"] as const;
 export type Format = (typeof FORMATS)[number];
 
-export interface StateForm {
+export interface StateEncoding {
   readonly states: Precision | "sparse";
   readonly format: Format;
   /** For `sparse`, the fraction of elements kept. */
@@ -31,11 +31,11 @@ const HTTP_HEAD =
  * @param width hidden state dimension
  * @throws RangeError if a state does not fit a V-Frame
  */
-export function stateBytesOf(key: Key, width: number, form: StateForm): (tokens: number) => number {
-  const halves = toHalves(normals(key, 0, width));
-  const tensor = form.states === "sparse" ? sparse(halves, form.kept) : tensorOf(halves, form.states, stepOf(halves));
+export function createStateSizer(key: RngKey, width: number, form: StateEncoding): (tokens: number) => number {
+  const halves = encodeFloat16(normals(key, 0, width));
+  const tensor = form.states === "sparse" ? sparsify(halves, form.kept) : quantise(halves, form.states, i8Scale(halves));
   if (form.format === "v-frame") {
-    const bytes = frameOf(tensor).length;
+    const bytes = encodeStateFrame(tensor).length;
     return (tokens) => tokens * bytes;
   }
   const slices: readonly Slice[] = "payload" in tensor ? [tensor] : tensor;
@@ -48,14 +48,14 @@ export function stateBytesOf(key: Key, width: number, form: StateForm): (tokens:
 }
 
 /** Keeps the largest elements and zeroes the rest. */
-function sparse(halves: Uint8Array, kept: number): Slice {
-  const values = fromHalves(halves);
+function sparsify(halves: Uint8Array, kept: number): Slice {
+  const values = decodeFloat16(halves);
   const sizes = values.map(Math.abs).sort();
   const least = sizes[Math.floor((1 - kept) * sizes.length)] ?? 0;
   return sparseSlice(values.map((value) => (Math.abs(value) < least ? 0 : value)));
 }
 
-function frameOf(tensor: TensorSlices): Uint8Array {
+function encodeStateFrame(tensor: TensorSlices): Uint8Array {
   try {
     return encodeFrame({ ...think(tensor), streamId: 1, frameSeq: 0n, spaceHash32: 0, modality: MODALITY.mixed });
   } catch (error) {

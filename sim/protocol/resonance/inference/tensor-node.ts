@@ -3,19 +3,19 @@
  * each step and gathers the output.
  */
 import type { Address, Host } from "../../../host.ts";
-import { FrameNode } from "../../mesh/frame-node.ts";
-import { type ConversationState, Conversations } from "./conversations.ts";
-import { type Message, readMessage, type Step, tokenBytes, writeMessage } from "./message.ts";
-import { batchOf, type InferenceNetwork } from "./network.ts";
-import { workOf } from "./token-work.ts";
+import { BaseNode } from "../../mesh/frame-node.ts";
+import { type ConversationState, ConversationTracker } from "./conversations.ts";
+import { type InferenceMessage, readMessage, type InferenceStep, tokenMessageBytes, writeMessage } from "./message.ts";
+import { batchForStep, type InferenceNetwork } from "./network.ts";
+import { stepWork } from "./token-work.ts";
 
 /** One 32-bit logit per vocabulary entry. */
-const SCORE_BYTES = 4;
+const LOGIT_BYTES = 4;
 /** Far more than the jobs ever pending. */
-const JOBS = 1 << 20;
+const JOB_ID_MODULUS = 1 << 20;
 
 /** A machine's progress in a group's step. */
-export type Progress = {
+export type StepProgress = {
   readonly question: number;
   readonly written: number;
   /** Index of the current all-reduce; the last is the output. */
@@ -27,21 +27,21 @@ export type Progress = {
 
 export type TensorState = {
   readonly conversations: readonly ConversationState[];
-  readonly progress: readonly Progress[];
+  readonly progress: readonly StepProgress[];
   /** Jobs issued per group. */
   readonly jobs: readonly number[];
 };
 
-const NOWHERE: Progress = { question: 0, written: 0, sum: 0, isComputed: false, heard: [0, 0] };
+const INITIAL_PROGRESS: StepProgress = { question: 0, written: 0, sum: 0, isComputed: false, heard: [0, 0] };
 
-export class TensorNode extends FrameNode {
+export class TensorNode extends BaseNode {
   readonly #host: Host;
   readonly #network: InferenceNetwork;
   /** −1 if not a participant. */
-  readonly #place: number;
-  readonly #conversations: Conversations;
+  readonly #rank: number;
+  readonly #conversations: ConversationTracker;
   /** By group. */
-  readonly #progress: Progress[];
+  readonly #progress: StepProgress[];
   readonly #jobs: number[];
   /** All-reduces per step, excluding the output. */
   readonly #sums: number;
@@ -51,17 +51,17 @@ export class TensorNode extends FrameNode {
     super();
     this.#host = host;
     this.#network = network;
-    this.#place = network.machines.findIndex(({ name }) => name === host.name);
-    this.#conversations = new Conversations(host, network, state?.conversations);
-    this.#progress = [...(state?.progress ?? network.groups.map(() => NOWHERE))];
+    this.#rank = network.machines.findIndex(({ name }) => name === host.name);
+    this.#conversations = new ConversationTracker(host, network, state?.conversations);
+    this.#progress = [...(state?.progress ?? network.groups.map(() => INITIAL_PROGRESS))];
     this.#jobs = [...(state?.jobs ?? network.groups.map(() => 0))];
     this.#sums = network.model.layers * network.sums.perLayer;
   }
 
   /** Work in progress is lost on a restart, so every group starts a new prompt. */
   override start(): void {
-    this.#progress.fill(NOWHERE);
-    if (this.#place !== 0) return;
+    this.#progress.fill(INITIAL_PROGRESS);
+    if (this.#rank !== 0) return;
     this.#network.groups.forEach((_, group) => {
       this.#begin(this.#conversations.ask(group));
     });
@@ -69,21 +69,21 @@ export class TensorNode extends FrameNode {
 
   override onFrame(frame: Uint8Array, _from: Address): void {
     const message = readMessage(frame);
-    if (this.#place < 0) return;
+    if (this.#rank < 0) return;
     if (message === undefined || message.group >= this.#progress.length) this.#host.note("malformed");
-    else if (this.#catchUp(message)) this.#hear(message);
+    else if (this.#catchUp(message)) this.#onMessage(message);
   }
 
   override onWorkDone(token: number): void {
     const group = token % this.#progress.length;
     const progress = this.#progress[group]!;
-    if (token !== this.#tokenOf(group)) return;
+    if (token !== this.#workToken(group)) return;
     this.#progress[group] = { ...progress, isComputed: true };
     const isOutput = progress.sum === this.#sums;
-    if (this.#place > 0 && (isOutput || this.#network.sums.through === "first")) this.#sendPart(group, 0);
+    if (this.#rank > 0 && (isOutput || this.#network.sums.through === "first")) this.#sendPart(group, 0);
     else if (!isOutput && this.#network.sums.through === "all")
-      this.#sendToAll({ ...this.#stepOf(group), kind: "part" }, this.#bytesOf(group));
-    this.#goOn(group);
+      this.#sendToAll({ ...this.#currentStep(group), kind: "part" }, this.#partBytes(group));
+    this.#advanceIfComplete(group);
   }
 
   override onTimer(group: number): void {
@@ -95,47 +95,47 @@ export class TensorNode extends FrameNode {
   }
 
   /** The first machine announces the step and computes its own part. */
-  #begin(step: Step): void {
+  #begin(step: InferenceStep): void {
     const { group } = step;
-    this.#host.setTimer(group, this.#network.patienceUs);
-    const { users, tokens } = batchOf(this.#network, step);
-    this.#sendToAll({ ...step, kind: "begin", sum: 0 }, tokenBytes(users * tokens));
-    this.#progress[group] = { ...NOWHERE, ...timeOf(step) };
+    this.#host.setTimer(group, this.#network.tokenTimeoutUs);
+    const { users, tokens } = batchForStep(this.#network, step);
+    this.#sendToAll({ ...step, kind: "begin", sum: 0 }, tokenMessageBytes(users * tokens));
+    this.#progress[group] = { ...INITIAL_PROGRESS, ...stepPosition(step) };
     this.#compute(group);
   }
 
   /** Whether a message is current; a message of a later step advances this machine to it. */
-  #catchUp(message: Message): boolean {
+  #catchUp(message: InferenceMessage): boolean {
     const { question, written } = this.#progress[message.group]!;
     if (message.question === question && message.written === written) return true;
     const isLater = message.question > question || (message.question === question && message.written > written);
-    if (isLater) this.#progress[message.group] = { ...NOWHERE, ...timeOf(message) };
+    if (isLater) this.#progress[message.group] = { ...INITIAL_PROGRESS, ...stepPosition(message) };
     return isLater;
   }
 
-  #hear({ group, kind, sum }: Message): void {
+  #onMessage({ group, kind, sum }: InferenceMessage): void {
     const progress = this.#progress[group]!;
     if (kind === "begin") this.#compute(group);
     else if (kind === "sum") this.#next(group);
     else if (kind === "part") {
       const [now, next] = progress.heard;
       this.#progress[group] = { ...progress, heard: sum === progress.sum ? [now + 1, next] : [now, next + 1] };
-      this.#goOn(group);
+      this.#advanceIfComplete(group);
     }
   }
 
-  #goOn(group: number): void {
+  #advanceIfComplete(group: number): void {
     const { isComputed, heard, sum, question, written } = this.#progress[group]!;
     const { machines, sums } = this.#network;
     const isOutput = sum === this.#sums;
-    const isWaiting = this.#place > 0 && (isOutput || sums.through === "first");
+    const isWaiting = this.#rank > 0 && (isOutput || sums.through === "first");
     const parts = isOutput && sums.through === "first" ? 0 : machines.length - 1;
     if (isWaiting || !isComputed || heard[0] < parts) return;
     if (isOutput) {
-      if (this.#conversations.isAwaited({ group, question, written })) this.#begin(this.#conversations.write(group));
+      if (this.#conversations.isCurrent({ group, question, written })) this.#begin(this.#conversations.emitToken(group));
       return;
     }
-    if (sums.through === "first") this.#sendToAll({ ...this.#stepOf(group), kind: "sum" }, this.#bytesOf(group));
+    if (sums.through === "first") this.#sendToAll({ ...this.#currentStep(group), kind: "sum" }, this.#partBytes(group));
     this.#next(group);
   }
 
@@ -149,49 +149,49 @@ export class TensorNode extends FrameNode {
   #compute(group: number): void {
     const { model, shares, sums } = this.#network;
     const { question, written, sum } = this.#progress[group]!;
-    const { part, output } = shares[this.#place]!;
+    const { part, output } = shares[this.#rank]!;
     if (sum === this.#sums && output === 0) return;
     const share = sum === this.#sums ? { layers: 0, part: 0, output } : { layers: 1 / sums.perLayer, part, output: 0 };
-    const work = workOf(model, share, batchOf(this.#network, { group, question, written }), 0);
+    const work = stepWork(model, share, batchForStep(this.#network, { group, question, written }), 0);
     this.#jobs[group]!++;
-    this.#host.work(work, this.#tokenOf(group));
+    this.#host.work(work, this.#workToken(group));
   }
 
   /** Unique token of a group's latest job. */
-  #tokenOf(group: number): number {
-    return (this.#jobs[group]! % JOBS) * this.#jobs.length + group;
+  #workToken(group: number): number {
+    return (this.#jobs[group]! % JOB_ID_MODULUS) * this.#jobs.length + group;
   }
 
-  #sendPart(group: number, place: number): void {
-    this.#send(place, { ...this.#stepOf(group), kind: "part" }, this.#bytesOf(group));
+  #sendPart(group: number, rank: number): void {
+    this.#send(rank, { ...this.#currentStep(group), kind: "part" }, this.#partBytes(group));
   }
 
-  #stepOf(group: number): Omit<Message, "kind"> {
+  #currentStep(group: number): Omit<InferenceMessage, "kind"> {
     const { question, written, sum } = this.#progress[group]!;
     return { group, question, written, sum };
   }
 
-  #bytesOf(group: number): number {
+  #partBytes(group: number): number {
     const { model, machines, stateBytes } = this.#network;
     const { question, written, sum } = this.#progress[group]!;
-    const { users, tokens } = batchOf(this.#network, { group, question, written });
+    const { users, tokens } = batchForStep(this.#network, { group, question, written });
     if (sum < this.#sums) return stateBytes(users * tokens);
-    return tokenBytes(0) + Math.ceil((users * model.vocabulary * SCORE_BYTES) / machines.length);
+    return tokenMessageBytes(0) + Math.ceil((users * model.vocabulary * LOGIT_BYTES) / machines.length);
   }
 
   /** Broadcasts if every node participates, else unicasts to each machine. */
-  #sendToAll(message: Message, bytes: number): void {
+  #sendToAll(message: InferenceMessage, bytes: number): void {
     const { machines, isAlone } = this.#network;
     const frame = writeMessage(message, bytes);
     if (isAlone) this.#host.broadcast(frame, 0);
     else for (const { name, address } of machines) if (name !== this.#host.name) this.#host.send(address, frame, 0);
   }
 
-  #send(place: number, message: Message, bytes: number): void {
-    this.#host.send(this.#network.machines[place]!.address, writeMessage(message, bytes), 0);
+  #send(rank: number, message: InferenceMessage, bytes: number): void {
+    this.#host.send(this.#network.machines[rank]!.address, writeMessage(message, bytes), 0);
   }
 }
 
-function timeOf({ question, written }: Step): Pick<Progress, "question" | "written"> {
+function stepPosition({ question, written }: InferenceStep): Pick<StepProgress, "question" | "written"> {
   return { question, written };
 }

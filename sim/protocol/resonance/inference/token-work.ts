@@ -1,8 +1,8 @@
 /** Work and memory of one machine's share of a model for one inference step. */
 import type { Work } from "../../../host.ts";
-import { cacheBytes, type LanguageModel, layerNeeds, outputNeeds, readBytesOf } from "./language-model.ts";
+import { kvCacheBytes, type LanguageModel, layerCost, outputCost, batchReadBytes } from "./language-model.ts";
 
-export interface Share {
+export interface ModelShare {
   /** Layers that it works on. */
   readonly layers: number;
   /** Its fraction of each of them. */
@@ -11,7 +11,7 @@ export interface Share {
   readonly output: number;
 }
 
-export interface Batch {
+export interface TokenBatch {
   /** Conversations. */
   readonly users: number;
   /** New tokens per conversation: the prompt, or one. */
@@ -21,21 +21,21 @@ export interface Batch {
 }
 
 /** Memory of a share, including the KV cache for `contextTokens`. */
-export function shareBytes(model: LanguageModel, { layers, part, output }: Share, contextTokens: number): number {
-  const layer = layerNeeds(model).heldBytes + contextTokens * cacheBytes(model);
-  return layers * part * layer + output * outputNeeds(model).heldBytes;
+export function shareBytes(model: LanguageModel, { layers, part, output }: ModelShare, contextTokens: number): number {
+  const layer = layerCost(model).heldBytes + contextTokens * kvCacheBytes(model);
+  return layers * part * layer + output * outputCost(model).heldBytes;
 }
 
 /**
  * Work of a share for one batch.
  * @param contextTokens total KV cache tokens, as in {@link shareBytes}
  */
-export function workOf(model: LanguageModel, share: Share, batch: Batch, contextTokens: number): Work {
+export function stepWork(model: LanguageModel, share: ModelShare, batch: TokenBatch, contextTokens: number): Work {
   const { layers, part, output } = share;
   const { users, tokens, before } = batch;
-  const layer = layerNeeds(model);
-  const head = outputNeeds(model);
-  const read = readBytesOf(model, users * tokens) + users * (before + tokens) * cacheBytes(model);
+  const layer = layerCost(model);
+  const head = outputCost(model);
+  const read = batchReadBytes(model, users * tokens) + users * (before + tokens) * kvCacheBytes(model);
   return {
     operations: users * (layers * part * tokens * layer.operations + output * head.operations),
     bytes: layers * part * read + output * head.readBytes,

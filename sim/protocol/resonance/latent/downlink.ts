@@ -2,9 +2,9 @@
 import type { Address, Host, PlainData } from "../../../host.ts";
 import type { Agreement } from "../handshake/agreement.ts";
 import type { HandshakeDocument } from "../handshake/documents.ts";
-import { passageOf } from "../handshake/gate.ts";
-import { noteOtherSpace } from "../handshake/port.ts";
-import { Responder, type ResponderState } from "../handshake/responder.ts";
+import { admitFrame } from "../handshake/gate.ts";
+import { reportSpaceMismatch } from "../handshake/port.ts";
+import { HandshakeResponder, type ResponderState } from "../handshake/responder.ts";
 import { encodeFrame } from "../vframe/encode.ts";
 import type { FrameHeader } from "../vframe/frame.ts";
 import { FrameError } from "../vframe/frame-error.ts";
@@ -14,18 +14,18 @@ import { sync } from "../vframe/message.ts";
 import type { Sealer, SealerState } from "../vframe/seal.ts";
 import { ackDocument } from "../vstream/control.ts";
 import { LINK_LIMITS, StreamLink } from "../vstream/link.ts";
-import { counterOf, FEEDBACK_BASE } from "../vstream/numbering.ts";
+import { sequenceSpace, FEEDBACK_BASE } from "../vstream/numbering.ts";
 import type { ReceiverState, StreamReceiver } from "../vstream/receiver.ts";
 import { StreamError } from "../vstream/stream-error.ts";
-import { type LatentState, stateOf } from "./latent-state.ts";
-import { handshakeFrame, isAsAgreed, type LatentNetwork, openerOf, sealerOf } from "./session.ts";
+import { type LatentState, reassembleState } from "./latent-state.ts";
+import { handshakeFrame, meetsSealRequirement, type LatentNetwork, createOpener, createSealer } from "./session.ts";
 
 /** Our choice: ended streams remembered. IDs this far below the highest also count as ended. */
 const ENDED_MAX = 64;
 /** Our choice: recent states remembered, to detect duplicates across sessions. */
-const TAKEN_MAX = 64;
+const DELIVERED_MAX = 64;
 
-export type DownlinkState = {
+export type SessionReceiverState = {
   readonly responder: ResponderState;
   readonly agreement: Agreement | null;
   readonly link: readonly (readonly [streamId: number, receiver: ReceiverState])[];
@@ -38,12 +38,12 @@ export type DownlinkState = {
   readonly sealer: SealerState;
 };
 
-export class Downlink {
+export class SessionReceiver {
   readonly #host: Host;
   readonly #sendFrame: Host["send"];
   readonly #network: LatentNetwork;
   readonly #peer: Address;
-  readonly #responder: Responder;
+  readonly #responder: HandshakeResponder;
   /** The session that {@link #link} belongs to. */
   #agreement: Agreement | undefined;
   #link: StreamLink;
@@ -51,7 +51,7 @@ export class Downlink {
   readonly #due: Map<number, number>;
   /** Stream IDs, oldest first. */
   #ended: number[];
-  readonly #taken: string[];
+  readonly #delivered: string[];
   #documents: number;
   #answers: number;
 
@@ -59,18 +59,18 @@ export class Downlink {
    * @param send transport for stream frames
    * @param state a {@link snapshot} to restore
    */
-  constructor(host: Host, network: LatentNetwork, peer: Address, send: Host["send"], state?: DownlinkState) {
+  constructor(host: Host, network: LatentNetwork, peer: Address, send: Host["send"], state?: SessionReceiverState) {
     this.#host = host;
     this.#sendFrame = send;
     this.#network = network;
     this.#peer = peer;
-    this.#responder = new Responder(this.#port(), network.capabilities, state?.responder);
+    this.#responder = new HandshakeResponder(this.#port(), network.capabilities, state?.responder);
     this.#agreement = state?.agreement ?? undefined;
     this.#link = this.#newLink(state?.link);
-    this.#sealer = this.#agreement && sealerOf(this.#agreement, "responder", network.key, state?.sealer);
+    this.#sealer = this.#agreement && createSealer(this.#agreement, "responder", network.key, state?.sealer);
     this.#due = new Map(state?.due);
     this.#ended = [...(state?.ended ?? [])];
-    this.#taken = [...(state?.taken ?? [])];
+    this.#delivered = [...(state?.taken ?? [])];
     this.#documents = state?.documents ?? 0;
     this.#answers = state?.answers ?? 0;
   }
@@ -80,7 +80,7 @@ export class Downlink {
     return this.#due.size === 0 ? undefined : Math.min(...this.#due.values());
   }
 
-  hearDocument(document: HandshakeDocument): void {
+  onHandshake(document: HandshakeDocument): void {
     this.#responder.receive(document);
     const { agreement } = this.#responder;
     if (agreement !== undefined) this.#adopt(agreement);
@@ -90,48 +90,48 @@ export class Downlink {
    * Handles a stream frame.
    * @returns the state that it completes, if any
    */
-  hear(wire: Uint8Array, header: FrameHeader): LatentState | undefined {
-    if (this.#responder.agreement === undefined && !this.#responder.dataCame()) {
+  onStreamFrame(wire: Uint8Array, header: FrameHeader): LatentState | undefined {
+    if (this.#responder.agreement === undefined && !this.#responder.onDataWithoutSession()) {
       this.#host.note("no-session");
       return undefined;
     }
     const agreement = this.#responder.agreement!;
     this.#adopt(agreement);
-    const passage = passageOf(header, agreement);
-    if (passage === "wrong-space" || !isAsAgreed(header, agreement)) {
+    const passage = admitFrame(header, agreement);
+    if (passage === "wrong-space" || !meetsSealRequirement(header, agreement)) {
       this.#host.note("malformed");
       return undefined;
     }
     const { streamId } = header;
     if (this.#hasEnded(streamId)) {
-      this.#hearLate(header);
+      this.#onLateFrame(header);
       return undefined;
     }
-    return this.#take(wire, streamId);
+    return this.#process(wire, streamId);
   }
 
   /** Sends NACKs for streams that have timed out. */
-  answerDue(): void {
+  sendDueNacks(): void {
     const nowUs = this.#host.clockUs();
     for (const [streamId, dueUs] of this.#due) {
       if (dueUs > nowUs) continue;
       this.#due.delete(streamId);
-      this.#answer(streamId);
+      this.#sendFeedback(streamId);
     }
   }
 
-  snapshot(): DownlinkState & PlainData {
+  snapshot(): SessionReceiverState & PlainData {
     return {
       responder: this.#responder.state,
       agreement: this.#agreement ?? null,
       link: this.#link.state,
       due: [...this.#due],
       ended: [...this.#ended],
-      taken: [...this.#taken],
+      taken: [...this.#delivered],
       documents: this.#documents,
       answers: this.#answers,
       sealer: this.#sealer?.state ?? [],
-    } satisfies DownlinkState as DownlinkState & PlainData;
+    } satisfies SessionReceiverState as SessionReceiverState & PlainData;
   }
 
   /** A new session discards the previous one's streams. */
@@ -139,16 +139,16 @@ export class Downlink {
     if (agreement.session === this.#agreement?.session && this.#agreement !== undefined) return;
     this.#agreement = agreement;
     this.#link = this.#newLink();
-    this.#sealer = sealerOf(agreement, "responder", this.#network.key);
+    this.#sealer = createSealer(agreement, "responder", this.#network.key);
     this.#due.clear();
     this.#ended = [];
     this.#answers = 0;
   }
 
-  #newLink(state?: DownlinkState["link"]): StreamLink {
+  #newLink(state?: SessionReceiverState["link"]): StreamLink {
     const { key, streams, heldBytesMax } = this.#network;
     const limits = { ...LINK_LIMITS, streamsMax: streams, bytesMax: heldBytesMax };
-    const opener = this.#agreement && openerOf(this.#agreement, "initiator", key);
+    const opener = this.#agreement && createOpener(this.#agreement, "initiator", key);
     return new StreamLink(limits, opener === undefined ? {} : { opener }, state);
   }
 
@@ -158,13 +158,13 @@ export class Downlink {
   }
 
   /** A frame of an ended stream means its ACK was lost. Late parity frames are normal. */
-  #hearLate({ streamId, frameSeq }: FrameHeader): void {
-    if (counterOf(frameSeq) !== "stream") return;
+  #onLateFrame({ streamId, frameSeq }: FrameHeader): void {
+    if (sequenceSpace(frameSeq) !== "stream") return;
     this.#host.note("duplicate");
     if (this.#network.retransmits) this.#send(streamId, ackDocument());
   }
 
-  #take(wire: Uint8Array, streamId: number): LatentState | undefined {
+  #process(wire: Uint8Array, streamId: number): LatentState | undefined {
     const before = this.#link.receiver(streamId)?.report().recovered ?? 0;
     try {
       this.#receive(wire, streamId);
@@ -200,18 +200,18 @@ export class Downlink {
     const isIntact = receiver.report().state === "complete";
     this.#end(streamId);
     if (this.#network.retransmits) this.#send(streamId, ackDocument());
-    const latent = isIntact ? stateOf(receiver.head?.extensions, receiver.frames()) : undefined;
+    const latent = isIntact ? reassembleState(receiver.head?.extensions, receiver.frames()) : undefined;
     if (latent === undefined) this.#host.note("malformed");
-    else if (this.#isTaken(latent)) this.#host.note("duplicate");
+    else if (this.#checkDuplicate(latent)) this.#host.note("duplicate");
     else return latent;
     return undefined;
   }
 
-  #isTaken({ timestampMs, origin }: LatentState): boolean {
+  #checkDuplicate({ timestampMs, origin }: LatentState): boolean {
     const identity = `${timestampMs}/${origin}`;
-    if (this.#taken.includes(identity)) return true;
-    if (this.#taken.length === TAKEN_MAX) this.#taken.shift();
-    this.#taken.push(identity);
+    if (this.#delivered.includes(identity)) return true;
+    if (this.#delivered.length === DELIVERED_MAX) this.#delivered.shift();
+    this.#delivered.push(identity);
     return false;
   }
 
@@ -222,7 +222,7 @@ export class Downlink {
     this.#ended.push(streamId);
   }
 
-  #answer(streamId: number): void {
+  #sendFeedback(streamId: number): void {
     const receiver = this.#link.receiver(streamId);
     const answer = this.#network.retransmits ? receiver?.answer() : undefined;
     if (receiver === undefined || answer === undefined) return;
@@ -247,7 +247,7 @@ export class Downlink {
     return {
       clockUs: () => this.#host.clockUs(),
       random: () => this.#host.random(),
-      spacesDiffer: (theirs: string, own: string) => noteOtherSpace(this.#host, this.#peer, theirs, own),
+      spacesDiffer: (theirs: string, own: string) => reportSpaceMismatch(this.#host, this.#peer, theirs, own),
       send: (document: JsonObject) => {
         this.#host.send(this.#peer, handshakeFrame(document, this.#documents++, this.#network), 0);
       },

@@ -1,7 +1,7 @@
 /** A latent-stream node: sends its own hidden states, and relays those of the previous hop, towards the gateway. */
 import type { Address, Host, PlainData, SampleBlock, SendOutcome } from "../../../host.ts";
-import { FrameNode } from "../../mesh/frame-node.ts";
-import { TimeStamps } from "../../mesh/time-stamps.ts";
+import { BaseNode } from "../../mesh/frame-node.ts";
+import { TimestampGenerator } from "../../mesh/time-stamps.ts";
 import { type HandshakeDocument, readHandshake } from "../handshake/documents.ts";
 import { HandshakeError } from "../handshake/handshake-error.ts";
 import { decodeFrame } from "../vframe/decode.ts";
@@ -10,18 +10,18 @@ import { FrameError } from "../vframe/frame-error.ts";
 import { readHeader } from "../vframe/header.ts";
 import { readJson } from "../vframe/json-slice.ts";
 import { TYPE } from "../vframe/layout.ts";
-import { counterOf } from "../vstream/numbering.ts";
+import { sequenceSpace } from "../vstream/numbering.ts";
 import { isPacket } from "../vstream/packets/packet.ts";
-import { Packets, type PacketsState } from "../vstream/packets/packets.ts";
-import { controlOf } from "../vstream/receiver.ts";
+import { ReliableTransport, type ReliableTransportState } from "../vstream/packets/packets.ts";
+import { parseControl } from "../vstream/receiver.ts";
 import { StreamError } from "../vstream/stream-error.ts";
-import { Downlink, type DownlinkState } from "./downlink.ts";
+import { SessionReceiver, type SessionReceiverState } from "./downlink.ts";
 import type { LatentState } from "./latent-state.ts";
-import { errorOf } from "./precision.ts";
-import { HANDSHAKE_STREAM, isAsAgreed, type LatentNetwork, openerOf } from "./session.ts";
-import { STREAM_TOKEN, Uplink, type UplinkState } from "./uplink.ts";
+import { relativeError } from "./precision.ts";
+import { HANDSHAKE_STREAM, meetsSealRequirement, type LatentNetwork, createOpener } from "./session.ts";
+import { STREAM_TOKEN, SessionSender, type SessionSenderState } from "./uplink.ts";
 
-const ANSWER_TIMER = 3;
+const NACK_TIMER = 3;
 const PACKET_TIMER = 5;
 /** Our choice: senders remembered, evicted LRU. */
 const PEERS_MAX = 256;
@@ -30,21 +30,21 @@ const HOPS_MAX = 64;
 
 export type LatentNodeState = {
   readonly lastStampMs: number;
-  readonly uplink: UplinkState & PlainData;
-  readonly downlinks: readonly (readonly [peer: Address, downlink: DownlinkState & PlainData])[];
+  readonly uplink: SessionSenderState & PlainData;
+  readonly downlinks: readonly (readonly [peer: Address, downlink: SessionReceiverState & PlainData])[];
   /** Omitted over UDP. */
-  readonly packets?: PacketsState;
+  readonly packets?: ReliableTransportState;
 };
 
-export class LatentNode extends FrameNode {
+export class LatentNode extends BaseNode {
   readonly #host: Host;
   readonly #network: LatentNetwork;
-  readonly #uplink: Uplink;
+  readonly #uplink: SessionSender;
   /** Least recently heard first. */
-  readonly #downlinks = new Map<Address, Downlink>();
-  readonly #stamps: TimeStamps;
+  readonly #downlinks = new Map<Address, SessionReceiver>();
+  readonly #stamps: TimestampGenerator;
   /** `undefined` over UDP. */
-  readonly #packets: Packets | undefined;
+  readonly #packets: ReliableTransport | undefined;
 
   /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: LatentNetwork, state?: LatentNodeState) {
@@ -52,11 +52,11 @@ export class LatentNode extends FrameNode {
     this.#host = host;
     this.#network = network;
     const { transport } = network;
-    if (transport !== "udp") this.#packets = new Packets(host, PACKET_TIMER, transport === "tcp", state?.packets);
-    this.#uplink = new Uplink(host, network, this.#send, state?.uplink);
+    if (transport !== "udp") this.#packets = new ReliableTransport(host, PACKET_TIMER, transport === "tcp", state?.packets);
+    this.#uplink = new SessionSender(host, network, this.#send, state?.uplink);
     for (const [peer, downlink] of state?.downlinks ?? [])
-      this.#downlinks.set(peer, new Downlink(host, network, peer, this.#send, downlink));
-    this.#stamps = new TimeStamps(host, state?.lastStampMs);
+      this.#downlinks.set(peer, new SessionReceiver(host, network, peer, this.#send, downlink));
+    this.#stamps = new TimestampGenerator(host, state?.lastStampMs);
   }
 
   override start(): void {
@@ -76,28 +76,28 @@ export class LatentNode extends FrameNode {
     const timestampMs = this.#stamps.next(takenAtUs);
     this.#host.published(ordinal, timestampMs);
     const origin = this.#host.name;
-    const halves = this.#stateOf(origin, ordinal, timestampMs);
-    this.#sendOn({ origin, timestampMs, hops: 0, halves });
+    const halves = this.#generateState(origin, ordinal, timestampMs);
+    this.#forward({ origin, timestampMs, hops: 0, halves });
   }
 
   override onFrame(bytes: Uint8Array, from: Address): void {
     let frames: readonly Uint8Array[] = [bytes];
     if (this.#packets !== undefined && isPacket(bytes))
-      this.#heed(() => {
+      this.#catchMalformed(() => {
         frames = this.#packets!.hear(bytes, from);
       });
-    for (const wire of frames) this.#heed(() => this.#hear(wire, from));
+    for (const wire of frames) this.#catchMalformed(() => this.#dispatch(wire, from));
     this.#setTimer();
   }
 
   override onSendOutcome(token: number, outcome: SendOutcome): void {
-    if (token === STREAM_TOKEN) this.#uplink.frameEnded(outcome);
+    if (token === STREAM_TOKEN) this.#uplink.onFrameSent(outcome);
   }
 
   override onTimer(timer: number): void {
     if (timer === PACKET_TIMER) this.#packets?.onTimer();
-    else if (timer !== ANSWER_TIMER) this.#uplink.onTimer(timer);
-    else for (const downlink of this.#downlinks.values()) this.#heed(() => downlink.answerDue());
+    else if (timer !== NACK_TIMER) this.#uplink.onTimer(timer);
+    else for (const downlink of this.#downlinks.values()) this.#catchMalformed(() => downlink.sendDueNacks());
     this.#setTimer();
   }
 
@@ -113,74 +113,74 @@ export class LatentNode extends FrameNode {
   /** For stream frames. Handshakes always use datagrams, since they retransmit themselves. */
   readonly #send: Host["send"] = (to, frame, token) => (this.#packets ?? this.#host).send(to, frame, token);
 
-  #hear(wire: Uint8Array, from: Address): void {
+  #dispatch(wire: Uint8Array, from: Address): void {
     const header = readHeader(wire);
-    if (header.streamId === HANDSHAKE_STREAM) this.#hearHandshake(wire, from);
-    else if (counterOf(header.frameSeq) === "feedback") this.#hearAnswer(wire, from, header);
-    else this.#hearStream(wire, from, header);
+    if (header.streamId === HANDSHAKE_STREAM) this.#onHandshakeFrame(wire, from);
+    else if (sequenceSpace(header.frameSeq) === "feedback") this.#onFeedbackFrame(wire, from, header);
+    else this.#onStreamFrame(wire, from, header);
   }
 
   /** Runs an action on peer input, counting protocol errors as malformed frames. */
-  #heed(act: () => void): void {
+  #catchMalformed(action: () => void): void {
     try {
-      act();
+      action();
     } catch (error) {
-      const isOurs = error instanceof FrameError || error instanceof StreamError || error instanceof HandshakeError;
-      if (!isOurs) throw error;
+      const isProtocolError = error instanceof FrameError || error instanceof StreamError || error instanceof HandshakeError;
+      if (!isProtocolError) throw error;
       this.#host.note("malformed");
     }
   }
 
-  #sendOn(latent: LatentState): void {
+  #forward(latent: LatentState): void {
     if (this.#host.nextHopToGateway() === undefined) this.#host.note("not-routed");
     else this.#uplink.offer(latent);
   }
 
-  #hearHandshake(wire: Uint8Array, from: Address): void {
+  #onHandshakeFrame(wire: Uint8Array, from: Address): void {
     const frame = decodeFrame(wire);
-    if (frame.type !== TYPE.sync || frame.slices.length === 0) throw foreign("no document");
+    if (frame.type !== TYPE.sync || frame.slices.length === 0) throw unexpectedFrame("no document");
     const document = readHandshake(readJson(frame.slices[0]));
-    if (document === undefined) throw foreign("another document");
-    if (isForUplink(document) && from === this.#host.nextHopToGateway()) this.#uplink.hearDocument(document);
-    else this.#downlinkOf(from).hearDocument(document);
+    if (document === undefined) throw unexpectedFrame("another document");
+    if (isForUplink(document) && from === this.#host.nextHopToGateway()) this.#uplink.onHandshake(document);
+    else this.#receiverFor(from).onHandshake(document);
   }
 
-  #hearAnswer(wire: Uint8Array, from: Address, header: FrameHeader): void {
+  #onFeedbackFrame(wire: Uint8Array, from: Address, header: FrameHeader): void {
     const { agreement } = this.#uplink;
-    if (agreement === undefined || from !== this.#host.nextHopToGateway() || !isAsAgreed(header, agreement))
-      throw foreign("an answer that nobody awaits");
-    const opener = openerOf(agreement, "responder", this.#network.key);
-    const control = controlOf(decodeFrame(wire, opener === undefined ? {} : { opener }));
-    if (control === undefined) throw foreign("no answer");
-    this.#uplink.hearAnswer(header.streamId, control);
+    if (agreement === undefined || from !== this.#host.nextHopToGateway() || !meetsSealRequirement(header, agreement))
+      throw unexpectedFrame("an answer that nobody awaits");
+    const opener = createOpener(agreement, "responder", this.#network.key);
+    const control = parseControl(decodeFrame(wire, opener === undefined ? {} : { opener }));
+    if (control === undefined) throw unexpectedFrame("no answer");
+    this.#uplink.onFeedback(header.streamId, control);
   }
 
-  #hearStream(wire: Uint8Array, from: Address, header: FrameHeader): void {
-    const latent = this.#downlinkOf(from).hear(wire, header);
+  #onStreamFrame(wire: Uint8Array, from: Address, header: FrameHeader): void {
+    const latent = this.#receiverFor(from).onStreamFrame(wire, header);
     if (latent === undefined) return;
     const hops = latent.hops + 1;
     if (this.#host.isGateway) this.#deliver(latent, hops);
     else if (hops >= HOPS_MAX) this.#host.note("ttl-expired");
     else {
       this.#host.note("forwarded");
-      this.#sendOn({ ...latent, hops });
+      this.#forward({ ...latent, hops });
     }
   }
 
   #deliver({ origin, timestampMs, halves }: LatentState, hops: number): void {
     this.#host.deliver(origin, timestampMs, Number.NaN, hops);
     if (this.#network.precision !== "f16")
-      this.#host.note("rounded", errorOf(halves, this.#stateOf(origin, timestampMs, timestampMs)));
+      this.#host.note("rounded", relativeError(halves, this.#generateState(origin, timestampMs, timestampMs)));
   }
 
   /** With quantisation, the state is seeded by its timestamp, so that the gateway can regenerate it and measure the error. */
-  #stateOf(origin: string, ordinal: number, timestampMs: number): Uint8Array {
+  #generateState(origin: string, ordinal: number, timestampMs: number): Uint8Array {
     const { states, elements, precision } = this.#network;
-    return states.stateOf(origin, precision === "f16" ? ordinal : timestampMs, elements);
+    return states.generate(origin, precision === "f16" ? ordinal : timestampMs, elements);
   }
 
-  #downlinkOf(peer: Address): Downlink {
-    const downlink = this.#downlinks.get(peer) ?? new Downlink(this.#host, this.#network, peer, this.#send);
+  #receiverFor(peer: Address): SessionReceiver {
+    const downlink = this.#downlinks.get(peer) ?? new SessionReceiver(this.#host, this.#network, peer, this.#send);
     this.#downlinks.delete(peer);
     if (this.#downlinks.size === PEERS_MAX) this.#downlinks.delete(this.#downlinks.keys().next().value!);
     this.#downlinks.set(peer, downlink);
@@ -190,8 +190,8 @@ export class LatentNode extends FrameNode {
   /** Arms the timer for the earliest NACK. */
   #setTimer(): void {
     const due = [...this.#downlinks.values()].flatMap(({ dueUs }) => (dueUs === undefined ? [] : [dueUs]));
-    if (due.length > 0) this.#host.setTimer(ANSWER_TIMER, Math.max(0, Math.min(...due) - this.#host.clockUs()));
-    else this.#host.cancelTimer(ANSWER_TIMER);
+    if (due.length > 0) this.#host.setTimer(NACK_TIMER, Math.max(0, Math.min(...due) - this.#host.clockUs()));
+    else this.#host.cancelTimer(NACK_TIMER);
   }
 }
 
@@ -200,6 +200,6 @@ function isForUplink({ kind }: HandshakeDocument): boolean {
   return kind === "capability" || kind === "error";
 }
 
-function foreign(found: string): FrameError {
+function unexpectedFrame(found: string): FrameError {
   return new FrameError("bad-message", { found, expected: "a frame of this protocol" });
 }

@@ -1,14 +1,14 @@
 /** Hidden states and KV caches: generation, splitting into stream frames, and reassembly. */
-import { joinedBytes } from "../../../base/bytes.ts";
-import { bits32, deriveKey, type Key, normals } from "../../../base/chance.ts";
+import { concatBytes } from "../../../base/bytes.ts";
+import { bits32, deriveKey, type RngKey, normals } from "../../../base/chance.ts";
 import type { DecodedFrame } from "../vframe/frame.ts";
-import { toHalves } from "../vframe/half-array.ts";
+import { encodeFloat16 } from "../vframe/half-array.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import { CRC_BYTES, DIMENSION_BYTES, headerBytes, SLICE_HEAD_BYTES } from "../vframe/layout.ts";
 import { cache, type Message, readMessage, type Tensor, think } from "../vframe/message.ts";
 import { TAG_BYTES } from "../vframe/seal.ts";
 import type { ParityPlan } from "../vstream/parity.ts";
-import { GROUP_BYTES, GROUP_ELEMENTS, HALF_BYTES, halvesOf, type Precision, tensorOf } from "./precision.ts";
+import { GROUP_BYTES, GROUP_ELEMENTS, FLOAT16_BYTES, dequantise, type Precision, quantise } from "./precision.ts";
 
 export type LatentState = {
   /** The originating node. */
@@ -69,7 +69,7 @@ function frameOverhead(slices: number): number {
  * @param elements per frame
  * @param step I8 scale, see {@link stepOf}
  */
-export function messagesOf(
+export function splitState(
   { halves }: LatentState,
   kind: ChunkPlan["kind"],
   elements: number,
@@ -77,9 +77,9 @@ export function messagesOf(
   step = 1,
 ): readonly Message[] {
   const messages: Message[] = [];
-  const tensor = (part: Uint8Array) => tensorOf(part, precision, step);
-  for (let at = 0; at < halves.length; at += elements * HALF_BYTES) {
-    const chunk = halves.subarray(at, at + elements * HALF_BYTES);
+  const tensor = (part: Uint8Array) => quantise(part, precision, step);
+  for (let at = 0; at < halves.length; at += elements * FLOAT16_BYTES) {
+    const chunk = halves.subarray(at, at + elements * FLOAT16_BYTES);
     const half = chunk.length / 2;
     messages.push(
       kind === "think" ? think(tensor(chunk)) : cache(tensor(chunk.subarray(0, half)), tensor(chunk.subarray(half))),
@@ -92,24 +92,24 @@ export function messagesOf(
  * A state's metadata for HEAD.
  * @param step the scale, for I8 only
  */
-export function extensionsOf({ origin, timestampMs, hops }: LatentState, step?: number): JsonObject {
+export function headExtensions({ origin, timestampMs, hops }: LatentState, step?: number): JsonObject {
   return { "x-origin": origin, "x-time": timestampMs, "x-hops": hops, ...(step !== undefined && { "x-step": step }) };
 }
 
 /** Reassembles the state of a complete stream; `undefined` if HEAD lacks its metadata. */
-export function stateOf(extensions: JsonObject | undefined, frames: readonly DecodedFrame[]): LatentState | undefined {
+export function reassembleState(extensions: JsonObject | undefined, frames: readonly DecodedFrame[]): LatentState | undefined {
   const { "x-origin": origin, "x-time": timestampMs, "x-hops": hops, "x-step": step = 1 } = extensions ?? {};
   if (typeof origin !== "string" || !isCount(timestampMs) || !isCount(hops) || typeof step !== "number")
     return undefined;
-  const pieces = frames.flatMap((frame) => tensorsOf(frame).map((tensor) => halvesOf(tensor, step)));
-  return { origin, timestampMs, hops, halves: joinedBytes(pieces) };
+  const pieces = frames.flatMap((frame) => readTensors(frame).map((tensor) => dequantise(tensor, step)));
+  return { origin, timestampMs, hops, halves: concatBytes(pieces) };
 }
 
 /**
  * Empty for other frame types.
  * @throws FrameError if slices are missing
  */
-function tensorsOf(frame: DecodedFrame): readonly Tensor[] {
+function readTensors(frame: DecodedFrame): readonly Tensor[] {
   const message = readMessage(frame);
   if (message.kind === "think") return [message.hidden];
   return message.kind === "cache" ? [message.keys, message.values] : [];
@@ -127,22 +127,22 @@ const POOL_ELEMENTS = 8192;
  * frame repeats an element.
  */
 export class StateSource {
-  readonly #key: Key;
+  readonly #key: RngKey;
   readonly #pool: Uint8Array;
 
   /** @param key the network's, so that states are reproducible */
-  constructor(key: Key) {
+  constructor(key: RngKey) {
     this.#key = deriveKey(key, "states");
-    this.#pool = toHalves(normals(this.#key, 0, POOL_ELEMENTS));
+    this.#pool = encodeFloat16(normals(this.#key, 0, POOL_ELEMENTS));
   }
 
   /**
    * A node's state for a sample, in float16.
    * @param ordinal identifies the sample
    */
-  stateOf(origin: string, ordinal: number, elements: number): Uint8Array {
-    const halves = new Uint8Array(elements * HALF_BYTES);
-    let from = (bits32(deriveKey(this.#key, origin), ordinal) % POOL_ELEMENTS) * HALF_BYTES;
+  generate(origin: string, ordinal: number, elements: number): Uint8Array {
+    const halves = new Uint8Array(elements * FLOAT16_BYTES);
+    let from = (bits32(deriveKey(this.#key, origin), ordinal) % POOL_ELEMENTS) * FLOAT16_BYTES;
     for (let at = 0; at < halves.length; from = 0) {
       const piece = this.#pool.subarray(from, from + halves.length - at);
       halves.set(piece, at);

@@ -1,16 +1,16 @@
 /** The `latent-stream` protocol definition: each sample becomes a hidden state, sent as a stream of V-Frames in a session. */
-import { keyOf } from "../../../base/chance.ts";
+import { streamKey } from "../../../base/chance.ts";
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
-import { CROWDED_OUT_FACT, type Facts, FORWARDING_FACTS } from "../../mesh/facts.ts";
+import { CROWDED_OUT_COUNTER, type Facts, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { routeFor } from "../../mesh/route.ts";
+import { resolveRoute } from "../../mesh/route.ts";
 import { LINK_LIMITS } from "../vstream/link.ts";
-import { PACKET_BYTES } from "../vstream/packets/packet.ts";
+import { PACKET_OVERHEAD_BYTES } from "../vstream/packets/packet.ts";
 import { LatentNode, type LatentNodeState } from "./latent-node.ts";
 import { type ChunkPlan, chunkElements, frameCounts, StateSource } from "./latent-state.ts";
 import { GROUP_BYTES, GROUP_ELEMENTS, PRECISIONS, type Precision } from "./precision.ts";
-import { capabilitiesOf, type LatentNetwork, looksLikeHandshake } from "./session.ts";
+import { latentCapabilities, type LatentNetwork, looksLikeHandshake } from "./session.ts";
 
 const parameters = describe({
   state: {
@@ -130,18 +130,18 @@ const parameters = describe({
 
 type Settings = Values<typeof parameters>;
 
-function planOf({ state, frame, transport, parity, seal }: Settings): ChunkPlan {
-  const frameBytes = transport === "udp" ? frame : frame - PACKET_BYTES;
+function chunkPlan({ state, frame, transport, parity, seal }: Settings): ChunkPlan {
+  const frameBytes = transport === "udp" ? frame : frame - PACKET_OVERHEAD_BYTES;
   return { frameBytes, kind: state, parity: parity === "none" ? undefined : parity, seal };
 }
 
-function finestOf({ precision }: Settings): Precision {
+function finestPrecision({ precision }: Settings): Precision {
   return precision === "adaptive" ? "f16" : precision;
 }
 
-function networkOf(settings: Settings, context: ProtocolContext): LatentNetwork {
-  routeFor("tree", context);
-  const plan = planOf(settings);
+function buildNetworkConfig(settings: Settings, context: ProtocolContext): LatentNetwork {
+  resolveRoute("tree", context);
+  const plan = chunkPlan(settings);
   const { parity } = plan;
   if (parity !== undefined && parity.data + parity.parity > 256)
     throw new ProtocolSettingError(
@@ -150,14 +150,14 @@ function networkOf(settings: Settings, context: ProtocolContext): LatentNetwork 
       "make blocks smaller",
     );
   const { dimensions, tokens, compress, seal, streams } = settings;
-  const heldBytesMax = streams * frameCounts(plan, dimensions * tokens, finestOf(settings)).bytesMax;
+  const heldBytesMax = streams * frameCounts(plan, dimensions * tokens, finestPrecision(settings)).bytesMax;
   if (heldBytesMax > LINK_LIMITS.bytesMax)
     throw new ProtocolSettingError(
       `${streams} states at a time are ${heldBytesMax} bytes of frames; a receiver holds ${LINK_LIMITS.bytesMax}`,
       ["tokens"],
       "make states smaller, or send fewer streams at a time",
     );
-  const key = context.networkKey ?? keyOf("latent-stream", "encoder");
+  const key = context.networkKey ?? streamKey("latent-stream", "encoder");
   return {
     key,
     states: new StateSource(key),
@@ -178,12 +178,12 @@ function networkOf(settings: Settings, context: ProtocolContext): LatentNetwork 
     streams,
     heldBytesMax,
     compresses: compress,
-    capabilities: capabilitiesOf(dimensions, compress, seal, ["q4", "adaptive"].includes(settings.precision)),
+    capabilities: latentCapabilities(dimensions, compress, seal, ["q4", "adaptive"].includes(settings.precision)),
   };
 }
 
 function build(settings: Settings, context: ProtocolContext): Protocol {
-  const network = networkOf(settings, context);
+  const network = buildNetworkConfig(settings, context);
   return {
     sampleWork: { operations: 0, bytes: 0 },
     isSetUp: looksLikeHandshake,
@@ -194,21 +194,21 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
 
 function notes(settings: Settings): string[] {
   const elements = settings.dimensions * settings.tokens;
-  const finest = finestOf(settings);
-  const { data, parity } = frameCounts(planOf(settings), elements, finest);
+  const finest = finestPrecision(settings);
+  const { data, parity } = frameCounts(chunkPlan(settings), elements, finest);
   const bytes = Math.ceil((elements * GROUP_BYTES[finest]) / GROUP_ELEMENTS);
   return [
     `A state of ${bytes} bytes travels in ${data} frames, a HEAD and a TAIL${parity === 0 ? "" : `, and ${parity} of parity`}.`,
     ...(settings.transport === "udp"
       ? []
       : [
-          `Each packet has ${PACKET_BYTES} bytes of numbers and checksum; TCP has 12 beyond UDP. QUIC's own handshake and seal are not counted, and nothing is slowed down for a full network.`,
+          `Each packet has ${PACKET_OVERHEAD_BYTES} bytes of numbers and checksum; TCP has 12 beyond UDP. QUIC's own handshake and seal are not counted, and nothing is slowed down for a full network.`,
         ]),
     "A completed stream counts as a delivery; what its layers make of it is not modelled, nor what they cost.",
   ];
 }
 
-const STREAM_FACTS = {
+const STREAM_COUNTERS = {
   agreed: "a handshake came to an agreement",
   "asked-again": "a frame of a stream was found missing and asked for",
   coarser: "a node went over to fewer bits an element, because states took longer than it takes until the next one",
@@ -228,5 +228,5 @@ export const latentStream = defineProtocol({
   build,
   notes,
   signsOfLife: () => [{ everyUs: "sample", carriedBy: "messages" }],
-  facts: { ...FORWARDING_FACTS, ...CROWDED_OUT_FACT, ...STREAM_FACTS },
+  facts: { ...FORWARDING_COUNTERS, ...CROWDED_OUT_COUNTER, ...STREAM_COUNTERS },
 });

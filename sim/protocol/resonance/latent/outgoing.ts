@@ -2,14 +2,14 @@
 import type { Host } from "../../../host.ts";
 import { MODALITY } from "../vframe/layout.ts";
 import type { Sealer } from "../vframe/seal.ts";
-import type { Control } from "../vstream/control.ts";
+import type { StreamControl } from "../vstream/control.ts";
 import { Interleaver } from "../vstream/link.ts";
 import { type SenderState, type StreamOptions, StreamSender } from "../vstream/sender.ts";
-import { extensionsOf, type LatentState, messagesOf } from "./latent-state.ts";
-import { type Precision, stepOf } from "./precision.ts";
+import { headExtensions, type LatentState, splitState } from "./latent-state.ts";
+import { type Precision, i8Scale } from "./precision.ts";
 import type { LatentNetwork } from "./session.ts";
 
-export type OutgoingState = {
+export type OutgoingStreamsState = {
   readonly streams: readonly {
     readonly streamId: number;
     readonly latent: LatentState;
@@ -36,11 +36,11 @@ interface OutgoingStream {
   dueUs: number | undefined;
 }
 
-export class Outgoing {
+export class OutgoingStreams {
   readonly #host: Host;
   readonly #network: LatentNetwork;
   readonly #sealer: Sealer | undefined;
-  readonly #ended: (tookUs: number) => void;
+  readonly #onEnded: (tookUs: number) => void;
   readonly #streams: OutgoingStream[];
   #turn: number;
 
@@ -53,18 +53,18 @@ export class Outgoing {
     host: Host,
     network: LatentNetwork,
     sealer: Sealer | undefined,
-    ended: (tookUs: number) => void,
-    state?: OutgoingState,
+    onEnded: (tookUs: number) => void,
+    state?: OutgoingStreamsState,
   ) {
     this.#host = host;
     this.#network = network;
     this.#sealer = sealer;
-    this.#ended = ended;
+    this.#onEnded = onEnded;
     this.#turn = state?.turn ?? 0;
     this.#streams = (state?.streams ?? []).map(({ streamId, openedUs, latent, sender, attempts, missing, dueUs }) => ({
       openedUs,
       latent,
-      sender: new StreamSender(sender, this.#optionsOf(streamId, latent)),
+      sender: new StreamSender(sender, this.#streamOptions(streamId, latent)),
       attempts,
       missing,
       dueUs: dueUs ?? undefined,
@@ -82,7 +82,7 @@ export class Outgoing {
     return due.length === 0 ? undefined : Math.min(...due);
   }
 
-  snapshot(): OutgoingState {
+  snapshot(): OutgoingStreamsState {
     const streams = this.#streams.map(({ openedUs, latent, sender, attempts, missing, dueUs }) => ({
       ...{ streamId: sender.streamId, openedUs, latent, attempts, missing },
       ...{ sender: sender.state, dueUs: dueUs ?? null },
@@ -92,33 +92,33 @@ export class Outgoing {
 
   open(streamId: number, latent: LatentState, precision: Precision): void {
     const { kind, chunkElements } = this.#network;
-    const step = precision === "i8" ? stepOf(latent.halves) : undefined;
-    const messages = messagesOf(latent, kind, chunkElements[precision], precision, step);
-    const sender = new StreamSender(messages, this.#optionsOf(streamId, latent, step));
+    const step = precision === "i8" ? i8Scale(latent.halves) : undefined;
+    const messages = splitState(latent, kind, chunkElements[precision], precision, step);
+    const sender = new StreamSender(messages, this.#streamOptions(streamId, latent, step));
     const openedUs = this.#host.clockUs();
     this.#streams.push({ openedUs, latent, sender, attempts: 0, missing: "", dueUs: undefined });
   }
 
   /** The next frame to send, if there is one. */
   next(): Uint8Array | undefined {
-    const again = this.#againCount();
+    const again = this.#retransmitBacklog();
     const interleaver = new Interleaver(
       this.#streams.map(({ sender }) => sender),
       this.#turn,
     );
     const wire = interleaver.next();
     this.#turn = interleaver.turn;
-    if (this.#againCount() < again) this.#host.note("sent-again");
-    this.#lookForEnds();
+    if (this.#retransmitBacklog() < again) this.#host.note("sent-again");
+    this.#checkDrained();
     return wire;
   }
 
   /** Handles an ACK or NACK. */
-  answer(streamId: number, control: Control): void {
+  onFeedback(streamId: number, control: StreamControl): void {
     const stream = this.#streams.find(({ sender }) => sender.streamId === streamId);
     if (stream === undefined) return;
     stream.sender.answer(control);
-    if (stream.sender.isAcknowledged) this.#forget(stream);
+    if (stream.sender.isAcknowledged) this.#remove(stream);
     else if (control.kind === "nack") {
       // Count identical NACKs: a frame too large for the path would be requested forever.
       const missing = JSON.stringify(control.missing);
@@ -143,39 +143,39 @@ export class Outgoing {
 
   #giveUp(stream: OutgoingStream): void {
     this.#host.note("incomplete");
-    this.#forget(stream);
+    this.#remove(stream);
   }
 
-  #againCount(): number {
-    return this.#streams.reduce((sum, { sender }) => sum + sender.againCount, 0);
+  #retransmitBacklog(): number {
+    return this.#streams.reduce((sum, { sender }) => sum + sender.retransmitCount, 0);
   }
 
   /** Starts the timeout of fully sent streams, or ends them if retransmission is off. */
-  #lookForEnds(): void {
+  #checkDrained(): void {
     const { retransmits, retryAfterUs } = this.#network;
     for (const stream of [...this.#streams]) {
       if (stream.sender.hasMore || stream.dueUs !== undefined) continue;
-      if (!retransmits) this.#forget(stream);
-      else stream.dueUs = this.#host.clockUs() + retryAfterUs * doubled(stream.attempts);
+      if (!retransmits) this.#remove(stream);
+      else stream.dueUs = this.#host.clockUs() + retryAfterUs * powerOfTwo(stream.attempts);
     }
   }
 
-  #forget(stream: OutgoingStream): void {
-    const place = this.#streams.indexOf(stream);
-    this.#streams.splice(place, 1);
-    this.#ended(this.#host.clockUs() - stream.openedUs);
-    if (place < this.#turn) this.#turn--;
+  #remove(stream: OutgoingStream): void {
+    const index = this.#streams.indexOf(stream);
+    this.#streams.splice(index, 1);
+    this.#onEnded(this.#host.clockUs() - stream.openedUs);
+    if (index < this.#turn) this.#turn--;
     if (this.#turn >= this.#streams.length) this.#turn = 0;
   }
 
-  #optionsOf(streamId: number, latent: LatentState, step?: number): StreamOptions {
+  #streamOptions(streamId: number, latent: LatentState, step?: number): StreamOptions {
     const { parity, compresses, capabilities } = this.#network;
     return {
       streamId,
       spaceHash32: capabilities.spaceHash32,
       modality: MODALITY.mixed,
       direction: "initiator",
-      extensions: extensionsOf(latent, step),
+      extensions: headExtensions(latent, step),
       ...(parity !== undefined && { parity }),
       ...(compresses && { zstd: "when-smaller" }),
       ...(this.#sealer !== undefined && { sealer: this.#sealer }),
@@ -183,7 +183,7 @@ export class Outgoing {
   }
 }
 
-function doubled(times: number): number {
+function powerOfTwo(times: number): number {
   let factor = 1;
   for (let n = 0; n < times; n++) factor *= 2;
   return factor;

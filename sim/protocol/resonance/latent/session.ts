@@ -1,11 +1,11 @@
 /** Configuration, encryption and handshake frames shared by both ends of a latent-stream session. */
-import { bits32, deriveKey, type Key } from "../../../base/chance.ts";
-import { type Agreement, saltOf } from "../handshake/agreement.ts";
+import { bits32, deriveKey, type RngKey } from "../../../base/chance.ts";
+import { type Agreement, sessionSalt } from "../handshake/agreement.ts";
 import type { Capabilities } from "../handshake/capabilities.ts";
 import { encodeFrame } from "../vframe/encode.ts";
 import type { FrameHeader } from "../vframe/frame.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
-import { AT, FLAG, MODALITY, TYPE, VERSION } from "../vframe/layout.ts";
+import { HEADER_OFFSET, FLAG, MODALITY, TYPE, VERSION } from "../vframe/layout.ts";
 import { sync } from "../vframe/message.ts";
 import { type Direction, KEY_BYTES, Opener, Sealer, type SealerState } from "../vframe/seal.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
@@ -18,7 +18,7 @@ export type Transport = "udp" | "tcp" | "quic";
 
 /** Configuration shared by all nodes. Times are µs. */
 export interface LatentNetwork {
-  readonly key: Key;
+  readonly key: RngKey;
   readonly kind: "think" | "cache";
   readonly states: StateSource;
   /** Elements per state. */
@@ -53,7 +53,7 @@ export const SESSION_STREAMS_MAX = 1000;
  * @param dimensions of a hidden state
  * @param hasQ4 whether Q4 may be used
  */
-export function capabilitiesOf(dimensions: number, compresses: boolean, seals: boolean, hasQ4 = false): Capabilities {
+export function latentCapabilities(dimensions: number, compresses: boolean, seals: boolean, hasQ4 = false): Capabilities {
   const space = { spaceId: "latent-stream", arch: `${dimensions}`, dataSig: "" };
   return {
     protocols: [1],
@@ -85,17 +85,17 @@ export function handshakeFrame(document: JsonObject, ordinal: number, { capabili
 
 /** Whether a frame, or its first fragment, belongs to a handshake. */
 export function looksLikeHandshake(bytes: Uint8Array): boolean {
-  const isSync = bytes[AT.version] === VERSION && bytes[AT.type] === TYPE.sync && bytes.length >= AT.frameSeq;
-  return isSync && new DataView(bytes.buffer, bytes.byteOffset).getUint32(AT.streamId, true) === HANDSHAKE_STREAM;
+  const isSync = bytes[HEADER_OFFSET.version] === VERSION && bytes[HEADER_OFFSET.type] === TYPE.sync && bytes.length >= HEADER_OFFSET.frameSeq;
+  return isSync && new DataView(bytes.buffer, bytes.byteOffset).getUint32(HEADER_OFFSET.streamId, true) === HANDSHAKE_STREAM;
 }
 
 /** The encryptor for one direction; `undefined` in a plaintext session. */
-export function sealerOf(agreement: Agreement, direction: Direction, key: Key, state?: SealerState) {
+export function createSealer(agreement: Agreement, direction: Direction, key: RngKey, state?: SealerState) {
   return isSealed(agreement) ? new Sealer(sealedSession(agreement, direction, key), state) : undefined;
 }
 
 /** The decryptor for one direction; `undefined` in a plaintext session. */
-export function openerOf(agreement: Agreement, direction: Direction, key: Key): Opener | undefined {
+export function createOpener(agreement: Agreement, direction: Direction, key: RngKey): Opener | undefined {
   return isSealed(agreement) ? new Opener(sealedSession(agreement, direction, key)) : undefined;
 }
 
@@ -105,14 +105,14 @@ export function isSealed({ terms }: Agreement): boolean {
 }
 
 /** False for a plaintext frame in an encrypted session. */
-export function isAsAgreed({ flags }: Pick<FrameHeader, "flags">, agreement: Agreement): boolean {
+export function meetsSealRequirement({ flags }: Pick<FrameHeader, "flags">, agreement: Agreement): boolean {
   return !isSealed(agreement) || (flags & FLAG.xchacha) !== 0;
 }
 
-function sealedSession(agreement: Agreement, direction: Direction, key: Key) {
+function sealedSession(agreement: Agreement, direction: Direction, key: RngKey) {
   const shared = deriveKey(key, "latent-stream");
   const bytes = new Uint8Array(KEY_BYTES);
   const view = new DataView(bytes.buffer);
   for (let word = 0; word < KEY_BYTES / 4; word++) view.setUint32(4 * word, bits32(shared, word), true);
-  return { key: bytes, salt: saltOf(agreement), direction };
+  return { key: bytes, salt: sessionSalt(agreement), direction };
 }

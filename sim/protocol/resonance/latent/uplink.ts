@@ -5,16 +5,16 @@
 import type { Host, PlainData, SendOutcome } from "../../../host.ts";
 import type { Agreement } from "../handshake/agreement.ts";
 import type { HandshakeDocument } from "../handshake/documents.ts";
-import { Initiator, type InitiatorState } from "../handshake/initiator.ts";
-import { noteOtherSpace } from "../handshake/port.ts";
+import { HandshakeInitiator, type InitiatorState } from "../handshake/initiator.ts";
+import { reportSpaceMismatch } from "../handshake/port.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import type { Sealer, SealerState } from "../vframe/seal.ts";
-import type { Control } from "../vstream/control.ts";
+import type { StreamControl } from "../vstream/control.ts";
 import type { LatentState } from "./latent-state.ts";
-import { Outgoing, type OutgoingState } from "./outgoing.ts";
-import { ended, FIRST_PACE, offered, type PaceState, precisionAt } from "./pace.ts";
+import { OutgoingStreams, type OutgoingStreamsState } from "./outgoing.ts";
+import { recordTransfer, INITIAL_ADAPTIVE_PRECISION, recordOffer, type AdaptivePrecisionState, currentPrecision } from "./pace.ts";
 import type { Precision } from "./precision.ts";
-import { handshakeFrame, type LatentNetwork, SESSION_STREAMS_MAX, sealerOf } from "./session.ts";
+import { handshakeFrame, type LatentNetwork, SESSION_STREAMS_MAX, createSealer } from "./session.ts";
 
 /** Send token of stream frames; its outcome triggers the next frame. */
 export const STREAM_TOKEN = 1;
@@ -25,39 +25,39 @@ const PAUSE_TIMER = 4;
 /** Our choice: queue capacity in states; more are dropped. */
 const WAITING_MAX = 16;
 /** Our choice: pause after a failed handshake, about its duration. */
-const BEGIN_AGAIN_US = 60_000_000;
+const HANDSHAKE_RETRY_US = 60_000_000;
 /** Pause after a queue drop. Our choice: about the time to drain eight frames. */
 const PAUSE_US = 50_000;
 
-export type UplinkState = {
+export type SessionSenderState = {
   readonly initiator: InitiatorState;
   /** The streams' session; null before the first. */
   readonly agreement: Agreement | null;
   readonly waiting: readonly LatentState[];
-  readonly outgoing: OutgoingState;
+  readonly outgoing: OutgoingStreamsState;
   /** Not reset between sessions, so that late frames match no new stream. */
   readonly nextStream: number;
   /** Streams of this session so far. */
   readonly opened: number;
   readonly documents: number;
   readonly sealer: SealerState;
-  readonly pace: PaceState;
+  readonly pace: AdaptivePrecisionState;
 };
 
-export class Uplink {
+export class SessionSender {
   readonly #host: Host;
   readonly #send: Host["send"];
   readonly #network: LatentNetwork;
-  readonly #initiator: Initiator;
+  readonly #initiator: HandshakeInitiator;
   /** The session that {@link #outgoing} belongs to. */
   #agreement: Agreement | undefined;
   #sealer: Sealer | undefined;
-  #outgoing: Outgoing;
+  #outgoing: OutgoingStreams;
   #waiting: LatentState[];
   #nextStream: number;
   #opened: number;
   #documents: number;
-  #pace: PaceState;
+  #pace: AdaptivePrecisionState;
   /** Whether the link has a frame that is not yet sent. */
   #isBusy = false;
 
@@ -65,15 +65,15 @@ export class Uplink {
    * @param send transport for stream frames
    * @param state a {@link snapshot} to restore
    */
-  constructor(host: Host, network: LatentNetwork, send: Host["send"], state?: UplinkState) {
+  constructor(host: Host, network: LatentNetwork, send: Host["send"], state?: SessionSenderState) {
     this.#host = host;
     this.#send = send;
     this.#network = network;
-    this.#initiator = new Initiator(this.#port(), network.capabilities, state?.initiator);
+    this.#initiator = new HandshakeInitiator(this.#port(), network.capabilities, state?.initiator);
     this.#agreement = state?.agreement ?? undefined;
-    this.#sealer = this.#agreement && sealerOf(this.#agreement, "initiator", network.key, state?.sealer);
-    this.#pace = state?.pace ?? FIRST_PACE;
-    this.#outgoing = new Outgoing(host, network, this.#sealer, this.#ended, state?.outgoing);
+    this.#sealer = this.#agreement && createSealer(this.#agreement, "initiator", network.key, state?.sealer);
+    this.#pace = state?.pace ?? INITIAL_ADAPTIVE_PRECISION;
+    this.#outgoing = new OutgoingStreams(host, network, this.#sealer, this.#onStreamEnded, state?.outgoing);
     this.#waiting = [...(state?.waiting ?? [])];
     this.#nextStream = state?.nextStream ?? 1;
     this.#opened = state?.opened ?? 0;
@@ -83,7 +83,7 @@ export class Uplink {
   /** Resumes after a restart. */
   start(): void {
     this.#initiator.resume();
-    this.#pause();
+    this.#scheduleHandshakeRetry();
     this.#pump();
   }
 
@@ -94,28 +94,28 @@ export class Uplink {
 
   /** Queues a state, or drops it if the queue is full. */
   offer(latent: LatentState): void {
-    this.#pace = offered(this.#pace, this.#host.clockUs());
+    this.#pace = recordOffer(this.#pace, this.#host.clockUs());
     if (this.#waiting.length >= WAITING_MAX) this.#host.note("crowded-out");
     else this.#waiting.push(latent);
     this.#pump();
   }
 
-  hearDocument(document: HandshakeDocument): void {
+  onHandshake(document: HandshakeDocument): void {
     const before = this.agreement?.session;
     this.#initiator.receive(document);
-    this.#pause();
+    this.#scheduleHandshakeRetry();
     if (this.agreement !== undefined && this.agreement.session !== before) this.#host.note("agreed");
     this.#pump();
   }
 
   /** Handles an ACK or NACK. */
-  hearAnswer(streamId: number, control: Control): void {
-    this.#outgoing.answer(streamId, control);
+  onFeedback(streamId: number, control: StreamControl): void {
+    this.#outgoing.onFeedback(streamId, control);
     this.#pump();
   }
 
   /** Sends the next frame; after a drop, which counts as a loss, pauses first. */
-  frameEnded(outcome: SendOutcome): void {
+  onFrameSent(outcome: SendOutcome): void {
     if (outcome === "dropped") this.#host.setTimer(PAUSE_TIMER, PAUSE_US);
     else {
       this.#isBusy = false;
@@ -130,12 +130,12 @@ export class Uplink {
     else if (isFailed && this.#hasWork) this.#initiator.begin();
     else {
       this.#initiator.onTimer();
-      this.#pause();
+      this.#scheduleHandshakeRetry();
     }
     this.#pump();
   }
 
-  snapshot(): UplinkState & PlainData {
+  snapshot(): SessionSenderState & PlainData {
     return {
       initiator: this.#initiator.state,
       agreement: this.#agreement ?? null,
@@ -146,18 +146,18 @@ export class Uplink {
       documents: this.#documents,
       sealer: this.#sealer?.state ?? [],
       pace: this.#pace,
-    } satisfies UplinkState as UplinkState & PlainData;
+    } satisfies SessionSenderState as SessionSenderState & PlainData;
   }
 
   get #precision(): Precision {
     const { precision } = this.#network;
-    return precision === "adaptive" ? precisionAt(this.#pace) : precision;
+    return precision === "adaptive" ? currentPrecision(this.#pace) : precision;
   }
 
-  readonly #ended = (tookUs: number): void => {
+  readonly #onStreamEnded = (tookUs: number): void => {
     const { level } = this.#pace;
     if (this.#network.precision !== "adaptive") return;
-    this.#pace = ended(this.#pace, tookUs);
+    this.#pace = recordTransfer(this.#pace, tookUs);
     if (this.#pace.level !== level) this.#host.note(this.#pace.level > level ? "coarser" : "finer");
   };
 
@@ -168,9 +168,9 @@ export class Uplink {
   /** Sends the next frame if the link is idle. */
   #pump(): void {
     const { agreement } = this;
-    if (agreement === undefined) this.#agree();
+    if (agreement === undefined) this.#startHandshakeIfNeeded();
     else {
-      if (agreement.session !== this.#agreement?.session) this.#renew(agreement);
+      if (agreement.session !== this.#agreement?.session) this.#switchSession(agreement);
       if (!this.#isBusy) this.#sendNext();
     }
     const { dueUs } = this.#outgoing;
@@ -178,22 +178,22 @@ export class Uplink {
     else this.#host.setTimer(RETRY_TIMER, Math.max(0, dueUs - this.#host.clockUs()));
   }
 
-  #agree(): void {
+  #startHandshakeIfNeeded(): void {
     const { state } = this.#initiator;
     const isLost = state.phase === "failed" && state.why === "session-lost";
     if (this.#hasWork && (state.phase === "idle" || isLost)) this.#initiator.begin();
   }
 
-  #pause(): void {
-    if (this.#initiator.state.phase === "failed") this.#host.setTimer(HANDSHAKE_TIMER, BEGIN_AGAIN_US);
+  #scheduleHandshakeRetry(): void {
+    if (this.#initiator.state.phase === "failed") this.#host.setTimer(HANDSHAKE_TIMER, HANDSHAKE_RETRY_US);
   }
 
   /** Restarts the active streams, whose frames are bound to the old session. */
-  #renew(agreement: Agreement): void {
+  #switchSession(agreement: Agreement): void {
     this.#waiting = [...this.#outgoing.latents, ...this.#waiting];
     this.#agreement = agreement;
-    this.#sealer = sealerOf(agreement, "initiator", this.#network.key);
-    this.#outgoing = new Outgoing(this.#host, this.#network, this.#sealer, this.#ended);
+    this.#sealer = createSealer(agreement, "initiator", this.#network.key);
+    this.#outgoing = new OutgoingStreams(this.#host, this.#network, this.#sealer, this.#onStreamEnded);
     this.#opened = 0;
   }
 
@@ -224,7 +224,7 @@ export class Uplink {
         if (to !== undefined) this.#host.send(to, frame, 0);
       },
       spacesDiffer: (theirs: string, own: string) =>
-        noteOtherSpace(this.#host, this.#host.nextHopToGateway(), theirs, own),
+        reportSpaceMismatch(this.#host, this.#host.nextHopToGateway(), theirs, own),
       setTimer: (delayUs: number) => this.#host.setTimer(HANDSHAKE_TIMER, delayUs),
       cancelTimer: () => this.#host.cancelTimer(HANDSHAKE_TIMER),
     };

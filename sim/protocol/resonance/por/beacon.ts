@@ -3,9 +3,9 @@
  * holds the sender's cycle count at send time as fraction (u32, in 2⁻³²) and whole cycles (u32), a reply-request flag (u8), and four bytes
  * for the link layer's timestamp.
  */
-import { stored } from "../../../base/stored.ts";
-import { FrameMemo } from "../../mesh/frame-memo.ts";
-import { isAnchorExchange, STREAM, streamOf } from "../streams.ts";
+import { setAndReturn } from "../../../base/stored.ts";
+import { DecodeCache } from "../../mesh/frame-memo.ts";
+import { isAnchorExchange, STREAM, peekStreamId } from "../streams.ts";
 import { decodeFrame } from "../vframe/decode.ts";
 import { encodeFrame } from "../vframe/encode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
@@ -14,7 +14,7 @@ import { readMessage, think } from "../vframe/message.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
 import { byteSlice } from "../vframe/tensor.ts";
 
-const STEPS = UINT32_MAX + 1;
+const FRACTION_STEPS = UINT32_MAX + 1;
 /** Two words, a byte, and the time stamp. */
 const PAYLOAD_BYTES = 13;
 
@@ -28,19 +28,19 @@ export interface Beacon {
 }
 
 /** The space hash for a period; beacons of other periods are rejected. */
-export function phaseSpace(periodUs: number): number {
+export function beaconSpaceHash(periodUs: number): number {
   return spaceHash32({ spaceId: "por", arch: "cycles", dataSig: `${periodUs}` });
 }
 
 /**
  * Encodes a beacon.
- * @param space from {@link phaseSpace}
+ * @param space from {@link beaconSpaceHash}
  */
 export function encodeBeacon({ cycles, isAsking, ordinal }: Beacon, space: number): Uint8Array {
   const payload = new Uint8Array(PAYLOAD_BYTES);
   const view = new DataView(payload.buffer);
   const whole = Math.floor(cycles);
-  view.setUint32(0, Math.floor((cycles - whole) * STEPS), true);
+  view.setUint32(0, Math.floor((cycles - whole) * FRACTION_STEPS), true);
   view.setUint32(4, whole, true);
   view.setUint8(8, isAsking ? 1 : 0);
   return encodeFrame({
@@ -54,7 +54,7 @@ export function encodeBeacon({ cycles, isAsking, ordinal }: Beacon, space: numbe
 
 /** Whether bytes are a V-Frame that belongs to no other layer. */
 export function looksLikeBeacon(frame: Uint8Array): boolean {
-  const stream = streamOf(frame);
+  const stream = peekStreamId(frame);
   return stream >= 0 && stream !== STREAM.events && !isAnchorExchange(stream);
 }
 
@@ -75,28 +75,28 @@ export function decodeBeacon(frame: Uint8Array, space: number): Beacon {
     });
   const view = new DataView(payload.buffer, payload.byteOffset);
   return {
-    cycles: view.getUint32(4, true) + view.getUint32(0, true) / STEPS,
+    cycles: view.getUint32(4, true) + view.getUint32(0, true) / FRACTION_STEPS,
     isAsking: view.getUint8(8) === 1,
     ordinal: Number(decoded.frameSeq),
   };
 }
 
 /** Caching decoder for the beacons of one period. */
-export class BeaconSpace extends FrameMemo<Beacon, FrameError> {
+export class BeaconCodec extends DecodeCache<Beacon, FrameError> {
   readonly hash: number;
 
   constructor(periodUs: number) {
-    const hash = phaseSpace(periodUs);
+    const hash = beaconSpaceHash(periodUs);
     super((frame) => decodeBeacon(frame, hash), FrameError);
     this.hash = hash;
   }
 }
 
 /** A network's decoders by period; usually there is only one. */
-export class BeaconSpaces {
-  readonly #byPeriod = new Map<number, BeaconSpace>();
+export class BeaconCodecs {
+  readonly #byPeriod = new Map<number, BeaconCodec>();
 
-  of(periodUs: number): BeaconSpace {
-    return this.#byPeriod.get(periodUs) ?? stored(this.#byPeriod, periodUs, new BeaconSpace(periodUs));
+  of(periodUs: number): BeaconCodec {
+    return this.#byPeriod.get(periodUs) ?? setAndReturn(this.#byPeriod, periodUs, new BeaconCodec(periodUs));
   }
 }

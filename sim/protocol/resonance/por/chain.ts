@@ -12,7 +12,7 @@ export interface ChainSettings {
 }
 
 /** The reference's settings (por_core/config.py), for chains of {@link REFERENCE_LENGTH}. */
-export const REFERENCE: ChainSettings = { strength: 0.15, noise: 0.03 };
+export const REFERENCE_CHAIN_SETTINGS: ChainSettings = { strength: 0.15, noise: 0.03 };
 export const REFERENCE_LENGTH = 64;
 
 /** Moves each interior value towards its three-point mean, all simultaneously; the ends stay fixed. */
@@ -59,7 +59,7 @@ export class ResonanceChain {
    * A chain of `length` values, uniform in [−1, 1).
    * @param uniform generator in [0, 1)
    */
-  static drawn(settings: ChainSettings, length: number, uniform: () => number, normal: () => number): ResonanceChain {
+  static createRandom(settings: ChainSettings, length: number, uniform: () => number, normal: () => number): ResonanceChain {
     return new ResonanceChain(
       settings,
       normal,

@@ -3,17 +3,17 @@ import type { Address, Host, PlainData, Protocol, ProtocolNode, SendOutcome } fr
 import { NodeLayer } from "../node-layer.ts";
 import { looksLikeBeacon } from "./beacon.ts";
 import { BEACON_TIMER, BEACON_TOKEN, PhaseLock, type PhaseNetwork, type PhaseState } from "./phase-lock.ts";
-import { RootLock, type RootState } from "./root-lock.ts";
+import { FtspLock, type FtspState } from "./root-lock.ts";
 
 /** `phase` is null after a restart. */
-export type LockedState = { readonly phase: PhaseState | RootState | null; readonly protocol: PlainData };
+export type PhaseLockedState = { readonly phase: PhaseState | FtspState | null; readonly protocol: PlainData };
 
-export class LockedNode extends NodeLayer {
+export class PhaseLockedNode extends NodeLayer {
   protected readonly inner: ProtocolNode;
-  readonly #lock: PhaseLock | RootLock;
+  readonly #lock: PhaseLock | FtspLock;
 
   /** @param inner must not use {@link BEACON_TIMER}, {@link BEACON_TOKEN} or streams */
-  constructor(inner: ProtocolNode, lock: PhaseLock | RootLock) {
+  constructor(inner: ProtocolNode, lock: PhaseLock | FtspLock) {
     super();
     this.inner = inner;
     this.#lock = lock;
@@ -35,27 +35,27 @@ export class LockedNode extends NodeLayer {
     if (timer === BEACON_TIMER) this.#lock.onTimer();
     else this.inner.onTimer(timer);
   }
-  snapshot(): LockedState {
+  snapshot(): PhaseLockedState {
     return { phase: this.#lock.snapshot(), protocol: this.inner.snapshot() };
   }
 }
 
-function lockOf(host: Host, network: PhaseNetwork, state?: PhaseState | RootState): PhaseLock | RootLock {
-  if (network.rule === "root") return new RootLock(host, network, state as RootState | undefined);
+function createLock(host: Host, network: PhaseNetwork, state?: PhaseState | FtspState): PhaseLock | FtspLock {
+  if (network.rule === "root") return new FtspLock(host, network, state as FtspState | undefined);
   return new PhaseLock(host, network, state as PhaseState | undefined);
 }
 
 /** Wraps a protocol so that its nodes are phase-locked. */
-export function locked(protocol: Protocol, network: PhaseNetwork): Protocol {
+export function withPhaseLock(protocol: Protocol, network: PhaseNetwork): Protocol {
   const { identityIn, storedOf } = protocol;
   return {
     ...protocol,
     ...(identityIn && { identityIn: (frame) => (looksLikeBeacon(frame) ? undefined : identityIn(frame)) }),
-    ...(storedOf && { storedOf: (state) => ({ phase: null, protocol: storedOf((state as LockedState).protocol) }) }),
-    create: (host: Host) => new LockedNode(protocol.create(host), lockOf(host, network)),
+    ...(storedOf && { storedOf: (state) => ({ phase: null, protocol: storedOf((state as PhaseLockedState).protocol) }) }),
+    create: (host: Host) => new PhaseLockedNode(protocol.create(host), createLock(host, network)),
     restore: (host: Host, state: PlainData) => {
-      const { phase, protocol: inner } = state as LockedState;
-      return new LockedNode(protocol.restore(host, inner), lockOf(host, network, phase ?? undefined));
+      const { phase, protocol: inner } = state as PhaseLockedState;
+      return new PhaseLockedNode(protocol.restore(host, inner), createLock(host, network, phase ?? undefined));
     },
   };
 }

@@ -11,9 +11,9 @@
  */
 import type { Host } from "../../../host.ts";
 import { FrameError } from "../vframe/frame-error.ts";
-import { type Beacon, type BeaconSpace, type BeaconSpaces, encodeBeacon } from "./beacon.ts";
+import { type Beacon, type BeaconCodec, type BeaconCodecs, encodeBeacon } from "./beacon.ts";
 import { type CouplingRule, kuramotoShift, meanShift, pulseShift } from "./coupling.ts";
-import { fraction } from "./phase.ts";
+import { wrapPhase } from "./phase.ts";
 
 /** Configuration shared by all nodes. Times are µs. */
 export interface PhaseNetwork {
@@ -29,7 +29,7 @@ export interface PhaseNetwork {
   /** Oscillator period, unless the radio has a channel check interval. */
   readonly periodUs: number;
   /** Shared beacon decoders. */
-  readonly spaces: BeaconSpaces;
+  readonly spaces: BeaconCodecs;
 }
 
 export type PhaseState = {
@@ -45,7 +45,7 @@ export type PhaseState = {
   /** Consistent beacons since the round began or a reply was requested. */
   agreeing: number;
   /** Whether the next beacon must reach a node that may wake at another phase. */
-  isCalled: boolean;
+  owesReply: boolean;
   steadyRounds: number;
   silentRounds: number;
   beacons: number;
@@ -57,9 +57,9 @@ export const BEACON_TIMER = 64;
 export const BEACON_TOKEN = -64;
 
 /** Our choice: relative jitter of a round's length, so that different nodes send first. */
-const SPREAD = 0.5;
+const ROUND_JITTER = 0.5;
 /** Our choice: consistent beacons per round that suppress the node's own. */
-const ENOUGH = 3;
+const REDUNDANCY_CONSTANT = 3;
 /** Our choice: steady rounds needed to lock, since one may be luck. */
 const STEADY_ROUNDS = 3;
 /** Enough interval doublings to go from a second to a day. */
@@ -69,14 +69,14 @@ const SILENT_ROUNDS = 3;
 /** Longest time between updates of the radio's schedule. Our choice: clocks of ±100 ppm diverge by 2 ms. */
 export const CORRECTION_US = 10_000_000;
 /** Our choice: fraction of the rate error corrected per round. */
-const RATE_SHARE = 0.2;
+const RATE_GAIN = 0.2;
 /** Our choice: limit on the rate correction, beyond a crystal's tolerance. */
 const RATE_MAX = 200e-6;
 /** Our choice: beacons stored per round, enough for their mean. */
 const HEARD_MAX = 256;
 
 /** A new node begins at a random phase. */
-function firstState(host: Host, periodUs: number): PhaseState {
+function initialState(host: Host, periodUs: number): PhaseState {
   const nowUs = host.clockUs();
   const times = {
     originUs: nowUs - host.random() * periodUs,
@@ -85,13 +85,13 @@ function firstState(host: Host, periodUs: number): PhaseState {
     roundUs: nowUs,
     roundEndUs: nowUs,
   };
-  return { ...times, aheadUs: [], agreeing: 0, isCalled: false, steadyRounds: 0, silentRounds: 0, beacons: 0 };
+  return { ...times, aheadUs: [], agreeing: 0, owesReply: false, steadyRounds: 0, silentRounds: 0, beacons: 0 };
 }
 
 export class PhaseLock {
   readonly #host: Host;
   readonly #network: PhaseNetwork;
-  readonly #space: BeaconSpace;
+  readonly #space: BeaconCodec;
   readonly #periodUs: number;
   readonly #state: PhaseState;
 
@@ -102,44 +102,44 @@ export class PhaseLock {
     this.#host = host;
     this.#network = network;
     this.#space = network.spaces.of(this.#periodUs);
-    this.#state = state === undefined ? firstState(host, this.#periodUs) : { ...state, aheadUs: [...state.aheadUs] };
+    this.#state = state === undefined ? initialState(host, this.#periodUs) : { ...state, aheadUs: [...state.aheadUs] };
   }
 
-  get isInStep(): boolean {
+  get isLocked(): boolean {
     return this.#state.steadyRounds >= STEADY_ROUNDS;
   }
 
   start(): void {
-    this.#tellRhythm();
+    this.#updateWakeSchedule();
     this.#endRoundSoon();
   }
 
   onFrame(frame: Uint8Array, ageUs: number | undefined): void {
-    const beacon = this.#space.look(frame);
+    const beacon = this.#space.decodeOrError(frame);
     if (beacon instanceof FrameError) this.#host.note("malformed");
-    else this.#hear(beacon, ageUs ?? 0);
+    else this.#onBeacon(beacon, ageUs ?? 0);
   }
 
   /** Ends the round, or corrects the radio's schedule for clock drift. */
   onTimer(): void {
     if (this.#host.clockUs() < this.#state.roundEndUs) {
-      this.#tellRhythm();
+      this.#updateWakeSchedule();
       this.#setTimer();
     } else this.#endRound();
   }
 
   #endRound(): void {
-    this.#follow();
-    this.#judge();
-    const isAsking = !this.isInStep || this.#state.silentRounds > 1;
-    const isSpeaking = this.#state.agreeing < ENOUGH;
-    this.#state.isCalled = isSpeaking && (isAsking || this.#state.isCalled);
-    this.#tellRhythm();
-    if (isSpeaking) this.#sendBeacon(isAsking);
+    this.#applyCoupling();
+    this.#updateLockStatus();
+    const isAsking = !this.isLocked || this.#state.silentRounds > 1;
+    const shouldSend = this.#state.agreeing < REDUNDANCY_CONSTANT;
+    this.#state.owesReply = shouldSend && (isAsking || this.#state.owesReply);
+    this.#updateWakeSchedule();
+    if (shouldSend) this.#sendBeacon(isAsking);
     this.#state.aheadUs = [];
     this.#state.agreeing = 0;
     this.#state.roundUs = this.#host.clockUs();
-    const spread = 1 + SPREAD * (2 * this.#host.random() - 1);
+    const spread = 1 + ROUND_JITTER * (2 * this.#host.random() - 1);
     this.#state.roundEndUs = this.#state.roundUs + Math.floor(this.#intervalUs * spread);
     this.#setTimer();
   }
@@ -156,51 +156,51 @@ export class PhaseLock {
   }
 
   onSent(): void {
-    if (!this.#state.isCalled) return;
-    this.#state.isCalled = false;
-    this.#tellRhythm();
+    if (!this.#state.owesReply) return;
+    this.#state.owesReply = false;
+    this.#updateWakeSchedule();
   }
 
   snapshot(): PhaseState {
     return { ...this.#state, aheadUs: [...this.#state.aheadUs] };
   }
 
-  #hear({ cycles, isAsking }: Beacon, ageUs: number): void {
+  #onBeacon({ cycles, isAsking }: Beacon, ageUs: number): void {
     const { guardUs, rule } = this.#network;
     const atUs = this.#host.clockUs() - ageUs;
     const otherUs = atUs - cycles * this.#periodUs;
     const aheadUs = this.#originAt(atUs) - otherUs;
     if (aheadUs > guardUs) {
-      this.#join(otherUs);
+      this.#adoptPhase(otherUs);
       return;
     }
     const isBehind = aheadUs < -guardUs;
     // An unlocked node sends soon anyway.
-    if (this.isInStep && (isAsking || isBehind)) this.#answer();
+    if (this.isLocked && (isAsking || isBehind)) this.#scheduleReply();
     else if (!isBehind) this.#state.agreeing++;
     if (isBehind) return;
     if (this.#state.aheadUs.length < HEARD_MAX) this.#state.aheadUs.push(aheadUs);
     if (rule !== "pulse") return;
-    this.#advance(pulseShift(this.#network.strength, fraction(-aheadUs / this.#periodUs)));
-    this.#tellRhythm();
+    this.#advance(pulseShift(this.#network.strength, wrapPhase(-aheadUs / this.#periodUs)));
+    this.#updateWakeSchedule();
   }
 
   /** Adopts a leading neighbour's count and rebroadcasts it soon. */
-  #join(otherUs: number): void {
-    if (this.isInStep) this.#host.note("out-of-step");
+  #adoptPhase(otherUs: number): void {
+    if (this.isLocked) this.#host.note("out-of-step");
     this.#state.originUs = otherUs;
     this.#state.asOfUs = this.#host.clockUs();
     this.#state.aheadUs = [0];
     this.#state.agreeing = 1;
     this.#state.steadyRounds = 0;
-    this.#tellRhythm();
+    this.#updateWakeSchedule();
     this.#endRoundSoon();
   }
 
   /** Replies to a neighbour that lags or hears nobody. */
-  #answer(): void {
-    if (this.#state.isCalled) return;
-    this.#state.isCalled = true;
+  #scheduleReply(): void {
+    if (this.#state.owesReply) return;
+    this.#state.owesReply = true;
     this.#state.agreeing = 0;
     this.#endRoundSoon();
   }
@@ -214,13 +214,13 @@ export class PhaseLock {
     return this.#state.originUs + this.#state.rate * (localUs - this.#state.asOfUs);
   }
 
-  #follow(): void {
+  #applyCoupling(): void {
     const { rule, strength } = this.#network;
     const ahead = this.#state.aheadUs.map((aheadUs) => aheadUs / this.#periodUs);
     if (rule !== "pulse") this.#advance(rule === "mean" ? meanShift(strength, ahead) : kuramotoShift(strength, ahead));
-    if (!this.isInStep) return;
+    if (!this.isLocked) return;
     // The leads have accumulated since the last round.
-    const gainedUs = meanShift(RATE_SHARE, this.#state.aheadUs);
+    const gainedUs = meanShift(RATE_GAIN, this.#state.aheadUs);
     const rate = this.#state.rate - gainedUs / Math.max(this.#host.clockUs() - this.#state.roundUs, this.#intervalUs);
     this.#state.rate = Math.max(-RATE_MAX, Math.min(RATE_MAX, rate));
   }
@@ -231,23 +231,23 @@ export class PhaseLock {
     this.#state.asOfUs = nowUs;
   }
 
-  #judge(): void {
-    const wasInStep = this.isInStep;
+  #updateLockStatus(): void {
+    const wasLocked = this.isLocked;
     if (this.#state.aheadUs.length === 0) {
       // A round cut short for a reply does not count as silent.
-      if (!this.#state.isCalled) this.#state.silentRounds = Math.min(SILENT_ROUNDS, this.#state.silentRounds + 1);
+      if (!this.#state.owesReply) this.#state.silentRounds = Math.min(SILENT_ROUNDS, this.#state.silentRounds + 1);
       if (this.#state.silentRounds === SILENT_ROUNDS) this.#state.steadyRounds = 0;
     } else {
       this.#state.silentRounds = 0;
-      const toleratedUs = this.#network.guardUs / (wasInStep ? 1 : 2);
+      const toleratedUs = this.#network.guardUs / (wasLocked ? 1 : 2);
       const isSteady = this.#state.aheadUs.every((aheadUs) => Math.abs(aheadUs) <= toleratedUs);
       this.#state.steadyRounds = isSteady ? Math.min(STEADY_ROUNDS + DOUBLINGS_MAX, this.#state.steadyRounds + 1) : 0;
     }
-    if (wasInStep !== this.isInStep) this.#host.note(wasInStep ? "out-of-step" : "in-step");
+    if (wasLocked !== this.isLocked) this.#host.note(wasLocked ? "out-of-step" : "in-step");
   }
 
-  #tellRhythm(): void {
-    const guardUs = this.isInStep && !this.#state.isCalled ? this.#network.guardUs : undefined;
+  #updateWakeSchedule(): void {
+    const guardUs = this.isLocked && !this.#state.owesReply ? this.#network.guardUs : undefined;
     this.#host.timing?.keepRhythm(this.#originAt(this.#host.clockUs()), this.#periodUs, guardUs);
   }
 

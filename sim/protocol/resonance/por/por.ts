@@ -1,14 +1,14 @@
 /** `por`: Proof-of-Resonance without other traffic, to measure the cost of phase locking. */
 
 import type { Host, PlainData, Protocol } from "../../../host.ts";
-import { FORWARDING_FACTS } from "../../mesh/facts.ts";
-import { FrameNode } from "../../mesh/frame-node.ts";
+import { FORWARDING_COUNTERS } from "../../mesh/facts.ts";
+import { BaseNode } from "../../mesh/frame-node.ts";
 import { defineProtocol } from "../../mesh/protocol-model.ts";
-import { locked } from "./locked-node.ts";
-import { PHASE_FACTS, phaseNetworkOf, phaseNotes, phaseParameters } from "./settings.ts";
+import { withPhaseLock } from "./locked-node.ts";
+import { PHASE_COUNTERS, buildPhaseNetwork, phaseNotes, phaseParameters } from "./settings.ts";
 
 /** A node that sends nothing. */
-class SilentNode extends FrameNode {
+class IdleNode extends BaseNode {
   readonly #host: Host;
 
   constructor(host: Host) {
@@ -23,19 +23,19 @@ class SilentNode extends FrameNode {
   }
 }
 
-const silent: Protocol = {
+const idleProtocol: Protocol = {
   sampleWork: { operations: 0, bytes: 0 },
-  create: (host) => new SilentNode(host),
-  restore: (host) => new SilentNode(host),
+  create: (host) => new IdleNode(host),
+  restore: (host) => new IdleNode(host),
 };
 
 export const por = defineProtocol({
   summary: "Synchronises nodes by phase-locked beacons and sends nothing else: the cost of synchronisation.",
   source: "SemeAIPletinnya/proof-of-resonance-online, carried over from a chain to a network",
   parameters: phaseParameters,
-  build: (settings) => locked(silent, phaseNetworkOf(settings)),
+  build: (settings) => withPhaseLock(idleProtocol, buildPhaseNetwork(settings)),
   notes: (settings) => ["Nothing is sensed or reported.", ...phaseNotes(settings)],
   signsOfLife: () => [],
   carriesTexts: true,
-  facts: { malformed: FORWARDING_FACTS.malformed, ...PHASE_FACTS },
+  facts: { malformed: FORWARDING_COUNTERS.malformed, ...PHASE_COUNTERS },
 });

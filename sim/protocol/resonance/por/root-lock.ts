@@ -6,7 +6,7 @@
  */
 import type { Host } from "../../../host.ts";
 import { FrameError } from "../vframe/frame-error.ts";
-import { type BeaconSpace, encodeBeacon } from "./beacon.ts";
+import { type BeaconCodec, encodeBeacon } from "./beacon.ts";
 import { BEACON_TIMER, BEACON_TOKEN, CORRECTION_US, type PhaseNetwork } from "./phase-lock.ts";
 
 /** Regression table size, and the points needed to send and to count as locked. */
@@ -17,23 +17,23 @@ const POINTS_TO_LOCK = 4;
 const CYCLES_MAX = 4_294_967_296;
 
 /** A sample: the local time of the root's cycle zero, as seen at `atUs`. */
-type Point = { readonly atUs: number; readonly originUs: number };
+type SyncPoint = { readonly atUs: number; readonly originUs: number };
 
-export type RootState = {
-  readonly points: readonly Point[];
+export type FtspState = {
+  readonly points: readonly SyncPoint[];
   readonly ordinal: number;
   readonly beaconUs: number;
   readonly isSending: boolean;
   readonly floods: number;
 };
 
-export class RootLock {
+export class FtspLock {
   readonly #host: Host;
   readonly #network: PhaseNetwork;
-  readonly #space: BeaconSpace;
+  readonly #space: BeaconCodec;
   readonly #periodUs: number;
   /** Oldest first. */
-  #points: readonly Point[];
+  #points: readonly SyncPoint[];
   /** Sequence number of the latest flood. */
   #ordinal: number;
   /** When its next beacon is due. */
@@ -43,7 +43,7 @@ export class RootLock {
   #floods: number;
 
   /** @param state a {@link snapshot} to restore */
-  constructor(host: Host, network: PhaseNetwork, state?: RootState) {
+  constructor(host: Host, network: PhaseNetwork, state?: FtspState) {
     this.#periodUs = host.timing?.checkIntervalUs ?? network.periodUs;
     this.#host = host;
     this.#network = network;
@@ -60,18 +60,18 @@ export class RootLock {
   }
 
   onFrame(frame: Uint8Array, ageUs = 0): void {
-    const beacon = this.#space.look(frame);
+    const beacon = this.#space.decodeOrError(frame);
     if (beacon instanceof FrameError) {
       this.#host.note("malformed");
       return;
     }
     if (this.#host.isGateway || beacon.ordinal <= this.#ordinal) return;
-    const wasInStep = this.#isInStep;
+    const wasLocked = this.#isLocked;
     const atUs = this.#host.clockUs() - ageUs;
     this.#ordinal = beacon.ordinal;
     this.#points = [...this.#points, { atUs, originUs: atUs - beacon.cycles * this.#periodUs }].slice(-POINTS_MAX);
-    if (!wasInStep && this.#isInStep) this.#host.note("in-step");
-    this.#tellRhythm();
+    if (!wasLocked && this.#isLocked) this.#host.note("in-step");
+    this.#updateWakeSchedule();
   }
 
   /** Sends a beacon if due, and corrects the radio's schedule for clock drift. */
@@ -82,16 +82,16 @@ export class RootLock {
       this.#beaconUs += beaconUs * Math.ceil((nowUs - this.#beaconUs + 1) / beaconUs);
       if (this.#host.isGateway || this.#points.length >= POINTS_TO_SEND) this.#sendBeacon(nowUs);
     }
-    this.#tellRhythm();
+    this.#updateWakeSchedule();
     this.#host.setTimer(BEACON_TIMER, Math.min(CORRECTION_US, Math.ceil(this.#beaconUs - nowUs)));
   }
 
   onSent(): void {
     this.#isSending = false;
-    this.#tellRhythm();
+    this.#updateWakeSchedule();
   }
 
-  snapshot(): RootState {
+  snapshot(): FtspState {
     return {
       points: this.#points,
       ordinal: this.#ordinal,
@@ -101,7 +101,7 @@ export class RootLock {
     };
   }
 
-  get #isInStep(): boolean {
+  get #isLocked(): boolean {
     return (this.#host.isGateway ? this.#floods : this.#points.length) >= POINTS_TO_LOCK;
   }
 
@@ -126,9 +126,9 @@ export class RootLock {
   }
 
   /** No guard while sending, so that beacons also reach nodes that wake at another phase. */
-  #tellRhythm(): void {
+  #updateWakeSchedule(): void {
     if (!this.#host.isGateway && this.#points.length === 0) return;
-    const guardUs = this.#isSending || !this.#isInStep ? undefined : this.#network.guardUs;
+    const guardUs = this.#isSending || !this.#isLocked ? undefined : this.#network.guardUs;
     this.#host.timing?.keepRhythm(this.#originUs(this.#host.clockUs()), this.#periodUs, guardUs);
   }
 
@@ -141,7 +141,7 @@ export class RootLock {
     const cycles = (nowUs - this.#originUs(nowUs)) / this.#periodUs;
     const frame = encodeBeacon({ cycles, isAsking: false, ordinal: this.#ordinal }, this.#space.hash);
     this.#isSending = true;
-    this.#tellRhythm();
+    this.#updateWakeSchedule();
     this.#host.note("beacon");
     if (this.#host.timing === undefined) this.#host.broadcast(frame, BEACON_TOKEN);
     else this.#host.timing.broadcastTimed(frame, BEACON_TOKEN);

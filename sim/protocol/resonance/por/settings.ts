@@ -1,7 +1,7 @@
 /** Settings of Proof-of-Resonance phase locking, and the stand-alone `por` protocol. */
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Facts } from "../../mesh/facts.ts";
-import { BeaconSpaces } from "./beacon.ts";
+import { BeaconCodecs } from "./beacon.ts";
 import type { PhaseNetwork } from "./phase-lock.ts";
 
 export const phaseParameters = describe({
@@ -55,14 +55,14 @@ export const phaseParameters = describe({
   },
 });
 
-export const PHASE_FACTS = {
+export const PHASE_COUNTERS = {
   beacon: "a node broadcast its phase",
   "in-step": "its neighbours' phases came within its guard",
   "out-of-step": "its neighbours' phases no longer are within its guard",
 } as const satisfies Facts;
 
 /** Builds the configuration shared by all nodes. */
-export function phaseNetworkOf(settings: Values<typeof phaseParameters>): PhaseNetwork {
+export function buildPhaseNetwork(settings: Values<typeof phaseParameters>): PhaseNetwork {
   const { coupling, strength, beacon, search, guard, period } = settings;
   return {
     rule: coupling,
@@ -71,7 +71,7 @@ export function phaseNetworkOf(settings: Values<typeof phaseParameters>): PhaseN
     searchUs: search,
     guardUs: guard,
     periodUs: period,
-    spaces: new BeaconSpaces(),
+    spaces: new BeaconCodecs(),
   };
 }
 

@@ -4,7 +4,7 @@
  */
 
 /** The final vectors, and their distance after each step. */
-export interface Resonated {
+export interface ConvergenceResult {
   readonly a: Float64Array;
   readonly b: Float64Array;
   readonly distances: Float64Array;
@@ -15,7 +15,7 @@ export interface Resonated {
  * 1 diverges.
  * @throws RangeError if their lengths differ
  */
-export function resonate(first: ArrayLike<number>, second: ArrayLike<number>, alpha: number, steps: number): Resonated {
+export function resonate(first: ArrayLike<number>, second: ArrayLike<number>, alpha: number, steps: number): ConvergenceResult {
   if (first.length !== second.length)
     throw new RangeError(`vectors of ${first.length} and ${second.length} components`);
   const a = Float64Array.from(first);

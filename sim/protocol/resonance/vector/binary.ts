@@ -4,12 +4,12 @@
  */
 import { type Packing, requireLength, VectorError } from "./packing.ts";
 
-function byteLength(dimensions: number): number {
+function binaryByteLength(dimensions: number): number {
   return Math.ceil(dimensions / 8);
 }
 
-function encode(components: ArrayLike<number>): Uint8Array {
-  const bytes = new Uint8Array(byteLength(components.length));
+function encodeBinary(components: ArrayLike<number>): Uint8Array {
+  const bytes = new Uint8Array(binaryByteLength(components.length));
   for (let i = 0; i < components.length; i++) {
     if (Number.isNaN(components[i])) throw new VectorError("not-representable", `Component ${i} is not a number.`);
     if (components[i] > 0) bytes[i >>> 3] |= 1 << (i & 7);
@@ -17,8 +17,8 @@ function encode(components: ArrayLike<number>): Uint8Array {
   return bytes;
 }
 
-function decode(bytes: Uint8Array, dimensions: number): Int8Array {
-  requireLength(bytes, byteLength(dimensions), dimensions);
+function decodeBinary(bytes: Uint8Array, dimensions: number): Int8Array {
+  requireLength(bytes, binaryByteLength(dimensions), dimensions);
   const components = new Int8Array(dimensions);
   for (let i = 0; i < dimensions; i++) components[i] = (bytes[i >>> 3] >>> (i & 7)) & 1 ? 1 : -1;
   if (dimensions % 8 !== 0 && bytes[bytes.length - 1] >>> (dimensions & 7) !== 0)
@@ -26,4 +26,4 @@ function decode(bytes: Uint8Array, dimensions: number): Int8Array {
   return components;
 }
 
-export const binary: Packing = { summary: "Sign bits, 8 a byte.", byteLength, encode, decode };
+export const binary: Packing = { summary: "Sign bits, 8 a byte.", byteLength: binaryByteLength, encode: encodeBinary, decode: decodeBinary };

@@ -1,8 +1,8 @@
 /** Little-endian IEEE 754 packings. */
-import { fromHalf, toHalf } from "./half.ts";
+import { fromFloat16Bits, toFloat16Bits } from "./half.ts";
 import { type Packing, requireLength, VectorError } from "./packing.ts";
 
-interface Float {
+interface FloatFormat {
   readonly name: string;
   readonly bytes: number;
   /** Writes the nearest representable value. */
@@ -11,15 +11,15 @@ interface Float {
 }
 
 /** `f16`: half precision, two bytes a component. The largest is ±65504. */
-export const f16: Packing = packingOf("Half-precision floats, 2 bytes a component.", {
+export const f16: Packing = floatPacking("Half-precision floats, 2 bytes a component.", {
   name: "half",
   bytes: 2,
-  write: (view, at, value) => view.setUint16(at, toHalf(value), true),
-  read: (view, at) => fromHalf(view.getUint16(at, true)),
+  write: (view, at, value) => view.setUint16(at, toFloat16Bits(value), true),
+  read: (view, at) => fromFloat16Bits(view.getUint16(at, true)),
 });
 
 /** `float32`: single precision, four bytes a component (the Level 1 baseline). */
-export const float32: Packing = packingOf("Single-precision floats, 4 bytes a component.", {
+export const float32: Packing = floatPacking("Single-precision floats, 4 bytes a component.", {
   name: "single",
   bytes: 4,
   write: (view, at, value) => view.setFloat32(at, value, true),
@@ -27,7 +27,7 @@ export const float32: Packing = packingOf("Single-precision floats, 4 bytes a co
 });
 
 /** Overflow and NaN are `not-representable` on encoding; non-finite values are a `bad-code` on decoding. */
-function packingOf(summary: string, float: Float): Packing {
+function floatPacking(summary: string, float: FloatFormat): Packing {
   return {
     summary,
     byteLength: (dimensions) => dimensions * float.bytes,

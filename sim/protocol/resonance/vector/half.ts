@@ -14,7 +14,7 @@ const SUBNORMAL_UNIT = 1 / 16_777_216;
 const SMALLEST_NORMAL = 1 / 16_384;
 
 /** Converts to float16 bits via float32, ties to even. NaN becomes the quiet NaN 7e00. */
-export function toHalf(value: number): number {
+export function toFloat16Bits(value: number): number {
   if (Number.isNaN(value)) return 0x7e00;
   word.setFloat32(0, value);
   const bits = word.getUint32(0);
@@ -30,7 +30,7 @@ export function toHalf(value: number): number {
 }
 
 /** Converts 16 bits of float16 to a number. */
-export function fromHalf(bits: number): number {
+export function fromFloat16Bits(bits: number): number {
   const sign = bits & 0x8000 ? -1 : 1;
   const exponent = (bits >>> FRACTION_BITS) & 0x1f;
   const fraction = bits & 0x3ff;

@@ -1,13 +1,13 @@
 /** The interface of vector packings. The packing is fixed network-wide and not identified on the wire. */
-import { FaultError } from "../../../base/errors.ts";
+import { CodedError } from "../../../base/errors.ts";
 
-export type VectorFault =
+export type VectorErrorCode =
   | "wrong-length" // wrong number of bytes or components
   | "bad-code" // bytes that encode no valid component
   | "not-representable"; // a component that this packing cannot carry
 
 /** The only error that packings throw. */
-export class VectorError extends FaultError<VectorFault> {
+export class VectorError extends CodedError<VectorErrorCode> {
   override readonly name = "VectorError";
 }
 

@@ -5,23 +5,23 @@
 import { type Packing, requireLength, requireTrit, VectorError } from "./packing.ts";
 
 const INDEX_BYTES = 2;
-const LARGEST_DIMENSIONS = 65_536;
+const SPARSE_DIMENSIONS_MAX = 65_536;
 /** Eight non-zeros take 8 indices and one byte of signs. */
 const BYTES_OF_EIGHT = 8 * INDEX_BYTES + 1;
 
-function byteLength(_dimensions: number, nonZeros: number): number {
+function sparseByteLength(_dimensions: number, nonZeros: number): number {
   return nonZeros * INDEX_BYTES + Math.ceil(nonZeros / 8);
 }
 
-function encode(components: ArrayLike<number>): Uint8Array {
-  if (components.length > LARGEST_DIMENSIONS)
+function encodeSparse(components: ArrayLike<number>): Uint8Array {
+  if (components.length > SPARSE_DIMENSIONS_MAX)
     throw new VectorError("not-representable", `An index has 16 bits; ${components.length} components need more.`);
   const indices: number[] = [];
   for (let i = 0; i < components.length; i++) {
     requireTrit(components[i], i);
     if (components[i] !== 0) indices.push(i);
   }
-  const bytes = new Uint8Array(byteLength(components.length, indices.length));
+  const bytes = new Uint8Array(sparseByteLength(components.length, indices.length));
   const view = new DataView(bytes.buffer);
   const signs = indices.length * INDEX_BYTES;
   for (let n = 0; n < indices.length; n++) {
@@ -32,18 +32,18 @@ function encode(components: ArrayLike<number>): Uint8Array {
 }
 
 /** Inverse of the size formula. */
-function nonZerosIn(length: number): number {
+function countNonZeros(length: number): number {
   const rest = length % BYTES_OF_EIGHT;
   return Math.floor(length / BYTES_OF_EIGHT) * 8 + (rest === 0 ? 0 : Math.max(0, Math.floor((rest - 1) / INDEX_BYTES)));
 }
 
 /** Unordered or out-of-range indices and nonzero padding are a `bad-code`. */
-function decode(bytes: Uint8Array, dimensions: number): Int8Array {
+function decodeSparse(bytes: Uint8Array, dimensions: number): Int8Array {
   // The byte length does not bound `dimensions`, so check before allocating.
-  if (dimensions > LARGEST_DIMENSIONS)
+  if (dimensions > SPARSE_DIMENSIONS_MAX)
     throw new VectorError("wrong-length", `An index has 16 bits; ${dimensions} components need more.`);
-  const count = nonZerosIn(bytes.length);
-  requireLength(bytes, byteLength(dimensions, count), dimensions);
+  const count = countNonZeros(bytes.length);
+  requireLength(bytes, sparseByteLength(dimensions, count), dimensions);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const components = new Int8Array(dimensions);
   const signs = count * INDEX_BYTES;
@@ -60,4 +60,4 @@ function decode(bytes: Uint8Array, dimensions: number): Int8Array {
   return components;
 }
 
-export const sparse: Packing = { summary: "Non-zero trits, 17 bits each.", byteLength, encode, decode };
+export const sparse: Packing = { summary: "Non-zero trits, 17 bits each.", byteLength: sparseByteLength, encode: encodeSparse, decode: decodeSparse };

@@ -1,16 +1,16 @@
 /** `ternary2`: two bits per trit, LSB first: 00 is 0, 01 is 1, 10 is −1, and 11 is invalid. Unused bits are 0. */
 import { type Packing, requireLength, requireTrit, VectorError } from "./packing.ts";
 
-const TRITS_A_BYTE = 4;
+const TERNARY2_TRITS_PER_BYTE = 4;
 const CODE_OF_MINUS_ONE = 2;
 const UNUSED_CODE = 3;
 
-function byteLength(dimensions: number): number {
-  return Math.ceil(dimensions / TRITS_A_BYTE);
+function ternary2ByteLength(dimensions: number): number {
+  return Math.ceil(dimensions / TERNARY2_TRITS_PER_BYTE);
 }
 
-function encode(components: ArrayLike<number>): Uint8Array {
-  const bytes = new Uint8Array(byteLength(components.length));
+function encodeTernary2(components: ArrayLike<number>): Uint8Array {
+  const bytes = new Uint8Array(ternary2ByteLength(components.length));
   for (let i = 0; i < components.length; i++) {
     requireTrit(components[i], i);
     const code = components[i] < 0 ? CODE_OF_MINUS_ONE : components[i];
@@ -19,10 +19,10 @@ function encode(components: ArrayLike<number>): Uint8Array {
   return bytes;
 }
 
-function decode(bytes: Uint8Array, dimensions: number): Int8Array {
-  requireLength(bytes, byteLength(dimensions), dimensions);
+function decodeTernary2(bytes: Uint8Array, dimensions: number): Int8Array {
+  requireLength(bytes, ternary2ByteLength(dimensions), dimensions);
   const components = new Int8Array(dimensions);
-  for (let i = 0; i < bytes.length * TRITS_A_BYTE; i++) {
+  for (let i = 0; i < bytes.length * TERNARY2_TRITS_PER_BYTE; i++) {
     const code = (bytes[i >>> 2] >>> ((i & 3) * 2)) & 3;
     if (code === UNUSED_CODE) throw new VectorError("bad-code", `Trit ${i} has the unused code 11.`);
     if (i < dimensions) components[i] = code === CODE_OF_MINUS_ONE ? -1 : code;
@@ -31,4 +31,4 @@ function decode(bytes: Uint8Array, dimensions: number): Int8Array {
   return components;
 }
 
-export const ternary2: Packing = { summary: "Trits, 4 a byte.", byteLength, encode, decode };
+export const ternary2: Packing = { summary: "Trits, 4 a byte.", byteLength: ternary2ByteLength, encode: encodeTernary2, decode: decodeTernary2 };

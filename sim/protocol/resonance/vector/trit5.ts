@@ -4,30 +4,30 @@
  */
 import { type Packing, requireLength, requireTrit, VectorError } from "./packing.ts";
 
-const TRITS_A_BYTE = 5;
-const CODES = 243;
-const WEIGHTS = [1, 3, 9, 27, 81];
+const TRIT5_TRITS_PER_BYTE = 5;
+const TRIT5_CODES = 243;
+const TRIT5_WEIGHTS = [1, 3, 9, 27, 81];
 
-function byteLength(dimensions: number): number {
-  return Math.ceil(dimensions / TRITS_A_BYTE);
+function trit5ByteLength(dimensions: number): number {
+  return Math.ceil(dimensions / TRIT5_TRITS_PER_BYTE);
 }
 
-function encode(components: ArrayLike<number>): Uint8Array {
-  const bytes = new Uint8Array(byteLength(components.length));
+function encodeTrit5(components: ArrayLike<number>): Uint8Array {
+  const bytes = new Uint8Array(trit5ByteLength(components.length));
   for (let i = 0; i < components.length; i++) {
     requireTrit(components[i], i);
-    bytes[Math.floor(i / TRITS_A_BYTE)] += (components[i] + 1) * WEIGHTS[i % TRITS_A_BYTE];
+    bytes[Math.floor(i / TRIT5_TRITS_PER_BYTE)] += (components[i] + 1) * TRIT5_WEIGHTS[i % TRIT5_TRITS_PER_BYTE];
   }
   return bytes;
 }
 
-function decode(bytes: Uint8Array, dimensions: number): Int8Array {
-  requireLength(bytes, byteLength(dimensions), dimensions);
+function decodeTrit5(bytes: Uint8Array, dimensions: number): Int8Array {
+  requireLength(bytes, trit5ByteLength(dimensions), dimensions);
   const components = new Int8Array(dimensions);
   for (let byte = 0, i = 0; byte < bytes.length; byte++) {
     let rest = bytes[byte];
-    if (rest >= CODES) throw new VectorError("bad-code", `Byte ${byte} is ${rest}; five trits are at most 242.`);
-    for (let place = 0; place < TRITS_A_BYTE && i < dimensions; place++) {
+    if (rest >= TRIT5_CODES) throw new VectorError("bad-code", `Byte ${byte} is ${rest}; five trits are at most 242.`);
+    for (let place = 0; place < TRIT5_TRITS_PER_BYTE && i < dimensions; place++) {
       components[i++] = (rest % 3) - 1;
       rest = Math.floor(rest / 3);
     }
@@ -36,4 +36,4 @@ function decode(bytes: Uint8Array, dimensions: number): Int8Array {
   return components;
 }
 
-export const trit5: Packing = { summary: "Trits, 5 a byte.", byteLength, encode, decode };
+export const trit5: Packing = { summary: "Trits, 5 a byte.", byteLength: trit5ByteLength, encode: encodeTrit5, decode: decodeTrit5 };

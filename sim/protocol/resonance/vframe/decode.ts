@@ -1,6 +1,6 @@
 /** V-Frame decoder. The slices of an uncompressed, unencrypted frame are views of its bytes. */
 import type { DecodedFrame, FrameHeader, Slice } from "./frame.ts";
-import { FrameError, hex } from "./frame-error.ts";
+import { FrameError, formatHex } from "./frame-error.ts";
 import { readHeader } from "./header.ts";
 import { DIMENSION_BYTES, FLAG, FRAME_BYTES_MAX, isDtype, RANK_MAX, SLICE_HEAD_BYTES, TYPE } from "./layout.ts";
 import { requirePayload } from "./payload.ts";
@@ -29,8 +29,8 @@ export function decodeFrame(received: Uint8Array, options: DecodeOptions = {}): 
   if (options.spaceHash32 !== undefined && type !== TYPE.sync && spaceHash32 !== options.spaceHash32)
     throw new FrameError("space-mismatch", {
       offset: header.bodyStart - 5,
-      found: hex(spaceHash32, 4),
-      expected: hex(options.spaceHash32, 4),
+      found: formatHex(spaceHash32, 4),
+      expected: formatHex(options.spaceHash32, 4),
       hint: "The sender's vectors mean something else; align the spaces first.",
     });
   const { slices, warnings } = readBody(bytes, header, options.opener);
@@ -47,7 +47,7 @@ function readBody(bytes: Uint8Array, header: FrameHeader, opener: Opener | undef
   const { flags, bodyStart, bodyEnd, sliceLengths } = header;
   const isSealed = (flags & FLAG.xchacha) !== 0;
   const onWire = bytes.subarray(bodyStart, bodyEnd);
-  const opened = isSealed ? opening(bytes.subarray(0, bodyStart), onWire, header, opener) : onWire;
+  const opened = isSealed ? decryptBody(bytes.subarray(0, bodyStart), onWire, header, opener) : onWire;
   const start = isSealed ? undefined : bodyStart;
   if ((flags & FLAG.zstd) === 0) return { slices: readSlices(opened, sliceLengths, start), warnings: [] };
   if (beginsAsZstd(opened)) {
@@ -57,7 +57,7 @@ function readBody(bytes: Uint8Array, header: FrameHeader, opener: Opener | undef
   return { slices: readUncompressed(opened, sliceLengths, start), warnings: [UNCOMPRESSED_WARNING] };
 }
 
-function opening(head: Uint8Array, sealed: Uint8Array, header: FrameHeader, opener: Opener | undefined): Uint8Array {
+function decryptBody(head: Uint8Array, sealed: Uint8Array, header: FrameHeader, opener: Opener | undefined): Uint8Array {
   if (opener !== undefined) return opener.open(header, head, sealed);
   throw new FrameError("no-key", {
     offset: header.bodyStart,
@@ -93,7 +93,7 @@ function readSlices(body: Uint8Array, lengths: readonly number[], start: number 
     start === undefined ? { offset: position, inBody: true } : { offset: start + position };
   const slices: Slice[] = [];
   let position = 0;
-  const needs = (bytes: number, what: string) => {
+  const requireBytes = (bytes: number, what: string) => {
     if (bytes > body.length - position)
       throw new FrameError("too-short", {
         ...where(position),
@@ -102,20 +102,20 @@ function readSlices(body: Uint8Array, lengths: readonly number[], start: number 
       });
   };
   for (const length of lengths) {
-    needs(SLICE_HEAD_BYTES, "the dtype and the rank");
+    requireBytes(SLICE_HEAD_BYTES, "the dtype and the rank");
     const at = where(position);
     const dtype = body[position];
     const rank = body[position + 1];
     if (!isDtype(dtype))
-      throw new FrameError("unknown-dtype", { ...at, found: hex(dtype, 1), expected: "1, 2, 3 or 16" });
+      throw new FrameError("unknown-dtype", { ...at, found: formatHex(dtype, 1), expected: "1, 2, 3 or 16" });
     if (rank === 0)
       throw new FrameError("bad-rank", { ...where(position + 1), found: "0 dimensions", expected: "at least 1" });
     position += SLICE_HEAD_BYTES;
-    needs(rank * DIMENSION_BYTES, "the dimensions");
+    requireBytes(rank * DIMENSION_BYTES, "the dimensions");
     const shape: number[] = [];
     for (let n = 0; n < rank; n++) shape.push(view.getUint32(position + n * DIMENSION_BYTES, true));
     position += rank * DIMENSION_BYTES;
-    needs(length, "the payload");
+    requireBytes(length, "the payload");
     const payload = body.subarray(position, position + length);
     requirePayload(dtype, shape, payload, at);
     slices.push({ dtype, shape, payload });

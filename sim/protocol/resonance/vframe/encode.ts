@@ -3,7 +3,7 @@ import { crc32 } from "node:zlib";
 import type { Frame, Slice } from "./frame.ts";
 import { FrameError } from "./frame-error.ts";
 import {
-  AT,
+  HEADER_OFFSET,
   CRC_BYTES,
   DIMENSION_BYTES,
   FLAG,
@@ -46,13 +46,13 @@ export function encodeFrame(frame: Frame, options: EncodeOptions = {}): Uint8Arr
   writeHeader(view, frame, flags);
   writeBody(bytes, view, bodyStart, frame.slices);
   if (options.sealer === undefined && (options.zstd ?? "never") === "never") return withCrc(bytes, view);
-  return transformed(bytes, bodyStart, flags, frame, options);
+  return compressAndSeal(bytes, bodyStart, flags, frame, options);
 }
 
 function requireFields(frame: Frame): void {
   const { type, modality, streamId, frameSeq, spaceHash32, slices } = frame;
   if (!isFrameType(type))
-    throw new FrameError("unknown-type", { offset: AT.type, found: `${type}`, expected: "0 to 4" });
+    throw new FrameError("unknown-type", { offset: HEADER_OFFSET.type, found: `${type}`, expected: "0 to 4" });
   if (!isModality(modality)) throw new FrameError("unknown-modality", { found: `${modality}`, expected: "0 to 4" });
   requireUint32("stream_id", streamId);
   requireUint32("space_hash32", spaceHash32);
@@ -82,13 +82,13 @@ function bodyBytes(slices: readonly Slice[]): number {
 
 function writeHeader(view: DataView, frame: Frame, flags: number): void {
   const { type, streamId, frameSeq, spaceHash32, modality, slices } = frame;
-  view.setUint8(AT.version, VERSION);
-  view.setUint8(AT.type, type);
-  view.setUint16(AT.flags, flags, true);
-  view.setUint32(AT.streamId, streamId, true);
-  view.setBigUint64(AT.frameSeq, frameSeq, true);
-  view.setUint32(AT.numSlices, slices.length, true);
-  let position: number = AT.sliceLen;
+  view.setUint8(HEADER_OFFSET.version, VERSION);
+  view.setUint8(HEADER_OFFSET.type, type);
+  view.setUint16(HEADER_OFFSET.flags, flags, true);
+  view.setUint32(HEADER_OFFSET.streamId, streamId, true);
+  view.setBigUint64(HEADER_OFFSET.frameSeq, frameSeq, true);
+  view.setUint32(HEADER_OFFSET.numSlices, slices.length, true);
+  let position: number = HEADER_OFFSET.sliceLen;
   for (const { payload } of slices) {
     view.setUint32(position, payload.length, true);
     position += SLICE_LEN_BYTES;
@@ -113,7 +113,7 @@ function writeBody(bytes: Uint8Array, view: DataView, start: number, slices: rea
 }
 
 /** Rebuilds the frame with its body compressed and/or encrypted. The flags are authenticated. */
-function transformed(
+function compressAndSeal(
   plain: Uint8Array,
   bodyStart: number,
   flags: number,
@@ -132,7 +132,7 @@ function transformed(
   }
   if (sealer !== undefined) allFlags |= FLAG.xchacha;
   const header = plain.slice(0, bodyStart);
-  new DataView(header.buffer).setUint16(AT.flags, allFlags, true);
+  new DataView(header.buffer).setUint16(HEADER_OFFSET.flags, allFlags, true);
   if (sealer !== undefined) {
     requireRoom(bodyStart + body.length + TAG_BYTES + CRC_BYTES);
     body = sealer.seal(frame, header, body);

@@ -1,6 +1,6 @@
 /** Errors of the V-Frame codec. */
 
-export type FrameFault =
+export type FrameErrorCode =
   | "too-short" // fewer bytes than the fields need
   | "too-long" // more than 64 KiB
   | "bad-version"
@@ -24,7 +24,7 @@ export type FrameFault =
   | "bad-message"; // slices invalid for the frame type
 
 /** Location and description of an error. */
-export interface FrameFaultDetails {
+export interface FrameErrorDetails {
   /** Byte offset in the frame (or plain body, if {@link inBody}), where one applies. */
   readonly offset?: number;
   /** The offset is relative to the decrypted, decompressed body. */
@@ -38,10 +38,10 @@ export interface FrameFaultDetails {
 /** The only error that encoding and decoding of frames throw. */
 export class FrameError extends Error {
   override readonly name = "FrameError";
-  readonly fault: FrameFault;
-  readonly details: FrameFaultDetails;
+  readonly fault: FrameErrorCode;
+  readonly details: FrameErrorDetails;
 
-  constructor(fault: FrameFault, details: FrameFaultDetails) {
+  constructor(fault: FrameErrorCode, details: FrameErrorDetails) {
     const { offset, inBody, found, expected, hint } = details;
     const where = offset === undefined ? "" : ` at offset ${offset}${inBody ? " of the plain body" : ""}`;
     super(`${fault}${where}: found ${found}, expected ${expected}.${hint === undefined ? "" : ` ${hint}`}`);
@@ -54,6 +54,6 @@ export class FrameError extends Error {
  * Formats a field as in a hex dump.
  * @param bytes the field's width
  */
-export function hex(value: number, bytes: number): string {
+export function formatHex(value: number, bytes: number): string {
   return `0x${value.toString(16).padStart(2 * bytes, "0")}`;
 }

@@ -1,9 +1,9 @@
 /** A V-Frame's header, and everything about a frame that can be checked without its body. */
 import { crc32 } from "node:zlib";
 import type { FrameHeader } from "./frame.ts";
-import { FrameError, hex } from "./frame-error.ts";
+import { FrameError, formatHex } from "./frame-error.ts";
 import {
-  AT,
+  HEADER_OFFSET,
   CRC_BYTES,
   FLAGS_KNOWN,
   FRAME_BYTES_MAX,
@@ -24,17 +24,17 @@ export function readHeader(bytes: Uint8Array): FrameHeader {
   if (bytes.length > FRAME_BYTES_MAX)
     throw new FrameError("too-long", { found: `${bytes.length} bytes`, expected: `at most ${FRAME_BYTES_MAX}` });
   if (bytes.length < FRAME_BYTES_MIN) throw tooShort(bytes.length, FRAME_BYTES_MIN);
-  const version = bytes[AT.version];
+  const version = bytes[HEADER_OFFSET.version];
   if (version !== VERSION)
-    throw new FrameError("bad-version", { offset: AT.version, found: `version ${version}`, expected: `${VERSION}` });
+    throw new FrameError("bad-version", { offset: HEADER_OFFSET.version, found: `version ${version}`, expected: `${VERSION}` });
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const crc = requireCrc(bytes, view);
-  const type = requireType(bytes[AT.type]);
-  const flags = view.getUint16(AT.flags, true);
+  const type = requireType(bytes[HEADER_OFFSET.type]);
+  const flags = view.getUint16(HEADER_OFFSET.flags, true);
   if ((flags & ~FLAGS_KNOWN) !== 0)
     throw new FrameError("unknown-flags", {
-      offset: AT.flags,
-      found: hex(flags, 2),
+      offset: HEADER_OFFSET.flags,
+      found: formatHex(flags, 2),
       expected: "no bits but ZSTD (1), XCHACHA (2) and STRONG_TAIL (4)",
     });
   const slices = requireSliceCount(view);
@@ -46,8 +46,8 @@ export function readHeader(bytes: Uint8Array): FrameHeader {
     version,
     type,
     flags,
-    streamId: view.getUint32(AT.streamId, true),
-    frameSeq: view.getBigUint64(AT.frameSeq, true),
+    streamId: view.getUint32(HEADER_OFFSET.streamId, true),
+    frameSeq: view.getBigUint64(HEADER_OFFSET.frameSeq, true),
     sliceLengths: readLengths(view, slices),
     spaceHash32: view.getUint32(bodyStart - 5, true),
     modality,
@@ -68,8 +68,8 @@ function requireCrc(bytes: Uint8Array, view: DataView): number {
   if (stated !== computed)
     throw new FrameError("bad-crc", {
       offset: at,
-      found: hex(stated, 4),
-      expected: hex(computed, 4),
+      found: formatHex(stated, 4),
+      expected: formatHex(computed, 4),
       hint: "The frame was changed or cut short on its way.",
     });
   return stated;
@@ -77,16 +77,16 @@ function requireCrc(bytes: Uint8Array, view: DataView): number {
 
 function requireType(type: number): FrameType {
   if (isFrameType(type)) return type;
-  throw new FrameError("unknown-type", { offset: AT.type, found: `${type}`, expected: "0 to 4" });
+  throw new FrameError("unknown-type", { offset: HEADER_OFFSET.type, found: `${type}`, expected: "0 to 4" });
 }
 
 /** The slice count, checked against the room for their lengths. */
 function requireSliceCount(view: DataView): number {
-  const stated = view.getBigUint64(AT.numSlices, true);
+  const stated = view.getBigUint64(HEADER_OFFSET.numSlices, true);
   const room = Math.floor((view.byteLength - FRAME_BYTES_MIN) / SLICE_LEN_BYTES);
   if (stated <= BigInt(room)) return Number(stated);
   throw new FrameError("too-short", {
-    offset: AT.numSlices,
+    offset: HEADER_OFFSET.numSlices,
     found: `${stated} slices in ${view.byteLength} bytes`,
     expected: `at most ${room}`,
   });
@@ -94,6 +94,6 @@ function requireSliceCount(view: DataView): number {
 
 function readLengths(view: DataView, slices: number): readonly number[] {
   const lengths: number[] = [];
-  for (let n = 0; n < slices; n++) lengths.push(view.getUint32(AT.sliceLen + n * SLICE_LEN_BYTES, true));
+  for (let n = 0; n < slices; n++) lengths.push(view.getUint32(HEADER_OFFSET.sliceLen + n * SLICE_LEN_BYTES, true));
   return lengths;
 }

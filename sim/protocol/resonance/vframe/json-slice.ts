@@ -29,11 +29,11 @@ const BACKSLASH = 0x5c;
 /** Checks the nesting depth bytewise, which is safe in UTF-8. */
 function isShallow(text: Uint8Array): boolean {
   let depth = 0;
-  let isInside = false;
+  let inString = false;
   for (let at = 0; at < text.length; at++) {
     const byte = text[at];
-    if (byte === QUOTE) isInside = !isInside;
-    else if (isInside) at += byte === BACKSLASH ? 1 : 0;
+    if (byte === QUOTE) inString = !inString;
+    else if (inString) at += byte === BACKSLASH ? 1 : 0;
     // [ and { are 0x5b and 0x7b; ] and } are 0x5d and 0x7d.
     else if ((byte | 0x20) === 0x7b) depth++;
     else if ((byte | 0x20) === 0x7d) depth--;
@@ -45,7 +45,7 @@ function isShallow(text: Uint8Array): boolean {
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 /** Parses a slice as a JSON object; `undefined` if it is not one or is deeper than {@link JSON_DEPTH_MAX}. */
-export function lookAtJson({ dtype, payload }: Slice): JsonObject | undefined {
+export function tryReadJson({ dtype, payload }: Slice): JsonObject | undefined {
   if (dtype !== DTYPE.i8 || !isShallow(payload)) return undefined;
   try {
     const document: unknown = JSON.parse(utf8.decode(payload));
@@ -61,7 +61,7 @@ export function lookAtJson({ dtype, payload }: Slice): JsonObject | undefined {
  * @throws FrameError `bad-message`
  */
 export function readJson(slice: Slice): JsonObject {
-  const document = lookAtJson(slice);
+  const document = tryReadJson(slice);
   if (document !== undefined) return document;
   throw new FrameError("bad-message", {
     found: `${slice.payload.length} bytes of dtype ${slice.dtype}`,

@@ -10,13 +10,13 @@ export const VERSION = 1;
 export const FRAME_BYTES_MAX = 65_536;
 
 /** Offsets of the fixed header fields. */
-export const AT = { version: 0, type: 1, flags: 2, streamId: 4, frameSeq: 8, numSlices: 16, sliceLen: 24 } as const;
+export const HEADER_OFFSET = { version: 0, type: 1, flags: 2, streamId: 4, frameSeq: 8, numSlices: 16, sliceLen: 24 } as const;
 export const SLICE_LEN_BYTES = 4;
 /** space_hash32 and modality, after the slice lengths. */
 export const HEADER_END_BYTES = 5;
 export const CRC_BYTES = 4;
 /** A frame without slices: header and CRC. */
-export const FRAME_BYTES_MIN = AT.sliceLen + HEADER_END_BYTES + CRC_BYTES;
+export const FRAME_BYTES_MIN = HEADER_OFFSET.sliceLen + HEADER_END_BYTES + CRC_BYTES;
 /** dtype and rank, before a slice's dimensions. */
 export const SLICE_HEAD_BYTES = 2;
 export const DIMENSION_BYTES = 4;
@@ -55,5 +55,5 @@ export function isModality(modality: number): modality is Modality {
 
 /** Header size, and hence body offset, for a slice count. */
 export function headerBytes(slices: number): number {
-  return AT.sliceLen + slices * SLICE_LEN_BYTES + HEADER_END_BYTES;
+  return HEADER_OFFSET.sliceLen + slices * SLICE_LEN_BYTES + HEADER_END_BYTES;
 }

@@ -5,7 +5,7 @@
  */
 import type { Frame, Slice } from "./frame.ts";
 import { FrameError } from "./frame-error.ts";
-import { type JsonObject, jsonSlice, lookAtJson, readJson } from "./json-slice.ts";
+import { type JsonObject, jsonSlice, tryReadJson, readJson } from "./json-slice.ts";
 import { DTYPE, type FrameType, TYPE, TYPE_NAMES } from "./layout.ts";
 import { sliceValues } from "./tensor.ts";
 
@@ -41,17 +41,17 @@ export interface CritiqueView {
 
 /** Builds a Think message with a latent state. */
 export function think(hidden: TensorSlices): Message {
-  return { type: TYPE.think, slices: slicesOf(hidden) };
+  return { type: TYPE.think, slices: toSlices(hidden) };
 }
 
 /** Builds a Cache message with a key-value cache. */
 export function cache(keys: TensorSlices, values: TensorSlices): Message {
-  return { type: TYPE.cache, slices: [...slicesOf(keys), ...slicesOf(values)] };
+  return { type: TYPE.cache, slices: [...toSlices(keys), ...toSlices(values)] };
 }
 
 /** Builds an Ask message with optional context. */
 export function ask(query: TensorSlices, context?: TensorSlices): Message {
-  return { type: TYPE.ask, slices: [...slicesOf(query), ...(context === undefined ? [] : slicesOf(context))] };
+  return { type: TYPE.ask, slices: [...toSlices(query), ...(context === undefined ? [] : toSlices(context))] };
 }
 
 /**
@@ -72,14 +72,14 @@ export function heart(): Message {
  * @param mask marks the relevant elements of the divergence
  */
 export function critique(divergence: TensorSlices, mask?: readonly boolean[], explanation?: JsonObject): Message {
-  const slices = [...slicesOf(divergence)];
+  const slices = [...toSlices(divergence)];
   if (mask !== undefined)
     slices.push({ dtype: DTYPE.i8, shape: [mask.length], payload: Uint8Array.from(mask, (flag) => (flag ? 1 : 0)) });
   if (explanation !== undefined) slices.push(jsonSlice(explanation));
   return { type: TYPE.critique, slices };
 }
 
-function slicesOf(tensor: TensorSlices): readonly Slice[] {
+function toSlices(tensor: TensorSlices): readonly Slice[] {
   return "dtype" in tensor ? [tensor] : tensor;
 }
 
@@ -100,12 +100,12 @@ export function readMessage({ type, slices }: Message): MessageView {
   const reader = new SliceReader(type, slices);
   switch (type) {
     case TYPE.think:
-      return reader.ending({ kind: "think", hidden: reader.tensor("hidden state") });
+      return reader.finish({ kind: "think", hidden: reader.tensor("hidden state") });
     case TYPE.cache:
-      return reader.ending({ kind: "cache", keys: reader.tensor("keys"), values: reader.tensor("values") });
+      return reader.finish({ kind: "cache", keys: reader.tensor("keys"), values: reader.tensor("values") });
     case TYPE.ask: {
       const query = reader.tensor("query");
-      return reader.ending({ kind: "ask", query, ...(reader.hasMore && { context: reader.tensor("context") }) });
+      return reader.finish({ kind: "ask", query, ...(reader.hasMore && { context: reader.tensor("context") }) });
     }
     case TYPE.sync:
       return { kind: "sync", document: readJson(slices[0]), attachments: slices.slice(1) };
@@ -119,11 +119,11 @@ function readCritique(reader: SliceReader): MessageView {
   const divergence = reader.tensor("divergence");
   if (!reader.hasMore) return { kind: "critique", divergence };
   const second = reader.slice("mask or explanation");
-  const explanation = lookAtJson(second);
-  if (explanation !== undefined) return reader.ending({ kind: "critique", divergence, explanation });
+  const explanation = tryReadJson(second);
+  if (explanation !== undefined) return reader.finish({ kind: "critique", divergence, explanation });
   const mask = readMask(second, divergence);
   if (!reader.hasMore) return { kind: "critique", divergence, mask };
-  return reader.ending({ kind: "critique", divergence, mask, explanation: readJson(reader.slice("explanation")) });
+  return reader.finish({ kind: "critique", divergence, mask, explanation: readJson(reader.slice("explanation")) });
 }
 
 function readMask({ dtype, payload }: Slice, divergence: Tensor): readonly boolean[] {
@@ -164,7 +164,7 @@ class SliceReader {
   }
 
   /** Returns the view after checking that no slices remain. */
-  ending<View>(view: View): View {
+  finish<View>(view: View): View {
     if (this.hasMore) throw this.#bad(`${this.#slices.length} slices`, `${this.#next}`);
     return view;
   }

@@ -1,5 +1,5 @@
 /** Payload sizes and validation. */
-import { FrameError, type FrameFaultDetails } from "./frame-error.ts";
+import { FrameError, type FrameErrorDetails } from "./frame-error.ts";
 import { DTYPE, DTYPE_NAMES, type Dtype, UINT32_MAX } from "./layout.ts";
 
 /** SparseCoo: the count of non-zeros, then per non-zero its flat index (u32) and its value (f16). */
@@ -8,13 +8,13 @@ export const SPARSE_INDEX_BYTES = 4;
 export const SPARSE_VALUE_BYTES = 2;
 const SPARSE_ITEM_BYTES = SPARSE_INDEX_BYTES + SPARSE_VALUE_BYTES;
 
-export type Where = Pick<FrameFaultDetails, "offset" | "inBody">;
+export type ErrorLocation = Pick<FrameErrorDetails, "offset" | "inBody">;
 
 /**
  * Number of elements in a shape.
  * @throws FrameError `shape-overflow` beyond the safe integers
  */
-export function elementCount(shape: readonly number[], where: Where = {}): number {
+export function elementCount(shape: readonly number[], where: ErrorLocation = {}): number {
   if (shape.includes(0)) return 0;
   let count = 1;
   for (const dimension of shape) {
@@ -46,14 +46,14 @@ export function sparseBytes(nonZeros: number): number {
  * Checks a payload against its dtype and shape.
  * @throws FrameError `shape-overflow`, `slice-length-mismatch` or `bad-payload`
  */
-export function requirePayload(dtype: Dtype, shape: readonly number[], payload: Uint8Array, where: Where = {}): void {
+export function requirePayload(dtype: Dtype, shape: readonly number[], payload: Uint8Array, where: ErrorLocation = {}): void {
   const elements = elementCount(shape, where);
   const expected = denseBytes(dtype, elements);
   if (expected === undefined) requireSparse(elements, shape, payload, where);
-  else if (payload.length !== expected) throw mismatch(dtype, shape, payload.length, expected, where);
+  else if (payload.length !== expected) throw lengthMismatch(dtype, shape, payload.length, expected, where);
 }
 
-function mismatch(dtype: Dtype, shape: readonly number[], found: number, expected: number, where: Where): FrameError {
+function lengthMismatch(dtype: Dtype, shape: readonly number[], found: number, expected: number, where: ErrorLocation): FrameError {
   return new FrameError("slice-length-mismatch", {
     ...where,
     found: `${found} bytes`,
@@ -61,7 +61,7 @@ function mismatch(dtype: Dtype, shape: readonly number[], found: number, expecte
   });
 }
 
-function requireSparse(elements: number, shape: readonly number[], payload: Uint8Array, where: Where): void {
+function requireSparse(elements: number, shape: readonly number[], payload: Uint8Array, where: ErrorLocation): void {
   if (elements > UINT32_MAX + 1)
     throw new FrameError("shape-overflow", {
       ...where,
@@ -70,10 +70,10 @@ function requireSparse(elements: number, shape: readonly number[], payload: Uint
     });
   const view = new DataView(payload.buffer, payload.byteOffset, payload.byteLength);
   if (payload.length < SPARSE_COUNT_BYTES)
-    throw mismatch(DTYPE.sparseCoo, shape, payload.length, SPARSE_COUNT_BYTES, where);
+    throw lengthMismatch(DTYPE.sparseCoo, shape, payload.length, SPARSE_COUNT_BYTES, where);
   const nonZeros = view.getUint32(0, true);
   if (payload.length !== sparseBytes(nonZeros))
-    throw mismatch(DTYPE.sparseCoo, shape, payload.length, sparseBytes(nonZeros), where);
+    throw lengthMismatch(DTYPE.sparseCoo, shape, payload.length, sparseBytes(nonZeros), where);
   let before = -1;
   for (let n = 0; n < nonZeros; n++) {
     const index = view.getUint32(SPARSE_COUNT_BYTES + n * SPARSE_INDEX_BYTES, true);

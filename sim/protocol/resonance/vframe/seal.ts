@@ -48,7 +48,7 @@ function wrongLength(name: string, bytes: Uint8Array, expected: number): FrameEr
 }
 
 /** 12 bytes of salt, stream (u32), sequence number (u64), little-endian. */
-function nonceOf(salt: Uint8Array, { streamId, frameSeq }: FrameIdentity): Uint8Array {
+function buildNonce(salt: Uint8Array, { streamId, frameSeq }: FrameIdentity): Uint8Array {
   const nonce = new Uint8Array(NONCE_BYTES);
   nonce.set(salt);
   const view = new DataView(nonce.buffer);
@@ -81,7 +81,7 @@ export class Sealer {
   /** @throws FrameError `sequence-reused` unless the number is above all before it */
   seal(identity: FrameIdentity, header: Uint8Array, body: Uint8Array): Uint8Array {
     this.#claim(identity);
-    return xchacha20poly1305(this.#key, nonceOf(this.#salt, identity), header).encrypt(body);
+    return xchacha20poly1305(this.#key, buildNonce(this.#salt, identity), header).encrypt(body);
   }
 
   #claim({ streamId, frameSeq }: FrameIdentity): void {
@@ -119,7 +119,7 @@ export class Opener {
     if (sealed.length < TAG_BYTES)
       throw new FrameError("bad-seal", { offset, found: `${sealed.length} bytes`, expected: "a tag of 16 bytes" });
     try {
-      return xchacha20poly1305(this.#key, nonceOf(this.#salt, identity), header).decrypt(sealed);
+      return xchacha20poly1305(this.#key, buildNonce(this.#salt, identity), header).decrypt(sealed);
     } catch {
       throw new FrameError("bad-seal", {
         offset,

@@ -1,7 +1,7 @@
 /** Conversion between numbers and tensor slices (F16, I8, Q4, SparseCoo), and payload validation. */
 import type { Slice } from "./frame.ts";
 import { FrameError } from "./frame-error.ts";
-import { fromHalves, toHalves } from "./half-array.ts";
+import { decodeFloat16, encodeFloat16 } from "./half-array.ts";
 import { DTYPE, FRAME_BYTES_MAX } from "./layout.ts";
 import { elementCount, SPARSE_COUNT_BYTES, SPARSE_INDEX_BYTES, sparseBytes } from "./payload.ts";
 
@@ -15,7 +15,7 @@ const Q4_LOWEST = -8;
  */
 export function f16Slice(values: ArrayLike<number>, shape: readonly number[] = [values.length]): Slice {
   requireCount(values, shape);
-  return { dtype: DTYPE.f16, shape, payload: toHalves(values) };
+  return { dtype: DTYPE.f16, shape, payload: encodeFloat16(values) };
 }
 
 /**
@@ -67,13 +67,13 @@ export function scaledQ4(
     largest[group] = Math.max(largest[group], Math.abs(values[i]));
   }
   const scales = f16Slice(largest.map((value) => value / Q4_LARGEST));
-  const rounded = fromHalves(scales.payload);
-  const steps = Array.from(values, (value, i) => toSteps(value, rounded[Math.floor(i / groupElements)]));
+  const rounded = decodeFloat16(scales.payload);
+  const steps = Array.from(values, (value, i) => quantiseQ4(value, rounded[Math.floor(i / groupElements)]));
   return [q4Slice(steps, shape), scales];
 }
 
 /** A scale that underflows float16 gives zeros. */
-function toSteps(value: number, scale: number): number {
+function quantiseQ4(value: number, scale: number): number {
   return scale === 0 ? 0 : Math.max(Q4_LOWEST, Math.min(Q4_LARGEST, Math.round(value / scale)));
 }
 
@@ -91,7 +91,7 @@ export function sparseSlice(values: ArrayLike<number>, shape: readonly number[] 
   indices.forEach((index, n) => {
     view.setUint32(SPARSE_COUNT_BYTES + n * SPARSE_INDEX_BYTES, index, true);
   });
-  const halves = toHalves(indices.map((index) => values[index]));
+  const halves = encodeFloat16(indices.map((index) => values[index]));
   payload.set(halves, SPARSE_COUNT_BYTES + indices.length * SPARSE_INDEX_BYTES);
   return { dtype: DTYPE.sparseCoo, shape, payload };
 }
@@ -110,7 +110,7 @@ export function sparseValues({ dtype, payload }: Slice): SparseValues {
   const count = view.getUint32(0, true);
   const indices = new Uint32Array(count);
   for (let n = 0; n < count; n++) indices[n] = view.getUint32(SPARSE_COUNT_BYTES + n * SPARSE_INDEX_BYTES, true);
-  return { indices, values: fromHalves(payload.subarray(SPARSE_COUNT_BYTES + count * SPARSE_INDEX_BYTES)) };
+  return { indices, values: decodeFloat16(payload.subarray(SPARSE_COUNT_BYTES + count * SPARSE_INDEX_BYTES)) };
 }
 
 /** Limit for densifying a sparse tensor; use {@link sparseValues} beyond it. */
@@ -124,7 +124,7 @@ export const DENSE_ELEMENTS_MAX = 2 * FRAME_BYTES_MAX;
  */
 export function sliceValues(slice: Slice, scales?: Float32Array): Float32Array {
   const elements = elementCount(slice.shape);
-  if (slice.dtype === DTYPE.f16) return fromHalves(slice.payload);
+  if (slice.dtype === DTYPE.f16) return decodeFloat16(slice.payload);
   if (slice.dtype === DTYPE.i8) return Float32Array.from(slice.payload, (byte) => (byte << 24) >> 24);
   if (slice.dtype === DTYPE.q4) return q4Values(slice.payload, elements, scales);
   if (elements > DENSE_ELEMENTS_MAX)

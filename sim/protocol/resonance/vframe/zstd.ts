@@ -37,29 +37,29 @@ export function compress(plain: Uint8Array): Uint8Array {
  */
 export function decompress(compressed: Uint8Array, bytesMax: number, offset: number | undefined): Uint8Array {
   const at = (inner: number) => (offset === undefined ? {} : { offset: offset + inner });
-  const { declared, windowAt } = walk(compressed, at);
-  if (declared !== undefined && declared > bytesMax) throw bomb(`${declared} bytes declared`, bytesMax, at(0));
+  const { declared, windowAt } = scanFrame(compressed, at);
+  if (declared !== undefined && declared > bytesMax) throw bombError(`${declared} bytes declared`, bytesMax, at(0));
   let plain: Uint8Array;
   try {
-    plain = zstdDecompressSync(narrowed(compressed, windowAt), {
+    plain = zstdDecompressSync(withSmallerWindow(compressed, windowAt), {
       // Node requires at least 1; empty content is checked below.
       maxOutputLength: Math.max(1, bytesMax),
       params: { [constants.ZSTD_d_windowLogMax]: WINDOW_LOG_NEEDED + 1 },
     });
   } catch (cause) {
     const { code, message } = cause as { code?: string; message: string };
-    if (code === "ERR_BUFFER_TOO_LARGE") throw bomb("more", bytesMax, at(0));
-    throw bad(`data that zstd refuses (${code ?? message})`, "a valid zstd frame", at(0));
+    if (code === "ERR_BUFFER_TOO_LARGE") throw bombError("more", bytesMax, at(0));
+    throw compressionError(`data that zstd refuses (${code ?? message})`, "a valid zstd frame", at(0));
   }
-  if (plain.length > bytesMax) throw bomb(`${plain.length} bytes`, bytesMax, at(0));
+  if (plain.length > bytesMax) throw bombError(`${plain.length} bytes`, bytesMax, at(0));
   if (declared !== undefined && plain.length !== declared)
-    throw bad(`${plain.length} bytes of content`, `the declared ${declared}`, at(0));
+    throw compressionError(`${plain.length} bytes of content`, `the declared ${declared}`, at(0));
   // A Uint8Array, not a Buffer.
   return new Uint8Array(plain.buffer, plain.byteOffset, plain.length);
 }
 
 /** Caps the declared window, since the decompressor allocates all of it and a few bytes can declare 8 MiB. */
-function narrowed(compressed: Uint8Array, windowAt: number | undefined): Uint8Array {
+function withSmallerWindow(compressed: Uint8Array, windowAt: number | undefined): Uint8Array {
   if (windowAt === undefined || windowLog(compressed[windowAt]) <= WINDOW_LOG_NEEDED) return compressed;
   const copy = compressed.slice();
   copy[windowAt] = (WINDOW_LOG_NEEDED - WINDOW_LOG_BASE) << 3;
@@ -71,10 +71,10 @@ function windowLog(descriptor: number): number {
   return WINDOW_LOG_BASE + (descriptor >>> 3);
 }
 
-type At = (inner: number) => { readonly offset?: number };
+type OffsetLocator = (inner: number) => { readonly offset?: number };
 
 /** Scans a zstd frame's blocks and checks that it ends with the bytes. */
-function walk(bytes: Uint8Array, at: At): Pick<ZstdHeader, "declared" | "windowAt"> {
+function scanFrame(bytes: Uint8Array, at: OffsetLocator): Pick<ZstdHeader, "declared" | "windowAt"> {
   const { start, declared, hasChecksum, windowAt } = readHeader(bytes, at);
   let position = start;
   for (let isLast = false; !isLast; ) {
@@ -84,13 +84,13 @@ function walk(bytes: Uint8Array, at: At): Pick<ZstdHeader, "declared" | "windowA
     const kind = (head >>> 1) & 3;
     const size = head >>> 3;
     if (kind === BLOCK.reserved || size > BLOCK_BYTES_MAX)
-      throw bad(`block header 0x${head.toString(16)}`, "a block of a known kind", at(position));
+      throw compressionError(`block header 0x${head.toString(16)}`, "a block of a known kind", at(position));
     position += BLOCK_HEADER_BYTES + (kind === BLOCK.rle ? 1 : size);
   }
   if (hasChecksum) position += CHECKSUM_BYTES;
   requireBytes(bytes, position, at);
   if (position < bytes.length)
-    throw bad(`${bytes.length - position} bytes behind the zstd frame`, "none", at(position));
+    throw compressionError(`${bytes.length - position} bytes behind the zstd frame`, "none", at(position));
   return { declared, windowAt };
 }
 
@@ -104,19 +104,19 @@ interface ZstdHeader {
   readonly hasChecksum: boolean;
 }
 
-function readHeader(bytes: Uint8Array, at: At): ZstdHeader {
+function readHeader(bytes: Uint8Array, at: OffsetLocator): ZstdHeader {
   requireBytes(bytes, MAGIC_BYTES + 1, at);
   const descriptor = bytes[MAGIC_BYTES];
   const isSingleSegment = (descriptor & 0x20) !== 0;
-  if ((descriptor & 0x08) !== 0) throw bad("a reserved bit set", "it clear", at(MAGIC_BYTES));
-  if ((descriptor & 0x03) !== 0) throw bad("a dictionary asked for", "none", at(MAGIC_BYTES));
+  if ((descriptor & 0x08) !== 0) throw compressionError("a reserved bit set", "it clear", at(MAGIC_BYTES));
+  if ((descriptor & 0x03) !== 0) throw compressionError("a dictionary asked for", "none", at(MAGIC_BYTES));
   const sizeField = MAGIC_BYTES + 1 + (isSingleSegment ? 0 : 1);
   const sizeBytes = [isSingleSegment ? 1 : 0, 2, 4, 8][descriptor >>> 6];
   const start = sizeField + sizeBytes;
   requireBytes(bytes, start, at);
   const windowAt = isSingleSegment ? undefined : MAGIC_BYTES + 1;
   if (windowAt !== undefined && windowLog(bytes[windowAt]) > WINDOW_LOG_MAX)
-    throw bad(`a window of 2^${windowLog(bytes[windowAt])} bytes`, `at most 2^${WINDOW_LOG_MAX}`, at(windowAt));
+    throw compressionError(`a window of 2^${windowLog(bytes[windowAt])} bytes`, `at most 2^${WINDOW_LOG_MAX}`, at(windowAt));
   const declared = declaredSize(viewOf(bytes), sizeField, sizeBytes);
   return { start, declared, windowAt, hasChecksum: (descriptor & 0x04) !== 0 };
 }
@@ -129,19 +129,19 @@ function declaredSize(view: DataView, position: number, bytes: number): number |
   return bytes === 8 ? Number(view.getBigUint64(position, true)) : undefined;
 }
 
-function requireBytes(bytes: Uint8Array, end: number, at: At): void {
+function requireBytes(bytes: Uint8Array, end: number, at: OffsetLocator): void {
   if (bytes.length < end)
-    throw bad(`${bytes.length} bytes of zstd`, `at least ${end}`, at(bytes.length), "The body is cut short.");
+    throw compressionError(`${bytes.length} bytes of zstd`, `at least ${end}`, at(bytes.length), "The body is cut short.");
 }
 
 function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
-function bad(found: string, expected: string, where: { readonly offset?: number }, hint?: string): FrameError {
+function compressionError(found: string, expected: string, where: { readonly offset?: number }, hint?: string): FrameError {
   return new FrameError("bad-compression", { ...where, found, expected, ...(hint !== undefined && { hint }) });
 }
 
-function bomb(found: string, bytesMax: number, where: { readonly offset?: number }): FrameError {
+function bombError(found: string, bytesMax: number, where: { readonly offset?: number }): FrameError {
   return new FrameError("bomb", { ...where, found, expected: `at most ${bytesMax} bytes, by the slice lengths` });
 }

@@ -1,6 +1,6 @@
 /** A stream's length and hashes as announced by HEAD and TAIL, and the checks of received frames against them. */
 import { md5Hex, xxh3Hex } from "../../../base/hashes.ts";
-import type { Control, Head, Tail } from "./control.ts";
+import type { StreamControl, Head, Tail } from "./control.ts";
 import { StreamError } from "./stream-error.ts";
 
 export interface ReceiverLimits {
@@ -10,7 +10,7 @@ export interface ReceiverLimits {
   readonly framesMax: number;
 }
 
-export class Announced {
+export class StreamManifest {
   readonly #limits: ReceiverLimits;
   #head: Head | undefined;
   #tail: Tail | undefined;
@@ -38,7 +38,7 @@ export class Announced {
    * Validates a sequence number and converts it.
    * @throws StreamError `too-long` or `beyond-end`
    */
-  requireNumber(frameSeq: bigint): number {
+  requireSequence(frameSeq: bigint): number {
     if (frameSeq >= BigInt(this.#limits.framesMax))
       throw new StreamError("too-long", `Frame ${frameSeq}; at most ${this.#limits.framesMax} are taken.`);
     const seq = Number(frameSeq);
@@ -52,7 +52,7 @@ export class Announced {
    * @param held sequence numbers received
    * @throws StreamError `bad-control`, `conflict` or `too-long`
    */
-  learn(seq: number, control: Control | undefined, held: Iterable<number>): void {
+  applyControl(seq: number, control: StreamControl | undefined, held: Iterable<number>): void {
     if (seq === 0 && control?.kind !== "head") throw new StreamError("bad-control", "Frame 0 is no HEAD.");
     if (control?.kind === "head") {
       if (seq !== 0) throw new StreamError("bad-control", `A HEAD is number ${seq}, not 0.`);
@@ -79,7 +79,7 @@ export class Announced {
   }
 
   /** Whether the payloads, in order, match the announced length and hashes. */
-  isMetBy(pieces: readonly Uint8Array[]): boolean {
+  matches(pieces: readonly Uint8Array[]): boolean {
     const head = this.#head;
     const length = pieces.reduce((sum, piece) => sum + piece.length, 0);
     if (head === undefined || length !== head.totalBytes) return false;

@@ -39,7 +39,7 @@ export interface Parity {
   readonly shard: Uint8Array;
 }
 
-export type Control =
+export type StreamControl =
   | { readonly kind: "head"; readonly head: Head }
   | { readonly kind: "tail"; readonly tail: Tail }
   | { readonly kind: "parity"; readonly parity: Parity }
@@ -71,7 +71,7 @@ export function ackDocument(): JsonObject {
  * Parses a Sync's stream control message; `undefined` for any other document. Unknown fields are ignored.
  * @throws StreamError `bad-control`
  */
-export function readControl(document: JsonObject, attachments: readonly Slice[]): Control | undefined {
+export function readControl(document: JsonObject, attachments: readonly Slice[]): StreamControl | undefined {
   switch (document.method) {
     case "head":
       return { kind: "head", head: readHead(document) };
@@ -80,11 +80,11 @@ export function readControl(document: JsonObject, attachments: readonly Slice[])
         kind: "tail",
         tail: {
           frames: count(document, "frames"),
-          ...(document.xxh3_64 !== undefined && { xxh3: hash(document, "xxh3_64", 16) }),
+          ...(document.xxh3_64 !== undefined && { xxh3: readHash(document, "xxh3_64", 16) }),
         },
       };
     case "fec":
-      if (attachments.length !== 1) throw bad("shard", attachments.length);
+      if (attachments.length !== 1) throw controlError("shard", attachments.length);
       return {
         kind: "parity",
         parity: {
@@ -105,13 +105,13 @@ export function readControl(document: JsonObject, attachments: readonly Slice[])
 
 function readHead(document: JsonObject): Head {
   const { direction } = document;
-  if (direction !== "initiator" && direction !== "responder") throw bad("direction", direction);
+  if (direction !== "initiator" && direction !== "responder") throw controlError("direction", direction);
   const kept = Object.entries(document).filter(([name]) => name.startsWith("x-"));
   return {
     totalBytes: count(document, "total_len"),
     frames: count(document, "frames"),
-    xxh3: hash(document, "xxh3_64", 16),
-    ...(document.md5 !== undefined && { md5: hash(document, "md5", 32) }),
+    xxh3: readHash(document, "xxh3_64", 16),
+    ...(document.md5 !== undefined && { md5: readHash(document, "md5", 32) }),
     direction,
     ...(kept.length > 0 && { extensions: Object.fromEntries(kept) }),
   };
@@ -120,24 +120,24 @@ function readHead(document: JsonObject): Head {
 function count(document: JsonObject, name: string): number {
   const value = document[name];
   if (typeof value === "number" && Number.isSafeInteger(value) && value >= 0) return value;
-  throw bad(name, value);
+  throw controlError(name, value);
 }
 
-function hash(document: JsonObject, name: string, digits: number): string {
+function readHash(document: JsonObject, name: string, digits: number): string {
   const value = document[name];
   if (typeof value === "string" && value.length === digits && /^[0-9a-f]*$/.test(value)) return value;
-  throw bad(name, value);
+  throw controlError(name, value);
 }
 
 function readRanges(value: unknown): readonly Range[] {
-  if (!Array.isArray(value)) throw bad("missing", value);
+  if (!Array.isArray(value)) throw controlError("missing", value);
   return value.map((range) => {
     const isRange = Array.isArray(range) && range.length === 2 && range.every(Number.isSafeInteger);
-    if (!isRange || range[0] < 0 || range[1] < range[0]) throw bad("missing", range);
+    if (!isRange || range[0] < 0 || range[1] < range[0]) throw controlError("missing", range);
     return [range[0], range[1]];
   });
 }
 
-function bad(name: string, value: unknown): StreamError {
+function controlError(name: string, value: unknown): StreamError {
   return new StreamError("bad-control", `A control frame's ${name} is ${JSON.stringify(value)}.`);
 }

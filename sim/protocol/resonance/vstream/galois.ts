@@ -4,26 +4,26 @@
  */
 
 const POLYNOMIAL = 0x11d;
-const ORDER = 255;
+const GF_ORDER = 255;
 
 /** Powers of the generator, twice over, so that a sum of two logarithms needs no modulus. */
-const powers = new Uint8Array(2 * ORDER);
+const powers = new Uint8Array(2 * GF_ORDER);
 const logarithms = new Uint8Array(256);
-for (let exponent = 0, power = 1; exponent < ORDER; exponent++) {
+for (let exponent = 0, power = 1; exponent < GF_ORDER; exponent++) {
   powers[exponent] = power;
-  powers[exponent + ORDER] = power;
+  powers[exponent + GF_ORDER] = power;
   logarithms[power] = exponent;
   power <<= 1;
   if (power > 0xff) power ^= POLYNOMIAL;
 }
 
-export function multiply(a: number, b: number): number {
+export function gfMultiply(a: number, b: number): number {
   return a === 0 || b === 0 ? 0 : powers[logarithms[a] + logarithms[b]];
 }
 
 /** @param a nonzero */
-export function inverse(a: number): number {
-  return powers[ORDER - logarithms[a]];
+export function gfInverse(a: number): number {
+  return powers[GF_ORDER - logarithms[a]];
 }
 
 /** target += factor · source, element by element; the source may be shorter. */

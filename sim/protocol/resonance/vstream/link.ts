@@ -3,16 +3,16 @@ import { type DecodeOptions, decodeFrame } from "../vframe/decode.ts";
 import type { DecodedFrame } from "../vframe/frame.ts";
 import { TYPE } from "../vframe/layout.ts";
 import type { ReceiverLimits } from "./announced.ts";
-import type { Control } from "./control.ts";
-import { counterOf } from "./numbering.ts";
-import { controlOf, type Outcome, RECEIVER_LIMITS, type ReceiverState, StreamReceiver } from "./receiver.ts";
+import type { StreamControl } from "./control.ts";
+import { sequenceSpace } from "./numbering.ts";
+import { parseControl, type ReceiveOutcome, RECEIVER_LIMITS, type ReceiverState, StreamReceiver } from "./receiver.ts";
 import type { StreamSender } from "./sender.ts";
 
 /** The result of receiving a frame. */
 export type Arrival =
-  | { readonly kind: "stream"; readonly streamId: number; readonly outcome: Outcome }
+  | { readonly kind: "stream"; readonly streamId: number; readonly outcome: ReceiveOutcome }
   /** An ACK or NACK for that stream's sender. */
-  | { readonly kind: "feedback"; readonly streamId: number; readonly control: Control }
+  | { readonly kind: "feedback"; readonly streamId: number; readonly control: StreamControl }
   /** A Sync outside any stream, such as a handshake. */
   | { readonly kind: "message"; readonly frame: DecodedFrame };
 
@@ -64,18 +64,18 @@ export class StreamLink {
    * @throws FrameError or StreamError and nothing else, leaving the link unchanged
    */
   receive(wire: Uint8Array): Arrival {
-    const own = new Uint8Array(wire);
-    const frame = decodeFrame(own, this.#decoding);
+    const copy = new Uint8Array(wire);
+    const frame = decodeFrame(copy, this.#decoding);
     const { streamId } = frame;
-    const control = controlOf(frame);
+    const control = parseControl(frame);
     if (control?.kind === "ack" || control?.kind === "nack") return { kind: "feedback", streamId, control };
     const isSingle = frame.type === TYPE.sync && control === undefined && frame.slices.length > 0;
-    if (isSingle && counterOf(frame.frameSeq) === "stream" && !this.#receivers.has(streamId))
+    if (isSingle && sequenceSpace(frame.frameSeq) === "stream" && !this.#receivers.has(streamId))
       return { kind: "message", frame };
     const known = this.#receivers.get(streamId);
     if (known === undefined && this.#receivers.size >= this.#limits.streamsMax) return refused(streamId);
     const receiver = known ?? this.#newReceiver(streamId);
-    const outcome = receiver.receive(own, frame);
+    const outcome = receiver.receive(copy, frame);
     if (known === undefined && outcome === "accepted") this.#receivers.set(streamId, receiver);
     return { kind: "stream", streamId, outcome };
   }

@@ -11,10 +11,10 @@ export const HEART_BASE = 2n << 62n;
 /** ACKs and NACKs count from here. */
 export const FEEDBACK_BASE = 3n << 62n;
 
-export type Counter = "stream" | "parity" | "heart" | "feedback";
+export type SequenceSpace = "stream" | "parity" | "heart" | "feedback";
 
-const COUNTERS: readonly Counter[] = ["stream", "parity", "heart", "feedback"];
+const SEQUENCE_SPACES: readonly SequenceSpace[] = ["stream", "parity", "heart", "feedback"];
 
-export function counterOf(frameSeq: bigint): Counter {
-  return COUNTERS[Number(frameSeq >> 62n)];
+export function sequenceSpace(frameSeq: bigint): SequenceSpace {
+  return SEQUENCE_SPACES[Number(frameSeq >> 62n)];
 }

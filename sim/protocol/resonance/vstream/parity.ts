@@ -16,7 +16,7 @@ export interface ParityPlan {
   readonly parity: number;
 }
 
-function shardOf(wire: Uint8Array): Uint8Array {
+function toShard(wire: Uint8Array): Uint8Array {
   const shard = new Uint8Array(LENGTH_BYTES + wire.length);
   new DataView(shard.buffer).setUint32(0, wire.length, true);
   shard.set(wire, LENGTH_BYTES);
@@ -24,8 +24,8 @@ function shardOf(wire: Uint8Array): Uint8Array {
 }
 
 /** Computes the parity of a block that starts at sequence number `first`. */
-export function parityOf(first: number, wires: readonly Uint8Array[], parity: number): readonly Parity[] {
-  const shards = parityShards(wires.map(shardOf), parity);
+export function computeParity(first: number, wires: readonly Uint8Array[], parity: number): readonly Parity[] {
+  const shards = parityShards(wires.map(toShard), parity);
   return shards.map((shard, index) => ({ first, count: wires.length, index, shard }));
 }
 
@@ -53,14 +53,14 @@ export function requireParity({ first, count, index, shard }: Parity, block: Par
  * Recovers a block's lost frames; empty if too many are lost or the parity does not match.
  * @param held looks up a received frame
  */
-export function recovered(block: ParityBlock, held: (seq: number) => Uint8Array | undefined): readonly Uint8Array[] {
+export function recoverFrames(block: ParityBlock, held: (seq: number) => Uint8Array | undefined): readonly Uint8Array[] {
   const wires = Array.from({ length: block.count }, (_, i) => held(block.first + i));
   const lost = wires.filter((wire) => wire === undefined).length;
   if (lost === 0 || lost > block.shards.size) return [];
   const [any] = block.shards.values();
   if (wires.some((wire) => wire !== undefined && LENGTH_BYTES + wire.length > any.length)) return [];
   const shards = recoverShards(
-    wires.map((wire) => wire && shardOf(wire)),
+    wires.map((wire) => wire && toShard(wire)),
     block.shards,
   );
   return [...shards.values()].flatMap((shard) => {

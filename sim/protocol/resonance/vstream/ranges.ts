@@ -7,7 +7,7 @@ export type Range = readonly [first: number, last: number];
  * The ranges of 0 … end − 1 not in `held`.
  * @param held distinct numbers in any order
  */
-export function gaps(held: Iterable<number>, end: number): readonly Range[] {
+export function missingRanges(held: Iterable<number>, end: number): readonly Range[] {
   const ranges: Range[] = [];
   let next = 0;
   for (const number of [...held].sort((a, b) => a - b)) {

@@ -1,15 +1,15 @@
 /** Stream receiver: reassembles frames that arrive in any order and tracks which are missing. */
-import { isSameBytes, joinedBytes } from "../../../base/bytes.ts";
+import { isSameBytes, concatBytes } from "../../../base/bytes.ts";
 import { type DecodeOptions, decodeFrame } from "../vframe/decode.ts";
 import type { DecodedFrame } from "../vframe/frame.ts";
 import { FrameError } from "../vframe/frame-error.ts";
-import { type JsonObject, lookAtJson } from "../vframe/json-slice.ts";
+import { type JsonObject, tryReadJson } from "../vframe/json-slice.ts";
 import { TYPE } from "../vframe/layout.ts";
-import { Announced, type ReceiverLimits } from "./announced.ts";
-import { ackDocument, type Control, type Head, nackDocument, type Parity, readControl } from "./control.ts";
-import { counterOf } from "./numbering.ts";
-import { type ParityBlock, recovered, requireParity } from "./parity.ts";
-import { gaps, type Range } from "./ranges.ts";
+import { StreamManifest, type ReceiverLimits } from "./announced.ts";
+import { ackDocument, type StreamControl, type Head, nackDocument, type Parity, readControl } from "./control.ts";
+import { sequenceSpace } from "./numbering.ts";
+import { type ParityBlock, recoverFrames, requireParity } from "./parity.ts";
+import { missingRanges, type Range } from "./ranges.ts";
 import { StreamError } from "./stream-error.ts";
 
 /** Our choice: 16 MiB (a cache of a few thousand tokens) and 65,536 frames. */
@@ -18,7 +18,7 @@ export const RECEIVER_LIMITS: ReceiverLimits = { bytesMax: 16_777_216, framesMax
 const NACK_RANGES_MAX = 64;
 
 /** Result of receiving a frame. `refused`: the buffer is full, and the frame may be resent. */
-export type Outcome = "accepted" | "duplicate" | "heart" | "refused";
+export type ReceiveOutcome = "accepted" | "duplicate" | "heart" | "refused";
 
 /** Serialisable receiver state: the bytes of all buffered frames. */
 export type ReceiverState = {
@@ -40,16 +40,16 @@ export interface StreamReport {
   readonly recovered: number;
 }
 
-interface Held {
+interface HeldFrame {
   readonly wire: Uint8Array;
   readonly frame: DecodedFrame;
 }
 
 export class StreamReceiver {
   readonly #room: () => number;
-  readonly #announced: Announced;
+  readonly #announced: StreamManifest;
   readonly #decoding: DecodeOptions;
-  readonly #held = new Map<number, Held>();
+  readonly #held = new Map<number, HeldFrame>();
   /** Keyed by first frame number. */
   readonly #blocks = new Map<number, ParityBlock>();
   #parity: Uint8Array[] = [];
@@ -70,7 +70,7 @@ export class StreamReceiver {
     room = () => limits.bytesMax,
   ) {
     this.#room = room;
-    this.#announced = new Announced(limits);
+    this.#announced = new StreamManifest(limits);
     this.#decoding = decoding;
     for (const wire of [...(state?.wires ?? []), ...(state?.parity ?? [])])
       this.receive(wire, decodeFrame(wire, decoding));
@@ -90,8 +90,8 @@ export class StreamReceiver {
    * @param frame the decoded frame
    * @throws StreamError `too-long`, `conflict`, `bad-control` or `beyond-end`; the state is unchanged
    */
-  receive(wire: Uint8Array, frame: DecodedFrame): Outcome {
-    const counter = counterOf(frame.frameSeq);
+  receive(wire: Uint8Array, frame: DecodedFrame): ReceiveOutcome {
+    const counter = sequenceSpace(frame.frameSeq);
     if (counter === "heart") this.#hearts++;
     if (counter === "heart" || counter === "feedback") return "heart";
     const outcome = counter === "parity" ? this.#takeParity(wire, frame) : this.#takeFrame(wire, frame);
@@ -112,7 +112,7 @@ export class StreamReceiver {
     const end = this.#announced.end ?? 1 + [...this.#held.keys()].reduce((highest, seq) => Math.max(highest, seq), -1);
     return {
       state: this.#isIntact === undefined ? "receiving" : this.#isIntact ? "complete" : "corrupt",
-      missing: gaps(this.#held.keys(), end),
+      missing: missingRanges(this.#held.keys(), end),
       held: this.#held.size,
       heldBytes: this.#bytes,
       duplicates: this.#duplicates,
@@ -143,11 +143,11 @@ export class StreamReceiver {
    * @throws StreamError `incomplete` or `corrupt`
    */
   bytes(): Uint8Array {
-    return joinedBytes(payloadsOf(this.frames()));
+    return concatBytes(payloadsOf(this.frames()));
   }
 
-  #takeFrame(wire: Uint8Array, frame: DecodedFrame): Outcome {
-    const seq = this.#announced.requireNumber(frame.frameSeq);
+  #takeFrame(wire: Uint8Array, frame: DecodedFrame): ReceiveOutcome {
+    const seq = this.#announced.requireSequence(frame.frameSeq);
     const before = this.#held.get(seq);
     if (before !== undefined) {
       if (!isSameBytes(before.wire, wire)) throw new StreamError("conflict", `Two different frames are number ${seq}.`);
@@ -155,7 +155,7 @@ export class StreamReceiver {
       return "duplicate";
     }
     if (this.#bytes + wire.length > this.#room()) return "refused";
-    this.#announced.learn(seq, controlOf(frame), this.#held.keys());
+    this.#announced.applyControl(seq, parseControl(frame), this.#held.keys());
     this.#held.set(seq, { wire, frame });
     this.#bytes += wire.length;
     for (const block of this.#blocks.values())
@@ -163,13 +163,13 @@ export class StreamReceiver {
     return "accepted";
   }
 
-  #takeParity(wire: Uint8Array, frame: DecodedFrame): Outcome {
-    const control = controlOf(frame);
+  #takeParity(wire: Uint8Array, frame: DecodedFrame): ReceiveOutcome {
+    const control = parseControl(frame);
     if (control?.kind !== "parity") throw new StreamError("bad-control", "A parity frame holds no parity.");
     const { parity } = control;
     const block = this.#blocks.get(parity.first);
     requireParity(parity, block);
-    this.#announced.requireNumber(BigInt(parity.first) + BigInt(parity.count - 1));
+    this.#announced.requireSequence(BigInt(parity.first) + BigInt(parity.count - 1));
     if (block?.shards.has(parity.index) || this.#isWhole(parity)) {
       this.#duplicates++;
       return "duplicate";
@@ -190,10 +190,10 @@ export class StreamReceiver {
   }
 
   #recover(block: ParityBlock): void {
-    for (const wire of recovered(block, (seq) => this.#held.get(seq)?.wire)) {
+    for (const wire of recoverFrames(block, (seq) => this.#held.get(seq)?.wire)) {
       try {
         const frame = decodeFrame(wire, this.#decoding);
-        if (counterOf(frame.frameSeq) === "stream" && this.#takeFrame(wire, frame) === "accepted") this.#recovered++;
+        if (sequenceSpace(frame.frameSeq) === "stream" && this.#takeFrame(wire, frame) === "accepted") this.#recovered++;
       } catch (error) {
         if (!(error instanceof FrameError || error instanceof StreamError)) throw error;
         // This parity belongs to other frames: drop it instead of retrying on every frame.
@@ -210,7 +210,7 @@ export class StreamReceiver {
 
   /** Verifies the complete stream against HEAD and TAIL. */
   #finish(): void {
-    this.#isIntact = this.#announced.isMetBy(payloadsOf(this.#dataFrames()));
+    this.#isIntact = this.#announced.matches(payloadsOf(this.#dataFrames()));
     this.#blocks.clear();
     for (const wire of this.#parity) this.#bytes -= wire.length;
     this.#parity = [];
@@ -218,8 +218,8 @@ export class StreamReceiver {
 }
 
 /** Returns the frame's control message, if it has one. */
-export function controlOf({ type, slices, strongTail }: DecodedFrame): Control | undefined {
-  const document = type === TYPE.sync && slices.length > 0 ? lookAtJson(slices[0]) : undefined;
+export function parseControl({ type, slices, strongTail }: DecodedFrame): StreamControl | undefined {
+  const document = type === TYPE.sync && slices.length > 0 ? tryReadJson(slices[0]) : undefined;
   const control = document && readControl(document, slices.slice(1));
   if (control?.kind === "tail" && strongTail && control.tail.xxh3 === undefined)
     throw new StreamError("bad-control", "A TAIL has the STRONG_TAIL flag, but no xxh3_64.");

@@ -3,13 +3,13 @@
  * is invertible (J. Blömer et al., An XOR-based erasure-resilient coding scheme, 1995). Data shard i maps to field element i, parity shard
  * j to 255 − j; the coefficient is the inverse of their sum.
  */
-import { addScaled, inverse, multiply } from "./galois.ts";
+import { addScaled, gfInverse, gfMultiply } from "./galois.ts";
 
 /** Maximum of data plus parity shards: the size of the field. */
 export const SHARDS_MAX = 256;
 
 function coefficient(parity: number, data: number): number {
-  return inverse((255 - parity) ^ data);
+  return gfInverse((255 - parity) ^ data);
 }
 
 function requireShards(data: number, parity: number): void {
@@ -67,7 +67,7 @@ function eliminate(matrix: readonly Uint8Array[], sums: readonly Uint8Array[]): 
   const size = matrix.length;
   for (let column = 0; column < size; column++) {
     // The pivot is never 0: it is a quotient of determinants of leading Cauchy submatrices.
-    scale(matrix[column], sums[column], inverse(matrix[column][column]));
+    scale(matrix[column], sums[column], gfInverse(matrix[column][column]));
     for (let row = 0; row < size; row++) {
       if (row === column) continue;
       const factor = matrix[row][column];
@@ -78,5 +78,5 @@ function eliminate(matrix: readonly Uint8Array[], sums: readonly Uint8Array[]): 
 }
 
 function scale(row: Uint8Array, sum: Uint8Array, factor: number): void {
-  for (const bytes of [row, sum]) for (let i = 0; i < bytes.length; i++) bytes[i] = multiply(bytes[i], factor);
+  for (const bytes of [row, sum]) for (let i = 0; i < bytes.length; i++) bytes[i] = gfMultiply(bytes[i], factor);
 }

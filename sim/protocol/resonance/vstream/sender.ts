@@ -7,9 +7,9 @@ import type { JsonObject } from "../vframe/json-slice.ts";
 import { heart, type Message, sync } from "../vframe/message.ts";
 import type { Direction } from "../vframe/seal.ts";
 import { byteSlice } from "../vframe/tensor.ts";
-import { type Control, headDocument, parityDocument, tailDocument } from "./control.ts";
+import { type StreamControl, headDocument, parityDocument, tailDocument } from "./control.ts";
 import { HEART_BASE, PARITY_BASE } from "./numbering.ts";
-import { type ParityPlan, parityOf } from "./parity.ts";
+import { type ParityPlan, computeParity } from "./parity.ts";
 import { StreamError } from "./stream-error.ts";
 
 /** Settings shared by all frames of a stream. */
@@ -59,7 +59,7 @@ export class StreamSender {
       this.#again = new Set(content.again);
       this.#hearts = content.hearts;
       this.#isAcknowledged = content.isAcknowledged;
-    } else this.#frames = encoded(content, options);
+    } else this.#frames = encodeStream(content, options);
   }
 
   get state(): SenderState {
@@ -80,7 +80,7 @@ export class StreamSender {
     return this.#isAcknowledged;
   }
 
-  get againCount(): number {
+  get retransmitCount(): number {
     return this.#again.size;
   }
 
@@ -112,7 +112,7 @@ export class StreamSender {
   }
 
   /** Handles an ACK or NACK. NACKed frames that have not been sent yet are ignored. */
-  answer(control: Control): void {
+  answer(control: StreamControl): void {
     if (control.kind === "ack") {
       this.#isAcknowledged = true;
       this.#next = this.#frames.length;
@@ -124,7 +124,7 @@ export class StreamSender {
   }
 }
 
-function encoded(messages: readonly Message[], options: StreamOptions): SenderState["frames"] {
+function encodeStream(messages: readonly Message[], options: StreamOptions): SenderState["frames"] {
   const { strongTail = true, direction, parity, extensions } = options;
   const pieces = messages.flatMap(({ slices }) => slices.map(({ payload }) => payload));
   const totalBytes = pieces.reduce((sum, piece) => sum + piece.length, 0);
@@ -134,7 +134,7 @@ function encoded(messages: readonly Message[], options: StreamOptions): SenderSt
   const head = sync(headDocument({ ...announced, ...(extensions !== undefined && { extensions }) }));
   const tail = sync(tailDocument({ frames, ...(strongTail && { xxh3 }) }));
   const wires = [head, ...messages, tail].map((message, seq) =>
-    wireOf(message, BigInt(seq), strongTail && (seq === 0 || seq === frames + 1), options),
+    encodeStreamFrame(message, BigInt(seq), strongTail && (seq === 0 || seq === frames + 1), options),
   );
   if (parity === undefined) return wires.map((wire, seq) => [seq, wire]);
   return withParity(wires, parity, options);
@@ -150,13 +150,13 @@ function withParity(wires: readonly Uint8Array[], plan: ParityPlan, options: Str
     block.forEach((wire, i) => {
       frames.push([first + i, wire]);
     });
-    for (const { shard, ...parity } of parityOf(first, block, plan.parity))
-      frames.push([null, wireOf(sync(parityDocument(parity), [byteSlice(shard)]), number++, false, options)]);
+    for (const { shard, ...parity } of computeParity(first, block, plan.parity))
+      frames.push([null, encodeStreamFrame(sync(parityDocument(parity), [byteSlice(shard)]), number++, false, options)]);
   }
   return frames;
 }
 
-function wireOf(message: Message, frameSeq: bigint, strongTail: boolean, options: StreamOptions): Uint8Array {
+function encodeStreamFrame(message: Message, frameSeq: bigint, strongTail: boolean, options: StreamOptions): Uint8Array {
   const { streamId, spaceHash32, modality } = options;
   return encodeFrame({ ...message, streamId, frameSeq, spaceHash32, modality, strongTail }, options);
 }

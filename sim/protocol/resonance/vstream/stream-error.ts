@@ -1,7 +1,7 @@
 /** Reasons why a stream cannot be sent or received. */
-import { FaultError } from "../../../base/errors.ts";
+import { CodedError } from "../../../base/errors.ts";
 
-export type StreamFault =
+export type StreamErrorCode =
   | "too-long" // exceeds the receiver's limits or the sequence number space
   | "conflict" // two different frames with the same number, or HEAD and TAIL disagree
   | "bad-control" // malformed HEAD, TAIL or parity frame
@@ -10,6 +10,6 @@ export type StreamFault =
   | "incomplete"; // read before all frames arrived
 
 /** The only error that streams throw, apart from FrameError for a single frame. */
-export class StreamError extends FaultError<StreamFault> {
+export class StreamError extends CodedError<StreamErrorCode> {
   override readonly name = "StreamError";
 }

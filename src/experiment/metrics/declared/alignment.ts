@@ -1,9 +1,9 @@
 /** Metrics of Procrustes alignment, measured against the ground-truth rotations. */
 import type { Network } from "../../../../sim/net/network.ts";
 import type { AlignmentRecord } from "../alignment.ts";
-import type { Declarations } from "../declaration.ts";
+import type { MetricDeclarations } from "../declaration.ts";
 
-export const ALIGNMENT = {
+export const ALIGNMENT_METRICS = {
   alignedShare: {
     type: "number",
     isOptional: true,
@@ -35,4 +35,4 @@ export const ALIGNMENT = {
     of: ({ alignment, network }) => alignment.errorByHops((node) => network.nextHopToGateway(node)),
     rows: [{ label: "cosine error at hop", as: "number" }],
   },
-} as const satisfies Declarations<{ readonly alignment: AlignmentRecord; readonly network: Network }>;
+} as const satisfies MetricDeclarations<{ readonly alignment: AlignmentRecord; readonly network: Network }>;

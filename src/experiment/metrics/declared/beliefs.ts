@@ -2,30 +2,30 @@
  * Metrics of the subscribers' estimates (event detection, age of information, error) over the evaluated sensor–subscriber pairs, and of
  * suppression.
  */
-import type { Tally } from "../../beliefs/tally.ts";
-import type { Declarations } from "../declaration.ts";
+import type { EvaluationTotals } from "../../beliefs/tally.ts";
+import type { MetricDeclarations } from "../declaration.ts";
 
 const US_PER_S = 1e6;
 
-export const BELIEFS = {
+export const ESTIMATION_METRICS = {
   events: {
     type: "number",
     isOptional: true,
     doc: "ground-truth events, counted once for each subscriber that should detect them",
-    of: (tally) => sumOf(tally.events),
+    of: (tally) => sumDefined(tally.events),
     rows: [{ label: "events × subscribers", as: "size" }],
   },
   trueEvents: {
     type: "number",
     isOptional: true,
     doc: "the same, each counted once, however many subscribers should detect it",
-    of: (tally) => (sumOf(tally.events) === null ? null : tally.trueEvents),
+    of: (tally) => (sumDefined(tally.events) === null ? null : tally.trueEvents),
   },
   missedEvents: {
     type: "number",
     isOptional: true,
     doc: "of `events`, those that the subscriber did not detect",
-    of: (tally) => sumOf(tally.missedEvents),
+    of: (tally) => sumDefined(tally.missedEvents),
     rows: [
       { label: "missed events", as: "events" },
       { label: "share of events", as: "percent", per: "events" },
@@ -36,7 +36,7 @@ export const BELIEFS = {
     isOptional: true,
     doc: "where windows are labelled and there is no `audience.alarm`: of `events`, those from which the subscriber received no reading taken during them, by their end plus `audience.grace`; `null` elsewhere",
     of: (tally) => {
-      const events = sumOf(tally.events);
+      const events = sumDefined(tally.events);
       return events !== null && tally.isOnlyHeard ? events - tally.heard : null;
     },
     rows: [
@@ -48,7 +48,7 @@ export const BELIEFS = {
     type: "number",
     isOptional: true,
     doc: "how often a subscriber's estimate entered alarm outside every event",
-    of: (tally) => sumOf(tally.falseAlarms),
+    of: (tally) => sumDefined(tally.falseAlarms),
     rows: [{ label: "false alarms", as: "events" }],
   },
   detectionDelayS: {
@@ -56,7 +56,7 @@ export const BELIEFS = {
     unit: "s",
     isOptional: true,
     doc: "from the start of each detected event to its detection, the wait for a sample included",
-    of: (tally) => (sumOf(tally.missedEvents) === null ? null : tally.detectionsUs.quantiles(US_PER_S)),
+    of: (tally) => (sumDefined(tally.missedEvents) === null ? null : tally.detectionsUs.quantiles(US_PER_S)),
     rows: [
       { at: "p50", label: "detection delay median", as: "time" },
       { at: "p99", label: "detection delay p99", as: "time" },
@@ -67,7 +67,7 @@ export const BELIEFS = {
     unit: "s",
     isOptional: true,
     doc: "from the end of each detected event until the subscriber cleared the alarm, the next event began or the run ended; for texts and several quantities, until it received anything taken after that end",
-    of: (tally) => (sumOf(tally.missedEvents) === null ? null : tally.staleUs.quantiles(US_PER_S)),
+    of: (tally) => (sumDefined(tally.missedEvents) === null ? null : tally.staleUs.quantiles(US_PER_S)),
     rows: [
       { at: "p50", label: "clearing delay median", as: "time" },
       { at: "max", label: "clearing delay max", as: "time" },
@@ -160,10 +160,10 @@ export const BELIEFS = {
     of: ({ notices }) => (notices.isPromised ? notices.falseNotices : null),
     rows: [{ label: "falsely declared dead", as: "events" }],
   },
-} as const satisfies Declarations<Tally>;
+} as const satisfies MetricDeclarations<EvaluationTotals>;
 
 /** Sum of the values other than NaN; `null` if there are none. */
-function sumOf(values: Float64Array): number | null {
+function sumDefined(values: Float64Array): number | null {
   const defined = values.filter((value) => !Number.isNaN(value));
   return defined.length === 0 ? null : defined.reduce((sum, value) => sum + value, 0);
 }

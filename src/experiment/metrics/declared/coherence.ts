@@ -1,10 +1,10 @@
 /** Phase-locking metrics. */
 import type { CoherenceRecord } from "../coherence.ts";
-import type { Declarations } from "../declaration.ts";
+import type { MetricDeclarations } from "../declaration.ts";
 
 const US_PER_S = 1e6;
 
-export const COHERENCE = {
+export const COHERENCE_METRICS = {
   orderParameter: {
     type: "number",
     isOptional: true,
@@ -35,4 +35,4 @@ export const COHERENCE = {
     of: ({ lockedShare }) => lockedShare,
     rows: [{ label: "nodes locked at the end", as: "percent" }],
   },
-} as const satisfies Declarations<CoherenceRecord>;
+} as const satisfies MetricDeclarations<CoherenceRecord>;

@@ -1,8 +1,8 @@
 /** Delivery metrics: PDR, latency, hops, losses, direct messages and recovery from faults. */
-import type { Declarations } from "../declaration.ts";
-import type { SeenRun } from "../seen-run.ts";
+import type { MetricDeclarations } from "../declaration.ts";
+import type { RunTotals } from "../seen-run.ts";
 
-export const DELIVERY = {
+export const DELIVERY_METRICS = {
   deliveries: {
     type: "number",
     doc: "messages delivered to subscribers",
@@ -97,4 +97,4 @@ export const DELIVERY = {
     of: ({ record }) => Object.fromEntries(record.facts),
     rows: [{ label: "noted", as: "events" }],
   },
-} as const satisfies Declarations<SeenRun>;
+} as const satisfies MetricDeclarations<RunTotals>;

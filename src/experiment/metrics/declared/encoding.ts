@@ -2,17 +2,17 @@
  * Metrics of computation: encoding latency and energy, and language-model throughput. Latencies are per delivery, so their means add up to
  * that of `latencyS`.
  */
-import type { Declarations } from "../declaration.ts";
-import type { SeenRun } from "../seen-run.ts";
+import type { MetricDeclarations } from "../declaration.ts";
+import type { RunTotals } from "../seen-run.ts";
 
 const US_PER_S = 1e6;
 
 const meanS =
-  (stage: keyof SeenRun["record"]["stagesUs"]) =>
-  ({ record: { stagesUs, deliveries } }: SeenRun): number | null =>
+  (stage: keyof RunTotals["record"]["stagesUs"]) =>
+  ({ record: { stagesUs, deliveries } }: RunTotals): number | null =>
     deliveries === 0 ? null : stagesUs[stage] / deliveries / US_PER_S;
 
-export const ENCODING = {
+export const ENCODING_METRICS = {
   encodingLatencyS: {
     type: "quantiles",
     unit: "s",
@@ -76,4 +76,4 @@ export const ENCODING = {
     of: ({ acceleratorJ, energyJ }) => (acceleratorJ === null || energyJ === 0 ? null : acceleratorJ / energyJ),
     rows: [{ label: "accelerator's share", as: "percent" }],
   },
-} as const satisfies Declarations<SeenRun>;
+} as const satisfies MetricDeclarations<RunTotals>;

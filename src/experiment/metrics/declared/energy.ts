@@ -1,10 +1,10 @@
 /** Metrics of energy and battery life. */
-import type { Declarations } from "../declaration.ts";
-import type { SeenRun } from "../seen-run.ts";
+import type { MetricDeclarations } from "../declaration.ts";
+import type { RunTotals } from "../seen-run.ts";
 
 const US_PER_S = 1e6;
 
-export const ENERGY = {
+export const ENERGY_METRICS = {
   energyJ: {
     type: "number",
     unit: "J",
@@ -37,7 +37,7 @@ export const ENERGY = {
     type: "number",
     unit: "J",
     doc: "of `energyJ`, what was drawn in the busiest tenth of the run: of 50 parts of equal length, the five that took most",
-    of: ({ record }) => record.energyCourse.busiestTenthJ,
+    of: ({ record }) => record.energyTimeline.busiestTenthJ,
   },
   lifeDays: {
     type: "life",
@@ -105,4 +105,4 @@ export const ENERGY = {
     of: ({ downUs }) => (downUs === null ? null : downUs / US_PER_S),
     rows: [{ label: "down, all nodes", as: "time" }],
   },
-} as const satisfies Declarations<SeenRun>;
+} as const satisfies MetricDeclarations<RunTotals>;

@@ -1,40 +1,40 @@
 /** Metrics of direct (user-to-node) messages. */
-import type { Declarations } from "../declaration.ts";
-import type { SeenRun } from "../seen-run.ts";
+import type { MetricDeclarations } from "../declaration.ts";
+import type { RunTotals } from "../seen-run.ts";
 
 /** Reads a counter; `null` if no direct message was sent. */
-const noted =
+const directCounter =
   (fact: string) =>
-  ({ record: { facts } }: SeenRun): number | null =>
+  ({ record: { facts } }: RunTotals): number | null =>
     facts.has("message-sent") ? (facts.get(fact) ?? 0) : null;
 
-export const MESSAGES = {
+export const DIRECT_MESSAGE_METRICS = {
   directMessages: {
     type: "number",
     isOptional: true,
     doc: "messages that users sent to a single node (`messages` of a mesh); `null` where there are none, as the next",
-    of: noted("message-sent"),
+    of: directCounter("message-sent"),
     rows: [{ label: "direct messages", as: "events" }],
   },
   directArrived: {
     type: "number",
     isOptional: true,
     doc: "of these, those that were delivered",
-    of: noted("message-arrived"),
+    of: directCounter("message-arrived"),
     rows: [{ label: "direct messages arrived", as: "percent", per: "directMessages" }],
   },
   directAcknowledged: {
     type: "number",
     isOptional: true,
     doc: "of these, those whose acknowledgement reached the sender",
-    of: noted("message-acknowledged"),
+    of: directCounter("message-acknowledged"),
     rows: [{ label: "direct messages acknowledged", as: "percent", per: "directMessages" }],
   },
   directRepeats: {
     type: "number",
     isOptional: true,
     doc: "retransmissions by their senders",
-    of: noted("message-repeated"),
+    of: directCounter("message-repeated"),
     rows: [{ label: "direct messages repeated", as: "events" }],
   },
   directDelayS: {
@@ -48,4 +48,4 @@ export const MESSAGES = {
       { at: "max", label: "direct message delay max", as: "time" },
     ],
   },
-} as const satisfies Declarations<SeenRun>;
+} as const satisfies MetricDeclarations<RunTotals>;

@@ -1,10 +1,10 @@
 /** Metrics of recovery from faults. */
-import type { Declarations } from "../declaration.ts";
+import type { MetricDeclarations } from "../declaration.ts";
 import type { Recovery } from "../recovery.ts";
 
 const US_PER_S = 1e6;
 
-export const RECOVERY = {
+export const RECOVERY_METRICS = {
   recoveryS: {
     type: "number",
     unit: "s",
@@ -20,4 +20,4 @@ export const RECOVERY = {
     of: ({ unheard }) => unheard ?? null,
     rows: [{ label: "nodes not heard again", as: "events" }],
   },
-} as const satisfies Declarations<Recovery>;
+} as const satisfies MetricDeclarations<Recovery>;

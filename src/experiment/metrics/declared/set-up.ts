@@ -1,10 +1,10 @@
 /** Metrics of set-up: network joins, and alignment between different encoders. */
-import type { Declarations } from "../declaration.ts";
+import type { MetricDeclarations } from "../declaration.ts";
 import type { SetUpRecord } from "../set-up.ts";
 
 const US_PER_S = 1e6;
 
-export const SET_UP = {
+export const SET_UP_METRICS = {
   setUp: {
     type: "onAir",
     doc: "traffic of joins, handshakes, anchors and probes, with acknowledgements, copies and retries: `frames`, `bytes` (B), `airtimeS` (s); connections of MQTT and registrations of CoAP are not counted here",
@@ -55,4 +55,4 @@ export const SET_UP = {
     of: ({ unjoined }) => unjoined ?? null,
     rows: [{ label: "not joined at the end", as: "events" }],
   },
-} as const satisfies Declarations<SetUpRecord>;
+} as const satisfies MetricDeclarations<SetUpRecord>;

@@ -1,8 +1,8 @@
 /** Metrics of suppression at the source, against ground truth. */
-import type { Declarations } from "../declaration.ts";
-import type { SeenRun } from "../seen-run.ts";
+import type { MetricDeclarations } from "../declaration.ts";
+import type { RunTotals } from "../seen-run.ts";
 
-export const SILENCE = {
+export const SUPPRESSION_METRICS = {
   anomalousSamples: {
     type: "number",
     isOptional: true,
@@ -47,4 +47,4 @@ export const SILENCE = {
       { label: "share of messages", as: "percent", per: "transmissions" },
     ],
   },
-} as const satisfies Declarations<SeenRun>;
+} as const satisfies MetricDeclarations<RunTotals>;

@@ -1,11 +1,11 @@
 /** Metrics of network start-up: its cost, the warm-up (which the other metrics exclude), joins, alignment and phase locking. */
-import type { Declarations } from "../declaration.ts";
+import type { MetricDeclarations } from "../declaration.ts";
 import type { RunRecord } from "../record.ts";
 import type { StartupRecord } from "../startup.ts";
 
 const US_PER_S = 1e6;
 
-export const STARTUP = {
+export const STARTUP_METRICS = {
   startupS: {
     type: "number",
     unit: "s",
@@ -43,7 +43,7 @@ export const STARTUP = {
     unit: "J",
     isOptional: true,
     doc: "energy drawn during the warm-up, which `energyJ` leaves out and lifetimes charge once",
-    of: ({ record }) => (record.warmupTraffic === undefined ? null : record.energyCourse.warmupJ),
+    of: ({ record }) => (record.warmupTraffic === undefined ? null : record.energyTimeline.warmupJ),
     rows: [{ label: "warm-up energy", as: "energy" }],
   },
-} as const satisfies Declarations<{ readonly startup: StartupRecord; readonly record: RunRecord }>;
+} as const satisfies MetricDeclarations<{ readonly startup: StartupRecord; readonly record: RunRecord }>;

@@ -1,10 +1,10 @@
 /** Metrics of traffic: samples, messages, frames and bytes. */
-import type { Declarations } from "../declaration.ts";
-import type { SeenRun } from "../seen-run.ts";
+import type { MetricDeclarations } from "../declaration.ts";
+import type { RunTotals } from "../seen-run.ts";
 
 const US_PER_S = 1e6;
 
-export const TRAFFIC = {
+export const TRAFFIC_METRICS = {
   samples: {
     type: "number",
     doc: "sensor samples taken and evaluated by all nodes",
@@ -86,4 +86,4 @@ export const TRAFFIC = {
       { at: "max", label: "channel load max", as: "percent" },
     ],
   },
-} as const satisfies Declarations<SeenRun>;
+} as const satisfies MetricDeclarations<RunTotals>;

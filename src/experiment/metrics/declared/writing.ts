@@ -1,10 +1,10 @@
 /** Language-model token rate, latency and energy. */
-import type { Declarations } from "../declaration.ts";
-import type { SeenRun } from "../seen-run.ts";
+import type { MetricDeclarations } from "../declaration.ts";
+import type { RunTotals } from "../seen-run.ts";
 
 const US_PER_S = 1e6;
 
-export const WRITING = {
+export const INFERENCE_METRICS = {
   tokensPerS: {
     type: "number",
     isOptional: true,
@@ -50,4 +50,4 @@ export const WRITING = {
     },
     rows: [{ label: "energy per token", as: "energy" }],
   },
-} as const satisfies Declarations<SeenRun>;
+} as const satisfies MetricDeclarations<RunTotals>;

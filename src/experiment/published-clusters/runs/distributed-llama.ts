@@ -3,8 +3,8 @@ import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
 import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/language-models.ts";
 import type { ClusterNetwork, PublishedRun } from "../cluster.ts";
-import { machineOf, machineWithSlowOutput } from "../machine-of-runs.ts";
-import { cloud, gigabit, quickWifi } from "../networks.ts";
+import { fitBandwidth, fitMachineWithSlowOutput } from "../machine-of-runs.ts";
+import { cloud, gigabit, lowLatencyWifi } from "../networks.ts";
 
 const REPOSITORY = "b4rtaz/distributed-llama";
 const README = `${REPOSITORY}, README, June 2024`;
@@ -20,18 +20,18 @@ const [llama7, llama13, llama70] = [q40("llama-2-7b"), q40("llama-2-13b"), q40("
 const llama8 = q40("llama-3-8b");
 
 /** Single-machine compute times from the README. Up to version 0.11 the output matrix is slower than its size implies. */
-const [pi5, pi5OutputBits] = machineWithSlowOutput([
+const [pi5, pi5OutputBits] = fitMachineWithSlowOutput([
   { model: llama7, ms: 434.84 },
   { model: llama8, ms: 556.67 },
 ]);
-const [vm, vmOutputBits] = machineWithSlowOutput([
+const [vm, vmOutputBits] = fitMachineWithSlowOutput([
   { model: llama7, ms: 101.06 },
   { model: llama13, ms: 182.88 },
   { model: llama70, ms: 907.25 },
 ]);
 /** Only one run is published, so the output matrix's slowdown is taken from the Raspberry Pi 5. */
-const pi4 = machineOf({ model: { ...llama7, outputBits: pi5OutputBits }, ms: 1307.94 });
-const nuc = machineOf({ model: llama8, ms: 181.43 });
+const pi4 = fitBandwidth({ model: { ...llama7, outputBits: pi5OutputBits }, ms: 1307.94 });
+const nuc = fitBandwidth({ model: llama8, ms: 181.43 });
 
 interface Version {
   /** All-reduce operations per layer; each takes two sequential messages. */
@@ -57,12 +57,12 @@ function run(
   return { ...row, unit, cluster: { model, machines: Array(machines).fill(machine), network, settings } };
 }
 
-const SWITCH =
+const EIGHT_BOARDS_REASON =
   "its cause is not known: one board that is too hot would explain it, a full switch would not (scenarios/studies/cluster-eight-boards.yaml)";
-const SLOWEST =
+const STRAGGLER_REASON =
   "probably all wait at each sum for the slowest board, which is another one each time; here boards are alike";
 
-const on4 = (model: LanguageModel) => ({ ...model, outputBits: pi5OutputBits });
+const withPi4Output = (model: LanguageModel) => ({ ...model, outputBits: pi5OutputBits });
 const pi4Runs = (
   [
     [llama7, 2, "793.69"],
@@ -77,9 +77,9 @@ const pi4Runs = (
   run(
     {
       row: `distributed-llama 0.1: ${model.name} on ${machines} Raspberry Pi 4`,
-      ...{ published, source: README, board: "raspberry-pi-4", ...(machines === 8 && { reason: SWITCH }) },
+      ...{ published, source: README, board: "raspberry-pi-4", ...(machines === 8 && { reason: EIGHT_BOARDS_REASON }) },
     },
-    on4(model),
+    withPi4Output(model),
     [machines, pi4],
     V01,
   ),
@@ -99,7 +99,7 @@ const pi5Runs = (
   run(
     {
       row: `distributed-llama ${version}: ${model.name} on ${machines} Raspberry Pi 5`,
-      ...{ published, source, board: "raspberry-pi-5", reason: SLOWEST },
+      ...{ published, source, board: "raspberry-pi-5", reason: STRAGGLER_REASON },
     },
     { ...model, outputBits: pi5OutputBits },
     [machines, pi5],
@@ -139,7 +139,7 @@ export const distributedLlama: readonly PublishedRun[] = [
   run(
     {
       row: "distributed-llama 0.16: Qwen 3 30B-A3B on 4 Raspberry Pi 5",
-      ...{ published: "13.04", unit: tokens, source: HELLOMATIK, board: "raspberry-pi-5", reason: SLOWEST },
+      ...{ published: "13.04", unit: tokens, source: HELLOMATIK, board: "raspberry-pi-5", reason: STRAGGLER_REASON },
     },
     q40("qwen-3-30b-a3b"),
     [4, pi5],
@@ -148,7 +148,7 @@ export const distributedLlama: readonly PublishedRun[] = [
   run(
     {
       row: "distributed-llama 0.16: Llama 3 8B on 4 Raspberry Pi 5",
-      ...{ published: "5.70", unit: tokens, source: HELLOMATIK, board: "raspberry-pi-5", reason: SLOWEST },
+      ...{ published: "5.70", unit: tokens, source: HELLOMATIK, board: "raspberry-pi-5", reason: STRAGGLER_REASON },
     },
     llama8,
     [4, pi5],
@@ -158,7 +158,7 @@ export const distributedLlama: readonly PublishedRun[] = [
     {
       row: "distributed-llama 0.16: Llama 3 70B on 8 Raspberry Pi CM5",
       ...{ published: "0.85", unit: tokens, source: "geerlingguy/beowulf-ai-cluster, issue 6" },
-      ...{ board: "raspberry-pi-cm5", reason: SWITCH },
+      ...{ board: "raspberry-pi-cm5", reason: EIGHT_BOARDS_REASON },
     },
     q40("llama-3-70b"),
     [8, pi5],
@@ -183,6 +183,6 @@ export const distributedLlama: readonly PublishedRun[] = [
     llama8,
     [4, { ...pi5, bytesPerS: 1e18 }],
     V07,
-    quickWifi,
+    lowLatencyWifi,
   ),
 ];

@@ -3,7 +3,7 @@ import { MS_PER_S } from "../../../../sim/base/units.ts";
 import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/language-models.ts";
 import type { PublishedRun } from "../cluster.ts";
-import { machineOf, machineOfRuns } from "../machine-of-runs.ts";
+import { fitBandwidth, fitMachine } from "../machine-of-runs.ts";
 import { gigabit, thunderbolt, thunderboltRdma, wifi } from "../networks.ts";
 
 const EXO = "exo-explore/exo";
@@ -19,7 +19,7 @@ const mlx = (name: "llama-4-scout" | "llama-4-maverick", bits: number): Language
 const [scout4, scout8] = [mlx("llama-4-scout", 4), mlx("llama-4-scout", 8)];
 const [maverick4, maverick6] = [mlx("llama-4-maverick", 4), mlx("llama-4-maverick", 6)];
 
-const m3Ultra = machineOfRuns([
+const m3Ultra = fitMachine([
   { model: scout4, ms: MS_PER_S / 46.7 },
   { model: scout8, ms: MS_PER_S / 30.3 },
 ]);
@@ -41,8 +41,8 @@ const gptOss = languageModels["gpt-oss-120b"];
 const glm = { ...languageModels["qwen-3-235b-a22b"], name: "GLM", layers: 92 };
 const GLM_MS = MS_PER_S / 25.4;
 /** Subtracted to get the compute time, since messages and handling are simulated. */
-const HANDED_ON_MS = 4 * (1.8 + 0.02);
-const glmStudio = machineOf({ model: glm, ms: GLM_MS - HANDED_ON_MS });
+const TRANSFER_MS = 4 * (1.8 + 0.02);
+const glmStudio = fitBandwidth({ model: glm, ms: GLM_MS - TRANSFER_MS });
 
 const glmRun = (
   where: string,
@@ -62,8 +62,8 @@ const glmRun = (
     },
   },
 });
-const NINE = "its delay is that of nine messages for each token, where a pipeline of four needs four";
-const IN_TURN =
+const NINE_MESSAGES_REASON = "its delay is that of nine messages for each token, where a pipeline of four needs four";
+const BUSY_STAGES_REASON =
   "all stages are busy here all the time, which takes a program that never waits for another user's token";
 
 export const exo: readonly PublishedRun[] = [
@@ -72,7 +72,7 @@ export const exo: readonly PublishedRun[] = [
     ...{ published: "24", unit, source: `${EXO}, issue 489` },
     cluster: {
       model: small,
-      machines: [20, 40].map((rate) => machineOf({ model: small, ms: MS_PER_S / rate })),
+      machines: [20, 40].map((rate) => fitBandwidth({ model: small, ms: MS_PER_S / rate })),
       network: gigabit,
       settings: { split: "pipeline", layers: [14, 14] },
     },
@@ -82,14 +82,14 @@ export const exo: readonly PublishedRun[] = [
     ...{ published: "68", unit, source: `${EXO}, issue 2070` },
     cluster: {
       model: gptOss,
-      machines: [80, 89].map((rate) => machineOf({ model: gptOss, ms: MS_PER_S / rate })),
+      machines: [80, 89].map((rate) => fitBandwidth({ model: gptOss, ms: MS_PER_S / rate })),
       network: thunderbolt,
       settings: { split: "pipeline", layers: [18, 18] },
     },
   },
-  glmRun("Wi-Fi", "8.7", 1, wifi, NINE),
-  glmRun("16 users", "69.1", 16, thunderboltRdma, IN_TURN),
-  glmRun("16 users, Wi-Fi", "32.8", 16, wifi, IN_TURN),
+  glmRun("Wi-Fi", "8.7", 1, wifi, NINE_MESSAGES_REASON),
+  glmRun("16 users", "69.1", 16, thunderboltRdma, BUSY_STAGES_REASON),
+  glmRun("16 users, Wi-Fi", "32.8", 16, wifi, BUSY_STAGES_REASON),
   ...(
     [
       [scout4, "36.8"],

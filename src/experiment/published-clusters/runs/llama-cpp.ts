@@ -3,7 +3,7 @@ import { MS_PER_S } from "../../../../sim/base/units.ts";
 import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/language-models.ts";
 import type { PublishedRun } from "../cluster.ts";
-import { machineOf, machineOfRuns } from "../machine-of-runs.ts";
+import { fitBandwidth, fitMachine } from "../machine-of-runs.ts";
 import { fiveGigabit, gb10Cable, gigabit } from "../networks.ts";
 
 const CLUSTER = "geerlingguy/ai-benchmarks, issue 21";
@@ -14,24 +14,24 @@ const big = languageModels["llama-3.1-405b"];
 /** 227 GB. The experts reportedly have fewer bits than the rest; here they fill the remaining size. */
 const r1Q2 = { ...languageModels["deepseek-r1"], expertBits: 2.66 };
 /** The source does not name the model; only the single-machine time matters. */
-const of27 = { ...languageModels["gemma-3-27b"], name: "27B" };
+const model27B = { ...languageModels["gemma-3-27b"], name: "27B" };
 
-const cm5 = machineOf({ model: languageModels["llama-3.2-3b"], ms: MS_PER_S / 6.07 });
-const gtx1660 = machineOf({ model: tinyF16, ms: MS_PER_S / 74.83 });
-const gb10 = machineOf({ model: of27, ms: MS_PER_S / 12.83 });
-const frameworkWithGptOss = machineOf({ model: gptOss, ms: MS_PER_S / 33.12 });
-export const framework: MachineSpeed = machineOfRuns([
+const cm5 = fitBandwidth({ model: languageModels["llama-3.2-3b"], ms: MS_PER_S / 6.07 });
+const gtx1660 = fitBandwidth({ model: tinyF16, ms: MS_PER_S / 74.83 });
+const gb10 = fitBandwidth({ model: model27B, ms: MS_PER_S / 12.83 });
+const frameworkWithGptOss = fitBandwidth({ model: gptOss, ms: MS_PER_S / 33.12 });
+export const framework: MachineSpeed = fitMachine([
   { model: languageModels["llama-3.2-3b"], ms: MS_PER_S / 88.14 },
   { model: languageModels["llama-3-70b"], ms: MS_PER_S / 4.97 },
 ]);
 
 const unit = "tokens/s";
-const even = (machines: number, layers: number) =>
+const splitEvenly = (machines: number, layers: number) =>
   Array.from(
     { length: machines },
     (_, i) => Math.floor(((i + 1) * layers) / machines) - Math.floor((i * layers) / machines),
   );
-const pipeline = (machines: number, layers: number) => ({ split: "pipeline", layers: even(machines, layers) }) as const;
+const pipeline = (machines: number, layers: number) => ({ split: "pipeline", layers: splitEvenly(machines, layers) }) as const;
 
 export const llamaCpp: readonly PublishedRun[] = [
   {
@@ -83,8 +83,8 @@ export const llamaCpp: readonly PublishedRun[] = [
     row: "llama.cpp: a 27B model on 2 GB10",
     ...{ published: "12.42", unit, source: "defilantech/LLMKube, issue 1423" },
     cluster: {
-      model: of27,
-      ...{ machines: [gb10, gb10], network: gb10Cable, settings: pipeline(2, of27.layers) },
+      model: model27B,
+      ...{ machines: [gb10, gb10], network: gb10Cable, settings: pipeline(2, model27B.layers) },
     },
   },
 ];

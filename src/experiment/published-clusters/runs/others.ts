@@ -3,8 +3,8 @@ import { MS_PER_S } from "../../../../sim/base/units.ts";
 import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/language-models.ts";
 import type { PublishedRun } from "../cluster.ts";
-import { machineOf, machineOfRuns } from "../machine-of-runs.ts";
-import { far, fiveGigabit, gb10Cable } from "../networks.ts";
+import { fitBandwidth, fitMachine } from "../machine-of-runs.ts";
+import { slowInternet, fiveGigabit, gb10Cable } from "../networks.ts";
 import { framework } from "./llama-cpp.ts";
 
 const unit = "tokens/s";
@@ -16,7 +16,7 @@ const bloom: LanguageModel = {
 };
 
 /** Between nearby servers, message time is negligible. */
-const server = (stepsPerS: number) => machineOf({ model: bloom, ms: MS_PER_S / stepsPerS });
+const server = (stepsPerS: number) => fitBandwidth({ model: bloom, ms: MS_PER_S / stepsPerS });
 
 const petals = (servers: number, layers: readonly number[], near: number, published: string): PublishedRun => ({
   row: `Petals: BLOOM 176B on ${servers} servers, 100 ms apart`,
@@ -26,7 +26,7 @@ const petals = (servers: number, layers: readonly number[], near: number, publis
   cluster: {
     model: bloom,
     machines: Array(servers).fill(server(near)),
-    network: far,
+    network: slowInternet,
     settings: { split: "pipeline", layers, states: "i8", handling: 0 },
   },
 });
@@ -34,7 +34,7 @@ const petals = (servers: number, layers: readonly number[], near: number, publis
 const llama8 = { ...languageModels["llama-3-70b"], weightBits: 8, outputBits: 8 };
 const llama16 = { ...languageModels["llama-3-70b"], weightBits: 16, outputBits: 16 };
 const qwen = { ...languageModels["qwen-3-32b"], weightBits: 8, outputBits: 8 };
-const gb10 = machineOfRuns([
+const gb10 = fitMachine([
   { model: languageModels["llama-3.2-3b"], ms: MS_PER_S / 97.93 },
   { model: languageModels["llama-3-70b"], ms: MS_PER_S / 4.71 },
 ]);
@@ -43,7 +43,7 @@ const pair = (model: LanguageModel, machine: typeof gb10): PublishedRun["cluster
   ...{ model, machines: [machine, machine], network: gb10Cable, settings: { split: "tensor" } },
 });
 
-export const others: readonly PublishedRun[] = [
+export const otherRuns: readonly PublishedRun[] = [
   {
     row: "distributed-llama: Llama 3.1 405B on 4 Framework Desktop",
     ...{ published: "0.45", unit, source: "geerlingguy/ai-benchmarks, issue 21", board: "framework-desktop" },
@@ -60,12 +60,12 @@ export const others: readonly PublishedRun[] = [
     // The source does not name the model; only the single-machine time matters.
     row: "unsloth: a model on 2 GB10",
     ...{ published: "162.4", unit: "ms/token", source: "unslothai/unsloth, pull 10280" },
-    cluster: pair(llama8, machineOf({ model: llama8, ms: 332.7 })),
+    cluster: pair(llama8, fitBandwidth({ model: llama8, ms: 332.7 })),
   },
   {
     row: "vLLM: Qwen 3 VL 32B in 8 bits on 2 GB10",
     ...{ published: "12.0", unit, source: "eugr/spark-vllm-docker, issue 8", board: "nvidia-dgx-spark" },
-    cluster: pair(qwen, machineOf({ model: qwen, ms: MS_PER_S / 7 })),
+    cluster: pair(qwen, fitBandwidth({ model: qwen, ms: MS_PER_S / 7 })),
   },
   {
     row: "vLLM: Llama 3 70B in 16 bits on 2 GB10",

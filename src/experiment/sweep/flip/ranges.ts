@@ -1,14 +1,14 @@
 /** Plausible ranges of the settings that `resonance sweep --flip` varies. */
-import type { Written } from "../../../scenario/sweep/axis.ts";
+import type { SweptValue } from "../../../scenario/sweep/axis.ts";
 
 /** Paths of World settings, or the name of a per-protocol setting. */
-type Where = { readonly paths: readonly string[] } | { readonly ofProtocols: string };
+type SettingLocation = { readonly paths: readonly string[] } | { readonly ofProtocols: string };
 
-export type PlausibleRange = Where & {
+export type PlausibleRange = SettingLocation & {
   /** Display name: "listening interval". */
   readonly name: string;
   /** Ascending values; `options`: all choices; `widths`: scale factors for an interval. */
-  readonly values: readonly Written[] | "options" | { readonly widths: readonly number[] };
+  readonly values: readonly SweptValue[] | "options" | { readonly widths: readonly number[] };
   /** Rationale for the values. */
   readonly source: string;
 };

@@ -12,7 +12,7 @@ export interface PlannedFlip {
 }
 
 /** Splits a plan's arms into the scenario's own and those of the variations. */
-export function flipOf(
+export function splitSensitivityArms(
   store: SweepStore,
   { cells, ranges }: PlannedFlip,
   all: readonly Arm[],

@@ -1,27 +1,27 @@
 /** One-at-a-time sensitivity analysis: which settings of a scenario are varied, and over which values. */
 import { scenarioDescription } from "../../../scenario/description.ts";
 import type { Scenario } from "../../../scenario/resolved.ts";
-import type { Parameters, Written } from "../../../scenario/sweep/axis.ts";
-import { keysOf } from "../../../scenario/sweep/keys.ts";
-import { writtenOf } from "../../../scenario/sweep/written.ts";
-import { type FoundSetting, settingAt } from "../../build/setting-at.ts";
+import type { Parameters, SweptValue } from "../../../scenario/sweep/axis.ts";
+import { toComparisonKeys } from "../../../scenario/sweep/keys.ts";
+import { toSweptValue } from "../../../scenario/sweep/written.ts";
+import { type FoundSetting, findSetting } from "../../build/setting-at.ts";
 import { PLAUSIBLE_RANGES, type PlausibleRange } from "./ranges.ts";
 
 /** One value of a varied setting. */
-export interface StepAlone {
+export interface SensitivityStep {
   /** `null` if the scenario's protocols have different values. */
-  readonly value: Written;
+  readonly value: SweptValue;
   /** By path; per-protocol settings change together. */
   readonly parameters: Parameters;
 }
 
 /** A setting that is varied while all others keep the scenario's values. */
-export interface VariedAlone {
+export interface SensitivityRange {
   readonly name: string;
   readonly source: string;
   /** Whether the steps ascend. */
   readonly isOrdered: boolean;
-  readonly steps: readonly StepAlone[];
+  readonly steps: readonly SensitivityStep[];
   /** Index of the scenario's own step. */
   readonly own: number;
 }
@@ -32,43 +32,43 @@ type Entries = { readonly [protocol: string]: { readonly kind: string } };
  * Returns the {@link PLAUSIBLE_RANGES} that apply to a scenario.
  * @param taken paths that are already swept
  */
-export function variedAlone(
+export function findSensitivityRanges(
   { readable }: Pick<Scenario, "readable">,
   taken: ReadonlySet<string> = new Set(),
-): readonly VariedAlone[] {
+): readonly SensitivityRange[] {
   return PLAUSIBLE_RANGES.flatMap((range) => {
-    const found = "paths" in range ? inWorld(range.paths, readable) : inProtocols(range.ofProtocols, readable);
+    const found = "paths" in range ? findWorldSettings(range.paths, readable) : findProtocolSettings(range.ofProtocols, readable);
     if (found.length === 0 || found.some(([path]) => taken.has(path))) return [];
-    return stepsOf(range, found) ?? [];
+    return buildSteps(range, found) ?? [];
   });
 }
 
 type Located = readonly [path: string, setting: FoundSetting];
 
-function inWorld(paths: readonly string[], readable: Scenario["readable"]): readonly Located[] {
+function findWorldSettings(paths: readonly string[], readable: Scenario["readable"]): readonly Located[] {
   return paths.flatMap((path): readonly Located[] => {
-    const found = settingAt(path.split("."), scenarioDescription.settings, readable);
+    const found = findSetting(path.split("."), scenarioDescription.settings, readable);
     return found === undefined ? [] : [[path, found]];
   });
 }
 
-function inProtocols(name: string, readable: Scenario["readable"]): readonly Located[] {
+function findProtocolSettings(name: string, readable: Scenario["readable"]): readonly Located[] {
   const { catalogue } = scenarioDescription.protocol;
   return Object.entries(readable.protocols as Entries).flatMap(([protocol, entry]): readonly Located[] => {
-    const found = settingAt([name], catalogue[entry.kind as keyof typeof catalogue].parameters, entry);
+    const found = findSetting([name], catalogue[entry.kind as keyof typeof catalogue].parameters, entry);
     return found === undefined ? [] : [[`protocols.${protocol}.${name}`, found]];
   });
 }
 
-function stepsOf(range: PlausibleRange, found: readonly Located[]): VariedAlone | undefined {
+function buildSteps(range: PlausibleRange, found: readonly Located[]): SensitivityRange | undefined {
   const { name, source, values } = range;
   const paths = found.map(([path]) => path);
   const { parameter, value } = found[0]![1];
-  const owns = found.map(([, setting]) => ownOf(setting.value));
+  const owns = found.map(([, setting]) => normalizeOwnValue(setting.value));
   const own = owns.every((one) => one === owns[0]) ? owns[0]! : null;
   const isOrdered = values !== "options" && own !== null;
-  const tried = valuesOf(range, parameter, value);
-  const keys = keysOf([own, ...tried]);
+  const tried = candidateValues(range, parameter, value);
+  const keys = toComparisonKeys([own, ...tried]);
   const others = tried.filter((_, i) => own === null || keys[i + 1] !== keys[0]);
   if (others.length === 0) return undefined;
   const ownStep = { value: own, parameters: Object.fromEntries(paths.map((path, i) => [path, owns[i]!])) };
@@ -76,20 +76,20 @@ function stepsOf(range: PlausibleRange, found: readonly Located[]): VariedAlone 
     value: one,
     parameters: Object.fromEntries(paths.map((path) => [path, one])),
   }));
-  const place = isOrdered ? placeIn(range, keys, others.length) : 0;
+  const place = isOrdered ? ownValueIndex(range, keys, others.length) : 0;
   return { name, source, isOrdered, steps: steps.toSpliced(place, 0, ownStep), own: place };
 }
 
 /** Number of values before the scenario's own. */
-function placeIn({ values }: PlausibleRange, [own, ...tried]: readonly (number | string)[], others: number): number {
+function ownValueIndex({ values }: PlausibleRange, [own, ...tried]: readonly (number | string)[], others: number): number {
   if (typeof values === "object" && "widths" in values) return values.widths.filter((width) => width < 1).length;
   return Math.min(others, tried.filter((key) => typeof key === "number" && key < Number(own)).length);
 }
 
-function valuesOf({ values }: PlausibleRange, parameter: FoundSetting["parameter"], own: unknown): readonly Written[] {
+function candidateValues({ values }: PlausibleRange, parameter: FoundSetting["parameter"], own: unknown): readonly SweptValue[] {
   if (values === "options") return parameter.type === "choice" ? parameter.options : [];
   if (!("widths" in values)) return values;
-  const widened = values.widths.filter((width) => width !== 1).map((width) => widenedBy(width, own));
+  const widened = values.widths.filter((width) => width !== 1).map((width) => scaleInterval(width, own));
   return widened.flatMap((one) => one ?? []);
 }
 
@@ -98,19 +98,19 @@ const AMOUNT = /^(-?[\d.]+(?:e[+-]?\d+)?)\s*(.*)$/iu;
 const DIGITS = 6;
 
 /** Scales an interval about its midpoint: half of [20 Hz, 80 Hz] is "[35 Hz, 65 Hz]". */
-function widenedBy(factor: number, interval: unknown): Written | undefined {
+function scaleInterval(factor: number, interval: unknown): SweptValue | undefined {
   if (!Array.isArray(interval)) return undefined;
   const [low, high] = interval.map((bound) => AMOUNT.exec(String(bound)) ?? []);
   const [from, to, unit] = [Number(low?.[1]), Number(high?.[1]), low?.[2] ?? ""];
   if (!Number.isFinite(from + to) || unit !== (high?.[2] ?? "")) return undefined;
   const [middle, half] = [(from + to) / 2, (factor * (to - from)) / 2];
   const bounds = [middle - half, middle + half].map((bound) => Number(bound.toPrecision(DIGITS)));
-  return writtenOf(bounds.map((bound) => (unit === "" ? bound : `${bound} ${unit}`)));
+  return toSweptValue(bounds.map((bound) => (unit === "" ? bound : `${bound} ${unit}`)));
 }
 
 /** The written form; Bernoulli loss becomes its rate, and no loss "0 %". */
-function ownOf(value: unknown): Written {
-  const { kind, rate } = (value ?? {}) as { readonly kind?: string; readonly rate?: Written };
+function normalizeOwnValue(value: unknown): SweptValue {
+  const { kind, rate } = (value ?? {}) as { readonly kind?: string; readonly rate?: SweptValue };
   if (kind === "none" || value === "none") return "0 %";
-  return kind === "bernoulli" && rate !== undefined ? rate : writtenOf(value);
+  return kind === "bernoulli" && rate !== undefined ? rate : toSweptValue(value);
 }

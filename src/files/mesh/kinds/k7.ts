@@ -1,11 +1,11 @@
 /** Reads K7 link traces from IEEE 802.15.4 testbeds (K. Brun-Laguna et al.): a JSON line followed by a table. */
 import { SettingError } from "../../../../sim/base/setting-error.ts";
 import type { MeshLink } from "../../site/mesh.ts";
-import type { MeshKind } from "../mesh-kind.ts";
+import type { MeshFormat } from "../mesh-kind.ts";
 
 const COLUMNS = /^datetime,src,dst,channels?,mean_rssi,pdr\b/u;
 
-export const k7: MeshKind = {
+export const k7: MeshFormat = {
   name: "a K7 trace of links",
   is: ({ text }) => text.startsWith("{") && COLUMNS.test(secondLine(text)),
   read({ text }) {
@@ -16,7 +16,7 @@ export const k7: MeshKind = {
       const [, heard, hearer, , , pdr] = row.replace(/\[[^\]]*\]/u, "all").split(",");
       if (pdr === undefined) continue;
       const share = Number(pdr);
-      if (pdr === "" || !(share >= 0 && share <= 1)) throw wrongShare(row);
+      if (pdr === "" || !(share >= 0 && share <= 1)) throw pdrError(row);
       const key = `${hearer},${heard}`;
       const known = sums.get(key) ?? { sum: 0, count: 0 };
       sums.set(key, { sum: known.sum + share, count: known.count + 1 });
@@ -35,7 +35,7 @@ function secondLine(text: string): string {
   return text.slice(start, start + 200);
 }
 
-function wrongShare(row: string): SettingError {
+function pdrError(row: string): SettingError {
   return new SettingError({
     path: "path",
     found: `the row ${JSON.stringify(row.slice(0, 80))}`,

@@ -1,38 +1,38 @@
 /** Reads named points from KML and GPX map files. */
 import type { MeshNode } from "../../site/mesh.ts";
-import type { MeshKind } from "../mesh-kind.ts";
-import { elementsOf, textIn, type XmlElement } from "../xml.ts";
+import type { MeshFormat } from "../mesh-kind.ts";
+import { findElements, childText, type XmlElement } from "../xml.ts";
 
-export const kml: MeshKind = {
+export const kml: MeshFormat = {
   name: "KML",
   is: ({ xml }) => xml?.name === "kml",
   read({ xml }) {
-    const nodes = elementsOf(xml, "Placemark").flatMap((mark, i) => {
-      const [point] = elementsOf(mark, "Point");
-      const [x, y, heightM] = point === undefined ? [] : textIn(point, "coordinates").split(",").map(Number.parseFloat);
+    const nodes = findElements(xml, "Placemark").flatMap((mark, i) => {
+      const [point] = findElements(mark, "Point");
+      const [x, y, heightM] = point === undefined ? [] : childText(point, "coordinates").split(",").map(Number.parseFloat);
       // An unknown height is written as 0.
-      return pointOf(textIn(mark, "name"), `placemark ${i + 1}`, [x, y, heightM || undefined]);
+      return toNode(childText(mark, "name"), `placemark ${i + 1}`, [x, y, heightM || undefined]);
     });
     return { nodes, links: [] };
   },
 };
 
-export const gpx: MeshKind = {
+export const gpx: MeshFormat = {
   name: "GPX",
   is: ({ xml }) => xml?.name === "gpx",
   read({ xml }) {
-    const points = [...elementsOf(xml, "wpt"), ...elementsOf(xml, "rtept")];
+    const points = [...findElements(xml, "wpt"), ...findElements(xml, "rtept")];
     const nodes = points.flatMap((point: XmlElement, i) => {
       const { lon, lat } = point.attributes;
-      const heightM = Number.parseFloat(textIn(point, "ele"));
+      const heightM = Number.parseFloat(childText(point, "ele"));
       const place = [Number(lon), Number(lat), Number.isNaN(heightM) ? undefined : heightM] as const;
-      return pointOf(textIn(point, "name"), `waypoint ${i + 1}`, place);
+      return toNode(childText(point, "name"), `waypoint ${i + 1}`, place);
     });
     return { nodes, links: [] };
   },
 };
 
-function pointOf(
+function toNode(
   name: string,
   where: string,
   [x, y, heightM]: readonly [x?: number, y?: number, heightM?: number | undefined],

@@ -1,38 +1,38 @@
 /** Reads MeshCore contact exports and map data, keyed or as a list. */
-import type { MeshNode, MeshRole, Place } from "../../site/mesh.ts";
-import type { MeshKind } from "../mesh-kind.ts";
-import { isObject, type JsonObject, type MeshText, placeAt } from "../mesh-text.ts";
+import type { MeshNode, MeshRole, MeshPosition } from "../../site/mesh.ts";
+import type { MeshFormat } from "../mesh-kind.ts";
+import { isObject, type JsonObject, type MeshText, geoPosition } from "../mesh-text.ts";
 
 /** By advert type: chat, repeater, room server, sensor. Only repeaters forward messages. */
 const ROLES: readonly (MeshRole | undefined)[] = [undefined, "leaf", "relay", "leaf", "leaf"];
 /** Length of the key prefix that identifies a contact in MeshCore's apps. */
 const SHOWN_DIGITS = 12;
 
-export const meshcore: MeshKind = {
+export const meshcore: MeshFormat = {
   name: "MeshCore's contacts or map",
-  is: (file) => contactsIn(file).length > 0,
-  read: (file) => ({ nodes: contactsIn(file).map(nodeOf), links: [] }),
+  is: (file) => findContacts(file).length > 0,
+  read: (file) => ({ nodes: findContacts(file).map(toNode), links: [] }),
 };
 
-function contactsIn({ json }: MeshText): readonly JsonObject[] {
+function findContacts({ json }: MeshText): readonly JsonObject[] {
   const inside = isObject(json) && Array.isArray(json.contacts) ? json.contacts : json;
   const contacts = (Array.isArray(inside) ? inside : isObject(inside) ? Object.values(inside) : []).filter(isObject);
   return contacts.every((one) => "adv_name" in one || "adv_lat" in one) ? contacts : [];
 }
 
-function nodeOf(one: JsonObject, i: number): MeshNode {
+function toNode(one: JsonObject, i: number): MeshNode {
   const key = String(one.public_key ?? `contact ${i + 1}`);
   const ids = [key.slice(0, SHOWN_DIGITS), key];
   return {
     name: String(one.adv_name ?? ids[0]),
     ids,
     where: ids[0]!,
-    place: placeOf(one),
+    place: toPosition(one),
     role: ROLES[Number(one.type)],
   };
 }
 
 /** 0, 0 means that the contact shares no position. */
-function placeOf({ adv_lat: latitude, adv_lon: longitude }: JsonObject): Place | undefined {
-  return latitude === 0 && longitude === 0 ? undefined : placeAt(latitude, longitude);
+function toPosition({ adv_lat: latitude, adv_lon: longitude }: JsonObject): MeshPosition | undefined {
+  return latitude === 0 && longitude === 0 ? undefined : geoPosition(latitude, longitude);
 }

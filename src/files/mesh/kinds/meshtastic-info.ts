@@ -1,26 +1,26 @@
 /** Output of `meshtastic --info`: the radio's node database, as JSON among other lines. */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
-import { qualityOf } from "../../site/quality.ts";
-import { jsonIn } from "../../table/json-records.ts";
-import type { MeshKind } from "../mesh-kind.ts";
-import { isObject, type JsonObject, objectAfter, placeAt } from "../mesh-text.ts";
-import { isPowered, nodeId, roleOf } from "./meshtastic.ts";
+import { parseQuality } from "../../site/quality.ts";
+import { tryParseJson } from "../../table/json-records.ts";
+import type { MeshFormat } from "../mesh-kind.ts";
+import { isObject, type JsonObject, objectAfter, geoPosition } from "../mesh-text.ts";
+import { isPowered, nodeId, parseRole } from "./meshtastic.ts";
 
 const NODES = /^Nodes in mesh:/mu;
 
-export const meshtasticInfo: MeshKind = {
+export const meshtasticInfo: MeshFormat = {
   name: "the output of meshtastic --info",
   is: ({ text }) => NODES.test(text),
   read({ text }) {
-    const known = Object.values(objectAfter(text, NODES) ?? pythonObjects(text)).filter(isObject);
+    const known = Object.values(objectAfter(text, NODES) ?? parsePythonDicts(text)).filter(isObject);
     const own = objectAfter(text, /^My info:/mu)?.myNodeNum;
     const self = own === undefined ? undefined : nodeId(own);
-    const links = self === undefined ? [] : known.flatMap((one) => heardBy(self, one));
-    return { nodes: known.map(nodeOf), links, linksOf: self };
+    const links = self === undefined ? [] : known.flatMap((one) => directLink(self, one));
+    return { nodes: known.map(infoNode), links, linksOf: self };
   },
 };
 
-function nodeOf(one: JsonObject): MeshNode {
+function infoNode(one: JsonObject): MeshNode {
   const user = isObject(one.user) ? one.user : {};
   const id = String(user.id ?? nodeId(one.num));
   const { latitude, longitude, altitude } = isObject(one.position) ? one.position : {};
@@ -29,16 +29,16 @@ function nodeOf(one: JsonObject): MeshNode {
     name: String(user.longName ?? id),
     ids: [id, String(one.num), String(user.shortName ?? id)],
     where: id,
-    place: placeAt(latitude, longitude, altitude),
-    role: roleOf(user.role),
+    place: geoPosition(latitude, longitude, altitude),
+    role: parseRole(user.role),
     hardware: user.hwModel === undefined ? undefined : String(user.hwModel),
     isOnMains: isPowered(metrics.batteryLevel),
   };
 }
 
 /** The link to a direct neighbour. For other nodes, the SNR is that of an unidentified last hop. */
-function heardBy(self: string, { num, snr, hopsAway }: JsonObject): readonly MeshLink[] {
-  const quality = qualityOf(String(snr), "snr");
+function directLink(self: string, { num, snr, hopsAway }: JsonObject): readonly MeshLink[] {
+  const quality = parseQuality(String(snr), "snr");
   const heard = nodeId(num);
   return hopsAway !== 0 || quality === undefined || heard === self
     ? []
@@ -46,7 +46,7 @@ function heardBy(self: string, { num, snr, hopsAway }: JsonObject): readonly Mes
 }
 
 /** Before version 2, the CLI printed nodes as consecutive Python dictionaries. */
-function pythonObjects(text: string): readonly unknown[] {
+function parsePythonDicts(text: string): readonly unknown[] {
   const [, line = ""] = /^Nodes in mesh:\s*(\{.*\})\s*$/mu.exec(text) ?? [];
   const json = line
     .replace(/"(?:[^"\\]|\\.)*"|'((?:[^'\\]|\\.)*)'/gu, (text, inner?: string) =>
@@ -54,5 +54,5 @@ function pythonObjects(text: string): readonly unknown[] {
     )
     .replace(/\b(?:True|False|None)\b/gu, (word) => (word === "None" ? "null" : word.toLowerCase()))
     .replace(/\}\s+\{/gu, "},{");
-  return (jsonIn(`[${json}]`) ?? []) as readonly unknown[];
+  return (tryParseJson(`[${json}]`) ?? []) as readonly unknown[];
 }

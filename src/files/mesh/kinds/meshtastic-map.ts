@@ -1,22 +1,22 @@
 /** Public node maps: meshmap.net (keyed by node number) and Liam Cottle's map (a list). */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
-import { qualityOf } from "../../site/quality.ts";
-import type { MeshKind } from "../mesh-kind.ts";
-import { isObject, type JsonObject, type MeshText, placeAt } from "../mesh-text.ts";
-import { isPowered, nodeId, roleOf } from "./meshtastic.ts";
+import { parseQuality } from "../../site/quality.ts";
+import type { MeshFormat } from "../mesh-kind.ts";
+import { isObject, type JsonObject, type MeshText, geoPosition } from "../mesh-text.ts";
+import { isPowered, nodeId, parseRole } from "./meshtastic.ts";
 
-const PARTS = 1e7;
+const UNITS_PER_DEGREE = 1e7;
 
-export const meshtasticMap: MeshKind = {
+export const meshtasticMap: MeshFormat = {
   name: "the data of a map of Meshtastic's nodes",
-  is: (file) => nodesIn(file).length > 0,
+  is: (file) => findMapNodes(file).length > 0,
   read(file) {
-    const nodes = nodesIn(file);
-    return { nodes: nodes.map(([id, one]) => nodeOf(id, one)), links: nodes.flatMap(([id, one]) => linksOf(id, one)) };
+    const nodes = findMapNodes(file);
+    return { nodes: nodes.map(([id, one]) => mapNode(id, one)), links: nodes.flatMap(([id, one]) => mapLinks(id, one)) };
   },
 };
 
-function nodesIn({ json }: MeshText): readonly (readonly [id: string, node: JsonObject])[] {
+function findMapNodes({ json }: MeshText): readonly (readonly [id: string, node: JsonObject])[] {
   if (!isObject(json)) return [];
   const listed = Array.isArray(json.nodes) ? json.nodes.filter(isObject) : undefined;
   const nodes = listed
@@ -26,26 +26,26 @@ function nodesIn({ json }: MeshText): readonly (readonly [id: string, node: Json
   return nodes.length > 0 && nodes.every(isOne) ? nodes : [];
 }
 
-function nodeOf(id: string, one: JsonObject): MeshNode {
+function mapNode(id: string, one: JsonObject): MeshNode {
   const name = one.longName ?? one.long_name ?? id;
   const hardware = one.hardware_model_name ?? one.hwModel;
   return {
     name: String(name),
     ids: [id, String(Number.parseInt(id.slice(1), 16)), String(one.shortName ?? one.short_name ?? id)],
     where: id,
-    place: placeAt(one.latitude, one.longitude, one.altitude, PARTS),
-    role: roleOf(one.role_name ?? one.role),
+    place: geoPosition(one.latitude, one.longitude, one.altitude, UNITS_PER_DEGREE),
+    role: parseRole(one.role_name ?? one.role),
     hardware: hardware === undefined ? undefined : String(hardware),
     isOnMains: isPowered(one.batteryLevel ?? one.battery_level),
   };
 }
 
-function linksOf(hearer: string, { neighbors, neighbours }: JsonObject): readonly MeshLink[] {
+function mapLinks(hearer: string, { neighbors, neighbours }: JsonObject): readonly MeshLink[] {
   const listed = Array.isArray(neighbours)
     ? neighbours.filter(isObject).map((one) => [one.node_id, one] as const)
     : Object.entries(isObject(neighbors) ? neighbors : {}).flatMap(([id, one]) => (isObject(one) ? [[id, one]] : []));
   return listed.map(([heard, one]) => {
-    const quality = qualityOf(String((one as JsonObject).snr), "snr");
+    const quality = parseQuality(String((one as JsonObject).snr), "snr");
     return { where: hearer, hearer, heard: nodeId(heard), quality };
   });
 }

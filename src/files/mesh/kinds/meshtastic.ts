@@ -8,13 +8,13 @@ export function nodeId(number: unknown): string {
 }
 
 /** Roles that never forward messages: https://meshtastic.org/docs/configuration/radio/device/#roles. */
-const SILENT = /^(?:CLIENT_MUTE|CLIENT_HIDDEN|SENSOR|TRACKER|TAK_TRACKER|LOST_AND_FOUND)$/u;
-const RELAYING = /^(?:ROUTER|ROUTER_LATE|ROUTER_CLIENT|REPEATER)$/u;
+const LEAF_ROLES = /^(?:CLIENT_MUTE|CLIENT_HIDDEN|SENSOR|TRACKER|TAK_TRACKER|LOST_AND_FOUND)$/u;
+const RELAY_ROLES = /^(?:ROUTER|ROUTER_LATE|ROUTER_CLIENT|REPEATER)$/u;
 
 /** Maps a Meshtastic role; `undefined` for the usual client, which forwards only if no other node does. */
-export function roleOf(role: unknown): MeshRole | undefined {
+export function parseRole(role: unknown): MeshRole | undefined {
   if (typeof role !== "string") return undefined;
-  return RELAYING.test(role) ? "relay" : SILENT.test(role) ? "leaf" : undefined;
+  return RELAY_ROLES.test(role) ? "relay" : LEAF_ROLES.test(role) ? "leaf" : undefined;
 }
 
 /** Whether a node is externally powered, reported as a battery level above 100 %. */

@@ -1,7 +1,7 @@
 /** NeighborInfo as published by an MQTT gateway: one JSON object per node, as lines or a list. */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
-import { qualityOf } from "../../site/quality.ts";
-import type { MeshKind } from "../mesh-kind.ts";
+import { parseQuality } from "../../site/quality.ts";
+import type { MeshFormat } from "../mesh-kind.ts";
 import { isObject, type JsonObject, type MeshText } from "../mesh-text.ts";
 import { nodeId } from "./meshtastic.ts";
 
@@ -13,14 +13,14 @@ interface Report {
   readonly sender: unknown;
 }
 
-export const neighbourInfo: MeshKind = {
+export const neighbourInfo: MeshFormat = {
   name: "Meshtastic's NeighborInfo",
-  is: (file) => reportsIn(file).length > 0,
+  is: (file) => findReports(file).length > 0,
   read(file) {
-    const reports = reportsIn(file);
+    const reports = findReports(file);
     const links = reports.flatMap(({ where, hearer, neighbours }) =>
       neighbours.map((one): MeshLink => {
-        const quality = qualityOf(String(one.snr), "snr");
+        const quality = parseQuality(String(one.snr), "snr");
         return { where, hearer, heard: nodeId(one.node_id ?? one.nodeId), quality };
       }),
     );
@@ -33,7 +33,7 @@ export const neighbourInfo: MeshKind = {
   },
 };
 
-function reportsIn({ objects }: MeshText): readonly Report[] {
+function findReports({ objects }: MeshText): readonly Report[] {
   return objects.flatMap((object, i) => {
     const payload = isObject(object.payload) ? object.payload : object;
     const { neighbors } = payload;

@@ -1,18 +1,18 @@
 /** Reads OpenThread CLI output: neighbour and router tables, and `meshdiag topology`. */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
 import type { Quality } from "../../site/quality.ts";
-import type { MeshKind } from "../mesh-kind.ts";
+import type { MeshFormat } from "../mesh-kind.ts";
 import type { MeshText } from "../mesh-text.ts";
 import { framedRows } from "./framed-table.ts";
 
 /** Fallback name of the node that ran the command. */
 const SELF = "this node";
 
-export const threadNeighbours: MeshKind = {
+export const threadNeighbours: MeshFormat = {
   name: "OpenThread's table of neighbours or routers",
-  is: (file) => rowsIn(file).length > 0,
+  is: (file) => findRows(file).length > 0,
   read(file) {
-    const all = rowsIn(file);
+    const all = findRows(file);
     // The router table includes the node itself, with path cost 0.
     const own = all.find((row) => row["path cost"] === "0" && row.link === "0");
     const self = own?.["extended mac"] ?? SELF;
@@ -26,9 +26,9 @@ export const threadNeighbours: MeshKind = {
     const links = rows.flatMap((row): readonly MeshLink[] => {
       const heard = row["extended mac"]!;
       const rssi = Number(row["avg rssi"]);
-      const quality: Quality | undefined = rssi < 0 ? { kind: "rssi", value: rssi } : marginOf(row["lq in"]);
+      const quality: Quality | undefined = rssi < 0 ? { kind: "rssi", value: rssi } : linkMargin(row["lq in"]);
       if (quality === undefined) return [];
-      const back = rssi < 0 ? undefined : marginOf(row["lq out"]);
+      const back = rssi < 0 ? undefined : linkMargin(row["lq out"]);
       const there = { where: heard, hearer: self, heard, quality };
       return back === undefined ? [there] : [there, { where: heard, hearer: heard, heard: self, quality: back }];
     });
@@ -36,7 +36,7 @@ export const threadNeighbours: MeshKind = {
   },
 };
 
-function rowsIn({ text }: MeshText): readonly { readonly [column: string]: string }[] {
+function findRows({ text }: MeshText): readonly { readonly [column: string]: string }[] {
   if (!/Extended MAC/iu.test(text)) return [];
   return framedRows(text).filter((row) => /^(?!0{16})[\da-f]{16}$/iu.test(row["extended mac"] ?? ""));
 }
@@ -44,7 +44,7 @@ function rowsIn({ text }: MeshText): readonly { readonly [column: string]: strin
 /** Minimum SNR in dB for OpenThread link qualities 1, 2 and 3 (link margins in OPENTHREAD_CONFIG_LINK_QUALITY…). */
 const MARGINS_DB = [undefined, 2, 10, 20] as const;
 
-function marginOf(quality: unknown): Quality | undefined {
+function linkMargin(quality: unknown): Quality | undefined {
   const value = MARGINS_DB[Number(quality)];
   return value === undefined ? undefined : { kind: "snr", value };
 }
@@ -52,7 +52,7 @@ function marginOf(quality: unknown): Quality | undefined {
 const ROUTER = /^\s*id:(\d+)\s+rloc16:(0x[\da-f]+)\s+ext-addr:([\da-f]{16})(.*)$/iu;
 const LINKS = /([123])-links:\{([^}]*)\}/gu;
 
-export const threadTopology: MeshKind = {
+export const threadTopology: MeshFormat = {
   name: "OpenThread's meshdiag topology",
   is: ({ text }) => /^\s*id:\d+\s+rloc16:0x[\da-f]+\s+ext-addr:/imu.test(text),
   read({ text }) {
@@ -69,7 +69,7 @@ export const threadTopology: MeshKind = {
       for (const [, quality, ids] of line.matchAll(LINKS)) {
         for (const heard of ids!.trim().split(/\s+/u)) {
           if (heard === "") continue;
-          links.push({ where: hearer, hearer, heard: `router ${Number(heard)}`, quality: marginOf(quality) });
+          links.push({ where: hearer, hearer, heard: `router ${Number(heard)}`, quality: linkMargin(quality) });
         }
       }
     }

@@ -7,7 +7,7 @@ const ROLES: { readonly [type: string]: MeshRole } = { coordinator: "gateway", r
  * Maps a Zigbee device type to a mesh role.
  * @param type "EndDevice", "End Device" or "end_device"
  */
-export function roleOfDevice(type: unknown): MeshRole | undefined {
+export function deviceRole(type: unknown): MeshRole | undefined {
   return ROLES[
     String(type)
       .toLowerCase()

@@ -1,25 +1,25 @@
 /** Zigbee2MQTT's "raw" network map, bare or inside its MQTT response. */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
-import { heardAt } from "../../site/quality.ts";
-import type { MeshKind } from "../mesh-kind.ts";
+import { rssiFromLqi } from "../../site/quality.ts";
+import type { MeshFormat } from "../mesh-kind.ts";
 import { isObject, type JsonObject, type MeshText } from "../mesh-text.ts";
-import { roleOfDevice } from "./zigbee.ts";
+import { deviceRole } from "./zigbee.ts";
 
 interface NetworkMap {
   readonly nodes: readonly JsonObject[];
   readonly links: readonly JsonObject[];
 }
 
-export const zigbee2mqtt: MeshKind = {
+export const zigbee2mqtt: MeshFormat = {
   name: "Zigbee2MQTT's network map",
-  is: (file) => mapIn(file) !== undefined,
+  is: (file) => findMap(file) !== undefined,
   read(file) {
-    const { nodes, links } = mapIn(file)!;
-    return { nodes: nodes.map(nodeOf), links: links.flatMap(linkOf) };
+    const { nodes, links } = findMap(file)!;
+    return { nodes: nodes.map(mapNode), links: links.flatMap(mapLink) };
   },
 };
 
-function mapIn({ json }: MeshText): NetworkMap | undefined {
+function findMap({ json }: MeshText): NetworkMap | undefined {
   const data = isObject(json) && isObject(json.data) ? json.data : json;
   const map = isObject(data) && isObject(data.value) ? data.value : data;
   if (!isObject(map) || !Array.isArray(map.nodes) || !Array.isArray(map.links)) return undefined;
@@ -27,7 +27,7 @@ function mapIn({ json }: MeshText): NetworkMap | undefined {
   return nodes.some((node) => "ieeeAddr" in node) ? { nodes, links: map.links.filter(isObject) } : undefined;
 }
 
-function nodeOf(node: JsonObject): MeshNode {
+function mapNode(node: JsonObject): MeshNode {
   const address = String(node.ieeeAddr);
   const definition = isObject(node.definition) ? node.definition : {};
   const hardware = definition.model ?? node.modelID;
@@ -35,16 +35,16 @@ function nodeOf(node: JsonObject): MeshNode {
     name: String(node.friendlyName ?? address),
     ids: [address, String(node.networkAddress)],
     where: address,
-    role: roleOfDevice(node.type),
+    role: deviceRole(node.type),
     hardware: typeof hardware === "string" ? hardware : undefined,
   };
 }
 
 /** The source is in the target's neighbour table. Relationships above 3 are former ones (Zigbee specification, 2.4.4.3.2). */
-function linkOf(link: JsonObject): readonly MeshLink[] {
+function mapLink(link: JsonObject): readonly MeshLink[] {
   const addressOf = (end: unknown, plain: unknown) => String((isObject(end) ? end.ieeeAddr : undefined) ?? plain);
   const heard = addressOf(link.source, link.sourceIeeeAddr);
   const hearer = addressOf(link.target, link.targetIeeeAddr);
   if (typeof link.relationship === "number" && link.relationship > 3) return [];
-  return [{ where: `the link from ${heard}`, hearer, heard, quality: heardAt(Number(link.lqi ?? link.linkquality)) }];
+  return [{ where: `the link from ${heard}`, hearer, heard, quality: rssiFromLqi(Number(link.lqi ?? link.linkquality)) }];
 }

@@ -1,29 +1,29 @@
 /** Checks, before simulating, which protocols a radio can carry for a log. */
 import { duration } from "../../../../reports/number.ts";
 import type { Protocol } from "../../../../sim/host.ts";
-import { carriedBy } from "../../../experiment/build/messages.ts";
+import { messageAirtime } from "../../../experiment/build/messages.ts";
 import { buildProtocol } from "../../../experiment/build/protocol.ts";
 import { SetupError } from "../../../experiment/build/setup-error.ts";
 import { buildWorld } from "../../../experiment/build/world.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
-import type { KnownWay } from "../../../scenario/radio-ways.ts";
+import type { RadioOption } from "../../../scenario/radio-ways.ts";
 import type { Request } from "../../command.ts";
-import { required, ScenarioError } from "../../load-scenario.ts";
+import { requireOpened, ScenarioError } from "../../load-scenario.ts";
 import { openScenarioText, setupProblem } from "../../scenario-file.ts";
-import { isRead, thresholdOf } from "../choice.ts";
+import { appliesTo, thresholdChoice } from "../choice.ts";
 import type { Readings } from "../readings.ts";
-import type { Rivals } from "../rivals.ts";
+import type { SearchSpace } from "../rivals.ts";
 
 /** The parts of a question that determine feasibility. */
-interface Asked extends Rivals {
+interface LogQuestion extends SearchSpace {
   readonly world: FreeSettings;
   readonly readings: Readings;
 }
 
 /** A protocol and the link technology it runs over. */
-interface Going {
+interface ProtocolFit {
   readonly name: string;
-  readonly way: KnownWay;
+  readonly way: RadioOption;
   /** Why the radio cannot carry its messages; `undefined` if it can. */
   readonly trouble: SetupError | undefined;
   /** Readings must be batched: sent singly, they exceed the airtime limit. */
@@ -34,16 +34,16 @@ interface Going {
  * Restricts a question to the protocols that one of `ways` can carry.
  * @throws {ScenarioError} if there is none: messages are too long or too frequent
  */
-export function carriedOver<Q extends Asked>(ways: readonly KnownWay[], question: Q, request: Request): Q {
-  const { scenario, text } = required(
+export function keepFeasible<Q extends LogQuestion>(ways: readonly RadioOption[], question: Q, request: Request): Q {
+  const { scenario, text } = requireOpened(
     openScenarioText(JSON.stringify({ ...question.world, protocols: question.protocols }), request),
   );
   const built = buildWorld(scenario, text);
-  const going = Object.keys(question.protocols).flatMap((name): readonly Going[] => {
+  const going = Object.keys(question.protocols).flatMap((name): readonly ProtocolFit[] => {
     try {
       const { protocol } = buildProtocol(built, name, scenario.settings);
       const way = ways.find((one) => one.carries(protocol));
-      return way === undefined ? [] : [{ name, way, ...loadOf(name, protocol, question, built) }];
+      return way === undefined ? [] : [{ name, way, ...checkLoad(name, protocol, question, built) }];
     } catch (error) {
       if (!(error instanceof SetupError)) throw error;
       return [{ name, way: ways[0]!, trouble: error, mustWait: false }];
@@ -54,8 +54,8 @@ export function carriedOver<Q extends Asked>(ways: readonly KnownWay[], question
   const refused = going.at(-1);
   if (able.length === 0 && refused !== undefined)
     throw new ScenarioError([setupProblem(request, scenario, refused.trouble)]);
-  const waiting = new Set(able.flatMap(({ name, mustWait }) => (mustWait ? [batchOf(name)] : [])));
-  const isOwn = (path: string) => !path.startsWith("protocols.") || able.some(({ name }) => isRead(path, name));
+  const waiting = new Set(able.flatMap(({ name, mustWait }) => (mustWait ? [batchPath(name)] : [])));
+  const isOwn = (path: string) => !path.startsWith("protocols.") || able.some(({ name }) => appliesTo(path, name));
   return {
     ...question,
     protocols: Object.fromEntries(able.map(({ name }) => [name, question.protocols[name]!])),
@@ -68,18 +68,18 @@ export function carriedOver<Q extends Asked>(ways: readonly KnownWay[], question
   };
 }
 
-function batchOf(protocol: string): string {
+function batchPath(protocol: string): string {
   return `protocols.${protocol}.batch`;
 }
 
 /** Checks frame size and airtime at the protocol's lowest message rate. */
-function loadOf(
+function checkLoad(
   name: string,
   protocol: Protocol,
-  question: Asked,
+  question: LogQuestion,
   built: ReturnType<typeof buildWorld>,
-): Pick<Going, "trouble" | "mustWait"> {
-  const carried = carriedBy(protocol, built);
+): Pick<ProtocolFit, "trouble" | "mustWait"> {
+  const carried = messageAirtime(protocol, built);
   if (carried === undefined) return { trouble: undefined, mustWait: false };
   const { frames, airtimeUs, share } = carried;
   const path = ["protocols", name];
@@ -87,18 +87,18 @@ function loadOf(
     const found = `messages that take ${frames} frames`;
     return { trouble: new SetupError(path, found, "messages that fit one"), mustWait: false };
   }
-  const apartUs = betweenMessagesUs(question, name);
+  const apartUs = messageGapUs(question, name);
   if (airtimeUs <= share * apartUs) return { trouble: undefined, mustWait: false };
-  if (question.choices.some((choice) => choice.path === batchOf(name))) return { trouble: undefined, mustWait: true };
+  if (question.choices.some((choice) => choice.path === batchPath(name))) return { trouble: undefined, mustWait: true };
   const [every, allowed] = [apartUs, airtimeUs / share].map((us) => duration(Math.max(1, Math.round(us / 1e6))));
   const found = `a message every ${every}`;
   return { trouble: new SetupError(path, found, `one every ${allowed} at most, as the law allows`), mustWait: false };
 }
 
 /** Mean interval between a node's messages at the coarsest threshold. */
-function betweenMessagesUs(question: Asked, protocol: string): number {
+function messageGapUs(question: LogQuestion, protocol: string): number {
   const { series, durationUs } = question.readings;
-  const { changes = [], tried = [] } = thresholdOf(question, protocol) ?? {};
+  const { changes = [], tried = [] } = thresholdChoice(question, protocol) ?? {};
   const reports = tried.find(({ change }) => change === changes.at(-1))?.reports;
   const readings = series.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
   return (series.length * durationUs) / Math.max(1, reports ?? readings);

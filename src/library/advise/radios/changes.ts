@@ -1,14 +1,14 @@
 /** A change to one assumption of the comparison, for sensitivity analysis. */
 import type { FreeSettings } from "../../../scenario/description.ts";
-import { knownCatalogues } from "../../../scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../../scenario/known-catalogues.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
-import type { KnownWay } from "../../../scenario/radio-ways.ts";
+import type { RadioOption } from "../../../scenario/radio-ways.ts";
 import type { Parameters } from "../../../scenario/sweep/axis.ts";
 import { boardName } from "../boards.ts";
 import type { Choice } from "../choice.ts";
 import type { Question } from "../question.ts";
 
-export interface Change {
+export interface Variation {
   /** Whether it applies to all radios alike. */
   readonly isOfAll: boolean;
   /** The setting, with its assumed value and the alternative. */
@@ -20,9 +20,9 @@ export interface Change {
 }
 
 /** Lists the variations: another board, twice the distance, and other device settings. */
-export function changesOf(way: KnownWay, { world, plant }: Question, fixed: Parameters): readonly Change[] {
+export function changesOf(way: RadioOption, { world, plant }: Question, fixed: Parameters): readonly Variation[] {
   const { board, placement } = world.nodes as FreeSettings;
-  const other = Object.entries(knownCatalogues.boards).find(
+  const other = Object.entries(builtInCatalogues.boards).find(
     ([name, { radios }]) => name !== board && way.radio in radios,
   );
   const spacing = String((placement as FreeSettings).spacing);
@@ -68,7 +68,7 @@ export function changesOf(way: KnownWay, { world, plant }: Question, fixed: Para
 }
 
 /** Exclusion conditions that allow only one variation at a time. */
-export function onlyOne(changes: readonly Change[]): readonly string[] {
-  const differs = ({ axis: { path, values } }: Change) => `${path} != ${values[0]}`;
+export function oneAtATime(changes: readonly Variation[]): readonly string[] {
+  const differs = ({ axis: { path, values } }: Variation) => `${path} != ${values[0]}`;
   return changes.flatMap((a, i) => changes.slice(i + 1).map((b) => `${differs(a)} and ${differs(b)}`));
 }

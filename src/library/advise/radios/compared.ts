@@ -1,37 +1,37 @@
 /** Compares all radios on one log: network lifetime, unusable radios, and changes that would reverse the result. */
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { ScenarioProblem } from "../../../scenario/problem.ts";
-import { type KnownWay, WAYS } from "../../../scenario/radio-ways.ts";
+import { type RadioOption, RADIO_OPTIONS } from "../../../scenario/radio-ways.ts";
 import type { Request } from "../../command.ts";
 import { ScenarioError } from "../../load-scenario.ts";
 import type { Deployment } from "../deployment.ts";
-import { straysIn } from "../plant.ts";
-import { questionOf } from "../question.ts";
-import type { Rounds } from "../rounds.ts";
-import { compareLives } from "./life.ts";
-import { type Candidate, type TriedWay, triedWay } from "./tried.ts";
-import { type Turn, turnsOf } from "./turns.ts";
+import { countOutOfReach } from "../plant.ts";
+import { buildQuestion } from "../question.ts";
+import type { StageRunner } from "../rounds.ts";
+import { compareLifetimes } from "./life.ts";
+import { type RadioCandidate, type RadioTrial, runRadioTrial } from "./tried.ts";
+import { type Reversal, findReversals } from "./turns.ts";
 
 /** A radio excluded from the comparison, with the reason. */
-export interface LeftOut {
-  readonly way: KnownWay;
+export interface ExcludedRadio {
+  readonly way: RadioOption;
   readonly reason: string;
 }
 
-export interface Compared {
+export interface RadioRanking {
   /** The simulated radios, best first. */
-  readonly ways: readonly TriedWay[];
+  readonly ways: readonly RadioTrial[];
   /** The best and those tied with it; empty if none meets the reliability target. */
-  readonly taken: readonly TriedWay[];
-  readonly leftOut: readonly LeftOut[];
-  readonly turns: readonly Turn[];
+  readonly taken: readonly RadioTrial[];
+  readonly leftOut: readonly ExcludedRadio[];
+  readonly turns: readonly Reversal[];
 }
 
-export interface ComparisonAsked {
+export interface ComparisonOptions {
   readonly deployment: Deployment;
   readonly mayMiss: number;
   /** Called with the excluded radios before any simulation. */
-  readonly onLeftOut?: (leftOut: readonly LeftOut[]) => void;
+  readonly onLeftOut?: (leftOut: readonly ExcludedRadio[]) => void;
 }
 
 /**
@@ -39,17 +39,17 @@ export interface ComparisonAsked {
  * @param drafted scenario for the log; its paths are relative to the scenarios of `runs`
  * @throws {ScenarioError} if no radio is usable
  */
-export async function comparedRadios(
+export async function compareRadios(
   drafted: FreeSettings,
-  { deployment, mayMiss, onLeftOut }: ComparisonAsked,
-  runs: Rounds,
-): Promise<Compared> {
+  { deployment, mayMiss, onLeftOut }: ComparisonOptions,
+  runs: StageRunner,
+): Promise<RadioRanking> {
   const file = runs.fileOf("judge");
   const problems: ScenarioProblem[] = [];
-  const leftOut: LeftOut[] = [];
-  const candidates = WAYS.flatMap((way): readonly Candidate[] => {
+  const leftOut: ExcludedRadio[] = [];
+  const candidates = RADIO_OPTIONS.flatMap((way): readonly RadioCandidate[] => {
     try {
-      const question = questionOf(drafted, { ...deployment, ways: [way] }, file, mayMiss);
+      const question = buildQuestion(drafted, { ...deployment, ways: [way] }, file, mayMiss);
       return [{ way, question, reachM: reachM(question.world, { file, seed: "1", set: [] }) }];
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
@@ -60,22 +60,22 @@ export async function comparedRadios(
   });
   if (candidates.length === 0) throw new ScenarioError(problems);
   onLeftOut?.(leftOut);
-  const tried: TriedWay[] = [];
+  const tried: RadioTrial[] = [];
   // Multi-hop networks are slowest to simulate.
   const quickFirst = candidates.toSorted((a, b) => Number(!a.way.devices) - Number(!b.way.devices));
   for (const candidate of quickFirst) {
-    const found = await triedWay(candidate, mayMiss, runs.asideFor(fileName(candidate.way)));
+    const found = await runRadioTrial(candidate, mayMiss, runs.asideFor(fileName(candidate.way)));
     if (found === undefined) leftOut.push({ way: candidate.way, reason: "there was no time to simulate it (--time)" });
     else tried.push(found);
   }
-  const ways = tried.toSorted((a, b) => compareLives(a.life, b.life, 0));
+  const ways = tried.toSorted((a, b) => compareLifetimes(a.life, b.life, 0));
   const [first] = ways;
-  const taken = first?.life.doesWork ? ways.filter(({ life }) => compareLives(first.life, life) === 0) : [];
-  return { ways, taken, leftOut, turns: turnsOf(ways, taken) };
+  const taken = first?.life.doesWork ? ways.filter(({ life }) => compareLifetimes(first.life, life) === 0) : [];
+  return { ways, taken, leftOut, turns: findReversals(ways, taken) };
 }
 
 /** "esp-now". */
-function fileName({ name }: KnownWay): string {
+function fileName({ name }: RadioOption): string {
   return name.toLowerCase().replace(/[^a-z0-9]+/gu, "-");
 }
 
@@ -87,7 +87,7 @@ function reasonOf({ problems }: ScenarioError): string {
 // Radio range over one link, from the scenario's path loss and the radio's criterion for a usable link.
 
 /** Upper bound for all radios here. */
-const FARTHEST_M = 200_000;
+const MAX_RANGE_M = 200_000;
 /** Enough for two significant digits. */
 const STEP = 1.02;
 
@@ -102,9 +102,9 @@ export function reachM(world: FreeSettings, request: Request): number {
       radio: world.radio,
       channel: { pathLoss: { ...mean, shadowing: "0 dB" } },
     };
-    return straysIn(site, 1, request, 1) === 0;
+    return countOutOfReach(site, 1, request, 1) === 0;
   };
-  let [near, far] = [1, FARTHEST_M];
+  let [near, far] = [1, MAX_RANGE_M];
   if (!reaches(near)) return 0;
   while (far / near > STEP) {
     const middle = Math.sqrt(near * far);

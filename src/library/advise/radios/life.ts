@@ -1,11 +1,11 @@
 /** Network lifetime as the criterion for ranking radios. */
 import type { Arm, Measures } from "../../../experiment/sweep/study.ts";
-import { LIFE_TOLD_MAX, lifeYears, MARGIN, worstLifeYears } from "../../../verdict/need.ts";
-import { failuresIn } from "../../../verdict/order.ts";
-import { typicalOf } from "../../../verdict/spread.ts";
+import { LIFE_HORIZON_YEARS, lifeYears, EQUIVALENCE_MARGIN, worstLifeYears } from "../../../verdict/need.ts";
+import { findIneligibleArms } from "../../../verdict/order.ts";
+import { medianOverRuns } from "../../../verdict/spread.ts";
 
 /** The result of a network with one radio. */
-export interface Life {
+export interface Lifetime {
   /** Whether it delivers and stays within the limit on missed alarms. */
   readonly doesWork: boolean;
   /** Time to first node death in the median run, capped at the reporting limit. */
@@ -14,32 +14,32 @@ export interface Life {
   readonly worstYears: number;
 }
 
-export const NO_LIFE: Life = { doesWork: false, years: 0, worstYears: 0 };
+export const NO_LIFETIME: Lifetime = { doesWork: false, years: 0, worstYears: 0 };
 
 /** Whether a lifetime is at the reporting limit. The ten-year shelf life has no leap days. */
 export function isCutOff(years: number): boolean {
-  return years > 0.99 * LIFE_TOLD_MAX;
+  return years > 0.99 * LIFE_HORIZON_YEARS;
 }
 
 /**
  * Computes an arm's lifetime.
  * @param world index of a run; by default the median of all
  */
-export function lifeOf(arm: Arm, mayMiss: number, world?: number): Life {
+export function armLifetime(arm: Arm, mayMiss: number, world?: number): Lifetime {
   const worlds = arm.worlds.filter((_, i) => world === undefined || world === i);
   const typical = (of: (one: Measures) => number | undefined) =>
-    typicalOf({ worlds }, (one) => Math.min(LIFE_TOLD_MAX, of(one) ?? LIFE_TOLD_MAX));
+    medianOverRuns({ worlds }, (one) => Math.min(LIFE_HORIZON_YEARS, of(one) ?? LIFE_HORIZON_YEARS));
   const years = typical(lifeYears);
-  if (years === undefined) return NO_LIFE;
+  if (years === undefined) return NO_LIFETIME;
   return {
-    doesWork: !failuresIn([arm], mayMiss).has(arm),
+    doesWork: !findIneligibleArms([arm], mayMiss).has(arm),
     years,
     worstYears: Math.min(years, typical(worstLifeYears)!),
   };
 }
 
 /** Negative if `a` is better, 0 if within the margin. Ranks by reliability target, then lifetime, then worst-case lifetime. */
-export function compareLives(a: Life, b: Life, margin = MARGIN): number {
+export function compareLifetimes(a: Lifetime, b: Lifetime, margin = EQUIVALENCE_MARGIN): number {
   if (a.doesWork !== b.doesWork) return a.doesWork ? -1 : 1;
   return longer(a.years, b.years, margin) || longer(a.worstYears, b.worstYears, margin);
 }

@@ -1,114 +1,114 @@
 /** Formats a radio comparison for the terminal and as JSON: conclusion, tables and caveats. */
 import { count, duration } from "../../../../reports/number.ts";
-import { glossaryOf } from "../../../../reports/protocols/names.ts";
-import { amountOf } from "../../../../reports/protocols/sentences.ts";
-import { capital, listWords, missedWithin } from "../../../../reports/protocols/words.ts";
+import { glossaryEntries } from "../../../../reports/protocols/names.ts";
+import { formatCostRange } from "../../../../reports/protocols/sentences.ts";
+import { capital, joinList, formatMissedCi } from "../../../../reports/protocols/words.ts";
 import { alignedLines, proseLines } from "../../../../reports/text.ts";
-import { worstCaseWords } from "../../../../reports/verdict/left-open.ts";
+import { worstCaseNote } from "../../../../reports/verdict/left-open.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
-import { LIFE_TOLD_MAX, MARGIN } from "../../../verdict/need.ts";
-import { quoted } from "../../command.ts";
-import { bareBoardWords, boardName } from "../boards.ts";
-import { selfDischargeWords } from "../self-discharge.ts";
-import { sentWords } from "../words.ts";
-import type { Compared, LeftOut } from "./compared.ts";
+import { LIFE_HORIZON_YEARS, EQUIVALENCE_MARGIN } from "../../../verdict/need.ts";
+import { shellQuote } from "../../command.ts";
+import { boardCaveats, boardName } from "../boards.ts";
+import { selfDischargeNotes } from "../self-discharge.ts";
+import { thresholdText } from "../words.ts";
+import type { RadioRanking, ExcludedRadio } from "./compared.ts";
 import { isCutOff } from "./life.ts";
-import { boardIn, type TriedWay } from "./tried.ts";
-import type { Turn } from "./turns.ts";
+import { questionBoard, type RadioTrial } from "./tried.ts";
+import type { Reversal } from "./turns.ts";
 
-export interface ComparedOptions {
+export interface RadioTextOptions {
   /** Defaults that were applied, as short phrases: "8 nodes (--nodes)". */
   readonly assumed: readonly string[];
   /** Command prefix: "npx resonance". */
   readonly program: string;
 }
 
-export function comparedText(compared: Compared, { assumed, program }: ComparedOptions): string {
+export function comparisonText(compared: RadioRanking, { assumed, program }: RadioTextOptions): string {
   const { ways, leftOut } = compared;
   const [first] = ways;
-  const range = first && worstCaseWords([first.one], first.told.study.leavesOpen);
+  const range = first && worstCaseNote([first.one], first.told.study.leavesOpen);
   const notes = [
-    ...turnWords(compared),
-    ...leftOutWords(leftOut),
-    ...caveatsOf(compared),
-    ...ways.map(settingWords),
-    ...glossaryOf(ways.map(({ one }) => one.named.kind)).map(({ name, meaning }) => `${name}: ${meaning}`),
-    ...relayWords(ways),
-    ...priceWords(ways),
-    ...basisWords(ways),
+    ...reversalLines(compared),
+    ...exclusionLines(leftOut),
+    ...radioCaveats(compared),
+    ...ways.map(settingLine),
+    ...glossaryEntries(ways.map(({ one }) => one.named.kind)).map(({ name, meaning }) => `${name}: ${meaning}`),
+    ...relayLines(ways),
+    ...priceLines(ways),
+    ...basisLines(ways),
     ...(range === undefined ? [] : [`Lifetimes are ${range}.`]),
     ...(assumed.length === 0 ? [] : [`Assumed: ${assumed.join(", ")}.`]),
   ];
   const lines = [
-    ...proseLines(comparedHeadline(compared)),
+    ...proseLines(radioHeadline(compared)),
     "",
-    ...tableOf(RESULTS, ways),
+    ...formatTable(RESULTS, ways),
     "",
-    ...tableOf(SHOPPING, ways),
+    ...formatTable(SHOPPING, ways),
     "",
     ...notes.flatMap((line) => proseLines(line, "  ")),
-    ...(first === undefined ? [] : commandWords(first, program)),
+    ...(first === undefined ? [] : commandLines(first, program)),
   ];
   return `${lines.join("\n")}\n`;
 }
 
-function commandWords({ way, scenario }: TriedWay, program: string): readonly string[] {
-  const results = quoted(scenario.replace(/\.yaml$/u, ""));
+function commandLines({ way, scenario }: RadioTrial, program: string): readonly string[] {
+  const results = shellQuote(scenario.replace(/\.yaml$/u, ""));
   return [
     `Each radio has a folder of results. For a page on ${way.name}: ${program} report ${results}`,
-    `To change something and run it again: ${program} sweep ${quoted(scenario)} --out ${results}`,
+    `To change something and run it again: ${program} sweep ${shellQuote(scenario)} --out ${results}`,
   ];
 }
 
 /** "Over ESP-NOW the network lifetime is 2.6 to 5.9 years, over Wi-Fi 57 to 107 days: take ESP-NOW." */
-export function comparedHeadline({ ways, taken }: Compared): string {
+export function radioHeadline({ ways, taken }: RadioRanking): string {
   if (ways.length === 0) return "Nothing is known yet: there was no time to simulate anything.";
   const lives = ways.map(({ way, one, told }, place) => {
     const words = place === 0 ? "the network lifetime is " : "";
-    return `over ${way.name} ${words}${amountOf(one, told.gauge)}`;
+    return `over ${way.name} ${words}${formatCostRange(one, told.gauge)}`;
   });
   const failing = ways.filter(({ life }) => !life.doesWork).map(({ way }) => way.name);
-  const but = failing.length === 0 ? "" : ` Too much is missed over ${listWords(failing)}.`;
+  const but = failing.length === 0 ? "" : ` Too much is missed over ${joinList(failing)}.`;
   if (taken.length === 0) return `${capital(lives.join(", "))}.${but} No radio meets the reliability target.`;
-  const [first, second] = ways as readonly [TriedWay, TriedWay | undefined];
+  const [first, second] = ways as readonly [RadioTrial, RadioTrial | undefined];
   const isClose = taken.length === 1 && second?.life.doesWork && second.life.years > 0.95 * first.life.years;
-  const equal = `. Their lifetimes differ by ${100 * MARGIN} % at most, which is within the noise: let price and reach decide`;
+  const equal = `. Their lifetimes differ by ${100 * EQUIVALENCE_MARGIN} % at most, which is within the noise: let price and reach decide`;
   const why = taken.length > 1 ? equal : isClose ? ", which lasts longest in poor conditions" : "";
-  return `${capital(lives.join(", "))}: take ${listWords(
+  return `${capital(lives.join(", "))}: take ${joinList(
     taken.map(({ way }) => way.name),
     "or",
   )}${why}.${but}`;
 }
 
 /** "Wi-Fi and ESP-NOW are left out: 4 of 8 nodes out of reach …", a sentence for each reason. */
-export function leftOutWords(leftOut: readonly LeftOut[]): readonly string[] {
+export function exclusionLines(leftOut: readonly ExcludedRadio[]): readonly string[] {
   return [...Map.groupBy(leftOut, ({ reason }) => reason)].map(([reason, some]) => {
     const names = some.map(({ way }) => way.name);
-    return `${listWords(names)} ${names.length === 1 ? "is" : "are"} left out: ${reason}.`;
+    return `${joinList(names)} ${names.length === 1 ? "is" : "are"} left out: ${reason}.`;
   });
 }
 
 /** "LoRaWAN is better than IEEE 802.15.4 if nodes poll every 20 s." */
-export function turnSentence({ words, of, better }: Turn): string {
+export function reversalText({ words, of, better }: Reversal): string {
   return `${better} is better ${of === undefined || of === better ? "" : `than ${of} `}${words}.`;
 }
 
-function turnWords({ ways, taken, turns }: Compared): readonly string[] {
+function reversalLines({ ways, taken, turns }: RadioRanking): readonly string[] {
   if (taken.length === 0 || ways.length < 2) return [];
-  if (turns.length > 0) return turns.map(turnSentence);
+  if (turns.length > 0) return turns.map(reversalText);
   // Skip variations of radios tied with the best, and those under which the best fails.
-  const [first] = taken as readonly [TriedWay];
+  const [first] = taken as readonly [RadioTrial];
   const judged = ways.flatMap((one) => {
     if (one === first) return one.changed.filter(({ life }) => life.doesWork);
     return taken.includes(one) ? [] : one.changed.filter(({ change }) => !change.isOfAll);
   });
   const tried = new Set(judged.map(({ change }) => change.words));
   return [
-    `The choice of radio also holds ${listWords([`in each of ${ways[0]!.lives.length} simulations`, ...tried])}.`,
+    `The choice of radio also holds ${joinList([`in each of ${ways[0]!.lives.length} simulations`, ...tried])}.`,
   ];
 }
 
-function relayWords(ways: readonly TriedWay[]): readonly string[] {
+function relayLines(ways: readonly RadioTrial[]): readonly string[] {
   return ways.flatMap(({ way, question: { relays, nodes, plant } }) => {
     if (relays === undefined || relays === 0) return [];
     const how = plant.kind === "batteries" ? "on their batteries" : "which need mains power";
@@ -117,31 +117,31 @@ function relayWords(ways: readonly TriedWay[]): readonly string[] {
 }
 
 /** Lists effects that make lifetimes far shorter than tabulated, one sentence each. */
-export function caveatsOf({ ways }: Compared): readonly string[] {
+export function radioCaveats({ ways }: RadioRanking): readonly string[] {
   const worlds = ways.map(({ question }) => question.world);
   if (worlds.length === 0) return [];
   const lives = ways.map(({ way, life }) => ({ years: life.years, over: way.name }));
-  return [...selfDischargeWords(worlds[0]!.battery as FreeSettings, lives), ...bareBoardWords(worlds)];
+  return [...selfDischargeNotes(worlds[0]!.battery as FreeSettings, lives), ...boardCaveats(worlds)];
 }
 
 /** Explains how the figures were obtained. */
-function basisWords(ways: readonly TriedWay[]): readonly string[] {
+function basisLines(ways: readonly RadioTrial[]): readonly string[] {
   if (ways.length === 0) return [];
   const leastS = Math.min(...ways.map(({ told }) => told.study.durationS));
   const played = duration(leastS < 36_000 ? Math.round(leastS) : Math.floor(leastS / 3600) * 3600);
   const isCut = ways.some(({ life }) => isCutOff(life.years));
   const cut = isCut
-    ? ` They are cut off at ${LIFE_TOLD_MAX} years; where several get there, the lower end decides.`
+    ? ` They are cut off at ${LIFE_HORIZON_YEARS} years; where several get there, the lower end decides.`
     : "";
   return [
     `Lifetimes are projected from at least ${played} of the log, with each radio’s best protocol, no faults and no other network on the air.${cut}`,
-    ...alarmWords(ways),
+    ...alarmNotes(ways),
     "Reach is computed for one link from the assumed path loss. Lifetimes and alarms were not simulated at that distance.",
   ];
 }
 
 /** Explains why the table counts fewer alarms than the log has. */
-function alarmWords(ways: readonly TriedWay[]): readonly string[] {
+function alarmNotes(ways: readonly RadioTrial[]): readonly string[] {
   const { readings, judgingFromUs } = ways[0]!.question;
   const all = readings.alarms.length;
   if (ways.every(({ one }) => (one.missed?.alarms ?? 0) >= all)) return [];
@@ -152,56 +152,56 @@ function alarmWords(ways: readonly TriedWay[]): readonly string[] {
   return [`The table counts only some of the log’s ${count(all)} alarms: ${why}.`];
 }
 
-function priceWords(ways: readonly TriedWay[]): readonly string[] {
+function priceLines(ways: readonly RadioTrial[]): readonly string[] {
   const known = new Set(ways.flatMap((one) => Object.values(pricesOf(one)).filter((price) => price !== null)));
   const sources = [...known].map(({ product, source, year }) => `${product} (${source}, ${year})`);
   return sources.length === 0 ? [] : [`Prices are examples, for one piece: ${sources.join(", ")}.`];
 }
 
-function amountWords(price: Price | null): string {
+function formatPrice(price: Price | null): string {
   return price === null ? "not known" : `${Math.round(price.amount)} ${price.currency}`;
 }
 
-type Column = readonly [heading: string, of: (one: TriedWay) => string];
+type Column = readonly [heading: string, of: (one: RadioTrial) => string];
 
 const RESULTS: readonly Column[] = [
   ["best first", ({ way }) => way.name],
   ["protocol", ({ one }) => one.named.name],
-  ["lifetime", ({ one, told }) => amountOf(one, told.gauge)],
-  ["alarms missed", ({ one }) => missedWithin(one.missed)],
-  ["reach", (one) => reachWords(one.reachM)],
+  ["lifetime", ({ one, told }) => formatCostRange(one, told.gauge)],
+  ["alarms missed", ({ one }) => formatMissedCi(one.missed)],
+  ["reach", (one) => formatRange(one.reachM)],
 ];
 const SHOPPING: readonly Column[] = [
   ["to buy", ({ way }) => way.name],
-  ["board", ({ question }) => boardName(boardIn(question))],
-  ["price", (one) => amountWords(pricesOf(one).board)],
+  ["board", ({ question }) => boardName(questionBoard(question))],
+  ["price", (one) => formatPrice(pricesOf(one).board)],
   ["gateway", ({ way }) => way.gateway ?? "another such board"],
-  ["price", (one) => amountWords(pricesOf(one).gateway)],
+  ["price", (one) => formatPrice(pricesOf(one).gateway)],
 ];
 
-function reachWords(m: number): string {
+function formatRange(m: number): string {
   return m < 1000 ? `${m} m` : `${m / 1000} km`;
 }
 
-function tableOf(columns: readonly Column[], ways: readonly TriedWay[]): readonly string[] {
+function formatTable(columns: readonly Column[], ways: readonly RadioTrial[]): readonly string[] {
   if (ways.length === 0) return [];
   return alignedLines([columns.map(([heading]) => heading), ...ways.map((one) => columns.map(([, of]) => of(one)))]);
 }
 
 /** "Over ESP-NOW, nodes send changes above 1 °C and sleep deeply in between." */
-function settingWords({ way, one, told, question }: TriedWay): string {
+function settingLine({ way, one, told, question }: RadioTrial): string {
   const advice = told.adviceFor(one);
-  return `Over ${way.name}, nodes send ${sentWords(advice, question)} and ${advice.radio}.`;
+  return `Over ${way.name}, nodes send ${thresholdText(advice, question)} and ${advice.radio}.`;
 }
 
 /**
  * The comparison as plain data; `null` means unknown.
  * @param assumed defaults that were applied, as short phrases
  */
-export function comparedDocument(compared: Compared, assumed: readonly string[]) {
+export function comparisonJson(compared: RadioRanking, assumed: readonly string[]) {
   const { ways, taken, leftOut, turns } = compared;
   return {
-    headline: comparedHeadline(compared),
+    headline: radioHeadline(compared),
     take: taken.map(({ way }) => way.name),
     radios: ways.map((tried) => {
       const { way, question, one, told, life, reachM, scenario } = tried;
@@ -209,7 +209,7 @@ export function comparedDocument(compared: Compared, assumed: readonly string[])
       return {
         name: way.name,
         radio: way.radio,
-        board: boardIn(question),
+        board: questionBoard(question),
         protocol: one.arm.protocol,
         changesAbove: change,
         settings: [radio, ...further],
@@ -224,8 +224,8 @@ export function comparedDocument(compared: Compared, assumed: readonly string[])
       };
     }),
     leftOut: leftOut.map(({ way, reason }) => ({ name: way.name, reason })),
-    turns: turns.map(turnSentence),
-    caveats: caveatsOf(compared),
+    turns: turns.map(reversalText),
+    caveats: radioCaveats(compared),
     assumed,
   };
 }
@@ -250,7 +250,7 @@ function price(amount: number, currency: Price["currency"], product: string, sou
 }
 
 /** Keyed by board name. A bare chip is priced as a board designed for batteries. */
-const BOARDS = new Map([
+const BOARD_PRICES = new Map([
   ["esp32", price(11, "EUR", "FireBeetle 2 ESP32-E", "github.com/Torxgewinde/Firebeetle-2-ESP32-E", 2021)],
   ["nrf52840", price(9.9, "USD", "XIAO nRF52840", "github.com/ysoldak/fpvc-gadget", 2023)],
   ["rak4631", price(32, "USD", "RAK4631 starter kit 115093", "mesh.oppedahl.com", 2026)],
@@ -258,15 +258,15 @@ const BOARDS = new Map([
 ]);
 
 /** For technologies whose gateway differs from their nodes. */
-const GATEWAYS = new Map([
+const GATEWAY_PRICES = new Map([
   ["LoRaWAN", price(69, "USD", "The Things Indoor Gateway", "github.com/TannerGilbert/LoRa-Introduction", 2020)],
 ]);
 
 /** Unit prices; `null` if unknown. */
-function pricesOf({ way, question }: TriedWay): {
+function pricesOf({ way, question }: RadioTrial): {
   readonly board: Price | null;
   readonly gateway: Price | null;
 } {
-  const board = BOARDS.get(boardIn(question)) ?? null;
-  return { board, gateway: way.gateway === undefined ? board : (GATEWAYS.get(way.name) ?? null) };
+  const board = BOARD_PRICES.get(questionBoard(question)) ?? null;
+  return { board, gateway: way.gateway === undefined ? board : (GATEWAY_PRICES.get(way.name) ?? null) };
 }

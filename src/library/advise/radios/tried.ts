@@ -1,44 +1,44 @@
 /** Evaluates one radio on a log: finds its best protocol, then varies one assumption at a time. */
-import type { Summary } from "../../../../reports/protocols/summary.ts";
+import type { ArmSummary } from "../../../../reports/protocols/summary.ts";
 import type { Arm } from "../../../experiment/sweep/study.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
-import type { KnownWay } from "../../../scenario/radio-ways.ts";
-import { partToJudge } from "../judge.ts";
+import type { RadioOption } from "../../../scenario/radio-ways.ts";
+import { planConfirmation } from "../judge.ts";
 import type { Question } from "../question.ts";
-import { type Recommendation, recommendationIn } from "../recommendation.ts";
-import type { Rounds } from "../rounds.ts";
-import { scenarioOf } from "../scenario.ts";
-import { search } from "../search.ts";
-import { bestOfEach } from "../settings.ts";
-import { passing } from "../thresholds.ts";
-import { type Change, changesOf, onlyOne } from "./changes.ts";
-import { compareLives, type Life, lifeOf, NO_LIFE } from "./life.ts";
+import { type Recommendation, recommend } from "../recommendation.ts";
+import type { StageRunner } from "../rounds.ts";
+import { renderScenario } from "../scenario.ts";
+import { searchSettings } from "../search.ts";
+import { bestPerProtocol } from "../settings.ts";
+import { safeThresholds } from "../thresholds.ts";
+import { type Variation, changesOf, oneAtATime } from "./changes.ts";
+import { compareLifetimes, type Lifetime, armLifetime, NO_LIFETIME } from "./life.ts";
 
 /** Sample budgets per search round (all nodes, settings and seeds) and per confirmation run; a comparison takes about 20 s. Our choices. */
 const SAMPLES = { round: 20_000, world: 10_000 };
 /** Seeds that confirm the best protocol, the same for all radios. Our choice. */
-const WORLDS = 4;
+const SEEDS = 4;
 
 /** Reduced search space for battery-powered relays, which are slow to simulate. Our choices. */
 const RELAYING = { protocols: ["mqtt", "mqtt-deadband", "deadband", "resonance"], intervals: 3, worlds: 2 };
 
 /** A radio that can carry the log's readings. */
-export interface Candidate {
-  readonly way: KnownWay;
+export interface RadioCandidate {
+  readonly way: RadioOption;
   readonly question: Question;
   readonly reachM: number;
 }
 
-export interface TriedWay extends Candidate {
+export interface RadioTrial extends RadioCandidate {
   /** The best protocol according to the confirmation runs. */
   readonly told: Recommendation;
-  readonly one: Summary;
-  readonly life: Life;
+  readonly one: ArmSummary;
+  readonly life: Lifetime;
   /** The lifetime in each of those runs. */
-  readonly lives: readonly Life[];
+  readonly lives: readonly Lifetime[];
   /** Single-run lifetimes, unchanged and under each variation. */
-  readonly asIs: Life;
-  readonly changed: readonly { readonly change: Change; readonly life: Life }[];
+  readonly asIs: Lifetime;
+  readonly changed: readonly { readonly change: Variation; readonly life: Lifetime }[];
   /** Scenario file for follow-up runs. */
   readonly scenario: string;
 }
@@ -47,37 +47,37 @@ export interface TriedWay extends Candidate {
  * Runs the search, the confirmation and the variations for one radio.
  * @returns `undefined` if time ran out or nothing could be simulated
  */
-export async function triedWay(candidate: Candidate, mayMiss: number, runs: Rounds): Promise<TriedWay | undefined> {
+export async function runRadioTrial(candidate: RadioCandidate, mayMiss: number, runs: StageRunner): Promise<RadioTrial | undefined> {
   const { way } = candidate;
-  const asked = candidate.question.plant.kind === "batteries" ? shortened(candidate.question) : candidate.question;
-  let best = await bestOver(way, asked, runs);
+  const asked = candidate.question.plant.kind === "batteries" ? narrowSearch(candidate.question) : candidate.question;
+  let best = await findBest(way, asked, runs);
   // Missed alarms may be due to the threshold, not the radio: retry with finer ones, then the finest.
   for (const isLast of [false, true]) {
-    if (best === undefined || lifeOf(best.one.arm, mayMiss).doesWork) break;
+    if (best === undefined || armLifetime(best.one.arm, mayMiss).doesWork) break;
     const { change } = best.told.adviceFor(best.one);
-    if (change !== undefined) best = await bestOver(way, finerThan(isLast ? 0 : change, asked), runs);
+    if (change !== undefined) best = await findBest(way, refineBelow(isLast ? 0 : change, asked), runs);
   }
   if (best === undefined) return undefined;
   const { question, part, told, one } = best;
   const changes = changesOf(way, question, part.fixed);
   const varied = await runs.run(
     "vary",
-    scenarioOf(question, { ...part, worlds: 1, varied: changes.map(({ axis }) => axis), except: onlyOne(changes) }),
+    renderScenario(question, { ...part, worlds: 1, varied: changes.map(({ axis }) => axis), except: oneAtATime(changes) }),
   );
-  const lifeWith = (change: Change | undefined): Life => {
+  const lifeWith = (change: Variation | undefined): Lifetime => {
     const arm = varied.study.arms.find(({ circumstances, choices }) => {
       const settings = { ...circumstances, ...choices };
       return changes.every(({ axis }) => settings[axis.path] === axis.values[axis === change?.axis ? 1 : 0]);
     });
-    return arm === undefined ? NO_LIFE : lifeOf(arm, mayMiss);
+    return arm === undefined ? NO_LIFETIME : armLifetime(arm, mayMiss);
   };
   return {
     ...candidate,
     question,
     told,
     one,
-    life: lifeOf(one.arm, mayMiss),
-    lives: told.study.seeds.map((_, world) => lifeOf(one.arm, mayMiss, world)),
+    life: armLifetime(one.arm, mayMiss),
+    lives: told.study.seeds.map((_, world) => armLifetime(one.arm, mayMiss, world)),
     asIs: lifeWith(undefined),
     changed: varied.isWhole ? changes.map((change) => ({ change, life: lifeWith(change) })) : [],
     scenario: runs.fileOf("judge"),
@@ -85,39 +85,39 @@ export async function triedWay(candidate: Candidate, mayMiss: number, runs: Roun
 }
 
 /** Searches for the best protocol and settings, and confirms them on other seeds. */
-async function bestOver(way: KnownWay, question: Question, runs: Rounds) {
+async function findBest(way: RadioOption, question: Question, runs: StageRunner) {
   const isRelaying = question.plant.kind === "batteries";
-  const looked = await search(question, (text, isNeeded) => runs.run("look", text, { isNeeded }), {
+  const looked = await searchSettings(question, (text, isNeeded) => runs.run("look", text, { isNeeded }), {
     samples: SAMPLES.round,
     // One seed is enough when radios sleep.
     worlds: isRelaying ? RELAYING.worlds : 1,
     // Near ties may differ in poor conditions. With relays they seldom do, and there is more to search.
     isThorough: way.devices !== undefined,
   });
-  const [first, ...others] = bestOfEach(looked.arms, question);
+  const [first, ...others] = bestPerProtocol(looked.arms, question);
   if (first === undefined || !looked.isWhole) return undefined;
-  const lifeIn = (arm: Arm): Life => lifeOf(arm, question.mayMiss);
-  const chosen = others.reduce((best, arm) => (compareLives(lifeIn(arm), lifeIn(best)) < 0 ? arm : best), first);
-  const part = { ...partToJudge(question, [chosen], SAMPLES.world), varied: [], worlds: WORLDS };
-  const { study, isWhole } = await runs.run("judge", scenarioOf(question, part));
-  const told = recommendationIn(study, { question, fixed: part.fixed, isSpent: true });
+  const lifeIn = (arm: Arm): Lifetime => armLifetime(arm, question.mayMiss);
+  const chosen = others.reduce((best, arm) => (compareLifetimes(lifeIn(arm), lifeIn(best)) < 0 ? arm : best), first);
+  const part = { ...planConfirmation(question, [chosen], SAMPLES.world), varied: [], worlds: SEEDS };
+  const { study, isWhole } = await runs.run("judge", renderScenario(question, part));
+  const told = recommend(study, { question, fixed: part.fixed, isSpent: true });
   const [one] = told.best;
   return one === undefined || !isWhole ? undefined : { question, part, told, one };
 }
 
 /** Keeps the thresholds below `change` that report all of the log's alarms, or else the finest. */
-function finerThan(change: number, question: Question): Question {
+function refineBelow(change: number, question: Question): Question {
   const choices = question.choices.map((choice) => {
     if (choice.tried === undefined) return choice;
     const finer = choice.tried.filter((one, place) => place === 0 || one.change < change);
-    const changes = passing(finer, question.measure, question.mayMiss).map((one) => one.change);
+    const changes = safeThresholds(finer, question.measure, question.mayMiss).map((one) => one.change);
     return { ...choice, changes, values: choice.written ? changes.map(choice.written) : changes };
   });
   return { ...question, choices };
 }
 
 /** Reduces the protocols and settings to choose from. */
-function shortened({ plant, choices, protocols, ...question }: Question): Question {
+function narrowSearch({ plant, choices, protocols, ...question }: Question): Question {
   const { values, words } = plant.radio;
   const step = Math.ceil(values.length / RELAYING.intervals);
   const isKept = (_: unknown, place: number) => place % step === step - 1;
@@ -131,6 +131,6 @@ function shortened({ plant, choices, protocols, ...question }: Question): Questi
 }
 
 /** The board name in a question's scenario. */
-export function boardIn({ world }: Question): string {
+export function questionBoard({ world }: Question): string {
   return String((world.nodes as FreeSettings).board);
 }

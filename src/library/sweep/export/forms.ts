@@ -1,23 +1,23 @@
 /** Streaming export of sweep results as CSV, JSON or Parquet. */
-import { cellText } from "../../../../reports/study/csv.ts";
+import { formatCsvCell } from "../../../../reports/study/csv.ts";
 import type { ListedMetric, ListedResult, ResultList } from "../../../experiment/sweep/result-list.ts";
 import { COLUMNS_AFTER, COLUMNS_BEFORE, COLUMNS_LAST } from "./columns.ts";
-import { parquetOfResults } from "./parquet.ts";
+import { exportParquet } from "./parquet.ts";
 
 /** Each yields a file in chunks. The bytes do not depend on the order in which results arrived. */
-export const FORMS = {
-  csv: csvOfResults,
-  json: jsonOfResults,
-  parquet: parquetOfResults,
+export const EXPORT_FORMATS = {
+  csv: exportCsv,
+  json: exportJson,
+  parquet: exportParquet,
 } as const satisfies { readonly [form: string]: (list: ResultList) => Generator<string | Uint8Array> };
 
-export type Form = keyof typeof FORMS;
+export type ExportFormat = keyof typeof EXPORT_FORMATS;
 
 /** Balances latency against the number of writes. Our choice. */
-export const PIECE = 1 << 18;
+export const EXPORT_CHUNK_CHARS = 1 << 18;
 
 /** Yields the results as CSV (RFC 4180). */
-export function* csvOfResults({ parameters, metrics, results }: ResultList): Generator<string> {
+export function* exportCsv({ parameters, metrics, results }: ResultList): Generator<string> {
   const [settings, paths] = [parameters, metrics].map((columns) => columns.map(({ path }) => path));
   const names = [
     ...Object.keys(COLUMNS_BEFORE),
@@ -26,59 +26,59 @@ export function* csvOfResults({ parameters, metrics, results }: ResultList): Gen
     ...paths!,
     ...Object.keys(COLUMNS_LAST),
   ];
-  let piece = `${names.map(cellText).join(",")}\r\n`;
+  let chunk = `${names.map(formatCsvCell).join(",")}\r\n`;
   let last: ListedResult | undefined;
-  let beginning = "";
+  let rowPrefix = "";
   for (const result of results()) {
     if (result.cell !== last?.cell || result.parameters !== last.parameters) {
       last = result;
-      beginning = [result.cell, ...settings!.map((path) => result.parameters[path])].map(cellText).join(",");
+      rowPrefix = [result.cell, ...settings!.map((path) => result.parameters[path])].map(formatCsvCell).join(",");
     }
-    piece += beginning + restOf(result, metrics);
-    if (piece.length < PIECE) continue;
-    yield piece;
-    piece = "";
+    chunk += rowPrefix + formatCsvRowTail(result, metrics);
+    if (chunk.length < EXPORT_CHUNK_CHARS) continue;
+    yield chunk;
+    chunk = "";
   }
-  yield piece;
+  yield chunk;
 }
 
-function restOf({ numbers, ...words }: ListedResult, metrics: readonly ListedMetric[]): string {
-  const { seed, protocol, kind, digest, failure } = words;
-  let rest = `,${[seed, protocol, kind, digest, failure].map(cellText).join(",")}`;
+function formatCsvRowTail({ numbers, ...fields }: ListedResult, metrics: readonly ListedMetric[]): string {
+  const { seed, protocol, kind, digest, failure } = fields;
+  let rest = `,${[seed, protocol, kind, digest, failure].map(formatCsvCell).join(",")}`;
   for (let i = 0; i < numbers.length; i++) {
     const number = numbers[i]!;
-    rest += `,${metrics[i]!.isFlag && !Number.isNaN(number) ? number === 1 : cellText(number)}`;
+    rest += `,${metrics[i]!.isFlag && !Number.isNaN(number) ? number === 1 : formatCsvCell(number)}`;
   }
-  return `${rest},${words.simulation}\r\n`;
+  return `${rest},${fields.simulation}\r\n`;
 }
 
 /** Yields the results as a JSON array of flat objects, one per line. */
-function* jsonOfResults({ metrics, results }: ResultList): Generator<string> {
+function* exportJson({ metrics, results }: ResultList): Generator<string> {
   const names = metrics.map(({ path }) => `,${JSON.stringify(path)}:`);
-  let piece = "[";
+  let chunk = "[";
   let separator = "\n";
   for (const result of results()) {
-    piece += separator + lineOf(result, metrics, names);
+    chunk += separator + formatJsonRow(result, metrics, names);
     separator = ",\n";
-    if (piece.length < PIECE) continue;
-    yield piece;
-    piece = "";
+    if (chunk.length < EXPORT_CHUNK_CHARS) continue;
+    yield chunk;
+    chunk = "";
   }
-  yield `${piece}\n]\n`;
+  yield `${chunk}\n]\n`;
 }
 
 /** Non-finite numbers become `null`. */
-function lineOf(
-  { numbers, parameters, cell, ...words }: ListedResult,
+function formatJsonRow(
+  { numbers, parameters, cell, ...fields }: ListedResult,
   metrics: readonly ListedMetric[],
   names: readonly string[],
 ): string {
-  const { seed, protocol, kind, digest, failure } = words;
+  const { seed, protocol, kind, digest, failure } = fields;
   let line = JSON.stringify({ cell, ...parameters, seed, protocol, kind, digest, failure }).slice(0, -1);
   for (let i = 0; i < numbers.length; i++) {
     const number = numbers[i]!;
     const value = Number.isFinite(number) ? number : null;
     line += `${names[i]}${metrics[i]!.isFlag && value !== null ? value === 1 : value}`;
   }
-  return `${line},"simulation":"${words.simulation}"}`;
+  return `${line},"simulation":"${fields.simulation}"}`;
 }

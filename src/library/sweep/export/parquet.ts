@@ -1,15 +1,15 @@
 /** Exports sweep results as Parquet, one row group at a time. */
 import type { SchemaElement } from "hyparquet";
 import { ByteWriter, type ColumnSource, ParquetWriter } from "hyparquet-writer";
-import { COLUMNS_KEY, withTypedGroups } from "../../../experiment/store/write-table.ts";
+import { COLUMNS_KEY, fixEmptyRowGroups } from "../../../experiment/store/write-table.ts";
 import type { ListedResult, ResultList } from "../../../experiment/sweep/result-list.ts";
 import { VERSION } from "../../../experiment/version.ts";
 import { COLUMNS_AFTER, COLUMNS_BEFORE, COLUMNS_LAST } from "./columns.ts";
 
 /** Only one row group is held in memory. Our choice. */
-const GROUP = 10_000;
+const ROW_GROUP_SIZE = 10_000;
 
-const PHYSICAL = {
+const PARQUET_TYPES = {
   text: { type: "BYTE_ARRAY", converted_type: "UTF8", logical_type: { type: "STRING" } },
   integer: { type: "INT32" },
   number: { type: "DOUBLE" },
@@ -18,28 +18,28 @@ const PHYSICAL = {
 
 interface Column {
   readonly name: string;
-  readonly type: keyof typeof PHYSICAL;
+  readonly type: keyof typeof PARQUET_TYPES;
   readonly doc: string;
   readonly unit?: string;
   /** The column's value in a row, if any. */
   of(result: ListedResult): string | number | boolean | undefined;
 }
 
-export function* parquetOfResults(list: ResultList): Generator<Uint8Array<ArrayBuffer>> {
-  const columns = columnsOf(list);
+export function* exportParquet(list: ResultList): Generator<Uint8Array<ArrayBuffer>> {
+  const columns = buildColumns(list);
   const writer = new ByteWriter();
   const meanings = columns.map(({ name, doc, unit }) => [name, { doc, ...(unit && { unit }) }]);
   const file = new ParquetWriter({
     writer,
     schema: [
       { name: "results", num_children: columns.length },
-      ...columns.map(({ name, type }): SchemaElement => ({ name, repetition_type: "OPTIONAL", ...PHYSICAL[type] })),
+      ...columns.map(({ name, type }): SchemaElement => ({ name, repetition_type: "OPTIONAL", ...PARQUET_TYPES[type] })),
     ],
     kvMetadata: [{ key: COLUMNS_KEY, value: JSON.stringify(Object.fromEntries(meanings)) }],
     createdBy: `resonance-sim version ${VERSION}`,
   });
   /** Returns the bytes written since the last call. */
-  const taken = (): Uint8Array<ArrayBuffer> => {
+  const drain = (): Uint8Array<ArrayBuffer> => {
     const bytes = writer.getBytes().slice();
     writer.index = 0;
     return bytes;
@@ -47,38 +47,38 @@ export function* parquetOfResults(list: ResultList): Generator<Uint8Array<ArrayB
   let rows: ListedResult[] = [];
   const write = (): void => {
     const columnData = columns.map((column) => ({ name: column.name, data: rows.map(column.of), offsetIndex: false }));
-    file.write({ columnData: columnData as ColumnSource[], rowGroupSize: GROUP });
+    file.write({ columnData: columnData as ColumnSource[], rowGroupSize: ROW_GROUP_SIZE });
     rows = [];
   };
   for (const result of list.results()) {
-    if (rows.push(result) < GROUP) continue;
+    if (rows.push(result) < ROW_GROUP_SIZE) continue;
     write();
-    yield taken();
+    yield drain();
   }
   const isEmpty = file.num_rows === 0n && rows.length === 0;
   if (rows.length > 0) write();
   file.finish();
-  yield isEmpty ? withTypedGroups(taken()) : taken();
+  yield isEmpty ? fixEmptyRowGroups(drain()) : drain();
 }
 
-function columnsOf({ parameters, metrics }: ResultList): readonly Column[] {
+function buildColumns({ parameters, metrics }: ResultList): readonly Column[] {
   return [
-    ...wordColumns(COLUMNS_BEFORE, "integer"),
+    ...fixedColumns(COLUMNS_BEFORE, "integer"),
     ...parameters.map(({ path, type }): Column => {
       const of = ({ parameters }: ListedResult) => parameters[path] ?? undefined;
       return { name: path, type, doc: "A swept setting.", of: type === "text" ? (one) => of(one)?.toString() : of };
     }),
-    ...wordColumns(COLUMNS_AFTER, "text"),
+    ...fixedColumns(COLUMNS_AFTER, "text"),
     ...metrics.map(({ path, doc, unit, isFlag }, at): Column => {
       const numberOf = ({ numbers }: ListedResult) => (Number.isNaN(numbers[at]) ? undefined : numbers[at]);
       const flagOf = ({ numbers }: ListedResult) => (Number.isNaN(numbers[at]) ? undefined : numbers[at] === 1);
       return { name: path, doc, unit, type: isFlag ? "boolean" : "number", of: isFlag ? flagOf : numberOf };
     }),
-    ...wordColumns(COLUMNS_LAST, "text"),
+    ...fixedColumns(COLUMNS_LAST, "text"),
   ];
 }
 
-function wordColumns(docs: { readonly [name in keyof ListedResult]?: string }, type: Column["type"]) {
+function fixedColumns(docs: { readonly [name in keyof ListedResult]?: string }, type: Column["type"]) {
   return Object.entries(docs).map(([name, doc]): Column => {
     const of = (result: ListedResult) => (result[name as keyof ListedResult] ?? undefined) as string | undefined;
     return { name, type, doc, of };

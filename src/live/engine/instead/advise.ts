@@ -1,7 +1,7 @@
 /** Stub for report pages, which accept no uploads; only the simulator's own page does. */
-export function isOnLog(): false {
+export function isUploadRequest(): false {
   return false;
 }
 
-/** Never called: see {@link isOnLog}. */
-export async function answerOnLog(): Promise<void> {}
+/** Never called: see {@link isUploadRequest}. */
+export async function handleUploadRequest(): Promise<void> {}

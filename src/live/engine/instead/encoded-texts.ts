@@ -2,7 +2,7 @@
 import { type EncodedText, UnusableEncoderError } from "../../../../models/encoder/encoder-model.ts";
 
 /** @throws EncoderError always */
-export function encodedTexts(): readonly EncodedText[] {
+export function encodeTextsSync(): readonly EncodedText[] {
   throw new UnusableEncoderError(
     "browsers do not run neural networks here",
     [],

@@ -1,6 +1,6 @@
 /** Browser stub for `src/library/encoder/model-files.ts`: pages run no neural networks. */
 
 /** Treats a network like any other file. */
-export function networkHash(): undefined {
+export function hashTfjsModel(): undefined {
   return undefined;
 }

@@ -1,8 +1,8 @@
 /** Browser stub for `src/library/own-module/`: pages run no user code. */
-import type { Fault } from "../../../scenario/fault.ts";
+import type { InvalidValue } from "../../../scenario/fault.ts";
 import { NO_MODULES } from "../../../scenario/own-modules.ts";
 
-export function loadModule(): Fault {
+export function loadModule(): InvalidValue {
   return NO_MODULES;
 }
 
@@ -10,7 +10,7 @@ export function codeOf(): never {
   throw new Error("Pages run no code of your own.");
 }
 
-export function faultIn(): undefined {
+export function locateUserError(): undefined {
   return undefined;
 }
 

@@ -1,5 +1,5 @@
 /** Browser stub for `src/library/packed/packed-text.ts`: pages unpack files beforehand. */
 
-export function packedText(): undefined {
+export function readPackedTextSync(): undefined {
   return undefined;
 }

@@ -22,26 +22,26 @@ const [MIX_1, MIX_2] = [0x165667919e3779f9n, 0x9fb21c651e98df25n];
 /** Maximum input length of each variant, in bytes. */
 const [TINY, SMALL, SHORT, MEDIUM] = [3, 8, 16, 240];
 const STRIPE = 64;
-const STRIPES_A_BLOCK = (secret.length - STRIPE) / 8;
+const STRIPES_PER_BLOCK = (secret.length - STRIPE) / 8;
 
-const wrapped = (value: bigint) => BigInt.asUintN(64, value);
+const wrap64 = (value: bigint) => BigInt.asUintN(64, value);
 const read = (view: DataView, at: number) => view.getBigUint64(at, true);
 const secretAt = (at: number) => read(secretView, at);
 
 /** XOR of the two halves of the 128-bit product. */
-function folded(a: bigint, b: bigint): bigint {
+function mulFold64(a: bigint, b: bigint): bigint {
   const product = a * b;
-  return wrapped(product) ^ (product >> 64n);
+  return wrap64(product) ^ (product >> 64n);
 }
 
 function avalanche(value: bigint): bigint {
-  const mixed = wrapped((value ^ (value >> 37n)) * MIX_1);
+  const mixed = wrap64((value ^ (value >> 37n)) * MIX_1);
   return mixed ^ (mixed >> 32n);
 }
 
 function avalancheXxh64(value: bigint): bigint {
-  const first = wrapped((value ^ (value >> 33n)) * P64_2);
-  const second = wrapped((first ^ (first >> 29n)) * P64_3);
+  const first = wrap64((value ^ (value >> 33n)) * P64_2);
+  const second = wrap64((first ^ (first >> 29n)) * P64_3);
   return second ^ (second >> 32n);
 }
 
@@ -50,38 +50,38 @@ export function xxh3(bytes: Uint8Array): bigint {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const { length } = bytes;
   if (length === 0) return avalancheXxh64(secretAt(56) ^ secretAt(64));
-  if (length <= TINY) return ofTiny(bytes);
-  if (length <= SMALL) return ofSmall(view);
-  if (length <= SHORT) return ofShort(view);
-  return length <= MEDIUM ? ofMedium(view) : ofLong(view);
+  if (length <= TINY) return hash1To3(bytes);
+  if (length <= SMALL) return hash4To8(view);
+  if (length <= SHORT) return hash9To16(view);
+  return length <= MEDIUM ? hash17To240(view) : hashLong(view);
 }
 
-function ofTiny(bytes: Uint8Array): bigint {
+function hash1To3(bytes: Uint8Array): bigint {
   const { length } = bytes;
   const combined = (bytes[length - 1]! | (length << 8) | (bytes[0]! << 16) | (bytes[length >> 1]! << 24)) >>> 0;
   const key = secretView.getUint32(0, true) ^ secretView.getUint32(4, true);
   return avalancheXxh64(BigInt((combined ^ key) >>> 0));
 }
 
-function ofSmall(view: DataView): bigint {
+function hash4To8(view: DataView): bigint {
   const length = view.byteLength;
   const first = BigInt(view.getUint32(0, true));
   const last = BigInt(view.getUint32(length - 4, true));
   const value = secretAt(8) ^ secretAt(16) ^ (last | (first << 32n));
-  const turned = value ^ wrapped((value << 49n) | (value >> 15n)) ^ wrapped((value << 24n) | (value >> 40n));
-  const mixed = wrapped(turned * MIX_2);
-  const again = wrapped((mixed ^ ((mixed >> 35n) + BigInt(length))) * MIX_2);
+  const rotated = value ^ wrap64((value << 49n) | (value >> 15n)) ^ wrap64((value << 24n) | (value >> 40n));
+  const mixed = wrap64(rotated * MIX_2);
+  const again = wrap64((mixed ^ ((mixed >> 35n) + BigInt(length))) * MIX_2);
   return again ^ (again >> 28n);
 }
 
-function ofShort(view: DataView): bigint {
+function hash9To16(view: DataView): bigint {
   const length = view.byteLength;
   const low = secretAt(24) ^ secretAt(32) ^ read(view, 0);
   const high = secretAt(40) ^ secretAt(48) ^ read(view, length - 8);
-  return avalanche(wrapped(BigInt(length) + swapped(low) + high + folded(low, high)));
+  return avalanche(wrap64(BigInt(length) + byteSwap64(low) + high + mulFold64(low, high)));
 }
 
-function swapped(value: bigint): bigint {
+function byteSwap64(value: bigint): bigint {
   const view = new DataView(new ArrayBuffer(8));
   view.setBigUint64(0, value);
   return read(view, 0);
@@ -89,44 +89,44 @@ function swapped(value: bigint): bigint {
 
 /** Mixes 16 input bytes with 16 bytes of the secret. */
 function mixed(view: DataView, at: number, key: number): bigint {
-  return folded(read(view, at) ^ secretAt(key), read(view, at + 8) ^ secretAt(key + 8));
+  return mulFold64(read(view, at) ^ secretAt(key), read(view, at + 8) ^ secretAt(key + 8));
 }
 
-function ofMedium(view: DataView): bigint {
+function hash17To240(view: DataView): bigint {
   const length = view.byteLength;
-  let sum = wrapped(BigInt(length) * P64_1);
+  let sum = wrap64(BigInt(length) * P64_1);
   if (length <= 128) {
     for (let i = Math.floor((length - 1) / 32); i >= 0; i--) {
       sum += mixed(view, 16 * i, 32 * i) + mixed(view, length - 16 * (i + 1), 32 * i + 16);
     }
-    return avalanche(wrapped(sum));
+    return avalanche(wrap64(sum));
   }
   for (let i = 0; i < 8; i++) sum += mixed(view, 16 * i, 16 * i);
-  sum = avalanche(wrapped(sum));
+  sum = avalanche(wrap64(sum));
   for (let i = 8; i < Math.floor(length / 16); i++) sum += mixed(view, 16 * i, 16 * (i - 8) + 3);
-  return avalanche(wrapped(sum + mixed(view, length - 16, 136 - 17)));
+  return avalanche(wrap64(sum + mixed(view, length - 16, 136 - 17)));
 }
 
 /** Eight 64-bit accumulators, as low and high words. */
 const sums = new Uint32Array(16);
 const START = [P32_3, P64_1, P64_2, P64_3, P64_4, P32_2, P64_5, P32_1];
 
-function ofLong(view: DataView): bigint {
+function hashLong(view: DataView): bigint {
   const length = view.byteLength;
   new BigUint64Array(sums.buffer).set(START);
   const stripes = Math.floor((length - 1) / STRIPE);
   for (let stripe = 0; stripe < stripes; stripe++) {
-    const place = stripe % STRIPES_A_BLOCK;
+    const place = stripe % STRIPES_PER_BLOCK;
     accumulate(view, stripe * STRIPE, 8 * place);
-    if (place === STRIPES_A_BLOCK - 1) scramble();
+    if (place === STRIPES_PER_BLOCK - 1) scramble();
   }
   accumulate(view, length - STRIPE, secret.length - STRIPE - 7);
   const all = new BigUint64Array(sums.buffer);
-  let sum = wrapped(BigInt(length) * P64_1);
+  let sum = wrap64(BigInt(length) * P64_1);
   for (let i = 0; i < 4; i++) {
-    sum += folded(all[2 * i]! ^ secretAt(11 + 16 * i), all[2 * i + 1]! ^ secretAt(19 + 16 * i));
+    sum += mulFold64(all[2 * i]! ^ secretAt(11 + 16 * i), all[2 * i + 1]! ^ secretAt(19 + 16 * i));
   }
-  return avalanche(wrapped(sum));
+  return avalanche(wrap64(sum));
 }
 
 /** Accumulates a stripe: each lane's input goes to its neighbour, and the product of its two keyed words to the lane itself. */
@@ -137,7 +137,7 @@ function accumulate(view: DataView, at: number, key: number): void {
     add(lane ^ 2, low >>> 0, high);
     const a = (low ^ secretView.getInt32(key + 4 * lane, true)) >>> 0;
     const b = (high ^ secretView.getInt32(key + 4 * lane + 4, true)) >>> 0;
-    add(lane, Math.imul(a, b) >>> 0, highOf(a, b));
+    add(lane, Math.imul(a, b) >>> 0, mulHigh32(a, b));
   }
 }
 
@@ -148,7 +148,7 @@ function add(lane: number, low: number, high: number): void {
 }
 
 /** The high word of a 32 × 32-bit product; every step is exact in a double. */
-function highOf(a: number, b: number): number {
+function mulHigh32(a: number, b: number): number {
   const low = Math.floor(((a & 0xffff) * b) / 0x1_0000);
   return Math.floor(((a >>> 16) * b + low) / 0x1_0000);
 }

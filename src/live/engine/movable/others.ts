@@ -2,42 +2,42 @@
 import type { batteryCatalogue } from "../../../../models/battery/catalogue.ts";
 import { cells } from "../../../../models/battery/cells.ts";
 import { parseQuantity, printQuantity } from "../../../scenario/quantity.ts";
-import { keysOf } from "../../../scenario/sweep/keys.ts";
-import type { MovableSetting } from "../../messages.ts";
+import { toComparisonKeys } from "../../../scenario/sweep/keys.ts";
+import type { AdjustableSetting } from "../../messages.ts";
 import { isDataRate } from "./relays.ts";
-import { everyWords, roundNumber, roundTime } from "./round.ts";
-import { FACTORS, isAllowed, type Located, locate, ordered, type Readable, stepOf } from "./step.ts";
+import { formatInterval, roundNumber, roundTime } from "./round.ts";
+import { STEP_FACTORS, isWithinBounds, type LocatedSetting, locateSetting, createOrderedSetting, type ReadableSettings, createStep } from "./step.ts";
 
 /** From no interference to losing almost every third frame. Our choice, as in `resonance sweep --flip`. */
 const LOSSES = ["0 %", "10 %", "20 %", "30 %"];
 
-export function countOf(readable: Readable): MovableSetting | undefined {
-  const found = locate("nodes.count", readable);
+export function nodeCountSetting(readable: ReadableSettings): AdjustableSetting | undefined {
+  const found = locateSetting("nodes.count", readable);
   if (found === undefined) return undefined;
   const own = Number(found.value);
-  const others = FACTORS.flatMap((factor) => {
+  const others = STEP_FACTORS.flatMap((factor) => {
     const count = Math.round(roundNumber(own * factor));
-    if (factor === 1 || !isAllowed(count, found.parameter)) return [];
-    return [{ isMore: factor > 1, step: stepOf(String(count), [[found.path, count]]) }];
+    if (factor === 1 || !isWithinBounds(count, found.parameter)) return [];
+    return [{ isMore: factor > 1, step: createStep(String(count), [[found.path, count]]) }];
   });
-  return ordered({ name: "number of sensors" }, stepOf(String(own), []), others);
+  return createOrderedSetting({ name: "number of sensors" }, createStep(String(own), []), others);
 }
 
 /** Offers loss rates, except for burst-loss models. */
-export function lossOf(readable: Readable): MovableSetting | undefined {
-  const found = locate("channel.loss", readable) ?? locate("topology.link.loss", readable);
+export function lossSetting(readable: ReadableSettings): AdjustableSetting | undefined {
+  const found = locateSetting("channel.loss", readable) ?? locateSetting("topology.link.loss", readable);
   const { kind, rate } = (found?.value ?? {}) as { readonly kind?: string; readonly rate?: string };
   const own = kind === "none" || found?.value === "none" ? LOSSES[0]! : kind === "bernoulli" ? rate : undefined;
   if (found === undefined || own === undefined) return undefined;
-  const [ownKey, ...keys] = keysOf([own, ...LOSSES]);
+  const [ownKey, ...keys] = toComparisonKeys([own, ...LOSSES]);
   const others = LOSSES.flatMap((loss, i) =>
-    keys[i] === ownKey ? [] : [{ isMore: keys[i]! > ownKey!, step: stepOf(loss, [[found.path, loss]]) }],
+    keys[i] === ownKey ? [] : [{ isMore: keys[i]! > ownKey!, step: createStep(loss, [[found.path, loss]]) }],
   );
-  return ordered({ name: "losses by interference" }, stepOf(own, []), others);
+  return createOrderedSetting({ name: "losses by interference" }, createStep(own, []), others);
 }
 
 /** Offers the scenario's battery and the catalogue's cells; `undefined` if batteries do not matter. */
-export function batteryOf({ battery, radio, topology, verdict }: Readable): MovableSetting | undefined {
+export function batterySetting({ battery, radio, topology, verdict }: ReadableSettings): AdjustableSetting | undefined {
   const { link } = (topology ?? {}) as { readonly link?: { readonly kind?: string; readonly bitRate?: unknown } };
   const isLink = (radio as { readonly kind: string }).kind === "link";
   const isFree = isLink && (link?.kind === "ideal" || link?.bitRate === "unlimited");
@@ -49,47 +49,47 @@ export function batteryOf({ battery, radio, topology, verdict }: Readable): Mova
   const steps = Object.entries(cells).map(([name, { summary, parameters }]) => {
     const keepsMore = capacity === undefined && Object.keys(more).every((key) => key in parameters);
     const change = [keepsMore ? "battery.kind" : "battery", name] as const;
-    return stepOf(summary.split(":")[0]!, name === kind ? [] : [change]);
+    return createStep(summary.split(":")[0]!, name === kind ? [] : [change]);
   });
   const own = Object.keys(cells).indexOf(kind);
   if (own >= 0) return { name: "battery", isOrdered: false, steps, own };
-  return { name: "battery", isOrdered: false, steps: [stepOf(capacity ?? kind, []), ...steps], own: 0 };
+  return { name: "battery", isOrdered: false, steps: [createStep(capacity ?? kind, []), ...steps], own: 0 };
 }
 
 /** Offers LoRaWAN data rates or mesh presets, whichever family the scenario uses. */
-export function presetOf(readable: Readable): MovableSetting | undefined {
-  const isOfNetwork = (name: string, own: string) => isDataRate(name) === isDataRate(own);
-  return choiceOf("radio.preset", readable, "radio preset", isOfNetwork);
+export function presetSetting(readable: ReadableSettings): AdjustableSetting | undefined {
+  const isSameFamily = (name: string, own: string) => isDataRate(name) === isDataRate(own);
+  return choiceSetting("radio.preset", readable, "radio preset", isSameFamily);
 }
 
 /** Offers the local networks between machines. */
-export function networkOf(readable: Readable): MovableSetting | undefined {
-  return choiceOf("topology.link.network", readable, "network");
+export function localNetworkSetting(readable: ReadableSettings): AdjustableSetting | undefined {
+  return choiceSetting("topology.link.network", readable, "network");
 }
 
-function choiceOf(
+function choiceSetting(
   path: string,
-  readable: Readable,
+  readable: ReadableSettings,
   name: string,
   isOffered: (option: string, own: string) => boolean = () => true,
-): MovableSetting | undefined {
-  const found = locate(path, readable);
+): AdjustableSetting | undefined {
+  const found = locateSetting(path, readable);
   if (found?.parameter.type !== "choice") return undefined;
   const own = String(found.value);
   const options = found.parameter.options.filter((option) => isOffered(option, own));
-  const steps = options.map((option) => stepOf(option, option === own ? [] : [[found.path, option]]));
+  const steps = options.map((option) => createStep(option, option === own ? [] : [[found.path, option]]));
   return { name, isOrdered: false, steps, own: options.indexOf(own) };
 }
 
-const NAME = "listening interval";
-const LISTENS = { name: NAME, doing: "Listening" };
+const INTERVAL_NAME = "listening interval";
+const LISTENING_LABELS = { name: INTERVAL_NAME, doing: "Listening" };
 /** Labels by setting path. */
-const INTERVALS: { readonly [path: string]: Pick<MovableSetting, "name" | "doing" | "about"> } = {
-  "radio.listening.interval": { ...LISTENS, about: "Nodes sleep in between." },
-  "radio.listening.period": { ...LISTENS, about: "Nodes sleep in between." },
-  "radio.leaves.period": { ...LISTENS, about: "Sensors sleep in between." },
-  "radio.listening.pollInterval": { name: NAME, doing: "Polling", about: "Nodes sleep, and poll for messages." },
-  "radio.leaves.pollInterval": { name: NAME, doing: "Polling", about: "Sensors sleep, and poll for messages." },
+const INTERVAL_LABELS: { readonly [path: string]: Pick<AdjustableSetting, "name" | "doing" | "about"> } = {
+  "radio.listening.interval": { ...LISTENING_LABELS, about: "Nodes sleep in between." },
+  "radio.listening.period": { ...LISTENING_LABELS, about: "Nodes sleep in between." },
+  "radio.leaves.period": { ...LISTENING_LABELS, about: "Sensors sleep in between." },
+  "radio.listening.pollInterval": { name: INTERVAL_NAME, doing: "Polling", about: "Nodes sleep, and poll for messages." },
+  "radio.leaves.pollInterval": { name: INTERVAL_NAME, doing: "Polling", about: "Sensors sleep, and poll for messages." },
 };
 
 /** Which battery-powered nodes sleep between messages. */
@@ -100,23 +100,23 @@ export interface Sleepers {
   readonly relays: boolean;
 }
 
-const isOfLeaves = (path: string) => path.startsWith("radio.leaves.");
+const isLeafPath = (path: string) => path.startsWith("radio.leaves.");
 
 /** Offers the listening or poll interval; without sleeping relays, that of the leaves takes precedence. */
-export function listeningOf(readable: Readable, { leaves, relays }: Sleepers): MovableSetting | undefined {
-  const paths = Object.keys(INTERVALS).filter((path) => leaves || !isOfLeaves(path));
-  const inOrder = relays ? paths : paths.toSorted((a, b) => +isOfLeaves(b) - +isOfLeaves(a));
-  const [found] = inOrder.flatMap((path) => locate(path, readable) ?? []);
-  return found && intervalsOf(found);
+export function listeningSetting(readable: ReadableSettings, { leaves, relays }: Sleepers): AdjustableSetting | undefined {
+  const paths = Object.keys(INTERVAL_LABELS).filter((path) => leaves || !isLeafPath(path));
+  const inOrder = relays ? paths : paths.toSorted((a, b) => +isLeafPath(b) - +isLeafPath(a));
+  const [found] = inOrder.flatMap((path) => locateSetting(path, readable) ?? []);
+  return found && intervalSetting(found);
 }
 
-function intervalsOf({ path, parameter, value }: Located): MovableSetting | undefined {
+function intervalSetting({ path, parameter, value }: LocatedSetting): AdjustableSetting | undefined {
   const own = parseQuantity("time", String(value));
   if (!own.ok) return undefined;
-  const others = FACTORS.flatMap((factor) => {
+  const others = STEP_FACTORS.flatMap((factor) => {
     const us = roundTime(own.value * factor);
-    if (factor === 1 || !isAllowed(us, parameter)) return [];
-    return [{ isMore: factor > 1, step: stepOf(everyWords(us), [[path, printQuantity("time", us)]]) }];
+    if (factor === 1 || !isWithinBounds(us, parameter)) return [];
+    return [{ isMore: factor > 1, step: createStep(formatInterval(us), [[path, printQuantity("time", us)]]) }];
   });
-  return ordered(INTERVALS[path]!, stepOf(everyWords(own.value), []), others);
+  return createOrderedSetting(INTERVAL_LABELS[path]!, createStep(formatInterval(own.value), []), others);
 }

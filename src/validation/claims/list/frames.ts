@@ -6,7 +6,7 @@ import { FrameError } from "../../../../sim/protocol/resonance/vframe/frame-erro
 import { think } from "../../../../sim/protocol/resonance/vframe/message.ts";
 import { Sealer } from "../../../../sim/protocol/resonance/vframe/seal.ts";
 import { f16Slice, i8Slice } from "../../../../sim/protocol/resonance/vframe/tensor.ts";
-import { firstWhere } from "../../../experiment/statistics/bisect.ts";
+import { bisectFirst } from "../../../experiment/statistics/bisect.ts";
 import type { Case, Chapter, Claim } from "../claim.ts";
 import { arithmetic, SEEDS, typical } from "../trials.ts";
 import { decodingMs, encodingMs, loopbackMs } from "./frame-times.ts";
@@ -26,7 +26,7 @@ const frameOfBytes = (values: number): Uint8Array =>
 
 /** The longest frame that the encoder makes, by halving. */
 function longestFrame(): number {
-  return frameOfBytes(firstWhere(0, 2 ** 20, (values) => !isFrame(values)) - 1).length;
+  return frameOfBytes(bisectFirst(0, 2 ** 20, (values) => !isFrame(values)) - 1).length;
 }
 
 function isFrame(values: number): boolean {

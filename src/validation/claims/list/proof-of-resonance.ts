@@ -1,6 +1,6 @@
 /** Claims about Proof-of-Resonance. */
 
-import { lockChain, REFERENCE, REFERENCE_LENGTH } from "../../../../sim/protocol/resonance/por/chain.ts";
+import { lockChain, REFERENCE_CHAIN_SETTINGS, REFERENCE_LENGTH } from "../../../../sim/protocol/resonance/por/chain.ts";
 import { type ChainStudy, type Mean, studyChains } from "../../../library/por/chain-study.ts";
 import { type SoloAnswer, studyGain, type Turn } from "../../../library/por/gain-study.ts";
 import { studyVectors } from "../../../library/por/vector-study.ts";
@@ -28,7 +28,7 @@ const AS_PUBLISHED = "noise is 0.03, as published";
 const STRONG_NOISE = 0.3;
 
 const atEachNoise = (figure: (study: ChainStudy) => Mean): readonly Case[] => [
-  chains(AS_PUBLISHED, REFERENCE.noise, figure),
+  chains(AS_PUBLISHED, REFERENCE_CHAIN_SETTINGS.noise, figure),
   chains(`noise is ${STRONG_NOISE}`, STRONG_NOISE, figure),
 ];
 
@@ -41,11 +41,11 @@ const rounded = (value: number): number => Math.round(value * 1e9) / 1e9;
  */
 function besideGradientPercent(): number {
   const chain = Float64Array.from({ length: REFERENCE_LENGTH }, (_, i) => ((i * i * 7) % 23) / 11 - 1);
-  const locked = lockChain(chain, REFERENCE.strength);
+  const locked = lockChain(chain, REFERENCE_CHAIN_SETTINGS.strength);
   let [apart, largest] = [0, 0];
   for (let i = 1; i < chain.length - 1; i++) {
     const slope = 2 * chain[i]! - chain[i - 1]! - chain[i + 1]!;
-    const [step, descent] = [locked[i]! - chain[i]!, (-REFERENCE.strength / 3) * slope];
+    const [step, descent] = [locked[i]! - chain[i]!, (-REFERENCE_CHAIN_SETTINGS.strength / 3) * slope];
     apart = Math.max(apart, Math.abs(step - descent));
     largest = Math.max(largest, Math.abs(step), Math.abs(descent));
   }
@@ -116,7 +116,7 @@ const claims: readonly Claim[] = [
         unit: "",
         cases: [
           chains("there is no noise", 0, ({ lateGrowth }) => lateGrowth.endsMovedSquared),
-          chains(AS_PUBLISHED, REFERENCE.noise, ({ lateGrowth }) => lateGrowth.endsMovedSquared),
+          chains(AS_PUBLISHED, REFERENCE_CHAIN_SETTINGS.noise, ({ lateGrowth }) => lateGrowth.endsMovedSquared),
         ],
       },
     ],

@@ -1,7 +1,7 @@
 /** Claims about models that are split over several machines, and about the forms in which states travel between them. */
-import { keyOf } from "../../../../sim/base/chance.ts";
+import { streamKey } from "../../../../sim/base/chance.ts";
 import { MS_PER_S } from "../../../../sim/base/units.ts";
-import { type Format, stateBytesOf } from "../../../../sim/protocol/resonance/inference/state-bytes.ts";
+import { type Format, createStateSizer } from "../../../../sim/protocol/resonance/inference/state-bytes.ts";
 import { publishedRuns } from "../../../experiment/published-clusters/runs.ts";
 import { simulatedTokensPerS } from "../../../experiment/published-clusters/simulate.ts";
 import type { Metrics } from "../../../experiment/result.ts";
@@ -12,7 +12,7 @@ import { SOURCES } from "./published-sources.ts";
 
 /** Bytes of a message with so many numbers, without the network's own. */
 const messageBytes = (format: Format, numbers: number): number =>
-  stateBytesOf(keyOf("claims", "encoder"), numbers, { states: "f16", format, kept: 1 })(1);
+  createStateSizer(streamKey("claims", "encoder"), numbers, { states: "f16", format, kept: 1 })(1);
 
 const ELEMENTS = 2048;
 const HALF_BYTES = 2;

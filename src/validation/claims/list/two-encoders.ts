@@ -1,10 +1,10 @@
 /** What vectors of texts tell others: a gateway with another encoder, and an observer. */
-import { questionMatters } from "../../../../models/sensor/text/question-phrases.ts";
-import { keyOf } from "../../../../sim/base/chance.ts";
-import { randomRotation, rotated } from "../../../../sim/protocol/resonance/alignment/random-rotation.ts";
-import { alignSpaces, type Space } from "../../../experiment/meaning/alignment.ts";
-import { observed } from "../../../experiment/meaning/observer.ts";
-import { spaceOf } from "../../../library/encoder/measure-encoders.ts";
+import { builtInIntents } from "../../../../models/sensor/text/question-phrases.ts";
+import { streamKey } from "../../../../sim/base/chance.ts";
+import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/random-rotation.ts";
+import { alignSpaces, type EmbeddingSpace } from "../../../experiment/meaning/alignment.ts";
+import { measureRotationLeakage } from "../../../experiment/meaning/observer.ts";
+import { buildEmbeddingSpace } from "../../../library/encoder/measure-encoders.ts";
 import { MESSAGE_PAIRS } from "../../../library/encoder/message-pairs.ts";
 import { openEncoder } from "../../../library/encoder/open-encoder.ts";
 import type { Found } from "../claim.ts";
@@ -13,17 +13,17 @@ import { SEEDS, typical } from "../trials.ts";
 /** The texts that `resonance encoders` takes. */
 const messages = [...new Set(MESSAGE_PAIRS.flatMap(({ first, second }) => [first, second]))];
 /** All shipped texts, two by two: half of them align the spaces, the others judge. */
-const texts = [...new Set([...messages, ...questionMatters.flatMap(({ taught, asked }) => [...taught, ...asked])])];
+const texts = [...new Set([...messages, ...builtInIntents.flatMap(({ taught, asked }) => [...taught, ...asked])])];
 const pairs = texts.flatMap((first, i) => {
   const second = texts[i + 1];
   return i % 2 === 1 || second === undefined ? [] : [{ first, second, score: 0 }];
 });
 
-const spaceBy = async (name: "letter-grams" | "use-lite", some = texts) => spaceOf(await openEncoder(name), some);
+const spaceBy = async (name: "letter-grams" | "use-lite", some = texts) => buildEmbeddingSpace(await openEncoder(name), some);
 
-function turned({ name, dimensions, vectors }: Space): Space {
-  const rotation = randomRotation(keyOf("claims", "encoder"), dimensions);
-  const turn = (vector: Float32Array) => Float32Array.from(rotated(vector, rotation));
+function turned({ name, dimensions, vectors }: EmbeddingSpace): EmbeddingSpace {
+  const rotation = randomRotation(streamKey("claims", "encoder"), dimensions);
+  const turn = (vector: Float32Array) => Float32Array.from(rotateVector(vector, rotation));
   return { name, dimensions, vectors: new Map([...vectors].map(([text, vector]) => [text, turn(vector)])) };
 }
 
@@ -45,10 +45,10 @@ export async function recognisedPercent(other: "a turned copy" | "letters"): Pro
  * @param travels what a device sends of the vector
  */
 export async function namedPercent(known: number, travels: "the whole vector" | "its signs"): Promise<Found> {
-  observations ??= spaceBy("use-lite", messages).then((space) => observed(space, MESSAGE_PAIRS));
+  observations ??= spaceBy("use-lite", messages).then((space) => measureRotationLeakage(space, MESSAGE_PAIRS));
   const { named } = (await observations).find((one) => one.travels === travels)!;
   const { share, interval, texts: others } = named.find((one) => one.known === known)!;
   return { value: 100 * share, low: 100 * interval.low, high: 100 * interval.high, over: `${others} texts` };
 }
 
-let observations: Promise<ReturnType<typeof observed>> | undefined;
+let observations: Promise<ReturnType<typeof measureRotationLeakage>> | undefined;

@@ -1,15 +1,15 @@
 /** Claims about vectors, their alignment, and hardware for them. */
 
 import { MINI_LM, transformerWork } from "../../../../models/encoder/text/transformer.ts";
-import { keyOf } from "../../../../sim/base/chance.ts";
-import { pointsFrom } from "../../../../sim/protocol/resonance/alignment/anchor-plan.ts";
+import { streamKey } from "../../../../sim/base/chance.ts";
+import { buildPointSet } from "../../../../sim/protocol/resonance/alignment/anchor-plan.ts";
 import { anchor } from "../../../../sim/protocol/resonance/alignment/dialect.ts";
-import { aligned, procrustes } from "../../../../sim/protocol/resonance/alignment/procrustes.ts";
-import { randomRotation, rotated } from "../../../../sim/protocol/resonance/alignment/random-rotation.ts";
+import { applyAlignment, procrustes } from "../../../../sim/protocol/resonance/alignment/procrustes.ts";
+import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/random-rotation.ts";
 import { packings } from "../../../../sim/protocol/resonance/vector/catalogue.ts";
-import { decidingJ } from "../../../experiment/break-even/deciding.ts";
-import { processorsBeside } from "../../../experiment/break-even/processors.ts";
-import { boardOf } from "../../../experiment/build/board.ts";
+import { decisionEnergyJ } from "../../../experiment/break-even/deciding.ts";
+import { availableProcessors } from "../../../experiment/break-even/processors.ts";
+import { buildBoard } from "../../../experiment/build/board.ts";
 import { builtInScenario } from "../../../scenario/load.ts";
 import type { Chapter, Claim } from "../claim.ts";
 import { arithmetic, simulation } from "../trials.ts";
@@ -24,10 +24,10 @@ const A_MINUTE_US = 60e6;
 /** Energy of one text on the board's own processor, divided by that on the accelerator. */
 function ternaryAdvantage(accelerator: string): number {
   const { nodes } = builtInScenario(NODE).settings;
-  const board = boardOf(nodes);
+  const board = buildBoard(nodes);
   const energyJ = (name: string) => {
-    const { processor } = processorsBeside(board, nodes.accelerator).find((one) => one.name === name)!;
-    return decidingJ(transformerWork(MINI_LM, TOKENS), processor, board.supplyV, A_MINUTE_US) ?? Number.NaN;
+    const { processor } = availableProcessors(board, nodes.accelerator).find((one) => one.name === name)!;
+    return decisionEnergyJ(transformerWork(MINI_LM, TOKENS), processor, board.supplyV, A_MINUTE_US) ?? Number.NaN;
   };
   return energyJ("cpu") / energyJ(accelerator);
 }
@@ -37,12 +37,12 @@ const ANCHORS = 1000;
 
 /** The cosine distance that is left between a vector and its turned copy, once 1,000 anchors have told the rotation. */
 function distanceAligned(): number {
-  const rotation = randomRotation(keyOf("claims", "encoder"), DIMENSIONS);
-  const key = keyOf("claims", "node");
+  const rotation = randomRotation(streamKey("claims", "encoder"), DIMENSIONS);
+  const key = streamKey("claims", "node");
   const plain = (row: number) => Float32Array.from(anchor(key, row, DIMENSIONS));
-  const turned = (row: number) => Float32Array.from(rotated(plain(row), rotation));
-  const alignment = procrustes(pointsFrom(ANCHORS, DIMENSIONS, turned), pointsFrom(ANCHORS, DIMENSIONS, plain));
-  const [one, other] = [plain(ANCHORS), Float32Array.from(aligned(alignment, turned(ANCHORS)))];
+  const turned = (row: number) => Float32Array.from(rotateVector(plain(row), rotation));
+  const alignment = procrustes(buildPointSet(ANCHORS, DIMENSIONS, turned), buildPointSet(ANCHORS, DIMENSIONS, plain));
+  const [one, other] = [plain(ANCHORS), Float32Array.from(applyAlignment(alignment, turned(ANCHORS)))];
   const dot = (a: Float32Array, b: Float32Array) => a.reduce((sum, value, i) => sum + value * b[i]!, 0);
   // Rounding takes the cosine of equal vectors beyond 1.
   return Math.max(0, 1 - dot(one, other) / Math.sqrt(dot(one, one) * dot(other, other)));

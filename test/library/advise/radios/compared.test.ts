@@ -3,12 +3,12 @@ import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { boardCatalogue } from "../../../../models/board/catalogue.ts";
 import { adviseRadios } from "../../../../src/library/advise/log-answer.ts";
-import { questionOf } from "../../../../src/library/advise/question.ts";
+import { buildQuestion } from "../../../../src/library/advise/question.ts";
 import { reachM } from "../../../../src/library/advise/radios/compared.ts";
-import { comparedDocument, comparedText } from "../../../../src/library/advise/radios/text.ts";
-import { waysNamed } from "../../../../src/library/advise/said.ts";
+import { comparisonJson, comparisonText } from "../../../../src/library/advise/radios/text.ts";
+import { parseRadio } from "../../../../src/library/advise/said.ts";
 import { ScenarioError } from "../../../../src/library/load-scenario.ts";
-import { WAYS } from "../../../../src/scenario/radio-ways.ts";
+import { RADIO_OPTIONS } from "../../../../src/scenario/radio-ways.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
 
@@ -37,9 +37,9 @@ function drafted(everyS: number) {
 }
 const REQUEST = { file: join(temporary.folder, "made-up.yaml"), seed: "1", set: [] };
 
-it.each(WAYS)("$name has a board with its radio, carries a log, and reaches as far as the path loss lets it", (way) => {
+it.each(RADIO_OPTIONS)("$name has a board with its radio, carries a log, and reaches as far as the path loss lets it", (way) => {
   expect(Object.keys(boardCatalogue[way.board as keyof typeof boardCatalogue].radios)).toContain(way.radio);
-  const { protocols, plant, world } = questionOf(drafted(60), { ways: [way] }, REQUEST.file, 0.01);
+  const { protocols, plant, world } = buildQuestion(drafted(60), { ways: [way] }, REQUEST.file, 0.01);
   expect(Object.keys(protocols)).not.toEqual([]);
   expect(plant.radio.words!.every((words) => words !== "")).toBe(true);
   const far = reachM(world, REQUEST);
@@ -50,18 +50,18 @@ it.each(WAYS)("$name has a board with its radio, carries a log, and reaches as f
 });
 
 it("knows radios and their ways by name", () => {
-  expect(waysNamed("Wi-Fi")?.map(({ name }) => name)).toEqual(["Wi-Fi", "ESP-NOW"]);
-  expect(waysNamed("espnow")?.map(({ name }) => name)).toEqual(["ESP-NOW"]);
-  expect(waysNamed("lora")).toEqual(waysNamed("LoRaWAN"));
-  expect(waysNamed("pigeons")).toBeUndefined();
+  expect(parseRadio("Wi-Fi")?.map(({ name }) => name)).toEqual(["Wi-Fi", "ESP-NOW"]);
+  expect(parseRadio("espnow")?.map(({ name }) => name)).toEqual(["ESP-NOW"]);
+  expect(parseRadio("lora")).toEqual(parseRadio("LoRaWAN"));
+  expect(parseRadio("pigeons")).toBeUndefined();
 });
 
 it("says before it simulates what a radio cannot carry", () => {
-  const lora = waysNamed("lora")!;
+  const lora = parseRadio("lora")!;
   const asked = (everyS: number, spacing: string) => () => {
     const { nodes, ...others } = drafted(everyS);
     const far = { ...nodes, placement: { kind: "grid", spacing } };
-    return questionOf({ ...others, nodes: far }, { ways: lora }, REQUEST.file, 0.01);
+    return buildQuestion({ ...others, nodes: far }, { ways: lora }, REQUEST.file, 0.01);
   };
   expect(asked(60, "25 m")().choices.find(({ path }) => path === "protocols.mqtt.batch")?.values).toHaveLength(2);
   // Each second is more than the law allows, so readings have to wait for others.
@@ -77,12 +77,12 @@ it("compares all radios, and leaves out those that the board has not", async () 
       ...{ ...options, folder: join(temporary.folder, folder), deployment: { board } },
       onLeftOut: (leftOut) => told.push(...leftOut.map(({ way }) => way.name)),
     });
-    const { radios, ...document } = comparedDocument(found, []);
-    const text = comparedText(found, { assumed: [], program: "resonance" });
+    const { radios, ...document } = comparisonJson(found, []);
+    const text = comparisonText(found, { assumed: [], program: "resonance" });
     return { document: { ...document, radios: radios.map(({ scenario: _, ...one }) => one) }, text };
   };
   const { document, text } = await compare("any");
-  expect(document.radios.map(({ name }) => name).toSorted()).toEqual(WAYS.map(({ name }) => name).toSorted());
+  expect(document.radios.map(({ name }) => name).toSorted()).toEqual(RADIO_OPTIONS.map(({ name }) => name).toSorted());
   expect(document.take[0]).toBe(document.radios[0]!.name);
   expect(document.radios.map(({ lifeYears }) => lifeYears.typical)).toEqual(
     document.radios.map(({ lifeYears }) => lifeYears.typical).toSorted((a, b) => b - a),
@@ -122,14 +122,14 @@ it("rejects no radio for a threshold that only the first half of a log passes", 
   const log = { ...drafted(60), sensor: { kind: "csv", file } };
   const options = { deployment: { board: "esp32" }, mayMiss: 0.01, code: "1", timeS: 1000 };
   const found = await adviseRadios(log, { ...options, folder: join(temporary.folder, "creeping") });
-  const { radios, headline } = comparedDocument(found, []);
+  const { radios, headline } = comparisonJson(found, []);
   expect(radios.map(({ name, doesWork }) => [name, doesWork])).toEqual([
     ["ESP-NOW", true],
     ["Wi-Fi", true],
   ]);
   expect(radios[0]!.changesAbove).toBe(1);
   expect(headline).not.toContain("missed");
-  const text = comparedText(found, { assumed: [], program: "resonance" });
+  const text = comparisonText(found, { assumed: [], program: "resonance" });
   expect(text).toContain("only some of the log’s 20 alarms");
   expect(text).toMatch(/^The choice of radio also holds/m);
   expect(text).toMatch(new RegExp(`^${found.ways[0]!.one.named.name}: [A-Z]`, "m"));

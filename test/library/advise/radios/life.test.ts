@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { compareLives } from "../../../../src/library/advise/radios/life.ts";
-import { turnsOf } from "../../../../src/library/advise/radios/turns.ts";
+import { compareLifetimes } from "../../../../src/library/advise/radios/life.ts";
+import { findReversals } from "../../../../src/library/advise/radios/turns.ts";
 
 const life = (years: number, worstYears = years, doesWork = true) => ({ years, worstYears, doesWork });
 
@@ -9,13 +9,13 @@ it.each([
   ["who lasts longer in poor conditions, where both last as long", life(10, 6), life(10, 3)],
   ["who does the work, however short it lasts", life(1), life(10, 10, false)],
 ])("prefers %s", (_, better, worse) => {
-  expect(compareLives(better, worse)).toBeLessThan(0);
-  expect(compareLives(worse, better)).toBeGreaterThan(0);
+  expect(compareLifetimes(better, worse)).toBeLessThan(0);
+  expect(compareLifetimes(worse, better)).toBeGreaterThan(0);
 });
 
 it("tells no small differences", () => {
-  expect(compareLives(life(4.1), life(4))).toBe(0);
-  expect(compareLives(life(4.1), life(4), 0)).toBeLessThan(0);
+  expect(compareLifetimes(life(4.1), life(4))).toBe(0);
+  expect(compareLifetimes(life(4.1), life(4), 0)).toBeLessThan(0);
 });
 
 /** A way with lives in two worlds, and with its changes: [words, life, whether all radios have it]. */
@@ -31,11 +31,11 @@ it("says what would turn a choice: chance, a board, a setting, a distance", () =
   const far = "with nodes 50 m apart";
   const first = tried("A", [5, 5], [["if nodes poll often", 1, false], [far, 1, true]]); // biome-ignore format: a line a radio
   const second = tried("B", [3, 6], [["on other boards", 9, false], [far, 3, true]]); // biome-ignore format: a line a radio
-  expect(turnsOf([first, second], [first])).toEqual([
+  expect(findReversals([first, second], [first])).toEqual([
     { words: "in 1 of 2 simulations", of: undefined, better: "B" },
     { words: "if nodes poll often", of: "A", better: "B" },
     { words: "on other boards", of: "B", better: "B" },
     { words: far, of: undefined, better: "B" },
   ]);
-  expect(turnsOf([first, tried("C", [1, 1])], [first]).map(({ better }) => better)).toEqual([]);
+  expect(findReversals([first, tried("C", [1, 1])], [first]).map(({ better }) => better)).toEqual([]);
 });

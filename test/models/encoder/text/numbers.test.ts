@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { encoders } from "../../../../models/encoder/catalogue.ts";
 import { withoutNumbers } from "../../../../models/encoder/text/text-model.ts";
-import { keyOf } from "../../../../sim/base/chance.ts";
+import { streamKey } from "../../../../sim/base/chance.ts";
 import { TextTable } from "../../../../sim/base/texts.ts";
 
 it("takes numbers out of texts, and leaves codes", () => {
@@ -13,7 +13,7 @@ it("takes numbers out of texts, and leaves codes", () => {
 it("makes texts that differ in numbers alone the same, where somebody wants that", () => {
   const texts = new TextTable(["Temperature 45.7 °C", "Temperature 95.4 °C", "Pressure 45.7 bar"]);
   const distances = (numbers?: boolean) => {
-    const context = { key: keyOf("any", "encoder"), earlyRange: undefined, texts };
+    const context = { key: streamKey("any", "encoder"), earlyRange: undefined, texts };
     const encoder = encoders["letter-grams"].build({ dimensions: 384, form: "ternary", numbers }, context);
     return [1, 2].map((text) => encoder.distance(encoder.encode(0), encoder.encode(text)));
   };

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { LetterGrams } from "../../../../models/encoder/text/letter-grams.ts";
-import { Projected } from "../../../../models/encoder/text/projected.ts";
+import { ProjectedEncoder } from "../../../../models/encoder/text/projected.ts";
 import { quantise } from "../../../../models/encoder/text/quantise.ts";
 import { cosineDistance } from "../../../../sim/base/cosine.ts";
 
 describe("a projection", () => {
   const plain = new LetterGrams(128);
-  const projected = new Projected(plain, 2000);
+  const projected = new ProjectedEncoder(plain, 2000);
   const texts = ["Bearing 3 is too hot", "Bearing 3 is hot", "Oil pump low"];
 
   it("keeps angles but for chance, in ternary vectors of either kind too", async () => {

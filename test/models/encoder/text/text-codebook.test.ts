@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { encoders } from "../../../../models/encoder/catalogue.ts";
-import { keyOf } from "../../../../sim/base/chance.ts";
+import { streamKey } from "../../../../sim/base/chance.ts";
 import { TextTable } from "../../../../sim/base/texts.ts";
 
 const texts = new TextTable([
@@ -10,7 +10,7 @@ const texts = new TextTable([
   "",
   "Oil leaks at the valve.",
 ]);
-const context = { key: keyOf("", "encoder"), earlyRange: undefined, texts };
+const context = { key: streamKey("", "encoder"), earlyRange: undefined, texts };
 const build = (settings = {}) =>
   encoders["letter-grams"].build({ dimensions: 384, form: "ternary", ...settings }, context);
 

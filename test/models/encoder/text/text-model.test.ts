@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { network, useLite } from "../../../../models/encoder/text/text-model.ts";
-import { keyOf } from "../../../../sim/base/chance.ts";
+import { streamKey } from "../../../../sim/base/chance.ts";
 import { TextTable } from "../../../../sim/base/texts.ts";
 
 it("asks the library for projected vectors where a scenario wants them", () => {
   const asked: string[] = [];
   const context = {
-    key: keyOf("any", "encoder"),
+    key: streamKey("any", "encoder"),
     earlyRange: undefined,
     texts: new TextTable(["hot", "cold"]),
     encoded: (encoder: string, texts: readonly string[]) => {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { cutIntoPieces, cutIntoWords } from "../../../../models/encoder/text/word-pieces.ts";
+import { createUnigramTokeniser, createWordTokeniser } from "../../../../models/encoder/text/word-pieces.ts";
 
 const marks = ["�", "<s>", "</s>", "x1", "x2", "x3"].map((mark) => [mark, 0] as const);
 const pieces = [...marks, ["▁", -3], ["▁pump", -4], ["▁p", -2], ["ump", -3], ["s", -2], ["▁pumps", -6.5]] as const;
 
 describe("a text in pieces", () => {
-  const cut = cutIntoPieces(pieces);
+  const cut = createUnigramTokeniser(pieces);
 
   it("is the likeliest sequence", () => {
     expect(cut("pump")).toEqual([7]); // −4 beats −2 − 3
@@ -21,6 +21,6 @@ describe("a text in pieces", () => {
 });
 
 it("cuts into words, without case and punctuation", () => {
-  const cut = cutIntoWords(["", "[UNK]", "oil", "low"]);
+  const cut = createWordTokeniser(["", "[UNK]", "oil", "low"]);
   expect(cut(" Oil: very LOW! ")).toEqual([2, 1, 3]);
 });

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { keyOf } from "../../../../sim/base/chance.ts";
+import { streamKey } from "../../../../sim/base/chance.ts";
 import { SettingError } from "../../../../sim/base/setting-error.ts";
 import { samplesOf } from "../../../support/laws/sensor.ts";
 import { csvSensor, MINUTE, minutely, SECOND } from "../support.ts";
 
-const key = keyOf("csv", "sensor");
+const key = streamKey("csv", "sensor");
 const READINGS = "data/readings.csv";
 const sensorOf = (text: string, settings: Parameters<typeof csvSensor>[1] = {}) =>
   csvSensor({ [READINGS]: text }, settings);

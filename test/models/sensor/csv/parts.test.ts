@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { sensors } from "../../../../models/sensor/catalogue.ts";
-import { keyOf } from "../../../../sim/base/chance.ts";
+import { streamKey } from "../../../../sim/base/chance.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
 import { csvSensor, MINUTE, minutely } from "../support.ts";
 
-const key = keyOf("", "sensor");
+const key = streamKey("", "sensor");
 const minutes = (...parts) => parts.map(([from, to]) => [from * MINUTE, to * MINUTE]);
 const START_S = 1704067200;
 const windows = JSON.stringify([

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { sensors } from "../../../../models/sensor/catalogue.ts";
-import { keyOf } from "../../../../sim/base/chance.ts";
+import { streamKey } from "../../../../sim/base/chance.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
 
 const folder = process.env.RESONANCE_DATA;
@@ -32,7 +32,7 @@ function load(name: string) {
   const ms = (text: string) => new Date(`${text.slice(0, 19).replace(" ", "T")}Z`).getTime();
   return {
     sensor,
-    series: sensor.series("a", 0, keyOf("", "sensor"), 0, sensor.durationUs!),
+    series: sensor.series("a", 0, streamKey("", "sensor"), 0, sensor.durationUs!),
     values: rows.map(([, value]) => Number(value)),
     timesMs: rows.map(([time]) => ms(time!)),
     windowsMs: windows.map(([start, end]) => [ms(start), ms(end)] as const),
@@ -81,7 +81,7 @@ describe.skipIf(folder === undefined)(`the public machine temperature ${HERE}`, 
   it("has as many anomalous samples on each of the nodes that share it", () => {
     const { sensor } = loaded;
     for (const index of [1, 2, 7]) {
-      const shared = sensor.series("n", index, keyOf("", "sensor"), 123_456_789, sensor.durationUs!);
+      const shared = sensor.series("n", index, streamKey("", "sensor"), 123_456_789, sensor.durationUs!);
       expect(shared.count).toBe(22_695);
       expect(samplesOf(shared).labels.filter((label) => label === 1)).toHaveLength(4 * 567);
     }
@@ -112,7 +112,7 @@ describe.skipIf(folder === undefined)(`the public ambient temperature ${HERE}`, 
 
   it("obeys the laws of every sensor", () => {
     const { sensor } = loaded;
-    const make = (index: number) => () => sensor.series("n", index, keyOf("", "sensor"), 77, sensor.durationUs!);
+    const make = (index: number) => () => sensor.series("n", index, streamKey("", "sensor"), 77, sensor.durationUs!);
     obeysSensorLaws(make(5), make(6), sensor.durationUs!, [
       [0.1, 0.9],
       [0.4, 0.6],

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { keyOf } from "../../../../sim/base/chance.ts";
+import { streamKey } from "../../../../sim/base/chance.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
 import { machineTemperatureSample } from "../../../support/machine-temperature-sample.ts";
 import { pumpVibrationSample } from "../../../support/pump-vibration-sample.ts";
@@ -28,7 +28,7 @@ it("has a log of twelve pumps that its recipe makes, with 61 alarms", () => {
 describe("the sample of a machine's temperature", () => {
   const file = "machine-temperature-sample.csv";
   const sensor = csvSensor({ [file]: csv, "w.json": windows }, { file, windows: "w.json" });
-  const make = (index: number) => () => sensor.series("a", index, keyOf("", "sensor"), 0, sensor.durationUs!);
+  const make = (index: number) => () => sensor.series("a", index, streamKey("", "sensor"), 0, sensor.durationUs!);
 
   it("is what its recipe makes", () => {
     expect({ csv, windows }).toEqual(machineTemperatureSample());

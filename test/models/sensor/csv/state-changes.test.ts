@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { stateChanges } from "../../../../models/sensor/csv/state-changes.ts";
-import { keyOf } from "../../../../sim/base/chance.ts";
+import { detectStateChanges } from "../../../../models/sensor/csv/state-changes.ts";
+import { streamKey } from "../../../../sim/base/chance.ts";
 import { samplesOf } from "../../../support/laws/sensor.ts";
 import { csvSensor, MINUTE, minutely } from "../support.ts";
 
 /** Changes of a series of one sample a unit of time: [first sample, confirming sample] each. */
 function changes(values: readonly number[], change: number, hold: number, times = values.map((_, k) => k)) {
   const rule = { change, holdUs: hold, absentAfterUs: 3 };
-  return stateChanges(Float64Array.from(times), Float64Array.from(values), rule).map(([start, end]) => [
+  return detectStateChanges(Float64Array.from(times), Float64Array.from(values), rule).map(([start, end]) => [
     start,
     end - 1,
   ]);
@@ -62,7 +62,7 @@ describe("a change of state", () => {
   it("labels the samples of its window, in the run's time", () => {
     const truth = { change: 5, hold: 2 * MINUTE };
     const sensor = csvSensor({ "data/readings.csv": minutely([0, 0, 9, 9, 9, 9]) }, { truth, speedup: 60 });
-    const series = sensor.series("a", 0, keyOf("", "sensor"), 0, sensor.durationUs!);
+    const series = sensor.series("a", 0, streamKey("", "sensor"), 0, sensor.durationUs!);
     expect(samplesOf(series).labels).toEqual([0, 0, 1, 1, 1, 0]);
     expect(series.windows).toEqual([[2_000_000, 4_000_001]]);
   });

@@ -1,17 +1,17 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { evenShare } from "../../../../models/sensor/csv/trace.ts";
-import { keyOf } from "../../../../sim/base/chance.ts";
+import { vanDerCorput } from "../../../../models/sensor/csv/trace.ts";
+import { streamKey } from "../../../../sim/base/chance.ts";
 import { samplesOf } from "../../../support/laws/sensor.ts";
 import { csvSensor, MINUTE, minutely } from "../support.ts";
 
-const key = keyOf("", "sensor");
+const key = streamKey("", "sensor");
 
 describe("nodes that share a file", () => {
   it("are spread evenly: no two of n nearer than half of an even share, and none moves when others come", () => {
-    expect([0, 1, 2, 3, 4, 5, 6, 7].map(evenShare)).toEqual([0, 1 / 2, 1 / 4, 3 / 4, 1 / 8, 5 / 8, 3 / 8, 7 / 8]);
+    expect([0, 1, 2, 3, 4, 5, 6, 7].map(vanDerCorput)).toEqual([0, 1 / 2, 1 / 4, 3 / 4, 1 / 8, 5 / 8, 3 / 8, 7 / 8]);
     for (const n of [2, 3, 10, 50, 100]) {
-      const shares = Array.from({ length: n }, (_, i) => evenShare(i)).sort((a, b) => a - b);
+      const shares = Array.from({ length: n }, (_, i) => vanDerCorput(i)).sort((a, b) => a - b);
       const gaps = shares.map((share, i) => (shares[i + 1] ?? 1) - share);
       expect(Math.min(...gaps)).toBeGreaterThan(0.5 / n);
     }
@@ -41,7 +41,7 @@ describe("nodes that share a file", () => {
         const lengthUs = sensor.durationUs!;
         const phaseUs = Math.floor(share * sensor.periodUs);
         const series = sensor.series("n", index, key, phaseUs, lengthUs);
-        const shiftUs = phaseUs - Math.floor(lengthUs * evenShare(index));
+        const shiftUs = phaseUs - Math.floor(lengthUs * vanDerCorput(index));
         const expected = seconds
           .map((at, k) => [(((at * 1e6 + shiftUs) % lengthUs) + lengthUs) % lengthUs, k] as const)
           .sort(([a], [b]) => a - b);

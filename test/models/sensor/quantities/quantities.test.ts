@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { encoders } from "../../../../models/encoder/catalogue.ts";
 import { sensors } from "../../../../models/sensor/catalogue.ts";
-import { deriveKey, keyOf } from "../../../../sim/base/chance.ts";
+import { deriveKey, streamKey } from "../../../../sim/base/chance.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
 import { HOUR, MINUTE, noFiles } from "../support.ts";
 
@@ -34,7 +34,7 @@ const log = (text = LOG, settings = {}) =>
 describe("several quantities from a log", () => {
   it("are read without loss, rows with gaps left out", () => {
     const sensor = log();
-    const series = sensor.series("a", 0, keyOf("", "sensor"), 0, sensor.durationUs!);
+    const series = sensor.series("a", 0, streamKey("", "sensor"), 0, sensor.durationUs!);
     const { values } = samplesOf(series);
     expect(values.map((value) => sensor.quantities!.say(value))).toEqual([
       "temperature 21.5 °C, humidity 40",
@@ -70,7 +70,7 @@ describe("several quantities of machines that are made up", () => {
     fc.assert(
       fc.property(fc.string(), fc.integer({ min: 1, max: 9 }), (seed, lasts) => {
         const sensor = made({ fault: { ...machine.fault, lasts: lasts * MINUTE } });
-        const make = (name) => () => sensor.series(name, 0, deriveKey(keyOf(seed, "sensor"), name), 77, 5 * HOUR);
+        const make = (name) => () => sensor.series(name, 0, deriveKey(streamKey(seed, "sensor"), name), 77, 5 * HOUR);
         obeysSensorLaws(make("a"), make("b"), 5 * HOUR, [[0.3, 0.6]]);
       }),
       { numRuns: 20 },
@@ -79,7 +79,7 @@ describe("several quantities of machines that are made up", () => {
 
   it("change in a fault as it says: one of them, or all", () => {
     const sensor = made({ noise: 0 });
-    const series = sensor.series("a", 0, keyOf("a", "sensor"), 0, 400 * HOUR);
+    const series = sensor.series("a", 0, streamKey("a", "sensor"), 0, 400 * HOUR);
     const seen = new Set<string>();
     samplesOf(series).values.forEach((value, ordinal) => {
       const shifted = [...sensor.quantities!.readingsOf(value)].map((reading) => Math.abs(reading - 50) > 5);
@@ -99,7 +99,7 @@ describe("their encoder", () => {
   const build = (settings = {}, context = {}) =>
     encoders["level-bundle"].build(
       { dimensions: 384, ...settings },
-      { key: keyOf("", "encoder"), earlyRange: undefined, quantities, ...context },
+      { key: streamKey("", "encoder"), earlyRange: undefined, quantities, ...context },
     );
   const at = (...readings) => quantities!.numberOf(readings);
 
@@ -121,7 +121,7 @@ describe("their encoder", () => {
     expect(() =>
       encoders["level-hdc"].build(
         { dimensions: 64, range: [0, 1], levels: undefined },
-        { key: keyOf("", ""), earlyRange: undefined, quantities },
+        { key: streamKey("", ""), earlyRange: undefined, quantities },
       ),
     ).toThrow("the sensor gives several quantities");
   });

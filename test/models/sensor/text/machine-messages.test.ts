@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { sensors } from "../../../../models/sensor/catalogue.ts";
-import { deriveKey, keyOf } from "../../../../sim/base/chance.ts";
+import { deriveKey, streamKey } from "../../../../sim/base/chance.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
 import { HOUR, MINUTE, noFiles } from "../support.ts";
 
@@ -19,7 +19,7 @@ const build = (machine = {}) =>
     },
     noFiles,
   );
-const seriesOf = (sensor, durationUs = 60 * DAY) => sensor.series("a", 0, keyOf("a", "sensor"), 0, durationUs);
+const seriesOf = (sensor, durationUs = 60 * DAY) => sensor.series("a", 0, streamKey("a", "sensor"), 0, durationUs);
 
 describe("machines that are made up", () => {
   it("write in series that obey the laws", () => {
@@ -32,7 +32,7 @@ describe("machines that are made up", () => {
         fc.double({ min: 0, max: 1, noNaN: true }),
         (seed, gap, lasts, reworded) => {
           const sensor = build({ fault: { every: gap * HOUR, lasts: lasts * HOUR }, reworded });
-          const make = (name) => () => sensor.series(name, 0, deriveKey(keyOf(seed, "sensor"), name), 77, 3 * DAY);
+          const make = (name) => () => sensor.series(name, 0, deriveKey(streamKey(seed, "sensor"), name), 77, 3 * DAY);
           obeysSensorLaws(make("a"), make("b"), 3 * DAY, [[0.3, 0.6]]);
         },
       ),

@@ -2,9 +2,9 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { sensors } from "../../../../models/sensor/catalogue.ts";
-import { questionMatters, topics } from "../../../../models/sensor/text/question-phrases.ts";
-import { keyOf, uniform } from "../../../../sim/base/chance.ts";
-import { LearntModel } from "../../../../sim/protocol/resonance/asking/learnt-model.ts";
+import { builtInIntents, topics } from "../../../../models/sensor/text/question-phrases.ts";
+import { streamKey, uniform } from "../../../../sim/base/chance.ts";
+import { CentroidClassifier } from "../../../../sim/protocol/resonance/asking/learnt-model.ts";
 import { openEncoder } from "../../../../src/library/encoder/open-encoder.ts";
 import { isInstalled } from "../../../support/installed.ts";
 
@@ -12,15 +12,15 @@ const noFiles = { text: () => "" };
 const HOUR_US = 3_600e6;
 const sensorOf = (right: "topic" | "answer") => sensors.text.build({ questions: { every: HOUR_US, right } }, noFiles);
 const seriesOf = (right: "topic" | "answer") =>
-  sensorOf(right).series("node-1", 0, keyOf("test", "sensor"), 0, 400 * HOUR_US);
+  sensorOf(right).series("node-1", 0, streamKey("test", "sensor"), 0, 400 * HOUR_US);
 
 describe("questions", () => {
   it("are a few hundred different ones, half of them taught", () => {
-    const texts = questionMatters.flatMap(({ taught, asked }) => [...taught, ...asked]);
+    const texts = builtInIntents.flatMap(({ taught, asked }) => [...taught, ...asked]);
     expect(new Set(texts).size).toBe(texts.length);
     expect(texts.length).toBeGreaterThan(200);
     expect(topics).toEqual(["plumber", "electrician", "computer support", "caretaker"]);
-    expect(sensorOf("topic").texts!.lessons).toHaveLength(questionMatters.flatMap(({ taught }) => taught).length);
+    expect(sensorOf("topic").texts!.lessons).toHaveLength(builtInIntents.flatMap(({ taught }) => taught).length);
   });
 
   it("are none that anybody has learnt from, each an event of its own", () => {
@@ -81,15 +81,15 @@ interface Sorted {
 async function rightOf(texts: readonly Sorted[], name: string): Promise<number> {
   const vectors = await (await openEncoder(name)).vectorsOf(texts.map(({ text }) => text));
   const all = texts.map((one, i) => ({ ...one, vector: vectors[i]! }));
-  const model = new LearntModel(
+  const model = new CentroidClassifier(
     all.filter(({ isTaught }) => isTaught),
     { weights: Number.POSITIVE_INFINITY, part: 0 },
   );
   const asked = all.filter(({ isTaught }) => !isTaught);
-  return asked.filter((one) => model.classOf(one.vector) === one.class).length / asked.length;
+  return asked.filter((one) => model.classify(one.vector) === one.class).length / asked.length;
 }
 
-const shipped = questionMatters.flatMap(({ topic, taught, asked }) => [
+const shipped = builtInIntents.flatMap(({ topic, taught, asked }) => [
   ...taught.map((text) => ({ text, class: topic, isTaught: true })),
   ...asked.map((text) => ({ text, class: topic, isTaught: false })),
 ]);
@@ -100,7 +100,7 @@ const isThere = process.env.RESONANCE_DATA !== undefined && existsSync(pairs);
 
 /** Sentences of four kinds that people wrote, half of them taught. */
 function published(): readonly Sorted[] {
-  const key = keyOf("test", "sensor");
+  const key = streamKey("test", "sensor");
   const rows = readFileSync(pairs, "utf8").trim().split("\n").slice(1);
   const kinds = new Map(
     rows.flatMap((row) => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { sensors } from "../../../../models/sensor/catalogue.ts";
-import { keyOf } from "../../../../sim/base/chance.ts";
+import { streamKey } from "../../../../sim/base/chance.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
 import { MINUTE } from "../support.ts";
 
@@ -22,7 +22,7 @@ const build = (text = LOG, settings = {}) =>
     { text: () => text },
   );
 const seriesOf = (sensor, node = "a", durationUs = sensor.durationUs) =>
-  sensor.series(node, 0, keyOf("", "sensor"), 0, durationUs);
+  sensor.series(node, 0, streamKey("", "sensor"), 0, durationUs);
 
 describe("a log of messages", () => {
   it("gives each distinct text a number, whatever stands in it", () => {
@@ -89,7 +89,7 @@ describe("a log of messages", () => {
     for (const settings of [{}, { node: undefined }, { event: undefined, speedup: 7 }]) {
       const sensor = build(LOG, settings);
       const make = (node: string, index: number) => () =>
-        sensor.series(node, index, keyOf("", "sensor"), 7, sensor.durationUs * 0.8);
+        sensor.series(node, index, streamKey("", "sensor"), 7, sensor.durationUs * 0.8);
       obeysSensorLaws(make("a", 3), make("b", 1), sensor.durationUs * 0.8, [[0.2, 0.7]]);
     }
   });

@@ -1,19 +1,19 @@
 /** Two ends of a connection over a channel that loses, doubles and delays. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { freshOutbound, Outbound } from "../../../../sim/protocol/resonance/vstream/packets/outbound.ts";
+import { initialOutboundState, Outbound } from "../../../../sim/protocol/resonance/vstream/packets/outbound.ts";
 import {
   decodePacket,
   encodeAcknowledgement,
   encodePacket,
   WINDOW,
 } from "../../../../sim/protocol/resonance/vstream/packets/packet.ts";
-import { Packets, type PacketsState } from "../../../../sim/protocol/resonance/vstream/packets/packets.ts";
+import { ReliableTransport, type ReliableTransportState } from "../../../../sim/protocol/resonance/vstream/packets/packets.ts";
 import {
   INITIAL_ROUND_TRIP,
   lossDelayUs,
-  measured,
-  timeoutUs,
+  updateRoundTrip,
+  probeTimeoutUs,
 } from "../../../../sim/protocol/resonance/vstream/packets/round-trip.ts";
 import { StreamError } from "../../../../sim/protocol/resonance/vstream/stream-error.ts";
 import { FakeHost } from "../../../support/fake-host.ts";
@@ -24,7 +24,7 @@ const DELAY_US = 50_000;
 /** A sender (0) and a receiver (1), 50 ms apart. */
 class Channel {
   readonly hosts = [new FakeHost({ draws: [0.3, 0.8] }), new FakeHost({ draws: [0.6] })] as const;
-  readonly ends: [Packets, Packets];
+  readonly ends: [ReliableTransport, ReliableTransport];
   /** What the receiver got, and when, µs after the start. */
   readonly got: { readonly byte: number; readonly atUs: number }[] = [];
   readonly #isOrdered: boolean;
@@ -38,7 +38,7 @@ class Channel {
   constructor(isOrdered: boolean, fates: readonly (0 | 1 | 2)[]) {
     this.#isOrdered = isOrdered;
     this.#fates = fates;
-    this.ends = [new Packets(this.hosts[0], TIMER, isOrdered), new Packets(this.hosts[1], TIMER, isOrdered)];
+    this.ends = [new ReliableTransport(this.hosts[0], TIMER, isOrdered), new ReliableTransport(this.hosts[1], TIMER, isOrdered)];
     this.#startUs = this.hosts[0].nowUs;
   }
 
@@ -47,9 +47,9 @@ class Channel {
     this.#collect();
   }
 
-  restart(end: 0 | 1, state?: PacketsState): void {
+  restart(end: 0 | 1, state?: ReliableTransportState): void {
     this.hosts[end].timers.clear();
-    this.ends[end] = new Packets(this.hosts[end], TIMER, this.#isOrdered, state);
+    this.ends[end] = new ReliableTransport(this.hosts[end], TIMER, this.#isOrdered, state);
     this.ends[end].setTimer();
   }
 
@@ -160,12 +160,12 @@ describe("frames in packets", () => {
 
 describe("a round trip", () => {
   it("decides when a packet is lost, as RFC 9002 says", () => {
-    expect(timeoutUs(INITIAL_ROUND_TRIP, 0)).toBe(333_000 + 666_000 + 25_000);
-    const first = measured(INITIAL_ROUND_TRIP, 100_000);
+    expect(probeTimeoutUs(INITIAL_ROUND_TRIP, 0)).toBe(333_000 + 666_000 + 25_000);
+    const first = updateRoundTrip(INITIAL_ROUND_TRIP, 100_000);
     expect(first).toEqual({ latestUs: 100_000, smoothedUs: 100_000, variationUs: 50_000 });
-    expect(measured(first, 180_000)).toEqual({ latestUs: 180_000, smoothedUs: 110_000, variationUs: 57_500 });
+    expect(updateRoundTrip(first, 180_000)).toEqual({ latestUs: 180_000, smoothedUs: 110_000, variationUs: 57_500 });
     expect(lossDelayUs(first)).toBe(112_500);
-    expect(timeoutUs(first, 2)).toBe(4 * 325_000);
+    expect(probeTimeoutUs(first, 2)).toBe(4 * 325_000);
   });
 });
 
@@ -191,11 +191,11 @@ describe("a packet", () => {
 
   it("that acknowledges another connection changes nothing", () => {
     const sent: Uint8Array[] = [];
-    const outbound = new Outbound(freshOutbound(1), (packet) => sent.push(packet));
+    const outbound = new Outbound(initialOutboundState(1), (packet) => sent.push(packet));
     outbound.offer(Uint8Array.of(1), 0, 0);
-    outbound.hear({ kind: "acknowledgement", connection: 2, numbers: [0] }, 10);
+    outbound.onAcknowledgement({ kind: "acknowledgement", connection: 2, numbers: [0] }, 10);
     expect(outbound.state.frames.length).toBe(1);
-    outbound.hear({ kind: "acknowledgement", connection: 1, numbers: [0] }, 10);
+    outbound.onAcknowledgement({ kind: "acknowledgement", connection: 1, numbers: [0] }, 10);
     expect(outbound.state.frames.length).toBe(0);
   });
 });

@@ -1,8 +1,8 @@
 /** What becomes of frames as they end: whole or cut, for all or for one, one by one or one within the other. */
 import { expect, test } from "vitest";
-import { Air } from "../../../../sim/net/air/air.ts";
-import { MODE, NOT_TOLD, TO_ALL } from "../../../../sim/net/air/air-contract.ts";
-import type { Finished } from "../../../../sim/net/air/finished.ts";
+import { WirelessChannel } from "../../../../sim/net/air/air.ts";
+import { RADIO_MODE, NOT_REPORTED, TO_ALL } from "../../../../sim/net/air/air-contract.ts";
+import type { EndedReceptions } from "../../../../sim/net/air/finished.ts";
 import { FRAME_OUTCOMES } from "../../../../sim/net/outcome.ts";
 import { layer } from "../../../../sim/radio/ieee802154/layer.ts";
 import { airtimeUs } from "../../../../sim/radio/ieee802154/standard.ts";
@@ -18,9 +18,9 @@ function airThatTells(
   before?: () => void,
 ) {
   const clock = { nowUs: 0 };
-  const ended = (from: number, { nodes, outcomes }: Finished, at: number, to: number): void => {
+  const ended = (from: number, { nodes, outcomes }: EndedReceptions, at: number, to: number): void => {
     before?.();
-    const places = Array.from({ length: to - at }, (_, i) => at + i).filter((i) => outcomes[i] !== NOT_TOLD);
+    const places = Array.from({ length: to - at }, (_, i) => at + i).filter((i) => outcomes[i] !== NOT_REPORTED);
     told(
       from,
       places.map((i) => ({ node: nodes[i], outcome: FRAME_OUTCOMES[outcomes[i]] })),
@@ -28,7 +28,7 @@ function airThatTells(
   };
   const frameErrorKeys = radioKeys("air", NODES).frameError;
   const options = { rows, clock, frameErrorKeys, lockThresholdDb: -5, ccaAboveNoiseDb: 10 } as const;
-  return { clock, air: new Air({ layer, ...options, errorRule: "physical" }, { ended, missed() {} }) };
+  return { clock, air: new WirelessChannel({ layer, ...options, errorRule: "physical" }, { ended, missed() {} }) };
 }
 
 test("a frame that is cut is got by nobody, whatever was got of the one before", () => {
@@ -37,7 +37,7 @@ test("a frame that is cut is got by nobody, whatever was got of the one before",
     outcomes = new Set(all.map(({ outcome }) => outcome));
   });
   const outcomesOf = (node: number, isWhole: boolean) => {
-    air.mode.fill(MODE.listening);
+    air.mode.fill(RADIO_MODE.listening);
     air.begin(node, BYTES, TO_ALL);
     clock.nowUs += airtimeUs(BYTES);
     air.end(node, isWhole);
@@ -60,7 +60,7 @@ test("a frame to one is told of at that one alone, whether it has got it or lost
   });
   for (let from = 0; from < NODES; from++) {
     for (to = rows.start[from]; to < rows.split[from]; to++) {
-      air.mode.fill(MODE.listening);
+      air.mode.fill(RADIO_MODE.listening);
       air.begin(from, BYTES, rows.receiver[to]);
       clock.nowUs += airtimeUs(BYTES);
       air.end(from, true);
@@ -85,7 +85,7 @@ test("a frame whose end brings about another's at once fares as where they end i
       isNested ? endNext : undefined,
     );
     for (let from = 0; from < NODES; from++) {
-      air.mode.fill(MODE.listening);
+      air.mode.fill(RADIO_MODE.listening);
       next = (from + 7) % NODES;
       air.begin(from, BYTES, TO_ALL);
       air.dropLock(next, "half-duplex");

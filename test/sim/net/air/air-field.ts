@@ -3,9 +3,9 @@
 import { logDistance } from "../../../../models/channel/path-loss.ts";
 import { placements } from "../../../../models/placement/catalogue.ts";
 import { setupStream } from "../../../../sim/base/chance.ts";
-import { Air } from "../../../../sim/net/air/air.ts";
-import { MODE } from "../../../../sim/net/air/air-contract.ts";
-import { type Culling, rowsOfField } from "../../../../sim/net/air/field.ts";
+import { WirelessChannel } from "../../../../sim/net/air/air.ts";
+import { RADIO_MODE } from "../../../../sim/net/air/air-contract.ts";
+import { type Culling, buildRowsFromPositions } from "../../../../sim/net/air/field.ts";
 import type { RadioRows } from "../../../../sim/net/air/radio-rows.ts";
 import { NOISE_UNITS } from "../../../../sim/net/air/rows.ts";
 import { layer } from "../../../../sim/radio/ieee802154/layer.ts";
@@ -29,7 +29,7 @@ export function field(culling: Culling, shadowing = 4): RadioRows {
     { nodeKeys: positions.map((_, node) => keys.at(node)) },
   );
   const noiseDbm = positions.map(() => NOISE_DBM);
-  return rowsOfField({ positions, pathLoss, transmitPowerDbm: 0, noiseDbm, lockThresholdDb: -5, culling });
+  return buildRowsFromPositions({ positions, pathLoss, transmitPowerDbm: 0, noiseDbm, lockThresholdDb: -5, culling });
 }
 
 export function airOver(
@@ -37,12 +37,12 @@ export function airOver(
   ccaAboveNoiseDb: number,
   clock: { readonly nowUs: number },
   errorRule: "physical" | "ns3" = "physical",
-): Air {
+): WirelessChannel {
   const listener = { ended() {}, missed() {} };
   const frameErrorKeys = radioKeys("air", rows.nodes).frameError;
   const options = { layer, rows, clock, frameErrorKeys, lockThresholdDb: -5, ccaAboveNoiseDb, errorRule };
-  const air = new Air(options, listener);
-  air.mode.fill(MODE.listening);
+  const air = new WirelessChannel(options, listener);
+  air.mode.fill(RADIO_MODE.listening);
   return air;
 }
 

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { fromDecibel, toDecibel } from "../../../../sim/base/maths.ts";
-import { Air } from "../../../../sim/net/air/air.ts";
-import { MODE, NOT_TOLD, TO_ALL } from "../../../../sim/net/air/air-contract.ts";
-import type { Finished } from "../../../../sim/net/air/finished.ts";
+import { WirelessChannel } from "../../../../sim/net/air/air.ts";
+import { RADIO_MODE, NOT_REPORTED, TO_ALL } from "../../../../sim/net/air/air-contract.ts";
+import type { EndedReceptions } from "../../../../sim/net/air/finished.ts";
 import type { RadioRows } from "../../../../sim/net/air/radio-rows.ts";
-import { Reach } from "../../../../sim/net/air/reach.ts";
-import { buildRows, edgeOf, NOISE_UNITS, type RowSource, unitsOf } from "../../../../sim/net/air/rows.ts";
+import { PowerThresholds } from "../../../../sim/net/air/reach.ts";
+import { buildRows, findLink, NOISE_UNITS, type RowSource, toPowerUnits } from "../../../../sim/net/air/rows.ts";
 import { FRAME_OUTCOMES } from "../../../../sim/net/outcome.ts";
 import { layer } from "../../../../sim/radio/ieee802154/layer.ts";
 import { radioKeys } from "../../radio/ieee802154/ns3-grid.ts";
@@ -26,16 +26,16 @@ function accountOf(
   const missed = (node: number, from: number, why: string): void => {
     account.push(`${node} missed ${from}: ${why}`);
   };
-  const ended = (from: number, { nodes, outcomes }: Finished, at: number, to: number): void => {
+  const ended = (from: number, { nodes, outcomes }: EndedReceptions, at: number, to: number): void => {
     for (let i = at; i < to; i++) {
-      if (outcomes[i] !== NOT_TOLD) account.push(`${nodes[i]}: ${FRAME_OUTCOMES[outcomes[i]]} from ${from}`);
+      if (outcomes[i] !== NOT_REPORTED) account.push(`${nodes[i]}: ${FRAME_OUTCOMES[outcomes[i]]} from ${from}`);
     }
   };
   const clock = { nowUs: 0 };
   const frameErrorKeys = radioKeys("air", rows.nodes).frameError;
   const options = { layer, rows, clock, frameErrorKeys, lockThresholdDb: -5, ccaAboveNoiseDb: 10, errorRule };
-  const air = new Air(options, { ended, missed });
-  air.mode.fill(MODE.listening);
+  const air = new WirelessChannel(options, { ended, missed });
+  air.mode.fill(RADIO_MODE.listening);
   const times = startsUs.flatMap((atUs, node) => [
     { atUs, node, begins: true },
     { atUs: atUs + 2000, node, begins: false },
@@ -52,7 +52,7 @@ function accountOf(
       air.beginTrain(node, 50, TO_ALL);
       for (const link of links) air.catchCopy(node, link);
     } else {
-      air.mode[node] = MODE.listening;
+      air.mode[node] = RADIO_MODE.listening;
       for (const link of links) if (air.lockOf(rows.receiver[link]) === node) air.endCopy(rows.receiver[link]);
       air.end(node, true);
     }
@@ -79,7 +79,7 @@ describe("rows", () => {
     const sources = sourcesOf(rows);
     for (let edge = 0; edge < sources.length; edge++) {
       const isNear = edge < rows.split[sources[edge]];
-      const back = edgeOf(rows, rows.receiver[edge], sources[edge]);
+      const back = findLink(rows, rows.receiver[edge], sources[edge]);
       expect(back >= 0).toBe(isNear);
       if (isNear) expect(rows.power[back]).toBe(rows.power[edge]);
     }
@@ -88,7 +88,7 @@ describe("rows", () => {
   test("a cut-off leaves out exactly the weak links, and adds their mean as noise", () => {
     const whole = field({ kind: "none" });
     const culled = field({ kind: "cut-off", belowNoiseDb: 10, activity: 0.01 });
-    const limit = unitsOf(-10);
+    const limit = toPowerUnits(-10);
     const strong = (rows: RadioRows): string[] =>
       Array.from(sourcesOf(rows), (source, edge) => [source, rows.receiver[edge], rows.power[edge]] as const)
         .filter(([, , power]) => power > limit)
@@ -109,10 +109,10 @@ describe("rows", () => {
   });
 
   test("powers below half a unit vanish, and the largest still sum exactly", () => {
-    expect(unitsOf(-90)).toBe(0);
-    expect(unitsOf(0)).toBe(NOISE_UNITS);
-    expect(unitsOf(300) * 63).toBeLessThan(Number.MAX_SAFE_INTEGER);
-    expect(unitsOf(69)).toBeLessThan(unitsOf(300));
+    expect(toPowerUnits(-90)).toBe(0);
+    expect(toPowerUnits(0)).toBe(NOISE_UNITS);
+    expect(toPowerUnits(300) * 63).toBeLessThan(Number.MAX_SAFE_INTEGER);
+    expect(toPowerUnits(69)).toBeLessThan(toPowerUnits(300));
     const rowsOver = (thereDbm: number) => {
       const pairsOf: RowSource["pairsOf"] = (node, add) => node === 0 && add(1, thereDbm, -400);
       return buildRows({ nodes: 2, pairsOf, noiseDbm: () => 0, lockThresholdDb: 0 });
@@ -137,7 +137,7 @@ describe("interference", () => {
     for (const node of ends) {
       clock.nowUs++;
       air.end(node, true);
-      air.mode[node] = MODE.listening;
+      air.mode[node] = RADIO_MODE.listening;
     }
     air.beginAssessment(0, 1);
     return !air.endAssessment(0);
@@ -210,16 +210,16 @@ describe("what the channel takes", () => {
   function fates(isTaken: (transmitter: number, receiver: number) => boolean): [edge: number, outcome: string][] {
     const told: [number, string][] = [];
     const clock = { nowUs: 0 };
-    const ended = (from: number, { nodes, outcomes }: Finished, at: number, to: number): void => {
+    const ended = (from: number, { nodes, outcomes }: EndedReceptions, at: number, to: number): void => {
       for (let i = at; i < to; i++)
-        if (outcomes[i] !== NOT_TOLD) told.push([edgeOf(rows, from, nodes[i]), FRAME_OUTCOMES[outcomes[i]]]);
+        if (outcomes[i] !== NOT_REPORTED) told.push([findLink(rows, from, nodes[i]), FRAME_OUTCOMES[outcomes[i]]]);
     };
     const frameErrorKeys = radioKeys("air", rows.nodes).frameError;
     const settings = { lockThresholdDb: -5, ccaAboveNoiseDb: 10, errorRule: "physical" } as const;
-    const air = new Air({ layer, rows, clock, frameErrorKeys, isTaken, ...settings }, { ended, missed() {} });
+    const air = new WirelessChannel({ layer, rows, clock, frameErrorKeys, isTaken, ...settings }, { ended, missed() {} });
     for (let round = 0; round < 20; round++) {
       for (let node = 0; node < NODES; node++) {
-        air.mode.fill(MODE.listening);
+        air.mode.fill(RADIO_MODE.listening);
         clock.nowUs += 10_000;
         air.begin(node, BYTES, TO_ALL);
         clock.nowUs += 2_000;
@@ -230,7 +230,7 @@ describe("what the channel takes", () => {
   }
 
   test("is told to those within reach alone, as every loss is; whoever gets a frame from beyond is told of it", () => {
-    const isWithin = ([edge]: [number, string]) => rows.power[edge] >= new Reach(layer).withinUnits(BYTES);
+    const isWithin = ([edge]: [number, string]) => rows.power[edge] >= new PowerThresholds(layer).withinUnits(BYTES);
     const received = fates(() => false).filter(([, outcome]) => outcome === "received");
     const taken = fates(() => true).filter(([, outcome]) => outcome === "link-loss");
     expect(received.some((fate) => !isWithin(fate))).toBe(true);
@@ -240,21 +240,21 @@ describe("what the channel takes", () => {
 
 test("a frame of a thousand bytes is within reach of fewer than one of its last 232, and told to these alone", () => {
   const long = { ...layer, longestFrameBytes: 1500 };
-  const reach = new Reach(long);
+  const reach = new PowerThresholds(long);
   const least = reach.withinUnits(1000);
   const between = toDecibel((least + reach.withinUnits(1000 % 256)) / 2 / NOISE_UNITS);
   const pairsOf: RowSource["pairsOf"] = (node, add) => node === 0 && add(1, between, between);
   const rows = buildRows({ nodes: 2, pairsOf, noiseDbm: () => 0, lockThresholdDb: -5 });
   const clock = { nowUs: 0 };
   const told: string[] = [];
-  const ended = (_: number, { outcomes }: Finished, at: number, to: number): void => {
-    for (let i = at; i < to; i++) told.push(outcomes[i] === NOT_TOLD ? "nothing" : FRAME_OUTCOMES[outcomes[i]]);
+  const ended = (_: number, { outcomes }: EndedReceptions, at: number, to: number): void => {
+    for (let i = at; i < to; i++) told.push(outcomes[i] === NOT_REPORTED ? "nothing" : FRAME_OUTCOMES[outcomes[i]]);
   };
   const settings = { lockThresholdDb: -5, ccaAboveNoiseDb: 10, errorRule: "physical" } as const;
   const frameErrorKeys = radioKeys("air", 2).frameError;
-  const air = new Air({ layer: long, rows, clock, frameErrorKeys, ...settings }, { ended, missed() {} });
+  const air = new WirelessChannel({ layer: long, rows, clock, frameErrorKeys, ...settings }, { ended, missed() {} });
   for (let round = 0; round < 100; round++) {
-    air.mode.fill(MODE.listening);
+    air.mode.fill(RADIO_MODE.listening);
     air.begin(0, 1000, TO_ALL);
     clock.nowUs += layer.airtimeUs(1000);
     air.end(0, true);

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { fromDecibel } from "../../../../sim/base/maths.ts";
-import { MODE, TO_ALL } from "../../../../sim/net/air/air-contract.ts";
+import { RADIO_MODE, TO_ALL } from "../../../../sim/net/air/air-contract.ts";
 import type { RadioRows } from "../../../../sim/net/air/radio-rows.ts";
 import { buildRows, NOISE_UNITS } from "../../../../sim/net/air/rows.ts";
 import { airOver, field, NODES, NOISE_DBM, sourcesOf, withRecluse } from "./air-field.ts";
@@ -45,7 +45,7 @@ type Span = { readonly node: number; readonly fromUs: number; readonly lastsUs: 
 function verdicts(rows: RadioRows, ccaDb: number, all: readonly Span[], rule: "physical" | "ns3") {
   const clock = { nowUs: 0 };
   const air = airOver(rows, ccaDb, clock, rule);
-  air.mode.fill(MODE.asleep);
+  air.mode.fill(RADIO_MODE.asleep);
   const found = new Map<number, boolean>();
   const steps = all.flatMap(({ node, fromUs, lastsUs }) => {
     if (node % 3 !== 0)

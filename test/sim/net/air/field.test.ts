@@ -3,9 +3,9 @@ import { expect, test } from "vitest";
 import { logDistance, type PathLoss } from "../../../../models/channel/path-loss.ts";
 import { distanceM, type Position } from "../../../../models/placement/placement.ts";
 import { fromDecibel, toDecibel } from "../../../../sim/base/maths.ts";
-import { type Culling, type Field, rowsOfField } from "../../../../sim/net/air/field.ts";
+import { type Culling, type PositionedField, buildRowsFromPositions } from "../../../../sim/net/air/field.ts";
 import type { RadioRows } from "../../../../sim/net/air/radio-rows.ts";
-import { NOISE_UNITS, unitsOf } from "../../../../sim/net/air/rows.ts";
+import { NOISE_UNITS, toPowerUnits } from "../../../../sim/net/air/rows.ts";
 import { radioKeys } from "../../radio/ieee802154/ns3-grid.ts";
 
 const TRANSMIT_DBM = 3;
@@ -21,14 +21,14 @@ function linksOf(rows: RadioRows): Map<string, string> {
   return links;
 }
 
-function expectedLinks({ positions, pathLoss, noiseDbm, culling }: Field): Map<string, string> {
+function expectedLinks({ positions, pathLoss, noiseDbm, culling }: PositionedField): Map<string, string> {
   const links = new Map<string, string>();
   const belowNoiseDb = culling.kind === "none" ? Number.POSITIVE_INFINITY : culling.belowNoiseDb;
   positions.forEach((position, from) => {
     positions.forEach((other, to) => {
       if (to === from) return;
       const power = TRANSMIT_DBM - pathLoss.lossDb(from, to, distanceM(position, other));
-      const units = unitsOf(power - noiseDbm[to]);
+      const units = toPowerUnits(power - noiseDbm[to]);
       if (units === 0 || !(power > noiseDbm[to] - belowNoiseDb)) return;
       links.set(`${from} ${to}`, `${units} ${units > fromDecibel(LOCK_DB) * NOISE_UNITS ? "locks" : "disturbed"}`);
     });
@@ -37,7 +37,7 @@ function expectedLinks({ positions, pathLoss, noiseDbm, culling }: Field): Map<s
 }
 
 /** What a receiver's noise holds of those left out, where all are near: the sum over transmitters in their order. */
-function expectedNoise({ positions, pathLoss, noiseDbm, culling }: Field, to: number): number {
+function expectedNoise({ positions, pathLoss, noiseDbm, culling }: PositionedField, to: number): number {
   if (culling.kind === "none") return NOISE_UNITS;
   let mw = 0;
   positions.forEach((position, from) => {
@@ -45,7 +45,7 @@ function expectedNoise({ positions, pathLoss, noiseDbm, culling }: Field, to: nu
     const power = TRANSMIT_DBM - pathLoss.lossDb(from, to, distanceM(position, positions[to]));
     if (!(power > noiseDbm[to] - culling.belowNoiseDb)) mw += fromDecibel(power);
   });
-  return NOISE_UNITS + (mw > 0 ? unitsOf(toDecibel(culling.activity * mw) - noiseDbm[to]) : 0);
+  return NOISE_UNITS + (mw > 0 ? toPowerUnits(toDecibel(culling.activity * mw) - noiseDbm[to]) : 0);
 }
 
 function pathLossOf(nodes: number, asymmetry: number): PathLoss {
@@ -60,7 +60,7 @@ const places = fc.array(fc.record({ x: fc.integer({ min: 0, max: 120 }), y: fc.i
   maxLength: 25,
 });
 
-function fieldOf(positions: readonly Position[], noiseStepDb: number, asymmetry: number, culling: Culling): Field {
+function fieldOf(positions: readonly Position[], noiseStepDb: number, asymmetry: number, culling: Culling): PositionedField {
   return {
     positions,
     pathLoss: pathLossOf(positions.length, asymmetry),
@@ -80,7 +80,7 @@ test("each direction has the power that it has by itself, whether or not the oth
       cullings,
       (positions, step, asymmetry, culling) => {
         const field = fieldOf(positions, step, asymmetry, culling);
-        const rows = rowsOfField(field);
+        const rows = buildRowsFromPositions(field);
         expect(linksOf(rows)).toEqual(expectedLinks(field));
         positions.forEach((_, node) => {
           expect(rows.noise[node]).toBe(expectedNoise(field, node));
@@ -95,5 +95,5 @@ test("one direction would be wrong if it were taken for the other where they dif
   const positions = Array.from({ length: 12 }, (_, i) => ({ x: i * 20, y: 0 }));
   const field = fieldOf(positions, 0, 3, { kind: "none" });
   const mistaken = { ...field, pathLoss: { ...field.pathLoss, isSymmetric: true } };
-  expect(linksOf(rowsOfField(mistaken))).not.toEqual(expectedLinks(field));
+  expect(linksOf(buildRowsFromPositions(mistaken))).not.toEqual(expectedLinks(field));
 });

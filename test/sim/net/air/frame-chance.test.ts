@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { deriveKeyFrom, uniform } from "../../../../sim/base/chance.ts";
-import { roomForFinished } from "../../../../sim/net/air/finished.ts";
-import { FrameChance } from "../../../../sim/net/air/frame-chance.ts";
+import { allocateEndedReceptions } from "../../../../sim/net/air/finished.ts";
+import { FrameErrorModel } from "../../../../sim/net/air/frame-chance.ts";
 import type { RadioRows } from "../../../../sim/net/air/radio-rows.ts";
 import { buildRows } from "../../../../sim/net/air/rows.ts";
 import { layer } from "../../../../sim/radio/ieee802154/layer.ts";
@@ -28,7 +28,7 @@ describe("the chance of a frame", () => {
 
   const chanceOver = (over: RadioRows) => {
     const keys = radioKeys("air", over.nodes).frameError;
-    return { over, keys, chance: new FrameChance(layer, over, keys) };
+    return { over, keys, chance: new FrameErrorModel(layer, over, keys) };
   };
 
   /** What is judged of a frame at each of its receivers, and whether it would have arrived there alone. */
@@ -40,15 +40,15 @@ describe("the chance of a frame", () => {
   ) {
     const first = over.start[from];
     const nodes = Int32Array.from(over.receiver.subarray(first, Math.min(over.split[from], first + chances.length)));
-    const finished = { ...roomForFinished(nodes.length), nodes, links: nodes.map((_, i) => first + i) };
+    const finished = { ...allocateEndedReceptions(nodes.length), nodes, links: nodes.map((_, i) => first + i) };
     finished.logs.set(chances.slice(0, nodes.length));
     finished.sinceUs.fill(startUs);
-    chance.judge(from, finished, 0, nodes.length);
+    chance.decideAll(from, finished, 0, nodes.length);
     return Array.from(nodes, (node, i) => ({
       node,
       log: chances[i],
       isClear: finished.isClear[i] === 1,
-      arrivesAlone: chance.arrivesAlone(from, finished, i, BYTES),
+      arrivesAlone: chance.survivesNoiseAlone(from, finished, i, BYTES),
       aloneLog: layer.airtimeUs(BYTES) * layer.success.logPerUs(over.power[first + i] / over.noise[node]),
     }));
   }

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Routes } from "../../../../sim/net/routes.ts";
-import { Candidates } from "../../../../sim/net/rpl/candidates.ts";
+import { ParentCandidates } from "../../../../sim/net/rpl/candidates.ts";
 import { World } from "../../../../sim/world.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../../support/worlds.ts";
@@ -170,7 +170,7 @@ describe("where nodes go down by chance", () => {
     fc.property(chords, rumours, (links, all) => {
       const { graph } = worldOf({ ...PLAIN, nodes: 8, chords: links }).medium;
       const routes = new Routes(graph, [0], () => 0);
-      const candidates = graph.neighbours.map(() => new Candidates());
+      const candidates = graph.neighbours.map(() => new ParentCandidates());
       for (const [node, neighbour, rank] of all) {
         if (node === 0 || !graph.neighbours[node].includes(neighbour)) continue;
         candidates[node].heard(neighbour, rank, 128);

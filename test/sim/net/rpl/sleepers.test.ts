@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { mediumOf } from "../../../../sim/radio/media.ts";
+import { createMedium } from "../../../../sim/radio/media.ts";
 import { World } from "../../../../sim/world.ts";
 import { radioWorldOf } from "../../../support/radio-worlds.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";
@@ -60,7 +60,7 @@ const missing = (minutes) => Array.from({ length: 58 }, (_, i) => i + 1).filter(
 
 describe("a leaf that sleeps", () => {
   it("stands between two relays that do not hear each other", () => {
-    const { neighbours } = mediumOf(worldWith(NEAR).medium).reachability().graph;
+    const { neighbours } = createMedium(worldWith(NEAR).medium).reachability().graph;
     expect(neighbours[FAR]).toEqual([NEAR, LEAF]);
     expect(neighbours[LEAF]).toEqual([FAR, OTHER_FAR]);
     expect(neighbours[OTHER_FAR]).toEqual([OTHER_NEAR, LEAF]);

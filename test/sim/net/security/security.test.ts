@@ -4,7 +4,7 @@ import { createBernoulli } from "../../../../models/link/bernoulli.ts";
 import { DTLS, LINK_SECURITY_BYTES, TLS } from "../../../../models/security/security.ts";
 import { TlsStream } from "../../../../sim/net/security/tls-stream.ts";
 import { World } from "../../../../sim/world.ts";
-import { knownCatalogues } from "../../../../src/scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../../../src/scenario/known-catalogues.ts";
 import { protocol as mqtt } from "../../../baseline/mqtt/support.ts";
 import { runText } from "../../../support/scenarios.ts";
 import { tallied } from "../../../support/tally.ts";
@@ -90,7 +90,7 @@ function lossy({ nodes, loss }, security) {
 
 describe("security", () => {
   it.each(["link", "tls"])("of kind %s keeps QoS 1 what it is: every reading comes once", (security) => {
-    const sn = knownCatalogues.protocols["mqtt-sn"].build(
+    const sn = builtInCatalogues.protocols["mqtt-sn"].build(
       {
         ...{ qos: 1, delta: undefined, sleep: "off", keepAlive: 60 * S, topic: "sensors/{node}", payload: "compact" },
         ...{ unit: "Hz", decimals: 5, batch: "off", queueMessages: 100, retryAfter: 10 * S, retries: 3 },

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { ADDRESS_MAX, ALL_NODES } from "../../../../sim/net/sixlowpan/address.ts";
 import { SixlowpanError } from "../../../../sim/net/sixlowpan/error.ts";
 import { fragment, MTU_BYTES, parseFragment } from "../../../../sim/net/sixlowpan/fragment.ts";
-import { compress, decompress, type Packet, withoutAddresses } from "../../../../sim/net/sixlowpan/iphc.ts";
+import { compress, decompress, type Packet, decompressWithoutAddresses } from "../../../../sim/net/sixlowpan/iphc.ts";
 import { Reassembler } from "../../../../sim/net/sixlowpan/reassembly.ts";
 import { MAX_PAYLOAD_BYTES } from "../../../../sim/radio/ieee802154/standard.ts";
 
@@ -71,7 +71,7 @@ describe("header compression", () => {
         expect(decompress(compress(packet, from, to), from, to)).toEqual(packet);
         expect(decompress(compress(packet))).toEqual(packet);
         const { source: _, destination: _to, hopLimit: _hops, ...rest } = packet;
-        expect(withoutAddresses(compress(packet, from, to))).toEqual(rest);
+        expect(decompressWithoutAddresses(compress(packet, from, to))).toEqual(rest);
       }),
     );
   });

@@ -2,11 +2,11 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fragment } from "../../../../sim/net/sixlowpan/fragment.ts";
 import { compress } from "../../../../sim/net/sixlowpan/iphc.ts";
-import { carriageOf, segmentSizesOf } from "../../../../sim/net/tcp/carriage.ts";
+import { tcpWriteCost, computeSegmentSizes } from "../../../../sim/net/tcp/carriage.ts";
 import { encodeSegment, FLAG } from "../../../../sim/net/tcp/segment.ts";
-import { nextData, type Unsent } from "../../../../sim/net/tcp/unsent.ts";
+import { takeSegmentPayload, type SendBuffer } from "../../../../sim/net/tcp/unsent.ts";
 import { MAX_PAYLOAD_BYTES } from "../../../../sim/radio/ieee802154/standard.ts";
-import { mediumOf } from "../../../../sim/radio/media.ts";
+import { createMedium } from "../../../../sim/radio/media.ts";
 import { PLAIN, worldOf } from "../../../support/worlds.ts";
 
 const radio = (queueFrames: number) => ({ payloadBytes: MAX_PAYLOAD_BYTES, queueFrames });
@@ -21,17 +21,17 @@ function framesOf(dataBytes: number): number {
 
 describe("the sizes of segments", () => {
   it("over radios: 88 bytes fit a frame, and no segment needs more frames than the queue takes, less one", () => {
-    expect(segmentSizesOf(radio(1024))).toEqual({ longest: 1220, framed: 88 });
-    expect(segmentSizesOf(radio(1024), 60)).toEqual({ longest: 60, framed: 88 });
+    expect(computeSegmentSizes(radio(1024))).toEqual({ longest: 1220, framed: 88 });
+    expect(computeSegmentSizes(radio(1024), 60)).toEqual({ longest: 60, framed: 88 });
     for (const queueFrames of [3, 4, 8, 12]) {
-      const { longest } = segmentSizesOf(radio(queueFrames));
+      const { longest } = computeSegmentSizes(radio(queueFrames));
       expect([framesOf(longest), framesOf(longest + 1)]).toEqual([queueFrames - 1, queueFrames]);
     }
-    for (const queueFrames of [1, 2]) expect(segmentSizesOf(radio(queueFrames)).longest).toBe(88);
+    for (const queueFrames of [1, 2]) expect(computeSegmentSizes(radio(queueFrames)).longest).toBe(88);
   });
 
   it("over links are as the scenario says: their frames have no limit", () => {
-    expect(segmentSizesOf(mediumOf(worldOf(PLAIN).medium))).toEqual({
+    expect(computeSegmentSizes(createMedium(worldOf(PLAIN).medium))).toEqual({
       longest: 1220,
       framed: Number.POSITIVE_INFINITY,
     });
@@ -40,19 +40,19 @@ describe("the sizes of segments", () => {
 
 describe("bytes written at once", () => {
   it("take the frames that the network layer makes of them", () => {
-    const sizes = segmentSizesOf(radio(1024));
+    const sizes = computeSegmentSizes(radio(1024));
     for (let bytes = 1; bytes <= 1220; bytes++)
-      expect([bytes, carriageOf(bytes, sizes)]).toEqual([bytes, { segments: 1, frames: framesOf(bytes) }]);
-    expect(carriageOf(94, segmentSizesOf(radio(8), 88))).toEqual({ segments: 2, frames: 2 });
+      expect([bytes, tcpWriteCost(bytes, sizes)]).toEqual([bytes, { segments: 1, frames: framesOf(bytes) }]);
+    expect(tcpWriteCost(94, computeSegmentSizes(radio(8), 88))).toEqual({ segments: 2, frames: 2 });
   });
 });
 
 describe("the data of the next segment", () => {
-  const writes = (...lengths: number[]): Unsent => lengths.map((length, i) => new Uint8Array(length).fill(i + 1));
+  const writes = (...lengths: number[]): SendBuffer => lengths.map((length, i) => new Uint8Array(length).fill(i + 1));
   /** The lengths of the segments, one after the other. */
-  const segments = (unsent: Unsent, longest = 1220): number[] => {
+  const segments = (unsent: SendBuffer, longest = 1220): number[] => {
     if (unsent.length === 0) return [];
-    const [data, left] = nextData(unsent, { longest, framed: 88 });
+    const [data, left] = takeSegmentPayload(unsent, { longest, framed: 88 });
     return [data.length, ...segments(left, longest)];
   };
 
@@ -76,7 +76,7 @@ describe("the data of the next segment", () => {
           const expected = left.flatMap((bytes) => [...bytes]);
           const sent: number[] = [];
           while (left.length > 0) {
-            const [data, rest] = nextData(left, { longest, framed });
+            const [data, rest] = takeSegmentPayload(left, { longest, framed });
             expect(data.length).toBeGreaterThan(0);
             expect(data.length).toBeLessThanOrEqual(longest);
             sent.push(...data);

@@ -1,7 +1,7 @@
 /** Stacks joined by a channel that may lose, repeat and delay what it carries. */
-import type { Closure } from "../../../../sim/net/tcp/connection-port.ts";
+import type { TcpCloseReason } from "../../../../sim/net/tcp/connection-port.ts";
 import { decodeSegment, type Segment } from "../../../../sim/net/tcp/segment.ts";
-import { type TcpOptions, TcpStack, type TcpWorld } from "../../../../sim/net/tcp/stack.ts";
+import { type TcpOptions, TcpStack, type TcpEnvironment } from "../../../../sim/net/tcp/stack.ts";
 
 /** What becomes of one datagram: one delay for each copy that arrives. */
 export type Fate = readonly number[];
@@ -23,7 +23,7 @@ export type Reactions = Partial<{
   opened(id: number, incoming: boolean): void;
   data(id: number, bytes: Uint8Array): void;
   writable(id: number): void;
-  closed(id: number, why: Closure): void;
+  closed(id: number, why: TcpCloseReason): void;
 }>;
 
 interface Due {
@@ -49,7 +49,7 @@ export class Channel {
   }
 
   /** The callbacks of the stack at this address. */
-  callbacks(address: number, reactions: () => Reactions, draw?: number): TcpWorld {
+  callbacks(address: number, reactions: () => Reactions, draw?: number): TcpEnvironment {
     return {
       clockUs: () => this.nowUs,
       random: () => draw ?? this.#draw(address),

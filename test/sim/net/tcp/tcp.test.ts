@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { SOCKET_BUFFER_BYTES } from "../../../../sim/net/tcp/connection.ts";
-import { afterLostSyn, backedOff, INITIAL_RTO, measured } from "../../../../sim/net/tcp/retransmission-timeout.ts";
+import { rtoAfterLostSyn, backOffRto, INITIAL_RTO, updateRto } from "../../../../sim/net/tcp/retransmission-timeout.ts";
 import { TcpStack } from "../../../../sim/net/tcp/stack.ts";
 import { Channel, type Fate, HOP_US, letters, type Reactions, WHOLE_FRAME } from "./support.ts";
 
@@ -230,13 +230,13 @@ describe("the socket buffer", () => {
 describe("the retransmission timeout", () => {
   it("follows RFC 6298 §2", () => {
     // R = 4 s: SRTT 4, RTTVAR 2, RTO 4 + 4 · 2 = 12 s. Then R = 2 s: RTTVAR 0.75 · 2 + 0.25 · 2 = 2, SRTT 3.75, RTO 11.75 s.
-    const first = measured(INITIAL_RTO, 4 * S);
+    const first = updateRto(INITIAL_RTO, 4 * S);
     expect(first).toEqual({ smoothedUs: 4 * S, variationUs: 2 * S, timeoutUs: 12 * S });
-    expect(measured(first, 2 * S)).toEqual({ smoothedUs: 3.75 * S, variationUs: 2 * S, timeoutUs: 11.75 * S });
-    expect(measured(INITIAL_RTO, 10_000).timeoutUs).toBe(S);
-    expect(backedOff(first).timeoutUs).toBe(24 * S);
-    expect(backedOff({ ...first, timeoutUs: 50 * S }).timeoutUs).toBe(60 * S);
-    expect(afterLostSyn(INITIAL_RTO).timeoutUs).toBe(3 * S);
+    expect(updateRto(first, 2 * S)).toEqual({ smoothedUs: 3.75 * S, variationUs: 2 * S, timeoutUs: 11.75 * S });
+    expect(updateRto(INITIAL_RTO, 10_000).timeoutUs).toBe(S);
+    expect(backOffRto(first).timeoutUs).toBe(24 * S);
+    expect(backOffRto({ ...first, timeoutUs: 50 * S }).timeoutUs).toBe(60 * S);
+    expect(rtoAfterLostSyn(INITIAL_RTO).timeoutUs).toBe(3 * S);
   });
 
   it("does not learn from a segment that was sent twice (Karn)", () => {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { Contacts } from "../../../../sim/radio/ieee802154/contacts.ts";
+import { AckHistory } from "../../../../sim/radio/ieee802154/contacts.ts";
 
 const NODES = 4;
 const node = fc.nat(NODES - 1);
@@ -16,7 +16,7 @@ interface Known {
 
 /** Notes and misses, and asks after each step for all pairs; a map by pair is what it has to be. */
 function isMap(
-  contacts: Contacts,
+  contacts: AckHistory,
   clock: { nowUs: number },
   steps: readonly (readonly [boolean, number, number, number])[],
 ): boolean {
@@ -30,7 +30,7 @@ function isMap(
       contacts.note(from, to);
       expected.set(`${from} ${to}`, { atUs: nowUs, misses: 0, missingSinceUs: 0 });
     } else {
-      contacts.miss(from, to);
+      contacts.recordMiss(from, to);
       if (known !== undefined) {
         if (known.misses++ === 0) known.missingSinceUs = nowUs;
         if (known.misses >= MISSES || nowUs - known.missingSinceUs >= MISSING_US) expected.delete(`${from} ${to}`);
@@ -56,13 +56,13 @@ const course = fc.tuple(steps, misses, steps).map((parts) => parts.flat());
 
 test("contacts are a map of times by transmitter and receiver, until too many acknowledgements are missed", () => {
   const clock = { nowUs: 0 };
-  fc.assert(fc.property(course, (all) => isMap(new Contacts(NODES, clock), clock, all)));
+  fc.assert(fc.property(course, (all) => isMap(new AckHistory(NODES, clock), clock, all)));
 });
 
 test("would not be one if a single miss made them forget", () => {
-  class Forgetful extends Contacts {
-    override miss(transmitter: number, receiver: number): void {
-      for (let i = 0; i < MISSES; i++) super.miss(transmitter, receiver);
+  class Forgetful extends AckHistory {
+    override recordMiss(transmitter: number, receiver: number): void {
+      for (let i = 0; i < MISSES; i++) super.recordMiss(transmitter, receiver);
     }
   }
   const clock = { nowUs: 0 };

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { telosb } from "../../../../models/board/telosb.ts";
-import { Listening, type ListeningPolicy } from "../../../../sim/radio/ieee802154/listening.ts";
+import { WakeSchedule, type ListeningPolicy } from "../../../../sim/radio/ieee802154/listening.ts";
 import {
   ASSESSMENT_US,
   CHECK_US,
@@ -34,7 +34,7 @@ const loud = (): number => 20;
 
 describe("wakes", () => {
   test("come once an interval at one phase; next and last agree", () => {
-    const listening = new Listening([LPL], radioKeys("w", 1).listeningPhase);
+    const listening = new WakeSchedule([LPL], radioKeys("w", 1).listeningPhase);
     fc.assert(
       fc.property(fc.nat(1e9), (atUs) => {
         const next = listening.nextWakeUs(0, atUs);
@@ -52,19 +52,19 @@ describe("wakes", () => {
       if (intervalUs > 0) return { ...LPL, intervalUs };
       return i === 1 ? ALWAYS_ON : LEAF;
     });
-    const listening = new Listening(policies, radioKeys("w", intervals.length).listeningPhase);
+    const listening = new WakeSchedule(policies, radioKeys("w", intervals.length).listeningPhase);
     expect(intervals.map((_, node) => listening.intervalOf(node))).toEqual(intervals);
     for (const node of [0, 2, 3]) {
       const next = listening.nextWakeUs(node, 1_000_000);
       expect(listening.nextWakeUs(node, next + 1)).toBe(next + intervals[node]);
     }
-    const alike = new Listening([ALWAYS_ON, LPL, LPL], radioKeys("w", 3).listeningPhase);
+    const alike = new WakeSchedule([ALWAYS_ON, LPL, LPL], radioKeys("w", 3).listeningPhase);
     expect([0, 1, 2].map((node) => alike.intervalOf(node))).toEqual([0, INTERVAL_US, INTERVAL_US]);
   });
 
   test("a guard must cover the spread of a locked network", () => {
     const policy: ListeningPolicy = { ...LOCKED, spreadUs: 2000 };
-    expect(() => new Listening([policy], radioKeys("w", 1).listeningPhase)).toThrow(RangeError);
+    expect(() => new WakeSchedule([policy], radioKeys("w", 1).listeningPhase)).toThrow(RangeError);
   });
 });
 

@@ -5,11 +5,11 @@
 
 import { logDistance } from "../../../../models/channel/path-loss.ts";
 import { placements } from "../../../../models/placement/catalogue.ts";
-import { deriveKey, keyOf, type Purpose } from "../../../../sim/base/chance.ts";
-import { Keys } from "../../../../sim/base/keys.ts";
+import { deriveKey, streamKey, type RngPurpose } from "../../../../sim/base/chance.ts";
+import { RngKeyArray } from "../../../../sim/base/keys.ts";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
 import { TO_ALL } from "../../../../sim/net/air/air-contract.ts";
-import { type Culling, rowsOfField } from "../../../../sim/net/air/field.ts";
+import { type Culling, buildRowsFromPositions } from "../../../../sim/net/air/field.ts";
 import { aboveNoiseDb } from "../../../../sim/net/air/physical-layer.ts";
 import type { RadioRows } from "../../../../sim/net/air/radio-rows.ts";
 import { FRAME_OUTCOMES } from "../../../../sim/net/outcome.ts";
@@ -110,7 +110,7 @@ export function gridRows(options: Pick<GridOptions, "nodes" | "spacingM" | "cull
     { exponent: 3, referenceLoss: 46.6777, referenceDistance: 1, shadowing: 0, asymmetry: 0 },
     { nodeKeys: [] },
   );
-  return rowsOfField({
+  return buildRowsFromPositions({
     positions,
     pathLoss,
     transmitPowerDbm: 0,
@@ -128,7 +128,7 @@ export function startOffsetsUs(nodes: number): Float64Array {
 
 /** Keys of nodes named n0, n1, … */
 export function radioKeys(seed: string, nodes: number): RadioKeys {
-  const keys = (purpose: Purpose): Keys => new Keys(nodes, (node) => deriveKey(keyOf(seed, purpose), `n${node}`));
+  const keys = (purpose: RngPurpose): RngKeyArray => new RngKeyArray(nodes, (node) => deriveKey(streamKey(seed, purpose), `n${node}`));
   return { frameError: keys("frame-error"), backoff: keys("mac-backoff"), listeningPhase: keys("listening-phase") };
 }
 

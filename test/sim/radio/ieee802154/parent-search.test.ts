@@ -1,22 +1,22 @@
 import { expect, it } from "vitest";
-import { ATTEMPT_US, ParentSearch } from "../../../../sim/radio/ieee802154/parent-search.ts";
+import { ATTACH_ATTEMPT_US, ParentSearch } from "../../../../sim/radio/ieee802154/parent-search.ts";
 import { runText } from "../../../support/scenarios.ts";
 
 it("gives a parent up after four frames in a row, and pauses twice as long after each attempt, up to 20 minutes", () => {
   const search = new ParentSearch(2);
-  const miss = (times: number) => Array.from({ length: times }, () => search.learn(1, "lost"));
+  const miss = (times: number) => Array.from({ length: times }, () => search.recordOutcome(1, "lost"));
   expect(miss(3)).toEqual([false, false, false]);
   expect(search.end(1)).toBe(false);
   expect(miss(5)).toEqual([false, false, false, true, false]);
-  expect([search.isOn(0), search.isOn(1)]).toEqual([false, true]);
+  expect([search.isSearching(0), search.isSearching(1)]).toEqual([false, true]);
   const pausesS = Array.from({ length: 16 }, () => {
-    search.goOn(1);
+    search.recordFailedAttempt(1);
     return search.pauseUs(1) / 1e6;
   });
   expect(pausesS.slice(0, 3)).toEqual([0.502, 1.004, 2.008]);
   expect(pausesS.slice(-3)).toEqual([1200, 1200, 1200]);
   expect(search.end(1)).toBe(true);
-  expect(search.isOn(1)).toBe(false);
+  expect(search.isSearching(1)).toBe(false);
 });
 
 it("costs a leaf the listening of each attempt", () => {
@@ -34,7 +34,7 @@ faults: ${faults}
     return energyByStateJ.receive;
   };
   // 251 ms doubles to 20 min in 13 attempts; an nRF52840 listens at 6.53 mA and 3 V.
-  const attemptJ = (ATTEMPT_US / 1e6) * 6.53e-3 * 3;
+  const attemptJ = (ATTACH_ATTEMPT_US / 1e6) * 6.53e-3 * 3;
   const moreJ = listenedJ("[{ who: gateways, at: 10 min }]") - listenedJ("[]");
   expect(moreJ).toBeGreaterThan(13 * attemptJ);
   expect(moreJ).toBeLessThan(20 * attemptJ);

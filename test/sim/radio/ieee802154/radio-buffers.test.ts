@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Protocol } from "../../../../sim/host.ts";
-import { FrameBuffers } from "../../../../sim/net/frame-buffers.ts";
-import { rememberPacket } from "../../../../sim/net/packet-memo.ts";
+import { FrameBufferPool } from "../../../../sim/net/frame-buffers.ts";
+import { cachePacket } from "../../../../sim/net/packet-memo.ts";
 import { FrameQueue, NO_FRAME } from "../../../../sim/radio/ieee802154/frame-queue.ts";
 import { World } from "../../../../sim/world.ts";
 import type { WorldSpec } from "../../../../sim/world-spec.ts";
@@ -12,7 +12,7 @@ import { radioRecipe, radioWorldOf } from "../../../support/radio-worlds.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";
 
 const POISON = 0xee;
-const { takeBack } = FrameBuffers.prototype;
+const { takeBack } = FrameBufferPool.prototype;
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -20,10 +20,10 @@ afterEach(() => {
 
 /** What is given back is destroyed at once, and what is remembered with it. */
 function poison(): void {
-  vi.spyOn(FrameBuffers.prototype, "takeBack").mockImplementation(function (this: FrameBuffers, frame) {
+  vi.spyOn(FrameBufferPool.prototype, "takeBack").mockImplementation(function (this: FrameBufferPool, frame) {
     frame.fill(POISON);
     const nothing = { source: 1, destination: 2, hopLimit: 1, sourcePort: 61616, destinationPort: 61616 };
-    rememberPacket(frame, { kind: "udp", ...nothing, payload: Uint8Array.of(POISON) }, -1);
+    cachePacket(frame, { kind: "udp", ...nothing, payload: Uint8Array.of(POISON) }, -1);
     takeBack.call(this, frame);
   });
 }
@@ -35,7 +35,7 @@ interface Shown {
 
 /** What a world shows, and how many of its frames came back. */
 function shown(spec: WorldSpec, protocol: Protocol): Shown {
-  const isGiven = vi.spyOn(FrameBuffers.prototype, "isGiven");
+  const isGiven = vi.spyOn(FrameBufferPool.prototype, "isGiven");
   const world = new World(spec, protocol);
   world.run();
   const given = isGiven.mock.results.filter(({ value }) => value === true).length;
@@ -92,7 +92,7 @@ describe("the comparison", () => {
     poison();
     const { push } = FrameQueue.prototype;
     vi.spyOn(FrameQueue.prototype, "push").mockImplementation(function (this: FrameQueue, node, to, frame, token) {
-      new FrameBuffers().takeBack(frame);
+      new FrameBufferPool().takeBack(frame);
       return push.call(this, node, to, frame, token);
     });
     expect(shown(spec, shouting).digest).not.toBe(first.digest);

@@ -1,7 +1,7 @@
 /** Synchronised leaves (CSL): windows by hand, and what must hold of frames between a parent and its leaves. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { Listening, type ListeningPolicy } from "../../../../sim/radio/ieee802154/listening.ts";
+import { WakeSchedule, type ListeningPolicy } from "../../../../sim/radio/ieee802154/listening.ts";
 import { ALWAYS_ON, Harness } from "./harness.ts";
 import { radioKeys } from "./ns3-grid.ts";
 
@@ -18,7 +18,7 @@ const loud = (): number => 20;
 
 /** When the leaf of {@link Harness}'s default seed has its windows. */
 function windowUs(policies: readonly ListeningPolicy[], leaf: number, fromUs: number): number {
-  return new Listening(policies, radioKeys("test", policies.length).listeningPhase).nextWindowUs(leaf, fromUs);
+  return new WakeSchedule(policies, radioKeys("test", policies.length).listeningPhase).nextWindowUs(leaf, fromUs);
 }
 
 describe("a synchronised leaf", () => {

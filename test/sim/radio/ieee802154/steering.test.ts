@@ -1,7 +1,7 @@
 /** Channel checks that follow their nodes: by drifting clocks, moved by the protocol, and strobed for by what it promises. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { Listening, type ListeningPolicy } from "../../../../sim/radio/ieee802154/listening.ts";
+import { WakeSchedule, type ListeningPolicy } from "../../../../sim/radio/ieee802154/listening.ts";
 import { ALWAYS_ON, Harness } from "./harness.ts";
 import { radioKeys } from "./ns3-grid.ts";
 
@@ -16,8 +16,8 @@ const STEERED: ListeningPolicy = {
 };
 const loud = (): number => 20;
 
-const listeningOf = (driftPpm: number): Listening =>
-  new Listening([STEERED, ALWAYS_ON], radioKeys("steered", 2).listeningPhase, () => driftPpm);
+const listeningOf = (driftPpm: number): WakeSchedule =>
+  new WakeSchedule([STEERED, ALWAYS_ON], radioKeys("steered", 2).listeningPhase, () => driftPpm);
 
 describe("checks that follow their node", () => {
   test("come an interval of its own clock apart, at whole times, and last and next agree", () => {
@@ -54,7 +54,7 @@ describe("checks that follow their node", () => {
 
   test("have one interval in a network", () => {
     const other: ListeningPolicy = { ...STEERED, intervalUs: 250_000 };
-    expect(() => new Listening([STEERED, other], radioKeys("steered", 2).listeningPhase)).toThrow(RangeError);
+    expect(() => new WakeSchedule([STEERED, other], radioKeys("steered", 2).listeningPhase)).toThrow(RangeError);
   });
 });
 

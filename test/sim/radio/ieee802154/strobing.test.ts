@@ -1,7 +1,7 @@
 /** What duty-cycled listening costs and brings: ageing phases, checks, whom to strobe for, and when to stop. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { AwakeAccount } from "../../../../sim/radio/ieee802154/awake-account.ts";
+import { ListenTimeAccount } from "../../../../sim/radio/ieee802154/awake-account.ts";
 import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/listening.ts";
 import { COPY_GAP_US } from "../../../../sim/radio/ieee802154/low-power-listening.ts";
 import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
@@ -185,7 +185,7 @@ describe("time awake", () => {
   test("account books no moment twice", () => {
     const booked: number[] = [];
     const clock = { nowUs: 100 };
-    const account = new AwakeAccount(1, clock, { book: (_node, _state, durationUs) => booked.push(durationUs) });
+    const account = new ListenTimeAccount(1, clock, { book: (_node, _state, durationUs) => booked.push(durationUs) });
     account.rests(0);
     clock.nowUs = 150;
     account.book(0, 100);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { deriveKey, keyOf, uniform } from "../../../../sim/base/chance.ts";
+import { deriveKey, streamKey, uniform } from "../../../../sim/base/chance.ts";
 import { exponentialFromUniform } from "../../../../sim/base/maths.ts";
 import { ALWAYS_ON, Harness } from "./harness.ts";
 
@@ -15,7 +15,7 @@ function load(offered: number, access: "aloha" | "csma-ca"): { readonly offered:
   const snr = (from: number, to: number): number => (to === from + PAIRS ? 20 : 40);
   const harness = new Harness(snr, new Array(2 * PAIRS).fill(ALWAYS_ON), { access, queueFrames: 64 });
   const meanUs = (AIRTIME_US * PAIRS) / offered;
-  const arrivals = deriveKey(keyOf("load", "node"), "arrivals");
+  const arrivals = deriveKey(streamKey("load", "node"), "arrivals");
   for (let node = 0; node < PAIRS; node++) {
     let atUs = 0;
     for (let i = 0; ; i++) {

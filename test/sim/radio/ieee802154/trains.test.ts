@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { COPY_GAP_US } from "../../../../sim/radio/ieee802154/low-power-listening.ts";
 import { TURNAROUND_US } from "../../../../sim/radio/ieee802154/standard.ts";
-import { NO_EDGE, Trains } from "../../../../sim/radio/ieee802154/trains.ts";
+import { NO_EDGE, StrobeTable } from "../../../../sim/radio/ieee802154/trains.ts";
 
 /** A strobe, before which of its copies it is held, and how long after that it is let go, if it is. */
 const strobe = fc.record({
@@ -17,7 +17,7 @@ test("have sent as many copies as were due while they were not held, one strobe 
   fc.assert(
     fc.property(fc.array(strobe, { minLength: 1, maxLength: 4 }), (strobes) => {
       const clock = { nowUs: 1000 };
-      const trains = new Trains(2, clock);
+      const trains = new StrobeTable(2, clock);
       for (const { copyUs, copies, heldBefore, heldForUs } of strobes) {
         const startUs = clock.nowUs;
         const periodUs = copyUs + COPY_GAP_US;

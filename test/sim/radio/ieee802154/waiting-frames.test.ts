@@ -1,7 +1,7 @@
 /** Frames that wait for receivers that sleep: bursts, one queue a neighbour, and what a sender remembers of their wakes. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { Agenda } from "../../../../sim/radio/ieee802154/agenda.ts";
+import { FrameScheduler } from "../../../../sim/radio/ieee802154/agenda.ts";
 import { Bursts } from "../../../../sim/radio/ieee802154/bursts.ts";
 import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
 
@@ -35,14 +35,14 @@ describe("a burst", () => {
   });
 
   test("takes a wake for each frame where frames do not say that more follow", () => {
-    const { announce } = Bursts.prototype;
-    Bursts.prototype.announce = function (this: Bursts, node) {
+    const { setFramePending: announce } = Bursts.prototype;
+    Bursts.prototype.setFramePending = function (this: Bursts, node) {
       announce.call(this, node, false);
     };
     try {
       expect(fourAtOnce()).toBeGreaterThan(2 * INTERVAL_US);
     } finally {
-      Bursts.prototype.announce = announce;
+      Bursts.prototype.setFramePending = announce;
     }
   });
 
@@ -173,12 +173,12 @@ describe("a channel that strobes keep busy", () => {
   });
 
   test("would take it if the sender waited for milliseconds only", () => {
-    const { isPatient } = Agenda.prototype;
-    Agenda.prototype.isPatient = () => false;
+    const { isDeferrable: isPatient } = FrameScheduler.prototype;
+    FrameScheduler.prototype.isDeferrable = () => false;
     try {
       expect(besideStrobes().detail).toBe("dropped");
     } finally {
-      Agenda.prototype.isPatient = isPatient;
+      FrameScheduler.prototype.isDeferrable = isPatient;
     }
   });
 });

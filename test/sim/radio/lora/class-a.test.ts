@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { STATE } from "../../../../sim/energy/ledger.ts";
-import { windowFor } from "../../../../sim/radio/lora/class-a.ts";
+import { POWER_STATE } from "../../../../sim/energy/ledger.ts";
+import { receiveWindow } from "../../../../sim/radio/lora/class-a.ts";
 import type { LoraSpec } from "../../../../sim/radio/lora/spec.ts";
 import { World } from "../../../../sim/world.ts";
 import { FAST, loraWorld } from "../../../support/lora-worlds.ts";
@@ -53,12 +53,12 @@ function answers({ changes = {}, uplinksS, answerAfterS, answerBytes = 10 }: Sce
     protocol,
   );
   world.run();
-  return { got: got.map((s) => Number(s.toFixed(3))), listenedUs: world.ledger.residency(1, STATE.listen, 60_000_000) };
+  return { got: got.map((s) => Number(s.toFixed(3))), listenedUs: world.ledger.residency(1, POWER_STATE.listen, 60_000_000) };
 }
 
 describe("a device of class A", () => {
   it("sleeps but for two windows after each transmission", () => {
-    const windowsUs = windowFor(1024).lengthUs + windowFor(32_768).lengthUs;
+    const windowsUs = receiveWindow(1024).lengthUs + receiveWindow(32_768).lengthUs;
     expect(answers({ uplinksS: [] }).listenedUs).toBe(0);
     expect(answers({ uplinksS: [1, 10] }).listenedUs).toBe(2 * windowsUs);
   });
@@ -132,6 +132,6 @@ it("a gateway sends nothing to all where devices sleep, and goes on hearing them
 
 it("a window is as long as LoRaMac-node makes it, and holds the symbols that a receiver needs", () => {
   // Four symbols and 20 ms, six symbols at least: SF7 and SF12 at 125 kHz.
-  expect(windowFor(1024)).toEqual({ opensAfterUs: -7952, lengthUs: 24_096 });
-  expect(windowFor(32_768)).toEqual({ opensAfterUs: 32_768, lengthUs: 196_608 });
+  expect(receiveWindow(1024)).toEqual({ opensAfterUs: -7952, lengthUs: 24_096 });
+  expect(receiveWindow(32_768)).toEqual({ opensAfterUs: 32_768, lengthUs: 196_608 });
 });

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { dutyCycleOf } from "../../../../sim/radio/lora/duty-cycle.ts";
+import { createDutyCycle } from "../../../../sim/radio/lora/duty-cycle.ts";
 import { World } from "../../../../sim/world.ts";
 import { loraWorld } from "../../../support/lora-worlds.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";
@@ -8,14 +8,14 @@ const MINUTE_US = 60_000_000;
 const HOUR_US = 60 * MINUTE_US;
 
 it("after a frame a band of 1 % is closed for 99 times as long, others and other nodes' are not", () => {
-  const duty = dutyCycleOf("silence", 2, [0.01, 0.1]);
+  const duty = createDutyCycle("silence", 2, [0.01, 0.1]);
   duty.sent(1, 0, 1_318_912, 0);
   expect(duty.opensUs(1, 0, 1, 0)).toBe(1_318_912 + 130_572_288);
   expect([duty.opensUs(1, 1, 1, 0), duty.opensUs(0, 0, 1, 0)]).toEqual([0, 0]);
 });
 
 it("a budget by the hour may be spent at once, and comes back as its minutes are an hour old", () => {
-  const duty = dutyCycleOf("hour", 1, [0.01]);
+  const duty = createDutyCycle("hour", 1, [0.01]);
   const second = 1_000_000;
   for (let i = 0; i < 35; i++) {
     expect(duty.opensUs(0, 0, second, i * second)).toBe(i * second);
@@ -30,7 +30,7 @@ it("a budget by the hour may be spent at once, and comes back as its minutes are
 });
 
 it("an hour's allowance may be spent at once, and the next comes an hour after its first frame", () => {
-  const duty = dutyCycleOf("allowance", 2, [0.01, 0.1]);
+  const duty = createDutyCycle("allowance", 2, [0.01, 0.1]);
   const second = 1_000_000;
   const beganUs = 10 * MINUTE_US;
   for (let i = 0; i < 36; i++) {
@@ -47,7 +47,7 @@ it("an hour's allowance may be spent at once, and the next comes an hour after i
 
 it("a node that was without power does not know what it has sent, and others do", () => {
   for (const rule of ["allowance", "hour", "silence"] as const) {
-    const duty = dutyCycleOf(rule, 3, [0.01, 0.1]);
+    const duty = createDutyCycle(rule, 3, [0.01, 0.1]);
     const second = 1_000_000;
     const opens = () => [0, 1, 2].map((node) => duty.opensUs(node, 0, second, MINUTE_US) > MINUTE_US);
     for (let node = 0; node < 3; node++) duty.sent(node, 0, 36 * second, 0);

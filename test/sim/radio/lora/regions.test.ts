@@ -1,28 +1,28 @@
 import { expect, test } from "vitest";
 import { airtimeUs } from "../../../../sim/radio/lora/airtime.ts";
-import { PRESET_NAMES, presetIn, presetsByRegion } from "../../../../sim/radio/lora/presets.ts";
-import { bandOf, regions, silenceUs } from "../../../../sim/radio/lora/regions.ts";
+import { PRESET_NAMES, findPreset, presetsByRegion } from "../../../../sim/radio/lora/presets.ts";
+import { findBand, regions, offTimeUs } from "../../../../sim/radio/lora/regions.ts";
 
 test("after 20 bytes at SF12 a band of 1 % is closed for 130.572 s", () => {
   const airtime = airtimeUs(presetsByRegion.eu868.DR0, 20);
   expect(airtime).toBe(1_318_912);
-  expect(silenceUs(airtime, 0.01)).toBe(130_572_288);
+  expect(offTimeUs(airtime, 0.01)).toBe(130_572_288);
 });
 
 test("a signal lies in the band that holds all of it", () => {
-  expect(bandOf(regions.eu868, 868.1e6, 125_000)?.share).toBe(0.01);
-  expect(bandOf(regions.eu868, 869.525e6, 250_000)?.share).toBe(0.1);
-  expect(bandOf(regions.eu868, 869.525e6, 500_000)).toBeUndefined();
-  expect(bandOf(regions.us915, 906.875e6, 500_000)?.share).toBe(1);
+  expect(findBand(regions.eu868, 868.1e6, 125_000)?.share).toBe(0.01);
+  expect(findBand(regions.eu868, 869.525e6, 250_000)?.share).toBe(0.1);
+  expect(findBand(regions.eu868, 869.525e6, 500_000)).toBeUndefined();
+  expect(findBand(regions.us915, 906.875e6, 500_000)?.share).toBe(1);
 });
 
 test("every preset has a name that settings offer, and the channels of LoRaWAN lie in bands", () => {
   for (const region of ["eu868", "us915"] as const) {
     expect(PRESET_NAMES).toEqual(expect.arrayContaining(Object.keys(presetsByRegion[region])));
     for (const channel of [...regions[region].lorawanHz, regions[region].secondWindow.frequencyHz])
-      expect(bandOf(regions[region], channel, 125_000)).toBeDefined();
+      expect(findBand(regions[region], channel, 125_000)).toBeDefined();
   }
-  expect(presetIn("us915", "DR5")).toBeUndefined();
+  expect(findPreset("us915", "DR5")).toBeUndefined();
 });
 
 test("in the United States the longest frames of LoRaWAN keep to the dwell time", () => {

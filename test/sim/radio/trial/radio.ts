@@ -2,18 +2,18 @@
 
 import { exp, fromDecibel } from "../../../../sim/base/maths.ts";
 import { describe } from "../../../../sim/base/parameters.ts";
-import { STATE } from "../../../../sim/energy/ledger.ts";
-import { Air } from "../../../../sim/net/air/air.ts";
-import { MODE, NOT_TOLD, TO_ALL } from "../../../../sim/net/air/air-contract.ts";
-import type { Finished } from "../../../../sim/net/air/finished.ts";
+import { POWER_STATE } from "../../../../sim/energy/ledger.ts";
+import { WirelessChannel } from "../../../../sim/net/air/air.ts";
+import { RADIO_MODE, NOT_REPORTED, TO_ALL } from "../../../../sim/net/air/air-contract.ts";
+import type { EndedReceptions } from "../../../../sim/net/air/finished.ts";
 import type { SpreadLayer } from "../../../../sim/net/air/physical-layer.ts";
 import type { RadioRows } from "../../../../sim/net/air/radio-rows.ts";
 import { receivedDbm } from "../../../../sim/net/air/rows.ts";
 import { SuccessTable } from "../../../../sim/net/air/success-table.ts";
-import type { ChanceCarrier } from "../../../../sim/net/carrier.ts";
-import type { CarrierParts, Medium } from "../../../../sim/net/medium.ts";
+import type { StochasticLinkLayer } from "../../../../sim/net/carrier.ts";
+import type { LinkLayerParts, Medium } from "../../../../sim/net/medium.ts";
 import { FRAME_OUTCOMES, type FrameOutcome } from "../../../../sim/net/outcome.ts";
-import { keysOf } from "../../../../sim/net/purpose-keys.ts";
+import { deriveNodeKeys } from "../../../../sim/net/purpose-keys.ts";
 import { radioNeighbours, radioReachability } from "../../../../sim/net/reachability.ts";
 import { defineRadio } from "../../../../sim/radio/radio-model.ts";
 
@@ -41,25 +41,25 @@ interface TrialSpec {
 const fieldOf = ({ rows }: TrialSpec) => ({ layer, rows, canWake: () => true });
 const NO_LOSS = { meanLoss: 0, isLost: () => false };
 
-class TrialCarrier implements ChanceCarrier {
+class TrialCarrier implements StochasticLinkLayer {
   readonly sharedMedium = true;
   readonly mtuBytes = layer.longestFrameBytes;
   readonly isInstant = false;
   private readonly spec: TrialSpec;
-  private readonly parts: CarrierParts;
-  private readonly air: Air;
+  private readonly parts: LinkLayerParts;
+  private readonly air: WirelessChannel;
   private readonly waiting: { to: number; frame: Uint8Array; token: number }[][];
   private readonly over: number;
 
-  constructor(spec: TrialSpec, parts: CarrierParts) {
+  constructor(spec: TrialSpec, parts: LinkLayerParts) {
     const { kernel, listener } = parts;
     this.spec = spec;
     this.parts = parts;
     this.waiting = Array.from({ length: spec.rows.nodes }, () => []);
     this.over = kernel.register("transmission ends", (node) => this.end(node));
-    const frameErrorKeys = keysOf(parts, parts.seed, "frame-error");
+    const frameErrorKeys = deriveNodeKeys(parts, parts.seed, "frame-error");
     const rules = { lockThresholdDb: LOCK_DB, ccaAboveNoiseDb: LOCK_DB, errorRule: "physical" } as const;
-    this.air = new Air(
+    this.air = new WirelessChannel(
       { layer, rows: spec.rows, clock: kernel, frameErrorKeys, ...rules },
       {
         ended: (from, finished, at, to) => this.judged(from, finished, at, to),
@@ -85,12 +85,12 @@ class TrialCarrier implements ChanceCarrier {
   }
 
   nodeUp(node: number) {
-    this.turn(node, MODE.listening);
+    this.turn(node, RADIO_MODE.listening);
   }
 
   nodeDown(node: number) {
     this.waiting[node] = [];
-    this.turn(node, MODE.down);
+    this.turn(node, RADIO_MODE.down);
   }
 
   receivingUs(node: number) {
@@ -98,31 +98,31 @@ class TrialCarrier implements ChanceCarrier {
   }
 
   reseed(seed: string) {
-    this.air.rekey(keysOf(this.parts, seed, "frame-error"));
+    this.air.rekey(deriveNodeKeys(this.parts, seed, "frame-error"));
   }
 
   private begin(node: number) {
     const { to, frame } = this.waiting[node]![0]!;
     this.air.dropLock(node, "half-duplex");
-    this.turn(node, MODE.transmitting);
+    this.turn(node, RADIO_MODE.transmitting);
     this.parts.listener.frameOnAir(node, airtimeUs(frame.length), frame.length, to, frame);
     this.air.begin(node, frame.length, to);
     this.parts.kernel.after(airtimeUs(frame.length), node, this.over);
   }
 
   private end(node: number) {
-    this.turn(node, MODE.listening);
+    this.turn(node, RADIO_MODE.listening);
     this.air.end(node, true);
     const { token } = this.waiting[node]!.shift()!;
     this.parts.listener.sendEnded(node, token, "sent");
-    if (this.waiting[node]!.length > 0 && this.air.mode[node] !== MODE.transmitting) this.begin(node);
+    if (this.waiting[node]!.length > 0 && this.air.mode[node] !== RADIO_MODE.transmitting) this.begin(node);
   }
 
-  private judged(from: number, { nodes, outcomes }: Finished, at: number, to: number) {
+  private judged(from: number, { nodes, outcomes }: EndedReceptions, at: number, to: number) {
     const { listener } = this.parts;
     const { frame } = this.waiting[from]![0]!;
     for (let i = at; i < to; i++) {
-      if (outcomes[i] === NOT_TOLD) continue;
+      if (outcomes[i] === NOT_REPORTED) continue;
       const outcome = FRAME_OUTCOMES[outcomes[i]!]!;
       listener.frameOutcome(nodes[i]!, from, outcome);
       if (outcome === "received") listener.frameArrived(nodes[i]!, frame, from);
@@ -134,7 +134,7 @@ class TrialCarrier implements ChanceCarrier {
     this.air.mode[node] = mode;
     if (!ledger.isUp(node)) return;
     listener.beforeLoadChange(node);
-    const state = mode === MODE.transmitting ? STATE.transmit : mode === MODE.down ? STATE.off : STATE.listen;
+    const state = mode === RADIO_MODE.transmitting ? POWER_STATE.transmit : mode === RADIO_MODE.down ? POWER_STATE.off : POWER_STATE.listen;
     ledger.setRadio(node, state, kernel.nowUs);
     listener.afterLoadChange(node);
   }

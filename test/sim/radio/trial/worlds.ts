@@ -16,7 +16,7 @@ Object.assign(boardCatalogue, { "trial-board": { ...nrf52840, radios: { trial: {
 // These read the catalogues as they are loaded.
 const { runText, scenarioOf } = await import("../../../support/scenarios.ts");
 const { run } = await import("../../../../src/experiment/run.ts");
-const { breakEvenOf } = await import("../../../../src/experiment/break-even/compute.ts");
+const { computeBreakEven: breakEvenOf } = await import("../../../../src/experiment/break-even/compute.ts");
 const { pricedProtocols } = await import("../../../../src/experiment/break-even/messages.ts");
 
 const textOf = (protocols: string, more = "", spacing = "20 m") => `title: A trial

@@ -1,6 +1,6 @@
 /** Receiving side: acknowledges packets and delivers each frame once, in send order or on arrival. */
 import { encodeAcknowledgement, type FramePacket, WINDOW } from "./packet.ts";
-import { ACKNOWLEDGE_AFTER_US } from "./round-trip.ts";
+import { MAX_ACK_DELAY_US } from "./round-trip.ts";
 
 /** RFC 9000, 13.2.2: acknowledge every second packet. */
 const PACKETS_TO_ACKNOWLEDGE = 2;
@@ -19,7 +19,7 @@ export type InboundState = {
   readonly dueUs: number | null;
 };
 
-function freshInbound(connection: number): InboundState {
+function initialInboundState(connection: number): InboundState {
   return { connection, next: 0, beyond: [], numbers: [], unsaid: 0, dueUs: null };
 }
 
@@ -29,7 +29,7 @@ export class Inbound {
   #s: InboundState;
 
   /** @param isOrdered deliver in order, as TCP does */
-  constructor(isOrdered: boolean, acknowledge: (packet: Uint8Array) => void, state = freshInbound(0)) {
+  constructor(isOrdered: boolean, acknowledge: (packet: Uint8Array) => void, state = initialInboundState(0)) {
     this.#isOrdered = isOrdered;
     this.#acknowledge = acknowledge;
     this.#s = state;
@@ -40,8 +40,8 @@ export class Inbound {
   }
 
   /** Returns the frames that can now be delivered. */
-  hear(packet: FramePacket, nowUs: number): readonly Uint8Array[] {
-    if (packet.connection !== this.#s.connection) this.#s = freshInbound(packet.connection);
+  receive(packet: FramePacket, nowUs: number): readonly Uint8Array[] {
+    if (packet.connection !== this.#s.connection) this.#s = initialInboundState(packet.connection);
     this.#count(packet.number, nowUs);
     return this.#take(packet);
   }
@@ -61,7 +61,7 @@ export class Inbound {
     const numbers = [...new Set([number, ...before])].sort((a, b) => b - a).slice(0, WINDOW);
     const unsaid = this.#s.unsaid + 1;
     const isDue = !isNext || unsaid >= PACKETS_TO_ACKNOWLEDGE;
-    this.#s = { ...this.#s, numbers, unsaid, dueUs: isDue ? nowUs : (dueUs ?? nowUs + ACKNOWLEDGE_AFTER_US) };
+    this.#s = { ...this.#s, numbers, unsaid, dueUs: isDue ? nowUs : (dueUs ?? nowUs + MAX_ACK_DELAY_US) };
     this.onTimer(nowUs);
   }
 

@@ -3,22 +3,22 @@
  * losses on these links are random, not caused by congestion.
  */
 import { type Acknowledgement, encodePacket, WINDOW } from "./packet.ts";
-import { INITIAL_ROUND_TRIP, lossDelayUs, measured, type RoundTrip, timeoutUs } from "./round-trip.ts";
+import { INITIAL_ROUND_TRIP, lossDelayUs, updateRoundTrip, type RoundTrip, probeTimeoutUs } from "./round-trip.ts";
 
 /** kPacketThreshold: the reordering, in packets, at which a packet is declared lost. */
 const PACKET_THRESHOLD = 3;
 
-type Numbered = { readonly ordinal: number; readonly frame: Uint8Array };
-type Flying = { readonly number: number; readonly ordinal: number; readonly sentAtUs: number };
+type NumberedFrame = { readonly ordinal: number; readonly frame: Uint8Array };
+type InFlightPacket = { readonly number: number; readonly ordinal: number; readonly sentAtUs: number };
 
 export type OutboundState = {
   readonly connection: number;
   readonly nextNumber: number;
   readonly nextOrdinal: number;
   /** Unacknowledged, in order. */
-  readonly frames: readonly Numbered[];
+  readonly frames: readonly NumberedFrame[];
   /** Packets in flight, in send order. */
-  readonly flying: readonly Flying[];
+  readonly flying: readonly InFlightPacket[];
   /** Frames waiting for room in the window. */
   readonly waiting: readonly (readonly [frame: Uint8Array, token: number])[];
   /** The highest number acknowledged. */
@@ -32,7 +32,7 @@ export type OutboundState = {
  * Creates the state of a new connection.
  * @param connection a random ID
  */
-export function freshOutbound(connection: number): OutboundState {
+export function initialOutboundState(connection: number): OutboundState {
   return {
     ...{ connection, nextNumber: 0, nextOrdinal: 0, frames: [], flying: [], waiting: [] },
     ...{ highest: -1, roundTrip: INITIAL_ROUND_TRIP, timeouts: 0 },
@@ -59,7 +59,7 @@ export class Outbound {
     const overtaken = flying.find(({ number }) => number < highest);
     if (overtaken !== undefined) return overtaken.sentAtUs + lossDelayUs(roundTrip);
     const last = flying.at(-1);
-    return last && last.sentAtUs + timeoutUs(roundTrip, timeouts);
+    return last && last.sentAtUs + probeTimeoutUs(roundTrip, timeouts);
   }
 
   offer(frame: Uint8Array, token: number, nowUs: number): void {
@@ -67,7 +67,7 @@ export class Outbound {
     this.#fill(nowUs);
   }
 
-  hear({ connection, numbers }: Acknowledgement, nowUs: number): void {
+  onAcknowledgement({ connection, numbers }: Acknowledgement, nowUs: number): void {
     const { flying, frames, highest, roundTrip } = this.#s;
     const news = connection === this.#s.connection ? flying.filter(({ number }) => numbers.includes(number)) : [];
     if (news.length === 0) return;
@@ -79,7 +79,7 @@ export class Outbound {
       flying: flying.filter(({ ordinal }) => !arrived.has(ordinal)),
       highest: Math.max(highest, last.number),
       // Sample the RTT from the highest only: the others may include ACK delay.
-      roundTrip: last.number === numbers[0] ? measured(roundTrip, nowUs - last.sentAtUs) : roundTrip,
+      roundTrip: last.number === numbers[0] ? updateRoundTrip(roundTrip, nowUs - last.sentAtUs) : roundTrip,
       timeouts: 0,
     };
     this.#repeatLost(nowUs);
@@ -121,7 +121,7 @@ export class Outbound {
     }
   }
 
-  #launch({ ordinal, frame }: Numbered, token: number | undefined, nowUs: number): void {
+  #launch({ ordinal, frame }: NumberedFrame, token: number | undefined, nowUs: number): void {
     const { connection, nextNumber: number, frames, flying } = this.#s;
     const others = flying.filter((packet) => packet.ordinal !== ordinal);
     this.#s = {

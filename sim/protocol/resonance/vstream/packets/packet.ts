@@ -10,7 +10,7 @@ import { StreamError } from "../stream-error.ts";
 const KIND = { frame: VERSION + 1, acknowledgement: VERSION + 2 } as const;
 /** kind u8 · connection u32 · number u32 · ordinal u32 · window u8, little-endian. */
 const HEADER_BYTES = 14;
-export const PACKET_BYTES = HEADER_BYTES + CRC_BYTES;
+export const PACKET_OVERHEAD_BYTES = HEADER_BYTES + CRC_BYTES;
 /** kind u8 · connection u32 · highest u32 · bits of those before it · crc32 u32. */
 const ACKNOWLEDGEMENT_BYTES = 17 + CRC_BYTES;
 const BITS_AT = 9;
@@ -44,7 +44,7 @@ export function isPacket(bytes: Uint8Array): boolean {
 }
 
 export function encodePacket({ connection, number, ordinal, oldest, frame }: Omit<FramePacket, "kind">): Uint8Array {
-  const bytes = new Uint8Array(PACKET_BYTES + frame.length);
+  const bytes = new Uint8Array(PACKET_OVERHEAD_BYTES + frame.length);
   const view = new DataView(bytes.buffer);
   view.setUint8(0, KIND.frame);
   view.setUint32(1, connection, true);
@@ -52,7 +52,7 @@ export function encodePacket({ connection, number, ordinal, oldest, frame }: Omi
   view.setUint32(9, ordinal, true);
   view.setUint8(13, ordinal - oldest);
   bytes.set(frame, HEADER_BYTES);
-  return signed(bytes);
+  return withCrc(bytes);
 }
 
 /**
@@ -69,11 +69,11 @@ export function encodeAcknowledgement(connection: number, numbers: readonly numb
     const bit = numbers[0] - number - 1;
     if (bit < WINDOW) bytes[BITS_AT + (bit >>> 3)] |= 1 << (bit & 7);
   }
-  return signed(bytes);
+  return withCrc(bytes);
 }
 
 /** Writes the trailing CRC. */
-function signed(bytes: Uint8Array): Uint8Array {
+function withCrc(bytes: Uint8Array): Uint8Array {
   const end = bytes.length - CRC_BYTES;
   new DataView(bytes.buffer).setUint32(end, crc32(bytes.subarray(0, end)), true);
   return bytes;
@@ -85,7 +85,7 @@ function signed(bytes: Uint8Array): Uint8Array {
  */
 export function decodePacket(bytes: Uint8Array): FramePacket | Acknowledgement {
   const isFrame = bytes[0] === KIND.frame;
-  if (isFrame ? bytes.length <= PACKET_BYTES : bytes.length !== ACKNOWLEDGEMENT_BYTES)
+  if (isFrame ? bytes.length <= PACKET_OVERHEAD_BYTES : bytes.length !== ACKNOWLEDGEMENT_BYTES)
     throw new StreamError("bad-control", `A packet of ${bytes.length} bytes.`);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const end = bytes.length - CRC_BYTES;

@@ -1,19 +1,19 @@
 /** QUIC-like reliable transport between a node and its neighbours: acknowledgements, loss detection and retransmission. */
 import type { Address, Host } from "../../../../host.ts";
 import { Inbound, type InboundState } from "./inbound.ts";
-import { freshOutbound, Outbound, type OutboundState } from "./outbound.ts";
+import { initialOutboundState, Outbound, type OutboundState } from "./outbound.ts";
 import { decodePacket } from "./packet.ts";
 
 /** Connection IDs have 32 bits. */
-const CONNECTIONS = 4_294_967_296;
+const CONNECTION_IDS = 4_294_967_296;
 
 /** Serialisable state of all connections. */
-export type PacketsState = {
+export type ReliableTransportState = {
   readonly outbound: readonly (readonly [to: Address, state: OutboundState])[];
   readonly inbound: readonly (readonly [from: Address, state: InboundState])[];
 };
 
-export class Packets {
+export class ReliableTransport {
   readonly #host: Host;
   readonly #timer: number;
   readonly #isOrdered: boolean;
@@ -25,7 +25,7 @@ export class Packets {
    * @param isOrdered whether a lost frame blocks later ones, as in TCP
    * @param state a saved {@link snapshot}
    */
-  constructor(host: Host, timer: number, isOrdered: boolean, state: PacketsState = { outbound: [], inbound: [] }) {
+  constructor(host: Host, timer: number, isOrdered: boolean, state: ReliableTransportState = { outbound: [], inbound: [] }) {
     this.#host = host;
     this.#timer = timer;
     this.#isOrdered = isOrdered;
@@ -36,7 +36,7 @@ export class Packets {
   /** Like the host's `send`; the outcome is reported once the window has room. */
   send(to: Address, frame: Uint8Array, token: number): void {
     const known = this.#outbound.get(to);
-    const outbound = known ?? this.#outboundTo(to, freshOutbound(Math.floor(this.#host.random() * CONNECTIONS)));
+    const outbound = known ?? this.#outboundTo(to, initialOutboundState(Math.floor(this.#host.random() * CONNECTION_IDS)));
     if (known === undefined) this.#outbound.set(to, outbound);
     outbound.offer(frame, token, this.#host.clockUs());
     this.setTimer();
@@ -50,11 +50,11 @@ export class Packets {
     const packet = decodePacket(bytes);
     const nowUs = this.#host.clockUs();
     let frames: readonly Uint8Array[] = [];
-    if (packet.kind === "acknowledgement") this.#outbound.get(from)?.hear(packet, nowUs);
+    if (packet.kind === "acknowledgement") this.#outbound.get(from)?.onAcknowledgement(packet, nowUs);
     else {
       const inbound = this.#inbound.get(from) ?? this.#inboundFrom(from);
       this.#inbound.set(from, inbound);
-      frames = inbound.hear(packet, nowUs);
+      frames = inbound.receive(packet, nowUs);
     }
     this.setTimer();
     return frames;
@@ -77,7 +77,7 @@ export class Packets {
     else this.#host.setTimer(this.#timer, Math.max(0, firstUs - this.#host.clockUs()));
   }
 
-  snapshot(): PacketsState {
+  snapshot(): ReliableTransportState {
     return {
       outbound: [...this.#outbound].map(([to, { state }]) => [to, state]),
       inbound: [...this.#inbound].map(([from, { state }]) => [from, state]),

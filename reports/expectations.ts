@@ -2,7 +2,7 @@
 import type { CheckedExpectation, FoundValue, RunResult } from "../src/experiment/result.ts";
 import { type ExpectedOfArm, type StudyExpectation, seedsToDecide } from "../src/verdict/expectations.ts";
 import { count, wholePercent } from "./number.ts";
-import { joinList, formatSeeds } from "./protocols/words.ts";
+import { formatSeeds, joinList } from "./protocols/words.ts";
 import type { SettingNames } from "./study/settings.ts";
 
 /** Default and maximum number of significant digits. */
@@ -17,7 +17,8 @@ export function expectationLines({ expectations = [] }: Pick<RunResult, "expecta
   return expectations.map((one) => {
     const values = Object.entries(one.protocols);
     const failing = values.filter(([, { isMet }]) => !isMet);
-    const formatList = (some: typeof values) => joinList(some.map(([name, value]) => `${name} ${formatValue(value, one)}`));
+    const formatList = (some: typeof values) =>
+      joinList(some.map(([name, value]) => `${name} ${formatValue(value, one)}`));
     if (failing.length === 0) return `Met: ${one.text} (${formatList(values)}).`;
     const met = values.filter(([, { isMet }]) => isMet);
     const rest = met.length === 0 ? "" : `; met with ${formatList(met)}`;

@@ -3,7 +3,7 @@ import type { RunResult } from "../src/experiment/result.ts";
 import { markdownText } from "./answer/markdown.ts";
 import { formatRunNotes } from "./notes.ts";
 import type { Row } from "./row-maker.ts";
-import { type Comparison, buildComparison } from "./rows.ts";
+import { buildComparison, type Comparison } from "./rows.ts";
 
 /** Returns the notes on settings, all metrics, digests and assumptions, with a final newline. */
 export function metricsMarkdown(result: RunResult): string {

@@ -26,7 +26,10 @@ export const ENERGY_UNITS: readonly UnitScale[] = [
   { unit: "mJ", perBase: 1e3 },
   { unit: "µJ", perBase: 1e6 },
 ];
-export const POWER_UNITS: readonly UnitScale[] = ENERGY_UNITS.map(({ unit, perBase }) => ({ unit: unit.replace("J", "W"), perBase }));
+export const POWER_UNITS: readonly UnitScale[] = ENERGY_UNITS.map(({ unit, perBase }) => ({
+  unit: unit.replace("J", "W"),
+  perBase,
+}));
 
 /** Builds formatted rows from the metrics of all protocols. */
 export class RowBuilder {
@@ -57,7 +60,10 @@ export class RowBuilder {
     return this.row(label, unit, pick, number, ratio);
   }
   /** Rows that share the unit that fits their largest value. */
-  scaled(scales: readonly UnitScale[], entries: readonly (readonly [label: string, pick: MetricSelector])[]): readonly Row[] {
+  scaled(
+    scales: readonly UnitScale[],
+    entries: readonly (readonly [label: string, pick: MetricSelector])[],
+  ): readonly Row[] {
     const all = entries.flatMap(([, pick]) => this.metrics.map(pick));
     const { unit, perBase } = fittingScale(all, scales);
     const show = (value: number | null) => number(value === null ? null : value * perBase);

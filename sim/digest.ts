@@ -5,7 +5,7 @@
  * bisected to their first difference.
  * Mixing follows MurmurHash3 (A. Appleby, public domain), in two 32-bit lanes with different seeds.
  */
-import type { RngKeyArray } from "./base/keys.ts";
+import type { RngKeyArray } from "./base/chance.ts";
 
 /** Kinds of hashed events. */
 export const OBSERVED = {
@@ -123,7 +123,8 @@ export class Digest {
 
   private updateHighWord(highWord: number): void {
     this.highWord = highWord;
-    for (let eventKind = 0; eventKind < this.kinds.length; eventKind++) this.kinds[eventKind] = scramble(highWord ^ (eventKind << 24));
+    for (let eventKind = 0; eventKind < this.kinds.length; eventKind++)
+      this.kinds[eventKind] = scramble(highWord ^ (eventKind << 24));
   }
 
   private enterInstant(): void {

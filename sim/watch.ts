@@ -1,5 +1,5 @@
 /** Forwards a run's observable events to the digest and the observers, neither of which can affect the run. */
-import type { RngKeyArray } from "./base/keys.ts";
+import type { RngKeyArray } from "./base/chance.ts";
 import type { NameIndex } from "./base/name-index.ts";
 import { type Digest, hashBytes, OBSERVED } from "./digest.ts";
 import type { Fact, Host } from "./host.ts";
@@ -176,6 +176,9 @@ export class ObserverHub {
   }
 }
 
-function observersWith<K extends keyof Observer>(observers: readonly Observer[], reaction: K): readonly ObserverWith<K>[] {
+function observersWith<K extends keyof Observer>(
+  observers: readonly Observer[],
+  reaction: K,
+): readonly ObserverWith<K>[] {
   return observers.filter((observer): observer is ObserverWith<K> => observer[reaction] !== undefined);
 }

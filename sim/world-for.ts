@@ -3,7 +3,7 @@ import type { Processor } from "../models/accelerator/processor.ts";
 import type { Board } from "../models/board/board.ts";
 import { type ProcessorSleep, withFirmwareCurrents } from "../models/board/under-firmware.ts";
 import type { Protocol } from "./host.ts";
-import { type MediumSpec, findRadio } from "./radio/media.ts";
+import { findRadio, type MediumSpec } from "./radio/media.ts";
 import type { NodeSpec, WorldSpec } from "./world-spec.ts";
 
 /** A protocol with the hardware that the scenario assigns only to it. */

@@ -2,44 +2,120 @@
  * One simulation run: nodes with clocks, processors, batteries and sensors, the network between them, and one protocol on all nodes.
  * The world's components implement the host interface and are independent of the protocol.
  */
+
+import type { Processor } from "../models/accelerator/processor.ts";
 import { NameIndex } from "./base/name-index.ts";
-import { LinkEventDispatcher } from "./carrier-watch.ts";
 import { Digest } from "./digest.ts";
 import { AwakeOverhead } from "./energy/awake.ts";
 import { ChargeMeter } from "./energy/charges.ts";
-import { type EnergyLedger, POWER_STATE, type PowerState } from "./energy/ledger.ts";
-import { createEnergyLedger } from "./energy/ledger-of-world.ts";
+import type { PowerState } from "./energy/ledger.ts";
+import { EnergyLedger, nodeCurrents, POWER_STATE } from "./energy/ledger.ts";
 import { BatteryDepletion } from "./energy/mortality.ts";
 import { PeripheralLoads } from "./energy/parts.ts";
 import { DuplicateMonitor } from "./faults/copies.ts";
 import { NodeFailures } from "./faults/failures.ts";
 import { applyFaultEvent } from "./faults/fault-events.ts";
 import { applySensorFaults } from "./faults/measured.ts";
-import type { PlainData, Protocol, ProtocolNode } from "./host.ts";
+import type { Address, PlainData, Protocol, ProtocolNode, SendOutcome } from "./host.ts";
 import type { Kernel } from "./kernel/kernel.ts";
-import type { StochasticLinkLayer } from "./net/carrier.ts";
-import { type DuplicateFilter, createDuplicateFilter } from "./net/echoes.ts";
+import type { FrameReceiver, LinkLayerListener, StochasticLinkLayer } from "./net/carrier.ts";
+import type { DuplicateFilter } from "./net/echoes.ts";
+import { createDuplicateFilter } from "./net/echoes.ts";
 import type { Medium } from "./net/medium.ts";
 import type { Network } from "./net/network.ts";
 import { buildNetworkStack } from "./net/network-of-world.ts";
+import type { FrameOutcome } from "./net/outcome.ts";
 import { Backhaul } from "./node/backhaul.ts";
 import type { Clocks } from "./node/clocks.ts";
-import { NodeRng } from "./node/draws.ts";
+import { createClocks } from "./node/clocks.ts";
+import { deriveNodeKeys, NodeRng } from "./node/draws.ts";
 import { NetworkEventDispatcher } from "./node/node-events.ts";
-import { deriveNodeKeys } from "./node/node-keys.ts";
 import { Processors, selectProcessors } from "./node/processor.ts";
 import { WakeSchedules } from "./node/rhythms.ts";
 import { SampleScheduler } from "./node/sampling.ts";
 import { Timers } from "./node/timers.ts";
-import { type HostDependencies, VirtualHost } from "./node/virtual-host.ts";
-import { createClocks } from "./node/wrong-clocks.ts";
+import type { HostDependencies } from "./node/virtual-host.ts";
+import { VirtualHost } from "./node/virtual-host.ts";
 import type { Observer } from "./observer.ts";
 import { createMedium } from "./radio/media.ts";
-import { createKernel, collectObservers } from "./trace/instruments.ts";
+import { collectObservers, createKernel } from "./trace/instruments.ts";
 import { ObserverHub } from "./watch.ts";
-import { buildChangeSchedule, type WorldChange } from "./world-change.ts";
-import { type EquippedProtocol, adaptWorldToProtocol } from "./world-for.ts";
+import type { WorldChange } from "./world-change.ts";
+import { buildChangeSchedule } from "./world-change.ts";
+import type { EquippedProtocol } from "./world-for.ts";
+import { adaptWorldToProtocol } from "./world-for.ts";
 import type { WorldSpec } from "./world-spec.ts";
+
+// Forwards link-layer events to the network layer, the observers and the batteries.
+
+/** Subscriber to load changes. The dispatcher is a class because V8 cannot cache calls into a per-world object of closures. */
+type LoadListener = Pick<LinkLayerListener, "beforeLoadChange" | "afterLoadChange">;
+
+class LinkEventDispatcher implements LinkLayerListener {
+  /** Constructed after its link layer, so it is assigned later, before the first frame. */
+  network: FrameReceiver | undefined = undefined;
+  private readonly watch: ObserverHub;
+  private readonly load: LoadListener;
+  readonly isNearEnd: (node: number) => boolean;
+
+  constructor(watch: ObserverHub, load: LoadListener, isNearEnd: (node: number) => boolean) {
+    this.watch = watch;
+    this.load = load;
+    this.isNearEnd = isNearEnd;
+  }
+
+  frameArrived(node: number, frame: Uint8Array, from: Address): void {
+    this.network!.frameArrived(node, frame, from);
+  }
+
+  echoArrived(node: number): void {
+    this.watch.noted(node, "duplicate");
+  }
+
+  sendEnded(node: number, token: number, outcome: SendOutcome): void {
+    this.network!.sendEnded(node, token, outcome);
+  }
+
+  frameOnAir(node: number, airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void {
+    this.watch.frameOnAir(node, airtimeUs, onAirBytes, to, frame);
+  }
+
+  copiesOnAir(node: number, lastedUs: number, copies: number, airtimeUs: number): void {
+    this.watch.copiesOnAir(node, lastedUs, copies, airtimeUs);
+  }
+
+  frameOutcome(receiver: number, transmitter: number, outcome: FrameOutcome): void {
+    this.watch.frameOutcome(receiver, transmitter, outcome);
+  }
+
+  frameOutcomes(receivers: Int32Array, transmitter: number, outcomes: Int32Array, count: number): void {
+    this.watch.frameOutcomes(receivers, transmitter, outcomes, count);
+  }
+
+  beforeLoadChange(node: number): void {
+    this.load.beforeLoadChange(node);
+  }
+
+  afterLoadChange(node: number): void {
+    this.load.afterLoadChange(node);
+  }
+}
+
+// Creates the energy ledger from the currents of a world's boards and radios.
+
+function createEnergyLedger(
+  { nodes, medium }: WorldSpec,
+  radios: Medium,
+  processors: readonly Processor[],
+): EnergyLedger {
+  return new EnergyLedger(
+    nodes.map(({ board }) => nodeCurrents(board, medium.kind)),
+    processors,
+    medium.transmitPowerDbm,
+    (node) => radios.checksA(node, nodes[node].board),
+    (node) => radios.wakeC(node, nodes[node].board),
+  );
+}
 
 export class World implements HostDependencies {
   readonly spec: WorldSpec;
@@ -97,7 +173,13 @@ export class World implements HostDependencies {
     this.digest = new Digest(nodeKeys, spec.digestWindowUs, spec.durationUs);
     const byName = NameIndex.of(nodes, (node) => spec.nodes[node].name);
     this.copies = DuplicateMonitor.of(spec.faults);
-    this.watch = new ObserverHub(this.kernel, this.digest, nodeKeys, byName, collectObservers(spec, observers, this.copies));
+    this.watch = new ObserverHub(
+      this.kernel,
+      this.digest,
+      nodeKeys,
+      byName,
+      collectObservers(spec, observers, this.copies),
+    );
     this.ledger = createEnergyLedger(spec, this.medium, processors);
     this.echoes = createDuplicateFilter(spec, this.medium, (datagram) => this.protocol.identityIn?.(datagram));
     this.failures = new NodeFailures({
@@ -111,7 +193,9 @@ export class World implements HostDependencies {
       },
     });
     this.clocks = createClocks(spec, this.kernel, this.failures.effectiveFaults);
-    const carrierListener = new LinkEventDispatcher(this.watch, load, (node) => this.sampling.isLookaheadDisabled(node));
+    const carrierListener = new LinkEventDispatcher(this.watch, load, (node) =>
+      this.sampling.isLookaheadDisabled(node),
+    );
     const { network, carrier, receiver, joined } = buildNetworkStack(spec, this.medium, {
       effectiveFaults: this.failures.effectiveFaults,
       copies: this.copies,

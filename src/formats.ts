@@ -14,8 +14,8 @@ export { packings as vectorPackings } from "../sim/protocol/resonance/vector/cat
 export { type Packing, VectorError } from "../sim/protocol/resonance/vector/packing.ts";
 export { type DecodeOptions, decodeFrame } from "../sim/protocol/resonance/vframe/decode.ts";
 export { type EncodeOptions, encodeFrame } from "../sim/protocol/resonance/vframe/encode.ts";
-export type { DecodedFrame, Frame, FrameHeader, Slice } from "../sim/protocol/resonance/vframe/frame.ts";
 export { FrameError } from "../sim/protocol/resonance/vframe/frame-error.ts";
+export type { DecodedFrame, Frame, FrameHeader, Slice } from "../sim/protocol/resonance/vframe/layout.ts";
 export { DTYPE, MODALITY, TYPE } from "../sim/protocol/resonance/vframe/layout.ts";
 export {
   ask,

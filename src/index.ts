@@ -33,8 +33,7 @@ export {
   type TableName,
 } from "./experiment/tables/description.ts";
 export { VERSION } from "./experiment/version.ts";
-export { renderMarkdown, renderTable } from "./features/compare/run-text.ts";
-export { type Verdict, verdictOf } from "./features/compare/run-verdict.ts";
+export { renderMarkdown, renderTable, type Verdict, verdictOf } from "./features/compare/run-text.ts";
 export type { AdviseOptions, AdviseProgress, RadioComparison } from "./library/advise/log-advice.ts";
 export { type AdviceOn, advise } from "./library/advise.ts";
 export { type ExplainOptions, explain } from "./library/explain.ts";

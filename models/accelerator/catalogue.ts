@@ -1,11 +1,20 @@
 /** Accelerator models available to a scenario, by kind. */
-import { cortexM4, cortexM33 } from "./cortex.ts";
-import { cpu } from "./cpu.ts";
-import { esp32S3 } from "./esp32-s3.ts";
-import { mcuDsp } from "./mcu-dsp.ts";
-import { slimLlama } from "./slim-llama.ts";
+import { defineModel, describe } from "../../sim/base/parameters.ts";
+import { cortexM4, cortexM33, esp32S3, mcuDsp } from "./cortex.ts";
+import type { AcceleratorContext, Processor } from "./processor.ts";
 import { bitnetCpu, jetsonOrinNano, raspberryPi5 } from "./small-computers.ts";
-import { memristor, tellme, tereffic } from "./ternary-chips.ts";
+import { memristor, slimLlama, tellme, tereffic } from "./ternary-chips.ts";
+
+/** No accelerator: the board's own processor encodes. */
+export const cpu = {
+  scope: "package",
+  ...defineModel({
+    summary: "No accelerator: the board's own processor encodes, at its speed and current, without a wake-up.",
+    source: "the board's own (resonance list boards)",
+    parameters: describe({}),
+    build: (_values, _context: AcceleratorContext): Processor | undefined => undefined,
+  }),
+} as const;
 
 export const acceleratorCatalogue = {
   cpu,

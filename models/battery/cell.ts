@@ -7,8 +7,8 @@
 import { defineModel, describe, type Values } from "../../sim/base/parameters.ts";
 import { SettingError } from "../../sim/base/setting-error.ts";
 import { solar } from "../solar/panel.ts";
-import { computeAgeing, describeAgeing, type SourcedValue } from "./ageing.ts";
 import type { BatteryModel } from "./battery.ts";
+import { computeAgeing, describeAgeing, type SourcedValue } from "./battery.ts";
 import { createLinearBattery } from "./linear.ts";
 
 /** A piecewise linear curve, ascending in the first coordinate. */
@@ -73,7 +73,10 @@ export interface CellContext {
 /** Creates the catalogue entry of a primary (non-rechargeable) cell. */
 export function defineCell(sheet: CellDataSheet) {
   const { summary, source } = sheet;
-  const parameters = describe({ ...describeConditions(sheet), ...describeAgeing(sheet.selfDischarge, sheet.shelfLife) });
+  const parameters = describe({
+    ...describeConditions(sheet),
+    ...describeAgeing(sheet.selfDischarge, sheet.shelfLife),
+  });
   return defineModel({
     summary,
     source,

@@ -11,8 +11,15 @@
 import { exp, expm1, ln } from "../../sim/base/maths.ts";
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import { solar } from "../solar/panel.ts";
-import { NO_AGEING, type Ageing, computeAgeing, ageingSettings } from "./ageing.ts";
-import { type BatteryModel, checkLoad, WORST_CASE_USABLE_SHARE } from "./battery.ts";
+import {
+  type Ageing,
+  ageingSettings,
+  type BatteryModel,
+  checkLoad,
+  computeAgeing,
+  NO_AGEING,
+  WORST_CASE_USABLE_SHARE,
+} from "./battery.ts";
 
 /** State layout: total charge γ and height gap δ, both in C. */
 const CHARGE = 0;

@@ -1,8 +1,15 @@
 /** Ideal battery: its capacity is independent of the load. */
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import { solar } from "../solar/panel.ts";
-import { NO_AGEING, type Ageing, computeAgeing, ageingSettings } from "./ageing.ts";
-import { type BatteryModel, checkLoad, WORST_CASE_USABLE_SHARE } from "./battery.ts";
+import {
+  type Ageing,
+  ageingSettings,
+  type BatteryModel,
+  checkLoad,
+  computeAgeing,
+  NO_AGEING,
+  WORST_CASE_USABLE_SHARE,
+} from "./battery.ts";
 
 /**
  * Creates an ideal battery, whose state is the remaining charge in C.
@@ -66,5 +73,6 @@ export const linear = defineModel({
     ...ageingSettings,
     solar,
   }),
-  build: ({ capacity, ...ageing }) => createLinearBattery(capacity, computeAgeing(capacity, ageing), WORST_CASE_USABLE_SHARE),
+  build: ({ capacity, ...ageing }) =>
+    createLinearBattery(capacity, computeAgeing(capacity, ageing), WORST_CASE_USABLE_SHARE),
 });

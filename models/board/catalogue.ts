@@ -1,13 +1,9 @@
 /** Boards available to a scenario, by name. */
 import type { Board } from "./board.ts";
 import { computers } from "./computer/catalogue.ts";
-import { esp32 } from "./esp32.ts";
-import { esp8266 } from "./esp8266.ts";
-import { heltecV3 } from "./heltec-v3.ts";
-import { nrf52840 } from "./nrf52840.ts";
-import { rak4631 } from "./rak4631.ts";
-import { ruuvitag } from "./ruuvitag.ts";
-import { tBeam } from "./t-beam.ts";
+import { esp32, esp8266 } from "./esp32.ts";
+import { heltecV3, rak4631, tBeam } from "./lora-chip.ts";
+import { nrf52840, ruuvitag } from "./nrf52840.ts";
 import { telosb } from "./telosb.ts";
 
 export const boardCatalogue = {

@@ -46,7 +46,10 @@ function withRadioCurrents<R extends NonNullable<BoardRadios[keyof BoardRadios]>
     // A custom sleep current also replaces the deep-sleep current.
     const keepsDeepSleep = deepSleepA !== undefined && shift(0) === 0;
     const withPhone = phoneA !== undefined && { phoneA: shift(phoneA) };
-    return [name, { awakeA: shift(awakeA), ...withPhone, savingA: shift(savingA), ...(keepsDeepSleep && { deepSleepA }) }];
+    return [
+      name,
+      { awakeA: shift(awakeA), ...withPhone, savingA: shift(savingA), ...(keepsDeepSleep && { deepSleepA }) },
+    ];
   });
   return { ...own, firmwares: Object.fromEntries(shiftedFirmwares) };
 }

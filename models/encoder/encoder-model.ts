@@ -5,7 +5,7 @@ import { ModelError } from "../../sim/base/setting-error.ts";
 import type { SampleSymbols } from "../../sim/base/symbols.ts";
 import type { TextTable } from "../../sim/base/texts.ts";
 import type { Work } from "../../sim/host.ts";
-import type { Backend } from "./text/backend.ts";
+import type { Backend } from "./text/text-encoder.ts";
 
 /** Context in which an encoder is built. */
 export interface EncoderContext extends SampleSymbols {

@@ -27,7 +27,8 @@ export type Rule = (value: unknown, member: string) => string | undefined;
 export type Rules = { readonly [member: string]: Rule };
 
 export function rule(expected: string, isValid: (value: never) => boolean): Rule {
-  return (value, member) => (isValid(value as never) ? undefined : `${member} is ${formatValue(value)}; give ${expected}`);
+  return (value, member) =>
+    isValid(value as never) ? undefined : `${member} is ${formatValue(value)}; give ${expected}`;
 }
 
 function formatValue(value: unknown): string {
@@ -98,7 +99,11 @@ interface MemberRules {
  * Validates the parts of a definition that do not depend on settings.
  * @throws Error with the definition's stack trace. The returned functions use it too, since no user code is on the stack when they run.
  */
-export function validateDefinition<F extends string>(ownKind: F, given: WithSettings<Parameters>, members: MemberRules) {
+export function validateDefinition<F extends string>(
+  ownKind: F,
+  given: WithSettings<Parameters>,
+  members: MemberRules,
+) {
   const { fixed, varying = {}, shared } = members;
   const { stack } = new Error();
   const check = <T>(one: Rule, value: T, member: string): T => {

@@ -5,7 +5,7 @@ import type { Parameters, Values } from "../../sim/base/parameters.ts";
 import { type EncoderContext, requireReadings } from "../encoder/encoder-model.ts";
 import type { BySettings, OwnPart, WithSettings } from "./definition.ts";
 import * as is from "./definition.ts";
-import { type Draws, createDraws } from "./sensor.ts";
+import { createDraws, type Draws } from "./sensor.ts";
 
 export interface EncoderFigures {
   /** Lowest and highest distinguishable value. */

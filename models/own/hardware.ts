@@ -19,7 +19,8 @@ export interface BoardDefinition extends ModelDescription, DeepPartial<Omit<Boar
   readonly like: string;
 }
 
-const isPlainObject = (value: unknown): value is PlainObject => typeof value === "object" && value !== null && !Array.isArray(value);
+const isPlainObject = (value: unknown): value is PlainObject =>
+  typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** Derives validation rules from a built-in board: every figure is optional and has the same type. */
 function deriveRules(builtIn: object): Rules {
@@ -56,7 +57,8 @@ export function defineBoard(definition: BoardDefinition): OwnPart<"board"> {
   const { part, check } = is.validateDefinition("board", own, { fixed: deriveRules({ minimumV: 0, ...builtIn }) });
   const base = withCurrents(builtIn, { sleep: own.sleepA });
   const source = `${part.source}; all else as ${builtIn.name}`;
-  const board = deepMerge(base, { name: own.summary, ...own, source, ownKind: part.ownKind }) as Board & OwnPart<"board">;
+  const board = deepMerge(base, { name: own.summary, ...own, source, ownKind: part.ownKind }) as Board &
+    OwnPart<"board">;
   const awake = is.rule(
     `more than sleepA, ${board.sleepA}: all currents are the whole board's`,
     (a) => a > board.sleepA,

@@ -38,7 +38,10 @@ export function defineSensor<const G extends Parameters = Record<never, never>>(
   definition: SensorDefinition<G>,
 ): OwnPart<"sensor"> {
   const fixed = { node: is.callback("node({ random }, settings) { return (timeUs) => value; }") };
-  const { part, check } = is.validateDefinition("sensor", definition, { fixed, shared: { every: vibrationParameters.every } });
+  const { part, check } = is.validateDefinition("sensor", definition, {
+    fixed,
+    shared: { every: vibrationParameters.every },
+  });
   const build = (settings: Values<G> & { readonly every: number }): Sensor => ({
     durationUs: undefined,
     nodeNames: undefined,

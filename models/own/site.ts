@@ -1,7 +1,7 @@
 /** User-defined topologies and placements. */
 import type { Parameters, Values } from "../../sim/base/parameters.ts";
 import { centredGateways, type Placement, type PlacementContext, type Position } from "../placement/placement.ts";
-import { EdgeCollection } from "../topology/edges.ts";
+import { EdgeCollection } from "../topology/graph.ts";
 import type { Graph, TopologyContext } from "../topology/topology.ts";
 import type { OwnPart, WithSettings } from "./definition.ts";
 import * as is from "./definition.ts";

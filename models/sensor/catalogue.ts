@@ -1,11 +1,33 @@
 /** Sensor models available to a scenario. To add one, write its file and list it here. */
+import { defineModel, describe } from "../../sim/base/parameters.ts";
 import { csv } from "./csv/csv.ts";
 import { episodes } from "./episodes.ts";
-import { none } from "./none.ts";
+import { periodicTimes } from "./periodic-times.ts";
 import { publishedVibration } from "./published-vibration.ts";
 import { quantities } from "./quantities/quantities.ts";
+import type { Sensor, SensorContext } from "./sensor.ts";
 import { text } from "./text/text.ts";
 import { vibration } from "./vibration.ts";
+
+/** Arbitrary: the `none` sensor, for compute-only nodes, takes no samples. */
+const PERIOD_US = 1e6;
+
+export const none = defineModel({
+  summary: "No sensor: nodes that only compute",
+  source: "own definition",
+  parameters: describe({}),
+  build(_settings, _context: SensorContext): Sensor {
+    return {
+      periodUs: PERIOD_US,
+      warnings: [],
+      series: (_nodeName, _nodeIndex, _key, phaseUs, durationUs) => ({
+        ...periodicTimes({ periodUs: PERIOD_US, phaseUs, durationUs, mostSamples: 0 }),
+        read: () => {},
+        windows: undefined,
+      }),
+    };
+  },
+});
 
 export const sensors = {
   vibration,

@@ -1,18 +1,69 @@
 /** Sensor with anomaly episodes in continuous time, independent of the sampling. */
-import { deriveKey, type RngKey, normal } from "../../sim/base/chance.ts";
+
+import type { RngKey } from "../../sim/base/chance.ts";
+import { deriveKey, normal } from "../../sim/base/chance.ts";
 import { defineModel, describe } from "../../sim/base/parameters.ts";
-import {
-  drawEpisodes,
-  type EpisodeProcess,
-  type Episodes,
-  firstEndingAfter,
-  missedEpisodeWarnings,
-} from "./episode-process.ts";
-import { type SampleCache, SampleCacheBudget, type SampleSource } from "./kept-samples.ts";
+import type { EpisodeProcess, Episodes } from "./episode-process.ts";
+import { drawEpisodes, firstEndingAfter, missedEpisodeWarnings } from "./episode-process.ts";
 import { periodicInstantsBefore } from "./periodic-times.ts";
 import type { Sensor, SensorContext, SensorSeries } from "./sensor.ts";
 import { PUBLISHED_PROCESS, vibrationParameters } from "./vibration.ts";
-import { clipWindows, type TimeWindow } from "./windows.ts";
+import type { TimeWindow } from "./windows.ts";
+import { clipWindows } from "./windows.ts";
+
+// Cache of generated samples, which every protocol and its metrics read several times.
+
+interface SampleSource {
+  /** Fills `values` and `labels` from index 0 with the samples [from, to). */
+  draw(from: number, to: number, values: Float64Array, labels: Uint8Array): void;
+}
+
+/** Cache limit per sensor. Our choice: four million samples, less than the rest of a world takes. */
+const MAX_CACHE_BYTES = 36e6;
+/** Size of a value with its label, and fixed overhead per node. */
+const SAMPLE_BYTES = 9;
+const NODE_BYTES = 500;
+/** Minimum number of samples generated at once. */
+const BLOCK = 256;
+
+/** Memory budget shared by the nodes of one sensor. */
+export class SampleCacheBudget {
+  private leftBytes = MAX_CACHE_BYTES;
+
+  /** Allocates one node's cache; `undefined` if over budget, in which case samples are regenerated on every read. */
+  allocate(count: number): SampleCache | undefined {
+    const bytes = NODE_BYTES + count * SAMPLE_BYTES;
+    if (bytes > this.leftBytes) return undefined;
+    this.leftBytes -= bytes;
+    return new SampleCache(count);
+  }
+}
+
+/** One node's samples, generated on demand. */
+class SampleCache {
+  private readonly values: Float64Array;
+  private readonly labels: Uint8Array;
+  private drawn = 0;
+
+  constructor(count: number) {
+    this.values = new Float64Array(count);
+    this.labels = new Uint8Array(count);
+  }
+
+  /** Like `SensorSeries.read`; missing samples are drawn from `source`. */
+  read(from: number, to: number, values: Float64Array, labels: Uint8Array, source: SampleSource): void {
+    if (to > this.drawn) {
+      const end = Math.min(this.values.length, Math.max(to, this.drawn + BLOCK));
+      source.draw(this.drawn, end, this.values.subarray(this.drawn), this.labels.subarray(this.drawn));
+      this.drawn = end;
+    }
+    // For the usual few samples, a loop is faster than `TypedArray.set`.
+    for (let ordinal = from; ordinal < to; ordinal++) {
+      values[ordinal - from] = this.values[ordinal];
+      labels[ordinal - from] = this.labels[ordinal];
+    }
+  }
+}
 
 export const episodesParameters = describe({
   every: { type: "quantity", dimension: "time", minimum: 1, doc: "Interval between samples." },
@@ -57,7 +108,14 @@ export const episodes = defineModel({
   parameters: episodesParameters,
   build({ every, baseline, noise, episode }, _context: SensorContext): Sensor {
     const faults = { gapUs: episode.every, lastsUs: episode.lasts, magnitude: episode.magnitude };
-    let course: SeriesConfig = { periodUs: every, baseline, noise, faults, durationUs: 0, cacheBudget: new SampleCacheBudget() };
+    let course: SeriesConfig = {
+      periodUs: every,
+      baseline,
+      noise,
+      faults,
+      durationUs: 0,
+      cacheBudget: new SampleCacheBudget(),
+    };
     return {
       periodUs: every,
       warnings: missedEpisodeWarnings(every, episode.lasts, "episodes"),

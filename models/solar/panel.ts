@@ -1,8 +1,148 @@
 /** Solar panel that charges a node's battery: settings and charging current per time step. */
 import type { RngKey } from "../../sim/base/chance.ts";
-import { describe, setting, type Values } from "../../sim/base/parameters.ts";
-import { CloudModel } from "./clouds.ts";
-import { extraterrestrialIrradiance, clearSkyIrradiance, panelIrradiance, type PanelSite, sunPosition } from "./sun.ts";
+import { normal } from "../../sim/base/chance.ts";
+import { cos, erfc, exp, expm1, ln, PI, sin } from "../../sim/base/maths.ts";
+import type { Values } from "../../sim/base/parameters.ts";
+import { describe, setting } from "../../sim/base/parameters.ts";
+
+// Daily clearness index: the fraction of extraterrestrial irradiation that reaches the ground, common to all nodes.
+// Its distribution depends only on its mean (B. Liu, R. Jordan, Solar Energy 4, 1960) and is exponential between an overcast and a clear
+// day (P. Bendt, M. Collares-Pereira, A. Rabl, Solar Energy 27, 1981). The normal scores of successive days form an AR(1) process (V.
+// Graham, K. Hollands, T. Unny, Solar Energy 40, 1988).
+
+/** Minimum clearness index (Bendt et al.). */
+const OVERCAST = 0.05;
+/** Lag-one autocorrelation. Our choice, after Graham et al., who found similar values in all climates. */
+const PERSISTENCE = 0.3;
+const BISECTIONS = 60;
+
+export class CloudModel {
+  private readonly key: RngKey;
+  /** Each day's quantile rank: 0 is darkest, 1 clearest. */
+  private readonly ranks: number[] = [];
+  private score = 0;
+
+  constructor(key: RngKey) {
+    this.key = key;
+  }
+
+  /**
+   * Returns a day's clearness index.
+   * @param day 0-based
+   * @param mean mean clearness of such days
+   * @param clearest clearness under a cloudless sky
+   */
+  clearnessOf(day: number, mean: number, clearest: number): number {
+    return quantile(this.rankOf(day), mean, clearest);
+  }
+
+  private rankOf(day: number): number {
+    for (let next = this.ranks.length; next <= day; next++) {
+      const innovation = normal(this.key, next);
+      const share = next === 0 ? 0 : PERSISTENCE;
+      this.score = share * this.score + Math.sqrt(1 - share * share) * innovation;
+      this.ranks.push(erfc(-this.score / Math.sqrt(2)) / 2);
+    }
+    return this.ranks[day];
+  }
+}
+
+/** Inverse CDF of the clearness index. */
+function quantile(rank: number, mean: number, clearest: number): number {
+  const width = clearest - OVERCAST;
+  const at = (mean - OVERCAST) / width;
+  if (!(width > 0) || at >= 1) return clearest;
+  if (at <= 0) return OVERCAST;
+  const slope = exponentForMean(at);
+  if (slope === 0) return OVERCAST + width * rank;
+  return OVERCAST + (width * ln(1 + rank * expm1(slope))) / slope;
+}
+
+/** Solves for the exponent of an exponential density on [0, 1] with this mean. */
+function exponentForMean(mean: number): number {
+  let [low, high] = [-700, 700];
+  for (let step = 0; step < BISECTIONS; step++) {
+    const middle = (low + high) / 2;
+    if (meanForExponent(middle) < mean) low = middle;
+    else high = middle;
+  }
+  return (low + high) / 2;
+}
+
+function meanForExponent(slope: number): number {
+  if (Math.abs(slope) < 1e-4) return 0.5 + slope / 12;
+  return 1 / (1 - exp(-slope)) - 1 / slope;
+}
+
+// Solar position and irradiance on a panel.
+// Declination: P. Cooper, "The absorption of radiation in solar stills", Solar Energy 12, 1969.
+// Clear sky: B. Haurwitz, "Insolation in relation to cloudiness and cloud density", J. Meteorology 2, 1945, as in pvlib
+// (`clearsky.haurwitz`).
+// Diffuse fraction: D. Erbs, S. Klein, J. Duffie, Solar Energy 28, 1982.
+// Tilted panel under an isotropic sky: B. Liu, R. Jordan, Solar Energy 4, 1960.
+
+const RADIANS = PI / 180;
+const HOURS_PER_DAY = 24;
+/** W/m² (G. Kopp, J. Lean, Geophysical Research Letters 38, 2011). */
+const SOLAR_CONSTANT = 1361;
+/** For ordinary ground (Liu and Jordan). */
+const GROUND_ALBEDO = 0.2;
+
+/** Location and orientation of a panel, in degrees. */
+interface PanelSite {
+  /** North of the equator; south is negative. */
+  readonly latitude: number;
+  /** Tilt from the horizontal, towards the equator. */
+  readonly tilt: number;
+}
+
+/** Cosines of the sun's zenith angle and of its angle of incidence on the panel. */
+export interface SunPosition {
+  readonly zenith: number;
+  readonly panel: number;
+}
+
+/**
+ * Computes the sun's position.
+ * @param day day of the year, from 1
+ * @param hour solar time; 12 is solar noon
+ */
+export function sunPosition({ latitude, tilt }: PanelSite, day: number, hour: number): SunPosition {
+  const declination = 23.45 * RADIANS * sin((2 * PI * (284 + day)) / 365);
+  const hourAngle = 2 * PI * (hour / HOURS_PER_DAY - 0.5);
+  const cosineAt = (degrees: number) =>
+    sin(declination) * sin(degrees * RADIANS) + cos(declination) * cos(degrees * RADIANS) * cos(hourAngle);
+  return { zenith: cosineAt(latitude), panel: cosineAt(latitude < 0 ? latitude + tilt : latitude - tilt) };
+}
+
+/** Horizontal irradiance above the atmosphere, W/m². */
+export function extraterrestrialIrradiance({ zenith }: SunPosition, day: number): number {
+  return SOLAR_CONSTANT * (1 + 0.033 * cos((2 * PI * day) / 365)) * Math.max(0, zenith);
+}
+
+/** Global horizontal irradiance under a clear sky, W/m². */
+export function clearSkyIrradiance({ zenith }: SunPosition): number {
+  return zenith > 0 ? 1098 * zenith * exp(-0.059 / zenith) : 0;
+}
+
+/**
+ * Irradiance on the tilted panel, W/m².
+ * @param level global horizontal irradiance
+ * @param clearness clearness index
+ */
+export function panelIrradiance({ tilt }: PanelSite, sun: SunPosition, level: number, clearness: number): number {
+  if (tilt === 0 || level === 0) return level;
+  const diffuse = level * diffuseShare(clearness);
+  const skyViewFactor = (1 + cos(tilt * RADIANS)) / 2;
+  const direct = ((level - diffuse) * Math.max(0, sun.panel)) / sun.zenith;
+  return direct + diffuse * skyViewFactor + level * GROUND_ALBEDO * (1 - skyViewFactor);
+}
+
+/** Diffuse fraction of the horizontal irradiance at clearness index `k`. */
+function diffuseShare(k: number): number {
+  if (k <= 0.22) return 1 - 0.09 * k;
+  return k > 0.8 ? 0.165 : 0.9511 + k * (-0.1604 + k * (4.388 + k * (-16.638 + k * 12.336)));
+}
 
 /** A charging source whose current is constant within each step of {@link stepUs}. */
 export interface Panel {

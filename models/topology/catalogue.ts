@@ -1,12 +1,9 @@
 /** Topologies available to a scenario, by kind. */
 import { chords } from "./chords.ts";
-import { complete } from "./complete.ts";
 import { file } from "./file.ts";
-import { grid } from "./grid.ts";
-import { line } from "./line.ts";
+import { complete, grid, line, ring } from "./line.ts";
 import { randomGeometric } from "./random-geometric.ts";
 import { randomRegular } from "./random-regular.ts";
-import { ring } from "./ring.ts";
 import { scaleFree } from "./scale-free.ts";
 import { smallWorld } from "./small-world.ts";
 

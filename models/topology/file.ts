@@ -8,8 +8,8 @@
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import type { MeasuredLink } from "../../src/files/site/mesh.ts";
 import { neighbourTable } from "../../src/files/site/neighbour-table.ts";
-import { type Quality, type QualityKind, parseQuality } from "../../src/files/site/quality.ts";
-import { EdgeCollection } from "./edges.ts";
+import { parseQuality, type Quality, type QualityKind } from "../../src/files/site/quality.ts";
+import { EdgeCollection } from "./graph.ts";
 import { type MeasuredGraph, type TopologyContext, TopologyError } from "./topology.ts";
 
 /** Maximum number of names listed in an error message. */
@@ -94,7 +94,11 @@ interface LinkEntry {
   readonly heard: number;
 }
 
-function addQuality(qualities: LinkQualities, { kind, value }: Quality, { path, line, hearer, heard }: LinkEntry): void {
+function addQuality(
+  qualities: LinkQualities,
+  { kind, value }: Quality,
+  { path, line, hearer, heard }: LinkEntry,
+): void {
   qualities.kind ??= kind;
   if (qualities.kind !== kind)
     fail(path, line, `a quality as ${kind}, and others as ${qualities.kind}`, "give all of them in one unit");

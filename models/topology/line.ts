@@ -1,7 +1,8 @@
 /** Deterministic topologies: line, ring, grid and complete graph. */
 import { defineModel, describe } from "../../sim/base/parameters.ts";
-import { EdgeCollection } from "./edges.ts";
+import { checkEdgeCount, EdgeCollection } from "./graph.ts";
 import type { Graph, TopologyContext } from "./topology.ts";
+import { TopologyError } from "./topology.ts";
 
 /** The path on `order` vertices: edges i – i+1. */
 export function linkInLine(order: number): EdgeCollection {
@@ -16,4 +17,99 @@ export const line = defineModel({
   source: "own definition (the path graph)",
   parameters: describe({}),
   build: (_settings: Record<never, never>, context: TopologyContext): Graph => linkInLine(context.order).toGraph(),
+});
+
+/** The complete graph, as for machines on one switch. */
+export const complete = defineModel({
+  summary: "Each node linked with every other, as machines are on one switch.",
+  source: "own definition (the complete graph)",
+  parameters: describe({}),
+  build(_settings: Record<never, never>, { order }: TopologyContext): Graph {
+    checkEdgeCount((order * (order - 1)) / 2, []);
+    const edges = new EdgeCollection(order);
+    for (let one = 0; one < order; one++) for (let other = 0; other < one; other++) edges.addNew(one, other);
+    return edges.toGraph();
+  },
+});
+
+/** Wrapping two rows or columns would link the same pair twice. */
+const MIN_TORUS_SIDE = 3;
+
+/** A square lattice with up to four neighbours per node, or a torus. */
+export const grid = defineModel({
+  summary: "Nodes in rows and columns, each linked with those left, right, above and below.",
+  source: "own definition (the square lattice, or with `wrap` the torus)",
+  parameters: describe({
+    columns: {
+      type: "integer",
+      minimum: 1,
+      optional: true,
+      doc: "Nodes in a row; left out, as many as make the grid nearly square. The last row may be shorter.",
+    },
+    wrap: {
+      type: "boolean",
+      default: false,
+      doc: "Whether the last column is linked with the first, and the last row with the first.",
+      source: "own definition",
+    },
+  }),
+  build({ columns: asked, wrap }, { order }: TopologyContext): Graph {
+    const columns = asked ?? Math.ceil(Math.sqrt(order));
+    checkColumns(order, columns, wrap);
+    const edges = new EdgeCollection(order);
+    for (let vertex = 0; vertex < order; vertex++) {
+      const isRowEnd = vertex % columns === columns - 1;
+      if (!isRowEnd && vertex + 1 < order) edges.addNew(vertex, vertex + 1);
+      if (vertex + columns < order) edges.addNew(vertex, vertex + columns);
+      if (wrap && isRowEnd) edges.addNew(vertex, vertex - columns + 1);
+      if (wrap && vertex + columns >= order) edges.addNew(vertex, vertex % columns);
+    }
+    return edges.toGraph();
+  },
+});
+
+function checkColumns(order: number, columns: number, wrap: boolean): void {
+  if (columns > order) {
+    throw new TopologyError(
+      `${order} nodes (gateways included) do not fill a row of ${columns}`,
+      ["columns"],
+      `use at most ${order} columns, or more nodes`,
+    );
+  }
+  if (!wrap) return;
+  if (order % columns !== 0) {
+    throw new TopologyError(
+      `a grid that wraps has full rows, but ${order} nodes (gateways included) are no multiple of ${columns} columns`,
+      ["columns"],
+      `use ${order + columns - (order % columns)} nodes, or set wrap: false`,
+    );
+  }
+  if (columns < MIN_TORUS_SIDE || order / columns < MIN_TORUS_SIDE) {
+    throw new TopologyError(
+      `a grid that wraps needs at least ${MIN_TORUS_SIDE} rows and columns, not ${order / columns} × ${columns}`,
+      ["columns"],
+      "use more nodes or another number of columns, or set wrap: false",
+    );
+  }
+}
+
+const SMALLEST_RING = 3;
+
+/** The cycle graph. */
+export const ring = defineModel({
+  summary: "Nodes in a circle, each linked with the next.",
+  source: "own definition (the cycle graph)",
+  parameters: describe({}),
+  build(_settings: Record<never, never>, { order }: TopologyContext): Graph {
+    if (order < SMALLEST_RING) {
+      throw new TopologyError(
+        `${order} nodes do not make a ring`,
+        [],
+        `use at least ${SMALLEST_RING} nodes, gateways included, or the topology "line"`,
+      );
+    }
+    const edges = linkInLine(order);
+    edges.addNew(order - 1, 0);
+    return edges.toGraph();
+  },
 });

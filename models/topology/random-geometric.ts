@@ -4,7 +4,7 @@
  */
 import { PI } from "../../sim/base/maths.ts";
 import { defineModel, describe } from "../../sim/base/parameters.ts";
-import { checkEdgeCount, EdgeCollection } from "./edges.ts";
+import { checkEdgeCount, EdgeCollection } from "./graph.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
 /** The square's diagonal, which gives the complete graph. */

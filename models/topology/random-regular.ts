@@ -7,7 +7,7 @@
  * generated.
  */
 import { defineModel, describe } from "../../sim/base/parameters.ts";
-import { checkEdgeCount, EdgeCollection } from "./edges.ts";
+import { checkEdgeCount, EdgeCollection } from "./graph.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
 /** Maximum number of restarts; dense graphs need about five. */

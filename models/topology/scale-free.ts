@@ -5,7 +5,7 @@
  * large random networks", Phys. Rev. E 71, 2005).
  */
 import { defineModel, describe } from "../../sim/base/parameters.ts";
-import { checkEdgeCount, EdgeCollection } from "./edges.ts";
+import { checkEdgeCount, EdgeCollection } from "./graph.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
 /** After this many rejected draws, the next unused node in the list is taken, which guarantees termination. */

@@ -5,7 +5,7 @@
  * edge count stays n·k/2; the result may be disconnected.
  */
 import { defineModel, describe } from "../../sim/base/parameters.ts";
-import { checkEdgeCount, EdgeCollection } from "./edges.ts";
+import { checkEdgeCount, EdgeCollection } from "./graph.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
 /** After this many rejected draws, the candidates are enumerated. Both methods are uniform. */

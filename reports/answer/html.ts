@@ -1,5 +1,5 @@
 /** Renders an answer as HTML sections. */
-import { renderBulletList, type Html, html, keepUnitsTogether } from "../page/html.ts";
+import { type Html, html, keepUnitsTogether, renderBulletList } from "../page/html.ts";
 import type { Answer, Cell, Table } from "./answer.ts";
 import { cellText, formatMeasured } from "./cells.ts";
 

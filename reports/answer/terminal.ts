@@ -1,13 +1,13 @@
 /** An answer as text for a terminal. */
 import {
+  displayWidth,
   padEnd,
   padStart,
   printable,
   proseLines,
+  resolveTerminal,
   type Style,
   type TableOptions,
-  resolveTerminal,
-  displayWidth,
 } from "../text.ts";
 import { type Answer, type Table, titleLine } from "./answer.ts";
 import { cellText } from "./cells.ts";

@@ -1,7 +1,7 @@
 /** Chart of the break-even message energy by encoder and processor, against the radios' message energies. */
 import type { BreakEven, DecisionCost } from "../../src/experiment/break-even/study.ts";
 import type { Chart } from "../charts/chart.ts";
-import { wrappingLegend, siWithUnit, vegaLiteSpec } from "../charts/parts.ts";
+import { siWithUnit, vegaLiteSpec, wrappingLegend } from "../charts/parts.ts";
 import { COLOUR_RANGE, SOFT_INK } from "../charts/theme.ts";
 import { breakEvenMessageJ } from "./finding.ts";
 
@@ -23,7 +23,12 @@ export function breakEvenChart(study: BreakEven, labelGap = LABEL_GAP): Chart {
       const prices = decision.energyJ.flatMap((one) => (one === null ? [] : breakEvenMessageJ(one)));
       if (prices.length === 0) return [];
       return [
-        { encoder: name, processor: processorLabel(decision, study), from: Math.min(...prices), to: Math.max(...prices) },
+        {
+          encoder: name,
+          processor: processorLabel(decision, study),
+          from: Math.min(...prices),
+          to: Math.max(...prices),
+        },
       ];
     }),
   );

@@ -1,12 +1,20 @@
 /** HTML report of the break-even study: one self-contained file without scripts. */
 import type { BreakEven, DecisionCost } from "../../src/experiment/break-even/study.ts";
 import { duration, number } from "../number.ts";
-import { type Html, html, line, keepUnitsTogether } from "../page/html.ts";
+import { type Html, html, keepUnitsTogether, line } from "../page/html.ts";
 import { renderStaticPage } from "../page/plain-page.ts";
 import { PICTURE_STYLE, renderStaticChart } from "../render/picture.ts";
 import { breakEvenChart, phoneChart } from "./chart.ts";
-import { formatBreakEvenFindings, scenarioDecisionJ, requiredSuppression } from "./finding.ts";
-import { batchNotes, samplingText, processorText, rangeText, shareText } from "./words.ts";
+import {
+  batchNotes,
+  formatBreakEvenFindings,
+  processorText,
+  rangeText,
+  requiredSuppression,
+  samplingText,
+  scenarioDecisionJ,
+  shareText,
+} from "./finding.ts";
 
 const PAGE_STYLE =
   "@media screen and (min-width:40rem){.picture img{min-width:44rem}}td.words{text-align:left;white-space:normal;min-width:20rem}";
@@ -93,7 +101,9 @@ function tableSection(id: string, title: string, head: readonly string[], rows: 
 const MIN_PROSE_LENGTH = 24;
 
 function renderCell(text: string): Html {
-  return text.length < MIN_PROSE_LENGTH ? html`<td>${keepUnitsTogether(text)}</td>` : html`<td class="words">${keepUnitsTogether(text)}</td>`;
+  return text.length < MIN_PROSE_LENGTH
+    ? html`<td>${keepUnitsTogether(text)}</td>`
+    : html`<td class="words">${keepUnitsTogether(text)}</td>`;
 }
 
 function processorLabel({ processor, power, isHypothetical }: DecisionCost, board: string): string {

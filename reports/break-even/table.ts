@@ -1,8 +1,17 @@
 /** Terminal report of the break-even study: the suppression required for each encoder and radio. */
 import type { BreakEven } from "../../src/experiment/break-even/study.ts";
-import { alignedLines, printable, type TableOptions, resolveTerminal, displayWidth, wrap } from "../text.ts";
-import { formatBreakEvenFindings, scenarioDecisionJ, requiredSuppression } from "./finding.ts";
-import { batchNotes, energyText, samplingText, processorText, rangeText, shareText } from "./words.ts";
+import { alignedLines, displayWidth, printable, resolveTerminal, type TableOptions, wrap } from "../text.ts";
+import {
+  batchNotes,
+  energyText,
+  formatBreakEvenFindings,
+  processorText,
+  rangeText,
+  requiredSuppression,
+  samplingText,
+  scenarioDecisionJ,
+  shareText,
+} from "./finding.ts";
 
 const GAP = "  ";
 

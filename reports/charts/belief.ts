@@ -1,13 +1,260 @@
 /** Chart of a node's ground truth against the sink's estimate under each protocol. */
+
 import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import { count, duration } from "../number.ts";
 import { printable } from "../text.ts";
-import { type EstimateData, buildEstimateData } from "./belief-data.ts";
-import { estimateChartSpec } from "./belief-spec.ts";
 import type { Chart } from "./chart.ts";
-import { joinSentences } from "./prose.ts";
-import { chooseTimeUnit } from "./values.ts";
+import type { ProtocolStyles } from "./parts.ts";
+import {
+  HOVER,
+  HOVER_MARK,
+  protocolColourEncoding,
+  protocolDashEncoding,
+  protocolLegend,
+  protocolsParam,
+  SELECTED_PROTOCOLS_FILTER,
+  tooltipEntries,
+  vegaLiteSpec,
+} from "./parts.ts";
+import { INK, SOFT_INK } from "./theme.ts";
+import type { TimeUnit } from "./values.ts";
+import { chooseTimeUnit, groupRowIndices, joinSentences, orZero, roundSignificant } from "./values.ts";
+
+/** Maximum number of events marked. */
+const EVENTS_MAX = 2_000;
+/** One extra digit, because the time axis can be zoomed. */
+const TIME_DIGITS = 5;
+
+/** Sorts node-2 before node-10. */
+const BY_NAME = new Intl.Collator("en", { numeric: true });
+
+/** A protocol's estimate, or the ground truth if `protocol` is omitted. */
+export interface StepLine {
+  readonly protocol?: string;
+  readonly node: string;
+  readonly t: readonly (number | null)[];
+  readonly value: readonly (number | null)[];
+}
+
+/** Events of one node. */
+export interface EventSpans {
+  readonly node: string;
+  readonly start: readonly (number | null)[];
+  readonly end: readonly (number | null)[];
+}
+
+/** Events of one node that one protocol missed. */
+export interface MissedEventSpans extends EventSpans {
+  readonly protocol: string;
+}
+
+interface EstimateData {
+  readonly nodes: readonly string[];
+  readonly truth: readonly StepLine[];
+  readonly beliefs: readonly StepLine[];
+  readonly events: readonly EventSpans[];
+  readonly missed: readonly MissedEventSpans[];
+  /** Whether events were left out. */
+  readonly isCut: boolean;
+}
+
+/** Extracts ground truth and estimates from the tables, which are downsampled for long runs. */
+function buildEstimateData(tables: RunTables, durationS: number, time: TimeUnit): EstimateData {
+  const { truth, beliefs } = tables;
+  const estimatedNodes = new Set(beliefs.node);
+  const steps = (table: RunTables["truth"] | RunTables["beliefs"], rows: readonly number[]) => {
+    const t = [...rows.map((row) => table.atS[row]!), durationS].map((at) =>
+      roundSignificant(at / time.seconds, TIME_DIGITS),
+    );
+    const value = rows.map((row) => roundSignificant(table.value[row]));
+    return { t, value: [...value, value.at(-1) ?? null] };
+  };
+  const measured = groupRowIndices(truth.node);
+  const estimated = groupRowIndices(beliefs.node.map((node, row) => protocolNodeKey(beliefs.protocol[row]!, node)));
+  return {
+    // A sink has no estimate of itself.
+    nodes: [...measured.keys()].filter((node) => estimatedNodes.has(node)).toSorted(BY_NAME.compare),
+    truth: [...measured].map(([node, rows]) => ({ node, ...steps(truth, rows) })),
+    beliefs: [...estimated.values()].map((rows) => ({
+      protocol: beliefs.protocol[rows[0]!]!,
+      node: beliefs.node[rows[0]!]!,
+      ...steps(beliefs, rows),
+    })),
+    ...groupEvents(tables.events, time),
+  };
+}
+
+function groupEvents(events: RunTables["events"], time: TimeUnit) {
+  const at = (column: Float64Array) => (row: number) => roundSignificant(column[row]! / time.seconds, TIME_DIGITS);
+  const spans = (rows: readonly number[]) => ({
+    start: rows.map(at(events.startS)),
+    end: rows.map(at(events.endS)),
+  });
+  const all = events.node.map((_, row) => row);
+  const alike = Map.groupBy(all, (row) => JSON.stringify([events.node[row], events.startS[row], events.endS[row]]));
+  const once = Array.from(alike.values(), (rows) => rows[0]!);
+  const missed = all.filter((row) => orZero(events.detected[row]) === 0);
+  const grouped = (rows: readonly number[], key: (row: number) => string) => [
+    ...Map.groupBy(rows.slice(0, EVENTS_MAX), key).values(),
+  ];
+  return {
+    events: grouped(once, (row) => events.node[row]!).map((rows) => ({ node: events.node[rows[0]!]!, ...spans(rows) })),
+    missed: grouped(missed, (row) => protocolNodeKey(events.protocol[row]!, events.node[row]!)).map((rows) => ({
+      protocol: events.protocol[rows[0]!]!,
+      node: events.node[rows[0]!]!,
+      ...spans(rows),
+    })),
+    isCut: once.length > EVENTS_MAX || missed.length > EVENTS_MAX,
+  };
+}
+
+function protocolNodeKey(protocol: string, node: string): string {
+  return JSON.stringify([protocol, node]);
+}
+
+// Inputs of the Vega-Lite specification that plots ground truth against estimates.
+
+export interface EstimateView {
+  readonly title: string;
+  readonly protocols: ProtocolStyles;
+  readonly data: EstimateData;
+  /** The initially selected node. */
+  readonly node: string;
+  readonly time: TimeUnit;
+  /** Unit of the values, if known. */
+  readonly unit: string | null;
+  /** End of the run, and the initial time window, in `time` units. */
+  readonly end: number;
+  readonly from: number;
+  readonly span: number;
+  /** Selectable window lengths, in `time` units, and their labels. */
+  readonly spans: readonly number[];
+  readonly lengths: readonly string[];
+}
+
+const HEIGHT_PX = 300;
+/** Height of each protocol's row of missed-event markers. */
+const MISSED_ROW_PX = 10;
+const NODE_FILTER = { filter: "datum.node === node" } as const;
+
+function estimateChartSpec(view: EstimateView) {
+  const { title, protocols, data, time, unit } = view;
+  const names = Object.keys(protocols);
+  const rows = data.missed.length > 0 ? names.length * MISSED_ROW_PX + 4 : 0;
+  const missed = data.missed.map((one) => ({
+    ...one,
+    row: names.indexOf(one.protocol) * MISSED_ROW_PX + MISSED_ROW_PX / 2,
+  }));
+  const x = {
+    field: "t",
+    type: "quantitative",
+    title: `time, ${time.unit} (thick: ground truth; shaded: alarm; ×: missed)`,
+    scale: {
+      domain: [{ expr: "from" }, { expr: `min(${view.end}, from + span)` }],
+      nice: false,
+      zero: false,
+    },
+    axis: { grid: false, format: "~r", tickCount: { expr: "max(2, floor(width / 80))" } },
+  };
+  const y = {
+    field: "value",
+    type: "quantitative",
+    title: unit === null ? "value" : `value, ${unit}`,
+    scale: { zero: false, range: [{ expr: "height" }, rows] },
+    axis: { tickCount: 5, format: ",~r" },
+  };
+  const beliefs = {
+    data: { name: "beliefs" },
+    transform: [NODE_FILTER, SELECTED_PROTOCOLS_FILTER, { flatten: ["t", "value"] }],
+  };
+  const legend = protocolLegend(protocols, { symbolType: "stroke", symbolOpacity: 1 });
+  const line = { type: "line", interpolate: "step-after", clip: true };
+  return vegaLiteSpec({
+    title,
+    height: HEIGHT_PX,
+    params: controlParams(view),
+    datasets: { beliefs: [...data.beliefs] },
+    layer: [
+      {
+        data: { values: [...data.events] },
+        transform: [NODE_FILTER, { flatten: ["start", "end"] }, ...clipToWindow(view)],
+        mark: { type: "rect", clip: true, color: SOFT_INK, fillOpacity: 0.2 },
+        encoding: { x: { ...x, field: "left" }, x2: { field: "right" } },
+      },
+      {
+        data: { values: [...data.truth] },
+        transform: [NODE_FILTER, { flatten: ["t", "value"] }],
+        mark: { ...line, color: INK, strokeWidth: 4, strokeOpacity: 0.35 },
+        encoding: { x, y },
+      },
+      {
+        ...beliefs,
+        mark: { ...line, strokeWidth: 1.5 },
+        encoding: {
+          x,
+          y,
+          color: protocolColourEncoding(protocols, legend),
+          strokeDash: protocolDashEncoding(protocols),
+        },
+      },
+      {
+        data: { values: missed },
+        transform: [NODE_FILTER, SELECTED_PROTOCOLS_FILTER, { flatten: ["start", "end"] }, ...clipToWindow(view)],
+        mark: { type: "text", text: "×", fontSize: 15, fontWeight: "bold", clip: true },
+        encoding: {
+          x: { ...x, field: "left" },
+          y: { field: "row", type: "quantitative", scale: null, axis: null },
+          color: protocolColourEncoding(protocols, legend),
+          tooltip: [
+            { field: "protocol", type: "nominal", title: "missed with" },
+            ...tooltipEntries({ start: `begin, ${time.unit}`, end: `end, ${time.unit}` }, "quantitative"),
+          ],
+        },
+      },
+      {
+        name: HOVER,
+        ...beliefs,
+        mark: { ...HOVER_MARK, clip: true },
+        encoding: { x, y, color: protocolColourEncoding(protocols, legend), tooltip: tooltipFields(view) },
+      },
+    ],
+  });
+}
+
+/** Keeps the spans that overlap the visible window, and clips them to it. */
+function clipToWindow({ end }: EstimateView) {
+  const last = `min(${end}, from + span)`;
+  return [
+    { filter: `datum.end >= from && datum.start <= ${last}` },
+    { calculate: "max(datum.start, from)", as: "left" },
+    { calculate: `min(datum.end, ${last})`, as: "right" },
+  ];
+}
+
+function tooltipFields({ time, unit }: EstimateView) {
+  return [
+    { field: "protocol", type: "nominal", title: "believed with" },
+    { field: "value", type: "quantitative", format: ".4~r", title: unit === null ? "value" : `value, ${unit}` },
+    { field: "t", type: "quantitative", format: ".5~r", title: `from, ${time.unit}` },
+  ];
+}
+
+function controlParams({ protocols, data, node, end, from, span, spans, lengths }: EstimateView) {
+  // One significant digit keeps the slider's value readable.
+  const step = roundSignificant(end / 512, 1) ?? 1;
+  const begin = roundSignificant(Math.floor(from / step) * step) ?? 0;
+  return [
+    protocolsParam(Object.keys(protocols)),
+    { name: "node", value: node, bind: { input: "select", options: [...data.nodes], name: "node " } },
+    {
+      name: "span",
+      value: span,
+      bind: { input: "select", options: [...spans], labels: [...lengths], name: "window " },
+    },
+    { name: "from", value: begin, bind: { input: "range", min: 0, max: end, step, name: "from " } },
+  ];
+}
 
 /** Number of ground-truth changes that fit legibly in one window. */
 const CHANGES_SHOWN = 70;

@@ -1,6 +1,23 @@
 /** Chart types shared by pages and renderers. */
 import type { TopLevelSpec } from "vega-lite";
-import type { CHART_IDS } from "./ids.ts";
+
+/** Chart IDs, for locating chart files without loading the renderer. */
+export const CHART_IDS = [
+  "silence",
+  "trade-off",
+  "energy",
+  "bytes",
+  "belief",
+  "heard",
+  "latency",
+  "traffic",
+  "losses",
+  "battery",
+  "alive",
+  "coherence",
+  "phases",
+  "map",
+] as const;
 
 export type Theme = "light" | "dark";
 

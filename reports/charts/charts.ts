@@ -5,15 +5,12 @@ import type { NamedProtocol } from "../protocols/names.ts";
 import { rankRun } from "../verdict/run.ts";
 import { aliveChart, batteryChart } from "./battery.ts";
 import { estimateChart } from "./belief.ts";
-import { bytesChart } from "./bytes.ts";
+import { bytesChart, energyChart, lossesChart } from "./bytes.ts";
 import type { Chart } from "./chart.ts";
-import { coherenceChart } from "./coherence.ts";
-import { energyChart } from "./energy.ts";
 import { textEventsChart } from "./heard.ts";
 import { latencyChart } from "./latency.ts";
-import { lossesChart } from "./losses.ts";
 import { mapChart } from "./map.ts";
-import { phasesChart } from "./phases.ts";
+import { coherenceChart, phasesChart } from "./phases.ts";
 import { tradeOffChart } from "./trade-off.ts";
 import { trafficChart } from "./traffic.ts";
 
@@ -42,7 +39,6 @@ export function buildRunCharts(result: RunResult, tables: RunTables): readonly C
   const details = DETAIL_CHARTS.map((chart) => chart(readable.result, readable.tables));
   return [tradeOffChart(answer), ...details].filter((chart) => chart !== undefined);
 }
-
 
 /**
  * Copies a result and its tables with the protocols' display names, order and colours.

@@ -2,12 +2,18 @@
 import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import { count } from "../number.ts";
-import { truncate, printable } from "../text.ts";
+import { printable, truncate } from "../text.ts";
 import type { Chart } from "./chart.ts";
-import { SELECTED_PROTOCOLS_FILTER, protocolColourEncoding, type ProtocolStyles, protocolsParam, vegaLiteSpec, tooltipEntries } from "./parts.ts";
-import { joinSentences } from "./prose.ts";
+import {
+  type ProtocolStyles,
+  protocolColourEncoding,
+  protocolsParam,
+  SELECTED_PROTOCOLS_FILTER,
+  tooltipEntries,
+  vegaLiteSpec,
+} from "./parts.ts";
 import { INK } from "./theme.ts";
-import { roundSignificant, type TimeUnit, chooseTimeUnit } from "./values.ts";
+import { chooseTimeUnit, joinSentences, roundSignificant, type TimeUnit } from "./values.ts";
 
 /** Limits on the events drawn and on the characters per text. */
 const EVENTS_MAX = 30;

@@ -3,22 +3,21 @@ import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import type { Chart } from "./chart.ts";
 import {
-  SELECTED_PROTOCOLS_FILTER,
-  protocolColourEncoding,
-  protocolDashEncoding,
   HOVER,
   HOVER_MARK,
   type ProtocolStyles,
   percentAxis,
   percentOf,
+  protocolColourEncoding,
+  protocolDashEncoding,
   protocolLegend,
   protocolsParam,
+  SELECTED_PROTOCOLS_FILTER,
   siWithUnit,
-  vegaLiteSpec,
   tooltipEntries,
+  vegaLiteSpec,
 } from "./parts.ts";
-import { joinSentences } from "./prose.ts";
-import { logTicks, roundSignificant, groupRowIndices } from "./values.ts";
+import { groupRowIndices, joinSentences, logTicks, roundSignificant } from "./values.ts";
 
 /** The clock's resolution; a logarithmic axis cannot show zero latency. */
 const MIN_LATENCY_S = 1e-6;
@@ -70,7 +69,12 @@ function latencySpec(title: string, protocols: ProtocolStyles, curves: readonly 
     height: HEIGHT_PX,
     params: [protocolsParam(Object.keys(protocols))],
     data: { values: curves },
-    transform: [SELECTED_PROTOCOLS_FILTER, { flatten: ["t", "share"] }, { calculate: timeLabelExpr("datum.t", ".3~"), as: "shown" }, PERCENT_TRANSFORM],
+    transform: [
+      SELECTED_PROTOCOLS_FILTER,
+      { flatten: ["t", "share"] },
+      { calculate: timeLabelExpr("datum.t", ".3~"), as: "shown" },
+      PERCENT_TRANSFORM,
+    ],
     encoding: {
       x: {
         field: "t",
@@ -97,7 +101,11 @@ function latencySpec(title: string, protocols: ProtocolStyles, curves: readonly 
         name: HOVER,
         mark: HOVER_MARK,
         encoding: {
-          tooltip: tooltipEntries({ protocol: "protocol", percent: "share of deliveries", shown: "took no longer than" }),
+          tooltip: tooltipEntries({
+            protocol: "protocol",
+            percent: "share of deliveries",
+            shown: "took no longer than",
+          }),
         },
       },
     ],

@@ -1,20 +1,20 @@
 /** Generic time-series chart with one line per protocol. Points are stored as columns and flattened by Vega. */
 import type { Chart } from "./chart.ts";
 import {
-  SELECTED_PROTOCOLS_FILTER,
-  protocolColourEncoding,
-  protocolDashEncoding,
   HOVER,
   HOVER_MARK,
   type ProtocolStyles,
   percentAxis,
   percentOf,
+  protocolColourEncoding,
+  protocolDashEncoding,
   protocolLegend,
   protocolsParam,
-  siFormatTransform,
+  SELECTED_PROTOCOLS_FILTER,
   siAxis,
-  vegaLiteSpec,
+  siFormatTransform,
   tooltipEntries,
+  vegaLiteSpec,
 } from "./parts.ts";
 import { roundSignificant, type TimeUnit } from "./values.ts";
 

@@ -1,7 +1,7 @@
 /** Vega-Lite specification of the network map. */
 import type { MapData, MapNode } from "./map-data.ts";
-import { wrappingLegend, selectParam, vegaLiteSpec } from "./parts.ts";
-import { INK, COLOUR_RANGE, SOFT_INK } from "./theme.ts";
+import { selectParam, vegaLiteSpec, wrappingLegend } from "./parts.ts";
+import { COLOUR_RANGE, INK, SOFT_INK } from "./theme.ts";
 import { logTicks } from "./values.ts";
 
 /** px. */
@@ -25,7 +25,9 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
   const fields = ["node", "x", "y", "hops", "isGateway"];
   return vegaLiteSpec({
     title,
-    height: Math.round(Math.min(HEIGHT_MAX, Math.max(HEIGHT_MIN, (NOMINAL_WIDTH_PX * box.height) / Math.max(1e-9, box.width)))),
+    height: Math.round(
+      Math.min(HEIGHT_MAX, Math.max(HEIGHT_MIN, (NOMINAL_WIDTH_PX * box.height) / Math.max(1e-9, box.width))),
+    ),
     params: [selectParam("protocol", "protocol ", protocols)],
     layer: [
       linkLayer(data, data.others, { strokeWidth: 0.75, strokeOpacity: 0.2 }, x, y),
@@ -66,7 +68,8 @@ function fillEncoding({ shade }: MapData, shadings: readonly NodeValues[]) {
   // Shared by all protocols, so that colours are comparable.
   const domain =
     least < most ? [least, most] : [least - Math.abs(least) / 2 - 1e-9, least + Math.abs(least) / 2 + 1e-9];
-  const range = shade!.column === "energyJ" ? { range: COLOUR_RANGE.ramp, reverse: true } : { range: COLOUR_RANGE.ramp };
+  const range =
+    shade!.column === "energyJ" ? { range: COLOUR_RANGE.ramp, reverse: true } : { range: COLOUR_RANGE.ramp };
   const format = shade!.column === "batteryLeft" ? { format: "~%" } : { format: ",.3~r" };
   const ticks = isLog ? { values: [...logTicks([least, most])] } : {};
   // No legend if all values are equal.

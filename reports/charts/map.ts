@@ -4,10 +4,9 @@ import type { RunTables } from "../../src/experiment/tables/description.ts";
 import { DAYS_PER_YEAR, LIFE_HORIZON_YEARS } from "../../src/verdict/need.ts";
 import { count } from "../number.ts";
 import type { Chart } from "./chart.ts";
-import { type MapData, buildMapData } from "./map-data.ts";
+import { buildMapData, type MapData } from "./map-data.ts";
 import { mapSpec, type NodeValues } from "./map-spec.ts";
-import { joinSentences } from "./prose.ts";
-import { orZero, roundSignificant } from "./values.ts";
+import { joinSentences, orZero, roundSignificant } from "./values.ts";
 
 /** Builds the network map, which shows one protocol at a time. */
 export function mapChart(result: RunResult, tables: RunTables): Chart | undefined {

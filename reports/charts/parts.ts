@@ -98,7 +98,10 @@ export function siFormatTransform(field: string, unit: string, as: string) {
 }
 
 /** Creates tooltip entries from titles by field. */
-export function tooltipEntries(titles: { readonly [field: string]: string }, type: "nominal" | "quantitative" = "nominal") {
+export function tooltipEntries(
+  titles: { readonly [field: string]: string },
+  type: "nominal" | "quantitative" = "nominal",
+) {
   return Object.entries(titles).map(([field, title]) => ({ field, type, title }));
 }
 

@@ -3,11 +3,11 @@ import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import { count } from "../number.ts";
 import type { Chart } from "./chart.ts";
-import { LOG_TIME } from "./lines.ts";
-import { wrappingLegend, selectParam, vegaLiteSpec } from "./parts.ts";
-import { joinSentences } from "./prose.ts";
+import type { Line } from "./lines.ts";
+import { LOG_TIME, timeSeriesChart } from "./lines.ts";
+import { selectParam, vegaLiteSpec, wrappingLegend } from "./parts.ts";
 import { COLOUR_RANGE } from "./theme.ts";
-import { orZero, roundSignificant, groupRowIndices, chooseTimeUnit } from "./values.ts";
+import { chooseTimeUnit, groupRowIndices, joinSentences, orZero, roundSignificant } from "./values.ts";
 
 const COLUMNS_MAX = 100;
 const ROW_PX = 9;
@@ -91,7 +91,12 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
 }
 
 /** Each cell extends back to the previous retained instant. */
-function buildCells(phases: RunTables["phases"], protocol: string, rows: readonly number[], unitS: number): HeatMapCells {
+function buildCells(
+  phases: RunTables["phases"],
+  protocol: string,
+  rows: readonly number[],
+  unitS: number,
+): HeatMapCells {
   const instants = [...new Set(rows.map((row) => phases.atS[row]!))];
   const kept = thinLogarithmically(instants);
   const before = new Map(kept.map((atS, i) => [atS, kept[i - 1] ?? atS / 2]));
@@ -112,4 +117,34 @@ function thinLogarithmically(instants: readonly number[]): readonly number[] {
   const columnOf = (atS: number) =>
     Math.floor((COLUMNS_MAX * Math.log(atS / first)) / Math.log((last * 1.001) / first));
   return instants.filter((atS, i) => i + 1 === instants.length || columnOf(atS) !== columnOf(instants[i + 1]!));
+}
+
+/** Charts the Kuramoto order parameter over time, one line per phase-locking protocol. */
+export function coherenceChart(result: RunResult, { coherence }: RunTables): Chart | undefined {
+  const rows = groupRowIndices(coherence.protocol);
+  const protocols = Object.keys(result.protocols);
+  const keeping = protocols.filter((protocol) => rows.has(protocol));
+  if (keeping.length === 0) return undefined;
+  const time = chooseTimeUnit(result.durationS);
+  const lines = keeping.map(
+    (protocol): Line => ({
+      protocol,
+      t: rows.get(protocol)!.map((row) => coherence.atS[row]! / time.seconds),
+      value: rows.get(protocol)!.map((row) => roundSignificant(coherence.orderParameter[row])),
+    }),
+  );
+  return timeSeriesChart(lines, {
+    id: "coherence",
+    title: "Keeping step: order parameter",
+    description:
+      "How well nodes keep step: at 1, all wake together; at 0, each at a time of its own. Time is stretched at the begin, since nodes find their step quickly.",
+    valueTitle: "order parameter r",
+    unit: "",
+    time,
+    protocols: result.protocols,
+    interpolate: "linear",
+    domain: [0, 1],
+    isTimeLogarithmic: true,
+    format: ".4~f",
+  });
 }

@@ -42,8 +42,16 @@ const NARROW_PX = 560;
 /** Axis length relative to the longest bar, leaving room for its label. */
 const HEADROOM = 1.3;
 
-export function protocolBarsSpec({ title, rows, costTitle, params, transform, tooltip }: ProtocolBarsOptions): TopLevelSpec {
-  const longest = (texts: readonly string[]) => Math.max(0, ...texts.map((text) => [...text].length)) * MAX_CHARACTER_PX + 16;
+export function protocolBarsSpec({
+  title,
+  rows,
+  costTitle,
+  params,
+  transform,
+  tooltip,
+}: ProtocolBarsOptions): TopLevelSpec {
+  const longest = (texts: readonly string[]) =>
+    Math.max(0, ...texts.map((text) => [...text].length)) * MAX_CHARACTER_PX + 16;
   const names = longest(rows.map(({ protocol }) => protocol));
   const missed = longest(rows.map(({ shownMissed }) => shownMissed));
   const isNarrow = `room < ${NARROW_PX}`;

@@ -1,11 +1,10 @@
 /** A run's main chart: each protocol's cost against its missed events. */
 import { LIFE_HORIZON_YEARS } from "../../src/verdict/need.ts";
-import { formatAnswered, capital, barsNote, missedLabel, shelfLifeNote } from "../protocols/words.ts";
+import { barsNote, capital, formatAnswered, missedLabel, shelfLifeNote } from "../protocols/words.ts";
 import type { RunRanking } from "../verdict/run.ts";
 import type { Chart } from "./chart.ts";
-import { joinSentences } from "./prose.ts";
 import { protocolBarsSpec } from "./protocol-rows.ts";
-import { roundSignificant } from "./values.ts";
+import { joinSentences, roundSignificant } from "./values.ts";
 
 /** Charts lifetime (bytes if no radio uses energy; tokens/s for language models) with missed alarms, one row per protocol. */
 export function tradeOffChart({ rows: summaries, unable, gauge }: RunRanking): Chart | undefined {

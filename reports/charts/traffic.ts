@@ -3,8 +3,7 @@ import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import type { Chart } from "./chart.ts";
 import { type Line, timeSeriesChart } from "./lines.ts";
-import { joinSentences } from "./prose.ts";
-import { orZero, roundSignificant, groupRowIndices, type TimeUnit, chooseTimeUnit } from "./values.ts";
+import { chooseTimeUnit, groupRowIndices, joinSentences, orZero, roundSignificant, type TimeUnit } from "./values.ts";
 
 /** Few enough points to be legible and to average out noise. */
 const POINTS_MAX = 72;

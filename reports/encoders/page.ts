@@ -1,14 +1,106 @@
 /** HTML report of an encoder evaluation: conclusion, trade-off curves and tables. */
 import type { EncodersResult } from "../../src/experiment/meaning/result.ts";
+import type { Chart } from "../charts/chart.ts";
+import { DASHES } from "../charts/palette.ts";
+import {
+  HOVER,
+  HOVER_MARK,
+  percentAxis,
+  percentOf,
+  tooltipEntries,
+  vegaLiteSpec,
+  wrappingLegend,
+} from "../charts/parts.ts";
+import { COLOUR_RANGE, SOFT_INK } from "../charts/theme.ts";
 import { buildClientChartData } from "../page/figures.ts";
-import { renderBulletList, type Html, html, keepUnitsTogether } from "../page/html.ts";
+import type { Html } from "../page/html.ts";
+import { html, keepUnitsTogether, renderBulletList } from "../page/html.ts";
 import { renderInteractivePage } from "../page/shell.ts";
 import { renderSvg } from "../render/svg.ts";
-import { type CsvTable, formatCsv } from "../study/csv.ts";
+import type { CsvTable } from "../study/csv.ts";
+import { formatCsv } from "../study/csv.ts";
 import { dataFigure } from "../study/data-figure.ts";
 import type { TextColumn } from "../text.ts";
-import { encodersChart } from "./chart.ts";
-import { ENCODER_COLUMNS, encoderConclusion, describeTextPairs, observerColumns, observerSentences } from "./words.ts";
+import { describeTextPairs, ENCODER_COLUMNS, encoderConclusion, observerColumns, observerSentences } from "./words.ts";
+
+/** Height of the chart of missed changes against repeats sent, one curve per encoder. */
+const CHART_HEIGHT_PX = 380;
+
+function encodersChart({ encoders, mayMiss }: EncodersResult): Chart {
+  const names = [...new Set(encoders.map(({ encoder }) => encoder))];
+  const packings = [...new Set(encoders.map(({ packing }) => packing))];
+  const values = encoders.flatMap(({ encoder, packing, curve }) =>
+    curve.map(({ threshold, changesMissed, repeatsSent }) => ({
+      ...{ encoder, packing, threshold },
+      ...{ missed: changesMissed, sent: repeatsSent },
+    })),
+  );
+  const title = "Changes missed against repeats sent, at every threshold";
+  const share = { type: "quantitative", scale: { domain: [0, 1] }, axis: percentAxis() };
+  const encoding = {
+    x: { field: "missed", ...share, title: "changes in meaning missed" },
+    y: { field: "sent", ...share, title: "repeats sent" },
+  };
+  return {
+    id: "encoders" as Chart["id"],
+    title,
+    description: `The nearer a line comes to the lower left corner, the better its encoder tells news from repeats. Guessing stays on the falling diagonal. The vertical line is what may be missed.`,
+    isWide: true,
+    signals: {},
+    spec: vegaLiteSpec({
+      title,
+      height: CHART_HEIGHT_PX,
+      data: { values },
+      transform: [
+        { calculate: percentOf("datum.missed", ".0%"), as: "shownMissed" },
+        { calculate: percentOf("datum.sent", ".0%"), as: "shownSent" },
+      ],
+      layer: [
+        {
+          data: { values: [0, 1].map((missed) => ({ missed, sent: 1 - missed })) },
+          mark: { type: "line", color: SOFT_INK, strokeWidth: 0.75, strokeDash: [2, 2] },
+          encoding,
+        },
+        {
+          data: { values: [{ missed: mayMiss }] },
+          mark: { type: "rule", color: SOFT_INK, strokeWidth: 1 },
+          encoding: { x: encoding.x },
+        },
+        {
+          mark: { type: "line", strokeWidth: 2 },
+          encoding: {
+            ...encoding,
+            order: { field: "threshold", type: "quantitative" },
+            color: {
+              field: "encoder",
+              type: "nominal",
+              scale: { domain: names, range: COLOUR_RANGE.protocols },
+              legend: wrappingLegend(names, { symbolType: "stroke" }),
+            },
+            strokeDash: {
+              field: "packing",
+              type: "nominal",
+              scale: { domain: packings, range: packings.map((_, i) => DASHES[i % DASHES.length]) },
+              legend: wrappingLegend(packings, { symbolType: "stroke" }),
+            },
+          },
+        },
+        {
+          name: HOVER,
+          mark: HOVER_MARK,
+          encoding: {
+            ...encoding,
+            tooltip: [
+              ...tooltipEntries({ encoder: "encoder", packing: "vector" }),
+              { field: "threshold", type: "quantitative", title: "θ" },
+              ...tooltipEntries({ shownMissed: "changes missed", shownSent: "repeats sent" }),
+            ],
+          },
+        },
+      ],
+    }),
+  };
+}
 
 const DATA_FILE = "encoders.csv";
 
@@ -74,7 +166,9 @@ interface Table<Row> {
 
 function renderTable<Row>({ label, caption, columns, rows }: Table<Row>): Html {
   const head = columns.map(({ title }) => html`<th scope="col">${title}</th>`);
-  const body = rows.map((one) => html`<tr>${columns.map(({ cell }) => html`<td>${keepUnitsTogether(cell(one))}</td>`)}</tr>`);
+  const body = rows.map(
+    (one) => html`<tr>${columns.map(({ cell }) => html`<td>${keepUnitsTogether(cell(one))}</td>`)}</tr>`,
+  );
   return html`<div class="scroll" tabindex="0" role="region" aria-label="${label}"><table>
 <caption><span>${caption}</span></caption>
 <thead><tr>${head}</tr></thead><tbody>${body}</tbody></table></div>`;

@@ -8,7 +8,8 @@ import type {
 import type { Interval } from "../../src/experiment/statistics/interval.ts";
 import { count, wholePercent } from "../number.ts";
 import { capital } from "../protocols/words.ts";
-import type { TextColumn } from "../text.ts";
+import type { TableOptions, TextColumn } from "../text.ts";
+import { columnLines, resolveTerminal } from "../text.ts";
 
 /** The protocol authors' threshold for sentence vectors. */
 const PUBLISHED_THRESHOLD = 0.35;
@@ -116,7 +117,8 @@ export function observerColumns(observers: readonly ObserverResult[]): readonly 
     { title: "of the turned vector travels", isText: true, cell: ({ travels }) => travels },
     ...known.map((texts, i) => ({
       title: `named by ${count(texts)}`,
-      cell: ({ named }: ObserverResult) => `${wholePercent(named[i]!.share)} (${formatPercentInterval(named[i]!.interval)})`,
+      cell: ({ named }: ObserverResult) =>
+        `${wholePercent(named[i]!.share)} (${formatPercentInterval(named[i]!.interval)})`,
     })),
     { title: "correlation", cell: ({ correlation }) => formatCorrelation(correlation) },
   ];
@@ -144,10 +146,35 @@ export const ENCODER_COLUMNS: readonly TextColumn<EncoderResult>[] = [
   { title: "θ", cell: ({ wanted }) => String(wanted.threshold).replace("-", "−") },
   {
     title: "missed",
-    cell: ({ wanted }) => `${wholePercent(wanted.changesMissed)} (${formatPercentInterval(wanted.changesMissedInterval)})`,
+    cell: ({ wanted }) =>
+      `${wholePercent(wanted.changesMissed)} (${formatPercentInterval(wanted.changesMissedInterval)})`,
   },
   {
     title: "repeats sent",
     cell: ({ wanted }) => `${wholePercent(wanted.repeatsSent)} (${formatPercentInterval(wanted.repeatsSentInterval)})`,
   },
 ];
+
+/** Renders the encoder evaluation for terminals, with a final newline. */
+export function renderEncoderSummary(result: EncodersResult, options?: TableOptions): string {
+  const { style, prose } = resolveTerminal(options);
+  const { headline, sentences } = encoderConclusion(result);
+  const { observers = [] } = result;
+  const lines = [
+    ...prose(describeTextPairs(result).join(" · ")),
+    "",
+    ...prose(headline).map(style.bold),
+    ...sentences.flatMap(prose),
+    "",
+    ...columnLines(ENCODER_COLUMNS, result.encoders, style.bold),
+    ...(observers.length === 0
+      ? []
+      : [
+          "",
+          ...observerSentences(observers).flatMap(prose),
+          "",
+          ...columnLines(observerColumns(observers), observers, style.bold),
+        ]),
+  ];
+  return `${lines.join("\n")}\n`;
+}

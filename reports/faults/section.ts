@@ -1,8 +1,8 @@
 /** HTML section on the impact of injected faults. */
 
 import type { FaultImpactReport } from "../../src/experiment/common-faults/told.ts";
-import { renderBulletList, type Html, html, line, keepUnitsTogether } from "../page/html.ts";
-import { type FaultTable, buildFaultTable } from "./rows.ts";
+import { type Html, html, keepUnitsTogether, line, renderBulletList } from "../page/html.ts";
+import { buildFaultTable, type FaultTable } from "./text.ts";
 import { faultNotes, relaySentences } from "./words.ts";
 
 /** Renders the section; empty if there are no results. */
@@ -21,7 +21,9 @@ function table({ titles, rows }: FaultTable): Html {
   const caption = "What each protocol makes of common faults.";
   const heads = titles.map((title) => html`<th role="columnheader" scope="col">${title}</th>`);
   const lines = rows.map(({ fault, protocol, cells }) => {
-    const own = cells.map((cell, i) => html`<td role="cell" data-title="${titles[i]!}">${keepUnitsTogether(cell)}</td>`);
+    const own = cells.map(
+      (cell, i) => html`<td role="cell" data-title="${titles[i]!}">${keepUnitsTogether(cell)}</td>`,
+    );
     return html`<tr role="row"><th role="rowheader" scope="row"><bdi>${line(protocol)}</bdi>, if ${keepUnitsTogether(fault)}</th>${own}</tr>`;
   });
   return html`<div class="scroll arms" tabindex="0" role="region" aria-label="${caption}"><table role="table">

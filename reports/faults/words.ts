@@ -1,7 +1,7 @@
 /** Sentences on the impact of injected faults. */
 import type { FaultName } from "../../src/experiment/common-faults/faults.ts";
-import type { FaultImpactReport, FaultImpact, ProtocolFaultImpact } from "../../src/experiment/common-faults/told.ts";
-import { count, formatCountWithNoun, duration } from "../number.ts";
+import type { FaultImpact, FaultImpactReport, ProtocolFaultImpact } from "../../src/experiment/common-faults/told.ts";
+import { count, duration, formatCountWithNoun } from "../number.ts";
 import { joinList } from "../protocols/words.ts";
 
 /** In order of interest to users. */
@@ -28,7 +28,11 @@ export function faultSentences(report: FaultImpactReport): readonly string[] {
   const passing = (["gateway", "jam"] as const).flatMap((name) => {
     const harm = first?.harms[name];
     if (harm === undefined) return [];
-    const [alarms, recovery, battery] = [formatMissedAlarms(first!.label, harm), formatRecovery(harm), formatBatteryCost(harm)];
+    const [alarms, recovery, battery] = [
+      formatMissedAlarms(first!.label, harm),
+      formatRecovery(harm),
+      formatBatteryCost(harm),
+    ];
     const recoveryWithOthers = `${recovery}${formatOtherRecoveryTimes(harm, others, name)}`;
     const forms = [[alarms, recoveryWithOthers, battery], [alarms, recovery, battery], [alarms, recovery], [alarms]];
     const lines = forms.map((parts) => {
@@ -122,7 +126,13 @@ function describeUntestedFaults({ protocols, gateways }: FaultImpactReport): rea
   });
 }
 
-function relayNote({ relays, vital, behind, stranded, isRepaired }: NonNullable<FaultImpactReport["relayLoss"]>): string {
+function relayNote({
+  relays,
+  vital,
+  behind,
+  stranded,
+  isRepaired,
+}: NonNullable<FaultImpactReport["relayLoss"]>): string {
   const which = vital === 0 ? "none is" : vital === 1 ? "1 is" : `${count(vital)} are`;
   const only = `Of ${count(relays)} ${relays === 1 ? "relay" : "relays"}, ${which} the only way for some node.`;
   if (stranded === behind || isRepaired) return only;

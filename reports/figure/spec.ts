@@ -30,7 +30,7 @@ const COLOURS = ["#0072b2", "#d55e00", "#009e73", "#000000", "#cc79a7", "#e69f00
 const DASHES = [[5, 2.5], [], [1.5, 1.5], [6, 2, 1.5, 2], [9, 3], [6, 2, 1.5, 2, 1.5, 2]];
 const SHAPES = ["square", "circle", "triangle-up", "diamond", "triangle-down"];
 
-export const FONT_SIZE = 9;
+const FONT_SIZE = 9;
 /** Average character width, for wrapping text before it is measured. */
 const CHARACTER_WIDTH = 0.58 * FONT_SIZE;
 const NOTE_CHARACTER_WIDTH = 0.47 * (FONT_SIZE - 2);
@@ -51,10 +51,10 @@ export function isLogarithmic(values: readonly number[]): boolean {
 
 /** Name of a figure's data set, so that a page can replace it. */
 export const MARKS = "marks";
-export const POINT = { type: "point", filled: true, size: 26, opacity: 1 };
+const POINT = { type: "point", filled: true, size: 26, opacity: 1 };
 
 /** The encodings that distinguish lines. */
-export function lineStyles(lines: readonly string[]) {
+function lineStyles(lines: readonly string[]) {
   const styleOf = <A>(range: readonly A[]) => ({
     field: "line",
     type: "nominal",
@@ -65,7 +65,7 @@ export function lineStyles(lines: readonly string[]) {
 }
 
 /** A quantitative position whose scale fits the data. */
-export function valueAxis(field: string, title: string, isLog = false) {
+function valueAxis(field: string, title: string, isLog = false) {
   return {
     field,
     type: "quantitative",
@@ -75,7 +75,7 @@ export function valueAxis(field: string, title: string, isLog = false) {
   };
 }
 
-export function panelWidth(panels: readonly string[]): number {
+function panelWidth(panels: readonly string[]): number {
   return panels.length === 1 ? PANEL.alone : PANEL.several;
 }
 
@@ -118,7 +118,7 @@ export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): T
   return framedSpec({ panels, marks, note, entries, layer: layer.filter(hasMarks) });
 }
 
-export interface Frame {
+interface Frame {
   readonly panels: readonly string[];
   readonly marks: readonly { readonly panel: string }[];
   readonly note: string;
@@ -131,7 +131,7 @@ export interface Frame {
 }
 
 /** The frame of every figure: legend, panels with common scales, note and style. */
-export function framedSpec({ panels, marks, note, entries, layer, transform }: Frame): TopLevelSpec {
+function framedSpec({ panels, marks, note, entries, layer, transform }: Frame): TopLevelSpec {
   const columns = panels.length === 4 ? 2 : Math.min(3, panels.length);
   const width = panelWidth(panels);
   const fullWidth = columns * width + (columns - 1) * PANEL.gap;
@@ -224,7 +224,7 @@ function numericAxis(title: string, values: readonly number[]) {
   };
 }
 
-export function categoricalAxis(title: string, categories: readonly string[], width: number) {
+function categoricalAxis(title: string, categories: readonly string[], width: number) {
   const fits = categories.every(({ length }) => length * CHARACTER_WIDTH <= width / categories.length);
   return {
     field: "x",
@@ -233,4 +233,109 @@ export function categoricalAxis(title: string, categories: readonly string[], wi
     scale: { domain: categories, paddingInner: 0.4, paddingOuter: 0.2 },
     axis: { labelAngle: fits ? 0 : -40, labelOverlap: false },
   };
+}
+
+type FrameData = Pick<Frame, "panels" | "marks" | "note">;
+type LineFrameData = FrameData & { readonly lines: readonly string[]; readonly xTitle: string };
+
+interface Steps {
+  readonly title: string;
+  readonly steps: readonly string[];
+}
+
+/** Cells show their values up to this many columns and rows. */
+const LABELLED_MAX = { x: 5, y: 10 };
+
+/** Marks have `x`, `y` and `mean`. Viridis is monotonic in lightness, so it survives greyscale. */
+export function heatMapSpec(frame: FrameData, x: Steps, y: Steps, title: string): TopLevelSpec {
+  const across = categoricalAxis(x.title, x.steps, panelWidth(frame.panels));
+  const position = {
+    x: { ...across, scale: { domain: x.steps }, axis: { ...across.axis, labelOverlap: "greedy" } },
+    y: { field: "y", type: "nominal", title: y.title, scale: { domain: y.steps.toReversed() } },
+  };
+  const legend = { orient: "top", gradientLength: 180, gradientThickness: 7, format: ",.4~r", offset: 6 };
+  const fill = { field: "mean", type: "quantitative", title, scale: { scheme: "viridis", zero: false }, legend };
+  const numbers = {
+    mark: {
+      type: "text",
+      fontSize: FONT_SIZE - 2,
+      color: { expr: "luminance(scale('fill', datum.mean)) > 0.25 ? 'black' : 'white'" },
+    },
+    encoding: { ...position, text: { field: "mean", format: ",.3~r" } },
+  };
+  const hasRoom = x.steps.length <= LABELLED_MAX.x && y.steps.length <= LABELLED_MAX.y;
+  const layer = [{ mark: "rect", encoding: { ...position, fill } }, ...(hasRoom ? [numbers] : [])];
+  return framedSpec({ ...frame, entries: [], layer });
+}
+
+/** Marks have a latency as `mean`, and the percentage of deliveries up to it as `y`. */
+export function cdfSpec({ lines, xTitle, ...frame }: LineFrameData, isLog: boolean): TopLevelSpec {
+  const { color, strokeDash, shape } = lineStyles(lines);
+  const x = valueAxis("mean", xTitle, isLog);
+  const position = {
+    x: { ...x, axis: { ...x.axis, grid: false } },
+    y: valueAxis("y", "deliveries (cumulative %)"),
+    color,
+  };
+  const layer = [
+    { mark: "line", encoding: { ...position, strokeDash, order: { field: "y" } } },
+    { mark: POINT, encoding: { ...position, shape } },
+  ];
+  return framedSpec({ ...frame, entries: lines.map((line) => ({ line, hasShape: true, hasDash: true })), layer });
+}
+
+const EXTENTS = {
+  joinaggregate: [
+    { op: "max", field: "x", as: "right" },
+    { op: "min", field: "mean", as: "bottom" },
+    { op: "max", field: "mean", as: "top" },
+  ],
+};
+
+const ALONG_LINE = { groupby: ["line"], sort: [{ field: "arm" }] };
+
+/** Merges the labels of neighbouring marks that are closer than a label's size: "0.05–0.2". The marks do not move. */
+const MERGED_LABELS = [
+  { window: ["x", "mean"].map((field) => ({ op: "lag", field, as: `${field}Before` })), ...ALONG_LINE },
+  {
+    // The distance from the mark before, in widths and heights of a label.
+    calculate:
+      "datum.xBefore === null ? 0 : hypot((datum.x - datum.xBefore) / (0.2 * datum.right) || 0, (datum.mean - datum.meanBefore) / (0.08 * (datum.top - datum.bottom)) || 0)",
+    as: "step",
+  },
+  { window: [{ op: "sum", field: "step", as: "distance" }], ...ALONG_LINE },
+  { calculate: "floor(datum.distance)", as: "cluster" },
+  { joinaggregate: ["argmin", "argmax"].map((op) => ({ op, field: "arm", as: op })), groupby: ["line", "cluster"] },
+  { filter: "datum.arm === datum.argmin.arm" },
+  { calculate: "datum.arm === datum.argmax.arm ? datum.y : datum.y + '–' + datum.argmax.y", as: "label" },
+];
+
+/**
+ * Marks have the cost as `mean`, `low` and `high`, missed alarms as `x`, `xLow` and `xHigh`, and their settings as `y`.
+ * @param joined the lines whose marks are connected, in the order of `arm`
+ */
+export function tradeOffSpec({ lines, xTitle, ...frame }: LineFrameData, yTitle: string, joined: readonly string[]) {
+  const { color, strokeDash, shape } = lineStyles(lines);
+  const x = (field: string) => valueAxis(field, xTitle);
+  // The padding leaves room for labels, which alternate above and below a line.
+  const y = (field: string) => ({ ...valueAxis(field, yTitle), scale: { zero: false, nice: false, padding: 13 } });
+  const position = { x: x("x"), y: y("mean"), color };
+  const bar = { type: "rule", strokeWidth: 0.7 };
+  const layer = [
+    { mark: bar, encoding: { ...position, x: x("xLow"), x2: { field: "xHigh" } } },
+    { mark: bar, encoding: { ...position, y: y("low"), y2: { field: "high" } } },
+    {
+      transform: [{ filter: { field: "line", oneOf: joined } }],
+      mark: "line",
+      encoding: { ...position, strokeDash, order: { field: "arm" } },
+    },
+    { mark: POINT, encoding: { ...position, shape } },
+    {
+      transform: MERGED_LABELS,
+      mark: { type: "text", align: "left", dx: 3, dy: { expr: "datum.cluster % 2 ? 7 : -6" }, fontSize: FONT_SIZE - 2 },
+      encoding: { ...position, text: { field: "label" } },
+    },
+  ];
+  const entries = lines.map((line) => ({ line, hasShape: true, hasDash: joined.includes(line) }));
+  return framedSpec({ ...frame, entries, layer, transform: [EXTENTS] });
 }

@@ -23,7 +23,9 @@ function renderSelect(name: string, label: string, options: readonly string[]): 
 }
 
 /** Returns the options of the drop-down lists, by signal. */
-export function selectorOptions(charts: readonly PageChart[]): { readonly [S in "node" | "protocol"]: readonly string[] } {
+export function selectorOptions(charts: readonly PageChart[]): {
+  readonly [S in "node" | "protocol"]: readonly string[];
+} {
   return { node: signalOptions(charts, "node"), protocol: signalOptions(charts, "protocol") };
 }
 

@@ -1,6 +1,6 @@
 /** Renders charts as HTML figures, and builds the data from which the page's script draws them. */
 import type { Chart, PageChart } from "../charts/chart.ts";
-import { compileChart, vegaConfigForTheme, pictureWidthPx } from "../charts/compile.ts";
+import { compileChart, pictureWidthPx, vegaConfigForTheme } from "../charts/compile.ts";
 import { selectorOptions } from "./controls.ts";
 import { Html, html, keepUnitsTogether } from "./html.ts";
 

@@ -5,8 +5,8 @@ import type { Answer } from "../answer/answer.ts";
 import { answerDetailsHtml, answerHtml } from "../answer/html.ts";
 import type { PageChart } from "../charts/chart.ts";
 import { faultsSection } from "../faults/section.ts";
-import { formatRunSummary, formatRunNotes } from "../notes.ts";
-import { loraColumns, primaryColumns, delayColumns, costColumns } from "../protocols/columns.ts";
+import { formatRunNotes, formatRunSummary } from "../notes.ts";
+import { costColumns, delayColumns, loraColumns, primaryColumns } from "../protocols/columns.ts";
 import type { NamedProtocol } from "../protocols/names.ts";
 import { buildComparison } from "../rows.ts";
 import type { CsvCell, CsvTable } from "../study/csv.ts";
@@ -14,12 +14,11 @@ import { dataLink } from "../study/data-figure.ts";
 import { type RunRanking, rankRun } from "../verdict/run.ts";
 import { renderChartControls } from "./controls.ts";
 import { buildClientChartData, renderFigures } from "./figures.ts";
-import { renderBulletList, type Html, html } from "./html.ts";
-import { glossary, renderTitledList } from "./lists.ts";
+import { type Html, html, renderBulletList } from "./html.ts";
 import { type Provenance, reproduceSection } from "./repeat.ts";
 import { renderInteractivePage } from "./shell.ts";
 import { type PageSimulator, simulatorSection } from "./simulator.ts";
-import { protocolTable, comparisonTable } from "./tables.ts";
+import { comparisonTable, glossary, protocolTable, renderTitledList } from "./tables.ts";
 
 export interface PageInput {
   readonly result: RunResult;
@@ -103,7 +102,6 @@ function assumptionsSection(result: RunResult): Html {
 ${assumptions.length === 0 ? "" : html`<details><summary>Assumptions (${String(assumptions.length)})</summary>${renderBulletList(assumptions)}</details>`}
 </section>`;
 }
-
 
 /**
  * All metrics, one row per protocol, with the columns of `resonance results` for a sweep.

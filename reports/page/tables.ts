@@ -1,11 +1,13 @@
 /** HTML tables and lists of protocols and their metrics. */
 import { NOT_AVAILABLE } from "../number.ts";
 import type { TableColumn } from "../protocols/columns.ts";
-import { isAsWritten, type NamedProtocol } from "../protocols/names.ts";
+import type { NamedProtocol } from "../protocols/names.ts";
+import { glossaryEntries, isAsWritten } from "../protocols/names.ts";
 import type { ArmSummary } from "../protocols/summary.ts";
 import type { Row } from "../row-maker.ts";
 import type { Comparison } from "../rows.ts";
-import { type Html, html, line, keepUnitsTogether } from "./html.ts";
+import type { Html } from "./html.ts";
+import { html, keepUnitsTogether, line, renderBulletList } from "./html.ts";
 
 /**
  * Renders all metrics with protocols side by side and ratios below the values.
@@ -70,4 +72,27 @@ export function protocolTable({ caption: about, rows, columns, strong, ...more }
 <caption><span>${caption}</span></caption>
 <thead role="rowgroup"><tr role="row"><td></td>${columns.map((column) => html`<th role="columnheader" scope="col"${textClass(column)}>${column.title}</th>`)}</tr></thead>
 <tbody role="rowgroup">${lines}</tbody></table></div>`;
+}
+
+/** Renders a list under a heading; empty if there are no items. */
+export function renderTitledList(title: string, list: readonly string[]): Html {
+  if (list.length === 0) return html``;
+  return html`<h3>${title}</h3>${renderBulletList(list)}`;
+}
+
+/**
+ * Renders a list as its own section; empty if there are no items.
+ * @param id unique on the page
+ */
+export function listSection(id: string, title: string, list: readonly string[]): Html {
+  if (list.length === 0) return html``;
+  return html`<section aria-labelledby="${id}"><h2 id="${id}">${title}</h2>
+${renderBulletList(list)}
+</section>`;
+}
+
+/** Renders a glossary of the known protocol kinds. */
+export function glossary(kinds: readonly string[]): Html {
+  const terms = glossaryEntries(kinds).map(({ name, meaning }) => html`<dt>${name}</dt><dd>${meaning}</dd>`);
+  return terms.length === 0 ? html`` : html`<dl class="glossary">${terms}</dl>`;
 }

@@ -2,7 +2,14 @@
 
 import type { Measures, Study } from "../../src/experiment/sweep/study.ts";
 import { eventNoun } from "../../src/verdict/contest.ts";
-import { DAYS_PER_YEAR, chooseCostMetric, LIFE_HORIZON_YEARS, lifeYears, EQUIVALENCE_MARGIN, runCost } from "../../src/verdict/need.ts";
+import {
+  chooseCostMetric,
+  DAYS_PER_YEAR,
+  EQUIVALENCE_MARGIN,
+  LIFE_HORIZON_YEARS,
+  lifeYears,
+  runCost,
+} from "../../src/verdict/need.ts";
 import { fittingScale, type UnitScale } from "../number.ts";
 import { ENERGY_UNITS, POWER_UNITS } from "../row-maker.ts";
 import { printable } from "../text.ts";

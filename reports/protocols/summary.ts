@@ -4,7 +4,7 @@ import type { Arm, Measures, Study } from "../../src/experiment/sweep/study.ts";
 import { type MissStatistics, missStatistics, typicalStaleS } from "../../src/verdict/alarms.ts";
 import { LIFE_HORIZON_YEARS, powerW, worstLifeYears } from "../../src/verdict/need.ts";
 import { pooledPdr, sumReliability } from "../../src/verdict/service.ts";
-import { type Spread, completedRuns, quartiles } from "../../src/verdict/spread.ts";
+import { completedRuns, quartiles, type Spread } from "../../src/verdict/spread.ts";
 import type { SettingNames } from "../study/settings.ts";
 import type { PrimaryMetric } from "./gauge.ts";
 import { type NamedProtocol, namedProtocols } from "./names.ts";

@@ -3,7 +3,7 @@ import { parse, type Spec, View } from "vega";
 import { expressionInterpreter } from "vega-interpreter";
 import { compile, type TopLevelSpec } from "vega-lite";
 import type { Chart, Theme } from "../charts/chart.ts";
-import { compilePicture, type WarningListener, createVegaLogger, pictureWidthPx } from "../charts/compile.ts";
+import { compilePicture, createVegaLogger, pictureWidthPx, type WarningListener } from "../charts/compile.ts";
 
 /** Characters that XML 1.0 (§2.2) forbids; names may contain them. */
 const NOT_IN_XML = /[^\P{Cc}\t\n\r]|[\ufffe\uffff]/gu;

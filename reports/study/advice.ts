@@ -3,7 +3,7 @@
 import type { FaultImpactReport } from "../../src/experiment/common-faults/told.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import type { LoggedAlarm } from "../../src/verdict/alarms.ts";
-import type { Answer } from "../../src/verdict/claim.ts";
+import type { Answer } from "../../src/verdict/answer.ts";
 import type { ArmSummary } from "../protocols/summary.ts";
 import type { FactorGroup } from "./sites.ts";
 

@@ -1,7 +1,7 @@
 /** The CSV table behind a study's charts: one row for each arm. */
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import { lifeYears } from "../../src/verdict/need.ts";
-import { type Spread, quartiles } from "../../src/verdict/spread.ts";
+import { quartiles, type Spread } from "../../src/verdict/spread.ts";
 import type { ArmSummary } from "../protocols/summary.ts";
 import type { CsvCell, CsvTable } from "./csv.ts";
 import type { FactorGroup } from "./sites.ts";

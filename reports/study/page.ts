@@ -6,20 +6,13 @@ import type { PageChart } from "../charts/chart.ts";
 import { faultsSection } from "../faults/section.ts";
 import { count } from "../number.ts";
 import { buildClientChartData } from "../page/figures.ts";
-import { renderBulletList, type Html, html, line, keepUnitsTogether } from "../page/html.ts";
-import { glossary, listSection } from "../page/lists.ts";
+import { type Html, html, keepUnitsTogether, line, renderBulletList } from "../page/html.ts";
 import { renderInteractivePage } from "../page/shell.ts";
 import { type PageSimulator, simulatorSection } from "../page/simulator.ts";
-import { protocolTable } from "../page/tables.ts";
-import {
-  answerColumns,
-  primaryColumns,
-  costColumns,
-  settingsColumns,
-  type TableColumn,
-} from "../protocols/columns.ts";
+import { glossary, listSection, protocolTable } from "../page/tables.ts";
+import { answerColumns, costColumns, primaryColumns, settingsColumns, type TableColumn } from "../protocols/columns.ts";
 import type { ArmSummary } from "../protocols/summary.ts";
-import { joinList, formatMissedCi } from "../protocols/words.ts";
+import { formatMissedCi, joinList } from "../protocols/words.ts";
 import { renderSpec, renderSvg } from "../render/svg.ts";
 import { percentOf } from "../verdict/compared.ts";
 import type { Answered, StudyAnswer } from "./advice.ts";
@@ -27,8 +20,8 @@ import { SETTINGS_FILE } from "./arms-data.ts";
 import { formatCsv } from "./csv.ts";
 import { dataFigure, dataLink } from "./data-figure.ts";
 import { explorerSection } from "./explorer.ts";
-import { SENSITIVITY_FILE, sensitivitySection } from "./flip/section.ts";
-import { studySubtitle, type StudyView } from "./view.ts";
+import { SENSITIVITY_FILE, sensitivitySection } from "./flip/view.ts";
+import { type StudyView, studySubtitle } from "./view.ts";
 
 /** Most rows in the settings table; the CSV file has all. */
 const ROWS_MAX = 200;

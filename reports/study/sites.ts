@@ -5,7 +5,7 @@ import { COST_TIE_FACTOR } from "../../src/verdict/choice.ts";
 import type { Finding } from "../../src/verdict/finding.ts";
 import { groupByFactors } from "../../src/verdict/groups.ts";
 import { type CostMetric, runCost } from "../../src/verdict/need.ts";
-import { findIneligibleArms, rankArms, type IneligibleReason } from "../../src/verdict/order.ts";
+import { findIneligibleArms, type IneligibleReason, rankArms } from "../../src/verdict/order.ts";
 import { pooledMissRate, sumReliability } from "../../src/verdict/service.ts";
 import { medianOverRuns } from "../../src/verdict/spread.ts";
 import type { Verdict } from "../../src/verdict/verdict.ts";
@@ -59,7 +59,11 @@ function withLifeInterval(one: ArmSummary, { kind }: Verdict, { judging }: Findi
  * @param arms in ranked order
  * @param bestSetting picks the best setting of a protocol that the sequential test did not compare
  */
-function bestArms(arms: Study["arms"], { rivals, third }: Finding, standIn: (own: Study["arms"]) => Arm): Study["arms"] {
+function bestArms(
+  arms: Study["arms"],
+  { rivals, third }: Finding,
+  standIn: (own: Study["arms"]) => Arm,
+): Study["arms"] {
   if (new Set(arms.map(({ protocol }) => protocol)).size === 1) return arms;
   const chosen = [...rivals.map(({ arm }) => arm), ...(third === undefined ? [] : [third.arm])];
   const byProtocol = Map.groupBy(arms, ({ protocol }) => protocol);
@@ -76,5 +80,7 @@ function bestSetting(own: Study["arms"], able: readonly Arm[], kind: CostMetric)
   const need = (arm: Arm) => medianOverRuns(arm, (world) => runCost(world, kind))!;
   const most = COST_TIE_FACTOR * need(first);
   const alike = own.filter((one) => able.includes(one) && need(one) <= most);
-  return alike.reduce((least, one) => (pooledMissRate(sumReliability(one)) < pooledMissRate(sumReliability(least)) ? one : least));
+  return alike.reduce((least, one) =>
+    pooledMissRate(sumReliability(one)) < pooledMissRate(sumReliability(least)) ? one : least,
+  );
 }

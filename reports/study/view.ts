@@ -1,9 +1,9 @@
 /** The view model of a study's page: summaries, factor groups, charts and their data. */
 import type { FaultImpactReport } from "../../src/experiment/common-faults/told.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
-import { toComparableStudy } from "../../src/verdict/comparable.ts";
 import { isInference } from "../../src/verdict/contest.ts";
 import { evaluateExpectations, type StudyExpectation } from "../../src/verdict/expectations.ts";
+import { toComparableStudy } from "../../src/verdict/groups.ts";
 import { attributeSavings } from "../../src/verdict/savings.ts";
 import type { Verdict } from "../../src/verdict/verdict.ts";
 import type { Answer } from "../answer/answer.ts";
@@ -11,24 +11,19 @@ import { studyExpectationLines } from "../expectations.ts";
 import { count, duration } from "../number.ts";
 import { type PrimaryMetric, primaryMetric } from "../protocols/gauge.ts";
 import { formatSeeds } from "../protocols/words.ts";
-import { type Saving, describeSavings } from "../verdict/savings.ts";
-import { describeTestResult } from "../verdict/worded.ts";
+import { describeSavings, describeTestResult, type Saving } from "../verdict/worded.ts";
 import { orderByAdvice, type StudyAdvice, type StudyAnswer } from "./advice.ts";
-import { settingsCsv, SETTINGS_FILE } from "./arms-data.ts";
-import { costChart } from "./cost-bars.ts";
+import { SETTINGS_FILE, settingsCsv } from "./arms-data.ts";
+import { costChart, selectChartGroups } from "./cost-bars.ts";
 import type { CsvTable } from "./csv.ts";
 import type { StudyChart } from "./data-figure.ts";
-import { selectChartGroups } from "./drawn.ts";
 import type { Explorer } from "./explorer.ts";
-import type { SensitivityView } from "./flip/section.ts";
+import type { SensitivityView } from "./flip/view.ts";
 import { sensitivityView } from "./flip/view.ts";
-import { mapChart } from "./map.ts";
-import { ratioChart } from "./ratio-line.ts";
+import { factorGrid, gridCsv, mapChart, ratioChart } from "./map.ts";
 import { SettingNames } from "./settings.ts";
-import { type SuppressionView, suppressionView } from "./silence/view.ts";
-import { SUPPRESSION_METHOD } from "./silence/words.ts";
+import { SUPPRESSION_METHOD, type SuppressionView, suppressionView } from "./silence/view.ts";
 import { type FactorGroup, factorGroups } from "./sites.ts";
-import { gridCsv, factorGrid } from "./where.ts";
 
 export interface StudyView {
   readonly study: Study;

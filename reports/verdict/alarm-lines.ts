@@ -2,7 +2,7 @@
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import type { LoggedAlarm } from "../../src/verdict/alarms.ts";
 import { count, duration } from "../number.ts";
-import { STALE_S } from "../protocols/sentences.ts";
+import { STALE_S } from "../protocols/words.ts";
 
 /**
  * Returns the lines.
@@ -18,7 +18,9 @@ export function alarmLines(
 ): readonly string[] {
   const sorted = alarms.toSorted(
     (a, b) =>
-      b.missed / b.times - a.missed / a.times || roundUpS(b.delayS ?? 0) - roundUpS(a.delayS ?? 0) || a.startMs - b.startMs,
+      b.missed / b.times - a.missed / a.times ||
+      roundUpS(b.delayS ?? 0) - roundUpS(a.delayS ?? 0) ||
+      a.startMs - b.startMs,
   );
   const shown = sorted.length <= most ? sorted : sorted.slice(0, most - 1);
   const left = sorted.slice(shown.length);
@@ -33,9 +35,11 @@ export function alarmLines(
 
 /** "of KR04, 2026-06-06 02:10, 6 h long". */
 function alarmLabel({ source, startMs, lastsS }: LoggedAlarm, clock: Study["clock"]): string {
-  return [...(source === "" ? [] : [`of ${source}`]), formatStart(startMs, clock), `${formatRounded(lastsS)} long`].join(
-    ", ",
-  );
+  return [
+    ...(source === "" ? [] : [`of ${source}`]),
+    formatStart(startMs, clock),
+    `${formatRounded(lastsS)} long`,
+  ].join(", ");
 }
 
 function alarmOutcome({ times, missed, delayS, staleS }: LoggedAlarm): string {

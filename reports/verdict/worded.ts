@@ -1,19 +1,23 @@
 /** Describes the result of the sequential test in sentences, as `sweep --json` and `--full` print it. */
 import { meanOf } from "../../src/experiment/statistics/averages.ts";
-import { ELIMINATION_MIN_SEEDS } from "../../src/experiment/statistics/far-more.ts";
+import { ELIMINATION_MIN_SEEDS } from "../../src/experiment/statistics/comparison.ts";
 import { splitOutliers, unseenShare } from "../../src/experiment/statistics/outliers.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import { recommendedArms } from "../../src/verdict/answer.ts";
 import { isRunning } from "../../src/verdict/choice.ts";
-import { eventNoun, isInference } from "../../src/verdict/contest.ts";
+import { eventNoun, isInference, sideOf } from "../../src/verdict/contest.ts";
 import type { Finding, Rival } from "../../src/verdict/finding.ts";
-import { LIFE_HORIZON_YEARS, EQUIVALENCE_MARGIN } from "../../src/verdict/need.ts";
-import { STUDY_ALPHA, isSettled, type Verdict } from "../../src/verdict/verdict.ts";
+import { toComparableStudy } from "../../src/verdict/groups.ts";
+import { currentLeads } from "../../src/verdict/leader.ts";
+import { chooseCostMetric, EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../src/verdict/need.ts";
+import type { AttributedSaving, SavingSource } from "../../src/verdict/savings.ts";
+import type { Verdict } from "../../src/verdict/verdict.ts";
+import { isSettled, STUDY_ALPHA } from "../../src/verdict/verdict.ts";
 import { significant } from "../answer/cells.ts";
 import { count, formatCountWithNoun } from "../number.ts";
-import { armNames, type ArmNamer } from "../protocols/arm-names.ts";
-import { CONGESTED } from "../protocols/sentences.ts";
-import { formatSeeds } from "../protocols/words.ts";
+import type { ArmNamer } from "../protocols/names.ts";
+import { armNames } from "../protocols/names.ts";
+import { CONGESTED, formatSeeds } from "../protocols/words.ts";
 import { comparisonText, percentOf, quantityRatio } from "./compared.ts";
 
 /** A finding with its sentences. */
@@ -154,4 +158,52 @@ function methodNotes({ arms }: Study, findings: readonly Finding[]): readonly st
     ...(counts.length === 0 ? [] : method.filter((one) => one !== false)),
     ...(arms.every(isRunning) ? [] : [dropped]),
   ];
+}
+
+/**
+ * The leading protocol while a study is running: "Resonance uses 0.880 times the energy of MQTT", or "Resonance leads in 7 of 12"
+ * combinations. `undefined` before a seed is complete.
+ */
+export function leaderText(study: Study): string | undefined {
+  const leads = currentLeads(study);
+  const [first] = leads;
+  if (first === undefined) return undefined;
+  const nameOf = armNames(toComparableStudy(study));
+  if (leads.length === 1) {
+    return comparisonText(nameOf(first.less), nameOf(first.more), first, chooseCostMetric(study));
+  }
+  const names = leads.map(({ less }) => (sideOf(less) === "other" ? nameOf(less) : sideOf(less)));
+  const [most] = [...Map.groupBy(names, (name) => name)].toSorted(([, a], [, b]) => b.length - a.length);
+  return `${most![0]} leads in ${count(most![1].length)} of ${count(leads.length)}`;
+}
+
+const PART_TITLES: { readonly [part in SavingSource]: string } = {
+  silence: "Filtering",
+  form: "Payload format",
+  transport: "Datagrams instead of MQTT over TCP",
+  vectors: "Vectors instead of numbers",
+  route: "Routing",
+};
+
+/** The effect of one difference between protocols, as data and as a sentence. */
+export interface Saving extends Pick<AttributedSaving, "part" | "comparison" | "missedMore"> {
+  readonly sentence: string;
+  /** Ids of the two arms. */
+  readonly from: string;
+  readonly to: string;
+}
+
+/** All differences, each with its sentence. */
+export function describeSavings(study: Study, attributed: readonly AttributedSaving[]): readonly Saving[] {
+  const [kind, nameOf] = [chooseCostMetric(study), armNames(study)];
+  return attributed.map((one) => {
+    const { part, from, to, comparison, missedMore } = one;
+    const ratio = comparisonText(nameOf(to), nameOf(from), comparison, kind);
+    const unfair =
+      missedMore === 0
+        ? ""
+        : `, but misses ${percentOf(Math.abs(missedMore))} ${missedMore > 0 ? "more" : "fewer"} of the alarms, so the two are not comparable`;
+    const sentence = `${PART_TITLES[part]}: ${ratio} over ${formatSeeds(comparison.worlds)}${unfair}.`;
+    return { ...one, sentence, from: from.id, to: to.id };
+  });
 }

@@ -1,4 +1,5 @@
 /** Byte array helpers: concatenation, comparison and UTF-8 encoding. */
+import { arenaBytes } from "./arena.ts";
 
 /**
  * Concatenates byte arrays.
@@ -20,4 +21,18 @@ export function concatBytes(
 /** Whether two arrays hold the same bytes. */
 export function isSameBytes(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && a.every((byte, i) => byte === b[i]);
+}
+
+const ASCII_MAX = 0x7f;
+const encoder = new TextEncoder();
+
+/** Encodes a short text as UTF-8. For ASCII, filling an arena array is faster than `TextEncoder`'s allocation. */
+export function utf8Bytes(text: string): Uint8Array<ArrayBuffer> {
+  const bytes = arenaBytes(text.length);
+  for (let i = 0; i < text.length; i++) {
+    const code = text.charCodeAt(i);
+    if (code > ASCII_MAX) return encoder.encode(text);
+    bytes[i] = code;
+  }
+  return bytes;
 }

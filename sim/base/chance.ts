@@ -4,7 +4,6 @@
  * computed with Threefry-2x32. This gives common random numbers: runs that differ in protocol, threshold or node count see the same sensor
  * data, losses and boot times.
  */
-
 import seedrandom from "seedrandom";
 import { normalFromUniforms } from "./maths.ts";
 import { lanes, threefry, threefryEach } from "./threefry.ts";
@@ -184,4 +183,27 @@ export function normal(key: RngKey, ordinal: number): number {
 /** `count` consecutive standard normal draws, starting at index `first`. */
 export function normals(key: RngKey, first: number, count: number): Float64Array {
   return Float64Array.from({ length: count }, (_, i) => normal(key, first + i));
+}
+
+// A packed array of RNG keys; separate objects would take five times the memory.
+
+export class RngKeyArray {
+  readonly length: number;
+  /** Key i is `words[2 i]` and `words[2 i + 1]`, signed. */
+  readonly words: Int32Array;
+
+  constructor(length: number, keyAt: (index: number) => RngKey) {
+    this.length = length;
+    this.words = new Int32Array(length * 2);
+    for (let index = 0; index < length; index++) {
+      const { k0, k1 } = keyAt(index);
+      this.words[index * 2] = k0;
+      this.words[index * 2 + 1] = k1;
+    }
+  }
+
+  /** Returns a key as a new object. */
+  at(index: number): RngKey {
+    return { k0: this.words[index * 2], k1: this.words[index * 2 + 1] };
+  }
 }

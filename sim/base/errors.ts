@@ -11,7 +11,10 @@ export class CodedError<Fault extends string> extends Error {
 }
 
 /** Calls `read` and returns `undefined` if it throws one of the `expected` error classes. Other errors propagate. */
-export function catchExpected<T>(expected: readonly (new (...values: never[]) => Error)[], read: () => T): T | undefined {
+export function catchExpected<T>(
+  expected: readonly (new (...values: never[]) => Error)[],
+  read: () => T,
+): T | undefined {
   try {
     return read();
   } catch (error) {

@@ -3,14 +3,39 @@
  * `Math.sin`, `Math.exp`, `Math.pow` and the like round differently across engines, versions and C libraries. Simulated code must use only
  * these functions and the operations fixed by IEEE 754 (`+ - * /`, `Math.sqrt`, `Math.floor` …).
  */
+
 import stdCos from "@stdlib/math-base-special-cos";
 import stdErfc from "@stdlib/math-base-special-erfc";
 import stdExp from "@stdlib/math-base-special-exp";
 import stdLn from "@stdlib/math-base-special-ln";
 import stdLog10 from "@stdlib/math-base-special-log10";
 import stdPow from "@stdlib/math-base-special-pow";
+import log2ax from "@stdlib/math-base-special-pow/lib/log2ax.js";
+import pow2 from "@stdlib/math-base-special-pow/lib/pow2.js";
 import stdSin from "@stdlib/math-base-special-sin";
-import { pow10 } from "./ten-to.ts";
+
+// Fast 10^y, bit-identical to `pow(10, y)` in less than half the time. It precomputes the logarithm of the base and reuses stdlib's
+// internals for the rest, so that library's version is pinned.
+
+/** Larger exponents may overflow or underflow and are left to the library. */
+const MAX_FAST_EXPONENT = 300;
+/** Scratch space for accessing a double's low and high words. */
+const double = Float64Array.of(10);
+const words = new Int32Array(double.buffer);
+/** log₂ 10 as a high part with a zero low word, and a remainder. */
+const [LOG_HIGH, LOG_LOW] = log2ax([0, 0], 10, words[1]);
+
+/** 10^y. */
+export function pow10(y: number): number {
+  double[0] = y;
+  // With a zero low word, the library has special cases, such as integer powers.
+  if (words[0] === 0 || !(y > -MAX_FAST_EXPONENT && y < MAX_FAST_EXPONENT)) return stdPow(10, y);
+  words[0] = 0;
+  const high = double[0];
+  const low = (y - high) * LOG_HIGH + y * LOG_LOW;
+  double[0] = low + high * LOG_HIGH;
+  return pow2(words[1], high * LOG_HIGH, low);
+}
 
 export const sin: (x: number) => number = stdSin;
 export const cos: (x: number) => number = stdCos;

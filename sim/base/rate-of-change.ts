@@ -9,7 +9,11 @@ type HeldValue = {
   readonly endedUs: number;
 };
 
-type RateState = { readonly falling: readonly HeldValue[]; readonly rising: readonly HeldValue[]; readonly held: number | null };
+type RateState = {
+  readonly falling: readonly HeldValue[];
+  readonly rising: readonly HeldValue[];
+  readonly held: number | null;
+};
 
 /**
  * The signal f is in alarm at t if |f(t) − f(s)| ≥ change for some s in [t − within, t]. A value held until e counts up to, but not at, e +

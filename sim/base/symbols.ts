@@ -19,7 +19,10 @@ export function formatSampleValue({ texts, quantities }: SampleSymbols, value: n
 }
 
 /** Converts a sample value to the members of a JSON object. */
-export function sampleValueToJson({ texts, quantities }: SampleSymbols, value: number): { readonly [member: string]: unknown } {
+export function sampleValueToJson(
+  { texts, quantities }: SampleSymbols,
+  value: number,
+): { readonly [member: string]: unknown } {
   if (texts !== undefined) return { text: texts.textOf(value) };
   if (quantities === undefined) return { value };
   const readings = quantities.readingsOf(value);

@@ -1,8 +1,7 @@
 /** Total charge drawn by a node: the ledger's, plus computation, peripherals and awake overhead. */
 import type { AwakeOverhead } from "./awake.ts";
-import { type EnergyLedger, POWER_STATE, type PowerState } from "./ledger.ts";
+import { ChargeReading, type EnergyLedger, POWER_STATE, type PowerState } from "./ledger.ts";
 import type { PeripheralLoads } from "./parts.ts";
-import { ChargeReading } from "./reading.ts";
 
 export interface CpuTimeSource {
   /** Writes a node's accumulated CPU time to `reading`. */

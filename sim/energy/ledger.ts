@@ -4,12 +4,25 @@
  * that floor, so nothing is counted twice when CPU and radio are both on. Residencies are integer µs, exact in a double. Charge is never
  * accumulated but computed as Σ residency × current, plus a fixed charge per radio wake-up.
  */
-
 import type { Processor } from "../../models/accelerator/processor.ts";
-import { type Board, type BoardRadio, radioFiguresForMedium, type RadioFigures } from "../../models/board/board.ts";
+import type { Board, BoardRadio, RadioFigures } from "../../models/board/board.ts";
+import { radioFiguresForMedium } from "../../models/board/board.ts";
 import { US_PER_S } from "../base/units.ts";
 import { allocateCacheLines, LINE_BITS } from "../cache-lines.ts";
-import type { ChargeReading } from "./reading.ts";
+
+/**
+ * A node's CPU time and charge at an instant. It is a reused out-parameter, because it is read at every load change and doubles passed
+ * between functions would be boxed.
+ */
+export class ChargeReading {
+  // Initial values are fractional, so that V8 stores the fields as doubles.
+  /** Set by the caller. */
+  atUs = 0.5;
+  /** CPU time not booked in the ledger. */
+  busyUs = 0.5;
+  /** Total charge drawn. */
+  chargeC = 0.5;
+}
 
 /**
  * Power states. The radio is in exactly one of off, listen, sample and transmit; sleep and cpu run in parallel. `sample` is a duty-cycled
@@ -80,7 +93,10 @@ export class EnergyLedger {
     const rows: number[] = [];
     const rowOfKind = new Map<string, number>();
     nodes.forEach((currents, node) => {
-      const increments = [...stateIncrementsA(currents, processors[node], transmitPowerDbm, checksA(node)), wakeC(node)];
+      const increments = [
+        ...stateIncrementsA(currents, processors[node], transmitPowerDbm, checksA(node)),
+        wakeC(node),
+      ];
       const kind = increments.join();
       const row = rowOfKind.get(kind) ?? rows.push(...increments) - increments.length;
       rowOfKind.set(kind, row);
@@ -122,7 +138,8 @@ export class EnergyLedger {
   setRadio(node: number, state: PowerState, atUs: number): void {
     const word = this.words[(node << WORDS_BITS) + RADIO];
     const previous = word & STATE_MASK;
-    if (previous === POWER_STATE.transmit && this.txReductionA !== undefined) this.savedC[node] = this.savedUpToC(node, atUs);
+    if (previous === POWER_STATE.transmit && this.txReductionA !== undefined)
+      this.savedC[node] = this.savedUpToC(node, atUs);
     if (previous !== POWER_STATE.off)
       this.lines[(node << LINE_BITS) + previous] += atUs - this.lines[(node << LINE_BITS) + RADIO_SINCE];
     this.words[(node << WORDS_BITS) + RADIO] = (word & ~STATE_MASK) | state;

@@ -1,7 +1,7 @@
 /** Inputs of the battery depletion model: the nodes' power supplies and loads. */
 import type { BatteryModel } from "../../models/battery/battery.ts";
 import type { Panel } from "../../models/solar/panel.ts";
-import type { ChargeReading } from "./reading.ts";
+import type { ChargeReading } from "./ledger.ts";
 
 /** A node's battery; `undefined` if mains-powered. */
 export interface PowerSupply {

@@ -13,12 +13,25 @@
  */
 import type { BatteryModel, Load } from "../../models/battery/battery.ts";
 import { allocateCacheLines } from "../cache-lines.ts";
-import { type Kernel, NO_EVENT } from "../kernel/kernel.ts";
+import type { Kernel } from "../kernel/kernel.ts";
+import { NO_EVENT } from "../kernel/kernel.ts";
+import { ChargeReading } from "./ledger.ts";
 import type { LoadSource, PowerSupply } from "./loads.ts";
 import { OutageLog } from "./outages.ts";
-import { DOWN, FAR, NEAR, OFF, SAFE, UNPOWERED } from "./phases.ts";
-import { ChargeReading } from "./reading.ts";
-import { type SolarCharger, createSolarCharger } from "./sunlight.ts";
+import type { SolarCharger } from "./sunlight.ts";
+import { createSolarCharger } from "./sunlight.ts";
+
+/** Tracking phases of a battery. `OFF`: a fault keeps the node down, with no discharge and no charging. */
+const OFF = -1;
+/** Not yet booted. */
+const UNPOWERED = 0;
+const FAR = 1;
+/** Near depletion: every load change is tracked. */
+const NEAR = 2;
+/** Empty, and being charged by a panel. */
+const DOWN = 3;
+/** Outlasts the run even at the maximum current, so it is evaluated only on demand. */
+const SAFE = 4;
 
 const US_PER_S = 1e6;
 /** With less time left at the maximum current, loads are tracked individually. */
@@ -284,7 +297,12 @@ export class BatteryDepletion {
       const sunlight = this.chargerOf(node);
       if (sunlight === undefined || durationUs <= 0) battery.draw(states, at, load);
       else {
-        states[at + this.harvestedOffset] += sunlight.draw(states, at, load, isChanging ? lines[line + SETTLED] : changedUs);
+        states[at + this.harvestedOffset] += sunlight.draw(
+          states,
+          at,
+          load,
+          isChanging ? lines[line + SETTLED] : changedUs,
+        );
         states[at + this.lowestOffset] = Math.min(states[at + this.lowestOffset], sunlight.lowestC);
       }
     }

@@ -28,7 +28,10 @@ export class PeripheralLoads {
   }
 
   /** Returns `undefined` if no node has peripherals, so that batteries can skip them. */
-  static of(nodes: readonly NodePeripherals[], upUs: (node: number, atUs: number) => number): PeripheralLoads | undefined {
+  static of(
+    nodes: readonly NodePeripherals[],
+    upUs: (node: number, atUs: number) => number,
+  ): PeripheralLoads | undefined {
     return nodes.some(({ parts = [] }) => parts.length > 0) ? new PeripheralLoads(nodes, upUs) : undefined;
   }
 

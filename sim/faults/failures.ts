@@ -1,6 +1,6 @@
 /** Takes nodes down and restarts them according to the injected faults. */
 import type { PlainData } from "../host.ts";
-import type { NodeUpFault, NodeDownFault, PowerFault, WorldFault } from "./fault.ts";
+import type { NodeDownFault, NodeUpFault, PowerFault, WorldFault } from "./fault.ts";
 
 /** The node operations that faults need. */
 export interface FailureTarget {
@@ -55,7 +55,11 @@ export class NodeFailures {
       return;
     }
     const isUp = this.#nodes.isUp(node);
-    this.#down.set(node, { faults: [fault], memory: isUp ? this.#nodes.memoryOf(node) : undefined, isFirstBootPending: false });
+    this.#down.set(node, {
+      faults: [fault],
+      memory: isUp ? this.#nodes.memoryOf(node) : undefined,
+      isFirstBootPending: false,
+    });
     if (!isUp) return;
     this.effectiveFaults.add(fault);
     this.#nodes.powerDown(node, isForGood);

@@ -3,7 +3,7 @@
  */
 
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
-import { deriveKey, deriveKeyFrom, type RngKey, streamKey, normal } from "../base/chance.ts";
+import { deriveKey, deriveKeyFrom, normal, type RngKey, streamKey } from "../base/chance.ts";
 import { setAndReturn } from "../base/stored.ts";
 import { faultsOfKind, type SensorFault, type WorldFault } from "./fault.ts";
 
@@ -35,7 +35,8 @@ export function applySensorFaults(
   if (sensorFaults.length === 0) return nodes;
   const key = streamKey(seed, "faults");
   const ofNode = new Map<number, SensorFault[]>();
-  for (const fault of sensorFaults) for (const node of fault.nodes) (ofNode.get(node) ?? setAndReturn(ofNode, node, [])).push(fault);
+  for (const fault of sensorFaults)
+    for (const node of fault.nodes) (ofNode.get(node) ?? setAndReturn(ofNode, node, [])).push(fault);
   return nodes.map(({ name, sensor }, node) => {
     const own = ofNode.get(node);
     if (own === undefined || sensor === undefined) return { sensor };
@@ -50,7 +51,11 @@ class FaultySeries implements MeasuredSeries {
   private readonly key: RngKey;
   private readonly effectiveFaults: Set<WorldFault>;
   /** Each fault with its samples [first, end). */
-  private readonly affectedRanges: readonly { readonly fault: SensorFault; readonly first: number; readonly end: number }[];
+  private readonly affectedRanges: readonly {
+    readonly fault: SensorFault;
+    readonly first: number;
+    readonly end: number;
+  }[];
   private readonly value = new Float64Array(1);
   private readonly label = new Uint8Array(1);
 

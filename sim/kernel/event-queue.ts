@@ -139,9 +139,7 @@ export class EventQueue extends EventRing {
 
   /** Early if scanning empty buckets costs more than the events, as when a burst has left the buckets too narrow. */
   private isTuningDue(): boolean {
-    return (
-      ((this.order - this.tunedAt) | 0) >= this.tuneAfter || this.scanned > this.tuneAfter * (2 * EMPTY_PER_EVENT)
-    );
+    return ((this.order - this.tunedAt) | 0) >= this.tuneAfter || this.scanned > this.tuneAfter * (2 * EMPTY_PER_EVENT);
   }
 
   /**
@@ -152,7 +150,8 @@ export class EventQueue extends EventRing {
     const events = (this.order - this.tunedAt) | 0;
     const perRun = events / (this.opened + 1);
     let { widthUs } = this;
-    if (perRun > 64 && this.overflowed * 4 < events) widthUs = Math.max(1, widthUs / (1 << (31 - Math.clz32(perRun / 16))));
+    if (perRun > 64 && this.overflowed * 4 < events)
+      widthUs = Math.max(1, widthUs / (1 << (31 - Math.clz32(perRun / 16))));
     else if (this.overflowed * 16 > events && perRun < MAX_RUN_LENGTH) widthUs = Math.min(widthUs * 4, MAX_WIDTH_US);
     else if (this.scanned > EMPTY_PER_EVENT * events) widthUs = Math.min(widthUs * 8, MAX_WIDTH_US);
     if (widthUs === this.widthUs) {

@@ -1,12 +1,12 @@
 /** Base class of the radios' link layers: neighbours, frame loss and radio state in the energy ledger. */
 import type { LossModel } from "../../models/link/link.ts";
-import type { RngKeyArray } from "../base/keys.ts";
+import type { RngKeyArray } from "../base/chance.ts";
 import type { PowerState } from "../energy/ledger.ts";
 import type { Address, SendOutcome } from "../host.ts";
 import { TO_ALL } from "./air/air-contract.ts";
-import type { RadioRows } from "./air/radio-rows.ts";
+import type { RadioRows } from "./air/rows.ts";
 import { findLink, reportedDbm } from "./air/rows.ts";
-import { type FrameLossTest, combineFrameLoss } from "./link-faults.ts";
+import { combineFrameLoss, type FrameLossTest } from "./link-faults.ts";
 import { LinkKeyCache } from "./link-identities.ts";
 import type { LinkLayerParts } from "./medium.ts";
 import { deriveNodeKeys } from "./purpose-keys.ts";

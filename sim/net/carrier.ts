@@ -130,3 +130,6 @@ export interface LinkLayerListener extends FrameReceiver {
   /** Whether a node's battery is so near depletion that each load must be an event. */
   isNearEnd?(node: number): boolean;
 }
+
+/** Token of frames whose outcome is not needed. Radios count their internal tokens down from −1, so the minimum 32-bit integer is free. */
+export const UNTRACKED_TOKEN = -2_147_483_648;

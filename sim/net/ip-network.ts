@@ -6,27 +6,147 @@
 import type { Address, SendOutcome, StreamId } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import type { LinkLayer, LinkLayerListener, StochasticLinkLayer } from "./carrier.ts";
-import { DatagramTracker } from "./datagrams.ts";
-import { IncomingPackets } from "./incoming-packets.ts";
+import { UNTRACKED_TOKEN } from "./carrier.ts";
 import type { Network, NetworkListener } from "./network.ts";
 import { cachedDatagram, cachedPacket, cachePacket, sentAtUs } from "./packet-memo.ts";
 import type { Routes } from "./routes.ts";
 import type { Rpl, RplTransport } from "./rpl/rpl.ts";
 import { ALL_NODES } from "./sixlowpan/address.ts";
-import { fragment, MTU_BYTES } from "./sixlowpan/fragment.ts";
+import { fragment, MTU_BYTES, Reassembler } from "./sixlowpan/fragment.ts";
+import type { Packet, UdpPacket } from "./sixlowpan/iphc.ts";
 import {
   compress,
+  decompress,
   INITIAL_HOP_LIMIT,
   isSingleHop,
-  type Packet,
   SERVICE_PORT,
+  SixlowpanError,
   UDP_PORT_BASE,
-  type UdpPacket,
   uncompressedBytes,
 } from "./sixlowpan/iphc.ts";
 import { TcpStreams } from "./streams.ts";
 import type { SegmentSizes } from "./tcp/unsent.ts";
-import { UNTRACKED_TOKEN } from "./untold.ts";
+
+// Tracks datagrams in flight, and derives each one's outcome from those of its frames.
+
+interface Datagram {
+  node: number;
+  /** The application's token; `undefined` if the outcome is not needed. */
+  token: number | undefined;
+  framesLeft: number;
+  outcome: SendOutcome;
+  /** The sender's death count when the datagram was sent. */
+  incarnation: number;
+}
+
+/** A datagram gets the worst outcome of its frames. */
+const RANK: { readonly [outcome in SendOutcome]: number } = { acknowledged: 0, sent: 1, lost: 2, dropped: 3 };
+
+export class DatagramTracker {
+  private readonly all: Datagram[] = [];
+  private readonly free: number[] = [];
+  /** Death count of the nodes that have died. */
+  private readonly deaths = new Map<number, number>();
+  private readonly ended: (node: number, token: number, outcome: SendOutcome) => void;
+
+  constructor(ended: (node: number, token: number, outcome: SendOutcome) => void) {
+    this.ended = ended;
+  }
+
+  /** Registers a datagram and returns the handle that its frames carry as their token. */
+  begin(node: number, token: number | undefined, frames: number): number {
+    let handle = this.free.pop();
+    if (handle === undefined) {
+      handle = this.all.length;
+      this.all.push({
+        node,
+        token,
+        framesLeft: frames,
+        outcome: "acknowledged",
+        incarnation: this.incarnationOf(node),
+      });
+      return handle;
+    }
+    const datagram = this.all[handle];
+    datagram.node = node;
+    datagram.token = token;
+    datagram.framesLeft = frames;
+    datagram.outcome = "acknowledged";
+    datagram.incarnation = this.incarnationOf(node);
+    return handle;
+  }
+
+  /** The handle of a node's in-flight datagram with this token, or −1. */
+  handleOf(node: number, token: number): number {
+    return this.all.findIndex(
+      (one) =>
+        one.node === node && one.token === token && one.framesLeft > 0 && one.incarnation === this.incarnationOf(node),
+    );
+  }
+
+  frameEnded(handle: number, outcome: SendOutcome): void {
+    const datagram = this.all[handle];
+    if (datagram.incarnation !== this.incarnationOf(datagram.node)) return;
+    if (RANK[outcome] > RANK[datagram.outcome]) datagram.outcome = outcome;
+    if (--datagram.framesLeft > 0) return;
+    const { node, token } = datagram;
+    const whole = datagram.outcome;
+    this.free.push(handle);
+    if (token !== undefined) this.ended(node, token, whole);
+  }
+
+  /** Drops a dead node's datagrams without reporting them. Their handles are not reused. */
+  forget(node: number): void {
+    this.deaths.set(node, this.incarnationOf(node) + 1);
+  }
+
+  private incarnationOf(node: number): number {
+    return this.deaths.size === 0 ? 0 : (this.deaths.get(node) ?? 0);
+  }
+}
+
+// Dependencies of the reassembly and decompression of received frames.
+
+export interface IncomingPacketsParts {
+  readonly kernel: Kernel;
+  readonly routes: Routes;
+  readonly listener: Pick<NetworkListener, "malformed">;
+}
+
+class IncomingPackets {
+  private readonly parts: IncomingPacketsParts;
+  private readonly reassemblers: (Reassembler | undefined)[] = [];
+
+  constructor(parts: IncomingPacketsParts) {
+    this.parts = parts;
+  }
+
+  /** Discards the node's incomplete packets. */
+  nodeDown(node: number): void {
+    this.reassemblers[node] = undefined;
+  }
+
+  /** Returns the packet that a frame contains or completes; `undefined` while fragments are missing. */
+  accept(node: number, frame: Uint8Array, from: Address): Packet | undefined {
+    const { kernel, routes } = this.parts;
+    try {
+      const bytes = this.reassemblerOf(node).accept(from, frame, kernel.nowUs);
+      if (bytes === undefined) return undefined;
+      const packet = cachedPacket(bytes) ?? decompress(bytes, routes.addressOf(from), routes.addressOf(node));
+      if (bytes === frame) cachePacket(frame, packet);
+      return packet;
+    } catch (error) {
+      if (!(error instanceof SixlowpanError)) throw error;
+      this.parts.listener.malformed(node);
+      return undefined;
+    }
+  }
+
+  private reassemblerOf(node: number): Reassembler {
+    this.reassemblers[node] ??= new Reassembler();
+    return this.reassemblers[node];
+  }
+}
 
 const TAGS = 65536;
 const NO_BYTES: Uint8Array = new Uint8Array(0);
@@ -260,7 +380,11 @@ export class IpNetwork implements Network, RplTransport, Pick<LinkLayerListener,
     except: Address | undefined,
   ): number {
     const { carrier, rpl } = this.parts;
-    const copies = carrier.isInstant ? 0 : to !== undefined || carrier.sharedMedium ? 1 : this.broadcastLinkCount(node, except);
+    const copies = carrier.isInstant
+      ? 0
+      : to !== undefined || carrier.sharedMedium
+        ? 1
+        : this.broadcastLinkCount(node, except);
     const handle = copies === 0 ? UNTRACKED_TOKEN : this.datagrams.begin(node, token, frames * copies);
     rpl?.sent(node, to, handle);
     return handle;

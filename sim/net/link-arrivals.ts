@@ -1,10 +1,11 @@
 /** Dependencies of the faults that duplicate or delay received frames. */
+
+import type { RngKeyArray } from "../base/chance.ts";
 import { deriveKeyFrom, uniformAt } from "../base/chance.ts";
-import type { RngKeyArray } from "../base/keys.ts";
 import type { EnergyLedger } from "../energy/ledger.ts";
 import type { DuplicateMonitor } from "../faults/copies.ts";
 import { type ActiveFault, ActiveFaults, affectedNodeMask } from "../faults/current-faults.ts";
-import { faultsOfKind, type ArrivalFault, type WorldFault } from "../faults/fault.ts";
+import { type ArrivalFault, faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { Address, SendOutcome } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import type { FrameReceiver } from "./carrier.ts";
@@ -35,7 +36,9 @@ export function withArrivalFaults(
   parts: ArrivalParts,
 ): FrameReceiver {
   const arrivalFaults = faultsOfKind(faults, "arrivals");
-  return links === undefined || arrivalFaults.length === 0 ? above : new FaultyReceiver(above, arrivalFaults, links, parts);
+  return links === undefined || arrivalFaults.length === 0
+    ? above
+    : new FaultyReceiver(above, arrivalFaults, links, parts);
 }
 
 class FaultyReceiver implements FrameReceiver {
@@ -67,7 +70,12 @@ class FaultyReceiver implements FrameReceiver {
     else this.applyFaults(node, frame, from, current);
   }
 
-  private applyFaults(node: number, frame: Uint8Array, from: Address, current: readonly ActiveFault<ArrivalFault>[]): void {
+  private applyFaults(
+    node: number,
+    frame: Uint8Array,
+    from: Address,
+    current: readonly ActiveFault<ArrivalFault>[],
+  ): void {
     const { effectiveFaults, ledger } = this.parts;
     const before = this.counts.add(from, node);
     const applicable = current.filter(({ fault }) => this.isAffected(fault, from, node, before));

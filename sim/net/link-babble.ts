@@ -2,8 +2,8 @@
 import type { EnergyLedger } from "../energy/ledger.ts";
 import { faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import type { LinkLayer, FrameReceiver } from "./carrier.ts";
-import { UNTRACKED_TOKEN } from "./untold.ts";
+import type { FrameReceiver, LinkLayer } from "./carrier.ts";
+import { UNTRACKED_TOKEN } from "./carrier.ts";
 
 /** Starts with the "not a LoWPAN frame" dispatch (RFC 4944, 5.1). Our choice: the length of a short message. */
 const NOISE = new Uint8Array(64);

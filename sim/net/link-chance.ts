@@ -5,8 +5,8 @@
 
 import type { LinkRngKeys, LossModel } from "../../models/link/link.ts";
 import type { Graph } from "../../models/topology/topology.ts";
+import type { RngKeyArray } from "../base/chance.ts";
 import { deriveKeyFrom, type RngKey, streamKey, uniformsAt } from "../base/chance.ts";
-import type { RngKeyArray } from "../base/keys.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import type { LinkFaults } from "./link-faults.ts";
 import { undirectedKey } from "./link-identities.ts";
@@ -45,7 +45,13 @@ export class LinkSampler {
   private first = 0;
   private repeat = 0;
 
-  constructor(spec: LinkMediumSpec, clock: Pick<Kernel, "nowUs">, seed: string, nodeKeys: RngKeyArray, faults?: LinkFaults) {
+  constructor(
+    spec: LinkMediumSpec,
+    clock: Pick<Kernel, "nowUs">,
+    seed: string,
+    nodeKeys: RngKeyArray,
+    faults?: LinkFaults,
+  ) {
     const { order, neighbours } = spec.graph;
     const [shortestUs, longestUs] = spec.latencyUs;
     this.clock = clock;

@@ -1,8 +1,9 @@
 /** Frame loss caused by faults: jammed receivers, degraded links and partitions. */
+
+import type { RngKeyArray } from "../base/chance.ts";
 import { uniformAt } from "../base/chance.ts";
-import type { RngKeyArray } from "../base/keys.ts";
 import { type ActiveFault, ActiveFaults } from "../faults/current-faults.ts";
-import { faultsOfKind, type FrameLossFault, type WorldFault } from "../faults/fault.ts";
+import { type FrameLossFault, faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import { LinkKeyCache } from "./link-identities.ts";
 
@@ -29,7 +30,8 @@ export class LinkFaults {
   /** Returns `undefined` if no fault affects frames. */
   static of(faults: readonly WorldFault[] | undefined, parts: LinkFaultsParts): LinkFaults | undefined {
     const losing = faultsOfKind(faults, "loss");
-    const hasNoLinkFaults = losing.length + faultsOfKind(faults, "arrivals").length + faultsOfKind(faults, "corrupt").length === 0;
+    const hasNoLinkFaults =
+      losing.length + faultsOfKind(faults, "arrivals").length + faultsOfKind(faults, "corrupt").length === 0;
     return hasNoLinkFaults ? undefined : new LinkFaults(losing, parts);
   }
 
@@ -65,7 +67,8 @@ export class LinkFaults {
   ): boolean {
     let survival = 1;
     for (const one of current) if (affectsLink(one, from, to, startUs)) survival *= 1 - one.fault.share;
-    if (survival === 1 || (survival > 0 && uniformAt(this.links.of(from, to).frame, startUs, repeat) < survival)) return false;
+    if (survival === 1 || (survival > 0 && uniformAt(this.links.of(from, to).frame, startUs, repeat) < survival))
+      return false;
     for (const one of current) if (affectsLink(one, from, to, startUs)) this.effectiveFaults.add(one.fault);
     return true;
   }
@@ -79,7 +82,12 @@ function nodeRoles({ nodes, others }: FrameLossFault, count: number): Uint8Array
   return sides;
 }
 
-function affectsLink({ fault, sides }: ActiveFault<FrameLossFault>, from: number, to: number, startUs: number): boolean {
+function affectsLink(
+  { fault, sides }: ActiveFault<FrameLossFault>,
+  from: number,
+  to: number,
+  startUs: number,
+): boolean {
   if (startUs >= fault.untilUs) return false;
   const isIn = fault.isInwards && (sides[to] & AFFECTED) > 0 && (sides[from] & FAR_END) > 0;
   return isIn || (fault.isOutwards && (sides[from] & AFFECTED) > 0 && (sides[to] & FAR_END) > 0);

@@ -1,7 +1,7 @@
 /** RNG keys of a radio's links, derived lazily from the keys of their endpoints. */
 import type { LinkRngKeys } from "../../models/link/link.ts";
-import { deriveKeyFrom, type RngKey, streamKey, type RngPurpose, keyPrecedes } from "../base/chance.ts";
-import type { RngKeyArray } from "../base/keys.ts";
+import type { RngKeyArray } from "../base/chance.ts";
+import { deriveKeyFrom, keyPrecedes, type RngKey, type RngPurpose, streamKey } from "../base/chance.ts";
 
 export class LinkKeyCache {
   private readonly nodeKeys: RngKeyArray;

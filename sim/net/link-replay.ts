@@ -8,9 +8,8 @@ import type { DuplicateMonitor } from "../faults/copies.ts";
 import { faultsOfKind, type ReplayFault, type WorldFault } from "../faults/fault.ts";
 import type { Address } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import { type LinkLayer, decorateLinkLayer, type FrameReceiver } from "./carrier.ts";
+import { decorateLinkLayer, type FrameReceiver, type LinkLayer, UNTRACKED_TOKEN } from "./carrier.ts";
 import { copyFrame } from "./packet-memo.ts";
-import { UNTRACKED_TOKEN } from "./untold.ts";
 
 /** The fault behind each replayed frame, keyed by the frame's private copy. */
 const REPEATED_BY = new WeakMap<Uint8Array, WorldFault>();
@@ -112,7 +111,11 @@ class ReplayBuffer {
 type BuffersByNode = ReadonlyMap<number, readonly ReplayBuffer[]>;
 
 /** Records the frames that nodes send. */
-function recordingLinkLayer(inner: LinkLayer, buffersByNode: BuffersByNode, broadcasts: WeakSet<Uint8Array>): LinkLayer {
+function recordingLinkLayer(
+  inner: LinkLayer,
+  buffersByNode: BuffersByNode,
+  broadcasts: WeakSet<Uint8Array>,
+): LinkLayer {
   return decorateLinkLayer(inner, {
     send(node, to, frame, token) {
       broadcasts.delete(frame);

@@ -13,8 +13,7 @@ import type { StochasticLinkLayer } from "./carrier.ts";
 import { LinkSampler, NO_EDGE } from "./link-chance.ts";
 import type { LinkMediumSpec } from "./link-spec.ts";
 import type { LinkLayerParts } from "./medium.ts";
-import { NO_TRANSMISSION, type Transmission, TransmissionPool } from "./transmission.ts";
-import { TransmissionQueues } from "./transmission-queues.ts";
+import { NO_TRANSMISSION, type Transmission, TransmissionPool, TransmissionQueues } from "./transmission.ts";
 
 const TO_ALL = -1;
 const US_PER_S = 1e6;

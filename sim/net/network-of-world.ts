@@ -1,12 +1,12 @@
 /** Assembles a world's network stack: routes, link layer, fault injection, security and IP. */
-import type { RngKeyArray } from "../base/keys.ts";
+import type { RngKeyArray } from "../base/chance.ts";
 import type { EnergyLedger } from "../energy/ledger.ts";
 import type { DuplicateMonitor } from "../faults/copies.ts";
 import { faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import { FrameTrace } from "../trace/frame-trace.ts";
 import type { WorldSpec } from "../world-spec.ts";
-import type { LinkLayerListener, StochasticLinkLayer, FrameReceiver } from "./carrier.ts";
+import type { FrameReceiver, LinkLayerListener, StochasticLinkLayer } from "./carrier.ts";
 import type { DuplicateFilter } from "./echoes.ts";
 import { IpNetwork, type IpNetworkParts } from "./ip-network.ts";
 import { JoiningRoutes } from "./joining.ts";
@@ -17,7 +17,7 @@ import { createReplayLayer } from "./link-replay.ts";
 import type { Medium } from "./medium.ts";
 import type { Network, NetworkListener } from "./network.ts";
 import { deriveNodeKeys } from "./purpose-keys.ts";
-import { type Routes, buildRoutes } from "./routes.ts";
+import { buildRoutes, type Routes } from "./routes.ts";
 import { expectedTransmissions, type LinkLoss } from "./routing.ts";
 import { Rpl } from "./rpl/rpl.ts";
 import { TlsNetwork } from "./security/sealed-network.ts";
@@ -87,7 +87,12 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, given: Networ
   if (rpl !== undefined) rpl.transport = ip;
   if (sealed !== undefined) sealed.inner = ip;
   const faultyReceiver = withArrivalFaults(isSecured ? new SecureReceiver(ip) : ip, spec.faults, faults?.links, parts);
-  const receiver = startBabbling(replaying?.wrapReceiver(faultyReceiver) ?? faultyReceiver, spec.faults, carrier, parts);
+  const receiver = startBabbling(
+    replaying?.wrapReceiver(faultyReceiver) ?? faultyReceiver,
+    spec.faults,
+    carrier,
+    parts,
+  );
   const joined = () => {
     if (!usesRpl) joining?.joined(parts.kernel.nowUs, carrier);
   };

@@ -3,7 +3,7 @@ import type { LossModel } from "../../models/link/link.ts";
 import type { Graph } from "../../models/topology/topology.ts";
 import { exp } from "../base/maths.ts";
 import type { SpreadLayer } from "./air/physical-layer.ts";
-import type { RadioRows } from "./air/radio-rows.ts";
+import type { RadioRows } from "./air/rows.ts";
 import { findLink } from "./air/rows.ts";
 import type { LinkLoss } from "./routing.ts";
 

@@ -3,8 +3,8 @@ import type { StreamId } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import type { NetworkListener } from "./network.ts";
 import type { Routes } from "./routes.ts";
-import { NO_TIMER } from "./tcp/connection-port.ts";
-import { TcpStack, type TcpEnvironment } from "./tcp/stack.ts";
+import { NO_TIMER } from "./tcp/connection.ts";
+import { type TcpEnvironment, TcpStack } from "./tcp/stack.ts";
 import type { SegmentSizes } from "./tcp/unsent.ts";
 
 /** A gateway accepts connections from its whole network. */

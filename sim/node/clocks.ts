@@ -1,4 +1,9 @@
 /** Per-node clocks with constant drift, and a variant with injected clock faults. */
+
+import { ActiveFaults, affectedNodeMask } from "../faults/current-faults.ts";
+import type { ClockFault, WorldFault } from "../faults/fault.ts";
+import { faultsOfKind } from "../faults/fault.ts";
+import type { Kernel } from "../kernel/kernel.ts";
 import type { WorldSpec } from "../world-spec.ts";
 
 const PER_MILLION = 1e6;
@@ -43,4 +48,76 @@ export class Clocks {
   rate(node: number): number {
     return 1 + this.driftPpm(node) / PER_MILLION;
   }
+}
+
+// Clock faults. Durations come from the oscillator, which may drift but is never set; the wall-clock time can jump.
+
+const PPM_DIVISOR = 1e6;
+
+/**
+ * Creates the clocks of a world.
+ * @param effectiveFaults collects the faults that altered a time read by a node
+ */
+export function createClocks(spec: WorldSpec, kernel: Pick<Kernel, "nowUs">, effectiveFaults: Set<WorldFault>): Clocks {
+  const faults = faultsOfKind(spec.faults, "clock");
+  return faults.length === 0 ? new Clocks(spec) : new FaultyClocks(spec, faults, kernel, effectiveFaults);
+}
+
+/** Clocks with injected faults. Recent past times are converted with the current clock state. */
+class FaultyClocks extends Clocks {
+  private readonly kernel: Pick<Kernel, "nowUs">;
+  private readonly current: ActiveFaults<ClockFault>;
+  private readonly effectiveFaults: Set<WorldFault>;
+  /** Oscillator offset accumulated by ended faults, µs. */
+  private readonly gainedUs: Float64Array;
+
+  constructor(
+    spec: WorldSpec,
+    faults: readonly ClockFault[],
+    kernel: Pick<Kernel, "nowUs">,
+    effectiveFaults: Set<WorldFault>,
+  ) {
+    super(spec);
+    this.kernel = kernel;
+    this.effectiveFaults = effectiveFaults;
+    this.gainedUs = new Float64Array(spec.nodes.length);
+    this.current = new ActiveFaults(faults, kernel, (fault) => affectedNodeMask(fault, spec.nodes.length), {
+      ended: (fault) => {
+        for (const node of fault.nodes) this.gainedUs[node] += gainUs(fault, fault.untilUs);
+      },
+    });
+  }
+
+  override driftPpm(node: number): number {
+    return this.current.at(node).reduce((sum, { fault }) => sum + fault.driftPpm, super.driftPpm(node));
+  }
+
+  override localUs(node: number, atUs: number): number {
+    let aheadUs = (atUs * super.driftPpm(node)) / PPM_DIVISOR;
+    for (const { fault } of this.current.at(node)) {
+      aheadUs += gainUs(fault, atUs);
+      if (fault.driftPpm !== 0) this.effectiveFaults.add(fault);
+    }
+    return this.epochUs + atUs + Math.floor(aheadUs + this.gainedUs[node]);
+  }
+
+  override runUs(node: number, localUs: number): number {
+    const { nowUs } = this.kernel;
+    return nowUs + (localUs - this.localUs(node, nowUs)) / this.rate(node);
+  }
+
+  /** Wall-clock time is correct again once a fault ends, whatever drift accumulated. */
+  override timeOfDayUs(node: number, localUs: number): number {
+    let aheadUs = 0;
+    for (const { fault } of this.current.at(node)) {
+      aheadUs += fault.aheadUs;
+      if (fault.aheadUs !== 0) this.effectiveFaults.add(fault);
+    }
+    return localUs + aheadUs - Math.round(this.gainedUs[node]);
+  }
+}
+
+/** Oscillator offset caused by a fault up to `untilUs`, fractional µs. */
+function gainUs({ atUs, driftPpm }: ClockFault, untilUs: number): number {
+  return (Math.max(0, untilUs - atUs) * driftPpm) / PPM_DIVISOR;
 }

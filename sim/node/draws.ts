@@ -1,6 +1,8 @@
 /** Random numbers for protocol code: an independent stream for each node. */
-import { deriveKeyFrom, type RngKey, streamKey, uniform } from "../base/chance.ts";
-import type { RngKeyArray } from "../base/keys.ts";
+
+import type { RngKey } from "../base/chance.ts";
+import { deriveKey, deriveKeyFrom, RngKeyArray, streamKey, uniform } from "../base/chance.ts";
+import type { WorldSpec } from "../world-spec.ts";
 
 export class NodeRng {
   private readonly nodeKeys: RngKeyArray;
@@ -23,4 +25,11 @@ export class NodeRng {
   reseed(seed: string): void {
     this.key = streamKey(seed, "node");
   }
+}
+
+// Derives a key from each node's name, for RNG streams and digests.
+
+export function deriveNodeKeys({ seed, nodes }: Pick<WorldSpec, "seed" | "nodes">): RngKeyArray {
+  const key = streamKey(seed, "node");
+  return new RngKeyArray(nodes.length, (node) => deriveKey(key, nodes[node].name));
 }

@@ -11,7 +11,7 @@ import {
 } from "../../models/accelerator/processor.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
 import { allocateCacheLines, LINE_BITS } from "../cache-lines.ts";
-import { ChargeReading } from "../energy/reading.ts";
+import { ChargeReading } from "../energy/ledger.ts";
 import type { Work } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 
@@ -196,7 +196,8 @@ export class Processors {
     const next = lines[at + FIRST_ORDINAL] + taken;
     const lastUs = taken > 0 ? series!.timeUs(next - 1) : Number.NEGATIVE_INFINITY;
     lines[at + VALID_AFTER] = lastUs;
-    lines[at + VALID_UNTIL] = series !== undefined && next < series.count ? series.timeUs(next) : Number.POSITIVE_INFINITY;
+    lines[at + VALID_UNTIL] =
+      series !== undefined && next < series.count ? series.timeUs(next) : Number.POSITIVE_INFINITY;
     lines[at + SAMPLES_TAKEN] = taken;
     lines[at + LAST_SAMPLE_DONE] = lastUs + this.sampleUs(node);
   }

@@ -7,7 +7,7 @@
 
 import { setAndReturn } from "../base/stored.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import { type LinkLayer, type LinkLayerListener, decorateLinkLayer } from "../net/carrier.ts";
+import { decorateLinkLayer, type LinkLayer, type LinkLayerListener } from "../net/carrier.ts";
 import { FRAME_OUTCOMES, type FrameOutcome } from "../net/outcome.ts";
 import { NO_ROW, type Trace } from "./trace.ts";
 

@@ -99,7 +99,9 @@ export class Trace {
   /** The index of a message, registered if new. */
   message(origin: string, timestampMs: number): number {
     const numbers = this.messageNumbers.get(origin) ?? setAndReturn(this.messageNumbers, origin, new Map());
-    return numbers.get(timestampMs) ?? setAndReturn(numbers, timestampMs, this.messages.push({ origin, timestampMs }) - 1);
+    return (
+      numbers.get(timestampMs) ?? setAndReturn(numbers, timestampMs, this.messages.push({ origin, timestampMs }) - 1)
+    );
   }
 
   /** Appends a row and returns its index, or {@link NO_ROW} if it is not recorded. Times must not decrease. */

@@ -1,8 +1,8 @@
 /** Builds the scripts of pages that simulate. */
 import { resolve } from "node:path";
 import { packForPage } from "../../reports/page/packed.ts";
-import { escapeInlineScript, cspHash } from "../../reports/page/policy.ts";
-import { licenceNotices, bundledPackages } from "./bundle.ts";
+import { cspHash, escapeInlineScript } from "../../reports/page/policy.ts";
+import { bundledPackages, licenceNotices } from "./bundle.ts";
 import { classicScript, engineChunk, type PageKind } from "./live.ts";
 
 export interface PageParts {
@@ -35,7 +35,11 @@ const bundleScript = (source: string) => classicScript({ input: resolve(import.m
  * @throws Error if bundling fails
  */
 export async function makePageParts(): Promise<PageParts> {
-  const [starter, results, own] = await Promise.all([bundleScript(STARTER), packScripts("results"), packScripts("own")]);
+  const [starter, results, own] = await Promise.all([
+    bundleScript(STARTER),
+    packScripts("results"),
+    packScripts("own"),
+  ]);
   return { starter: escapeInlineScript(starter.code), results, own };
 }
 

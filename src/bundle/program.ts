@@ -4,7 +4,7 @@ import { basename, join, resolve } from "node:path";
 import { bundle, licenceNotices } from "./bundle.ts";
 import { STATE, stateOfSources } from "./bundled.mjs";
 import { codeIdentity } from "./code-identity.ts";
-import { temporaryFolder, replaceFolder } from "./folders.ts";
+import { replaceFolder, temporaryFolder } from "./folders.ts";
 import { makePageParts } from "./make-page-parts.ts";
 import { PARTS_FILE } from "./page-parts.ts";
 

@@ -4,7 +4,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node
 import { dirname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { temporaryFolder, replaceFolder } from "./folders.ts";
+import { replaceFolder, temporaryFolder } from "./folders.ts";
 
 const ROOT = resolve(import.meta.dirname, "../..");
 /** Must match `package.json`. */

@@ -36,7 +36,10 @@ export async function lookUp(word: string): Promise<ListLookup> {
   const all = await Promise.all(catalogueNames.map(async (one) => [one, await loadCatalogue(one)] as const));
   const holding = all.filter(([, catalogue]) => Object.hasOwn(catalogue, word));
   if (holding.length > 0) {
-    return { ok: true, catalogues: Object.fromEntries(holding.map(([one, all]) => [one, withSharedSettings(one, all, word)])) };
+    return {
+      ok: true,
+      catalogues: Object.fromEntries(holding.map(([one, all]) => [one, withSharedSettings(one, all, word)])),
+    };
   }
   const isAsked: ListQuery["matchesSetting"] = (one, kind, row) =>
     isNamedBy(word, row, pathPrefixes(one, kind)) || row.choices?.some((choice) => choice.name === word) === true;
@@ -45,7 +48,9 @@ export async function lookUp(word: string): Promise<ListLookup> {
       settingRows(parameters).some((row) => isNamedBy(word, row, pathPrefixes(one, kind))),
     ),
   );
-  const query: ListQuery = isSetting ? { matchesSetting: isAsked, rowsOf: settingRows, matchesText: () => false } : searchFor(word);
+  const query: ListQuery = isSetting
+    ? { matchesSetting: isAsked, rowsOf: settingRows, matchesText: () => false }
+    : searchFor(word);
   const found = all.flatMap(([one, catalogue]) => {
     const kinds = Object.entries(catalogue).filter(
       ([kind, entry]) =>

@@ -1,5 +1,5 @@
 /** `--backend`: selects the back end of every neural encoder in a scenario, as `--set` does for one. */
-import type { Backend } from "../../models/encoder/text/backend.ts";
+import type { Backend } from "../../models/encoder/text/text-encoder.ts";
 import type { Request } from "../library/command.ts";
 import { onBackend } from "../library/encoder/tensorflow.ts";
 import { openRun } from "../library/opened-run.ts";

@@ -6,7 +6,7 @@ import type { Request } from "../library/command.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 import { attempt, type Failure, wrongInput } from "./failure.ts";
 import { backend, changesOf, file, json, seed, set, textFlag } from "./scenario-options.ts";
-import { printToStderr, jsonText, print, terminalStyle } from "./terminal.ts";
+import { jsonText, print, printToStderr, terminalStyle } from "./terminal.ts";
 
 const out = textFlag(
   "out",
@@ -83,7 +83,9 @@ const runStudy = Effect.fnUntraced(function* (batch: number, request: Request) {
     );
   const study = breakEvenOf(result, settings, batch);
   if (study.messages.every(({ from }) => from !== "scenario"))
-    yield* printToStderr("Messages cost no energy in this scenario, which has no radio: only other radios are compared.");
+    yield* printToStderr(
+      "Messages cost no energy in this scenario, which has no radio: only other radios are compared.",
+    );
   return study;
 });
 

@@ -1,16 +1,102 @@
 /** Parses and runs a command line, and reports failures. */
+
 import * as NodeServices from "@effect/platform-node/NodeServices";
 import * as Cause from "effect/Cause";
 import * as CliConfig from "effect/cli/CliConfig";
+import * as CliOutput from "effect/cli/CliOutput";
+import * as Command from "effect/cli/Command";
 import { runWith } from "effect/cli/Command";
 import * as GlobalFlag from "effect/cli/GlobalFlag";
+import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
 import * as Layer from "effect/Layer";
 import { VERSION } from "../experiment/version.ts";
-import { app } from "./app.ts";
-import { type Failure, toFailure, wrongInput } from "./failure.ts";
-import { presenter } from "./help.ts";
-import { printToStderr } from "./terminal.ts";
+import { advise } from "./advise.ts";
+import { breakEven } from "./break-even.ts";
+import { cluster } from "./cluster.ts";
+import { diff } from "./diff.ts";
+import { encoders } from "./encoders.ts";
+import { explain } from "./explain.ts";
+import type { Failure } from "./failure.ts";
+import { toFailure, wrongInput } from "./failure.ts";
+import { frame } from "./frame.ts";
+import { init } from "./init.ts";
+import { inspect } from "./inspect.ts";
+import { list } from "./list.ts";
+import { merge } from "./merge.ts";
+import { create } from "./new.ts";
+import { node } from "./node.ts";
+import { page } from "./page.ts";
+import { por } from "./por.ts";
+import { replay } from "./replay.ts";
+import { report } from "./report.ts";
+import { results } from "./results.ts";
+import { resume, run } from "./run.ts";
+import { schema } from "./schema.ts";
+import { sweep } from "./sweep.ts";
+import { print, printToStderr } from "./terminal.ts";
+import { trace } from "./trace.ts";
+import { validate } from "./validate.ts";
+
+// The root command with all subcommands.
+
+const app = Command.make("resonance").pipe(
+  Command.withDescription(
+    "A deterministic discrete-event network simulator that compares MQTT, Resonance and other protocols on battery-powered sensors.",
+  ),
+  Command.withSubcommands([
+    inspect,
+    advise,
+    cluster,
+    init,
+    create,
+    run,
+    sweep,
+    breakEven,
+    results,
+    merge,
+    resume,
+    replay,
+    diff,
+    report,
+    page,
+    explain,
+    trace,
+    validate,
+    list,
+    schema,
+    encoders,
+    por,
+    frame,
+    node,
+  ]),
+);
+
+// Prints help and usage errors: requested help to stdout, anything else to stderr.
+
+/** Colour always follows stdout's terminal, so piped output has none. */
+export const presenter = CliOutput.layerPresenter({
+  present: Effect.fnUntraced(function* (event) {
+    const { canColor } = yield* TerminalCapabilities;
+    const formatter = CliOutput.defaultFormatter({ colors: canColor });
+    switch (event._tag) {
+      case "Help": {
+        const help = formatter.formatHelpDoc(event.helpDoc);
+        return yield* event.reason === "Requested" ? Effect.orDie(print(`${help}\n`)) : printToStderr(help);
+      }
+      case "InvalidInvocation": {
+        const sentences = event.errors.map((error) => formatter.formatCliError(error));
+        return yield* printToStderr(...sentences, "", `Usage: ${event.helpDoc.usage}`, helpHint(event.commandPath));
+      }
+      case "Version":
+        return yield* Effect.orDie(print(`${event.name} ${event.version}\n`));
+    }
+  }),
+});
+
+function helpHint(commandPath: readonly string[]): string {
+  return `More: ${commandPath.join(" ")} --help`;
+}
 
 const config = CliConfig.layer({ builtIns: [GlobalFlag.Help, GlobalFlag.Version, GlobalFlag.Completions] });
 

@@ -3,7 +3,7 @@ import type { FirstDifference, Pair } from "../experiment/diff/compare.ts";
 import { type Observable, observableDocument } from "../experiment/diff/observable.ts";
 import { formatObservable } from "../experiment/diff/words.ts";
 import { VERSION } from "../experiment/version.ts";
-import type { DiffResult } from "./rerun.ts";
+import type { DiffResult } from "./port.ts";
 
 const US_PER_S = 1e6;
 /** Maximum names shown per list. */
@@ -87,7 +87,8 @@ function onlyLines(runs: Pair<string>, only: Pair<readonly string[]>, what: stri
 }
 
 function differenceLines({ atUs, node, here, next, before }: FirstDifference): readonly string[] {
-  const line = (mark: string, one: Observable) => `  ${mark}  ${timeText(one.atUs)}  ${one.node}  ${formatObservable(one)}`;
+  const line = (mark: string, one: Observable) =>
+    `  ${mark}  ${timeText(one.atUs)}  ${one.node}  ${formatObservable(one)}`;
   return [
     `The first difference is at ${timeText(atUs)}, at ${node}.`,
     ...before.map((one) => line(" ", one)),

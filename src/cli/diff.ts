@@ -3,8 +3,8 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { EXIT, Failure, wrongInput } from "./failure.ts";
-import type { DiffResult } from "./rerun.ts";
-import { argument, json, listFlag, textFlag, parseTimeFlag } from "./scenario-options.ts";
+import type { DiffResult } from "./port.ts";
+import { argument, json, listFlag, parseTimeFlag, textFlag } from "./scenario-options.ts";
 import { jsonText, print } from "./terminal.ts";
 
 const run = (name: string) => argument(name, "A scenario file, a result folder or a checkpoint.json");

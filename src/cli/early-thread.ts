@@ -4,7 +4,7 @@
  */
 import type { Worker } from "node:worker_threads";
 import { bundledOrSource } from "../bundle/bundled.mjs";
-import { startThread, prestartThread } from "../library/thread.ts";
+import { prestartThread, startThread } from "../library/thread.ts";
 
 /** Workers that do a command's whole job. */
 export type Program = "run" | "rerun" | "page";

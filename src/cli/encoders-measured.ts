@@ -1,23 +1,22 @@
 /** Implementation of `resonance encoders`: measures the encoders and prints the result. */
 import { join } from "node:path";
 import * as Effect from "effect/Effect";
-import type { Backend } from "../../models/encoder/text/backend.ts";
-import type { MeaningEncoder } from "../../models/encoder/text/text-encoder.ts";
-import { renderEncoderSummary } from "../../reports/encoders/in-short.ts";
+import type { Backend, MeaningEncoder } from "../../models/encoder/text/text-encoder.ts";
+import { renderEncoderSummary } from "../../reports/encoders/words.ts";
 import { count } from "../../reports/number.ts";
 import type { EncodersResult } from "../experiment/meaning/result.ts";
 import { REPORT_FILE } from "../experiment/store/layout.ts";
 import { baseName } from "../files/recording/windows-file.ts";
 import { normalizeDecimalCommas } from "../library/draft/amounts.ts";
-import { measureEncoders, type EncoderBenchmarkOptions } from "../library/encoder/measure-encoders.ts";
+import { type EncoderBenchmarkOptions, measureEncoders } from "../library/encoder/measure-encoders.ts";
 import { MESSAGE_PAIRS } from "../library/encoder/message-pairs.ts";
 import { ENCODER_NAMES, openEncoder } from "../library/encoder/open-encoder.ts";
 import { readPairs } from "../library/encoder/pairs-file.ts";
 import { defaultCacheFolder } from "../library/encoder/vector-cache.ts";
 import { parseQuantity } from "../scenario/quantity.ts";
-import { attempt, type Failure, attemptSync, noNeuralEncoderError, wrongInput } from "./failure.ts";
+import { attempt, attemptSync, type Failure, noNeuralEncoderError, wrongInput } from "./failure.ts";
 import { logFailure } from "./inspected.ts";
-import { printToStderr, jsonText, print, terminalStyle } from "./terminal.ts";
+import { jsonText, print, printToStderr, terminalStyle } from "./terminal.ts";
 
 export interface EncodersOptions {
   readonly pairs: string | undefined;
@@ -46,12 +45,16 @@ const PAGE_FILES = [REPORT_FILE, "data/encoders.csv", "charts/encoders.svg"];
 
 /** Fails early, before any encoding. */
 const checkOutputFolder = Effect.fnUntraced(function* (folder: string) {
-  const { requirePageFolderFree: requireFreeFor } = yield* Effect.promise(() => import("../library/sweep/page-folder.ts"));
+  const { requirePageFolderFree: requireFreeFor } = yield* Effect.promise(
+    () => import("../library/sweep/page-folder.ts"),
+  );
   yield* attemptSync(() => requireFreeFor(PAGE_FILES, folder));
 });
 
 const writeEncodersPage = Effect.fnUntraced(function* (result: EncodersResult, folder: string) {
-  const { buildEncoderReportFiles: encodersFiles } = yield* Effect.promise(() => import("../../reports/encoders/page.ts"));
+  const { buildEncoderReportFiles: encodersFiles } = yield* Effect.promise(
+    () => import("../../reports/encoders/page.ts"),
+  );
   const { writePageFiles: writePage } = yield* Effect.promise(() => import("../library/sweep/page-folder.ts"));
   yield* attempt(async () => writePage(folder, await encodersFiles(result)));
   yield* printToStderr(`The page is ${join(folder, REPORT_FILE)}.`);
@@ -84,7 +87,10 @@ const loadQuestion = Effect.fnUntraced(function* (file: string | undefined, mayM
 });
 
 /** Opens the encoders and encodes all texts. A default encoder whose packages are missing is skipped, unless a back end is selected. */
-const openEncoders = Effect.fnUntraced(function* ({ encoder: names, backend }: EncodersOptions, { pairs }: EncoderBenchmarkOptions) {
+const openEncoders = Effect.fnUntraced(function* (
+  { encoder: names, backend }: EncodersOptions,
+  { pairs }: EncoderBenchmarkOptions,
+) {
   const texts = [...new Set(pairs.flatMap(({ first, second }) => [first, second]))];
   const encoders: MeaningEncoder[] = [];
   for (const name of names.length > 0 ? new Set(names) : ENCODER_NAMES) {
@@ -95,7 +101,9 @@ const openEncoders = Effect.fnUntraced(function* ({ encoder: names, backend }: E
     });
     const found = yield* names.length > 0 || backend !== undefined
       ? encoder
-      : Effect.catch(encoder, ({ sentences }) => Effect.as(printToStderr(`${name} is left out.`, ...sentences), undefined));
+      : Effect.catch(encoder, ({ sentences }) =>
+          Effect.as(printToStderr(`${name} is left out.`, ...sentences), undefined),
+        );
     if (found !== undefined) encoders.push(found);
   }
   if (backend !== undefined && encoders.every((one) => one.backend === undefined))
@@ -105,5 +113,7 @@ const openEncoders = Effect.fnUntraced(function* ({ encoder: names, backend }: E
 
 /** Announces a few seconds of encoding, which is cached for later calls. */
 function announce(name: string, texts: number): void {
-  Effect.runFork(printToStderr(`${name} encodes ${count(texts)} texts. Their vectors are cached in ${defaultCacheFolder()}.`));
+  Effect.runFork(
+    printToStderr(`${name} encodes ${count(texts)} texts. Their vectors are cached in ${defaultCacheFolder()}.`),
+  );
 }

@@ -3,7 +3,7 @@
 import type { Explained } from "../experiment/explain/explain.ts";
 import { FINDINGS, type Finding, type Survey } from "../experiment/explain/survey.ts";
 import { formatCountOf, formatTimes } from "../experiment/explain/words.ts";
-import type { ExplainedRun } from "./rerun.ts";
+import type { ExplainedRun } from "./port.ts";
 
 /** Findings shown per kind and protocol in an overview. Our choice. */
 const SHOWN = 3;
@@ -15,7 +15,10 @@ export function formatExplanation({ protocols, names }: ExplainedRun): string {
   return `${parts.join("\n\n")}\n${hint}`;
 }
 
-function protocolLines({ survey, stories, remedies, protocol }: Explained, names: readonly string[]): readonly string[] {
+function protocolLines(
+  { survey, stories, remedies, protocol }: Explained,
+  names: readonly string[],
+): readonly string[] {
   return [
     ...(survey === undefined ? [] : surveyLines(survey, protocol, names)),
     ...stories.flatMap((story, i) => [...(i > 0 || survey !== undefined ? [""] : []), ...storyLines(story)]),

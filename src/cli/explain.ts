@@ -6,8 +6,8 @@ import * as Effect from "effect/Effect";
 import { parseTime } from "../experiment/explain/asked-time.ts";
 import { versionSentence } from "../experiment/result-changes.ts";
 import { attempt } from "./failure.ts";
-import { argument, backend, changesOf, json, set, textFlag, parseTimeFlag } from "./scenario-options.ts";
-import { printToStderr, jsonText, print } from "./terminal.ts";
+import { argument, backend, changesOf, json, parseTimeFlag, set, textFlag } from "./scenario-options.ts";
+import { jsonText, print, printToStderr } from "./terminal.ts";
 
 const run = argument("run", "A scenario file, a result folder or a checkpoint.json");
 
@@ -28,7 +28,7 @@ async function findStudyScenario(folder: string): Promise<string | undefined> {
   const own = join(folder, SCENARIO_FILE);
   if (!existsSync(join(folder, RESULTS_FILE)) || !existsSync(own)) return undefined;
   const { loadStoredStudy: storedStudy } = await import("../library/sweep/sweep.ts");
-  const { locateOriginalScenario: scenarioWithLogs } = await import("../library/sweep/study-logs.ts");
+  const { locateOriginalScenario: scenarioWithLogs } = await import("../library/sweep/stored-study.ts");
   // The folder's copy names logs relative to the original scenario.
   const first = await scenarioWithLogs(folder, await storedStudy(folder));
   const isThere = first !== undefined && existsSync(first);
@@ -54,7 +54,10 @@ export const explain = Command.make(
     const { drifted, storedBy } = explained;
     if (drifted.length === 0) return;
     const version = storedBy && versionSentence(run, storedBy);
-    yield* printToStderr(`${drifted.join(", ")}: the digest differs from the stored run's.`, ...(version ? [version] : []));
+    yield* printToStderr(
+      `${drifted.join(", ")}: the digest differs from the stored run's.`,
+      ...(version ? [version] : []),
+    );
   }),
 ).pipe(
   Command.withDescription(

@@ -3,7 +3,7 @@ import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { type Failure, toFailure, wrongInput } from "./failure.ts";
 import { argument, json, switchFlag, textFlag } from "./scenario-options.ts";
-import { printToStderr, jsonText, print } from "./terminal.ts";
+import { jsonText, print, printToStderr } from "./terminal.ts";
 
 const frameFile = argument("file", "The file with the frame; - is stdin");
 const hex = switchFlag("hex", "The frame is hexadecimal text; white space is ignored");
@@ -30,7 +30,7 @@ const decode = Command.make("decode", { file: frameFile, hex, json, data, ...ses
 const inspect = Command.make("inspect", { file: frameFile, hex, ...session }, (options) =>
   runAndPrint(async () => {
     const { readFrameBytes: frameBytes, createOpener: openerOf } = await import("./frame-input.ts");
-    const { dumpFrame: dump } = await import("./frame-dump.ts");
+    const { dumpFrame: dump } = await import("./frame-document.ts");
     const { text, problem } = dump(await frameBytes(options.file, options.hex), openerOf(options));
     return { output: text, complaints: [], ...(problem !== undefined && { failure: wrongInput(problem) }) };
   }),
@@ -42,8 +42,12 @@ const hexOut = switchFlag("hex", "Write the frame as hexadecimal text");
 
 const encode = Command.make("encode", { file: description, out, hex: hexOut, ...session }, (options) =>
   runAndPrint(async () => {
-    const { parseFrameDescription: describedFrame } = await import("./frame-description.ts");
-    const { readInputText: inputText, createSealer: sealerOf, writeNewFile: writeNew } = await import("./frame-input.ts");
+    const { parseFrameDescription: describedFrame } = await import("./frame-input.ts");
+    const {
+      readInputText: inputText,
+      createSealer: sealerOf,
+      writeNewFile: writeNew,
+    } = await import("./frame-input.ts");
     const { encodeFrame } = await import("../../sim/protocol/resonance/vframe/encode.ts");
     if (options.out === undefined && !options.hex && process.stdout.isTTY)
       throw wrongInput("A frame is binary: add --out or --hex.");

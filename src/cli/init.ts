@@ -4,7 +4,7 @@ import * as Effect from "effect/Effect";
 import { attemptSync, wrongInput } from "./failure.ts";
 import { logOptions, toLogReadOptions } from "./log-options.ts";
 import { argument, textFlag } from "./scenario-options.ts";
-import { printToStderr, print, programName } from "./terminal.ts";
+import { print, printToStderr, programName } from "./terminal.ts";
 
 const file = argument("file", "A log of readings, such as a CSV file");
 const unit = textFlag("unit", "unit", 'The unit of the readings, e.g. "°C"');

@@ -3,7 +3,7 @@ import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { logOptions, toLogReadOptions } from "./log-options.ts";
 import { argument, json } from "./scenario-options.ts";
-import { printToStderr, jsonText, print } from "./terminal.ts";
+import { jsonText, print, printToStderr } from "./terminal.ts";
 
 const log = argument("log", "A table of readings, such as CSV, or a file that describes a mesh");
 
@@ -11,7 +11,9 @@ export const inspect = Command.make(
   "inspect",
   { log, json, ...logOptions },
   Effect.fnUntraced(function* ({ log, json, ...given }) {
-    const { inspectLogFile: inspected, inspectMeshFile: inspectedMesh } = yield* Effect.promise(() => import("./inspected.ts"));
+    const { inspectLogFile: inspected, inspectMeshFile: inspectedMesh } = yield* Effect.promise(
+      () => import("./inspected.ts"),
+    );
     const mesh = yield* inspectedMesh(log);
     if (mesh !== undefined) {
       const { formatMeshSummary: meshText } = yield* Effect.promise(() => import("../library/mesh/mesh-summary.ts"));
@@ -19,12 +21,16 @@ export const inspect = Command.make(
     }
     const summary = yield* inspected(log, toLogReadOptions(given));
     if ("texts" in summary) {
-      const { formatTextLogInspection: textsText } = yield* Effect.promise(() => import("../library/draft/texts-summary.ts"));
+      const { formatTextLogInspection: textsText } = yield* Effect.promise(
+        () => import("../library/draft/texts-summary.ts"),
+      );
       return yield* print(json ? jsonText(summary) : textsText(summary));
     }
     if (json) return yield* print(jsonText(summary));
     yield* printToStderr(...summary.warnings.map((warning) => `Note: ${warning}`));
-    const { formatLogInspection: inspectedText } = yield* Effect.promise(() => import("../library/draft/inspection.ts"));
+    const { formatLogInspection: inspectedText } = yield* Effect.promise(
+      () => import("../library/draft/inspection.ts"),
+    );
     return yield* print(inspectedText(summary));
   }),
 ).pipe(

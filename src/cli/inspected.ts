@@ -7,11 +7,10 @@ import { baseName } from "../files/recording/windows-file.ts";
 import { inspectLogText } from "../library/draft/inspection.ts";
 import type { LogSummary } from "../library/draft/log-summary.ts";
 import type { TextLogInspection } from "../library/draft/texts-summary.ts";
-import { readMeshFile as meshInFile } from "../library/mesh/mesh-in-file.ts";
-import { type MeshSummary, summarizeMesh } from "../library/mesh/mesh-summary.ts";
+import { type MeshSummary, readMeshFile as meshInFile, summarizeMesh } from "../library/mesh/mesh-summary.ts";
 import { openLog } from "../library/open-log.ts";
 import { runBlocking } from "./blocking.ts";
-import { type Failure, toFailure, attemptSync, wrongInput } from "./failure.ts";
+import { attemptSync, type Failure, toFailure, wrongInput } from "./failure.ts";
 
 /** Summarises a log. A failure names the cause and the remedy. */
 export function inspectLogFile(file: string, wishes: LogHints): Effect.Effect<LogSummary | TextLogInspection, Failure> {

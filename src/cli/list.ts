@@ -7,7 +7,7 @@ import * as Effect from "effect/Effect";
 import * as Option from "effect/Option";
 import { isModulePath } from "../../sim/protocol/own/kind.ts";
 import { formatAlternatives } from "../scenario/fault.ts";
-import { type ListLookup, lookUp, loadCatalogue } from "./asked.ts";
+import { type ListLookup, loadCatalogue, lookUp } from "./asked.ts";
 import { type Catalogue, type CatalogueName, catalogueNames, SINGULARS } from "./catalogue.ts";
 import { wrongInput } from "./failure.ts";
 import { loadUserModule } from "./own-module.ts";
@@ -41,7 +41,12 @@ const listNames = Effect.fnUntraced(function* (json: boolean) {
 });
 
 const listMatches = Effect.fnUntraced(function* (word: string, json: boolean) {
-  const { listKinds: listed, formatCatalogue: listingText, listMatchingKinds: selected, formatMatchingKinds: selectedText } = yield* Effect.promise(() => import("./listing.ts"));
+  const {
+    listKinds: listed,
+    formatCatalogue: listingText,
+    listMatchingKinds: selected,
+    formatMatchingKinds: selectedText,
+  } = yield* Effect.promise(() => import("./listing.ts"));
   const asked = isModulePath(word) ? yield* listedModule(word) : yield* Effect.promise(() => lookUp(word));
   if (!asked.ok) {
     const hint = asked.hint === undefined ? "" : ` ${asked.hint.replace(/^d/u, "D")}`;

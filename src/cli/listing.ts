@@ -46,7 +46,12 @@ export function listMatchingKinds(name: CatalogueName, catalogue: Catalogue, que
 }
 
 /** The matches as text; a kind that itself matches is shown with its scenario path and summary. */
-export function formatMatchingKinds(name: CatalogueName, catalogue: Catalogue, query: ListQuery, width: number): string {
+export function formatMatchingKinds(
+  name: CatalogueName,
+  catalogue: Catalogue,
+  query: ListQuery,
+  width: number,
+): string {
   const blocks = listMatchingKinds(name, catalogue, query).map(({ kind, summary, settings }) => {
     const place = sectionPath(name, kind);
     const about = query.matchesText(kind, summary)

@@ -19,7 +19,10 @@ export interface CsvSummary extends LogSummary {
 }
 
 /** Summarises the readings as a run parses them; `undefined` unless the sensor is a CSV file. */
-export function summariseCsvSensor({ settings: { sensor }, sensorUnit }: Scenario, text: FileTexts): CsvSummary | undefined {
+export function summariseCsvSensor(
+  { settings: { sensor }, sensorUnit }: Scenario,
+  text: FileTexts,
+): CsvSummary | undefined {
   if (sensor.kind !== "csv") return undefined;
   const fileName = baseName(sensor.file);
   const { timestamp, value, node } = sensor;
@@ -44,7 +47,10 @@ export function summariseCsvSensor({ settings: { sensor }, sensorUnit }: Scenari
 }
 
 /** Summarises a log of texts or quantities; `undefined` if the sensor reads none. */
-export function summariseMessageSensor({ settings: { sensor } }: Scenario, text: FileTexts): MessageLogSummary | undefined {
+export function summariseMessageSensor(
+  { settings: { sensor } }: Scenario,
+  text: FileTexts,
+): MessageLogSummary | undefined {
   if ((sensor.kind !== "text" && sensor.kind !== "quantities") || sensor.file === undefined) return undefined;
   const { nodeNames = [""], durationUs = 0, ...built } = buildSensor(sensor, text);
   const series = nodeNames.map((name) => built.series(name, 0, streamKey("", "sensor"), 0, durationUs));

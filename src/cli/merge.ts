@@ -7,7 +7,7 @@ import type { MergeResult } from "../library/sweep/merge.ts";
 import { requireExpectationsMet } from "./expected.ts";
 import { attempt, wrongResult } from "./failure.ts";
 import { argument } from "./scenario-options.ts";
-import { analyseStudy, writeReportPage, printConclusion } from "./study-page.ts";
+import { analyseStudy, printConclusion, writeReportPage } from "./study-page.ts";
 import { printToStderr } from "./terminal.ts";
 
 const out = argument("out", "Output folder; results of the same sweep that it already holds are kept");

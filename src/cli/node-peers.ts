@@ -2,10 +2,9 @@
 import { readFileSync } from "node:fs";
 import { problemLines } from "../library/scenario-file.ts";
 import { systemReason } from "../library/system-reason.ts";
-import { toPlainData } from "../scenario/plain-value.ts";
-import { parseYaml } from "../scenario/yaml-text.ts";
+import { parseYaml, toPlainData } from "../scenario/yaml-text.ts";
 import type { Peer } from "../transport/links.ts";
-import { type SocketTransport, type Endpoint, parseEndpoint, formatEndpoint } from "../transport/socket-address.ts";
+import { type Endpoint, formatEndpoint, parseEndpoint, type SocketTransport } from "../transport/socket-address.ts";
 import { type Failure, wrongInput } from "./failure.ts";
 import type { PlannedNode } from "./node-plan.ts";
 
@@ -68,7 +67,8 @@ export function resolveNeighbours(peers: PeerMap, { plan }: PlannedNode, own: En
     if (endpoint.carriage !== own.carriage) throw transportMismatchError(neighbour.name, endpoint, own);
     const isReceiver = endpoint.isPublished === true && endpoint.port !== 0;
     const understood = own.carriage === "tcp" ? ["events"] : ["events", "frames"];
-    if (isReceiver && !understood.includes(plan.outlet?.kind ?? "")) throw incompatiblePeerError(neighbour.name, own.carriage);
+    if (isReceiver && !understood.includes(plan.outlet?.kind ?? ""))
+      throw incompatiblePeerError(neighbour.name, own.carriage);
     if (endpoint.port === 0 && endpoint.isPublished !== true)
       throw wrongInput(`${neighbour.name} is at ${formatEndpoint(endpoint)}, and nothing is at port 0.`);
     return { ...neighbour, endpoint };
@@ -83,7 +83,9 @@ function incompatiblePeerError(name: string, carriage: SocketTransport): Failure
 }
 
 function transportMismatchError(name: string, endpoint: Endpoint, own: Endpoint): Failure {
-  return wrongInput(`${name} is at ${formatEndpoint(endpoint)}, and this node at ${formatEndpoint(own)}: one of the two must change.`);
+  return wrongInput(
+    `${name} is at ${formatEndpoint(endpoint)}, and this node at ${formatEndpoint(own)}: one of the two must change.`,
+  );
 }
 
 function readBytes(file: string): Uint8Array {

@@ -1,5 +1,5 @@
 /** Output of `resonance node`: text lines or JSON Lines. */
-import { sampleValueToJson, isSymbolic, type SampleSymbols, formatSampleValue } from "../../sim/base/symbols.ts";
+import { formatSampleValue, isSymbolic, type SampleSymbols, sampleValueToJson } from "../../sim/base/symbols.ts";
 import { oneLine, quotedText } from "../../sim/base/texts.ts";
 import type { HostObserver } from "../transport/real-host.ts";
 import type { NodeCounts } from "../transport/real-node.ts";
@@ -76,7 +76,13 @@ export class TextReport implements NodeReport {
   readonly #unit: string;
   readonly #symbols: SampleSymbols;
 
-  constructor(out: OutputStream, aside: OutputStream, name: string, unit: string | undefined, symbols: SampleSymbols = {}) {
+  constructor(
+    out: OutputStream,
+    aside: OutputStream,
+    name: string,
+    unit: string | undefined,
+    symbols: SampleSymbols = {},
+  ) {
     this.#symbols = symbols;
     this.#out = out;
     this.#aside = aside;

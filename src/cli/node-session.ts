@@ -1,16 +1,16 @@
 /** Life cycle of a node on real sockets: its clock, peers, stdin commands and output. */
 import { createInterface } from "node:readline";
 import { tryRead } from "../library/unless-failing.ts";
-import type { ClockTimer, Clock } from "../transport/clock/clock.ts";
+import type { Clock, ClockTimer } from "../transport/clock/clock.ts";
 import { StepError, SteppedClock } from "../transport/clock/stepped-clock.ts";
 import { WallClock } from "../transport/clock/wall-clock.ts";
 import { ListenError } from "../transport/links.ts";
 import { NoStreamsError } from "../transport/real-host.ts";
-import { type SocketNodeOptions, SocketNode } from "../transport/real-node.ts";
-import { type Endpoint, isLoopback, formatEndpoint } from "../transport/socket-address.ts";
+import { SocketNode, type SocketNodeOptions } from "../transport/real-node.ts";
+import { type Endpoint, formatEndpoint, isLoopback } from "../transport/socket-address.ts";
 import { Lockstep } from "../transport/stepping.ts";
 import { type Failure, toFailure, wrongInput } from "./failure.ts";
-import { resolveNeighbours, type PeerMap, parsePeers } from "./node-peers.ts";
+import { type PeerMap, parsePeers, resolveNeighbours } from "./node-peers.ts";
 import type { PlannedNode } from "./node-plan.ts";
 import type { NodeReport } from "./node-report.ts";
 

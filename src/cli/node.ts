@@ -3,7 +3,7 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { attempt } from "./failure.ts";
-import { backend, changesOf, file, json, set, switchFlag, type FlagValues, textFlag } from "./scenario-options.ts";
+import { backend, changesOf, type FlagValues, file, json, set, switchFlag, textFlag } from "./scenario-options.ts";
 import { printToStderr } from "./terminal.ts";
 
 const name = Flag.String("name").pipe(
@@ -39,7 +39,9 @@ export const node = Command.make("node", flags, (options) =>
   Effect.acquireUseRelease(
     Effect.flatMap(changesOf(options), (set) => attempt(() => createSession({ ...options, set }))),
     (session) =>
-      attempt(() => session.open().then(() => session.ended)).pipe(Effect.onInterrupt(() => printToStderr("Interrupted."))),
+      attempt(() => session.open().then(() => session.ended)).pipe(
+        Effect.onInterrupt(() => printToStderr("Interrupted.")),
+      ),
     (session) => Effect.promise(() => session.close()),
   ),
 ).pipe(Command.withDescription("Run one node of a scenario's network on real sockets (UDP or TCP)"));

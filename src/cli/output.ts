@@ -5,8 +5,8 @@ import * as Effect from "effect/Effect";
 import type { PlotRequest } from "../features/plot/layout.ts";
 import type { StudyRequest } from "../library/sweep/plan.ts";
 import { attempt, type Failure, toFailure, wrongInput } from "./failure.ts";
-import { listFlag, optional, type FlagValues, textFlag } from "./scenario-options.ts";
-import { printToStderr, print, terminalStyle } from "./terminal.ts";
+import { type FlagValues, listFlag, optional, textFlag } from "./scenario-options.ts";
+import { print, printToStderr, terminalStyle } from "./terminal.ts";
 
 const TABLE_FORMATS = ["table", "markdown", "latex"] as const;
 const FIGURE_FORMATS = ["svg", "png", "pdf", "vega-lite"] as const;
@@ -34,7 +34,9 @@ export function isFigure(format: Format): format is (typeof FIGURE_FORMATS)[numb
 }
 
 /** The requested output; `undefined` if no flag is given. */
-export function parseOutputFlags(flags: FlagValues<typeof outputFlags>): Effect.Effect<MetricOutput | undefined, Failure> {
+export function parseOutputFlags(
+  flags: FlagValues<typeof outputFlags>,
+): Effect.Effect<MetricOutput | undefined, Failure> {
   const { metric, by, facet, format } = flags;
   if (metric !== undefined) return Effect.succeed({ plot: { metric, by, facets: facet }, format: format ?? "table" });
   const needsMetric = (flag: string) =>

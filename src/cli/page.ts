@@ -15,7 +15,9 @@ export const page = Command.make(
   "page",
   { file },
   Effect.fnUntraced(function* ({ file }) {
-    const { PageError, writeStandalonePage: writeOwnPage } = yield* Effect.promise(() => import("../library/own-page.ts"));
+    const { PageError, writeStandalonePage: writeOwnPage } = yield* Effect.promise(
+      () => import("../library/own-page.ts"),
+    );
     yield* Effect.tryPromise({
       try: () => writeOwnPage(file),
       catch: (error) => {
@@ -26,6 +28,8 @@ export const page = Command.make(
           : wrongInput(`${file} could not be written: ${systemReason(error)}.`);
       },
     });
-    yield* printToStderr(`The page is ${file}: open it in a browser, drop a log on it, or pass it on. It needs no network.`);
+    yield* printToStderr(
+      `The page is ${file}: open it in a browser, drop a log on it, or pass it on. It needs no network.`,
+    );
   }),
 ).pipe(Command.withDescription("Write a page that inspects logs, gives advice and simulates in any browser"));

@@ -15,7 +15,10 @@ export interface PorAnswer {
 const WIDTH = 100;
 
 /** Formats the answer and its table, ending with a newline. */
-export function formatPorAnswer({ headline, sentences, table }: PorAnswer, { width = WIDTH, colour = false }: TableOptions) {
+export function formatPorAnswer(
+  { headline, sentences, table }: PorAnswer,
+  { width = WIDTH, colour = false }: TableOptions,
+) {
   const style = colour ? COLOURED : PLAIN;
   const prose = (text: string) => wrap(printable(text), Math.min(width, WIDTH));
   const [titles, ...rows] = alignedLines(table, (column) => column > 0);

@@ -4,9 +4,9 @@ import * as Effect from "effect/Effect";
 import { versionSentence } from "../experiment/result-changes.ts";
 import { VERSION } from "../experiment/version.ts";
 import { wrongResult } from "./failure.ts";
-import { differingProtocols, type ReplayResult } from "./rerun.ts";
-import { argument, json, switchFlag, textFlag, parseTimeFlag } from "./scenario-options.ts";
-import { printToStderr, jsonText, print } from "./terminal.ts";
+import { differingProtocols, type ReplayResult } from "./port.ts";
+import { argument, json, parseTimeFlag, switchFlag, textFlag } from "./scenario-options.ts";
+import { jsonText, print, printToStderr } from "./terminal.ts";
 
 const US_PER_S = 1e6;
 

@@ -10,8 +10,8 @@ import { attempt, wrongInput } from "./failure.ts";
 import { replaceFolderPage } from "./folders.ts";
 import { outputFlags, parseOutputFlags, printOutput } from "./output.ts";
 import { argument, switchFlag, withLog } from "./scenario-options.ts";
-import { analyseStudy, writeReportPage, printConclusion } from "./study-page.ts";
-import { printToStderr, print } from "./terminal.ts";
+import { analyseStudy, printConclusion, writeReportPage } from "./study-page.ts";
+import { print, printToStderr } from "./terminal.ts";
 
 const folder = argument("folder", "A result folder, as `run --out` or `sweep` writes it");
 const open = switchFlag("open", "Open the page in a browser");
@@ -29,7 +29,9 @@ export const report = Command.make(
         );
       return yield* printOutput(folder, output);
     }
-    const { loadStoredStudy: storedStudy, RESULTS_FILE } = yield* Effect.promise(() => import("../library/sweep/sweep.ts"));
+    const { loadStoredStudy: storedStudy, RESULTS_FILE } = yield* Effect.promise(
+      () => import("../library/sweep/sweep.ts"),
+    );
     if (existsSync(join(folder, RESULTS_FILE))) {
       const study = yield* attempt(() => storedStudy(folder));
       // Keep an interim page rather than replacing it with an empty one.
@@ -53,7 +55,9 @@ export const report = Command.make(
 
 /** Finds a sweep's original logs; its folder has no copies. */
 const locateLogs = Effect.fnUntraced(function* (folder: string, study: Study) {
-  const { locateOriginalScenario: scenarioWithLogs } = yield* Effect.promise(() => import("../library/sweep/study-logs.ts"));
+  const { locateOriginalScenario: scenarioWithLogs } = yield* Effect.promise(
+    () => import("../library/sweep/stored-study.ts"),
+  );
   const place = yield* attempt(() => scenarioWithLogs(folder, study));
   if (place === undefined) {
     const why = "they are no longer where the sweep read them, or have changed";

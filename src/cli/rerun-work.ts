@@ -2,27 +2,27 @@
 import type { BuiltScenario } from "../experiment/build/build.ts";
 import { checkInstant } from "../experiment/checkpoint/forked.ts";
 import { replayDigests } from "../experiment/checkpoint/replay.ts";
-import { compareRuns, type Pair } from "../experiment/diff/compare.ts";
-import { ComparedRun } from "../experiment/diff/side.ts";
+import { ComparedRun, compareRuns, type Pair } from "../experiment/diff/compare.ts";
 import { explainRun as explanationOf, QuestionError } from "../experiment/explain/explain.ts";
 import { changesSince } from "../experiment/result-changes.ts";
 import { VERSION } from "../experiment/version.ts";
 import { verifyManifest } from "../library/manifest.ts";
 import { type OpenedRun, openRun, RunError, storedVersion } from "../library/opened-run.ts";
 import { buildRun, runToEnd } from "../library/simulation.ts";
-import type { JobStage, PostMessage } from "./port.ts";
-import { errorToMessage } from "./rejection.ts";
 import type {
-  DiffResult,
   DiffJob,
-  Digests,
+  DiffResult,
   DigestDrift,
+  Digests,
   ExplainedRun,
   ExplainJob,
-  ReplayResult,
+  JobStage,
+  PostMessage,
   ReplayJob,
+  ReplayResult,
   RerunJob,
-} from "./rerun.ts";
+} from "./port.ts";
+import { errorToMessage } from "./rejection.ts";
 
 /** An opened and built run. */
 interface PreparedRun {
@@ -157,7 +157,10 @@ function dispatchJob(job: RerunJob, onStage: OnStage): ReplayResult | DiffResult
 }
 
 /** Reports the job's result, or an error. */
-export async function runRerunJob(job: RerunJob, tell: PostMessage<ReplayResult | DiffResult | ExplainedRun>): Promise<void> {
+export async function runRerunJob(
+  job: RerunJob,
+  tell: PostMessage<ReplayResult | DiffResult | ExplainedRun>,
+): Promise<void> {
   const onStage: OnStage = (stage) => tell({ kind: "progress", stage });
   try {
     tell({ kind: "done", answer: dispatchJob(job, onStage) });

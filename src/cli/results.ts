@@ -6,7 +6,7 @@ import * as Effect from "effect/Effect";
 import type { ExportFormat } from "../library/sweep/export/forms.ts";
 import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
 import { argument, optional, switchFlag, textFlag } from "./scenario-options.ts";
-import { printToStderr, printAll } from "./terminal.ts";
+import { printAll, printToStderr } from "./terminal.ts";
 
 const folder = argument("folder", "A folder that `resonance sweep` has written");
 const names = ["csv", "json", "parquet"] as const satisfies readonly ExportFormat[];

@@ -39,7 +39,8 @@ export async function openCell({ file, cell, seed, set, backend }: CellOptions):
     const same = names.filter((name) => digests.get(name) === protocols[name].digest);
     const differing = names.filter((name) => !unknown.includes(name) && !same.includes(name));
     if (same.length > 0) yield* printToStderr(`Verified: same digest as in the sweep for ${same.join(", ")}.`);
-    if (unknown.length > 0) yield* printToStderr(`Not verified: the sweep has no valid result for ${unknown.join(", ")}.`);
+    if (unknown.length > 0)
+      yield* printToStderr(`Not verified: the sweep has no valid result for ${unknown.join(", ")}.`);
     if (differing.length > 0 && flags.length === 0) {
       return yield* wrongResult(
         ...differing.map((name) => `${name}: digest ${protocols[name].digest}, but ${digests.get(name)} in the sweep.`),

@@ -8,14 +8,18 @@ import { type OpenedRun, scenarioRun } from "../library/opened-run.ts";
 import type { PageOptions } from "../library/page-files.ts";
 import { resumeRun } from "../library/resumed-run.ts";
 import { sweepOnlyKeys } from "../library/scenario-file.ts";
-import { type SimulationOutput, type SimulationOptions, simulation, runToEnd } from "../library/simulation.ts";
+import { runToEnd, type SimulationOptions, type SimulationOutput, simulation } from "../library/simulation.ts";
 import { summariseCsvSensor, summariseMessageSensor } from "./log-facts.ts";
-import type { RunFolderFiles, DiagnosticOptions, RunOutcome, RunJob, PostMessage } from "./port.ts";
+import type { DiagnosticOptions, PostMessage, RunFolderFiles, RunJob, RunOutcome } from "./port.ts";
 import { errorToMessage } from "./rejection.ts";
 
 const NS_PER_MS = 1e6;
 
-function simulateWithProgress(run: OpenedRun, options: SimulationOptions, tell: PostMessage<RunOutcome>): SimulationOutput {
+function simulateWithProgress(
+  run: OpenedRun,
+  options: SimulationOptions,
+  tell: PostMessage<RunOutcome>,
+): SimulationOutput {
   const { nodes, protocols } = run.parts[0].opened.scenario.settings;
   tell({ kind: "progress", stage: { name: "building", nodes: nodes.count } });
   const names = Object.keys(protocols);

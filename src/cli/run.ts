@@ -1,35 +1,135 @@
 /** `resonance run` and `resume`: simulate every protocol of a scenario with one seed. */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as Command from "effect/cli/Command";
+import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
-import type { Backend } from "../../models/encoder/text/backend.ts";
+import type { Backend } from "../../models/encoder/text/text-encoder.ts";
+import { formatClock } from "../experiment/explain/times.ts";
+import type { Violation } from "../experiment/invariants/violation.ts";
+import { INVARIANTS } from "../experiment/invariants/violation.ts";
+import type { RunResult } from "../experiment/result.ts";
 import { REPORT_FILE } from "../experiment/store/layout.ts";
 import { RESULTS_FILE } from "../experiment/sweep/store-file.ts";
 import type { Request } from "../library/command.ts";
+import { formatCommand, shellQuote } from "../library/command.ts";
 import type { StagingFolder } from "../library/result-folder.ts";
 import { requireExpectationsMet } from "./expected.ts";
-import { attempt, Failure, toFailure, wrongInput } from "./failure.ts";
+import { attempt, Failure, toFailure, wrongInput, wrongResult } from "./failure.ts";
 import { discardDraft, publishFolder, reserveFolder } from "./folders.ts";
-import { requireInvariants } from "./invariants.ts";
-import type { RunFolderFiles, RunOutcome, RunJob } from "./port.ts";
-import { diagnosticFlags, parseDiagnostics } from "./profile-options.ts";
+import type { DiagnosticOptions, RunFolderFiles, RunJob, RunOutcome } from "./port.ts";
 import type { RepeatedCell } from "./run-cell.ts";
+import type { FlagValues } from "./scenario-options.ts";
 import {
   argument,
   backend,
   changesOf,
   file,
   json,
+  optional,
+  parseTimeFlag,
   seed,
   set,
   switchFlag,
-  type FlagValues,
   textFlag,
-  parseTimeFlag,
   withLog,
 } from "./scenario-options.ts";
-import { printToStderr, ignoredSectionsNote, print, terminalStyle } from "./terminal.ts";
+import { ignoredSectionsNote, print, printToStderr, terminalStyle } from "./terminal.ts";
+
+// Reports the invariant violations that `--check` found, with commands to investigate them.
+
+const US_PER_S = 1e6;
+/** The suggested trace starts this long before a violation. Our choice. */
+const BEFORE_S = 60;
+
+const NOT_CHECKED =
+  "Not checked: airtime where the radio has no limit for it, and memory that a node's snapshot leaves out.";
+
+/** Fails if any protocol violated an invariant; passes if none was checked. */
+export function requireInvariants(
+  { protocols }: Pick<RunResult, "protocols">,
+  request: Request,
+  isResumed: boolean,
+): Effect.Effect<void, Failure> {
+  const checked = Object.entries(protocols).flatMap(([name, { violations }]) =>
+    violations === undefined ? [] : [{ name, violations }],
+  );
+  if (checked.length === 0) return Effect.void;
+  const sentences = checked.flatMap(({ name, violations }) =>
+    violations.length === 0
+      ? []
+      : [
+          ...violations.map((one) => formatViolation(name, one)),
+          ...debugCommands(name, violations[0], request, isResumed),
+        ],
+  );
+  if (sentences.length > 0) return Effect.fail(wrongResult(...sentences));
+  return printToStderr(`Checked: ${Object.values(INVARIANTS).join("; ")}. ${NOT_CHECKED}`);
+}
+
+function formatViolation(protocol: string, { invariant, atS, node, what, times }: Violation): string {
+  const often = times === 1 ? "" : ` It is the first of ${times} such cases.`;
+  return `${protocol}, ${formatClock(atS * US_PER_S)}: ${node} ${what}. This violates the invariant that ${INVARIANTS[invariant]}.${often}`;
+}
+
+/** Commands that show what led to a violation. */
+function debugCommands(
+  protocol: string,
+  { atS, node }: Violation,
+  request: Request,
+  isResumed: boolean,
+): readonly string[] {
+  const { file, seed, set } = request;
+  const from = shellQuote(`${Math.max(0, Math.floor(atS - BEFORE_S))} s`);
+  const changes = seed === undefined ? set : [...set, `seed=${seed}`];
+  const explain = formatCommand({ file, seed: undefined, set: changes }, "explain");
+  const run = isResumed ? formatCommand(request, "resume") : `${formatCommand(request)} --only ${shellQuote(protocol)}`;
+  return [
+    `What happened there: ${explain} --protocol ${shellQuote(protocol)} --node ${shellQuote(node)} --event ${shellQuote(formatClock(atS * US_PER_S))}`,
+    `Trace from that time: ${run} --trace --trace-from ${from} --out traced`,
+  ];
+}
+
+/** Default trace limit: about 100 MB in memory and 5 MB on disk. */
+const TRACE_ROWS = 1_000_000;
+/** More would not fit into the memory of common machines. */
+const TRACE_ROWS_MAX = 20_000_000;
+
+const diagnosticFlags = {
+  trace: switchFlag("trace", "Also write every event and its cause to the folder, for `resonance trace`"),
+  traceLimit: optional(
+    Flag.Int("trace-limit").pipe(Flag.withMetavar("rows")),
+    `Maximum trace rows per protocol (default: ${TRACE_ROWS})`,
+  ),
+  traceFrom: textFlag("trace-from", "time", 'Begin the trace at this simulated time, e.g. "12 d"'),
+  check: switchFlag(
+    "check",
+    "Also check protocol-independent invariants: at-most-once delivery, energy conservation, bounded memory …",
+  ),
+  profile: switchFlag("profile", "Also print to stderr where simulated and wall-clock time were spent"),
+};
+
+type DiagnosticFlagValues = Omit<FlagValues<typeof diagnosticFlags>, "traceFrom"> & {
+  readonly out: string | undefined;
+};
+
+/** Validates the flags for tracing, profiling and invariant checks. */
+export function parseDiagnostics({
+  trace,
+  traceLimit,
+  check,
+  profile,
+  out,
+}: DiagnosticFlagValues): DiagnosticOptions | Failure {
+  const rows = traceLimit ?? TRACE_ROWS;
+  if (traceLimit !== undefined && !trace) return wrongInput("--trace-limit needs --trace.");
+  if (trace && out === undefined) return wrongInput("--trace needs --out FOLDER for the trace.");
+  if (!(rows >= 1 && rows <= TRACE_ROWS_MAX)) {
+    return wrongInput(`--trace-limit: found ${rows}, expected a whole number from 1 to ${TRACE_ROWS_MAX}.`);
+  }
+  return { traceRows: trace ? rows : undefined, isChecked: check, isProfiled: profile };
+}
 
 const out = textFlag(
   "out",
@@ -143,7 +243,11 @@ const buildRequest = Effect.fnUntraced(function* (asked: RunFlagValues) {
   return typeof changed === "string" ? yield* wrongInput(changed) : changed;
 });
 
-const runWithoutFolder = Effect.fnUntraced(function* (job: Omit<RunJob, "keptIn">, form: OutputForm, repeated?: RepeatedCell) {
+const runWithoutFolder = Effect.fnUntraced(function* (
+  job: Omit<RunJob, "keptIn">,
+  form: OutputForm,
+  repeated?: RepeatedCell,
+) {
   const { show, tellLooks } = yield* Effect.promise(() => loadPrinters(job, form));
   const outcome = yield* simulateJob({ ...job, keptIn: undefined }, repeated);
   yield* show(outcome);

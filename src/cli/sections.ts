@@ -1,12 +1,12 @@
 /** The contents of `resonance list`: model catalogues, and scenario sections without kinds. */
 import type { Board } from "../../models/board/board.ts";
 import type { Group, Parameter, Parameters, Variant } from "../../sim/base/parameters.ts";
-import { faultTargetSettings } from "../scenario/describe-struck.ts";
+import { faultTargetSettings } from "../scenario/describe-faults.ts";
 import { describeLink, describeTopologyShared } from "../scenario/describe-topology.ts";
 import { scenarioDescription } from "../scenario/description.ts";
 import { builtInCatalogues } from "../scenario/known-catalogues.ts";
-import { expectedQuantity, acceptedUnits } from "../scenario/quantity.ts";
-import { STUDY_SYNTAX_EXAMPLES, STUDY_SECTION_DOCS } from "../scenario/sweep/describe.ts";
+import { acceptedUnits, expectedQuantity } from "../scenario/quantity.ts";
+import { STUDY_SECTION_DOCS, STUDY_SYNTAX_EXAMPLES } from "../scenario/sweep/describe.ts";
 import { UNITS } from "../scenario/units.ts";
 import type { Catalogue, CatalogueEntry, CatalogueName } from "./catalogue.ts";
 
@@ -40,7 +40,10 @@ function faults(): Catalogue {
       return [kind, { summary, parameters: Object.fromEntries(own) }];
     },
   );
-  const every = { summary: "Settings common to all faults: the nodes affected, and when.", parameters: faultTargetSettings };
+  const every = {
+    summary: "Settings common to all faults: the nodes affected, and when.",
+    parameters: faultTargetSettings,
+  };
   return { "every fault": every, ...Object.fromEntries(kinds) };
 }
 

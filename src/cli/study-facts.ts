@@ -3,7 +3,7 @@ import { formatCountWithNoun } from "../../reports/number.ts";
 import { formatProblem } from "../scenario/problem.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 import { countCells } from "../scenario/sweep/cells.ts";
-import { loadSweep, type LoadSweepOptions } from "../scenario/sweep/load.ts";
+import { type LoadSweepOptions, loadSweep } from "../scenario/sweep/load.ts";
 
 /** The size of a study, or why it cannot start. */
 export type StudySize =

@@ -4,7 +4,7 @@ import type { Study } from "../experiment/sweep/study.ts";
 import type { StudyReport } from "../library/sweep/told-study.ts";
 import type { StudyPageOptions } from "../library/sweep/write-page.ts";
 import { attempt, EXIT, Failure, toFailure } from "./failure.ts";
-import { printToStderr, print, terminalStyle } from "./terminal.ts";
+import { print, printToStderr, terminalStyle } from "./terminal.ts";
 
 /** Analyses a study's results. */
 export function analyseStudy(folder: string, study: Study): Effect.Effect<StudyReport, Failure> {
@@ -12,7 +12,11 @@ export function analyseStudy(folder: string, study: Study): Effect.Effect<StudyR
 }
 
 /** Writes the page of a study into its folder. */
-export function writeReportPage(folder: string, { view }: StudyReport, options?: StudyPageOptions): Effect.Effect<void, Failure> {
+export function writeReportPage(
+  folder: string,
+  { view }: StudyReport,
+  options?: StudyPageOptions,
+): Effect.Effect<void, Failure> {
   return Effect.tryPromise({
     try: async () => (await import("../library/sweep/write-page.ts")).writeStudyPage(folder, view, options),
     catch: (error) =>

@@ -4,7 +4,7 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { count } from "../../reports/number.ts";
-import { truncate, displayWidth } from "../../reports/text.ts";
+import { displayWidth, truncate } from "../../reports/text.ts";
 import type { SweepOptions, SweepProgress } from "../library/sweep/sweep.ts";
 import type { SweepListeners } from "../library/sweep/swept.ts";
 import { requireExpectationsMet } from "./expected.ts";
@@ -22,8 +22,8 @@ import {
   textFlag,
   withLog,
 } from "./scenario-options.ts";
-import { analyseStudy, writeReportPage, printConclusion } from "./study-page.ts";
-import { printToStderr, jsonText, print, stderrColumns } from "./terminal.ts";
+import { analyseStudy, printConclusion, writeReportPage } from "./study-page.ts";
+import { jsonText, print, printToStderr, stderrColumns } from "./terminal.ts";
 
 const set = listFlag(
   "set",
@@ -96,8 +96,12 @@ export const sweep = Command.make(
       ...(asked.workers !== undefined && { workers: asked.workers }),
       ...(part !== undefined && { shard: part }),
     };
-    const { runStudy: swept, addFaultStudy: withFaults } = yield* Effect.promise(() => import("../library/sweep/swept.ts"));
-    const outcome = yield* withProgress((listeners) => swept(request, folder, { ...own, ...listeners, isUntilCertain })).pipe(
+    const { runStudy: swept, addFaultStudy: withFaults } = yield* Effect.promise(
+      () => import("../library/sweep/swept.ts"),
+    );
+    const outcome = yield* withProgress((listeners) =>
+      swept(request, folder, { ...own, ...listeners, isUntilCertain }),
+    ).pipe(
       Effect.onInterrupt(() =>
         printToStderr(`Interrupted. Finished results are in ${folder}; the same command resumes the sweep.`),
       ),
@@ -165,7 +169,8 @@ export function progressText(progress: SweepProgress, width: number): string {
   const ofSeeds = `${count(seedsDone)} of ${count(seeds)} seeds`;
   const counts = `${ofSeeds}${over}, ${count(simulationsDone)} of ${count(simulations)} simulations${left}`;
   return (
-    [`${counts}${leads}`, `${ofSeeds}${left}${leads}`].find((text) => displayWidth(text) <= width) ?? truncate(counts, width)
+    [`${counts}${leads}`, `${ofSeeds}${left}${leads}`].find((text) => displayWidth(text) <= width) ??
+    truncate(counts, width)
   );
 }
 

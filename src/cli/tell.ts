@@ -5,7 +5,9 @@ import { setLoading } from "../library/thread.ts";
 import type { PostMessage } from "./port.ts";
 
 /** Runs the job that the parent thread sends. Messages are copied to the parent. */
-export async function serveJob<Job, Answer>(work: (job: Job, tell: PostMessage<Answer>) => Promise<void>): Promise<void> {
+export async function serveJob<Job, Answer>(
+  work: (job: Job, tell: PostMessage<Answer>) => Promise<void>,
+): Promise<void> {
   const port = parentPort!;
   setLoading(false);
   const [job] = (await once(port, "message")) as [Job];

@@ -4,7 +4,7 @@ import { setImmediate } from "node:timers/promises";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
 import { tryRead } from "../library/unless-failing.ts";
-import { type Failure, notWritten, attemptSync } from "./failure.ts";
+import { attemptSync, type Failure, notWritten } from "./failure.ts";
 
 /** Assumed width of a pipe or file. */
 const PIPE_COLUMNS = 100;

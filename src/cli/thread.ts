@@ -3,11 +3,10 @@ import type { Worker } from "node:worker_threads";
 import * as Context from "effect/Context";
 import * as Effect from "effect/Effect";
 import type { FolderFiles } from "../experiment/store/layout.ts";
-import { type Program, acquireThread } from "./early-thread.ts";
+import { acquireThread, type Program } from "./early-thread.ts";
 import { type Failure, toFailure, wrongInput, wrongResult } from "./failure.ts";
-import type { RunOutcome, PageJob, WorkerMessage, RunJob, JobStage } from "./port.ts";
+import type { JobStage, PageJob, RerunAnswer, RerunJob, RunJob, RunOutcome, WorkerMessage } from "./port.ts";
 import { createProgress } from "./progress.ts";
-import type { RerunAnswer, RerunJob } from "./rerun.ts";
 import { printToStderr } from "./terminal.ts";
 
 /** The part of `Worker` that commands use. */

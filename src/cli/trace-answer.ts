@@ -1,13 +1,12 @@
 /** Formats causal chains from a trace for `resonance trace`. */
-import { isSymbolic, formatSampleValue } from "../../sim/base/symbols.ts";
+import { formatSampleValue, isSymbolic } from "../../sim/base/symbols.ts";
 import { buildWorld } from "../experiment/build/world.ts";
 import { CheckpointError } from "../experiment/checkpoint/checkpoint.ts";
 import { formatElapsedTime } from "../experiment/explain/when.ts";
 import { StoreError } from "../experiment/store/store-error.ts";
 import { causeChain, findLastRow, findMessageRows } from "../experiment/trace/chain.ts";
-import type { OpenedTrace } from "../experiment/trace/open-trace.ts";
-import type { StoredTrace } from "../experiment/trace/read-trace.ts";
-import { messageName, formatTraceRow } from "../experiment/trace/sentences.ts";
+import type { OpenedTrace, StoredTrace } from "../experiment/trace/read-trace.ts";
+import { formatTraceRow, messageName } from "../experiment/trace/sentences.ts";
 import { type OpenedRun, openRun, RunError, runFileTexts } from "../library/opened-run.ts";
 import { parseQuantity } from "../scenario/quantity.ts";
 import { wrongInput } from "./failure.ts";
@@ -37,7 +36,9 @@ export function explainTrace(
   said?: SampleFormatter,
 ): string {
   if (node !== undefined && !trace.node.includes(node)) {
-    throw wrongInput(`--node ${node}: found no such node in the trace of ${protocol}, expected ${formatNodeNames(trace)}.`);
+    throw wrongInput(
+      `--node ${node}: found no such node in the trace of ${protocol}, expected ${formatNodeNames(trace)}.`,
+    );
   }
   if (message !== undefined && at === undefined) return explainMessage({ protocol, trace }, message, node, said);
   if (message !== undefined) throw wrongInput("--at and --message exclude each other.");

@@ -4,7 +4,7 @@ import * as Effect from "effect/Effect";
 import { runBlocking } from "./blocking.ts";
 import { wrongInput } from "./failure.ts";
 import { backend, changesOf, file, json, set, switchFlag } from "./scenario-options.ts";
-import { printToStderr, jsonText, ignoredSectionsNote, print } from "./terminal.ts";
+import { ignoredSectionsNote, jsonText, print, printToStderr } from "./terminal.ts";
 
 const resolved = switchFlag("resolved", "Print the scenario with all defaults filled in");
 
@@ -15,13 +15,23 @@ export const validate = Command.make(
     const { file, json, resolved } = options;
     if (json && resolved) return yield* wrongInput("--json and --resolved exclude each other.");
     const set = yield* changesOf(options);
-    const { summariseCsvSensor: csvFacts, summariseMessageSensor: messageFacts } = yield* Effect.promise(() => import("./log-facts.ts"));
-    const { formatLogSummary: summarySentence } = yield* Effect.promise(() => import("../library/draft/log-summary.ts"));
-    const { formatMessageSummary: messageSentence } = yield* Effect.promise(() => import("../library/draft/texts-summary.ts"));
-    const { studySize: studyFacts, formatStudySize: studySentence } = yield* Effect.promise(() => import("./study-facts.ts"));
-    const { checkScenario, sweepOnlyKeys: leftAside, problemLines: sentencesOf } = yield* Effect.promise(
-      () => import("../library/scenario-file.ts"),
+    const { summariseCsvSensor: csvFacts, summariseMessageSensor: messageFacts } = yield* Effect.promise(
+      () => import("./log-facts.ts"),
     );
+    const { formatLogSummary: summarySentence } = yield* Effect.promise(
+      () => import("../library/draft/log-summary.ts"),
+    );
+    const { formatMessageSummary: messageSentence } = yield* Effect.promise(
+      () => import("../library/draft/texts-summary.ts"),
+    );
+    const { studySize: studyFacts, formatStudySize: studySentence } = yield* Effect.promise(
+      () => import("./study-facts.ts"),
+    );
+    const {
+      checkScenario,
+      sweepOnlyKeys: leftAside,
+      problemLines: sentencesOf,
+    } = yield* Effect.promise(() => import("../library/scenario-file.ts"));
     const checked = yield* Effect.sync(() => runBlocking(() => checkScenario({ file, set, seed: undefined })));
     const problems = checked.ok ? [] : checked.problems;
     const warnings = checked.ok ? checked.warnings : [];

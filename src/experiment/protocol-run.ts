@@ -10,18 +10,12 @@ import { Invariants } from "./invariants/invariants.ts";
 import { AlignmentRecord } from "./metrics/alignment.ts";
 import { CoherenceRecord } from "./metrics/coherence.ts";
 import { computeMetricGroup } from "./metrics/declaration.ts";
-import { ALIGNMENT_METRICS } from "./metrics/declared/alignment.ts";
-import { COHERENCE_METRICS } from "./metrics/declared/coherence.ts";
-import { DELIVERY_METRICS } from "./metrics/declared/delivery.ts";
-import { ENCODING_METRICS } from "./metrics/declared/encoding.ts";
+import { SUPPRESSION_METRICS } from "./metrics/declared/beliefs.ts";
+import { DELIVERY_METRICS, DIRECT_MESSAGE_METRICS, RECOVERY_METRICS } from "./metrics/declared/delivery.ts";
+import { ENCODING_METRICS, INFERENCE_METRICS } from "./metrics/declared/encoding.ts";
 import { ENERGY_METRICS } from "./metrics/declared/energy.ts";
-import { DIRECT_MESSAGE_METRICS } from "./metrics/declared/messages.ts";
-import { RECOVERY_METRICS } from "./metrics/declared/recovery.ts";
-import { SET_UP_METRICS } from "./metrics/declared/set-up.ts";
-import { SUPPRESSION_METRICS } from "./metrics/declared/silence.ts";
-import { STARTUP_METRICS } from "./metrics/declared/startup.ts";
+import { ALIGNMENT_METRICS, COHERENCE_METRICS, SET_UP_METRICS, STARTUP_METRICS } from "./metrics/declared/startup.ts";
 import { TRAFFIC_METRICS } from "./metrics/declared/traffic.ts";
-import { INFERENCE_METRICS } from "./metrics/declared/writing.ts";
 import { totalBatteryEnergyJ } from "./metrics/energy-course.ts";
 import { findFirstDepleted } from "./metrics/first-battery.ts";
 import { snapshotNodeTotals } from "./metrics/node-energy.ts";
@@ -31,8 +25,8 @@ import { collectRunWarnings } from "./metrics/run-warnings.ts";
 import { collectRunTotals } from "./metrics/seen-run.ts";
 import { SetUpRecord } from "./metrics/set-up.ts";
 import { StartupRecord, startupWarnings } from "./metrics/startup.ts";
-import type { ProtocolResult, ObservedMetrics } from "./result.ts";
-import { type TimedCallback, runInSlices, SLICES } from "./slices.ts";
+import type { ObservedMetrics, ProtocolResult } from "./result.ts";
+import { runInSlices, SLICES, type TimedCallback } from "./slices.ts";
 import type { Tabulation } from "./tables/tabulation.ts";
 import type { Instruments } from "./trace/instruments.ts";
 
@@ -140,7 +134,15 @@ export function* runProtocol(
   const { signsOfLife } = one;
   const { diedUs, mortality } = world;
   const outages = (node: number) => mortality.outages.of(node);
-  const judgement = evaluateEstimates(beliefs, { ...audience, nodes, durationUs, warmupUs, signsOfLife, diedUs, outages });
+  const judgement = evaluateEstimates(beliefs, {
+    ...audience,
+    nodes,
+    durationUs,
+    warmupUs,
+    signsOfLife,
+    diedUs,
+    outages,
+  });
   if (seen !== undefined) tabulation?.add(one.name, world, { record, seen, judgement, coherence });
   const firstBattery = built.roles && findFirstDepleted(world, built.roles, record.baseline);
   return {

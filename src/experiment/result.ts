@@ -1,25 +1,43 @@
 /** The result of a run as plain data, for tables, JSON and pages. Undefined quantities are `null`, never zero. */
 import type { UnspecifiedInput } from "../scenario/left-open.ts";
-import type { AlarmFate } from "./alarm-fate.ts";
 import type { FaultImpactReport } from "./common-faults/told.ts";
 import type { DrawnFault } from "./drawn-fault.ts";
 import type { CheckedExpectation } from "./expect/checked.ts";
 import type { Violation } from "./invariants/violation.ts";
 import type { MetricsOf } from "./metrics/declaration.ts";
-import type { ALIGNMENT_METRICS } from "./metrics/declared/alignment.ts";
-import type { ESTIMATION_METRICS } from "./metrics/declared/beliefs.ts";
-import type { COHERENCE_METRICS } from "./metrics/declared/coherence.ts";
-import type { DELIVERY_METRICS } from "./metrics/declared/delivery.ts";
-import type { ENCODING_METRICS } from "./metrics/declared/encoding.ts";
+import type { ESTIMATION_METRICS, SUPPRESSION_METRICS } from "./metrics/declared/beliefs.ts";
+import type { DELIVERY_METRICS, DIRECT_MESSAGE_METRICS, RECOVERY_METRICS } from "./metrics/declared/delivery.ts";
+import type { ENCODING_METRICS, INFERENCE_METRICS } from "./metrics/declared/encoding.ts";
 import type { ENERGY_METRICS } from "./metrics/declared/energy.ts";
-import type { DIRECT_MESSAGE_METRICS } from "./metrics/declared/messages.ts";
-import type { RECOVERY_METRICS } from "./metrics/declared/recovery.ts";
-import type { SET_UP_METRICS } from "./metrics/declared/set-up.ts";
-import type { SUPPRESSION_METRICS } from "./metrics/declared/silence.ts";
-import type { STARTUP_METRICS } from "./metrics/declared/startup.ts";
+import type {
+  ALIGNMENT_METRICS,
+  COHERENCE_METRICS,
+  SET_UP_METRICS,
+  STARTUP_METRICS,
+} from "./metrics/declared/startup.ts";
 import type { TRAFFIC_METRICS } from "./metrics/declared/traffic.ts";
-import type { INFERENCE_METRICS } from "./metrics/declared/writing.ts";
 import type { FirstBattery } from "./metrics/first-battery.ts";
+
+/**
+ * The outcome of one logged alarm at one node in one run, as seen by the sink or the first subscriber.
+ * `source` and `startMs` identify the alarm across all replays, whatever the node, offset, excerpt, speed or run length. If the log wraps
+ * around within an alarm, the longer piece counts. Alarms from different excerpts that play back to back count as one, under the first
+ * one's start.
+ */
+export interface AlarmFate {
+  /** The node's name in the scenario. */
+  readonly node: string;
+  /** The node in the log that it belongs to, or "" if the log has no nodes. */
+  readonly source: string;
+  /** Its start in log time: ms since 1970 UTC, or the log's own count if it has no dates. */
+  readonly startMs: number;
+  /** Its duration in log time, even if only part was played. */
+  readonly lastsS: number;
+  /** Detection delay in simulated time; `null` if missed. */
+  readonly delayS: number | null;
+  /** Simulated time from its end until the estimate left alarm; `null` if missed or still active at the end. */
+  readonly staleS: number | null;
+}
 
 export type { CheckedExpectation, FoundValue } from "./expect/checked.ts";
 export type { ByLayer, EnergyByState, Life, Quantiles, TimeQuantiles } from "./metrics/quantities.ts";

@@ -4,25 +4,102 @@ import { US_PER_S } from "../../sim/base/units.ts";
 import type { Observer } from "../../sim/observer.ts";
 import { hasExampleAlarms } from "../scenario/example-alarms.ts";
 import { findUnspecifiedInputs } from "../scenario/left-open.ts";
+import type { CustomKindUse } from "../scenario/own-modules.ts";
+import { findCustomKindUses } from "../scenario/own-modules.ts";
 import type { Scenario } from "../scenario/resolved.ts";
-import { describeParts, describeAssumptions } from "./build/assumptions.ts";
+import { describeAssumptions, describeParts } from "./build/assumptions.ts";
 import type { BuiltScenario } from "./build/build.ts";
 import { decisiveSettings } from "./build/decisive-settings.ts";
 import type { FileTexts } from "./build/file-texts.ts";
-import { buildForked, checkInstant, type Fork } from "./checkpoint/forked.ts";
+import { SetupError } from "./build/setup-error.ts";
+import type { Fork } from "./checkpoint/forked.ts";
+import { buildForked, checkInstant } from "./checkpoint/forked.ts";
 import { describeFaults } from "./common-faults/happened.ts";
 import { checkExpectations } from "./expect/check.ts";
-import { parseExpectations } from "./expect/expected.ts";
+import { parseExpectations } from "./expect/read.ts";
 import { idleListeningWarnings } from "./metrics/idle-listening.ts";
-import { type DigestMark, runProtocol } from "./protocol-run.ts";
+import type { DigestMark } from "./protocol-run.ts";
+import { runProtocol } from "./protocol-run.ts";
 import { referenceValues } from "./references.ts";
-import { userCodeWarnings, checkDeterminism } from "./repeatable.ts";
 import type { ProtocolResult, RunResult } from "./result.ts";
 import { mapYields, SLICES } from "./slices.ts";
 import type { RunTables } from "./tables/description.ts";
 import { Tabulation } from "./tables/tabulation.ts";
 import type { Instruments } from "./trace/instruments.ts";
 import { VERSION } from "./version.ts";
+
+// Checks that user code is deterministic: it might read a clock or keep state between runs.
+
+/**
+ * Rebuilds the scenario and repeats every run that involves user code.
+ * @param watches whether the second run checks invariants
+ * @returns the result, with the second run's warnings
+ * @throws SetupError if the runs differ
+ */
+function* checkDeterminism(
+  result: RunResult,
+  first: BuiltScenario,
+  build: () => BuiltScenario,
+  watches: boolean,
+): Generator<string, RunResult> {
+  // Boards and batteries are only data.
+  const uses = findCustomKindUses(first.scenario.settings).filter(
+    ({ model }) => !["board", "battery"].includes(model.ownKind),
+  );
+  if (uses.length === 0) return result;
+  const built = build();
+  const warnings: string[] = [];
+  for (const one of built.protocols) {
+    const own = uses.filter(({ path }) => path[0] !== "protocols" || path[1] === one.name);
+    if (own.length === 0) continue;
+    const steps = runProtocol(built, one, { isChecked: watches });
+    let step = steps.next();
+    for (; !step.done; step = steps.next()) yield one.name;
+    const { digest, metrics, violations = [] } = step.value.result;
+    const before = result.protocols[one.name]!;
+    if (digest !== before.digest) throw nondeterminismError(own, `two digests (${before.digest}, ${digest})`);
+    // Digests do not cover energy.
+    if (JSON.stringify(metrics) !== JSON.stringify(before.metrics)) throw nondeterminismError(own, "different metrics");
+    if (before.violations === undefined)
+      for (const { node, what } of violations) warnings.push(`${one.name}: ${node} ${what}. --check gives details.`);
+  }
+  return { ...result, warnings: [...result.warnings, ...warnings] };
+}
+
+/** Warns about possibly nondeterministic code, even if two runs matched, and about protocols that deliver nothing. */
+function userCodeWarnings({ scenario }: BuiltScenario, protocols: RunResult["protocols"]): readonly string[] {
+  const uses = findCustomKindUses(scenario.settings);
+  const places = new Set(uses.flatMap(({ unsteady }) => unsteady ?? []));
+  const unheard = uses.flatMap(({ model, path: [, name] }) => {
+    const metrics = model.ownKind === "protocol" ? protocols[name]?.metrics : undefined;
+    return metrics !== undefined && metrics.transmissions > 0 && metrics.deliveries === 0 ? [name] : [];
+  });
+  return [
+    ...Array.from(
+      places,
+      (place) => `${place}: if this affects the simulation, the run is not reproducible from its seed.`,
+    ),
+    ...unheard.map(
+      (name) =>
+        `${name}: no reading was delivered. Where frames arrive, receivers have to call host.deliver with the sender's time stamp.`,
+    ),
+  ];
+}
+
+function nondeterminismError(uses: readonly CustomKindUse[], found: string): SetupError {
+  const { path, model, unsteady } = uses.find((use) => use.unsteady !== undefined) ?? uses.at(-1)!;
+  const cure =
+    model.ownKind === "protocol"
+      ? "take randomness from host.random() and the time from host.clockUs(), and keep all state inside node()"
+      : "use the RNG stream that the simulator provides, read no clock, and keep nothing from one build to the next";
+  const others = uses.length > 1 && unsteady === undefined ? `${uses.map(({ name }) => name).join(" or ")}: ` : "";
+  return new SetupError(
+    path,
+    `${found} in two runs with one seed${unsteady === undefined ? "" : `, and ${unsteady}`}`,
+    "deterministic code",
+    `${others}${cure}`,
+  );
+}
 
 export interface Progress {
   readonly protocol: string;
@@ -113,7 +190,11 @@ export function* runBuilt(built: BuiltScenario, options: RunOptions = {}): Gener
  * Assembles a run's result from its protocols' results.
  * @param found warnings from the runs
  */
-export function assembleResult(built: BuiltScenario, protocols: RunResult["protocols"], found: readonly string[]): RunResult {
+export function assembleResult(
+  built: BuiltScenario,
+  protocols: RunResult["protocols"],
+  found: readonly string[],
+): RunResult {
   const { scenario, lastFork, world } = built;
   const { title, seed, expect, radio } = (lastFork ?? scenario).settings;
   const durationS = world.durationUs / US_PER_S;

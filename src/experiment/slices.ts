@@ -15,7 +15,11 @@ export interface TimedCallback {
  * Runs from the start to `untilUs`, yielding each slice's number, 1 … {@link SLICES}.
  * @param instants in time order
  */
-export function* runInSlices(world: World, untilUs: number, instants: readonly TimedCallback[] = []): Generator<number, void> {
+export function* runInSlices(
+  world: World,
+  untilUs: number,
+  instants: readonly TimedCallback[] = [],
+): Generator<number, void> {
   let next = 0;
   for (let slice = 1; slice <= SLICES; slice++) {
     const endUs = Math.ceil((untilUs * slice) / SLICES);

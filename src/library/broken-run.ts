@@ -41,7 +41,10 @@ export function runWithFaults(
   const names = namedProtocols(arms);
   const protocols = arms.map((arm): ProtocolFaultImpact => {
     const harms = struck.map(({ name, strikes, arms }) => {
-      return [name, measureFaultImpact(arms.find(({ id }) => id === arm.id)!, arm, { strikes, durationS: durationS - warmupS })];
+      return [
+        name,
+        measureFaultImpact(arms.find(({ id }) => id === arm.id)!, arm, { strikes, durationS: durationS - warmupS }),
+      ];
     });
     return { id: arm.id, label: names.get(arm.protocol)!.name, harms: Object.fromEntries(harms) };
   });

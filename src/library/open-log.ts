@@ -3,7 +3,7 @@ import { readFileSync, statSync } from "node:fs";
 import { LogError } from "../files/log/log-error.ts";
 import { type LogText, toLogText } from "../files/table/sample.ts";
 import { decodeText } from "./file-text.ts";
-import { LONGEST_TEXT, chunkedFileText } from "./long-file.ts";
+import { chunkedFileText, LONGEST_TEXT } from "./long-file.ts";
 import { readPackedTextSync } from "./packed/packed-text.ts";
 import { systemReason } from "./system-reason.ts";
 

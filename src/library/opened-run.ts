@@ -7,7 +7,7 @@ import { type Checkpoint, CheckpointError, parseCheckpoint } from "../experiment
 import type { Fork } from "../experiment/checkpoint/forked.ts";
 import { CHECKPOINT_FILE, RESOLVED_FILE } from "../experiment/store/layout.ts";
 import type { Manifest } from "../experiment/store/manifest.ts";
-import { readVerifiedFile, readManifest } from "../experiment/store/open-results.ts";
+import { readManifest, readVerifiedFile } from "../experiment/store/open-results.ts";
 import type { Request } from "./command.ts";
 import { type OpenedFile, type OpenedScenario, openScenario, openScenarioText, problemLines } from "./scenario-file.ts";
 import { systemReason } from "./system-reason.ts";

@@ -6,7 +6,7 @@ import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { join } from "node:path";
 import type { FolderFiles } from "../experiment/store/layout.ts";
 import { sha256Hex } from "../experiment/store/sha256.ts";
-import { SweepStoreError } from "../experiment/sweep/store-error.ts";
+import { SweepStoreError } from "../experiment/sweep/statements.ts";
 import { isLegacyStore, isStoreFile, RESULTS_FILE } from "../experiment/sweep/store-file.ts";
 import { translateCorruptionError } from "../experiment/sweep/sums.ts";
 import { makeFolder, replaceFile } from "./make-folder.ts";

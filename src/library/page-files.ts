@@ -1,14 +1,14 @@
 /** Renders a run's report page and chart images as files of its result folder. */
 import { parse } from "yaml";
 import type { PageChart } from "../../reports/charts/chart.ts";
-import { CHART_IDS } from "../../reports/charts/ids.ts";
+import { CHART_IDS } from "../../reports/charts/chart.ts";
 import type { PageScenario } from "../../reports/page/simulator.ts";
 import { pageParts } from "../bundle/page-parts.ts";
 import { CHARTS_FOLDER, type FolderFiles, REPORT_FILE } from "../experiment/store/layout.ts";
 import { formatSettingPath } from "../scenario/problem.ts";
 import type { PageSource } from "./kept-run.ts";
 import { hasUserCode, pageScenario } from "./page-scenario.ts";
-import { USER_CODE_NOTICE, pageSimulator } from "./page-simulator.ts";
+import { pageSimulator, USER_CODE_NOTICE } from "./page-simulator.ts";
 import { findMissedAlarmScene } from "./sweep/missed-world.ts";
 import { tryRead } from "./unless-failing.ts";
 

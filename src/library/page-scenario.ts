@@ -6,9 +6,8 @@ import { collectFiles, type FileReference } from "../scenario/files.ts";
 import { parseScenario } from "../scenario/load.ts";
 import { applyOverride, readOverrides } from "../scenario/overrides.ts";
 import { usesCustomCode } from "../scenario/own-modules.ts";
-import { toPlainData } from "../scenario/plain-value.ts";
 import { isSettings } from "../scenario/shape.ts";
-import { parseYaml } from "../scenario/yaml-text.ts";
+import { parseYaml, toPlainData } from "../scenario/yaml-text.ts";
 import type { Request } from "./command.ts";
 
 /**

@@ -6,12 +6,12 @@ import type { Checkpoint } from "../experiment/checkpoint/checkpoint.ts";
 import { changesSince, isNewer, versionSentence } from "../experiment/result-changes.ts";
 import { CHECKPOINT_FILE, SCENARIO_FILE } from "../experiment/store/layout.ts";
 import type { Manifest } from "../experiment/store/manifest.ts";
-import { readVerifiedFile, readManifest } from "../experiment/store/open-results.ts";
+import { readManifest, readVerifiedFile } from "../experiment/store/open-results.ts";
 import { sha256Hex } from "../experiment/store/sha256.ts";
 import { StoreError } from "../experiment/store/store-error.ts";
 import { VERSION } from "../experiment/version.ts";
 import type { Request } from "./command.ts";
-import { type OpenedRun, openRun, openPart, RunError } from "./opened-run.ts";
+import { type OpenedRun, openPart, openRun, RunError } from "./opened-run.ts";
 import { type OpenResult, openScenarioText, problemLines } from "./scenario-file.ts";
 
 type ResumedRun = OpenedRun & { readonly checkpoint: Checkpoint };

@@ -5,7 +5,7 @@ import { type LoadedScenario, requireOpened, withSetupErrors } from "./load-scen
 import { toOpenedRun } from "./opened-run.ts";
 import { changesOf, type GivenProtocols } from "./own-module/given.ts";
 import { openScenarioText } from "./scenario-file.ts";
-import { simulation, runToEnd } from "./simulation.ts";
+import { runToEnd, simulation } from "./simulation.ts";
 
 /** A finished run: its result, node and time-series tables, and everything needed to reproduce it. */
 export type Run = RunArtifacts;

@@ -2,8 +2,7 @@
 import { SettingError } from "../../sim/base/setting-error.ts";
 import { LogError } from "../files/log/log-error.ts";
 import { detectLog } from "../files/log/settle.ts";
-import { applyNodeNames } from "../files/mesh/known-names.ts";
-import { type ParsedMesh, parseMesh } from "../files/mesh/mesh-in.ts";
+import { applyNodeNames, type ParsedMesh, parseMesh } from "../files/mesh/mesh-in.ts";
 import { meshToCsv } from "../files/mesh/plain-table.ts";
 import { readRows } from "../files/recording/rows.ts";
 import { baseName } from "../files/recording/windows-file.ts";

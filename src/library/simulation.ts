@@ -6,7 +6,7 @@ import type { DigestMark } from "../experiment/protocol-run.ts";
 import { type Progress, type RunOutput, runStepwise } from "../experiment/run.ts";
 import type { Instruments } from "../experiment/trace/instruments.ts";
 import { VERSION } from "../experiment/version.ts";
-import { runForks, type OpenedRun, RunError, runFileTexts } from "./opened-run.ts";
+import { type OpenedRun, RunError, runFileTexts, runForks } from "./opened-run.ts";
 
 /** Optional outputs and checks. None affects the run. */
 export interface SimulationOptions {

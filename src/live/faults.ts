@@ -1,4 +1,3 @@
-
 /** An entry of a scenario's `faults`, as written. */
 export interface FaultEntry {
   readonly [setting: string]: unknown;

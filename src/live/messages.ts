@@ -8,7 +8,7 @@ import type { RunResult } from "../experiment/result.ts";
 import type { AdviceInput } from "../library/advise/said.ts";
 import type { SweepAnswer, SweepJob } from "../library/sweep/port.ts";
 import type { FaultTimeline } from "./faults.ts";
-import type { UploadedLog, UploadedMesh, UploadedArchive, LogDescription, UnpackResult } from "./given.ts";
+import type { LogDescription, UnpackResult, UploadedArchive, UploadedLog, UploadedMesh } from "./given.ts";
 import type { TraceChunk } from "./reel.ts";
 
 export * from "./faults.ts";

@@ -1,7 +1,7 @@
 /** Validation that involves more than one setting of a scenario. */
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
 import type { DecodedScenario } from "./description.ts";
-import { formatAlternatives, describeValue, type InvalidSetting } from "./fault.ts";
+import { describeValue, formatAlternatives, type InvalidSetting } from "./fault.ts";
 import { builtInCatalogues } from "./known-catalogues.ts";
 import { isSettings } from "./shape.ts";
 
@@ -41,7 +41,8 @@ export function reportIncompatibleEncoders(
       written: isSettings(entry) ? (entry as { readonly encoder?: unknown }).encoder : undefined,
     })),
   ].filter(({ written }) => kindOf(written) === "level-hdc");
-  const isInside = ({ path }: InvalidSetting) => incompatible.some(({ place }) => place.every((key, i) => key === path[i]));
+  const isInside = ({ path }: InvalidSetting) =>
+    incompatible.some(({ place }) => place.every((key, i) => key === path[i]));
   const found = "level-hdc, which takes single readings";
   return [
     ...incompatible.map(({ place, written }): InvalidSetting => {

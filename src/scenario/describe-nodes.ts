@@ -1,9 +1,168 @@
 /** The `nodes` section: number, hardware, power supply, groups and placement. */
-import { setting, type VariantCatalogue } from "../../sim/base/parameters.ts";
+
+import { partCatalogue } from "../../models/part/catalogue.ts";
+import type { VariantCatalogue } from "../../sim/base/parameters.ts";
+import { setting } from "../../sim/base/parameters.ts";
 import { catalogueNames } from "./catalogues.ts";
-import { currentsSetting } from "./describe-currents.ts";
-import { drawsSetting } from "./describe-draws.ts";
-import { boardFromSetting, describeGroups } from "./describe-groups.ts";
+
+// `nodes.currents`: overrides for a custom board.
+
+const currentsSetting = setting({
+  type: "group",
+  doc: "Currents of your own board where they differ from the catalogue; the rest comes from nodes.board.",
+  optional: true,
+  members: {
+    sleep: { type: "quantity", dimension: "current", doc: "The whole board asleep.", optional: true },
+    cpu: { type: "quantity", dimension: "current", doc: "The processor active, radios asleep.", optional: true },
+    receive: { type: "quantity", dimension: "current", doc: "Its radio receiving or listening.", optional: true },
+    transmit: { type: "quantity", dimension: "current", doc: "Its radio transmitting, at any power.", optional: true },
+  },
+});
+
+// `nodes.draws`: consumers other than the processor and radio.
+
+const MAX_PARTS = 100;
+
+export const drawsSetting = setting({
+  type: "list",
+  doc: 'Loads of sensing nodes other than processor and radio: [bme280, 0.1 mA, { sample: 5 mA, for: 300 ms }]. "resonance list parts" shows the named ones. Left out: nothing.',
+  optional: true,
+  maximumLength: MAX_PARTS,
+  of: {
+    type: "one-of",
+    doc: "A part of the node.",
+    options: [
+      {
+        type: "choice",
+        doc: "A part with its typical currents.",
+        options: catalogueNames(partCatalogue),
+        kinds: Object.fromEntries(Object.entries(partCatalogue).map(([name, { kind }]) => [name, kind])),
+      },
+      { type: "quantity", dimension: "current", doc: "A steady current." },
+      {
+        type: "group",
+        doc: "A part of your own.",
+        members: {
+          steady: {
+            type: "quantity",
+            dimension: "current",
+            doc: "Constant current while the node is up, including sleep.",
+            default: "0 mA",
+            source: "own definition",
+          },
+          sample: {
+            type: "quantity",
+            dimension: "current",
+            doc: "Additional current at each sample.",
+            optional: true,
+          },
+          for: {
+            type: "quantity",
+            dimension: "time",
+            doc: "Its duration; at most until the next sample.",
+            optional: true,
+          },
+        },
+      },
+    ],
+  },
+});
+
+/** `nodes.groups: [{ machine }]`: a custom computer for language models. */
+const machineSetting = setting({
+  type: "group",
+  doc: "A computer of your own that runs language models: omitted values come from its board, a computer of the catalogue. With memory and bandwidth, and no board, that is the one whose memory is about as fast.",
+  optional: true,
+  members: {
+    memory: { type: "quantity", dimension: "size", doc: "Memory that a model may take.", minimum: 1, optional: true },
+    bandwidth: {
+      type: "quantity",
+      dimension: "data-rate",
+      doc: "Of its memory, as the data sheet says: reading a model reaches 80 % of that. Its arithmetic is as much faster or slower than the board's.",
+      minimum: 1,
+      optional: true,
+    },
+    power: {
+      type: "quantity",
+      dimension: "watts",
+      doc: "Power while computing; idle power scales as on its board.",
+      exclusiveMinimum: 0,
+      optional: true,
+    },
+  },
+});
+
+/** Our choice: one per device type and location in a large deployment. */
+const MAX_GROUPS = 1000;
+
+/** `board` is a plain name, so a custom board's module path needs its own setting. */
+const boardFromSetting = setting({
+  type: "file",
+  doc: "The module of a board of your own; board: ./my-board.ts fills it in.",
+  optional: true,
+});
+
+/** Describes `nodes.groups`: nodes with different hardware. */
+function describeGroups<B extends object, A extends VariantCatalogue, T extends VariantCatalogue>(
+  boards: B,
+  accelerators: A,
+  batteries: T,
+) {
+  return setting({
+    type: "list",
+    doc: "Nodes with different hardware: [{ who: relays, board: telosb }, { who: leaves, battery: { capacity: 220 mAh } }]. Omitted settings are inherited; if groups overlap, the later one wins.",
+    optional: true,
+    maximumLength: MAX_GROUPS,
+    of: {
+      type: "group",
+      doc: "The nodes of the group, and their hardware.",
+      members: {
+        who: {
+          type: "one-of",
+          doc: "The nodes that relay for others, those that do not, or these.",
+          options: [
+            {
+              type: "choice",
+              doc: "Relays on routes to a gateway, or all other nodes.",
+              options: ["relays", "leaves"],
+            },
+            {
+              type: "list",
+              of: { type: "text", names: "node", doc: "A node's name; copies of it are built alike." },
+              doc: "These nodes.",
+              minimumLength: 1,
+            },
+          ],
+        },
+        board: { type: "choice", doc: "Their board.", options: catalogueNames(boards), among: boards, optional: true },
+        boardFrom: boardFromSetting,
+        currents: currentsSetting,
+        machine: machineSetting,
+        accelerator: {
+          type: "variant",
+          doc: "Their encoding accelerator.",
+          catalogue: accelerators,
+          default: "cpu",
+          optional: true,
+        },
+        battery: {
+          type: "variant",
+          doc: "Their battery, instead of the scenario's.",
+          catalogue: batteries,
+          default: "linear",
+          optional: true,
+        },
+        draws: drawsSetting,
+        awake: {
+          type: "quantity",
+          dimension: "time",
+          doc: "For how long their processors stay awake around each message of their own.",
+          optional: true,
+        },
+      },
+    },
+  });
+}
 
 export const MAXIMUM_NODES = 1_000_000;
 

@@ -1,14 +1,252 @@
 /** Declarative description of a scenario file, from which validation, defaults, error messages and the JSON Schema are derived. */
-import { describe, setting, type VariantCatalogue } from "../../sim/base/parameters.ts";
-import { type Catalogues, withSharedSettings } from "./catalogues.ts";
-import { audienceSetting } from "./describe-audience.ts";
+
+import { pathLosses } from "../../models/channel/path-loss.ts";
+import { lossCatalogue } from "../../models/link/catalogue.ts";
+import type { VariantCatalogue } from "../../sim/base/parameters.ts";
+import { describe, setting } from "../../sim/base/parameters.ts";
+import { radioCatalogue } from "../../sim/radio/catalogue.ts";
+import type { Catalogues } from "./catalogues.ts";
+import { withSharedSettings } from "./catalogues.ts";
 import { expectSetting } from "./describe-expect.ts";
 import { faultsSetting } from "./describe-faults.ts";
 import { describeNodes } from "./describe-nodes.ts";
-import { channelSetting, radioSetting } from "./describe-radio.ts";
-import { referencesSetting } from "./describe-references.ts";
-import { reportingSetting } from "./describe-reporting.ts";
 import { describeTopology } from "./describe-topology.ts";
+
+// The `audience` section: the subscribers, their tolerance and the alarm rules.
+
+const WHO_DOC = "The subscribers: the gateway (sink), every node (all), or this many nodes.";
+
+const everyoneOrSink = setting({ type: "choice", doc: "The gateway, or every node.", options: ["sink", "all"] });
+const someNodes = setting({ type: "integer", doc: "This many nodes.", minimum: 1, maximum: 1_000_000 });
+
+const tolerance = setting({
+  type: "quantity",
+  dimension: "sensor",
+  doc: "An estimate this close to the ground truth counts as correct.",
+  minimum: 0,
+  optional: true,
+});
+
+const alarm = setting({
+  type: "group",
+  doc: "The alarm condition; exactly one rule.",
+  optional: true,
+  members: {
+    outside: {
+      type: "interval",
+      doc: "Below the first or above the second value.",
+      of: { type: "quantity", dimension: "sensor", doc: "A limit." },
+      optional: true,
+    },
+    above: { type: "quantity", dimension: "sensor", doc: "Above this value.", optional: true },
+    below: { type: "quantity", dimension: "sensor", doc: "Below this value.", optional: true },
+    rate: {
+      type: "group",
+      doc: "Changing fast: by at least `change`, up or down, within `within`.",
+      optional: true,
+      members: {
+        change: { type: "quantity", dimension: "sensor", doc: "Size of the change.", exclusiveMinimum: 0 },
+        within: { type: "quantity", dimension: "time", doc: "Time in which it happens.", exclusiveMinimum: 0 },
+      },
+    },
+    example: {
+      type: "boolean",
+      doc: "Whether the limit is only an example, as `init` writes it; results then carry a note. Remove it once the limit is yours.",
+      optional: true,
+    },
+  },
+});
+
+/** Shared by all protocols of a scenario. */
+const audienceSetting = setting({
+  type: "one-of",
+  doc: "The subscribers of the nodes' states, and their alarm limits and tolerance.",
+  options: [
+    everyoneOrSink,
+    someNodes,
+    {
+      type: "group",
+      doc: "Subscribers, alarm limits and tolerance.",
+      members: {
+        who: {
+          type: "one-of",
+          doc: WHO_DOC,
+          options: [everyoneOrSink, someNodes],
+          default: "sink",
+          source: "own definition: the case that MQTT is made for",
+        },
+        tolerance,
+        alarm,
+        grace: {
+          type: "quantity",
+          dimension: "time",
+          doc: "An alarm raised this long after its event has ended still counts as detected.",
+          default: "0 s",
+          source: "own choice: no grace unless the scenario gives it",
+        },
+        perNode: {
+          type: "list",
+          doc: "Per-node limits that override the common ones: { node: freezer, tolerance: 0.5 °C, alarm: { above: -15 °C } }.",
+          optional: true,
+          of: {
+            type: "group",
+            doc: "A node's own limits; omitted ones are inherited.",
+            members: {
+              node: { type: "text", names: "node", doc: "The node's name; copies of it have its limits." },
+              tolerance,
+              alarm,
+            },
+          },
+        },
+      },
+    },
+  ],
+  default: "sink",
+  source: "own definition: the case that MQTT is made for",
+});
+
+// The `radio` and `channel` sections.
+
+const radios = {
+  link: {
+    summary:
+      "No radio of its own: the links of the topology carry the frames, without collisions; receivers are always on.",
+    parameters: describe({
+      txPower: {
+        type: "quantity",
+        dimension: "power",
+        doc: "Output power; it decides the transmit current.",
+        default: "0 dBm",
+        minimum: -40,
+        maximum: 30,
+        source: "nRF52840 product specification: the level at which its currents are given",
+      },
+    }),
+  },
+  ...radioCatalogue,
+} as const;
+
+/** Defaults to `ieee802154` with a placement, otherwise to `link`. */
+const radioSetting = setting({
+  type: "variant",
+  doc: "How frames travel between nodes in range, or between neighbours in a topology.",
+  catalogue: radios,
+  default: "link",
+});
+
+/** Propagation and loss; requires a placement. */
+const channelSetting = setting({
+  type: "group",
+  doc: "The radio channel between nodes; needs a placement.",
+  optional: true,
+  members: {
+    pathLoss: {
+      type: "variant",
+      doc: "How a signal fades with distance.",
+      catalogue: pathLosses,
+      default: "log-distance",
+    },
+    loss: {
+      type: "variant",
+      doc: "Frame loss beside noise and interference (foreign networks, machines); a bare fraction loses each frame with that probability.",
+      catalogue: lossCatalogue,
+      default: "none",
+    },
+  },
+});
+
+// `references`: published or measured values that reports show beside the simulated ones.
+
+/** Our choice, far more than a table can show. */
+const MAX_REFERENCES = 100;
+
+const referencesSetting = setting({
+  type: "list",
+  doc: "Values from elsewhere, which reports show beside the simulated ones. They change no result.",
+  of: {
+    type: "group",
+    doc: "The values that one source gives for one protocol.",
+    members: {
+      protocol: { type: "text", doc: "Its name under `protocols`." },
+      source: { type: "text", doc: "Where the values come from." },
+      messages: { type: "number", doc: "Messages sent by all nodes.", minimum: 0, optional: true },
+      bytes: { type: "quantity", dimension: "size", doc: "Bytes on air.", minimum: 0, optional: true },
+      pdr: { type: "quantity", dimension: "fraction", doc: "Packet delivery ratio.", optional: true },
+      latency: { type: "quantity", dimension: "time", doc: "Median latency.", minimum: 0, optional: true },
+      charge: {
+        type: "quantity",
+        dimension: "charge",
+        doc: "Charge drawn by all nodes, such as 75 mAh, at the supply voltage of `nodes.board`.",
+        minimum: 0,
+        optional: true,
+      },
+      lifetime: { type: "quantity", dimension: "age", doc: "Network lifetime.", minimum: 0, optional: true },
+    },
+  },
+  maximumLength: MAX_REFERENCES,
+  optional: true,
+});
+
+// The `reporting` section: minimum reporting interval and heartbeat interval.
+
+/** The two settings with one preset's defaults. */
+function describeIntervals<const A extends string, const S extends string>(apart: A, silence: S, source: string) {
+  return describe({
+    apart: {
+      type: "quantity",
+      dimension: "time",
+      doc: "Minimum interval between reports; a reading that enters or leaves an alarm (audience.alarm) is sent at once. meshtastic and meshcore keep the timing of their firmware.",
+      minimum: 0,
+      default: apart,
+      source,
+    },
+    silence: {
+      type: "one-of",
+      doc: "Heartbeat interval: the longest time without a report. A protocol's own keepAlive, maxAge or heartbeat takes precedence.",
+      options: [
+        { type: "choice", doc: "No heartbeat.", options: ["off"] },
+        { type: "quantity", dimension: "time", doc: "The heartbeat interval.", minimum: 1_000_000 },
+      ],
+      default: silence,
+      source,
+    },
+  });
+}
+
+const reportingPresets = {
+  own: {
+    summary: "Custom intervals.",
+    parameters: describeIntervals(
+      "0 s",
+      "1 h",
+      "own choice: the heartbeat interval is that of Zigbee2MQTT, and changes are sent at once",
+    ),
+  },
+  zigbee2mqtt: {
+    summary: "What Zigbee2MQTT asks of sensors of temperature, humidity, pressure and the like.",
+    parameters: describeIntervals(
+      "10 s",
+      "1 h",
+      "Koenkk/zigbee-herdsman-converters, src/lib/reporting.ts: temperature, humidity",
+    ),
+  },
+  matter: {
+    summary: "What Home Assistant asks of battery-powered devices of Matter.",
+    parameters: describeIntervals(
+      "0 s",
+      "10 min",
+      "home-assistant-libs/python-matter-server, device_controller.py: NODE_SUBSCRIPTION_FLOOR_ICD, NODE_SUBSCRIPTION_CEILING_BATTERY_POWERED",
+    ),
+  },
+} as const;
+
+/** Shared by all protocols. */
+const reportingSetting = setting({
+  type: "variant",
+  doc: "Reporting intervals for all protocols: zigbee2mqtt, matter, or { apart: 10 s, silence: 1 h }.",
+  catalogue: reportingPresets,
+  default: "own",
+});
 
 /** `verdict`: the criterion by which a sweep compares protocols. */
 const verdictSetting = setting({

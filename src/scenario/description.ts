@@ -15,7 +15,10 @@ type Described = Values<(typeof scenarioDescription)["settings"]>;
 /** A decoded link; its latency may still be a single time and its loss a bare fraction. */
 export type DecodedLink = Value<Variant<ReturnType<typeof describeLink<BuiltInCatalogues["losses"]>>>>;
 
-export type DecodedTopologyShared = Omit<Values<ReturnType<typeof describeTopologyShared<BuiltInCatalogues["losses"]>>>, "link"> & {
+export type DecodedTopologyShared = Omit<
+  Values<ReturnType<typeof describeTopologyShared<BuiltInCatalogues["losses"]>>>,
+  "link"
+> & {
   readonly link: DecodedLink;
 };
 

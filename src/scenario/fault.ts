@@ -62,9 +62,9 @@ function findUniqueCompletion(letters: string, known: readonly string[]): string
 export function didYouMean(word: string, known: readonly string[]): string | undefined {
   if (known.length === 0 || word.length > EXCERPT_CHARACTERS) return undefined;
   const lower = word.toLowerCase();
-  const sameLetters = known.find((candidate) => candidate.toLowerCase() === lower) ?? findUniqueCompletion(lower, known);
-  const nearest =
-    sameLetters ?? SYNONYMS.get(lower)?.find((other) => known.includes(other)) ?? closest(word, known);
+  const sameLetters =
+    known.find((candidate) => candidate.toLowerCase() === lower) ?? findUniqueCompletion(lower, known);
+  const nearest = sameLetters ?? SYNONYMS.get(lower)?.find((other) => known.includes(other)) ?? closest(word, known);
   // A transposition counts as two edits; up to a third of a long word may be wrong.
   const maxDistance = word.length < 4 ? 1 : Math.max(2, Math.floor(word.length / 3));
   const isMeant = sameLetters !== undefined || SYNONYMS.get(lower)?.includes(nearest) === true;

@@ -1,9 +1,9 @@
 /** Finds and rewrites the file paths in a scenario's settings. Does no I/O. */
 import { relative, resolve, sep } from "node:path";
 import type { FreeSettings } from "./description.ts";
-import { type Override, findOverrideOf } from "./overrides.ts";
+import { findOverrideOf, type Override } from "./overrides.ts";
 import type { Settings } from "./resolved.ts";
-import { type SettingsContainer, type SettingPath, visitSettings } from "./visit.ts";
+import { type SettingPath, type SettingsContainer, visitSettings } from "./visit.ts";
 
 export interface FileReference {
   /** The setting's path: ["sensor", "file"]. */

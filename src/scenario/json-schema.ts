@@ -2,7 +2,7 @@
 import type { Numeric, Parameter, Parameters, Quantity, Variant, VariantCatalogue } from "../../sim/base/parameters.ts";
 import { CUSTOM_FAMILIES } from "../../sim/protocol/own/kind.ts";
 import { settingDefault } from "./compile.ts";
-import { type CustomKindEntry, allParameters } from "./own-kinds.ts";
+import { allParameters, type CustomKindEntry } from "./own-kinds.ts";
 import { acceptedUnits } from "./quantity.ts";
 import { PROTOCOLS_DOC, type ScenarioDescription } from "./schema.ts";
 import { STUDY_SCHEMAS } from "./sweep/describe.ts";
@@ -19,7 +19,10 @@ const MODULE_PATH = { type: "string", pattern: String.raw`\.[cm]?[jt]s$` };
  * validate`.
  * @param own user modules whose settings are included; other modules may have any settings
  */
-export function scenarioJsonSchema({ settings, protocol }: ScenarioDescription, own: readonly CustomKindEntry[] = []): JsonSchema {
+export function scenarioJsonSchema(
+  { settings, protocol }: ScenarioDescription,
+  own: readonly CustomKindEntry[] = [],
+): JsonSchema {
   const kinds = Object.keys(protocol.catalogue);
   const named = Object.fromEntries(kinds.map((kind) => [kind, orModule(namedProtocol(protocol, kind))]));
   const properties = {

@@ -5,7 +5,10 @@ import type { Settings } from "./resolved.ts";
 export type UnspecifiedInput = "cell" | "temperature" | "parts" | "awake";
 
 /** Lists those that a scenario leaves unspecified for any node. */
-export function findUnspecifiedInputs({ battery, nodes }: Pick<Settings, "battery" | "nodes">): readonly UnspecifiedInput[] {
+export function findUnspecifiedInputs({
+  battery,
+  nodes,
+}: Pick<Settings, "battery" | "nodes">): readonly UnspecifiedInput[] {
   const batteries = [battery, ...(nodes.groups ?? []).flatMap((group) => group.battery ?? [])];
   const lacksTemperature = (one: (typeof batteries)[number]) => !("capacity" in one) && one.temperature === undefined;
   return [

@@ -5,27 +5,26 @@ import * as Result from "effect/Result";
 import type { Parameter } from "../../sim/base/parameters.ts";
 import { checkSettings, checkStructure, parseEpochMs, reportIncompatibleEncoders } from "./checks.ts";
 import { type DecodedScenario, type FreeSettings, scenarioDescription } from "./description.ts";
-import { formatAlternatives, describeValue, type InvalidSetting } from "./fault.ts";
+import { describeValue, formatAlternatives, type InvalidSetting } from "./fault.ts";
 import { rebaseFiles } from "./files.ts";
 import { YamlLocator } from "./locate.ts";
 import {
   applyOverride,
-  type Override,
-  staleKindHint,
-  type ParsedOverrides,
-  readOverrides,
   findOverrideOf,
   findOverrideWithin,
+  type Override,
+  type ParsedOverrides,
+  readOverrides,
+  staleKindHint,
 } from "./overrides.ts";
 import { loadCustomModules } from "./own-modules.ts";
-import { toPlainData } from "./plain-value.ts";
-import { formatProblem, sortProblems, type ProblemLocation, problemAt, type ScenarioProblem } from "./problem.ts";
+import { formatProblem, type ProblemLocation, problemAt, type ScenarioProblem, sortProblems } from "./problem.ts";
 import { BoundedCache } from "./recent.ts";
 import { deepFreeze, type Scenario, type Settings, type TopologySettings } from "./resolved.ts";
 import { createSchema, type ScenarioSchema } from "./schema.ts";
 import { isSettings } from "./shape.ts";
 import { expandScenario } from "./short-forms.ts";
-import { MAXIMUM_PROBLEMS, parseYaml } from "./yaml-text.ts";
+import { MAXIMUM_PROBLEMS, parseYaml, toPlainData } from "./yaml-text.ts";
 
 const LOG_EXTENSION = /\.(csv|tsv)$/i;
 
@@ -94,7 +93,8 @@ export class ScenarioLoader {
       return override === undefined || override.isInFile ? directory : workingDirectory;
     };
     const moduleErrors = loadCustomModules(root, directoryOf);
-    if (moduleErrors.length > 0) return failure(moduleErrors.map((fault) => toProblem(fault, { root, file, locator, overrides })));
+    if (moduleErrors.length > 0)
+      return failure(moduleErrors.map((fault) => toProblem(fault, { root, file, locator, overrides })));
     expandScenario(root);
     const decoded = decodeAndCheck(root, this.#schema);
     const errors = [...blocked, ...(Result.isFailure(decoded) ? decoded.failure : [])];
@@ -138,7 +138,10 @@ export class ScenarioLoader {
 }
 
 /** Applies overrides to a copy, and returns those that failed as errors. */
-function applyOverrides(root: object, overrides: readonly Override[]): { root: MutableSettings; blocked: InvalidSetting[] } {
+function applyOverrides(
+  root: object,
+  overrides: readonly Override[],
+): { root: MutableSettings; blocked: InvalidSetting[] } {
   const copy = structuredClone(root) as MutableSettings;
   return { root: copy, blocked: overrides.flatMap((override) => applyOverride(copy, cloneOverride(override)) ?? []) };
 }
@@ -182,7 +185,8 @@ function decodeAndCheck(
 ): Result.Result<DecodedScenario, InvalidSetting[]> {
   const structure = checkStructure(root);
   const decoded = schema.decode(root);
-  if (Result.isFailure(decoded)) return Result.fail([...structure, ...reportIncompatibleEncoders(root, decoded.failure)]);
+  if (Result.isFailure(decoded))
+    return Result.fail([...structure, ...reportIncompatibleEncoders(root, decoded.failure)]);
   const scenario = decoded.success as DecodedScenario;
   const errors = [...structure, ...checkSettings(scenario)];
   return errors.length > 0 ? Result.fail(errors) : Result.succeed(scenario);
@@ -208,14 +212,20 @@ export interface SettingOrigin extends ProblemLocation {
   readonly source: string | undefined;
 }
 
-function findOrigin({ path, about }: Pick<InvalidSetting, "path" | "about">, { file, locator, overrides }: OriginContext): SettingOrigin {
+function findOrigin(
+  { path, about }: Pick<InvalidSetting, "path" | "about">,
+  { file, locator, overrides }: OriginContext,
+): SettingOrigin {
   const { line, column, isWhole, source } = locator.locate(path, about);
   const override = findOverrideOf(overrides, path) ?? (isWhole ? undefined : findOverrideWithin(overrides, path));
   if (override === undefined) return { file, line, column, source: isWhole ? source : undefined };
   return { file: override.place, line: undefined, column: undefined, source: undefined };
 }
 
-function toProblem(fault: InvalidSetting, { root, ...sources }: OriginContext & { readonly root: object }): ScenarioProblem {
+function toProblem(
+  fault: InvalidSetting,
+  { root, ...sources }: OriginContext & { readonly root: object },
+): ScenarioProblem {
   const { source, ...place } = findOrigin(fault, sources);
   const value = fault.path.reduce<unknown>((at, key) => (at as { [key: string]: unknown } | null)?.[key], root);
   const found = typeof value === "number" && source !== undefined ? source : describeValue(value);
@@ -261,5 +271,7 @@ function misplacedKeyHint(path: InvalidSetting["path"]): string | undefined {
     ([group, parameter]) =>
       parameter.type === "group" && Object.hasOwn(parameter.members, key) && !(path.length === 2 && path[0] === group),
   );
-  return groups.length === 0 ? undefined : `write it as ${formatAlternatives(groups.map(([group]) => `${group}.${key}`))}`;
+  return groups.length === 0
+    ? undefined
+    : `write it as ${formatAlternatives(groups.map(([group]) => `${group}.${key}`))}`;
 }

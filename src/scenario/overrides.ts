@@ -1,10 +1,9 @@
 /** Parses and applies the overrides `--set path=value` and `--seed`. */
 import { describeValue, type InvalidSetting } from "./fault.ts";
-import { toPlainData } from "./plain-value.ts";
 import type { ScenarioProblem } from "./problem.ts";
 import { isSettings } from "./shape.ts";
 import { expandShortForm } from "./short-forms.ts";
-import { parseYaml } from "./yaml-text.ts";
+import { parseYaml, toPlainData } from "./yaml-text.ts";
 
 /** A parsed override; `place` names it in messages. */
 export interface Override {
@@ -54,7 +53,13 @@ export function applyOverride(root: object, { path, value }: Override): InvalidS
     } else if (!isSettings(target)) {
       const parent = path.slice(0, index);
       const hint = `set ${parent.join(".")} as a whole: --set "${parent.join(".")}={…}"`;
-      return { path: parent, about: "value", found: describeValue(target), expected: "settings, to set one of them", hint };
+      return {
+        path: parent,
+        about: "value",
+        found: describeValue(target),
+        expected: "settings, to set one of them",
+        hint,
+      };
     }
     const container = target as { [key: string]: unknown };
     if (isLast && removesSetting(container, { path, value })) delete container[key];

@@ -5,7 +5,7 @@ import type { Parameter, Parameters } from "../../sim/base/parameters.ts";
 import type { CustomKind } from "../../sim/protocol/own/kind.ts";
 import { compileSetting } from "./compile.ts";
 import { formatExpected } from "./expectation.ts";
-import { formatAlternatives, type InvalidValue, describeValue } from "./fault.ts";
+import { describeValue, formatAlternatives, type InvalidValue } from "./fault.ts";
 import { inheritedParameters } from "./own-kinds.ts";
 import { isSettings } from "./shape.ts";
 import { UNITS } from "./units.ts";
@@ -35,7 +35,10 @@ export function checkKindDescription(model: CustomKind, place: string): InvalidV
   if (typeof summary !== "string") return { found: `no summary in ${place}`, expected: "one sentence on what it is" };
   const reserved = ["kind", ...Object.keys(inheritedParameters(model))].find((name) => name in parameters);
   if (reserved !== undefined)
-    return { found: `a setting ${reserved} in ${place}`, expected: `another name: every ${model.ownKind} has this one` };
+    return {
+      found: `a setting ${reserved} in ${place}`,
+      expected: `another name: every ${model.ownKind} has this one`,
+    };
   return checkParameters(parameters, `${place}, parameters`)[0];
 }
 
@@ -48,7 +51,8 @@ function checkParameter(parameter: Parameter, place: string): readonly InvalidVa
     { found: `${describeValue(value)} in ${place}${member}`, expected },
   ];
   if (!isSettings(parameter)) return invalid("", parameter, '{ type: "integer", doc: "What it is.", default: 3 }');
-  if (!Object.hasOwn(REQUIRED_MEMBER, parameter.type)) return invalid(".type", parameter.type, formatAlternatives(Object.keys(REQUIRED_MEMBER)));
+  if (!Object.hasOwn(REQUIRED_MEMBER, parameter.type))
+    return invalid(".type", parameter.type, formatAlternatives(Object.keys(REQUIRED_MEMBER)));
   if (typeof parameter.doc !== "string") return invalid(".doc", parameter.doc, "one sentence on what it is");
   if (parameter.type === "quantity" && !DIMENSIONS.includes(parameter.dimension))
     return invalid(".dimension", parameter.dimension, formatAlternatives(DIMENSIONS));

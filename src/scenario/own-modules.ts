@@ -3,9 +3,9 @@
  * before decoding, since they describe their own settings.
  */
 import { relative, resolve, sep } from "node:path";
-import { isModulePath, CUSTOM_FAMILIES, type CustomFamily } from "../../sim/protocol/own/kind.ts";
-import { type InvalidValue, describeValue, type InvalidSetting } from "./fault.ts";
-import { isBuiltIn, type CustomKindEntry, findCustomKind, registerCustomKind } from "./own-kinds.ts";
+import { CUSTOM_FAMILIES, type CustomFamily, isModulePath } from "../../sim/protocol/own/kind.ts";
+import { describeValue, type InvalidSetting, type InvalidValue } from "./fault.ts";
+import { type CustomKindEntry, findCustomKind, isBuiltIn, registerCustomKind } from "./own-kinds.ts";
 import { isSettings } from "./shape.ts";
 
 /** Loads a module by absolute path, or returns an error. */
@@ -37,7 +37,10 @@ export function setModuleLoader(loader: LoadModule): void {
  * @param directoryOf the base directory for a setting's path
  * @returns the errors
  */
-export function loadCustomModules(root: MutableSettings, directoryOf: (path: Path) => string): readonly InvalidSetting[] {
+export function loadCustomModules(
+  root: MutableSettings,
+  directoryOf: (path: Path) => string,
+): readonly InvalidSetting[] {
   return findSlots(root).flatMap((slot): InvalidSetting[] => {
     const { family, owner, key } = slot;
     const named = moduleReference(slot);
@@ -74,7 +77,10 @@ export function findCustomKindUses(settings: object): readonly CustomKindUse[] {
 
 /** Whether a raw scenario refers to user code. Loads nothing. */
 export function usesCustomCode(root: object): boolean {
-  return findSlots(root as MutableSettings).some((slot) => moduleReference(slot) !== undefined) || findCustomKindUses(root).length > 0;
+  return (
+    findSlots(root as MutableSettings).some((slot) => moduleReference(slot) !== undefined) ||
+    findCustomKindUses(root).length > 0
+  );
 }
 
 /** The module path that a setting names, and where it is written. */

@@ -1,5 +1,5 @@
 /** Scenario errors with their location in a file or an override. */
-import type { InvalidValue, InvalidSetting } from "./fault.ts";
+import type { InvalidSetting, InvalidValue } from "./fault.ts";
 
 /** An error in a scenario, as shown to the user. */
 export interface ScenarioProblem {
@@ -25,7 +25,12 @@ export interface ProblemLocation {
  * Combines an error with its location.
  * @param found used unless the error has its own
  */
-export function problemAt(place: ProblemLocation, path: InvalidSetting["path"], fault: InvalidValue, found: string): ScenarioProblem {
+export function problemAt(
+  place: ProblemLocation,
+  path: InvalidSetting["path"],
+  fault: InvalidValue,
+  found: string,
+): ScenarioProblem {
   const { file, line, column } = place;
   const { expected, hint } = fault;
   return { file, line, column, path: formatSettingPath(path), found: fault.found ?? found, expected, hint };

@@ -45,7 +45,9 @@ export function parseQuantity(dimension: Dimension, input: string | number): Par
   if (match === null) return { ok: false, fault: { expected, ...commaHint(text) } };
   const [, digits, unit] = match as unknown as [string, string, string];
   if (unit === "")
-    return unitsOf(dimension).bare ? checkRange(dimension, multiplyExactly(digits, "1"), undefined) : missingUnitError(dimension);
+    return unitsOf(dimension).bare
+      ? checkRange(dimension, multiplyExactly(digits, "1"), undefined)
+      : missingUnitError(dimension);
   if (dimension === "sensor") {
     if (!SENSOR_UNIT.test(unit)) return { ok: false, fault: { expected, ...commaHint(text) } };
     return checkRange(dimension, multiplyExactly(digits, "1"), unit);

@@ -9,6 +9,6 @@ export interface RadioOption extends RadioUseCase {
   readonly radio: string;
 }
 
-export const RADIO_OPTIONS: readonly RadioOption[] = Object.entries<RadioModel>(radioCatalogue).flatMap(([radio, { ways = [] }]) =>
-  ways.map((way) => ({ ...way, radio })),
+export const RADIO_OPTIONS: readonly RadioOption[] = Object.entries<RadioModel>(radioCatalogue).flatMap(
+  ([radio, { ways = [] }]) => ways.map((way) => ({ ...way, radio })),
 );

@@ -1,4 +1,3 @@
-
 /** A memoisation cache that is cleared when it reaches its capacity. */
 export class BoundedCache<A> {
   readonly #answers = new Map<string, A>();

@@ -3,10 +3,12 @@ import * as Result from "effect/Result";
 import * as Schema from "effect/Schema";
 import * as SchemaParser from "effect/SchemaParser";
 import type { Parameter, Parameters, Variant } from "../../sim/base/parameters.ts";
-import { compileSetting, compileMembers } from "./compile.ts";
+import type { SensorUnit } from "./compile.ts";
+import { compileMembers, compileSetting } from "./compile.ts";
 import {
   type CompiledSchema,
   dispatchSchema,
+  flattenIssue,
   optional,
   PARSE_OPTIONS,
   required,
@@ -14,9 +16,7 @@ import {
   type Transform,
   transformSchema,
 } from "./compiled.ts";
-import { formatAlternatives, didYouMean, type InvalidSetting } from "./fault.ts";
-import { flattenIssue } from "./issues.ts";
-import type { SensorUnit } from "./leaf.ts";
+import { didYouMean, formatAlternatives, type InvalidSetting } from "./fault.ts";
 import { BoundedCache } from "./recent.ts";
 import { isSettings } from "./shape.ts";
 
@@ -131,7 +131,9 @@ function memoizeSchema(schema: CompiledSchema, unit: SensorUnit): CompiledSchema
 }
 
 function memoizeTransform(transform: Transform, unit: SensorUnit): Transform {
-  const cache = new BoundedCache<{ readonly result: ReturnType<Transform>; readonly word: string | undefined }>(CACHE_SIZE);
+  const cache = new BoundedCache<{ readonly result: ReturnType<Transform>; readonly word: string | undefined }>(
+    CACHE_SIZE,
+  );
   return (value, options) => {
     const { result, word } = cache.get(`${JSON.stringify(unit.word)} ${cacheKey(value)}`, () => {
       return { result: transform(value, options), word: unit.word };

@@ -1,4 +1,3 @@
-
 /** Our choice. */
 const SAMPLE_BYTES = 65_536;
 

@@ -2,8 +2,11 @@
 import tQuantile from "@stdlib/stats-base-dists-t-quantile";
 import { exp } from "../../sim/base/maths.ts";
 import { logRatios } from "../experiment/statistics/comparison.ts";
-import { type Interval, anytimeValidInterval, summarizeSample } from "../experiment/statistics/interval.ts";
-import type { Study } from "../experiment/sweep/study.ts";
+import type { Interval } from "../experiment/statistics/interval.ts";
+import { anytimeValidInterval, summarizeSample } from "../experiment/statistics/interval.ts";
+import type { Arm, Measures, Study } from "../experiment/sweep/study.ts";
+import { missStatistics } from "../verdict/alarms.ts";
+import { countRunMisses } from "../verdict/misses.ts";
 
 const ALPHA = 0.05;
 
@@ -38,7 +41,8 @@ export function meanEstimate(bySeed: readonly (number | undefined)[], method: In
   if (n < 2 || method === "none" || !Number.isFinite(mean)) return { mean, n };
   // `deviation` uses the divisor n, so the standard error is deviation / √(n − 1).
   const radius = (tQuantile(1 - ALPHA / 2, n - 1) * deviation) / Math.sqrt(n - 1);
-  const interval = method === "student" ? { low: mean - radius, high: mean + radius } : anytimeValidInterval(sample, ALPHA);
+  const interval =
+    method === "student" ? { low: mean - radius, high: mean + radius } : anytimeValidInterval(sample, ALPHA);
   return Number.isFinite(interval.high) ? { mean, interval, n } : { mean, n };
 }
 
@@ -55,4 +59,55 @@ export function ratioEstimate(
   if (logs === undefined || !Number.isFinite(logs.mean)) return undefined;
   const { mean, interval, n } = logs;
   return { mean: exp(mean), ...(interval && { interval: { low: exp(interval.low), high: exp(interval.high) } }), n };
+}
+
+/** The share of the alarms that were missed. It is no column of the results: it is pooled over the seeds. */
+export const MISSED_ALARMS = "missedAlarms";
+
+/** Metrics that lie between 0 and 1, to which their intervals are clipped. */
+export function isShare(metric: string): boolean {
+  return metric === MISSED_ALARMS || /(Ratio|Share)$/.test(metric);
+}
+
+/** @param metric its path, such as "latencyS.p50" */
+function metricValue(measures: Measures, metric: string): number | undefined {
+  if (metric === MISSED_ALARMS) {
+    const misses = countRunMisses(measures);
+    return misses === null ? undefined : misses.missed / misses.of;
+  }
+  const [name, ...rest] = metric.split(".");
+  const whole: unknown = measures[name as keyof Measures];
+  const value = rest.length === 0 ? whole : (whole as { readonly [part: string]: unknown } | null)?.[rest.join(".")];
+  // JSON has `null` for a battery that never runs out.
+  if (value === null && rest.length > 0 && name.startsWith("life")) return Number.POSITIVE_INFINITY;
+  return typeof value === "number" && !Number.isNaN(value) ? value : undefined;
+}
+
+/** A metric's value by the position of the seed; `undefined` where it was not simulated, or is not defined. */
+export function valuesBySeed({ worlds }: Pick<Arm, "worlds">, metric: string): readonly (number | undefined)[] {
+  return worlds.map((measures) => measures && metricValue(measures, metric));
+}
+
+/** An arm's mean. Missed alarms are pooled, with Wilson's interval widened by the design effect of the seeds. */
+export function estimateMetric(arm: Arm, metric: string, method: IntervalMethod): Estimate | undefined {
+  const values = valuesBySeed(arm, metric);
+  const estimate = meanEstimate(values, method);
+  if (estimate === undefined) return undefined;
+  if (metric === MISSED_ALARMS) {
+    const missed = missStatistics(arm);
+    const interval = estimate.n < 2 ? undefined : missed?.interval;
+    return missed && { mean: missed.share, ...(interval && { interval }), n: estimate.n };
+  }
+  const { interval } = estimate;
+  if (interval === undefined || values.some((value) => value !== undefined && value < 0)) return estimate;
+  const high = isShare(metric) ? Math.max(estimate.mean, Math.min(1, interval.high)) : interval.high;
+  return { ...estimate, interval: { low: Math.max(0, interval.low), high } };
+}
+
+/** One arm's metric divided by another's, paired by seed. */
+export function estimateRatio(arm: Arm, baseline: Arm, metric: string, method: IntervalMethod): Estimate | undefined {
+  const denominators = valuesBySeed(baseline, metric);
+  if (metric === MISSED_ALARMS || denominators.some((value) => value === 0 || value === Number.POSITIVE_INFINITY))
+    return undefined;
+  return ratioEstimate(valuesBySeed(arm, metric), denominators, method);
 }

@@ -3,8 +3,7 @@ import { METRICS } from "../experiment/metrics/catalogue.ts";
 import { metricColumn } from "../experiment/metrics/columns.ts";
 import type { Arm, Parameters, Study, SweptAxis } from "../experiment/sweep/study.ts";
 import { parametersOf } from "./comparison.ts";
-import { type Estimate, type IntervalMethod, intervalMethod } from "./estimate.ts";
-import { estimateMetric, valuesBySeed } from "./quantity.ts";
+import { type Estimate, estimateMetric, type IntervalMethod, intervalMethod, valuesBySeed } from "./estimate.ts";
 
 export interface SeriesPoint {
   readonly protocol: string;
@@ -54,7 +53,9 @@ export function buildSeries(study: Study, metric: string): Series {
     pathSets.sort((a, b) => b.length - a.length);
     return combinations.flatMap((parameters) => {
       const entry = pathSets
-        .map((paths) => byKey.get(parameterKey(Object.fromEntries(paths.map((path) => [path, parameters[path]])), swept)))
+        .map((paths) =>
+          byKey.get(parameterKey(Object.fromEntries(paths.map((path) => [path, parameters[path]])), swept)),
+        )
         .find((one) => one !== undefined);
       return entry === undefined ? [] : [{ protocol, parameters, ...entry }];
     });

@@ -1,8 +1,7 @@
 /** Interface of socket-based links to neighbours, implemented for UDP and TCP. */
 import { type EventEmitter, once } from "node:events";
 import type { Address } from "../../sim/host.ts";
-import type { InteropMessage } from "./published/heard.ts";
-import type { InteropAdapter } from "./published/outlet.ts";
+import type { InteropAdapter, InteropMessage } from "./published/outlet.ts";
 import { type Endpoint, formatEndpoint } from "./socket-address.ts";
 
 export interface Peer {

@@ -4,8 +4,8 @@
  */
 import type { Address, Fact, ProtocolNode, StreamId, Work } from "../../sim/host.ts";
 import type { ReportingHost } from "../../sim/protocol/resonance/handshake/port.ts";
-import type { ClockTimer, Clock } from "./clock/clock.ts";
-import type { SendResult, Links } from "./links.ts";
+import type { Clock, ClockTimer } from "./clock/clock.ts";
+import type { Links, SendResult } from "./links.ts";
 import { type StreamTarget, TcpStreams } from "./tcp/tcp-streams.ts";
 
 /** Callbacks for a node's activity. */

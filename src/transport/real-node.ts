@@ -1,16 +1,76 @@
 /** A mesh node on real sockets: owns its host, links and sampler from start to stop. */
+
 import { US_PER_MS } from "../../sim/base/units.ts";
-import type { Address, Fact, Protocol } from "../../sim/host.ts";
+import type { Address, Fact, Protocol, ProtocolNode, SampleBlock } from "../../sim/host.ts";
 import { formatSpaceMismatch } from "../../sim/protocol/resonance/handshake/port.ts";
-import type { ClockTimer } from "./clock/clock.ts";
-import type { LinkCounts, RejectReason, LinkListener, Links, Peer } from "./links.ts";
-import type { InteropMessage } from "./published/heard.ts";
-import type { InteropAdapter } from "./published/outlet.ts";
-import { type HostObserver, SocketHost, type SocketHostOptions } from "./real-host.ts";
-import { Sampler, type SampleSource } from "./sampler.ts";
+import type { Clock, ClockTimer } from "./clock/clock.ts";
+import type { LinkCounts, LinkListener, Links, Peer, RejectReason } from "./links.ts";
+import type { InteropAdapter, InteropMessage } from "./published/outlet.ts";
+import type { HostObserver, SocketHostOptions } from "./real-host.ts";
+import { SocketHost } from "./real-host.ts";
 import type { Endpoint } from "./socket-address.ts";
 import { TcpLinks } from "./tcp/tcp-links.ts";
 import { UdpLinks } from "./udp/udp-links.ts";
+
+// Feeds a sensor's samples to a node as they become due.
+
+/** A node's samples in time order, as provided by a sensor model. */
+interface SampleSource {
+  readonly count: number;
+  /** Time of a sample since the start of the run. */
+  timeUs(ordinal: number): number;
+  /** Number of samples strictly before an instant. */
+  countBefore(runUs: number): number;
+  /** Fills the arrays from index 0 with the samples [from, to). */
+  read(from: number, to: number, values: Float64Array, labels: Uint8Array): void;
+}
+
+export interface SamplerOptions {
+  readonly clock: Clock;
+  readonly source: SampleSource;
+  /** Extra processing delay per sample. */
+  readonly sampleUs: number;
+  react(reaction: (node: ProtocolNode) => void): void;
+}
+
+class Sampler {
+  readonly #parts: SamplerOptions;
+  #next: ClockTimer | undefined;
+
+  constructor(options: SamplerOptions) {
+    this.#parts = options;
+  }
+
+  start(): void {
+    this.#await(0);
+  }
+
+  stop(): void {
+    this.#next?.cancel();
+  }
+
+  /** Skips samples that are already past, as after the machine has slept. */
+  #await(after: number): void {
+    const { clock, source } = this.#parts;
+    const ordinal = Math.max(after, source.countBefore(clock.runUs()));
+    if (ordinal < source.count) this.#next = clock.at(source.timeUs(ordinal), () => this.#take(ordinal));
+  }
+
+  #take(ordinal: number): void {
+    const { clock, source, sampleUs, react } = this.#parts;
+    const block: SampleBlock = { firstOrdinal: ordinal, values: new Float64Array(1), labels: new Uint8Array(1) };
+    source.read(ordinal, ordinal + 1, block.values, block.labels as Uint8Array);
+    const decide = () => {
+      const takenAtUs = clock.localUsAt(source.timeUs(ordinal));
+      react((node) => {
+        if (node.scanSamples(block, 0, 1) === 0) node.onSample(block, 0, takenAtUs);
+      });
+      this.#await(ordinal + 1);
+    };
+    if (sampleUs === 0) decide();
+    else this.#next = clock.at(clock.runUs() + sampleUs, decide);
+  }
+}
 
 /** A node's identity, neighbours and protocol. */
 export interface NodePlan extends Pick<SocketHostOptions, "name" | "random"> {

@@ -27,7 +27,12 @@ export function parseEndpoint(text: string): Endpoint | undefined {
   if (ip === undefined || isIP(ip) !== (ipv6 === undefined ? 4 : 6) || !(port <= MAX_PORT)) return undefined;
   // Canonicalise, so that equal addresses compare equal.
   const { address } = new SocketAddress({ address: ip, family: ipv6 === undefined ? "ipv4" : "ipv6" });
-  return { carriage: carriage as SocketTransport, ip: address, port, ...(published !== undefined && { isPublished: true }) };
+  return {
+    carriage: carriage as SocketTransport,
+    ip: address,
+    port,
+    ...(published !== undefined && { isPublished: true }),
+  };
 }
 
 /** Formats an endpoint. */

@@ -4,7 +4,7 @@ import { type HitCount, wilsonInterval } from "../experiment/statistics/share.ts
 import type { Arm } from "../experiment/sweep/study.ts";
 import { isInference } from "./contest.ts";
 import { countRunMisses } from "./misses.ts";
-import { type Spread, completedRuns, quartiles, medianOverRuns } from "./spread.ts";
+import { completedRuns, medianOverRuns, quartiles, type Spread } from "./spread.ts";
 
 /** One alarm of a log, aggregated over nodes and runs. */
 export interface LoggedAlarm {

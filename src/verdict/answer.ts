@@ -2,15 +2,52 @@
  * Turns a finding into a recommendation and claims with confidence intervals. Text is generated from the claims, and `npm run
  * check:answers` tests them on unseen seeds.
  */
+
 import { toRatioInterval } from "../experiment/statistics/comparison.ts";
-import { type Interval, anytimeValidInterval, summarizeSample } from "../experiment/statistics/interval.ts";
+import type { Interval } from "../experiment/statistics/interval.ts";
+import { anytimeValidInterval, summarizeSample } from "../experiment/statistics/interval.ts";
 import type { Arm } from "../experiment/sweep/study.ts";
 import { missStatistics } from "./alarms.ts";
-import type { Answer, Claim, ClaimedQuantity } from "./claim.ts";
 import type { Finding } from "./finding.ts";
-import { halfLifeYears, LIFE_HORIZON_YEARS, lifeYears, EQUIVALENCE_MARGIN } from "./need.ts";
+import type { CostMetric } from "./need.ts";
+import { EQUIVALENCE_MARGIN, halfLifeYears, LIFE_HORIZON_YEARS, lifeYears } from "./need.ts";
 import { quartiles } from "./spread.ts";
-import { STUDY_ALPHA, isSettled } from "./verdict.ts";
+import { isSettled, STUDY_ALPHA } from "./verdict.ts";
+
+/**
+ * The quantity claimed, as a median over runs:
+ * - `life`: years to the first node death; `halfLife`: until half the batteries are empty
+ * - `missed`: miss rate of alarms, pooled over all runs
+ * - `need`: cost (energy, power, bytes, battery changes) relative to `against`
+ */
+export type ClaimedQuantity = "life" | "halfLife" | "missed" | "need";
+
+/** An estimate with its confidence interval. */
+export interface Claim {
+  /** Arm id. */
+  readonly arm: string;
+  /** Id of the baseline arm, for relative quantities. */
+  readonly against?: string;
+  readonly quantity: ClaimedQuantity;
+  /** The cost metric of a `need`. */
+  readonly kind?: CostMetric;
+  readonly value: number;
+  /** In JSON, `null` is an infinite bound. */
+  readonly range: Interval;
+  /** Probability that the interval misses the true value. */
+  readonly error: number;
+  /** Number of runs. */
+  readonly worlds: number;
+}
+
+/** A recommendation and its supporting claims. */
+export interface Answer {
+  /** Ids of the best arm or of equivalent ones; empty if none can be named. */
+  readonly recommended: readonly string[];
+  /** Whether more seeds are unlikely to change it. */
+  readonly isSettled: boolean;
+  readonly claims: readonly Claim[];
+}
 
 /** Builds the answer for one factor combination. */
 export function buildAnswer(finding: Finding): Answer {
@@ -94,5 +131,7 @@ export function lifetimeInterval(
 
 /** All runs replay the same log but future data will differ, so widen by the margin. */
 function widenForLogs({ low, high }: Interval, { fates }: Arm): Interval {
-  return fates === undefined ? { low, high } : { low: low * (1 - EQUIVALENCE_MARGIN), high: high * (1 + EQUIVALENCE_MARGIN) };
+  return fates === undefined
+    ? { low, high }
+    : { low: low * (1 - EQUIVALENCE_MARGIN), high: high * (1 + EQUIVALENCE_MARGIN) };
 }

@@ -1,13 +1,20 @@
 /** Early elimination: finds arms so clearly beaten that more seeds would change neither the conclusion nor a reported figure. */
-import { isClearlyWorse } from "../experiment/statistics/far-more.ts";
+import { isClearlyWorse } from "../experiment/statistics/comparison.ts";
 import type { Arm, Study } from "../experiment/sweep/study.ts";
 import type { TuningRule } from "./choice.ts";
-import { toComparableStudy } from "./comparable.ts";
 import { type Contest, defineContest } from "./contest.ts";
 import { logCostRatios } from "./finding.ts";
-import { groupByFactors } from "./groups.ts";
+import { groupByFactors, toComparableStudy } from "./groups.ts";
 import { type CostMetric, chooseCostMetric, meanCost } from "./need.ts";
-import { type BestReliability, bestReliability, checkReliabilityTarget, type MayMiss, pooledMissRate, type ReliabilityTotals, sumReliability } from "./service.ts";
+import {
+  type BestReliability,
+  bestReliability,
+  checkReliabilityTarget,
+  type MayMiss,
+  pooledMissRate,
+  type ReliabilityTotals,
+  sumReliability,
+} from "./service.ts";
 import { buildSuppressionMap } from "./silence-map.ts";
 
 const PERFECT: BestReliability = { delivered: 1, missed: 0 };
@@ -21,7 +28,8 @@ const CONTESTANTS_COMPARED = 2;
  * Empty if the study reports figures for every arm: expectations, sensitivity analysis or a suppression map.
  */
 export function findBeatenArms(study: Study, worlds: number): ReadonlySet<string> {
-  const needsAllArms = study.expect !== undefined || study.flip !== undefined || buildSuppressionMap(study) !== undefined;
+  const needsAllArms =
+    study.expect !== undefined || study.flip !== undefined || buildSuppressionMap(study) !== undefined;
   if (needsAllArms) return new Set();
   const kind = chooseCostMetric(study);
   const groups = groupByFactors(toComparableStudy(study).arms.filter(({ readsTruth }) => !readsTruth));
@@ -55,7 +63,8 @@ function beatenAmong(arms: readonly Arm[], { kind, worlds, mayMiss }: Eliminatio
 function isEligibilityStable(arms: readonly Arm[], mayMiss: MayMiss): boolean {
   const services = arms.map((arm) => sumReliability(arm));
   const best = bestReliability(services);
-  const isEligible = (service: ReliabilityTotals, beside: BestReliability) => checkReliabilityTarget(service, beside, mayMiss) === undefined;
+  const isEligible = (service: ReliabilityTotals, beside: BestReliability) =>
+    checkReliabilityTarget(service, beside, mayMiss) === undefined;
   return services.every((service) => isEligible(service, best) === isEligible(service, PERFECT));
 }
 

@@ -1,9 +1,17 @@
 /** Chooses each contestant's best setting on tuning seeds that are separate from the evaluation seeds. */
-import { isTuningSeed, alphaShareOfLastChoice, seedsNeededForEvaluation } from "../experiment/statistics/choosing.ts";
+import { alphaShareOfLastChoice, isTuningSeed, seedsNeededForEvaluation } from "../experiment/statistics/choosing.ts";
 import type { Arm } from "../experiment/sweep/study.ts";
 import type { Contest } from "./contest.ts";
 import { type CostMetric, runCost } from "./need.ts";
-import { bestReliability, pooledPdr, checkReliabilityTarget, type MayMiss, pooledMissRate, type ReliabilityTotals, ReliabilityAccumulator } from "./service.ts";
+import {
+  bestReliability,
+  checkReliabilityTarget,
+  type MayMiss,
+  pooledMissRate,
+  pooledPdr,
+  ReliabilityAccumulator,
+  type ReliabilityTotals,
+} from "./service.ts";
 
 /** Each contestant's best arm, and the reference arms for the reliability target. */
 export interface TuningChoice {
@@ -67,7 +75,11 @@ export function alphaShare({ choices, hasSettings }: TuningResult, nameOf: (choi
 }
 
 /** Returns how many seeds must run to gain `judging` more evaluation seeds. */
-export function seedsNeededFor(judging: number, { judging: seedIndices, hasSettings }: TuningResult, arms: readonly Arm[]): number {
+export function seedsNeededFor(
+  judging: number,
+  { judging: seedIndices, hasSettings }: TuningResult,
+  arms: readonly Arm[],
+): number {
   if (!hasSettings) return judging;
   const last = seedIndices.findLast((seedIndex) => arms.every(({ worlds }) => worlds[seedIndex] !== undefined));
   return seedsNeededForEvaluation(judging, (last ?? 0) + 1);
@@ -83,7 +95,12 @@ interface ContestRule extends TuningRule {
 }
 
 /** @param from index of the first choice wanted */
-function choicesAfterEachSeed(arms: readonly Arm[], seedIndices: readonly number[], rule: ContestRule, from = 0): readonly TuningChoice[] {
+function choicesAfterEachSeed(
+  arms: readonly Arm[],
+  seedIndices: readonly number[],
+  rule: ContestRule,
+  from = 0,
+): readonly TuningChoice[] {
   const records = arms.map((arm) => ({ arm, need: 0, service: new ReliabilityAccumulator(arm) }));
   return seedIndices.flatMap((seedIndex, i) => {
     for (const record of records) {
@@ -100,7 +117,9 @@ export const COST_TIE_FACTOR = 1.02;
 
 function chooseArms(records: readonly ArmTotals[], { contest, mayMiss }: ContestRule): TuningChoice {
   const best = bestReliability(records.map(({ service }) => service));
-  const eligible = new Set(records.filter(({ service }) => checkReliabilityTarget(service, best, mayMiss) === undefined));
+  const eligible = new Set(
+    records.filter(({ service }) => checkReliabilityTarget(service, best, mayMiss) === undefined),
+  );
   const members = Map.groupBy(records, ({ arm }) => contest.of(arm));
   const chosen = [...members].map(([contestant, own]) => [contestant, representative(own, eligible)] as const);
   const order = (a: ArmTotals, b: ArmTotals) => {

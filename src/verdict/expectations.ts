@@ -1,7 +1,7 @@
 /** Tests a scenario's `expect` assertions statistically over a study's runs. */
 import { evaluateExpectation } from "../experiment/expect/check.ts";
-import type { Expectation } from "../experiment/expect/expectation.ts";
-import { parseExpectations } from "../experiment/expect/expected.ts";
+import type { Expectation } from "../experiment/expect/read.ts";
+import { parseExpectations } from "../experiment/expect/read.ts";
 import { bisectFirst } from "../experiment/statistics/bisect.ts";
 import type { Interval } from "../experiment/statistics/interval.ts";
 import { type BoundErrors, proportionBounds } from "../experiment/statistics/share-sequence.ts";

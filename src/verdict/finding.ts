@@ -1,16 +1,124 @@
 /** Finds the cheapest contestant that meets the reliability target, each at its best setting, for one factor combination. */
-import {
-  type Comparison,
-  type ComparisonRule,
-  comparePaired,
-  logRatios,
-  forecastExtraSeeds,
-} from "../experiment/statistics/comparison.ts";
+
+import type { Comparison, ComparisonRule } from "../experiment/statistics/comparison.ts";
+import { comparePaired, forecastExtraSeeds, logRatios } from "../experiment/statistics/comparison.ts";
+import { isExcessive } from "../experiment/statistics/excess.ts";
 import type { Arm, Measures, Parameters } from "../experiment/sweep/study.ts";
-import { type TuningChoice, type TuningRule, type TuningResult, tuneContestants, alphaShare, seedsNeededFor } from "./choice.ts";
-import { type Contest, defineContest, type Side, sideOf } from "./contest.ts";
-import { type CostMetric, EQUIVALENCE_MARGIN, runCost, offPeakCost } from "./need.ts";
-import { type Standing, testEligibility } from "./standing.ts";
+import type { TuningChoice, TuningResult, TuningRule } from "./choice.ts";
+import { alphaShare, seedsNeededFor, tuneContestants } from "./choice.ts";
+import type { Contest, Side } from "./contest.ts";
+import { defineContest, sideOf } from "./contest.ts";
+import { countRunMisses } from "./misses.ts";
+import type { CostMetric } from "./need.ts";
+import { EQUIVALENCE_MARGIN, offPeakCost, runCost } from "./need.ts";
+import type { MayMiss, TargetFailure } from "./service.ts";
+import {
+  absoluteMissLimit,
+  bestReliability,
+  checkReliabilityTarget,
+  isSilentRun,
+  MAX_EXTRA_MISS_RATE,
+  MIN_RELATIVE_PDR,
+  pooledMissRate,
+  pooledPdr,
+  sumReliability,
+} from "./service.ts";
+
+// Tests whether a chosen arm meets the reliability target on the evaluation seeds.
+
+/** Why an arm fails the target. */
+export interface Failure {
+  readonly failing: TargetFailure;
+  /** Its PDR or miss rate. */
+  readonly share: number;
+  /** The best arm's value; `undefined` if the fixed miss limit `allowed` applies. */
+  readonly best: number | undefined;
+  readonly allowed: number | undefined;
+}
+
+/** `counts`: meets the target on pooled totals; `out`: fails it significantly; `doubt`: fails it, but not significantly. */
+interface Standing {
+  readonly state: "counts" | "doubt" | "out";
+  readonly missedShare: number;
+  /** `undefined` if it meets the target. */
+  readonly failure: Failure | undefined;
+}
+
+export interface EligibilityRule {
+  /** Probability of ever wrongly excluding a contestant's chosen arm. */
+  readonly alpha: number;
+  readonly mayMiss: MayMiss;
+}
+
+function testEligibility(arm: Arm, tuning: TuningResult, { alpha, mayMiss }: EligibilityRule): Standing {
+  const { fewestMisses: attentive, bestDelivery: reliable } = tuning.choices.at(-1)!;
+  const [service, ...others] = [arm, attentive, reliable].map((one) => sumReliability(one, tuning.judging));
+  const best = bestReliability([service!, ...others]);
+  const hasEvaluationRuns = tuning.judging.some((position) => arm.worlds[position] !== undefined);
+  const failing = hasEvaluationRuns ? checkReliabilityTarget(service!, best, mayMiss) : undefined;
+  const missed = pooledMissRate(service!);
+  if (failing === undefined) return { state: "counts", missedShare: missed, failure: undefined };
+  const allowed = failing === "missed" ? absoluteMissLimit(service!, best, mayMiss) : undefined;
+  const isAbsolute = failing === "silent" || allowed !== undefined;
+  const referenceArm = (choice: TuningChoice) => {
+    if (isAbsolute) return "";
+    return (failing === "missed" ? choice.fewestMisses : choice.bestDelivery).id;
+  };
+  // Earlier choices for this contestant were tested too, so share alpha among them.
+  const contestant = tuning.contest.of(arm);
+  const partOfMeasure = isAbsolute ? 1 : 1 / Math.max(1, tuning.contest.contestants.length - 1);
+  const part = tuning.hasSettings
+    ? alphaShare(tuning, (choice) => `${choice.chosen.get(contestant)?.id} ${referenceArm(choice)}`)
+    : partOfMeasure;
+  const { excesses, limit } = excessPerRun(arm, tuning, failing, allowed);
+  return {
+    state: isExcessive(excesses, limit, alpha * part) ? "out" : "doubt",
+    missedShare: missed,
+    failure: {
+      failing,
+      share: failing === "undelivered" ? pooledPdr(service!) : missed,
+      best: failing === "undelivered" ? best.delivered : allowed === undefined ? best.missed : undefined,
+      allowed,
+    },
+  };
+}
+
+/** An arm's shortfall in each run, and the limit to test it against. */
+function excessPerRun(
+  arm: Arm,
+  { choices, judging }: TuningResult,
+  failing: TargetFailure,
+  allowed: number | undefined,
+) {
+  const { fewestMisses: attentive, bestDelivery: reliable } = choices.at(-1)!;
+  const each = (other: Arm, of: (own: Measures, best: Measures) => number | null) =>
+    judging.flatMap((position) => {
+      const [own, best] = [arm.worlds[position], other.worlds[position]];
+      return own === undefined || best === undefined ? [] : (of(own, best) ?? []);
+    });
+  switch (failing) {
+    case "silent":
+      return { excesses: each(arm, (own) => (isSilentRun(arm, own) ? 1 : 0)), limit: 0.5 };
+    case "undelivered":
+      return {
+        excesses: each(
+          reliable,
+          (own, best) => MIN_RELATIVE_PDR * (best.deliveryRatio ?? 0) - (own.deliveryRatio ?? 0),
+        ),
+        limit: 0,
+      };
+    case "missed":
+      return {
+        excesses: each(attentive, (own, best) => {
+          const [here, there] = [countRunMisses(own), countRunMisses(best)];
+          if (here === null) return null;
+          if (allowed !== undefined) return here.missed / here.of;
+          return there === null ? null : here.missed / here.of - there.missed / there.of;
+        }),
+        limit: allowed ?? MAX_EXTRA_MISS_RATE,
+      };
+  }
+}
 
 /**
  * A side that is cheaper (`other` is neither MQTT nor Resonance), or: `equal` within the margin; `alone`, only one meets the target;
@@ -59,7 +167,11 @@ export interface FindingRule extends TuningRule {
  * Computes the finding. If times to first node death are equal, median battery life decides.
  * @param contest default: from {@link defineContest}
  */
-export function computeFinding(arms: readonly Arm[], rule: FindingRule, contest: Contest = defineContest(arms)): Finding {
+export function computeFinding(
+  arms: readonly Arm[],
+  rule: FindingRule,
+  contest: Contest = defineContest(arms),
+): Finding {
   const judged = tuneContestants(arms, contest, rule);
   if (rule.kind !== "firstBattery") return compareByMetric(rule.kind, { arms, judged, rule, share: 1 });
   const input = { arms, judged, rule, share: 1 / 2 };
@@ -190,6 +302,9 @@ function compareThird({ chosen }: TuningChoice, rivals: readonly Rival[], judged
   // Alpha is halved, since it may be compared with either rival.
   return {
     arm,
-    comparison: comparePaired(logCostRatios(arm, best, judged.judging, kind), { alpha: (alpha * part) / 2, margin: EQUIVALENCE_MARGIN }),
+    comparison: comparePaired(logCostRatios(arm, best, judged.judging, kind), {
+      alpha: (alpha * part) / 2,
+      margin: EQUIVALENCE_MARGIN,
+    }),
   };
 }

@@ -14,14 +14,22 @@ export interface FaultImpactOptions {
 }
 
 /** Computes the impact; `undefined` if no seed has both runs. */
-export function measureFaultImpact(faulted: ArmRuns, faultFree: ArmRuns, { strikes, durationS }: FaultImpactOptions): FaultImpact | undefined {
+export function measureFaultImpact(
+  faulted: ArmRuns,
+  faultFree: ArmRuns,
+  { strikes, durationS }: FaultImpactOptions,
+): FaultImpact | undefined {
   const pairs = faulted.worlds.flatMap((world, seedIndex) => {
     const baseline = faultFree.worlds[seedIndex];
     return world === undefined || baseline === undefined ? [] : [{ world, usual: baseline, place: seedIndex }];
   });
   if (pairs.length === 0) return undefined;
-  const fates = pairs.map(({ place: seedIndex }) => [faulted.fates?.[seedIndex], faultFree.fates?.[seedIndex]] as const);
-  const alarmChanges = fates.every(([a, b]) => a !== undefined && b !== undefined) ? countAlarmChanges(fates as PairedOutcomes) : undefined;
+  const fates = pairs.map(
+    ({ place: seedIndex }) => [faulted.fates?.[seedIndex], faultFree.fates?.[seedIndex]] as const,
+  );
+  const alarmChanges = fates.every(([a, b]) => a !== undefined && b !== undefined)
+    ? countAlarmChanges(fates as PairedOutcomes)
+    : undefined;
   const missed = pairs.map(({ world, usual: baseline }) => {
     const [now, before] = [countRunMisses(world), countRunMisses(baseline)];
     return now === null || before === null ? undefined : now.missed - before.missed;

@@ -1,10 +1,9 @@
 /** The leading arm of a running study, by mean cost ratio and without a significance test. */
 import type { Arm, Study } from "../experiment/sweep/study.ts";
 import { tuneContestants } from "./choice.ts";
-import { toComparableStudy } from "./comparable.ts";
 import { defineContest } from "./contest.ts";
 import { comparedPair, logCostRatios } from "./finding.ts";
-import { groupByFactors } from "./groups.ts";
+import { groupByFactors, toComparableStudy } from "./groups.ts";
 import { chooseCostMetric } from "./need.ts";
 
 /** The cheaper and the costlier arm for one factor combination. */
@@ -20,7 +19,10 @@ export function currentLeads(study: Study): readonly Lead[] {
   const kind = chooseCostMetric(study);
   return groupByFactors(toComparableStudy(study).arms).flatMap((arms) => {
     const contest = defineContest(arms);
-    const [a, b] = comparedPair(tuneContestants(arms, contest, { kind, mayMiss: study.verdict?.mayMiss }).choices.at(-1), contest);
+    const [a, b] = comparedPair(
+      tuneContestants(arms, contest, { kind, mayMiss: study.verdict?.mayMiss }).choices.at(-1),
+      contest,
+    );
     if (a === undefined || b === undefined || a === b) return [];
     const ratios = logCostRatios(a, b, [...study.seeds.keys()], kind);
     const mean = ratios.reduce((sum, ratio) => sum + ratio, 0) / ratios.length;

@@ -3,7 +3,14 @@ import type { Arm } from "../experiment/sweep/study.ts";
 import { recommendedArms } from "./answer.ts";
 import type { Finding } from "./finding.ts";
 import { type CostMetric, runCost } from "./need.ts";
-import { bestReliability, type TargetFailure, checkReliabilityTarget, type MayMiss, pooledMissRate, sumReliability } from "./service.ts";
+import {
+  bestReliability,
+  checkReliabilityTarget,
+  type MayMiss,
+  pooledMissRate,
+  sumReliability,
+  type TargetFailure,
+} from "./service.ts";
 import { medianOverRuns } from "./spread.ts";
 
 export interface RankingRule {

@@ -3,24 +3,23 @@
  * same seeds that, judging by kind and traffic, differ only in that respect.
  */
 import { meanOf } from "../experiment/statistics/averages.ts";
-import { isTuningSeed, alphaShareOfLastChoice } from "../experiment/statistics/choosing.ts";
-import { type Comparison, comparePaired } from "../experiment/statistics/comparison.ts";
-import { isClearlyWorse } from "../experiment/statistics/far-more.ts";
+import { alphaShareOfLastChoice, isTuningSeed } from "../experiment/statistics/choosing.ts";
+import { type Comparison, comparePaired, isClearlyWorse } from "../experiment/statistics/comparison.ts";
 import type { Arm, Measures, Study } from "../experiment/sweep/study.ts";
-import { type TuningRule, isRunning } from "./choice.ts";
+import { isRunning, type TuningRule } from "./choice.ts";
 import { isInference } from "./contest.ts";
 import { logCostRatios } from "./finding.ts";
 import { groupByFactors } from "./groups.ts";
 import { chooseCostMetric, EQUIVALENCE_MARGIN, runCost } from "./need.ts";
 import {
   bestReliability,
-  MIN_RELATIVE_PDR,
-  pooledPdr,
   checkReliabilityTarget,
+  MIN_RELATIVE_PDR,
   pooledMissRate,
+  pooledPdr,
+  ReliabilityAccumulator,
   type ReliabilityTotals,
   sumReliability,
-  ReliabilityAccumulator,
 } from "./service.ts";
 import { STUDY_ALPHA } from "./verdict.ts";
 
@@ -65,7 +64,9 @@ export function attributeSavings(study: Study): readonly AttributedSaving[] {
   const judging = hasSettings ? positions.filter((seedIndex) => !isTuningSeed(seedIndex)) : positions;
   const choosing = hasSettings ? positions.filter(isTuningSeed) : [];
   const chosen = byProtocol.map((arms) =>
-    arms.length === 1 ? arms : choicesAfterEachSeed(arms, realisable, choosing, { kind, mayMiss: study.verdict?.mayMiss }),
+    arms.length === 1
+      ? arms
+      : choicesAfterEachSeed(arms, realisable, choosing, { kind, mayMiss: study.verdict?.mayMiss }),
   );
   const run = chosen.flatMap((choices) => choices.at(-1) ?? []);
   const services = new Map(run.map((arm) => [arm, sumReliability(arm, judging)]));
@@ -115,7 +116,9 @@ function choicesAfterEachSeed(
       tally.service.add(world);
     }
     const best = bestReliability([...tallies.values()].map(({ service }) => service));
-    const eligible = arms.filter((arm) => checkReliabilityTarget(tallies.get(arm)!.service, best, mayMiss) === undefined);
+    const eligible = arms.filter(
+      (arm) => checkReliabilityTarget(tallies.get(arm)!.service, best, mayMiss) === undefined,
+    );
     const order = (a: Arm, b: Arm) =>
       eligible.length > 0
         ? meanOf(tallies.get(a)!.needs) - meanOf(tallies.get(b)!.needs)
@@ -180,8 +183,13 @@ function closestPair(
   return pairs.toSorted((x, y) => distance(...x) - distance(...y))[0];
 }
 
-function sameCountPair(some: readonly TrafficProfile[], others: readonly TrafficProfile[]): readonly [TrafficProfile, TrafficProfile] | undefined {
-  const found = closestPair(some, others, (a, b) => (hasSameCount(a, b) ? formDistance(a, b) : Number.POSITIVE_INFINITY));
+function sameCountPair(
+  some: readonly TrafficProfile[],
+  others: readonly TrafficProfile[],
+): readonly [TrafficProfile, TrafficProfile] | undefined {
+  const found = closestPair(some, others, (a, b) =>
+    hasSameCount(a, b) ? formDistance(a, b) : Number.POSITIVE_INFINITY,
+  );
   return found !== undefined && hasSameCount(...found) ? found : undefined;
 }
 
@@ -213,7 +221,12 @@ function ratio(x: number, y: number): number {
 
 /** Uses the reliability target's tolerance to decide what counts as equal. */
 function missedMore(from: Arm, to: Arm, judging: readonly number[]): number {
-  const [before, after] = [from, to].map((arm) => sumReliability(arm, judging)) as [ReliabilityTotals, ReliabilityTotals];
-  const isAlike = [before, after].every((one) => checkReliabilityTarget(one, bestReliability([before, after]), undefined) !== "missed");
+  const [before, after] = [from, to].map((arm) => sumReliability(arm, judging)) as [
+    ReliabilityTotals,
+    ReliabilityTotals,
+  ];
+  const isAlike = [before, after].every(
+    (one) => checkReliabilityTarget(one, bestReliability([before, after]), undefined) !== "missed",
+  );
   return isAlike ? 0 : pooledMissRate(after) - pooledMissRate(before);
 }

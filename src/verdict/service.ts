@@ -97,7 +97,11 @@ export function bestReliability(allTotals: readonly ReliabilityTotals[]): BestRe
 export type MayMiss = number | "as-the-best" | undefined;
 
 /** Returns why pooled totals fail the target, without a significance test; `undefined` if they meet it. */
-export function checkReliabilityTarget(totals: ReliabilityTotals, best: BestReliability, mayMiss: MayMiss): TargetFailure | undefined {
+export function checkReliabilityTarget(
+  totals: ReliabilityTotals,
+  best: BestReliability,
+  mayMiss: MayMiss,
+): TargetFailure | undefined {
   if (totals.isSilent) return "silent";
   if (pooledPdr(totals) < MIN_RELATIVE_PDR * best.delivered) return "undelivered";
   const most = absoluteMissLimit(totals, best, mayMiss);
@@ -108,11 +112,17 @@ export function checkReliabilityTarget(totals: ReliabilityTotals, best: BestReli
 /**
  * Returns the absolute limit on the miss rate, if one applies: the scenario's, or {@link MAX_MISS_RATE} if the best misses about as much.
  */
-export function absoluteMissLimit(totals: ReliabilityTotals, best: BestReliability, mayMiss: MayMiss): number | undefined {
+export function absoluteMissLimit(
+  totals: ReliabilityTotals,
+  best: BestReliability,
+  mayMiss: MayMiss,
+): number | undefined {
   if (mayMiss === "as-the-best") return undefined;
   if (mayMiss !== undefined) return mayMiss;
   const isFew = totals.missed <= FEW_EVENTS * countsPerEvent(totals) && totals.missed < totals.events / 2;
-  return pooledMissRate(totals) > MAX_MISS_RATE && !isFew && !missesMoreThanBest(totals, best) ? MAX_MISS_RATE : undefined;
+  return pooledMissRate(totals) > MAX_MISS_RATE && !isFew && !missesMoreThanBest(totals, best)
+    ? MAX_MISS_RATE
+    : undefined;
 }
 
 function missesMoreThanBest(totals: ReliabilityTotals, best: BestReliability): boolean {

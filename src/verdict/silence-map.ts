@@ -1,7 +1,13 @@
 /** Maps the effect of report-by-exception on network lifetime over two swept settings. */
 import type { Arm, Measures, SilencePair, Study, SweptAxis, SweptValue } from "../experiment/sweep/study.ts";
-import { chooseCostMetric, lifeYears, EQUIVALENCE_MARGIN, runCost } from "./need.ts";
-import { bestReliability, type TargetFailure, checkReliabilityTarget, type MayMiss, sumReliability } from "./service.ts";
+import { chooseCostMetric, EQUIVALENCE_MARGIN, lifeYears, runCost } from "./need.ts";
+import {
+  bestReliability,
+  checkReliabilityTarget,
+  type MayMiss,
+  sumReliability,
+  type TargetFailure,
+} from "./service.ts";
 import { quartiles } from "./spread.ts";
 
 /** Lifetime is longer, equal within the margin, or shorter. */
@@ -47,7 +53,9 @@ export function buildSuppressionMap(study: Study): SilenceMap | undefined {
       const at = (protocol: string) =>
         study.arms.find((arm) => arm.protocol === protocol && axisValue(arm, across) === x && axisValue(arm, up) === y);
       const [all, changes] = [at(pair.everyReading), at(pair.changes)];
-      return all === undefined || changes === undefined ? [] : buildCell({ across: i, up: j }, { all, changes, mayMiss });
+      return all === undefined || changes === undefined
+        ? []
+        : buildCell({ across: i, up: j }, { all, changes, mayMiss });
     }),
   );
   return cells.length === 0 ? undefined : { pair, across, up, cells };

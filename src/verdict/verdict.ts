@@ -3,9 +3,8 @@
  * valid when evaluated after every seed.
  */
 import type { Arm, Study } from "../experiment/sweep/study.ts";
-import { toComparableStudy } from "./comparable.ts";
-import { type Finding, computeFinding } from "./finding.ts";
-import { groupByFactors } from "./groups.ts";
+import { computeFinding, type Finding } from "./finding.ts";
+import { groupByFactors, toComparableStudy } from "./groups.ts";
 import { type CostMetric, chooseCostMetric } from "./need.ts";
 
 /** Anytime-valid error probability per question, over all factor combinations. */

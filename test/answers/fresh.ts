@@ -2,7 +2,7 @@
 import type { Interval } from "../../src/experiment/statistics/interval.ts";
 import { wilsonInterval } from "../../src/experiment/statistics/share.ts";
 import type { Measures } from "../../src/experiment/sweep/study.ts";
-import type { ClaimedQuantity } from "../../src/verdict/claim.ts";
+import type { ClaimedQuantity } from "../../src/verdict/answer.ts";
 
 /** What protocols are compared by. */
 export type Need = "energy" | "power" | "bytes" | "firstBattery" | "batteries";

@@ -2,8 +2,13 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PackedQuantities } from "../../sim/base/quantities.ts";
 import { TextTable } from "../../sim/base/texts.ts";
-import { decodeReadings, encodeReadings } from "../../sim/protocol/baseline/payload.ts";
-import { TextIndexCodec, QuantitiesCodec, TextCodec } from "../../sim/protocol/baseline/sample-form.ts";
+import {
+  decodeReadings,
+  encodeReadings,
+  QuantitiesCodec,
+  TextCodec,
+  TextIndexCodec,
+} from "../../sim/protocol/baseline/payload.ts";
 
 const texts = new TextTable(["All well", 'He said "=1+1",\n<b>', "\ufeffÖl läuft aus", "", "7"]);
 const samples = new TextCodec(texts);

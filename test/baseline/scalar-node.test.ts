@@ -2,9 +2,8 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { publishedSamples } from "../../models/sensor/published-vibration.ts";
 import type { Protocol } from "../../sim/host.ts";
-import { deadband } from "../../sim/protocol/baseline/deadband.ts";
 import { decodeScalar, encodeScalar } from "../../sim/protocol/baseline/scalar-message.ts";
-import { sendAll } from "../../sim/protocol/baseline/send-all.ts";
+import { deadband, sendAll } from "../../sim/protocol/baseline/scalar-settings.ts";
 import { EPOCH_US, FakeHost } from "../support/fake-host.ts";
 import { FakeNetwork, lineOf } from "../support/fake-network.ts";
 

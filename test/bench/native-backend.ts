@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { parse } from "yaml";
-import type { Backend } from "../../models/encoder/text/backend.ts";
+import type { Backend } from "../../models/encoder/text/text-encoder.ts";
 import { RESOLVED_FILE } from "../../src/experiment/store/layout.ts";
 import { MESSAGE_PAIRS } from "../../src/library/encoder/message-pairs.ts";
 import { openEncoder } from "../../src/library/encoder/open-encoder.ts";

@@ -37,7 +37,9 @@ if (values.protocol !== undefined) {
   );
 }
 const instruments = new Instruments({
-  ...(values.trace && { trace: { rows: TRACE_ROWS, write: values.write ? encodeParquetTrace : () => new Uint8Array(0) } }),
+  ...(values.trace && {
+    trace: { rows: TRACE_ROWS, write: values.write ? encodeParquetTrace : () => new Uint8Array(0) },
+  }),
   ...(values.profile && { clockNs: () => performance.now() * NS_PER_MS }),
 });
 

@@ -4,7 +4,7 @@
  */
 import { createKibam } from "../../models/battery/kibam.ts";
 import { nrf52840 } from "../../models/board/nrf52840.ts";
-import { createBernoulli } from "../../models/link/bernoulli.ts";
+import { createBernoulli } from "../../models/link/catalogue.ts";
 import { episodes } from "../../models/sensor/episodes.ts";
 import type { Graph } from "../../models/topology/topology.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";

@@ -8,7 +8,7 @@ import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { bundle } from "../../src/bundle/bundle.ts";
 import { temporaryFolder } from "../../src/bundle/folders.ts";
-import { shellExitCode, exitOnSignals } from "../../src/bundle/signals.ts";
+import { exitOnSignals, shellExitCode } from "../../src/bundle/signals.ts";
 
 const WRONG_USAGE = 2;
 const [name = "", ...words] = process.argv.slice(2);

@@ -1,6 +1,6 @@
 import { Worker } from "node:worker_threads";
 import { describe, expect, it } from "vitest";
-import { beginThreadFor, acquireThread } from "../../src/cli/early-thread.ts";
+import { acquireThread, beginThreadFor } from "../../src/cli/early-thread.ts";
 import { poolThreads } from "../../src/library/sweep/pool.ts";
 
 /** What a thread says of results that are not there. */

@@ -39,7 +39,9 @@ function refusal(text: string): SettingError {
 describe("a first scenario for a log", () => {
   it("takes no limit for texts", () => {
     const text = log("time,message", (time, i) => `${time},the valve leaks ${i % 5}`);
-    expect(() => drafted(text, { alarm: parseAlarmOption(">62 °C")! })).toThrow("my log.csv holds texts. Name the column");
+    expect(() => drafted(text, { alarm: parseAlarmOption(">62 °C")! })).toThrow(
+      "my log.csv holds texts. Name the column",
+    );
     expect(drafted(text).settings.sensor.kind).toBe("text");
   });
 

@@ -1,7 +1,7 @@
 /** What `run --check` says of a protocol that breaks an invariant. That each is found is tested with the invariants. */
 import * as Effect from "effect/Effect";
 import { expect, it } from "vitest";
-import { requireInvariants } from "../../src/cli/invariants.ts";
+import { requireInvariants } from "../../src/cli/run.ts";
 import type { ProtocolResult } from "../../src/experiment/result.ts";
 
 const request = { file: "my mesh.yaml", seed: "7", set: ["duration=1 h"] };

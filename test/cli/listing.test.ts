@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { describe as described } from "../../sim/base/parameters.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
-import { lookUp, loadCatalogue } from "../../src/cli/asked.ts";
+import { loadCatalogue, lookUp } from "../../src/cli/asked.ts";
 import { type Catalogue, type CatalogueName, catalogueNames } from "../../src/cli/catalogue.ts";
-import { listKinds, formatCatalogue, listMatchingKinds } from "../../src/cli/listing.ts";
+import { formatCatalogue, listKinds, listMatchingKinds } from "../../src/cli/listing.ts";
 import { settingRows } from "../../src/cli/settings.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
 import { builtInCatalogues } from "../../src/scenario/known-catalogues.ts";

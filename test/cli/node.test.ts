@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { Failure } from "../../src/cli/failure.ts";
-import { resolveNeighbours, readPeersFile, parsePeers, requireEndpoint } from "../../src/cli/node-peers.ts";
+import { parsePeers, readPeersFile, requireEndpoint, resolveNeighbours } from "../../src/cli/node-peers.ts";
 import { planNode } from "../../src/cli/node-plan.ts";
 import { JsonReport, TextReport } from "../../src/cli/node-report.ts";
 import { parseNodeCommand } from "../../src/cli/node-session.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { EtaEstimator } from "../../src/cli/pace.ts";
+import { EtaEstimator } from "../../src/cli/progress.ts";
 
 /** A stretch of a run: its share of the whole, and how long each of its steps takes. */
 interface Stretch {
@@ -9,7 +9,10 @@ interface Stretch {
 }
 
 /** What is told after each step of a run of such stretches, ms, beside what is true. */
-function told(stretches: readonly Stretch[], leftMs: (pace: EtaEstimator, nowMs: number, done: number) => number | undefined) {
+function told(
+  stretches: readonly Stretch[],
+  leftMs: (pace: EtaEstimator, nowMs: number, done: number) => number | undefined,
+) {
   const steps = stretches.flatMap(({ steps, stepMs }) => Array.from({ length: steps }, () => stepMs));
   const wholeMs = steps.reduce((sum, one) => sum + one, 0);
   const pace = new EtaEstimator(1000);

@@ -2,10 +2,10 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Failure } from "../../src/cli/failure.ts";
-import { parseDiagnostics } from "../../src/cli/profile-options.ts";
+import { parseDiagnostics } from "../../src/cli/run.ts";
 import { explainTrace } from "../../src/cli/trace-answer.ts";
 import { formatJsonDocument } from "../../src/experiment/store/result-json.ts";
-import { openTrace } from "../../src/experiment/trace/open-trace.ts";
+import { openTrace } from "../../src/experiment/trace/read-trace.ts";
 import { runText } from "../support/scenarios.ts";
 import { called } from "./call.ts";
 import type { Ended } from "./launch.ts";
@@ -31,12 +31,15 @@ describe("run --trace --profile", () => {
     expect(traced.stderr).toMatch(/Profile of send-all: 10 min simulated in [\d.]+ s/);
     expect(traced.stderr).toMatch(/^ {2}event +count +ms +of real time\n(.+\n)* {2}sample +\d+/m);
     expect(traced.stderr).toMatch(/Peak memory of the program: [\d,]+ MB\.\n$/);
-    expect(formatJsonDocument({ ...JSON.parse(traced.stdout), comparison: undefined })).toBe(formatJsonDocument(runText(SCENARIO)));
+    expect(formatJsonDocument({ ...JSON.parse(traced.stdout), comparison: undefined })).toBe(
+      formatJsonDocument(runText(SCENARIO)),
+    );
   });
 
   it("is refused where a flag misses another", () => {
     const out = "out";
-    const refused = (options: Parameters<typeof parseDiagnostics>[0]) => (parseDiagnostics(options) as Failure).sentences;
+    const refused = (options: Parameters<typeof parseDiagnostics>[0]) =>
+      (parseDiagnostics(options) as Failure).sentences;
     expect(refused({ trace: true, traceLimit: undefined, profile: false, out: undefined })).toEqual([
       "--trace needs --out FOLDER for the trace.",
     ]);

@@ -45,7 +45,9 @@ function disagreements(spec: WorldSpec, world: World, diary: AirDiary): string[]
       listen: toUs - fromUs - transmittedUs[node],
     };
     return (["sleep", "transmit", "listen"] as const).flatMap((state) =>
-      of(POWER_STATE[state]) === expected[state] ? [] : [`${name} ${state} ${of(POWER_STATE[state])}, seen ${expected[state]}`],
+      of(POWER_STATE[state]) === expected[state]
+        ? []
+        : [`${name} ${state} ${of(POWER_STATE[state])}, seen ${expected[state]}`],
     );
   });
 }

@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { figureSpec } from "../../reports/figure/spec.ts";
 import { renderSpec } from "../../reports/render/svg.ts";
 import type { Measures, Study, SweptAxis, SweptValue } from "../../src/experiment/sweep/study.ts";
-import { chooseLayout, PlotError, numericSteps } from "../../src/features/plot/layout.ts";
-import { plotCsv, plotFigure, buildPlot } from "../../src/features/plot/plot.ts";
+import { chooseLayout, numericSteps, PlotError } from "../../src/features/plot/layout.ts";
+import { buildPlot, plotCsv, plotFigure } from "../../src/features/plot/plot.ts";
 import { studyOf } from "../verdict/made-study.ts";
 
 const THRESHOLD = "protocols.resonance.threshold";

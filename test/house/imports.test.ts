@@ -34,7 +34,7 @@ describe("imports", () => {
     ["sim/kernel.ts", `import * as Effect from "effect/Effect";`],
     ["sim/net/tcp.ts", `import { createServer } from "node:net";`],
     ["sim/net/air/air.ts", `import { radioCatalogue } from "../../radio/catalogue.ts";`],
-    ["sim/radio/lora/plan.ts", `import { layer } from "../ieee802154/layer.ts";`],
+    ["sim/radio/lora/radio.ts", `import { layer } from "../ieee802154/layer.ts";`],
     ["src/experiment/run.ts", `import type { LoraSpec } from "../../sim/radio/lora/spec.ts";`],
     ["sim/protocol/resonance/filter.ts", `import { world } from "../../world.ts";`],
     ["sim/protocol/resonance/filter.ts", `import { mqtt } from "../baseline/mqtt.ts";`],

@@ -61,7 +61,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "src/verdict/": [
     "src/verdict/",
     "sim/base/",
-    "src/experiment/alarm-fate.ts",
+    "src/experiment/result.ts",
     "src/experiment/common-faults/",
     "src/experiment/expect/",
     "src/experiment/result.ts",
@@ -136,7 +136,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "src/validation/": [
     "src/validation/",
     "src/cli/failure.ts",
-    "src/cli/help.ts",
+    "src/cli/command-line.ts",
     "src/cli/terminal.ts",
     "src/library/",
     "src/experiment/",

@@ -39,6 +39,6 @@ it.each([
 });
 
 it("a radio may ask for itself", () => {
-  expect(comparisons("sim/radio/lora/plan.ts", `kind === "lora"`)).toEqual([]);
-  expect(comparisons("sim/radio/lora/plan.ts", `kind === "ieee802154"`)).toHaveLength(1);
+  expect(comparisons("sim/radio/lora/radio.ts", `kind === "lora"`)).toEqual([]);
+  expect(comparisons("sim/radio/lora/radio.ts", `kind === "ieee802154"`)).toHaveLength(1);
 });

@@ -5,7 +5,7 @@ import { sha256Hex } from "../../src/experiment/store/sha256.ts";
 import { detectLog } from "../../src/files/log/settle.ts";
 import { summarizeLog } from "../../src/library/draft/log-summary.ts";
 import { decodeText } from "../../src/library/file-text.ts";
-import { hashFile, chunkedFileText } from "../../src/library/long-file.ts";
+import { chunkedFileText, hashFile } from "../../src/library/long-file.ts";
 import { temporaryFolder } from "../cli/temporary.ts";
 
 const temporary = temporaryFolder();

@@ -12,8 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { loadStoredStudy } from "../../src/library/sweep/stored-study.ts";
-import { locateOriginalScenario } from "../../src/library/sweep/study-logs.ts";
+import { loadStoredStudy, locateOriginalScenario } from "../../src/library/sweep/stored-study.ts";
 import { called } from "../cli/call.ts";
 import { sweepHere } from "../support/threads-here.ts";
 

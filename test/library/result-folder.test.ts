@@ -16,8 +16,14 @@ import { hostname, tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { REQUIRED_FILES } from "../../src/experiment/store/layout.ts";
-import { ownerMark } from "../../src/library/leftovers.ts";
-import { discardStaging, FolderError, publishFolder, replacePage, reserveFolder } from "../../src/library/result-folder.ts";
+import {
+  discardStaging,
+  FolderError,
+  ownerMark,
+  publishFolder,
+  replacePage,
+  reserveFolder,
+} from "../../src/library/result-folder.ts";
 
 let base = "";
 beforeEach(() => {
@@ -124,7 +130,12 @@ describe("a result folder", () => {
 
   it("takes a page and pictures, and another page in their stead, nothing else being touched", () => {
     const target = join(base, "out");
-    publishFolder(reserveFolder(target), { ...files("1"), "report.html": "1", "charts/map.svg": "1", "charts/map.png": "1" });
+    publishFolder(reserveFolder(target), {
+      ...files("1"),
+      "report.html": "1",
+      "charts/map.svg": "1",
+      "charts/map.png": "1",
+    });
     mkdirSync(join(target, "mine"));
     for (const own of ["mine/thesis.tex", "charts/mine.svg"]) writeFileSync(join(target, own), "precious");
     const filesIn = () => readdirSync(target, { recursive: true }).map(String);
@@ -172,7 +183,8 @@ describe("a result folder", () => {
   });
 
   it.runIf(existsSync("/proc/self"))("is refused at once where the system has no folders to give", () => {
-    for (const place of ["/proc/out", "/proc/deeper/out"]) expect(failureOf(() => reserveFolder(place))).toMatch(/no such/);
+    for (const place of ["/proc/out", "/proc/deeper/out"])
+      expect(failureOf(() => reserveFolder(place))).toMatch(/no such/);
   });
 
   it("can be read by whoever may read files that one writes", () => {

@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { probabilisticForwarding, flooding, fanoutForwarding } from "../../sim/protocol/mesh/forwarding.ts";
-import { Gossip } from "../../sim/protocol/mesh/gossip.ts";
+import { fanoutForwarding, flooding, Gossip, probabilisticForwarding } from "../../sim/protocol/mesh/gossip.ts";
 import type { Message, MessageCodec } from "../../sim/protocol/mesh/message.ts";
 import { FakeHost } from "../support/fake-host.ts";
 

@@ -1,7 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EventError } from "../../sim/protocol/mesh/event-error.ts";
-import { encodeControl, type GossipControl, isControl, decodeControlOrError } from "../../sim/protocol/mesh/gossip-control.ts";
+import {
+  decodeControlOrError,
+  encodeControl,
+  type GossipControl,
+  isControl,
+} from "../../sim/protocol/mesh/plumtree.ts";
 import { encodeEvent } from "../../sim/protocol/resonance/semantic-event.ts";
 
 const message = fc.record({

@@ -1,7 +1,7 @@
 /** How far messages get, and at what price, against theory: real nodes in real worlds, over links that are ideal but for loss. */
 import { describe, expect, it } from "vitest";
-import { createBernoulli } from "../../models/link/bernoulli.ts";
-import { grid } from "../../models/topology/grid.ts";
+import { createBernoulli } from "../../models/link/catalogue.ts";
+import { grid } from "../../models/topology/line.ts";
 import { randomRegular } from "../../models/topology/random-regular.ts";
 import type { Graph, TopologyContext } from "../../models/topology/topology.ts";
 import { setupStream } from "../../sim/base/chance.ts";

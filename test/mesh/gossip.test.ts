@@ -1,11 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { FORWARD_TIMER, ForwardQueue } from "../../sim/protocol/mesh/forward-queue.ts";
-import { flooding } from "../../sim/protocol/mesh/forwarding.ts";
-import { Gossip } from "../../sim/protocol/mesh/gossip.ts";
+import { flooding, Gossip } from "../../sim/protocol/mesh/gossip.ts";
 import { DuplicateFilter } from "../../sim/protocol/mesh/hearing.ts";
-import { MessageIdTable } from "../../sim/protocol/mesh/identity-numbers.ts";
 import type { Message, MessageCodec } from "../../sim/protocol/mesh/message.ts";
+import { MessageIdTable } from "../../sim/protocol/mesh/seen-cache.ts";
 import { protocolOf } from "../protocol/support.ts";
 import { FakeHost } from "../support/fake-host.ts";
 import { FakeNetwork, lineOf } from "../support/fake-network.ts";

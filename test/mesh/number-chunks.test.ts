@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { NO_CHUNK, NOT_FOUND, ChunkedIntLists } from "../../sim/protocol/mesh/number-chunks.ts";
+import { ChunkedIntLists, NO_CHUNK, NOT_FOUND } from "../../sim/protocol/mesh/seen-cache.ts";
 
 const LISTS = 3;
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { OrderedIntSet } from "../../sim/protocol/mesh/number-queue.ts";
+import { OrderedIntSet } from "../../sim/protocol/mesh/seen-cache.ts";
 
 const step = fc.oneof(
   { weight: 4, arbitrary: fc.record({ kind: fc.constant("push" as const), number: fc.integer({ min: 1, max: 400 }) }) },

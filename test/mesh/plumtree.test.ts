@@ -1,11 +1,17 @@
 /** Plumtree against a model of one node that is as simple as it can be, and in small networks that break. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { encodeControl, type GossipControl, decodeControlOrError } from "../../sim/protocol/mesh/gossip-control.ts";
 import { DuplicateFilter } from "../../sim/protocol/mesh/hearing.ts";
-import { MessageIdTable } from "../../sim/protocol/mesh/identity-numbers.ts";
 import type { Message, MessageCodec } from "../../sim/protocol/mesh/message.ts";
-import { GRAFT_TIMER, Plumtree, type PlumtreeSettings } from "../../sim/protocol/mesh/plumtree.ts";
+import {
+  decodeControlOrError,
+  encodeControl,
+  type GossipControl,
+  GRAFT_TIMER,
+  Plumtree,
+  type PlumtreeSettings,
+} from "../../sim/protocol/mesh/plumtree.ts";
+import { MessageIdTable } from "../../sim/protocol/mesh/seen-cache.ts";
 import { protocolOf } from "../protocol/support.ts";
 import { FakeHost } from "../support/fake-host.ts";
 import { FakeNetwork } from "../support/fake-network.ts";

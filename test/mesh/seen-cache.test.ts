@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { MessageIdTable } from "../../sim/protocol/mesh/identity-numbers.ts";
-import { SeenCache } from "../../sim/protocol/mesh/seen-cache.ts";
+import { MessageIdTable, SeenCache } from "../../sim/protocol/mesh/seen-cache.ts";
 
 /** The obvious cache: an array, most recently used last. */
 class Model {

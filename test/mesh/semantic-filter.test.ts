@@ -2,7 +2,12 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { cosineDistance } from "../../sim/base/cosine.ts";
 import type { Codeword, Encoder } from "../../sim/base/encoder.ts";
-import { findFirstChange, isWithinThreshold, exceedsThreshold, type SemanticFilterRule } from "../../sim/protocol/mesh/semantic-filter.ts";
+import {
+  exceedsThreshold,
+  findFirstChange,
+  isWithinThreshold,
+  type SemanticFilterRule,
+} from "../../sim/protocol/mesh/semantic-filter.ts";
 
 /** Two components, straight from the value: −4 … 4 by rounding, and 1; 0 has no direction at all. */
 const encoder: Encoder = {

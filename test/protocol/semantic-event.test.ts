@@ -5,10 +5,10 @@ import { EventError } from "../../sim/protocol/mesh/event-error.ts";
 import { decodePointEvent, encodePointEvent } from "../../sim/protocol/resonance/point-event.ts";
 import {
   decodeEvent,
+  decodeEventOrError,
   type EventContent,
   encodeEvent,
   forwardedCopy,
-  decodeEventOrError,
 } from "../../sim/protocol/resonance/semantic-event.ts";
 
 /** The published schemas, read by protobufjs's own reflection: an implementation to compare with. */

@@ -1,9 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { breakEvenChart, phoneChart } from "../../reports/break-even/chart.ts";
-import { formatBreakEvenFindings } from "../../reports/break-even/finding.ts";
+import { energyText, formatBreakEvenFindings, rangeText, shareText } from "../../reports/break-even/finding.ts";
 import { breakEvenPage } from "../../reports/break-even/page.ts";
 import { renderBreakEven } from "../../reports/break-even/table.ts";
-import { energyText, rangeText, shareText } from "../../reports/break-even/words.ts";
 import type { Chart } from "../../reports/charts/chart.ts";
 import { renderSvg } from "../../reports/render/svg.ts";
 import type { BreakEven, EncoderCost } from "../../src/experiment/break-even/study.ts";

@@ -1,9 +1,8 @@
 import { Result, SchemaParser } from "effect";
 import { describe, expect, it } from "vitest";
 import type { Parameter, Parameters } from "../../sim/base/parameters.ts";
-import { compileSetting, compileMembers } from "../../src/scenario/compile.ts";
-import { PARSE_OPTIONS, struct } from "../../src/scenario/compiled.ts";
-import { flattenIssue } from "../../src/scenario/issues.ts";
+import { compileMembers, compileSetting } from "../../src/scenario/compile.ts";
+import { flattenIssue, PARSE_OPTIONS, struct } from "../../src/scenario/compiled.ts";
 import { formatSettingPath } from "../../src/scenario/problem.ts";
 
 const time: Parameter = { type: "quantity", dimension: "time", doc: "A time.", minimum: 1 };

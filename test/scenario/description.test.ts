@@ -50,7 +50,10 @@ describe("the description of scenario files", () => {
     if (assumed === undefined || parameter.type === "group") return;
     const needsSource = parameter.type !== "variant";
     if (needsSource) expect(parameter.source?.trim()).toBeTruthy();
-    const decoded = SchemaParser.decodeUnknownResult(compileSetting(parameter, { word: undefined }))(assumed, PARSE_OPTIONS);
+    const decoded = SchemaParser.decodeUnknownResult(compileSetting(parameter, { word: undefined }))(
+      assumed,
+      PARSE_OPTIONS,
+    );
     expect(Result.isSuccess(decoded)).toBe(true);
   });
 

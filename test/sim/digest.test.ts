@@ -1,8 +1,7 @@
 /** What the digest covers: everything that is observed, in the order in which each node sees it, and nothing else. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { deriveKey } from "../../sim/base/chance.ts";
-import { RngKeyArray } from "../../sim/base/keys.ts";
+import { deriveKey, RngKeyArray } from "../../sim/base/chance.ts";
 import { NameIndex } from "../../sim/base/name-index.ts";
 import { Digest } from "../../sim/digest.ts";
 import { FRAME_OUTCOMES } from "../../sim/net/outcome.ts";
@@ -57,7 +56,8 @@ function tell(watch: ObserverHub, { node, what, other, bytes, number, value }: S
 }
 
 const inOrder = (all: readonly Seen[]) => all.toSorted((x, y) => x.atUs - y.atUs);
-const windowsOf = (digest: Digest) => Array.from({ length: digest.windows }, (_, window) => digest.windowDigest(window));
+const windowsOf = (digest: Digest) =>
+  Array.from({ length: digest.windows }, (_, window) => digest.windowDigest(window));
 
 /** Each way in which one thing may be seen otherwise. */
 const CHANGES: { readonly [way: string]: (one: Seen) => Seen } = {

@@ -39,7 +39,8 @@ describe("every world", () => {
           const of = (state: PowerState) => world.ledger.residency(index, state, endUs);
           expect(of(POWER_STATE.sleep)).toBe(aliveUs);
           expect(of(POWER_STATE.listen) + of(POWER_STATE.sample) + of(POWER_STATE.transmit)).toBe(aliveUs);
-          for (let state = 0; state < POWER_STATE_COUNT; state++) expect(of(state as PowerState)).toBeGreaterThanOrEqual(0);
+          for (let state = 0; state < POWER_STATE_COUNT; state++)
+            expect(of(state as PowerState)).toBeGreaterThanOrEqual(0);
           if (node.battery !== undefined) {
             const drawnC = world.chargeC(index, endUs);
             expect(drawnC).toBeLessThanOrEqual(node.battery.capacityC + 1e-7);

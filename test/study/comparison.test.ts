@@ -6,7 +6,7 @@ import { answerMarkdown } from "../../reports/answer/markdown.ts";
 import { answerText } from "../../reports/answer/terminal.ts";
 import { comparisonAnswer } from "../../src/features/compare/answer.ts";
 import { compareStudy, LIFETIME } from "../../src/study/comparison.ts";
-import { meanEstimate, intervalMethod, ratioEstimate } from "../../src/study/estimate.ts";
+import { intervalMethod, meanEstimate, ratioEstimate } from "../../src/study/estimate.ts";
 import { runAsStudy } from "../../src/verdict/one-world.ts";
 import { CASES } from "../reports/study/cases.ts";
 import { circumstancesOf, madeUp } from "../support/made-studies.ts";

@@ -2,7 +2,7 @@
 
 import fc from "fast-check";
 import { logDistance } from "../../models/channel/path-loss.ts";
-import { createBernoulli } from "../../models/link/bernoulli.ts";
+import { createBernoulli } from "../../models/link/catalogue.ts";
 import type { Position } from "../../models/placement/placement.ts";
 import { deriveKey, streamKey } from "../../sim/base/chance.ts";
 import { buildRowsFromPositions } from "../../sim/net/air/field.ts";

@@ -1,7 +1,7 @@
 /** An account of every node's radio made from nothing but what was observed on the air, beside the ledger's own. */
 
 import { fromDecibel } from "../../sim/base/maths.ts";
-import type { RadioRows } from "../../sim/net/air/radio-rows.ts";
+import type { RadioRows } from "../../sim/net/air/rows.ts";
 import type { FrameOutcome } from "../../sim/net/outcome.ts";
 import type { Observer } from "../../sim/observer.ts";
 import type { Ieee802154Spec } from "../../sim/radio/ieee802154/spec.ts";

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { createLinearBattery } from "../../models/battery/linear.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
-import { createBernoulli } from "../../models/link/bernoulli.ts";
+import { createBernoulli } from "../../models/link/catalogue.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
 import { deriveKey, streamKey, uniform } from "../../sim/base/chance.ts";
 import type { NodeSpec, WorldSpec } from "../../sim/world-spec.ts";

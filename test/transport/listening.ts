@@ -1,9 +1,8 @@
 /** Keeps what links tell of, and lets a test wait for it. */
 
-import { trit5 } from "../../sim/protocol/resonance/vector/trit5.ts";
-import type { RejectReason, LinkListener, Peer } from "../../src/transport/links.ts";
-import type { InteropMessage } from "../../src/transport/published/heard.ts";
-import type { EventAdapter } from "../../src/transport/published/outlet.ts";
+import { trit5 } from "../../sim/protocol/resonance/vector/catalogue.ts";
+import type { LinkListener, Peer, RejectReason } from "../../src/transport/links.ts";
+import type { EventAdapter, InteropMessage } from "../../src/transport/published/outlet.ts";
 import { REFERENCE_CAPABILITIES } from "../../src/transport/published/plain-frames.ts";
 import type { Endpoint } from "../../src/transport/socket-address.ts";
 

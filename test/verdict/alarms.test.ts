@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { AlarmFate } from "../../src/experiment/alarm-fate.ts";
+import type { AlarmFate } from "../../src/experiment/result.ts";
 import type { Arm } from "../../src/experiment/sweep/study.ts";
 import { aggregateLoggedAlarms, missStatistics } from "../../src/verdict/alarms.ts";
 import { studyOf } from "./made-study.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { buildStudyView } from "../../reports/study/view.ts";
-import { ELIMINATION_MIN_SEEDS } from "../../src/experiment/statistics/far-more.ts";
+import { ELIMINATION_MIN_SEEDS } from "../../src/experiment/statistics/comparison.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import { findBeatenArms } from "../../src/verdict/beaten.ts";
 import { concludeStudy } from "../../src/verdict/verdict.ts";

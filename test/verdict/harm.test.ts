@@ -39,12 +39,21 @@ describe("what a fault did", () => {
   });
 
   it("is nothing without a fault, and not known where a side is missing", () => {
-    expect(measureFaultImpact(CALM, CALM, OPTIONS)).toMatchObject({ missed: 0, late: 0, energyS: 0, heardAgainS: undefined });
-    expect(measureFaultImpact({ worlds: [undefined, STRUCK.worlds[1]] }, { worlds: [CALM.worlds[0]] }, OPTIONS)).toBeUndefined();
+    expect(measureFaultImpact(CALM, CALM, OPTIONS)).toMatchObject({
+      missed: 0,
+      late: 0,
+      energyS: 0,
+      heardAgainS: undefined,
+    });
+    expect(
+      measureFaultImpact({ worlds: [undefined, STRUCK.worlds[1]] }, { worlds: [CALM.worlds[0]] }, OPTIONS),
+    ).toBeUndefined();
   });
 
   it("counts alarms without names, and says that it does not know which were late", () => {
-    expect(measureFaultImpact({ worlds: STRUCK.worlds }, { worlds: CALM.worlds }, OPTIONS)).toMatchObject({ missed: 1 });
+    expect(measureFaultImpact({ worlds: STRUCK.worlds }, { worlds: CALM.worlds }, OPTIONS)).toMatchObject({
+      missed: 1,
+    });
     expect(measureFaultImpact({ worlds: STRUCK.worlds }, { worlds: CALM.worlds }, OPTIONS).late).toBeUndefined();
     const silent = { worlds: [{ energyJ: 1, events: null, missedEvents: null }] };
     expect(measureFaultImpact(silent, silent, OPTIONS).missed).toBeUndefined();

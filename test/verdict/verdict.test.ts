@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { leaderText } from "../../reports/study/first-look.ts";
-import { describeTestResult } from "../../reports/verdict/worded.ts";
+import { describeTestResult, leaderText } from "../../reports/verdict/worded.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
-import { concludeStudy as judgedStudy, type ConclusionOptions } from "../../src/verdict/verdict.ts";
+import { type ConclusionOptions, concludeStudy as judgedStudy } from "../../src/verdict/verdict.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 
-const verdictOfStudy = (study: Study, options?: ConclusionOptions) => describeTestResult(study, judgedStudy(study, options));
+const verdictOfStudy = (study: Study, options?: ConclusionOptions) =>
+  describeTestResult(study, judgedStudy(study, options));
 const mqtt: MadeArm = { protocol: "mqtt", energyJ: 100 };
 const resonance: MadeArm = { protocol: "resonance", energyJ: 80 };
 const only = (arms: readonly MadeArm[], worlds: number, seeds?: number) =>

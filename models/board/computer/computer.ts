@@ -56,7 +56,11 @@ export function defineCatalogueComputer(
   computer: Omit<ComputerFigures, "memoryBytes"> & Pick<CatalogueComputer, "memoryGib" | "memoryOf">,
 ): CatalogueComputer {
   const { memoryGib, memoryOf } = computer;
-  return { ...defineComputer({ ...computer, memoryBytes: usableMemoryBytes(memoryOf, memoryGib) }), memoryGib, memoryOf };
+  return {
+    ...defineComputer({ ...computer, memoryBytes: usableMemoryBytes(memoryOf, memoryGib) }),
+    memoryGib,
+    memoryOf,
+  };
 }
 
 /** Creates a board from a computer's figures. */

@@ -1,5 +1,5 @@
 /** Apple silicon computers: CPU and GPU share unified memory, both at full bandwidth. */
-import { type ComputerFigures, type CatalogueComputer, defineCatalogueComputer } from "./computer.ts";
+import { type CatalogueComputer, type ComputerFigures, defineCatalogueComputer } from "./computer.ts";
 
 const BAGDAER = "bagdaer1/mac-llm-calculator";
 const GEERLING = "geerlingguy/ai-benchmarks";

@@ -1,5 +1,5 @@
 /** Computers with AMD, Intel or NVIDIA CPUs and GPUs. */
-import { type ComputerFigures, type CatalogueComputer, defineCatalogueComputer } from "./computer.ts";
+import { type CatalogueComputer, type ComputerFigures, defineCatalogueComputer } from "./computer.ts";
 
 const GEERLING = "geerlingguy/ai-benchmarks";
 const NORMIEBENCH = "brand-o/normiebench";

@@ -21,3 +21,58 @@ export interface NumericArray {
   readonly BYTES_PER_ELEMENT: number;
   [index: number]: number;
 }
+
+/** Computes a dot product: one multiply-accumulate per component. */
+export function dotProduct(a: NumericArray, b: NumericArray, tally: WorkCounter): number {
+  let sum = 0;
+  for (let i = 0; i < a.length; i++) {
+    sum += a[i] * b[i];
+    tally.operations += 2;
+    tally.bytes += a.BYTES_PER_ELEMENT + b.BYTES_PER_ELEMENT;
+  }
+  return sum;
+}
+
+/** Returns the cost of comparing two vectors at one byte per component. */
+export function comparisonWork(dimensions: number): Work {
+  const tally = new WorkCounter();
+  dotProduct(new Int8Array(dimensions), new Int8Array(dimensions), tally);
+  return tally.work;
+}
+
+/** Precomputed mapping: level = (value − low) × levels per unit. */
+export interface LevelScale {
+  readonly low: number;
+  readonly levelsAUnit: number;
+  readonly flipsALevel: number;
+}
+
+/**
+ * Encodes a value and compares it with the previous vector. Components are stored in flip order, so a level's vector is the base with a
+ * prefix negated.
+ * @param base the vector of level 0
+ * @param output receives the value's vector
+ * @returns the dot product of `output` and `last`
+ */
+export function encodeAndCompare(
+  value: number,
+  { low, levelsAUnit, flipsALevel }: LevelScale,
+  base: NumericArray,
+  last: NumericArray,
+  output: NumericArray,
+  tally: WorkCounter,
+): number {
+  const level = Math.floor((value - low) * levelsAUnit + 0.5);
+  tally.operations += 3;
+  const flipped = level * flipsALevel;
+  let sum = 0;
+  for (let i = 0; i < base.length; i++) {
+    // One conditional negation (counted even if the sign stays) and one multiply-accumulate.
+    const component = i < flipped ? -base[i] : +base[i];
+    output[i] = component;
+    sum += component * last[i];
+    tally.operations += 3;
+    tally.bytes += base.BYTES_PER_ELEMENT + last.BYTES_PER_ELEMENT + output.BYTES_PER_ELEMENT;
+  }
+  return sum;
+}

@@ -54,7 +54,12 @@ export class TernaryMatrix {
  * Each non-zero weight costs three operations: find its bit, clear it, and add or subtract the input. Ternary hardware needs only the last
  * ({@link TernaryMatrix.additions}).
  */
-export function multiplyTernary(matrix: Omit<TernaryMatrix, "bytes">, input: NumericArray, output: NumericArray, tally: WorkCounter): void {
+export function multiplyTernary(
+  matrix: Omit<TernaryMatrix, "bytes">,
+  input: NumericArray,
+  output: NumericArray,
+  tally: WorkCounter,
+): void {
   const { planes, wordsPerRow: wordsARow, rows } = matrix;
   for (let row = 0; row < rows; row++) {
     let sum = 0;

@@ -7,9 +7,8 @@ import { bits32, type RngKey, streamKey } from "../../../sim/base/chance.ts";
 import type { Work } from "../../../sim/host.ts";
 import { WorkCounter } from "../kernels/tally.ts";
 import { multiplyTernary, TernaryMatrix } from "../kernels/ternary-matrix.ts";
-import type { Backend } from "./backend.ts";
 import { quantise } from "./quantise.ts";
-import type { MeaningEncoder } from "./text-encoder.ts";
+import type { Backend, MeaningEncoder } from "./text-encoder.ts";
 
 /** All nodes of all networks share one projection. */
 const KEY = streamKey("projection", "encoder");

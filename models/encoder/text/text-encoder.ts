@@ -4,7 +4,11 @@
  * `quantise.ts`), which are identical on every machine.
  */
 import type { Work } from "../../../sim/host.ts";
-import type { Backend } from "./backend.ts";
+
+/** TensorFlow.js back ends for neural encoders. Only `wasm` is bit-identical on every machine. */
+export const BACKENDS = ["wasm", "native"] as const;
+
+export type Backend = (typeof BACKENDS)[number];
 
 /** A text encoder. Its output is bit-identical on every machine, except with the native back end. */
 export interface MeaningEncoder {

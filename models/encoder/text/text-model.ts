@@ -1,10 +1,102 @@
 /** Catalogue entries of the text encoders: `letter-grams`, `use-lite` and `network`. */
+import { cosineDistance } from "../../../sim/base/cosine.ts";
+import type { Codeword, Encoder } from "../../../sim/base/encoder.ts";
 import { defineModel, setting } from "../../../sim/base/parameters.ts";
-import { type EncoderContext, EncoderError, requireTexts } from "../encoder-model.ts";
-import { BACKENDS, type Backend } from "./backend.ts";
+import type { Work } from "../../../sim/host.ts";
+import type { EncoderContext } from "../encoder-model.ts";
+import { EncoderError, requireTexts } from "../encoder-model.ts";
+import { comparisonWork } from "../kernels/tally.ts";
 import { LetterGrams } from "./letter-grams.ts";
-import { type Quantisation, quantise } from "./quantise.ts";
-import { TextCodebook } from "./text-codebook.ts";
+import type { Quantisation } from "./quantise.ts";
+import { quantise } from "./quantise.ts";
+import type { Backend } from "./text-encoder.ts";
+import { BACKENDS } from "./text-encoder.ts";
+
+// Codebook of a scenario's texts: one precomputed codeword per text index.
+
+/** A vector at least this far from every codeword matches no text. */
+const ORTHOGONAL_DISTANCE = 1;
+
+class TextCodebook implements Encoder {
+  readonly dimensions: number;
+  readonly work: Work;
+  readonly language: string | undefined;
+  readonly backend: Backend | undefined;
+  readonly #codewords: readonly Codeword[];
+  /** Fast path for exact matches, the usual case; holds the first text with these components. */
+  readonly #indexByComponents = new Map<string, number>();
+
+  /**
+   * @param components each text's codeword, by text index
+   * @param works cost of encoding each text; a run charges the mean, since all of a node's samples have the same cost
+   * @param language the only language that the encoder supports, if specified
+   * @param backend the back end that computed the vectors, for neural encoders
+   */
+  constructor(components: readonly Int8Array[], works: readonly Work[], language?: string, backend?: Backend) {
+    this.backend = backend;
+    this.language = language;
+    this.dimensions = components[0].length;
+    this.#codewords = components.map((one) => ({ components: one }));
+    components.forEach((one, number) => {
+      const key = componentsKey(one);
+      if (!this.#indexByComponents.has(key)) this.#indexByComponents.set(key, number);
+    });
+    this.work = meanWork(works, comparisonWork(this.dimensions));
+  }
+
+  encode(text: number): Codeword {
+    return this.#codewords[text];
+  }
+
+  distance(a: Codeword, b: Codeword): number {
+    return a === b ? 0 : cosineDistance(a.components, b.components);
+  }
+
+  /** Returns the index of the nearest text (the first on ties). */
+  decode(components: Int8Array): number {
+    if (components.length !== this.dimensions) return Number.NaN;
+    return this.#indexByComponents.get(componentsKey(components)) ?? this.#nearest(components);
+  }
+
+  recognise(components: Int8Array): Codeword {
+    return this.#codewords[this.decode(components)] ?? { components };
+  }
+
+  /** Always NaN: semantic distance has no unit. */
+  distanceInSensorUnits(): number {
+    return Number.NaN;
+  }
+
+  #nearest(components: Int8Array): number {
+    let nearest = Number.NaN;
+    let least = ORTHOGONAL_DISTANCE;
+    this.#codewords.forEach((codeword, number) => {
+      const distance = cosineDistance(codeword.components, components);
+      if (distance >= least) return;
+      least = distance;
+      nearest = number;
+    });
+    return nearest;
+  }
+}
+
+/** Map key with one character per component. */
+function componentsKey(components: Int8Array): string {
+  let key = "";
+  for (const component of components) key += String.fromCharCode(component + 128);
+  return key;
+}
+
+function meanWork(works: readonly Work[], comparison: Work): Work {
+  const mean = (of: (work: Work) => number) =>
+    Math.round(works.reduce((sum, work) => sum + of(work), 0) / works.length + of(comparison));
+  return {
+    operations: mean((work) => work.operations),
+    bytes: mean((work) => work.bytes),
+    modelBytes: mean((work) => work.modelBytes ?? 0),
+    forAccelerator: true,
+  };
+}
 
 /** Quantisation for each value of the `form` setting. */
 const FORMS = {
@@ -87,7 +179,11 @@ export const useLite = defineModel({
   source: "D. Cer et al., Universal Sentence Encoder, arXiv 1803.11175, 2018",
   parameters: { form, projection, numbers, backend },
   build: ({ form, projection, numbers, backend }, context: EncoderContext) =>
-    buildNeuralCodebook(projectedEncoderName("use-lite", projection), { form, numbers, backend, language: "English" }, context),
+    buildNeuralCodebook(
+      projectedEncoderName("use-lite", projection),
+      { form, numbers, backend, language: "English" },
+      context,
+    ),
 });
 
 export const network = defineModel({

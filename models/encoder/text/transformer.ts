@@ -20,7 +20,10 @@ export interface TransformerShape {
 export const MINI_LM: TransformerShape = { layers: 6, width: 384, inner: 1536, bitsPerWeight: 8 };
 
 /** Returns the cost of encoding `tokens` tokens with one-byte activations. Weights are read once for all tokens. */
-export function transformerWork({ layers, width, inner, bitsPerWeight: bitsAWeight }: TransformerShape, tokens: number): Work {
+export function transformerWork(
+  { layers, width, inner, bitsPerWeight: bitsAWeight }: TransformerShape,
+  tokens: number,
+): Work {
   const weights = layers * (4 * width * width + 2 * width * inner);
   const comparisons = layers * 2 * tokens * tokens * width;
   const modelBytes = Math.ceil((weights * bitsAWeight) / BITS_PER_BYTE);

@@ -18,7 +18,9 @@ const UNKNOWN_WORD = 1;
  * @param pieces each with its log probability; the first is the unknown token
  */
 export function createUnigramTokeniser(pieces: readonly (readonly [piece: string, score: number])[]): Tokeniser {
-  const vocabulary = new Map(pieces.slice(CONTROL_TOKENS).map(([piece, score], at) => [piece, { number: at + CONTROL_TOKENS, score }]));
+  const vocabulary = new Map(
+    pieces.slice(CONTROL_TOKENS).map(([piece, score], at) => [piece, { number: at + CONTROL_TOKENS, score }]),
+  );
   const longest = pieces.reduce((most, [piece]) => Math.max(most, piece.length), 0);
   return (text) => {
     const plain = text.normalize("NFKC");

@@ -3,7 +3,7 @@
 import type { Recordings } from "../../../src/files/recording/recording.ts";
 import type { Rows } from "../../../src/files/recording/rows.ts";
 import { LineTally } from "../../../src/files/table/line-tally.ts";
-import { quotedList, quoted } from "../../../src/files/table/names.ts";
+import { quoted, quotedList } from "../../../src/files/table/names.ts";
 import { timestampText } from "../../../src/files/table/timestamp.ts";
 import type { TimeWindow } from "../windows.ts";
 import { firstNotBefore, type Trace } from "./trace.ts";
@@ -88,7 +88,9 @@ function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceWarningI
   }
   const nodesWithoutRows = rows.nodeNames?.filter((_, n) => traces[n]?.timesUs.length === 0) ?? [];
   if (nodesWithoutRows.length > 0)
-    warnings.push(`${fileName}: no ${noun} of ${quotedList(nodesWithoutRows)} in the parts of the log that are simulated.`);
+    warnings.push(
+      `${fileName}: no ${noun} of ${quotedList(nodesWithoutRows)} in the parts of the log that are simulated.`,
+    );
   return warnings;
 }
 

@@ -6,8 +6,15 @@ import { didYouMean, quotedList as listedNames, quoted } from "../../../src/file
 import type { LogMapping, Sensor, SensorSeries } from "../sensor.ts";
 import { lazily } from "../windows.ts";
 import { findGaps, type TraceWarningInput, traceWarnings } from "./csv-warnings.ts";
-import { checkParts, totalExcerptUs, type LogExcerpts, excerptRecording, createRowMapper, excerptAnnotations } from "./parts.ts";
-import { vanDerCorput, type RecordingAnnotations, type Trace, createTrace, traceSeries } from "./trace.ts";
+import {
+  checkParts,
+  createRowMapper,
+  excerptAnnotations,
+  excerptRecording,
+  type LogExcerpts,
+  totalExcerptUs,
+} from "./parts.ts";
+import { createTrace, type RecordingAnnotations, type Trace, traceSeries, vanDerCorput } from "./trace.ts";
 
 /** A gap of more than this many periods counts as sensor absence. Our choice. */
 export const ABSENT_PERIODS = 3;
@@ -35,10 +42,15 @@ export function logSensor(log: ReplayLog): Sensor {
   const traces = recordings.nodes.map((recording, n): Trace => {
     const annotations = toldOf(recording, n);
     const { windows, messages } = parts === undefined ? annotations : excerptAnnotations(recording, annotations, parts);
-    return { ...createTrace(played[n]!, speedup, windows), messages, log: createLogMapping(log, recording, annotations, n) };
+    return {
+      ...createTrace(played[n]!, speedup, windows),
+      messages,
+      log: createLogMapping(log, recording, annotations, n),
+    };
   });
   const lastUs = traces.reduce((latest, { timesUs }) => Math.max(latest, timesUs.at(-1) ?? 0), 0);
-  const lengthUs = parts === undefined ? lastUs + periodUs : Math.max(lastUs + 1, Math.ceil(totalExcerptUs(parts) / speedup));
+  const lengthUs =
+    parts === undefined ? lastUs + periodUs : Math.max(lastUs + 1, Math.ceil(totalExcerptUs(parts) / speedup));
   const gaps = findGaps({ nodes: played }, ABSENT_PERIODS * recordings.periodUs);
   return {
     durationUs: lengthUs,
@@ -46,7 +58,8 @@ export function logSensor(log: ReplayLog): Sensor {
     periodUs,
     earlyRange: noun === "reading" ? earlyRange(traces) : undefined,
     warnings: traceWarnings({ fileName, rows, recordings, gaps, listed, traces, noun }),
-    assumptions: (sensingNodes) => (rows.nodeNames === undefined && sensingNodes > 1 ? [sharedLogAssumption(sensingNodes)] : []),
+    assumptions: (sensingNodes) =>
+      rows.nodeNames === undefined && sensingNodes > 1 ? [sharedLogAssumption(sensingNodes)] : [],
     series(nodeName, nodeIndex, _key, phaseUs, durationUs): SensorSeries {
       const { trace, aheadUs } = traceAndOffset(nodeName, nodeIndex);
       return traceSeries(trace, { lengthUs, shiftUs: (phaseUs + lengthUs - aheadUs) % lengthUs, durationUs });
@@ -62,7 +75,12 @@ export function logSensor(log: ReplayLog): Sensor {
   }
 }
 
-function createLogMapping({ rows, recordings, speedup, parts }: ReplayLog, recording: Recording, annotations: RecordingAnnotations, node: number): LogMapping {
+function createLogMapping(
+  { rows, recordings, speedup, parts }: ReplayLog,
+  recording: Recording,
+  annotations: RecordingAnnotations,
+  node: number,
+): LogMapping {
   const { originUs, periodUs } = recordings;
   // Destructured so that the closure does not retain the line numbers.
   const { timesUs, values } = recording;

@@ -64,7 +64,11 @@ export function excerptRecording({ timesUs, values, lines }: Recording, parts: L
 }
 
 /** Cuts the excerpts from a recording's annotations. */
-export function excerptAnnotations({ timesUs }: Recording, { windows, messages }: RecordingAnnotations, parts: LogExcerpts): RecordingAnnotations {
+export function excerptAnnotations(
+  { timesUs }: Recording,
+  { windows, messages }: RecordingAnnotations,
+  parts: LogExcerpts,
+): RecordingAnnotations {
   const subjects = messages?.subjects && sliceColumn(messages.subjects, rowRanges(timesUs, parts));
   return { windows: windows && excerptWindows(windows, parts), messages: messages && { ...messages, subjects } };
 }

@@ -1,8 +1,14 @@
 /** Synthetic machines with several measured quantities: Gaussian noise, plus anomalies that shift one quantity or all of them. */
-import { deriveKey, type RngKey, normal, uniform, uniformBelow } from "../../../sim/base/chance.ts";
+import { deriveKey, normal, type RngKey, uniform, uniformBelow } from "../../../sim/base/chance.ts";
 import { describe, type Values } from "../../../sim/base/parameters.ts";
 import { PackedQuantities } from "../../../sim/base/quantities.ts";
-import { drawEpisodes, type Episodes, episodeAt, episodeTimingSettings, missedEpisodeWarnings } from "../episode-process.ts";
+import {
+  drawEpisodes,
+  type Episodes,
+  episodeAt,
+  episodeTimingSettings,
+  missedEpisodeWarnings,
+} from "../episode-process.ts";
 import { periodicTimes } from "../periodic-times.ts";
 import type { Sensor, SensorSeries, Subjects } from "../sensor.ts";
 import { clipWindows } from "../windows.ts";
@@ -101,7 +107,12 @@ function createSeries(
   };
 }
 
-function createSampleGenerator(settings: MachineSettings, quantities: PackedQuantities, key: RngKey, episodes: Episodes) {
+function createSampleGenerator(
+  settings: MachineSettings,
+  quantities: PackedQuantities,
+  key: RngKey,
+  episodes: Episodes,
+) {
   const keysOf = (purpose: string) => quantities.all.map(({ name }) => deriveKey(deriveKey(key, purpose), name));
   const [noiseKeys, signKeys] = [keysOf("noise"), keysOf("sign")];
   const [togetherKey, whichKey] = [deriveKey(key, "together"), deriveKey(key, "which")];

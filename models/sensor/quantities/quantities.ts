@@ -12,7 +12,7 @@ import { numberReader } from "../../../src/files/table/number.ts";
 import { csvParameters } from "../csv/csv.ts";
 import { logSensor } from "../csv/log-sensor.ts";
 import type { Sensor, SensorContext } from "../sensor.ts";
-import { type QuantitySpec, syntheticReadingParameters, createSyntheticReadingSensor } from "./machine-readings.ts";
+import { createSyntheticReadingSensor, type QuantitySpec, syntheticReadingParameters } from "./machine-readings.ts";
 import { ReadingRange } from "./steps.ts";
 
 /** With this many quantities packed into one number, each has 90 steps, about 1 % of its range. */
@@ -99,7 +99,16 @@ function createLogSensor(file: string, settings: LogSettings, context: SensorCon
     const windows = subjects && eventWindows(recording, subjects, recordings.periodUs);
     return { windows, messages: { quantities, subjects, meanings } };
   };
-  const log = { fileName, rows, recordings, toldOf: annotate, speedup, parts, listed: undefined, noun: "message" } as const;
+  const log = {
+    fileName,
+    rows,
+    recordings,
+    toldOf: annotate,
+    speedup,
+    parts,
+    listed: undefined,
+    noun: "message",
+  } as const;
   return { ...logSensor(log), quantities };
 }
 

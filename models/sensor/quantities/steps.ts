@@ -32,7 +32,11 @@ function isNearInteger(value: number): boolean {
 }
 
 /** Returns the finest steps over a range with which `quantities` values fit into one number. */
-export function finestSteps(low: number, high: number, quantities: number): Pick<QuantisedQuantity, "low" | "step" | "steps"> {
+export function finestSteps(
+  low: number,
+  high: number,
+  quantities: number,
+): Pick<QuantisedQuantity, "low" | "step" | "steps"> {
   const steps = maxStepsPerQuantity(quantities);
   return { low, step: (high - low) / (steps - 1), steps };
 }

@@ -1,13 +1,87 @@
 /** Synthetic machine log messages: mostly routine status in varying wording, with occasional machine faults. */
 
-import { deriveKey, type RngKey, uniform, uniformBelow } from "../../../sim/base/chance.ts";
-import { describe, type Values } from "../../../sim/base/parameters.ts";
+import type { RngKey } from "../../../sim/base/chance.ts";
+import { deriveKey, uniform, uniformBelow } from "../../../sim/base/chance.ts";
+import type { Values } from "../../../sim/base/parameters.ts";
+import { describe } from "../../../sim/base/parameters.ts";
 import { TextTable } from "../../../sim/base/texts.ts";
 import { drawEpisodes, episodeAt, episodeTimingSettings, missedEpisodeWarnings } from "../episode-process.ts";
 import { periodicTimes } from "../periodic-times.ts";
 import type { Sensor, SensorSeries, Subjects } from "../sensor.ts";
 import { clipWindows } from "../windows.ts";
-import { faultTopics, type MessageTopic, routineTopics } from "./machine-phrases.ts";
+
+// Corpus of machine log messages, with several wordings per topic. A language model wrote them in the style of maintenance logs.
+
+/** Replaced by each of {@link NUMBERS}. */
+const NUMBER_PLACEHOLDER = "#";
+/** Degrees, seconds or parts. */
+const NUMBERS = Array.from({ length: 20 }, (_, i) => String(40 + i));
+
+/** Routine messages, one topic per line. */
+const ROUTINE = `
+Production running normally | All well, machine is running | Running without faults | Machine in operation, nothing to report
+Self-test passed | Self-test finished, no faults found | All checks passed | Daily self-test without findings
+Bearing temperature normal | Bearing at # degrees, within limits | Main bearing is not too warm | Bearing temperature # degrees
+Coolant level normal | Enough coolant in the tank | Coolant tank filled | Coolant at # percent
+Cycle finished after # seconds | # parts finished this hour | Cycle time # seconds | Part finished, next one loaded
+Waiting for material | Machine ready, waiting for parts | No material yet, standing by | Idle until the next order
+Air pressure normal | Compressed air within limits | Air supply is steady | Air pressure as it should be
+Operator logged in | New operator at the machine | Shift change, operator signed in | Operator has taken over
+Tool changed as planned | Planned tool change finished | New tool in place, as scheduled | Tool replaced on schedule
+Chips cleared | Work area cleaned | Chip conveyor emptied | Cleaning finished`;
+
+/** Fault messages, one fault per line: its name, then its wordings. */
+const FAULTS = `
+bearing hot: Bearing temperature above limit | Main bearing is overheating | Spindle bearing far too warm | Bearing at 94 degrees, limit exceeded
+coolant low: Coolant level low | Not enough coolant in the tank | Coolant tank almost empty | Coolant is running out
+oil leak: Oil leak at the hydraulic unit | Hydraulic unit is losing oil | Oil puddle below the hydraulic pump | Hydraulic oil level keeps falling
+air pressure low: Air pressure too low | Compressed air below limit | Air supply is failing | Drop in air pressure
+motor overload: Motor overload | Main motor draws too much current | Motor current above limit | Drive motor is overloaded
+vibration: Strong vibration at the spindle | Spindle vibrates above limit | Unusual shaking of the spindle | Vibration alarm
+belt slips: Drive belt slips | Drive belt has lost its tension | Belt is slipping on the pulley | Tension of the drive belt too low
+tool broken: Tool broken | The cutter has snapped | Broken tool in the spindle | Tool breakage detected
+part jammed: Part jammed in the feeder | Feeder is blocked by a part | Workpiece stuck at the inlet | Jam in the feeder
+door open: Safety door open during operation | Safety door was opened while running | Door open, machine stopped | Guard door not closed
+emergency stop: Emergency stop pressed | Somebody hit the emergency stop | Machine halted by emergency button | Emergency stop is active
+sensor silent: No signal from the position sensor | Position sensor does not answer | Position reading lost | Position sensor has failed
+filter clogged: Filter clogged | Filter is blocked, replace it | No flow through the filter | Filter must be changed at once
+fan failed: Cabinet fan has failed | Fan in the cabinet stands still | Cabinet fan does not turn | No cooling in the control cabinet
+valve stuck: Valve 4 stuck | Valve 4 does not open | Valve 4 is jammed shut | Valve 4 fails to move
+smoke: Smoke in the control cabinet | Smoke detector has gone off | Something is burning in the cabinet | Burning smell from the control cabinet
+out of tolerance: Parts out of tolerance | Measured parts are too large | Dimensions exceed the tolerance | Quality check failed, wrong dimensions
+voltage dip: Supply voltage too low | Dip in the mains voltage | Mains voltage below limit | Undervoltage at the supply
+controller lost: No connection to the controller | Controller cannot be reached | Link to the controller is down | Controller does not respond
+water: Water below the machine | Machine is standing in water | Water leak at the cooling line | Cooling line is dripping`;
+
+/** A topic with the texts of each wording; a wording with a placeholder has one text per number. */
+interface MessageTopic {
+  readonly name: string;
+  readonly wordings: readonly (readonly string[])[];
+}
+
+const routineTopics: readonly MessageTopic[] = linesOf(ROUTINE).map((line) => ({
+  name: "",
+  wordings: parseWordings(line),
+}));
+
+const faultTopics: readonly MessageTopic[] = linesOf(FAULTS).map((line) => {
+  const colon = line.indexOf(": ");
+  return { name: line.slice(0, colon), wordings: parseWordings(line.slice(colon + 2)) };
+});
+
+function linesOf(text: string): readonly string[] {
+  return text.trim().split("\n");
+}
+
+function parseWordings(line: string): readonly (readonly string[])[] {
+  return line
+    .split(" | ")
+    .map((wording) =>
+      wording.includes(NUMBER_PLACEHOLDER)
+        ? NUMBERS.map((number) => wording.replace(NUMBER_PLACEHOLDER, number))
+        : [wording],
+    );
+}
 
 export const machineMessageParameters = describe({
   every: { type: "quantity", dimension: "time", minimum: 1, doc: "Interval between messages of a machine." },

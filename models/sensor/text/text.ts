@@ -10,7 +10,7 @@ import { csvParameters } from "../csv/csv.ts";
 import { logSensor } from "../csv/log-sensor.ts";
 import type { Sensor, SensorContext } from "../sensor.ts";
 import { createMachineMessageSensor, machineMessageParameters } from "./machine-messages.ts";
-import { questionParameters, createQuestionSensor } from "./questions.ts";
+import { createQuestionSensor, questionParameters } from "./questions.ts";
 
 const OWN = "own choice: a plain name";
 
@@ -92,6 +92,15 @@ function createLogSensor(
     const windows = subjects && eventWindows(recording, subjects, recordings.periodUs);
     return { windows, messages: { texts, subjects, meanings: collected.meanings } };
   };
-  const log = { fileName, rows, recordings, toldOf: annotate, speedup, parts, listed: undefined, noun: "message" } as const;
+  const log = {
+    fileName,
+    rows,
+    recordings,
+    toldOf: annotate,
+    speedup,
+    parts,
+    listed: undefined,
+    noun: "message",
+  } as const;
   return { ...logSensor(log), texts };
 }

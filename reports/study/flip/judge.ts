@@ -4,7 +4,7 @@
  */
 import type { Arm, FlipRange, Study, SweptValue } from "../../../src/experiment/sweep/study.ts";
 import type { Side } from "../../../src/verdict/contest.ts";
-import { type Finding, computeFinding } from "../../../src/verdict/finding.ts";
+import { computeFinding, type Finding } from "../../../src/verdict/finding.ts";
 import { chooseCostMetric, EQUIVALENCE_MARGIN } from "../../../src/verdict/need.ts";
 import { STUDY_ALPHA, type Verdict } from "../../../src/verdict/verdict.ts";
 import { ratioLabel } from "../../verdict/compared.ts";

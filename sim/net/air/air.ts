@@ -6,24 +6,89 @@
  * A node sends one frame at a time, so a transmission is identified by its transmitter.
  */
 
-import type { RngKeyArray } from "../../base/keys.ts";
+import type { RngKeyArray } from "../../base/chance.ts";
 import { fromDecibel } from "../../base/maths.ts";
-import { type FrameOutcome, frameOutcomeIndex } from "../outcome.ts";
-import { type WirelessChannelListener, type WirelessChannelOptions, RADIO_MODE, NOT_REPORTED, TO_ALL } from "./air-contract.ts";
-import { type EndedReceptions, allocateEndedReceptions } from "./finished.ts";
-import { FrameErrorModel } from "./frame-chance.ts";
+import type { FrameOutcome } from "../outcome.ts";
+import { frameOutcomeIndex } from "../outcome.ts";
+import type { EndedReceptions, WirelessChannelListener, WirelessChannelOptions } from "./air-contract.ts";
+import { allocateEndedReceptions, NOT_REPORTED, RADIO_MODE, TO_ALL } from "./air-contract.ts";
+import { FrameErrorModel, PowerThresholds } from "./frame-chance.ts";
 import type { Interference } from "./interference.ts";
-import { DenseInterference } from "./pair-interference.ts";
-import { PowerMatrix } from "./pair-powers.ts";
-import type { RadioRows } from "./radio-rows.ts";
-import { PowerThresholds } from "./reach.ts";
-import { NOBODY } from "./receiver-state.ts";
+import { NOBODY } from "./interference.ts";
+import { DenseInterference, PowerMatrix } from "./pair-interference.ts";
 import { Receptions } from "./receptions.ts";
 import { SparseInterference } from "./row-interference.ts";
-import { longestRow, NOISE_UNITS } from "./rows.ts";
-import { InterferenceFreePath } from "./undisturbed.ts";
+import type { RadioRows } from "./rows.ts";
+import { findLink, longestRow, NOISE_UNITS } from "./rows.ts";
+
+// Fast path for frames without interference: their outcome is known at the start, so receivers need no tracking.
 
 const RECEIVED = frameOutcomeIndex("received");
+
+class InterferenceFreePath {
+  /** Sender of the frame on air, or {@link NOBODY}. */
+  transmitter = NOBODY;
+  private readonly options: WirelessChannelOptions;
+  private readonly errorModel: FrameErrorModel;
+  private readonly receptions: Receptions;
+  /** Each node's last used link, or −1; most nodes always send to the same neighbour. */
+  private readonly links: Int32Array;
+  /** The single reception that is reported. */
+  private readonly finished = allocateEndedReceptions(1);
+
+  constructor(options: WirelessChannelOptions, chance: FrameErrorModel, receptions: Receptions) {
+    this.options = options;
+    this.errorModel = chance;
+    this.receptions = receptions;
+    this.links = new Int32Array(options.rows.nodes).fill(-1);
+  }
+
+  /** Whether a frame starting now reaches its destination, assuming no other event until it ends. */
+  reaches(transmitter: number, destination: number, frameBytes: number): boolean {
+    const { receptions } = this;
+    const isHeard = receptions.mode[destination] === RADIO_MODE.listening && !receptions.isAnyDeaf();
+    return isHeard && this.willArrive(transmitter, destination, 0, frameBytes);
+  }
+
+  /** Whether a frame starting after `afterUs` will be received; its draw is known in advance. */
+  willArrive(transmitter: number, receiver: number, afterUs: number, frameBytes: number): boolean {
+    const { finished, errorModel: chance, receptions } = this;
+    const { clock, isTaken } = this.options;
+    const link = this.linkOf(transmitter, receiver);
+    if (link < 0) return false;
+    const startUs = clock.nowUs + afterUs;
+    finished.nodes[0] = receiver;
+    finished.links[0] = link;
+    finished.sinceUs[0] = startUs;
+    finished.logs[0] = receptions.noiseOnlyLogSuccess(link, frameBytes);
+    chance.decideAll(transmitter, finished, 0, 1);
+    return finished.isClear[0] === 1 && isTaken?.(transmitter, receiver, startUs) !== true;
+  }
+
+  private linkOf(transmitter: number, receiver: number): number {
+    const { links } = this;
+    const { rows } = this.options;
+    const link = links[transmitter];
+    if (link < 0 || rows.receiver[link] !== receiver) links[transmitter] = findLink(rows, transmitter, receiver);
+    return links[transmitter];
+  }
+
+  /** Adds an ended frame's duration to all listeners in range. */
+  keepBusy(transmitter: number, durationUs: number): void {
+    this.receptions.addLockedTime(transmitter, durationUs);
+  }
+
+  /** Ends the frame on air and returns its reception. */
+  end(destination: number, durationUs: number): EndedReceptions {
+    const { finished } = this;
+    this.keepBusy(this.transmitter, durationUs);
+    this.transmitter = NOBODY;
+    finished.nodes[0] = destination;
+    finished.outcomes[0] = RECEIVED;
+    return finished;
+  }
+}
+
 const LINK_LOSS = frameOutcomeIndex("link-loss");
 const SENDER_DIED = frameOutcomeIndex("sender-died");
 const COLLISION = frameOutcomeIndex("collision");
@@ -236,7 +301,13 @@ export class WirelessChannel {
   }
 
   /** Writes each intended receiver's outcome, collects the failures in `lost` and returns their count. */
-  private classifyOutcomes(transmitter: number, finished: EndedReceptions, base: number, top: number, outcome: number): number {
+  private classifyOutcomes(
+    transmitter: number,
+    finished: EndedReceptions,
+    base: number,
+    top: number,
+    outcome: number,
+  ): number {
     const { lost } = this;
     const { nodes, links, isClear, outcomes } = finished;
     const { power } = this.rows;
@@ -266,7 +337,12 @@ export class WirelessChannel {
   }
 
   /** Applies the loss model and faults to received frames; only intended receivers report the loss. */
-  private applyExtraLoss(transmitter: number, base: number, top: number, isTaken: NonNullable<WirelessChannelOptions["isTaken"]>): void {
+  private applyExtraLoss(
+    transmitter: number,
+    base: number,
+    top: number,
+    isTaken: NonNullable<WirelessChannelOptions["isTaken"]>,
+  ): void {
     const { nodes, links, sinceUs, outcomes } = this.finished;
     for (let i = base; i < top; i++) {
       const node = nodes[i];

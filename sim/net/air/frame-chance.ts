@@ -1,13 +1,13 @@
 /** Decides whether frames are received. The draw depends only on transmitter, receiver and start time. */
 
+import type { RngKeyArray } from "../../base/chance.ts";
 import { wordsToUniform } from "../../base/chance.ts";
-import type { RngKeyArray } from "../../base/keys.ts";
 import { exp } from "../../base/maths.ts";
 import { threefryEach } from "../../base/threefry.ts";
-import type { EndedReceptions } from "./finished.ts";
+import type { EndedReceptions } from "./air-contract.ts";
 import type { SpreadLayer } from "./physical-layer.ts";
-import type { RadioRows } from "./radio-rows.ts";
-import { longestRow } from "./rows.ts";
+import type { RadioRows } from "./rows.ts";
+import { longestRow, NOISE_UNITS } from "./rows.ts";
 
 const TWO_POW_32 = 4294967296;
 /** An error rate below 10⁻⁹ counts as 0, which saves the draw. */
@@ -132,4 +132,42 @@ export class FrameErrorModel {
 function isBelow(draw: number, log: number): boolean {
   const step = (-log * STEPS_PER_UNIT) | 0;
   return draw < EXP_TABLE[step + 1] || (draw < EXP_TABLE[step] && draw < exp(log));
+}
+
+// Received power that a frame needs, without interference, for a given success probability.
+
+/** Success probability from which a receiver counts as in range. */
+const WITHIN_REACH = 0.5;
+
+const HOPELESS_PROBABILITY = exp(HOPELESS_LOG);
+
+export class PowerThresholds {
+  private readonly layer: SpreadLayer;
+  /** Caches by frame length; NaN until computed. */
+  private readonly reaches: Float64Array;
+  private readonly hopes: Float64Array;
+
+  constructor(layer: SpreadLayer) {
+    this.layer = layer;
+    this.reaches = new Float64Array(layer.longestFrameBytes + 1).fill(Number.NaN);
+    this.hopes = this.reaches.slice();
+  }
+
+  /** The power from which a receiver is in range for this frame length. */
+  withinUnits(frameBytes: number): number {
+    return this.unitsForSuccess(WITHIN_REACH, frameBytes, this.reaches);
+  }
+
+  /** The power below which a frame of this length is lost even without interference. */
+  hopelessUnits(frameBytes: number): number {
+    return this.unitsForSuccess(HOPELESS_PROBABILITY, frameBytes, this.hopes);
+  }
+
+  private unitsForSuccess(probability: number, frameBytes: number, cache: Float64Array): number {
+    if (Number.isNaN(cache[frameBytes])) {
+      const { success } = this.layer;
+      cache[frameBytes] = success.ratioFor(this.layer.airtimeUs(frameBytes), probability) * NOISE_UNITS;
+    }
+    return cache[frameBytes];
+  }
 }

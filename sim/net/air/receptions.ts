@@ -4,25 +4,26 @@
  */
 
 import { fromDecibel } from "../../base/maths.ts";
-import { type WirelessChannelOptions, RADIO_MODE, TO_ALL } from "./air-contract.ts";
-import type { EndedReceptions } from "./finished.ts";
-import { chunkLogSuccess, type Interference } from "./interference.ts";
-import type { RadioRows } from "./radio-rows.ts";
-import type { PowerThresholds } from "./reach.ts";
+import type { EndedReceptions } from "./air-contract.ts";
+import { RADIO_MODE, TO_ALL, type WirelessChannelOptions } from "./air-contract.ts";
+import type { PowerThresholds } from "./frame-chance.ts";
 import {
+  CHUNK_START,
+  chunkLogSuccess,
   DEAF_UNTIL,
-  LOCKED_COUNT,
   ERROR_FREE_LIMIT,
+  type Interference,
   LINK,
   LOCK_BITS,
+  LOCKED_COUNT,
   LOCKED_FROM,
   LOG_SUCCESS,
   NO_LIMIT,
   NOBODY,
   NUMBER_BITS,
-  CHUNK_START,
   SIGNAL_POWER,
-} from "./receiver-state.ts";
+} from "./interference.ts";
+import type { RadioRows } from "./rows.ts";
 import { longestRow } from "./rows.ts";
 
 const IMPOSSIBLE = Number.NEGATIVE_INFINITY;
@@ -50,7 +51,11 @@ export class Receptions {
   private readonly audible: (Int32Array | undefined)[];
   private readonly airtimeUs: (frameBytes: number) => number;
 
-  constructor({ rows, clock, layer, lockThresholdDb }: WirelessChannelOptions, interference: Interference, reach: PowerThresholds) {
+  constructor(
+    { rows, clock, layer, lockThresholdDb }: WirelessChannelOptions,
+    interference: Interference,
+    reach: PowerThresholds,
+  ) {
     this.rows = rows;
     this.clock = clock;
     this.interference = interference;
@@ -141,7 +146,15 @@ export class Receptions {
    * number locked. A node that overhears a unicast frame is busy, but its reception is not evaluated.
    */
   private lock(transmitter: number, frameBytes: number, destination: number, count: number): number {
-    const { interference, mode, candidateLinks: found, interferenceUnits: heard, jammedLinks: drowned, lockRatio, inverseCertainRatio: perCertain } = this;
+    const {
+      interference,
+      mode,
+      candidateLinks: found,
+      interferenceUnits: heard,
+      jammedLinks: drowned,
+      lockRatio,
+      inverseCertainRatio: perCertain,
+    } = this;
     const { state, received, locks, open } = interference;
     const { receiver, power, noise } = this.rows;
     const { nowUs } = this.clock;
@@ -252,7 +265,16 @@ export class Receptions {
       logs[i] = log;
       state[at | ERROR_FREE_LIMIT] = NO_LIMIT;
       if (isDisturbed)
-        logs[i] = log + chunkLogSuccess(successes, steps, state[at | SIGNAL_POWER], noiseUnits, units, nowUs - state[at | CHUNK_START]);
+        logs[i] =
+          log +
+          chunkLogSuccess(
+            successes,
+            steps,
+            state[at | SIGNAL_POWER],
+            noiseUnits,
+            units,
+            nowUs - state[at | CHUNK_START],
+          );
     }
     locks[(transmitter << LOCK_BITS) | LOCKED_COUNT] -= to - from;
     interference.closed(finished, from, to);

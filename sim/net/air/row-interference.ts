@@ -1,20 +1,20 @@
 /** Interference model for large fields: each node's total received power is updated incrementally by the transmitters in range. */
-import type { WirelessChannelOptions } from "./air-contract.ts";
-import type { EndedReceptions } from "./finished.ts";
+import type { EndedReceptions, WirelessChannelOptions } from "./air-contract.ts";
 import { HOPELESS_LOG } from "./frame-chance.ts";
-import { chunkLogSuccess, Interference } from "./interference.ts";
-import type { RadioRows } from "./radio-rows.ts";
 import {
+  CCA_FROM,
+  CHUNK_START,
+  chunkLogSuccess,
   ERROR_FREE_LIMIT,
+  Interference,
   LOG_SUCCESS,
   NEVER,
   NO_LIMIT,
   NUMBER_BITS,
   PEAK,
-  CHUNK_START,
   SIGNAL_POWER,
-  CCA_FROM,
-} from "./receiver-state.ts";
+} from "./interference.ts";
+import type { RadioRows } from "./rows.ts";
 
 const ALWAYS = Number.NEGATIVE_INFINITY;
 /** Keeps a time from increasing when it is rounded to float32. */
@@ -102,7 +102,8 @@ export class SparseInterference extends Interference {
       if (units > state[at | ERROR_FREE_LIMIT]) {
         const lastedUs = nowUs - state[at | CHUNK_START];
         const log =
-          state[at | LOG_SUCCESS] + chunkLogSuccess(successes, steps, state[at | SIGNAL_POWER], noise[node], units, lastedUs);
+          state[at | LOG_SUCCESS] +
+          chunkLogSuccess(successes, steps, state[at | SIGNAL_POWER], noise[node], units, lastedUs);
         state[at | LOG_SUCCESS] = log;
         if (log <= HOPELESS_LOG) this.markHopeless(node);
       }

@@ -93,7 +93,11 @@ export class ParentCandidates {
    * Keeps the current parent unless another is sufficiently better; `undefined` if no candidate has a route.
    * @param isDescendant whether a neighbour's route leads through this node
    */
-  chooseParent(parent: number | undefined, nowUs: number, isDescendant: (neighbour: number) => boolean): number | undefined {
+  chooseParent(
+    parent: number | undefined,
+    nowUs: number,
+    isDescendant: (neighbour: number) => boolean,
+  ): number | undefined {
     const before = parent === undefined ? INFINITE_RANK : this.rankThrough(parent);
     let best = before === INFINITE_RANK ? undefined : parent;
     let bestCost = INFINITE_RANK;

@@ -3,27 +3,163 @@
  * Nodes advertise their rank in DIOs and probe links that have gone stale. When frames to the parent are lost, a node chooses another
  * (`candidates.ts`) and sends a DAO. Without any parent, it advertises infinite rank and sends DIS messages until it finds one.
  * Simplifications: initial routes are precomputed, a gateway has each new route at once even if the DAO is lost, and nodes have exact
- * knowledge of their descendants. Sleepy leaves are handled in `sleepers.ts`.
+ * knowledge of their descendants. Sleepy leaves are handled in `rpl.ts`.
  */
+
+import type { RngKeyArray } from "../../base/chance.ts";
 import { uniform } from "../../base/chance.ts";
-import type { RngKeyArray } from "../../base/keys.ts";
 import type { SendOutcome } from "../../host.ts";
-import { type Kernel, NO_EVENT } from "../../kernel/kernel.ts";
+import type { Kernel } from "../../kernel/kernel.ts";
+import { NO_EVENT } from "../../kernel/kernel.ts";
 import type { StochasticLinkLayer } from "../carrier.ts";
+import type { SlowRadio } from "../medium.ts";
 import type { Routes } from "../routes.ts";
 import { ALL_NODES } from "../sixlowpan/address.ts";
-import type { Packet } from "../sixlowpan/iphc.ts";
-import { ParentCandidates, INFINITE_RANK, ETX_UNIT } from "./candidates.ts";
-import { createDio, isRplPacket, createRplMessage, createRplPacket, RPL_CODE, readDioRank } from "./messages.ts";
-import { SleepyLeaves } from "./sleepers.ts";
+import type { Packet, UdpPacket } from "../sixlowpan/iphc.ts";
+import { COMPRESSED_BYTES, INITIAL_HOP_LIMIT, UDP_PORT_BASE } from "../sixlowpan/iphc.ts";
+import { ETX_UNIT, INFINITE_RANK, ParentCandidates } from "./candidates.ts";
 import { Trickle } from "./trickle.ts";
+
+// RPL control messages (RFC 6550 §6), with the lengths of Contiki-NG (os/net/routing/rpl-lite/rpl-icmp6.c). They are sent over UDP instead
+// of ICMPv6; a one-byte type field makes the packets equally long.
+
+/** A port that compresses to four bits. */
+const RPL_PORT = UDP_PORT_BASE + 2;
+
+/** ICMPv6 codes. */
+const RPL_CODE = {
+  /** DIS: solicits the neighbours' ranks. */
+  solicitation: 0,
+  /** DIO: advertises the sender's rank. */
+  information: 1,
+  /** DAO, which reports a node's parent to the gateway, and DAO-ACK. */
+  advertisement: 2,
+  acknowledgement: 3,
+} as const;
+
+/** Length after the ICMPv6 header, by code. A DIO includes configuration and prefix, a DAO target and parent. */
+const BODY_BYTES = [2, 24 + 16 + 32, 4 + 20 + 22, 4];
+/** The rank follows the instance ID and version. */
+const RANK_OFFSET = 1 + 2;
+
+/** Creates a message with a zeroed body. */
+function createRplMessage(code: number): Uint8Array {
+  const message = new Uint8Array(1 + BODY_BYTES[code]);
+  message[0] = code;
+  return message;
+}
+
+/**
+ * Creates a DIO.
+ * @param rank an integer from 0 to 65535
+ */
+function createDio(rank: number): Uint8Array {
+  const message = createRplMessage(RPL_CODE.information);
+  message[RANK_OFFSET] = rank >>> 8;
+  message[RANK_OFFSET + 1] = rank;
+  return message;
+}
+
+/** Returns the rank in a DIO. */
+function readDioRank(message: Uint8Array): number {
+  return message[RANK_OFFSET] * 256 + message[RANK_OFFSET + 1];
+}
+
+/** Wraps a message in a packet between two short addresses. */
+function createRplPacket(source: number, destination: number, payload: Uint8Array): UdpPacket {
+  const ports = { sourcePort: RPL_PORT, destinationPort: RPL_PORT };
+  return { kind: "udp", source, destination, hopLimit: INITIAL_HOP_LIMIT, ...ports, payload };
+}
+
+function isRplPacket(packet: Packet): boolean {
+  return packet.kind === "udp" && packet.destinationPort === RPL_PORT;
+}
+
+// Parent selection of sleepy leaves, which receive no broadcasts. When its parent stops responding or advertises infinite rank, a leaf
+// solicits its neighbours, stays awake for the responses and chooses, as in OpenThread (src/core/thread/mle.cpp).
+
+/** OpenThread's kParentRequestRouterTimeout. */
+const PARENT_REQUEST_TIMEOUT_US = 750_000;
+/**
+ * A leaf waits as long as its parent has lacked a route, so the back-off doubles: from half of RPL_DIS_INTERVAL up to
+ * OPENTHREAD_CONFIG_MLE_ATTACH_BACKOFF_MAXIMUM_INTERVAL.
+ */
+const MIN_BACKOFF_US = 15_000_000;
+const MAX_BACKOFF_US = 1_200_000_000;
+
+export interface SleepyLeavesParts {
+  readonly kernel: Kernel;
+  readonly routes: Routes;
+  readonly radio: Pick<StochasticLinkLayer, "seekParent" | "changeParent">;
+  readonly linkCost: (from: number, to: number) => number;
+  readonly sendDis: (leaf: number) => void;
+  readonly sendDao: (leaf: number) => void;
+}
+
+class SleepyLeaves {
+  private readonly parts: SleepyLeavesParts;
+  /** Responses received by each searching leaf. */
+  private readonly answers = new Map<number, ParentCandidates>();
+  /** Since when each leaf's parent has lacked a route. */
+  private readonly lostUs = new Map<number, number>();
+  private readonly chooseKind: number;
+  private readonly seekKind: number;
+
+  constructor(parts: SleepyLeavesParts) {
+    this.parts = parts;
+    this.chooseKind = parts.kernel.register("leaf chooses a parent", (leaf) => this.choose(leaf));
+    this.seekKind = parts.kernel.register("leaf seeks a parent", (leaf) => {
+      if (this.lostUs.has(leaf)) parts.radio.seekParent?.(leaf);
+    });
+  }
+
+  /** Solicits the neighbours, and schedules the choice of a parent. */
+  startParentSearch(leaf: number): void {
+    if (this.answers.has(leaf)) return;
+    this.answers.set(leaf, new ParentCandidates());
+    this.parts.sendDis(leaf);
+    this.parts.kernel.after(PARENT_REQUEST_TIMEOUT_US, leaf, this.chooseKind);
+  }
+
+  handleDio(leaf: number, from: number, rank: number): void {
+    const { kernel, routes, linkCost } = this.parts;
+    this.answers.get(leaf)?.updateRank(from, rank, linkCost(leaf, from));
+    if (from !== routes.nextHopToGateway(leaf)) return;
+    if (rank !== INFINITE_RANK) this.lostUs.delete(leaf);
+    else if (!this.lostUs.has(leaf)) {
+      this.lostUs.set(leaf, kernel.nowUs);
+      kernel.after(0, leaf, this.seekKind);
+    }
+  }
+
+  nodeDown(leaf: number): void {
+    this.answers.delete(leaf);
+    this.lostUs.delete(leaf);
+  }
+
+  private choose(leaf: number): void {
+    const { kernel, routes, radio, sendDao: advertise } = this.parts;
+    const { nowUs } = kernel;
+    const parent = this.answers.get(leaf)?.chooseParent(undefined, nowUs, (other) => routes.leadsThrough(other, leaf));
+    this.answers.delete(leaf);
+    if (parent !== undefined && parent !== routes.nextHopToGateway(leaf)) {
+      this.lostUs.delete(leaf);
+      routes.turnTo(leaf, parent);
+      radio.changeParent?.(leaf, parent);
+      advertise(leaf);
+    }
+    const lostUs = this.lostUs.get(leaf);
+    if (lostUs === undefined) return;
+    kernel.after(Math.max(MIN_BACKOFF_US, Math.min(MAX_BACKOFF_US, nowUs - lostUs)), leaf, this.seekKind);
+  }
+}
 
 /** A larger change of rank resets the Trickle timer (RPL_SIGNIFICANT_CHANGE_THRESHOLD). */
 const SIGNIFICANT_CHANGE = 4 * ETX_UNIT;
 /** Timers with uniform delays: RPL_DIS_INTERVAL, RPL_DAO_DELAY and RPL_PROBING_INTERVAL, each ± 50 %. */
 const DIS_TIMER = { name: "rpl solicitation", column: 0, fromUs: 15_000_000, toUs: 45_000_000 };
 const DAO_TIMER = { name: "rpl advertisement", column: 1, fromUs: 2_000_000, toUs: 6_000_000 };
-export const PROBE_TIMER = { name: "rpl probe", column: 2, fromUs: 45_000_000, toUs: 135_000_000 };
+const PROBE_TIMER = { name: "rpl probe", column: 2, fromUs: 45_000_000, toUs: 135_000_000 };
 /** Routes expire after 30 minutes; nodes refresh them 1 to 2 minutes earlier (`schedule_dao_refresh`). */
 const DAO_REFRESH_TIMER = { ...DAO_TIMER, fromUs: 1_680_000_000, toUs: 1_740_000_000 };
 const TIMERS_PER_NODE = 3;
@@ -135,7 +271,8 @@ export class Rpl {
     this.states[node] = undefined;
     this.trickle.stop(node);
     this.sleepers.nodeDown(node);
-    for (let column = 0; column < TIMERS_PER_NODE; column++) this.parts.kernel.cancelIn(this.pending, node * TIMERS_PER_NODE + column);
+    for (let column = 0; column < TIMERS_PER_NODE; column++)
+      this.parts.kernel.cancelIn(this.pending, node * TIMERS_PER_NODE + column);
   }
 
   /**
@@ -290,4 +427,10 @@ export class Rpl {
   private random(node: number): number {
     return uniform(this.parts.keys.at(node), this.draws[node]++);
   }
+}
+
+/** Returns the fraction of time that each node spends sending link probes, at the slowest data rate in use. */
+export function rplProbingDutyCycle({ headerBytes, airtimeUs }: SlowRadio): number {
+  const frameBytes = headerBytes + COMPRESSED_BYTES.udp + createDio(0).length;
+  return (2 * airtimeUs(frameBytes)) / (PROBE_TIMER.fromUs + PROBE_TIMER.toUs);
 }

@@ -2,7 +2,7 @@
 import { LINK_SECURITY_BYTES } from "../../../models/security/security.ts";
 import { arenaBytes } from "../../base/arena.ts";
 import type { Address, SendOutcome } from "../../host.ts";
-import type { LinkLayer, FrameReceiver } from "../carrier.ts";
+import type { FrameReceiver, LinkLayer } from "../carrier.ts";
 import { copyCachedPacket } from "../packet-memo.ts";
 
 export class SecureLinkLayer implements LinkLayer {

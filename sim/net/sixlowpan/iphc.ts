@@ -5,9 +5,23 @@
  * header takes 3 (IPHC 2, next header 1). Over several hops, each address that is not an end of the hop adds 2 bytes, and a hop limit other
  * than 1, 64 or 255 adds one.
  */
+
 import { arenaBytes } from "../../base/arena.ts";
+import { CodedError } from "../../base/errors.ts";
 import { ALL_NODES, internetChecksum, NEXT_HEADER, pseudoHeaderSum, wordSum } from "./address.ts";
-import { SixlowpanError } from "./error.ts";
+
+// Reasons why a 6LoWPAN packet cannot be decoded or encoded.
+
+export type SixlowpanErrorKind =
+  | "truncated" // ends within the header
+  | "unsupported" // valid, but not a form that these nodes use
+  | "bad-checksum"
+  | "bad-fragment" // invalid fragment offset or size
+  | "too-long"; // longer than the MTU
+
+export class SixlowpanError extends CodedError<SixlowpanErrorKind> {
+  override readonly name = "SixlowpanError";
+}
 
 /** An uncompressed packet. */
 export type Packet = UdpPacket | TcpPacket;

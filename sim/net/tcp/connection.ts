@@ -3,11 +3,150 @@
  * flight, immediate or piggybacked ACKs, out-of-order segments dropped, RTO per RFC 6298, reset after eight retransmissions. Performs no
  * I/O itself.
  */
-import type { TcpCloseReason, ConnectionPort, TcpPeer } from "./connection-port.ts";
-import { type ConnectionState, initialConnectionState, type InFlight } from "./connection-state.ts";
-import { rtoAfterLostSyn, backOffRto, updateRto } from "./retransmission-timeout.ts";
-import { FLAG, type Segment, seqAdd, seqDiff, sequenceLength } from "./segment.ts";
-import { takeSegmentPayload, type SegmentSizes, unsentBytes } from "./unsent.ts";
+import type { Segment } from "./segment.ts";
+import { FLAG, seqAdd, seqDiff, sequenceLength } from "./segment.ts";
+import type { SegmentSizes, SendBuffer } from "./unsent.ts";
+import { takeSegmentPayload, unsentBytes } from "./unsent.ts";
+
+/** Why the peer or the network ended a connection. */
+export type TcpCloseReason = "closed" | "reset" | "timed-out" | "refused";
+
+export const NO_TIMER = -1;
+
+/** A connection's identity in its stack. */
+export interface TcpPeer {
+  readonly id: number;
+  /** Remote short address and port. */
+  readonly address: number;
+  readonly port: number;
+  readonly localPort: number;
+  /** Whether the peer opened it. */
+  readonly isIncoming: boolean;
+  /** Handle of its timer, or {@link NO_TIMER}. */
+  timer: number;
+}
+
+/** A connection's interface to its stack, shared by all of the stack's connections. */
+export interface ConnectionPort {
+  clockUs(): number;
+  emit(peer: TcpPeer, segment: Segment): void;
+  /** (Re)starts the connection's only timer. */
+  setTimer(peer: TcpPeer, delayUs: number): void;
+  cancelTimer(peer: TcpPeer): void;
+  opened(peer: TcpPeer): void;
+  data(peer: TcpPeer, bytes: Uint8Array): void;
+  /** The buffer has space again after a short write. */
+  writable(peer: TcpPeer): void;
+  /** The peer or the network ended the connection. Called once, and never after a local close. */
+  closed(peer: TcpPeer, why: TcpCloseReason): void;
+}
+
+// TCP retransmission timeout (RTO), RFC 6298.
+
+/** §2.4: the timeout is never below one second. */
+export const RTO_MIN_US = 1_000_000;
+/** §2.1: before the first RTT sample. */
+export const RTO_INITIAL_US = 1_000_000;
+/** §5.7: after a retransmitted SYN. */
+export const RTO_AFTER_LOST_SYN_US = 3_000_000;
+/** §2.5: an upper bound of at least 60 s may be set. */
+export const RTO_MAX_US = 60_000_000;
+const ALPHA = 1 / 8;
+const BETA = 1 / 4;
+const K = 4;
+/** §2: the clock's granularity; simulated clocks count microseconds. */
+const GRANULARITY_US = 1;
+
+interface RtoState {
+  /** SRTT; −1 before the first sample. */
+  readonly smoothedUs: number;
+  readonly variationUs: number;
+  readonly timeoutUs: number;
+}
+
+export const INITIAL_RTO: RtoState = { smoothedUs: -1, variationUs: 0, timeoutUs: RTO_INITIAL_US };
+
+/** Updates the RTO from the RTT of a segment that was not retransmitted (Karn's algorithm, §3). */
+export function updateRto({ smoothedUs, variationUs }: RtoState, roundTripUs: number): RtoState {
+  const isFirst = smoothedUs < 0;
+  const variation = isFirst ? roundTripUs / 2 : (1 - BETA) * variationUs + BETA * Math.abs(smoothedUs - roundTripUs);
+  const smoothed = isFirst ? roundTripUs : (1 - ALPHA) * smoothedUs + ALPHA * roundTripUs;
+  const timeoutUs = Math.ceil(smoothed + Math.max(GRANULARITY_US, K * variation));
+  return {
+    smoothedUs: smoothed,
+    variationUs: variation,
+    timeoutUs: Math.min(RTO_MAX_US, Math.max(RTO_MIN_US, timeoutUs)),
+  };
+}
+
+/** §5.5: doubles the RTO after a timeout, until the next RTT sample. */
+export function backOffRto(state: RtoState): RtoState {
+  return { ...state, timeoutUs: Math.min(RTO_MAX_US, state.timeoutUs * 2) };
+}
+
+/** §5.7: the RTO after a handshake with a retransmitted SYN. */
+export function rtoAfterLostSyn(state: RtoState): RtoState {
+  return { ...state, timeoutUs: Math.max(RTO_AFTER_LOST_SYN_US, state.timeoutUs) };
+}
+
+/**
+ * The states of RFC 9293 §3.3.2 in five phases. `open` covers ESTABLISHED to LAST-ACK, distinguished by the flags of
+ * {@link ConnectionState} (FIN-WAIT-1: finSent; FIN-WAIT-2: finAcknowledged; CLOSE-WAIT, CLOSING, LAST-ACK: finReceived).
+ */
+export type TcpPhase = "syn-sent" | "syn-received" | "open" | "time-wait" | "closed";
+
+/** The single unacknowledged segment. */
+interface InFlight {
+  readonly flags: number;
+  readonly payload: Uint8Array;
+  readonly sentAtUs: number;
+  readonly retries: number;
+}
+
+export interface ConnectionState {
+  phase: TcpPhase;
+  /** SND.UNA. */
+  sendUnacknowledged: number;
+  /** RCV.NXT. */
+  receiveNext: number;
+  /** The peer's receive window and MSS, bytes. */
+  peerWindow: number;
+  peerMss: number;
+  unsent: SendBuffer;
+  inFlight: InFlight | undefined;
+  rto: RtoState;
+  /** The application closed its side. */
+  isClosing: boolean;
+  /** A write found the buffer full. */
+  hadShortWrite: boolean;
+  finSent: boolean;
+  finAcknowledged: boolean;
+  finReceived: boolean;
+  /** Our FIN preceded the peer's, so this side enters TIME-WAIT. */
+  closedFirst: boolean;
+  /** The timer is running for the final wait, not for a retransmission. */
+  isWaiting: boolean;
+}
+
+function initialConnectionState(phase: TcpPhase, initialSequence: number, mss: number): ConnectionState {
+  return {
+    phase,
+    sendUnacknowledged: initialSequence,
+    receiveNext: 0,
+    peerWindow: mss,
+    peerMss: mss,
+    unsent: [],
+    inFlight: undefined,
+    rto: INITIAL_RTO,
+    isClosing: false,
+    hadShortWrite: false,
+    finSent: false,
+    finAcknowledged: false,
+    finReceived: false,
+    closedFirst: false,
+    isWaiting: false,
+  };
+}
 
 /** Retransmissions of one segment before the connection is reset: UIP_MAXRTX (Contiki-NG, uipopt.h). */
 export const RETRIES_MAX = 8;
@@ -39,7 +178,12 @@ export class TcpConnection {
 
   /** Active open: sends SYN. */
   static open(sizes: SegmentSizes, initialSequence: number, peer: TcpPeer, port: ConnectionPort): TcpConnection {
-    const connection = new TcpConnection(sizes, peer, port, initialConnectionState("syn-sent", initialSequence, sizes.longest));
+    const connection = new TcpConnection(
+      sizes,
+      peer,
+      port,
+      initialConnectionState("syn-sent", initialSequence, sizes.longest),
+    );
     connection.#sendReliably(FLAG.syn, EMPTY_PAYLOAD);
     return connection;
   }
@@ -52,7 +196,12 @@ export class TcpConnection {
     peer: TcpPeer,
     port: ConnectionPort,
   ): TcpConnection {
-    const connection = new TcpConnection(sizes, peer, port, initialConnectionState("syn-received", initialSequence, sizes.longest));
+    const connection = new TcpConnection(
+      sizes,
+      peer,
+      port,
+      initialConnectionState("syn-received", initialSequence, sizes.longest),
+    );
     connection.#processSyn(syn);
     connection.#sendReliably(FLAG.syn | FLAG.ack, EMPTY_PAYLOAD);
     return connection;

@@ -1,20 +1,74 @@
 /** A node's TCP stack: listening ports, connections and segment demultiplexing. */
+
 import { catchExpected } from "../../base/errors.ts";
-import { TcpConnection } from "./connection.ts";
-import { type TcpCloseReason, type ConnectionPort, NO_TIMER, type TcpPeer } from "./connection-port.ts";
-import type { ConnectionState } from "./connection-state.ts";
-import { ConnectionTable, type ConnectionEntry } from "./connection-table.ts";
-import {
-  decodeSegment,
-  encodeSegment,
-  FLAG,
-  type Segment,
-  seqAdd,
-  seqDiff,
-  sequenceLength,
-  TcpError,
-} from "./segment.ts";
+import type { ConnectionPort, ConnectionState, TcpCloseReason, TcpPeer } from "./connection.ts";
+import { NO_TIMER, TcpConnection } from "./connection.ts";
+import type { Segment } from "./segment.ts";
+import { decodeSegment, encodeSegment, FLAG, seqAdd, seqDiff, sequenceLength, TcpError } from "./segment.ts";
 import type { SegmentSizes } from "./unsent.ts";
+
+/** An entry of a stack's connection table. Most nodes have at most one. */
+interface ConnectionEntry {
+  readonly peer: TcpPeer;
+  readonly connection: TcpConnection;
+}
+
+/** Larger tables get an index. Our choice. */
+const MAX_LINEAR_SCAN = 4;
+const TWO_POW_16 = 65_536;
+
+class ConnectionTable {
+  /** Sorted by ID. */
+  readonly #entries: ConnectionEntry[] = [];
+  #index: { readonly byId: Map<number, ConnectionEntry>; readonly byEnds: Map<number, ConnectionEntry> } | undefined;
+
+  get size(): number {
+    return this.#entries.length;
+  }
+
+  /** Sorted by ID. */
+  get entries(): readonly ConnectionEntry[] {
+    return this.#entries;
+  }
+
+  byId(id: number): ConnectionEntry | undefined {
+    if (this.#index !== undefined) return this.#index.byId.get(id);
+    for (const entry of this.#entries) if (entry.peer.id === id) return entry;
+    return undefined;
+  }
+
+  byEndpoints(address: number, port: number, localPort: number): ConnectionEntry | undefined {
+    if (this.#index !== undefined) return this.#index.byEnds.get(endpointsKey(address, port, localPort));
+    for (const entry of this.#entries) {
+      const { peer } = entry;
+      if (peer.address === address && peer.port === port && peer.localPort === localPort) return entry;
+    }
+    return undefined;
+  }
+
+  /** Adds a connection, whose ID must be the highest. */
+  add(entry: ConnectionEntry): void {
+    this.#entries.push(entry);
+    if (this.#entries.length > MAX_LINEAR_SCAN) this.#index ??= { byId: new Map(), byEnds: new Map() };
+    if (this.#index === undefined) return;
+    const unlisted = this.#index.byId.size === 0 ? this.#entries : [entry];
+    for (const one of unlisted) {
+      this.#index.byId.set(one.peer.id, one);
+      this.#index.byEnds.set(endpointsKey(one.peer.address, one.peer.port, one.peer.localPort), one);
+    }
+  }
+
+  remove(entry: ConnectionEntry): void {
+    this.#entries.splice(this.#entries.indexOf(entry), 1);
+    const { id, address, port, localPort } = entry.peer;
+    this.#index?.byId.delete(id);
+    this.#index?.byEnds.delete(endpointsKey(address, port, localPort));
+  }
+}
+
+function endpointsKey(address: number, port: number, localPort: number): number {
+  return (address * TWO_POW_16 + port) * TWO_POW_16 + localPort;
+}
 
 /** Simulator services and application callbacks, shared by the stacks of all nodes. */
 export interface TcpEnvironment {
@@ -108,7 +162,8 @@ export class TcpStack implements ConnectionPort {
   /** Handles a received segment. */
   onDatagram(from: number, bytes: Uint8Array): void {
     const segment =
-      (bytes as BytesWithSegment)[SEGMENT] ?? catchExpected([TcpError], () => decodeSegment(bytes, from, this.#options.address));
+      (bytes as BytesWithSegment)[SEGMENT] ??
+      catchExpected([TcpError], () => decodeSegment(bytes, from, this.#options.address));
     if (segment === undefined) return;
     const entry = this.#connections.byEndpoints(from, segment.sourcePort, segment.destinationPort);
     if (entry !== undefined && !reopensFromTimeWait(entry.connection.state, segment)) {
@@ -226,7 +281,8 @@ export class TcpStack implements ConnectionPort {
 
   /** Starts at a random port, so that a rebooted node does not reuse its old connections' ports. */
   #ephemeralPort(address: number, port: number): number {
-    if (this.#nextPort < 0) this.#nextPort = Math.floor(this.#environment.random(this.#options.node) * EPHEMERAL_PORT_COUNT);
+    if (this.#nextPort < 0)
+      this.#nextPort = Math.floor(this.#environment.random(this.#options.node) * EPHEMERAL_PORT_COUNT);
     let localPort: number;
     do {
       localPort = FIRST_EPHEMERAL_PORT + this.#nextPort;

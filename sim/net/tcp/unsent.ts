@@ -24,7 +24,10 @@ export function unsentBytes(unsent: SendBuffer): number {
  * Returns the next segment's payload and the remaining buffer. Writes are coalesced up to one frame. Only a longer single write is
  * fragmented, since one lost fragment loses the segment. (Contiki-NG's MQTT client never coalesces messages.)
  */
-export function takeSegmentPayload(unsent: SendBuffer, { longest, framed }: SegmentSizes): readonly [Uint8Array, SendBuffer] {
+export function takeSegmentPayload(
+  unsent: SendBuffer,
+  { longest, framed }: SegmentSizes,
+): readonly [Uint8Array, SendBuffer] {
   const limit = Math.min(longest, Math.max(unsent[0].length, framed));
   if (unsent.length === 1 && unsent[0].length <= limit) return [unsent[0], []];
   const parts: Uint8Array[] = [];

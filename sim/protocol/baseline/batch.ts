@@ -3,8 +3,7 @@
 import { isSymbolic } from "../../base/symbols.ts";
 import { US_PER_S } from "../../base/units.ts";
 import { type ProtocolContext, ProtocolSettingError, type SignOfLife } from "../mesh/protocol-model.ts";
-import { BATCH_BYTES_MAX, hasTimestamp } from "./payload.ts";
-import { toPayloadForm, type PayloadChoice } from "./written-as.ts";
+import { BATCH_BYTES_MAX, hasTimestamp, type PayloadChoice, toPayloadForm } from "./payload.ts";
 
 /** `off`, or the age of the oldest reading at which a batch is sent, µs. */
 export type Batch = "off" | number;

@@ -1,14 +1,13 @@
 /** Registry of baseline protocols by scenario name. A new one needs a file and a line here. */
 import { bluetoothMesh } from "./bluetooth-mesh/bluetooth-mesh.ts";
 import { coap } from "./coap/coap.ts";
-import { deadband } from "./deadband.ts";
 import { lorawan } from "./lorawan/lorawan.ts";
 import { meshcore } from "./meshcore/meshcore.ts";
 import { meshtastic } from "./meshtastic/meshtastic.ts";
 import { MQTT_PROTOCOLS } from "./mqtt/catalogue.ts";
 import { mqttSn } from "./mqtt-sn/mqtt-sn.ts";
 import { prediction } from "./prediction/prediction.ts";
-import { sendAll } from "./send-all.ts";
+import { deadband, sendAll } from "./scalar-settings.ts";
 
 export const baselineProtocols = {
   ...MQTT_PROTOCOLS,

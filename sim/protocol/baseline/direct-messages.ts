@@ -4,7 +4,7 @@ import { describe, setting, type Values } from "../../base/parameters.ts";
 import type { Host, PlainData } from "../../host.ts";
 import { ProtocolSettingError } from "../mesh/protocol-model.ts";
 import { createRoleAssigner, nodeSelectionSetting } from "./chosen-nodes.ts";
-import { PeriodicTimer, exponentialGap } from "./recurrence.ts";
+import { exponentialGap, PeriodicTimer } from "./recurrence.ts";
 
 const DEFAULT_SOURCE = "own choice: user messages are not part of a comparison unless requested";
 

@@ -1,4 +1,6 @@
 /** Ordering and recovery of reading timestamps at a receiver. */
+import { US_PER_MS } from "../../base/units.ts";
+import type { Host } from "../../host.ts";
 
 /** Our choice: the skew after a year at 20 ppm. */
 const MAX_CLOCK_SKEW_MS = 10 * 60 * 1000;
@@ -10,4 +12,14 @@ const MAX_CLOCK_SKEW_MS = 10 * 60 * 1000;
  */
 export function isNewerReading(timestampMs: number, newestMs: number, nowUs: number): boolean {
   return timestampMs > newestMs || (timestampMs < newestMs && newestMs > nowUs / 1000 + MAX_CLOCK_SKEW_MS);
+}
+
+/**
+ * Timestamp for a reading received without one, ms: from the publication history if available, else now. A value not published since
+ * `afterMs` is a duplicate and gets `afterMs`.
+ * @param afterMs timestamp of the origin's newest reading
+ */
+export function recoverTimestamp(host: Host, origin: string, value: number, afterMs: number): number {
+  if (host.stampOf === undefined) return Math.max(afterMs + 1, Math.floor(host.clockUs() / US_PER_MS));
+  return host.stampOf(origin, value, afterMs) ?? afterMs;
 }

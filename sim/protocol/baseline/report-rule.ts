@@ -1,7 +1,6 @@
 /** Rules that select the samples to publish (all, or by deadband), and their processing cost. */
-
 import type { SampleSymbols } from "../../base/symbols.ts";
-import type { PlainData, Work } from "../../host.ts";
+import type { PlainData, SampleBlock, Work } from "../../host.ts";
 import type { Comparison } from "../mesh/comparing.ts";
 import type { ProtocolContext } from "../mesh/protocol-model.ts";
 import type { Batch } from "./batch.ts";
@@ -31,7 +30,11 @@ export function deadbandWork(delta: number | undefined, { texts, quantities }: S
 }
 
 /** Adds the cost of checking alarm limits, if there are any and the node may defer reports. */
-export function withAlarmCheckWork(work: Work, defersReports: boolean, { alarmOf }: Pick<ProtocolContext, "alarmOf">): Work {
+export function withAlarmCheckWork(
+  work: Work,
+  defersReports: boolean,
+  { alarmOf }: Pick<ProtocolContext, "alarmOf">,
+): Work {
   if (!defersReports || alarmOf === undefined) return work;
   const { operations, bytes } = LIMITS_WORK;
   return { ...work, operations: work.operations + operations, bytes: work.bytes + bytes };
@@ -116,5 +119,44 @@ export class ReportRule {
 
   snapshot(): number | null {
     return this.#last ?? null;
+  }
+}
+
+// Report rules of scalar nodes.
+
+export type ScalarReport = {
+  readonly value: number;
+  /** Estimated slope per sample; 0 if constant. */
+  readonly perSample: number;
+};
+
+export interface ScalarRule {
+  /** See {@link ProtocolNode.scanSamples}. */
+  scan(block: SampleBlock, from: number, to: number): number;
+  /** See {@link Comparing.compare}; absent if the rule depends on several samples. */
+  compare?(value: number): Comparison | undefined;
+  /**
+   * Processes a sample and returns the report to send, if any.
+   * @param isAllowed rate-limit check, called once if a report is due
+   */
+  take(value: number, isAllowed: () => boolean): ScalarReport | undefined;
+  /** The receivers' current estimate, for heartbeats. */
+  current(): ScalarReport | undefined;
+  snapshot(): PlainData;
+}
+
+/** Every value, or those that differ enough from the last one sent. */
+export class ValueRule extends ReportRule implements ScalarRule {
+  scan(block: SampleBlock, from: number, to: number): number {
+    for (let i = from; i < to; i++) if (this.isDue(block.values[i])) return i;
+    return to;
+  }
+  take(value: number, isAllowed: () => boolean): ScalarReport | undefined {
+    if (!this.isDue(value) || !isAllowed()) return undefined;
+    this.published(value);
+    return { value, perSample: 0 };
+  }
+  current(): ScalarReport | undefined {
+    return this.last === undefined ? undefined : { value: this.last, perSample: 0 };
   }
 }

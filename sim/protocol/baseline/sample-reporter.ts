@@ -8,10 +8,10 @@ import { TimestampGenerator } from "../mesh/time-stamps.ts";
 import {
   BATCH_BYTES_MAX,
   encodeReadings,
+  hasTimestamp,
   type PayloadFormat,
   type Reading,
   untimedPayloadValue,
-  hasTimestamp,
 } from "./payload.ts";
 import { ReportRule } from "./report-rule.ts";
 
@@ -77,7 +77,11 @@ export class SampleReporter {
     this.#pace = new ReportRateLimiter(settings.pace ?? { apartUs: 0 }, host.name, saved?.pace);
     this.#lastOrdinal = saved?.lastOrdinal ?? 0;
     // Wall-clock errors are irrelevant if payloads carry no timestamp.
-    this.#stamps = new TimestampGenerator(hasTimestamp(settings.format.form) ? host : {}, saved?.lastTimestampMs, saved?.saidMs);
+    this.#stamps = new TimestampGenerator(
+      hasTimestamp(settings.format.form) ? host : {},
+      saved?.lastTimestampMs,
+      saved?.saidMs,
+    );
     this.#batch = [...(saved?.batch ?? [])];
   }
 

@@ -14,7 +14,7 @@
  */
 import { CodedError } from "../../base/errors.ts";
 import { DecodeCache } from "../mesh/frame-memo.ts";
-import { messageIdentity, type Message, type MessageCodec } from "../mesh/message.ts";
+import { type Message, type MessageCodec, messageIdentity } from "../mesh/message.ts";
 
 /** Bytes beside the name: its length, time, ttl, value. */
 const FIXED_BYTES = 1 + 6 + 1 + 4;

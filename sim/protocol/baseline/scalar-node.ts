@@ -1,16 +1,16 @@
 /** A node that sends plain sensor values (all, or only changes) over the same mesh as Resonance. */
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../mesh/comparing.ts";
-import { type FloodSettings, createRelay } from "../mesh/flood-parameters.ts";
+import { createRelay, type FloodSettings } from "../mesh/flood-parameters.ts";
 import { BaseNode } from "../mesh/frame-node.ts";
 import { DuplicateFilter } from "../mesh/hearing.ts";
-import type { MessageIdTable } from "../mesh/identity-numbers.ts";
 import { hopCount, type Relay } from "../mesh/message.ts";
-import { type Urgency, type RateLimitSettings, ReportRateLimiter } from "../mesh/report-pace.ts";
+import { type RateLimitSettings, ReportRateLimiter, type Urgency } from "../mesh/report-pace.ts";
+import type { MessageIdTable } from "../mesh/seen-cache.ts";
 import { TimestampGenerator } from "../mesh/time-stamps.ts";
+import type { ScalarReport, ScalarRule } from "./report-rule.ts";
 import { BATCH_TIMER } from "./sample-reporter.ts";
 import { encodeScalar, type ScalarMessage, scalarCodec } from "./scalar-message.ts";
-import type { ScalarReport, ScalarRule } from "./scalar-rule.ts";
 
 /** Configuration shared by all nodes. */
 export interface ScalarNetwork extends FloodSettings {

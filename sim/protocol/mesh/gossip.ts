@@ -4,9 +4,55 @@
  * most TTL hops. Copies are not sent back to the previous hop, except that a shared medium reaches it anyway.
  */
 import type { Address, Host } from "../../host.ts";
-import { FORWARD_TIMER, type Forwarder, ForwardQueue } from "./forward-queue.ts";
-import type { ForwardingStrategy } from "./forwarding.ts";
-import type { Message, MessageCodec, PendingForward, Relay } from "./message.ts";
+import type { Forwarder } from "./forward-queue.ts";
+import { FORWARD_TIMER, ForwardQueue } from "./forward-queue.ts";
+import type { Message, MessageCodec, OverhearingHooks, PendingForward, Relay } from "./message.ts";
+
+/** A stateless forwarding strategy, shared by all nodes. */
+export interface ForwardingStrategy {
+  /** May consume random numbers. */
+  shouldForward(host: Host): boolean;
+  /**
+   * Sends a copy.
+   * @param from the previous hop, which is skipped; `undefined` at the origin
+   */
+  send(host: Host, frame: Uint8Array, from: Address | undefined): void;
+}
+
+/** Forwards every message to all neighbours. */
+export const flooding: ForwardingStrategy = {
+  shouldForward: () => true,
+  send: (host, frame, from) => host.broadcast(frame, 0, from),
+};
+
+/** Forwards to all neighbours with a probability in [0, 1]. */
+export function probabilisticForwarding(probability: number): ForwardingStrategy {
+  return { shouldForward: (host) => host.random() < probability, send: flooding.send };
+}
+
+/** Forwards each message to `peers` (at least 1) random neighbours. */
+export function fanoutForwarding(peers: number): ForwardingStrategy {
+  return {
+    shouldForward: () => true,
+    send(host, frame, from) {
+      for (const peer of drawPeers(host, peers, from)) host.send(peer, frame, 0);
+    },
+  };
+}
+
+/** Samples up to `count` distinct neighbours other than `from` (R. W. Floyd's algorithm, CACM 30(9), 1987). */
+function drawPeers(host: Host, count: number, from: Address | undefined): Address[] {
+  const neighbours = host.neighbours();
+  const excluded = from === undefined ? -1 : neighbours.indexOf(from);
+  const candidates = neighbours.length - (excluded < 0 ? 0 : 1);
+  const drawn: number[] = [];
+  for (let last = Math.max(0, candidates - count); last < candidates; last++) {
+    const index = Math.floor(host.random() * (last + 1));
+    drawn.push(drawn.includes(index) ? last : index);
+  }
+  // Skip over the excluded neighbour's index.
+  return drawn.map((place) => neighbours[excluded >= 0 && place >= excluded ? place + 1 : place]);
+}
 
 export interface GossipSettings {
   /** Hop limit of originated messages, at least 1. */
@@ -103,5 +149,97 @@ export class Gossip<M extends Message> implements Relay<M>, Forwarder<ReusableFo
   private send(frame: Uint8Array, from: Address): void {
     this.host.note("forwarded");
     this.forwarding.send(this.host, frame, from);
+  }
+}
+
+// Counter-based gossip: a node counts duplicates during a random back-off, and suppresses its own copy if there were enough.
+// Source: S.-Y. Ni, Y.-C. Tseng, Y.-S. Chen, J.-P. Sheu, "The broadcast storm problem in a mobile ad hoc network", MobiCom 1999, section
+// 3.2. The hop limit works as in {@link Gossip}.
+
+export interface CounterGossipSettings {
+  /** Hop limit of originated messages, at least 1. */
+  readonly ttl: number;
+  /** Copies heard, including the first, that suppress forwarding; at least 2. */
+  readonly threshold: number;
+  /** A node decides after U(0, backoff) µs. */
+  readonly backoff: number;
+}
+
+/** A pending forward, with the number of copies heard so far. */
+export type CountedForward = PendingForward & { readonly identity: string; copies: number };
+
+export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<CountedForward>, OverhearingHooks<M> {
+  readonly firstTtl: number;
+  readonly deliversHere = true;
+  readonly host: Host;
+  readonly #codec: MessageCodec<M>;
+  readonly #settings: CounterGossipSettings;
+  readonly #queue: ForwardQueue<CountedForward>;
+
+  /** @param pending a {@link snapshot} to restore */
+  constructor(
+    host: Host,
+    codec: MessageCodec<M>,
+    settings: CounterGossipSettings,
+    pending: readonly CountedForward[] = [],
+  ) {
+    this.firstTtl = settings.ttl - 1;
+    this.host = host;
+    this.#codec = codec;
+    this.#settings = settings;
+    this.#queue = new ForwardQueue(pending);
+  }
+
+  get overhears(): OverhearingHooks<M> {
+    return this;
+  }
+
+  start(): void {
+    this.#queue.start(this);
+  }
+
+  originate(frame: Uint8Array): void {
+    this.host.broadcast(frame, 0);
+  }
+
+  pass(message: M, from: Address): void {
+    if (message.ttl === 0) {
+      this.host.note("ttl-expired");
+      return;
+    }
+    const dueUs = this.host.clockUs() + Math.floor(this.host.random() * this.#settings.backoff);
+    const { identity } = message;
+    this.#queue.enqueue({ dueUs, frame: this.#codec.forwardedCopy(message), from, identity, copies: 1 }, this);
+  }
+
+  onDuplicate({ identity }: M): void {
+    for (let index = 0; index < this.#queue.size; index++) {
+      const copy = this.#queue.at(index);
+      if (copy.identity === identity) copy.copies++;
+    }
+  }
+
+  onFirstCopy(): void {}
+
+  handleControl(): boolean {
+    return false;
+  }
+
+  onTimer(timer: number): void {
+    if (timer === FORWARD_TIMER) this.#queue.onTimer(this);
+  }
+
+  snapshot(): readonly CountedForward[] {
+    return this.#queue.pending;
+  }
+
+  /** Forwards or suppresses a copy after its back-off. */
+  forward({ from, copies }: CountedForward, frame: Uint8Array): void {
+    if (copies >= this.#settings.threshold) {
+      this.host.note("withheld");
+      return;
+    }
+    this.host.note("forwarded");
+    this.host.broadcast(frame, 0, from);
   }
 }

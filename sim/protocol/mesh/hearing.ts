@@ -1,8 +1,14 @@
 /** First stage of a node's receive path: decodes frames and drops duplicates. */
 import { hashName } from "../../base/name-index.ts";
 import type { Address, Host } from "../../host.ts";
-import { messageIdentity, type Message, type MessageCodec, type SeenMessages, type OverhearingHooks } from "./message.ts";
-import { type SeenCacheSettings, SeenCache } from "./seen-cache.ts";
+import {
+  type Message,
+  type MessageCodec,
+  messageIdentity,
+  type OverhearingHooks,
+  type SeenMessages,
+} from "./message.ts";
+import { SeenCache, type SeenCacheSettings } from "./seen-cache.ts";
 
 /** Extends SeenCache instead of holding one, which saves an object on each of up to a million nodes. */
 export class DuplicateFilter<M extends Message> extends SeenCache implements SeenMessages {

@@ -5,12 +5,182 @@
  * {@link Gossip}), forwarding jitter, unbatched announcements, no hop-count optimisation, bounded state. Neighbours come from the host, and
  * failed ones are not removed.
  */
+
 import type { Address, Host } from "../../host.ts";
 import { EventError } from "./event-error.ts";
-import { FORWARD_TIMER, type Forwarder, ForwardQueue } from "./forward-queue.ts";
-import { encodeControl, isControl, decodeControlOrError, type MessageId } from "./gossip-control.ts";
-import type { Message, MessageCodec, SeenMessages, OverhearingHooks, PendingForward, Relay } from "./message.ts";
-import { type MissingMessage, MissingMessages, type GraftRequest } from "./missing-messages.ts";
+import type { Forwarder } from "./forward-queue.ts";
+import { FORWARD_TIMER, ForwardQueue } from "./forward-queue.ts";
+import { DecodeCache } from "./frame-memo.ts";
+import type { Message, MessageCodec, OverhearingHooks, PendingForward, Relay, SeenMessages } from "./message.ts";
+import {
+  fieldTag,
+  LENGTH_DELIMITED,
+  readFields,
+  readInt64,
+  requireSafeInteger,
+  requireWellFormed,
+  VARINT,
+  writeMessage,
+} from "./protobuf-fields.ts";
+
+// Control frames: a zero byte, then (proto3)
+// `message GossipControl { uint32 kind = 1; string node_id = 2; int64 timestamp = 3; }`
+// with kind 1 IHAVE, 2 GRAFT (both identify a message) and 3 PRUNE. The layout is ours; the paper gives none. No data frame starts with
+// zero: protobuf has no field 0, and scalar messages have nonempty names.
+
+/** Identifies a message by origin and timestamp. */
+interface MessageId {
+  /** Never empty. */
+  readonly nodeId: string;
+  /** ms since the Unix epoch, a safe integer. */
+  readonly timestampMs: number;
+}
+
+export type GossipControl =
+  /** Announces a message. */
+  | { readonly kind: "ihave"; readonly message: MessageId }
+  /** Requests a message and makes the link eager. */
+  | { readonly kind: "graft"; readonly message: MessageId }
+  /** Makes the link lazy. */
+  | { readonly kind: "prune" };
+
+const CONTROL_MARKER = 0;
+const KIND = fieldTag(1, VARINT);
+const NODE_ID = fieldTag(2, LENGTH_DELIMITED);
+const TIMESTAMP = fieldTag(3, VARINT);
+const CODES = { ihave: 1, graft: 2, prune: 3 } as const;
+
+/** @throws EventError `too-long`, `no-identity`, `out-of-range`, or `malformed` (ill-formed text) */
+export function encodeControl(control: GossipControl): Uint8Array {
+  return writeMessage((writer) => {
+    writer.uint32(CONTROL_MARKER).uint32(KIND).uint32(CODES[control.kind]);
+    if (control.kind === "prune") return;
+    const { nodeId, timestampMs } = control.message;
+    if (nodeId === "") throw new EventError("no-identity", "A message must name its node.");
+    writer.uint32(NODE_ID).string(requireWellFormed(nodeId));
+    if (timestampMs !== 0) writer.uint32(TIMESTAMP).int64(requireSafeInteger(timestampMs));
+  });
+}
+
+/** Whether a frame starts with the control marker. */
+export function isControl(frame: Uint8Array): boolean {
+  return frame.length > 0 && frame[0] === CONTROL_MARKER;
+}
+
+const memo = new DecodeCache(decodeControl, EventError);
+
+/** The decoded control frame or the error; cached per frame. */
+export function decodeControlOrError(frame: Uint8Array): GossipControl | EventError {
+  return memo.decodeOrError(frame);
+}
+
+function decodeControl(frame: Uint8Array): GossipControl {
+  if (!isControl(frame)) throw new EventError("malformed", "A control frame begins with a zero byte.");
+  let code = 0;
+  let nodeId = "";
+  let timestampMs = 0;
+  readFields(frame.subarray(1), (tag, reader) => {
+    if (tag === KIND) code = reader.uint32();
+    else if (tag === NODE_ID) nodeId = reader.stringVerify();
+    else if (tag === TIMESTAMP) timestampMs = readInt64(reader);
+    else return false;
+    return true;
+  });
+  if (code === CODES.prune) return Object.freeze({ kind: "prune" });
+  if (code !== CODES.ihave && code !== CODES.graft) throw new EventError("malformed", `There is no control ${code}.`);
+  if (nodeId === "") throw new EventError("no-identity", "The message names no node.");
+  const message = Object.freeze({ nodeId, timestampMs });
+  return Object.freeze({ kind: code === CODES.ihave ? "ihave" : "graft", message });
+}
+
+// Announced messages that have not arrived, with their GRAFT schedule.
+
+/** Our choice: far above the messages in flight. On overflow, the oldest is requested at once. */
+const MISSING_MAX = 64;
+
+type MissingMessage = {
+  readonly message: { readonly nodeId: string; readonly timestampMs: number };
+  /** Local time of the next GRAFT, µs. */
+  readonly dueUs: number;
+  /** Announcers not yet asked, in order. */
+  readonly announcers: readonly Address[];
+};
+
+interface GraftRequest {
+  readonly message: MessageId;
+  readonly announcer: Address;
+}
+
+class MissingMessages {
+  /** In the order of their first announcements. */
+  #missing: MissingMessage[];
+
+  /** @param missing a saved {@link all} to restore */
+  constructor(missing: readonly MissingMessage[] = []) {
+    this.#missing = [...missing];
+  }
+
+  get all(): readonly MissingMessage[] {
+    return this.#missing;
+  }
+
+  /** Local time of the next GRAFT, µs, if any. */
+  get dueUs(): number | undefined {
+    return this.#missing.reduce<number | undefined>(
+      (first, { dueUs }) => (first === undefined || dueUs < first ? dueUs : first),
+      undefined,
+    );
+  }
+
+  /**
+   * Records an IHAVE for an unseen message.
+   * @param dueUs when to request it, unless already scheduled
+   * @returns a request to send at once if the list overflowed
+   */
+  onAnnounced(message: MessageId, announcer: Address, dueUs: number): GraftRequest | undefined {
+    const at = this.#indexOf(message);
+    if (at >= 0) {
+      const { announcers } = this.#missing[at];
+      if (!announcers.includes(announcer))
+        this.#missing[at] = { ...this.#missing[at], announcers: [...announcers, announcer] };
+      return undefined;
+    }
+    const { nodeId, timestampMs } = message;
+    this.#missing.push({ message: { nodeId, timestampMs }, dueUs, announcers: [announcer] });
+    if (this.#missing.length <= MISSING_MAX) return undefined;
+    const first = this.#missing.shift() as MissingMessage;
+    return { message: first.message, announcer: first.announcers[0] };
+  }
+
+  onReceived(message: MessageId): void {
+    const at = this.#indexOf(message);
+    if (at >= 0) this.#missing.splice(at, 1);
+  }
+
+  /**
+   * Returns the due requests. A message is forgotten once its last announcer is asked.
+   * @param retryUs delay before asking the next announcer
+   */
+  takeDue(nowUs: number, retryUs: number): readonly GraftRequest[] {
+    const requests: GraftRequest[] = [];
+    const left: MissingMessage[] = [];
+    for (const one of this.#missing) {
+      if (one.dueUs > nowUs) {
+        left.push(one);
+        continue;
+      }
+      const [announcer, ...announcers] = one.announcers;
+      requests.push({ message: one.message, announcer });
+      if (announcers.length > 0) left.push({ message: one.message, dueUs: nowUs + retryUs, announcers });
+    }
+    this.#missing = left;
+    return requests;
+  }
+
+  #indexOf({ nodeId, timestampMs }: MessageId): number {
+    return this.#missing.findIndex(({ message }) => message.nodeId === nodeId && message.timestampMs === timestampMs);
+  }
+}
 
 export interface PlumtreeSettings {
   /** Hop limit of originated messages, at least 1. */
@@ -116,7 +286,8 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
   onTimer(timer: number): void {
     if (timer === FORWARD_TIMER) this.#queue.onTimer(this);
     if (timer !== GRAFT_TIMER) return;
-    for (const request of this.#missing.takeDue(this.host.clockUs(), this.#settings.graftRetry)) this.#sendGraft(request);
+    for (const request of this.#missing.takeDue(this.host.clockUs(), this.#settings.graftRetry))
+      this.#sendGraft(request);
     this.#setTimer();
   }
 

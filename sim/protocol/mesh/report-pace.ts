@@ -40,7 +40,10 @@ export interface RateLimitSettings {
  * Derives the settings from the scenario.
  * @param reports only `changes` are rate-limited
  */
-export function rateLimitSettings({ reportTimes, alarmOf }: RateLimitContext, reports: "changes" | "samples"): RateLimitSettings {
+export function rateLimitSettings(
+  { reportTimes, alarmOf }: RateLimitContext,
+  reports: "changes" | "samples",
+): RateLimitSettings {
   return { apartUs: reports === "samples" ? 0 : (reportTimes?.apartUs ?? 0), alarmOf };
 }
 
@@ -81,7 +84,11 @@ export class ReportRateLimiter {
   classify(value: number, takenAtUs: number, lastMs: number): Urgency {
     if (this.#limits !== undefined) {
       this.#latestAlarmUntilUs = this.#alarmedUntilUs(value, takenAtUs);
-      if (this.#reportedAlarmUntilUs === undefined || this.#reportedAlarmUntilUs > takenAtUs !== this.#latestAlarmUntilUs > takenAtUs) return "now";
+      if (
+        this.#reportedAlarmUntilUs === undefined ||
+        this.#reportedAlarmUntilUs > takenAtUs !== this.#latestAlarmUntilUs > takenAtUs
+      )
+        return "now";
     }
     // Timestamps run ahead of the clock if several readings fall in one millisecond.
     return this.#apartUs > 0 && takenAtUs - lastMs * US_PER_MS < this.#apartUs ? "later" : "soon";
@@ -99,7 +106,10 @@ export class ReportRateLimiter {
 
   snapshot(): PlainData {
     if (this.#limits === undefined) return null;
-    return { toldUs: this.#reportedAlarmUntilUs ?? null, rate: this.#rate?.snapshot() ?? null } satisfies RateLimiterState;
+    return {
+      toldUs: this.#reportedAlarmUntilUs ?? null,
+      rate: this.#rate?.snapshot() ?? null,
+    } satisfies RateLimiterState;
   }
 
   #alarmedUntilUs(value: number, atUs: number): number {

@@ -1,6 +1,9 @@
 /** The semantic filter, which transmits a state only when its embedding has moved by more than θ, and its threshold setting. */
 import type { Codeword, Encoder } from "../../base/encoder.ts";
+import { setting } from "../../base/parameters.ts";
 import type { SampleBlock } from "../../host.ts";
+import type { ProtocolContext } from "./protocol-model.ts";
+import { ProtocolSettingError } from "./protocol-model.ts";
 
 export interface SemanticFilterRule {
   readonly encoder: Encoder;
@@ -9,7 +12,11 @@ export interface SemanticFilterRule {
 }
 
 /** Whether to transmit a local state: it is the first, or farther than θ from the last one transmitted (or, with mesh scope, accepted). */
-export function exceedsThreshold({ encoder, threshold }: SemanticFilterRule, state: Codeword, last: Codeword | undefined): boolean {
+export function exceedsThreshold(
+  { encoder, threshold }: SemanticFilterRule,
+  state: Codeword,
+  last: Codeword | undefined,
+): boolean {
   if (last === undefined) return true;
   // Codewords are interned, and distance 0 never exceeds θ.
   if (state === last) return false;
@@ -17,7 +24,11 @@ export function exceedsThreshold({ encoder, threshold }: SemanticFilterRule, sta
 }
 
 /** Whether a received state is within θ of the last one, and so rejected with mesh scope. */
-export function isWithinThreshold({ encoder, threshold }: SemanticFilterRule, state: Codeword, last: Codeword | undefined): boolean {
+export function isWithinThreshold(
+  { encoder, threshold }: SemanticFilterRule,
+  state: Codeword,
+  last: Codeword | undefined,
+): boolean {
   return last !== undefined && encoder.distance(state, last) < threshold;
 }
 
@@ -31,4 +42,76 @@ export function findFirstChange(
 ): number {
   for (let i = from; i < to; i++) if (exceedsThreshold(rule, rule.encoder.encode(values[i], labels[i]), last)) return i;
   return to;
+}
+
+// The `threshold` setting.
+
+export const THRESHOLD_PARAMETER = setting({
+  type: "number",
+  doc: "Cosine distance θ that a state must exceed, measured from the last one transmitted, to be transmitted.",
+  minimum: 0,
+  maximum: 2,
+  default: 0.35,
+  source: "nick-yudin/resonance-protocol, reference_impl/python/basic/gossip.py (SEMANTIC_THRESHOLD)",
+});
+
+/**
+ * The scenario's encoder.
+ * @param subject starts the error message
+ * @throws ProtocolSettingError if there is none
+ */
+export function requireEncoder(subject: string, context: ProtocolContext): Encoder {
+  if (context.encoder !== undefined) return context.encoder;
+  throw new ProtocolSettingError(
+    `${subject} compares meanings, and the scenario has no encoder that gives samples one.`,
+    [],
+    `Add an encoder, for example \`encoder: ${exampleEncoder(context)}\`.`,
+  );
+}
+
+function exampleEncoder({ texts, quantities }: ProtocolContext): string {
+  if (texts !== undefined) return "{ kind: letter-grams }";
+  return quantities === undefined ? "{ kind: level-hdc, range: [20 Hz, 80 Hz] }" : "{ kind: level-bundle }";
+}
+
+/** Explains θ in the sensor's terms; empty if the encoder cannot convert it. */
+export function thresholdNotes(
+  threshold: number,
+  encoder: Encoder,
+  { sensorUnit, texts, quantities }: Pick<ProtocolContext, "sensorUnit" | "texts" | "quantities">,
+): readonly string[] {
+  if (texts !== undefined)
+    return [
+      `A text is sent when its vector is farther than ${threshold} from that of the last one sent. Receivers are assumed to know all ${texts.texts.length} texts, and decode a vector as the nearest of them; an unforeseen text could not be decoded.`,
+    ];
+  if (quantities !== undefined) {
+    const count = quantities.all.length;
+    const alone = count * threshold;
+    const single = alone < 1 ? `one alone by ${percent(alone)} %` : "no single one by itself";
+    return [
+      `A sample is sent when its ${count} quantities have changed by more than ${percent(threshold)} % of their ranges in the mean: all together by that much, or ${single}.`,
+    ];
+  }
+  const deadband = encoder.distanceInSensorUnits(threshold);
+  if (Number.isNaN(deadband)) return [];
+  const unit = sensorUnit ? ` ${sensorUnit}` : "";
+  const amount = `${Number(deadband.toPrecision(6))}${unit}`;
+  const inLevels = formatQuantisation(deadband, encoder.levelWidth, unit);
+  return [
+    `θ = ${threshold} is ${amount} here: on a scalar the semantic filter is a deadband${inLevels}.`,
+    // Opposite ends of the encoder's range are at distance 1, and no two values are farther apart.
+    ...(threshold >= 1 ? ["No two values are farther apart than 1: only first samples are sent."] : []),
+  ];
+}
+
+function percent(share: number): number {
+  return Number((100 * share).toPrecision(3));
+}
+
+/** Describes the mean effective deadband, since quantisation shifts it by up to half a level. */
+function formatQuantisation(deadband: number, levelWidth: number | undefined, unit: string): string {
+  if (levelWidth === undefined) return "";
+  const levels = Math.floor(deadband / levelWidth + 1e-9) + 1;
+  const mean = (levels - 0.5) * levelWidth;
+  return ` (of about ${Number(mean.toPrecision(3))}${unit}, its levels being ${Number(levelWidth.toPrecision(2))}${unit} wide)`;
 }

@@ -2,7 +2,7 @@
 import { asking } from "./asking/asking.ts";
 import { inference } from "./inference/inference.ts";
 import { latentStream } from "./latent/latent-stream.ts";
-import { por } from "./por/por.ts";
+import { por } from "./por/settings.ts";
 import { resonance, resonanceAligned, resonancePor } from "./resonance.ts";
 
 export const resonanceProtocols = {

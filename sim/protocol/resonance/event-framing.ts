@@ -2,7 +2,7 @@
 import { EventError } from "../mesh/event-error.ts";
 import { DecodeCache } from "../mesh/frame-memo.ts";
 import type { MessageCodec } from "../mesh/message.ts";
-import { forwardedCopy, decodeEventOrError, type SemanticEvent } from "./semantic-event.ts";
+import { decodeEventOrError, forwardedCopy, type SemanticEvent } from "./semantic-event.ts";
 import { STREAM } from "./streams.ts";
 import { decodeFrame } from "./vframe/decode.ts";
 import { encodeFrame } from "./vframe/encode.ts";

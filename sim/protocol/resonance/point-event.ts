@@ -7,12 +7,12 @@
 import { EventError } from "../mesh/event-error.ts";
 import {
   FIXED_32,
+  fieldTag,
   LENGTH_DELIMITED,
   readFields,
   readInt64,
   requireSafeInteger,
   requireWellFormed,
-  fieldTag,
   VARINT,
   writeMessage,
 } from "../mesh/protobuf-fields.ts";

@@ -4,13 +4,13 @@
 import type { Codeword, Encoder } from "../../base/encoder.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../mesh/comparing.ts";
-import { type FloodSettings, createRelay } from "../mesh/flood-parameters.ts";
+import { createRelay, type FloodSettings } from "../mesh/flood-parameters.ts";
 import { BaseNode } from "../mesh/frame-node.ts";
 import { DuplicateFilter } from "../mesh/hearing.ts";
-import type { MessageIdTable } from "../mesh/identity-numbers.ts";
 import { hopCount, type Relay } from "../mesh/message.ts";
 import { type RateLimitSettings, ReportRateLimiter } from "../mesh/report-pace.ts";
-import { findFirstChange, isWithinThreshold, exceedsThreshold } from "../mesh/semantic-filter.ts";
+import type { MessageIdTable } from "../mesh/seen-cache.ts";
+import { exceedsThreshold, findFirstChange, isWithinThreshold } from "../mesh/semantic-filter.ts";
 import { TimestampGenerator } from "../mesh/time-stamps.ts";
 import type { EventFraming, FramedEvent } from "./event-framing.ts";
 import { encodeEvent } from "./semantic-event.ts";

@@ -11,20 +11,23 @@ import { type Facts, FORWARDING_COUNTERS } from "../mesh/facts.ts";
 import {
   checkForward,
   floodParameters,
-  meshHeartbeats,
   heartbeatUs,
   identityReader,
+  meshHeartbeats,
+  ROUTE_PARAMETER,
+  resolveRoute,
+  routeNote,
+  routeWarnings,
 } from "../mesh/flood-parameters.ts";
-import { MessageIdTable } from "../mesh/identity-numbers.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-model.ts";
 import { rateLimitSettings } from "../mesh/report-pace.ts";
-import { ROUTE_PARAMETER, resolveRoute, routeNote, routeWarnings } from "../mesh/route.ts";
-import { requireEncoder, THRESHOLD_PARAMETER, thresholdNotes } from "../mesh/threshold.ts";
-import { SPACE_KEY, formatSpaceHash } from "./alignment/dialect-vectors.ts";
+import { MessageIdTable } from "../mesh/seen-cache.ts";
+import { requireEncoder, THRESHOLD_PARAMETER, thresholdNotes } from "../mesh/semantic-filter.ts";
+import { formatSpaceHash, SPACE_KEY } from "./alignment/dialect-vectors.ts";
 import { ALIGNMENT_COUNTERS, alignedNodeFactory, alignmentNotes, alignmentParameters } from "./alignment/settings.ts";
 import { framings } from "./event-framing.ts";
 import { withPhaseLock } from "./por/locked-node.ts";
-import { PHASE_COUNTERS, buildPhaseNetwork, phaseNotes, phaseParameters } from "./por/settings.ts";
+import { buildPhaseNetwork, PHASE_COUNTERS, phaseNotes, phaseParameters } from "./por/settings.ts";
 import { type ResonanceNetwork, ResonanceNode, type ResonanceState } from "./resonance-node.ts";
 import { encodeEvent } from "./semantic-event.ts";
 import { SharedSpaceCodec } from "./state-vectors.ts";
@@ -149,7 +152,11 @@ export function buildResonanceNetwork(settings: Settings, context: ProtocolConte
     pace: rateLimitSettings(context, "changes"),
     encoder,
     // Bare events carry no space hash.
-    vectors: new SharedSpaceCodec(encoder, packing, settings.framing === "v-frame" ? computeSpaceHash(encoder, vector) : 0),
+    vectors: new SharedSpaceCodec(
+      encoder,
+      packing,
+      settings.framing === "v-frame" ? computeSpaceHash(encoder, vector) : 0,
+    ),
     framing: framings[settings.framing],
     identities: new MessageIdTable(),
     threshold: settings.threshold,

@@ -9,14 +9,14 @@ import { EventError } from "../mesh/event-error.ts";
 import { DecodeCache } from "../mesh/frame-memo.ts";
 import { messageIdentity } from "../mesh/message.ts";
 import {
+  fieldTag,
   LENGTH_DELIMITED,
   type Reader,
   readFields,
   readInt64,
   requireSafeInteger,
-  requireWellFormed,
   requireUint32,
-  fieldTag,
+  requireWellFormed,
   VARINT,
   type Writer,
   writeMessage,

@@ -1,11 +1,10 @@
 /** Bluetooth LE link layer: carries frames in advertisements and records radio states in the energy ledger. */
-import type { RngPurpose } from "../../base/chance.ts";
-import type { RngKeyArray } from "../../base/keys.ts";
+import type { RngKeyArray, RngPurpose } from "../../base/chance.ts";
 import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
-import { RADIO_MODE, NOT_REPORTED, TO_ALL } from "../../net/air/air-contract.ts";
-import type { EndedReceptions } from "../../net/air/finished.ts";
-import type { RadioRows } from "../../net/air/radio-rows.ts";
+import type { EndedReceptions } from "../../net/air/air-contract.ts";
+import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../net/air/air-contract.ts";
+import type { RadioRows } from "../../net/air/rows.ts";
 import { findLink, longestRow } from "../../net/air/rows.ts";
 import { BaseRadioLinkLayer } from "../../net/air-carrier.ts";
 import type { StochasticLinkLayer } from "../../net/carrier.ts";
@@ -14,7 +13,7 @@ import { frameOutcomeIndex } from "../../net/outcome.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
 import type { Transmission } from "../../net/transmission.ts";
 import { AdvertisingChannels } from "./channels.ts";
-import { type AdvertiserListener, Advertiser } from "./events.ts";
+import { Advertiser, type AdvertiserListener } from "./events.ts";
 import { bleNeighbours } from "./reach.ts";
 import { type BleSpec, SCAN } from "./spec.ts";
 import { airtimeUs, BEACON_BYTES, ELEMENT_PAYLOAD_BYTES, frameBytes } from "./standard.ts";

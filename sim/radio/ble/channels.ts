@@ -1,8 +1,14 @@
 /** The three Bluetooth LE advertising channels, each a separate `Air`, and the scanners' hopping between them. */
+
+import type { RngKeyArray } from "../../base/chance.ts";
 import { uniformBelow } from "../../base/chance.ts";
-import type { RngKeyArray } from "../../base/keys.ts";
 import { WirelessChannel } from "../../net/air/air.ts";
-import { type WirelessChannelListener, type WirelessChannelOptions, RADIO_MODE, type RadioMode } from "../../net/air/air-contract.ts";
+import {
+  RADIO_MODE,
+  type RadioMode,
+  type WirelessChannelListener,
+  type WirelessChannelOptions,
+} from "../../net/air/air-contract.ts";
 import type { FrameOutcome } from "../../net/outcome.ts";
 import { layer } from "./layer.ts";
 import { type BleSpec, SCAN } from "./spec.ts";
@@ -12,7 +18,8 @@ const NO_LOCK = -1;
 /** A scanner's mode on a channel. Index: 1 if tuned to it, plus 2 if locked on any channel. */
 const SCANNING = Uint8Array.of(RADIO_MODE.asleep, RADIO_MODE.listening, RADIO_MODE.receiving, RADIO_MODE.receiving);
 
-export interface AdvertisingChannelOptions extends Pick<WirelessChannelOptions, "clock" | "frameErrorKeys" | "isTaken"> {
+export interface AdvertisingChannelOptions
+  extends Pick<WirelessChannelOptions, "clock" | "frameErrorKeys" | "isTaken"> {
   /** Its rows contain only scanning nodes. */
   readonly spec: BleSpec;
   /** The first draw of each node's key is its scan phase. */
@@ -33,7 +40,10 @@ export class AdvertisingChannels {
   private readonly windowUs: Float64Array;
 
   /** @param listener gets misses on the last channel only: the last packet determines the loss reason */
-  constructor({ spec, phaseKeys, clockDriftPpm, ...air }: AdvertisingChannelOptions, listener: WirelessChannelListener) {
+  constructor(
+    { spec, phaseKeys, clockDriftPpm, ...air }: AdvertisingChannelOptions,
+    listener: WirelessChannelListener,
+  ) {
     const { rows, scanIntervalUs } = spec;
     const options = { ...air, rows, layer, errorRule: "physical" } as const;
     const thresholds = { lockThresholdDb: layer.captureDb, ccaAboveNoiseDb: layer.captureDb };
@@ -42,7 +52,8 @@ export class AdvertisingChannels {
     const ignoringMisses = { ...listener, missed: () => {} };
     this.airs = Array.from(
       { length: CHANNELS },
-      (_, channel) => new WirelessChannel({ ...options, ...thresholds }, channel === CHANNELS - 1 ? listener : ignoringMisses),
+      (_, channel) =>
+        new WirelessChannel({ ...options, ...thresholds }, channel === CHANNELS - 1 ? listener : ignoringMisses),
     );
     this.phaseUs = Float64Array.from({ length: rows.nodes }, (_, node) =>
       uniformBelow(phaseKeys.at(node), 0, CHANNELS * scanIntervalUs),

@@ -2,13 +2,13 @@
  * Bluetooth LE advertising events: a node sends its message on each of the three channels and repeats this at intervals. There is no CCA
  * and no acknowledgement.
  */
+
+import type { RngKeyArray } from "../../base/chance.ts";
 import { uniformBelow } from "../../base/chance.ts";
-import type { RngKeyArray } from "../../base/keys.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { RADIO_MODE } from "../../net/air/air-contract.ts";
-import { type Transmission, TransmissionPool } from "../../net/transmission.ts";
-import { TransmissionQueues } from "../../net/transmission-queues.ts";
+import { type Transmission, TransmissionPool, TransmissionQueues } from "../../net/transmission.ts";
 import type { AdvertisingChannels } from "./channels.ts";
 import { airtimeUs, CHANNELS, frameBytes, LONGEST_DELAY_US } from "./standard.ts";
 

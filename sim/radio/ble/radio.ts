@@ -1,10 +1,175 @@
 /** The Bluetooth LE radio model: its scenario settings and catalogue entry. */
+
+import type { Board } from "../../../models/board/board.ts";
+import { boardRadio } from "../../../models/board/board.ts";
+import type { Values } from "../../base/parameters.ts";
+import { describe } from "../../base/parameters.ts";
+import { US_PER_MS, US_PER_S } from "../../base/units.ts";
+import { transmitCurrentA } from "../../energy/ledger.ts";
+import { noiseFloorDbm } from "../../net/air/physical-layer.ts";
+import { receiverQueries } from "../../net/air/rows.ts";
+import type { Medium } from "../../net/medium.ts";
 import { defineRadio, FEWER_FRAMES } from "../radio-model.ts";
+import type { RadioSite } from "../radio-site.ts";
+import { RadioError } from "../radio-site.ts";
+import { BleLinkLayer } from "./carrier.ts";
+import { INTER_FRAME_SPACE_US } from "./events.ts";
 import { layer } from "./layer.ts";
-import { bleMedium } from "./medium.ts";
-import { planBle } from "./plan.ts";
-import { parameters } from "./settings.ts";
+import { bleReachability } from "./reach.ts";
+import type { BleSpec } from "./spec.ts";
 import { SCAN } from "./spec.ts";
+import { BEACON_BYTES, CHANNELS } from "./standard.ts";
+
+// Lists the Bluetooth LE modelling assumptions that affect all protocols.
+
+function describeBleAssumptions(spec: BleSpec): string[] {
+  const { events, intervalUs, scans, scanWindowUs, scanIntervalUs, transmitPowerDbm, loss } = spec;
+  const share = Math.round((100 * scanWindowUs) / scanIntervalUs);
+  const scanning = scans.filter((scan) => scan === SCAN.always).length;
+  return [
+    `Bluetooth LE, advertisements at 1 Mbit/s and ${transmitPowerDbm} dBm: a message of up to ${BEACON_BYTES} bytes goes out ${events} times, every ${intervalUs / US_PER_MS} ms, on all three channels. There are no acknowledgements and no carrier sensing.`,
+    `${scanning} of ${scans.length} nodes listen, gateways among them, for ${share} % of the time, on one channel after the other. All others only send.`,
+    "Wi-Fi and other networks in the band are left out, unless channel.loss or topology.link.loss stands for them.",
+    ...(loss.meanLoss > 0
+      ? ["Beside noise and interference, packets are lost on their way (channel.loss or topology.link.loss)."]
+      : []),
+  ];
+}
+
+// Creates the Bluetooth LE medium: reachability, listening costs and link layer.
+
+function bleMedium(spec: BleSpec): Medium {
+  const { rows, scans, scanWindowUs, scanIntervalUs } = spec;
+  const isAlwaysOn = (node: number) => scans[node] === SCAN.always;
+  return {
+    isShared: true,
+    takesTime: true,
+    isInstant: false,
+    payloadBytes: BEACON_BYTES,
+    carriesPackets: false,
+    queueFrames: spec.queueFrames,
+    reachability: () => bleReachability(spec),
+    ...receiverQueries(rows),
+    isAlwaysOn,
+    hearsBroadcasts: isAlwaysOn,
+    sleepsUnasked: (node) => !isAlwaysOn(node),
+    wakeC: (node, board) => (isAlwaysOn(node) ? 0 : wakeC(board, spec.transmitPowerDbm)),
+    checksA: (node, board) =>
+      isAlwaysOn(node) ? ((boardRadio(board, "ble").receiveA - board.sleepA) * scanWindowUs) / scanIntervalUs : 0,
+    assumptions: () => describeBleAssumptions(spec),
+    carrier: (parts) => new BleLinkLayer(spec, parts),
+  };
+}
+
+/** Charge per advertising event, excluding its packets: crystal start-up, crystal on between packets, and radio ramp-up for each. */
+function wakeC(board: Board, transmitPowerDbm: number): number {
+  const figures = boardRadio(board, "ble");
+  const { crystalStartUs, crystalA, rampUpUs } = figures;
+  const crystalUs = crystalStartUs + (CHANNELS - 1) * (INTER_FRAME_SPACE_US - rampUpUs);
+  const rampA = transmitCurrentA(figures, transmitPowerDbm) - board.sleepA;
+  return (crystalUs * (crystalA - board.sleepA) + CHANNELS * rampUpUs * rampA) / US_PER_S;
+}
+
+/** Scenario settings under `radio`. */
+const parameters = describe({
+  txPower: {
+    type: "quantity",
+    dimension: "power",
+    doc: "transmit power of every node",
+    default: "0 dBm",
+    source: "Nordic's SoftDevices and Zephyr: the default",
+  },
+  events: {
+    type: "integer",
+    doc: "how often a node advertises a message, each time on all three channels; a newer message takes its place. Bluetooth mesh has settings of its own",
+    default: 3,
+    minimum: 1,
+    maximum: 255,
+    source: "own choice: beacons are not acknowledged, and Bluetooth mesh sends three times too",
+  },
+  interval: {
+    type: "quantity",
+    dimension: "time",
+    doc: "the time from one such advertisement to the next; each comes up to 10 ms later, at random",
+    default: "100 ms",
+    minimum: 20_000,
+    maximum: 10_240_000,
+    source:
+      "Bluetooth Core Specification 4.2, volume 6, part B, 4.4.2.2: the shortest of beacons; since 5.0 it is 20 ms",
+  },
+  scan: {
+    type: "choice",
+    options: ["gateways", "relays"],
+    doc: "which nodes scan. gateways: they alone, as for beacons; relays: every node that may forward messages, as in a mesh. Left out: gateways; relays where some nodes are mains-powered",
+    default: "gateways",
+    source: "own choice: as thermometers and other beacons do",
+  },
+  scanInterval: {
+    type: "quantity",
+    dimension: "time",
+    doc: "the time after which a scanner moves to the next of the three channels",
+    default: "30 ms",
+    minimum: 2500,
+    maximum: 10_240_000,
+    source: "zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/adv.h, BT_MESH_SCAN_INTERVAL_MS",
+  },
+  scanWindow: {
+    type: "quantity",
+    dimension: "time",
+    doc: "for how much of that time it listens; left out: for all of it. An ESP32 that also has Wi-Fi listens for 30 ms of 320 ms with ESPHome's usual settings",
+    optional: true,
+    minimum: 2500,
+    maximum: 10_240_000,
+  },
+  queue: {
+    type: "integer",
+    doc: "messages that a node can have waiting",
+    default: 16,
+    minimum: 1,
+    maximum: 1024,
+    source: "own choice",
+  },
+});
+
+/** Nodes transmit for a few ms per second at most, so links 10 dB below the noise floor count as noise. */
+const FAINT = { belowNoiseDb: 10, activity: 0.001 } as const;
+
+/**
+ * Builds the network spec from the settings.
+ * @throws RadioError if the scan window exceeds the scan interval
+ */
+function planBle(radio: Values<typeof parameters>, site: RadioSite): BleSpec {
+  const { vertices, boards, loss } = site;
+  const { scanInterval, scanWindow = scanInterval } = radio;
+  if (scanWindow > scanInterval) {
+    const expected = `at most radio.scanInterval, ${scanInterval / 1000} ms`;
+    throw new RadioError(["scanWindow"], `${scanWindow / 1000} ms`, expected, "leave it out to listen all the time");
+  }
+  const rows = site.rowsOf({
+    transmitPowerDbm: radio.txPower,
+    noiseDbm: (vertex) => noiseFloorDbm(layer, boardRadio(boards[vertex], "ble").sensitivityDbm),
+    lockThresholdDb: layer.captureDb,
+    faint: FAINT,
+  });
+  const isLeaf = radio.scan === "gateways" ? undefined : site.rolesIn(bleReachability({ rows, loss }))?.isLeaf;
+  const mayRelay = (vertex: number) => radio.scan === "relays" && isLeaf?.[vertex] !== 1;
+  const spec: BleSpec = {
+    kind: "ble",
+    rows,
+    scans: Uint8Array.from(vertices, ({ isGateway }, vertex) =>
+      isGateway || mayRelay(vertex) ? SCAN.always : SCAN.never,
+    ),
+    scanWindowUs: scanWindow,
+    scanIntervalUs: scanInterval,
+    events: radio.events,
+    intervalUs: radio.interval,
+    transmitPowerDbm: radio.txPower,
+    loss,
+    queueFrames: radio.queue,
+  };
+  site.checkReach(bleReachability(spec));
+  return spec;
+}
 
 export const ble = defineRadio({
   summary:

@@ -1,7 +1,7 @@
 /** Each node's duty-cycling policy and wake-up times. Wake-ups are computed, so an idle one needs no event. */
 
+import type { RngKeyArray } from "../../base/chance.ts";
 import { uniformBelow } from "../../base/chance.ts";
-import type { RngKeyArray } from "../../base/keys.ts";
 import { CHECK_ON_US } from "./low-power-listening.ts";
 
 /** A node's MAC mode. */
@@ -187,7 +187,10 @@ function nextPeriodicUs(interval: number, phase: number, fromUs: number): number
 }
 
 /** Nominal intervals, or local-clock intervals for steered nodes. */
-function checkIntervals(policies: readonly ListeningPolicy[], rhythms: SteeredSchedules | undefined): number | Float64Array {
+function checkIntervals(
+  policies: readonly ListeningPolicy[],
+  rhythms: SteeredSchedules | undefined,
+): number | Float64Array {
   const intervalUs = Float64Array.from(policies, (policy, node) => {
     if (policy.kind !== "lpl") return 0;
     return policy.phase === "steered" ? rhythms!.intervalUs[node] : policy.intervalUs;

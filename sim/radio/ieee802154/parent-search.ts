@@ -3,7 +3,7 @@
  * detaches (mesh_forwarder.cpp, `UpdateNeighborLinkFailures`), stops polling and tries to attach, backing off to every 20 minutes (mle.cpp,
  * `GetAttachStartDelay`).
  * With static routes only the old parent can answer: a poll stands in for the parent request, and the leaf listens for the usual time.
- * Otherwise the network layer asks other parents (`net/rpl/sleepers.ts`). Protocol frames are still sent during the search, and an ACK ends
+ * Otherwise the network layer asks other parents (`net/rpl/rpl.ts`). Protocol frames are still sent during the search, and an ACK ends
  * it (OpenThread drops them, but its leaf would soon find another parent).
  */
 import type { SendOutcome } from "../../host.ts";

@@ -4,21 +4,70 @@
  * If an ACK or a frame has the frame-pending bit set, the leaf polls again at once. It polls fast while it expects a reply, and detaches
  * from a parent that stops answering (`parent-search.ts`).
  */
-
+import { LINK_SECURITY_BYTES } from "../../../models/security/security.ts";
 import type { SendOutcome } from "../../host.ts";
-import { type Kernel, NO_EVENT } from "../../kernel/kernel.ts";
+import type { Kernel } from "../../kernel/kernel.ts";
+import { NO_EVENT } from "../../kernel/kernel.ts";
 import type { WirelessChannel } from "../../net/air/air.ts";
 import { RADIO_MODE } from "../../net/air/air-contract.ts";
-import type { RadioListener } from "../../net/air/radio-listener.ts";
+import type { RadioListener, RadioState } from "../../net/air/radio-listener.ts";
+import type { FrameOutcome } from "../../net/outcome.ts";
 import { FAILED_POLLS, POLL_RETRY_US } from "./csl.ts";
-import { dataRequest } from "./data-request.ts";
 import type { FrameQueue } from "./frame-queue.ts";
 import { IndirectQueue, isIndirectToken } from "./held-frames.ts";
 import type { WakeSchedule } from "./listening.ts";
 import { ATTACH_ATTEMPT_US, ParentSearch } from "./parent-search.ts";
-import { ForwardingListener } from "./passing-listener.ts";
 import { ACKNOWLEDGED_AFTER_US } from "./quiet-exchange.ts";
 import * as phy from "./standard.ts";
+import { DATA_REQUEST_COMMAND } from "./standard.ts";
+
+/**
+ * Creates the payload of a data request (poll). Receivers recognise it by object identity.
+ * @param isSecured whether link-layer security is on
+ */
+export function dataRequest(isSecured = false): Uint8Array {
+  const request = new Uint8Array(1 + (isSecured ? LINK_SECURITY_BYTES : 0));
+  request[0] = DATA_REQUEST_COMMAND;
+  return request;
+}
+
+// A {@link RadioListener} that forwards every call. Subclasses intercept their own frames.
+
+export class ForwardingListener implements RadioListener {
+  protected readonly listener: RadioListener;
+
+  constructor(listener: RadioListener) {
+    this.listener = listener;
+  }
+
+  deliver(receiver: number, frame: Uint8Array, from: number): void {
+    this.listener.deliver(receiver, frame, from);
+  }
+
+  sendEnded(node: number, token: number, outcome: SendOutcome): void {
+    this.listener.sendEnded(node, token, outcome);
+  }
+
+  radioState(node: number, state: RadioState, hasWoken?: boolean): void {
+    this.listener.radioState(node, state, hasWoken);
+  }
+
+  book(node: number, state: Exclude<RadioState, "off">, durationUs: number): void {
+    this.listener.book(node, state, durationUs);
+  }
+
+  frameOnAir(node: number, airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void {
+    this.listener.frameOnAir(node, airtimeUs, onAirBytes, to, frame);
+  }
+
+  outcomeAt(receiver: number, transmitter: number, outcome: FrameOutcome): void {
+    this.listener.outcomeAt(receiver, transmitter, outcome);
+  }
+
+  outcomesAt(receivers: Int32Array, transmitter: number, outcomes: Int32Array, count: number): void {
+    this.listener.outcomesAt(receivers, transmitter, outcomes, count);
+  }
+}
 
 /** Distinct from all sender tokens. */
 const POLL_TOKEN = -1;

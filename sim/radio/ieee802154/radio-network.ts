@@ -4,11 +4,17 @@
  * {@link RadioListener}. Nodes are indices, each with its own RNG keys.
  */
 
-import type { RngKeyArray } from "../../base/keys.ts";
+import type { RngKeyArray } from "../../base/chance.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { WirelessChannel } from "../../net/air/air.ts";
-import { type WirelessChannelListener, type WirelessChannelOptions, RADIO_MODE, NOT_REPORTED, TO_ALL } from "../../net/air/air-contract.ts";
-import type { EndedReceptions } from "../../net/air/finished.ts";
+import type { EndedReceptions } from "../../net/air/air-contract.ts";
+import {
+  NOT_REPORTED,
+  RADIO_MODE,
+  TO_ALL,
+  type WirelessChannelListener,
+  type WirelessChannelOptions,
+} from "../../net/air/air-contract.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
 import { longestRow } from "../../net/air/rows.ts";
 import { FRAME_OUTCOMES, type FrameOutcome, frameOutcomeIndex } from "../../net/outcome.ts";
@@ -16,14 +22,13 @@ import { ListenTimeAccount } from "./awake-account.ts";
 import { Backoff } from "./backoff.ts";
 import { FrameQueue } from "./frame-queue.ts";
 import { layer } from "./layer.ts";
-import { WakeSchedule, type ListeningPolicy } from "./listening.ts";
-import { Mac } from "./mac.ts";
+import { type ListeningPolicy, WakeSchedule } from "./listening.ts";
+import { Mac, Transmitter } from "./mac.ts";
 import { Polling } from "./polling.ts";
 import { PollFastPath } from "./quiet-exchange.ts";
 import { CslWindows } from "./sample-windows.ts";
 import { MAX_FRAME_RETRIES, MAX_PAYLOAD_BYTES } from "./standard.ts";
 import { Strobing } from "./strobing.ts";
-import { Transmitter } from "./transmissions.ts";
 
 /** Per-node RNG keys for "frame-error", "mac-backoff" and "listening-phase". */
 export interface RadioKeys {
@@ -225,9 +230,20 @@ export class RadioNetwork implements WirelessChannelListener {
   }
 
   /** Broadcast receivers act independently, so all outcomes are reported in one batch before delivery. */
-  private broadcastEnded(transmitter: number, frame: Uint8Array, finished: EndedReceptions, from: number, to: number): void {
+  private broadcastEnded(
+    transmitter: number,
+    frame: Uint8Array,
+    finished: EndedReceptions,
+    from: number,
+    to: number,
+  ): void {
     const { nodes, outcomes } = finished;
-    const { upperListener: above, broadcastReceivers: told, broadcastOutcomes: toldOutcomes, needsRelease: heedsRelease } = this;
+    const {
+      upperListener: above,
+      broadcastReceivers: told,
+      broadcastOutcomes: toldOutcomes,
+      needsRelease: heedsRelease,
+    } = this;
     let count = 0;
     for (let i = from; i < to; i++) {
       told[count] = nodes[i];

@@ -1,6 +1,6 @@
 /** Serialisable description of an IEEE 802.15.4 network. */
 import type { LossModel } from "../../../models/link/link.ts";
-import type { RadioRows } from "../../net/air/radio-rows.ts";
+import type { RadioRows } from "../../net/air/rows.ts";
 import type { ListeningPolicy } from "./listening.ts";
 
 /** A node's MAC mode, without the parent, which is later taken from the route to the gateway. */

@@ -4,21 +4,63 @@
  * the back-off grows with channel utilisation (Meshtastic, RadioLibInterface.cpp: `onNotify`).
  */
 
+import type { RngKeyArray } from "../../base/chance.ts";
 import { uniformBelow } from "../../base/chance.ts";
-import type { RngKeyArray } from "../../base/keys.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
-import { NO_TRANSMISSION, TransmissionPool } from "../../net/transmission.ts";
-import { TransmissionQueues } from "../../net/transmission-queues.ts";
-import { detectionUs, slotUs, backoffExponentByNodes, backoffExponentByUtilisation } from "./activity-detection.ts";
+import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "../../net/transmission.ts";
 import type { LoraAir } from "./air.ts";
 import { airtimeUs, MAX_PAYLOAD_BYTES } from "./airtime.ts";
 import { LOCKING_SYMBOLS } from "./capture.ts";
 import { createDutyCycle } from "./duty-cycle.ts";
-import type { LoraTxParameters } from "./flight.ts";
+import type { LoraTransmission, LoraTxParameters } from "./flight.ts";
+import type { Modulation } from "./modulation.ts";
 import { SPREADING_FACTORS, symbolUs } from "./modulation.ts";
 import { MODE } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
+
+// Channel activity detection (CAD): detects LoRa chirps, even below the noise floor, where energy detection fails.
+
+/**
+ * CAD duration: two symbols of listening and half a symbol of processing (Semtech AN1200.48; Meshtastic, RadioInterface.cpp:
+ * `computeSlotTimeMsec`).
+ */
+export const DETECTION_SYMBOLS = 2.5;
+/**
+ * From a clear CAD until others can detect the frame: a 30 km round trip, radio turnaround and firmware (Meshtastic, RadioInterface.cpp:
+ * 0.2 + 0.4 + 7 ms).
+ */
+export const REACTION_US = 7600;
+
+/** Duration of one CAD. */
+function detectionUs(modulation: Modulation): number {
+  return DETECTION_SYMBOLS * symbolUs(modulation);
+}
+
+/** Back-off slot: the time that others need to detect a new frame. */
+function slotUs(modulation: Modulation): number {
+  return detectionUs(modulation) + REACTION_US;
+}
+
+/** Sizes of the contention window, as powers of two slots (Meshtastic, RadioInterface.h: `CWmin`, `CWmax`). */
+const WINDOW = { least: 3, most: 8 } as const;
+
+/** Contention window exponent for a channel utilisation (Meshtastic, `getTxDelayMsec`). */
+function backoffExponentByUtilisation(channelUtilisation: number): number {
+  return WINDOW.least + Math.floor((WINDOW.most - WINDOW.least) * Math.min(1, channelUtilisation));
+}
+
+/**
+ * Contention window exponent when all neighbours may send at once, as in flooding. Our choice: about one slot per node, which avoids most
+ * collisions with little delay.
+ */
+function backoffExponentByNodes(nodes: number): number {
+  return Math.min(WINDOW.most, Math.max(WINDOW.least, Math.ceil(log2(nodes))));
+}
+
+function log2(count: number): number {
+  return 32 - Math.clz32(Math.max(0, count - 1));
+}
 
 /** A channel, with the band whose duty-cycle limit applies. */
 export interface Channel {
@@ -269,5 +311,101 @@ export class LoraMac {
   /** A random integer below `bound`, for back-off. */
   draw(node: number, bound: number): number {
     return uniformBelow(this.backoffKeys.at(node), this.draws[node]++, bound);
+  }
+}
+
+// Optional ARQ for unicast frames: the ACK is sent immediately, and an unacknowledged frame is repeated after a random timeout (RadioHead,
+// RHReliableDatagram.cpp: `sendtoWait`).
+
+/** One payload byte, because some chips hang on an empty frame (RadioHead, `acknowledge`). */
+export const ACKNOWLEDGEMENT_BYTES = 1;
+/** Minimum timeout in frame airtimes: RadioHead's 200 ms is about three at its default data rate. */
+const ACK_TIMEOUT_FRAMES = 3;
+const NO_PAYLOAD = new Uint8Array(0);
+
+export interface LoraArqOptions {
+  readonly kernel: Kernel;
+  readonly pool: TransmissionPool;
+  readonly nodes: number;
+  airtimeUs(node: number, frameBytes: number): number;
+  /** Sends an ACK now if possible and permitted; releases its frame either way. */
+  acknowledge(node: number, index: number): void;
+  /** Suspends a node's queue. */
+  hold(node: number): void;
+  /** Retransmits its first frame. */
+  repeat(node: number): void;
+  /** Completes its first frame. */
+  finish(node: number, outcome: SendOutcome): void;
+  /** A random integer below `bound`. */
+  draw(node: number, bound: number): number;
+}
+
+export class LoraArq {
+  private readonly parts: LoraArqOptions;
+  /** Per node: the frame awaiting an ACK. */
+  private readonly expected: Int32Array;
+  /** Per node: generation counter that invalidates stale timeouts. */
+  private readonly serial: Int32Array;
+  private readonly missKind: number;
+  private readonly sendKind: number;
+
+  constructor(parts: LoraArqOptions) {
+    const { kernel, nodes, pool } = parts;
+    this.parts = parts;
+    this.expected = new Int32Array(nodes).fill(NO_TRANSMISSION);
+    this.serial = new Int32Array(nodes);
+    this.missKind = kernel.register("acknowledgement missing", (node, serial) => {
+      if (serial === this.serial[node]) this.miss(node);
+    });
+    this.sendKind = kernel.register("acknowledge", (node, to) =>
+      parts.acknowledge(node, pool.allocate(node, to, NO_PAYLOAD, 0, 0)),
+    );
+  }
+
+  /** Starts the ACK timeout after a unicast frame other than an ACK. */
+  sent(node: number, index: number): void {
+    const { kernel, pool, airtimeUs, draw, hold } = this.parts;
+    const { length } = pool.at(index).frame;
+    if (length === 0) return;
+    hold(node);
+    this.expected[node] = index;
+    const leastUs = ACK_TIMEOUT_FRAMES * airtimeUs(node, length);
+    kernel.after(leastUs + draw(node, leastUs), node, this.missKind, ++this.serial[node]);
+  }
+
+  /** Handles a received unicast frame. Returns false for an ACK or a duplicate. */
+  isNew(node: number, { transmitter, frame }: LoraTransmission): boolean {
+    const { kernel, pool } = this.parts;
+    const sent = pool.at(frame);
+    if (sent.frame.length === 0) {
+      const index = this.expected[node];
+      if (index !== NO_TRANSMISSION && pool.at(index).to === transmitter) this.close(node, "acknowledged");
+      return false;
+    }
+    kernel.after(0, node, this.sendKind, transmitter);
+    const isNew = sent.endUs < 0;
+    sent.endUs = kernel.nowUs;
+    return isNew;
+  }
+
+  /** Cancels a node's ACK timeout. */
+  forget(node: number): void {
+    this.serial[node]++;
+    this.expected[node] = NO_TRANSMISSION;
+  }
+
+  private miss(node: number): void {
+    const { pool, repeat } = this.parts;
+    if (pool.at(this.expected[node]).retriesLeft-- <= 0) {
+      this.close(node, "lost");
+      return;
+    }
+    this.expected[node] = NO_TRANSMISSION;
+    repeat(node);
+  }
+
+  private close(node: number, outcome: SendOutcome): void {
+    this.forget(node);
+    this.parts.finish(node, outcome);
   }
 }

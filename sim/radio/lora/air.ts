@@ -5,21 +5,151 @@
  * however many nodes receive it.
  */
 
+import type { RngKeyArray } from "../../base/chance.ts";
 import { deriveKeyFrom, uniform } from "../../base/chance.ts";
-import type { RngKeyArray } from "../../base/keys.ts";
 import { fromDecibel, toDecibel } from "../../base/maths.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
-import type { RadioRows } from "../../net/air/radio-rows.ts";
-import { longestRow } from "../../net/air/rows.ts";
+import type { RadioRows } from "../../net/air/rows.ts";
+import { findLink, findLinkInRange, longestRow } from "../../net/air/rows.ts";
 import { frameOutcomeIndex } from "../../net/outcome.ts";
-import { LOCKING_SYMBOLS } from "./capture.ts";
+import type { CaptureRule } from "./capture.ts";
+import { captureRatioDb, LOCKING_SYMBOLS } from "./capture.ts";
 import { chanceInNoise, DEMODULATION_WIDTH_DB, demodulationThresholdDb } from "./demodulation.ts";
-import { type LoraTransmission, LoraTransmissionPool, type LoraTxParameters } from "./flight.ts";
-import { Interference } from "./interference.ts";
-import { LinkPowers } from "./link-powers.ts";
+import type { LoraTransmission, LoraTxParameters } from "./flight.ts";
+import { LoraTransmissionPool } from "./flight.ts";
 import { SPREADING_FACTORS, symbolUs } from "./modulation.ts";
-import { MODE, type Mode, LoraReceivers } from "./receivers.ts";
+import type { Mode } from "./receivers.ts";
+import { LoraReceivers, MODE } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
+
+// Received power by node pair, for the random access that interference calculation needs.
+
+/** Above this, a table of all pairs would exceed 64 MB, so the rows are searched instead. Our choice. */
+const TABULATED_NODES = 4096;
+
+class LinkPowers {
+  private readonly rows: RadioRows;
+  private readonly table: Float32Array | undefined;
+
+  constructor(rows: RadioRows) {
+    this.rows = rows;
+    if (rows.nodes > TABULATED_NODES) return;
+    const { nodes, start, receiver, power } = rows;
+    const table = new Float32Array(nodes * nodes);
+    for (let node = 0; node < nodes; node++)
+      for (let link = start[node]; link < start[node + 1]; link++) table[node * nodes + receiver[link]] = power[link];
+    this.table = table;
+  }
+
+  /** Linear power units; 0 if there is no link. */
+  at(transmitter: number, receiver: number): number {
+    const { table, rows } = this;
+    if (table !== undefined) return table[transmitter * rows.nodes + receiver];
+    const { start, split, power } = rows;
+    const link = findLink(rows, transmitter, receiver);
+    const other = link < 0 ? findLinkInRange(rows, receiver, split[transmitter], start[transmitter + 1]) : link;
+    return other < 0 ? 0 : power[other];
+  }
+
+  /** Accumulates a transmitter's weighted power at the receivers of the first `count` links: the sum, or the maximum if `isLargest`. */
+  addTo(
+    sums: Float64Array,
+    transmitter: number,
+    weight: number,
+    isLargest: boolean,
+    links: Int32Array,
+    count: number,
+  ): void {
+    const { table, rows } = this;
+    const { receiver } = rows;
+    if (table === undefined || isLargest) {
+      for (let i = 0; i < count; i++) {
+        const units = weight * this.at(transmitter, receiver[links[i]]);
+        sums[i] = isLargest ? Math.max(sums[i], units) : sums[i] + units;
+      }
+      return;
+    }
+    const row = transmitter * rows.nodes;
+    for (let i = 0; i < count; i++) sums[i] += weight * table[row + receiver[links[i]]];
+  }
+}
+
+// LoRa interference: applies the capture model at the end of a frame to find which receivers lose it.
+
+const { least: FIRST, most: LAST } = SPREADING_FACTORS;
+const FACTORS = LAST - FIRST + 1;
+
+class Interference {
+  private readonly rows: RadioRows;
+  private readonly powers: LinkPowers;
+  private readonly usesPeakPower: boolean;
+  private readonly sparesPreamble: boolean;
+  /** Minimum linear SIR, by wanted and then interfering spreading factor. */
+  private readonly ratios: Float64Array;
+  /** Per receiver of the current frame: interference power of one spreading factor. */
+  private readonly sums: Float64Array;
+  /** Overlapping frames and their power weights. */
+  private readonly others: LoraTransmission[] = [];
+  private readonly weights: number[] = [];
+  /** 1 where the frame is lost. */
+  readonly isLost: Uint8Array;
+
+  constructor(rows: RadioRows, powers: LinkPowers, rule: CaptureRule, longestRow: number) {
+    this.rows = rows;
+    this.powers = powers;
+    this.usesPeakPower = rule.weighs !== "energy";
+    this.sparesPreamble = rule.weighs === "overlap";
+    this.ratios = Float64Array.from({ length: FACTORS * FACTORS }, (_, i) =>
+      fromDecibel(captureRatioDb(rule, FIRST + Math.floor(i / FACTORS), FIRST + (i % FACTORS))),
+    );
+    this.sums = new Float64Array(longestRow);
+    this.isLost = new Uint8Array(longestRow);
+  }
+
+  /** Fills {@link isLost} for all locked receivers, in the order of the frame's links. */
+  evaluate(flight: LoraTransmission, known: readonly LoraTransmission[]): void {
+    const { isLost, others, weights } = this;
+    isLost.fill(0, 0, flight.locked);
+    let count = 0;
+    let factors = 0;
+    for (let i = 0; i < known.length; i++) {
+      const weight = this.weight(flight, known[i]);
+      if (weight === 0) continue;
+      others[count] = known[i];
+      weights[count++] = weight;
+      factors |= 1 << known[i].spreadingFactor;
+    }
+    for (let factor = FIRST; factor <= LAST; factor++)
+      if ((factors & (1 << factor)) !== 0) this.evaluateFactor(flight, factor, count);
+  }
+
+  /** Interference of one spreading factor, from the first `count` of {@link others}. */
+  private evaluateFactor(flight: LoraTransmission, factor: number, count: number): void {
+    const { sums, isLost, others, weights, powers, usesPeakPower: isWhole } = this;
+    const { power } = this.rows;
+    const { links, locked } = flight;
+    const ratio = this.ratios[(flight.spreadingFactor - FIRST) * FACTORS + factor - FIRST] / flight.strength;
+    if (ratio === 0) return;
+    sums.fill(0, 0, locked);
+    for (let i = 0; i < count; i++) {
+      const { spreadingFactor, transmitter, strength } = others[i];
+      if (spreadingFactor === factor) powers.addTo(sums, transmitter, weights[i] * strength, isWhole, links, locked);
+    }
+    for (let i = 0; i < locked; i++) if (power[links[i]] < ratio * sums[i]) isLost[i] = 1;
+  }
+
+  /** The fraction of another frame's power that counts as interference. */
+  private weight(flight: LoraTransmission, other: LoraTransmission): number {
+    if (other === flight || other.channel !== flight.channel) return 0;
+    const fromUs = Math.max(flight.startUs, other.startUs);
+    const toUs = Math.min(flight.endUs, other.endUs);
+    if (toUs <= fromUs) return 0;
+    if (!this.usesPeakPower) return (toUs - fromUs) / (flight.endUs - flight.startUs);
+    // As in LoRaSim, neither frame is lost if the later one keeps enough preamble.
+    const neededUs = other.startUs > flight.startUs ? other.lockUs : flight.lockUs;
+    return this.sparesPreamble && toUs <= neededUs ? 0 : 1;
+  }
+}
 
 const RECEIVED = frameOutcomeIndex("received");
 const LINK_LOSS = frameOutcomeIndex("link-loss");

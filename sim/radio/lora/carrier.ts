@@ -1,29 +1,82 @@
 /** LoRa link layer: adapts the channel and the MAC to the network layer and the energy ledger. */
 
-import type { RngKeyArray } from "../../base/keys.ts";
+import type { RngKeyArray } from "../../base/chance.ts";
 import type { LorawanRadio } from "../../base/lorawan-radio.ts";
-import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
+import type { PowerState } from "../../energy/ledger.ts";
+import { POWER_STATE } from "../../energy/ledger.ts";
 import type { Address, SendOutcome } from "../../host.ts";
 import { findLink } from "../../net/air/rows.ts";
 import { BaseRadioLinkLayer } from "../../net/air-carrier.ts";
 import type { StochasticLinkLayer } from "../../net/carrier.ts";
 import type { LinkLayerParts } from "../../net/medium.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
-import { LoraMac, type LoraMacListener } from "./access.ts";
-import { ACKNOWLEDGEMENT_BYTES, LoraArq } from "./acknowledging.ts";
-import { LoraAir, type LoraAirListener } from "./air.ts";
-import { DownlinkScheduler, type Uplink } from "./downlinks.ts";
+import type { LoraMacListener } from "./access.ts";
+import { ACKNOWLEDGEMENT_BYTES, LoraArq, LoraMac } from "./access.ts";
+import type { LoraAirListener } from "./air.ts";
+import { LoraAir } from "./air.ts";
+import { airtimeUs } from "./airtime.ts";
+import type { Uplink } from "./downlinks.ts";
+import { DownlinkScheduler } from "./downlinks.ts";
 import type { LoraTransmission, LoraTxParameters } from "./flight.ts";
 import { AdrState } from "./node-rates.ts";
 import { loraNeighbours, reportedSnrDb } from "./reach.ts";
 import { MODE } from "./receivers.ts";
-import { downlinkParameters, txParameters } from "./sending.ts";
 import type { LoraSpec } from "./spec.ts";
-import { tuneAll, ReceiveWindows } from "./windows.ts";
+import { ReceiveWindows, RX2_CHANNEL, rx1Channel, tuneAll } from "./windows.ts";
+
+/**
+ * A node's transmission parameters. LoRaWAN gateways use those of RX2, to which class C devices listen.
+ * @param rates only with ADR
+ */
+function txParameters(
+  spec: LoraSpec,
+  rates: AdrState | undefined,
+  node: number,
+  channel: number,
+  bytes: number,
+): LoraTxParameters {
+  const { downlink, isDevice, spreadingFactors, modulation } = spec;
+  if (downlink !== undefined && isDevice?.[node] === 0)
+    return {
+      spreadingFactor: downlink.second.spreadingFactor,
+      bandwidthHz: downlink.second.bandwidthHz,
+      channel: RX2_CHANNEL,
+      isDownlink: true,
+    };
+  const { bandwidthHz } = modulation;
+  if (rates === undefined) return { spreadingFactor: spreadingFactors[node], bandwidthHz, channel, isDownlink: false };
+  const spreadingFactor = rates.factorFor(node, bytes);
+  return { spreadingFactor, bandwidthHz, channel, isDownlink: false, strength: rates.strength(node) };
+}
+
+/**
+ * Parameters, band and airtime of a downlink in a receive window.
+ * @param secondFactor the RX2 spreading factor; `undefined` for RX1
+ */
+function downlinkParameters(
+  { downlink, modulation, channels }: LoraSpec,
+  uplink: Pick<LoraTxParameters, "spreadingFactor" | "channel">,
+  secondFactor: number | undefined,
+  bytes: number,
+): { readonly sending: LoraTxParameters; readonly band: number; readonly durationUs: number } {
+  const { firstBandwidthHz, second } = downlink!;
+  const isFirst = secondFactor === undefined;
+  const sending = {
+    spreadingFactor: secondFactor ?? uplink.spreadingFactor,
+    bandwidthHz: isFirst ? firstBandwidthHz : second.bandwidthHz,
+    channel: isFirst ? rx1Channel(downlink!, modulation, uplink.channel) : RX2_CHANNEL,
+    isDownlink: true,
+  };
+  const { band } = isFirst ? channels[uplink.channel] : second;
+  return { sending, band, durationUs: airtimeUs({ ...modulation, ...sending }, bytes) };
+}
 
 const TO_ALL = -1;
 
-export class LoraLinkLayer extends BaseRadioLinkLayer<LoraSpec> implements StochasticLinkLayer, LoraAirListener, LoraMacListener {
+export class LoraLinkLayer
+  extends BaseRadioLinkLayer<LoraSpec>
+  implements StochasticLinkLayer, LoraAirListener, LoraMacListener
+{
   isDriven = false;
   private readonly air: LoraAir;
   private readonly access: LoraMac;

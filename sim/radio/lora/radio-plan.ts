@@ -1,13 +1,20 @@
 /** Resolves LoRa settings into a full configuration, with defaults from the preset and the region. */
+
+import type { Board } from "../../../models/board/board.ts";
+import { boardRadio } from "../../../models/board/board.ts";
 import type { Values } from "../../base/parameters.ts";
 import { RadioError } from "../radio-site.ts";
 import { airtimeUs, MAX_PAYLOAD_BYTES } from "./airtime.ts";
 import type { DownlinkConfig } from "./class-a.ts";
 import type { DutyRule } from "./duty-cycle.ts";
-import { BANDWIDTHS_HZ, type Modulation } from "./modulation.ts";
-import { type Preset, findPreset, presetsByRegion } from "./presets.ts";
-import { findBand, type Region, regions, type SubBand } from "./regions.ts";
-import { GATEWAY_DEMODULATORS, LORAWAN_HEADER_BYTES, MESH_HEADER_BYTES, type parameters } from "./settings.ts";
+import type { Modulation } from "./modulation.ts";
+import { BANDWIDTHS_HZ } from "./modulation.ts";
+import type { Preset } from "./presets.ts";
+import { findPreset, presetsByRegion } from "./presets.ts";
+import type { Region, SubBand } from "./regions.ts";
+import { findBand, regions } from "./regions.ts";
+import type { parameters } from "./settings.ts";
+import { GATEWAY_DEMODULATORS, LORAWAN_HEADER_BYTES, MESH_HEADER_BYTES } from "./settings.ts";
 
 type Settings = Values<typeof parameters>;
 
@@ -70,7 +77,9 @@ export function resolveLoraConfig(settings: Settings): LoraConfig {
     );
   }
   const channelsHz = resolveChannels(settings, region, isMesh);
-  const bands = channelsHz.map((hertz) => (name === "none" ? NO_LIMIT : requireBand(region, hertz, modulation, settings)));
+  const bands = channelsHz.map((hertz) =>
+    name === "none" ? NO_LIMIT : requireBand(region, hertz, modulation, settings),
+  );
   const { secondWindow } = region;
   const secondBand = name === "none" ? NO_LIMIT : findBand(region, secondWindow.frequencyHz, secondWindow.bandwidthHz)!;
   const distinct = [...new Set(isMesh ? bands : [...bands, secondBand])];
@@ -154,4 +163,22 @@ function requireBand(region: Region, hertz: number, { bandwidthHz }: Modulation,
     `at most ${band.mostDbm} dBm, which ${settings.region} allows on ${channel}`,
     "transmit with less, or write region: none",
   );
+}
+
+/** Default LoRaWAN power. ETSI EN 300 220-2 allows 25 mW in all bands. */
+export const LORAWAN_DBM = 14;
+
+/**
+ * Default transmit power. Meshes use the maximum that region and radio allow (Meshtastic 2.7, RadioInterface.cpp: `limitPower`; MeshCore
+ * 1.17 uses each board's maximum, `LORA_TX_POWER`). All nodes use the same power, so the weakest board sets it.
+ * @param boards of all nodes, each with a LoRa radio
+ */
+export function defaultPowerDbm({ network, mostDbm }: LoraConfig, boards: readonly Board[]): number {
+  if (network === "lorawan") return LORAWAN_DBM;
+  let powerDbm = mostDbm;
+  for (const board of new Set(boards)) {
+    const { transmitA } = boardRadio(board, "lora");
+    powerDbm = Math.min(powerDbm, transmitA[transmitA.length - 1][0]);
+  }
+  return powerDbm;
 }

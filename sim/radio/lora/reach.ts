@@ -13,7 +13,8 @@ const MIN_LINK_SUCCESS = 0.5;
 export function loraReachability(spec: LoraSpec): Reachability {
   const { nodes } = spec.rows;
   const neighbours = Array.from({ length: nodes }, (_, node) => loraNeighbours(spec, node));
-  const meanLoss = (from: number, to: number) => 1 - successWithoutInterference(spec, from, to) * (1 - spec.loss.meanLoss);
+  const meanLoss = (from: number, to: number) =>
+    1 - successWithoutInterference(spec, from, to) * (1 - spec.loss.meanLoss);
   return { graph: { order: nodes, neighbours }, meanLoss };
 }
 
@@ -23,7 +24,10 @@ export function loraNeighbours(spec: LoraSpec, node: number): number[] {
   const found: number[] = [];
   for (let link = start[node]; link < split[node]; link++) {
     const other = receiver[link];
-    if (successWithoutInterference(spec, node, other) >= MIN_LINK_SUCCESS && successWithoutInterference(spec, other, node) >= MIN_LINK_SUCCESS)
+    if (
+      successWithoutInterference(spec, node, other) >= MIN_LINK_SUCCESS &&
+      successWithoutInterference(spec, other, node) >= MIN_LINK_SUCCESS
+    )
       found.push(other);
   }
   return found;

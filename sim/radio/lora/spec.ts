@@ -1,6 +1,6 @@
 /** Serialisable description of a LoRa network. */
 import type { LossModel } from "../../../models/link/link.ts";
-import type { RadioRows } from "../../net/air/radio-rows.ts";
+import type { RadioRows } from "../../net/air/rows.ts";
 import type { CaptureRule } from "./capture.ts";
 import type { DownlinkConfig } from "./class-a.ts";
 import type { DutyRule } from "./duty-cycle.ts";

@@ -1,7 +1,7 @@
 /** Receive windows of LoRaWAN class A devices: RX1 after each uplink, then RX2 if RX1 was empty. */
 
 import type { Kernel } from "../../kernel/kernel.ts";
-import { RECEIVE_DELAYS_US, type DownlinkConfig, JOIN_ACCEPT_EXTRA_US, receiveWindow } from "./class-a.ts";
+import { type DownlinkConfig, JOIN_ACCEPT_EXTRA_US, RECEIVE_DELAYS_US, receiveWindow } from "./class-a.ts";
 import type { LoraTransmission } from "./flight.ts";
 import { type Modulation, symbolUs } from "./modulation.ts";
 import type { LoraReceivers } from "./receivers.ts";

@@ -2,13 +2,14 @@
  * Link layer and MAC of user-defined packet radios. Each node has one pending step: wake-up, back-off, CCA, transmission or a wait. Sending
  * an ACK cancels that step, and the node then restarts its own frame.
  */
+
+import type { RngKeyArray } from "../../base/chance.ts";
 import { uniform } from "../../base/chance.ts";
-import type { RngKeyArray } from "../../base/keys.ts";
 import { POWER_STATE } from "../../energy/ledger.ts";
 import type { SendOutcome } from "../../host.ts";
 import { WirelessChannel } from "../../net/air/air.ts";
-import { RADIO_MODE, type RadioMode, NOT_REPORTED, TO_ALL } from "../../net/air/air-contract.ts";
-import type { EndedReceptions } from "../../net/air/finished.ts";
+import type { EndedReceptions } from "../../net/air/air-contract.ts";
+import { NOT_REPORTED, RADIO_MODE, type RadioMode, TO_ALL } from "../../net/air/air-contract.ts";
 import { BaseRadioLinkLayer } from "../../net/air-carrier.ts";
 import type { StochasticLinkLayer } from "../../net/carrier.ts";
 import type { LinkLayerParts } from "../../net/medium.ts";
@@ -123,7 +124,8 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
     if (first === undefined) {
       const listensUs = Math.max(settings.linger, station.expectsAnswer || station.isPending ? settings.answerWait : 0);
       if (sleeps?.[node] === 1 && !isAsleep) this.schedule(node, listensUs, () => this.sleep(node));
-    } else if (isAsleep) this.schedule(node, wakeUs, () => this.setMode(node, RADIO_MODE.listening) && this.proceed(node));
+    } else if (isAsleep)
+      this.schedule(node, wakeUs, () => this.setMode(node, RADIO_MODE.listening) && this.proceed(node));
     else if (first.transmissions > (acknowledgements?.retries ?? 0)) this.finish(node, "lost", "no-acknowledgement");
     else if (listenBeforeTalk !== undefined) this.performCca(node, listenBeforeTalk.attempts);
     else this.transmit(node, first);
@@ -242,7 +244,12 @@ export class PacketLinkLayer extends BaseRadioLinkLayer<PacketSpec> implements S
   private setMode(node: number, mode: RadioMode): boolean {
     const wakes = this.air.mode[node] === RADIO_MODE.asleep && mode === RADIO_MODE.listening;
     // `Air` sets the transmitting mode itself when the frame starts.
-    const state = mode === RADIO_MODE.turning ? POWER_STATE.transmit : mode === RADIO_MODE.listening ? POWER_STATE.listen : POWER_STATE.off;
+    const state =
+      mode === RADIO_MODE.turning
+        ? POWER_STATE.transmit
+        : mode === RADIO_MODE.listening
+          ? POWER_STATE.listen
+          : POWER_STATE.off;
     this.air.mode[node] = mode;
     if (wakes) this.stations[node].isPending = false;
     this.setRadioState(node, state, wakes);

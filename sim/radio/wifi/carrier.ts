@@ -3,10 +3,11 @@
  * Messages to a neighbour use ESP-NOW and need only a radio start. IP packets go through the access point: the device associates first if
  * necessary, and stays awake briefly afterwards for replies.
  */
-import type { RngPurpose } from "../../base/chance.ts";
-import type { RngKeyArray } from "../../base/keys.ts";
+
+import type { RngKeyArray, RngPurpose } from "../../base/chance.ts";
 import { POWER_STATE } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
+import type { Kernel } from "../../kernel/kernel.ts";
 import { RADIO_MODE, TO_ALL } from "../../net/air/air-contract.ts";
 import { BaseRadioLinkLayer } from "../../net/air-carrier.ts";
 import type { StochasticLinkLayer } from "../../net/carrier.ts";
@@ -14,10 +15,11 @@ import type { LinkLayerParts } from "../../net/medium.ts";
 import type { FrameOutcome } from "../../net/outcome.ts";
 import { cachedDatagram, copyFrame } from "../../net/packet-memo.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
-import { type RadioField, radioNeighbours } from "../../net/reachability.ts";
+import type { RadioField } from "../../net/reachability.ts";
+import { radioNeighbours } from "../../net/reachability.ts";
 import { uncompressedBytes } from "../../net/sixlowpan/iphc.ts";
-import { type WifiMacListener, WifiMac, type WifiTxParameters } from "./exchanges.ts";
-import { type HeldPacket, PowerSaveBuffer } from "./held-packets.ts";
+import type { WifiMacListener, WifiTxParameters } from "./exchanges.ts";
+import { WifiMac } from "./exchanges.ts";
 import { wifiRates } from "./rates.ts";
 import type { WifiSpec } from "./spec.ts";
 import {
@@ -28,6 +30,43 @@ import {
   MTU_BYTES,
   RETRIES,
 } from "./standard.ts";
+
+// A packet buffered at the access point until a light-sleeping device's next beacon.
+
+interface HeldPacket {
+  /** The access point. */
+  readonly node: number;
+  readonly frame: Uint8Array;
+  readonly token: number;
+}
+
+class PowerSaveBuffer {
+  private readonly kernel: Kernel;
+  private readonly beaconUs: number;
+  private readonly kind: number;
+  private readonly byDevice = new Map<number, HeldPacket[]>();
+
+  /** @param heard called at the beacon with a device's buffered packets */
+  constructor(kernel: Kernel, beaconUs: number, heard: (device: number, packets: readonly HeldPacket[]) => void) {
+    this.kernel = kernel;
+    this.beaconUs = beaconUs;
+    this.kind = kernel.register("beacon", (device) => {
+      const packets = this.byDevice.get(device) ?? [];
+      this.byDevice.delete(device);
+      heard(device, packets);
+    });
+  }
+
+  hold(device: number, packet: HeldPacket): void {
+    const waiting = this.byDevice.get(device);
+    if (waiting !== undefined) {
+      waiting.push(packet);
+      return;
+    }
+    this.byDevice.set(device, [packet]);
+    this.kernel.after(this.beaconUs - (this.kernel.nowUs % this.beaconUs), device, this.kind);
+  }
+}
 
 /** `lingering`: awake and idle. */
 const STAGE = { down: 0, asleep: 1, starting: 2, joining: 3, awake: 4, lingering: 5 } as const;

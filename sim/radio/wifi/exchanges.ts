@@ -2,16 +2,16 @@
  * Wi-Fi MAC (DCF): back-off, CCA, transmission and ACK, one frame at a time per node (IEEE Std 802.11-2016, 10.3).
  * Simplification: a busy channel causes a new back-off, whereas the standard resumes the remaining one.
  */
+
+import type { RngKeyArray } from "../../base/chance.ts";
 import { uniformBelow } from "../../base/chance.ts";
-import type { RngKeyArray } from "../../base/keys.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { WirelessChannel } from "../../net/air/air.ts";
-import { type WirelessChannelOptions, RADIO_MODE, NOT_REPORTED, TO_ALL } from "../../net/air/air-contract.ts";
-import type { EndedReceptions } from "../../net/air/finished.ts";
+import type { EndedReceptions } from "../../net/air/air-contract.ts";
+import { NOT_REPORTED, RADIO_MODE, TO_ALL, type WirelessChannelOptions } from "../../net/air/air-contract.ts";
 import { FRAME_OUTCOMES, type FrameOutcome, frameOutcomeIndex } from "../../net/outcome.ts";
-import { NO_TRANSMISSION, TransmissionPool } from "../../net/transmission.ts";
-import { TransmissionQueues } from "../../net/transmission-queues.ts";
+import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "../../net/transmission.ts";
 import type { WifiRate } from "./rates.ts";
 import { ACKNOWLEDGEMENT_BYTES, LONGEST_WINDOW, SIFS_US } from "./standard.ts";
 

@@ -1,10 +1,190 @@
 /** The 2.4 GHz Wi-Fi radio model, including ESP-NOW: its scenario settings, network spec and catalogue entry. */
+
+import { boardRadio } from "../../../models/board/board.ts";
+import type { Values } from "../../base/parameters.ts";
+import { describe } from "../../base/parameters.ts";
 import type { Protocol } from "../../host.ts";
-import { type DeviceSetting, defineRadio, FEWER_FRAMES } from "../radio-model.ts";
-import { wifiMedium } from "./medium.ts";
-import { planWifi } from "./plan.ts";
+import { noiseFloorDbm } from "../../net/air/physical-layer.ts";
+import { receiverQueries } from "../../net/air/rows.ts";
+import type { Medium } from "../../net/medium.ts";
+import type { RadioField } from "../../net/reachability.ts";
+import { radioReachability } from "../../net/reachability.ts";
+import type { DeviceSetting } from "../radio-model.ts";
+import { defineRadio, FEWER_FRAMES } from "../radio-model.ts";
+import type { RadioSite } from "../radio-site.ts";
+import { RadioError } from "../radio-site.ts";
+import { WifiLinkLayer } from "./carrier.ts";
+import type { WifiRateName } from "./rates.ts";
 import { wifiRates } from "./rates.ts";
-import { parameters } from "./settings.ts";
+import type { WifiSpec } from "./spec.ts";
+import { MTU_BYTES } from "./standard.ts";
+
+// Modelling assumptions by sleep mode.
+
+const SLEEP_ASSUMPTIONS = {
+  deep: "Devices are off between samples: each sample boots them, and each packet of IP makes them join the network again. What their program keeps over that time takes no energy.",
+  light:
+    "Devices stay in the network while they sleep, and hear its beacons; packets wait for these at the access point.",
+  off: "Receivers of devices are always on.",
+} as const;
+
+function describeWifiAssumptions({ rate, sleep, transmitPowerDbm, loss }: WifiSpec): string[] {
+  return [
+    `Wi-Fi at 2.4 GHz, ${transmitPowerDbm} dBm, all frames at ${rate}, on one channel. Messages between neighbours travel by ESP-NOW, those of more than 250 bytes in several frames, packets of IP over the access point, which gateways are.`,
+    SLEEP_ASSUMPTIONS[sleep],
+    "To join takes its time and the receiver's and processor's current; the frames that it takes are left out of the channel.",
+    ...(loss.meanLoss > 0
+      ? ["Beside noise and interference, frames are lost on their way (channel.loss or topology.link.loss)."]
+      : []),
+  ];
+}
+
+// Creates the Wi-Fi medium: reachability, listening costs and link layer.
+
+function wifiMedium(spec: WifiSpec): Medium {
+  const { rows, isAccessPoint, sleep } = spec;
+  const field: RadioField = { layer: wifiRates[spec.rate].layer, rows, canWake: () => true };
+  const isAlwaysOn = (node: number) => isAccessPoint[node] || sleep === "off";
+  return {
+    isShared: true,
+    takesTime: true,
+    isInstant: false,
+    payloadBytes: MTU_BYTES,
+    queueFrames: spec.queueFrames,
+    reachability: () => radioReachability(field, spec.loss),
+    ...receiverQueries(rows),
+    isAlwaysOn,
+    hearsBroadcasts: isAlwaysOn,
+    sleepsUnasked: (node) => !isAlwaysOn(node),
+    wakeC: () => 0,
+    checksA: (node, board) =>
+      isAlwaysOn(node) || sleep === "deep" ? 0 : boardRadio(board, "wifi").associatedA - board.sleepA,
+    assumptions: () => describeWifiAssumptions(spec),
+    carrier: (parts) => new WifiLinkLayer(spec, field, parts),
+  };
+}
+
+const RATES = Object.keys(wifiRates) as [WifiRateName, ...WifiRateName[]];
+
+/** Scenario settings under `radio`. */
+const parameters = describe({
+  rate: {
+    type: "choice",
+    options: RATES,
+    doc: "the data rate of all frames: DSSS up to 11 Mbit/s, or one of 802.11n's in a channel of 20 MHz (MCS0: 6.5 Mbit/s, MCS7: 65)",
+    default: "1 Mbit/s",
+    source: "ESP-IDF Programming Guide, ESP-NOW: the default; it reaches farthest",
+  },
+  txPower: {
+    type: "quantity",
+    dimension: "power",
+    doc: "transmit power of every node; left out: the most that all boards have, which firmwares take",
+    optional: true,
+    minimum: 2,
+    maximum: 20,
+  },
+  sleep: {
+    type: "choice",
+    options: ["deep", "light", "off"],
+    doc: "what devices do between messages. deep: all is off but a clock, so that a device boots for each sample, and joins the network again before it sends a packet of IP; light: it stays in the network, and wakes for the access point's beacons; off: its receiver stays on",
+    default: "deep",
+    source: "own choice: what people build to run on batteries",
+  },
+  address: {
+    type: "choice",
+    options: ["dhcp", "fixed", "cached"],
+    doc: "whether a device that joins asks for an address, has a fixed one, or keeps channel and access point as well",
+    default: "dhcp",
+    source: "what ESP-IDF, Arduino and MicroPython do unless they are given an address",
+  },
+  joinTimeout: {
+    type: "quantity",
+    dimension: "time",
+    doc: "how long a device looks for an access point that is down before it sleeps again; its packets are then lost",
+    default: "60 s",
+    exclusiveMinimum: 0,
+    source: "Arduino core for the ESP32, WiFiSTA.h: waitForConnectResult",
+  },
+  linger: {
+    type: "quantity",
+    dimension: "time",
+    doc: "how long a device stays awake after its last packet of IP, for what may be answered; after ESP-NOW it sleeps at once",
+    default: "20 ms",
+    minimum: 1000,
+    source: "own choice: several round trips in a local network",
+  },
+  retries: {
+    type: "integer",
+    doc: "how often ESP-NOW repeats a message until it is acknowledged; packets of IP are repeated 7 times, with growing waits",
+    default: 20,
+    minimum: 0,
+    maximum: 31,
+    source:
+      "fitted to the time that a message to nobody took an ESP32, 26 ms (glenn20/upy-esp32-experiments, ESPNowvsWifiEnergyUsage)",
+  },
+  beacons: {
+    type: "quantity",
+    dimension: "time",
+    doc: "in light sleep, from one beacon that a device wakes for to the next: the access point holds its packets until then",
+    default: "307.2 ms",
+    exclusiveMinimum: 0,
+    source: "beacons come every 102.4 ms, and devices wake for each third (DTIM 3)",
+  },
+  queue: {
+    type: "integer",
+    doc: "frames that a node can queue",
+    default: 32,
+    minimum: 1,
+    maximum: 1024,
+    source: "ESP-IDF, Kconfig: ESP_WIFI_DYNAMIC_TX_BUFFER_NUM",
+  },
+});
+
+/** Devices transmit for a few ms per minute, so links 10 dB below the noise floor count as noise. */
+const FAINT = { belowNoiseDb: 10, activity: 0.001 } as const;
+
+function planWifi(radio: Values<typeof parameters>, site: RadioSite): WifiSpec {
+  const { vertices, boards, loss } = site;
+  const figures = boards.map((board) => boardRadio(board, "wifi"));
+  const slow = boards.find((_, vertex) => figures[vertex].joinUs[radio.address] === undefined);
+  if (slow !== undefined)
+    throw new RadioError(
+      ["address"],
+      `${radio.address}, with ${slow.name}`,
+      "one for which its time to join was measured",
+      "write dhcp or fixed",
+    );
+  const { layer } = wifiRates[radio.rate];
+  const transmitPowerDbm =
+    radio.txPower ?? Math.min(...figures.map(({ transmitA }) => transmitA[transmitA.length - 1][0]));
+  const spec: WifiSpec = {
+    kind: "wifi",
+    rows: site.rowsOf({
+      transmitPowerDbm,
+      // Data sheets state the sensitivity at 1 Mbit/s.
+      noiseDbm: (vertex) => noiseFloorDbm(wifiRates["1 Mbit/s"].layer, figures[vertex].sensitivityDbm),
+      lockThresholdDb: layer.captureDb,
+      faint: { ...FAINT, belowNoiseDb: Math.max(FAINT.belowNoiseDb, -layer.captureDb) },
+    }),
+    rate: radio.rate,
+    isAccessPoint: vertices.map(({ isGateway }) => isGateway),
+    sleep: radio.sleep,
+    waking: figures.map(({ startUs, joinUs }) => ({
+      startUs,
+      joinUs: joinUs[radio.address]!,
+      workUs: Math.min(joinUs.fixed, joinUs[radio.address]!),
+    })),
+    joinTimeoutUs: radio.joinTimeout,
+    lingerUs: radio.linger,
+    beaconUs: radio.beacons,
+    espNowRetries: radio.retries,
+    transmitPowerDbm,
+    loss,
+    queueFrames: radio.queue,
+  };
+  site.checkReach(wifiMedium(spec).reachability());
+  return spec;
+}
 
 const DEVICES: DeviceSetting = { path: "radio.sleep", value: "deep", words: "sleep deeply in between" };
 

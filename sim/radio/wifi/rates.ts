@@ -42,7 +42,12 @@ function requiredEbN0(family: Family): number {
   return -ln((-2 * ln(1 - lost)) / (8 * bytes));
 }
 
-function createPhy(family: Family, mbitPerS: number, moreDb: number, airtimeUs: (bytes: number) => number): SpreadLayer {
+function createPhy(
+  family: Family,
+  mbitPerS: number,
+  moreDb: number,
+  airtimeUs: (bytes: number) => number,
+): SpreadLayer {
   const gain = (DBPSK_GAIN * fromDecibel(-moreDb) * requiredEbN0(family)) / requiredEbN0("dsss");
   const certainRatio = CERTAIN / gain;
   const logPerUs = (ratio: number) => mbitPerS * lnOneMinus(exp(-gain * ratio) / 2);

@@ -6,10 +6,10 @@ import type { Study } from "../../experiment/sweep/study.ts";
 import type { ParsedMesh } from "../../files/mesh/mesh-in.ts";
 import { saveAdvice } from "../../library/advise/kept-advice.ts";
 import { shellQuote } from "../../library/command.ts";
-import { type MeshAnalysis, analyzeMesh, areLinksEstimated } from "../../library/mesh/advised-mesh.ts";
+import { analyzeMesh, areLinksEstimated, type MeshAnalysis } from "../../library/mesh/advised-mesh.ts";
 import { answersWithPreset, answerTopologyQuestions } from "../../library/mesh/graph-answers.ts";
 import type { MeshAnswer } from "../../library/mesh/mesh-answers.ts";
-import { simulatePerNode, lowPdrAnswers } from "../../library/mesh/node-by-node.ts";
+import { lowPdrAnswers, simulatePerNode } from "../../library/mesh/node-by-node.ts";
 import { meshPageAdvice } from "../../library/mesh/page-advice.ts";
 import { choosePreset } from "../../library/mesh/preset-choice.ts";
 import { mergeMeshPositions } from "../../library/mesh/read-mesh.ts";
@@ -19,11 +19,10 @@ import { formatMeshAssumptions, whyNotSimulated } from "../../library/mesh/taken
 import { writeManaged } from "../../library/own-files.ts";
 import { SCENARIO_FILE } from "../../library/sweep/sweep.ts";
 import { runBlocking, withAbortSignal } from "../blocking.ts";
-import { attempt, type Failure, attemptSync, wrongInput } from "../failure.ts";
+import { attempt, attemptSync, type Failure, wrongInput } from "../failure.ts";
 import { readMeshFile } from "../inspected.ts";
-import { printToStderr, print, programName } from "../terminal.ts";
-import { parseAdviseFlags, flagName, type AdviseFlags } from "./given.ts";
-import { adviseProgress } from "./progress.ts";
+import { print, printToStderr, programName } from "../terminal.ts";
+import { type AdviseFlags, adviseProgress, flagName, parseAdviseFlags } from "./given.ts";
 
 /** Flags that do not apply to a mesh, or that its file determines. */
 const LOG_ONLY_FLAGS = [
@@ -95,7 +94,10 @@ export const runMeshAdvice = Effect.fnUntraced(function* (file: string, own: Par
   const last = [...lowPdrAnswers(arriving), ...sun];
   yield* print(answersText(last));
   yield* writeAnswers(folder, found, [...later(ALL), ...lowPdrAnswers(arriving, ALL), ...sun]);
-  const advice = meshPageAdvice(found, study, { asked: [...answerTopologyQuestions(found), ...first, ...last], arriving });
+  const advice = meshPageAdvice(found, study, {
+    asked: [...answerTopologyQuestions(found), ...first, ...last],
+    arriving,
+  });
   if (advice !== undefined) yield* attemptBlocking(() => saveAdvice(folder, advice));
   const results = shellQuote(folder);
   yield* print(

@@ -4,9 +4,9 @@ import * as Prompt from "effect/cli/Prompt";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
 import { printable } from "../../../reports/text.ts";
-import type { PriorityColumn } from "../../files/log/event-choice.ts";
+import type { PriorityColumn } from "../../files/log/text-columns.ts";
 import type { Assumption } from "../../library/advise/assumed.ts";
-import { type LogDraft, hasTextSensor, reconcileWithLog } from "../../library/advise/drafted.ts";
+import { hasTextSensor, type LogDraft, reconcileWithLog } from "../../library/advise/drafted.ts";
 import { saveAdvice } from "../../library/advise/kept-advice.ts";
 import { type AnswerOptions, compareForLog, readLog, recommendForLog } from "../../library/advise/log-answer.ts";
 import { comparisonText } from "../../library/advise/radios/text.ts";
@@ -18,13 +18,12 @@ import { ScenarioError } from "../../library/load-scenario.ts";
 import { SCENARIO_FILE } from "../../library/sweep/study-files.ts";
 import { runBlocking, withAbortSignal } from "../blocking.ts";
 import { beginSweepThread } from "../early-thread.ts";
-import { attempt, type Failure, toFailure, attemptSync, wrongInput } from "../failure.ts";
+import { attempt, attemptSync, type Failure, toFailure, wrongInput } from "../failure.ts";
 import { logFailure } from "../inspected.ts";
 import { toLogReadOptions } from "../log-options.ts";
 import { analyseAndWritePage } from "../study-page.ts";
 import { jsonText, print, programName } from "../terminal.ts";
-import { parseAdviseFlags, longerCommand, type AdviseFlags } from "./given.ts";
-import { adviseProgress } from "./progress.ts";
+import { type AdviseFlags, adviseProgress, longerCommand, parseAdviseFlags } from "./given.ts";
 
 export const advised = Effect.fnUntraced(function* (log: string, typed: AdviseFlags) {
   yield* parseAdviseFlags(typed); // validate the flags before prompting
@@ -41,7 +40,12 @@ export const advised = Effect.fnUntraced(function* (log: string, typed: AdviseFl
   const isMarked = said.event !== undefined && typed.event === undefined;
   const question = yield* attemptLogRead(() => {
     const now = { ...asked, wishes: toLogReadOptions(said) };
-    return reconcileWithLog(understood, isMarked ? readLog(now, printNote) : first, () => readLog(now, printNote, "all"), printNote);
+    return reconcileWithLog(
+      understood,
+      isMarked ? readLog(now, printNote) : first,
+      () => readLog(now, printNote, "all"),
+      printNote,
+    );
   });
   const program = programName();
   // Ctrl-C stops the search, but the partial result is still printed.
@@ -56,7 +60,9 @@ export const advised = Effect.fnUntraced(function* (log: string, typed: AdviseFl
         if (typed.json) return yield* print(jsonText(document));
         return yield* print(comparisonText(compared, { program, assumed: assumed.map(withFlag) }));
       }
-      const { advised, assumed, advice } = yield* withProgress((own) => recommendForLog(question, { ...options, ...own }));
+      const { advised, assumed, advice } = yield* withProgress((own) =>
+        recommendForLog(question, { ...options, ...own }),
+      );
       saveAdvice(folder, advice);
       yield* analyseAndWritePage(folder, advised.study, typed.withLog ? join(folder, SCENARIO_FILE) : undefined);
       if (typed.json) return yield* print(jsonText(advice));

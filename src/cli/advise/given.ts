@@ -1,9 +1,14 @@
 /** Flags and progress display shared by both forms of `resonance advise`. */
 import type * as Effect from "effect/Effect";
-import { type AdviceInput, type ParsedOptions, parseAdviceInput } from "../../library/advise/said.ts";
+import type { Stage } from "../../library/advise/rounds.ts";
+import type { AdviceInput, ParsedOptions } from "../../library/advise/said.ts";
+import { parseAdviceInput } from "../../library/advise/said.ts";
 import { shellQuote } from "../../library/command.ts";
-import { type Failure, attemptSync } from "../failure.ts";
+import type { SweepProgress } from "../../library/sweep/sweep.ts";
+import type { Failure } from "../failure.ts";
+import { attemptSync } from "../failure.ts";
 import type { LogFlagValues } from "../log-options.ts";
+import { progressLine } from "../progress.ts";
 
 /** The flags as typed. */
 export interface AdviseFlags extends AdviceInput, LogFlagValues {
@@ -31,11 +36,29 @@ export function flagName(name: string): string {
  * @param said all options, including prompted ones
  * @param timeS the previous time limit
  */
-export function longerCommand(program: string, log: string, { withLog, json, ...said }: AdviseFlags, timeS: number): string {
+export function longerCommand(
+  program: string,
+  log: string,
+  { withLog, json, ...said }: AdviseFlags,
+  timeS: number,
+): string {
   const options = Object.entries({ ...said, time: `${Math.ceil((TIME_FACTOR * timeS) / 60)} min` });
   const words = options.flatMap(([name, value]) =>
     value === undefined ? [] : [flagName(name), shellQuote(String(value))],
   );
   const switches = [...(withLog ? ["--with-log"] : []), ...(json ? ["--json"] : [])];
   return [program, "advise", shellQuote(log), ...words, ...switches].join(" ");
+}
+
+const STAGE_TEXTS: { readonly [stage in Stage]: (progress: SweepProgress) => string } = {
+  look: ({ simulationsDone, simulations }) => `Trying settings: ${simulationsDone} of ${simulations} simulations`,
+  judge: ({ seedsDone }) => `Confirming: ${seedsDone} simulated with fresh seeds (Ctrl-C to stop early)`,
+  vary: () => "Running the sensitivity analysis (Ctrl-C to stop early)",
+  break: () => "Injecting faults (Ctrl-C to stop early)",
+};
+
+/** A self-replacing progress line on a terminal; elsewhere only permanent lines. */
+export function adviseProgress() {
+  const line = progressLine();
+  return { ...line, show: (stage: Stage, progress: SweepProgress) => line.replace(STAGE_TEXTS[stage](progress)) };
 }

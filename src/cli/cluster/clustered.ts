@@ -4,14 +4,14 @@ import * as Effect from "effect/Effect";
 import { printable, wrap } from "../../../reports/text.ts";
 import { saveAdvice } from "../../library/advise/kept-advice.ts";
 import {
-  type ClusterQuery,
   simulateCluster as answeredCluster,
-  parseCluster,
   type ClusterAnswer,
   type ClusterInput,
+  type ClusterQuery,
+  parseCluster,
 } from "../../library/cluster/cluster.ts";
 import { accuracyText } from "../../library/cluster/errors.ts";
-import { clusterJson, clusterAdvice } from "../../library/cluster/forms.ts";
+import { clusterAdvice, clusterJson } from "../../library/cluster/forms.ts";
 import { formatStrategyTable } from "../../library/cluster/table.ts";
 import { shellQuote } from "../../library/command.ts";
 import { IdleThreads } from "../../library/sweep/pool.ts";
@@ -19,7 +19,7 @@ import { SCENARIO_FILE } from "../../library/sweep/sweep.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import { withAbortSignal } from "../blocking.ts";
 import { beginSweepThread } from "../early-thread.ts";
-import { attempt, type Failure, attemptSync, wrongInput } from "../failure.ts";
+import { attempt, attemptSync, type Failure, wrongInput } from "../failure.ts";
 import { analyseAndWritePage } from "../study-page.ts";
 import { print, programName } from "../terminal.ts";
 

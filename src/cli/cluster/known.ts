@@ -3,7 +3,7 @@ import type * as Effect from "effect/Effect";
 import { parseMachines } from "../../library/cluster/machines.ts";
 import { resolveModel } from "../../library/cluster/model.ts";
 import { parseClusterNetwork } from "../../library/cluster/network.ts";
-import { type Failure, attemptSync } from "../failure.ts";
+import { attemptSync, type Failure } from "../failure.ts";
 import type { ClusterFlags } from "./clustered.ts";
 
 type Names = Pick<ClusterFlags, "model" | "quantization" | "machines" | "network">;

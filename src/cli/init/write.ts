@@ -3,13 +3,13 @@ import { writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type * as Effect from "effect/Effect";
 import { checkAlarmReached } from "../../library/draft/beyond-log.ts";
-import { type ScenarioDraft, type DraftOptions, draftScenario } from "../../library/draft/draft.ts";
+import { type DraftOptions, draftScenario, type ScenarioDraft } from "../../library/draft/draft.ts";
 import { openLog } from "../../library/open-log.ts";
 import { systemReason } from "../../library/system-reason.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import { formatProblem } from "../../scenario/problem.ts";
 import { runBlocking } from "../blocking.ts";
-import { type Failure, attemptSync, wrongInput } from "../failure.ts";
+import { attemptSync, type Failure, wrongInput } from "../failure.ts";
 import { logFailure } from "../inspected.ts";
 
 /** `out` is the scenario's path; `undefined` means stdout. */

@@ -2,6 +2,8 @@
 import { RateOfChangeAlarm } from "../../../sim/base/rate-of-change.ts";
 import type { AudienceSettings } from "../../scenario/resolved.ts";
 import { NumberColumn } from "../metrics/column.ts";
+import type { UpdateSeries } from "./belief-record.ts";
+import type { AlarmUpdates } from "./detection.ts";
 
 /** The scenario's alarm rule; exactly one field is set. */
 export type AlarmRule = NonNullable<AudienceSettings["alarm"]>;
@@ -83,4 +85,44 @@ function alarmedUntil(rule: AlarmRule): AlarmedUntil {
 export function alarmBounds({ outside, above, below }: Partial<AlarmRule> = {}) {
   const low = outside?.[0] ?? below ?? Number.NEGATIVE_INFINITY;
   return { low, high: outside?.[1] ?? above ?? Number.POSITIVE_INFINITY };
+}
+
+/** The alarm intervals of one estimate, and the updates that left it in alarm. */
+export class EstimateAlarms {
+  readonly runs: AlarmIntervals;
+  readonly #atUs = new NumberColumn(8);
+  readonly #takenUs = new NumberColumn(8);
+  readonly #values = new NumberColumn(8);
+
+  constructor(rule: AlarmRule) {
+    this.runs = new AlarmIntervals(rule);
+  }
+
+  /**
+   * Applies an update; times must not decrease.
+   * @param takenUs when its reading was taken
+   */
+  step(atUs: number, value: number, takenUs = atUs): void {
+    this.runs.step(atUs, value);
+    const { sinceUs } = this.runs;
+    if (Number.isNaN(sinceUs)) return;
+    this.#atUs.push(atUs);
+    this.#takenUs.push(sinceUs === atUs ? Number.POSITIVE_INFINITY : takenUs);
+    this.#values.push(value);
+  }
+
+  get news(): AlarmUpdates {
+    return { atUs: this.#atUs.values(), takenUs: this.#takenUs.values(), values: this.#values.values() };
+  }
+}
+
+/** Computes an estimate's alarms. Of simultaneous updates, the last counts. */
+export function estimateAlarms(known: UpdateSeries, rule: AlarmRule, endUs: number): EstimateAlarms {
+  const alarms = new EstimateAlarms(rule);
+  for (let i = 0; i < known.length; i++) {
+    if (i + 1 < known.length && known.atUs(i + 1) === known.atUs(i)) continue;
+    alarms.step(known.atUs(i), known.value(i), known.takenUs(i));
+  }
+  alarms.runs.end(endUs);
+  return alarms;
 }

@@ -6,8 +6,7 @@
 import type { Outage } from "../../../sim/energy/outages.ts";
 import type { SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
 import { NumberColumn } from "../metrics/column.ts";
-import type { ConnectionStatus } from "./belief-record.ts";
-import type { UpdateSeries } from "./knowledge.ts";
+import type { ConnectionStatus, UpdateSeries } from "./belief-record.ts";
 
 /** A node counts as dead after 1.5 heartbeat intervals, as MQTT 3.1.1 (3.1.2.10) prescribes for brokers. Applied to every protocol. */
 const TIMEOUT_FACTOR = 1.5;
@@ -23,7 +22,11 @@ export interface HeartbeatGuarantee {
  * The shortest heartbeat interval guaranteed to a subscriber; `undefined` if there is none.
  * @param isBroker whether connections end at this subscriber
  */
-export function heartbeatGuarantee(signs: readonly SignOfLife[], samplePeriodUs: number, isBroker: boolean): HeartbeatGuarantee | undefined {
+export function heartbeatGuarantee(
+  signs: readonly SignOfLife[],
+  samplePeriodUs: number,
+  isBroker: boolean,
+): HeartbeatGuarantee | undefined {
   return signs
     .filter(({ carriedBy }) => carriedBy === "messages" || isBroker)
     .map(({ everyUs, carriedBy }) => ({ everyUs: everyUs === "sample" ? samplePeriodUs : everyUs, carriedBy }))
@@ -71,9 +74,12 @@ export class FailureDetections {
     const aliveUntilUs = Math.min(diedUs, untilUs);
     const losses = disconnectedIntervals(statuses);
     const silences =
-      vigil?.carriedBy === "messages" ? timeoutIntervals(known, TIMEOUT_FACTOR * vigil.everyUs, startUs, aliveUntilUs) : [];
+      vigil?.carriedBy === "messages"
+        ? timeoutIntervals(known, TIMEOUT_FACTOR * vigil.everyUs, startUs, aliveUntilUs)
+        : [];
     this.isPromised ||= vigil?.carriedBy === "messages" || statuses.length > 0;
-    const isDown = ([fromUs, toUs]: SuspectInterval) => outages.some((outage) => outage.fromUs < toUs && outage.toUs > fromUs);
+    const isDown = ([fromUs, toUs]: SuspectInterval) =>
+      outages.some((outage) => outage.fromUs < toUs && outage.toUs > fromUs);
     const doubts = [...silences, ...losses].filter((doubt) => doubt[0] < aliveUntilUs && !isDown(doubt));
     this.falseNotices += countDistinct(doubts, this.#warmupUs);
     if (diedUs >= untilUs || diedUs < this.#warmupUs) return;
@@ -91,7 +97,8 @@ type SuspectInterval = readonly [fromUs: number, toUs: number];
 
 /** From each disconnect report to the next connect report, or `Infinity`. */
 function disconnectedIntervals(statuses: readonly ConnectionStatus[]): SuspectInterval[] {
-  const isNews = ({ isConnected }: ConnectionStatus, i: number) => i === 0 || statuses[i - 1].isConnected !== isConnected;
+  const isNews = ({ isConnected }: ConnectionStatus, i: number) =>
+    i === 0 || statuses[i - 1].isConnected !== isConnected;
   const turns = statuses.filter(isNews);
   return turns.flatMap(({ isConnected, atUs }, i) => (isConnected ? [] : [[atUs, turns[i + 1]?.atUs ?? Infinity]]));
 }
@@ -122,7 +129,12 @@ function countDistinct(doubts: readonly SuspectInterval[], warmupUs: number): nu
  * The last heartbeat. Over a connection, an idle node also sends keep-alives; they never reach the application, so they are assumed to
  * arrive instantly and reliably.
  */
-function lastHeardUs(known: UpdateSeries, { everyUs, carriedBy }: HeartbeatGuarantee, startUs: number, diedUs: number): number {
+function lastHeardUs(
+  known: UpdateSeries,
+  { everyUs, carriedBy }: HeartbeatGuarantee,
+  startUs: number,
+  diedUs: number,
+): number {
   const messageUs = known.length === 0 ? startUs : known.atUs(known.length - 1);
   if (carriedBy === "messages" || messageUs >= diedUs) return messageUs;
   return messageUs + Math.floor((diedUs - messageUs) / everyUs) * everyUs;

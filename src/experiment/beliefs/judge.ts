@@ -2,19 +2,24 @@
 
 import { computeMetricGroup } from "../metrics/declaration.ts";
 import { ESTIMATION_METRICS } from "../metrics/declared/beliefs.ts";
-import { AlarmOutcomeCollector, type AlarmDetection } from "./alarm-fates.ts";
+import { type AlarmDetection, AlarmOutcomeCollector } from "./alarm-fates.ts";
 import type { EstimateRecord } from "./belief-record.ts";
 import type { EvaluationInput } from "./case.ts";
 import { heartbeatGuarantee } from "./death-notice.ts";
 import { type EventIntervals, firstAfterWarmup } from "./detection.ts";
-import { EventFinder } from "./events.ts";
 import type { Evaluation } from "./judgement.ts";
 import { rulesFor } from "./limits.ts";
-import { type DetectionCallback, matchAnyDelivery, type SubscriberView, subscriberView, matchEvents } from "./noticing.ts";
+import {
+  type DetectionCallback,
+  matchAnyDelivery,
+  matchEvents,
+  type SubscriberView,
+  subscriberView,
+} from "./noticing.ts";
 import { ErrorIntegrator } from "./pair-walk.ts";
 import { EvaluationTotals } from "./tally.ts";
 import { buildEstimateTrace } from "./trace.ts";
-import { GroundTruth } from "./truth.ts";
+import { EventFinder, GroundTruth } from "./truth.ts";
 
 /** A subscriber's slot with its updates and estimates of one node. */
 interface Pair extends SubscriberView {
@@ -39,7 +44,13 @@ export function evaluateEstimates(record: EstimateRecord, subject: EvaluationInp
 /** Slots are in node order, so this is the sink or the first subscriber. */
 const SHOWN_SLOT = 0;
 
-function evaluateNode(record: EstimateRecord, subject: EvaluationInput, node: number, tally: EvaluationTotals, fates: AlarmOutcomeCollector): void {
+function evaluateNode(
+  record: EstimateRecord,
+  subject: EvaluationInput,
+  node: number,
+  tally: EvaluationTotals,
+  fates: AlarmOutcomeCollector,
+): void {
   const { nodes, durationUs, samplePeriodUs, warmupUs = 0 } = subject;
   const rules = rulesFor(subject.rules, node);
   const truth = new GroundTruth(nodes[node], durationUs, samplePeriodUs);

@@ -1,6 +1,5 @@
 /** The result of evaluating subscribers' estimates against the ground truth. */
-import type { AlarmFate } from "../alarm-fate.ts";
-import type { BeliefMetrics } from "../result.ts";
+import type { AlarmFate, BeliefMetrics } from "../result.ts";
 
 /** One step of a piecewise constant series; the value holds until the node's next row. */
 export interface StepRow {

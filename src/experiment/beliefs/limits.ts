@@ -22,7 +22,8 @@ export function buildEvaluationRules(
   originals: ReadonlyMap<string, string> = new Map(),
 ): EvaluationRules {
   const sensors = nodes.map(({ sensor }) => sensor);
-  if (sensors.some((sensor) => sensor !== undefined && isSymbolic(sensor))) return buildSymbolicRules(audience, sensors);
+  if (sensors.some((sensor) => sensor !== undefined && isSymbolic(sensor)))
+    return buildSymbolicRules(audience, sensors);
   const { tolerance, alarm, grace, perNode } = audience;
   if (perNode === undefined) return { tolerance, alarm, grace };
   const names = nodes.filter(({ sensor }) => sensor !== undefined).map(({ name }) => name);
@@ -41,7 +42,10 @@ export function buildEvaluationRules(
  * For texts and multi-quantity samples.
  * @throws SetupError if limits on readings are given
  */
-function buildSymbolicRules({ grace, ...limits }: AudienceSettings, sensors: readonly NodeSpec["sensor"][]): EvaluationRules {
+function buildSymbolicRules(
+  { grace, ...limits }: AudienceSettings,
+  sensors: readonly NodeSpec["sensor"][],
+): EvaluationRules {
   const given = (["tolerance", "alarm", "perNode"] as const).find((limit) => limits[limit] !== undefined);
   if (given !== undefined)
     throw new SetupError(
@@ -74,7 +78,11 @@ export function hasLimit(rules: EvaluationRules, limit: keyof NodeLimits): boole
  * Lists the nodes with their own limits.
  * @param unit of the sensor values
  */
-export function describePerNodeLimits({ perNode = [] }: EvaluationRules, nodes: readonly NodeSpec[], unit?: string): string[] {
+export function describePerNodeLimits(
+  { perNode = [] }: EvaluationRules,
+  nodes: readonly NodeSpec[],
+  unit?: string,
+): string[] {
   const own = nodes.flatMap(({ name }, node) => (perNode[node] === undefined ? [] : [{ name, ...perNode[node] }]));
   if (own.length === 0) return [];
   const shown = own.slice(0, SHOWN).map(({ name, tolerance, alarm }) => {

@@ -4,11 +4,10 @@ import { isSymbolic } from "../../../sim/base/symbols.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
 import type { AlarmIntervals } from "./alarm.ts";
-import { estimateAlarms } from "./belief-alarms.ts";
-import type { EstimateRecord } from "./belief-record.ts";
-import type { EvaluationRules, EvaluationInput } from "./case.ts";
+import { estimateAlarms } from "./alarm.ts";
+import type { EstimateRecord, UpdateSeries } from "./belief-record.ts";
+import type { EvaluationInput, EvaluationRules } from "./case.ts";
 import { detectEvents, type EventIntervals, lastStartedIndex } from "./detection.ts";
-import type { UpdateSeries } from "./knowledge.ts";
 import { detectSubjectEvents, isSubjectEvents, subjectEstimates } from "./subject-events.ts";
 
 /** A subscriber's updates from a node, and the resulting estimate over time. */
@@ -25,7 +24,12 @@ export interface SubscriberView {
 export type DetectionCallback = (event: number, delayUs: number, staleUs: number) => void;
 
 /** The view that the subscriber in a slot has of a node. */
-export function subscriberView(record: EstimateRecord, subject: EvaluationInput, slot: number, node: number): SubscriberView {
+export function subscriberView(
+  record: EstimateRecord,
+  subject: EvaluationInput,
+  slot: number,
+  node: number,
+): SubscriberView {
   const { sensor } = subject.nodes[node];
   const known = record.updates(slot, node);
   const isOfSubjects = sensor !== undefined && isSymbolic(sensor);

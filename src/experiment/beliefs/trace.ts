@@ -1,15 +1,13 @@
 /** Chart data: one subscriber's estimates of selected nodes, with the ground truth. */
 
 import { US_PER_S } from "../../../sim/base/units.ts";
-import type { EstimateRecord } from "./belief-record.ts";
+import type { EstimateRecord, UpdateSeries } from "./belief-record.ts";
 import type { EvaluationInput } from "./case.ts";
 import { type EventIntervals, firstAfterWarmup } from "./detection.ts";
-import { EventFinder } from "./events.ts";
-import type { EstimateRow, EstimateTrace, StepRow, EventRow } from "./judgement.ts";
-import type { UpdateSeries } from "./knowledge.ts";
+import type { EstimateRow, EstimateTrace, EventRow, StepRow } from "./judgement.ts";
 import { rulesFor } from "./limits.ts";
-import { type SubscriberView, subscriberView, matchEvents } from "./noticing.ts";
-import { GroundTruth } from "./truth.ts";
+import { matchEvents, type SubscriberView, subscriberView } from "./noticing.ts";
+import { EventFinder, GroundTruth } from "./truth.ts";
 
 /**
  * Builds the rows.

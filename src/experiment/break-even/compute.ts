@@ -1,5 +1,18 @@
 /** Break-even analysis: the energy of encoding and comparing a sample against that of sending it. */
+
+import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
+import type { PowerScope } from "../../../models/accelerator/machine.ts";
+import type { Processor } from "../../../models/accelerator/processor.ts";
+import { boardProcessor, workDurationUs } from "../../../models/accelerator/processor.ts";
+import type { Board } from "../../../models/board/board.ts";
+import { dotProduct, WorkCounter } from "../../../models/encoder/kernels/tally.ts";
+import { multiplyTernary, TernaryMatrix } from "../../../models/encoder/kernels/ternary-matrix.ts";
+import { levelHdc } from "../../../models/encoder/level-hdc.ts";
+import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
+import { MINI_LM, transformerWork } from "../../../models/encoder/text/transformer.ts";
+import { bits32, streamKey } from "../../../sim/base/chance.ts";
 import { US_PER_S } from "../../../sim/base/units.ts";
+import type { Work } from "../../../sim/host.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
 import { findRadio } from "../../../sim/radio/media.ts";
 import type { PricedDevice, RadioModel } from "../../../sim/radio/radio-model.ts";
@@ -8,11 +21,136 @@ import type { Settings } from "../../scenario/resolved.ts";
 import { buildBoard } from "../build/board.ts";
 import type { RunResult } from "../result.ts";
 import { run } from "../run.ts";
-import { decisionEnergyJ } from "./deciding.ts";
-import { countedEncoders } from "./encoders.ts";
 import { measuredPrices, pricedProtocols, simulatedPrice } from "./messages.ts";
-import { availableProcessors } from "./processors.ts";
 import type { BreakEven, MessagePrice } from "./study.ts";
+
+/**
+ * Energy per sample: its share of one processor call, plus sleep until the next. If samples come faster than the processor can wake, it
+ * stays awake at its active current, since idle currents are rarely published.
+ * @param batch samples per call, all but the last decided late
+ * @returns `undefined` if it still cannot keep up
+ */
+export function decisionEnergyJ(
+  work: Work,
+  processor: Processor,
+  supplyV: number,
+  everyUs: number,
+  batch = 1,
+): number | undefined {
+  const { activeA, sleepA } = processor;
+  const batchUs = batch * everyUs;
+  const calledUs = workDurationUs(work, processor, batch);
+  if (calledUs <= batchUs) return (supplyV * (activeA * calledUs + sleepA * batchUs)) / US_PER_S / batch;
+  if (workDurationUs(work, { ...processor, wakeUs: 0 }, batch) > batchUs) return undefined;
+  return (supplyV * (activeA + sleepA) * everyUs) / US_PER_S;
+}
+
+// The encoders in the break-even analysis, each with its counted work per sample.
+
+/** A machine's message, as input for text encoders. */
+export const EXAMPLE_TEXT = "Bearing 3 is running hot, vibration is rising";
+/** BERT word pieces of that text, including start and end marks. */
+const TOKENS = 12;
+const DIMENSIONS = 384;
+/** Bins of a spectrum. */
+const SPECTRUM = 128;
+
+/**
+ * Universal Sentence Encoder lite on {@link EXAMPLE_TEXT}, counted in TensorFlow.js, which is optional; a test recounts it. Its matrices
+ * have 4,927,402 four-byte weights.
+ */
+export const SENTENCE_ENCODER: Work = {
+  operations: 112_989_651,
+  bytes: 24_127_100,
+  modelBytes: 4 * 4_927_402,
+  forAccelerator: true,
+};
+
+interface CountedEncoder {
+  readonly name: string;
+  readonly about: string;
+  readonly work: Work;
+}
+
+function countedEncoders(): readonly CountedEncoder[] {
+  const key = streamKey("break-even", "encoder");
+  return [
+    {
+      name: "level hypervectors",
+      about: `one number as a vector of ${DIMENSIONS} signs`,
+      work: levelHdc.build({ dimensions: DIMENSIONS, range: [0, 1], levels: undefined }, { key, earlyRange: undefined })
+        .work,
+    },
+    {
+      name: "random projection",
+      about: `a spectrum of ${SPECTRUM} numbers, by ternary weights, to ${DIMENSIONS}`,
+      work: projectionWork((at) => bits32(key, at)),
+    },
+    {
+      name: "letter hypervectors",
+      about: `“${EXAMPLE_TEXT}”, by its groups of three letters`,
+      work: withComparison(new LetterGrams().workOf(EXAMPLE_TEXT), 512),
+    },
+    {
+      name: "sentence encoder",
+      about: "the same text, by the Universal Sentence Encoder lite with 32-bit weights (use-lite)",
+      work: withComparison(SENTENCE_ENCODER, 512),
+    },
+    {
+      name: "MiniLM-sized network",
+      about: `the same text in ${TOKENS} word pieces, by a transformer of six layers with 8-bit weights`,
+      work: withComparison(transformerWork(MINI_LM, TOKENS), MINI_LM.width),
+    },
+  ];
+}
+
+/** Counts the work of a projection with equally likely ternary weights. */
+function projectionWork(draw: (at: number) => number): Work {
+  const weights = Int8Array.from({ length: DIMENSIONS * SPECTRUM }, (_, at) => ((draw(at) >>> 0) % 3) - 1);
+  const matrix = new TernaryMatrix(weights, DIMENSIONS, SPECTRUM);
+  const tally = new WorkCounter();
+  multiplyTernary(matrix, new Int8Array(SPECTRUM), new Int32Array(DIMENSIONS), tally);
+  return withComparison({ ...tally.work, modelBytes: matrix.bytes }, DIMENSIONS);
+}
+
+/** Adds the comparison with the last vector sent, at one byte per component. */
+function withComparison(work: Work, dimensions: number): Work {
+  const tally = new WorkCounter();
+  dotProduct(new Int8Array(dimensions), new Int8Array(dimensions), tally);
+  return { ...work, operations: work.operations + tally.operations, bytes: work.bytes + tally.bytes };
+}
+
+// The processors that a node can encode with, and their energy per decision.
+
+export interface NamedProcessor {
+  readonly name: string;
+  readonly power: PowerScope;
+  readonly isHypothetical: boolean;
+  readonly processor: Processor;
+}
+
+type AcceleratorSettings = Settings["nodes"]["accelerator"];
+
+/** The board's CPU (`cpu`) and all accelerators: the scenario's as configured, others with defaults. */
+export function availableProcessors(board: Board, own: AcceleratorSettings): readonly NamedProcessor[] {
+  return Object.entries(acceleratorCatalogue).map(([name, { scope, source }]) => ({
+    name,
+    power: scope,
+    isHypothetical: source.startsWith("hypothetical"),
+    processor: processorWith(name === own.kind ? own : defaultsOf(name), board),
+  }));
+}
+
+function processorWith(settings: AcceleratorSettings, board: Board): Processor {
+  // The settings were decoded with this kind's description.
+  return acceleratorCatalogue[settings.kind].build(settings as never, { board }) ?? boardProcessor(board);
+}
+
+/** An accelerator's default settings. */
+function defaultsOf(kind: string): AcceleratorSettings {
+  const text = `{ title: Defaults, seed: any, duration: 1 s, nodes: { count: 1, accelerator: ${kind} }, topology: line, sensor: { kind: vibration }, protocols: { send-all: } }`;
+  return builtInScenario(text).settings.nodes.accelerator;
+}
 
 /** Sampling periods tried besides the scenario's own. */
 const EVERY_S = [1, 60, 3600];
@@ -43,7 +181,9 @@ export function computeBreakEven(result: RunResult, settings: Settings, batch = 
       decisions: processors.map(({ processor, ...named }) => ({
         ...named,
         processor: named.name,
-        energyJ: everyS.map((every) => decisionEnergyJ(work, processor, board.supplyV, every * US_PER_S, batch) ?? null),
+        energyJ: everyS.map(
+          (every) => decisionEnergyJ(work, processor, board.supplyV, every * US_PER_S, batch) ?? null,
+        ),
       })),
     })),
   };

@@ -88,7 +88,10 @@ const NOT_COUNTED =
   "The current of sensors, regulators, displays and other parts is not counted (nodes.draws); it would shorten every lifetime.";
 
 /** Describes the energy share of sensors and other parts; empty without battery-powered nodes. */
-export function describeParts({ nodes }: Pick<WorldSpec, "nodes">, protocols: RunResult["protocols"]): readonly string[] {
+export function describeParts(
+  { nodes }: Pick<WorldSpec, "nodes">,
+  protocols: RunResult["protocols"],
+): readonly string[] {
   const powered = nodes.filter(({ battery }) => battery !== undefined);
   if (powered.length === 0) return [];
   const shares = Object.entries(protocols).flatMap(([name, { metrics }]) => {

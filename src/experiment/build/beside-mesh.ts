@@ -5,7 +5,7 @@ import { createMedium, findRadio } from "../../../sim/radio/media.ts";
 import { adaptWorldToProtocol } from "../../../sim/world-for.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { checkReachability, PLACEMENT_ADVICE, TOPOLOGY_ADVICE } from "./radio-field.ts";
-import { withSetupErrors, SetupError } from "./setup-error.ts";
+import { SetupError, withSetupErrors } from "./setup-error.ts";
 import type { BuiltWorld } from "./world.ts";
 
 /**
@@ -25,7 +25,9 @@ export function checkLorawan(
   const lost = positions === undefined ? TOPOLOGY_ADVICE : PLACEMENT_ADVICE;
   return {
     notes: medium.assumptions(),
-    warnings: checkReachability(medium.reachability().graph, found.nodes, lost).map((warning) => `In LoRaWAN, ${warning}`),
+    warnings: checkReachability(medium.reachability().graph, found.nodes, lost).map(
+      (warning) => `In LoRaWAN, ${warning}`,
+    ),
   };
 }
 
@@ -35,7 +37,9 @@ export function mixedNetworkWarnings(
   protocols: readonly { readonly name: string; readonly protocol: Protocol }[],
 ): readonly string[] {
   const apart = protocols
-    .filter(({ protocol }) => protocol.usesLorawan === true && adaptWorldToProtocol(world, protocol).medium !== world.medium)
+    .filter(
+      ({ protocol }) => protocol.usesLorawan === true && adaptWorldToProtocol(world, protocol).medium !== world.medium,
+    )
     .map(({ name }) => name);
   if (apart.length === 0 || apart.length === protocols.length) return [];
   return [

@@ -2,7 +2,11 @@
 import type { Board } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { type CustomCurrents, withCurrents } from "../../../models/board/own-currents.ts";
-import { nearestComputerByBandwidth, type CustomComputer, withComputerFigures } from "../../../models/board/own-machine.ts";
+import {
+  type CustomComputer,
+  nearestComputerByBandwidth,
+  withComputerFigures,
+} from "../../../models/board/own-machine.ts";
 import { findRadio } from "../../../sim/radio/media.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { SetupError } from "./setup-error.ts";

@@ -1,7 +1,7 @@
 /** Builds the network and the protocols of a validated scenario. */
 
 import type { Protocol } from "../../../sim/host.ts";
-import { rplProbingDutyCycle } from "../../../sim/net/rpl/load.ts";
+import { rplProbingDutyCycle } from "../../../sim/net/rpl/rpl.ts";
 import { createMedium } from "../../../sim/radio/media.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Scenario } from "../../scenario/resolved.ts";

@@ -1,12 +1,12 @@
 /** Consistency checks on a built network. */
 import { selectProcessor, workDurationUs } from "../../../models/accelerator/processor.ts";
-import { type Board, type BoardRadio, radioFiguresForMedium, type RadioFigures } from "../../../models/board/board.ts";
+import { type Board, type BoardRadio, type RadioFigures, radioFiguresForMedium } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import { buildRoutes, type RoutingRole } from "../../../sim/net/routes.ts";
 import { ADDRESS_MAX } from "../../../sim/net/sixlowpan/address.ts";
-import { type MediumSpec, createMedium } from "../../../sim/radio/media.ts";
+import { createMedium, type MediumSpec } from "../../../sim/radio/media.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { formatAlternatives } from "../../scenario/fault.ts";
 import type { Settings } from "../../scenario/resolved.ts";
@@ -41,7 +41,8 @@ function checkBoard(radio: Settings["radio"], name: string, path: SettingPath): 
   const { kind, txPower } = radio;
   const board = buildBoard({ board: name, radio });
   const whose = board === boardNamed(name) ? "board" : "radio";
-  const { transmitA } = kind === "link" ? radioFiguresForMedium(board, "links") : figuresFor({ board, name, path }, kind);
+  const { transmitA } =
+    kind === "link" ? radioFiguresForMedium(board, "links") : figuresFor({ board, name, path }, kind);
   const [mostDbm] = transmitA[transmitA.length - 1];
   if (txPower === undefined || txPower <= mostDbm) return;
   throw new SetupError(
@@ -140,7 +141,9 @@ export function checkAddressCount(nodes: number, gateways: number, routing: Sett
     throw new SetupError(["routing"], found, "fewer nodes, or routing: known");
   }
   if (gateways === 0 || nodes + gateways <= gateways * ADDRESS_MAX) return;
-  throw addressShortageError(`${nodes} nodes for ${gateways} of them; there are ${ADDRESS_MAX} short addresses around each`);
+  throw addressShortageError(
+    `${nodes} nodes for ${gateways} of them; there are ${ADDRESS_MAX} short addresses around each`,
+  );
 }
 
 function addressShortageError(found: string): SetupError {

@@ -85,7 +85,11 @@ function describeKeepAlives(entries: Entries): readonly string[] {
   const [setting, change, favoured] = KEEP_ALIVE;
   const named = new Map<string, string[]>();
   for (const [name, entry] of Object.entries(entries)) {
-    const found = findSetting([setting], scenarioDescription.protocol.catalogue[entry.kind as "mqtt"].parameters, entry);
+    const found = findSetting(
+      [setting],
+      scenarioDescription.protocol.catalogue[entry.kind as "mqtt"].parameters,
+      entry,
+    );
     if (found === undefined) continue;
     const value = formatValue(found);
     named.set(value, [...(named.get(value) ?? []), name]);
@@ -97,7 +101,8 @@ function describeKeepAlives(entries: Entries): readonly string[] {
 
 /** A value, with its source if it is the default. */
 function formatValue({ parameter, value }: FoundSetting): string {
-  const isDefault = "default" in parameter && normaliseValue(parameter, parameter.default) === normaliseValue(parameter, value);
+  const isDefault =
+    "default" in parameter && normaliseValue(parameter, parameter.default) === normaliseValue(parameter, value);
   const source = isDefault && "source" in parameter ? parameter.source : undefined;
   return source === undefined ? `${value}, as the scenario sets it` : `${value} (${source})`;
 }

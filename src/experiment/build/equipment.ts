@@ -8,10 +8,10 @@ import { createPanel } from "../../../models/solar/panel.ts";
 import { streamKey } from "../../../sim/base/chance.ts";
 import type { Value } from "../../../sim/base/parameters.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import type { drawsSetting } from "../../scenario/describe-draws.ts";
+import type { drawsSetting } from "../../scenario/describe-nodes.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { type BoardSettings, createBoardLookup } from "./board.ts";
-import { withSetupErrors, SetupError } from "./setup-error.ts";
+import { SetupError, withSetupErrors } from "./setup-error.ts";
 
 /** A sensing node's hardware. Mains-powered nodes have it too, but do not use the battery. */
 export interface Equipment extends Pick<NodeSpec, "board" | "accelerator" | "parts" | "awake" | "panel"> {
@@ -38,7 +38,10 @@ export interface EquipmentSettings extends BoardSettings {
  * @param periodUs the sampling period
  * @throws SetupError if the settings cannot be satisfied
  */
-export function createEquipmentLookup(settings: EquipmentSettings, periodUs: number): (groups: readonly number[]) => Equipment {
+export function createEquipmentLookup(
+  settings: EquipmentSettings,
+  periodUs: number,
+): (groups: readonly number[]) => Equipment {
   const { seed, epochMs, groups: entries = [] } = settings;
   const boardOf = createBoardLookup(settings);
   const common = {

@@ -1,20 +1,191 @@
 /** Fault injection: expands a scenario's `faults` into timed events. Their targets and times are drawn before the run. */
-
-import { deriveKey, type RngKey, streamKey, uniform } from "../../../sim/base/chance.ts";
+import type { Position } from "../../../models/placement/placement.ts";
+import type { RngKey } from "../../../sim/base/chance.ts";
+import { deriveKey, streamKey, uniform } from "../../../sim/base/chance.ts";
 import { exponentialFromUniform } from "../../../sim/base/maths.ts";
+import { isSymbolic } from "../../../sim/base/symbols.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { formatExpected } from "../../scenario/expectation.ts";
 import { printQuantity } from "../../scenario/quantity.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
+import { mainRelay, routingTree } from "../common-faults/relay-loss.ts";
 import type { DrawnFault, FaultSettings } from "../drawn-fault.ts";
-import { parseTime, dateToInterval } from "../explain/asked-time.ts";
-import type { DatedRun } from "../explain/log-time.ts";
-import { findRunDates, createTimePhrases } from "../explain/when.ts";
-import { toWorldFaults } from "./fault-kinds.ts";
+import { dateToInterval, parseTime } from "../explain/asked-time.ts";
+import type { DatedRun } from "../explain/when.ts";
+import { createTimePhrases, findRunDates } from "../explain/when.ts";
 import { SetupError } from "./setup-error.ts";
-import { candidateNodes, pickTargets, type FaultTargetWorld } from "./struck.ts";
+
+/** The network into which faults are injected. */
+interface FaultTargetWorld extends Pick<WorldSpec, "seed" | "durationUs" | "nodes" | "medium"> {
+  /** `undefined` with a topology. */
+  readonly positions: readonly Position[] | undefined;
+}
+
+type FaultTarget = FaultSettings["who"];
+type Region = Exclude<FaultTarget, string | readonly string[]>;
+
+/** Index of the draw that rounds a fractional node count; draw 0 is the time. */
+const ROUNDING_DRAW = 1;
+
+/**
+ * The nodes that an entry can affect.
+ * @throws SetupError for an invalid region
+ */
+function candidateNodes(who: FaultTarget, world: FaultTargetWorld, entry: number): readonly number[] {
+  const { nodes } = world;
+  const those = (is: (node: number) => boolean) => nodes.flatMap((_, node) => (is(node) ? [node] : []));
+  if (who === "gateways") return those((node) => nodes[node]!.isGateway);
+  if (who === "all") return those((node) => !nodes[node]!.isGateway);
+  if (isList(who)) return nodesNamed(who, world);
+  if (typeof who === "string" && !isRoleName(who)) return nodesNamed([who], world);
+  if (typeof who !== "string") return those(regionPredicate(who, world, ["faults", entry, "who"]));
+  const { parents } = routingTree(world);
+  if (who === "main-relay") return mainRelay(parents, (node) => nodes[node]!.isGateway);
+  const relays = new Set(parents);
+  return those((node) => !nodes[node]!.isGateway && relays.has(node) === (who === "relays"));
+}
+
+function nodesNamed(names: readonly string[], { nodes }: Pick<FaultTargetWorld, "nodes">): readonly number[] {
+  const named = new Set(names);
+  return nodes.flatMap(({ name }, node) => (named.has(name) ? [node] : []));
+}
+
+function isRoleName(who: string): boolean {
+  return who === "relays" || who === "leaves" || who === "main-relay";
+}
+
+function isList(who: FaultTarget): who is readonly string[] {
+  return Array.isArray(who);
+}
+
+function regionPredicate(
+  { near, within, x, y }: Region,
+  { nodes, positions }: FaultTargetWorld,
+  path: readonly (string | number)[],
+): (node: number) => boolean {
+  if (positions === undefined)
+    throw new SetupError(
+      path,
+      "a position",
+      "names of nodes",
+      "nodes have positions where the scenario has no topology",
+    );
+  if ((near === undefined) !== (within === undefined) || (near ?? x ?? y) === undefined)
+    throw new SetupError(
+      path,
+      "an incomplete position",
+      "{ near: node-3, within: 20 m } or { x: [0 m, 30 m], y: [0 m, 30 m] }",
+    );
+  const isBetween = (range: readonly [number, number] | undefined, at: number) =>
+    range === undefined || (at >= range[0] && at <= range[1]);
+  const middle = typeof near === "string" ? positions[nodes.findIndex(({ name }) => name === near)]! : toPosition(near);
+  return (node) => {
+    const at = positions[node]!;
+    const isNear = middle === undefined || (at.x - middle.x) ** 2 + (at.y - middle.y) ** 2 <= within! ** 2;
+    return isNear && isBetween(x, at.x) && isBetween(y, at.y);
+  };
+}
+
+function toPosition(point: readonly number[] | undefined): Position | undefined {
+  return point && { x: point[0]!, y: point[1]! };
+}
+
+/** Picks the affected nodes. Draws are keyed by name, so adding a node changes no other's draw. */
+function pickTargets(
+  among: readonly number[],
+  pick: FaultSettings["pick"],
+  key: RngKey,
+  { nodes }: Pick<FaultTargetWorld, "nodes">,
+): readonly number[] {
+  if (pick === undefined) return among;
+  const wanted = pick < 1 ? pick * among.length : pick;
+  const rest = wanted - Math.floor(wanted);
+  const count = Math.floor(wanted) + (uniform(key, ROUNDING_DRAW) < rest ? 1 : 0);
+  const luck = among.map((node) => ({ node, draw: uniform(deriveKey(key, nodes[node]!.name), 0) }));
+  const chosen = luck.sort((a, b) => a.draw - b.draw).slice(0, count);
+  return chosen.map(({ node }) => node).sort((a, b) => a - b);
+}
+
+/** One occurrence of a fault. */
+export interface FaultOccurrence {
+  /** Its index in the scenario's list. */
+  readonly entry: number;
+  readonly nodes: readonly number[];
+  readonly atUs: number;
+  readonly world: FaultTargetWorld;
+}
+
+const HEALTHY_SENSOR = { isStuck: false, gain: 1, offset: 0, withinUs: 0, noise: 0 } as const;
+
+type FaultOfKind<K extends FaultSettings["kind"]> = Extract<FaultSettings, { readonly kind: K }>;
+
+function toWorldFaults(settings: FaultSettings, strike: FaultOccurrence): readonly WorldFault[] {
+  const { nodes, atUs, world } = strike;
+  if (settings.kind === "added") return [{ kind: "join", nodes, atUs, untilUs: atUs }];
+  const lasting = { nodes, atUs, untilUs: atUs + (settings.for ?? Number.POSITIVE_INFINITY) };
+  switch (settings.kind) {
+    case "down":
+      return nodes.flatMap((node) => downFaults(settings, node, strike));
+    case "jammed": {
+      const { share } = settings;
+      return [{ kind: "loss", ...lasting, others: "all", isInwards: true, isOutwards: false, share }];
+    }
+    case "partition": {
+      const { from, way, share } = settings;
+      const others = typeof from === "string" ? "rest" : nodesNamed(from, world);
+      return [{ kind: "loss", ...lasting, others, isInwards: way !== "out", isOutwards: way !== "in", share }];
+    }
+    case "duplicated":
+      return [{ kind: "arrivals", ...lasting, lateUs: 0, share: settings.share }];
+    case "delayed":
+      return [{ kind: "arrivals", ...lasting, lateUs: settings.by, share: settings.share }];
+    case "sensor-stuck":
+      return [{ kind: "sensor", ...lasting, ...HEALTHY_SENSOR, isStuck: true }];
+    case "sensor-noise":
+      requireReadings(strike);
+      return [{ kind: "sensor", ...lasting, ...HEALTHY_SENSOR, noise: settings.noise }];
+    case "sensor-drift": {
+      requireReadings(strike);
+      const { offset, gain, within } = settings;
+      return [{ kind: "sensor", ...lasting, ...HEALTHY_SENSOR, offset, gain, withinUs: within }];
+    }
+    case "babbling":
+      return [{ kind: "babble", ...lasting, everyUs: settings.interval }];
+    case "replaying":
+      return [{ kind: "replay", ...lasting, everyUs: settings.interval, ageUs: settings.age }];
+    case "corrupted":
+      return [{ kind: "corrupt", ...lasting, share: settings.share }];
+    case "clock": {
+      const { ahead, behind, drift } = settings;
+      if (ahead === behind && drift === 0) return [];
+      return [{ kind: "clock", ...lasting, aheadUs: ahead - behind, driftPpm: drift }];
+    }
+  }
+}
+
+/** @throws SetupError for texts or multi-quantity samples, to which nothing can be added */
+function requireReadings({ entry, world }: FaultOccurrence): void {
+  if (!world.nodes.some(({ sensor }) => sensor !== undefined && isSymbolic(sensor))) return;
+  const hint = "sensor-stuck works with any sensor";
+  throw new SetupError(["faults", entry, "kind"], "a fault of single readings", "one that fits the sensor", hint);
+}
+
+function downFaults(
+  { for: lastsUs, memory }: FaultOfKind<"down">,
+  node: number,
+  { atUs, world }: FaultOccurrence,
+): readonly WorldFault[] {
+  const isForGood = lastsUs === undefined;
+  const down = { kind: "down", atUs, node, isForGood } as const;
+  const untilUs = atUs + (lastsUs ?? Number.POSITIVE_INFINITY);
+  if (untilUs >= world.durationUs) return [down];
+  return [
+    { ...down, untilUs },
+    { kind: "up", atUs: untilUs, node, keepsMemory: memory === "kept" },
+  ];
+}
 
 export interface BuiltFaults {
   /** In time order. */
@@ -51,7 +222,11 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld): BuiltF
       const who = nodes.map((node) => world.nodes[node]!.name);
       drawn.push({ ...settled, kind: one.kind, who, at: String(printQuantity("time", atUs)) });
     }
-    const warning = faultWarning(one, { among: among.length, strikes: strikes.length, hits: drawn.length - drawnBefore });
+    const warning = faultWarning(one, {
+      among: among.length,
+      strikes: strikes.length,
+      hits: drawn.length - drawnBefore,
+    });
     if (warning !== undefined) warnings.push(`faults[${entry}] ${warning}`);
   }
   const byTime = (a: WorldFault, b: WorldFault) => a.atUs - b.atUs;
@@ -91,7 +266,12 @@ interface ScheduledFault {
 
 function scheduleFaults(
   { at, every }: FaultSettings,
-  { key, entry, scenario, world }: { readonly key: RngKey; readonly entry: number } & DatedRun & { readonly world: FaultTargetWorld },
+  {
+    key,
+    entry,
+    scenario,
+    world,
+  }: { readonly key: RngKey; readonly entry: number } & DatedRun & { readonly world: FaultTargetWorld },
 ): readonly ScheduledFault[] {
   const endUs = world.durationUs;
   if ((at === undefined) === (every === undefined))
@@ -112,7 +292,11 @@ function scheduleFaults(
     if (atUs >= endUs) return strikes;
     strikes.push({ atUs, key: own });
   }
-  throw new SetupError(["faults", entry, "every"], "a fault that happens too often", `at most ${MAX_OCCURRENCES} in a run`);
+  throw new SetupError(
+    ["faults", entry, "every"],
+    "a fault that happens too often",
+    `at most ${MAX_OCCURRENCES} in a run`,
+  );
 }
 
 /** Keeps only each node's first join, which becomes its boot time and the start of its ground truth. */

@@ -1,5 +1,5 @@
 /** Describes the nodes' processors to protocols. */
-import { type Processor, boardProcessor } from "../../../models/accelerator/processor.ts";
+import { boardProcessor, type Processor } from "../../../models/accelerator/processor.ts";
 import type { Machine, MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";

@@ -5,7 +5,7 @@ import { createMedium } from "../../../sim/radio/media.ts";
 import type { SiteRoles } from "../../../sim/radio/radio-site.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import { hasRoleGroups, type GroupSettings, assignGroups, findRelays } from "./groups.ts";
+import { assignGroups, findRelays, type GroupSettings, hasRoleGroups } from "./groups.ts";
 import type { NetworkPlan } from "./network.ts";
 import type { Vertex } from "./nodes.ts";
 import { checkReachability, type UnreachableAdvice } from "./radio-field.ts";

@@ -2,10 +2,10 @@
 
 import type { MeasuredGraph } from "../../../models/topology/topology.ts";
 import { fromDecibel, toDecibel } from "../../../sim/base/maths.ts";
-import { buildRowsFromLinks } from "../../../sim/net/air/measured.ts";
 import { aboveNoiseDb, type PhysicalLayer } from "../../../sim/net/air/physical-layer.ts";
+import { buildRowsFromLinks } from "../../../sim/net/air/rows.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
-import { createMedium, type RadioChoice, findRadio } from "../../../sim/radio/media.ts";
+import { createMedium, findRadio, type RadioChoice } from "../../../sim/radio/media.ts";
 import type { RadioSite } from "../../../sim/radio/radio-site.ts";
 import type { QualityKind } from "../../files/site/quality.ts";
 import { changedLinkSettings } from "../../scenario/describe-topology.ts";
@@ -20,7 +20,7 @@ import {
 } from "./network.ts";
 import { planSite, type RadioSettings } from "./radio.ts";
 import { TOPOLOGY_ADVICE } from "./radio-field.ts";
-import { withSetupErrors, SetupError } from "./setup-error.ts";
+import { SetupError, withSetupErrors } from "./setup-error.ts";
 
 /** Frame size that loss rates refer to, as for sensitivity. */
 const FRAME_BYTES = 20;
@@ -161,7 +161,11 @@ interface BandwidthCorrection {
  * @returns `undefined` if the radio has a fixed bandwidth
  * @throws SetupError if it is set for such a radio
  */
-function bandwidthCorrection(radio: RadioChoice, layer: PhysicalLayer, said: number | undefined): BandwidthCorrection | undefined {
+function bandwidthCorrection(
+  radio: RadioChoice,
+  layer: PhysicalLayer,
+  said: number | undefined,
+): BandwidthCorrection | undefined {
   const model = findRadio(radio.kind)!;
   if (!("bandwidth" in model.parameters)) {
     if (said === undefined) return undefined;

@@ -11,9 +11,9 @@ import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
 import { PACKET_HEADER_BYTES } from "../../../sim/net/wire.ts";
 import type { MediumSpec } from "../../../sim/radio/media.ts";
 import { mapPositions } from "./drawn-places.ts";
-import { placeGateways, checkedGatewayNames } from "./gateways.ts";
+import { checkedGatewayNames, placeGateways } from "./gateways.ts";
 import type { Vertex } from "./nodes.ts";
-import { withSetupErrors, SetupError } from "./setup-error.ts";
+import { SetupError, withSetupErrors } from "./setup-error.ts";
 
 /** A scenario's network, before nodes get their hardware. */
 export interface NetworkPlan {
@@ -136,7 +136,11 @@ function lastVertices(graph: Graph, gateways: number): Set<number> {
   return new Set(Array.from({ length: gateways }, (_, i) => graph.order - 1 - i));
 }
 
-function linkMediumSpec(graph: MeasuredGraph, { medium, link }: TopologyChoice, transmitPowerDbm: number): LinkMediumSpec {
+function linkMediumSpec(
+  graph: MeasuredGraph,
+  { medium, link }: TopologyChoice,
+  transmitPowerDbm: number,
+): LinkMediumSpec {
   const linkLoss = measuredLinkLoss(graph, link);
   if (link.kind === "switched") return { ...switchedMediumSpec(link, medium), graph, transmitPowerDbm };
   const { bitRate = "unlimited", retries = 0, queue = Number.POSITIVE_INFINITY } = link;

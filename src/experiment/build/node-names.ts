@@ -1,5 +1,5 @@
 /** Validates the node names that appear in settings. */
-import { formatAlternatives, didYouMean } from "../../scenario/fault.ts";
+import { didYouMean, formatAlternatives } from "../../scenario/fault.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { type SettingPath, visitSettings } from "../../scenario/visit.ts";
 import { SetupError } from "./setup-error.ts";
@@ -49,7 +49,8 @@ const MAX_NAMES_LISTED = 4;
 function expectedName(names: readonly string[]): string {
   if (names.length === 0) return "the name of a node";
   const series = [...Map.groupBy(names, (name) => name.replace(/\d+$/, "")).values()];
-  const told = names.length > MAX_NAMES_LISTED ? series.map((own) => [...new Set([own[0], own.at(-1)])].join(" to ")) : names;
+  const told =
+    names.length > MAX_NAMES_LISTED ? series.map((own) => [...new Set([own[0], own.at(-1)])].join(" to ")) : names;
   const more = told.length > MAX_NAMES_LISTED ? ` and ${told.length - MAX_NAMES_LISTED} more` : "";
   return `the name of a node: ${more === "" ? formatAlternatives(told) : told.slice(0, MAX_NAMES_LISTED).join(", ")}${more}`;
 }

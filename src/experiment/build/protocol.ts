@@ -14,9 +14,9 @@ import type { Settings } from "../../scenario/resolved.ts";
 import { checkLorawan } from "./beside-mesh.ts";
 import { checkProcessorKeepsUp } from "./checks.ts";
 import { describeMachines } from "./machines.ts";
-import { messageAirtimeNotes, checkMessagesFit } from "./messages.ts";
+import { checkMessagesFit, messageAirtimeNotes } from "./messages.ts";
 import { rangeWarnings } from "./range-check.ts";
-import { withSetupErrors, SetupError } from "./setup-error.ts";
+import { SetupError, withSetupErrors } from "./setup-error.ts";
 import type { BuiltWorld } from "./world.ts";
 
 /** One protocol of a scenario, ready to run. */
@@ -58,11 +58,15 @@ export function buildProtocol(
   if (isSymbolic(built.context) && model.carriesTexts !== true) throw textsUnsupportedError(name, entry.kind);
   const path = entry.encoder === undefined ? ["encoder"] : ["protocols", name, "encoder"];
   const encoder = buildEncoder(entry.encoder ?? settings.encoder, built, path);
-  const accelerator = redefinesAccelerator(findCustomKind("protocol", entry.kind)?.model) ? undefined : entry.accelerator;
+  const accelerator = redefinesAccelerator(findCustomKind("protocol", entry.kind)?.model)
+    ? undefined
+    : entry.accelerator;
   // The settings were decoded with this kind's description.
   const acceleratorOn: EquippedProtocol["acceleratorOn"] =
     accelerator && ((board) => acceleratorCatalogue[accelerator.kind].build(accelerator as never, { board }));
-  const nodes = withSetupErrors(["protocols", name, "accelerator"], () => withAccelerator(built.world.nodes, acceleratorOn));
+  const nodes = withSetupErrors(["protocols", name, "accelerator"], () =>
+    withAccelerator(built.world.nodes, acceleratorOn),
+  );
   const context = { ...built.context, encoder, ...(accelerator && { machines: () => describeMachines(nodes) }) };
   const { protocol, notes, warnings, signsOfLife } = withSetupErrors(["protocols", name], () => ({
     protocol: model.build(entry as never, context),

@@ -4,12 +4,12 @@ import { type PathLoss, pathLosses } from "../../../models/channel/path-loss.ts"
 import { placements } from "../../../models/placement/catalogue.ts";
 import type { Position } from "../../../models/placement/placement.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
-import { deriveKey, streamKey, setupStream } from "../../../sim/base/chance.ts";
-import { type RadioChoice, findRadio } from "../../../sim/radio/media.ts";
+import { deriveKey, setupStream, streamKey } from "../../../sim/base/chance.ts";
+import { findRadio, type RadioChoice } from "../../../sim/radio/media.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { checkedGatewayNames } from "./gateways.ts";
 import type { NetworkPlan } from "./network.ts";
-import { withSetupErrors, SetupError } from "./setup-error.ts";
+import { SetupError, withSetupErrors } from "./setup-error.ts";
 
 /** Maximum names listed in a warning. */
 const NAMES_SHOWN = 5;

@@ -1,13 +1,19 @@
 /** Builds a radio network from the settings: received powers, roles and boards. */
 import type { LossModel } from "../../../models/link/link.ts";
-import { type Culling, buildRowsFromPositions } from "../../../sim/net/air/field.ts";
+import { buildRowsFromPositions, type Culling } from "../../../sim/net/air/field.ts";
 import { createMedium, planRadio, type RadioChoice } from "../../../sim/radio/media.ts";
 import type { RadioPowers, RadioSite, SiteRoles } from "../../../sim/radio/radio-site.ts";
 import { type BoardSettings, createBoardLookup } from "./board.ts";
-import { hasRoleGroups, assignGroups, findRelays } from "./groups.ts";
-import { withRelayAdvice, type RoleSettings, assignRoles, withRoles } from "./mains.ts";
+import { assignGroups, findRelays, hasRoleGroups } from "./groups.ts";
+import { assignRoles, type RoleSettings, withRelayAdvice, withRoles } from "./mains.ts";
 import { buildLoss, type LossChoice, type NetworkPlan } from "./network.ts";
-import { checkReachability, type PlacementOptions, placementAdvice, type UnreachableAdvice, placeNodes } from "./radio-field.ts";
+import {
+  checkReachability,
+  type PlacementOptions,
+  placementAdvice,
+  placeNodes,
+  type UnreachableAdvice,
+} from "./radio-field.ts";
 import { withSetupErrors } from "./setup-error.ts";
 
 /** Above this many nodes, links far below the noise floor are pruned and counted as mean noise. */

@@ -3,9 +3,9 @@ import { readPlacedNodeNames } from "../../../models/placement/file.ts";
 import { file, readTopologyNodeNames } from "../../../models/topology/file.ts";
 import { largestComponent } from "../../../models/topology/graph.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import { placeGateways, defaultGatewayNames } from "./gateways.ts";
+import { defaultGatewayNames, placeGateways } from "./gateways.ts";
 import { requireNode } from "./node-names.ts";
-import { withSetupErrors, SetupError } from "./setup-error.ts";
+import { SetupError, withSetupErrors } from "./setup-error.ts";
 
 export interface SiteNames {
   /** Sensing nodes; `undefined` if they are named elsewhere. */
@@ -30,7 +30,11 @@ export function siteAssumptions({ gatewayNames = [] }: SiteNames): readonly stri
  * @param isNamed whether the nodes already have names, which the file must then match
  * @throws SetupError if the file is unusable
  */
-export function readSiteNames({ nodes, topology }: Settings, text: (path: string) => string, isNamed: boolean): SiteNames {
+export function readSiteNames(
+  { nodes, topology }: Settings,
+  text: (path: string) => string,
+  isNamed: boolean,
+): SiteNames {
   const { placement, gateways } = nodes;
   if (topology?.kind === "file") {
     const { path, gatewayNodes, gateway } = topology;

@@ -6,40 +6,70 @@ import { DTLS, TLS } from "../../../models/security/security.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
 import { streamKey } from "../../../sim/base/chance.ts";
 import { countDatagramFrames } from "../../../sim/net/datagram-frames.ts";
-import { tcpWriteCost, computeSegmentSizes } from "../../../sim/net/tcp/carriage.ts";
+import { computeSegmentSizes, tcpWriteCost } from "../../../sim/net/tcp/carriage.ts";
 import type { ProtocolContext } from "../../../sim/protocol/mesh/protocol-model.ts";
-import { type MediumSpec, createMedium, findRadio } from "../../../sim/radio/media.ts";
+import type { AlarmLimits } from "../../../sim/protocol/mesh/report-pace.ts";
+import type { MediumSpec } from "../../../sim/radio/media.ts";
+import { createMedium, findRadio } from "../../../sim/radio/media.ts";
 import type { RadioProtocolHints } from "../../../sim/radio/radio-model.ts";
-import type { WorldSpec } from "../../../sim/world-spec.ts";
+import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import { quantityText } from "../../scenario/quantity.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
-import { evaluationAssumptions, evaluationWarnings, type EvaluationSetup, buildEvaluationSetup } from "../beliefs/built-audience.ts";
-import { buildEvaluationRules } from "../beliefs/limits.ts";
-import { undetectableEventWarnings } from "../beliefs/unseen-events.ts";
+import type { AlarmRule } from "../beliefs/alarm.ts";
+import { alarmBounds } from "../beliefs/alarm.ts";
+import type { EvaluationSetup } from "../beliefs/built-audience.ts";
+import {
+  buildEvaluationSetup,
+  evaluationAssumptions,
+  evaluationWarnings,
+  undetectableEventWarnings,
+} from "../beliefs/built-audience.ts";
+import type { EvaluationRules } from "../beliefs/case.ts";
+import { buildEvaluationRules, hasLimit, rulesFor } from "../beliefs/limits.ts";
 import { faultLifetimeWarnings, silentLogWarnings } from "../common-faults/warnings.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
 import type { FirstBattery } from "../metrics/first-battery.ts";
-import { reportingRequirements } from "./asked-of-nodes.ts";
 import { assignSubscribers, NOT_A_SUBSCRIBER } from "./audience.ts";
 import { checkAddressCount, checkAddresses, checkAudience, checkBoards, logEndWarnings } from "./checks.ts";
 import { createEquipmentLookup } from "./equipment.ts";
-import { buildFaults, applyJoins } from "./faults.ts";
+import { applyJoins, buildFaults } from "./faults.ts";
 import type { FileTexts } from "./file-texts.ts";
 import { defaultGatewayNames } from "./gateways.ts";
 import { checkGroups, groupAssumptions, rolesInGroups } from "./groups.ts";
-import { machineAssumptions, describeMachines } from "./machines.ts";
+import { describeMachines, machineAssumptions } from "./machines.ts";
 import { mainsAssumptions, mainsWarnings, withRolesOverLinks } from "./mains.ts";
 import { buildRadioTopology } from "./measured-radio.ts";
-import { buildLinkNetwork, type NetworkPlan } from "./network.ts";
+import type { NetworkPlan } from "./network.ts";
+import { buildLinkNetwork } from "./network.ts";
 import { checkNodeNames } from "./node-names.ts";
-import { buildNodes, durationForSeries } from "./nodes.ts";
+import type { SensingNodes } from "./nodes.ts";
+import { buildNodes, copyAssumptions, durationForSeries, nameSensingNodes } from "./nodes.ts";
 import { buildRadioNetwork } from "./radio.ts";
 import { terrainWarnings } from "./radio-field.ts";
-import { type SampledValues, sampledValues, typicalValue } from "./range-check.ts";
-import { copyAssumptions, type SensingNodes, nameSensingNodes } from "./sensing-nodes.ts";
+import type { SampledValues } from "./range-check.ts";
+import { sampledValues, typicalValue } from "./range-check.ts";
 import { buildSensor } from "./sensor.ts";
-import { withSetupErrors, SetupError } from "./setup-error.ts";
-import { type SiteNames, siteAssumptions, readSiteNames } from "./site.ts";
+import { SetupError, withSetupErrors } from "./setup-error.ts";
+import type { SiteNames } from "./site.ts";
+import { readSiteNames, siteAssumptions } from "./site.ts";
+
+// The requirements passed to protocols: reporting intervals, and the alarms that must not wait.
+
+function reportingRequirements(
+  { reporting: { apart, silence } }: Pick<Settings, "reporting">,
+  rules: EvaluationRules,
+  nodes: readonly NodeSpec[],
+): Pick<ProtocolContext, "reportTimes" | "alarmOf"> {
+  const reportTimes = { apartUs: apart, silenceUs: silence === "off" ? undefined : silence };
+  if (!hasLimit(rules, "alarm")) return { reportTimes };
+  const limits = new Map(nodes.map(({ name }, node) => [name, toAlarmLimits(rulesFor(rules, node).alarm)]));
+  return { reportTimes, alarmOf: (node) => limits.get(node) };
+}
+
+function toAlarmLimits(alarm: AlarmRule | undefined): AlarmLimits | undefined {
+  if (alarm === undefined) return undefined;
+  return alarm.rate === undefined ? alarmBounds(alarm) : { change: alarm.rate.change, withinUs: alarm.rate.within };
+}
 
 /** Maximum digest windows per run (ten years of minutes); more would only cost memory. */
 const WINDOWS_MAX = 5_300_000;
@@ -143,7 +173,11 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
       ...evaluationAssumptions(audience, nodes, sensorUnit),
     ],
     context: {
-      ...buildProtocolContext(settings, world, members, { sensorUnit, texts: sensor.texts, quantities: sensor.quantities }),
+      ...buildProtocolContext(settings, world, members, {
+        sensorUnit,
+        texts: sensor.texts,
+        quantities: sensor.quantities,
+      }),
       samplePeriodUs,
       ...reportingRequirements(settings, rules, nodes),
     },
@@ -212,12 +246,18 @@ interface NodeInputs {
   readonly dataSeed: string;
 }
 
-function buildWorldNodes(settings: Settings, { plan, sensor, sensing, durationUs, dataSeed }: NodeInputs): WorldSpec["nodes"] {
+function buildWorldNodes(
+  settings: Settings,
+  { plan, sensor, sensing, durationUs, dataSeed }: NodeInputs,
+): WorldSpec["nodes"] {
   const { seed, epochMs, battery, radio } = settings;
   return buildNodes(
     plan.vertices,
     sensor,
-    createEquipmentLookup({ ...settings.nodes, seed, epochMs, battery, radio, boots: bootsForEachSample(settings) }, sensor.periodUs),
+    createEquipmentLookup(
+      { ...settings.nodes, seed, epochMs, battery, radio, boots: bootsForEachSample(settings) },
+      sensor.periodUs,
+    ),
     {
       seed,
       dataSeed,

@@ -4,18 +4,160 @@
  * fork by construction.
  */
 
+import type { SensorSeries, Subjects } from "../../../models/sensor/sensor.ts";
 import type { SampleSymbols } from "../../../sim/base/symbols.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
+import { findCustomKind, redefinesAccelerator } from "../../scenario/own-kinds.ts";
 import { quantityText } from "../../scenario/quantity.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { buildEvaluationSetup } from "../beliefs/built-audience.ts";
-import { type BuiltScenario, build } from "../build/build.ts";
+import type { BuiltScenario } from "../build/build.ts";
+import { build } from "../build/build.ts";
 import type { FileTexts } from "../build/file-texts.ts";
-import { type BuiltProtocol, buildProtocol } from "../build/protocol.ts";
+import type { BuiltProtocol } from "../build/protocol.ts";
+import { buildProtocol } from "../build/protocol.ts";
 import { SetupError } from "../build/setup-error.ts";
-import { type ForkChanges, changesBetween, differingPaths } from "./changed-settings.ts";
-import { splicedSeries } from "./spliced-series.ts";
+
+/**
+ * Protocol settings that can change on a running node, because nothing in flight or negotiated depends on them. This excludes vector
+ * packing, hop limits, the keep-alive sent in CONNECT, and the sizes of buffers that may be full.
+ */
+export const FORKABLE_SETTINGS = [
+  "threshold",
+  "delta",
+  "filter.scope",
+  "jitter",
+  "qos",
+  "decimals",
+  "queueMessages",
+  "inflightMessages",
+  "responseTimeout",
+  "reconnectMin",
+  "reconnectMax",
+] as const;
+
+export type SettingPath = readonly string[];
+
+/** What a fork changes. */
+interface ForkChanges {
+  readonly seed: boolean;
+  readonly sensor: boolean;
+  /** Names of the protocols whose settings change. */
+  readonly protocols: readonly string[];
+}
+
+/**
+ * Compares the settings before and after a fork.
+ * @param readable the new settings in scenario-file form, for messages
+ * @throws SetupError for the first setting that cannot change mid-run
+ */
+export function changesBetween(before: Settings, after: Settings, readable: unknown = after): ForkChanges {
+  const paths = differingPaths(before, after).filter(([first]) => first !== "title");
+  for (const path of paths) if (!canChange(path, after)) throw unchangeableError(path, readable);
+  return {
+    seed: paths.some(([first]) => first === "seed"),
+    sensor: paths.some(([first]) => first === "sensor"),
+    protocols: [...new Set(paths.flatMap(([first, name]) => (first === "protocols" ? [name] : [])))],
+  };
+}
+
+/** Paths of the leaf settings that differ, in the order of `before`. */
+function differingPaths(before: unknown, after: unknown, path: SettingPath = []): SettingPath[] {
+  if (!isGroup(before) || !isGroup(after)) return Object.is(before, after) ? [] : [path];
+  const names = new Set([...Object.keys(before), ...Object.keys(after)]);
+  return [...names].flatMap((name) => differingPaths(before[name], after[name], [...path, name]));
+}
+
+function canChange([first, name, ...inner]: SettingPath, { protocols }: Settings): boolean {
+  if (first === "protocols") {
+    // Nodes of user-defined protocols are recreated with the new settings.
+    const own = findCustomKind("protocol", protocols[name]?.kind);
+    if (inner[0] === "accelerator") return redefinesAccelerator(own?.model);
+    const isOwn = inner.length > 0 && own !== undefined;
+    return isOwn
+      ? !["kind", "from", "encoder"].includes(inner[0])
+      : FORKABLE_SETTINGS.some((one) => one === inner.join("."));
+  }
+  return first === "seed" || first === "sensor";
+}
+
+function unchangeableError(path: SettingPath, readable: unknown): SetupError {
+  const value = path.reduce<unknown>((at, name) => (isGroup(at) ? at[name] : undefined), readable);
+  const nothing = value === undefined || value === null;
+  return new SetupError(
+    path,
+    nothing ? "nothing" : isGroup(value) ? "other settings" : String(value),
+    "the value with which the run began",
+    `a fork may change the seed, the sensor, and of its protocols ${FORKABLE_SETTINGS.join(", ")}`,
+  );
+}
+
+function isGroup(value: unknown): value is { readonly [name: string]: unknown } {
+  return typeof value === "object" && value !== null;
+}
+
+/** Joins one series before `atUs` with another from then on. Alarm windows are cut at the joint. Both series must use the same symbols. */
+export function splicedSeries(before: SensorSeries, atUs: number, after: SensorSeries): SensorSeries {
+  const cut = before.countBefore(atUs);
+  const skipped = after.countBefore(atUs);
+  return {
+    count: cut + after.count - skipped,
+    timeUs: (ordinal) => (ordinal < cut ? before.timeUs(ordinal) : after.timeUs(ordinal - cut + skipped)),
+    countBefore: (timeUs) =>
+      timeUs <= atUs ? before.countBefore(timeUs) : cut + Math.max(0, after.countBefore(timeUs) - skipped),
+    read(from, to, values, labels) {
+      const first = Math.max(0, Math.min(to, cut) - from);
+      if (first > 0) before.read(from, from + first, values, labels);
+      if (first < to - from)
+        after.read(from + first - cut + skipped, to - cut + skipped, values.subarray(first), labels.subarray(first));
+    },
+    windows: splicedWindows(before.windows, atUs, after.windows),
+    ...(before.texts && { texts: before.texts }),
+    ...(before.quantities && { quantities: before.quantities }),
+    ...((before.subjects ?? after.subjects) && {
+      subjects: splicedSubjects(before.subjects, cut, after.subjects, skipped),
+    }),
+  };
+}
+
+/** Above any log's subject count; the second series' subjects start here. */
+const SECOND_SUBJECT_BASE = 2 ** 30;
+
+/** Events are cut at the joint. A series without subjects has no events. */
+function splicedSubjects(
+  before: Subjects | undefined,
+  cut: number,
+  after: Subjects | undefined,
+  skipped: number,
+): Subjects {
+  const late = (subject: number) => (subject > 0 ? SECOND_SUBJECT_BASE + subject : 0);
+  return {
+    at: (ordinal) => (ordinal < cut ? (before?.at(ordinal) ?? 0) : late(after?.at(ordinal - cut + skipped) ?? 0)),
+    nameOf: (subject) =>
+      (subject < SECOND_SUBJECT_BASE ? before?.nameOf(subject) : after?.nameOf(subject - SECOND_SUBJECT_BASE)) ?? "",
+    isAbout(text, subject) {
+      if (subject >= SECOND_SUBJECT_BASE) return after?.isAbout(text, subject - SECOND_SUBJECT_BASE) ?? false;
+      const isSaidBefore = before?.isAbout(text, subject) ?? subject === 0;
+      return isSaidBefore || (subject === 0 && (after?.isAbout(text, 0) ?? true));
+    },
+  };
+}
+
+type AlarmWindows = NonNullable<SensorSeries["windows"]>;
+
+/** A series without windows contributes none; `undefined` if neither has any. */
+function splicedWindows(
+  before: AlarmWindows | undefined,
+  atUs: number,
+  after: AlarmWindows | undefined,
+): SensorSeries["windows"] {
+  if (before === undefined && after === undefined) return undefined;
+  return [
+    ...(before ?? []).flatMap(([from, to]) => (from < atUs ? [[from, Math.min(to, atUs)] as const] : [])),
+    ...(after ?? []).flatMap(([from, to]) => (to > atUs ? [[Math.max(from, atUs), to] as const] : [])),
+  ];
+}
 
 /** The settings from a given time on. */
 export interface Fork {
@@ -119,7 +261,11 @@ function requireSameSymbols(before: SampleSymbols, after: SampleSymbols): void {
 }
 
 /** Adds the fork's change to each protocol. Encoders do not change. */
-function forkProtocols(built: BuiltScenario, changes: ForkChanges, { scenario, fork }: ForkContext): readonly BuiltProtocol[] {
+function forkProtocols(
+  built: BuiltScenario,
+  changes: ForkChanges,
+  { scenario, fork }: ForkContext,
+): readonly BuiltProtocol[] {
   const { atUs } = fork;
   const { seed, protocols } = fork.scenario.settings;
   return built.protocols.map((one) => {

@@ -7,7 +7,10 @@ import { runInSlices, SLICES } from "../slices.ts";
  * Computes each protocol's digest up to a time, yielding the fraction done.
  * @param untilUs at most the run's duration
  */
-export function* replayDigests(built: BuiltScenario, untilUs: number): Generator<number, { readonly [protocol: string]: string }> {
+export function* replayDigests(
+  built: BuiltScenario,
+  untilUs: number,
+): Generator<number, { readonly [protocol: string]: string }> {
   const digests: [string, string][] = [];
   for (const { name, protocol, changes } of built.protocols) {
     const world = new World(built.world, protocol, [], changes);

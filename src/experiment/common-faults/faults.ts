@@ -51,7 +51,11 @@ export interface FaultableNetwork {
  * The faults that fit into a run. Their times depend only on its length, not on any alarm.
  * @param warmupS no fault occurs before this
  */
-export function commonFaults(durationS: number, { gateways, hasRelays }: FaultableNetwork, warmupS = 0): readonly CommonFault[] {
+export function commonFaults(
+  durationS: number,
+  { gateways, hasRelays }: FaultableNetwork,
+  warmupS = 0,
+): readonly CommonFault[] {
   return TEMPLATES.flatMap(({ name, lastsS, everyS, entries }): readonly CommonFault[] => {
     const spanS = durationS - warmupS - RECOVERY_MARGIN_S;
     const isThere = { gateway: gateways > 0, jam: true, relay: hasRelays }[name];

@@ -1,7 +1,7 @@
 /** Descriptions of a run's faults, and warnings on their interaction with logs and lifetimes. */
 
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { printQuantity, parseTimeUs } from "../../scenario/quantity.ts";
+import { parseTimeUs, printQuantity } from "../../scenario/quantity.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
 import { formatClock } from "../explain/times.ts";
@@ -34,7 +34,10 @@ export function silentLogWarnings(
  * Warns that lifetimes are projected as if the run's faults recurred. Applies only to temporary faults at fixed times (random ones occur at
  * their true rate), and only with a radio.
  */
-export function faultLifetimeWarnings({ faults = [], radio, warmup = 0 }: Settings, durationUs: number): readonly string[] {
+export function faultLifetimeWarnings(
+  { faults = [], radio, warmup = 0 }: Settings,
+  durationUs: number,
+): readonly string[] {
   const passes = faults.some(
     (one) =>
       one.at !== undefined &&

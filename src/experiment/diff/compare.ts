@@ -4,11 +4,220 @@
  * compare directly, so memory is bounded for any run length. Only nodes common to both runs are compared: an added node is not itself a
  * difference.
  */
-import { mapYields } from "../slices.ts";
-import { EventCollector } from "./collector.ts";
-import { observablesEqual, type Observable } from "./observable.ts";
-import type { ComparedRun, TimeSpan } from "./side.ts";
-import { WindowChecksums } from "./sums.ts";
+
+import { deriveKey, RngKeyArray } from "../../../sim/base/chance.ts";
+import { NameIndex } from "../../../sim/base/name-index.ts";
+import type { SampleSymbols } from "../../../sim/base/symbols.ts";
+import { formatSampleValue, isSymbolic } from "../../../sim/base/symbols.ts";
+import { Digest } from "../../../sim/digest.ts";
+import type { FrameOutcome } from "../../../sim/net/outcome.ts";
+import type { Observer } from "../../../sim/observer.ts";
+import { ObserverHub } from "../../../sim/watch.ts";
+import { World } from "../../../sim/world.ts";
+import type { BuiltScenario } from "../build/build.ts";
+import type { BuiltProtocol } from "../build/protocol.ts";
+import { mapYields, runInSlices, SLICES } from "../slices.ts";
+import type { Observable } from "./observable.ts";
+import { observablesEqual } from "./observable.ts";
+
+// One of the two runs compared, which the search can repeat up to any time.
+
+/** The interval [`fromUs`, `toUs`). */
+interface TimeSpan {
+  readonly fromUs: number;
+  readonly toUs: number;
+}
+
+export class ComparedRun {
+  readonly names: readonly string[];
+  readonly durationUs: number;
+  /** Meanings of symbolic values. */
+  readonly symbols: SampleSymbols;
+  private readonly built: BuiltScenario;
+  private readonly one: BuiltProtocol;
+
+  constructor(built: BuiltScenario, one: BuiltProtocol) {
+    this.built = built;
+    this.one = one;
+    this.names = built.world.nodes.map(({ name }) => name);
+    this.durationUs = built.world.durationUs;
+    this.symbols = built.context;
+  }
+
+  /**
+   * Runs from the start to `toUs` or the end, yielding the fraction done and returning the digest.
+   * @param isEnough stops the run early
+   */
+  *run(observer: Observer, toUs: number, isEnough?: () => boolean): Generator<number, string> {
+    const world = new World(this.built.world, this.one.protocol, [observer], this.one.changes);
+    for (const slice of runInSlices(world, Math.min(toUs, this.durationUs))) {
+      yield slice / SLICES;
+      if (isEnough?.() === true) break;
+    }
+    return world.digest.total();
+  }
+}
+
+// Collects selected nodes' observables in a time span, and the last few before it.
+
+class EventCollector implements Observer {
+  /** Per node, in order. */
+  readonly within: readonly Observable[][];
+  /** The last before the span, over all selected nodes, in time order. */
+  readonly before: Observable[] = [];
+  private readonly names: readonly string[];
+  private readonly symbols: SampleSymbols;
+  private readonly counted: readonly boolean[];
+  private readonly span: TimeSpan;
+  private readonly context: number;
+  private readonly most: number;
+
+  /**
+   * @param counted per node: whether it is selected
+   * @param context how many earlier observables to keep
+   * @param most how many to keep per node
+   */
+  constructor(
+    { names, symbols }: Pick<ComparedRun, "names" | "symbols">,
+    counted: readonly boolean[],
+    span: TimeSpan,
+    context: number,
+    most = Number.POSITIVE_INFINITY,
+  ) {
+    this.names = names;
+    this.symbols = symbols;
+    this.counted = counted;
+    this.span = span;
+    this.context = context;
+    this.most = most;
+    this.within = names.map(() => []);
+  }
+
+  booted(node: number, atUs: number): void {
+    this.take(node, { atUs, node: this.names[node], what: "boot" });
+  }
+  died(node: number, atUs: number): void {
+    this.take(node, { atUs, node: this.names[node], what: "death" });
+  }
+  frameOnAir(node: number, atUs: number, _airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void {
+    const addressee = to < 0 ? null : this.names[to];
+    this.take(node, {
+      atUs,
+      node: this.names[node],
+      what: "frame on air",
+      to: addressee,
+      onAirBytes,
+      frame: frame.slice(),
+    });
+  }
+  copiesOnAir(node: number, _startUs: number, copies: number, airtimeUs: number, atUs: number): void {
+    this.take(node, { atUs, node: this.names[node], what: "copies on air", copies, airtimeUs });
+  }
+  frameOutcome(node: number, transmitter: number, atUs: number, outcome: FrameOutcome): void {
+    this.take(node, { atUs, node: this.names[node], what: "frame outcome", from: this.names[transmitter], outcome });
+  }
+  delivered(node: number, origin: string, timestampMs: number, value: number, hops: number, atUs: number): void {
+    const isSaid = isSymbolic(this.symbols) && !Number.isNaN(value);
+    const told = isSaid
+      ? { value: null, number: value, said: formatSampleValue(this.symbols, value) }
+      : { value: Number.isNaN(value) ? null : value };
+    this.take(node, { atUs, node: this.names[node], what: "delivery", origin, timestampMs, ...told, hops });
+  }
+
+  private take(node: number, observable: Observable): void {
+    if (!this.counted[node] || observable.atUs >= this.span.toUs) return;
+    if (observable.atUs >= this.span.fromUs) {
+      if (this.within[node].length < this.most) this.within[node].push(observable);
+      return;
+    }
+    this.before.push(observable);
+    if (this.before.length > this.context) this.before.shift();
+  }
+}
+
+/** Any fixed key will do: nodes are identified by name, independent of the seed. */
+const COMMON_KEY = { k0: 0x64696666, k1: 0x6e6f6465 };
+
+/** A digest per time window, restricted to selected nodes and one span, with seed-independent keys. */
+class WindowChecksums implements Observer {
+  readonly digest: Digest;
+  readonly windowUs: number;
+  /** Observables per window. */
+  readonly counts: Float64Array;
+  private readonly clock = { nowUs: 0 };
+  private readonly watch: ObserverHub;
+  private readonly counted: readonly boolean[];
+  private readonly span: TimeSpan;
+
+  /** @param counted per node: whether it is included */
+  constructor(names: readonly string[], counted: readonly boolean[], span: TimeSpan, windows: number) {
+    const keys = new RngKeyArray(names.length, (node) => deriveKey(COMMON_KEY, names[node]));
+    const lengthUs = span.toUs - span.fromUs;
+    this.counted = counted;
+    this.span = span;
+    this.windowUs = Math.max(1, Math.ceil(lengthUs / windows));
+    this.digest = new Digest(keys, this.windowUs, lengthUs);
+    this.counts = new Float64Array(this.digest.windows);
+    this.watch = new ObserverHub(
+      this.clock,
+      this.digest,
+      keys,
+      NameIndex.of(names.length, (node) => names[node]),
+      [],
+    );
+  }
+
+  spanOf(window: number): TimeSpan {
+    const fromUs = this.span.fromUs + window * this.windowUs;
+    return { fromUs, toUs: Math.min(this.span.toUs, fromUs + this.windowUs) };
+  }
+
+  booted(node: number, atUs: number): void {
+    if (this.isCounted(node, atUs)) this.watch.booted(node);
+  }
+  died(node: number, atUs: number): void {
+    if (this.isCounted(node, atUs)) this.watch.died(node);
+  }
+  frameOnAir(
+    node: number,
+    startUs: number,
+    airtimeUs: number,
+    onAirBytes: number,
+    to: number,
+    frame: Uint8Array,
+  ): void {
+    if (this.isCounted(node, startUs)) this.watch.frameOnAir(node, airtimeUs, onAirBytes, to, frame);
+  }
+  copiesOnAir(node: number, startUs: number, copies: number, airtimeUs: number, atUs: number): void {
+    if (this.isCounted(node, atUs)) this.watch.copiesOnAir(node, atUs - startUs, copies, airtimeUs);
+  }
+  frameOutcome(
+    receiver: number,
+    transmitter: number,
+    atUs: number,
+    outcome: Parameters<ObserverHub["frameOutcome"]>[2],
+  ): void {
+    if (this.isCounted(receiver, atUs)) this.watch.frameOutcome(receiver, transmitter, outcome);
+  }
+  delivered(
+    node: number,
+    origin: string,
+    timestampMs: number,
+    value: number,
+    hops: number,
+    atUs: number,
+    perSample: number,
+  ): void {
+    if (this.isCounted(node, atUs)) this.watch.delivered(node, origin, timestampMs, value, hops, perSample);
+  }
+
+  private isCounted(node: number, atUs: number): boolean {
+    if (!this.counted[node] || atUs < this.span.fromUs || atUs >= this.span.toUs) return false;
+    this.clock.nowUs = atUs - this.span.fromUs;
+    this.counts[Math.floor(this.clock.nowUs / this.windowUs)] += 1;
+    return true;
+  }
+}
 
 /** The comparison of one protocol. */
 export interface RunComparison {
@@ -53,7 +262,11 @@ const MAX_DIRECT_COMPARISON = 20_000;
 const FOLLOWING_SHOWN = 3;
 
 /** Compares two runs, yielding approximate progress: the number of re-runs is not known in advance. */
-export function* compareRuns(a: ComparedRun, b: ComparedRun, options: CompareOptions): Generator<number, RunComparison> {
+export function* compareRuns(
+  a: ComparedRun,
+  b: ComparedRun,
+  options: CompareOptions,
+): Generator<number, RunComparison> {
   const { windows = WINDOWS, few = MAX_DIRECT_COMPARISON, fromUs = 0 } = options;
   const sides = [a, b] as const;
   const shared = sides.map(({ names }, i) => commonNames(names, sides[1 - i].names));
@@ -91,19 +304,30 @@ export function* compareRuns(a: ComparedRun, b: ComparedRun, options: CompareOpt
 }
 
 /** Adds observables from beyond the span if it has too few after the difference. */
-function* withFollowingEvents(first: FirstDifference, sides: Pair<ComparedRun>, fromUs: number): Generator<number, FirstDifference> {
+function* withFollowingEvents(
+  first: FirstDifference,
+  sides: Pair<ComparedRun>,
+  fromUs: number,
+): Generator<number, FirstDifference> {
   const courses: (readonly Observable[])[] = [];
   for (const i of [0, 1] as const) {
     const found = [first.here[i], ...first.next[i]].filter((one) => one !== undefined);
     const missing = 1 + FOLLOWING_SHOWN - found.length;
-    courses.push(missing === 0 ? found : [...found, ...(yield* collectFollowing(sides[i], first.node, fromUs, missing))]);
+    courses.push(
+      missing === 0 ? found : [...found, ...(yield* collectFollowing(sides[i], first.node, fromUs, missing))],
+    );
   }
   const [a, b] = courses;
   return { ...first, here: [a[0], b[0]], next: [a.slice(1), b.slice(1)] };
 }
 
 /** A node's next observables from `fromUs` on. */
-function* collectFollowing(side: ComparedRun, name: string, fromUs: number, count: number): Generator<number, readonly Observable[]> {
+function* collectFollowing(
+  side: ComparedRun,
+  name: string,
+  fromUs: number,
+  count: number,
+): Generator<number, readonly Observable[]> {
   const node = side.names.indexOf(name);
   const counted = side.names.map((other) => other === name);
   const seen = new EventCollector(side, counted, { fromUs, toUs: Number.POSITIVE_INFINITY }, 0, count);
@@ -133,12 +357,17 @@ function differingNodes([a, b]: Pair<ComparedRun>, [sumsOfA, sumsOfB]: Pair<Wind
 }
 
 function firstDifferingWindow([{ digest: a }, { digest: b }]: Pair<WindowChecksums>): number | undefined {
-  for (let window = 0; window < a.windows; window++) if (a.windowDigest(window) !== b.windowDigest(window)) return window;
+  for (let window = 0; window < a.windows; window++)
+    if (a.windowDigest(window) !== b.windowDigest(window)) return window;
   return undefined;
 }
 
 /** The first difference in the span, by time and then by the first run's node order. */
-function firstDifference([a, b]: Pair<ComparedRun>, seen: Pair<EventCollector>, context: number): FirstDifference | undefined {
+function firstDifference(
+  [a, b]: Pair<ComparedRun>,
+  seen: Pair<EventCollector>,
+  context: number,
+): FirstDifference | undefined {
   const places = new Map(b.names.map((name, node) => [name, node]));
   let first: FirstDifference | undefined;
   a.names.forEach((name, node) => {

@@ -1,11 +1,10 @@
 /** Formats observables as text, dissecting frames by layer where possible. */
 
 import { quotedText } from "../../../sim/base/texts.ts";
-import { SixlowpanError } from "../../../sim/net/sixlowpan/error.ts";
 import { parseFragment } from "../../../sim/net/sixlowpan/fragment.ts";
-import { decompressWithoutAddresses } from "../../../sim/net/sixlowpan/iphc.ts";
-import { FLAG, decodeSegmentUnchecked, TcpError } from "../../../sim/net/tcp/segment.ts";
-import { PacketDecoder } from "../../../sim/protocol/baseline/mqtt/decoder.ts";
+import { decompressWithoutAddresses, SixlowpanError } from "../../../sim/net/sixlowpan/iphc.ts";
+import { decodeSegmentUnchecked, FLAG, TcpError } from "../../../sim/net/tcp/segment.ts";
+import { PacketDecoder } from "../../../sim/protocol/baseline/mqtt/codec.ts";
 import { decodeScalar, ScalarMessageError } from "../../../sim/protocol/baseline/scalar-message.ts";
 import { EventError } from "../../../sim/protocol/mesh/event-error.ts";
 import { decodeEventOrError } from "../../../sim/protocol/resonance/semantic-event.ts";

@@ -105,7 +105,8 @@ function register(name: string, meant: () => NamedMetric | MetricGroup): void {
   if (!METRICS_BY_NAME.has(normaliseName(name))) METRICS_BY_NAME.set(normaliseName(name), { name, meant: meant() });
 }
 
-for (const [name, one] of Object.entries(ALIASES)) register(name, () => (typeof one === "string" ? metricAt(one) : one));
+for (const [name, one] of Object.entries(ALIASES))
+  register(name, () => (typeof one === "string" ? metricAt(one) : one));
 const numbers = METRIC_COLUMNS.filter(({ isFlag }) => !isFlag);
 for (const { path } of numbers) register(path, () => metricAt(path));
 for (const { path } of numbers) register(withoutUnit(path), () => metricAt(path));

@@ -3,18 +3,17 @@
 import type { World } from "../../../sim/world.ts";
 import type { AlarmRule } from "../beliefs/alarm.ts";
 import { alarmBounds } from "../beliefs/alarm.ts";
-import type { UpdateSeries } from "../beliefs/knowledge.ts";
+import type { UpdateSeries } from "../beliefs/belief-record.ts";
 import { rulesFor } from "../beliefs/limits.ts";
 import { subscriberView } from "../beliefs/noticing.ts";
 import { type Alarm, buildEvaluationCase, SINK_SLOT } from "./alarms.ts";
 import { describeSensorFaults } from "./disturbances.ts";
-import { findOutages, describeOutage, overlaps, lastColdRestartUs } from "./downs.ts";
+import { describeOutage, findOutages, lastColdRestartUs, overlaps } from "./downs.ts";
 import { countDroppedReadings, explainDeliveryFailure } from "./fates.ts";
-import { type Journey, traceJourneys } from "./journeys.ts";
+import { analyzeDelays, type Journey, traceJourneys } from "./journeys.ts";
 import type { LossContext } from "./losses.ts";
+import { explainStall } from "./losses.ts";
 import { formatRoundedDuration } from "./times.ts";
-import { explainStall } from "./trouble.ts";
-import { analyzeDelays } from "./waiting.ts";
 import type { TimePhrases } from "./when.ts";
 import type { RunRecorder } from "./witness.ts";
 import { formatFigure, formatNameList, formatReading, formatTimes } from "./words.ts";
@@ -63,7 +62,8 @@ export function explainAlarm(witness: RunRecorder, world: World, alarm: Alarm, u
 
 /** "Alarm of node-3 after 21 h 40 min, for 20 s: never heard." */
 export function headline(name: string, { beginUs, endUs, heardUs }: Alarm, when: TimePhrases): string {
-  const became = heardUs < Number.POSITIVE_INFINITY ? `heard after ${formatRoundedDuration(heardUs - beginUs)}` : "never heard";
+  const became =
+    heardUs < Number.POSITIVE_INFINITY ? `heard after ${formatRoundedDuration(heardUs - beginUs)}` : "never heard";
   return `Alarm of ${name} ${when.at(beginUs)}, for ${formatRoundedDuration(endUs - beginUs)}: ${became}.`;
 }
 
@@ -193,7 +193,9 @@ function describeLateSending(told: AlarmContext, [first]: readonly Journey[]): r
   const leastUs = Math.max(MIN_DELAY_US, (untilUs - alarm.beginUs) * MIN_DELAY_SHARE);
   return [
     ...(blindUs < leastUs ? [] : [`Its sensor was read ${formatRoundedDuration(blindUs)} after it began.`]),
-    ...(waitedUs < leastUs ? [] : [`It sent no reading for ${formatRoundedDuration(waitedUs)}${suppressionReason(told, first!.publishedUs)}.`]),
+    ...(waitedUs < leastUs
+      ? []
+      : [`It sent no reading for ${formatRoundedDuration(waitedUs)}${suppressionReason(told, first!.publishedUs)}.`]),
   ];
 }
 
@@ -255,7 +257,11 @@ function describeEstimate(told: AlarmContext): readonly string[] {
 }
 
 /** The reading that triggered detection, if it was taken outside the alarm. */
-function describeDetection({ witness, alarm, when }: AlarmContext, who: string, beliefs: UpdateSeries): readonly string[] {
+function describeDetection(
+  { witness, alarm, when }: AlarmContext,
+  who: string,
+  beliefs: UpdateSeries,
+): readonly string[] {
   const last = lastBefore(beliefs, alarm.heardUs + 1);
   if (last < 0 || Number.isNaN(beliefs.value(last))) return [];
   const takenUs = beliefs.takenUs(last);

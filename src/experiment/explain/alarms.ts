@@ -2,10 +2,9 @@
 import { EstimateRecord } from "../beliefs/belief-record.ts";
 import type { EvaluationInput } from "../beliefs/case.ts";
 import type { EventIntervals } from "../beliefs/detection.ts";
-import { EventFinder } from "../beliefs/events.ts";
 import { hasLimit, rulesFor } from "../beliefs/limits.ts";
-import { matchAnyDelivery, subscriberView, matchEvents } from "../beliefs/noticing.ts";
-import { GroundTruth } from "../beliefs/truth.ts";
+import { matchAnyDelivery, matchEvents, subscriberView } from "../beliefs/noticing.ts";
+import { EventFinder, GroundTruth } from "../beliefs/truth.ts";
 import type { BuiltWorld } from "../build/world.ts";
 
 /** Slot of the subscriber that is evaluated: the sink, or the first subscriber. */
@@ -55,7 +54,13 @@ export function buildEvaluationCase({ world, audience }: BuiltWorld, untilUs: nu
 }
 
 /** Returns a node's alarms with their detection times, as of `untilUs`. */
-export function evaluateAlarms(built: BuiltWorld, record: EstimateRecord, node: number, events: EventIntervals, untilUs: number) {
+export function evaluateAlarms(
+  built: BuiltWorld,
+  record: EstimateRecord,
+  node: number,
+  events: EventIntervals,
+  untilUs: number,
+) {
   const { audience, world } = built;
   const known = subscriberView(record, buildEvaluationCase(built, untilUs), SINK_SLOT, node);
   const rules = rulesFor(audience.rules, node);

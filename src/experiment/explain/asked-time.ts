@@ -40,7 +40,10 @@ export function parseTime(text: string): number | ParsedDate | undefined {
 }
 
 /** Returns the interval that prints as this date, or else that minute itself; `undefined` if the run has no such date. */
-export function dateToInterval({ stretches, periodMs, speedup }: LogTime, { logMs }: ParsedDate): RunInterval | undefined {
+export function dateToInterval(
+  { stretches, periodMs, speedup }: LogTime,
+  { logMs }: ParsedDate,
+): RunInterval | undefined {
   for (const [i, { fromUs, logMs: firstMs }] of stretches.entries()) {
     const endUs = stretches[i + 1]?.fromUs ?? Number.POSITIVE_INFINITY;
     const usOf = (sinceMs: number) => fromUs + (sinceMs * US_PER_MS) / speedup;

@@ -1,5 +1,5 @@
 /** Looks up the injected faults that affect a link, node or sensor at a given time. */
-import { faultsOfKind, type IntervalFault, type FrameLossFault, type WorldFault } from "../../../sim/faults/fault.ts";
+import { type FrameLossFault, faultsOfKind, type IntervalFault, type WorldFault } from "../../../sim/faults/fault.ts";
 import type { TimePhrases } from "./when.ts";
 
 /** Returns the active fault with the highest loss rate on a link, if any. */

@@ -7,21 +7,20 @@ import { World } from "../../../sim/world.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { BuiltScenario } from "../build/build.ts";
 import type { BuiltProtocol } from "../build/protocol.ts";
-import { runInSlices, mapYields, SLICES } from "../slices.ts";
-import { type Story, explainAlarm } from "./alarm-story.ts";
+import { mapYields, runInSlices, SLICES } from "../slices.ts";
+import { explainAlarm, type Story } from "./alarm-story.ts";
 import { type Alarm, evaluateAlarms, findAlarmEvents } from "./alarms.ts";
-import { type ParsedDate, type RunInterval, dateToInterval } from "./asked-time.ts";
+import { dateToInterval, type ParsedDate, type RunInterval } from "./asked-time.ts";
 import { MINUTE_US } from "./bursts.ts";
 import { isBabbling } from "./disturbances.ts";
-import { findOutages, describeOutage, overlaps, describeMainEnergyUse } from "./downs.ts";
+import { describeMainEnergyUse, describeOutage, findOutages, overlaps } from "./downs.ts";
 import { FULL_QUEUE } from "./fates.ts";
 import { NO_ROOM } from "./losses.ts";
-import { listReadings, describeSendReasons } from "./sending.ts";
 import { type Finding, type Survey, surveyRun } from "./survey.ts";
 import { formatRoundedDuration } from "./times.ts";
-import { classifyTraffic, describeTraffic } from "./traffic.ts";
+import { classifyTraffic, describeSendReasons, describeTraffic, listReadings } from "./traffic.ts";
 import type { TimePhrases } from "./when.ts";
-import { findRunDates, formatElapsedTime, createTimePhrases } from "./when.ts";
+import { createTimePhrases, findRunDates, formatElapsedTime } from "./when.ts";
 import { MAX_TRACE_ROWS, RunRecorder } from "./witness.ts";
 import { formatFigure, formatNameList } from "./words.ts";
 
@@ -65,7 +64,11 @@ const TRACE_LEAD_US = 10e6;
  * Explains a protocol's run; yields progress from 0 to 1.
  * @throws {QuestionError}
  */
-export function* explainRun(built: BuiltScenario, one: BuiltProtocol, question: Question): Generator<number, Explained> {
+export function* explainRun(
+  built: BuiltScenario,
+  one: BuiltProtocol,
+  question: Question,
+): Generator<number, Explained> {
   const { world: spec } = built;
   const node = question.node === undefined ? undefined : spec.nodes.findIndex(({ name }) => name === question.node);
   if (node === -1)
@@ -79,11 +82,17 @@ export function* explainRun(built: BuiltScenario, one: BuiltProtocol, question: 
   const stretch = resolveInterval(built, question.atUs);
   const asked = alarmsAt(built, stretch, node).slice(0, STORIES_MAX);
   const stories =
-    asked.length > 0 ? yield* explainAlarms(built, one, asked, 0) : yield* explainMinute(built, one, stretch.atUs, node);
+    asked.length > 0
+      ? yield* explainAlarms(built, one, asked, 0)
+      : yield* explainMinute(built, one, stretch.atUs, node);
   return { protocol: one.name, stories, remedies: remediesForStories(built, one, stories) };
 }
 
-function remediesForStories({ scenario }: BuiltScenario, { name }: BuiltProtocol, stories: Explained["stories"]): readonly string[] {
+function remediesForStories(
+  { scenario }: BuiltScenario,
+  { name }: BuiltProtocol,
+  stories: Explained["stories"],
+): readonly string[] {
   return remediesFor(
     stories.flatMap(({ sentences }) => sentences),
     scenario,
@@ -97,7 +106,9 @@ function resolveInterval(built: BuiltScenario, requested: number | ParsedDate): 
   const dates = findRunDates(built);
   if (typeof requested === "number") {
     if (requested < durationUs) return { atUs: requested, untilUs: Math.floor(requested / US_PER_S + 1) * US_PER_S };
-    throw new QuestionError(`${formatElapsedTime(requested)} is after the run's end: it lasts ${formatElapsedTime(durationUs)}.`);
+    throw new QuestionError(
+      `${formatElapsedTime(requested)} is after the run's end: it lasts ${formatElapsedTime(durationUs)}.`,
+    );
   }
   if (dates === undefined)
     throw new QuestionError(
@@ -108,7 +119,9 @@ function resolveInterval(built: BuiltScenario, requested: number | ParsedDate): 
   const found = dateToInterval(dates, requested);
   if (found !== undefined && found.atUs < durationUs) return found;
   const { text } = createTimePhrases(dates);
-  throw new QuestionError(`${requested.text} is not in this run, which goes from ${text(0)} to ${text(durationUs - 1)}.`);
+  throw new QuestionError(
+    `${requested.text} is not in this run, which goes from ${text(0)} to ${text(durationUs - 1)}.`,
+  );
 }
 
 type Event = Pick<Alarm, "node" | "beginUs" | "endUs">;
@@ -181,7 +194,12 @@ function told(witness: RunRecorder, world: World, { node, beginUs }: Event, unti
 }
 
 /** Explains the traffic of one minute. */
-function* explainMinute(built: BuiltScenario, one: BuiltProtocol, atUs: number, node?: number): Generator<number, TrafficStory[]> {
+function* explainMinute(
+  built: BuiltScenario,
+  one: BuiltProtocol,
+  atUs: number,
+  node?: number,
+): Generator<number, TrafficStory[]> {
   const { world: spec } = built;
   const untilUs = Math.min(spec.durationUs, atUs + MINUTE_US);
   const trace = new Trace(MAX_TRACE_ROWS, atUs - MINUTE_US);
@@ -220,8 +238,10 @@ const MAX_FAULTS_SHOWN = 5;
 const EFFECTS: {
   readonly [K in WorldFault["kind"]]?: (fault: Extract<WorldFault, { readonly kind: K }>, who: string) => string;
 } = {
-  loss: ({ share }, who) => `Links of ${who} lost ${share === 1 ? "all" : `${formatFigure(100 * share)} % of all`} frames`,
-  arrivals: ({ lateUs }, who) => `Frames to ${who} came ${lateUs === 0 ? "twice" : `${formatRoundedDuration(lateUs)} late`}`,
+  loss: ({ share }, who) =>
+    `Links of ${who} lost ${share === 1 ? "all" : `${formatFigure(100 * share)} % of all`} frames`,
+  arrivals: ({ lateUs }, who) =>
+    `Frames to ${who} came ${lateUs === 0 ? "twice" : `${formatRoundedDuration(lateUs)} late`}`,
   clock: (_, who) => `Clocks were wrong at ${who}`,
   babble: (_, who) => `${who} transmitted invalid frames continuously`,
   replay: (_, who) => `${who} replayed old messages`,
@@ -279,10 +299,14 @@ const REMEDIES: readonly Remedy[] = [
  * "protocols.mqtt.queueMessages says how many messages may wait at a node: 20 now."
  */
 function remediesFor(sentences: readonly string[], { settings }: Scenario, protocol: string): readonly string[] {
-  return REMEDIES.filter(({ words }) => sentences.some((one) => one.includes(words))).flatMap(({ description: does, paths }) =>
-    paths(protocol).flatMap((path) => {
-      const value = path.reduce<unknown>((at, key) => (at as { [key: string]: unknown } | undefined)?.[key], settings);
-      return typeof value === "number" ? [`${path.join(".")} ${does}: ${value.toLocaleString("en")} now.`] : [];
-    }),
+  return REMEDIES.filter(({ words }) => sentences.some((one) => one.includes(words))).flatMap(
+    ({ description: does, paths }) =>
+      paths(protocol).flatMap((path) => {
+        const value = path.reduce<unknown>(
+          (at, key) => (at as { [key: string]: unknown } | undefined)?.[key],
+          settings,
+        );
+        return typeof value === "number" ? [`${path.join(".")} ${does}: ${value.toLocaleString("en")} now.`] : [];
+      }),
   );
 }

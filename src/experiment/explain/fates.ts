@@ -2,11 +2,10 @@
 
 import { MILLIONTHS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, type Trace } from "../../../sim/trace/trace.ts";
-import { hasClockFault, hasDelayFault, hasCorruptionFault } from "./disturbances.ts";
-import type { Journey, CounterEvent, Outcome, Transfer } from "./journeys.ts";
-import { type LossContext, furthestLoss, nodesInRange, describeLossReasons } from "./losses.ts";
+import { hasClockFault, hasCorruptionFault, hasDelayFault } from "./disturbances.ts";
+import type { CounterEvent, Journey, Outcome, Transfer } from "./journeys.ts";
+import { describeLossReasons, explainStall, furthestLoss, type LossContext, nodesInRange } from "./losses.ts";
 import { formatRoundedDuration } from "./times.ts";
-import { explainStall } from "./trouble.ts";
 import { formatFigure, formatNameList, formatTimes } from "./words.ts";
 
 /** Text that continues "Its message of 12:03 …". */
@@ -29,7 +28,9 @@ export const FULL_QUEUE = "its queue was full";
 const DROP_REASONS: { readonly [fact: string]: (noted: CounterEvent) => string } = {
   "not-accepted": ({ amount, limit }) => `its filter found ${formatFigure(amount)} < ${formatFigure(limit)}`,
   suppressed: ({ amount, limit }) =>
-    limit > 0 ? `it had seen a similar message: ${formatFigure(amount)} < ${formatFigure(limit)}` : "it had seen a similar message",
+    limit > 0
+      ? `it had seen a similar message: ${formatFigure(amount)} < ${formatFigure(limit)}`
+      : "it had seen a similar message",
   withheld: () => "its forwarding rule suppressed it",
   "ttl-expired": () => "its hop limit was reached",
   "not-routed": () => "it had no route",
@@ -50,7 +51,8 @@ export function explainDeliveryFailure(journey: Journey, context: LossContext): 
   if (lost !== undefined) return describeLoss(lost, journey, context);
   const { trace, untilUs } = context;
   const later = ` ${formatRoundedDuration(Math.min(trace.stoppedUs ?? untilUs, untilUs) - journey.publishedUs)} later`;
-  const words = floods.length > 0 ? describeFloodEnd(journey, floods, context) : describeUnicastEnd(journey, context, later);
+  const words =
+    floods.length > 0 ? describeFloodEnd(journey, floods, context) : describeUnicastEnd(journey, context, later);
   return { groupKey: words.replace(later, ""), words };
 }
 
@@ -82,7 +84,11 @@ function clockFaultNote(node: number, { faults, untilUs, names }: LossContext): 
   return hasClockFault(faults, node, untilUs) ? `, but ${names[node]} had a wrong clock by a fault` : "";
 }
 
-function describeLoss({ from, to, tries, outcomes }: Transfer, { publishedUs }: Journey, context: LossContext): DeliveryFailure {
+function describeLoss(
+  { from, to, tries, outcomes }: Transfer,
+  { publishedUs }: Journey,
+  context: LossContext,
+): DeliveryFailure {
   const { names } = context;
   const why = describeLossReasons(outcomes, from, context);
   if (tries === 0) {

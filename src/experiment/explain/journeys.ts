@@ -1,7 +1,8 @@
 /** Follows a node's messages through a trace, collecting the frames, losses and drops they cause. */
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { MILLIONTHS, NODE_KINDS } from "../../../sim/trace/message-trace.ts";
-import { NO_ROW, type Trace, type TraceRow } from "../../../sim/trace/trace.ts";
+import type { Trace, TraceRow } from "../../../sim/trace/trace.ts";
+import { NO_ROW } from "../../../sim/trace/trace.ts";
 
 /** One unicast or broadcast frame, with its retries. */
 export interface Transfer {
@@ -106,7 +107,8 @@ class JourneyTracer {
     const kind = this.#trace.kindOf(row);
     const journeyIndex = cause < this.#first ? NOBODY : this.#journeyByRow[cause - this.#first]!;
     // Most rows are about other messages.
-    if (journeyIndex === NOBODY && kind !== this.#published && kind !== this.#delivered && kind !== this.#queued) return NOBODY;
+    if (journeyIndex === NOBODY && kind !== this.#published && kind !== this.#delivered && kind !== this.#queued)
+      return NOBODY;
     const one = this.#trace.row(row);
     if (journeyIndex === NOBODY && kind === this.#queued) return this.#beginFrame(one, row);
     if (kind === this.#published) return this.#queued < 0 ? this.#begin(one, journeyIndex) : journeyIndex;
@@ -192,4 +194,45 @@ class JourneyTracer {
     }
     return undefined;
   }
+}
+
+// Time that a message spent waiting at one node.
+
+export interface Wait {
+  readonly node: number;
+  readonly fromUs: number;
+  readonly waitedUs: number;
+  /** Destination of the frame, if it waited in the transmit queue. */
+  readonly to: number | undefined;
+}
+
+/** Arrival event of a frame delayed by a fault. */
+const DELAYED_FRAME_EVENT = "late frame";
+
+/**
+ * Finds the longest wait in a delivery's cause chain, and the total delay added by faults, µs.
+ * @param row the delivery
+ * @param fromUs publication time
+ */
+export function analyzeDelays(
+  trace: Trace,
+  row: number,
+  fromUs: number,
+): { slowest: Wait | undefined; lateUs: number } {
+  let slowest: Wait | undefined;
+  let lateUs = 0;
+  let after = trace.row(row);
+  while (after.cause >= 0 && after.timeUs > fromUs) {
+    const before = trace.row(after.cause);
+    const beganUs = Math.max(before.timeUs, fromUs);
+    const waitedUs = after.timeUs - beganUs;
+    const [what, then] = [trace.kinds[before.kind]!.name, trace.kinds[after.kind]!.name];
+    if (then === DELAYED_FRAME_EVENT) lateUs += waitedUs;
+    if (waitedUs > (slowest?.waitedUs ?? 0)) {
+      const isHeld = what === FRAME_KINDS.queued && then === FRAME_KINDS.onAir && before.about >= 0;
+      slowest = { node: before.node, fromUs: beganUs, waitedUs, to: isHeld ? before.about : undefined };
+    }
+    after = before;
+  }
+  return { slowest, lateUs };
 }

@@ -4,8 +4,9 @@ import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import type { Trace } from "../../../sim/trace/trace.ts";
 import { NO_ROW } from "../../../sim/trace/trace.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { findLinkFault } from "./disturbances.ts";
+import { findLinkFault, hasDelayFault } from "./disturbances.ts";
 import type { Journey, Outcome, Transfer } from "./journeys.ts";
+import { traceJourneys } from "./journeys.ts";
 import { formatNameList, formatTimes } from "./words.ts";
 
 export interface LossContext {
@@ -58,7 +59,7 @@ export function furthestLoss({ transfers, holders }: Journey): Transfer | undefi
 }
 
 /** Whether an outcome gives the cause of a frame loss. */
-export function isLoss({ what }: Outcome): boolean {
+function isLoss({ what }: Outcome): boolean {
   return what !== "received" && what !== GAVE_UP;
 }
 
@@ -75,7 +76,9 @@ export function describeLossReasons(outcomes: readonly Outcome[], from: number, 
     counts.set(reason, (counts.get(reason) ?? 0) + 1);
   }
   if (counts.size === 0) return "no acknowledgement came";
-  return formatNameList(Array.from(counts, ([why, n]) => (n > 1 && counts.size > 1 ? `${why} (${formatTimes(n)})` : why)));
+  return formatNameList(
+    Array.from(counts, ([why, n]) => (n > 1 && counts.size > 1 ? `${why} (${formatTimes(n)})` : why)),
+  );
 }
 
 /** With several interferers, names those in range of the receiver. */
@@ -123,4 +126,42 @@ function findInterferers(trace: Trace, row: number): readonly number[] {
     if (isSending && one.node !== lost.node && untilUs > lost.timeUs && fromUs < collision.timeUs) others.add(one.node);
   }
   return [...others];
+}
+
+// Stalled senders: streams and acknowledged protocols retransmit lost data before sending more.
+
+/** Look-back window for unacknowledged frames, µs. Our choice: the longest pause of a stream. */
+const MAX_STALL_US = 60e6;
+
+/**
+ * Returns the most frequent cause of a node's stall, if any: "what node-3 had sent was lost on the way from node-3 to node-4: node-4 was
+ * down".
+ */
+export function explainStall(node: number, atUs: number, context: LossContext): string | undefined {
+  const { trace, listeners, untilUs } = context;
+  const sent = traceJourneys(trace, {
+    node,
+    fromUs: Math.max(0, atUs - MAX_STALL_US),
+    untilUs,
+    listeners,
+    isOfFrames: true,
+  });
+  const counts = new Map<string, number>();
+  for (const one of sent) {
+    for (const words of describeStallCauses(one, node, context)) counts.set(words, (counts.get(words) ?? 0) + 1);
+  }
+  return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0];
+}
+
+/** One entry per lost transmission. */
+function describeStallCauses(sent: Journey, node: number, context: LossContext): readonly string[] {
+  const { names, faults } = context;
+  const lost = furthestLoss(sent);
+  if (lost !== undefined) {
+    const { from, to, outcomes } = lost;
+    const way = `what ${names[node]} had sent was lost on the way from ${names[from]} to ${names[to]}`;
+    return outcomes.filter(isLoss).map((one) => `${way}: ${describeLossReasons([one], from, context)}`);
+  }
+  const held = [...sent.holders].find(([at, { atUs, hops }]) => hops > 0 && hasDelayFault(faults, at, atUs));
+  return held === undefined ? [] : [`a fault delayed what ${names[node]} had sent, at ${names[held[0]]}`];
 }

@@ -1,8 +1,11 @@
 /** Explains the traffic in an interval of a trace: the cause of each frame, and why a node sent its readings. */
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
-import { NO_ROW, type Trace, type TraceRow } from "../../../sim/trace/trace.ts";
-import { formatCountOf, formatNameList } from "./words.ts";
+import type { Trace, TraceRow } from "../../../sim/trace/trace.ts";
+import { NO_ROW } from "../../../sim/trace/trace.ts";
+import type { BuiltWorld } from "../build/world.ts";
+import type { AlarmStart, RunRecorder } from "./witness.ts";
+import { formatCountOf, formatFigure, formatNameList, formatReading } from "./words.ts";
 
 /** Frame counts by cause. */
 export interface TrafficBreakdown {
@@ -108,7 +111,10 @@ export function describeTraffic(traffic: TrafficBreakdown, names: readonly strin
     .sort((a, b) => b[1] - a[1])
     .map(([kind, count]) => `${CAUSE_LABELS[kind] ?? kind} (${count.toLocaleString("en")})`);
   const restCount = frames - carrying - empty;
-  const whose = most.length > 3 ? `${formatCountOf(most.length, "node")}, most from those of ${formatNameList(top)}` : formatNameList(top);
+  const whose =
+    most.length > 3
+      ? `${formatCountOf(most.length, "node")}, most from those of ${formatNameList(top)}`
+      : formatNameList(top);
   const passing = passedOn === 0 ? "" : `; others forwarded ${passedOn.toLocaleString("en")} of them`;
   return [
     `${formatCountOf(frames, "frame")} went on the air.`,
@@ -119,4 +125,78 @@ export function describeTraffic(traffic: TrafficBreakdown, names: readonly strin
       ? []
       : [`${restCount.toLocaleString("en")} followed from no reading, but from: ${formatNameList(rest)}.`]),
   ];
+}
+
+// Why a node sent its readings.
+
+/** Intervals with more readings are not examined. Our choice: one per 60 ms. */
+const SAMPLES_MAX = 1000;
+/** Further readings are only counted. Our choice. */
+const MAX_READINGS_SHOWN = 3;
+
+/** Lists a node's readings in an interval; empty if there are too many to explain individually. */
+export function listReadings(
+  { world }: BuiltWorld,
+  node: number,
+  fromUs: number,
+  untilUs: number,
+): readonly AlarmStart[] {
+  const { sensor } = world.nodes[node]!;
+  if (sensor === undefined) return [];
+  const first = sensor.countBefore(fromUs);
+  const count = sensor.countBefore(untilUs) - first;
+  if (count > SAMPLES_MAX) return [];
+  return Array.from({ length: count }, (_, i) => ({ node, beginUs: sensor.timeUs(first + i) }));
+}
+
+/**
+ * Describes why a node sent its readings.
+ * @param readings those probed for their difference from the last value sent
+ */
+export function describeSendReasons(witness: RunRecorder, readings: readonly AlarmStart[]): readonly string[] {
+  const { built, trace, when } = witness;
+  const [{ node, beginUs: fromUs } = { node: NO_ROW, beginUs: 0 }] = readings;
+  if (node === NO_ROW) return [];
+  const sensor = built.world.nodes[node]!.sensor!;
+  const byOrdinal = new Map(readings.map((one) => [sensor.countBefore(one.beginUs), one]));
+  const news: string[] = [];
+  let [uncompared, timed] = [0, 0];
+  for (const { ordinal, isTimed } of findPublications(trace, node, fromUs)) {
+    const reading = byOrdinal.get(ordinal);
+    const comparison = reading && witness.comparisonOf(reading);
+    if (isTimed) timed++;
+    else if (reading === undefined || comparison === undefined) uncompared++;
+    else {
+      const [value] = witness.readingsOf(reading);
+      const what = value === undefined ? "" : `, ${formatReading(value, built)},`;
+      const { found, limit } = comparison;
+      const change =
+        found > limit
+          ? `it exceeded the threshold (${formatFigure(found)} > ${formatFigure(limit)})`
+          : "why is not known";
+      news.push(`It sent its reading taken ${when.at(reading.beginUs)}${what} since ${change}.`);
+    }
+  }
+  const left = news.length - MAX_READINGS_SHOWN;
+  return [
+    ...news.slice(0, MAX_READINGS_SHOWN),
+    ...(left > 0 ? [`The same holds for ${formatCountOf(left, "more reading")}.`] : []),
+    ...(uncompared > 0
+      ? [`It sent ${formatCountOf(uncompared, "reading")} without comparing them with earlier ones.`]
+      : []),
+    ...(timed > 0 ? [`It sent ${formatCountOf(timed, "reading")} by a timer: as a heartbeat, or in a batch.`] : []),
+  ];
+}
+
+function findPublications(trace: Trace, node: number, fromUs: number) {
+  const published = trace.kind(NODE_KINDS.published, "message");
+  const found: { readonly ordinal: number; readonly isTimed: boolean }[] = [];
+  for (let at = trace.firstFrom(fromUs); at < trace.length; at++) {
+    if (trace.kindOf(at) !== published || trace.row(at).node !== node) continue;
+    let cause = trace.causeOf(at);
+    while (cause !== NO_ROW && trace.kindOf(cause) === published) cause = trace.causeOf(cause);
+    const isTimed = cause !== NO_ROW && trace.kinds[trace.kindOf(cause)]!.name === "timer";
+    found.push({ ordinal: trace.row(at).a, isTimed });
+  }
+  return found;
 }

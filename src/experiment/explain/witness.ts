@@ -8,8 +8,8 @@ import type { World } from "../../../sim/world.ts";
 import type { EstimateRecord } from "../beliefs/belief-record.ts";
 import type { BuiltScenario } from "../build/build.ts";
 import type { TimedCallback } from "../slices.ts";
-import { type Alarm, findSinkNodes, createEstimateRecord } from "./alarms.ts";
-import { findRunDates, type TimePhrases, createTimePhrases } from "./when.ts";
+import { type Alarm, createEstimateRecord, findSinkNodes } from "./alarms.ts";
+import { createTimePhrases, findRunDates, type TimePhrases } from "./when.ts";
 
 /** Trace rows (30 bytes each); bounds the extra memory of an explanation. Our choice. */
 export const MAX_TRACE_ROWS = 2_000_000;
@@ -31,7 +31,12 @@ export class RunRecorder {
   readonly #measured: ReturnType<typeof applySensorFaults>;
   readonly #comparisons = new Map<string, Comparison | undefined>();
 
-  constructor(built: BuiltScenario, trace = new Trace(MAX_TRACE_ROWS), record = createEstimateRecord(built), when = createTimePhrases(findRunDates(built))) {
+  constructor(
+    built: BuiltScenario,
+    trace = new Trace(MAX_TRACE_ROWS),
+    record = createEstimateRecord(built),
+    when = createTimePhrases(findRunDates(built)),
+  ) {
     const { world } = built;
     this.built = built;
     this.#measured = applySensorFaults(world, new Set());

@@ -1,15 +1,408 @@
 /** Checks the invariants of a run (messages, energy, duty cycle, memory, recovery) without affecting it. */
-
+import { US_PER_S } from "../../../sim/base/units.ts";
+import type { PowerState } from "../../../sim/energy/ledger.ts";
+import { nodeCurrents, POWER_STATE, transmitCurrentA } from "../../../sim/energy/ledger.ts";
+import type { WorldFault } from "../../../sim/faults/fault.ts";
+import { faultsOfKind, isPowerFault } from "../../../sim/faults/fault.ts";
 import type { Protocol } from "../../../sim/host.ts";
+import { selectProcessors } from "../../../sim/node/processor.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { DutyCycleChecker } from "./duty-cycle.ts";
-import { EnergyChecker } from "./energy.ts";
-import { MemoryChecker } from "./memory.ts";
-import { MessageChecker } from "./messages.ts";
-import { RecoveryChecker } from "./recovery.ts";
-import { type Violation, Violations } from "./violation.ts";
+import type { Violation } from "./violation.ts";
+import { Violations } from "./violation.ts";
+
+// Duty-cycle invariant: no node exceeds its band's airtime limit in any hour, however the radio enforces it.
+
+/** One minute short of an hour: firmware counts per minute and may expire the oldest early (sim/radio/lora/duty-cycle.ts). */
+const WINDOW_US = 59 * 60 * US_PER_S;
+
+/** A node's frames in the last hour. */
+interface AirtimeWindow {
+  readonly frames: { readonly atUs: number; readonly airtimeUs: number }[];
+  sumUs: number;
+}
+
+export class DutyCycleChecker implements Observer {
+  readonly #violations: Violations;
+  #limitUs = Number.POSITIVE_INFINITY;
+  #sent: readonly AirtimeWindow[] = [];
+
+  constructor(violations: Violations) {
+    this.#violations = violations;
+  }
+
+  /** Call before the first event. */
+  begin({ spec, medium }: World): void {
+    this.#limitUs = medium.hourlyAirtimeUs ?? Number.POSITIVE_INFINITY;
+    this.#sent = spec.nodes.map(() => ({ frames: [], sumUs: 0 }));
+  }
+
+  frameOnAir(node: number, startUs: number, airtimeUs: number): void {
+    if (this.#limitUs === Number.POSITIVE_INFINITY) return;
+    const sent = this.#sent[node];
+    while (sent.frames.length > 0 && sent.frames[0].atUs <= startUs - WINDOW_US)
+      sent.sumUs -= sent.frames.shift()!.airtimeUs;
+    // Checked before adding this frame: with per-frame off-times, its off-time is still to come.
+    if (sent.sumUs > this.#limitUs) {
+      const [s, mostS] = [sent.sumUs, this.#limitUs].map((us) => Number((us / US_PER_S).toPrecision(3)));
+      this.#violations.add(
+        "duty-cycle",
+        node,
+        startUs,
+        () => `transmitted for ${s} s in an hour; the limit is ${mostS} s`,
+      );
+    }
+    sent.frames.push({ atUs: startUs, airtimeUs });
+    sent.sumUs += airtimeUs;
+  }
+}
+
+// Energy invariant: the charge a battery lost equals the charge its node drew. The latter is recomputed from observed uptime and airtime,
+// times the board's currents. Processor, peripheral and listening charge are taken as reported; an always-on receiver must be listening
+// whenever it is not transmitting.
+
+const RADIO_STATES = [POWER_STATE.listen, POWER_STATE.sample, POWER_STATE.transmit] as const;
+/**
+ * Rounding tolerance (depletion is rounded to 1 µs): relative to battery capacity, and absolute in C. One frame draws 100 times as much.
+ */
+const ROUNDING = 1e-10;
+const ROUNDING_C = 1e-7;
+
+/** A duty-cycled radio accounts for up to this much listening time late, s. Our choice: the longest sample window. */
+const DEFERRED_LISTEN_S = 0.03;
+
+interface NodeActivity {
+  upSinceUs: number;
+  /** Uptime before the latest shutdown, µs. */
+  upUs: number;
+  /** Start and end of the last frame. */
+  startUs: number;
+  endUs: number;
+  /** Its current saving relative to full power, A. */
+  lessA: number;
+  /** Airtime of earlier frames, µs, and charge saved by reduced power, C. */
+  airUs: number;
+  savedC: number;
+  /** Allowance for deferred accounting, C. */
+  owedC: number;
+}
+
+class EnergyChecker implements Observer {
+  readonly #violations: Violations;
+  readonly #protocol: Protocol;
+  #world: World | undefined;
+  #activity: NodeActivity[] = [];
+  /** Baseline current of a running node, and the extra current while transmitting, A. */
+  #floorA: readonly number[] = [];
+  #sendingA: readonly number[] = [];
+
+  constructor(protocol: Protocol, violations: Violations) {
+    this.#protocol = protocol;
+    this.#violations = violations;
+  }
+
+  /** Call before the first event. */
+  begin(world: World): void {
+    const { nodes, medium } = world.spec;
+    this.#world = world;
+    this.#activity = nodes.map(({ board }, node) => {
+      const owedC = world.medium.isAlwaysOn(node) ? 0 : DEFERRED_LISTEN_S * nodeCurrents(board, medium.kind).receiveA;
+      return { upSinceUs: Number.NaN, upUs: 0, startUs: 0, endUs: 0, lessA: 0, airUs: 0, savedC: 0, owedC };
+    });
+    const processors = selectProcessors(nodes, this.#protocol.sampleWork);
+    this.#floorA = nodes.map(({ board }, node) => board.sleepA + processors[node].sleepA);
+    this.#sendingA = nodes.map(
+      ({ board }) => transmitCurrentA(nodeCurrents(board, medium.kind), medium.transmitPowerDbm) - board.sleepA,
+    );
+  }
+
+  booted(node: number, atUs: number): void {
+    this.#activity[node].upSinceUs = atUs;
+  }
+
+  died(node: number, atUs: number): void {
+    const seen = this.#activity[node];
+    seen.upUs += atUs - seen.upSinceUs;
+    seen.upSinceUs = Number.NaN;
+    seen.endUs = Math.min(seen.endUs, atUs);
+    this.#check(node, atUs);
+  }
+
+  frameOnAir(node: number, startUs: number, airtimeUs: number): void {
+    const seen = this.#activity[node];
+    seen.airUs += seen.endUs - seen.startUs;
+    seen.savedC += ((seen.endUs - seen.startUs) * seen.lessA) / US_PER_S;
+    seen.lessA = this.#world!.ledger.lessToSendA(node);
+    seen.startUs = startUs;
+    seen.endUs = startUs + (this.#world!.medium.sendsForFree === true ? 0 : airtimeUs);
+    this.#check(node, startUs);
+  }
+
+  copiesOnAir(node: number, startUs: number, _copies: number, airtimeUs: number, atUs: number): void {
+    const seen = this.#activity[node];
+    seen.airUs += airtimeUs;
+    // The battery was also charged for the gaps between copies, and is credited gradually.
+    const gapsUs = atUs - startUs - (seen.endUs - seen.startUs) - airtimeUs;
+    seen.owedC = Math.max(seen.owedC, (gapsUs * this.#sendingA[node]) / US_PER_S);
+  }
+
+  frameOutcome(receiver: number, _transmitter: number, atUs: number): void {
+    this.#check(receiver, atUs);
+  }
+
+  noted(node: number, _fact: unknown, atUs: number): void {
+    this.#check(node, atUs);
+  }
+
+  checkAll(world: World): void {
+    for (let node = 0; node < this.#activity.length; node++) this.#check(node, world.kernel.nowUs);
+  }
+
+  #check(node: number, atUs: number): void {
+    const world = this.#world!;
+    // A battery is settled only after boot, and frame copies are reported only after the last one.
+    if (atUs === this.#activity[node].upSinceUs || world.ledger.radio(node) === POWER_STATE.transmit) return;
+    this.#checkRadioTime(world, node, atUs);
+    const { battery } = world.spec.nodes[node];
+    const drawnC = this.#drawnC(world, node, atUs);
+    const lostC = battery === undefined ? world.chargeC(node, atUs) : this.#lostC(world, node, atUs);
+    const differenceC = Math.abs(lostC - drawnC);
+    const roundingC = ROUNDING_C + ROUNDING * (battery?.capacityC ?? drawnC);
+    if (differenceC <= roundingC + this.#activity[node].owedC) return;
+    const [lost, drew] = [lostC, drawnC].map((chargeC) => `${Number((chargeC * 1000).toPrecision(9))} mC`);
+    this.#violations.add("energy", node, atUs, () =>
+      battery === undefined ? `was billed ${lost} and drew ${drew}` : `drew ${drew}, and its battery lost ${lost}`,
+    );
+  }
+
+  /** Radio state times must not exceed the uptime; for an always-on radio they must equal it. */
+  #checkRadioTime({ ledger, medium, spec }: World, node: number, atUs: number): void {
+    const upUs = this.#upUs(node, atUs);
+    const onUs = RADIO_STATES.reduce((sum, state) => sum + ledger.residency(node, state, atUs), 0);
+    const isRested = this.#protocol.firmware?.sleepOf(spec.nodes[node].name) === "deep";
+    const isAlwaysOn = medium.isAlwaysOn(node) && medium.sleepsUnasked?.(node) !== true && !isRested;
+    if (isAlwaysOn ? onUs === upUs : onUs <= upUs) return;
+    const what = () => `was up for ${upUs / US_PER_S} s, and paid for its radio for ${onUs / US_PER_S} s`;
+    this.#violations.add("energy", node, atUs, what);
+  }
+
+  /** Charge that the battery delivered to its node. */
+  #lostC({ spec, mortality }: World, node: number, atUs: number): number {
+    const { capacityC, leakA } = spec.nodes[node].battery!;
+    const leakedC = (leakA * this.#upUs(node, atUs)) / US_PER_S;
+    return capacityC - mortality.remainingC(node)! + mortality.harvestedC(node) - leakedC;
+  }
+
+  #drawnC(world: World, node: number, atUs: number): number {
+    const { startUs, endUs, airUs, lessA, savedC } = this.#activity[node];
+    const lastUs = Math.max(0, Math.min(endUs, atUs) - startUs);
+    const sentUs = airUs + lastUs;
+    const of = (state: PowerState) => world.stateChargeC(node, state, atUs);
+    const seenC = (this.#upUs(node, atUs) * this.#floorA[node] + sentUs * this.#sendingA[node]) / US_PER_S;
+    return (
+      seenC -
+      savedC -
+      (lastUs * lessA) / US_PER_S +
+      of(POWER_STATE.cpu) +
+      of(POWER_STATE.listen) +
+      of(POWER_STATE.sample) +
+      world.partsChargeC(node)
+    );
+  }
+
+  #upUs(node: number, atUs: number): number {
+    const { upSinceUs, upUs } = this.#activity[node];
+    return Number.isNaN(upSinceUs) ? upUs : upUs + atUs - upSinceUs;
+  }
+}
+
+// Memory invariant: a node's state levels off in the second half of a run.
+
+/** Smaller states (as JSON) may be caches still filling: one of 4,096 messages takes 100,000 characters. Our choice. */
+const SMALL_STATE_CHARS = 262_144;
+/** Allowed ratio of final to midpoint state size. A state that never evicts doubles. */
+const MAX_STATE_GROWTH = 1.5;
+
+export class MemoryChecker {
+  readonly #violations: Violations;
+  readonly #small: number;
+  #midpointSizes: readonly number[] = [];
+
+  /** @param small size up to which states may grow freely */
+  constructor(violations: Violations, small = SMALL_STATE_CHARS) {
+    this.#violations = violations;
+    this.#small = small;
+  }
+
+  atMidpoint(world: World): void {
+    this.#midpointSizes = stateSizes(world);
+  }
+
+  end(world: World): void {
+    stateSizes(world).forEach((length, node) => {
+      const before = this.#midpointSizes[node];
+      // Size 0 means that the node was down at the midpoint.
+      if (length <= this.#small || before === 0 || length <= MAX_STATE_GROWTH * before) return;
+      this.#violations.add("memory", node, world.kernel.nowUs, () => {
+        return `stores ${length} characters (its state as JSON), after ${before} in the middle of the run`;
+      });
+    });
+  }
+}
+
+/** JSON length of each node's protocol state; 0 while the node is down. */
+function stateSizes(world: World): readonly number[] {
+  return world.spec.nodes.map((_, node) =>
+    world.ledger.isUp(node) ? JSON.stringify(world.protocolNode(node)!.snapshot()).length : 0,
+  );
+}
+
+// Message invariants: only sent messages are delivered, none twice, and nodes that are down neither send nor receive. Deliveries are no
+// longer matched once a corruption fault starts.
+
+export class MessageChecker implements Observer {
+  readonly #spec: WorldSpec;
+  readonly #violations: Violations;
+  readonly #isUp: boolean[];
+  /** Message ids by origin and timestamp (ms). */
+  readonly #sent = new Map<string, Map<number, number>>();
+  #count = 0;
+  /** Start of the first corruption fault, µs. */
+  readonly #corruptUs: number;
+  /** Message ids delivered to each node since it last lost its memory. */
+  readonly #received: Set<number>[];
+
+  constructor(spec: WorldSpec, violations: Violations) {
+    this.#spec = spec;
+    this.#violations = violations;
+    this.#isUp = spec.nodes.map(() => false);
+    this.#corruptUs = faultsOfKind(spec.faults, "corrupt")[0]?.atUs ?? Number.POSITIVE_INFINITY;
+    this.#received = spec.nodes.map(() => new Set());
+  }
+
+  booted(node: number, atUs: number): void {
+    this.#isUp[node] = true;
+    const keepsMemory = this.#spec.faults?.some(
+      (one) => one.kind === "up" && one.node === node && one.atUs === atUs && one.keepsMemory,
+    );
+    if (keepsMemory !== true) this.#received[node].clear();
+  }
+
+  died(node: number): void {
+    this.#isUp[node] = false;
+  }
+
+  frameOnAir(node: number, startUs: number): void {
+    if (!this.#isUp[node]) this.#violations.add("down", node, startUs, () => "sent a frame while it was down");
+  }
+
+  published(node: number, _ordinal: number, timestampMs: number, _takenAtUs: number, atUs: number): void {
+    const { name } = this.#spec.nodes[node];
+    const own = this.#sent.get(name) ?? new Map<number, number>();
+    this.#sent.set(name, own);
+    if (own.has(timestampMs))
+      this.#violations.add("twice", node, atUs, () => `sent its message of ${formatTimestamp(timestampMs)} twice`);
+    else own.set(timestampMs, this.#count++);
+    if (!this.#isUp[node]) this.#violations.add("down", node, atUs, () => "published a message while it was down");
+  }
+
+  delivered(node: number, origin: string, timestampMs: number, _value: number, _hops: number, atUs: number): void {
+    const message = () => `${origin}'s message of ${formatTimestamp(timestampMs)}`;
+    if (!this.#isUp[node]) this.#violations.add("down", node, atUs, () => `was handed ${message()} while it was down`);
+    if (atUs >= this.#corruptUs) return;
+    const number = this.#sent.get(origin)?.get(timestampMs);
+    if (number === undefined) {
+      this.#violations.add(
+        "unsent",
+        node,
+        atUs,
+        () => `was handed ${message()}, which was never sent, according to host.published`,
+      );
+      return;
+    }
+    const got = this.#received[node];
+    if (got.has(number)) this.#violations.add("twice", node, atUs, () => `was handed ${message()} twice`);
+    got.add(number);
+  }
+}
+
+function formatTimestamp(timestampMs: number): string {
+  const date = new Date(timestampMs);
+  return Number.isNaN(date.getTime()) ? `${timestampMs} ms` : date.toISOString();
+}
+
+// Recovery invariant: nodes reach the subscribers again after the last fault. Exempt are nodes that send nothing and nodes never received
+// before, which may be out of range or not reported by the protocol.
+
+const US_PER_MIN = 60_000_000;
+/** Deadline after a node's first message. Our choice: five times MQTT's longest reconnect delay (reconnectMax). */
+const HEARD_WITHIN_US = 10 * US_PER_MIN;
+/** This many messages are unlikely to all be lost at random. Our choice. */
+const MIN_MESSAGES = 10;
+
+interface RecoveryState {
+  /** Whether a subscriber received from it before the first fault. */
+  wasHeard: boolean;
+  /** Since the last fault ended: messages sent, time of the first, and whether any arrived. */
+  messages: number;
+  sinceUs: number;
+  isHeard: boolean;
+}
+
+class RecoveryChecker implements Observer {
+  readonly #violations: Violations;
+  readonly #isMember: (node: number) => boolean;
+  readonly #indexByName: ReadonlyMap<string, number>;
+  readonly #states: readonly RecoveryState[];
+  readonly #firstUs: number;
+  /** End of the last fault, µs; `undefined` without faults or with a permanent one, which may partition the network. */
+  readonly #overUs: number | undefined;
+
+  /** @param isMember whether a node is a subscriber */
+  constructor({ nodes, faults = [] }: WorldSpec, isMember: (node: number) => boolean, violations: Violations) {
+    this.#violations = violations;
+    this.#isMember = isMember;
+    this.#indexByName = new Map(nodes.map(({ name }, node) => [name, node]));
+    this.#states = nodes.map(() => ({ wasHeard: false, messages: 0, sinceUs: 0, isHeard: false }));
+    this.#firstUs = faults[0]?.atUs ?? Number.POSITIVE_INFINITY;
+    const overUs = Math.max(...faults.map(faultEndUs));
+    this.#overUs = Number.isFinite(overUs) ? overUs : undefined;
+  }
+
+  published(node: number, _ordinal: number, _timestampMs: number, _takenAtUs: number, atUs: number): void {
+    if (this.#overUs === undefined || atUs < this.#overUs) return;
+    const state = this.#states[node];
+    if (state.messages++ === 0) state.sinceUs = atUs;
+  }
+
+  delivered(node: number, origin: string, _ms: number, _value: number, _hops: number, atUs: number): void {
+    const from = this.#indexByName.get(origin);
+    if (this.#overUs === undefined || from === undefined || from === node || !this.#isMember(node)) return;
+    if (atUs < this.#firstUs) this.#states[from].wasHeard = true;
+    else if (atUs >= this.#overUs) this.#states[from].isHeard = true;
+  }
+
+  end({ ledger, kernel }: World): void {
+    const atUs = kernel.nowUs;
+    this.#states.forEach(({ wasHeard, messages, sinceUs, isHeard }, node) => {
+      if (!wasHeard || isHeard || messages < MIN_MESSAGES || !ledger.isUp(node)) return;
+      if (atUs - sinceUs < HEARD_WITHIN_US) return;
+      const minutes = Math.round((atUs - this.#overUs!) / US_PER_MIN);
+      const what = () =>
+        `published ${messages} messages since the last fault ended, ${minutes} min ago, and was not heard`;
+      this.#violations.add("recovery", node, atUs, what);
+    });
+  }
+}
+
+/** Sensor, clock and late-join faults disconnect no node. */
+const NON_DISCONNECTING_FAULTS: readonly WorldFault["kind"][] = ["sensor", "clock", "join"];
+
+function faultEndUs(fault: WorldFault): number {
+  if (!isPowerFault(fault)) return NON_DISCONNECTING_FAULTS.includes(fault.kind) ? fault.atUs : fault.untilUs;
+  return fault.kind === "down" && fault.isForGood ? Number.POSITIVE_INFINITY : fault.atUs;
+}
 
 export class Invariants {
   /** To be registered with the World. */

@@ -5,14 +5,15 @@
  */
 import { EigenvalueDecomposition, Matrix } from "ml-matrix";
 import { type RngKey, streamKey, uniform } from "../../../sim/base/chance.ts";
-import { AlignmentError } from "../../../sim/protocol/resonance/alignment/alignment-error.ts";
-import type { PointSet } from "../../../sim/protocol/resonance/alignment/point-set.ts";
-import { centroid, subtractFromAll } from "../../../sim/protocol/resonance/alignment/point-set.ts";
+import type { PointSet } from "../../../sim/protocol/resonance/alignment/procrustes.ts";
 import {
   type Alignment,
-  applyAlignment,
-  procrustes,
+  AlignmentError,
   alignmentResidual,
+  applyAlignment,
+  centroid,
+  procrustes,
+  subtractFromAll,
 } from "../../../sim/protocol/resonance/alignment/procrustes.ts";
 import { embeddingDistance } from "./forms.ts";
 import { correlation, correlationInterval } from "./measure.ts";
@@ -55,7 +56,9 @@ export function alignSpaces(
   const directions = Math.min(dimensions, possible, MAX_DIRECTIONS);
   if (directions < Math.min(dimensions, MIN_DIRECTIONS) || testPairs.length === 0) return undefined;
   const texts = [...uniqueTexts(testPairs)];
-  const [own, others] = [from, to].map((space) => reduceDimensions(space, [...anchors], [...anchors, ...texts], directions));
+  const [own, others] = [from, to].map((space) =>
+    reduceDimensions(space, [...anchors], [...anchors, ...texts], directions),
+  );
   const alignment = fitAlignment([...anchors], own!, others!);
   if (alignment === undefined) return undefined;
   const read = new Map(texts.map((text) => [text, applyAlignment(alignment, own!.get(text)!)]));
@@ -146,7 +149,9 @@ type Reduction = (vector: ArrayLike<number>) => Float64Array;
 function principalAxes(points: PointSet, count: number): Reduction {
   const { dimensions } = points;
   const centre = centroid(points);
-  const decomposition = new EigenvalueDecomposition(covariance(subtractFromAll(points, centre)), { assumeSymmetric: true });
+  const decomposition = new EigenvalueDecomposition(covariance(subtractFromAll(points, centre)), {
+    assumeSymmetric: true,
+  });
   const vectors = decomposition.eigenvectorMatrix;
   // Eigenvalues ascend. Each direction is a column.
   const axes = Array.from({ length: count }, (_, i) => vectors.getColumn(dimensions - 1 - i));

@@ -5,7 +5,7 @@
  * Giannella, H. Kargupta, PKDD 2006).
  */
 import { quantise } from "../../../models/encoder/text/quantise.ts";
-import { deriveKey, streamKey, normals } from "../../../sim/base/chance.ts";
+import { deriveKey, normals, streamKey } from "../../../sim/base/chance.ts";
 import { vectorAngle } from "../../../sim/base/maths.ts";
 import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/random-rotation.ts";
 import { wilsonInterval } from "../statistics/share.ts";
@@ -51,7 +51,10 @@ const OBFUSCATIONS: readonly Obfuscation[] = [
 ];
 
 /** Returns one result per obfuscation. The known texts are chosen at random. */
-export function measureRotationLeakage({ name, dimensions, vectors }: EmbeddingSpace, pairs: readonly TextPair[]): readonly ObserverResult[] {
+export function measureRotationLeakage(
+  { name, dimensions, vectors }: EmbeddingSpace,
+  pairs: readonly TextPair[],
+): readonly ObserverResult[] {
   const key = streamKey("observer", "encoder");
   const rotation = randomRotation(deriveKey(key, "rotation"), dimensions);
   const texts = shuffleByKey([...vectors.keys()], deriveKey(key, "known"));
@@ -80,7 +83,12 @@ export function measureRotationLeakage({ name, dimensions, vectors }: EmbeddingS
 }
 
 /** Identifies each remaining text by its similarity profile against the first `known` texts. */
-function identifyTexts(own: readonly Vector[], seen: readonly Vector[], known: number, { expectedCosine: cosineOf }: Obfuscation) {
+function identifyTexts(
+  own: readonly Vector[],
+  seen: readonly Vector[],
+  known: number,
+  { expectedCosine: cosineOf }: Obfuscation,
+) {
   const profilesOf = (vectors: readonly Vector[]) =>
     vectors.slice(known).map((one) => vectors.slice(0, known).map((other) => 1 - embeddingDistance(one, other)));
   const expected = profilesOf(own).map((profile) => profile.map(cosineOf));

@@ -1,19 +1,12 @@
 /** Catalogue of all metrics, in result order. To add one, declare it in its group's file. */
 import type { Metrics } from "../result.ts";
 import type { MetricDescription } from "./declaration.ts";
-import { ALIGNMENT_METRICS } from "./declared/alignment.ts";
-import { ESTIMATION_METRICS } from "./declared/beliefs.ts";
-import { COHERENCE_METRICS } from "./declared/coherence.ts";
-import { DELIVERY_METRICS } from "./declared/delivery.ts";
-import { ENCODING_METRICS } from "./declared/encoding.ts";
+import { ESTIMATION_METRICS, SUPPRESSION_METRICS } from "./declared/beliefs.ts";
+import { DELIVERY_METRICS, DIRECT_MESSAGE_METRICS, RECOVERY_METRICS } from "./declared/delivery.ts";
+import { ENCODING_METRICS, INFERENCE_METRICS } from "./declared/encoding.ts";
 import { ENERGY_METRICS } from "./declared/energy.ts";
-import { DIRECT_MESSAGE_METRICS } from "./declared/messages.ts";
-import { RECOVERY_METRICS } from "./declared/recovery.ts";
-import { SET_UP_METRICS } from "./declared/set-up.ts";
-import { SUPPRESSION_METRICS } from "./declared/silence.ts";
-import { STARTUP_METRICS } from "./declared/startup.ts";
+import { ALIGNMENT_METRICS, COHERENCE_METRICS, SET_UP_METRICS, STARTUP_METRICS } from "./declared/startup.ts";
 import { TRAFFIC_METRICS } from "./declared/traffic.ts";
-import { INFERENCE_METRICS } from "./declared/writing.ts";
 
 export type MetricName = keyof Metrics;
 

@@ -66,6 +66,9 @@ export type MetricsOf<Group extends { readonly [name: string]: MetricDescription
 };
 
 /** Computes the metrics of a group. */
-export function computeMetricGroup<Seen, Group extends MetricDeclarations<Seen>>(group: Group, seen: Seen): MetricsOf<Group> {
+export function computeMetricGroup<Seen, Group extends MetricDeclarations<Seen>>(
+  group: Group,
+  seen: Seen,
+): MetricsOf<Group> {
   return Object.fromEntries(Object.entries(group).map(([name, { of }]) => [name, of(seen)])) as MetricsOf<Group>;
 }

@@ -1,7 +1,7 @@
 /** Finds the node whose battery is depleted first in a heterogeneous network. */
 import type { World } from "../../../sim/world.ts";
 import { nodeLifetimeDays } from "./life.ts";
-import { type WarmupTotals, lifetimeInput } from "./node-energy.ts";
+import { lifetimeInput, type WarmupTotals } from "./node-energy.ts";
 
 /** A node and its role. */
 export interface FirstBattery {

@@ -1,8 +1,7 @@
 /** Attributes the bytes and airtime of frames to protocol layers. */
 import { US_PER_S } from "../../../sim/base/units.ts";
-import { SixlowpanError } from "../../../sim/net/sixlowpan/error.ts";
 import { FRAGN_BYTES, fragmentHeaderBytes } from "../../../sim/net/sixlowpan/fragment.ts";
-import { hasIphcDispatch, headerLengths } from "../../../sim/net/sixlowpan/iphc.ts";
+import { hasIphcDispatch, headerLengths, SixlowpanError } from "../../../sim/net/sixlowpan/iphc.ts";
 import type { ByLayer } from "./quantities.ts";
 
 /** In display order. */

@@ -10,7 +10,7 @@ import type { Processors } from "../../../sim/node/processor.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { NOT_A_SUBSCRIBER } from "../build/audience.ts";
 import { TokenThroughput } from "./answers.ts";
-import { NumberColumn, computeQuantiles } from "./column.ts";
+import { computeQuantiles, NumberColumn } from "./column.ts";
 import { EnergyTimeline } from "./energy-course.ts";
 import type { WarmupTotals } from "./node-energy.ts";
 import type { Quantiles } from "./quantities.ts";

@@ -8,7 +8,7 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { printQuantity } from "../../scenario/quantity.ts";
 import { computeChannelLoad, loadWarning } from "./channel-load.ts";
 import { nodeSolarShortfall } from "./life.ts";
-import { type WarmupTotals, lifetimeInput } from "./node-energy.ts";
+import { lifetimeInput, type WarmupTotals } from "./node-energy.ts";
 import type { RunRecord } from "./record.ts";
 
 /** Returns the warnings for a finished run; each names the protocol. */

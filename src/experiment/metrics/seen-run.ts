@@ -1,11 +1,17 @@
 /** Collects the totals from which a finished run's metrics are computed. */
 import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { subscriberCount, NOT_A_SUBSCRIBER } from "../build/audience.ts";
+import { NOT_A_SUBSCRIBER, subscriberCount } from "../build/audience.ts";
 import { type Anomalies, countMissedAnomalies, samplesTaken } from "./anomalies.ts";
 import { type ChannelLoad, computeChannelLoad } from "./channel-load.ts";
 import { type LifetimeInput, networkLifetimeDays } from "./life.ts";
-import { acceleratorJ, type WarmupTotals, nodeEnergyByState, lifetimeInput, worstCaseLifetimeInput } from "./node-energy.ts";
+import {
+  acceleratorJ,
+  lifetimeInput,
+  nodeEnergyByState,
+  type WarmupTotals,
+  worstCaseLifetimeInput,
+} from "./node-energy.ts";
 import type { EnergyByState, Life } from "./quantities.ts";
 import type { RunRecord } from "./record.ts";
 import type { TrafficCounters } from "./traffic.ts";
@@ -69,7 +75,10 @@ export function collectRunTotals(world: World, record: RunRecord, members: Int32
     energyByStateJ: energy,
     energyJ: energy.sleep + energy.cpu + energy.transmit + energy.receive + energy.idleListening + (energy.parts ?? 0),
     acceleratorJ: acceleratorsJ(world, baseline),
-    computingJ: world.spec.nodes.reduce((sum, _, node) => sum + computingJ(nodeEnergyByState(world, node, baseline)), 0),
+    computingJ: world.spec.nodes.reduce(
+      (sum, _, node) => sum + computingJ(nodeEnergyByState(world, node, baseline)),
+      0,
+    ),
     lifeDays: networkLifetimeDays(sources),
     lifeWithoutIdleListeningDays: networkLifetimeDays(lifeSources(world, false, baseline)),
     lifeAtWorstDays: networkLifetimeDays(worstLifeSources(world, record)),

@@ -2,9 +2,8 @@
 
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { Fact, Protocol } from "../../../sim/host.ts";
-import { SixlowpanError } from "../../../sim/net/sixlowpan/error.ts";
 import { parseFragment } from "../../../sim/net/sixlowpan/fragment.ts";
-import { headerLengths } from "../../../sim/net/sixlowpan/iphc.ts";
+import { headerLengths, SixlowpanError } from "../../../sim/net/sixlowpan/iphc.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { NumberColumn } from "./column.ts";
 

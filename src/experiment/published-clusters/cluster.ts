@@ -1,7 +1,8 @@
 /** Types and network presets for published benchmarks of distributed LLM inference. */
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import type { LanguageModel } from "../../../sim/protocol/resonance/inference/language-model.ts";
-import { type InferenceSettings, inferenceSettings } from "../../../sim/protocol/resonance/inference/settings.ts";
+import type { InferenceSettings } from "../../../sim/protocol/resonance/inference/settings.ts";
+import { inferenceSettings } from "../../../sim/protocol/resonance/inference/settings.ts";
 import { parseTimeUs } from "../../scenario/quantity.ts";
 import type { SwitchedChoice } from "../build/network.ts";
 
@@ -52,3 +53,19 @@ export const defaultInferenceSettings = (): Omit<InferenceSettings, "model" | "s
   handling: parseTimeUs(inferenceSettings.handling.default),
   sums: { perLayer: 2, through: "all" },
 });
+
+// Networks of the published clusters. None of these figures was fitted.
+
+export const gigabit: ClusterNetwork = { network: "gigabit" };
+export const fiveGigabit: ClusterNetwork = { network: "5-gigabit" };
+/** Virtual machines in one data centre: published rate, assumed delay. */
+export const cloud: ClusterNetwork = { network: "10-gigabit", bitRate: 20e9, roundTrip: 100 };
+export const thunderbolt: ClusterNetwork = { network: "thunderbolt" };
+export const thunderboltRdma: ClusterNetwork = { network: "thunderbolt-rdma" };
+/** RDMA network cards; delay assumed equal to Thunderbolt's. */
+export const gb10Cable: ClusterNetwork = { network: "200-gigabit", roundTrip: 40 };
+export const wifi: ClusterNetwork = { network: "wifi" };
+/** With the shortest round trip that was published (exo-explore/exo, issue 2295). */
+export const lowLatencyWifi: ClusterNetwork = { network: "wifi", roundTrip: 4900 };
+/** Deliberately throttled: 100 ms, 100 Mbit/s. */
+export const slowInternet: ClusterNetwork = { network: "internet", roundTrip: 100_000 };

@@ -1,11 +1,7 @@
 /** Fits a machine's effective speed (at most two parameters) to published single-machine runs. */
 import { BITS_PER_BYTE, MS_PER_S, US_PER_MS } from "../../../sim/base/units.ts";
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
-import {
-  type LanguageModel,
-  layerCost,
-  outputCost,
-} from "../../../sim/protocol/resonance/inference/language-model.ts";
+import { type LanguageModel, layerCost, outputCost } from "../../../sim/protocol/resonance/inference/language-model.ts";
 
 export interface SingleMachineRun {
   readonly model: LanguageModel;
@@ -36,7 +32,9 @@ export function fitMachine(runs: readonly SingleMachineRun[]): MachineSpeed {
  * Fits a program whose output matrix is slower than its layers, without per-layer overhead.
  * @returns the machine, and the equivalent bits per weight of the output matrix
  */
-export function fitMachineWithSlowOutput(runs: readonly SingleMachineRun[]): readonly [MachineSpeed, outputBits: number] {
+export function fitMachineWithSlowOutput(
+  runs: readonly SingleMachineRun[],
+): readonly [MachineSpeed, outputBits: number] {
   const [perByte, perWeight] = leastSquares(
     runs.map(({ model, ms }) => [
       (model.layers * layerCost(model).readBytes) / ms,

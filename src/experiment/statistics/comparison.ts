@@ -1,8 +1,8 @@
 /** Paired comparison of two protocols' costs, by log ratios over the same seeds. */
 import { exp, ln } from "../../../sim/base/maths.ts";
 import { bisectFirst } from "./bisect.ts";
-import { type Interval, anytimeValidInterval, summarizeSample } from "./interval.ts";
-import { requiredMajority } from "./sign-sequence.ts";
+import type { Interval } from "./interval.ts";
+import { anytimeValidInterval, requiredMajority, summarizeSample } from "./interval.ts";
 
 /** `equal` within the margin, `first` or `second` costs less, or `open` (undecided). */
 export type ComparisonOutcome = "equal" | "first" | "second" | "open";
@@ -86,7 +86,8 @@ export function forecastExtraSeeds(ratios: readonly number[], { alpha, margin }:
   const sample = summarizeSample(ratios);
   const seen = ratios.length;
   const limit = equivalenceLimit(margin);
-  const isOpen = (count: number) => classifyOutcome(anytimeValidInterval(sample, alpha, count), sample.mean, limit) === "open";
+  const isOpen = (count: number) =>
+    classifyOutcome(anytimeValidInterval(sample, alpha, count), sample.mean, limit) === "open";
   if (seen > 0 && !Number.isFinite(sample.deviation)) return undefined;
   if (seen < FORECAST_MIN) return minSeeds(alpha) - seen;
   if (!isOpen(seen)) return 0;
@@ -96,4 +97,23 @@ export function forecastExtraSeeds(ratios: readonly number[], { alpha, margin }:
     [few, enough] = [enough, 2 * enough];
   }
   return bisectFirst(few, enough, (count) => !isOpen(count)) - seen;
+}
+
+// Early elimination: a cost difference so large that more seeds would not reverse it.
+
+/**
+ * 1.5 times the cost in every seed. With two seeds, under 1 % of truly equal pairs look so, even if outliers triple the cost in a tenth of
+ * the seeds (`npm run check:errors`). Our choice.
+ */
+const ELIMINATION_LOG_RATIO = ln(1.5);
+/** A single seed may be an outlier. */
+export const ELIMINATION_MIN_SEEDS = 2;
+
+/**
+ * Whether the first costs far more than the second in every seed.
+ * @param logRatios ln(first / second) per seed
+ * @param worlds minimum number of seeds
+ */
+export function isClearlyWorse(logRatios: readonly number[], worlds: number = ELIMINATION_MIN_SEEDS): boolean {
+  return logRatios.length >= worlds && logRatios.every((ratio) => ratio >= ELIMINATION_LOG_RATIO);
 }

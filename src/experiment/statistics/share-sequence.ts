@@ -28,7 +28,9 @@ function logMarginalLikelihood({ holds, worlds }: SuccessCount): number {
   // ∫ q^holds (1 − q)^misses dq = holds! misses! / (worlds + 1)!
   let even = -ln(worlds + 1);
   for (let i = 1; i <= worlds - holds; i++) even += ln(i / (holds + i));
-  return holds === worlds ? ln(PRIOR_MASS_AT_ONE + (1 - PRIOR_MASS_AT_ONE) * exp(even)) : ln(1 - PRIOR_MASS_AT_ONE) + even;
+  return holds === worlds
+    ? ln(PRIOR_MASS_AT_ONE + (1 - PRIOR_MASS_AT_ONE) * exp(even))
+    : ln(1 - PRIOR_MASS_AT_ONE) + even;
 }
 
 function logLikelihood({ holds, worlds }: SuccessCount, share: number): number {

@@ -6,18 +6,18 @@ import type { RunResult } from "../result.ts";
 import { TableBuilder } from "../tables/builder.ts";
 import type { RunTables } from "../tables/description.ts";
 import {
-  REQUIRED_FILES,
   INPUTS_FOLDER,
   MANIFEST_FILE,
+  OPTIONAL_FILES,
+  REQUIRED_FILES,
   RESOLVED_FILE,
   RESULT_FILE,
   SCENARIO_FILE,
-  OPTIONAL_FILES,
   TABLE_NAMES,
   tableFile,
   tracedProtocol,
 } from "./layout.ts";
-import { RESULT_FOLDER_FORMAT, type Manifest, decodeManifest } from "./manifest.ts";
+import { decodeManifest, type Manifest, RESULT_FOLDER_FORMAT } from "./manifest.ts";
 import { parseRunResult } from "./result-json.ts";
 import { sha256Hex } from "./sha256.ts";
 import { StoreError } from "./store-error.ts";

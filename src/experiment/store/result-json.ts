@@ -12,7 +12,10 @@ export function formatJsonDocument(content: object): string {
  */
 export function parseRunResult(document: string): RunResult {
   const result = JSON.parse(document) as RunResult;
-  const protocols = Object.entries(result.protocols).map(([name, protocol]) => [name, restoreInfiniteLifetimes(protocol)]);
+  const protocols = Object.entries(result.protocols).map(([name, protocol]) => [
+    name,
+    restoreInfiniteLifetimes(protocol),
+  ]);
   return { ...result, sensorUnit: result.sensorUnit ?? null, protocols: Object.fromEntries(protocols) };
 }
 

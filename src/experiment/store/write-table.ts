@@ -54,7 +54,10 @@ interface StoredColumn {
 }
 
 /** Builds a Parquet schema from column descriptions. */
-export function buildParquetSchema(name: string, described: { readonly [column: string]: StoredColumn }): SchemaElement[] {
+export function buildParquetSchema(
+  name: string,
+  described: { readonly [column: string]: StoredColumn },
+): SchemaElement[] {
   const columns = Object.entries(described);
   return [
     { name, num_children: columns.length },

@@ -44,7 +44,10 @@ export function parametersByArm(cells: Iterable<PlacedArm>): ReadonlyMap<number,
  * Returns a function that splits parameters into tuned parameters and factors.
  * @param isSwept filters out settings that are not part of an arm
  */
-export function createParameterSplitter({ axes }: Pick<Study, "axes">, isSwept: (path: string) => boolean = () => true) {
+export function createParameterSplitter(
+  { axes }: Pick<Study, "axes">,
+  isSwept: (path: string) => boolean = () => true,
+) {
   const chosen = new Set(axes.filter(({ isChoice }) => isChoice).flatMap(({ paths }) => paths));
   return (parameters: Parameters = {}): Pick<Arm, "choices" | "circumstances"> => {
     const own = Object.entries(parameters).filter(([path]) => isSwept(path));

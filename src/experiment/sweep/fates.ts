@@ -3,7 +3,7 @@
  * delays.
  */
 import { crc32 } from "node:zlib";
-import type { AlarmFate } from "../alarm-fate.ts";
+import type { AlarmFate } from "../result.ts";
 import type { StoreConnection } from "./statements.ts";
 import { corruptStoreError } from "./sums.ts";
 
@@ -17,10 +17,17 @@ export interface ResultKey {
 /** Alarm id, delay and stale time; NaN stands for `null`. */
 const VALUES_PER_ALARM = 3;
 
-export function storeAlarmOutcomes(store: StoreConnection, { code, seed, arm }: ResultKey, fates: readonly AlarmFate[]): void {
+export function storeAlarmOutcomes(
+  store: StoreConnection,
+  { code, seed, arm }: ResultKey,
+  fates: readonly AlarmFate[],
+): void {
   const numbers = new Float64Array(VALUES_PER_ALARM * fates.length);
   for (const [i, fate] of fates.entries()) {
-    numbers.set([findOrInsertAlarm(store, fate), fate.delayS ?? Number.NaN, fate.staleS ?? Number.NaN], VALUES_PER_ALARM * i);
+    numbers.set(
+      [findOrInsertAlarm(store, fate), fate.delayS ?? Number.NaN, fate.staleS ?? Number.NaN],
+      VALUES_PER_ALARM * i,
+    );
   }
   const bytes = new Uint8Array(numbers.buffer);
   store
@@ -38,7 +45,9 @@ function findOrInsertAlarm(store: StoreConnection, { node, source, startMs, last
 }
 
 /** Returns a reader of a result's alarm outcomes; `undefined` if the store has none (sweeps without a log). */
-export function createAlarmOutcomeReader(store: StoreConnection): ((key: ResultKey) => readonly AlarmFate[] | undefined) | undefined {
+export function createAlarmOutcomeReader(
+  store: StoreConnection,
+): ((key: ResultKey) => readonly AlarmFate[] | undefined) | undefined {
   const isThere = store.statement("SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = 'fates'").get();
   if (isThere === undefined || store.statement("SELECT 1 FROM fates LIMIT 1").get() === undefined) return undefined;
   const alarms = new Map(

@@ -35,7 +35,9 @@ export function mergeResults(into: SweepStore, from: SweepStore): readonly Diges
     const page =
       from.statement(`SELECT r.id, r.arm, k.code, k.version, s.seed, r.digest, r.failure, r.took_s, r.metrics, ${from.sum} sum, r.code code_id, r.seed seed_id
       FROM results r JOIN codes k ON k.id = r.code JOIN seeds s ON s.id = r.seed WHERE r.id > ? ORDER BY r.id LIMIT ${PAGE}`);
-    const findExisting = into.statement("SELECT id, digest, failure FROM results WHERE code = ? AND seed = ? AND arm = ?");
+    const findExisting = into.statement(
+      "SELECT id, digest, failure FROM results WHERE code = ? AND seed = ? AND arm = ?",
+    );
     const put = into.statement(PUT_RESULT);
     const mark = into.statement("UPDATE results SET failure = ?, sum = NULL WHERE id = ?");
     const fatesOf = createAlarmOutcomeReader(from);
@@ -47,7 +49,11 @@ export function mergeResults(into: SweepStore, from: SweepStore): readonly Diges
           damaged.push(Number(row.id));
         const { id: arm, protocol } = arms.get(Number(row.arm))!;
         const seed = String(row.seed);
-        const key = [into.ensureRow("codes", String(row.code), () => [String(row.version)]), into.ensureRow("seeds", seed), arm];
+        const key = [
+          into.ensureRow("codes", String(row.code), () => [String(row.version)]),
+          into.ensureRow("seeds", seed),
+          arm,
+        ];
         const old = findExisting.get(...key) as (StoredResult & { readonly id: number }) | undefined;
         const digests = collectDigests(old, row as unknown as StoredResult);
         if (supersedes(row as unknown as StoredResult, old)) {

@@ -1,12 +1,13 @@
 /** Reads a study from a sweep store. */
-import type { AlarmFate } from "../alarm-fate.ts";
-import { metricsRead } from "../expect/expected.ts";
+
+import { metricsRead } from "../expect/read.ts";
 import { withIdleListeningWarning } from "../metrics/idle-listening.ts";
-import { createMeasuresReader, type PlacedArm, parametersByArm, createParameterSplitter } from "./arms.ts";
+import type { AlarmFate } from "../result.ts";
+import { createMeasuresReader, createParameterSplitter, type PlacedArm, parametersByArm } from "./arms.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
-import type { EliminatedArms } from "./dropped.ts";
 import { createAlarmOutcomeReader } from "./fates.ts";
-import { splitSensitivityArms, type PlannedFlip } from "./flip/read-flip.ts";
+import { type PlannedFlip, splitSensitivityArms } from "./flip/read-flip.ts";
+import type { EliminatedArms } from "./gaps.ts";
 import type { SweepStore } from "./store.ts";
 import type { Arm, Measures, Parameters, Study } from "./study.ts";
 import { isResultIntact } from "./sums.ts";

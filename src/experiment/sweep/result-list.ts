@@ -7,13 +7,13 @@ import { METRICS, type MetricName } from "../metrics/catalogue.ts";
 import { METRIC_COLUMNS, type MetricColumn, metricColumn } from "../metrics/columns.ts";
 import { parametersByArm } from "./arms.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
-import { createSurplusTable } from "./dropped.ts";
+import { createSurplusTable } from "./gaps.ts";
 import { readPlanIdentity, STUDY_KEY } from "./planned.ts";
 import { decodeMetricValues, type StudyHeader } from "./read-study.ts";
+import { SweepStoreError } from "./statements.ts";
 import type { SweepStore } from "./store.ts";
-import { SweepStoreError } from "./store-error.ts";
 import type { Parameters as Settings, SweptValue } from "./study.ts";
-import { translateCorruptionError, checkPlan, isResultIntact } from "./sums.ts";
+import { checkPlan, isResultIntact, translateCorruptionError } from "./sums.ts";
 
 /** The result of one protocol for one cell and seed. */
 export interface ListedResult {
@@ -219,7 +219,11 @@ function applicableSettings(store: SweepStore): (arm: number, ofCell: Settings) 
  * Orders seeds by length first, so that hall/2 precedes hall/10.
  * @returns the numbers of cells and seeds, and the most protocols in one cell
  */
-function createSeedOrder(store: SweepStore): { readonly cells: number; readonly seeds: number; readonly armsMax: number } {
+function createSeedOrder(store: SweepStore): {
+  readonly cells: number;
+  readonly seeds: number;
+  readonly armsMax: number;
+} {
   store.statement("DROP TABLE IF EXISTS temp.seed_order").run();
   store.statement("CREATE TEMP TABLE seed_order (place INTEGER PRIMARY KEY, id INTEGER, seed TEXT)").run();
   store

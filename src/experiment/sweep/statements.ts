@@ -11,3 +11,8 @@ export interface StoreConnection {
   /** Runs atomically; a nested call joins the outer transaction. */
   transaction(act: () => void): void;
 }
+
+/** Thrown when a sweep store is unreadable or belongs to another sweep. */
+export class SweepStoreError extends Error {
+  override readonly name = "SweepStoreError";
+}

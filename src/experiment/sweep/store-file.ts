@@ -1,9 +1,101 @@
 /** The SQLite file of a sweep's results: schema, opening and format detection. */
+
 import { closeSync, openSync, readSync } from "node:fs";
+import type { DatabaseSync } from "node:sqlite";
 import { STUDY_KEY } from "./planned.ts";
-import { openDatabase } from "./sqlite.ts";
-import { STORE_FORMAT } from "./store-schema.ts";
 import { hasJsonChecksum } from "./sums.ts";
+
+// Opens a database with node:sqlite, suppressing the warning that Node 22 prints.
+
+export function openDatabase(path: string): DatabaseSync {
+  const { emitWarning } = process;
+  process.emitWarning = () => {};
+  try {
+    const sqlite = process.getBuiltinModule("node:sqlite");
+    return new sqlite.DatabaseSync(path);
+  } finally {
+    process.emitWarning = emitWarning;
+  }
+}
+
+// Schema. SQLite holds a million results in one portable file, is readable from any language, and keeps committed data if the process is
+// killed.
+// `cells` and `cell_arms` hold the current plan; `worlds`, `arms` and `results` outlive it, so nothing is simulated twice.
+
+/** Incremented on incompatible changes. */
+export const STORE_FORMAT = 1;
+
+export const SCHEMA = `
+CREATE TABLE IF NOT EXISTS about (name TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS columns (id INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE);
+CREATE TABLE IF NOT EXISTS codes (id INTEGER PRIMARY KEY, code TEXT NOT NULL UNIQUE, version TEXT NOT NULL);
+CREATE TABLE IF NOT EXISTS seeds (id INTEGER PRIMARY KEY, seed TEXT NOT NULL UNIQUE);
+CREATE TABLE IF NOT EXISTS worlds (
+  id INTEGER PRIMARY KEY,
+  key TEXT NOT NULL UNIQUE,
+  settings TEXT NOT NULL,
+  facts TEXT,
+  facts_seed TEXT,
+  facts_arm INTEGER
+);
+CREATE TABLE IF NOT EXISTS arms (
+  id INTEGER PRIMARY KEY,
+  key TEXT NOT NULL UNIQUE,
+  world INTEGER NOT NULL REFERENCES worlds,
+  protocol TEXT NOT NULL,
+  kind TEXT NOT NULL,
+  entry TEXT NOT NULL,
+  notes TEXT,
+  reads_truth INTEGER
+);
+CREATE TABLE IF NOT EXISTS cells (id INTEGER PRIMARY KEY, parameters TEXT NOT NULL);
+CREATE TABLE IF NOT EXISTS cell_arms (
+  cell INTEGER NOT NULL REFERENCES cells,
+  place INTEGER NOT NULL,
+  protocol TEXT NOT NULL,
+  arm INTEGER NOT NULL REFERENCES arms,
+  PRIMARY KEY (cell, place)
+) WITHOUT ROWID;
+CREATE INDEX IF NOT EXISTS cell_arms_by_arm ON cell_arms (arm);
+CREATE TABLE IF NOT EXISTS results (
+  id INTEGER PRIMARY KEY,
+  code INTEGER NOT NULL REFERENCES codes,
+  seed INTEGER NOT NULL REFERENCES seeds,
+  arm INTEGER NOT NULL REFERENCES arms,
+  digest TEXT,
+  failure TEXT,
+  took_s REAL NOT NULL,
+  metrics BLOB
+);
+CREATE UNIQUE INDEX IF NOT EXISTS results_by_key ON results (code, seed, arm);
+CREATE TABLE IF NOT EXISTS alarms (
+  id INTEGER PRIMARY KEY,
+  node TEXT NOT NULL,
+  source TEXT NOT NULL,
+  start_ms REAL NOT NULL,
+  lasts_s REAL NOT NULL,
+  UNIQUE (node, source, start_ms, lasts_s)
+);
+CREATE TABLE IF NOT EXISTS fates (
+  code INTEGER NOT NULL REFERENCES codes,
+  seed INTEGER NOT NULL REFERENCES seeds,
+  arm INTEGER NOT NULL REFERENCES arms,
+  fates BLOB NOT NULL,
+  sum INTEGER NOT NULL,
+  PRIMARY KEY (code, seed, arm)
+);
+`;
+
+/** Migration for early versions, which had no checksums. */
+export const SUM_COLUMN = "ALTER TABLE results ADD COLUMN sum INTEGER";
+
+/** Clear a checksum when a version without checksums changes the data. */
+export const SUM_TRIGGERS = `
+CREATE TRIGGER IF NOT EXISTS results_unsummed AFTER UPDATE OF digest, metrics ON results
+  WHEN NEW.sum IS NOT NULL AND NEW.sum IS OLD.sum BEGIN UPDATE results SET sum = NULL WHERE id = NEW.id; END;
+CREATE TRIGGER IF NOT EXISTS plan_unsummed AFTER DELETE ON cells
+  BEGIN DELETE FROM about WHERE name = 'plan-sum'; END;
+`;
 
 /** Relative to the sweep's folder. */
 export const RESULTS_FILE = "results.sqlite";

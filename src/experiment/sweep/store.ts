@@ -1,16 +1,57 @@
 /** SQLite store for a sweep's plan and results. */
+import { existsSync } from "node:fs";
 import type { DatabaseSync, StatementSync } from "node:sqlite";
-import type { AlarmFate } from "../alarm-fate.ts";
+import type { AlarmFate } from "../result.ts";
 import type { ArmSettings, KeyedSettings, WorldSettings } from "./determinants.ts";
 import { storeAlarmOutcomes } from "./fates.ts";
 import { visitNumbers } from "./flat-metrics.ts";
-import { type MissingJob, missingJobs } from "./missing.ts";
-import { type StoreAccess, hasChecksums, openSweepDatabase } from "./open-store.ts";
-import { PLAN_KEY, type PlanIdentity, formatPlanIdentity } from "./planned.ts";
+import type { MissingJob } from "./missing.ts";
+import { missingJobs } from "./missing.ts";
+import type { PlanIdentity } from "./planned.ts";
+import { formatPlanIdentity, PLAN_KEY } from "./planned.ts";
 import type { StoreConnection } from "./statements.ts";
+import { SweepStoreError } from "./statements.ts";
+import { openDatabase, SCHEMA, STORE_FORMAT, SUM_COLUMN, SUM_TRIGGERS } from "./store-file.ts";
 import type { Parameters } from "./study.ts";
-import { checkColumns, writeColumnsChecksum, resultChecksum, writePlanChecksum } from "./sums.ts";
+import { checkColumns, resultChecksum, writeColumnsChecksum, writePlanChecksum } from "./sums.ts";
 import { saveWorldInfo } from "./world-facts.ts";
+
+/** `begin` creates the file if needed; `read` requires it and never writes. */
+type StoreAccess = "begin" | "read";
+
+/**
+ * Opens a sweep's database.
+ * @throws SweepStoreError if the file is missing, not a store, or of a newer format
+ */
+async function openSweepDatabase(path: string, access: StoreAccess): Promise<DatabaseSync> {
+  if (access === "read" && !existsSync(path))
+    throw new SweepStoreError(`There is no ${path}: name a folder that \`resonance sweep\` has written.`);
+  const db = openDatabase(path);
+  try {
+    db.exec("PRAGMA busy_timeout = 10000; PRAGMA synchronous = NORMAL;");
+    const { user_version: format } = db.prepare("PRAGMA user_version").get() as { user_version: number };
+    const isEmpty = db.prepare("SELECT 1 FROM sqlite_master LIMIT 1").get() === undefined;
+    if (isEmpty && access === "read")
+      throw new SweepStoreError(`${path} holds no results yet: run \`resonance sweep\` again.`);
+    if (!isEmpty && (format < 1 || format > STORE_FORMAT))
+      throw new SweepStoreError(`${path} holds format ${format}; this version reads format ${STORE_FORMAT}.`);
+    if (access === "begin") {
+      db.exec(`PRAGMA journal_mode = DELETE; BEGIN IMMEDIATE; ${SCHEMA}`);
+      if (!hasChecksums(db)) db.exec(SUM_COLUMN);
+      db.exec(`${SUM_TRIGGERS} PRAGMA user_version = ${STORE_FORMAT}; COMMIT;`);
+    }
+  } catch (error) {
+    db.close();
+    if (error instanceof SweepStoreError) throw error;
+    throw new SweepStoreError(`${path} cannot be used for results: ${(error as Error).message}.`);
+  }
+  return db;
+}
+
+/** Whether the results table has a checksum column; older versions wrote none. */
+function hasChecksums(db: DatabaseSync): boolean {
+  return db.prepare("SELECT 1 FROM pragma_table_info('results') WHERE name = 'sum'").get() !== undefined;
+}
 
 /** One parameter combination with its cache keys. */
 export interface PlannedCell extends KeyedSettings {
@@ -44,7 +85,7 @@ export interface PlanProgress {
 }
 
 export type { MissingJob } from "./missing.ts";
-export { SweepStoreError } from "./store-error.ts";
+export { SweepStoreError } from "./statements.ts";
 
 export class SweepStore implements StoreConnection {
   readonly path: string;

@@ -4,8 +4,7 @@
  */
 import type { UnspecifiedInput } from "../../scenario/left-open.ts";
 import type { Parameters, SweptAxis, SweptValue } from "../../scenario/sweep/axis.ts";
-import type { AlarmFate } from "../alarm-fate.ts";
-import type { Metrics, Reference } from "../result.ts";
+import type { AlarmFate, Metrics, Reference } from "../result.ts";
 
 export type { UnspecifiedInput } from "../../scenario/left-open.ts";
 export type { Parameters, SweptAxis, SweptValue } from "../../scenario/sweep/axis.ts";

@@ -4,7 +4,7 @@
  */
 import { crc32 } from "node:zlib";
 import type { StoreConnection } from "./statements.ts";
-import { SweepStoreError } from "./store-error.ts";
+import { SweepStoreError } from "./statements.ts";
 
 /** Fields covered by a result's checksum, besides its numbers. */
 export interface ChecksumFields {
@@ -18,7 +18,9 @@ export function resultChecksum({ arm, seed, digest }: ChecksumFields, metrics: U
 }
 
 /** Whether a row matches its checksum or has none. */
-export function isResultIntact(row: ChecksumFields & { readonly metrics: Uint8Array; readonly sum: number | null }): boolean {
+export function isResultIntact(
+  row: ChecksumFields & { readonly metrics: Uint8Array; readonly sum: number | null },
+): boolean {
   return row.sum === null || row.sum === resultChecksum(row, row.metrics);
 }
 

@@ -4,15 +4,15 @@ import { US_PER_S } from "../../../sim/base/units.ts";
 import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Evaluation } from "../beliefs/judgement.ts";
-import { subscriberCount, NOT_A_SUBSCRIBER } from "../build/audience.ts";
+import { NOT_A_SUBSCRIBER, subscriberCount } from "../build/audience.ts";
 import type { BuiltScenario } from "../build/build.ts";
 import { samplesTaken } from "../metrics/anomalies.ts";
 import type { CoherenceRecord } from "../metrics/coherence.ts";
 import { nodeLifetimeDays } from "../metrics/life.ts";
-import { type WarmupTotals, nodeEnergyByState, lifetimeInput } from "../metrics/node-energy.ts";
+import { lifetimeInput, nodeEnergyByState, type WarmupTotals } from "../metrics/node-energy.ts";
 import type { RunRecord } from "../metrics/record.ts";
 import { TableBuilder } from "./builder.ts";
-import { RunCollector, batteryShareLeft } from "./collector.ts";
+import { batteryShareLeft, RunCollector } from "./collector.ts";
 import { buildTimeSeriesTables, type ProtocolEvaluation } from "./courses.ts";
 import type { RunTables, Table } from "./description.ts";
 
@@ -104,7 +104,11 @@ export class Tabulation {
     }
   }
 
-  private addNodes(protocol: string, world: World, { record, seen, judgement }: Omit<RunObservations, "coherence">): void {
+  private addNodes(
+    protocol: string,
+    world: World,
+    { record, seen, judgement }: Omit<RunObservations, "coherence">,
+  ): void {
     const { members, positions } = this.built;
     const all = subscriberCount(members);
     const hops = hopsToGateway(world);

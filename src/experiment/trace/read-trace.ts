@@ -1,8 +1,14 @@
 /** Reads traces from Parquet files and result folders. */
-import { type DecodedArray, type FileMetaData, parquetMetadata, parquetRead } from "hyparquet";
+
+import { join } from "node:path";
+import type { DecodedArray, FileMetaData } from "hyparquet";
+import { parquetMetadata, parquetRead } from "hyparquet";
+import { tracedProtocol, traceFile } from "../store/layout.ts";
+import { readManifest, readVerifiedFile } from "../store/open-results.ts";
 import { describeColumns } from "../store/read-table.ts";
 import { StoreError } from "../store/store-error.ts";
-import { TRACE_COLUMNS, type TraceColumnName } from "./columns.ts";
+import type { TraceColumnName } from "./columns.ts";
+import { TRACE_COLUMNS } from "./columns.ts";
 import { TRACE_SCHEMA } from "./write-trace.ts";
 
 const ROWS_MAX = 2147483647;
@@ -96,4 +102,27 @@ function checkCauses(cause: Float64Array, file: string): void {
       throw new StoreError(file, `row ${row} caused by ${before}`, "an earlier row, or -1");
     }
   });
+}
+
+export interface OpenedTrace {
+  readonly protocol: string;
+  readonly trace: StoredTrace;
+}
+
+/**
+ * Reads a protocol's trace from a result folder.
+ * @param protocol may be omitted if there is only one trace
+ * @throws {StoreError} if the trace is missing, ambiguous or modified
+ */
+export async function openTrace(folder: string, protocol: string | undefined): Promise<OpenedTrace> {
+  const manifest = readManifest(folder);
+  const traced = Object.keys(manifest.contents).flatMap((path) => tracedProtocol(path) ?? []);
+  if (traced.length === 0) throw new StoreError(folder, "no trace", "one", "`resonance run FILE --trace --out FOLDER`");
+  const wanted = protocol ?? (traced.length === 1 ? traced[0] : undefined);
+  const choice = `one of ${traced.join(", ")}`;
+  if (wanted === undefined) throw new StoreError(folder, `${traced.length} traces`, choice, "--protocol NAME");
+  if (!traced.includes(wanted)) throw new StoreError(folder, `no trace of ${wanted}`, choice);
+  const path = traceFile(wanted);
+  const bytes = Uint8Array.from(readVerifiedFile(folder, path, manifest));
+  return { protocol: wanted, trace: await parseTrace(bytes, join(folder, path)) };
 }

@@ -1,7 +1,7 @@
 /** Writes a trace as a Parquet file, deterministically. */
 import { ByteWriter, type ColumnSource, ParquetWriter } from "hyparquet-writer";
 import { NOBODY, type Trace } from "../../../sim/trace/trace.ts";
-import { COLUMNS_KEY, buildParquetSchema } from "../store/write-table.ts";
+import { buildParquetSchema, COLUMNS_KEY } from "../store/write-table.ts";
 import { VERSION } from "../version.ts";
 import { TRACE_COLUMNS, TRACE_DETAILS, type TraceColumnName } from "./columns.ts";
 

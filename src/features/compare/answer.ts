@@ -2,22 +2,21 @@
 import type { Answer, Section } from "../../../reports/answer/answer.ts";
 import { expectationLines } from "../../../reports/expectations.ts";
 import { formatRunWarnings } from "../../../reports/notes.ts";
-import { count, formatCountWithNoun, duration, wholePercent } from "../../../reports/number.ts";
-import { ArmNames } from "../../../reports/protocols/arm-names.ts";
-import { CONGESTED } from "../../../reports/protocols/sentences.ts";
-import { joinList } from "../../../reports/protocols/words.ts";
+import { count, duration, formatCountWithNoun, wholePercent } from "../../../reports/number.ts";
+import { ArmNames } from "../../../reports/protocols/names.ts";
+import { CONGESTED, joinList } from "../../../reports/protocols/words.ts";
 import { alarmLines } from "../../../reports/verdict/alarm-lines.ts";
 import type { EnergyByState, RunResult } from "../../experiment/result.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
 import type { IntervalMethod } from "../../study/estimate.ts";
-import { estimateMetric, MISSED_ALARMS } from "../../study/quantity.ts";
+import { estimateMetric, MISSED_ALARMS } from "../../study/estimate.ts";
 import { aggregateLoggedAlarms } from "../../verdict/alarms.ts";
 import { countRunMisses } from "../../verdict/misses.ts";
 import { chooseCostMetric } from "../../verdict/need.ts";
 import { runAsStudy } from "../../verdict/one-world.ts";
 import { writeConclusion } from "./conclusion.ts";
-import { comparisonTable, explainingTables, type ComparisonContext, referenceTables } from "./tables.ts";
+import { type ComparisonContext, comparisonTable, explainingTables, referenceTables } from "./tables.ts";
 
 /**
  * The method of the intervals, so that it can be cited.

@@ -6,7 +6,7 @@ import { QUANTITIES, type QuantityTerms, ratioSentence } from "../../../reports/
 import { meanOf } from "../../experiment/statistics/averages.ts";
 import { type ComparedArm, type ComparedGroup, LIFETIME } from "../../study/comparison.ts";
 import type { Estimate } from "../../study/estimate.ts";
-import { MISSED_ALARMS } from "../../study/quantity.ts";
+import { MISSED_ALARMS } from "../../study/estimate.ts";
 import { eventNoun } from "../../verdict/contest.ts";
 import { EQUIVALENCE_MARGIN } from "../../verdict/need.ts";
 import { columnFor } from "./metric-column.ts";
@@ -172,7 +172,8 @@ function bestSentence(findings: ComparisonContext): string | undefined {
   const [[first, ...others]] = able;
   const equals = others.filter(
     (arm) =>
-      value(arm) === value(first) || Math.abs(value(arm) - value(first)) <= EQUIVALENCE_MARGIN * Math.max(value(arm), value(first)),
+      value(arm) === value(first) ||
+      Math.abs(value(arm) - value(first)) <= EQUIVALENCE_MARGIN * Math.max(value(arm), value(first)),
   );
   const named = equals.slice(0, equals.length > NAMED_MAX ? NAMED_MAX - 1 : NAMED_MAX).map((arm) => names.name(arm));
   const rest = equals.length > named.length ? [`${count(equals.length - named.length)} more`] : [];

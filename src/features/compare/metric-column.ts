@@ -6,7 +6,7 @@ import { metricColumn } from "../../experiment/metrics/columns.ts";
 import { medianOf } from "../../experiment/statistics/averages.ts";
 import { LIFETIME } from "../../study/comparison.ts";
 import type { Estimate } from "../../study/estimate.ts";
-import { isShare, MISSED_ALARMS } from "../../study/quantity.ts";
+import { isShare, MISSED_ALARMS } from "../../study/estimate.ts";
 import { DAYS_PER_YEAR } from "../../verdict/need.ts";
 
 /** Other metrics use their path as the title. */

@@ -1,17 +1,16 @@
 /** The tables of a comparison. */
 import type { Row, RowGroup, Table } from "../../../reports/answer/answer.ts";
 import { wholePercent } from "../../../reports/number.ts";
-import type { ArmNames } from "../../../reports/protocols/arm-names.ts";
-import { joinList } from "../../../reports/protocols/words.ts";
-import { lifeAssumptions } from "../../../reports/verdict/left-open.ts";
+import type { ArmNames } from "../../../reports/protocols/names.ts";
+import { joinList, lifeAssumptions } from "../../../reports/protocols/words.ts";
 import type { Reference } from "../../experiment/result.ts";
 import type { Arm, Measures, Study } from "../../experiment/sweep/study.ts";
 import { type ComparedArm, type ComparedGroup, LIFETIME, type StudyComparison } from "../../study/comparison.ts";
-import { estimateMetric, MISSED_ALARMS, estimateRatio } from "../../study/quantity.ts";
+import { estimateMetric, estimateRatio, MISSED_ALARMS } from "../../study/estimate.ts";
 import { eventNoun } from "../../verdict/contest.ts";
-import { MIN_RELATIVE_PDR, MAX_MISS_RATE, MAX_EXTRA_MISS_RATE } from "../../verdict/service.ts";
+import { MAX_EXTRA_MISS_RATE, MAX_MISS_RATE, MIN_RELATIVE_PDR } from "../../verdict/service.ts";
 import { completedRuns } from "../../verdict/spread.ts";
-import { estimateCell, columnFor, type MetricColumn } from "./metric-column.ts";
+import { columnFor, estimateCell, type MetricColumn } from "./metric-column.ts";
 
 /** The input of the tables and the conclusion. */
 export interface ComparisonContext {
@@ -47,7 +46,10 @@ export function comparisonTable({ study, comparison, names }: ComparisonContext)
     })),
     ...group.pairs.map(({ arm, baseline, ratios }) => ({
       label: `${names.label(armIn(group, arm))} ÷ ${names.label(armIn(group, baseline))}`,
-      cells: [...metrics.map((metric) => estimateCell(ratios[metric]) ?? ""), ...counted(ratios[comparison.primary]?.n)],
+      cells: [
+        ...metrics.map((metric) => estimateCell(ratios[metric]) ?? ""),
+        ...counted(ratios[comparison.primary]?.n),
+      ],
       isRatio: true as const,
     })),
   ];
@@ -258,7 +260,8 @@ export function referenceTables({ study, comparison, names }: ComparisonContext)
         ...others.map((arm) => ({
           label: `${names.label(arm)} ÷ ${names.label(first!)}`,
           cells: metrics.map(
-            (metric) => estimateCell(estimateRatio(byId.get(arm.arm)!, byId.get(first!.arm)!, metric, comparison.method)) ?? "",
+            (metric) =>
+              estimateCell(estimateRatio(byId.get(arm.arm)!, byId.get(first!.arm)!, metric, comparison.method)) ?? "",
           ),
           isRatio: true as const,
         })),

@@ -1,7 +1,6 @@
 /** The data of a sweep page's explorer: estimates for each metric and arm, and layouts that place the arms. */
-import { figureSpec, isLogarithmic } from "../../../reports/figure/spec.ts";
-import { cdfSpec, heatMapSpec, tradeOffSpec } from "../../../reports/figure/views.ts";
-import { ArmNames } from "../../../reports/protocols/arm-names.ts";
+import { cdfSpec, figureSpec, heatMapSpec, isLogarithmic, tradeOffSpec } from "../../../reports/figure/spec.ts";
+import { ArmNames } from "../../../reports/protocols/names.ts";
 import {
   type Explorer,
   type ExplorerMetric,
@@ -14,12 +13,11 @@ import { SettingNames, settingText } from "../../../reports/study/settings.ts";
 import { METRIC_COLUMNS } from "../../experiment/metrics/columns.ts";
 import type { Parameters, Study, SweptAxis } from "../../experiment/sweep/study.ts";
 import { compareStudy, parametersOf } from "../../study/comparison.ts";
-import { intervalMethod } from "../../study/estimate.ts";
-import { estimateMetric, MISSED_ALARMS, valuesBySeed } from "../../study/quantity.ts";
-import { parameterKey, type SeriesPoint, buildSeries } from "../../study/series.ts";
+import { estimateMetric, intervalMethod, MISSED_ALARMS, valuesBySeed } from "../../study/estimate.ts";
+import { buildSeries, parameterKey, type SeriesPoint } from "../../study/series.ts";
 import { columnFor } from "../compare/metric-column.ts";
 import { chooseLayout } from "./layout.ts";
-import { figureNote, figurePlaces, LINES_MAX, metricTitle, pickParameters, axisPaths, buildPlot } from "./plot.ts";
+import { axisPaths, buildPlot, figureNote, figurePlaces, LINES_MAX, metricTitle, pickParameters } from "./plot.ts";
 import type { RunCommands } from "./runs.ts";
 
 /** Limits that keep the explorer's data to about 1 MB. Our choices. */

@@ -3,7 +3,7 @@ import { METRIC_COLUMNS, metricColumn } from "../../experiment/metrics/columns.t
 import type { SweptAxis, SweptValue } from "../../experiment/sweep/study.ts";
 import { didYouMean } from "../../scenario/fault.ts";
 import { UNITS } from "../../scenario/units.ts";
-import { MISSED_ALARMS } from "../../study/quantity.ts";
+import { MISSED_ALARMS } from "../../study/estimate.ts";
 
 /** A table or figure that cannot be made as requested. The message gives cause and remedy. */
 export class PlotError extends Error {

@@ -2,16 +2,15 @@
 import type { Answer, Table } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cells.ts";
 import type { Figure, FigureMark } from "../../../reports/figure/spec.ts";
-import { ArmNames } from "../../../reports/protocols/arm-names.ts";
+import { ArmNames } from "../../../reports/protocols/names.ts";
 import type { CsvTable } from "../../../reports/study/csv.ts";
 import { SettingNames } from "../../../reports/study/settings.ts";
 import type { Parameters, Study, SweptAxis } from "../../experiment/sweep/study.ts";
-import { intervalMethod } from "../../study/estimate.ts";
-import { MISSED_ALARMS } from "../../study/quantity.ts";
-import { axisCombinations, parameterKey, type Series, type SeriesPoint, buildSeries } from "../../study/series.ts";
+import { intervalMethod, MISSED_ALARMS } from "../../study/estimate.ts";
+import { axisCombinations, buildSeries, parameterKey, type Series, type SeriesPoint } from "../../study/series.ts";
 import { methodText, studyFacts } from "../compare/answer.ts";
-import { estimateCell, columnFor, type MetricColumn } from "../compare/metric-column.ts";
-import { type Layout, chooseLayout, PlotError, type PlotRequest, numericSteps } from "./layout.ts";
+import { columnFor, estimateCell, type MetricColumn } from "../compare/metric-column.ts";
+import { chooseLayout, type Layout, numericSteps, PlotError, type PlotRequest } from "./layout.ts";
 
 /** A point with the names of its panel and line, and its step on the x axis. */
 interface PlacedPoint extends SeriesPoint {

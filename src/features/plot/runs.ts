@@ -4,7 +4,7 @@ import { significant } from "../../../reports/answer/cells.ts";
 import { medianOf } from "../../experiment/statistics/averages.ts";
 import { splitOutliers } from "../../experiment/statistics/outliers.ts";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
-import { valuesBySeed } from "../../study/quantity.ts";
+import { valuesBySeed } from "../../study/estimate.ts";
 import { columnFor } from "../compare/metric-column.ts";
 
 export interface RunCommands {

@@ -34,7 +34,9 @@ export function detectDateOrders(cells: readonly string[], name: string): DateOr
   const usual = fitting.filter(({ order }) => order !== "year-month-day");
   const open = usual.length > 0 && dates.some(({ order }) => order === undefined) ? usual : fitting;
   const namedOrder = orderInName(name);
-  const possible = open.some(({ order }) => order === namedOrder) ? open.filter(({ order }) => order === namedOrder) : open;
+  const possible = open.some(({ order }) => order === namedOrder)
+    ? open.filter(({ order }) => order === namedOrder)
+    : open;
   // In the wrong order, each midnight looks like a jump by a month.
   const isSteady = (one: (typeof candidates)[number]) =>
     one.steps > 0 && one.jumps === 0 && hasSeveralRowsPerDay(one.steps, dates.length);

@@ -3,12 +3,12 @@
 import { MAX_ROWS } from "../recording/rows.ts";
 import { SEPARATORS, type SeparatorName } from "../table/format.ts";
 import { forEachRecord } from "../table/records.ts";
-import { type LogText, shrinkSample, type LogSample, sampleLog } from "../table/sample.ts";
+import { type LogSample, type LogText, sampleLog, shrinkSample } from "../table/sample.ts";
 import type { Column } from "../table/table.ts";
-import { type Table, detectTable } from "../table/table.ts";
+import { detectTable, type Table } from "../table/table.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 import { rankValueColumns } from "./reading-column.ts";
-import { type TimeColumn, findTimeColumn } from "./time-column.ts";
+import { findTimeColumn, type TimeColumn } from "./time-column.ts";
 import type { LogHints } from "./wishes.ts";
 
 /** Separators usable if cells contain spaces. */

@@ -1,7 +1,6 @@
 /** Detects a column's decimal separator, digit grouping and unit from all its cells. */
-import { isGap, type NumberForm, numberReader, unitScale, splitUnit } from "../table/number.ts";
+import { isGap, isUnit, type NumberForm, numberReader, splitUnit, unitScale } from "../table/number.ts";
 import type { Column } from "../table/table.ts";
-import { isUnit } from "../table/units.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 
 /** Context from the rest of the file and the options. */
@@ -33,7 +32,11 @@ export function detectNumberFormat(column: Column, hints: NumberHints): Detected
   const comma = collectEvidence(numbers, ",", ".");
   const point = collectEvidence(numbers, ".", ",");
   const isSpaced = numbers.some((number) => /\d[\s'’\u202F]\d{3}/.test(number));
-  const form = (decimal: "point" | "comma", isGrouped: boolean, notes: readonly string[] = []): DetectedNumberFormat => ({
+  const form = (
+    decimal: "point" | "comma",
+    isGrouped: boolean,
+    notes: readonly string[] = [],
+  ): DetectedNumberFormat => ({
     ...{ decimal, unit, notes },
     isGrouped: isGrouped || isSpaced,
   });

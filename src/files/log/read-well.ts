@@ -30,7 +30,10 @@ export interface ParsedLog {
   readonly recordings: Recordings;
 }
 
-export function readFullLog(text: LogText, { fileName, asked, format, time, wishes, notes, readCell }: LogReadOptions): ParsedLog {
+export function readFullLog(
+  text: LogText,
+  { fileName, asked, format, time, wishes, notes, readCell }: LogReadOptions,
+): ParsedLog {
   const read = (gaps: readonly number[] | undefined) =>
     readRows(text.pieces(), fileName, asked, { ...format, gaps }, readCell);
   const first = read(undefined);

@@ -1,7 +1,8 @@
 /** Ranks numeric columns by how likely they hold sensor readings rather than counters, ids, diagnostics or states. */
-import { isGap, splitUnit } from "../table/number.ts";
+import { isGap, splitUnit, unitInName } from "../table/number.ts";
 import type { Column } from "../table/table.ts";
-import { unitInName } from "../table/units.ts";
+import { columnKind } from "../table/table.ts";
+import { LogError, quotedCells } from "./log-error.ts";
 
 /** Generic names of a value column. */
 const READING = /^_?(?:value|val|payload|state|varvalue|measurement_?value|messwert|wert|valeur|valor|data)$/i;
@@ -102,4 +103,100 @@ function normalizeName(name: string): string {
 function isCounter(cells: readonly string[]): boolean {
   const steps = cells.filter((cell, at) => at > 0 && Number(cell) === Number(cells[at - 1]) + 1).length;
   return cells.length > 3 && steps >= 0.9 * (cells.length - 1) && cells.every((cell) => /^\d+$/.test(cell));
+}
+
+// Mixed columns, as in Home Assistant histories: numeric sensor values among textual switch states.
+
+const MIXED_COLUMN_NAME = /^_?(?:state|value|val|payload|wert|data)$/i;
+
+interface ResolvedColumns {
+  readonly columns: readonly Column[];
+  readonly notes: readonly string[];
+}
+
+/**
+ * Treats a mixed column as numeric if another column separates its numeric from its textual entities.
+ * @param value the requested column
+ * @throws LogError if most rows are text, which the simulation's reader would reject
+ */
+export function resolveMixedColumn(
+  columns: readonly Column[],
+  value: string | undefined,
+  fileName: string,
+): ResolvedColumns {
+  const readings = columns.find(({ name, kind }) => kind === "text" && MIXED_COLUMN_NAME.test(name));
+  const isOther = value === undefined ? columns.some(isNumericReading) : value !== readings?.name;
+  if (readings === undefined || isOther) return { columns, notes: [] };
+  for (const names of columns) {
+    if (names.kind !== "text" || names === readings) continue;
+    const wordy = findNonNumericEntities(names.cells, readings.cells);
+    if (wordy === undefined) continue;
+    const who = `${quotedCells(wordy.slice(0, 3))}${wordy.length > 3 ? ` and ${wordy.length - 3} more` : ""} of ${quotedCells([names.name])}`;
+    const isWordy = (row: number) => wordy.includes(names.cells[row]!);
+    if (names.cells.filter((_, row) => isWordy(row)).length * 2 > names.cells.length) {
+      throw new LogError({
+        path: "value",
+        cause: `Most rows of ${fileName} say words, not numbers: those of ${who}`,
+        cure: "Save the sensors with numbers alone",
+      });
+    }
+    const note = `${who} ${wordy.length === 1 ? "says" : "say"} words, not numbers, and ${wordy.length === 1 ? "is" : "are"} left out`;
+    return { columns: columns.map((one) => (one === readings ? { ...one, kind: "number" } : one)), notes: [note] };
+  }
+  return { columns, notes: [] };
+}
+
+const isNumericReading = (column: Column) => column.kind === "number" && isNamedReading(column);
+
+/** Returns the entities without numbers, provided that all others have only numbers. */
+function findNonNumericEntities(names: readonly string[], readings: readonly string[]): readonly string[] | undefined {
+  const filled = [...names.keys()].filter((row) => !isGap(readings[row]!));
+  const kinds = [...Map.groupBy(filled, (row) => names[row]!)].map(([name, rows]) => {
+    return { name, kind: columnKind(rows.map((row) => readings[row]!)), rows: rows.length };
+  });
+  const numbers = kinds.filter(({ kind }) => kind === "number");
+  const isSorted = numbers.length > 0 && numbers.some(({ rows }) => rows > 1) && kinds.length * 2 <= names.length;
+  return isSorted ? kinds.filter(({ kind }) => kind !== "number").map(({ name }) => name) : undefined;
+}
+
+// Binary sensors, such as door contacts and presence detectors.
+
+/** Words for 0 and 1. */
+const STATE_WORDS = [
+  ["false", "true"],
+  ["off", "on"],
+  ["closed", "open"],
+  ["no", "yes"],
+  ["clear", "detected"],
+  ["dry", "wet"],
+  ["aus", "an"],
+  ["aus", "ein"],
+  ["zu", "auf"],
+  ["geschlossen", "offen"],
+  ["nein", "ja"],
+] as const;
+
+/** Includes the names used by Zigbee2MQTT and Home Assistant. */
+const BINARY_SENSOR_NAMES =
+  /^(?:contact|occupancy|occupied|presence|motion|moving|door|window|opening|water_?leak|leak|smoke|gas|carbon_monoxide|vibration|tür|fenster|kontakt|bewegung|anwesenheit|rauch)$/i;
+
+/** Returns a binary column's words for 0 and 1, as written there. */
+export function findBinaryStates({ kind, cells }: Column): readonly string[] | undefined {
+  if (kind !== "text") return undefined;
+  const distinct = [...new Set(cells)].filter((cell) => !isGap(cell));
+  if (distinct.length > 2) return undefined;
+  const pair = STATE_WORDS.find((words) => distinct.every((cell) => words.some((word) => word === cell.toLowerCase())));
+  return pair?.map((word) => distinct.find((cell) => cell.toLowerCase() === word) ?? word);
+}
+
+/**
+ * Finds a binary sensor's column.
+ * @param isAlone no column is numeric, so any binary column that changes is accepted
+ */
+export function findStateColumn(columns: readonly Column[], isAlone: boolean): Column | undefined {
+  const found = columns.filter((column) => findBinaryStates(column) !== undefined);
+  return (
+    found.find(({ name }) => BINARY_SENSOR_NAMES.test(name)) ??
+    (isAlone ? found.find(({ cells }) => cells.some((cell) => !isGap(cell) && cell !== cells[0])) : undefined)
+  );
 }

@@ -6,14 +6,13 @@ import { readTextPrefix } from "../table/default-format.ts";
 import type { TableFormat } from "../table/format.ts";
 import { ASSUMED_YEAR, detectLog } from "../table/log-lines.ts";
 import { type LogText, sampleLog } from "../table/sample.ts";
-import type { EventColumn, PriorityColumn } from "./event-choice.ts";
-import { TEXT_SEPARATORS, type TimedTable, findTimedTable } from "./find-table.ts";
+import { findTimedTable, TEXT_SEPARATORS, type TimedTable } from "./find-table.ts";
 import { rejectUnsupportedFormat } from "./foreign.ts";
 import { LogError, quotedCells } from "./log-error.ts";
-import { readFullLog, type ParsedLog } from "./read-well.ts";
-import { isNewestFirst, parseRowTimes } from "./row-order.ts";
+import { type ParsedLog, readFullLog } from "./read-well.ts";
+import type { EventColumn, PriorityColumn } from "./text-columns.ts";
 import { findTextColumns } from "./text-columns.ts";
-import { shortList } from "./time-column.ts";
+import { isNewestFirst, parseRowTimes, shortList } from "./time-column.ts";
 import type { LogHints } from "./wishes.ts";
 
 export interface DetectedTextLog extends ParsedLog {
@@ -64,7 +63,15 @@ export function detectTextLog(text: LogText, fileName: string, wishes: LogHints 
     ...{ decimal: "point", grouped: false, unit: undefined, gaps: undefined, zone: undefined, order },
     ...{ metricColumn: undefined, metric: undefined, quality: undefined, states: undefined },
   };
-  const read = readFullLog(text, { fileName, asked, format, time, wishes, notes: time.notes, readCell: collected.read });
+  const read = readFullLog(text, {
+    fileName,
+    asked,
+    format,
+    time,
+    wishes,
+    notes: time.notes,
+    readCell: collected.read,
+  });
   const aboutEvents = read.recordings.nodes.reduce(
     (sum, recording) => sum + collected.events.subjectsOf(recording).filter((subject) => subject > 0).length,
     0,

@@ -3,24 +3,29 @@
  * simulation's reader never guesses.
  */
 
-import { isGoodQuality } from "../recording/quality.ts";
+import { isGoodQuality } from "../recording/rows.ts";
 import { type ColumnNames, splitNames } from "../table/columns.ts";
 import { readTextPrefix } from "../table/default-format.ts";
 import type { TableFormat } from "../table/format.ts";
+import { unitInName } from "../table/number.ts";
 import type { LogText } from "../table/sample.ts";
 import type { Column, Table } from "../table/table.ts";
-import { unitInName } from "../table/units.ts";
 import { findTimedTable } from "./find-table.ts";
 import { rejectUnsupportedFormat } from "./foreign.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 import { findNodeColumn, findQuantityColumns, findTagColumn } from "./node-choice.ts";
-import { hasDecimalComma, type DetectedNumberFormat, detectNumberFormat } from "./number-column.ts";
-import { resolveMixedColumn } from "./numbers-among-words.ts";
-import { readFullLog, type ParsedLog } from "./read-well.ts";
-import { sameQuantityColumns, isNamedReading, mayBeReading, rankValueColumns } from "./reading-column.ts";
-import { isNewestFirst, parseRowTimes } from "./row-order.ts";
-import { findStateColumn, findBinaryStates } from "./state-column.ts";
-import { shortList, type TimeColumn } from "./time-column.ts";
+import { type DetectedNumberFormat, detectNumberFormat, hasDecimalComma } from "./number-column.ts";
+import { type ParsedLog, readFullLog } from "./read-well.ts";
+import {
+  findBinaryStates,
+  findStateColumn,
+  isNamedReading,
+  mayBeReading,
+  rankValueColumns,
+  resolveMixedColumn,
+  sameQuantityColumns,
+} from "./reading-column.ts";
+import { isNewestFirst, parseRowTimes, shortList, type TimeColumn } from "./time-column.ts";
 import type { LogHints } from "./wishes.ts";
 
 export interface DetectedLog extends ParsedLog {
@@ -120,9 +125,10 @@ function selectQuantity(
   if (wish === null) return undefined;
   const [reading] = rankValueColumns(columns, time.columns);
   const tagged = reading && findTagColumn(columns, reading);
-  const quantities = [...findQuantityColumns(columns, time.columns[0]!), ...(tagged === undefined ? [] : [tagged])].filter(
-    ({ column }) => column.name !== node,
-  );
+  const quantities = [
+    ...findQuantityColumns(columns, time.columns[0]!),
+    ...(tagged === undefined ? [] : [tagged]),
+  ].filter(({ column }) => column.name !== node);
   if (wish !== undefined) {
     const found = quantities.find(({ names }) => names.includes(wish)) ?? quantities[0];
     if (found?.names.includes(wish)) return { column: found.column, name: wish };
@@ -168,7 +174,9 @@ function selectNodeColumn(
   if (wishes.node === null) return undefined;
   if (wishes.node !== undefined) return requireColumn(columns, "node", wishes.node, fileName);
   const names = [wishes.value];
-  const free = columns.filter((column) => !taken.includes(column) && !names.includes(column.name) && mayHoldNames(column));
+  const free = columns.filter(
+    (column) => !taken.includes(column) && !names.includes(column.name) && mayHoldNames(column),
+  );
   return findNodeColumn(free, timesUs, table.names > 0 || table.separator === "json");
 }
 

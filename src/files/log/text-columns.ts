@@ -2,12 +2,79 @@
 
 import { isNoEvent } from "../recording/event-column.ts";
 import type { Column, Table } from "../table/table.ts";
-import { type EventColumn, findEventColumn, type PriorityColumn, findPriorityColumn } from "./event-choice.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 import { findNodeColumn } from "./node-choice.ts";
 import { mayBeReading, rankValueColumns } from "./reading-column.ts";
 import { shortList } from "./time-column.ts";
 import type { LogHints } from "./wishes.ts";
+
+// Event and priority columns.
+
+/** The column that labels each message's event. */
+export interface EventColumn {
+  readonly column: Column;
+  /** Values that count as events; `undefined`: all except "no fault" values. */
+  readonly values: readonly string[] | undefined;
+}
+
+/** A column that may mark events; the user must choose the values. */
+export interface PriorityColumn {
+  readonly column: string;
+  /** Rarest first. */
+  readonly values: readonly string[];
+}
+
+/** Names of event columns. */
+const EVENT =
+  /^(?:event|incident|fault|failure|anomaly|alarm|label|class|st(?:ö|oe)rung|ereignis|fehler)(?:[ _-]?(?:id|no|name|type))?$/i;
+/** Names of severity or category columns, most reliable first. */
+const PRIORITIES = [
+  /^_?(?:alarm|log|event|message|msg|melde|alarm)?[ _-]?(?:priority|prio|priorität|prioritaet|severity|urgency|schweregrad|dringlichkeit)$/i,
+  /^(?:log|alarm|event)?[ _-]?(?:level|stufe|category|kategorie|type|typ|art|kind)$|^(?:meldungs|melde)(?:art|typ|klasse)$/i,
+];
+/** Our choice. */
+const MAX_PRIORITY_VALUES = 12;
+
+/**
+ * Finds the event column.
+ * @throws LogError if the requested column does not exist
+ */
+function findEventColumn(free: readonly Column[], wishes: LogHints, fileName: string): EventColumn | undefined {
+  const { event: requested, value, node } = wishes;
+  if (requested === undefined) {
+    const column = free.find(({ name }) => name !== value && name !== node && EVENT.test(name));
+    return column && { column, values: undefined };
+  }
+  const whole = free.find(({ name }) => name === requested);
+  if (whole !== undefined) return { column: whole, values: undefined };
+  const [, name = requested, list] = /^(.*?)\s*=\s*(.*)$/s.exec(requested) ?? [];
+  const column = free.find((one) => one.name === name);
+  const values = list?.split(",").flatMap((one) => one.trim() || []);
+  if (column !== undefined && values?.length !== 0) return { column, values };
+  throw new LogError({
+    path: "event",
+    cause:
+      column === undefined
+        ? `${fileName} has no column ${quotedCells([name])}`
+        : `--event names no value of ${quotedCells([name])}`,
+    cure: `Write --event COLUMN, or --event "COLUMN=VALUE,VALUE", with one of its columns: ${shortList(free.map((one) => one.name))}`,
+  });
+}
+
+/**
+ * Finds a priority column.
+ * @param free columns other than text and node
+ */
+function findPriorityColumn(free: readonly Column[]): PriorityColumn | undefined {
+  const ranked = PRIORITIES.flatMap((names) => free.filter(({ name }) => names.test(name)));
+  for (const { name, cells } of ranked) {
+    const counts = new Map<string, number>();
+    for (const cell of cells) if (cell !== "") counts.set(cell, (counts.get(cell) ?? 0) + 1);
+    if (counts.size < 2 || counts.size > MAX_PRIORITY_VALUES) continue;
+    return { column: name, values: [...counts].sort((a, b) => a[1] - b[1]).map(([value]) => value) };
+  }
+  return undefined;
+}
 
 export interface TextColumns {
   readonly message: Column;
@@ -73,9 +140,15 @@ function findMessageColumn(columns: readonly Column[], { value }: LogHints): Col
   const named = texts.find(({ name }) => MESSAGE.test(name));
   const readings = rankValueColumns(columns, []);
   // Without a named message column, any numeric column may be the reading.
-  const isOfReadings = readings.some((one) => named === undefined || (mayBeReading(one) && !METADATA_NAMES.test(one.name)));
+  const isOfReadings = readings.some(
+    (one) => named === undefined || (mayBeReading(one) && !METADATA_NAMES.test(one.name)),
+  );
   if (isOfReadings) return undefined;
-  return named ?? wordiestColumn(texts.filter(({ name }) => !MACHINE.test(name))) ?? texts.find(({ name }) => CODE.test(name));
+  return (
+    named ??
+    wordiestColumn(texts.filter(({ name }) => !MACHINE.test(name))) ??
+    texts.find(({ name }) => CODE.test(name))
+  );
 }
 
 function wordiestColumn(columns: readonly Column[]): Column | undefined {

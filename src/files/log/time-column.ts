@@ -1,13 +1,35 @@
 /** Detects a log's time column and its format. */
-import { type DateOrder, parseTimeOfDay, splitDate } from "../table/calendar.ts";
+
+import { US_PER_DAY } from "../../../sim/base/units.ts";
+import type { DateOrder } from "../table/calendar.ts";
+import { isBeyondDay, parseTimeOfDay, splitDate } from "../table/calendar.ts";
 import { splitNames } from "../table/columns.ts";
-import { isBeyondDay } from "../table/elapsed-clock.ts";
 import type { Column, Table } from "../table/table.ts";
-import { type Fraction, type TimeForm, timeReader } from "../table/time-format.ts";
+import type { Fraction, TimeForm, TimeFormat } from "../table/time-format.ts";
+import { FRACTIONS, joinedTimeReader, timeReader } from "../table/time-format.ts";
 import { detectDateOrders } from "./date-order.ts";
-import { detectFractionUnit } from "./fraction-column.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 import type { LogHints } from "./wishes.ts";
+
+// Sub-second columns, as in: date, time, ms.
+
+const FRACTION_NAMES: { readonly [fraction in Fraction]: RegExp } = {
+  ms: /^(?:(?:time|clock|zeit|uhrzeit)[ _]?)?\(?(?:ms|msecs?|millis?|milli_?seconds?|millisekunden?|millisecondes?|mili_?segundos?)\)?$/i,
+  us: /^(?:(?:time|clock|zeit|uhrzeit)[ _]?)?\(?(?:us|µs|μs|usecs?|micros?|micro_?seconds?|mikrosekunden?|microsecondes?)\)?$/i,
+  ns: /^(?:(?:time|clock|zeit|uhrzeit)[ _]?)?\(?(?:ns|nsecs?|nanos?|nano_?seconds?|nanosekunden?|nanosecondes?)\)?$/i,
+};
+/** Maximum digits of a value below one second. */
+const FRACTION_DIGITS = { ms: 3, us: 6, ns: 9 } as const satisfies { readonly [fraction in Fraction]: number };
+
+/** Returns a sub-second column's unit; `undefined` for other columns. */
+function detectFractionUnit({ name, kind, cells }: Column): Fraction | undefined {
+  if (kind !== "number") return undefined;
+  return FRACTIONS.find(
+    (one) =>
+      FRACTION_NAMES[one].test(name) &&
+      cells.every((cell) => cell === "" || (/^\d+$/.test(cell) && cell.length <= FRACTION_DIGITS[one])),
+  );
+}
 
 /** The columns that hold a log's time, and their format. */
 export interface TimeColumn {
@@ -110,7 +132,8 @@ function rankColumn(
   fileName: string,
 ): Candidate | undefined {
   const isVaried = column.cells.some((cell) => cell !== column.cells[0]);
-  const extra = (TIME_NAME.test(column.name) ? 5 : 0) - (SECONDARY_NAME.test(column.name) ? 3 : 0) + (isVaried ? 100 : 0);
+  const extra =
+    (TIME_NAME.test(column.name) ? 5 : 0) - (SECONDARY_NAME.test(column.name) ? 3 : 0) + (isVaried ? 100 : 0);
   if (column.kind === "date") {
     const clock = hasClock(column) ? undefined : findClock(column, columns);
     const rank = clock !== undefined ? 55 : hasClock(column) ? 60 : 30;
@@ -298,4 +321,40 @@ function elapsedUnit(name: string): ElapsedUnit | undefined {
 export function shortList(names: readonly string[], most = 12): string {
   const shown = names.slice(0, most).join(", ");
   return names.length > most ? `${shown} and ${names.length - most} more` : shown;
+}
+
+// Row times and row order.
+
+/**
+ * Returns each row's time, µs; NaN if missing.
+ * @param columns all columns, possibly filtered to fewer rows
+ */
+export function parseRowTimes(columns: readonly Column[], time: TimeColumn): readonly number[] {
+  const own = time.columns.map(({ index }) => columns[index]!);
+  const format: TimeFormat = { time: time.form, fraction: time.fraction, decimal: "comma", order: "oldest-first" };
+  if (own.length === 1) return own[0]!.cells.map(timeReader(format));
+  const read = joinedTimeReader(format, own.length);
+  return own[0]!.cells.map((_, row) => read(own.map(({ cells }) => cells[row]!)));
+}
+
+/**
+ * Whether most steps between a node's rows go back in time.
+ * @param timesUs row times; NaN if missing
+ */
+export function isNewestFirst(timesUs: readonly number[], node: Column | undefined, form: TimeForm): boolean {
+  const lastUs = new Map<string, number>();
+  let forwards = 0;
+  for (const [row, us] of timesUs.entries()) {
+    if (Number.isNaN(us)) continue;
+    const name = node?.cells[row] ?? "";
+    const stepUs = us - (lastUs.get(name) ?? us);
+    forwards += Math.sign(form === "clock" ? wrapDayUs(stepUs) : stepUs);
+    lastUs.set(name, us);
+  }
+  return forwards < 0;
+}
+
+/** Wraps a time-of-day difference to ±12 h: 0:05 to 23:55 is −10 min. */
+function wrapDayUs(stepUs: number): number {
+  return stepUs - Math.round(stepUs / US_PER_DAY) * US_PER_DAY;
 }

@@ -1,8 +1,36 @@
 /** Parses a mesh from any supported file format. */
+
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import type { Mesh, MeshLink, MeshNode } from "../site/mesh.ts";
-import { MESH_FORMATS } from "./mesh-kinds.ts";
+import { cooja } from "./kinds/cooja.ts";
+import { k7 } from "./kinds/k7.ts";
+import { gpx, kml } from "./kinds/map-points.ts";
+import { meshcore } from "./kinds/meshcore.ts";
+import { meshtasticInfo, meshtasticMap, meshtasticNodes, neighbourInfo } from "./kinds/meshtastic.ts";
+import { netjson } from "./kinds/netjson.ts";
+import { threadNeighbours, threadTopology } from "./kinds/openthread.ts";
+import { zha, zigbee2mqtt } from "./kinds/zigbee.ts";
+import type { MeshFormat } from "./mesh-text.ts";
 import { MeshText } from "./mesh-text.ts";
+
+// Supported formats. A new one needs a reader, an example in its test, and a line here.
+
+export const MESH_FORMATS: readonly MeshFormat[] = [
+  meshtasticInfo,
+  meshtasticNodes,
+  neighbourInfo,
+  meshtasticMap,
+  meshcore,
+  zigbee2mqtt,
+  zha,
+  threadTopology,
+  threadNeighbours,
+  netjson,
+  kml,
+  gpx,
+  cooja,
+  k7,
+];
 
 export interface ParsedMesh extends Mesh {
   /** Name of the file format. */
@@ -53,4 +81,16 @@ function withUniqueNames(nodes: readonly MeshNode[]): readonly MeshNode[] {
     const [id] = node.ids ?? [];
     return counts.get(node.name) === 1 || id === undefined ? node : { ...node, name: `${node.name} (${id})` };
   });
+}
+
+/** Renames a mesh's nodes using the names from another file, matched by name or alias. */
+export function applyNodeNames({ nodes }: Mesh, mesh: Mesh): Mesh {
+  const names = new Map(nodes.flatMap(({ name, ids = [] }) => ids.map((id) => [id, name] as const)));
+  for (const { name } of nodes) names.set(name, name);
+  const nameOf = (name: string, ids: readonly string[] = []) =>
+    [name, ...ids].map((id) => names.get(id)).find((known) => known !== undefined) ?? name;
+  return {
+    nodes: mesh.nodes.map((node) => ({ ...node, name: nameOf(node.name, node.ids) })),
+    links: mesh.links.map((link) => ({ ...link, hearer: nameOf(link.hearer), heard: nameOf(link.heard) })),
+  };
 }

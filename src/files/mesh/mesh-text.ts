@@ -1,7 +1,8 @@
 /** The interface and helpers of mesh file readers. `MeshText` caches the parsed JSON or XML for all of them. */
-import type { MeshPosition } from "../site/mesh.ts";
+import type { Mesh, MeshPosition } from "../site/mesh.ts";
 import { tryParseJson } from "../table/json-records.ts";
-import { type XmlElement, parseXml } from "./xml.ts";
+import type { XmlElement } from "./xml.ts";
+import { parseXml } from "./xml.ts";
 
 /** Every JSON mesh format has one of these keys near its start. Checking first avoids parsing long logs. */
 const KEYS = /"(?:nodes|neighbors|adv_name|adv_lat|ieee|hwModel)"/u;
@@ -77,8 +78,41 @@ export function objectAfter(text: string, mark: RegExp): JsonObject | undefined 
  * Builds a geographic position; `undefined` if the coordinates are not numbers.
  * @param parts units per degree
  */
-export function geoPosition(latitude: unknown, longitude: unknown, altitude?: unknown, parts = 1): MeshPosition | undefined {
+export function geoPosition(
+  latitude: unknown,
+  longitude: unknown,
+  altitude?: unknown,
+  parts = 1,
+): MeshPosition | undefined {
   if (typeof latitude !== "number" || typeof longitude !== "number") return undefined;
   const heightM = typeof altitude === "number" ? altitude : undefined;
   return { x: longitude / parts, y: latitude / parts, isGeographic: true, heightM };
+}
+
+// A reader for one mesh file format.
+
+export interface MeshFormat {
+  /** Display name for messages: "Meshtastic's NeighborInfo". */
+  readonly name: string;
+  /** Detects the format by features unique to it. */
+  is(file: MeshText): boolean;
+  /**
+   * Parses the mesh. Links may refer to unlisted nodes.
+   * @throws SettingError if the content is invalid
+   */
+  read(file: MeshText): Mesh;
+}
+
+// Cell borders in tables printed by command-line tools.
+
+const BARS = /[|│┃║]/u;
+
+/** Parses a table with cell borders into rows keyed by lower-case heading. */
+export function framedRows(text: string): readonly { readonly [column: string]: string }[] {
+  const lines = text.split(/\r\n|\r|\n/u).flatMap((line) => {
+    const [, ...cells] = line.trim().split(BARS);
+    return cells.length > 1 ? [cells.slice(0, -1).map((cell) => cell.trim())] : [];
+  });
+  const [names = [], ...rows] = lines;
+  return rows.map((cells) => Object.fromEntries(names.map((name, i) => [name.toLowerCase(), cells[i] ?? ""])));
 }

@@ -1,6 +1,6 @@
 /** Extracts the text from gzip, zip, .xlsx and Parquet files, which may be nested. Each format's libraries load on demand. */
 import type { Compressors } from "hyparquet";
-import { wrapAsLogError, LogError } from "../log/log-error.ts";
+import { LogError, wrapAsLogError } from "../log/log-error.ts";
 import { packedKind } from "./kind.ts";
 import { SizeLimit } from "./limit.ts";
 import { selectPart } from "./part.ts";
@@ -72,7 +72,12 @@ async function unpackLayer({ bytes, name, part }: PackedFile, limit: SizeLimit, 
   return { pieces: [content], part: part?.slice(found.length + 1) || undefined };
 }
 
-async function gunzipAll(bytes: Bytes, name: string, limit: SizeLimit, { gunzip }: Unpackers): Promise<readonly Bytes[]> {
+async function gunzipAll(
+  bytes: Bytes,
+  name: string,
+  limit: SizeLimit,
+  { gunzip }: Unpackers,
+): Promise<readonly Bytes[]> {
   const pieces: Bytes[] = [];
   try {
     for await (const piece of gunzip(bytes)) {

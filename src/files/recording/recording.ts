@@ -2,7 +2,7 @@
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import type { TableFormat } from "../table/format.ts";
 import { LineTally } from "../table/line-tally.ts";
-import { localToUtcUs, type ZoneOffset, parseZoneOffsets } from "../table/zone.ts";
+import { localToUtcUs, parseZoneOffsets, type ZoneOffset } from "../table/timestamp.ts";
 import type { Rows } from "./rows.ts";
 
 /** One node's samples, oldest first. All columns have the same length. */

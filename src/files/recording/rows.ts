@@ -1,18 +1,36 @@
 /** Reads a table into numeric columns in one pass, with no object per row, in linear time and memory. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { US_PER_DAY } from "../../../sim/base/units.ts";
-import { type ColumnNames, columnNames, type ColumnLayout, locateColumns } from "../table/columns.ts";
+import type { ColumnLayout, ColumnNames } from "../table/columns.ts";
+import { columnNames, locateColumns } from "../table/columns.ts";
 import { defaultFormat } from "../table/default-format.ts";
-import { SEPARATORS, type TableFormat } from "../table/format.ts";
+import type { TableFormat } from "../table/format.ts";
+import { SEPARATORS } from "../table/format.ts";
 import { GrowingArray } from "../table/growing-array.ts";
 import { LineTally } from "../table/line-tally.ts";
 import { quoted } from "../table/names.ts";
 import { isGap, numberReader } from "../table/number.ts";
-import { forEachRecord, type TextChunks } from "../table/records.ts";
+import type { TextChunks } from "../table/records.ts";
+import { forEachRecord } from "../table/records.ts";
 import { joinedTimeReader, timeReader } from "../table/time-format.ts";
 import { TIMESTAMP_FORMS } from "../table/timestamp.ts";
-import { type NodeColumn, NodeColumnSearch } from "./node-column.ts";
-import { isGoodQuality } from "./quality.ts";
+import type { NodeColumn } from "./node-column.ts";
+import { NodeColumnSearch } from "./node-column.ts";
+
+// Quality flags, as written next to each reading by historians and OPC servers.
+
+/** "Uncertain" readings are kept. */
+const GOOD = /^(?:good|ok|okay|valid|true|yes|gut|gültig|uncertain)\b/i;
+const BAD = /^(?:bad|invalid|false|no|schlecht|ungültig|fault|error|failed|not connected|out of service)\b/i;
+/** OPC codes from 192 are good, and 64 to 191 uncertain (OPC Data Access 3.0, 6.8). */
+const MIN_OPC_CODE = 64;
+
+/** Whether a quality cell marks a usable reading; `undefined` if unrecognised. */
+export function isGoodQuality(cell: string): boolean | undefined {
+  if (GOOD.test(cell)) return true;
+  if (BAD.test(cell)) return false;
+  return /^\d{1,3}$/.test(cell) ? Number(cell) >= MIN_OPC_CODE : undefined;
+}
 
 /** Row limit per file: three years of one-second readings. */
 export const MAX_ROWS = 100_000_000;

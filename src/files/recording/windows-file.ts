@@ -5,10 +5,9 @@ import type { TimeWindow } from "../../../sim/base/window.ts";
 import { type DateOrder, epochDays, parseTimeOfDay, splitDate } from "../table/calendar.ts";
 import type { TableFormat } from "../table/format.ts";
 import { SEPARATORS } from "../table/format.ts";
-import { didYouMean, quotedList, quoted } from "../table/names.ts";
+import { didYouMean, quoted, quotedList } from "../table/names.ts";
 import { forEachRecord } from "../table/records.ts";
-import { epochUs, parseTimestampUs, TIMESTAMP_FORMS } from "../table/timestamp.ts";
-import { localToUtcUs, parseZoneOffsets } from "../table/zone.ts";
+import { epochUs, localToUtcUs, parseTimestampUs, parseZoneOffsets, TIMESTAMP_FORMS } from "../table/timestamp.ts";
 
 /**
  * Reads the windows of one CSV file as inclusive [start, end] in µs since the Unix epoch, in file order. Accepts a table with a start and
@@ -39,7 +38,8 @@ export function readWindows(
     }
     const [start, end] = entry.map((instant: unknown) => {
       const us = read(instant);
-      if (Number.isNaN(us)) throw bad(String(instant), TIMESTAMP_FORMS, isAmbiguousDate(instant) ? YEAR_FIRST : undefined);
+      if (Number.isNaN(us))
+        throw bad(String(instant), TIMESTAMP_FORMS, isAmbiguousDate(instant) ? YEAR_FIRST : undefined);
       return us;
     });
     if (start! > end!) throw bad(JSON.stringify(entry), "a start that is not after the end");

@@ -18,7 +18,8 @@ export function readTextPrefix(pieces: TextChunks, fileName: string): string {
     beginning += piece.slice(0, PREFIX_LENGTH - beginning.length);
     if (beginning.length >= PREFIX_LENGTH) break;
   }
-  if (beginning.replace(/^\uFEFF/, "").trim() === "") throw new SettingError({ ...fileError("an empty file", fileName) });
+  if (beginning.replace(/^\uFEFF/, "").trim() === "")
+    throw new SettingError({ ...fileError("an empty file", fileName) });
   if (beginning.includes("\0")) {
     const hint = "Save it as text in UTF-8, one row a sample.";
     throw new SettingError({ ...fileError("a file with zero bytes, which is no UTF-8 text", fileName), hint });

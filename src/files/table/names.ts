@@ -6,9 +6,7 @@ const MAX_LENGTH = 40;
 
 /** Quotes and truncates a text for a message, showing control characters as `·`. */
 export function quoted(text: string): string {
-  const shown = [...text.slice(0, MAX_LENGTH)].map((c) =>
-    (c.codePointAt(0) ?? 0) < 32 || c === "\ufffd" ? "·" : c,
-  );
+  const shown = [...text.slice(0, MAX_LENGTH)].map((c) => ((c.codePointAt(0) ?? 0) < 32 || c === "\ufffd" ? "·" : c));
   return `"${shown.join("")}${text.length > MAX_LENGTH ? "…" : ""}"`;
 }
 

@@ -1,13 +1,11 @@
 /** Detects a table's layout in a file: separator, column names, units and first data row. */
 
-import { epochDays, parseTimeOfDay, splitDate } from "./calendar.ts";
+import { epochDays, isBeyondDay, parseTimeOfDay, splitDate } from "./calendar.ts";
 import { columnNames, distinctNames } from "./columns.ts";
-import { isBeyondDay } from "./elapsed-clock.ts";
 import { SEPARATORS, type SeparatorName } from "./format.ts";
-import { isGap, splitUnit } from "./number.ts";
+import { isGap, isUnit, splitUnit } from "./number.ts";
 import { forEachRecord } from "./records.ts";
 import type { LogSample } from "./sample.ts";
-import { isUnit } from "./units.ts";
 
 /** A column with its sampled cells, in file order. */
 export interface Column {
@@ -49,7 +47,8 @@ const MAJORITY = 0.8;
 export function detectTable(sample: LogSample, separator: SeparatorName): Table | undefined {
   const head = dropRepeatedHeaders(parseRows(sample.head, separator));
   // JSON columns can only be determined from the start of the file.
-  const later = separator === "json" ? [] : dropRepeatedHeaders(sample.later.flatMap((text) => parseRows(text, separator)));
+  const later =
+    separator === "json" ? [] : dropRepeatedHeaders(sample.later.flatMap((text) => parseRows(text, separator)));
   const width = commonWidth([...head.slice(-SAMPLE_ROWS), ...later.slice(-SAMPLE_ROWS)]);
   if (width < 2) return undefined;
   const wide = [...head, ...later].filter(({ cells }) => cells.length >= width);
@@ -193,7 +192,11 @@ function cellKind(cell: string): CellKind {
   if (isBeyondDay(cell)) return "clock";
   const date = splitDate(cell);
   if (date !== undefined && parseTimeOfDay(date.clock) !== undefined) {
-    const isDay = [epochDays(date, "day-month-year"), epochDays(date, "month-day-year"), epochDays(date, "year-month-day")];
+    const isDay = [
+      epochDays(date, "day-month-year"),
+      epochDays(date, "month-day-year"),
+      epochDays(date, "year-month-day"),
+    ];
     if (isDay.some((days) => !Number.isNaN(days))) return "date";
   }
   // Numeric times count as numbers; `time-column.ts` detects their format.

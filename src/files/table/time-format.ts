@@ -1,7 +1,14 @@
 /** Formats of time columns, and their parsers. All cells of a column share one format. */
 import { US_PER_DAY } from "../../../sim/base/units.ts";
-import { parseClockCellUs, type DateOrder, epochDays, parseTimeOfDay, splitDate } from "./calendar.ts";
-import { elapsedClockUs, minutesSecondsUs } from "./elapsed-clock.ts";
+import {
+  type DateOrder,
+  elapsedClockUs,
+  epochDays,
+  minutesSecondsUs,
+  parseClockCellUs,
+  parseTimeOfDay,
+  splitDate,
+} from "./calendar.ts";
 import { daysFromCivil, parseTimestampUs } from "./timestamp.ts";
 
 /** Unit and epoch of a numeric time. */

@@ -5,11 +5,11 @@ import type { FaultImpactReport } from "../../experiment/common-faults/told.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { runFaultStage } from "./broken.ts";
 import type { Deployment } from "./deployment.ts";
-import { type InterimListeners, type Evaluation, evaluateQuestion, NothingKnownError } from "./judge.ts";
+import { type Evaluation, evaluateQuestion, type InterimListeners, NothingKnownError } from "./judge.ts";
 import { BATTERIES } from "./plant.ts";
-import { withPowerPlan, buildQuestion } from "./question.ts";
+import { buildQuestion, withPowerPlan } from "./question.ts";
 import type { StageRunner } from "./rounds.ts";
-import { type Variation, testSensitivity } from "./what-if.ts";
+import { testSensitivity, type Variation } from "./what-if.ts";
 
 /** A recommendation with its supporting analyses. */
 export interface AdviceResult extends Evaluation {
@@ -41,7 +41,11 @@ const NO_MAINS_NAME = "without-sockets";
  * @param drafted scenario for the log; its paths are relative to the scenarios of `runs`
  * @throws {ScenarioError | NothingKnownError}, and errors of `runs`
  */
-export async function computeAdvice(drafted: FreeSettings, asked: AdviceRequest, runs: StageRunner): Promise<AdviceResult> {
+export async function computeAdvice(
+  drafted: FreeSettings,
+  asked: AdviceRequest,
+  runs: StageRunner,
+): Promise<AdviceResult> {
   const { deployment, mayMiss, onFirst, onSoFar } = asked;
   const question = buildQuestion(drafted, deployment, runs.fileOf("judge"), mayMiss);
   const isOpen = deployment.sockets === undefined && question.plant.kind === "sockets";
@@ -56,7 +60,8 @@ export async function computeAdvice(drafted: FreeSettings, asked: AdviceRequest,
   const withoutSockets = isOpen ? await evaluateOnBatteries(first, runs) : undefined;
   const isFinal = first.missing === undefined && !runs.isOver;
   const variations = isFinal ? await testSensitivity(first, { question, deployment, part: first.part, runs }) : [];
-  const broken = isFinal && !runs.isOver ? await runFaultStage(first, estimateEffort(first, variations), runs) : undefined;
+  const broken =
+    isFinal && !runs.isOver ? await runFaultStage(first, estimateEffort(first, variations), runs) : undefined;
   return { ...first, withoutSockets, variations, broken };
 }
 

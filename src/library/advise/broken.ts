@@ -25,7 +25,11 @@ const SEEDS_MAX = 3;
  * @param simulated work so far, in runs of this length
  * @returns `undefined` if time ran out
  */
-export async function runFaultStage(judged: Evaluation, simulated: number, runs: StageRunner): Promise<FaultImpactReport | undefined> {
+export async function runFaultStage(
+  judged: Evaluation,
+  simulated: number,
+  runs: StageRunner,
+): Promise<FaultImpactReport | undefined> {
   const { question, study, taken } = judged;
   const gateways = Number((question.world.nodes as FreeSettings).gateways ?? 1);
   const faults = commonFaults(study.durationS, { gateways, hasRelays: question.relays !== 0 }, study.warmupS);
@@ -102,7 +106,11 @@ function sharedSettings({ arm }: ArmSummary): Parameters {
   return Object.fromEntries(Object.entries(arm.choices).filter(([path]) => !isProtocolPath(path)));
 }
 
-function relayLossFor({ question: { world, nodes } }: Evaluation, seed: string, runs: StageRunner): RelayLoss | undefined {
+function relayLossFor(
+  { question: { world, nodes } }: Evaluation,
+  seed: string,
+  runs: StageRunner,
+): RelayLoss | undefined {
   const opened = openScenarioText(topologyScenario(world, nodes), { file: runs.fileOf("judge"), seed, set: [] });
   return opened.ok ? relayLoss(buildWorld(opened.scenario, opened.text).world) : undefined;
 }

@@ -48,7 +48,12 @@ export function holdoutStartUs({ alarms, durationUs }: Pick<Readings, "alarms" |
  * Two-fold cross-validation: chooses a threshold on every other alarm, counts misses among the rest, and then swaps.
  * @param change the threshold chosen on all alarms
  */
-export function crossValidatedMisses({ tried = [] }: Choice, measure: SignalStats, mayMiss: number, change: number): number {
+export function crossValidatedMisses(
+  { tried = [] }: Choice,
+  measure: SignalStats,
+  mayMiss: number,
+  change: number,
+): number {
   // If a finer threshold was chosen, fewer alarms would not have made it coarser.
   const isWidest = safeThresholds(tried, measure, mayMiss).at(-1)?.change === change;
   return [0, 1].reduce((lost, half) => {

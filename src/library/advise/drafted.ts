@@ -4,7 +4,7 @@ import { printable } from "../../../reports/text.ts";
 import type { LogError } from "../../files/log/log-error.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
-import { textLogAlarmError, alarmUnitError, type ParsedAlarm } from "../draft/alarm.ts";
+import { alarmUnitError, type ParsedAlarm, textLogAlarmError } from "../draft/alarm.ts";
 import { checkAlarmReached, constantAlarmWarning } from "../draft/beyond-log.ts";
 import type { ScenarioDraft } from "../draft/draft.ts";
 import type { ParsedOptions } from "./said.ts";
@@ -84,7 +84,12 @@ export interface LogQuestion extends ParsedOptions {
  * @param first the log as first read
  * @throws {SettingError} if they contradict each other
  */
-export function reconcileWithLog(said: ParsedOptions, first: LogDraft, readAll: () => LogDraft, tell: Notify): LogQuestion {
+export function reconcileWithLog(
+  said: ParsedOptions,
+  first: LogDraft,
+  readAll: () => LogDraft,
+  tell: Notify,
+): LogQuestion {
   const { alarm, deployment } = said;
   const own = columnsAsNodesNote(first, deployment.nodes);
   if (own !== undefined) tell(own);

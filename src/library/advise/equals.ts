@@ -1,5 +1,5 @@
 /** Which protocol to take where several are equally good. */
-import { type PrimaryMetric, isAlike } from "../../../reports/protocols/gauge.ts";
+import { isAlike, type PrimaryMetric } from "../../../reports/protocols/gauge.ts";
 import type { ArmSummary } from "../../../reports/protocols/summary.ts";
 import { countMissed } from "../../../reports/protocols/words.ts";
 import type { FactorGroup } from "../../../reports/study/sites.ts";

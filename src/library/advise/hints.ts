@@ -1,8 +1,8 @@
 /** Notes on a recommendation's certainty and what would change it, one sentence each. */
 import { faultSentences } from "../../../reports/faults/words.ts";
 import { count, duration, formatRoundedDuration } from "../../../reports/number.ts";
-import { joinList, formatSeeds } from "../../../reports/protocols/words.ts";
-import { describeSavings } from "../../../reports/verdict/savings.ts";
+import { formatSeeds, joinList } from "../../../reports/protocols/words.ts";
+import { describeSavings } from "../../../reports/verdict/worded.ts";
 import { commonFaults } from "../../experiment/common-faults/faults.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { EQUIVALENCE_MARGIN } from "../../verdict/need.ts";
@@ -10,9 +10,9 @@ import { attributeSavings } from "../../verdict/savings.ts";
 import { describeSilentNodes } from "../draft/log-summary.ts";
 import type { AdviceResult } from "./advised.ts";
 import { boardCaveats } from "./boards.ts";
-import { MIN_ALARMS, crossValidatedMisses, thresholdChoice } from "./choice.ts";
+import { crossValidatedMisses, MIN_ALARMS, thresholdChoice } from "./choice.ts";
 import { findLossyThreshold, lossyThresholdText } from "./more-silence.ts";
-import { relativeActivity, isWithin, partsLengthUs } from "./parts.ts";
+import { isWithin, partsLengthUs, relativeActivity } from "./parts.ts";
 import type { Question } from "./question.ts";
 import { armLifetime } from "./radios/life.ts";
 import type { Readings } from "./readings.ts";
@@ -56,7 +56,8 @@ function aboutGaps({ question: { readings } }: AdviceResult): readonly string[] 
 /** What report by exception gains with one and the same protocol, where that is certain. */
 function aboutFiltering({ study }: AdviceResult): readonly string[] {
   const gains = attributeSavings(study).filter(
-    ({ part, comparison, missedMore }) => part === "silence" && comparison.outcome === "first" && missedMore <= EQUIVALENCE_MARGIN,
+    ({ part, comparison, missedMore }) =>
+      part === "silence" && comparison.outcome === "first" && missedMore <= EQUIVALENCE_MARGIN,
   );
   return describeSavings(study, gains).map(({ sentence }) => sentence);
 }
@@ -84,7 +85,9 @@ function aboutAlarms({ question, best, adviceFor, isFirstLook }: AdviceResult): 
   const change = first && adviceFor(first).change;
   const choice = thresholdChoice(question, first?.arm.protocol);
   const few =
-    alarms < 2 * MIN_ALARMS ? `The log has only ${count(alarms)} alarms` : "The log has few alarms in one of its halves";
+    alarms < 2 * MIN_ALARMS
+      ? `The log has only ${count(alarms)} alarms`
+      : "The log has few alarms in one of its halves";
   if (change === undefined || choice === undefined) return [`${few}: others may go otherwise.`];
   const lost = crossValidatedMisses(choice, measure, mayMiss, change);
   return [
@@ -109,7 +112,9 @@ export function noFaultsNote({
 }
 
 function aboutSelfDischarge({ taken, question: { world, mayMiss } }: AdviceResult): readonly string[] {
-  return taken === undefined ? [] : selfDischargeNotes(world.battery as FreeSettings, [armLifetime(taken.arm, mayMiss)]);
+  return taken === undefined
+    ? []
+    : selfDischargeNotes(world.battery as FreeSettings, [armLifetime(taken.arm, mayMiss)]);
 }
 
 function aboutSuppression(advised: AdviceResult): readonly string[] {

@@ -8,7 +8,7 @@ import { minKeepAliveUs } from "./plant.ts";
 import type { Question } from "./question.ts";
 import { completedSeeds, type Recommendation, recommend } from "./recommendation.ts";
 import type { StageRunner } from "./rounds.ts";
-import { type StagePlan, renderScenario } from "./scenario.ts";
+import { renderScenario, type StagePlan } from "./scenario.ts";
 import { SAMPLES_UNBEATABLE, type SearchResult, searchSettings } from "./search.ts";
 import { bestPerProtocol } from "./settings.ts";
 
@@ -56,7 +56,11 @@ export interface InterimListeners<Known = Evaluation> {
  * Runs the search and the confirmation for a question.
  * @throws {ScenarioError | SweepStoreError | NothingKnownError}
  */
-export async function evaluateQuestion(question: Question, runs: StageRunner, hearers: InterimListeners = {}): Promise<Evaluation> {
+export async function evaluateQuestion(
+  question: Question,
+  runs: StageRunner,
+  hearers: InterimListeners = {},
+): Promise<Evaluation> {
   const { onSoFar } = hearers;
   const tell = (looked: SearchResult): void => {
     const first = preliminary(looked, question, runs);

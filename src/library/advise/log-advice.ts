@@ -3,16 +3,16 @@ import { join } from "node:path";
 import type { StudyAdvice } from "../../../reports/study/advice.ts";
 import { DATE_ORDERS, type LogHints } from "../../files/log/wishes.ts";
 import { ScenarioError } from "../load-scenario.ts";
-import { readMeshFile } from "../mesh/mesh-in-file.ts";
+import { readMeshFile } from "../mesh/mesh-summary.ts";
 import type { SweepProgress } from "../sweep/progress.ts";
 import { SCENARIO_FILE } from "../sweep/study-files.ts";
 import { buildStudyReport } from "../sweep/told-study.ts";
 import { writePageOrWarn } from "../sweep/write-page.ts";
 import { reconcileWithLog } from "./drafted.ts";
 import { saveAdvice } from "./kept-advice.ts";
-import { type LogComparison, compareForLog, readLog, recommendForLog } from "./log-answer.ts";
+import { compareForLog, type LogComparison, readLog, recommendForLog } from "./log-answer.ts";
 import type { Stage } from "./rounds.ts";
-import { problemSentences, type AdviceInput, SaidError, parseAdviceInput } from "./said.ts";
+import { type AdviceInput, parseAdviceInput, problemSentences, SaidError } from "./said.ts";
 
 /** Progress of an advice run. */
 export interface AdviseProgress extends SweepProgress {

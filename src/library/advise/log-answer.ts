@@ -10,12 +10,12 @@ import { draftScenario } from "../draft/draft.ts";
 import { openLog } from "../open-log.ts";
 import { type AdviceRequest, type AdviceResult, computeAdvice } from "./advised.ts";
 import { type Assumption, listAssumptions } from "./assumed.ts";
-import { type LogDraft, parseDraft, type LogQuestion, columnsAsNodesNote, type Notify } from "./drafted.ts";
-import { type RadioRanking, type ComparisonOptions, compareRadios } from "./radios/compared.ts";
+import { columnsAsNodesNote, type LogDraft, type LogQuestion, type Notify, parseDraft } from "./drafted.ts";
+import { type ComparisonOptions, compareRadios, type RadioRanking } from "./radios/compared.ts";
 import { comparisonJson, exclusionLines } from "./radios/text.ts";
 import type { StageRunner } from "./rounds.ts";
 import { FolderRunner, type FolderRunnerOptions } from "./runs.ts";
-import { previewText, buildPageAdvice } from "./words.ts";
+import { buildPageAdvice, previewText } from "./words.ts";
 
 export interface AnswerOptions extends Omit<FolderRunnerOptions, "code"> {
   /** Receives interim results. */
@@ -34,7 +34,10 @@ export interface LogRecommendation {
  * Recommends a protocol for a log.
  * @throws {ScenarioError | SweepStoreError | NothingKnownError}
  */
-export async function recommendForLog(question: LogQuestion, { tell, ...options }: AnswerOptions): Promise<LogRecommendation> {
+export async function recommendForLog(
+  question: LogQuestion,
+  { tell, ...options }: AnswerOptions,
+): Promise<LogRecommendation> {
   const { drafted, deployment, mayMiss, alike } = rebaseBoardPath(options.folder, question);
   const onFirst = (first: AdviceResult) => tell(previewText(first));
   const code = await codeIdentity();
@@ -100,7 +103,10 @@ export function advise(drafted: FreeSettings, options: AdviseOptions): Promise<A
  * Runs {@link compareRadios} in a result folder.
  * @throws {ScenarioError | SweepStoreError}
  */
-export function adviseRadios(drafted: FreeSettings, options: FolderRunnerOptions & ComparisonOptions): Promise<RadioRanking> {
+export function adviseRadios(
+  drafted: FreeSettings,
+  options: FolderRunnerOptions & ComparisonOptions,
+): Promise<RadioRanking> {
   return withRunner(options, (runs) => compareRadios(drafted, options, runs));
 }
 
@@ -128,7 +134,11 @@ export interface LogRequest {
  * Drafts a scenario for a log, and reports how the log was parsed.
  * @throws {SettingError} if the file is not a log
  */
-export function readLog({ log, folder, wishes, unit, nodes }: LogRequest, tell: Notify, value = wishes.value): LogDraft {
+export function readLog(
+  { log, folder, wishes, unit, nodes }: LogRequest,
+  tell: Notify,
+  value = wishes.value,
+): LogDraft {
   const readsAll = (alike: readonly string[]) => columnsAsNodesNote({ alike }, nodes) !== undefined;
   const draft = draftScenario(log, openLog(log), { wishes: { ...wishes, value }, unit, folder, readsAll });
   const drafted = parseDraft(draft, pathFrom(folder, log));

@@ -19,7 +19,10 @@ export interface LossyThreshold {
 export const SUPPRESSING = "resonance";
 
 /** Finds the finest threshold at which Resonance misses a simulated alarm; `undefined` if there is none, or no such protocol. */
-export function findLossyThreshold({ question, parts }: Pick<Evaluation, "question" | "parts">): LossyThreshold | undefined {
+export function findLossyThreshold({
+  question,
+  parts,
+}: Pick<Evaluation, "question" | "parts">): LossyThreshold | undefined {
   const { alarms } = question.readings;
   const isSimulated = alarms.map(({ startUs }) => isWithin(parts, startUs));
   const { tried = [], written, path = "" } = thresholdChoice(question, SUPPRESSING) ?? {};

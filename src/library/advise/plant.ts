@@ -109,7 +109,12 @@ export function countRelays(world: FreeSettings, count: number, request: Request
 }
 
 /** Nodes without a direct link to a gateway, in the worst of a few seeds; `undefined` if that is most of them. */
-export function countOutOfReach(world: FreeSettings, count: number, request: Request, worlds?: number): number | undefined {
+export function countOutOfReach(
+  world: FreeSettings,
+  count: number,
+  request: Request,
+  worlds?: number,
+): number | undefined {
   return maxOverSeeds(world, count, request, countMultiHopNodes, worlds);
 }
 

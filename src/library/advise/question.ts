@@ -10,12 +10,19 @@ import { requireOpened, ScenarioError } from "../load-scenario.ts";
 import { type OpenedScenario, openScenarioText, setupProblem } from "../scenario-file.ts";
 import { boardName } from "./boards.ts";
 import { holdoutStartUs } from "./choice.ts";
-import { type Deployment, applyDeployment, rankingSettings } from "./deployment.ts";
-import { type PowerPlan, choosePowerPlan, starPowerPlan, countRelays, countOutOfReach, applyPowerPlan } from "./plant.ts";
+import { applyDeployment, type Deployment, rankingSettings } from "./deployment.ts";
+import {
+  applyPowerPlan,
+  choosePowerPlan,
+  countOutOfReach,
+  countRelays,
+  type PowerPlan,
+  starPowerPlan,
+} from "./plant.ts";
 import { keepFeasible } from "./radios/carried.ts";
-import { type Readings, loadReadings } from "./readings.ts";
+import { loadReadings, type Readings } from "./readings.ts";
 import { buildSearchSpace } from "./rivals.ts";
-import { type LogAnalysis, analyzeTexts, textSettings } from "./text-question.ts";
+import { analyzeTexts, type LogAnalysis, textSettings } from "./text-question.ts";
 import { signalStats } from "./thresholds.ts";
 
 export interface Question extends LogAnalysis {
@@ -64,7 +71,8 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
   const { sockets, ways } = deployment;
   const devices = ways?.[0].devices;
   const relays = devices === undefined ? countRelays(wanted, count, request) : 0;
-  const plant = devices === undefined ? choosePowerPlan(sockets, relays) : starPowerPlan(devices, hardwareText(wanted, ways!));
+  const plant =
+    devices === undefined ? choosePowerPlan(sockets, relays) : starPowerPlan(devices, hardwareText(wanted, ways!));
   const world = applyPowerPlan(plant, wanted);
   const well = openDraft(world, request);
   if (devices !== undefined) checkReach(countOutOfReach(world, count, request), { well, request, count });

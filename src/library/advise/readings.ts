@@ -1,9 +1,8 @@
 /** A log's readings and alarms, as the scenario's nodes sense them. */
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { AlarmRule } from "../../experiment/beliefs/alarm.ts";
-import { EventFinder } from "../../experiment/beliefs/events.ts";
 import { rulesFor } from "../../experiment/beliefs/limits.ts";
-import { GroundTruth } from "../../experiment/beliefs/truth.ts";
+import { EventFinder, GroundTruth } from "../../experiment/beliefs/truth.ts";
 import { buildSensor } from "../../experiment/build/sensor.ts";
 import { type BuiltWorld, buildWorld } from "../../experiment/build/world.ts";
 import type { Request } from "../command.ts";

@@ -3,7 +3,14 @@ import type { FreeSettings } from "../../scenario/description.ts";
 import type { SweptValue } from "../../scenario/sweep/axis.ts";
 import type { Choice } from "./choice.ts";
 import type { Readings } from "./readings.ts";
-import { type AlarmFilter, type SignalStats, safeThresholds, type Quantizer, type ThresholdTrial, tryThresholds } from "./thresholds.ts";
+import {
+  type AlarmFilter,
+  type Quantizer,
+  type SignalStats,
+  safeThresholds,
+  type ThresholdTrial,
+  tryThresholds,
+} from "./thresholds.ts";
 
 export interface SearchSpace {
   /** By name, each with its initial settings. */
@@ -53,7 +60,11 @@ const DEADBANDS = {
 
 export function buildSearchSpace(readings: Readings, options: SpaceOptions): SearchSpace {
   const { measure, mayMiss, isChoosing, sensorUnit, range, dimensions } = options;
-  const choiceOf = (path: string, tried: readonly ThresholdTrial[], written: (change: number) => SweptValue): Choice => {
+  const choiceOf = (
+    path: string,
+    tried: readonly ThresholdTrial[],
+    written: (change: number) => SweptValue,
+  ): Choice => {
     const changes = safeThresholds(tried, measure, mayMiss, isChoosing).map(({ change }) => change);
     return { path, values: changes.map(written), changes, written, tried };
   };

@@ -3,12 +3,12 @@
  * many finish.
  */
 import { join } from "node:path";
-import { toWriteError, claimFiles, writeManaged } from "../own-files.ts";
+import { claimFiles, toWriteError, writeManaged } from "../own-files.ts";
 import { IdleThreads } from "../sweep/pool.ts";
 import { STUDY_FILES } from "../sweep/study-files.ts";
 import { type SweepProgress, sweep } from "../sweep/sweep.ts";
 import { ADVICE_FILE } from "./kept-advice.ts";
-import type { StageResult, StageRunner, StageRequest, Stage } from "./rounds.ts";
+import type { Stage, StageRequest, StageResult, StageRunner } from "./rounds.ts";
 
 export interface FolderRunnerOptions {
   readonly folder: string;
@@ -101,7 +101,11 @@ export class FolderRunner implements StageRunner {
   }
 
   /** Runs a scenario with its sweep, reusing stored results. */
-  async run(stage: Stage, scenario: string, { seeds, isEnough, isNeeded = false }: StageRequest = {}): Promise<StageResult> {
+  async run(
+    stage: Stage,
+    scenario: string,
+    { seeds, isEnough, isNeeded = false }: StageRequest = {},
+  ): Promise<StageResult> {
     const { folder, code, onProgress, signal } = this.options;
     const file = this.write(stage, scenario);
     const request = { file, seed: undefined, set: [], seeds };

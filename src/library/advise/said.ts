@@ -2,9 +2,17 @@
 import { isModulePath } from "../../../sim/protocol/own/kind.ts";
 import { formatProblem, type ScenarioProblem } from "../../scenario/problem.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
-import { type RadioOption, RADIO_OPTIONS } from "../../scenario/radio-ways.ts";
+import { RADIO_OPTIONS, type RadioOption } from "../../scenario/radio-ways.ts";
 import { ALARM_EXPECTED, parseAlarmOption as alarmOf, type ParsedAlarm } from "../draft/alarm.ts";
-import { parseArea, BATTERY_EXPECTED, parseBattery, type Money, parseMoney, toMatchKey, normalizeDecimalCommas } from "../draft/amounts.ts";
+import {
+  BATTERY_EXPECTED,
+  type Money,
+  normalizeDecimalCommas,
+  parseArea,
+  parseBattery,
+  parseMoney,
+  toMatchKey,
+} from "../draft/amounts.ts";
 import type { Deployment } from "./deployment.ts";
 
 /** Raw values of the command-line options of the same names. */

@@ -4,12 +4,12 @@
  */
 import type { Arm, Measures, Study } from "../../experiment/sweep/study.ts";
 import type { Parameters } from "../../scenario/sweep/axis.ts";
-import { LIFE_HORIZON_YEARS, lifeYears, EQUIVALENCE_MARGIN } from "../../verdict/need.ts";
+import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS, lifeYears } from "../../verdict/need.ts";
 import { findIneligibleArms } from "../../verdict/order.ts";
-import { type Choice, appliesTo } from "./choice.ts";
+import { appliesTo, type Choice } from "./choice.ts";
 import { type LogParts, selectParts } from "./parts.ts";
 import { minKeepAliveUs } from "./plant.ts";
-import { SEARCH_SEED, type Question } from "./question.ts";
+import { type Question, SEARCH_SEED } from "./question.ts";
 import type { StageResult } from "./rounds.ts";
 import { renderScenario } from "./scenario.ts";
 import { bestPerProtocol, rankProtocols } from "./settings.ts";
@@ -124,7 +124,10 @@ export async function searchSettings(
   const best = pickContenders(seen.arms, question);
   const near = choices.map((choice): Choice => {
     if (choice === plant.radio) return withNeighbours(choice, best);
-    return { ...choice, values: choice.changes === undefined ? bestValues(choice, best) : endsAndMiddle(choice.values) };
+    return {
+      ...choice,
+      values: choice.changes === undefined ? bestValues(choice, best) : endsAndMiddle(choice.values),
+    };
   });
   return await look({ protocols: best.map(({ protocol }) => protocol), choices: near, worlds });
 }
@@ -171,7 +174,14 @@ async function runRound(
     signUs: minKeepAliveUs(plant, own.find(({ path }) => path === plant.radio.path)!.values),
   });
   const { study, isWhole } = await run(
-    renderScenario(question, { protocols, fixed, varied: own, parts, seed: SEARCH_SEED, worlds: SEEDS.slice(0, worlds) }),
+    renderScenario(question, {
+      protocols,
+      fixed,
+      varied: own,
+      parts,
+      seed: SEARCH_SEED,
+      worlds: SEEDS.slice(0, worlds),
+    }),
   );
   const known = study.arms
     .map((arm) => ({ ...arm, choices: { ...fixedFor(fixed, arm), ...arm.choices } }))

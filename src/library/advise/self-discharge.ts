@@ -1,6 +1,6 @@
 /** Warns when self-discharge, rather than the node's load, limits battery life. */
 import { cells } from "../../../models/battery/cells.ts";
-import { short, formatYears } from "../../../reports/protocols/gauge.ts";
+import { formatYears, short } from "../../../reports/protocols/gauge.ts";
 import { joinList } from "../../../reports/protocols/words.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { builtInCatalogues } from "../../scenario/known-catalogues.ts";

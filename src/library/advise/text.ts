@@ -1,9 +1,8 @@
 /** Line limit of a recommendation in the terminal. */
 import { count } from "../../../reports/number.ts";
 import { short } from "../../../reports/protocols/gauge.ts";
-import { formatCostRange } from "../../../reports/protocols/sentences.ts";
 import type { ArmSummary } from "../../../reports/protocols/summary.ts";
-import { formatMissedCi } from "../../../reports/protocols/words.ts";
+import { formatCostRange, formatMissedCi } from "../../../reports/protocols/words.ts";
 import { alignedLines, printable, proseLines } from "../../../reports/text.ts";
 import { alarmLines } from "../../../reports/verdict/alarm-lines.ts";
 import { halfLifeYears } from "../../verdict/need.ts";
@@ -12,7 +11,7 @@ import type { AdviceResult } from "./advised.ts";
 import { adviceHints, noFaultsNote } from "./hints.ts";
 import { tableColumns } from "./recommendation.ts";
 import type { Prices } from "./said.ts";
-import { assumptionLines, delayText, sleepersLabel, thresholdText, settingSentences, fullHeadline } from "./words.ts";
+import { assumptionLines, delayText, fullHeadline, settingSentences, sleepersLabel, thresholdText } from "./words.ts";
 
 export const MAX_LINES = 25;
 /** Alarms listed individually; the page lists more. */
@@ -67,7 +66,8 @@ type Row = readonly [label: string, of: (one: ArmSummary) => string];
 export function adviceTable(advised: AdviceResult, prices?: Prices): readonly (readonly string[])[] {
   const { question, gauge, adviceFor } = advised;
   const { nodes } = question;
-  const changes = ({ arm }: ArmSummary) => changesPerYear(medianOverRuns(arm, halfLifeYears) ?? Number.POSITIVE_INFINITY, nodes);
+  const changes = ({ arm }: ArmSummary) =>
+    changesPerYear(medianOverRuns(arm, halfLifeYears) ?? Number.POSITIVE_INFINITY, nodes);
   const rows: readonly Row[] = [
     ["best first", ({ named }) => named.name],
     ["sends", (one) => thresholdText(adviceFor(one), question)],

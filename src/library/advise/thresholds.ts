@@ -3,7 +3,7 @@
  * lossless delivery.
  */
 import type { AlarmRule } from "../../experiment/beliefs/alarm.ts";
-import { EstimateAlarms } from "../../experiment/beliefs/belief-alarms.ts";
+import { EstimateAlarms } from "../../experiment/beliefs/alarm.ts";
 import { detectEvents } from "../../experiment/beliefs/detection.ts";
 import { findValueRange } from "../draft/suggest.ts";
 import type { Readings, Series } from "./readings.ts";
@@ -42,7 +42,11 @@ export function signalStats({ series }: Pick<Readings, "series">): SignalStats {
 }
 
 /** Evaluates all thresholds from below the sensor's resolution up to the log's span, finest first. */
-export function tryThresholds(readings: Readings, { digit }: SignalStats, quantize: Quantizer = (reading) => reading): readonly ThresholdTrial[] {
+export function tryThresholds(
+  readings: Readings,
+  { digit }: SignalStats,
+  quantize: Quantizer = (reading) => reading,
+): readonly ThresholdTrial[] {
   const { min: low, max: high } = findValueRange(readings.series.map(({ values }) => values));
   const tried: ThresholdTrial[] = [];
   for (const change of stepsFrom(digit / 4)) {
@@ -139,7 +143,11 @@ function tryThreshold({ series, graceUs, alarms }: Readings, change: number, qua
 }
 
 /** Yields the indices of the readings reported at threshold `change`. */
-export function* reportedIndices({ values }: Series, change: number, quantize: Quantizer = (reading) => reading): Generator<number> {
+export function* reportedIndices(
+  { values }: Series,
+  change: number,
+  quantize: Quantizer = (reading) => reading,
+): Generator<number> {
   let last = Number.NaN;
   for (let i = 0; i < values.length; i++) {
     const value = quantize(values[i]!);

@@ -11,7 +11,7 @@ import { minKeepAliveUs } from "./plant.ts";
 import type { Question } from "./question.ts";
 import type { Recommendation } from "./recommendation.ts";
 import type { StageRunner } from "./rounds.ts";
-import { type StagePlan, renderScenario } from "./scenario.ts";
+import { renderScenario, type StagePlan } from "./scenario.ts";
 
 /** A change to one assumption. */
 interface Change {
@@ -51,7 +51,11 @@ export async function testSensitivity(
   if (changes.length === 0 || named === undefined || answer.recommended.length === 0) return [];
   const { readings, nodes, plant } = question;
   const fixed = { ...part.fixed, ...Object.assign({}, ...best.map(({ arm }) => arm.choices), named.arm.choices) };
-  const parts = selectParts(readings, { samples: SAMPLES, nodes, signUs: minKeepAliveUs(plant, [fixed[plant.radio.path]]) });
+  const parts = selectParts(readings, {
+    samples: SAMPLES,
+    nodes,
+    signUs: minKeepAliveUs(plant, [fixed[plant.radio.path]]),
+  });
   const { study, isWhole } = await runs.run(
     "vary",
     renderScenario(question, {
@@ -72,7 +76,10 @@ export async function testSensitivity(
     const failures = findIneligibleArms(there, question.mayMiss);
     const needs = there.filter((arm) => !failures.has(arm)).map(({ worlds }) => runCost(worlds[0]!, "firstBattery"));
     return [
-      { words, holds: !failures.has(own) && runCost(own.worlds[0]!, "firstBattery") <= TIE_FACTOR * Math.min(...needs) },
+      {
+        words,
+        holds: !failures.has(own) && runCost(own.worlds[0]!, "firstBattery") <= TIE_FACTOR * Math.min(...needs),
+      },
     ];
   });
 }

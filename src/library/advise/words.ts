@@ -1,15 +1,24 @@
 /** Text of a protocol recommendation, shared by the terminal and the report page. */
 import { count, duration, formatCoarseDuration } from "../../../reports/number.ts";
-import { formatCostRange, CONGESTED, costClause, missedClause, STALE_S } from "../../../reports/protocols/sentences.ts";
 import type { ArmSummary } from "../../../reports/protocols/summary.ts";
-import { capital, joinList, formatShare } from "../../../reports/protocols/words.ts";
+import {
+  CONGESTED,
+  capital,
+  costClause,
+  formatCostRange,
+  formatShare,
+  joinList,
+  lifeAssumptions,
+  missedClause,
+  STALE_S,
+  worstCaseNote,
+} from "../../../reports/protocols/words.ts";
 import type { StudyAdvice } from "../../../reports/study/advice.ts";
 import { alarmLines } from "../../../reports/verdict/alarm-lines.ts";
-import { lifeAssumptions, worstCaseNote } from "../../../reports/verdict/left-open.ts";
 import { findingSentence } from "../../../reports/verdict/worded.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import { sideOf } from "../../verdict/contest.ts";
-import { quartiles, medianOverRuns } from "../../verdict/spread.ts";
+import { medianOverRuns, quartiles } from "../../verdict/spread.ts";
 import { isSettled } from "../../verdict/verdict.ts";
 import type { AdviceResult } from "./advised.ts";
 import { chosenIn, equalsIn, isAmongEquals, longestAtWorst } from "./equals.ts";
@@ -67,7 +76,8 @@ export function headlineOf(recommendation: Recommendation, question: Question, m
     finding.outcome === "alone" || finding.kind === "batteries"
       ? [comparison]
       : others.map(
-          (one) => `With ${one.label} it is ${formatCostRange(one, gauge)}${unable.has(one) ? `, and ${missedClause(one)}` : ""}.`,
+          (one) =>
+            `With ${one.label} it is ${formatCostRange(one, gauge)}${unable.has(one) ? `, and ${missedClause(one)}` : ""}.`,
         );
   const use = `${start}Use ${taken.label}${setupText(taken, recommendation, question)}: ${results}.`;
   return [use, ...beside, ...end].join(" ");

@@ -2,7 +2,7 @@
 import { medianOf } from "../../experiment/statistics/averages.ts";
 import type { Arm, Measures, Study } from "../../experiment/sweep/study.ts";
 import type { Cost, TokenCounts } from "./estimate.ts";
-import type { StrategyPart, Strategy, StrategyKind } from "./ways.ts";
+import type { Strategy, StrategyKind, StrategyPart } from "./ways.ts";
 
 /** Performance of one way to run the model. */
 export interface ClusterResult {
@@ -20,7 +20,11 @@ export interface ClusterResult {
 }
 
 /** Results of the simulated ways, shortest response time first. */
-export function collectResults(studies: readonly Study[], ways: readonly Strategy[], talk: TokenCounts): readonly ClusterResult[] {
+export function collectResults(
+  studies: readonly Study[],
+  ways: readonly Strategy[],
+  talk: TokenCounts,
+): readonly ClusterResult[] {
   return ways
     .flatMap((way) => resultOf(studies, way, talk) ?? [])
     .toSorted((one, other) => one.answerS - other.answerS);

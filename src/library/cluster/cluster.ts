@@ -1,17 +1,90 @@
 /** Finds the best way to run a language model on given machines and a network, by generating and simulating a scenario. */
+import { capital, joinList } from "../../../reports/protocols/words.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
-import { type DraftSweepOptions, sweepDraft } from "../sweep/drafted-sweep.ts";
+import type { DraftSweepOptions } from "../sweep/drafted-sweep.ts";
+import { sweepDraft } from "../sweep/drafted-sweep.ts";
 import { SCENARIO_FILE } from "../sweep/study-files.ts";
-import { hasConverged, type ClusterResult, collectResults } from "./answer.ts";
-import { tooLargeSentences } from "./larger.ts";
-import { type MachineKind, parseMachines } from "./machines.ts";
-import { type ResolvedModel, resolveModel } from "./model.ts";
+import type { ClusterResult } from "./answer.ts";
+import { collectResults, hasConverged } from "./answer.ts";
+import { estimate } from "./estimate.ts";
+import { bySize, sizedName } from "./machine-names.ts";
+import type { MachineKind } from "./machines.ts";
+import { parseMachines } from "./machines.ts";
+import type { ResolvedModel } from "./model.ts";
+import { resolveModel } from "./model.ts";
 import { parseClusterNetwork } from "./network.ts";
-import { formatMachines, formatTokenRate } from "./phrases.ts";
-import { needsReplications, groupIntoRounds, buildClusterScenario } from "./scenario.ts";
-import { formatRecommendation, formatClusterAssumptions } from "./sentences.ts";
-import { expectedSpeed, expandMachineKinds, type ClusterQuestion, type Strategy, listStrategies } from "./ways.ts";
+import { buildClusterScenario, groupIntoRounds, needsReplications } from "./scenario.ts";
+import {
+  formatClusterAssumptions,
+  formatGigabytes,
+  formatMachines,
+  formatRecommendation,
+  formatTokenRate,
+} from "./sentences.ts";
+import type { ClusterQuestion, Strategy } from "./ways.ts";
+import { expandMachineKinds, expectedSpeed, listStrategies, neededBytes } from "./ways.ts";
 import { ClusterError } from "./words.ts";
+
+// Suggests hardware for a model that does not fit the user's machines.
+
+/** Additional machines of the user's kind to try. Our choice. */
+const MAX_EXTRA = 16;
+/** Alternative computers to suggest. */
+const MAX_OTHERS = 2;
+
+/** Explains how much memory is missing and which machines would suffice. */
+export function tooLargeSentences(question: ClusterQuestion): readonly string[] {
+  const { model, machines } = question;
+  const needed = neededBytes(question);
+  const there = machines.reduce((sum, { memoryBytes }) => sum + memoryBytes, 0);
+  const who = capital(formatMachines(machines, machines));
+  const holding =
+    machines.length === 1
+      ? `${who} has ${formatGigabytes(there)} for models`
+      : `${who} have ${formatGigabytes(there)} for models together`;
+  const missing =
+    needed > there ? `: ${formatGigabytes(needed - there)} are missing` : ", but their parts do not fit each memory";
+  const enough = [...suggestMore(question), ...suggestOthers(question, needed)];
+  return [
+    `${model.name} does not fit. It takes ${formatGigabytes(needed)}, and ${lowerArticle(holding, who)}${missing}.`,
+    ...(enough.length === 0 ? [] : [`${capital(joinList(enough, "or"))} would do.`]),
+    "Fewer bits for its weights make it smaller (--quantization q3).",
+  ];
+}
+
+/** Leaves proper names unchanged. */
+function lowerArticle(text: string, who: string): string {
+  return who.startsWith("The ") || who.startsWith("One ") ? text.charAt(0).toLowerCase() + text.slice(1) : text;
+}
+
+/** "2 more Mac mini M4". */
+function suggestMore(question: ClusterQuestion): readonly string[] {
+  const kinds = [...new Set(question.machines.map(({ kind }) => kind))];
+  const largest = kinds.reduce((most, one) => (one.speed.memoryBytes > most.speed.memoryBytes ? one : most));
+  for (let more = 1; more <= MAX_EXTRA; more++) {
+    const all: readonly MachineKind[] = kinds.map((kind) =>
+      kind === largest ? { ...kind, count: kind.count + more } : kind,
+    );
+    if (listStrategies({ ...question, machines: expandMachineKinds(all) }).length > 0)
+      return [`${more} more ${largest.isNamed ? `like ${largest.name}` : largest.name}`];
+  }
+  return [];
+}
+
+/** The smallest computers that fit the model alone. */
+function suggestOthers(question: ClusterQuestion, needed: number): readonly string[] {
+  const { model, network, users, talk } = question;
+  return bySize
+    .filter(({ board }) => board.models.keptBytes >= needed)
+    .slice(0, MAX_OTHERS)
+    .map((computer) => {
+      const [kind] = parseMachines(computer.id);
+      const shares = [{ layers: model.layers, part: 1, output: 1 }];
+      const split = { kind: "one-machine", machines: [kind!.speed], shares, users, batch: users } as const;
+      const { tokensPerS } = estimate(model, split, network, talk);
+      return `a ${sizedName(computer)} alone (about ${formatTokenRate(tokensPerS)})`;
+    });
+}
 
 /** Values of the command-line options of the same names. */
 export interface ClusterInput {

@@ -3,8 +3,8 @@ import { streamKey } from "../../../sim/base/chance.ts";
 import { BITS_PER_BYTE, US_PER_S } from "../../../sim/base/units.ts";
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import type { LanguageModel } from "../../../sim/protocol/resonance/inference/language-model.ts";
-import { type Format, createStateSizer } from "../../../sim/protocol/resonance/inference/state-bytes.ts";
-import { type TokenBatch, type ModelShare, stepWork } from "../../../sim/protocol/resonance/inference/token-work.ts";
+import { createStateSizer, type Format } from "../../../sim/protocol/resonance/inference/state-bytes.ts";
+import { type ModelShare, stepWork, type TokenBatch } from "../../../sim/protocol/resonance/inference/token-work.ts";
 import type { ClusterNetwork } from "./network.ts";
 
 /** A component of the time per token. */
@@ -86,7 +86,12 @@ function computingCosts(model: LanguageModel, machine: MachineSpeed, share: Mode
   };
 }
 
-function messageCosts(model: LanguageModel, split: Split, { oneWayUs, bitRate }: ClusterNetwork, batch: TokenBatch): Costs {
+function messageCosts(
+  model: LanguageModel,
+  split: Split,
+  { oneWayUs, bitRate }: ClusterNetwork,
+  batch: TokenBatch,
+): Costs {
   const { kind, machines, format = "v-frame", states = "f16" } = split;
   const others = machines.length - 1;
   if (others === 0) return {};
@@ -107,7 +112,8 @@ const lengths = new Map<string, (tokens: number) => number>();
 /** Cached, since encoding a state takes milliseconds. */
 function stateSizer(width: number, format: Format, states: "f16" | "i8"): (tokens: number) => number {
   const key = `${width} ${format} ${states}`;
-  const known = lengths.get(key) ?? createStateSizer(streamKey("inference", "encoder"), width, { states, format, kept: 1 });
+  const known =
+    lengths.get(key) ?? createStateSizer(streamKey("inference", "encoder"), width, { states, format, kept: 1 });
   lengths.set(key, known);
   return known;
 }

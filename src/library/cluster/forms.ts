@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { StudyAdvice } from "../../../reports/study/advice.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import { SCENARIO_FILE } from "../sweep/study-files.ts";
-import type { ClusterQuery, ClusterAnswer } from "./cluster.ts";
+import type { ClusterAnswer, ClusterQuery } from "./cluster.ts";
 import { accuracyText } from "./errors.ts";
 import { formatLayerAssignment, formatStrategy } from "./table.ts";
 
@@ -56,7 +56,9 @@ export function clusterAdvice(
       const arm = study.arms.find((one) => one.protocol === protocol);
       const worlds = arm?.worlds.filter((world) => world !== undefined).length ?? 0;
       const settings =
-        result.kind === "alone" ? "all layers" : `${formatStrategy(question, result)}; layers: ${formatLayerAssignment(result)}`;
+        result.kind === "alone"
+          ? "all layers"
+          : `${formatStrategy(question, result)}; layers: ${formatLayerAssignment(result)}`;
       return arm === undefined || worlds === 0 ? [] : [{ id: arm.id, settings, worlds }];
     }),
   );

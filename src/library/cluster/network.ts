@@ -75,7 +75,10 @@ interface NetworkOverrides {
   readonly isAssumed: boolean;
 }
 
-function buildNetwork(network: NetworkId, { roundTripUs, bitRate, isNamed, isAssumed }: NetworkOverrides): ClusterNetwork {
+function buildNetwork(
+  network: NetworkId,
+  { roundTripUs, bitRate, isNamed, isAssumed }: NetworkOverrides,
+): ClusterNetwork {
   const preset: LocalNetwork = localNetworks[network];
   const [shortest, longest] = roundTripUs === undefined ? preset.roundTripUs : [roundTripUs, roundTripUs];
   const figures = [
@@ -83,7 +86,12 @@ function buildNetwork(network: NetworkId, { roundTripUs, bitRate, isNamed, isAss
     ...(bitRate === undefined ? [] : [`${printQuantity("data-rate", bitRate)}`]),
   ].join(" and ");
   return {
-    name: figures === "" ? DISPLAY_NAMES[network] : isNamed ? `${DISPLAY_NAMES[network]} with ${figures}` : `a network with ${figures}`,
+    name:
+      figures === ""
+        ? DISPLAY_NAMES[network]
+        : isNamed
+          ? `${DISPLAY_NAMES[network]} with ${figures}`
+          : `a network with ${figures}`,
     link: {
       network,
       ...(roundTripUs !== undefined && { roundTrip: String(printQuantity("time", roundTripUs)) }),

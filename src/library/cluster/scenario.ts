@@ -3,7 +3,7 @@ import { stringify } from "yaml";
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { ResolvedModel } from "./model.ts";
 import type { ClusterNetwork } from "./network.ts";
-import { expectedSpeed, type Machine, type StrategyPart, type ClusterQuestion, type Strategy } from "./ways.ts";
+import { type ClusterQuestion, expectedSpeed, type Machine, type Strategy, type StrategyPart } from "./ways.ts";
 
 const HEADER_COMMENT =
   'Written by "resonance cluster". Adjust the values to your machines, then: npx resonance run FILE, or npx resonance sweep FILE';
@@ -18,7 +18,11 @@ export const CLUSTER_SEEDS = 4;
 /** Simulated time: until every strategy has generated some tokens, within the message budget if possible. */
 function durationS(strategies: readonly Strategy[]): number {
   return Math.ceil(
-    Math.max(1, timeForTokensS(strategies, MIN_TOKENS), Math.min(timeForTokensS(strategies, TARGET_TOKENS), MESSAGE_BUDGET / messagesPerS(strategies))),
+    Math.max(
+      1,
+      timeForTokensS(strategies, MIN_TOKENS),
+      Math.min(timeForTokensS(strategies, TARGET_TOKENS), MESSAGE_BUDGET / messagesPerS(strategies)),
+    ),
   );
 }
 
@@ -49,7 +53,12 @@ export function groupIntoRounds(strategies: readonly Strategy[]): readonly (read
 }
 
 /** Returns the scenario as YAML. */
-export function buildClusterScenario(title: string, question: ClusterQuestion, resolvedModel: ResolvedModel, strategies: readonly Strategy[]): string {
+export function buildClusterScenario(
+  title: string,
+  question: ClusterQuestion,
+  resolvedModel: ResolvedModel,
+  strategies: readonly Strategy[],
+): string {
   const { network } = question;
   const parts = strategies.flatMap((strategy) => strategy.parts);
   const participants = new Set(parts.flatMap((part) => part.machines));
@@ -77,7 +86,9 @@ export function buildClusterScenario(title: string, question: ClusterQuestion, r
     },
     topology: { kind: "complete", link: { kind: "switched", ...network.link } },
     audience: "all",
-    protocols: Object.fromEntries(parts.map((part) => [part.protocol, protocolSettings(part, question, resolvedModel, names)])),
+    protocols: Object.fromEntries(
+      parts.map((part) => [part.protocol, protocolSettings(part, question, resolvedModel, names)]),
+    ),
     ...(needsReplications(network, machines) && { repeat: { seeds: CLUSTER_SEEDS } }),
   };
   return `# ${HEADER_COMMENT}\n${stringify(settings, { lineWidth: 120, flowCollectionPadding: true })}`;

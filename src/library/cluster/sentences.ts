@@ -1,9 +1,33 @@
 /** The recommendation of `resonance cluster` as text: best strategy, its speed, alternatives and assumptions. */
-import { formatTwoDigits } from "../../../reports/number.ts";
+import { count, formatTwoDigits } from "../../../reports/number.ts";
 import { capital, joinList } from "../../../reports/protocols/words.ts";
 import type { ClusterResult } from "./answer.ts";
-import { formatGigabytes, formatMachines, formatTokenRate } from "./phrases.ts";
-import { type Machine, neededBytes, type ClusterQuestion, type StrategyKind } from "./ways.ts";
+import type { ClusterQuestion, Machine, StrategyKind } from "./ways.ts";
+import { neededBytes } from "./ways.ts";
+
+/** Formats a speed: "21 tokens a second". */
+export function formatTokenRate(tokensPerS: number): string {
+  return `${formatTwoDigits(tokensPerS)} tokens a second`;
+}
+
+/** Formats a size: "39.7 GB". */
+export function formatGigabytes(bytes: number): string {
+  const size = bytes / 1e9;
+  return `${size >= 100 ? count(size) : size.toFixed(1)} GB`;
+}
+
+/** Names a subset of `all`: "the Mac mini M4 and 2 of the 3 Raspberry Pi 5". */
+export function formatMachines(some: readonly Machine[], all: readonly Machine[]): string {
+  const kinds = [...new Set(some.map(({ kind }) => kind))];
+  const words = kinds.map((kind) => {
+    const taken = some.filter((machine) => machine.kind === kind).length;
+    const there = all.filter((machine) => machine.kind === kind).length;
+    if (there === 1) return kind.isNamed ? kind.name : `the ${kind.name}`;
+    if (taken === 1) return `one ${kind.name}`;
+    return taken === there ? `the ${there} ${kind.name}` : `${taken} of the ${there} ${kind.name}`;
+  });
+  return joinList(words);
+}
 
 /**
  * Speed-up that justifies a more complex strategy. Our choice: two thirds of published clusters were predicted within this factor, and most
@@ -35,7 +59,9 @@ export function formatRecommendation(question: ClusterQuestion, results: readonl
   return [
     headline(question, best),
     ...(machines.length === 1 ? [] : describeAlternatives(question, results, best)),
-    ...(isSlow ? [`To read a question of ${talk.prompt} tokens takes ${formatTwoDigits(best.firstTokenS)} s first.`] : []),
+    ...(isSlow
+      ? [`To read a question of ${talk.prompt} tokens takes ${formatTwoDigits(best.firstTokenS)} s first.`]
+      : []),
   ];
 }
 
@@ -54,7 +80,11 @@ function isOptimistic({ kind, way }: ClusterResult): boolean {
   return kind === "tensor" || way.parts.some(({ split }) => split.batch > 1);
 }
 
-function describeAlternatives(question: ClusterQuestion, results: readonly ClusterResult[], best: ClusterResult): readonly string[] {
+function describeAlternatives(
+  question: ClusterQuestion,
+  results: readonly ClusterResult[],
+  best: ClusterResult,
+): readonly string[] {
   const { machines, network, model } = question;
   const alone = results.find(({ kind }) => kind === "alone");
   const aloneText =
@@ -86,14 +116,20 @@ function describeAlternatives(question: ClusterQuestion, results: readonly Clust
 }
 
 /** Describes distribution when it gains little or nothing, and when it would help. */
-function describeDistributed(question: ClusterQuestion, results: readonly ClusterResult[], best: ClusterResult): readonly string[] {
+function describeDistributed(
+  question: ClusterQuestion,
+  results: readonly ClusterResult[],
+  best: ClusterResult,
+): readonly string[] {
   const { machines, network, users } = question;
   const shared = findDistributedResult(question, results);
   if (shared === undefined) return [];
   const own = machinesUsed(best);
   const rest = machinesUsed(shared).filter((machine) => !own.includes(machine));
   const isWithBest = rest.length < machinesUsed(shared).length;
-  const who = isWithBest ? `with ${formatOtherMachines(rest, machines)}` : `among ${formatMachines(machinesUsed(shared), machines)}`;
+  const who = isWithBest
+    ? `with ${formatOtherMachines(rest, machines)}`
+    : `among ${formatMachines(machinesUsed(shared), machines)}`;
   const isForMany = users === 1 && machines.filter(({ kind }) => kind === own[0]!.kind).length > 1;
   const isFaster = shared.tokensPerS > best.tokensPerS;
   return [
@@ -103,7 +139,10 @@ function describeDistributed(question: ClusterQuestion, results: readonly Cluste
 }
 
 /** The fastest distributed strategy, preferring one that uses all machines. */
-function findDistributedResult({ machines }: ClusterQuestion, results: readonly ClusterResult[]): ClusterResult | undefined {
+function findDistributedResult(
+  { machines }: ClusterQuestion,
+  results: readonly ClusterResult[],
+): ClusterResult | undefined {
   const shared = results.filter(({ kind }) => kind === "pipeline" || kind === "tensor");
   return shared.find((one) => machinesUsed(one).length === machines.length) ?? shared[0];
 }

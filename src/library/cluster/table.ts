@@ -2,8 +2,7 @@
 import { formatTwoDigits } from "../../../reports/number.ts";
 import { alignedLines } from "../../../reports/text.ts";
 import type { ClusterResult } from "./answer.ts";
-import { formatMachines } from "./phrases.ts";
-import { machinesUsed } from "./sentences.ts";
+import { formatMachines, machinesUsed } from "./sentences.ts";
 import type { ClusterQuestion } from "./ways.ts";
 
 const TITLES = ["soonest first", "tokens/s", "first token", "answer", "J a token", "limited by", "layers"];

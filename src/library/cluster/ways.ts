@@ -1,6 +1,6 @@
 /** Candidate strategies for running a language model on a cluster: one machine, copies, pipeline or tensor parallelism. */
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
-import { partitionLayers, layerCapacity, layerTimeUs } from "../../../sim/protocol/resonance/inference/cut.ts";
+import { layerCapacity, layerTimeUs, partitionLayers } from "../../../sim/protocol/resonance/inference/cut.ts";
 import type { LanguageModel } from "../../../sim/protocol/resonance/inference/language-model.ts";
 import { shareBytes } from "../../../sim/protocol/resonance/inference/token-work.ts";
 import { type Estimate, estimate, type Split, type TokenCounts } from "./estimate.ts";
@@ -79,7 +79,13 @@ function machineSlug({ kind }: Machine): string {
   return kind.name.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, "-");
 }
 
-function createPart(question: ClusterQuestion, protocol: string, split: Split, machines: readonly Machine[], times = 1): StrategyPart {
+function createPart(
+  question: ClusterQuestion,
+  protocol: string,
+  split: Split,
+  machines: readonly Machine[],
+  times = 1,
+): StrategyPart {
   const { model, network, talk } = question;
   return { protocol, split, machines, times, expected: estimate(model, split, network, talk) };
 }

@@ -61,7 +61,9 @@ export function findWeightBits(name: string): number | undefined {
 export function parseWeightBits(name: string): number {
   const bits = findWeightBits(name);
   if (bits !== undefined) return bits;
-  throw new ClusterError(`--quantization ${JSON.stringify(name)}: expected one of ${Object.keys(BITS_PER_WEIGHT).join(", ")}.`);
+  throw new ClusterError(
+    `--quantization ${JSON.stringify(name)}: expected one of ${Object.keys(BITS_PER_WEIGHT).join(", ")}.`,
+  );
 }
 
 /** Splits a quantization suffix off a model name: "llama3:8b-q4_K_M", "Llama-3-8B-4bit". */

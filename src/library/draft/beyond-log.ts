@@ -12,7 +12,10 @@ export interface UnreachedAlarm {
 }
 
 /** Describes an alarm that the log never reaches; `undefined` if it is reached or has no fixed limit. */
-export function checkAlarmReached(rule: FreeSettings | undefined, { min, max }: ValueRange): UnreachedAlarm | undefined {
+export function checkAlarmReached(
+  rule: FreeSettings | undefined,
+  { min, max }: ValueRange,
+): UnreachedAlarm | undefined {
   const [low, high] = ruleLimits(rule);
   const sides = [
     { beyond: high - max, words: `the highest reading is ${max}` },
@@ -29,7 +32,6 @@ export function checkAlarmReached(rule: FreeSettings | undefined, { min, max }: 
 function ruleLimits({ above, below, outside }: FreeSettings = {}): readonly number[] {
   return ((outside ?? [below, above]) as readonly unknown[]).map((said) => Number.parseFloat(String(said)));
 }
-
 
 const MAX_LISTED_NODES = 3;
 

@@ -1,17 +1,16 @@
 /** Drafts a runnable scenario from a sensor log. */
 import { relative, resolve, sep } from "node:path";
-import type { PriorityColumn } from "../../files/log/event-choice.ts";
 import { detectLog } from "../../files/log/settle.ts";
 import { detectTextLog } from "../../files/log/settle-texts.ts";
+import type { PriorityColumn } from "../../files/log/text-columns.ts";
 import type { LogHints } from "../../files/log/wishes.ts";
 import { baseName } from "../../files/recording/windows-file.ts";
 import { type LogText, toLogText } from "../../files/table/sample.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
-import { textLogAlarmError, alarmUnitError, type ParsedAlarm } from "./alarm.ts";
-import { summarizeLog, formatLogSummary } from "./log-summary.ts";
-import { type LogProperties, renderNumericScenario } from "./scenario-text.ts";
-import { type ValueRange, findValueRange, suggestSettings } from "./suggest.ts";
-import { draftTextScenario, SHARED_LOG_NODES } from "./texts-draft.ts";
+import { alarmUnitError, type ParsedAlarm, textLogAlarmError } from "./alarm.ts";
+import { formatLogSummary, summarizeLog } from "./log-summary.ts";
+import { draftTextScenario, type LogProperties, renderNumericScenario, SHARED_LOG_NODES } from "./scenario-text.ts";
+import { findValueRange, suggestSettings, type ValueRange } from "./suggest.ts";
 
 const US_PER_S = 1e6;
 

@@ -7,8 +7,15 @@ import { type DetectedLog, detectLog } from "../../files/log/settle.ts";
 import { detectTextLog } from "../../files/log/settle-texts.ts";
 import type { LogHints } from "../../files/log/wishes.ts";
 import type { LogText } from "../../files/table/sample.ts";
-import { type LogSummary, formatLogTime, summarizeLog, formatLogSummary, timeKind, formatValueColumns } from "./log-summary.ts";
-import { type TextLogInspection, inspectTextLog } from "./texts-summary.ts";
+import {
+  formatLogSummary,
+  formatLogTime,
+  formatValueColumns,
+  type LogSummary,
+  summarizeLog,
+  timeKind,
+} from "./log-summary.ts";
+import { inspectTextLog, type TextLogInspection } from "./texts-summary.ts";
 
 /**
  * Summarises a numeric or text log.

@@ -1,5 +1,5 @@
 /** Summary of a parsed numeric log, as a JSON object and as one line of text. */
-import { count, formatCountWithNoun, duration, formatRoundedDuration } from "../../../reports/number.ts";
+import { count, duration, formatCountWithNoun, formatRoundedDuration } from "../../../reports/number.ts";
 import { capital } from "../../../reports/protocols/words.ts";
 import { printable } from "../../../reports/text.ts";
 import type { DetectedLog } from "../../files/log/settle.ts";
@@ -64,7 +64,9 @@ export function summarizeLog(settled: DetectedLog, warnings: readonly string[] =
     ...{ leftOut: rows.skipped.count, empty: rows.emptyCount, periodS: recordings.periodUs / 1e6 },
     ...{ spanS: (last.us - first.us) / 1e6, first: first.reading, last: last.reading, min, max },
     warnings: [
-      ...[...settled.notes, ...unreadColumnNotes(settled), ...silentNodeNotes(settled)].map((note) => `${capital(note)}.`),
+      ...[...settled.notes, ...unreadColumnNotes(settled), ...silentNodeNotes(settled)].map(
+        (note) => `${capital(note)}.`,
+      ),
       ...warnings,
     ],
   };
@@ -147,9 +149,12 @@ export function formatLogSummary(log: LogSummary): string {
   const what = [log.metric, formatValueColumns(log), unit === null ? null : `in ${unit}`]
     .filter((word) => word !== null)
     .join(" ");
-  const who = nodes.length === 0 ? "" : ` of ${formatCountWithNoun(nodes.length, "node")}${node === null ? "" : ` (${node})`}`;
+  const who =
+    nodes.length === 0 ? "" : ` of ${formatCountWithNoun(nodes.length, "node")}${node === null ? "" : ` (${node})`}`;
   const left =
-    leftOut === 0 ? "" : ` ${formatCountWithNoun(leftOut, "reading")} ${empty === leftOut ? "missing" : "missing or unreadable"}.`;
+    leftOut === 0
+      ? ""
+      : ` ${formatCountWithNoun(leftOut, "reading")} ${empty === leftOut ? "missing" : "missing or unreadable"}.`;
   const steps = `${duration(spanS)}, one every ${duration(periodS)}`;
   return printable(
     `${file}: ${formatCountWithNoun(rows, "reading")} of ${what}${who} over ${steps}; first ${of(first)}, last ${of(last)}; from ${min} to ${max}.${left}`,

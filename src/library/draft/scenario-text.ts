@@ -1,9 +1,10 @@
 /** YAML templates of the scenarios drafted for numeric and text logs. Their comments explain each guessed value. */
-
 import { count, duration } from "../../../reports/number.ts";
+import type { DetectedTextLog } from "../../files/log/settle-texts.ts";
 import type { TableFormat } from "../../files/table/format.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { SuggestedLimits, SuggestedSettings } from "./suggest.ts";
+import { formatMessageSummary, formatPriorityPrompt, inspectTextLog } from "./texts-summary.ts";
 
 export interface LogProperties {
   readonly fileName: string;
@@ -35,7 +36,11 @@ export interface TemplateOptions {
 }
 
 /** Renders the scenario for a numeric log. */
-export function renderNumericScenario(log: LogProperties, suggestion: SuggestedSettings, { unit, alarm }: TemplateOptions): string {
+export function renderNumericScenario(
+  log: LogProperties,
+  suggestion: SuggestedSettings,
+  { unit, alarm }: TemplateOptions,
+): string {
   const { fileName, rows, spanS, periodS } = log;
   const value = (one: number) => (unit === undefined ? String(one) : `${one} ${unit}`);
   const { range, tolerance, threshold, dimensions } = suggestion;
@@ -72,7 +77,7 @@ protocols:
  * Renders example settings for nodes, radio, channel and battery.
  * @param count number of nodes; `undefined` for as many as in the log
  */
-export function deploymentLines(count: number | undefined): string {
+function deploymentLines(count: number | undefined): string {
   return `nodes:
 ${
   count === undefined
@@ -193,26 +198,95 @@ function sensorLines({ path, columns: { timestamp, value, node }, format, otherV
 }
 
 /** Formats the `format` setting, omitting defaults. */
-export function formatTableSettings(format: TableFormat): string {
+function formatTableSettings(format: TableFormat): string {
   const { grouped, order, ...others } = format;
   const nonDefault = { ...others, ...(grouped && { grouped }), ...(order === "newest-first" && { order }) };
   const entries = Object.entries(nonDefault).filter(([, value]) => value !== undefined);
-  const text = (value: unknown): string => (typeof value === "string" ? formatYamlString(value) : JSON.stringify(value));
+  const text = (value: unknown): string =>
+    typeof value === "string" ? formatYamlString(value) : JSON.stringify(value);
   return `{ ${entries.map(([name, value]) => `${name}: ${text(value)}`).join(", ")} }`;
 }
 
 /** Formats a period in scenario syntax. */
-export function formatPeriodSetting(periodS: number): string {
+function formatPeriodSetting(periodS: number): string {
   return Number.isInteger(periodS) && periodS % 60 === 0 ? `${periodS / 60} min` : `${periodS} s`;
 }
 
 /** Formats a YAML string, quoted only if necessary. */
-export function formatYamlString(text: string): string {
+function formatYamlString(text: string): string {
   const isPlain = /^[A-Za-z][\w./-]*$/.test(text) && !/^(true|false|null|yes|no|on|off|y|n)$/i.test(text);
   return isPlain ? text : JSON.stringify(text);
 }
 
 /** Replaces control characters and lone surrogates. */
-export function printable(text: string): string {
+function printable(text: string): string {
   return text.replace(/\p{Cc}/gu, " ").toWellFormed();
+}
+
+/** Number of nodes that replay a log without a node column. */
+export const SHARED_LOG_NODES = 8;
+/** The largest threshold that missed only one fault in the shipped scenario of forty machines. */
+const LETTER_GRAM_THRESHOLD = 0.7;
+
+/**
+ * Renders the scenario for a text log, with notes on how the log was parsed.
+ * @param path the log's path relative to the scenario's folder
+ */
+export function draftTextScenario(settled: DetectedTextLog, path: string) {
+  const { fileName, columns, format, rows, recordings, notes, priority, eventValues } = settled;
+  const { nodes, periodUs } = recordings;
+  const isShared = nodes.length === 1;
+  const spanS = nodes.reduce((latest, { timesUs }) => Math.max(latest, timesUs.at(-1)!), 0) / 1e6;
+  const text = `# A first scenario for ${printable(fileName)}: ${count(rows.values.length)} messages over ${duration(spanS)}, one every ${duration(periodUs / 1e6)}.
+# Comments say why a value was chosen. Adjust the values to your deployment; "resonance list" shows all settings.
+title: ${formatYamlString(`Is MQTT or Resonance better for ${printable(fileName)}?`)}
+seed: "1"
+
+# Board, distances and battery are not in the log: replace these examples with yours ("resonance list boards").
+${isShared ? `# The log has no node column: ${SHARED_LOG_NODES} nodes read it, each from a different offset.\n` : ""}${deploymentLines(isShared ? SHARED_LOG_NODES : undefined)}
+
+sensor:
+  kind: text
+  file: ${formatYamlString(path)}
+  timestamp: ${formatYamlString(columns.timestamp)}
+  text: ${formatYamlString(columns.text)}
+${eventLine(settled)}
+${isShared || columns.node === undefined ? "" : `  node: ${formatYamlString(columns.node)}\n`}  format: ${formatTableSettings(format)} # how the log is written: "resonance list text"
+
+audience: { who: sink, grace: ${formatPeriodSetting(periodUs / 1e6)} } # a message still counts when it arrives so long after its event
+
+# Letters need no package. For meanings, of English texts only: { kind: use-lite }, with a threshold of 0.45
+encoder: { kind: letter-grams }
+
+# What is compared: to send every message; to leave out those that are the same letter by letter; and Resonance, which leaves out
+# those that are similar. The higher its threshold, the more it leaves out, real changes too: "resonance encoders" measures how much.
+protocols:
+  mqtt: { payload: compact }
+  mqtt-deadband: { delta: 0, payload: compact }
+${eventValues === undefined ? "" : "  mqtt-urgent: { kind: mqtt, only: urgent, payload: compact } # by priority: those of eventValues alone\n"}  mqtt-sn: { delta: 0, payload: compact }
+  resonance: { threshold: ${LETTER_GRAM_THRESHOLD}, route: flood }
+  resonance-tree: { kind: resonance, threshold: ${LETTER_GRAM_THRESHOLD}, route: tree }
+`;
+  return {
+    text,
+    sentences: [
+      formatMessageSummary(inspectTextLog(settled)),
+      ...(priority === undefined ? [] : [`${formatPriorityPrompt(priority)}.`]),
+      ...notes.map((note) => `Note: ${note}.`),
+    ],
+    priority,
+  };
+}
+
+function eventLine({ columns: { event }, eventValues, priority }: DetectedTextLog): string {
+  if (event !== undefined) {
+    const values =
+      eventValues && `\n  eventValues: [${eventValues.map(formatYamlString).join(", ")}] # the values of it that count`;
+    return `  event: ${formatYamlString(event)} # the topic of a message: these are the events that must not be missed${values ?? ""}`;
+  }
+  if (priority !== undefined) {
+    const values = priority.values.map(formatYamlString).join(", ");
+    return `  # event: ${formatYamlString(priority.column)} # with those of its values that must not be missed; without them missed events are not known\n  # eventValues: [${values}]`;
+  }
+  return "  # event: COLUMN # if a column holds the topic of a message; without it missed events are not known";
 }

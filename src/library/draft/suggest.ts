@@ -83,7 +83,9 @@ function suggestLimits(recordings: readonly Float64Array[], sorted: Float64Array
   const moves = Math.max(TOLERANCE_STEPS * step, MIN_TOLERANCE_SHARE * usual);
   // Constant except for floating-point error: derive the tolerance from the magnitude.
   const isConstant = moves <= Math.max(Math.abs(highest), 1) * 1e-12;
-  const tolerance = Number((isConstant ? Math.max(Math.abs(highest) * MIN_TOLERANCE_SHARE, 1e-6) : moves).toPrecision(2));
+  const tolerance = Number(
+    (isConstant ? Math.max(Math.abs(highest) * MIN_TOLERANCE_SHARE, 1e-6) : moves).toPrecision(2),
+  );
   // Only noise: no limit within the range is meaningful.
   if (highest - sorted[0]! <= 2 * tolerance) {
     return { tolerance, above: trimFloatError(highest + tolerance), share: 1, events: 0, heard: 0 };
@@ -157,7 +159,10 @@ function encoderRange(recordings: readonly Float64Array[], tolerance: number): r
   const { min: low, max: high } = findValueRange(recordings);
   const spare = Math.max((high - low) * RANGE_MARGIN, 2 * tolerance);
   const step = 10 ** Math.floor(Math.log10(spare));
-  return [trimFloatError(Math.floor((low - spare) / step) * step), trimFloatError(Math.ceil((high + spare) / step) * step)];
+  return [
+    trimFloatError(Math.floor((low - spare) / step) * step),
+    trimFloatError(Math.ceil((high + spare) / step) * step),
+  ];
 }
 
 function sortedSample(values: Float64Array): Float64Array {

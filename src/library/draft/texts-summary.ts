@@ -1,8 +1,8 @@
 /** Summary of a parsed text log, as a JSON object and as text. */
 import { count } from "../../../reports/number.ts";
 import { quotedText } from "../../../sim/base/texts.ts";
-import type { PriorityColumn } from "../../files/log/event-choice.ts";
 import type { DetectedTextLog } from "../../files/log/settle-texts.ts";
+import type { PriorityColumn } from "../../files/log/text-columns.ts";
 import { isSeverity } from "../../files/recording/event-column.ts";
 
 export interface MessageLogSummary {

@@ -1,6 +1,6 @@
 /** Worker thread that encodes texts while the calling thread blocks. */
 import { type EncodedText, EncoderError } from "../../../models/encoder/encoder-model.ts";
-import type { Backend } from "../../../models/encoder/text/backend.ts";
+import type { Backend } from "../../../models/encoder/text/text-encoder.ts";
 import { serveBlockingCall } from "../waited-thread.ts";
 import { openEncoder } from "./open-encoder.ts";
 

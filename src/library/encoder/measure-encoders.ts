@@ -1,13 +1,19 @@
 /** Benchmarks text encoders against pairs of texts with similarity scores. */
 import type { MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
 import { alignSpaces, type EmbeddingSpace } from "../../experiment/meaning/alignment.ts";
-import { vectorByteLength, embeddingDistance, VECTOR_FORMATS, type VectorFormat, applyVectorFormat } from "../../experiment/meaning/forms.ts";
+import {
+  applyVectorFormat,
+  embeddingDistance,
+  VECTOR_FORMATS,
+  type VectorFormat,
+  vectorByteLength,
+} from "../../experiment/meaning/forms.ts";
 import {
   correlation,
   correlationInterval,
   errorTradeoffCurve,
-  splitDistances,
   findTargetOperatingPoint,
+  splitDistances,
 } from "../../experiment/meaning/measure.ts";
 import { measureRotationLeakage } from "../../experiment/meaning/observer.ts";
 import { hasDifferentMeaning, hasSameMeaning, type TextPair } from "../../experiment/meaning/pair.ts";
@@ -70,7 +76,11 @@ interface EvaluationInput extends Pick<EncoderBenchmarkOptions, "pairs" | "mayMi
   readonly operations: number;
 }
 
-function evaluateEncoder({ name, dimensions, vectors }: EmbeddingSpace, form: VectorFormat, input: EvaluationInput): EncoderResult {
+function evaluateEncoder(
+  { name, dimensions, vectors }: EmbeddingSpace,
+  form: VectorFormat,
+  input: EvaluationInput,
+): EncoderResult {
   const { pairs, mayMiss, operations } = input;
   const received = new Map([...vectors].map(([text, vector]) => [text, applyVectorFormat(vector, form)]));
   const distances = pairs.map(({ first, second }) => embeddingDistance(received.get(first)!, received.get(second)!));

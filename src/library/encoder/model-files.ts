@@ -3,7 +3,11 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { EncoderError } from "../../../models/encoder/encoder-model.ts";
-import { type Tokeniser, createUnigramTokeniser, createWordTokeniser } from "../../../models/encoder/text/word-pieces.ts";
+import {
+  createUnigramTokeniser,
+  createWordTokeniser,
+  type Tokeniser,
+} from "../../../models/encoder/text/word-pieces.ts";
 import { systemReason } from "../system-reason.ts";
 
 export interface ModelFiles {
@@ -28,7 +32,14 @@ interface ModelDocument {
 }
 
 const VOCABULARY = "vocab.json";
-const BYTES_PER_TYPE: { readonly [type: string]: number } = { float32: 4, int32: 4, bool: 1, uint8: 1, uint16: 2, float16: 2 };
+const BYTES_PER_TYPE: { readonly [type: string]: number } = {
+  float32: 4,
+  int32: 4,
+  bool: 1,
+  uint8: 1,
+  uint16: 2,
+  float16: 2,
+};
 
 /**
  * Reads a network and its vocabulary.
@@ -130,7 +141,8 @@ function createTokenizer(vocabulary: unknown, path: string): Tokeniser {
   if (Array.isArray(vocabulary) && vocabulary.length > 1) {
     if (vocabulary.every((word) => typeof word === "string")) return createWordTokeniser(vocabulary);
     // The published vocabulary omits some probabilities; its reference code treats them as 0.
-    if (vocabulary.every(isScored)) return createUnigramTokeniser(vocabulary.map(([piece, score]) => [piece, score ?? 0]));
+    if (vocabulary.every(isScored))
+      return createUnigramTokeniser(vocabulary.map(([piece, score]) => [piece, score ?? 0]));
   }
   throw new EncoderError(
     `${path} is no vocabulary.`,

@@ -1,7 +1,6 @@
 /** A text encoder backed by a neural network, which is loaded on the first cache miss. */
 import type { EncodedText } from "../../../models/encoder/encoder-model.ts";
-import type { Backend } from "../../../models/encoder/text/backend.ts";
-import type { MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
+import type { Backend, MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
 import type { Work } from "../../../sim/host.ts";
 import type { EmbeddingNetwork } from "./network.ts";
 import { onBackend } from "./tensorflow.ts";

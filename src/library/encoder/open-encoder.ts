@@ -3,14 +3,13 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { EncoderError } from "../../../models/encoder/encoder-model.ts";
-import type { Backend } from "../../../models/encoder/text/backend.ts";
 import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
 import { ProjectedEncoder } from "../../../models/encoder/text/projected.ts";
-import type { MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
+import type { Backend, MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
 import { readTfjsModel } from "./model-files.ts";
 import { EmbeddingNetwork } from "./network.ts";
 import { NeuralEncoder, type NeuralEncoderSource } from "./network-encoder.ts";
-import { TFJS_INSTALL_COMMAND, missingPackageError, USE_LITE_PACKAGE, TFJS_PACKAGES_VERSION } from "./tensorflow.ts";
+import { missingPackageError, TFJS_INSTALL_COMMAND, TFJS_PACKAGES_VERSION, USE_LITE_PACKAGE } from "./tensorflow.ts";
 import { defaultCacheFolder, VectorCache } from "./vector-cache.ts";
 
 /** The built-in encoders. */

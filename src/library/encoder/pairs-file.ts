@@ -1,13 +1,13 @@
 /** Reads a table of scored text pairs, such as the STS Benchmark. */
 
 import { count } from "../../../reports/number.ts";
-import { hasDifferentMeaning, hasSameMeaning, type TextPair, SCORE_MAX } from "../../experiment/meaning/pair.ts";
+import { hasDifferentMeaning, hasSameMeaning, SCORE_MAX, type TextPair } from "../../experiment/meaning/pair.ts";
 import { rejectUnsupportedFormat } from "../../files/log/foreign.ts";
 import { LogError, quotedCells } from "../../files/log/log-error.ts";
 import { baseName } from "../../files/recording/windows-file.ts";
 import { SEPARATORS } from "../../files/table/format.ts";
 import { isGap, parseDecimal } from "../../files/table/number.ts";
-import { splitCells, forEachRecord, type Separator } from "../../files/table/records.ts";
+import { forEachRecord, type Separator, splitCells } from "../../files/table/records.ts";
 import { openLog } from "../open-log.ts";
 
 /** Accepted column names, in lower case. */
@@ -71,7 +71,8 @@ function findColumns(head: string, fileName: string): Columns {
   for (const [at, line] of lines.entries())
     for (const separator of [SEPARATORS.tab, SEPARATORS.comma, SEPARATORS.semicolon, SEPARATORS.bar]) {
       const names = (splitCells(line, separator) ?? []).map((name) => name.trim().toLowerCase());
-      const indexOfRole = (role: Role) => names.findIndex((name) => (COLUMN_NAMES[role] as readonly string[]).includes(name));
+      const indexOfRole = (role: Role) =>
+        names.findIndex((name) => (COLUMN_NAMES[role] as readonly string[]).includes(name));
       const places = { first: indexOfRole("first"), second: indexOfRole("second"), score: indexOfRole("score") };
       if (Object.values(places).every((place) => place >= 0)) return { separator, places, headLine: at + 1 };
     }

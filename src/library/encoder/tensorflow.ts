@@ -5,7 +5,7 @@
  */
 import { createRequire } from "node:module";
 import { EncoderError } from "../../../models/encoder/encoder-model.ts";
-import type { Backend } from "../../../models/encoder/text/backend.ts";
+import type { Backend } from "../../../models/encoder/text/text-encoder.ts";
 
 export interface Tensor {
   readonly shape: readonly number[];
@@ -125,7 +125,11 @@ async function withoutGlobalErrorHandlers<T>(run: () => Promise<T>): Promise<T> 
 }
 
 /** Creates the error for a missing or broken package. */
-export function missingPackageError(what: string, error: unknown, hint = `Install it: ${TFJS_INSTALL_COMMAND}`): EncoderError {
+export function missingPackageError(
+  what: string,
+  error: unknown,
+  hint = `Install it: ${TFJS_INSTALL_COMMAND}`,
+): EncoderError {
   const { code, message } = error as NodeJS.ErrnoException;
   const isAbsent = code === "ERR_MODULE_NOT_FOUND" || code === "MODULE_NOT_FOUND";
   const reason = isAbsent ? "is not installed" : `could not be loaded (${message.split("\n")[0]})`;

@@ -114,7 +114,6 @@ function groupByFile(texts: readonly string[]): Map<string, { readonly text: str
   return Map.groupBy(hashed, ({ hash }) => `${hash.slice(0, 2)}.bin`);
 }
 
-
 const LOCK_POLL_MS = 50;
 /** The holder touches the lock file periodically, so that a killed process's lock expires. */
 const LOCK_HEARTBEAT_MS = 2000;

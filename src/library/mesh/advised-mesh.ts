@@ -10,7 +10,7 @@ import { openScenarioText, setupProblem } from "../scenario-file.ts";
 import { computeRelayDependence } from "./dependence.ts";
 import { type MeshPaths, renderMeshScenario } from "./draft-mesh.ts";
 import type { NamedTopology } from "./mesh-answers.ts";
-import { type MeshPlan, planMesh, type MeshOptions } from "./mesh-plan.ts";
+import { type MeshOptions, type MeshPlan, planMesh } from "./mesh-plan.ts";
 import { buildMeshGraph } from "./mesh-summary.ts";
 import { selectRelays } from "./relays.ts";
 
@@ -55,7 +55,9 @@ export function analyzeMesh({ mesh, paths, title, file, said }: MeshAnalysisInpu
     const ways = buildTopology(plan, heard);
     // Estimated links are too uncertain for choosing relays, but MeshCore needs some.
     const shouldChooseRelays = plan.hasLinks || plan.system === "meshcore";
-    const relays = shouldChooseRelays ? selectRelays(ways, ways.isOnMains).relays.map((relay) => ways.names[relay]!) : [];
+    const relays = shouldChooseRelays
+      ? selectRelays(ways, ways.isOnMains).relays.map((relay) => ways.names[relay]!)
+      : [];
     const router = plan.system === "meshtastic" && plan.hasLinks ? chooseRouter(plan, ways) : undefined;
     return { plan, ways, basis, router, scenario: renderMeshScenario(plan, { ...draft, relays, router }) };
   }
@@ -63,11 +65,19 @@ export function analyzeMesh({ mesh, paths, title, file, said }: MeshAnalysisInpu
     throw new SaidError(
       "Most nodes are too far from each other for their radios: neighbour tables would give the actual links.",
     );
-  return { plan, ways: buildTopology(plan, connectivityFromLinks(plan)), basis: plan.isMeasured ? "all" : "unrated", scenario: undefined };
+  return {
+    plan,
+    ways: buildTopology(plan, connectivityFromLinks(plan)),
+    basis: plan.isMeasured ? "all" : "unrated",
+    scenario: undefined,
+  };
 }
 
 /** The node on which most others depend, excluding battery nodes, gateways and existing relays. */
-function chooseRouter({ nodes }: MeshPlan, { names, gateways, isOnBattery, ...ways }: NamedTopology): string | undefined {
+function chooseRouter(
+  { nodes }: MeshPlan,
+  { names, gateways, isOnBattery, ...ways }: NamedTopology,
+): string | undefined {
   const { cutOff } = computeRelayDependence({ ...ways, gateways });
   const isRelay = (name: string) => nodes.some((node) => node.name === name && node.role === "relay");
   const candidates = names.flatMap((name, vertex) =>
@@ -81,7 +91,11 @@ function chooseRouter({ nodes }: MeshPlan, { names, gateways, isOnBattery, ...wa
  * Recomputes the topology for another LoRa preset, which changes the range.
  * @param file path of the drafted scenario
  */
-export function topologyWithPreset({ plan, scenario }: MeshAnalysis, preset: string, file: string): NamedTopology | undefined {
+export function topologyWithPreset(
+  { plan, scenario }: MeshAnalysis,
+  preset: string,
+  file: string,
+): NamedTopology | undefined {
   const heard = scenario && simulateConnectivity(scenario, file, [`radio.preset=${preset}`]);
   return heard ? buildTopology(plan, heard) : undefined;
 }
@@ -98,7 +112,11 @@ function candidateLinkBases({ system, hasLinks, isMeasured }: MeshPlan): readonl
 }
 
 /** Connectivity under the simulated radio; `undefined` if most nodes are out of range. */
-function simulateConnectivity(text: string, file: string, set: readonly string[] = []): NetworkConnectivity | undefined {
+function simulateConnectivity(
+  text: string,
+  file: string,
+  set: readonly string[] = [],
+): NetworkConnectivity | undefined {
   const request = { file, seed: undefined, set };
   const opened = requireOpened(openScenarioText(text, request));
   try {
@@ -115,7 +133,10 @@ function connectivityFromLinks({ mesh, gateways }: MeshPlan): NetworkConnectivit
 }
 
 /** Adds isolated nodes, which belong to the mesh but are not simulated. */
-function buildTopology({ mesh, system, hasLinks }: MeshPlan, { names, gateways, graph }: NetworkConnectivity): NamedTopology {
+function buildTopology(
+  { mesh, system, hasLinks }: MeshPlan,
+  { names, gateways, graph }: NetworkConnectivity,
+): NamedTopology {
   const known = new Set(names);
   const alone = hasLinks ? mesh.nodes.filter(({ name }) => !known.has(name)).map(({ name }) => name) : [];
   const all = [...names, ...alone];

@@ -20,7 +20,11 @@ export interface PairedComparison {
 }
 
 /** Compares two arms on the seeds for which `metric` is defined in both. */
-export function compareArmsBySeed(one: Arm, other: Arm, metric: (world: Measures) => number | undefined): PairedComparison | undefined {
+export function compareArmsBySeed(
+  one: Arm,
+  other: Arm,
+  metric: (world: Measures) => number | undefined,
+): PairedComparison | undefined {
   const pairs = one.worlds.flatMap((world, seed) => {
     const counterpart = other.worlds[seed];
     const [a, b] = [world && metric(world), counterpart && metric(counterpart)];

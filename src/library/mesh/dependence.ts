@@ -39,7 +39,9 @@ export function computeRelayDependence(topology: MeshTopology): RelayDependence 
   const isGateway = new Set(topology.gateways);
   const findDominator = (vertex: number): number => {
     if (isGateway.has(vertex)) return source;
-    const predecessors = graph.neighbours[vertex]!.filter((other) => dominator[other] !== NONE && forwards(topology, other));
+    const predecessors = graph.neighbours[vertex]!.filter(
+      (other) => dominator[other] !== NONE && forwards(topology, other),
+    );
     return predecessors.reduce((found, other) => (found === NONE ? other : intersect(found, other)), NONE);
   };
   for (let isSettled = false; !isSettled; ) {

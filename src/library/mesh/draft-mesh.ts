@@ -62,7 +62,10 @@ export interface MeshScenarioOptions {
 }
 
 /** Renders a scenario that can be run and swept. */
-export function renderMeshScenario(plan: MeshPlan, { paths, title, isOpen, relays = [], router }: MeshScenarioOptions): string {
+export function renderMeshScenario(
+  plan: MeshPlan,
+  { paths, title, isOpen, relays = [], router }: MeshScenarioOptions,
+): string {
   const { system, hasLinks, gateways, nodes } = plan;
   const isPlaced = nodes.every(({ place }) => place !== undefined);
   const places = { kind: "file", path: paths.places ?? paths.mesh };
@@ -131,7 +134,8 @@ function protocolLines(
   chosenRelays: readonly string[],
   router: string | undefined,
 ): readonly string[] {
-  if (system === "thread") return [`  ${PERIODIC_ARM}: { kind: send-all }`, `  ${ON_CHANGE_ARM}: { kind: deadband, delta: 2 °C }`];
+  if (system === "thread")
+    return [`  ${PERIODIC_ARM}: { kind: send-all }`, `  ${ON_CHANGE_ARM}: { kind: deadband, delta: 2 °C }`];
   const sensing = nodes.filter(({ name }) => !gateways.includes(name));
   const relays = namesOf(nodes.filter(({ role }) => role === "relay"));
   const leaves = namesOf(sensing.filter(({ role }) => role === "leaf"));
@@ -139,7 +143,9 @@ function protocolLines(
   const rolesOf = (router: readonly string[], clientMute: readonly string[]): FreeSettings =>
     system === "meshcore"
       ? omitEmpty({ repeaters: [...new Set([...gateways, ...router])] })
-      : omitEmpty({ roles: Object.values(omitEmpty({ router, clientMute })).length > 0 && omitEmpty({ router, clientMute }) });
+      : omitEmpty({
+          roles: Object.values(omitEmpty({ router, clientMute })).length > 0 && omitEmpty({ router, clientMute }),
+        });
   const own = rolesOf(relays.length > 0 || system === "meshtastic" ? relays : chosenRelays, leaves);
   const often = { interval: "15 min" };
   // On its public channel, Meshtastic sends readings every 30 min at most, and those of routers every 12 h.
@@ -156,7 +162,13 @@ function protocolLines(
       : [line(ONE_ROUTER_ARM, { report: often, ...ownChannel, ...rolesOf([...relays, router], leaves) })]),
     ...(chosenRelays.length === 0 || isFewOwn
       ? []
-      : [line(FEW_RELAYS_ARM, { report: often, ...ownChannel, ...rolesOf(system === "meshcore" ? chosenRelays : [], muted) })]),
+      : [
+          line(FEW_RELAYS_ARM, {
+            report: often,
+            ...ownChannel,
+            ...rolesOf(system === "meshcore" ? chosenRelays : [], muted),
+          }),
+        ]),
   ];
 }
 

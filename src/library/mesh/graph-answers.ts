@@ -1,5 +1,5 @@
-import { type MeshAnalysis, areLinksEstimated, topologyWithPreset } from "./advised-mesh.ts";
-import { cutOffAnswerForPreset, type MeshAnswer, buildTopologyAnswers } from "./mesh-answers.ts";
+import { areLinksEstimated, type MeshAnalysis, topologyWithPreset } from "./advised-mesh.ts";
+import { buildTopologyAnswers, cutOffAnswerForPreset, type MeshAnswer } from "./mesh-answers.ts";
 import type { MeshSystem } from "./mesh-plan.ts";
 
 const DEFAULT_MAX_NAMES = 5;
@@ -25,7 +25,8 @@ export function answersWithPreset(
   file: string,
   most = DEFAULT_MAX_NAMES,
 ): readonly MeshAnswer[] {
-  const ways = preset === undefined || areLinksEstimated(analysis) ? undefined : topologyWithPreset(analysis, preset, file);
+  const ways =
+    preset === undefined || areLinksEstimated(analysis) ? undefined : topologyWithPreset(analysis, preset, file);
   return ways === undefined ? [] : cutOffAnswerForPreset(preset!, ways, analysis.ways, most);
 }
 

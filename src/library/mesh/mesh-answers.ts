@@ -41,7 +41,12 @@ export function buildTopologyAnswers(ways: NamedTopology, questions: TopologyAns
 }
 
 /** Lists the single points of failure under another preset, if they differ. */
-export function cutOffAnswerForPreset(preset: string, other: NamedTopology, ways: NamedTopology, most?: number): readonly MeshAnswer[] {
+export function cutOffAnswerForPreset(
+  preset: string,
+  other: NamedTopology,
+  ways: NamedTopology,
+  most?: number,
+): readonly MeshAnswer[] {
   const answer = cutOffAnswer(other, most ?? other.names.length);
   if (answer === cutOffAnswer(ways, most ?? ways.names.length)) return [];
   return [{ question: `Who is cut off if a node fails, with ${preset}?`, answer }];
@@ -55,17 +60,25 @@ function cutOffAnswer(ways: NamedTopology, most: number): string {
     .filter(({ node, others }) => others.length > 0 && (gateways.length > 1 || !gateways.includes(node)))
     .toSorted((a, b) => b.others.length - a.others.length);
   if (critical.length === 0) return `Nobody: each node that reaches ${gatewayNames(ways)} has another way there.`;
-  const clauses = critical.slice(0, most < names.length ? MAX_CRITICAL_NODES : critical.length).map(({ node, others }, place) => {
-    const are = place > 0 ? "" : ` ${others.length === 1 ? "is" : "are"} cut off from ${gatewayNames(ways)}`;
-    return `without ${names[node]}, ${formatCountOf(others.length, "node")}${are} (${formatNameList(others, most)})`;
-  });
+  const clauses = critical
+    .slice(0, most < names.length ? MAX_CRITICAL_NODES : critical.length)
+    .map(({ node, others }, place) => {
+      const are = place > 0 ? "" : ` ${others.length === 1 ? "is" : "are"} cut off from ${gatewayNames(ways)}`;
+      return `without ${names[node]}, ${formatCountOf(others.length, "node")}${are} (${formatNameList(others, most)})`;
+    });
   const rest = critical.length - clauses.length;
-  const more = rest === 0 ? "" : ` ${formatCountOf(rest, "node")} more cut off ${critical[MAX_CRITICAL_NODES]!.others.length} or fewer.`;
+  const more =
+    rest === 0
+      ? ""
+      : ` ${formatCountOf(rest, "node")} more cut off ${critical[MAX_CRITICAL_NODES]!.others.length} or fewer.`;
   return `${capital(clauses.join("; "))}.${more}`;
 }
 
 /** The effect of losing the only gateway, which may also partition the mesh. */
-function gatewayLossAnswer(ways: NamedTopology, { isGatewayGuessed, most }: TopologyAnswerOptions): readonly MeshAnswer[] {
+function gatewayLossAnswer(
+  ways: NamedTopology,
+  { isGatewayGuessed, most }: TopologyAnswerOptions,
+): readonly MeshAnswer[] {
   const [gateway, ...others] = ways.gateways;
   if (others.length > 0) return [];
   const hops = hopDistances(ways.graph, gateway!);
@@ -113,7 +126,9 @@ function relayAnswer(ways: NamedTopology, { system, most }: TopologyAnswerOption
   const enough = `${many} ${relays.length === 1 ? "is" : "are"} enough: ${count(reached)} of ${all} then reach ${gatewayList}, even if no other node forwards.`;
   const onBattery = relays.filter(ways.isOnBattery);
   const power =
-    onBattery.length === 0 ? "" : ` Of these, ${named(onBattery)} ${onBattery.length === 1 ? "runs" : "run"} on batteries.`;
+    onBattery.length === 0
+      ? ""
+      : ` Of these, ${named(onBattery)} ${onBattery.length === 1 ? "runs" : "run"} on batteries.`;
   return `${enough}${power}${RELAY_ROLE_HINTS[system]}`;
 }
 

@@ -48,7 +48,10 @@ const MESHCORE_FILE_KINDS = /meshcore/iu;
  * Builds the plan.
  * @throws SaidError for an unknown gateway, or if there are neither links nor positions
  */
-export function planMesh(mesh: ParsedMesh, { gateway, own = mesh.linksOf, battery = DEFAULT_BATTERY }: MeshOptions): MeshPlan {
+export function planMesh(
+  mesh: ParsedMesh,
+  { gateway, own = mesh.linksOf, battery = DEFAULT_BATTERY }: MeshOptions,
+): MeshPlan {
   // One node's neighbour table does not describe the whole mesh.
   const hasLinks = mesh.linksOf === undefined && mesh.links.length > 0;
   const measured = mesh.links.filter(({ quality }) => quality !== undefined);
@@ -61,7 +64,11 @@ export function planMesh(mesh: ParsedMesh, { gateway, own = mesh.linksOf, batter
       `The file says ${what} where nodes are: add a file that does, with --places, or take the neighbour tables of all nodes.`,
     );
   }
-  const system = THREAD_FILE_KINDS.test(mesh.kind) ? "thread" : MESHCORE_FILE_KINDS.test(mesh.kind) ? "meshcore" : "meshtastic";
+  const system = THREAD_FILE_KINDS.test(mesh.kind)
+    ? "thread"
+    : MESHCORE_FILE_KINDS.test(mesh.kind)
+      ? "meshcore"
+      : "meshtastic";
   return {
     mesh,
     system,
@@ -85,7 +92,9 @@ function chooseGateways(
     const known = nodes.find(({ name, ids = [] }) => [name, ...ids].some((id) => id.toLowerCase() === wanted));
     if (known !== undefined) return { gateways: [known.name], why: "asked" };
     const names = nodes.slice(0, 8).map(({ name }) => name);
-    throw new SaidError(`--gateway ${JSON.stringify(requested)}: expected one of the nodes, such as ${names.join(", ")}.`);
+    throw new SaidError(
+      `--gateway ${JSON.stringify(requested)}: expected one of the nodes, such as ${names.join(", ")}.`,
+    );
   }
   const named = nodes.filter(({ name, role }) => role === "gateway" || /^gateway$/iu.test(name));
   if (named.length > 0) return { gateways: named.map(({ name }) => name), why: "named" };

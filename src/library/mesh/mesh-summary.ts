@@ -3,7 +3,10 @@ import { hopDistances, largestComponent } from "../../../models/topology/graph.t
 import type { Graph } from "../../../models/topology/topology.ts";
 import { count } from "../../../reports/number.ts";
 import type { ParsedMesh } from "../../files/mesh/mesh-in.ts";
+import { baseName } from "../../files/recording/windows-file.ts";
 import type { Mesh, MeshRole } from "../../files/site/mesh.ts";
+import { openLog } from "../open-log.ts";
+import { parseMeshFile } from "./read-mesh.ts";
 
 export interface MeshSummary {
   readonly file: string;
@@ -85,7 +88,10 @@ export function formatMeshSummary(mesh: MeshSummary): string {
   const lines = [
     ["nodes", formatNames(nodes)],
     ["places", placed === nodes.length ? "of all" : placed === 0 ? "not known" : `of ${count(placed)}`],
-    ["links", links === 0 ? "not known" : `${count(links)}, by ${QUALITY_LABELS[quality ?? ""] ?? "no quality"}${ofWhom}`],
+    [
+      "links",
+      links === 0 ? "not known" : `${count(links)}, by ${QUALITY_LABELS[quality ?? ""] ?? "no quality"}${ofWhom}`,
+    ],
     ["gateway", roles.gateway.length === 0 ? "not named (gatewayNodes names one)" : formatNames(roles.gateway)],
     ...(roles.relay.length === 0 ? [] : [["relays", formatNames(roles.relay)]]),
     ...(roles.leaf.length === 0 ? [] : [["leaves", formatNames(roles.leaf)]]),
@@ -103,4 +109,16 @@ const MAX_LISTED_NAMES = 8;
 function formatNames(names: readonly string[]): string {
   const rest = names.length - MAX_LISTED_NAMES;
   return rest > 0 ? `${names.slice(0, MAX_LISTED_NAMES).join(", ")} and ${count(rest)} more` : names.join(", ");
+}
+
+/** Longer files are treated as logs. Our choice: a map of a million nodes. */
+const MAX_MESH_CHARS = 2 ** 28;
+
+/**
+ * Reads a mesh file; `undefined` if the file is not one.
+ * @throws {SettingError} if it is unreadable or invalid
+ */
+export function readMeshFile(file: string): ParsedMesh | undefined {
+  const text = openLog(file);
+  return text.length > MAX_MESH_CHARS ? undefined : parseMeshFile(text.slice(0, text.length), baseName(file));
 }

@@ -2,9 +2,9 @@
 import { capital } from "../../../reports/protocols/words.ts";
 import type { StudyAdvice } from "../../../reports/study/advice.ts";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
-import { type MeshAnalysis, areLinksEstimated } from "./advised-mesh.ts";
+import { areLinksEstimated, type MeshAnalysis } from "./advised-mesh.ts";
 import { compareArmsBySeed, deliveryRatioMetric, formatSharePercent, significantSign } from "./compared.ts";
-import { ON_CHANGE_ARM, PERIODIC_ARM, FEW_RELAYS_ARM, HOURLY_ARM, FREQUENT_ARM, ONE_ROUTER_ARM } from "./draft-mesh.ts";
+import { FEW_RELAYS_ARM, FREQUENT_ARM, HOURLY_ARM, ON_CHANGE_ARM, ONE_ROUTER_ARM, PERIODIC_ARM } from "./draft-mesh.ts";
 import type { MeshAnswer } from "./mesh-answers.ts";
 import { formatLowPdrClause } from "./node-by-node.ts";
 import { choosePreset } from "./preset-choice.ts";
@@ -49,7 +49,9 @@ function formatPdrHeadline(all: Arm, routed: Arm | undefined, router: string | u
   if (share !== undefined && significantSign(share) === 1)
     return `${formatSharePercent(share.one)} of all readings arrive if ${router} is a ROUTER, ${formatSharePercent(share.other)} as it is now`;
   const now = compareArmsBySeed(all, all, deliveryRatioMetric);
-  return now === undefined ? "how many readings arrive is not known" : `${formatSharePercent(now.one)} of all readings arrive`;
+  return now === undefined
+    ? "how many readings arrive is not known"
+    : `${formatSharePercent(now.one)} of all readings arrive`;
 }
 
 function describeArm({ protocol, kind }: Arm, router: string | undefined): string {

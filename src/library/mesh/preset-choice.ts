@@ -1,7 +1,14 @@
 /** Chooses the LoRa preset with the highest simulated PDR. */
 import { joinList } from "../../../reports/protocols/words.ts";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
-import { channelLoadMetric, compareArmsBySeed, deliveryRatioMetric, formatSharePercent, formatConsistency, MIN_RELEVANT_DIFFERENCE } from "./compared.ts";
+import {
+  channelLoadMetric,
+  compareArmsBySeed,
+  deliveryRatioMetric,
+  formatConsistency,
+  formatSharePercent,
+  MIN_RELEVANT_DIFFERENCE,
+} from "./compared.ts";
 import { PERIODIC_ARM } from "./draft-mesh.ts";
 
 const PRESET_PATH = "radio.preset";
@@ -37,7 +44,8 @@ export function choosePreset({ arms }: Study): PresetChoice | undefined {
   if (best === undefined)
     return { name: undefined, answer: "Not known: most nodes are out of reach with each, or there was no time." };
   const isAsGood = ({ arm, share }: TriedPreset) =>
-    best.share - share < MIN_RELEVANT_DIFFERENCE || compareArmsBySeed(best.arm, arm, deliveryRatioMetric)?.isEverLess !== false;
+    best.share - share < MIN_RELEVANT_DIFFERENCE ||
+    compareArmsBySeed(best.arm, arm, deliveryRatioMetric)?.isEverLess !== false;
   const good = [best, ...others.filter(isAsGood)];
   const worse = others.filter((one) => !good.includes(one));
   const chosen = good.reduce((least, one) => (meanChannelLoad(one) < meanChannelLoad(least) ? one : least));

@@ -1,7 +1,6 @@
 /** Parses a mesh from a tool's export, a neighbour table or a list of positions. */
 import { hasStationHeader } from "../../files/log/station-head.ts";
-import { applyNodeNames } from "../../files/mesh/known-names.ts";
-import { type ParsedMesh, parseMesh } from "../../files/mesh/mesh-in.ts";
+import { applyNodeNames, type ParsedMesh, parseMesh } from "../../files/mesh/mesh-in.ts";
 import type { MeshNode } from "../../files/site/mesh.ts";
 import { isNeighbourTable, neighbourTable } from "../../files/site/neighbour-table.ts";
 import { hasPositions, parsePositions } from "../../files/site/place-table.ts";

@@ -13,7 +13,10 @@ export interface RelayChoice {
  * connected dominating sets", Algorithmica 20, 1998. The set is seldom much larger than the minimum.
  * @param isPreferred breaks ties
  */
-export function selectRelays({ graph, gateways, isLeaf }: MeshTopology, isPreferred: (vertex: number) => boolean): RelayChoice {
+export function selectRelays(
+  { graph, gateways, isLeaf }: MeshTopology,
+  isPreferred: (vertex: number) => boolean,
+): RelayChoice {
   const isReached = new Uint8Array(graph.order);
   const candidates = new Set<number>();
   const relays: number[] = [];
@@ -25,7 +28,8 @@ export function selectRelays({ graph, gateways, isLeaf }: MeshTopology, isPrefer
       if (!isLeaf(vertex)) candidates.add(vertex);
     }
   };
-  const newlyCovered = (vertex: number): number => graph.neighbours[vertex]!.filter((other) => isReached[other] === 0).length;
+  const newlyCovered = (vertex: number): number =>
+    graph.neighbours[vertex]!.filter((other) => isReached[other] === 0).length;
   for (const gateway of gateways) isReached[gateway] = 1;
   gateways.forEach(reach);
   for (;;) {

@@ -1,7 +1,7 @@
 /** Describes the assumptions made about a mesh: its gateway and which links count. */
 import { count } from "../../../reports/number.ts";
 import { formatNameList } from "../../experiment/explain/words.ts";
-import type { MeshAnalysis, LinkBasis } from "./advised-mesh.ts";
+import type { LinkBasis, MeshAnalysis } from "./advised-mesh.ts";
 import type { GatewayReason } from "./mesh-plan.ts";
 
 const GATEWAY_REASONS: { readonly [why in GatewayReason]: string } = {

@@ -1,7 +1,7 @@
 /** Converts protocol objects passed to the API into scenario overrides. */
 import { readFileSync } from "node:fs";
 import { relative, sep } from "node:path";
-import { isCustomKind, type CustomKind } from "../../../sim/protocol/own/kind.ts";
+import { type CustomKind, isCustomKind } from "../../../sim/protocol/own/kind.ts";
 import type { OwnProtocol } from "../../../sim/protocol/own/protocol.ts";
 import { QuestionError } from "../../experiment/explain/explain.ts";
 import { checkKindDescription } from "../../scenario/own-description.ts";
@@ -33,7 +33,8 @@ export function changesOf(protocols: GivenProtocols = {}, needsFiles = false): r
       `protocols.${name}.${former}=null`,
       `protocols.${name}.${change}`,
     ];
-    if (file !== undefined) return replaceSetting("kind", `from=${JSON.stringify(relative(".", file).split(sep).join("/"))}`);
+    if (file !== undefined)
+      return replaceSetting("kind", `from=${JSON.stringify(relative(".", file).split(sep).join("/"))}`);
     if (needsFiles)
       throw new QuestionError(
         `A sweep runs ${name} in threads, which load it from its file. Make it the default export of a file of its own; if it is, name that file: set: ["protocols.${name}.from=./${name}.ts"].`,

@@ -7,7 +7,7 @@ import { packedKind, SIGNATURE_BYTES } from "../../files/packed/kind.ts";
 import { baseName } from "../../files/recording/windows-file.ts";
 import type { LogText } from "../../files/table/sample.ts";
 import { decodeText } from "../file-text.ts";
-import { fileBytesAt, LONGEST_TEXT, hashFile, chunkedText } from "../long-file.ts";
+import { chunkedText, fileBytesAt, hashFile, LONGEST_TEXT } from "../long-file.ts";
 import { callBlocking } from "../waited-thread.ts";
 import type { UnpackAnswer, UnpackJob } from "./unpack-worker.ts";
 
@@ -43,7 +43,9 @@ export function readPackedTextSync(pathWithPart: string): PackedText | undefined
   const key = JSON.stringify([pathWithPart, size, mtimeMs]);
   if (lastResult?.key !== key) {
     lastResult = undefined; // free it first: two may not fit in memory
-    const text = decodePieces(unpackInWorker(place).map((piece) => Buffer.from(piece.buffer, piece.byteOffset, piece.length)));
+    const text = decodePieces(
+      unpackInWorker(place).map((piece) => Buffer.from(piece.buffer, piece.byteOffset, piece.length)),
+    );
     lastResult = { key, content: { text, sha256: hashContent(place) } };
   }
   return lastResult.content;

@@ -1,8 +1,15 @@
 /** Monte Carlo study of the published Proof-of-Resonance chain, over random initial values and noise. */
 import { setupStream } from "../../../sim/base/chance.ts";
 import { normalFromUniforms } from "../../../sim/base/maths.ts";
-import { REFERENCE_CHAIN_SETTINGS, REFERENCE_LENGTH, ResonanceChain } from "../../../sim/protocol/resonance/por/chain.ts";
-import { coherence, phaseDrift, porScore, stability } from "../../../sim/protocol/resonance/por/chain-metrics.ts";
+import {
+  coherence,
+  phaseDrift,
+  porScore,
+  REFERENCE_CHAIN_SETTINGS,
+  REFERENCE_LENGTH,
+  ResonanceChain,
+  stability,
+} from "../../../sim/protocol/resonance/por/chain.ts";
 import { QuestionError } from "../../experiment/explain/explain.ts";
 import { type Interval, summarizeSample } from "../../experiment/statistics/interval.ts";
 import { tFactor } from "../../experiment/statistics/t-sequence.ts";
@@ -68,7 +75,8 @@ export function studyChains(overrides: Partial<ChainQuestion> = {}): ChainStudy 
   const question = { ...CHAIN_DEFAULTS, ...overrides };
   validate(question);
   const runs = Array.from({ length: question.chains }, (_, chain) => simulateChain(question, chain));
-  const growthSince = (from: number) => summarize(runs.map((snapshots) => mapFigures((name) => snapshots[2]![name] - snapshots[from]![name])));
+  const growthSince = (from: number) =>
+    summarize(runs.map((snapshots) => mapFigures((name) => snapshots[2]![name] - snapshots[from]![name])));
   return {
     ...question,
     first: summarize(runs.map((snapshots) => snapshots[0]!)),

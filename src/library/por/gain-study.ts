@@ -4,7 +4,7 @@
  * text lengths, and are marked there as placeholders.
  */
 
-import { SCORE_WEIGHTS } from "../../../sim/protocol/resonance/por/chain-metrics.ts";
+import { SCORE_WEIGHTS } from "../../../sim/protocol/resonance/por/chain.ts";
 import { QuestionError } from "../../experiment/explain/explain.ts";
 import { meanOf } from "../../experiment/statistics/averages.ts";
 

@@ -42,7 +42,11 @@ export function readTurnsAnswers(path: string): readonly TurnsAnswer[] {
   return readJsonLines(path, isTurnsAnswer, "a task_id, and turns with input, a_output and b_output");
 }
 
-function readJsonLines<Line>(path: string, isLine: (value: unknown) => value is Line, expected: string): readonly Line[] {
+function readJsonLines<Line>(
+  path: string,
+  isLine: (value: unknown) => value is Line,
+  expected: string,
+): readonly Line[] {
   const lines = readText(path, "a file of answers, one JSON object a line").split(/\r?\n/);
   return lines.flatMap((line, i) => {
     if (line.trim() === "") return [];

@@ -6,7 +6,7 @@ import { findSensitivityRanges } from "../../experiment/sweep/flip/varied-alone.
 import { problemAt } from "../../scenario/problem.ts";
 import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
 import { ScenarioError } from "../load-scenario.ts";
-import type { OpenResult, OpenedScenario } from "../scenario-file.ts";
+import type { OpenedScenario, OpenResult } from "../scenario-file.ts";
 
 export interface SensitivityPlan {
   readonly planned: PlannedFlip;

@@ -18,7 +18,8 @@ export function computeFaultImpacts(
   const baseline = restrictToSeeds(one, study, faulted);
   const harms = faults.flatMap(({ name, strikes }, index) => {
     const arm = findFaultedArm(faulted, one, index);
-    const harm = arm && measureFaultImpact(arm, baseline, { strikes, durationS: study.durationS - (study.warmupS ?? 0) });
+    const harm =
+      arm && measureFaultImpact(arm, baseline, { strikes, durationS: study.durationS - (study.warmupS ?? 0) });
     return harm === undefined ? [] : [[name, harm]];
   });
   return Object.fromEntries(harms);

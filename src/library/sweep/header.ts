@@ -8,7 +8,7 @@ import type { SilencePair } from "../../experiment/sweep/study.ts";
 import { addJsonChecksum, verifyJsonChecksum } from "../../experiment/sweep/sums.ts";
 import { readWorldInfo } from "../../experiment/sweep/world-facts.ts";
 import { VERSION } from "../../experiment/version.ts";
-import { parseZoneOffsets } from "../../files/table/zone.ts";
+import { parseZoneOffsets } from "../../files/table/timestamp.ts";
 import { hasExampleAlarms } from "../../scenario/example-alarms.ts";
 import { findUnspecifiedInputs } from "../../scenario/left-open.ts";
 import { singleValueOverrides } from "../../scenario/sweep/assignments.ts";
@@ -85,7 +85,13 @@ export function loadRunMetadata(
 }
 
 /** Picks the header's fields from one run's metadata. */
-export function pickRunMetadata({ nodes = 0, durationS = 0, warmupS, warnings = [], assumptions = [] }: Partial<RunMetadata>) {
+export function pickRunMetadata({
+  nodes = 0,
+  durationS = 0,
+  warmupS,
+  warnings = [],
+  assumptions = [],
+}: Partial<RunMetadata>) {
   return { nodes, durationS, ...(warmupS !== undefined && { warmupS }), warnings, assumptions };
 }
 
@@ -104,14 +110,17 @@ export function sweepCommand(file: string): string {
 }
 
 /** The shell command that reproduces a study. */
-function formatSweepCommand({ file, seed, set, flip }: StudyRequest, seeds: number, { files }: StudyPlan["opened"]): string {
+function formatSweepCommand(
+  { file, seed, set, flip }: StudyRequest,
+  seeds: number,
+  { files }: StudyPlan["opened"],
+): string {
   const absolute = files.map((one) => one.absolute);
   const changes = set.flatMap((one) => ["--set", quoted(withDisplayPaths(one, absolute))]);
   const first = seed === undefined ? [] : ["--seed", quoted(seed)];
   const more = flip ? ["--flip"] : [];
   return [sweepCommand(file), ...first, ...changes, "--seeds", seeds, ...more].join(" ");
 }
-
 
 /** Maps each report-on-change kind to its counterpart that sends every reading. */
 const UNSUPPRESSED_KINDS: { readonly [kind: string]: string } = { "mqtt-deadband": "mqtt", deadband: "send-all" };
@@ -125,7 +134,11 @@ type Protocols = { readonly [name: string]: { readonly kind: string } };
 export function findSuppressionPairs(protocols: Protocols): readonly SilencePair[] {
   const all = Object.entries(protocols).map(([name, settings]) => {
     const { kind, delta, ...others } = settings as { readonly kind: string; readonly delta?: number };
-    return { name, isQuiet: delta !== undefined, rest: canonicalJson({ ...others, kind: UNSUPPRESSED_KINDS[kind] ?? kind }) };
+    return {
+      name,
+      isQuiet: delta !== undefined,
+      rest: canonicalJson({ ...others, kind: UNSUPPRESSED_KINDS[kind] ?? kind }),
+    };
   });
   return all
     .filter(({ isQuiet: hasDeadband }) => !hasDeadband)

@@ -1,13 +1,13 @@
 /** Merges the folders of a sweep's shards into one, as if the sweep had run there. */
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { type ResultGaps, findResultGaps, SHARD_COUNT_KEY } from "../../experiment/sweep/gaps.ts";
-import { mergeResults, type DigestConflict, readPlan } from "../../experiment/sweep/merge.ts";
+import { findResultGaps, type ResultGaps, SHARD_COUNT_KEY } from "../../experiment/sweep/gaps.ts";
+import { type DigestConflict, mergeResults, readPlan } from "../../experiment/sweep/merge.ts";
 import { type PlanIdentity, readPlanIdentity, STUDY_KEY } from "../../experiment/sweep/planned.ts";
 import { type PlanProgress, SweepStore, SweepStoreError } from "../../experiment/sweep/store.ts";
 import { RESULTS_FILE } from "../../experiment/sweep/store-file.ts";
 import { checkPlan } from "../../experiment/sweep/sums.ts";
-import { toWriteError, claimFiles, writeManaged } from "../own-files.ts";
+import { claimFiles, toWriteError, writeManaged } from "../own-files.ts";
 import { loadStudyHeader, saveStudyHeader } from "./header.ts";
 import { copyFileHashes, differingFiles } from "./named-files.ts";
 import { openResults } from "./stored-study.ts";

@@ -9,7 +9,11 @@ import { bestSettingOverrides } from "./best-settings.ts";
  * @param all best first
  * @returns `undefined` if it missed none
  */
-export function findMissedAlarmScene(one: ArmSummary, all: readonly ArmSummary[], seeds: readonly string[]): PageScene | undefined {
+export function findMissedAlarmScene(
+  one: ArmSummary,
+  all: readonly ArmSummary[],
+  seeds: readonly string[],
+): PageScene | undefined {
   const seedIndex = one.arm.worlds.findIndex((_, world) => missedAlarms(one, world) > 0);
   if (seedIndex < 0) return undefined;
   const better = all.filter((other) => missedAlarms(other, seedIndex) < missedAlarms(one, seedIndex));

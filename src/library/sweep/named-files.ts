@@ -107,7 +107,9 @@ export function loadFileHashes(store: SweepStore): FileHashes | undefined {
   if (text === undefined) return undefined;
   const { directory, hashes } = JSON.parse(text) as StoredFileList;
   if (directory === "") return hashes;
-  return Object.fromEntries(Object.entries(hashes).map(([path, sha256]) => [portableRelativePath(directory, path), sha256]));
+  return Object.fromEntries(
+    Object.entries(hashes).map(([path, sha256]) => [portableRelativePath(directory, path), sha256]),
+  );
 }
 
 /** Uses "/" on every system. A file on another Windows drive keeps its absolute path. */

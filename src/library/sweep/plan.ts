@@ -6,13 +6,13 @@ import { computeCacheKeys } from "../../experiment/sweep/determinants.ts";
 import type { PlannedCell } from "../../experiment/sweep/store.ts";
 import { singleValueOverrides } from "../../scenario/sweep/assignments.ts";
 import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
-import { enumerateCells, countCells } from "../../scenario/sweep/cells.ts";
+import { countCells, enumerateCells } from "../../scenario/sweep/cells.ts";
 import { loadSweep } from "../../scenario/sweep/load.ts";
 import type { SweepDefinition } from "../../scenario/sweep/read.ts";
 import type { Request } from "../command.ts";
 import { requireOpened, ScenarioError, withSetupErrors } from "../load-scenario.ts";
-import { type OpenResult, type OpenedScenario, openLoaded, type ReadFile, readScenario } from "../scenario-file.ts";
-import { type SensitivityPlan, planSensitivity } from "./flip-plan.ts";
+import { type OpenedScenario, type OpenResult, openLoaded, type ReadFile, readScenario } from "../scenario-file.ts";
+import { planSensitivity, type SensitivityPlan } from "./flip-plan.ts";
 import { InputFiles } from "./named-files.ts";
 
 export interface StudyRequest {

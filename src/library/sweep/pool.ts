@@ -4,7 +4,7 @@ import type { Worker } from "node:worker_threads";
 import { bundledOrSource } from "../../bundle/bundled.mjs";
 import type { SimulationOutcome } from "../../experiment/sweep/store.ts";
 import { startThread } from "../thread.ts";
-import type { SweepAnswer, SweepJob, RunMetadata } from "./port.ts";
+import type { RunMetadata, SweepAnswer, SweepJob } from "./port.ts";
 
 const isSource = import.meta.url.endsWith(".ts");
 const WORKER_URL = isSource

@@ -1,5 +1,5 @@
 /** Messages between a sweep and its worker threads. */
-import type { SimulationOutcome, MissingJob } from "../../experiment/sweep/store.ts";
+import type { MissingJob, SimulationOutcome } from "../../experiment/sweep/store.ts";
 import type { FileHashes } from "./named-files.ts";
 
 /** Simulations that share one world, with the expected hashes of code and input files. */
@@ -13,7 +13,11 @@ export type SweepJob = MissingJob & {
 /** A message from a worker. */
 export type SweepAnswer =
   /** Some results; more of the job may follow. */
-  | { readonly kind: "finished"; readonly finished: readonly SimulationOutcome[]; readonly about: RunMetadata | undefined }
+  | {
+      readonly kind: "finished";
+      readonly finished: readonly SimulationOutcome[];
+      readonly about: RunMetadata | undefined;
+    }
   /** The job is done. */
   | { readonly kind: "idle"; readonly memoryBytes: number };
 

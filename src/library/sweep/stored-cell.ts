@@ -4,20 +4,19 @@ import { computeCacheKeys } from "../../experiment/sweep/determinants.ts";
 import { readPlanIdentity } from "../../experiment/sweep/planned.ts";
 import type { StudyHeader } from "../../experiment/sweep/read-study.ts";
 import { type SweepStore, SweepStoreError } from "../../experiment/sweep/store.ts";
-import { translateCorruptionError, checkPlan, isResultIntact } from "../../experiment/sweep/sums.ts";
+import { checkPlan, isResultIntact, translateCorruptionError } from "../../experiment/sweep/sums.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { collectFiles, withFilePaths } from "../../scenario/files.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import type { Parameters as SweptValues } from "../../scenario/sweep/axis.ts";
 import { formatAssignment } from "../../scenario/sweep/written.ts";
-import { shellQuote, type Request } from "../command.ts";
+import { type Request, shellQuote } from "../command.ts";
 import { ScenarioError } from "../load-scenario.ts";
 import { openScenario } from "../scenario-file.ts";
 import { loadStudyHeader } from "./header.ts";
 import { loadFileHashes } from "./named-files.ts";
-import { openResults } from "./stored-study.ts";
+import { locateOriginalScenario, openResults } from "./stored-study.ts";
 import { SCENARIO_FILE } from "./study-files.ts";
-import { locateOriginalScenario } from "./study-logs.ts";
 
 /** The request that repeats a run, and the run's stored digests. */
 export interface StoredCell {

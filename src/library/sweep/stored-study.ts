@@ -1,12 +1,14 @@
 /** Read-only access to a folder of sweep results. */
-import { join } from "node:path";
-import { findResultGaps, describeGaps } from "../../experiment/sweep/gaps.ts";
+import { basename, join } from "node:path";
+import { describeGaps, findResultGaps } from "../../experiment/sweep/gaps.ts";
 import { readStudy } from "../../experiment/sweep/read-study.ts";
 import { SweepStore, SweepStoreError } from "../../experiment/sweep/store.ts";
 import { RESULTS_FILE } from "../../experiment/sweep/store-file.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
-import { translateCorruptionError, checkPlan } from "../../experiment/sweep/sums.ts";
-import { loadStudyHeader, loadRunMetadata } from "./header.ts";
+import { checkPlan, translateCorruptionError } from "../../experiment/sweep/sums.ts";
+import { loadRunMetadata, loadStudyHeader } from "./header.ts";
+import { InputFiles } from "./named-files.ts";
+import { SCENARIO_FILE } from "./study-files.ts";
 
 /**
  * Loads a study from its folder, without simulating.
@@ -35,4 +37,27 @@ export async function loadStoredStudy(folder: string, extraMetrics: readonly str
  */
 export function openResults(folder: string): Promise<SweepStore> {
   return SweepStore.open(join(folder, RESULTS_FILE), "read");
+}
+
+/** Extracts the possibly quoted scenario path from a study's command. */
+const SCENARIO_ARGUMENT = /^npx resonance sweep (?:'((?:[^']|'\\'')*)'|(\S+))/;
+
+/**
+ * Finds a scenario path from which the study's input files, which are not copied into the results, resolve unchanged. Tries the original
+ * path, the folder's parent, and the folder.
+ */
+export async function locateOriginalScenario(
+  folder: string,
+  { command }: Pick<Study, "command">,
+): Promise<string | undefined> {
+  const [, quoted, plain] = SCENARIO_ARGUMENT.exec(command) ?? [];
+  const given = quoted?.replaceAll("'\\''", "'") ?? plain;
+  const own = given === undefined ? [] : [given, join(folder, "..", basename(given))];
+  const candidates = [...own, join(folder, SCENARIO_FILE)];
+  const store = await SweepStore.open(join(folder, RESULTS_FILE), "read");
+  try {
+    return candidates.find((file) => new InputFiles(file).compareWith(store) === "same");
+  } finally {
+    store.close();
+  }
 }

@@ -8,8 +8,8 @@ import type { SimulationOutcome } from "../../experiment/sweep/store.ts";
 import { ScenarioLoader } from "../../scenario/load.ts";
 import { findCustomKindUses } from "../../scenario/own-modules.ts";
 import { BoundedCache } from "../../scenario/recent.ts";
-import { openLoaded, type ReadFile, readInputFile, problemLines, setupProblem } from "../scenario-file.ts";
-import type { SweepAnswer, SweepJob, RunMetadata } from "./port.ts";
+import { openLoaded, problemLines, type ReadFile, readInputFile, setupProblem } from "../scenario-file.ts";
+import type { RunMetadata, SweepAnswer, SweepJob } from "./port.ts";
 
 const MS_PER_S = 1000;
 /** File name used in messages. */

@@ -4,7 +4,7 @@ import { parentPort } from "node:worker_threads";
 import { codeIdentity } from "../../bundle/code-identity.ts";
 import { setLoading } from "../thread.ts";
 import type { SweepJob } from "./port.ts";
-import { simulateJob, type PostAnswer } from "./sweep-work.ts";
+import { type PostAnswer, simulateJob } from "./sweep-work.ts";
 
 const post: PostAnswer = (answer) => parentPort?.postMessage(answer);
 const code = await codeIdentity();

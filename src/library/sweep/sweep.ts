@@ -1,25 +1,62 @@
 /** Runs a sweep: every protocol, parameter combination and seed that has no stored result yet. */
+
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { DamagedResultsError, deleteResults } from "../../experiment/sweep/damaged-results.ts";
 import { SHARD_COUNT_KEY, shardFor } from "../../experiment/sweep/gaps.ts";
-import { PLAN_KEY, formatPlanIdentity } from "../../experiment/sweep/planned.ts";
-import { readStudy, type StudyHeader } from "../../experiment/sweep/read-study.ts";
-import { type SimulationOutcome, type MissingJob, SweepStore, SweepStoreError } from "../../experiment/sweep/store.ts";
+import type { PlanIdentity } from "../../experiment/sweep/planned.ts";
+import { formatPlanIdentity, PLAN_KEY, readPlanIdentity } from "../../experiment/sweep/planned.ts";
+import type { StudyHeader } from "../../experiment/sweep/read-study.ts";
+import { readStudy } from "../../experiment/sweep/read-study.ts";
+import type { MissingJob, SimulationOutcome } from "../../experiment/sweep/store.ts";
+import { SweepStore, SweepStoreError } from "../../experiment/sweep/store.ts";
 import { RESULTS_FILE } from "../../experiment/sweep/store-file.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
+import { isPlanIntact } from "../../experiment/sweep/sums.ts";
 import { VERSION } from "../../experiment/version.ts";
-import { toWriteError, claimFiles, writeManaged } from "../own-files.ts";
-import { buildStudyHeader, saveStudyHeader, loadRunMetadata } from "./header.ts";
+import { claimFiles, toWriteError, writeManaged } from "../own-files.ts";
+import { buildStudyHeader, loadRunMetadata, saveStudyHeader } from "./header.ts";
 import type { SweepOptions, SweepOutcome } from "./outcome.ts";
-import { planStudy, type StudyPlan, type StudyRequest } from "./plan.ts";
-import { type JobSource, SweepPool } from "./pool.ts";
-import type { SweepJob, RunMetadata } from "./port.ts";
-import { storePlan } from "./prepare.ts";
+import type { StudyPlan, StudyRequest } from "./plan.ts";
+import { planStudy } from "./plan.ts";
+import type { JobSource } from "./pool.ts";
+import { SweepPool } from "./pool.ts";
+import type { RunMetadata, SweepJob } from "./port.ts";
 import { EtaEstimator } from "./progress.ts";
 import { SCENARIO_FILE, STUDY_FILES } from "./study-files.ts";
 import { EarlyElimination, SweepJobQueue } from "./wanted.ts";
+
+const PAGE_REPLACED_NOTE =
+  "The folder's page and summary will be replaced by this sweep's. Earlier results are kept, and the earlier command shows them again; to keep both pages, give this sweep its own folder with --out.";
+
+const PLAN_REPAIRED_NOTE = "The sweep's stored settings were damaged and have been rewritten.";
+
+/** Stores the plan if it is new. Returns notes on how that affects existing results. */
+function storePlan(store: SweepStore, plan: StudyPlan, code: string): readonly string[] {
+  const { fingerprint, files } = plan;
+  const before = readPlanIdentity(store);
+  const isSame = before?.fingerprint === fingerprint && before.code === code;
+  const isDamaged = !isPlanIntact(store);
+  const since = isSame && !isDamaged ? files.compareWith(store) : "moved";
+  if (since === "same") return [];
+  store.transaction(() => {
+    store.plan(files.updateStoredPaths(store, plan.cells(), isDamaged), { fingerprint, code });
+    files.saveTo(store);
+  });
+  if (isSame && isDamaged) return [PLAN_REPAIRED_NOTE];
+  if (before === undefined || (isSame && since === "moved")) return [];
+  const { arms, done } = store.counts(code, plan.seeds);
+  const what = isSame ? "A file that the scenario names" : describeChange(before, code);
+  const still = `${done} of ${arms * plan.seeds.length} results still apply, the others are simulated`;
+  const page = before.fingerprint === fingerprint ? [] : [PAGE_REPLACED_NOTE];
+  return [`${what} has changed since this folder was last used: ${still}.`, ...page];
+}
+
+/** A new version may serialise the same scenario differently, so a change of code takes precedence. */
+function describeChange(before: PlanIdentity, code: string): string {
+  return before.code === code ? "The scenario, or a swept parameter," : "The simulation's code";
+}
 
 export type { SweepOptions, SweepOutcome } from "./outcome.ts";
 export type { SweepProgress } from "./progress.ts";
@@ -48,7 +85,11 @@ export async function sweep(
     const notes = [...plan.varied.notes, ...(plan.flip?.notes ?? []), ...storePlan(store, plan, code)];
     options.onNotes?.(notes);
     writeManaged(folder, { [SCENARIO_FILE]: plan.opened.scenario.text }, request.file);
-    return await retryAfterCorruption(() => new Sweep(plan, store!, { request, code, options }).run(notes), store, options);
+    return await retryAfterCorruption(
+      () => new Sweep(plan, store!, { request, code, options }).run(notes),
+      store,
+      options,
+    );
   } catch (error) {
     throw toWriteError(error, folder);
   } finally {
@@ -111,7 +152,11 @@ class Sweep {
     this.options = options;
     const workers = options.workers ?? availableParallelism();
     this.eta = new EtaEstimator(workers);
-    this.pool = new SweepPool(workers, { finished: (results, about) => this.storeResults(results, about) }, options.threads);
+    this.pool = new SweepPool(
+      workers,
+      { finished: (results, about) => this.storeResults(results, about) },
+      options.threads,
+    );
     this.queue = new SweepJobQueue(store, { code, seeds: plan.seeds, workers, ownCells: plan.flip?.planned.cells });
     this.elimination = options.beatenIn && new EarlyElimination(options.beatenIn, this.queue);
     this.eta.begin(this.queue.total - this.queue.done);
@@ -276,7 +321,11 @@ class Sweep {
 
   private header(seeds: readonly string[]): StudyHeader {
     const { droppedAfter: dropped } = this.queue;
-    const header = buildStudyHeader(this.plan, seeds, { facts: loadRunMetadata(this.store), code: this.code, request: this.request });
+    const header = buildStudyHeader(this.plan, seeds, {
+      facts: loadRunMetadata(this.store),
+      code: this.code,
+      request: this.request,
+    });
     const sequential = this.options.isEnough && { isUntilCertain: true as const };
     return { ...header, ...sequential, ...(dropped && { dropped }) };
   }

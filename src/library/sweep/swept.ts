@@ -1,7 +1,7 @@
 /** Runs a study as the command line does: optionally until the conclusion is certain, and with a fault study. */
 
-import { leaderText } from "../../../reports/study/first-look.ts";
 import { isSensitivitySettled } from "../../../reports/study/flip/judge.ts";
+import { leaderText } from "../../../reports/verdict/worded.ts";
 import { codeIdentity } from "../../bundle/code-identity.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import { firstLook } from "../../features/compare/sweep-answer.ts";
@@ -44,13 +44,21 @@ export async function runStudy(
     if (preview !== undefined) options.onNotes([preview]);
     return preview !== undefined;
   };
-  return await sweep(fullRequest, folder, code, { ...options, leaderOf: leaderText, isEnough, beatenIn: findBeatenArms, onFirst });
+  return await sweep(fullRequest, folder, code, {
+    ...options,
+    leaderOf: leaderText,
+    isEnough,
+    beatenIn: findBeatenArms,
+    onFirst,
+  });
 }
 
 /** Whether the conclusion, sensitivity analysis and expectations are all settled. */
 function isEnough(study: Study): boolean {
   const verdict = concludeStudy(study, { isSpent: false });
-  return verdict.isSettled && isSensitivitySettled(study, verdict) && areExpectationsDecided(evaluateExpectations(study));
+  return (
+    verdict.isSettled && isSensitivitySettled(study, verdict) && areExpectationsDecided(evaluateExpectations(study))
+  );
 }
 
 /**

@@ -1,22 +1,49 @@
 /** Turns a study into its conclusion, the model of its page, and JSON output. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import type { Answer as ShownAnswer } from "../../../reports/answer/answer.ts";
 import { sensitivityData } from "../../../reports/study/flip/view.ts";
-import { type StudyView, buildStudyView } from "../../../reports/study/view.ts";
-import type { Saving } from "../../../reports/verdict/savings.ts";
-import { type ResultText, describeTestResult } from "../../../reports/verdict/worded.ts";
+import type { StudyView } from "../../../reports/study/view.ts";
+import { buildStudyView } from "../../../reports/study/view.ts";
+import type { ResultText, Saving } from "../../../reports/verdict/worded.ts";
+import { describeTestResult } from "../../../reports/verdict/worded.ts";
 import type { FaultImpactReport } from "../../experiment/common-faults/told.ts";
+import { openDatabase, RESULTS_FILE } from "../../experiment/sweep/store-file.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import { pageAnswer, sweepAnswer } from "../../features/compare/sweep-answer.ts";
 import { buildExplorer } from "../../features/plot/explorer.ts";
-import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
+import type { RunCommands } from "../../features/plot/runs.ts";
+import type { StudyComparison } from "../../study/comparison.ts";
+import { compareStudy } from "../../study/comparison.ts";
+import type { Answer } from "../../verdict/answer.ts";
 import { buildAnswer } from "../../verdict/answer.ts";
-import type { Answer } from "../../verdict/claim.ts";
 import type { StudyExpectation } from "../../verdict/expectations.ts";
 import type { SilenceMap } from "../../verdict/silence-map.ts";
-import { type Verdict, concludeStudy } from "../../verdict/verdict.ts";
+import type { Verdict } from "../../verdict/verdict.ts";
+import { concludeStudy } from "../../verdict/verdict.ts";
 import { loadAdvice } from "../advise/kept-advice.ts";
+import { shellQuote } from "../command.ts";
 import { loadFaultSummary } from "./kept-faults.ts";
-import { runCommandsIn } from "./run-commands.ts";
+
+/** Cell numbers come from the store: excluded combinations get none, so the axes do not determine them. */
+export function runCommandsIn(folder: string): RunCommands {
+  const path = join(folder, RESULTS_FILE);
+  if (!existsSync(path)) return { folder, quoted: shellQuote, cells: new Map() };
+  const db = openDatabase(path);
+  try {
+    db.exec("PRAGMA busy_timeout = 10000");
+    const rows = db.prepare(
+      "SELECT a.key, min(c.cell) cell FROM cell_arms c JOIN arms a ON a.id = c.arm GROUP BY a.id",
+    );
+    return {
+      folder,
+      quoted: shellQuote,
+      cells: new Map(rows.all().map(({ key, cell }) => [String(key), Number(cell)])),
+    };
+  } finally {
+    db.close();
+  }
+}
 
 export interface StudyReport {
   readonly verdict: Verdict;
@@ -57,7 +84,11 @@ export function buildStudyReport(folder: string, whole: Study): StudyReport {
   const answer = sweepAnswer(study, verdict, view, runs);
   const explorer = buildExplorer(study, runs);
   const top = advice === undefined && { comparison: pageAnswer(answer) };
-  return { verdict, answer, view: { ...view, ...top, explorer, broken: loadFaultSummary(folder, view) ?? view.broken } };
+  return {
+    verdict,
+    answer,
+    view: { ...view, ...top, explorer, broken: loadFaultSummary(folder, view) ?? view.broken },
+  };
 }
 
 /**

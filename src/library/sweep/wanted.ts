@@ -1,6 +1,6 @@
 /** Schedules a sweep's missing simulations, tracks completed seeds, and eliminates clearly beaten arms. */
-import { ELIMINATION_MIN_SEEDS } from "../../experiment/statistics/far-more.ts";
-import { type EliminatedArms, countSurplusResults } from "../../experiment/sweep/dropped.ts";
+import { ELIMINATION_MIN_SEEDS } from "../../experiment/statistics/comparison.ts";
+import { countSurplusResults, type EliminatedArms } from "../../experiment/sweep/gaps.ts";
 import type { MissingJob, SweepStore } from "../../experiment/sweep/store.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import type { SweepOptions } from "./outcome.ts";
@@ -75,7 +75,8 @@ export class SweepJobQueue {
   /** Whether all simulations of a seed have ended, in any process. */
   isComplete(seedIndex: number): boolean {
     if (seedIndex >= this.options.seeds.length) return false;
-    if (this.ended[seedIndex]! < this.armsAt(seedIndex) && this.store.dataVersion !== this.foreignVersion) this.recount(seedIndex);
+    if (this.ended[seedIndex]! < this.armsAt(seedIndex) && this.store.dataVersion !== this.foreignVersion)
+      this.recount(seedIndex);
     return this.ended[seedIndex] === this.armsAt(seedIndex);
   }
 
@@ -107,7 +108,11 @@ export class SweepJobQueue {
    */
   next(complete: number): MissingJob | undefined {
     const { code, seeds, workers, ownCells } = this.options;
-    for (let seedIndex = complete; seedIndex < Math.min(seeds.length, complete + LOOKAHEAD_SEEDS * workers); seedIndex++) {
+    for (
+      let seedIndex = complete;
+      seedIndex < Math.min(seeds.length, complete + LOOKAHEAD_SEEDS * workers);
+      seedIndex++
+    ) {
       for (const job of this.store.missing(code, [seeds[seedIndex]!], MAX_ARMS_PER_JOB, ownCells)) {
         const free = job.arms.filter(({ id }) => this.isSchedulable(id, seedIndex, complete));
         // The chattiest, slowest protocols are usually listed first, so start from the end for early results.

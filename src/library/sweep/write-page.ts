@@ -1,13 +1,62 @@
 /** Writes a study's report page into its folder. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { PageScenario } from "../../../reports/page/simulator.ts";
+import type { ArmSummary } from "../../../reports/protocols/summary.ts";
 import { renderStudyFiles } from "../../../reports/study/page.ts";
 import type { StudyView } from "../../../reports/study/view.ts";
+import type { FileReference } from "../../scenario/files.ts";
+import { isInference } from "../../verdict/contest.ts";
 import { writeManaged } from "../own-files.ts";
-import { pageSimulator } from "../page-simulator.ts";
+import { hasUserCode, pageScenario } from "../page-scenario.ts";
+import { pageSimulator, USER_CODE_NOTICE } from "../page-simulator.ts";
 import { FolderError } from "../result-folder.ts";
+import { readInputFile } from "../scenario-file.ts";
 import { systemReason } from "../system-reason.ts";
+import { tryRead } from "../unless-failing.ts";
+import { bestSettingOverrides } from "./best-settings.ts";
 import { saveFaultSummary } from "./kept-faults.ts";
 import { findMissedAlarmScene } from "./missed-world.ts";
-import { studyPageScenario } from "./study-scenario.ts";
+import { SCENARIO_FILE } from "./study-files.ts";
+
+// The scenario embedded in a study's page: the first seed with the best settings.
+
+/** Larger logs are not embedded, to keep the page fast. Our choice, as for the copies in a run's folder. */
+const LOG_BYTES_MAX = 5_000_000;
+
+/**
+ * Builds the page's scenario; `undefined` if the folder has none that this version can read.
+ * @param logsOf the scenario file whose logs are embedded, if any
+ */
+function studyPageScenario(
+  folder: string,
+  { study, sites }: Pick<StudyView, "study" | "sites">,
+  logsOf?: string,
+): PageScenario | string | undefined {
+  const file = logsOf ?? join(folder, SCENARIO_FILE);
+  const set = [...(study.set ?? []), ...bestSettingOverrides(sites[0]?.best ?? [])];
+  const text = tryRead(() => readFileSync(join(folder, SCENARIO_FILE), "utf8"));
+  if (text === undefined) return undefined;
+  if (hasUserCode(text, set)) return USER_CODE_NOTICE;
+  const request = { file, set, seed: study.seeds[0] };
+  const scenario = pageScenario(text, request, logsOf === undefined ? () => undefined : readSmallLog);
+  const protocols = pickInferenceProtocols(sites[0]?.best ?? []);
+  return scenario && { ...scenario, ...(protocols.length > 0 && { protocols }) };
+}
+
+/** For language models: picks the best distributed protocol and, for comparison, the best single machine or else the runner-up. */
+export function pickInferenceProtocols(best: readonly ArmSummary[]): readonly string[] {
+  const isDistributed = ({ arm }: ArmSummary) =>
+    isInference(arm) && arm.worlds.some((world) => (world?.bytesOnAir ?? 0) > 0);
+  const shared = best.find(isDistributed);
+  const other = best.find((one) => !isDistributed(one)) ?? best.find((one) => one !== shared);
+  return shared === undefined ? [] : [shared, ...(other === undefined ? [] : [other])].map(({ arm }) => arm.protocol);
+}
+
+function readSmallLog({ absolute }: FileReference): string | undefined {
+  const read = readInputFile(absolute);
+  return "text" in read && typeof read.text === "string" && read.text.length <= LOG_BYTES_MAX ? read.text : undefined;
+}
 
 export interface StudyPageOptions {
   /** The scenario file whose logs are embedded in the page, if any. */

@@ -2,18 +2,18 @@
 import { button, make, setText } from "../dom.ts";
 import type { ComparisonUpdate, Scene } from "../messages.ts";
 import {
-  placeholderRows,
-  classifyFaultChange,
   type BeforeAfterCell,
   type BeforeAfterRow,
   type ComparisonProgress,
+  classifyFaultChange,
   compared,
+  formatCertainty,
   formatComparisonBasis,
   latestUpdate,
   matchUpdatesBySeeds,
-  formatCertainty,
+  placeholderRows,
 } from "./course.ts";
-import { formatChanges, formatChangeEffect } from "./difference.ts";
+import { formatChangeEffect, formatChanges } from "./difference.ts";
 import type { WhatIfChange } from "./state.ts";
 
 export interface ResultViewModel {
@@ -75,7 +75,10 @@ export function createResultView(unlike?: string, onScene?: OnScene): ResultView
           ? `${formatChanges(changes)}: ${pair ? formatChangeEffect(pair.now, pair.before, faultKind) : "…"}`
           : (judged?.headline ?? ""),
       );
-      setTextOrHide(certainty, pair ? formatComparisonBasis(pair.now) : isAwaited && judged ? COMPARING : formatCertainty(now));
+      setTextOrHide(
+        certainty,
+        pair ? formatComparisonBasis(pair.now) : isAwaited && judged ? COMPARING : formatCertainty(now),
+      );
       bar.hidden = now.isOver;
       bar.value = now.done;
       const shown = isAwaited ? former : (pair?.now ?? judged);
@@ -103,7 +106,10 @@ function setTextOrHide(element: HTMLElement, text: string): void {
   element.hidden = text === "";
 }
 
-function renderDetails(now: ComparisonUpdate | undefined, before: ComparisonUpdate | undefined): readonly HTMLElement[] {
+function renderDetails(
+  now: ComparisonUpdate | undefined,
+  before: ComparisonUpdate | undefined,
+): readonly HTMLElement[] {
   if (now === undefined) return [];
   const sentences = now.sentences.map((sentence) => make("li", {}, sentence));
   if (before === undefined) return [make("ul", {}, ...sentences)];

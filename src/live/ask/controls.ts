@@ -50,7 +50,9 @@ function createSlider(setting: AdjustableSetting, move: (step: number) => void):
   const [first, last] = [steps[0]!.label, steps.at(-1)!.label];
   // Shortened, since the value above shows the full label.
   const former = make("small", {}, `it is ${dropCommonPrefix(steps[own]!.label, own === 0 ? last : first)}`);
-  const [least, most] = [dropCommonPrefix(first, last), dropCommonPrefix(last, first)].map((end) => make("small", {}, end));
+  const [least, most] = [dropCommonPrefix(first, last), dropCommonPrefix(last, first)].map((end) =>
+    make("small", {}, end),
+  );
   const input = make("input", {
     type: "range",
     min: "0",

@@ -1,5 +1,5 @@
 /** Accumulates the engine's results for a what-if comparison, and turns them into table rows and status text. */
-import type { EngineResponse, ComparisonUpdate, ComparisonTableRow, Scene } from "../messages.ts";
+import type { ComparisonTableRow, ComparisonUpdate, EngineResponse, Scene } from "../messages.ts";
 import type { WhatIfChange } from "./state.ts";
 
 export interface ComparisonProgress {
@@ -41,13 +41,17 @@ export function latestUpdate({ answers }: ComparisonProgress): ComparisonUpdate 
 }
 
 /** Returns the latest pair of results based on the same seeds; other pairs would also differ randomly. */
-export function matchUpdatesBySeeds(now: ComparisonProgress, before: ComparisonProgress): { readonly now: ComparisonUpdate; readonly before: ComparisonUpdate } | undefined {
+export function matchUpdatesBySeeds(
+  now: ComparisonProgress,
+  before: ComparisonProgress,
+): { readonly now: ComparisonUpdate; readonly before: ComparisonUpdate } | undefined {
   const worlds = Math.max(...[...now.answers.keys()].filter((one) => before.answers.has(one)));
   const [a, b] = [now.answers.get(worlds), before.answers.get(worlds)];
   return a && b && { now: a, before: b };
 }
 
-const formatPreviewNote = ({ lasts }: ComparisonUpdate) => `A rough answer: only the first ${lasts} are simulated. It grows surer here.`;
+const formatPreviewNote = ({ lasts }: ComparisonUpdate) =>
+  `A rough answer: only the first ${lasts} are simulated. It grows surer here.`;
 
 /** Describes how certain the result is. */
 export function formatCertainty(progress: ComparisonProgress): string {
@@ -61,7 +65,9 @@ export function formatCertainty(progress: ComparisonProgress): string {
 
 /** Describes the sample size of a comparison. It claims no certainty, which is only tested for the ranking of protocols. */
 export function formatComparisonBasis(update: ComparisonUpdate): string {
-  return update.worlds === 0 ? formatPreviewNote(update) : `Compared over ${formatRunCount(update)} of ${update.lasts} each.`;
+  return update.worlds === 0
+    ? formatPreviewNote(update)
+    : `Compared over ${formatRunCount(update)} of ${update.lasts} each.`;
 }
 
 function formatRunCount({ worlds }: ComparisonUpdate): string {
@@ -109,7 +115,11 @@ export function placeholderRows(before: ComparisonUpdate): readonly BeforeAfterR
  * @param before the baseline, if any
  * @param faults set if the faults were changed
  */
-export function compared(now: ComparisonUpdate, before?: ComparisonUpdate, faults?: FaultDuration): readonly BeforeAfterRow[] {
+export function compared(
+  now: ComparisonUpdate,
+  before?: ComparisonUpdate,
+  faults?: FaultDuration,
+): readonly BeforeAfterRow[] {
   const days = [...now.rows, ...(before?.rows ?? [])].map(({ leastDays }) => leastDays ?? 0);
   const longest = Math.max(...days);
   const barOf = (own: number | null | undefined) => (own == null || longest === 0 ? null : own / longest);
@@ -142,14 +152,21 @@ export type FaultDuration = "passing" | "lasting";
 const S_PER_H = 3600;
 
 /** Classifies a change of faults; `undefined` if there is none, or battery life is not compared. */
-export function classifyFaultChange(changes: readonly WhatIfChange[], { metric }: Pick<ComparisonUpdate, "metric">): FaultDuration | undefined {
+export function classifyFaultChange(
+  changes: readonly WhatIfChange[],
+  { metric }: Pick<ComparisonUpdate, "metric">,
+): FaultDuration | undefined {
   const faults = changes.find(({ isPassing }) => isPassing !== undefined);
   if (faults === undefined || metric !== "life") return undefined;
   return faults.isPassing && changes.length === 1 ? "passing" : "lasting";
 }
 
 /** Formats the lifetime that a temporary fault costs, as in `run --faults`: "19 h". */
-export function formatLostLifetime(now: ComparisonTableRow, before: ComparisonTableRow, { durationS }: Pick<ComparisonUpdate, "durationS">): string {
+export function formatLostLifetime(
+  now: ComparisonTableRow,
+  before: ComparisonTableRow,
+  { durationS }: Pick<ComparisonUpdate, "durationS">,
+): string {
   const hours = Math.round(((now.energyJ / before.energyJ - 1) * durationS) / S_PER_H);
   return hours >= 1 ? `${hours.toLocaleString("en")} h` : "less than 1 h";
 }

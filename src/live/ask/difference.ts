@@ -1,5 +1,5 @@
 /** Describes what-if changes and their effect in one sentence. */
-import type { ComparisonUpdate, ComparisonTableRow } from "../messages.ts";
+import type { ComparisonTableRow, ComparisonUpdate } from "../messages.ts";
 import { type FaultDuration, formatLostLifetime } from "./course.ts";
 import type { WhatIfChange } from "./state.ts";
 
@@ -54,7 +54,9 @@ const LIFETIME_MARGIN = 0.05;
 
 function isSameCost([now, before]: Pair): boolean {
   if (now.amount === before.amount) return true;
-  return isWithinMargin(now.firstBatteryDays, before.firstBatteryDays) && isWithinMargin(now.leastDays, before.leastDays);
+  return (
+    isWithinMargin(now.firstBatteryDays, before.firstBatteryDays) && isWithinMargin(now.leastDays, before.leastDays)
+  );
 }
 
 const SUBJECTS: { readonly [metric in ComparisonUpdate["metric"]]: string } = {

@@ -2,7 +2,7 @@
  * Encodes a scenario in the URL fragment, which is never sent to a server. Decoded content is validated as untrusted data. Input files are
  * not included: logs are long and may be private.
  */
-import type { RunSpec, AdjustableSettings } from "../messages.ts";
+import type { AdjustableSettings, RunSpec } from "../messages.ts";
 
 const HASH_PREFIX = "#ask=";
 const COMPRESSION = "deflate-raw";
@@ -20,7 +20,13 @@ export function isShareLink(hash: string): boolean {
 }
 
 /** Returns the URL fragment for a scenario; `undefined` if it needs files or is too long. */
-export async function encodeShareLink({ scenario, set = [], moved, seed, files = {} }: RunSpec): Promise<string | undefined> {
+export async function encodeShareLink({
+  scenario,
+  set = [],
+  moved,
+  seed,
+  files = {},
+}: RunSpec): Promise<string | undefined> {
   const text = new TextEncoder().encode(JSON.stringify({ scenario, set, moved, seed }));
   if (Object.keys(files).length > 0 || text.length > LONGEST_TEXT) return undefined;
   const packed = new Blob([text]).stream().pipeThrough(new CompressionStream(COMPRESSION));

@@ -1,9 +1,9 @@
 /** Previews a scenario from a shared link, and simulates it only after confirmation. */
 import { addStyleSheet, make } from "../dom.ts";
-import type { RunSpec, Engine } from "../messages.ts";
+import type { Engine, RunSpec } from "../messages.ts";
 import { formatChanges } from "./difference.ts";
-import { decodeShareLink, checkLinkLimits } from "./link.ts";
-import { baselineState, listChanges, restoreState, baselineSpec } from "./state.ts";
+import { checkLinkLimits, decodeShareLink } from "./link.ts";
+import { baselineSpec, baselineState, listChanges, restoreState } from "./state.ts";
 import { WHAT_IF_STYLE } from "./style.ts";
 
 /**

@@ -1,5 +1,5 @@
 /** State of the what-if panel, and its conversion to scenario overrides. */
-import type { RunSpec, FaultEntry, AdjustableSetting, AdjustableSettings, SiteNode } from "../messages.ts";
+import type { AdjustableSetting, AdjustableSettings, FaultEntry, RunSpec, SiteNode } from "../messages.ts";
 
 /** A scenario with the user's changes. */
 export interface WhatIfState {
@@ -67,7 +67,10 @@ export function moved({ placed, brought, faults, ...state }: WhatIfState, settin
 }
 
 /** Sets the node positions, including any added gateways. */
-export function withPositions({ brought: _replaced, ...state }: WhatIfState, placed: readonly NodePosition[]): WhatIfState {
+export function withPositions(
+  { brought: _replaced, ...state }: WhatIfState,
+  placed: readonly NodePosition[],
+): WhatIfState {
   return { ...state, placed };
 }
 
@@ -146,7 +149,9 @@ export function toRunSpec(state: WhatIfState): RunSpec {
 export function toShellCommand(state: WhatIfState): string {
   const typed = activeSteps(state).map(({ setting, step }) => setting.steps[step]!.typed);
   // Overrides from a link are untrusted, so quote them.
-  const placed = [...positionOverrides(state), ...faultOverrides(state)].map((one) => ` --set '${one.replaceAll("'", "'\\''")}'`);
+  const placed = [...positionOverrides(state), ...faultOverrides(state)].map(
+    (one) => ` --set '${one.replaceAll("'", "'\\''")}'`,
+  );
   return [state.shown.command, ...typed, ...placed].join("");
 }
 

@@ -8,26 +8,26 @@ import { parseDraft, reconcileWithLog } from "../../library/advise/drafted.ts";
 import { NothingKnownError } from "../../library/advise/judge.ts";
 import { tableColumns } from "../../library/advise/recommendation.ts";
 import type { Stage } from "../../library/advise/rounds.ts";
-import { problemSentences, SaidError, parseAdviceInput } from "../../library/advise/said.ts";
+import { parseAdviceInput, problemSentences, SaidError } from "../../library/advise/said.ts";
 import { adviceTable } from "../../library/advise/text.ts";
 import { buildPageAdvice } from "../../library/advise/words.ts";
 import { draftScenario } from "../../library/draft/draft.ts";
 import { formatLogInspection, inspectLogText } from "../../library/draft/inspection.ts";
 import type { LogSummary } from "../../library/draft/log-summary.ts";
-import { type TextLogInspection, formatTextLogInspection } from "../../library/draft/texts-summary.ts";
+import { formatTextLogInspection, type TextLogInspection } from "../../library/draft/texts-summary.ts";
 import { ScenarioError } from "../../library/load-scenario.ts";
 import { pageScenario } from "../../library/page-scenario.ts";
 import { bestSettingOverrides } from "../../library/sweep/best-settings.ts";
 import type {
-  AdviceView,
   AdviceRequest,
+  AdviceView,
   EngineResponse,
+  LogDescription,
+  UnpackResult,
+  UploadedArchive,
   UploadedLog,
   UploadedMesh,
-  UploadedArchive,
-  LogDescription,
   UploadRequest,
-  UnpackResult,
   WithoutId,
 } from "../messages.ts";
 import { toProblemMessages } from "./answers.ts";
@@ -35,7 +35,7 @@ import { describeUploadedMesh } from "./mesh.ts";
 import { setFiles } from "./node/fs.ts";
 import type { WorkerRequest } from "./port.ts";
 import { Refusal } from "./refusal.ts";
-import { type RunCache, type RoundProgress, RoundsInMemory } from "./rounds.ts";
+import { type RoundProgress, RoundsInMemory, type RunCache } from "./rounds.ts";
 import { missedAlarmScene, suppressionScene } from "./scenes.ts";
 import { runJobHere, startJobRunner } from "./simulate.ts";
 import { unpackUpload } from "./unpack.ts";
@@ -99,7 +99,8 @@ function mesh(given: UploadedMesh, respond: Respond): void {
 /** @throws {Refusal} */
 function inspect({ name, text, wishes }: UploadedLog, respond: Respond): void {
   const log = withRefusals(() => inspectLogText(toLogText(text), name, wishes));
-  if ("texts" in log) respond({ kind: "inspected", text: formatTextLogInspection(log), notes: [], ...summarizeTexts(log) });
+  if ("texts" in log)
+    respond({ kind: "inspected", text: formatTextLogInspection(log), notes: [], ...summarizeTexts(log) });
   else respond({ kind: "inspected", text: formatLogInspection(log), notes: log.warnings, ...summarizeReadings(log) });
 }
 
@@ -132,7 +133,11 @@ function cacheForLog({ text }: UploadedLog): RunCache {
  * Recommends a protocol and settings, sending progressively better answers.
  * @throws {Refusal}
  */
-async function advise({ log, said, unit, script }: AdviceRequest, respond: Respond, end: AbortController): Promise<void> {
+async function advise(
+  { log, said, unit, script }: AdviceRequest,
+  respond: Respond,
+  end: AbortController,
+): Promise<void> {
   const parsed = withRefusals(() => parseAdviceInput(said));
   // No default time limit: the user can stop it.
   if (said.time !== undefined) setTimeout(() => end.abort(), parsed.timeS * 1000);
@@ -148,7 +153,11 @@ async function advise({ log, said, unit, script }: AdviceRequest, respond: Respo
   );
   setFiles({ [log.name]: log.text });
   const pool = startJobRunner({ [log.name]: log.text }, script);
-  const options = { ...pool, end: end.signal, onProgress: createStepReporter((words) => respond({ kind: "doing", words })) };
+  const options = {
+    ...pool,
+    end: end.signal,
+    onProgress: createStepReporter((words) => respond({ kind: "doing", words })),
+  };
   const rounds = new RoundsInMemory(options, cacheForLog(log));
   try {
     const show = (advice: AdviceResult, about: Pick<AdviceView, "isFinal"> = {}): void => {
@@ -189,7 +198,12 @@ function createStepReporter(report: (words: string) => void): (stage: Stage, don
   };
 }
 
-function toAdviceView(advice: AdviceResult, assumed: readonly string[], log: UploadedLog, rounds: RoundsInMemory): AdviceView {
+function toAdviceView(
+  advice: AdviceResult,
+  assumed: readonly string[],
+  log: UploadedLog,
+  rounds: RoundsInMemory,
+): AdviceView {
   // For a preview, the number of pending simulations would not describe its basis.
   const missing = advice.isFirstLook && advice.missing ? "it rests on a first look" : advice.missing;
   const { headline, sentences } = buildPageAdvice({ ...advice, missing }, assumed);
@@ -199,7 +213,14 @@ function toAdviceView(advice: AdviceResult, assumed: readonly string[], log: Upl
   const asked = { scenario, files };
   const simulated = { asked, seeds: advice.study.seeds };
   const scenes = tableColumns(advice).map((one) => missedAlarmScene(one, advice.best, simulated));
-  return { headline, sentences, table: adviceTable(advice), scenes, silence: suppressionScene(advice, simulated), asked };
+  return {
+    headline,
+    sentences,
+    table: adviceTable(advice),
+    scenes,
+    silence: suppressionScene(advice, simulated),
+    asked,
+  };
 }
 
 function withRefusals<A>(act: () => A): A {

@@ -4,7 +4,7 @@ import type { EstimateRecord } from "../../experiment/beliefs/belief-record.ts";
 import type { EventIntervals } from "../../experiment/beliefs/detection.ts";
 import { GroundTruth } from "../../experiment/beliefs/truth.ts";
 import type { BuiltScenario } from "../../experiment/build/build.ts";
-import { type Alarm, evaluateAlarms, findAlarmEvents, createEstimateRecord } from "../../experiment/explain/alarms.ts";
+import { type Alarm, createEstimateRecord, evaluateAlarms, findAlarmEvents } from "../../experiment/explain/alarms.ts";
 import type { EVENT_KINDS } from "../messages.ts";
 
 export type EmitEvent = (atUs: number, node: number, what: (typeof EVENT_KINDS)[number], value?: number) => void;

@@ -5,21 +5,24 @@ import { runBuilt } from "../../experiment/run.ts";
 import { ScenarioError } from "../../library/load-scenario.ts";
 import { problemLines } from "../../library/scenario-file.ts";
 import { withComparison } from "../../study/comparison.ts";
-import type { UploadRequest, TraceChunk, WithoutId } from "../messages.ts";
-import { setupErrorToRefusal, openToSimulate } from "./asked.ts";
+import type { TraceChunk, UploadRequest, WithoutId } from "../messages.ts";
+import { openToSimulate, setupErrorToRefusal } from "./asked.ts";
 import { TraceRecorder } from "./film.ts";
 import { runComparison } from "./judge.ts";
-import type { WorkerResponse, WorkerRequest } from "./port.ts";
+import type { WorkerRequest, WorkerResponse } from "./port.ts";
 import { Refusal } from "./refusal.ts";
 import { listAdjustableSettings } from "./settings.ts";
 import { buildSiteLayout } from "./site.ts";
-import { SeedTracker, getSeedRunner } from "./worlds.ts";
+import { getSeedRunner, SeedTracker } from "./worlds.ts";
 
 type ResponseBody = WithoutId<WorkerResponse>;
 export type SimulationRequest = Exclude<WorkerRequest, { readonly kind: "stop" | "help" | "conclude" } | UploadRequest>;
 
 /** Yields all responses to a request, or `undefined` while waiting for helper workers. Never throws. */
-export function* handleSimulationRequest(task: SimulationRequest, help = new SeedTracker()): Generator<WorkerResponse | undefined, void> {
+export function* handleSimulationRequest(
+  task: SimulationRequest,
+  help = new SeedTracker(),
+): Generator<WorkerResponse | undefined, void> {
   const { id } = task;
   try {
     for (const body of dispatch(task, help)) yield body && ({ id, ...body } as WorkerResponse);
@@ -55,7 +58,11 @@ function* dispatch(task: SimulationRequest, help: SeedTracker): Generator<Respon
 }
 
 /** Simulates one seed for another worker's comparison. */
-function* world({ asked, worlds, place }: Extract<SimulationRequest, { readonly kind: "world" }>): Generator<ResponseBody, void> {
+function* world({
+  asked,
+  worlds,
+  place,
+}: Extract<SimulationRequest, { readonly kind: "world" }>): Generator<ResponseBody, void> {
   const steps = getSeedRunner(asked, worlds).simulate(place);
   let step = steps.next();
   for (; !step.done; step = steps.next()) yield { kind: "progress", done: step.value };

@@ -6,8 +6,8 @@ import type { Request as FileRequest } from "../../library/command.ts";
 import {
   type OpenedScenario,
   openLoaded,
-  type ReadFile,
   problemLines,
+  type ReadFile,
   setupProblem,
 } from "../../library/scenario-file.ts";
 import { parseScenario } from "../../scenario/load.ts";

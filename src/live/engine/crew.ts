@@ -1,6 +1,6 @@
 /** A page's worker pool. Each worker handles one request at a time; idle workers simulate seeds for a running comparison. */
-import type { EngineResponse, EngineRequest } from "../messages.ts";
-import type { SeedResults, WorkerResponse, WorkerRequest } from "./port.ts";
+import type { EngineRequest, EngineResponse } from "../messages.ts";
+import type { SeedResults, WorkerRequest, WorkerResponse } from "./port.ts";
 
 /** Time a worker gets to stop before it is terminated. Our choice: the first step of a large world takes as long. */
 const STOP_GRACE_MS = 500;

@@ -7,9 +7,8 @@ import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, Trace } from "../../../sim/trace/trace.ts";
 import type { World } from "../../../sim/world.ts";
 import type { BuiltScenario } from "../../experiment/build/build.ts";
-import { type Story, explainAlarm } from "../../experiment/explain/alarm-story.ts";
-import { buildLogTime } from "../../experiment/explain/log-time.ts";
-import { createTimePhrases } from "../../experiment/explain/when.ts";
+import { explainAlarm, type Story } from "../../experiment/explain/alarm-story.ts";
+import { buildLogTime, createTimePhrases } from "../../experiment/explain/when.ts";
 import { RunRecorder } from "../../experiment/explain/witness.ts";
 import { nodeEnergyByState } from "../../experiment/metrics/node-energy.ts";
 import type { TimedCallback } from "../../experiment/slices.ts";
@@ -59,7 +58,12 @@ export class TraceRecorder implements Observer {
   constructor(built: BuiltScenario) {
     const { world } = built;
     this.#alarms = new AlarmTracker(built);
-    this.#witness = new RunRecorder(built, this.#origins.trace, this.#alarms.observer, createTimePhrases(buildLogTime(built)));
+    this.#witness = new RunRecorder(
+      built,
+      this.#origins.trace,
+      this.#alarms.observer,
+      createTimePhrases(buildLogTime(built)),
+    );
     this.#names = new Map(world.nodes.map(({ name }, node) => [name, node]));
     this.#writes = built.protocols.every(isInference);
     this.#rhythms = new Array<undefined>(world.nodes.length).fill(undefined);

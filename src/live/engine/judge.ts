@@ -2,13 +2,12 @@
  * Compares protocols seed by seed until the conclusion is certain, like `sweep --until certain`. A preview from the start of the first run
  * comes first.
  */
-import { ArmNames } from "../../../reports/protocols/arm-names.ts";
+
 import { type PrimaryMetric, primaryMetric } from "../../../reports/protocols/gauge.ts";
-import { formatCostRange } from "../../../reports/protocols/sentences.ts";
+import { ArmNames } from "../../../reports/protocols/names.ts";
 import type { ArmSummary } from "../../../reports/protocols/summary.ts";
-import { countMissed, formatMissedCi } from "../../../reports/protocols/words.ts";
+import { countMissed, formatCostRange, formatMissedCi, worstCaseNote } from "../../../reports/protocols/words.ts";
 import { factorGroups } from "../../../reports/study/sites.ts";
-import { worstCaseNote } from "../../../reports/verdict/left-open.ts";
 import { describeTestResult } from "../../../reports/verdict/worded.ts";
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
@@ -22,11 +21,11 @@ import { compareStudy } from "../../study/comparison.ts";
 import { countRunMisses } from "../../verdict/misses.ts";
 import { DAYS_PER_YEAR } from "../../verdict/need.ts";
 import { concludeStudy } from "../../verdict/verdict.ts";
-import type { RunSpec, ComparisonUpdate, ComparisonTableRow } from "../messages.ts";
+import type { ComparisonTableRow, ComparisonUpdate, RunSpec } from "../messages.ts";
 import { setupErrorToRefusal, toScenarioRequest } from "./asked.ts";
 import type { SeedResults } from "./port.ts";
-import { type SimulatedRuns, missedAlarmScene } from "./scenes.ts";
-import { type SeedTracker, SeedRunner } from "./worlds.ts";
+import { missedAlarmScene, type SimulatedRuns } from "./scenes.ts";
+import { SeedRunner, type SeedTracker } from "./worlds.ts";
 
 /** Progress, a result, a seed claimed by this worker, or `undefined` while waiting for helpers. */
 export type ComparisonStep =
@@ -191,7 +190,9 @@ function buildRow(one: ArmSummary, gauge: PrimaryMetric): Omit<ComparisonTableRo
     protocol: arm.protocol,
     label,
     missed: formatMissedCi(missed),
-    alarms: missed ? { missed: missed.missed && countMissed(missed).gone, of: missed.alarms, share: missed.share } : null,
+    alarms: missed
+      ? { missed: missed.missed && countMissed(missed).gone, of: missed.alarms, share: missed.share }
+      : null,
     amount: cost === undefined ? "not known" : formatCostRange(one, gauge),
     leastDays: typicalDays === null ? null : Math.min(typicalDays, (worstYears ?? Infinity) * DAYS_PER_YEAR),
     missedRange: missRateInterval(missed),

@@ -1,11 +1,11 @@
 /** Analyses an uploaded mesh like `resonance advise`, without simulating, and drafts its scenario. */
 import type { ParsedMesh } from "../../files/mesh/mesh-in.ts";
-import { type MeshAnalysis, analyzeMesh } from "../../library/mesh/advised-mesh.ts";
+import { analyzeMesh, type MeshAnalysis } from "../../library/mesh/advised-mesh.ts";
 import { answerTopologyQuestions } from "../../library/mesh/graph-answers.ts";
 import { mergeMeshPositions, parseMeshFile } from "../../library/mesh/read-mesh.ts";
 import { formatMeshAssumptions, whyNotSimulated } from "../../library/mesh/taken-words.ts";
 import { pageScenario } from "../../library/page-scenario.ts";
-import type { RunSpec, UploadedMesh, UploadedText, MeshDescription } from "../messages.ts";
+import type { MeshDescription, RunSpec, UploadedMesh, UploadedText } from "../messages.ts";
 import { setFiles } from "./node/fs.ts";
 
 interface MeshFile {

@@ -1,6 +1,6 @@
 /** Internal messages between the page's worker pool and its workers, in addition to those of the `Engine` interface. */
 import type { SweepAnswer } from "../../library/sweep/port.ts";
-import type { EngineResponse, RunSpec, EngineRequest } from "../messages.ts";
+import type { EngineRequest, EngineResponse, RunSpec } from "../messages.ts";
 
 /** The results of all jobs of one seed. */
 export type SeedResults = readonly SweepAnswer[];

@@ -1,4 +1,3 @@
-
 /** Error for a rejected request. Each problem is a sentence with its remedy. */
 export class Refusal extends Error {
   override readonly name = "Refusal";

@@ -1,13 +1,19 @@
 /** In-memory counterpart of a sweep's result store, for pages. */
-import type { AlarmFate } from "../../experiment/alarm-fate.ts";
+
 import { withIdleListeningWarning } from "../../experiment/metrics/idle-listening.ts";
-import { createMeasuresReader, type PlacedArm, parametersByArm, createParameterSplitter } from "../../experiment/sweep/arms.ts";
+import type { AlarmFate } from "../../experiment/result.ts";
+import {
+  createMeasuresReader,
+  createParameterSplitter,
+  type PlacedArm,
+  parametersByArm,
+} from "../../experiment/sweep/arms.ts";
 import { visitNumbers } from "../../experiment/sweep/flat-metrics.ts";
 import { type ArmRow, groupIntoJobs } from "../../experiment/sweep/missing.ts";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
-import { pickRunMetadata, buildStudyHeader } from "../../library/sweep/header.ts";
+import { buildStudyHeader, pickRunMetadata } from "../../library/sweep/header.ts";
 import type { StudyPlan, StudyRequest } from "../../library/sweep/plan.ts";
-import type { SweepAnswer, SweepJob, RunMetadata } from "../../library/sweep/port.ts";
+import type { RunMetadata, SweepAnswer, SweepJob } from "../../library/sweep/port.ts";
 
 /** As in a sweep on disk. */
 const MAX_ARMS_PER_JOB = 16;
@@ -113,7 +119,11 @@ export class MemoryResultStore {
   /** Builds the study over these seeds. */
   study(seeds: readonly string[]): Study {
     const facts = pickRunMetadata(this.#facts ?? {});
-    const { flip, ...header } = buildStudyHeader(this.#plan, seeds, { facts, code: NO_CODE_HASH, request: this.#request });
+    const { flip, ...header } = buildStudyHeader(this.#plan, seeds, {
+      facts,
+      code: NO_CODE_HASH,
+      request: this.#request,
+    });
     const parameters = parametersByArm(this.#placed);
     const parted = createParameterSplitter(header);
     const measuresOf = createMeasuresReader([...this.#columns.keys()]);

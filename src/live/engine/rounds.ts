@@ -1,8 +1,8 @@
 /** Runs the stages of `advise` in a page, with results cached in memory. */
 import type { SimulationOutcome } from "../../experiment/sweep/store.ts";
-import type { StageResult, StageRunner, StageRequest, Stage } from "../../library/advise/rounds.ts";
+import type { Stage, StageRequest, StageResult, StageRunner } from "../../library/advise/rounds.ts";
 import { planStudyFromText, type StudyPlan } from "../../library/sweep/plan.ts";
-import type { SweepAnswer, SweepJob, RunMetadata } from "../../library/sweep/port.ts";
+import type { RunMetadata, SweepAnswer, SweepJob } from "../../library/sweep/port.ts";
 import { MemoryResultStore } from "./results.ts";
 
 /** Resolves to `undefined` if aborted by `end`. */

@@ -18,7 +18,11 @@ export interface SimulatedRuns {
  * Returns a run in which a protocol missed alarms, paired with one that missed fewer, if any; `null` if it missed none.
  * @param all best first
  */
-export function missedAlarmScene(one: ArmSummary, all: readonly ArmSummary[], { asked, seeds }: SimulatedRuns): Scene | null {
+export function missedAlarmScene(
+  one: ArmSummary,
+  all: readonly ArmSummary[],
+  { asked, seeds }: SimulatedRuns,
+): Scene | null {
   const found = findMissedAlarmScene(one, all, seeds);
   if (found === undefined) return null;
   const { seed, set, protocols } = found;

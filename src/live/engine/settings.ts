@@ -4,10 +4,19 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { build } from "../../experiment/build/build.ts";
 import { formatCommand } from "../../library/command.ts";
 import { isInference } from "../../verdict/contest.ts";
-import type { RunSpec, AdjustableSetting, AdjustableSettings } from "../messages.ts";
-import { setupErrorToRefusal, openRunSpec, toScenarioRequest } from "./asked.ts";
-import { batterySetting, nodeCountSetting, listeningSetting, lossSetting, localNetworkSetting, presetSetting, type Sleepers } from "./movable/others.ts";
-import { hasRelays, relayPowerSetting } from "./movable/relays.ts";
+import type { AdjustableSetting, AdjustableSettings, RunSpec } from "../messages.ts";
+import { openRunSpec, setupErrorToRefusal, toScenarioRequest } from "./asked.ts";
+import {
+  batterySetting,
+  hasRelays,
+  listeningSetting,
+  localNetworkSetting,
+  lossSetting,
+  nodeCountSetting,
+  presetSetting,
+  relayPowerSetting,
+  type Sleepers,
+} from "./movable/others.ts";
 import { thresholdSetting } from "./movable/reports.ts";
 import type { ReadableSettings } from "./movable/step.ts";
 import { dutyCycleMode as waitingOf } from "./site.ts";
@@ -119,7 +128,10 @@ function keepValidSteps(setting: AdjustableSetting | undefined, isValid: IsValid
 }
 
 /** Builds the world with further overrides; `undefined` on any error. */
-function tryBuildWorld(asked: RunSpec, set: readonly string[]): (ScenarioInfo & { readonly world: WorldSpec }) | undefined {
+function tryBuildWorld(
+  asked: RunSpec,
+  set: readonly string[],
+): (ScenarioInfo & { readonly world: WorldSpec }) | undefined {
   try {
     const { scenario, text } = openRunSpec({ ...asked, set: [...(asked.set ?? []), ...set] }).opened;
     return { ...scenario, world: build(scenario, text).world };

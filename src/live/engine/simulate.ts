@@ -2,7 +2,7 @@
 
 import type { SweepAnswer } from "../../library/sweep/port.ts";
 import { simulateJobStepwise } from "../../library/sweep/sweep-work.ts";
-import type { EngineResponse, RunSpec, EngineRequest } from "../messages.ts";
+import type { EngineRequest, EngineResponse, RunSpec } from "../messages.ts";
 import { createFileReader } from "./asked.ts";
 import { createEngine } from "./client.ts";
 import type { SimulateJob } from "./rounds.ts";
@@ -21,7 +21,12 @@ export function runJobHere({
   files,
 }: Pick<Extract<EngineRequest, { readonly kind: "simulate" }>, "job" | "files">): readonly SweepAnswer[] {
   const answers: SweepAnswer[] = [];
-  const steps = simulateJobStepwise(job, job.arms, (answer) => answers.push(answer), createFileReader({ scenario: "", files }));
+  const steps = simulateJobStepwise(
+    job,
+    job.arms,
+    (answer) => answers.push(answer),
+    createFileReader({ scenario: "", files }),
+  );
   while (!steps.next().done);
   return answers;
 }

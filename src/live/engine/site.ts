@@ -9,9 +9,9 @@ import type { Medium } from "../../../sim/net/medium.ts";
 import { createMedium } from "../../../sim/radio/media.ts";
 import type { BuiltScenario } from "../../experiment/build/build.ts";
 import { faultTimeUs } from "../../experiment/build/faults.ts";
-import { buildLogTime } from "../../experiment/explain/log-time.ts";
+import { buildLogTime } from "../../experiment/explain/when.ts";
 import { isInference } from "../../verdict/contest.ts";
-import type { FaultEntry, FaultTimeline, SiteNode, SiteLayout, FaultInterval } from "../messages.ts";
+import type { FaultEntry, FaultInterval, FaultTimeline, SiteLayout, SiteNode } from "../messages.ts";
 import { AlarmTracker } from "./alarm-watch.ts";
 
 /** Unmodified boards only: a customised one is not shown under its product name. */
@@ -140,7 +140,10 @@ function downIntervals(faults: readonly WorldFault[]): readonly FaultInterval[] 
       downs.push({ what: "down", node, fromUs: down.fromUs, untilUs: atUs });
     }
   }
-  const left = Array.from(open, ([node, { fromUs }]): FaultInterval => ({ what: "down", node, fromUs, untilUs: Infinity }));
+  const left = Array.from(
+    open,
+    ([node, { fromUs }]): FaultInterval => ({ what: "down", node, fromUs, untilUs: Infinity }),
+  );
   return [...downs, ...left];
 }
 

@@ -3,7 +3,7 @@ import { Gunzip } from "fflate";
 import { compressors } from "hyparquet-compressors";
 import { PartError } from "../../files/packed/part.ts";
 import { unpackFile } from "../../files/packed/unpacked.ts";
-import type { UploadedArchive, UnpackResult } from "../messages.ts";
+import type { UnpackResult, UploadedArchive } from "../messages.ts";
 import { crc32 } from "./node/zlib.ts";
 
 /** About Chromium's maximum string length. */
@@ -24,7 +24,6 @@ export async function unpackUpload({ name, content, part }: UploadedArchive): Pr
     throw error;
   }
 }
-
 
 type Bytes = Uint8Array<ArrayBuffer>;
 

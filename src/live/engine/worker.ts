@@ -3,7 +3,7 @@ import "./node/globals.ts";
 import type { UploadRequest } from "../messages.ts";
 import { handleUploadRequest, isUploadRequest } from "./advise.ts";
 import { handleSimulationRequest, type SimulationRequest } from "./answers.ts";
-import type { WorkerResponse, WorkerRequest } from "./port.ts";
+import type { WorkerRequest, WorkerResponse } from "./port.ts";
 import { SeedTracker } from "./worlds.ts";
 
 /** Work between checks for messages, which bounds the delay of a cancellation. Our choice. */

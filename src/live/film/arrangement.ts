@@ -1,6 +1,6 @@
 /** Lets the user move nodes and add gateways on the animation's map. */
 import { button } from "../dom.ts";
-import type { SiteNode, SiteLayout } from "../messages.ts";
+import type { SiteLayout, SiteNode } from "../messages.ts";
 
 type Metres = readonly [x: number, y: number];
 
@@ -97,4 +97,5 @@ function freePositionNear(node: SiteNode, nodes: readonly SiteNode[]): Point {
   );
 }
 
-const labelledButton = (text: string, name: string, act: () => void) => button(text, act, { "aria-label": name, title: name });
+const labelledButton = (text: string, name: string, act: () => void) =>
+  button(text, act, { "aria-label": name, title: name });

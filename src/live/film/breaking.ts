@@ -1,6 +1,6 @@
 /** Menu for injecting faults at the animation's current time, and for removing them. */
 import { make, setText } from "../dom.ts";
-import type { FaultEntry, TimedFaultEntry, SiteLayout } from "../messages.ts";
+import type { FaultEntry, SiteLayout, TimedFaultEntry } from "../messages.ts";
 import { formatFaultEntry } from "./fault-words.ts";
 import { count } from "./words.ts";
 

@@ -1,12 +1,12 @@
 /** The card below the maps that shows the selected node's status under each protocol. */
 import { make } from "../dom.ts";
-import { ENERGY_COLUMNS, type SiteNode, type SiteLayout } from "../messages.ts";
+import { ENERGY_COLUMNS, type SiteLayout, type SiteNode } from "../messages.ts";
 import type { LayoutButtons } from "./arrangement.ts";
 import type { FaultMenu } from "./breaking.ts";
-import { nodeStatusAt, type NodeStatus, type TimedValue } from "./facts.ts";
+import { type NodeStatus, nodeStatusAt, type TimedValue } from "./facts.ts";
 import { formatNodeFaults } from "./fault-words.ts";
 import type { DisplayedProtocol } from "./sentences.ts";
-import { formatClock, count, formatEnergy, percent, formatReading } from "./words.ts";
+import { count, formatClock, formatEnergy, formatReading, percent } from "./words.ts";
 
 const STATE_LABELS: { readonly [state in (typeof ENERGY_COLUMNS)[number]]: string } = {
   sleep: "sleeping",
@@ -80,7 +80,12 @@ export class NodeInspector {
   readonly faultMenu: FaultMenu | undefined;
   #told = "";
 
-  constructor(site: SiteLayout, onSelect: () => void, { ofNode, ofAll }: LayoutButtons, breaking: FaultMenu | undefined) {
+  constructor(
+    site: SiteLayout,
+    onSelect: () => void,
+    { ofNode, ofAll }: LayoutButtons,
+    breaking: FaultMenu | undefined,
+  ) {
     this.#site = site;
     this.faultMenu = breaking;
     this.#changed = onSelect;

@@ -1,6 +1,6 @@
 /** Finds the nodes whose observed route leads through a node that is down. */
-import type { SiteLayout, FaultInterval } from "../messages.ts";
-import { formatNodeNames, activeFaultsAt } from "./fault-words.ts";
+import type { FaultInterval, SiteLayout } from "../messages.ts";
+import { activeFaultsAt, formatNodeNames } from "./fault-words.ts";
 import type { Recording } from "./recording.ts";
 import { formatClock } from "./words.ts";
 
@@ -11,7 +11,11 @@ const MAX_SCANNED_FRAMES = 100_000;
 const UNKNOWN = -1;
 
 /** Maps each cut-off node to the outage that causes it. Empty if all gateways are down, which is reported separately. */
-export function findCutOffNodes(site: SiteLayout, recording: Recording, atUs: number): ReadonlyMap<number, FaultInterval> {
+export function findCutOffNodes(
+  site: SiteLayout,
+  recording: Recording,
+  atUs: number,
+): ReadonlyMap<number, FaultInterval> {
   const downs = new Map(activeFaultsAt(site, atUs).flatMap((one) => (one.what === "down" ? [[one.node, one]] : [])));
   const cutOff = new Map<number, FaultInterval>();
   if (downs.size === 0 || site.nodes.every(({ role }, node) => role !== "gateway" || downs.has(node))) return cutOff;

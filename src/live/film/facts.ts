@@ -1,6 +1,6 @@
 /** A reading with its time. The queries below derive a node's status at an instant from a recording. */
 import { ENERGY_COLUMNS, type SiteLayout } from "../messages.ts";
-import { eventCode, OUTCOME_RECEIVED, type Recording, OUTCOME_UNKNOWN } from "./recording.ts";
+import { eventCode, OUTCOME_RECEIVED, OUTCOME_UNKNOWN, type Recording } from "./recording.ts";
 
 export interface TimedValue {
   readonly value: number;
@@ -54,7 +54,12 @@ export function measuredUs(
 }
 
 /** Returns the latest reading of a node that reached the sink. */
-export function sinkEstimateAt(recording: Recording, site: SiteLayout, node: number, atUs: number): TimedValue | undefined {
+export function sinkEstimateAt(
+  recording: Recording,
+  site: SiteLayout,
+  node: number,
+  atUs: number,
+): TimedValue | undefined {
   return findLastEvent(recording, atUs, eventCode("delivered"), (row, columns) => {
     if (columns.origin[row] !== node) return false;
     const receiver = columns.node[row]!;

@@ -1,6 +1,6 @@
 /** Formats injected faults for the animation. */
-import type { FaultEntry, TimedFaultEntry, SiteLayout, FaultInterval } from "../messages.ts";
-import { formatClock, count } from "./words.ts";
+import type { FaultEntry, FaultInterval, SiteLayout, TimedFaultEntry } from "../messages.ts";
+import { count, formatClock } from "./words.ts";
 
 /** Longer lists are shown as a count. Our choice: fits one line. */
 const MAX_LISTED_NAMES = 3;
@@ -27,7 +27,8 @@ const formatNames = (names: readonly string[]) =>
   names.length > MAX_LISTED_NAMES ? `${count(names.length)} nodes` : names.join(", ");
 
 /** Formats "node-7, node-8", or a count. */
-export const formatNodeNames = ({ nodes }: SiteLayout, some: readonly number[]) => formatNames(some.map((node) => nodes[node]!.name));
+export const formatNodeNames = ({ nodes }: SiteLayout, some: readonly number[]) =>
+  formatNames(some.map((node) => nodes[node]!.name));
 
 /** Returns the fault intervals that contain an instant. */
 export function activeFaultsAt({ faults }: SiteLayout, atUs: number): readonly FaultInterval[] {
@@ -54,7 +55,9 @@ export function formatActiveFaults(site: SiteLayout, atUs: number): string {
   return Array.from(alike, ([state, strikes]) => {
     const nodes = [...new Set(strikes.map(({ node }) => node))];
     const isGateway = nodes.length === 1 && site.nodes[nodes[0]!]!.role === "gateway";
-    const who = isGateway ? site.nodes[nodes[0]!]!.name.replace(/^gateway$/, "The gateway") : formatNodeNames(site, nodes);
+    const who = isGateway
+      ? site.nodes[nodes[0]!]!.name.replace(/^gateway$/, "The gateway")
+      : formatNodeNames(site, nodes);
     return `${who} ${nodes.length === 1 ? "is" : "are"} ${state}`;
   }).join(" ");
 }

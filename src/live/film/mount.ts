@@ -1,6 +1,6 @@
 /** Mounts an animation in a page. */
 import { addStyleSheet, make, setText } from "../dom.ts";
-import type { RunSpec, Engine, Scene, SiteNode } from "../messages.ts";
+import type { Engine, RunSpec, Scene, SiteNode } from "../messages.ts";
 import type { OnFaultsChanged } from "./breaking.ts";
 import { AnimationPlayer } from "./film.ts";
 import { ANIMATION_STYLE } from "./style.ts";

@@ -38,7 +38,12 @@ export interface DrawContext {
   readonly computing: (node: number) => number;
 }
 
-export function drawDynamicLayer(drawn: DrawContext, scene: VisibleMarks, atUs: number, chosen: number | undefined): void {
+export function drawDynamicLayer(
+  drawn: DrawContext,
+  scene: VisibleMarks,
+  atUs: number,
+  chosen: number | undefined,
+): void {
   const { soft, message } = drawn.colours;
   drawAlarms(drawn, scene, atUs);
   drawComputing(drawn);
@@ -173,7 +178,11 @@ function drawLosses({ context, places: { x, y, radius }, colours }: DrawContext,
 }
 
 /** A disc that changes colour when the alarm is detected. */
-function drawAlarms({ context, places: { x, y, radius }, colours }: DrawContext, { alarms }: VisibleMarks, atUs: number): void {
+function drawAlarms(
+  { context, places: { x, y, radius }, colours }: DrawContext,
+  { alarms }: VisibleMarks,
+  atUs: number,
+): void {
   const size = Math.max(4, radius * 1.7);
   for (const { node, heardUs } of alarms) {
     context.fillStyle = heardUs <= atUs ? colours.heard : colours.alarm;
@@ -260,7 +269,8 @@ function drawLabel(
   const half = context.measureText(name).width / 2 + 2;
   const apart = Math.max(10, radius * 2.4);
   const atX = Math.max(half, Math.min(width - half, x[node]!));
-  const atY = !isBelow && y[node]! - apart > LABEL_HEIGHT_PX ? y[node]! - apart - 3 : y[node]! + apart + LABEL_HEIGHT_PX;
+  const atY =
+    !isBelow && y[node]! - apart > LABEL_HEIGHT_PX ? y[node]! - apart - 3 : y[node]! + apart + LABEL_HEIGHT_PX;
   context.strokeText(name, atX, atY);
   context.fillText(name, atX, atY);
 }

@@ -1,5 +1,5 @@
 /** Streams a protocol's trace from the engine into a recording, with estimates of the remaining time. */
-import type { RunSpec, Engine } from "../messages.ts";
+import type { Engine, RunSpec } from "../messages.ts";
 import type { Recording } from "./recording.ts";
 
 export interface RecordingSession {
@@ -16,7 +16,12 @@ export interface RecordingSession {
 /** Recent chunks used for the estimate, since the first are slower. Our choice. */
 const RATE_WINDOW = 8;
 
-export function startRecording(engine: Engine, asked: RunSpec, protocol: string, recording: Recording): RecordingSession {
+export function startRecording(
+  engine: Engine,
+  asked: RunSpec,
+  protocol: string,
+  recording: Recording,
+): RecordingSession {
   let problems: readonly string[] = [];
   let beganMs: number | undefined;
   let tookMs = Number.NaN;

@@ -41,7 +41,13 @@ const emptyMarks = (): Marks => ({
 
 /** Extracts the visible marks from a recording. */
 export class MarkCollector {
-  readonly #scene: VisibleMarks = { readings: emptyMarks(), others: emptyMarks(), losses: emptyMarks(), deliveries: emptyMarks(), alarms: [] };
+  readonly #scene: VisibleMarks = {
+    readings: emptyMarks(),
+    others: emptyMarks(),
+    losses: emptyMarks(),
+    deliveries: emptyMarks(),
+    alarms: [],
+  };
   readonly #recording: Recording;
   /** Per node: the last destination seen, and in which pass. */
   readonly #seenTo: Int32Array;

@@ -2,9 +2,9 @@
 import type { SiteLayout } from "../messages.ts";
 import type { RecordedAlarm } from "./alarms.ts";
 import { findCutOffNodes, formatCutOff } from "./cut-off.ts";
-import { formatActiveFaults, activeFaultsAt } from "./fault-words.ts";
+import { activeFaultsAt, formatActiveFaults } from "./fault-words.ts";
 import type { Recording } from "./recording.ts";
-import { formatClock, count, formatRoundedDuration } from "./words.ts";
+import { count, formatClock, formatRoundedDuration } from "./words.ts";
 
 export interface DisplayedProtocol {
   readonly protocol: string;
@@ -16,7 +16,12 @@ export interface DisplayedProtocol {
  * Describes active faults, then the current alarm: "12:03: node-7 is in alarm. MQTT: heard after 0.2 s. Resonance: not heard yet."
  * @param lingerUs how long an alarm stays in the caption after it ends
  */
-export function captionAt(site: SiteLayout, shown: readonly DisplayedProtocol[], atUs: number, lingerUs: number): string {
+export function captionAt(
+  site: SiteLayout,
+  shown: readonly DisplayedProtocol[],
+  atUs: number,
+  lingerUs: number,
+): string {
   // One protocol may be simulated further than the other.
   const alarms = shown.map(({ recording }) => recording.alarms.list);
   const until = (us: number) =>
@@ -29,7 +34,9 @@ export function captionAt(site: SiteLayout, shown: readonly DisplayedProtocol[],
   const broken = formatFaultStatus(site, shown, atUs);
   if (alarm === undefined) return broken || formatTotals(site, shown, atUs);
   const { name } = site.nodes[alarm.node]!;
-  const heard = shown.map(({ label, recording }) => `${label}: ${formatDetection(recording.alarms.findSame(alarm), atUs)}.`);
+  const heard = shown.map(
+    ({ label, recording }) => `${label}: ${formatDetection(recording.alarms.findSame(alarm), atUs)}.`,
+  );
   const caption = `${formatClock(alarm.beginUs)}: ${name} ${atUs < alarm.endUs ? "is" : "was"} in alarm. ${heard.join(" ")}`;
   return broken === "" ? caption : `${broken} ${caption}`;
 }

@@ -27,7 +27,11 @@ export class ProgressLine {
     const isOver = problems.length === 0 && isOutside;
     this.#again.hidden = !isOver;
     if (isOver) setText(this.#again, `Show frames from ${formatClock(atUs)} on${formatRerunTime(sessions, atUs)}`);
-    setText(this.#text, problems.join(" ") || (isOver ? formatWindowNote(fromUs, untilUs) : isShownElsewhere ? "" : this.#simulated(sessions)));
+    setText(
+      this.#text,
+      problems.join(" ") ||
+        (isOver ? formatWindowNote(fromUs, untilUs) : isShownElsewhere ? "" : this.#simulated(sessions)),
+    );
   }
 
   #simulated(sessions: readonly RecordingSession[]): string {

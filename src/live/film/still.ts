@@ -1,5 +1,5 @@
 /** Draws a map's static layer: links, nodes and battery gauges. */
-import type { SiteNode, SiteLayout } from "../messages.ts";
+import type { SiteLayout, SiteNode } from "../messages.ts";
 import { type AnimationColours, phaseColour } from "./colours.ts";
 import type { MapProjection } from "./places.ts";
 import type { Snapshot } from "./snapshots.ts";
@@ -98,7 +98,12 @@ function drawNode(
   context.stroke();
 }
 
-function drawLinks(context: CanvasRenderingContext2D, links: readonly number[], { x, y }: MapProjection, colours: AnimationColours) {
+function drawLinks(
+  context: CanvasRenderingContext2D,
+  links: readonly number[],
+  { x, y }: MapProjection,
+  colours: AnimationColours,
+) {
   context.strokeStyle = colours.faint;
   context.lineWidth = 1;
   context.beginPath();

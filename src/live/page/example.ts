@@ -1,5 +1,5 @@
 /** One of the example files embedded in a page. */
-import type { FormValues } from "./fields.ts";
+import type { FormValues } from "./log-fields.ts";
 import { readEmbeddedPart } from "./unpacked.ts";
 
 export interface PageExample {

@@ -3,7 +3,7 @@ import type { PageScenario } from "../../../reports/page/simulator.ts";
 import { createEngine } from "../engine/client.ts";
 import type { RunSpec } from "../messages.ts";
 import { MissingFilesPrompt } from "./missing-files.ts";
-import type { ReportPageApi, PageGlobals } from "./of-page.ts";
+import type { PageGlobals, ReportPageApi } from "./of-page.ts";
 import { ScenarioStage } from "./stage.ts";
 import { readEmbeddedPart } from "./unpacked.ts";
 

@@ -1,5 +1,67 @@
 /** Form fields about an uploaded log and its deployment, one per command-line option. */
-import type { FormField } from "./fields.ts";
+import { make } from "../dom.ts";
+
+// A form field for a command-line option.
+
+interface FormField {
+  /** The option's name without dashes. */
+  readonly name: string;
+  readonly label: string;
+  /** Placeholder value. */
+  readonly example?: string;
+  readonly width?: string;
+  /** One-sentence help. */
+  readonly about?: string;
+  /** Labels by value, for a drop-down list. */
+  readonly options?: { readonly [value: string]: string };
+}
+
+/** Values by field name; empty fields are omitted. */
+export type FormValues = { readonly [name: string]: string | undefined };
+
+export class FieldSet {
+  readonly element: HTMLElement;
+  readonly #inputs: ReadonlyMap<string, HTMLInputElement | HTMLSelectElement>;
+
+  constructor(fields: readonly FormField[], initial: FormValues) {
+    this.#inputs = new Map(fields.map((field) => [field.name, createInput(field, initial[field.name] ?? "")]));
+    const labels = fields.map(({ name, label, about }) => {
+      const why = about === undefined ? [] : [make("small", {}, about)];
+      return make("label", {}, make("span", {}, label), this.#inputs.get(name)!, ...why);
+    });
+    this.element = make("div", { class: "log-fields" }, ...labels);
+  }
+
+  set(name: string, value: string): void {
+    this.#inputs.get(name)!.value = value;
+  }
+
+  /** Sets a field's placeholder. */
+  hint(name: string, text: string): void {
+    (this.#inputs.get(name) as HTMLInputElement).placeholder = text;
+  }
+
+  get answers(): FormValues {
+    const entries = Array.from(this.#inputs, ([name, { value }]) => [name, value.trim()] as const);
+    return Object.fromEntries(entries.filter(([, text]) => text !== ""));
+  }
+}
+
+function createInput(
+  { name, example, width, options }: FormField,
+  value: string,
+): HTMLInputElement | HTMLSelectElement {
+  if (options === undefined) {
+    const input = make("input", { name, placeholder: example === undefined ? "" : `such as ${example}` });
+    if (width !== undefined) input.style.width = width;
+    input.value = value;
+    return input;
+  }
+  const choices = Object.entries(options).map(([key, text]) => make("option", { value: key }, text));
+  const select = make("select", { name }, ...choices);
+  select.value = value;
+  return select;
+}
 
 /** Options of `resonance advise`. */
 export const DEPLOYMENT_FIELDS: readonly FormField[] = [
@@ -36,7 +98,9 @@ export const LOG_FORMAT_FIELDS: readonly FormField[] = [
   { name: "decimal", label: "1.234 is", options: { "": "found out", point: "between 1 and 2", comma: "above 1000" } },
 ];
 
-const FIELDS_BY_NAME = new Map([...DEPLOYMENT_FIELDS, ...ADVANCED_FIELDS, ...LOG_FORMAT_FIELDS].map((field) => [field.name, field]));
+const FIELDS_BY_NAME = new Map(
+  [...DEPLOYMENT_FIELDS, ...ADVANCED_FIELDS, ...LOG_FORMAT_FIELDS].map((field) => [field.name, field]),
+);
 
 /** Occurs in a log's notes if each column may be a node. */
 export const ALL_COLUMNS_OPTION = "--value all";

@@ -1,11 +1,18 @@
 /** View of an uploaded log: a form about the deployment, the advice, and how the log was parsed. */
 import { make } from "../dom.ts";
 import type { PageEngine } from "../engine/client.ts";
-import type { EngineResponse, UploadedLog, LogDescription } from "../messages.ts";
-import { AdviceSession, type AdviceFollowUp } from "./advising.ts";
+import type { EngineResponse, LogDescription, UploadedLog } from "../messages.ts";
+import { type AdviceFollowUp, AdviceSession } from "./advising.ts";
 import type { PageExample } from "./example.ts";
-import { type FormValues, FieldSet } from "./fields.ts";
-import { ALL_COLUMNS_OPTION, optionsToFieldNames, ADVANCED_FIELDS, DEPLOYMENT_FIELDS, LOG_FORMAT_FIELDS } from "./log-fields.ts";
+import {
+  ADVANCED_FIELDS,
+  ALL_COLUMNS_OPTION,
+  DEPLOYMENT_FIELDS,
+  FieldSet,
+  type FormValues,
+  LOG_FORMAT_FIELDS,
+  optionsToFieldNames,
+} from "./log-fields.ts";
 
 export interface LogViewOptions {
   /** Set if the log is one of the page's examples. */

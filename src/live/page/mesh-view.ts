@@ -1,6 +1,6 @@
 /** View of an uploaded mesh: answers from its graph, and fields for the gateway and positions. */
 import { make } from "../dom.ts";
-import type { RunSpec, Engine, UploadedMesh, UploadedText, MeshDescription } from "../messages.ts";
+import type { Engine, MeshDescription, RunSpec, UploadedMesh, UploadedText } from "../messages.ts";
 import { createDropZone, type UploadedFile } from "./given-files.ts";
 import { readUpload } from "./packed-file.ts";
 
@@ -84,7 +84,10 @@ export class MeshView {
     this.#taken.textContent = `${replaceMeshOptions(taken)}${left}`;
     this.#trouble.textContent = typeof asked === "string" ? replaceMeshOptions(asked) : "";
     this.#answers.replaceChildren(
-      ...answers.flatMap(({ question, answer }) => [make("dt", {}, question), make("dd", {}, replaceMeshOptions(answer))]),
+      ...answers.flatMap(({ question, answer }) => [
+        make("dt", {}, question),
+        make("dd", {}, replaceMeshOptions(answer)),
+      ]),
     );
     if (this.#gateway.options.length === 0) this.#offer(nodes, gateways);
     this.#gatewayField.hidden = false;
@@ -115,7 +118,10 @@ export class MeshView {
 
   async #ask(): Promise<void> {
     const { value } = this.#gateway;
-    const found = await requestMeshAnalysis(this.#engine, { files: this.#files, ...(value !== "" && { gateway: value }) });
+    const found = await requestMeshAnalysis(this.#engine, {
+      files: this.#files,
+      ...(value !== "" && { gateway: value }),
+    });
     if (!this.#isEnded && found !== undefined) this.show(found);
   }
 }

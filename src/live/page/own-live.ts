@@ -1,6 +1,6 @@
 /** Entry point of the standalone simulator page, run once it is unpacked. */
 import { createEngine } from "../engine/client.ts";
-import type { StandalonePageApi, PageGlobals } from "./of-page.ts";
+import type { PageGlobals, StandalonePageApi } from "./of-page.ts";
 import { ScenarioStage } from "./stage.ts";
 import { UploadHandler } from "./taking.ts";
 import { readEmbeddedPart } from "./unpacked.ts";

@@ -1,8 +1,8 @@
 /** Reads an uploaded file, unpacking it in the engine if necessary. */
 import { packedKind, SIGNATURE_BYTES } from "../../files/packed/kind.ts";
 import { button, make } from "../dom.ts";
-import type { Engine, UploadedArchive, UploadedText, UnpackResult } from "../messages.ts";
-import { type UploadedFile, decodeUpload } from "./given-files.ts";
+import type { Engine, UnpackResult, UploadedArchive, UploadedText } from "../messages.ts";
+import { decodeUpload, type UploadedFile } from "./given-files.ts";
 
 /**
  * Reads a file. If it has several tables, the chosen one is appended to its name after "#", as on the command line.

@@ -1,8 +1,8 @@
 /** Shows the animation and the what-if panel of one scenario side by side. */
-import { type WhatIfPanel, mountWhatIfPanel } from "../ask/mount.ts";
-import { button, addStyleSheet, make } from "../dom.ts";
-import { mountAnimation, type AnimationHandle } from "../film/mount.ts";
-import type { RunSpec, Engine, Scene, SiteNode } from "../messages.ts";
+import { mountWhatIfPanel, type WhatIfPanel } from "../ask/mount.ts";
+import { addStyleSheet, button, make } from "../dom.ts";
+import { type AnimationHandle, mountAnimation } from "../film/mount.ts";
+import type { Engine, RunSpec, Scene, SiteNode } from "../messages.ts";
 
 /** The `data-live` values of the page's buttons. */
 export type PaneId = "watch" | "ask";

@@ -1,10 +1,10 @@
 /** Small bootstrap script of every page that embeds the simulator. The rest is unpacked on first use, so that the page loads quickly. */
 import type { PageScene } from "../../../reports/page/simulator.ts";
 import { button } from "../dom.ts";
-import { type UploadedFile, toUploadedFiles } from "./given-files.ts";
+import { toUploadedFiles, type UploadedFile } from "./given-files.ts";
 import type { PageGlobals } from "./of-page.ts";
 import type { PaneId } from "./parts.ts";
-import { readEmbeddedPart, documentReady } from "./unpacked.ts";
+import { documentReady, readEmbeddedPart } from "./unpacked.ts";
 
 /** Each page implements only the part that its elements use. */
 type Api = NonNullable<PageGlobals["resonanceLive"]>;
@@ -58,7 +58,10 @@ function setUpUploads(section: HTMLElement, status: HTMLElement, withApi: WithAp
     const { example, name = "", files = "[]" } = target instanceof HTMLElement ? target.dataset : {};
     if (example === undefined) return;
     const parts = [[name, example], ...(JSON.parse(files) as readonly string[]).map((file) => [file, file])];
-    const held = parts.map(async ([name, part]) => ({ name: name!, content: new Blob([await readEmbeddedPart(part!)]) }));
+    const held = parts.map(async ([name, part]) => ({
+      name: name!,
+      content: new Blob([await readEmbeddedPart(part!)]),
+    }));
     await take(await Promise.all(held));
   });
 }

@@ -3,7 +3,7 @@ import { make } from "../dom.ts";
 import type { RunSpec, UploadedText } from "../messages.ts";
 import type { AdviceFollowUp } from "./advising.ts";
 import { findExample } from "./example.ts";
-import { type UploadedFile, decodeUpload } from "./given-files.ts";
+import { decodeUpload, type UploadedFile } from "./given-files.ts";
 import { mountLogView } from "./log-view.ts";
 import { MeshView, requestMeshAnalysis } from "./mesh-view.ts";
 import { MissingFilesPrompt } from "./missing-files.ts";
@@ -32,7 +32,11 @@ export class UploadHandler {
     this.#script = script;
   }
 
-  readonly take = async (files: readonly UploadedFile[], place: HTMLElement, partsPlace: HTMLElement): Promise<string> => {
+  readonly take = async (
+    files: readonly UploadedFile[],
+    place: HTMLElement,
+    partsPlace: HTMLElement,
+  ): Promise<string> => {
     const scenario = files.find(({ name }) => SCENARIO_EXTENSION.test(name));
     if (scenario === undefined && (await this.#missing?.offer(files))) return "";
     this.#missing = undefined;
@@ -45,7 +49,11 @@ export class UploadHandler {
     return "";
   };
 
-  async #takeData(files: readonly UploadedFile[], { place, partsPlace }: Containers, isCurrent: () => boolean): Promise<string> {
+  async #takeData(
+    files: readonly UploadedFile[],
+    { place, partsPlace }: Containers,
+    isCurrent: () => boolean,
+  ): Promise<string> {
     const reading = make("div", {}, make("p", { role: "status" }, "Reading …"));
     place.replaceChildren(make("h2", {}, files.map(({ name }) => name).join(" and ")), reading);
     const { engine } = this.#stage;
@@ -53,11 +61,16 @@ export class UploadHandler {
     try {
       for (const file of files) texts.push(await readUpload(engine, reading, file));
     } catch (error) {
-      if (isCurrent()) reading.replaceWith(make("p", { role: "alert", class: "log-trouble" }, (error as Error).message));
+      if (isCurrent())
+        reading.replaceWith(make("p", { role: "alert", class: "log-trouble" }, (error as Error).message));
       return "";
     }
     const [log] = texts as [UploadedText];
-    const [example, mesh, script] = await Promise.all([findExample(log), requestMeshAnalysis(engine, { files: texts }), this.#script]);
+    const [example, mesh, script] = await Promise.all([
+      findExample(log),
+      requestMeshAnalysis(engine, { files: texts }),
+      this.#script,
+    ]);
     if (!isCurrent()) return "";
     if (mesh !== undefined) {
       const view = new MeshView(engine, texts, (asked) => this.#showMesh(partsPlace, asked));

@@ -3,8 +3,8 @@ import { type Override, readOverrides } from "../overrides.ts";
 import { formatSettingPath } from "../problem.ts";
 import type { Parameters } from "./axis.ts";
 import { readRange } from "./range.ts";
-import type { ProblemCollector } from "./report.ts";
-import { type ZippedSettings, isStudyLevelPath, checkSweptPath, readSweptValues } from "./varied.ts";
+import type { ProblemCollector } from "./varied.ts";
+import { checkSweptPath, isStudyLevelPath, readSweptValues, type ZippedSettings } from "./varied.ts";
 import { toSweptValue } from "./written.ts";
 
 /** The swept settings after applying the command line. */
@@ -15,7 +15,11 @@ export interface SweepAssignments {
 }
 
 /** Several values replace a setting's swept values, even within a zipped group; a single value fixes the setting. */
-export function applySetOptions(groups: readonly ZippedSettings[], set: readonly string[], report: ProblemCollector): SweepAssignments {
+export function applySetOptions(
+  groups: readonly ZippedSettings[],
+  set: readonly string[],
+  report: ProblemCollector,
+): SweepAssignments {
   let varied = groups;
   const fixed = new Map<string, Parameters[string]>();
   for (const text of set) {
@@ -69,7 +73,12 @@ function addSweptSetting(
 }
 
 /** A fixed value inside a swept setting would be overwritten. */
-function rejectNestedOverride(groups: readonly ZippedSettings[], path: string, text: string, report: ProblemCollector): void {
+function rejectNestedOverride(
+  groups: readonly ZippedSettings[],
+  path: string,
+  text: string,
+  report: ProblemCollector,
+): void {
   const outer = groups.flat().find((one) => path.startsWith(`${one.path}.`) || path.startsWith(`${one.path}[`));
   if (outer === undefined) return;
   const expected = `a setting outside of ${outer.path}, which is varied as a whole`;

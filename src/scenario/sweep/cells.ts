@@ -1,6 +1,6 @@
 /** Enumerates a sweep's parameter combinations lazily, in constant memory. */
 import type { Parameters, SweptAxis } from "./axis.ts";
-import { type AxisColumns, type Exclusion, type StepPredicate, compileComparison } from "./exclusion.ts";
+import { type AxisColumns, compileComparison, type Exclusion, type StepPredicate } from "./exclusion.ts";
 import { formatAssignment } from "./written.ts";
 
 /** One combination of swept values. */
@@ -11,7 +11,10 @@ export interface Cell {
 }
 
 /** Yields all cells that are not excluded, the last axis changing fastest. Without axes there is one empty cell. */
-export function* enumerateCells(axes: readonly SweptAxis[], except: readonly Exclusion[] = []): Generator<Cell, void, void> {
+export function* enumerateCells(
+  axes: readonly SweptAxis[],
+  except: readonly Exclusion[] = [],
+): Generator<Cell, void, void> {
   let index = 0;
   for (const steps of combinations(axes, except)) yield { index: index++, parameters: parametersAt(axes, steps) };
 }
@@ -62,7 +65,9 @@ function* combinations(
   except: readonly Exclusion[],
 ): Generator<readonly number[], void, void> {
   const columns = indexAxisColumns(axes);
-  const exclusions: readonly (readonly StepPredicate[])[] = except.map((all) => all.map((one) => compileComparison(one, columns)));
+  const exclusions: readonly (readonly StepPredicate[])[] = except.map((all) =>
+    all.map((one) => compileComparison(one, columns)),
+  );
   if (axes.some(({ steps }) => steps.length === 0)) return;
   const steps: number[] = axes.map(() => 0);
   do {

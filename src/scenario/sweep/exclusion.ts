@@ -1,5 +1,5 @@
 /** Conditions that exclude cells from a sweep: `nodes.count > 100 and protocols.resonance.ttl < 4`. */
-import { formatAlternatives, didYouMean, type InvalidValue, describeValue } from "../fault.ts";
+import { describeValue, didYouMean, formatAlternatives, type InvalidValue } from "../fault.ts";
 import { readOverrides } from "../overrides.ts";
 import type { Parameters, SweptValue } from "./axis.ts";
 import { type ComparisonKey, toComparisonKeys } from "./keys.ts";
@@ -61,7 +61,8 @@ function readComparison(text: string, scope: ConditionScope): Comparison | Inval
   if (left === undefined) {
     const names = [...scope.swept, ...Object.keys(scope.fixed)];
     const hint = didYouMean(path, names);
-    const expected = names.length === 0 ? "a setting that is swept" : `a setting that is swept: ${formatAlternatives(names)}`;
+    const expected =
+      names.length === 0 ? "a setting that is swept" : `a setting that is swept: ${formatAlternatives(names)}`;
     return { found: path, expected, ...(hint && { hint }) };
   }
   const right = settingOperand(value, scope) ?? literalOperand(value);

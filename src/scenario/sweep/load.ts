@@ -1,13 +1,13 @@
 /** Loads a sweep from a scenario file and the command line: its axes, its seeds and the scenario of each cell. */
 import { type LoadOptions, type LoadResult, ScenarioLoader } from "../load.ts";
-import { formatProblem, sortProblems, type ProblemLocation, problemAt, type ScenarioProblem } from "../problem.ts";
+import { formatProblem, type ProblemLocation, problemAt, type ScenarioProblem, sortProblems } from "../problem.ts";
 import { isSettings } from "../shape.ts";
 import { MAXIMUM_PROBLEMS } from "../yaml-text.ts";
 import { singleValueOverrides } from "./assignments.ts";
 import type { Parameters } from "./axis.ts";
 import { cellOverrides, sampleCells } from "./cells.ts";
-import { type SweepDefinition, readSweep } from "./read.ts";
-import { MAXIMUM_SEEDS, readRepeat, expandSeeds } from "./seeds.ts";
+import { readSweep, type SweepDefinition } from "./read.ts";
+import { expandSeeds, MAXIMUM_SEEDS, readRepeat } from "./seeds.ts";
 import { formatAssignment } from "./written.ts";
 
 /** Here `set` may give several values: `path=v1,v2` or `path=1..5`. */
@@ -45,7 +45,9 @@ export function loadSweep(input: string | Uint8Array, options: LoadSweepOptions)
     const all = { ...varied.fixed, ...parameters };
     const places = locationsByOverride(all, varied);
     const loaded = loader.load(cellOverrides(all), seed, (text) => places.get(text)?.line !== undefined);
-    return loaded.ok ? loaded : { ok: false, problems: sortProblems(loaded.problems.map((one) => relocateProblem(places, one))) };
+    return loaded.ok
+      ? loaded
+      : { ok: false, problems: sortProblems(loaded.problems.map((one) => relocateProblem(places, one))) };
   };
   const wrong = checkSweptValues(varied, scenario);
   return wrong.length > 0 ? { ok: false, problems: wrong } : { ...varied, seeds, scenario };
@@ -72,7 +74,10 @@ function repeatProblems(
   return [problemAt(place, [], { expected: `a whole number from 1 to ${MAXIMUM_SEEDS}` }, String(seeds))];
 }
 
-function locationsByOverride(parameters: Parameters, { places }: SweepDefinition): ReadonlyMap<string, ProblemLocation> {
+function locationsByOverride(
+  parameters: Parameters,
+  { places }: SweepDefinition,
+): ReadonlyMap<string, ProblemLocation> {
   return new Map(Object.entries(parameters).map(([path, value]) => [formatAssignment(path, value), places[path]!]));
 }
 
@@ -83,7 +88,10 @@ function relocateProblem(places: ReadonlyMap<string, ProblemLocation>, problem: 
 }
 
 /** Checks each value in the first cell that has it. */
-function checkSweptValues({ axes, except }: SweepDefinition, scenario: LoadedSweep["scenario"]): readonly ScenarioProblem[] {
+function checkSweptValues(
+  { axes, except }: SweepDefinition,
+  scenario: LoadedSweep["scenario"],
+): readonly ScenarioProblem[] {
   const problems = new Map<string, ScenarioProblem>();
   let checked = 0;
   for (const { parameters } of sampleCells(axes, except)) {

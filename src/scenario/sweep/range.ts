@@ -10,7 +10,9 @@ import { printQuantity } from "../quantity.ts";
 import { UNITS } from "../units.ts";
 import type { SweptValue } from "./axis.ts";
 
-export type ParsedRange = { readonly ok: true; readonly values: readonly SweptValue[] } | ({ readonly ok: false } & InvalidValue);
+export type ParsedRange =
+  | { readonly ok: true; readonly values: readonly SweptValue[] }
+  | ({ readonly ok: false } & InvalidValue);
 
 /** Per swept setting. */
 export const MAXIMUM_VALUES = 100_000;
@@ -46,7 +48,9 @@ export function readRange(input: string): ParsedRange | undefined {
   if (BigDecimal.isGreaterThan(low, high))
     return { ok: false, expected: "a range from the smaller value to the larger" };
   const values =
-    factor === undefined ? arithmeticSeries(low, high, scale.read(step, units[2])) : geometricSeries(low, high, decimal(factor));
+    factor === undefined
+      ? arithmeticSeries(low, high, scale.read(step, units[2]))
+      : geometricSeries(low, high, decimal(factor));
   return "expected" in values ? { ok: false, ...values } : { ok: true, values: values.map(scale.write) };
 }
 

@@ -1,14 +1,90 @@
 /** Validates a scenario's `sweep` section and the command line's `--set` options, and turns them into axes. */
 import type { InvalidValue } from "../fault.ts";
+import { describeValue } from "../fault.ts";
 import type { ProblemLocation, ScenarioProblem } from "../problem.ts";
+import { isSettings } from "../shape.ts";
 import { applySetOptions } from "./assignments.ts";
 import type { Parameters, SweptAxis } from "./axis.ts";
-import { indexAxisColumns, countCells } from "./cells.ts";
-import { type Exclusion, type ConditionScope, readExclusion } from "./exclusion.ts";
-import { readSweepSection, type RawCondition } from "./file-part.ts";
+import { countCells, indexAxisColumns } from "./cells.ts";
+import type { ConditionScope, Exclusion } from "./exclusion.ts";
+import { readExclusion } from "./exclusion.ts";
 import { toComparisonKeys } from "./keys.ts";
-import { type LocateSetting, ProblemCollector } from "./report.ts";
-import type { ZippedSettings } from "./varied.ts";
+import type { LocateSetting, SweptSetting, ZippedSettings } from "./varied.ts";
+import { checkSweptPath, ProblemCollector, readSweptValues } from "./varied.ts";
+
+const SWEEP_EXPECTED = "settings to vary, such as { protocols.resonance.threshold: [0.1, 0.2] }";
+const TOGETHER_EXPECTED = "settings that move together, such as { nodes.count: [20, 50], duration: [6 h, 3 h] }";
+
+/** An unparsed condition and its path in the file. */
+interface RawCondition {
+  readonly input: unknown;
+  readonly path: readonly (string | number)[];
+}
+
+export interface SweepSection {
+  readonly groups: readonly ZippedSettings[];
+  readonly conditions: readonly RawCondition[];
+}
+
+/** Reads a scenario's `sweep` section: paths, `together` and `except`. */
+function readSweepSection(sweep: unknown, placeOf: LocateSetting, report: ProblemCollector): SweepSection {
+  if (!isSettings(sweep ?? {})) {
+    report.add(placeOf(["sweep"], "value"), "sweep", { found: describeValue(sweep), expected: SWEEP_EXPECTED });
+    return { groups: [], conditions: [] };
+  }
+  const entries = Object.entries((sweep ?? {}) as object);
+  const groups = entries.flatMap(([key, input]): readonly ZippedSettings[] => {
+    if (key === "except") return [];
+    const context = { placeOf, report };
+    if (key !== "together") return [readSweptSetting(key, input, { ...context, outer: ["sweep"] })];
+    return asEntries(input, ["sweep", key]).map(([settings, outer]) => readTogether(settings, { ...context, outer }));
+  });
+  const conditions = entries
+    .filter(([key]) => key === "except")
+    .flatMap(([key, input]) => asEntries(input, ["sweep", key]).map(([input, path]) => ({ input, path })));
+  return { groups: groups.filter(({ length }) => length > 0), conditions };
+}
+
+type Path = readonly (string | number)[];
+
+/** Accepts one entry or a list. */
+function asEntries(input: unknown, path: Path): readonly (readonly [input: unknown, path: Path])[] {
+  if (input === undefined || input === null) return [];
+  return Array.isArray(input) ? input.map((entry, index) => [entry, [...path, index]]) : [[input, path]];
+}
+
+interface SectionContext {
+  readonly outer: Path;
+  readonly placeOf: LocateSetting;
+  readonly report: ProblemCollector;
+}
+
+function readTogether(settings: unknown, context: SectionContext): ZippedSettings {
+  const { outer, placeOf, report } = context;
+  if (isSettings(settings)) {
+    return Object.entries(settings).flatMap(([path, input]) => readSweptSetting(path, input, context));
+  }
+  report.add(placeOf(outer, "value"), "sweep.together", {
+    found: describeValue(settings),
+    expected: TOGETHER_EXPECTED,
+  });
+  return [];
+}
+
+function readSweptSetting(
+  path: string,
+  input: unknown,
+  { outer, placeOf, report }: SectionContext,
+): readonly SweptSetting[] {
+  const refuse = (about: "key" | "value", fault: InvalidValue): SweptSetting[] => {
+    report.add(placeOf([...outer, path], about), `sweep.${path}`, { found: describeValue(input), ...fault });
+    return [];
+  };
+  const fault = checkSweptPath(path);
+  if (fault !== undefined) return refuse("key", fault);
+  const values = readSweptValues(input);
+  return "expected" in values ? refuse("value", values) : [{ path, values, place: placeOf([...outer, path], "value") }];
+}
 
 export const MAXIMUM_AXES = 16;
 export const MAXIMUM_CELLS = 1_000_000;
@@ -26,7 +102,9 @@ export interface SweepDefinition {
   readonly notes: readonly string[];
 }
 
-export type SweepDefinitionResult = SweepDefinition | { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
+export type SweepDefinitionResult =
+  | SweepDefinition
+  | { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
 
 const DEFAULT_LOCATOR: LocateSetting = () => ({ file: "sweep", line: undefined, column: undefined });
 
@@ -35,7 +113,11 @@ const DEFAULT_LOCATOR: LocateSetting = () => ({ file: "sweep", line: undefined, 
  * @param sweep the raw `sweep` section
  * @param set `path=value` texts
  */
-export function readSweep(sweep: unknown, set: readonly string[] = [], placeOf: LocateSetting = DEFAULT_LOCATOR): SweepDefinitionResult {
+export function readSweep(
+  sweep: unknown,
+  set: readonly string[] = [],
+  placeOf: LocateSetting = DEFAULT_LOCATOR,
+): SweepDefinitionResult {
   const report = new ProblemCollector();
   const file = readSweepSection(sweep, placeOf, report);
   const assigned = applySetOptions(file.groups, set, report);
@@ -54,7 +136,10 @@ export function readSweep(sweep: unknown, set: readonly string[] = [], placeOf: 
   return { ok: true, axes, except, fixed, places, notes };
 }
 
-function buildAxes(groups: readonly ZippedSettings[], report: ProblemCollector): Pick<SweepDefinition, "axes" | "fixed" | "notes"> {
+function buildAxes(
+  groups: readonly ZippedSettings[],
+  report: ProblemCollector,
+): Pick<SweepDefinition, "axes" | "fixed" | "notes"> {
   const axes: SweptAxis[] = [];
   const fixed: { [path: string]: Parameters[string] } = {};
   const notes: string[] = [];
@@ -64,7 +149,9 @@ function buildAxes(groups: readonly ZippedSettings[], report: ProblemCollector):
     const duplicate = group.find((one) => met.has(one.path));
     for (const one of group) met.add(one.path);
     const made =
-      duplicate === undefined ? buildAxis(group) : { found: `${duplicate.path} a second time`, expected: "each setting once" };
+      duplicate === undefined
+        ? buildAxis(group)
+        : { found: `${duplicate.path} a second time`, expected: "each setting once" };
     if ("expected" in made) {
       report.add(place, path, made);
       continue;
@@ -109,7 +196,8 @@ function checkSize(axes: readonly SweptAxis[]): InvalidValue | undefined {
 }
 
 /** Paths, with their children, that are tuned parameters rather than factors. */
-const TUNED_PARAMETER = /^(protocols|radio\.(listening|leaves|preset|spreadingFactor|bandwidth|codingRate|txPower))(\.|\[|$)/u;
+const TUNED_PARAMETER =
+  /^(protocols|radio\.(listening|leaves|preset|spreadingFactor|bandwidth|codingRate|txPower))(\.|\[|$)/u;
 
 /** An axis and the number of duplicate steps removed, or an error. */
 type GroupAxis = { readonly axis: SweptAxis; readonly repeated: number } | InvalidValue;

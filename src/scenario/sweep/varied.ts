@@ -1,7 +1,9 @@
 /** Reads and checks swept settings, for both `sweep` and `--set`. */
-import { type InvalidValue, describeValue } from "../fault.ts";
+import type { InvalidValue } from "../fault.ts";
+import { describeValue } from "../fault.ts";
 import { readOverrides } from "../overrides.ts";
-import type { ProblemLocation } from "../problem.ts";
+import type { ProblemLocation, ScenarioProblem } from "../problem.ts";
+import { problemAt } from "../problem.ts";
 import { isSettings } from "../shape.ts";
 import type { SweptValue } from "./axis.ts";
 import { MAXIMUM_VALUES, RANGE_EXPECTED, readRange } from "./range.ts";
@@ -50,4 +52,17 @@ export function checkSweptPath(path: string): InvalidValue | undefined {
 /** Whether a path belongs to the study as a whole, and so cannot differ between runs. */
 export function isStudyLevelPath(path: string): boolean {
   return /^(title|description|expect|verdict|references|sweep|repeat)\b/u.test(path);
+}
+
+/** Returns the source location of a setting's key or value. */
+export type LocateSetting = (path: readonly (string | number)[], about: "key" | "value") => ProblemLocation;
+
+/** Collects the problems found while reading a sweep. */
+export class ProblemCollector {
+  readonly problems: ScenarioProblem[] = [];
+
+  /** @param path the formatted setting path */
+  add(place: ProblemLocation, path: string, fault: InvalidValue): void {
+    this.problems.push(problemAt(place, [path], fault, "nothing"));
+  }
 }

@@ -1,6 +1,6 @@
 /** A clock that advances only when stepped, so that callbacks run in a deterministic order. */
 import { US_PER_MS } from "../../../sim/base/units.ts";
-import type { ClockTimer, Clock } from "./clock.ts";
+import type { Clock, ClockTimer } from "./clock.ts";
 
 const PER_MILLION = 1e6;
 

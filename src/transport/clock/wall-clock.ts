@@ -1,6 +1,6 @@
 /** The machine's real-time clock. */
 import { US_PER_MS } from "../../../sim/base/units.ts";
-import type { ClockTimer, Clock } from "./clock.ts";
+import type { Clock, ClockTimer } from "./clock.ts";
 
 /** The limit of setTimeout (signed 32 bits). */
 const MAX_TIMEOUT_MS = 2_147_483_647;

@@ -1,6 +1,7 @@
 /** Types for exchanging messages with the published reference programs. */
 import { EventError } from "../../../sim/protocol/mesh/event-error.ts";
-import { type Capabilities, formatSpace } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
+import type { Capabilities } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
+import { formatSpace } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
 import type { SemanticEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { VectorError } from "../../../sim/protocol/resonance/vector/packing.ts";
 import { FrameError } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
@@ -37,3 +38,19 @@ export function tryEncode(write: () => Uint8Array): Uint8Array | "too-long" | "u
     return error.fault === "too-long" ? "too-long" : "untranslatable";
   }
 }
+
+/** A message received from a reference program. These have no mesh names, hop counts or ACKs. */
+export type InteropMessage =
+  | {
+      readonly kind: "state";
+      /** The sender's name or stream id. */
+      readonly source: string;
+      /** Since the Unix epoch, if the message has a time. */
+      readonly timestampMs: number | undefined;
+      /** The sender's label for the state, if any. */
+      readonly label: string | undefined;
+    }
+  | { readonly kind: "critique"; readonly source: string; readonly explanation: string }
+  | { readonly kind: "other-space"; readonly source: string; readonly theirs: string; readonly own: string }
+  /** A capability request that was answered, or such an answer. */
+  | { readonly kind: "greeting" };

@@ -3,29 +3,26 @@
  * Source: ryssroad/resonant.layer-chan.tun, python/send_think.py, python/recv_think.py and specs/capability_handshake.md.
  */
 import { catchExpected } from "../../../sim/base/errors.ts";
-import {
-  type Capabilities,
-  negotiate,
-  type Refusal,
-  spaceMismatch,
-  formatSpace,
-} from "../../../sim/protocol/resonance/handshake/capabilities.ts";
+import type { Capabilities, Refusal } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
+import { formatSpace, negotiate, spaceMismatch } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
 import {
   capabilityDocument,
   errorDocument,
+  HandshakeError,
   readHandshake,
 } from "../../../sim/protocol/resonance/handshake/documents.ts";
-import { HandshakeError } from "../../../sim/protocol/resonance/handshake/handshake-error.ts";
 import { decodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
 import { FrameError, formatHex } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
 import type { JsonObject } from "../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { MODALITY } from "../../../sim/protocol/resonance/vframe/layout.ts";
-import { type Message, readMessage, sync, think } from "../../../sim/protocol/resonance/vframe/message.ts";
+import type { Message } from "../../../sim/protocol/resonance/vframe/message.ts";
+import { readMessage, sync, think } from "../../../sim/protocol/resonance/vframe/message.ts";
 import { f16Slice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
-import type { InteropMessage } from "./heard.ts";
-import type { EventAdapter, InteropAdapter } from "./outlet.ts";
+import { ackDocument } from "../../../sim/protocol/resonance/vstream/control.ts";
+import { FEEDBACK_BASE } from "../../../sim/protocol/resonance/vstream/numbering.ts";
+import type { EventAdapter, InteropAdapter, InteropMessage } from "./outlet.ts";
 
 /** The reference programs' embedding space. A gateway forwards their vectors unchanged, so it can adopt it. */
 export const REFERENCE_CAPABILITIES: Capabilities = {
@@ -65,7 +62,11 @@ export function handleReferenceDatagram(datagram: Uint8Array, name: string | und
     if (spaceHash32 === REFERENCE_CAPABILITIES.spaceHash32)
       return { heard: { kind: "state", source, timestampMs: undefined, label: undefined } };
     // A state identifies its space only by hash.
-    return refuse({ ...spaceMismatch(REFERENCE_CAPABILITIES, REFERENCE_CAPABILITIES), got: formatHex(spaceHash32, 4) }, source, streamId);
+    return refuse(
+      { ...spaceMismatch(REFERENCE_CAPABILITIES, REFERENCE_CAPABILITIES), got: formatHex(spaceHash32, 4) },
+      source,
+      streamId,
+    );
   });
 }
 
@@ -75,7 +76,10 @@ function answerHandshake(document: JsonObject, source: string, streamId: number)
   if (ping?.kind !== "ping") return undefined;
   const terms = negotiate(REFERENCE_CAPABILITIES, ping.offer ?? REFERENCE_CAPABILITIES, false);
   if ("code" in terms) return refuse(terms, source, streamId);
-  return { heard: { kind: "greeting" }, answer: syncFrame(capabilityDocument(REFERENCE_CAPABILITIES, terms), streamId) };
+  return {
+    heard: { kind: "greeting" },
+    answer: syncFrame(capabilityDocument(REFERENCE_CAPABILITIES, terms), streamId),
+  };
 }
 
 function refuse(why: Refusal, source: string, streamId: number): Exchange {
@@ -112,11 +116,18 @@ export function thinkFrame(frame: Uint8Array, outlet: EventAdapter, streamId: nu
 
 /** Builds the error frame for an embedding space mismatch. */
 export function refusalFrame(own: string, theirs: string, streamId: number): Uint8Array {
-  return syncFrame(errorDocument({ ...spaceMismatch(REFERENCE_CAPABILITIES, REFERENCE_CAPABILITIES), expected: own, got: theirs }), streamId);
+  return syncFrame(
+    errorDocument({ ...spaceMismatch(REFERENCE_CAPABILITIES, REFERENCE_CAPABILITIES), expected: own, got: theirs }),
+    streamId,
+  );
 }
 
 /** Parses a receiver's handshake reply; `undefined` if it is not one. */
-export function parseHandshakeReply(datagram: Uint8Array, { space }: InteropAdapter, source: string): InteropMessage | undefined {
+export function parseHandshakeReply(
+  datagram: Uint8Array,
+  { space }: InteropAdapter,
+  source: string,
+): InteropMessage | undefined {
   return catchExpected([FrameError, HandshakeError], () => {
     const message = readMessage(decodeFrame(datagram));
     const answer = message.kind === "sync" ? readHandshake(message.document) : undefined;
@@ -127,4 +138,20 @@ export function parseHandshakeReply(datagram: Uint8Array, { space }: InteropAdap
     const isOwn = answer.offer.spaceHash32 === space.spaceHash32;
     return isOwn ? { kind: "greeting" } : { kind: "other-space", source, theirs: formatSpace(answer.offer), own };
   });
+}
+
+// Reference receivers never reply, but a V-Frame session waits for a capability reply and a final ACK. Both are synthesised locally,
+// granting everything requested.
+
+/** Returns the reply that a sent frame awaits, if any. */
+export function synthesizeReply(sent: Uint8Array): Uint8Array | undefined {
+  const frame = decodeFrame(sent);
+  const message = readMessage(frame);
+  if (message.kind !== "sync") return undefined;
+  if (message.document.method === "tail")
+    return encodeFrame({ ...frame, ...sync(ackDocument()), frameSeq: FEEDBACK_BASE });
+  const ping = readHandshake(message.document);
+  if (ping?.kind !== "ping" || ping.offer === undefined) return undefined;
+  const terms = negotiate(ping.offer, ping.offer, false);
+  return "code" in terms ? undefined : encodeFrame({ ...frame, ...sync(capabilityDocument(ping.offer, terms)) });
 }

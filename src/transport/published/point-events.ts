@@ -7,8 +7,7 @@ import { MS_PER_S } from "../../../sim/base/units.ts";
 import { EventError } from "../../../sim/protocol/mesh/event-error.ts";
 import { decodePointEvent, encodePointEvent } from "../../../sim/protocol/resonance/point-event.ts";
 import { decodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
-import type { InteropMessage } from "./heard.ts";
-import type { EventAdapter } from "./outlet.ts";
+import type { EventAdapter, InteropMessage } from "./outlet.ts";
 
 /**
  * Translates a mesh event to a point event.

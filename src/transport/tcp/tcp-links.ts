@@ -2,22 +2,163 @@
  * Links over TCP, one connection per pair of neighbours. The node with the lower address connects, and reconnects with exponential
  * back-off.
  */
-import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
+
+import type { AddressInfo, Server, Socket } from "node:net";
+import { connect, createServer } from "node:net";
+import { catchExpected } from "../../../sim/base/errors.ts";
 import type { Address } from "../../../sim/host.ts";
-import {
-  type SendResult,
-  type LinkListener,
-  type Links,
-  waitUntilListening,
-  zeroLinkCounts,
-  type Peer,
-  type InteropOptions,
-} from "../links.ts";
-import { tryEncode, eventSpaceName } from "../published/outlet.ts";
-import { toPointEvent } from "../published/point-events.ts";
+import { EventError } from "../../../sim/protocol/mesh/event-error.ts";
+import { decodeEvent, encodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
+import { StreamParser, withLengthPrefix } from "../../../sim/protocol/resonance/stream-framing.ts";
+import type { InteropOptions, LinkListener, Links, Peer, RejectReason, SendResult } from "../links.ts";
+import { waitUntilListening, zeroLinkCounts } from "../links.ts";
+import type { InteropMessage } from "../published/outlet.ts";
+import { eventSpaceName, tryEncode } from "../published/outlet.ts";
+import { parsePointState, toPointEvent } from "../published/point-events.ts";
 import type { Endpoint } from "../socket-address.ts";
-import { PeerConnection, type ConnectionListener, type PeerRole } from "./connection.ts";
-import { type PeerIdentity, encodeIntroduction } from "./introduction.ts";
+
+// An introduction is the first message in each direction: an event with only the node's name and space. Other programs see an event with an
+// empty vector.
+
+/** A node's name and, if announced, the name of its embedding space. */
+interface PeerIdentity {
+  readonly name: string;
+  readonly space: string | undefined;
+}
+
+/**
+ * Encodes an introduction.
+ * @throws EventError if the name is empty or not well-formed Unicode
+ */
+export function encodeIntroduction(name: string, space = ""): Uint8Array {
+  return encodeEvent({ nodeId: name, timestampMs: 0, vector: new Uint8Array(0), dimensions: 0, ttl: 0, label: space });
+}
+
+/** Parses an introduction; `undefined` if the message is not one. */
+export function parseIntroduction(message: Uint8Array): PeerIdentity | undefined {
+  return catchExpected([EventError], () => {
+    const { nodeId: name, vector, dimensions, ttl, label } = decodeEvent(message);
+    const isIntroduction = vector.length === 0 && dimensions === 0 && ttl === 0;
+    return isIntroduction ? { name, space: label === "" ? undefined : label } : undefined;
+  });
+}
+
+// A TCP connection to a neighbour or a reference program: length-prefixed messages, starting with an introduction.
+
+/** Frames are dropped beyond this. Our choice: sixteen maximum-size frames. */
+const MAX_BUFFERED_BYTES = 1_048_576;
+/** Our choice. */
+const INTRODUCTION_TIMEOUT_MS = 10_000;
+
+interface ConnectionListener {
+  /** The peer has identified itself. Returns whether to accept it. */
+  introduced(other: PeerIdentity): boolean;
+  frame(frame: Uint8Array): void;
+  /** A reference sender's message arrived. Returns whether to accept it. */
+  published(heard: InteropMessage, bytes: number): boolean;
+  refused(reason: RejectReason): void;
+  /** Called once, whichever side closed. */
+  closed(): void;
+}
+
+/** The peer: an unidentified incoming caller, a neighbour that we dialled, or a reference receiver. */
+type PeerRole = "caller" | "called" | { readonly publishedReceiver: string };
+
+class PeerConnection {
+  readonly #socket: Socket;
+  readonly #introduction: Uint8Array;
+  readonly #listener: ConnectionListener;
+  readonly #parser = new StreamParser();
+  readonly #patience: NodeJS.Timeout;
+  /** An accepting node introduces itself only after the caller has, since a reference sender never reads. */
+  readonly #isCalled: boolean;
+  #speaker: "unknown" | "neighbour" | "published" = "unknown";
+
+  /**
+   * @param socket connected or connecting
+   * @param introduction this node's
+   */
+  constructor(socket: Socket, introduction: Uint8Array, peerRole: PeerRole, listener: ConnectionListener) {
+    this.#socket = socket;
+    this.#introduction = introduction;
+    this.#listener = listener;
+    this.#isCalled = peerRole === "caller";
+    this.#patience = setTimeout(() => this.#refuse("stranger"), INTRODUCTION_TIMEOUT_MS);
+    socket.setNoDelay(true);
+    socket.setKeepAlive(true);
+    socket.on("data", (bytes) => this.#take(bytes));
+    // Handled by the "close" event that follows.
+    socket.on("error", () => {});
+    socket.on("close", () => {
+      clearTimeout(this.#patience);
+      listener.closed();
+    });
+    if (peerRole === "called") this.#introduce();
+    else if (peerRole !== "caller") {
+      // A reference receiver never sends.
+      const { publishedReceiver } = peerRole;
+      socket.once("connect", () => this.#know({ name: publishedReceiver, space: undefined }));
+    }
+  }
+
+  /** Whether the handshake is complete and frames can be sent. */
+  get isOpen(): boolean {
+    return this.#speaker === "neighbour" && this.#socket.writable;
+  }
+
+  send(frame: Uint8Array): SendResult {
+    if (!this.isOpen) return "unlinked";
+    if (this.#socket.writableLength > MAX_BUFFERED_BYTES) return "overflow";
+    const bytes = catchExpected([EventError], () => withLengthPrefix(frame));
+    if (bytes === undefined) return "too-long";
+    this.#socket.write(bytes);
+    return "sent";
+  }
+
+  close(): void {
+    this.#socket.destroy();
+  }
+
+  #take(bytes: Uint8Array): void {
+    const messages = catchExpected([EventError], () => this.#parser.push(bytes));
+    if (messages === undefined) this.#refuse("too-long");
+    for (const message of messages ?? []) {
+      if (this.#socket.destroyed) return;
+      if (this.#speaker === "neighbour") this.#listener.frame(message);
+      else this.#meet(message);
+    }
+  }
+
+  /** Neighbours start with an introduction, reference senders with a state. */
+  #meet(message: Uint8Array): void {
+    const other = this.#speaker === "unknown" ? parseIntroduction(message) : undefined;
+    const heard = other === undefined && this.#isCalled ? parsePointState(message) : undefined;
+    if (other !== undefined) {
+      if (this.#isCalled) this.#introduce();
+      this.#know(other);
+    } else if (heard === undefined) this.#refuse("malformed");
+    else if (!this.#listener.published(heard, message.length)) this.#refuse("stranger");
+    else {
+      this.#speaker = "published";
+      clearTimeout(this.#patience);
+    }
+  }
+
+  #know(other: PeerIdentity): void {
+    this.#speaker = "neighbour";
+    if (this.#listener.introduced(other)) clearTimeout(this.#patience);
+    else this.#refuse("stranger");
+  }
+
+  #introduce(): void {
+    this.#socket.write(withLengthPrefix(this.#introduction));
+  }
+
+  #refuse(reason: RejectReason): void {
+    this.close();
+    this.#listener.refused(reason);
+  }
+}
 
 /** Initial and maximum back-off. Our choices. */
 export const RECONNECT_MS = { first: 100, longest: 10_000 } as const;
@@ -174,7 +315,12 @@ export class TcpLinks implements Links {
       },
     };
     const { name, outlet } = this.#options;
-    const connection = new PeerConnection(socket, encodeIntroduction(name, eventSpaceName(outlet)), peerRole, callbacks);
+    const connection = new PeerConnection(
+      socket,
+      encodeIntroduction(name, eventSpaceName(outlet)),
+      peerRole,
+      callbacks,
+    );
     this.#connections.add(connection);
   }
 

@@ -1,25 +1,83 @@
 /** Links over UDP, with one socket per node. A neighbour is identified by its source address. */
 
-import { createSocket, type Socket } from "node:dgram";
+import type { Socket } from "node:dgram";
+import { createSocket } from "node:dgram";
 import { isIPv6 } from "node:net";
 import { catchExpected } from "../../../sim/base/errors.ts";
 import type { Address } from "../../../sim/host.ts";
 import { decodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
+import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
+import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
 import { FrameError } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
+import { FRAME_BYTES_MAX, MODALITY } from "../../../sim/protocol/resonance/vframe/layout.ts";
+import { readMessage, sync } from "../../../sim/protocol/resonance/vframe/message.ts";
+import { byteSlice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
+import type { InteropOptions, LinkListener, Links, Peer, SendResult } from "../links.ts";
+import { waitUntilListening, zeroLinkCounts } from "../links.ts";
+import { eventSpaceName, tryEncode } from "../published/outlet.ts";
 import {
-  type SendResult,
-  type LinkListener,
-  type Links,
-  waitUntilListening,
-  zeroLinkCounts,
-  type Peer,
-  type InteropOptions,
-} from "../links.ts";
-import { tryEncode, eventSpaceName } from "../published/outlet.ts";
-import { parseHandshakeReply, handleReferenceDatagram, pingFrame, refusalFrame, thinkFrame } from "../published/plain-frames.ts";
-import { synthesizeReply } from "../published/silent-receiver.ts";
-import { type Endpoint, formatEndpoint } from "../socket-address.ts";
-import { DATAGRAM_BYTES_MAX, type MeshEnvelope, encodeEnvelope, decodeEnvelope } from "./enveloped.ts";
+  handleReferenceDatagram,
+  parseHandshakeReply,
+  pingFrame,
+  refusalFrame,
+  synthesizeReply,
+  thinkFrame,
+} from "../published/plain-frames.ts";
+import type { Endpoint } from "../socket-address.ts";
+import { formatEndpoint } from "../socket-address.ts";
+
+// Wraps each mesh frame in one V-Frame datagram. Mesh frames are not latent states, so they travel as the attachment of a Sync. The stream
+// id is the sender's address, and the CRC detects corruption.
+
+/** The Sync method; `x-` marks an extension. */
+const METHOD = "x-mesh";
+/** Maximum UDP payload over IPv4: 65,535 less the IP and UDP headers (RFC 768, RFC 791). */
+const DATAGRAM_BYTES_MAX = Math.min(FRAME_BYTES_MAX, 65_507);
+
+interface MeshEnvelope {
+  readonly frame: Uint8Array;
+  /** The sender's address. */
+  readonly sender: number;
+  /** Sequence number per sender and link. */
+  readonly number: bigint;
+  /** Network identifier, which keeps two networks on one machine apart. */
+  readonly space: number;
+  /** Name of the sender's embedding space, if any. */
+  readonly spaceName?: string | undefined;
+}
+
+/**
+ * Encodes a datagram.
+ * @throws FrameError `too-long`, or `out-of-range` if a number does not fit its field
+ */
+export function encodeEnvelope({ frame, sender, number, space, spaceName }: MeshEnvelope): Uint8Array {
+  const datagram = encodeFrame({
+    ...sync({ method: METHOD, ...(spaceName !== undefined && { space: spaceName }) }, [byteSlice(frame)]),
+    streamId: sender,
+    frameSeq: number,
+    spaceHash32: space,
+    modality: MODALITY.mixed,
+  });
+  if (datagram.length > DATAGRAM_BYTES_MAX)
+    throw new FrameError("too-long", { found: `${datagram.length} bytes`, expected: `at most ${DATAGRAM_BYTES_MAX}` });
+  return datagram;
+}
+
+/**
+ * Decodes a datagram, copying the frame.
+ * @throws FrameError only
+ */
+export function decodeEnvelope(datagram: Uint8Array): MeshEnvelope {
+  const { streamId, frameSeq, spaceHash32, ...rest } = decodeFrame(datagram);
+  const message = readMessage(rest);
+  const isMesh = message.kind === "sync" && message.document.method === METHOD && message.attachments.length === 1;
+  if (!isMesh)
+    throw new FrameError("bad-message", { found: `a ${message.kind}`, expected: `a Sync of ${METHOD} and one slice` });
+  const frame = new Uint8Array(message.attachments[0].payload);
+  const { space: name } = message.document;
+  const spaceName = typeof name === "string" ? { spaceName: name } : {};
+  return { frame, sender: streamId, number: frameSeq, space: spaceHash32, ...spaceName };
+}
 
 /** Frames are dropped beyond this. Our choice: a burst of a few hundred large frames. */
 const MAX_BUFFERED_BYTES = 4_194_304;
@@ -156,7 +214,8 @@ export class UdpLinks implements Links {
   #hearPublished(datagram: Uint8Array, from: Address | undefined, at: Pick<Endpoint, "port" | "ip">): boolean {
     const { isGateway, outlet } = this.#options;
     const peer = from === undefined ? undefined : this.#peers.get(from);
-    const reply = peer === undefined || outlet === undefined ? undefined : parseHandshakeReply(datagram, outlet, peer.name);
+    const reply =
+      peer === undefined || outlet === undefined ? undefined : parseHandshakeReply(datagram, outlet, peer.name);
     const isAccepted = isGateway === true && this.#machines.has(at.ip);
     const exchange = reply === undefined && isAccepted ? handleReferenceDatagram(datagram, peer?.name) : undefined;
     const heard = reply ?? exchange?.heard;

@@ -1,5 +1,5 @@
 /** The page of `npm run claims`. */
-import { type Html, html, renderInlineCode, keepUnitsTogether } from "../../../reports/page/html.ts";
+import { type Html, html, keepUnitsTogether, renderInlineCode } from "../../../reports/page/html.ts";
 import { renderStaticPage } from "../../../reports/page/plain-page.ts";
 import type { Chapter } from "./claim.ts";
 import { type JudgedClaim, type TriedCase, type TriedTrial, VERDICTS } from "./judge.ts";
@@ -79,7 +79,9 @@ ${trials.map(trialOf)}
 }
 
 function entry(name: string, text: string | undefined): Html {
-  return text === undefined || text === "" ? html`` : html`<dt>${name}</dt><dd>${renderInlineCode(keepUnitsTogether(text))}</dd>`;
+  return text === undefined || text === ""
+    ? html``
+    : html`<dt>${name}</dt><dd>${renderInlineCode(keepUnitsTogether(text))}</dd>`;
 }
 
 function trialOf(trial: TriedTrial): Html {

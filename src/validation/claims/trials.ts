@@ -7,7 +7,7 @@ import { loadScenario } from "../../library/load-scenario.ts";
 import { run } from "../../library/run.ts";
 import type { Case, Found } from "./claim.ts";
 
-/** As few as an interval can follow from: see `statistics/sign-sequence.ts`. */
+/** As few as an interval can follow from: see `statistics/interval.ts`. */
 export const SEEDS = ["1", "2", "3", "4", "5", "6"] as const;
 /** The probability with which an interval may miss what is typical. */
 const ALPHA = 0.05;

@@ -1,7 +1,7 @@
 /** Oscillators that follow each other: the coupling of Proof-of-Resonance. */
 import { deriveKey, streamKey, uniform } from "../../../sim/base/chance.ts";
-import { meanShift } from "../../../sim/protocol/resonance/por/coupling.ts";
 import { wrapPhaseDifference } from "../../../sim/protocol/resonance/por/phase.ts";
+import { meanShift } from "../../../sim/protocol/resonance/por/phase-lock.ts";
 import type { PublishedModel } from "../published.ts";
 
 const RINGS = 1000;

@@ -1,15 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { BEARER_TIMER, AdvertisingBearer } from "../../../sim/protocol/baseline/bluetooth-mesh/bearer.ts";
-import { Friend } from "../../../sim/protocol/baseline/bluetooth-mesh/friend.ts";
+import { AdvertisingBearer, BEARER_TIMER } from "../../../sim/protocol/baseline/bluetooth-mesh/bearer.ts";
+import { Friend, LowPowerNode, POLL_TIMER } from "../../../sim/protocol/baseline/bluetooth-mesh/friend.ts";
 import {
+  decodePacket,
+  decodePoll,
   encodePoll,
   encodeUpdate,
   isUpdate,
-  decodePoll,
-} from "../../../sim/protocol/baseline/bluetooth-mesh/friend-packets.ts";
-import { LowPowerNode, POLL_TIMER } from "../../../sim/protocol/baseline/bluetooth-mesh/low-power.ts";
-import { decodePacket } from "../../../sim/protocol/baseline/bluetooth-mesh/packet.ts";
+} from "../../../sim/protocol/baseline/bluetooth-mesh/packet.ts";
 import { FakeHost } from "../../support/fake-host.ts";
 import { runText } from "../../support/scenarios.ts";
 

@@ -1,8 +1,15 @@
 import { generate, parse } from "coap-packet";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { decodeMessage, encodeMessage } from "../../../sim/protocol/baseline/coap/codec.ts";
-import { CODE, emptyMessage, readNumberOption, numberOption, OPTION } from "../../../sim/protocol/baseline/coap/message.ts";
+import {
+  CODE,
+  decodeMessage,
+  emptyMessage,
+  encodeMessage,
+  numberOption,
+  OPTION,
+  readNumberOption,
+} from "../../../sim/protocol/baseline/coap/message.ts";
 
 const bytes = (maxLength: number) => fc.uint8Array({ maxLength });
 const option = fc.record({

@@ -1,15 +1,15 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { coap } from "../../../sim/protocol/baseline/coap/coap.ts";
-import { encodeMessage } from "../../../sim/protocol/baseline/coap/codec.ts";
 import {
   CODE,
   emptyMessage,
-  readNumberOption,
+  encodeMessage,
   numberOption,
   OPTION,
-  readUriPath,
   pathOptions,
+  readNumberOption,
+  readUriPath,
   request,
 } from "../../../sim/protocol/baseline/coap/message.ts";
 import { ProtocolSettingError } from "../../../sim/protocol/mesh/protocol-model.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { encodeMessage } from "../../../sim/protocol/baseline/coap/codec.ts";
+import { encodeMessage } from "../../../sim/protocol/baseline/coap/message.ts";
 import { Pair, S } from "./support.ts";
 
 const valuesAt = ({ gatewayHost }) => gatewayHost.deliveries.map(({ value }) => value);

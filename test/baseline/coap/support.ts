@@ -1,11 +1,15 @@
 /** A CoAP node and its gateway, joined by a way that can lose datagrams. */
 
 import type { Address, Protocol, ProtocolNode, SampleBlock } from "../../../sim/host.ts";
+import type { CoapValues } from "../../../sim/protocol/baseline/coap/coap.ts";
 import { coap } from "../../../sim/protocol/baseline/coap/coap.ts";
-import { decodeMessage } from "../../../sim/protocol/baseline/coap/codec.ts";
-import { CODE, type CoapMessage, type MessageType } from "../../../sim/protocol/baseline/coap/message.ts";
+import {
+  CODE,
+  type CoapMessage,
+  decodeMessage,
+  type MessageType,
+} from "../../../sim/protocol/baseline/coap/message.ts";
 import type { CoapServerNode } from "../../../sim/protocol/baseline/coap/server-node.ts";
-import type { CoapValues } from "../../../sim/protocol/baseline/coap/settings.ts";
 import type { ProtocolContext } from "../../../sim/protocol/mesh/protocol-model.ts";
 import { EPOCH_US, FakeHost } from "../../support/fake-host.ts";
 

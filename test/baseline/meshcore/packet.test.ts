@@ -2,20 +2,18 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   decodeAck,
+  decodePacket,
+  decodePathReturn,
+  decodeReading,
   encodeAck,
   encodeAdvert,
+  encodePacket,
   encodePathReturn,
   encodeReading,
   encodeText,
-  decodePathReturn,
-  decodeReading,
-} from "../../../sim/protocol/baseline/meshcore/contents.ts";
-import {
-  encodePacket,
   type MeshCorePacket,
   PATH_MAX,
   PAYLOAD_BYTES_MAX,
-  decodePacket,
   TYPE,
   withPath,
 } from "../../../sim/protocol/baseline/meshcore/packet.ts";

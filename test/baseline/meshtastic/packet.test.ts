@@ -2,15 +2,16 @@ import fc from "fast-check";
 import protobuf from "protobufjs/minimal.js";
 import { describe, expect, it } from "vitest";
 import {
+  decodePacket,
+  decodeReading,
   encodePacket,
+  encodeReading,
   HEADER_BYTES,
   HOPS_MAX,
   PAYLOAD_BYTES_MAX,
   PORT,
-  decodePacket,
   relayedCopy,
 } from "../../../sim/protocol/baseline/meshtastic/packet.ts";
-import { encodeReading, decodeReading } from "../../../sim/protocol/baseline/meshtastic/telemetry.ts";
 
 const hops = fc.integer({ min: 0, max: HOPS_MAX });
 const number = fc.integer({ min: 1, max: 2 ** 32 - 1 });

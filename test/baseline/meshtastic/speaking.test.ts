@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ProtocolNode } from "../../../sim/host.ts";
 import { meshtastic } from "../../../sim/protocol/baseline/meshtastic/meshtastic.ts";
-import { encodePacket, PORT, decodePacket } from "../../../sim/protocol/baseline/meshtastic/packet.ts";
+import { decodePacket, encodePacket, PORT } from "../../../sim/protocol/baseline/meshtastic/packet.ts";
 import { defaultsOf } from "../../support/defaults.ts";
 import { FakeHost } from "../../support/fake-host.ts";
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createBernoulli } from "../../../models/link/bernoulli.ts";
+import { createBernoulli } from "../../../models/link/catalogue.ts";
 import { mqttSn } from "../../../sim/protocol/baseline/mqtt-sn/mqtt-sn.ts";
 import { World } from "../../../sim/world.ts";
 import { builtInCatalogues } from "../../../src/scenario/known-catalogues.ts";

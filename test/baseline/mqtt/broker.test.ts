@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Broker } from "../../../sim/protocol/baseline/mqtt/broker.ts";
-import { encodePacket } from "../../../sim/protocol/baseline/mqtt/codec.ts";
-import { PacketDecoder } from "../../../sim/protocol/baseline/mqtt/decoder.ts";
+import { encodePacket, PacketDecoder } from "../../../sim/protocol/baseline/mqtt/codec.ts";
 import type { Message, MqttPacket } from "../../../sim/protocol/baseline/mqtt/packet.ts";
 import { S } from "./support.ts";
 

@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { decodePacket, encodePacket } from "../../../sim/protocol/baseline/mqtt/codec.ts";
-import { PacketDecoder } from "../../../sim/protocol/baseline/mqtt/decoder.ts";
+import { decodePacket, encodePacket, PacketDecoder } from "../../../sim/protocol/baseline/mqtt/codec.ts";
 import { MqttError, type MqttPacket, PACKET_LIMIT } from "../../../sim/protocol/baseline/mqtt/packet.ts";
 
 const connect = (clientId: string): MqttPacket => ({

@@ -1,8 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { ProtocolNode } from "../../../sim/host.ts";
-import type { MqttClientNode } from "../../../sim/protocol/baseline/mqtt/client-node.ts";
-import type { MqttGatewayNode } from "../../../sim/protocol/baseline/mqtt/gateway-node.ts";
+import type { MqttClientNode, MqttGatewayNode } from "../../../sim/protocol/baseline/mqtt/protocol.ts";
 import type { FakeHost } from "../../support/fake-host.ts";
 import { type Member, Network, protocol, S, samples } from "./support.ts";
 

@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { isTopicFilter, isTopicName, topicMatches } from "../../../sim/protocol/baseline/mqtt/topic.ts";
-import { TopicTemplate } from "../../../sim/protocol/baseline/mqtt/topic-template.ts";
+import { isTopicFilter, isTopicName, TopicTemplate, topicMatches } from "../../../sim/protocol/baseline/mqtt/topic.ts";
 
 describe("topic filters", () => {
   // Examples of MQTT 3.1.1 clause 4.7.

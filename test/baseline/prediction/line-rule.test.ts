@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { LinearPredictionRule } from "../../../sim/protocol/baseline/prediction/line-rule.ts";
-import { ValueRule } from "../../../sim/protocol/baseline/scalar-rule.ts";
+import { LinearPredictionRule } from "../../../sim/protocol/baseline/prediction/prediction.ts";
+import { ValueRule } from "../../../sim/protocol/baseline/report-rule.ts";
 import { run } from "../../../src/experiment/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
@@ -45,7 +45,8 @@ describe("a node that predicts", () => {
           let believed = { value: Number.NaN, perSample: 0 };
           let off = 0;
           values.forEach((sample, i) => {
-            if (i === at) rule = new LinearPredictionRule({ ...settings, patience }, JSON.parse(JSON.stringify(rule.snapshot())));
+            if (i === at)
+              rule = new LinearPredictionRule({ ...settings, patience }, JSON.parse(JSON.stringify(rule.snapshot())));
             believed.value += believed.perSample;
             const report = rule.take(sample, () => true);
             if (report !== undefined) believed = { ...report };

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { AlarmIntervals } from "../../../src/experiment/beliefs/alarm.ts";
 import { EstimateRecord } from "../../../src/experiment/beliefs/belief-record.ts";
 import { selectSubscribers } from "../../../src/experiment/beliefs/judged-members.ts";
-import { TimeDistribution } from "../../../src/experiment/beliefs/time-distribution.ts";
+import { TimeDistribution } from "../../../src/experiment/beliefs/pair-walk.ts";
 
 describe("a record of beliefs", () => {
   const all = { slotOf: Int32Array.of(-1, 0, 0, 1), slots: 2, members: 2 };

@@ -5,7 +5,7 @@ import { TextTable } from "../../../sim/base/texts.ts";
 import type { SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { EstimateRecord } from "../../../src/experiment/beliefs/belief-record.ts";
-import type { EvaluationRules, EvaluationInput } from "../../../src/experiment/beliefs/case.ts";
+import type { EvaluationInput, EvaluationRules } from "../../../src/experiment/beliefs/case.ts";
 import { evaluateEstimates } from "../../../src/experiment/beliefs/judge.ts";
 import { selectSubscribers } from "../../../src/experiment/beliefs/judged-members.ts";
 import type { Evaluation } from "../../../src/experiment/beliefs/judgement.ts";

@@ -70,7 +70,9 @@ describe("a leaf that listens once a second", () => {
   it("is among the assumptions", () => {
     const said = describeAssumptions(built("listening: { kind: csl, period: 500 ms }").world, [{}]).join("\n");
     expect(said).toContain("every 500 ms they listen for their parent");
-    expect(describeAssumptions(built("listening: always-on").world, [{}]).join("\n")).not.toContain("Synchronised leaves");
+    expect(describeAssumptions(built("listening: always-on").world, [{}]).join("\n")).not.toContain(
+      "Synchronised leaves",
+    );
   });
 });
 

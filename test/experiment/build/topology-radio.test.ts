@@ -57,7 +57,9 @@ describe("a generated topology with a radio", () => {
   it.each(RADIOS)("has the graph and the gateways that it has with plain links: %s", (radio) => {
     for (const kind of GENERATED) {
       const set = [`topology={ kind: ${kind}, ${REQUIRED[kind] ?? ""} }`, "nodes.gateways=2", "nodes.count=18", FLOOD];
-      expect(networkConnectivity(built([...set, LISTENING[radio]!])), kind).toEqual(networkConnectivity(built([...set, "radio=link"])));
+      expect(networkConnectivity(built([...set, LISTENING[radio]!])), kind).toEqual(
+        networkConnectivity(built([...set, "radio=link"])),
+      );
     }
   });
 

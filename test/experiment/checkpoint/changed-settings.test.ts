@@ -1,8 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
 import { SetupError } from "../../../src/experiment/build/setup-error.ts";
-import { FORKABLE_SETTINGS, changesBetween } from "../../../src/experiment/checkpoint/changed-settings.ts";
-import { buildForked } from "../../../src/experiment/checkpoint/forked.ts";
+import { buildForked, changesBetween, FORKABLE_SETTINGS } from "../../../src/experiment/checkpoint/forked.ts";
 import { replayDigests } from "../../../src/experiment/checkpoint/replay.ts";
 import { run } from "../../../src/experiment/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
@@ -22,19 +21,20 @@ protocols:
 `;
 
 /** For each setting that may change, a protocol that has it and another value. */
-const OTHERS: { readonly [setting in (typeof FORKABLE_SETTINGS)[number]]: readonly [protocol: string, value: string] } = {
-  threshold: ["resonance", "0.02"],
-  delta: ["deadband", "1 Hz"],
-  "filter.scope": ["resonance", "mesh"],
-  jitter: ["resonance", "2 ms"],
-  qos: ["mqtt-deadband", "0"],
-  decimals: ["mqtt-deadband", "7"],
-  queueMessages: ["mqtt-deadband", "1"],
-  inflightMessages: ["mqtt-deadband", "1"],
-  responseTimeout: ["mqtt-deadband", "1 ms"],
-  reconnectMin: ["mqtt-deadband", "9 s"],
-  reconnectMax: ["mqtt-deadband", "9 s"],
-};
+const OTHERS: { readonly [setting in (typeof FORKABLE_SETTINGS)[number]]: readonly [protocol: string, value: string] } =
+  {
+    threshold: ["resonance", "0.02"],
+    delta: ["deadband", "1 Hz"],
+    "filter.scope": ["resonance", "mesh"],
+    jitter: ["resonance", "2 ms"],
+    qos: ["mqtt-deadband", "0"],
+    decimals: ["mqtt-deadband", "7"],
+    queueMessages: ["mqtt-deadband", "1"],
+    inflightMessages: ["mqtt-deadband", "1"],
+    responseTimeout: ["mqtt-deadband", "1 ms"],
+    reconnectMin: ["mqtt-deadband", "9 s"],
+    reconnectMax: ["mqtt-deadband", "9 s"],
+  };
 /** Those that take effect only where a connection is lost, or acknowledgements are far behind. */
 const RARE: ReadonlySet<string> = new Set(["inflightMessages", "responseTimeout", "reconnectMin", "reconnectMax"]);
 const AT_US = 30_000_000;

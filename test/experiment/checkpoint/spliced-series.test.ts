@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { periodicTimes } from "../../../models/sensor/periodic-times.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import { TextTable } from "../../../sim/base/texts.ts";
-import { splicedSeries } from "../../../src/experiment/checkpoint/spliced-series.ts";
+import { splicedSeries } from "../../../src/experiment/checkpoint/forked.ts";
 
 const DURATION_US = 1000;
 

@@ -1,10 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { buildForked } from "../../../src/experiment/checkpoint/forked.ts";
-import { type RunComparison, compareRuns } from "../../../src/experiment/diff/compare.ts";
+import { ComparedRun, compareRuns, type RunComparison } from "../../../src/experiment/diff/compare.ts";
 import type { Observable } from "../../../src/experiment/diff/observable.ts";
 import { observableDocument } from "../../../src/experiment/diff/observable.ts";
-import { ComparedRun } from "../../../src/experiment/diff/side.ts";
 import { formatObservable } from "../../../src/experiment/diff/words.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
@@ -33,7 +32,11 @@ function sideOf(
   return new ComparedRun(built, built.protocols.find(({ name }) => name === protocol)!);
 }
 
-function outcome(a: ComparedRun, b: ComparedRun, options: Partial<Parameters<typeof compareRuns>[2]> = {}): RunComparison {
+function outcome(
+  a: ComparedRun,
+  b: ComparedRun,
+  options: Partial<Parameters<typeof compareRuns>[2]> = {},
+): RunComparison {
   const steps = compareRuns(a, b, { context: 3, ...options });
   for (;;) {
     const step = steps.next();
@@ -157,7 +160,9 @@ describe("words", () => {
     const at = { atUs: 1, node: "a" };
     expect(formatObservable({ ...at, what: "death" })).toMatch(/dies/);
     expect(formatObservable({ ...at, what: "copies on air", copies: 3, airtimeUs: 90 })).toContain("3 times");
-    expect(formatObservable({ ...at, what: "frame outcome", from: "a", outcome: "queue-full" })).toContain("drops a frame");
+    expect(formatObservable({ ...at, what: "frame outcome", from: "a", outcome: "queue-full" })).toContain(
+      "drops a frame",
+    );
     const delivery = { ...at, what: "delivery", origin: "b", timestampMs: 5, value: -0, hops: 2 } as const;
     expect(formatObservable(delivery)).toBe("receives b:5 (value -0, 2 hops)");
     expect(formatObservable({ ...delivery, value: null })).toContain("no value");

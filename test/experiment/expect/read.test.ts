@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { evaluateExpectation } from "../../../src/experiment/expect/check.ts";
-import type { Expectation } from "../../../src/experiment/expect/expectation.ts";
-import { metricNames, findMetric } from "../../../src/experiment/expect/named-metrics.ts";
+import { findMetric, metricNames } from "../../../src/experiment/expect/named-metrics.ts";
+import type { Expectation } from "../../../src/experiment/expect/read.ts";
 import { readExpectation } from "../../../src/experiment/expect/read.ts";
 import { mqttMetrics } from "../../reports/sample.ts";
 
@@ -79,8 +79,14 @@ describe("an expectation", () => {
 
   it("asks the low end of the range of a battery's life for a lower limit, and says so", () => {
     const lives = { ...metrics, lifeAtWorstDays: { ...metrics.lifeDays, firstDead: 365 } };
-    expect(evaluateExpectation(understood("battery life > 1.5 years"), lives)).toMatchObject({ isMet: false, isAtWorst: true });
-    expect(evaluateExpectation(understood("battery life > 0.9 years"), lives)).toMatchObject({ isMet: true, isAtWorst: true });
+    expect(evaluateExpectation(understood("battery life > 1.5 years"), lives)).toMatchObject({
+      isMet: false,
+      isAtWorst: true,
+    });
+    expect(evaluateExpectation(understood("battery life > 0.9 years"), lives)).toMatchObject({
+      isMet: true,
+      isAtWorst: true,
+    });
     expect(evaluateExpectation(understood("battery life < 1.5 years"), lives)).toEqual({ isMet: false, value: 2 });
   });
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { parseTime, dateToInterval } from "../../../src/experiment/explain/asked-time.ts";
+import { dateToInterval, parseTime } from "../../../src/experiment/explain/asked-time.ts";
 import { createTimePhrases } from "../../../src/experiment/explain/when.ts";
 import { explained } from "./told.ts";
 

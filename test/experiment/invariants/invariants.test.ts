@@ -2,9 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { POWER_STATE } from "../../../sim/energy/ledger.ts";
 import { World } from "../../../sim/world.ts";
-import { DutyCycleChecker } from "../../../src/experiment/invariants/duty-cycle.ts";
-import { MemoryChecker } from "../../../src/experiment/invariants/memory.ts";
-import { MessageChecker } from "../../../src/experiment/invariants/messages.ts";
+import { DutyCycleChecker, MemoryChecker, MessageChecker } from "../../../src/experiment/invariants/invariants.ts";
 import { Violations } from "../../../src/experiment/invariants/violation.ts";
 import { withOutages } from "../../support/drawn-faults.ts";
 import { broken, violationsOf } from "../../support/invariants.ts";
@@ -50,7 +48,8 @@ describe("energy", () => {
   it("is missed where frames cost nothing", () => {
     const found = violationsOf(spec, talker, ({ ledger }) => {
       const setRadio = ledger.setRadio.bind(ledger);
-      ledger.setRadio = (node, state, atUs) => setRadio(node, state === POWER_STATE.transmit ? POWER_STATE.listen : state, atUs);
+      ledger.setRadio = (node, state, atUs) =>
+        setRadio(node, state === POWER_STATE.transmit ? POWER_STATE.listen : state, atUs);
     });
     expect(found.join()).toMatch(/^energy: node-\d (drew|was billed)/);
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { streamKey, normals } from "../../../sim/base/chance.ts";
+import { normals, streamKey } from "../../../sim/base/chance.ts";
 import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/random-rotation.ts";
 import { alignSpaces, type EmbeddingSpace } from "../../../src/experiment/meaning/alignment.ts";
 

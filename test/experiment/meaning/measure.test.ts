@@ -4,8 +4,8 @@ import {
   correlation,
   correlationInterval,
   errorTradeoffCurve,
-  splitDistances,
   findTargetOperatingPoint,
+  splitDistances,
 } from "../../../src/experiment/meaning/measure.ts";
 
 const pair = (score: number) => ({ first: "a", second: "b", score });
@@ -24,8 +24,16 @@ describe("a semantic filter", () => {
   });
 
   it("has the largest threshold that misses no more than wanted", () => {
-    expect(findTargetOperatingPoint(0.25, parted)).toMatchObject({ threshold: 0.299, changesMissed: 0.25, repeatsSent: 0.25 });
-    expect(findTargetOperatingPoint(0.05, parted)).toMatchObject({ threshold: 0.099, changesMissed: 0, repeatsSent: 0.75 });
+    expect(findTargetOperatingPoint(0.25, parted)).toMatchObject({
+      threshold: 0.299,
+      changesMissed: 0.25,
+      repeatsSent: 0.25,
+    });
+    expect(findTargetOperatingPoint(0.05, parted)).toMatchObject({
+      threshold: 0.099,
+      changesMissed: 0,
+      repeatsSent: 0.75,
+    });
     const share = fc.double({ min: 0, max: 1, noNaN: true });
     fc.assert(
       fc.property(share, fc.array(share, { minLength: 1 }), (mayMiss, different) => {

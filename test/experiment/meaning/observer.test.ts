@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { streamKey, normals } from "../../../sim/base/chance.ts";
+import { normals, streamKey } from "../../../sim/base/chance.ts";
 import { measureRotationLeakage } from "../../../src/experiment/meaning/observer.ts";
 
 const DIMENSIONS = 64;

@@ -68,7 +68,10 @@ describe("the load of a channel", () => {
     traffic.copiesOnAir(0, 0, 9, 9000);
     expect(computeChannelLoad(line(false), traffic)!.max * 10 * SECOND_US).toBeCloseTo(10_000 + 9 * COPY_GAP_US, 6);
     traffic.frameOutcome(0, 0, 0, "channel-access-failure");
-    expect(computeChannelLoad(line(false), traffic)!.max * 10 * SECOND_US).toBeCloseTo(2 * (10_000 + 9 * COPY_GAP_US), 6);
+    expect(computeChannelLoad(line(false), traffic)!.max * 10 * SECOND_US).toBeCloseTo(
+      2 * (10_000 + 9 * COPY_GAP_US),
+      6,
+    );
   });
 
   it("is nothing where nothing was offered, and undefined where transmissions take no time", () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { CoherenceRecord } from "../../../src/experiment/metrics/coherence.ts";
 import { computeMetricGroup } from "../../../src/experiment/metrics/declaration.ts";
-import { COHERENCE_METRICS } from "../../../src/experiment/metrics/declared/coherence.ts";
+import { COHERENCE_METRICS } from "../../../src/experiment/metrics/declared/startup.ts";
 import { outputOfShipped } from "../../support/scenarios.ts";
 
 const PERIOD = 100_000;
@@ -32,7 +32,10 @@ describe("the record of coherence", () => {
   it("finds the order parameter, whoever is in step by his own judgement", () => {
     expect(computeMetricGroup(COHERENCE_METRICS, recordOf([0.2, 0.2, 0.2])).orderParameter).toBeCloseTo(1, 12);
     expect(computeMetricGroup(COHERENCE_METRICS, recordOf([0, 0.25, 0.5, 0.75])).orderParameter).toBeLessThan(1e-9);
-    expect(computeMetricGroup(COHERENCE_METRICS, recordOf([0.2, 0.2, 0.2]))).toMatchObject({ lockTimeS: null, residualJitterUs: null });
+    expect(computeMetricGroup(COHERENCE_METRICS, recordOf([0.2, 0.2, 0.2]))).toMatchObject({
+      lockTimeS: null,
+      residualJitterUs: null,
+    });
   });
 
   it("measures distances from the middle, from the instant at which nearly all are in step", () => {

@@ -37,7 +37,12 @@ const sumOf = (layers: ByLayer) => LAYERS.reduce((sum, layer) => sum + layers[la
 
 describe("the layers of a frame", () => {
   it("are those of a datagram: 10 bytes of compressed IPv6 and UDP", () => {
-    expect(splitFrameByLayer(compress(udp(50)), 60 + LINK)).toEqual({ ...NONE, application: 50, network: 10, link: LINK });
+    expect(splitFrameByLayer(compress(udp(50)), 60 + LINK)).toEqual({
+      ...NONE,
+      application: 50,
+      network: 10,
+      link: LINK,
+    });
   });
 
   it("are those of a segment: 7 of compressed IPv6, 20 of TCP, 24 with an announced segment size", () => {
@@ -48,7 +53,12 @@ describe("the layers of a frame", () => {
       network: 7,
       link: LINK,
     });
-    expect(splitFrameByLayer(compress(tcp(0, 64)), 31 + LINK)).toEqual({ ...NONE, transport: 24, network: 7, link: LINK });
+    expect(splitFrameByLayer(compress(tcp(0, 64)), 31 + LINK)).toEqual({
+      ...NONE,
+      transport: 24,
+      network: 7,
+      link: LINK,
+    });
     // A hop limit on the way is not one of those that compress: one byte more.
     expect(splitFrameByLayer(compress(tcp(0, 0, 63)), 28 + LINK).network).toBe(8);
   });
@@ -134,7 +144,10 @@ describe("a tally of layers", () => {
 
   it("would lose some, were each layer's share rounded by itself", () => {
     const frame = compress(udp(50));
-    const rounded = LAYERS.reduce((sum, layer) => sum + Math.floor((1000 * splitFrameByLayer(frame, 77)[layer]) / 77), 0);
+    const rounded = LAYERS.reduce(
+      (sum, layer) => sum + Math.floor((1000 * splitFrameByLayer(frame, 77)[layer]) / 77),
+      0,
+    );
     expect(rounded).not.toBe(1000);
   });
 });

@@ -2,8 +2,7 @@ import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { LifetimeInput } from "../../../src/experiment/metrics/life.ts";
-import { nodeLifetimeDays } from "../../../src/experiment/metrics/life.ts";
-import { applyWorstCase, worstCaseAssumptions } from "../../../src/experiment/metrics/life-at-worst.ts";
+import { applyWorstCase, nodeLifetimeDays, worstCaseAssumptions } from "../../../src/experiment/metrics/life.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const S = 1e6;
@@ -22,8 +21,14 @@ describe("a life at its worst", () => {
   it("is that of less charge and more current", () => {
     const open = { share: 0.5, restA: 10e-6, awakeA: 3e-3, awakeS: 0.06 };
     // 36 messages an hour: 1.8 µA.
-    expect(nodeLifetimeDays(applyWorstCase(source, open, 36))).toBeCloseTo(3600 / (20e-6 + 10e-6 + 1.8e-6 + 1e-6) / DAY_S, 6);
-    expect(nodeLifetimeDays(applyWorstCase(source, { ...open, awakeA: 1, awakeS: 1e9 }, 36))).toBeCloseTo(3600 / DAY_S, 0);
+    expect(nodeLifetimeDays(applyWorstCase(source, open, 36))).toBeCloseTo(
+      3600 / (20e-6 + 10e-6 + 1.8e-6 + 1e-6) / DAY_S,
+      6,
+    );
+    expect(nodeLifetimeDays(applyWorstCase(source, { ...open, awakeA: 1, awakeS: 1e9 }, 36))).toBeCloseTo(
+      3600 / DAY_S,
+      0,
+    );
   });
 
   it("is no other where all is said", () => {
@@ -31,7 +36,10 @@ describe("a life at its worst", () => {
     const node = { battery, board, parts: [], awake: { currentA: 0, lastsUs: 0 } };
     const all = worstCaseAssumptions(node as never, "ieee802154");
     expect(nodeLifetimeDays(applyWorstCase(source, all, 1000))).toBeCloseTo(nodeLifetimeDays(source), 6);
-    expect(worstCaseAssumptions({ ...node, parts: undefined } as never, "ieee802154").restA).toBeCloseTo(15e-6 - board.sleepA, 12);
+    expect(worstCaseAssumptions({ ...node, parts: undefined } as never, "ieee802154").restA).toBeCloseTo(
+      15e-6 - board.sleepA,
+      12,
+    );
   });
 
   it("narrows with what a scenario says, and protocols stay as they are", () => {

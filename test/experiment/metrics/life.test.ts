@@ -44,7 +44,11 @@ describe("the life of a network", () => {
       tenthDead: 2,
       median: 6,
     });
-    expect(networkLifetimeDays([5, 3, 1, 4, 2].map((one) => dead(one)))).toMatchObject({ firstDead: 1, tenthDead: 1, median: 3 });
+    expect(networkLifetimeDays([5, 3, 1, 4, 2].map((one) => dead(one)))).toMatchObject({
+      firstDead: 1,
+      tenthDead: 1,
+      median: 3,
+    });
   });
 
   it("is projected on a full battery where nodes live on, and says so only where one of the three is", () => {
@@ -56,7 +60,11 @@ describe("the life of a network", () => {
       atShelfLife: false,
     });
     expect(networkLifetimeDays([dead(0.5), dead(0.75), alive(30)])).toMatchObject({ median: 0.75, projected: false });
-    expect(networkLifetimeDays([dead(0.5), alive(20), alive(30)])).toMatchObject({ firstDead: 0.5, median: 20, projected: true });
+    expect(networkLifetimeDays([dead(0.5), alive(20), alive(30)])).toMatchObject({
+      firstDead: 0.5,
+      median: 20,
+      projected: true,
+    });
     expect(networkLifetimeDays([])).toBeNull();
   });
 
@@ -69,7 +77,13 @@ describe("the life of a network", () => {
   it("is projected up to the shelf life, and says where that ends it", () => {
     const ageing = createLinearBattery(864, { leakA: 0, shelfLifeS: 25 * 86_400 });
     const nodes = [alive(40), alive(20), alive(30)].map((source) => ({ ...source, battery: ageing }));
-    expect(networkLifetimeDays(nodes)).toEqual({ firstDead: 20, tenthDead: 20, median: 25, projected: true, atShelfLife: true });
+    expect(networkLifetimeDays(nodes)).toEqual({
+      firstDead: 20,
+      tenthDead: 20,
+      median: 25,
+      projected: true,
+      atShelfLife: true,
+    });
     expect(networkLifetimeDays([nodes[1]])).toMatchObject({ median: 20, atShelfLife: false });
     expect(networkLifetimeDays([{ ...nodes[1], drawnC: 0 }])).toMatchObject({ median: 25, atShelfLife: true });
     expect(networkLifetimeDays([{ ...dead(26), battery: ageing }])).toMatchObject({ median: 26, atShelfLife: false });

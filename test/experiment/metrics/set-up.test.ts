@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { fragment } from "../../../sim/net/sixlowpan/fragment.ts";
 import { compress } from "../../../sim/net/sixlowpan/iphc.ts";
-import { encodeEnvelope, isEnvelope } from "../../../sim/protocol/resonance/alignment/session-envelope.ts";
+import { encodeEnvelope, isEnvelope } from "../../../sim/protocol/resonance/alignment/session-routes.ts";
 import { looksLikeHandshake } from "../../../sim/protocol/resonance/latent/session.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
 import { buildForked } from "../../../src/experiment/checkpoint/forked.ts";
 import { computeMetricGroup } from "../../../src/experiment/metrics/declaration.ts";
-import { SET_UP_METRICS } from "../../../src/experiment/metrics/declared/set-up.ts";
+import { SET_UP_METRICS } from "../../../src/experiment/metrics/declared/startup.ts";
 import { SetUpRecord } from "../../../src/experiment/metrics/set-up.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
@@ -35,7 +35,11 @@ describe("set-up traffic", () => {
     record.frameOnAir(0, 0, 100, 50, 1, whole);
     record.copiesOnAir(0, 0, 3, 300);
     record.frameOnAir(1, 0, 10, 11, 0, new Uint8Array(0));
-    expect(computeMetricGroup(SET_UP_METRICS, record).setUp).toEqual({ frames: 5, bytes: 50 + 150 + 11, airtimeS: 410e-6 });
+    expect(computeMetricGroup(SET_UP_METRICS, record).setUp).toEqual({
+      frames: 5,
+      bytes: 50 + 150 + 11,
+      airtimeS: 410e-6,
+    });
     const parts = fragment(session(300), 90, 7);
     expect(parts.length).toBeGreaterThan(2);
     for (const part of parts) record.frameOnAir(0, 0, 1, 1, 1, part);
@@ -80,7 +84,10 @@ describe("set-up traffic", () => {
     const { alignmentS, alignmentResidual } = computeMetricGroup(SET_UP_METRICS, record);
     expect(alignmentS).toMatchObject({ count: 1, max: 3 });
     expect(alignmentResidual).toMatchObject({ count: 2, max: 0.5 });
-    expect(computeMetricGroup(SET_UP_METRICS, new SetUpRecord(1))).toMatchObject({ alignmentS: null, alignmentResidual: null });
+    expect(computeMetricGroup(SET_UP_METRICS, new SetUpRecord(1))).toMatchObject({
+      alignmentS: null,
+      alignmentResidual: null,
+    });
   });
 });
 

@@ -1,8 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { languageModels } from "../../../sim/protocol/resonance/inference/language-models.ts";
-import { clusterErrors, publishedTokensPerS } from "../../../src/experiment/published-clusters/errors.ts";
+import {
+  clusterErrors,
+  estimateTokensPerS,
+  publishedTokensPerS,
+} from "../../../src/experiment/published-clusters/errors.ts";
 import { fitBandwidth, fitMachine } from "../../../src/experiment/published-clusters/machine-of-runs.ts";
-import { estimateTokensPerS } from "../../../src/experiment/published-clusters/reckon.ts";
 import { publishedRuns } from "../../../src/experiment/published-clusters/runs.ts";
 import { simulatedTokensPerS } from "../../../src/experiment/published-clusters/simulate.ts";
 

@@ -3,8 +3,12 @@
  * the rule is asked after each of them: one wrong answer on the way makes a study wrong.
  */
 import seedrandom from "seedrandom";
-import { comparePaired, type ComparisonOutcome } from "../../../src/experiment/statistics/comparison.ts";
-import { ELIMINATION_MIN_SEEDS, isClearlyWorse } from "../../../src/experiment/statistics/far-more.ts";
+import {
+  type ComparisonOutcome,
+  comparePaired,
+  ELIMINATION_MIN_SEEDS,
+  isClearlyWorse,
+} from "../../../src/experiment/statistics/comparison.ts";
 import { summarizeSample } from "../../../src/experiment/statistics/interval.ts";
 import { tFactor } from "../../../src/experiment/statistics/t-sequence.ts";
 import { EQUIVALENCE_MARGIN } from "../../../src/verdict/need.ts";

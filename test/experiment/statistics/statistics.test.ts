@@ -1,12 +1,21 @@
 import fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import { isTuningSeed, alphaShareOfLastChoice } from "../../../src/experiment/statistics/choosing.ts";
-import { comparePaired, logRatios, toRatioInterval, forecastExtraSeeds } from "../../../src/experiment/statistics/comparison.ts";
-import { isExcessive, bettingWealth } from "../../../src/experiment/statistics/excess.ts";
-import { anytimeValidInterval, summarizeSample } from "../../../src/experiment/statistics/interval.ts";
+import { alphaShareOfLastChoice, isTuningSeed } from "../../../src/experiment/statistics/choosing.ts";
+import {
+  comparePaired,
+  forecastExtraSeeds,
+  logRatios,
+  toRatioInterval,
+} from "../../../src/experiment/statistics/comparison.ts";
+import { bettingWealth, isExcessive } from "../../../src/experiment/statistics/excess.ts";
+import {
+  anytimeValidInterval,
+  requiredMajority,
+  signTestWealth,
+  summarizeSample,
+} from "../../../src/experiment/statistics/interval.ts";
 import { splitOutliers, unseenShare } from "../../../src/experiment/statistics/outliers.ts";
-import { requiredMajority, signTestWealth } from "../../../src/experiment/statistics/sign-sequence.ts";
 import { PRIOR_PRECISION, tFactor } from "../../../src/experiment/statistics/t-sequence.ts";
 
 const rule = { alpha: 0.05, margin: 0.05 };

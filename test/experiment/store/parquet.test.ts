@@ -124,7 +124,9 @@ describe("a table in a Parquet file", () => {
   });
 
   it("always has a value where its description says so", () => {
-    expect(() => encodeParquetTable("losses", { ...LOSSES, frames: Float64Array.of(1, Number.NaN) })).toThrow("losses.frames");
+    expect(() => encodeParquetTable("losses", { ...LOSSES, frames: Float64Array.of(1, Number.NaN) })).toThrow(
+      "losses.frames",
+    );
   });
 });
 

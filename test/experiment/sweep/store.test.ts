@@ -74,7 +74,9 @@ describe("a store of results", () => {
         const expected = new Map();
         for (const { arm, seed, code, fails, reopens } of steps) {
           const key = `${code} ${seed} ${arm}`;
-          store.saveResults(code, "1", [fails ? { arm: ids[arm], seed, tookS: 0, failure: "no" } : resultOf(ids[arm], seed)]);
+          store.saveResults(code, "1", [
+            fails ? { arm: ids[arm], seed, tookS: 0, failure: "no" } : resultOf(ids[arm], seed),
+          ]);
           // A result is never undone by a later failure.
           if (expected.get(key) !== "done") expected.set(key, fails ? "failed" : "done");
           if (reopens) {

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { PLAUSIBLE_RANGES } from "../../../src/experiment/sweep/flip/ranges.ts";
-import { findSensitivityRanges } from "../../../src/experiment/sweep/flip/varied-alone.ts";
+import { findSensitivityRanges, PLAUSIBLE_RANGES } from "../../../src/experiment/sweep/flip/varied-alone.ts";
 import { parseScenario } from "../../../src/scenario/load.ts";
 
 const HALL = `title: hall

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { EstimateTrace, Evaluation } from "../../../src/experiment/beliefs/judgement.ts";
-import { selectPlottedNodes, buildTimeSeriesTables } from "../../../src/experiment/tables/courses.ts";
+import { buildTimeSeriesTables, selectPlottedNodes } from "../../../src/experiment/tables/courses.ts";
 
 const range = (count: number) => Array.from({ length: count }, (_, i) => i);
 

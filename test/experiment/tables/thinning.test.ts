@@ -1,13 +1,15 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { EstimateRow, StepRow } from "../../../src/experiment/beliefs/judgement.ts";
-import { type NodeSeries, downsampleSeries } from "../../../src/experiment/tables/thinning.ts";
+import { downsampleSeries, type NodeSeries } from "../../../src/experiment/tables/courses.ts";
 
 /** A sample a second, of which each protocol hears some, 0.1 s later. */
 function linesOf(values: readonly number[], heard: readonly ((sample: number) => boolean)[]): NodeSeries {
   const truth = values.map((value, i): StepRow => ({ node: 0, atS: i, value }));
   const beliefs = heard.map((isHeard) =>
-    truth.filter(({ atS }) => isHeard(atS)).map((row): EstimateRow => ({ ...row, atS: row.atS + 0.1, takenS: row.atS })),
+    truth
+      .filter(({ atS }) => isHeard(atS))
+      .map((row): EstimateRow => ({ ...row, atS: row.atS + 0.1, takenS: row.atS })),
   );
   return { truth, beliefs };
 }

@@ -9,10 +9,9 @@ import { StoreError } from "../../../src/experiment/store/store-error.ts";
 import { causeChain, findLastRow, findMessageRows } from "../../../src/experiment/trace/chain.ts";
 import { TRACE_COLUMNS, type TraceColumn } from "../../../src/experiment/trace/columns.ts";
 import { Instruments } from "../../../src/experiment/trace/instruments.ts";
-import { openTrace } from "../../../src/experiment/trace/open-trace.ts";
-import { parseTrace } from "../../../src/experiment/trace/read-trace.ts";
+import { openTrace, parseTrace } from "../../../src/experiment/trace/read-trace.ts";
 import { formatTraceRow } from "../../../src/experiment/trace/sentences.ts";
-import { KINDS_KEY, encodeParquetTrace } from "../../../src/experiment/trace/write-trace.ts";
+import { encodeParquetTrace, KINDS_KEY } from "../../../src/experiment/trace/write-trace.ts";
 import { outputOfShipped } from "../../support/scenarios.ts";
 import { filesOfRun, folderWith } from "../store/stored-run.ts";
 

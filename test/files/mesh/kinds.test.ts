@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { parseMesh } from "../../../src/files/mesh/mesh-in.ts";
-import { MESH_FORMATS } from "../../../src/files/mesh/mesh-kinds.ts";
+import { MESH_FORMATS, parseMesh } from "../../../src/files/mesh/mesh-in.ts";
 import { MeshText } from "../../../src/files/mesh/mesh-text.ts";
 import { meshToCsv } from "../../../src/files/mesh/plain-table.ts";
 import { neighbourTable } from "../../../src/files/site/neighbour-table.ts";

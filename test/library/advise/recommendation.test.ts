@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { recommend } from "../../../src/library/advise/recommendation.ts";
-import { headlineOf, settingSentences, fullHeadline } from "../../../src/library/advise/words.ts";
+import { fullHeadline, headlineOf, settingSentences } from "../../../src/library/advise/words.ts";
 import { recommendedArms } from "../../../src/verdict/answer.ts";
 import { concludeStudy } from "../../../src/verdict/verdict.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";

@@ -1,6 +1,5 @@
 import { expect, it } from "vitest";
-import { computeAgeing } from "../../../models/battery/ageing.ts";
-import { createFullState } from "../../../models/battery/battery.ts";
+import { computeAgeing, createFullState } from "../../../models/battery/battery.ts";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { selfDischargeNotes, yearsWithLoss } from "../../../src/library/advise/self-discharge.ts";
 

@@ -10,7 +10,9 @@ it("errors are those of answers that people get, with the catalogue's machines",
   )!;
   const { ways } = parseCluster({ model: "llama-3-8b", machines: "4 raspberry-pi-5", prompt: 1, answer: 100 });
   const told = ways.find(({ kind }) => kind === "tensor")!.parts[0]!.expected.tokensPerS;
-  const closest = predictionErrors("tensor").map((error) => Math.abs((1 + error) * Number(row.published) - told) / told);
+  const closest = predictionErrors("tensor").map(
+    (error) => Math.abs((1 + error) * Number(row.published) - told) / told,
+  );
   // It was measured with weights in 4.5 bits; the answer has 4.8.
   expect(Math.min(...closest)).toBeLessThan(0.08);
 });

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { ClusterResult } from "../../../src/library/cluster/answer.ts";
-import { simulateCluster, parseCluster, type ClusterInput } from "../../../src/library/cluster/cluster.ts";
+import { type ClusterInput, parseCluster, simulateCluster } from "../../../src/library/cluster/cluster.ts";
 import { chooseStrategy, machinesUsed } from "../../../src/library/cluster/sentences.ts";
 import type { StrategyKind } from "../../../src/library/cluster/ways.ts";
 import { sweepHere } from "../../support/threads-here.ts";
@@ -25,7 +25,12 @@ async function answerTo(said: ClusterInput) {
   const speed = (kind: StrategyKind, machines?: number) =>
     results.find((one) => one.kind === kind && machinesUsed(one).length === (machines ?? machinesUsed(one).length))
       ?.tokensPerS;
-  return { text: sentences.join(" "), best: results.length > 0 ? chooseStrategy(results).kind : undefined, results, speed };
+  return {
+    text: sentences.join(" "),
+    best: results.length > 0 ? chooseStrategy(results).kind : undefined,
+    results,
+    speed,
+  };
 }
 
 /** By the formula that chooses what to simulate, which simulations agree with: for questions that would take seconds. */
@@ -60,7 +65,8 @@ describe("people ask", () => {
   });
 
   it("do machines help to read long questions? Not if their answers come later as a whole", () => {
-    const result = (kind: StrategyKind, tokensPerS: number, answerS: number) => ({ kind, tokensPerS, answerS }) as ClusterResult;
+    const result = (kind: StrategyKind, tokensPerS: number, answerS: number) =>
+      ({ kind, tokensPerS, answerS }) as ClusterResult;
     expect(chooseStrategy([result("alone", 19, 23), result("tensor", 23, 31)]).kind).toBe("alone");
     expect(chooseStrategy([result("tensor", 40, 12), result("alone", 19, 23)]).kind).toBe("tensor");
   });

@@ -1,7 +1,6 @@
 /** How answers name machines. */
 import { describe, expect, it } from "vitest";
-import { parseCluster } from "../../../src/library/cluster/cluster.ts";
-import { tooLargeSentences } from "../../../src/library/cluster/larger.ts";
+import { parseCluster, tooLargeSentences } from "../../../src/library/cluster/cluster.ts";
 import { formatLayerAssignment } from "../../../src/library/cluster/table.ts";
 
 describe("an answer", () => {

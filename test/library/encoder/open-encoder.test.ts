@@ -2,9 +2,9 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { EXAMPLE_TEXT, SENTENCE_ENCODER } from "../../../src/experiment/break-even/encoders.ts";
+import { EXAMPLE_TEXT, SENTENCE_ENCODER } from "../../../src/experiment/break-even/compute.ts";
 import { openEncoder } from "../../../src/library/encoder/open-encoder.ts";
-import { TFJS_INSTALL_COMMAND, missingPackageError } from "../../../src/library/encoder/tensorflow.ts";
+import { missingPackageError, TFJS_INSTALL_COMMAND } from "../../../src/library/encoder/tensorflow.ts";
 import { isInstalled } from "../../support/installed.ts";
 import { TEXTS, VECTORS_DIGEST, vectorsDigest } from "../../support/vectors-digest.ts";
 import { GRAPH, writeNetwork } from "./small-network.ts";
@@ -123,6 +123,8 @@ describe("an encoder", () => {
       message: "TensorFlow.js, which this encoder needs, is not installed.",
       hint: `Install it: ${TFJS_INSTALL_COMMAND}`,
     });
-    expect(missingPackageError("TensorFlow.js", new Error("bad\nstack")).message).toContain("could not be loaded (bad)");
+    expect(missingPackageError("TensorFlow.js", new Error("bad\nstack")).message).toContain(
+      "could not be loaded (bad)",
+    );
   });
 });

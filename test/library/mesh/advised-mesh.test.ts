@@ -15,7 +15,13 @@ afterAll(() => temporary.remove());
 function advisedOf(text, said = {}) {
   writeFileSync(join(temporary.folder, "mesh.txt"), text);
   const file = join(temporary.folder, "scenario.yaml");
-  return analyzeMesh({ mesh: parseMeshFile(text, "mesh.txt"), paths: { mesh: "mesh.txt" }, title: "A mesh", file, said });
+  return analyzeMesh({
+    mesh: parseMeshFile(text, "mesh.txt"),
+    paths: { mesh: "mesh.txt" },
+    title: "A mesh",
+    file,
+    said,
+  });
 }
 
 const TABLE = "node,neighbour,snr\nroof,tower,-3\ntower,mill,-25\ntower,farm,4\nfarm,barn,5\n";

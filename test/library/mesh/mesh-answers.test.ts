@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { cutOffAnswerForPreset, buildTopologyAnswers } from "../../../src/library/mesh/mesh-answers.ts";
+import { buildTopologyAnswers, cutOffAnswerForPreset } from "../../../src/library/mesh/mesh-answers.ts";
 
 /** A mesh of links such as "roof-tower"; the first name is the gateway. */
 function waysOf(links, { alone = [], leaves = [], mains = [] } = {}) {
@@ -89,6 +89,8 @@ describe("answers from the graph of a mesh", () => {
     const ring = waysOf(["roof-tower", "tower-mill", "mill-roof"]);
     const line = waysOf(["roof-tower", "tower-mill"]);
     expect(cutOffAnswerForPreset("ShortFast", ring, ring)).toEqual([]);
-    expect(cutOffAnswerForPreset("ShortFast", line, ring)[0].answer).toBe("Without tower, 1 node is cut off from roof (mill).");
+    expect(cutOffAnswerForPreset("ShortFast", line, ring)[0].answer).toBe(
+      "Without tower, 1 node is cut off from roof (mill).",
+    );
   });
 });

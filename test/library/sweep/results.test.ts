@@ -136,7 +136,8 @@ describe("the list of a sweep's results", () => {
   it("counts what did not happen as 0, and leaves empty what is undefined", async () => {
     const store = await madeStore(place(), madeCells(1, ["mqtt"]), ["s"], { losses: {}, latencyS: null });
     const [{ id }] = [...store.missing(PLANNED.code, ["t", "u"], 9)][0].arms;
-    const keep = (seed, metrics) => store.saveResults(PLANNED.code, "1", [madeResult({ id, entry: "" }, seed, metrics)]);
+    const keep = (seed, metrics) =>
+      store.saveResults(PLANNED.code, "1", [madeResult({ id, entry: "" }, seed, metrics)]);
     keep("t", { losses: { collision: 7 }, latencyS: { count: 1 } });
     store.saveResults(PLANNED.code, "1", [{ arm: id, seed: "u", tookS: 0, failure: "it broke" }]);
     const shown = rowsOf(store).map((row) => [row["losses.collision"], row["latencyS.count"], row.failure]);

@@ -9,7 +9,7 @@ import { loadScenario } from "../../../src/library/load-scenario.ts";
 import { run } from "../../../src/library/run.ts";
 import { mergeShards } from "../../../src/library/sweep/merge.ts";
 import { IdleThreads } from "../../../src/library/sweep/pool.ts";
-import { SweepStoreError, loadStoredStudy, sweep } from "../../../src/library/sweep/sweep.ts";
+import { loadStoredStudy, SweepStoreError, sweep } from "../../../src/library/sweep/sweep.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-sweep-"));

@@ -1,18 +1,22 @@
 import { describe, expect, test } from "vitest";
 import {
-  placeholderRows,
-  INITIAL_PROGRESS,
-  compared,
-  formatComparisonBasis,
   applyResponse,
+  compared,
+  formatCertainty,
+  formatComparisonBasis,
+  INITIAL_PROGRESS,
   latestUpdate,
   matchUpdatesBySeeds,
-  formatCertainty,
+  placeholderRows,
 } from "../../../src/live/ask/course.ts";
 import type { EngineResponse } from "../../../src/live/messages.ts";
 import { madeUpJudged } from "./made-up.ts";
 
-const judged = (worlds: number): EngineResponse => ({ id: 1, kind: "judged", ...madeUpJudged({ scenario: "" }, worlds) });
+const judged = (worlds: number): EngineResponse => ({
+  id: 1,
+  kind: "judged",
+  ...madeUpJudged({ scenario: "" }, worlds),
+});
 const courseOf = (...answers: readonly EngineResponse[]) => answers.reduce(applyResponse, INITIAL_PROGRESS);
 
 describe("an answer", () => {
@@ -21,13 +25,17 @@ describe("an answer", () => {
     expect(formatCertainty(courseOf(judged(0)))).toMatch(/^A rough answer/);
     expect(formatCertainty(courseOf(judged(1)))).toBe("Not certain yet, after 1 simulation.");
     expect(formatCertainty(courseOf(judged(6)))).toBe("Certain after 6 simulations.");
-    expect(formatCertainty(courseOf(judged(5), { id: 1, kind: "done" }))).toBe("Still not certain after 5 simulations.");
+    expect(formatCertainty(courseOf(judged(5), { id: 1, kind: "done" }))).toBe(
+      "Still not certain after 5 simulations.",
+    );
     expect(formatCertainty(courseOf({ id: 1, kind: "done" }))).toBe("There is no answer.");
   });
 
   test("compared with the old one is not called certain: verdicts are so of protocols only", () => {
     expect(formatComparisonBasis(madeUpJudged({ scenario: "" }, 6))).toBe("Compared over 6 simulations of 24 h each.");
-    expect(formatComparisonBasis(madeUpJudged({ scenario: "" }, 0))).toMatch(/^A rough answer: only the first 24 h are/);
+    expect(formatComparisonBasis(madeUpJudged({ scenario: "" }, 0))).toMatch(
+      /^A rough answer: only the first 24 h are/,
+    );
   });
 
   test("grows surer, and no less sure where it is asked for again", () => {

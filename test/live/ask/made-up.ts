@@ -1,5 +1,11 @@
 /** A made-up engine that judges at once: batteries last longer the more changes there are, six worlds make it certain, and there is one battery. */
-import type { EngineResponse, RunSpec, Engine, ComparisonUpdate, AdjustableSettings } from "../../../src/live/messages.ts";
+import type {
+  AdjustableSettings,
+  ComparisonUpdate,
+  Engine,
+  EngineResponse,
+  RunSpec,
+} from "../../../src/live/messages.ts";
 
 const PROTOCOLS = ["MQTT (compact)", "Raw UDP with deadband", "Resonance (tree)", "CoAP"];
 const CERTAIN = 6;

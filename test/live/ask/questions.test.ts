@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { ComparisonScheduler } from "../../../src/live/ask/questions.ts";
-import type { EngineResponse, RunSpec, Engine } from "../../../src/live/messages.ts";
+import { ComparisonScheduler } from "../../../src/live/ask/mount.ts";
+import type { Engine, EngineResponse, RunSpec } from "../../../src/live/messages.ts";
 import { madeUpJudged } from "./made-up.ts";
 
 /** An engine that answers when it is told to, and keeps what it was asked. */

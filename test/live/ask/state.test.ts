@@ -1,14 +1,14 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import {
+  baselineSpec,
   baselineState,
-  toRunSpec,
-  listChanges,
-  toShellCommand,
   isSettingVisible,
+  listChanges,
   moved,
   restoreState,
-  baselineSpec,
+  toRunSpec,
+  toShellCommand,
   withFaults,
   withPositions,
 } from "../../../src/live/ask/state.ts";
@@ -104,7 +104,9 @@ describe("what is moved", () => {
     expect(toRunSpec(withFaults(own, [], [fault])).set?.at(-1)).toBe("faults=[]");
     // Of two gateways, the first is the one that there was.
     const gateways = [0, 5].map((x) => ({ role: "gateway", x, y: 0 }) as const);
-    expect(toRunSpec(withPositions(state, [...gateways, { role: "leaf", x: 1, y: 1 }])).set?.at(-1)).toContain("gateway-1");
+    expect(toRunSpec(withPositions(state, [...gateways, { role: "leaf", x: 1, y: 1 }])).set?.at(-1)).toContain(
+      "gateway-1",
+    );
     const hall = { scenario: readFileSync("scenarios/factory-hall.yaml", "utf8"), set: [set] };
     expect(openRunSpec(hall).opened.scenario.settings.faults).toMatchObject([{ ...fault, at: 1.5e6, for: 3600e6 }]);
   });

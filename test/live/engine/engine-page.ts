@@ -10,7 +10,7 @@ import { decodeBase85 } from "../../../reports/page/base85.ts";
 import { buildContentSecurityPolicy } from "../../../reports/page/policy.ts";
 import { pageParts } from "../../../src/bundle/page-parts.ts";
 import type { RunResult } from "../../../src/experiment/result.ts";
-import type { EngineResponse, RunSpec, RequestBody } from "../../../src/live/messages.ts";
+import type { EngineResponse, RequestBody, RunSpec } from "../../../src/live/messages.ts";
 import { collectFiles } from "../../../src/scenario/files.ts";
 import { launch } from "../../reports/page/browser.ts";
 import { fileOfShipped, scenarioOf } from "../../support/scenarios.ts";

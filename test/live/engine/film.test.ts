@@ -30,7 +30,8 @@ function filmed(name, protocol, set) {
 }
 
 describe("a site", () => {
-  const siteOf = (name, set) => [...handleSimulationRequest({ id: 1, kind: "open", asked: askedOfShipped(name, set) })][0];
+  const siteOf = (name, set) =>
+    [...handleSimulationRequest({ id: 1, kind: "open", asked: askedOfShipped(name, set) })][0];
   const waysIn = ({ nodes }) => [...new Set(nodes.map(({ listens }) => listens))].sort();
 
   it("says how radios listen", () => {

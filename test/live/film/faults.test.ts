@@ -3,8 +3,8 @@ import { handleSimulationRequest } from "../../../src/live/engine/answers.ts";
 import { jammedArea } from "../../../src/live/film/breaking.ts";
 import { nodeStatusAt } from "../../../src/live/film/facts.ts";
 import { formatFaultEntry, formatNodeFaults } from "../../../src/live/film/fault-words.ts";
+import { explainRelayOutage } from "../../../src/live/film/panel.ts";
 import { Recording } from "../../../src/live/film/recording.ts";
-import { explainRelayOutage } from "../../../src/live/film/story.ts";
 import { askedOfShipped } from "../engine/engine-page.ts";
 import { madeUpSite, reelOf } from "./made-up.ts";
 
@@ -49,7 +49,8 @@ describe("faults in a film", () => {
   });
 
   it("jam a node's corner, or its neighbours where nodes have no places", () => {
-    const opened = (name, set) => [...handleSimulationRequest({ id: 1, kind: "open", asked: askedOfShipped(name, set) })][0];
+    const opened = (name, set) =>
+      [...handleSimulationRequest({ id: 1, kind: "open", asked: askedOfShipped(name, set) })][0];
     const jammed = (name, node) => {
       const who = jammedArea(opened(name), node);
       const { faults } = opened(name, [`faults=${JSON.stringify([{ kind: "jammed", who, at: "1 s", for: "1 min" }])}`]);

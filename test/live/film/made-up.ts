@@ -4,17 +4,17 @@
  */
 import type { Story } from "../../../src/experiment/explain/alarm-story.ts";
 import {
-  type EngineResponse,
-  type RunSpec,
   ENERGY_COLUMNS,
   type Engine,
+  type EngineResponse,
   EVENT_KINDS,
   type FaultEntry,
-  OUTCOME_KINDS,
-  type TraceChunk,
-  type SiteNode,
-  type SiteLayout,
   type FaultInterval,
+  OUTCOME_KINDS,
+  type RunSpec,
+  type SiteLayout,
+  type SiteNode,
+  type TraceChunk,
 } from "../../../src/live/messages.ts";
 
 const READING_US = 10_000_000;
@@ -113,7 +113,11 @@ const eventOf = (what: (typeof EVENT_KINDS)[number]) => EVENT_KINDS.indexOf(what
 const becameOf = (what: (typeof OUTCOME_KINDS)[number]) => OUTCOME_KINDS.indexOf(what);
 
 /** The reels of a protocol, one after the other. @param asked with a seed, the world has other alarms */
-export function* madeUpReels(site: SiteLayout, protocol: string, { seed, set }: Partial<RunSpec> = {}): Generator<TraceChunk> {
+export function* madeUpReels(
+  site: SiteLayout,
+  protocol: string,
+  { seed, set }: Partial<RunSpec> = {},
+): Generator<TraceChunk> {
   const isLossless = set?.includes(LOSSLESS) === true;
   const routes = routesOf(site);
   const world = draws(Number(seed ?? 2));

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { withGateway } from "../../../src/live/film/arrangement.ts";
 import { nodeStatusAt } from "../../../src/live/film/facts.ts";
 import { mapHeightPx, nodeAt, projectNodes } from "../../../src/live/film/places.ts";
-import { Playhead, PLAYBACK_SPEEDS, defaultPlaybackSpeed } from "../../../src/live/film/playhead.ts";
+import { defaultPlaybackSpeed, PLAYBACK_SPEEDS, Playhead } from "../../../src/live/film/playhead.ts";
 import { Recording } from "../../../src/live/film/recording.ts";
 import { captionAt } from "../../../src/live/film/sentences.ts";
 import { formatClock, formatEnergy, formatRoundedDuration, setTimeBase } from "../../../src/live/film/words.ts";

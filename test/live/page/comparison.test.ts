@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { alignColumns } from "../../../src/live/page/advice-view.ts";
+import { alignColumns } from "../../../src/live/page/advising.ts";
 
 const BEFORE = [
   ["so far", "MQTT", "CoAP", "Resonance"],

@@ -2,7 +2,12 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import { POWER_SCOPES } from "../../../models/accelerator/machine.ts";
-import { type Processor, selectProcessor, boardProcessor, workDurationUs } from "../../../models/accelerator/processor.ts";
+import {
+  boardProcessor,
+  type Processor,
+  selectProcessor,
+  workDurationUs,
+} from "../../../models/accelerator/processor.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { Work } from "../../../sim/host.ts";
 

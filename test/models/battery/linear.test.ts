@@ -16,7 +16,10 @@ describe("the linear battery", () => {
     const battery = linear.build({ capacity: 7200, selfDischarge: 0.01, shelfLife: 3650 }, undefined);
     const yearS = 365 * 86_400;
     expect(battery.remainingC(drawn(battery, createFullState(battery), 0, yearS), 0)).toBeCloseTo(7200 - 72, 9);
-    expect(battery.remainingC(drawn(battery, createFullState(battery), 1e-5, yearS), 0)).toBeCloseTo(7200 - 72 - 315.36, 9);
+    expect(battery.remainingC(drawn(battery, createFullState(battery), 1e-5, yearS), 0)).toBeCloseTo(
+      7200 - 72 - 315.36,
+      9,
+    );
     expect(battery.secondsToEmpty(createFullState(battery), 0, 0) / yearS).toBeCloseTo(100, 9);
     expect(battery.shelfLifeS / yearS).toBe(10);
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type Board, radioFiguresForMedium, boardRadio } from "../../../models/board/board.ts";
+import { type Board, boardRadio, radioFiguresForMedium } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { withCurrents } from "../../../models/board/own-currents.ts";
 import { withFirmwareCurrents } from "../../../models/board/under-firmware.ts";
@@ -45,7 +45,8 @@ describe("the boards", () => {
   });
 
   it("send a 127-byte IEEE 802.15.4 frame for what V · I · t says: 81.7 µJ and 222 µJ", () => {
-    const energyUj = (board: Board) => board.supplyV * new Map(boardRadio(board, "ieee802154").transmitA).get(0)! * 4256;
+    const energyUj = (board: Board) =>
+      board.supplyV * new Map(boardRadio(board, "ieee802154").transmitA).get(0)! * 4256;
     expect(energyUj(boardCatalogue.nrf52840)).toBeCloseTo(81.7, 1);
     expect(energyUj(boardCatalogue.telosb)).toBeCloseTo(222.2, 1);
   });

@@ -3,8 +3,7 @@ import { describe, expect, test } from "vitest";
 import { freeSpaceLossDb, logDistance, type PathLoss } from "../../../models/channel/path-loss.ts";
 import { deriveKey, streamKey } from "../../../sim/base/chance.ts";
 import { exp, fromDecibel } from "../../../sim/base/maths.ts";
-import { layer } from "../../../sim/radio/ieee802154/layer.ts";
-import { logBitSuccess } from "../../../sim/radio/ieee802154/oqpsk.ts";
+import { layer, logBitSuccess } from "../../../sim/radio/ieee802154/layer.ts";
 
 const chunkSuccess = (sinr: number, bits: number): number => exp(bits * logBitSuccess(sinr));
 

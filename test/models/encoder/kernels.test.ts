@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { dotProduct, encodeAndCompare } from "../../../models/encoder/kernels/comparison.ts";
-import { WorkCounter } from "../../../models/encoder/kernels/tally.ts";
+import { dotProduct, encodeAndCompare, WorkCounter } from "../../../models/encoder/kernels/tally.ts";
 import { multiplyTernary, TernaryMatrix } from "../../../models/encoder/kernels/ternary-matrix.ts";
 import { levelHdc } from "../../../models/encoder/level-hdc.ts";
 import { oracleLabel } from "../../../models/encoder/oracle-label.ts";

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { batteryCatalogue } from "../../../models/battery/catalogue.ts";
-import { CloudModel } from "../../../models/solar/clouds.ts";
-import { createPanel } from "../../../models/solar/panel.ts";
+import { CloudModel, createPanel } from "../../../models/solar/panel.ts";
 import { streamKey } from "../../../sim/base/chance.ts";
 import { defaultsOf } from "../../support/defaults.ts";
 

@@ -1,5 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { extraterrestrialIrradiance, clearSkyIrradiance, panelIrradiance, sunPosition } from "../../../models/solar/sun.ts";
+import {
+  clearSkyIrradiance,
+  extraterrestrialIrradiance,
+  panelIrradiance,
+  sunPosition,
+} from "../../../models/solar/panel.ts";
 
 /** Days of the year: equinox in March, solstice in June, and in December. */
 const [MARCH, JUNE, DECEMBER] = [81, 172, 355];
@@ -36,7 +41,12 @@ describe("the sun", () => {
     const noon = (tilt: number, day: number, latitude = 48) => {
       const site = { latitude, tilt };
       const sun = sunPosition(site, day, 12);
-      return panelIrradiance(site, sun, clearSkyIrradiance(sun), clearSkyIrradiance(sun) / extraterrestrialIrradiance(sun, day));
+      return panelIrradiance(
+        site,
+        sun,
+        clearSkyIrradiance(sun),
+        clearSkyIrradiance(sun) / extraterrestrialIrradiance(sun, day),
+      );
     };
     expect(noon(0, DECEMBER)).toBe(clearSkyIrradiance(sunPosition(level(48), DECEMBER, 12)));
     expect(noon(60, DECEMBER)).toBeGreaterThan(1.8 * noon(0, DECEMBER));

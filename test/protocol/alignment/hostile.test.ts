@@ -3,16 +3,16 @@ import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../sim/host.ts";
 import type { GatewayAlignedState } from "../../../sim/protocol/resonance/alignment/gateway-aligned-node.ts";
 import {
-  decodeEnvelope,
-  encodeEnvelope,
-  isEnvelope,
-} from "../../../sim/protocol/resonance/alignment/session-envelope.ts";
-import {
   alignedDocument,
   anchorFrame,
   controlFrame,
   requestDocument,
 } from "../../../sim/protocol/resonance/alignment/session-frames.ts";
+import {
+  decodeEnvelope,
+  encodeEnvelope,
+  isEnvelope,
+} from "../../../sim/protocol/resonance/alignment/session-routes.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import type { JsonObject } from "../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { TYPE } from "../../../sim/protocol/resonance/vframe/layout.ts";

@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { AlignmentError } from "../../../sim/protocol/resonance/alignment/alignment-error.ts";
-import { solvingWork } from "../../../sim/protocol/resonance/alignment/alignment-work.ts";
-import type { PointSet } from "../../../sim/protocol/resonance/alignment/point-set.ts";
+import { solvingWork } from "../../../sim/protocol/resonance/alignment/alignment-network.ts";
+import type { PointSet } from "../../../sim/protocol/resonance/alignment/procrustes.ts";
 import {
   type Alignment,
+  AlignmentError,
+  alignmentResidual,
   applyAlignment,
   HALF_PRECISION,
   procrustes,
-  alignmentResidual,
 } from "../../../sim/protocol/resonance/alignment/procrustes.ts";
 import { rotateVectorBack } from "../../../sim/protocol/resonance/alignment/random-rotation.ts";
 import { cachedProcrustes } from "../../../sim/protocol/resonance/alignment/solve-once.ts";
@@ -120,10 +120,9 @@ describe("an alignment", () => {
     const few = pointsOf(rowsOf(a).slice(0, 8));
     expect(alignmentResidual(alignment, few, pointsOf(rowsOf(b).slice(0, 8)))).toBeLessThan(1e-12);
     // Unrelated vectors of one length are √2 of it apart.
-    expect(alignmentResidual(alignment, turned(few, rotation(d, "drifted")), pointsOf(rowsOf(b).slice(0, 8)))).toBeCloseTo(
-      1.4,
-      0,
-    );
+    expect(
+      alignmentResidual(alignment, turned(few, rotation(d, "drifted")), pointsOf(rowsOf(b).slice(0, 8))),
+    ).toBeCloseTo(1.4, 0);
   });
 
   it("never leaves more than any other rotation would", () => {

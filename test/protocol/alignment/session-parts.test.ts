@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type ProtocolContext, ProtocolSettingError } from "../../../sim/protocol/mesh/protocol-model.ts";
-import { AlignmentError } from "../../../sim/protocol/resonance/alignment/alignment-error.ts";
 import {
   AnchorCollection,
   anchorPlan,
@@ -9,13 +8,14 @@ import {
   chunkSpan,
   planBytes,
 } from "../../../sim/protocol/resonance/alignment/anchor-plan.ts";
+import { AlignmentError } from "../../../sim/protocol/resonance/alignment/procrustes.ts";
+import { readRequest, requestDocument } from "../../../sim/protocol/resonance/alignment/session-frames.ts";
 import {
   decodeEnvelope,
   encodeEnvelope,
   isEnvelope,
-} from "../../../sim/protocol/resonance/alignment/session-envelope.ts";
-import { readRequest, requestDocument } from "../../../sim/protocol/resonance/alignment/session-frames.ts";
-import { SessionRoutes } from "../../../sim/protocol/resonance/alignment/session-routes.ts";
+  SessionRoutes,
+} from "../../../sim/protocol/resonance/alignment/session-routes.ts";
 import { resonanceAligned } from "../../../sim/protocol/resonance/resonance.ts";
 import { FakeHost } from "../../support/fake-host.ts";
 import { type AlignedSettings, context, settings } from "./exchange.ts";

@@ -1,7 +1,7 @@
 /** Anchors in two spaces, for tests. */
-import { streamKey, normals } from "../../../sim/base/chance.ts";
+import { normals, streamKey } from "../../../sim/base/chance.ts";
 import { anchor } from "../../../sim/protocol/resonance/alignment/dialect.ts";
-import type { PointSet } from "../../../sim/protocol/resonance/alignment/point-set.ts";
+import type { PointSet } from "../../../sim/protocol/resonance/alignment/procrustes.ts";
 import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/random-rotation.ts";
 import { decodeFloat16, encodeFloat16 } from "../../../sim/protocol/resonance/vframe/half-array.ts";
 

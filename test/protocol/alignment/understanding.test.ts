@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { GatewayAlignedState } from "../../../sim/protocol/resonance/alignment/gateway-aligned-node.ts";
-import { isEnvelope } from "../../../sim/protocol/resonance/alignment/session-envelope.ts";
+import { isEnvelope } from "../../../sim/protocol/resonance/alignment/session-routes.ts";
 import { decodeEvent, encodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { Exchange, GATEWAY, RELAY, SENSOR, toldOf, trueHalves } from "./exchange.ts";
 

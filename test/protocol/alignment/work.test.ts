@@ -2,9 +2,9 @@
 import { expect, it } from "vitest";
 import {
   encodingWork,
-  solvingWork,
   rotationWork,
-} from "../../../sim/protocol/resonance/alignment/alignment-work.ts";
+  solvingWork,
+} from "../../../sim/protocol/resonance/alignment/alignment-network.ts";
 import { Exchange, encoder, GATEWAY, SENSOR, settings } from "./exchange.ts";
 
 const { anchors } = settings.alignment;

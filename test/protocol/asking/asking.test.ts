@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { KeywordRouter } from "../../../sim/protocol/resonance/asking/keywords.ts";
 import { CentroidClassifier } from "../../../sim/protocol/resonance/asking/learnt-model.ts";
 import { QuestionReassembler, questionFrames } from "../../../sim/protocol/resonance/asking/question-frames.ts";
+import { KeywordRouter } from "../../../sim/protocol/resonance/asking/taught-network.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { run } from "../../../src/experiment/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";

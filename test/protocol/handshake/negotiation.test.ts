@@ -1,16 +1,15 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { sessionSalt } from "../../../sim/protocol/resonance/handshake/agreement.ts";
+import { admitFrame, sessionSalt } from "../../../sim/protocol/resonance/handshake/agreement.ts";
 import { type Capabilities, negotiate, type Terms } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
 import {
   capabilityDocument,
   errorDocument,
+  HandshakeError,
   pingDocument,
   readHandshake,
   readyDocument,
 } from "../../../sim/protocol/resonance/handshake/documents.ts";
-import { admitFrame } from "../../../sim/protocol/resonance/handshake/gate.ts";
-import { HandshakeError } from "../../../sim/protocol/resonance/handshake/handshake-error.ts";
 import { PINGS_MAX } from "../../../sim/protocol/resonance/handshake/initiator.ts";
 import { OFFER_LIFETIME_US } from "../../../sim/protocol/resonance/handshake/responder.ts";
 import type { JsonObject } from "../../../sim/protocol/resonance/vframe/json-slice.ts";

@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
-import { readHeader } from "../../../sim/protocol/resonance/vframe/header.ts";
+import { decodeFrame, readHeader } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { Pair, protocolOf, SETTINGS } from "./pair.ts";
 
 const isData = (frame: Uint8Array) => readHeader(frame).streamId !== 0;

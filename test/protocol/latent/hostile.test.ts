@@ -7,8 +7,8 @@ import type { LatentNodeState } from "../../../sim/protocol/resonance/latent/lat
 import { headExtensions, splitState } from "../../../sim/protocol/resonance/latent/latent-state.ts";
 import { latentStream } from "../../../sim/protocol/resonance/latent/latent-stream.ts";
 import { latentCapabilities } from "../../../sim/protocol/resonance/latent/session.ts";
+import { readHeader } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
-import { readHeader } from "../../../sim/protocol/resonance/vframe/header.ts";
 import type { JsonObject } from "../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { MODALITY } from "../../../sim/protocol/resonance/vframe/layout.ts";
 import { sync } from "../../../sim/protocol/resonance/vframe/message.ts";

@@ -2,7 +2,7 @@ import { crc32 } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { latentStream } from "../../../sim/protocol/resonance/latent/latent-stream.ts";
-import { readHeader } from "../../../sim/protocol/resonance/vframe/header.ts";
+import { readHeader } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { type Fate, Pair, protocolOf, SETTINGS, type Settings } from "./pair.ts";
 
 const fate: fc.Arbitrary<Fate> = fc.record({

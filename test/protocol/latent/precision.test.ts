@@ -4,17 +4,22 @@ import { describe, expect, it } from "vitest";
 import {
   chunkElements,
   headExtensions,
-  splitState,
   reassembleState,
+  splitState,
 } from "../../../sim/protocol/resonance/latent/latent-state.ts";
 import {
-  recordTransfer,
-  INITIAL_ADAPTIVE_PRECISION,
-  recordOffer,
+  i8Scale,
+  PRECISIONS,
+  type Precision,
+  relativeError,
+} from "../../../sim/protocol/resonance/latent/precision.ts";
+import {
   type AdaptivePrecisionState,
   currentPrecision,
-} from "../../../sim/protocol/resonance/latent/pace.ts";
-import { relativeError, PRECISIONS, type Precision, i8Scale } from "../../../sim/protocol/resonance/latent/precision.ts";
+  INITIAL_ADAPTIVE_PRECISION,
+  recordOffer,
+  recordTransfer,
+} from "../../../sim/protocol/resonance/latent/uplink.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
 import { encodeFloat16 } from "../../../sim/protocol/resonance/vframe/half-array.ts";

@@ -3,10 +3,10 @@ import { describe, expect, it } from "vitest";
 import {
   BeaconCodec,
   BeaconCodecs,
+  beaconSpaceHash,
   decodeBeacon,
   encodeBeacon,
   looksLikeBeacon,
-  beaconSpaceHash,
 } from "../../../sim/protocol/resonance/por/beacon.ts";
 import { encodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";

@@ -2,13 +2,16 @@ import { describe, expect, it } from "vitest";
 import { streamKey, uniform } from "../../../sim/base/chance.ts";
 import { normalFromUniforms } from "../../../sim/base/maths.ts";
 import {
+  coherence,
   lockChain,
+  phaseDrift,
+  porScore,
   REFERENCE_CHAIN_SETTINGS,
   REFERENCE_LENGTH,
   ResonanceChain,
+  stability,
   stepChain,
 } from "../../../sim/protocol/resonance/por/chain.ts";
-import { coherence, phaseDrift, porScore, stability } from "../../../sim/protocol/resonance/por/chain-metrics.ts";
 
 /** Draws that a dozen lines of any language give too: thousandths from −1 to 1. */
 const thousandth = (i: number, step: number) => (((i * 7919 + step * 104729 + i * step * 31) % 2001) - 1000) / 1000;
@@ -129,7 +132,11 @@ const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + 
  * With m = n − 1 and λ_k = 1 − (4s/3) sin²(πk/2m): the mean of the chord's error after t steps is
  * 1/(n − 2) Σ w_k [v₀ λ_k^{2t} + σ² λ_k² (1 − λ_k^{2t})/(1 − λ_k²)], w_k = 1 + cot²(πk/2m)/m, v₀ = 1/3.
  */
-function expectedChordError(length: number, { strength, noise }: typeof REFERENCE_CHAIN_SETTINGS, steps: number): number {
+function expectedChordError(
+  length: number,
+  { strength, noise }: typeof REFERENCE_CHAIN_SETTINGS,
+  steps: number,
+): number {
   const m = length - 1;
   let sum = 0;
   for (let k = 1; k <= m - 1; k++) {
@@ -163,7 +170,11 @@ describe("the chain's statistics", () => {
       const measured = mean(found.get(Number(steps))!);
       expect(Math.abs(measured / expected - 1)).toBeLessThan(0.1);
       // Were the ends averaged too, or the noise twice as strong, it would be seen.
-      const twice = expectedChordError(length, { ...REFERENCE_CHAIN_SETTINGS, noise: 2 * REFERENCE_CHAIN_SETTINGS.noise }, Number(steps));
+      const twice = expectedChordError(
+        length,
+        { ...REFERENCE_CHAIN_SETTINGS, noise: 2 * REFERENCE_CHAIN_SETTINGS.noise },
+        Number(steps),
+      );
       expect(Math.abs(measured / twice - 1)).toBeGreaterThan(0.1);
     }
   });

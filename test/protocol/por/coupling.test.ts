@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { streamKey, uniform } from "../../../sim/base/chance.ts";
-import { vectorAngle, normalFromUniforms } from "../../../sim/base/maths.ts";
-import { kuramotoShift, meanShift, pulseShift, REFRACTORY } from "../../../sim/protocol/resonance/por/coupling.ts";
+import { normalFromUniforms, vectorAngle } from "../../../sim/base/maths.ts";
 import { phaseCoherence, wrapPhase, wrapPhaseDifference } from "../../../sim/protocol/resonance/por/phase.ts";
+import { kuramotoShift, meanShift, pulseShift, REFRACTORY } from "../../../sim/protocol/resonance/por/phase-lock.ts";
 
 describe("phases", () => {
   it("differ by at most half a cycle, and lie in one", () => {
@@ -30,7 +30,12 @@ describe("phases", () => {
       worst = Math.max(worst, Math.abs(found - Math.atan2(Math.sin(angle), Math.cos(angle))));
     }
     expect(worst).toBeLessThan(1e-15);
-    expect([vectorAngle(0, 0), vectorAngle(3, 0), vectorAngle(-1, 0), vectorAngle(0, -2)]).toEqual([0, 0, Math.PI, -Math.PI / 2]);
+    expect([vectorAngle(0, 0), vectorAngle(3, 0), vectorAngle(-1, 0), vectorAngle(0, -2)]).toEqual([
+      0,
+      0,
+      Math.PI,
+      -Math.PI / 2,
+    ]);
   });
 });
 
@@ -45,7 +50,9 @@ function meanField(coupling: number, frequencies: readonly number[], steps = 150
     const strength = stepLength * coupling * orderParameter;
     phases = phases.map(
       (phase, i) =>
-        phase + (stepLength * frequencies[i]) / (2 * Math.PI) + kuramotoShift(strength, [wrapPhaseDifference(meanPhase - phase)]),
+        phase +
+        (stepLength * frequencies[i]) / (2 * Math.PI) +
+        kuramotoShift(strength, [wrapPhaseDifference(meanPhase - phase)]),
     );
   }
   return sum / Math.ceil(steps / 3);

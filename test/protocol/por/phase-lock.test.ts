@@ -8,7 +8,7 @@ import {
   type PhaseNetwork,
   type PhaseState,
 } from "../../../sim/protocol/resonance/por/phase-lock.ts";
-import { por } from "../../../sim/protocol/resonance/por/por.ts";
+import { por } from "../../../sim/protocol/resonance/por/settings.ts";
 import { EPOCH_US, FakeHost } from "../../support/fake-host.ts";
 import { TimedHost } from "./timed-host.ts";
 
@@ -115,7 +115,10 @@ describe("a round", () => {
       host.nowUs += 25_000;
       lock.onTimer();
       expect(host.sent).toEqual([expect.objectContaining({ to: undefined, token: BEACON_TOKEN })]);
-      expect(space.decodeOrError(host.sent[0].frame)).toMatchObject({ cycles: expect.closeTo(10.25, 6), isAsking: true });
+      expect(space.decodeOrError(host.sent[0].frame)).toMatchObject({
+        cycles: expect.closeTo(10.25, 6),
+        isAsking: true,
+      });
       expect(host.timers.has(BEACON_TIMER)).toBe(true);
     }
   });

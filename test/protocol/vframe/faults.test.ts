@@ -1,11 +1,10 @@
 /** Every way in which bytes are no frame, and a frame no bytes: named, with the place. */
 import { crc32 } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { decodeFrame, UNCOMPRESSED_WARNING } from "../../../sim/protocol/resonance/vframe/decode.ts";
+import { decodeFrame, readHeader, UNCOMPRESSED_WARNING } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
-import type { Frame } from "../../../sim/protocol/resonance/vframe/frame.ts";
 import { FrameError, type FrameErrorCode } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
-import { readHeader } from "../../../sim/protocol/resonance/vframe/header.ts";
+import type { Frame } from "../../../sim/protocol/resonance/vframe/layout.ts";
 import { byteSlice, f16Slice, sparseSlice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 import { compress } from "../../../sim/protocol/resonance/vframe/zstd.ts";
 import { frameOf } from "./support.ts";

@@ -1,6 +1,6 @@
 /** Frames for tests. */
 import fc from "fast-check";
-import type { Frame, Slice } from "../../../sim/protocol/resonance/vframe/frame.ts";
+import type { Frame, Slice } from "../../../sim/protocol/resonance/vframe/layout.ts";
 import { DTYPE, type FrameType, type Modality } from "../../../sim/protocol/resonance/vframe/layout.ts";
 import { byteSlice, f16Slice, q4Slice, sparseSlice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 

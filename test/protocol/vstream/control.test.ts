@@ -4,11 +4,11 @@ import type { JsonObject } from "../../../sim/protocol/resonance/vframe/json-sli
 import { byteSlice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 import {
   ackDocument,
-  type StreamControl,
   headDocument,
   nackDocument,
   parityDocument,
   readControl,
+  type StreamControl,
   tailDocument,
 } from "../../../sim/protocol/resonance/vstream/control.ts";
 import { StreamError } from "../../../sim/protocol/resonance/vstream/stream-error.ts";

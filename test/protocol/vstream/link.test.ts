@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import { readHeader } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
-import { readHeader } from "../../../sim/protocol/resonance/vframe/header.ts";
 import { sync } from "../../../sim/protocol/resonance/vframe/message.ts";
 import { Interleaver, LINK_LIMITS, StreamLink } from "../../../sim/protocol/resonance/vstream/link.ts";
 import { FEEDBACK_BASE } from "../../../sim/protocol/resonance/vstream/numbering.ts";

@@ -1,7 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { addScaled, gfInverse, gfMultiply } from "../../../sim/protocol/resonance/vstream/galois.ts";
-import { parityShards, recoverShards } from "../../../sim/protocol/resonance/vstream/reed-solomon.ts";
+import {
+  addScaled,
+  gfInverse,
+  gfMultiply,
+  parityShards,
+  recoverShards,
+} from "../../../sim/protocol/resonance/vstream/reed-solomon.ts";
 
 /** The product by its definition: polynomials over GF(2), modulo 0x11d. */
 function slowProduct(a: number, b: number): number {

@@ -1,8 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ringLayout } from "../../../reports/charts/layout.ts";
 import { buildMapData } from "../../../reports/charts/map-data.ts";
-import { formatSiQuantity } from "../../../reports/charts/prose.ts";
-import { logTicks, chooseTimeUnit } from "../../../reports/charts/values.ts";
+import { chooseTimeUnit, formatSiQuantity, logTicks } from "../../../reports/charts/values.ts";
 import { madeTables } from "./synthetic.ts";
 
 describe("places without positions", () => {

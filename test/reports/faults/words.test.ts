@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { buildFaultTable } from "../../../reports/faults/rows.ts";
+import { buildFaultTable } from "../../../reports/faults/text.ts";
 import { faultNotes, faultSentences } from "../../../reports/faults/words.ts";
 
 const harm = (more = {}) => ({

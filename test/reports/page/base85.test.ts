@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { encodeBase85, decodeBase85 } from "../../../reports/page/base85.ts";
+import { decodeBase85, encodeBase85 } from "../../../reports/page/base85.ts";
 
 describe("bytes as text", () => {
   it("come back as they were, and hold no markup", () => {
@@ -11,6 +11,8 @@ describe("bytes as text", () => {
         expect(decodeBase85(text)).toEqual(Uint8Array.from(bytes));
       }),
     );
-    expect(decodeBase85(encodeBase85(Uint8Array.of(255, 255, 255, 255, 255)))).toEqual(Uint8Array.of(255, 255, 255, 255, 255));
+    expect(decodeBase85(encodeBase85(Uint8Array.of(255, 255, 255, 255, 255)))).toEqual(
+      Uint8Array.of(255, 255, 255, 255, 255),
+    );
   });
 });

@@ -23,7 +23,8 @@ describe("the page", () => {
     expect(markupOf(page).replace(/<[^>]*>/g, "")).toContain(`npx ${provenance.command}`);
     expect(page).toContain(provenance.resolved);
     expect(page).toContain(provenance.files[0]!.sha256);
-    for (const { chart } of pageCharts) expect(markupOf(page)).toContain(escapeHtml(keepUnitsTogether(chart.description)));
+    for (const { chart } of pageCharts)
+      expect(markupOf(page)).toContain(escapeHtml(keepUnitsTogether(chart.description)));
   });
 
   it("is small enough to send", () => {

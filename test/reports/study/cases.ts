@@ -1,5 +1,5 @@
 /** Studies of every kind that a page must cope with. */
-import { type StudyView, buildStudyView } from "../../../reports/study/view.ts";
+import { buildStudyView, type StudyView } from "../../../reports/study/view.ts";
 import type { Study } from "../../../src/experiment/sweep/study.ts";
 import { buildExplorer } from "../../../src/features/plot/explorer.ts";
 import { shellQuote } from "../../../src/library/command.ts";
@@ -83,5 +83,8 @@ export const LARGE: Study = madeUp({
 /** A view with the explorer that a folder's page has; the cell of an arm is its index. */
 export function exploredView(study: Study): StudyView {
   const cells = new Map(study.arms.map(({ id }, i) => [id, i]));
-  return { ...buildStudyView(study, concludeStudy(study)), explorer: buildExplorer(study, { folder: "out", cells, quoted: shellQuote }) };
+  return {
+    ...buildStudyView(study, concludeStudy(study)),
+    explorer: buildExplorer(study, { folder: "out", cells, quoted: shellQuote }),
+  };
 }

@@ -6,7 +6,7 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { renderStudyFiles } from "../../../reports/study/page.ts";
 import { buildStudyView } from "../../../reports/study/view.ts";
-import { estimateMetric } from "../../../src/study/quantity.ts";
+import { estimateMetric } from "../../../src/study/estimate.ts";
 import { concludeStudy } from "../../../src/verdict/verdict.ts";
 import { circumstancesOf, madeUp } from "../../support/made-studies.ts";
 import { chromiumPath, launch, reachAllCharts } from "../page/browser.ts";

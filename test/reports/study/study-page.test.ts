@@ -12,7 +12,8 @@ import { madeUp } from "../../support/made-studies.ts";
 import { axisOf, studyByRuns } from "../../support/studies.ts";
 import { CASES, exploredView, LARGE, ODD_NAME } from "./cases.ts";
 
-const pageOf = async (study: Study) => String((await renderStudyFiles(buildStudyView(study, concludeStudy(study))))["report.html"]);
+const pageOf = async (study: Study) =>
+  String((await renderStudyFiles(buildStudyView(study, concludeStudy(study))))["report.html"]);
 /** The page without what its scripts hold. */
 const markupOf = (page: string) => page.replace(/<script[\s\S]*?<\/script>/g, "");
 const headlineOf = (page: string) => /<p class="headline">([^<]*)</.exec(page)![1]!.replaceAll("\u00a0", " ");

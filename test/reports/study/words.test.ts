@@ -3,9 +3,8 @@ import type { Board } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { formatSize, formatYears } from "../../../reports/protocols/gauge.ts";
 import { glossaryEntries, namedProtocols } from "../../../reports/protocols/names.ts";
-import { missedClause } from "../../../reports/protocols/sentences.ts";
 import type { ArmSummary } from "../../../reports/protocols/summary.ts";
-import { capital, formatMissed, formatShare } from "../../../reports/protocols/words.ts";
+import { capital, formatMissed, formatShare, missedClause } from "../../../reports/protocols/words.ts";
 import { SettingNames } from "../../../reports/study/settings.ts";
 import { baselineProtocols } from "../../../sim/protocol/baseline/catalogue.ts";
 import { resonanceProtocols } from "../../../sim/protocol/resonance/catalogue.ts";
@@ -86,13 +85,18 @@ describe("quantities", () => {
     const spread = { median: 0, low: 0, high: 0 };
     const all = { spread, interval: undefined, everMissed: undefined };
     expect(formatMissed({ ...all, missed: 0, events: 1, share: 0, alarms: 1 })).toBe("none of 1");
-    expect(formatMissed({ ...all, missed: 2, events: 1430, share: 2 / 1430, alarms: 1430 })).toBe("2 of 1,430 (0.14 %)");
+    expect(formatMissed({ ...all, missed: 2, events: 1430, share: 2 / 1430, alarms: 1430 })).toBe(
+      "2 of 1,430 (0.14 %)",
+    );
   });
 
   it("say of few alarms how many were missed, and no share that looks like a wrong division", () => {
     const spread = { median: 0, low: 0, high: 0 };
     const few = { spread, interval: undefined, everMissed: undefined, alarms: 3 };
-    const said = (missed: MissStatistics) => [formatMissed(missed), missedClause({ missed, arm: { kind: "mqtt" } } as ArmSummary)];
+    const said = (missed: MissStatistics) => [
+      formatMissed(missed),
+      missedClause({ missed, arm: { kind: "mqtt" } } as ArmSummary),
+    ];
     expect(said({ ...few, missed: 12, events: 80, share: 0.15 })).toEqual([
       "1 of 3 at times",
       "1 of 3 alarms is missed at times",

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { lifeAssumptions, worstCaseNote } from "../../../reports/verdict/left-open.ts";
+import { lifeAssumptions, worstCaseNote } from "../../../reports/protocols/words.ts";
 import { rankRun } from "../../../reports/verdict/run.ts";
 import type { RunResult } from "../../../src/experiment/result.ts";
 import { lives, resultOf } from "./made.ts";

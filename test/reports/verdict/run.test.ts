@@ -3,15 +3,13 @@ import { describe, expect, it } from "vitest";
 import { rankRun } from "../../../reports/verdict/run.ts";
 import type { Metrics } from "../../../src/experiment/result.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
-import { verdictOf } from "../../../src/features/compare/run-verdict.ts";
+import { verdictOf } from "../../../src/features/compare/run-text.ts";
 import { mqttMetrics } from "../sample.ts";
 import { all, lives, type Made, resultOf } from "./made.ts";
 
 const alarms = { events: 400, trueEvents: 400, missedEvents: 0 };
 const answer = (protocols: { readonly [name: string]: Made }) =>
-  rankRun(
-    resultOf(Object.fromEntries(Object.entries(protocols).map(([name, one]) => [name, { ...alarms, ...one }]))),
-  );
+  rankRun(resultOf(Object.fromEntries(Object.entries(protocols).map(([name, one]) => [name, { ...alarms, ...one }]))));
 const m = { kind: "mqtt", ...lives(5) };
 const r = { kind: "resonance", ...lives(7) };
 

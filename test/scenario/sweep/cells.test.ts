@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { readOverrides } from "../../../src/scenario/overrides.ts";
 import type { SweptAxis } from "../../../src/scenario/sweep/axis.ts";
-import { enumerateCells, countCells, cellOverrides } from "../../../src/scenario/sweep/cells.ts";
+import { cellOverrides, countCells, enumerateCells } from "../../../src/scenario/sweep/cells.ts";
 import type { Exclusion } from "../../../src/scenario/sweep/exclusion.ts";
 import { toSweptValue } from "../../../src/scenario/sweep/written.ts";
 
@@ -62,7 +62,11 @@ describe("cells", () => {
 
   it("set what a setting is part of before the setting", () => {
     const parameters = { "radio.listening.interval": "60 ms", "nodes.count": 5, "radio.listening": "lpl" };
-    expect(cellOverrides(parameters)).toEqual(["nodes.count=5", "radio.listening=lpl", "radio.listening.interval=60 ms"]);
+    expect(cellOverrides(parameters)).toEqual([
+      "nodes.count=5",
+      "radio.listening=lpl",
+      "radio.listening.interval=60 ms",
+    ]);
   });
 
   it("bring back the plain data that they were written from", () => {

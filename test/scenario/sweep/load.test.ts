@@ -2,8 +2,8 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseScenario } from "../../../src/scenario/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
-import { enumerateCells, cellOverrides } from "../../../src/scenario/sweep/cells.ts";
-import { loadSweep, type LoadSweepOptions } from "../../../src/scenario/sweep/load.ts";
+import { cellOverrides, enumerateCells } from "../../../src/scenario/sweep/cells.ts";
+import { type LoadSweepOptions, loadSweep } from "../../../src/scenario/sweep/load.ts";
 import { readSweep } from "../../../src/scenario/sweep/read.ts";
 
 const HALL = `title: Ten machines

@@ -13,7 +13,11 @@ import { PLAIN, type WorldRecipe, worldOf } from "../../support/worlds.ts";
 const { receiveA } = boardCatalogue.nrf52840.radios.ieee802154;
 const S = 1_000_000;
 
-function equipped(recipe: Partial<WorldRecipe>, parts: readonly PeripheralDraw[], more: Partial<WorldSpec["nodes"][0]> = {}) {
+function equipped(
+  recipe: Partial<WorldRecipe>,
+  parts: readonly PeripheralDraw[],
+  more: Partial<WorldSpec["nodes"][0]> = {},
+) {
   const spec = worldOf({ ...PLAIN, ...recipe });
   return { ...spec, nodes: spec.nodes.map((node) => (node.isGateway ? node : { ...node, parts, ...more })) };
 }

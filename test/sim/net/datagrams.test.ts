@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { SendOutcome } from "../../../sim/host.ts";
-import { DatagramTracker } from "../../../sim/net/datagrams.ts";
+import { DatagramTracker } from "../../../sim/net/ip-network.ts";
 
 const OUTCOMES: readonly SendOutcome[] = ["acknowledged", "sent", "lost", "dropped"];
 

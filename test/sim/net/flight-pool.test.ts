@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { FlightPool } from "../../../sim/net/flight-pool.ts";
+import { FlightPool } from "../../../sim/net/instant-links.ts";
 
 /** Flights that set out and, by their places among those under way, end. */
 const course = fc.array(fc.record({ bytes: fc.integer({ min: 1, max: 3 }), ends: fc.array(fc.nat(20)) }), {

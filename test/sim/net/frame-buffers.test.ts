@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
-import { FlightPool } from "../../../sim/net/flight-pool.ts";
 import { FrameBufferPool } from "../../../sim/net/frame-buffers.ts";
+import { FlightPool } from "../../../sim/net/instant-links.ts";
 import { cachePacket } from "../../../sim/net/packet-memo.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { Trace } from "../../../sim/trace/trace.ts";

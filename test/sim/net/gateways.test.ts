@@ -1,7 +1,7 @@
 /** Several gateways in one world: each serves its own network, and short addresses are each network's own. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createBernoulli } from "../../../models/link/bernoulli.ts";
+import { createBernoulli } from "../../../models/link/catalogue.ts";
 import { Routes } from "../../../sim/net/routes.ts";
 import { createMedium } from "../../../sim/radio/media.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";

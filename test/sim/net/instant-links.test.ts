@@ -2,10 +2,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { selectProcessor } from "../../../models/accelerator/processor.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { createBernoulli } from "../../../models/link/bernoulli.ts";
+import { createBernoulli } from "../../../models/link/catalogue.ts";
 import { createGilbertElliott } from "../../../models/link/gilbert-elliott.ts";
-import { deriveKey, streamKey } from "../../../sim/base/chance.ts";
-import { RngKeyArray } from "../../../sim/base/keys.ts";
+import { deriveKey, RngKeyArray, streamKey } from "../../../sim/base/chance.ts";
 import { EnergyLedger } from "../../../sim/energy/ledger.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
 import type { LinkLayer } from "../../../sim/net/carrier.ts";
@@ -46,7 +45,11 @@ const medium: fc.Arbitrary<LinkMediumSpec> = fc.record({
 });
 
 /** Everything that a carrier tells of some acts, apart from when a send is over. */
-function toldBy(Kind: new (spec: LinkMediumSpec, parts: LinkLayerParts) => LinkLayer, spec: LinkMediumSpec, acts: Act[]) {
+function toldBy(
+  Kind: new (spec: LinkMediumSpec, parts: LinkLayerParts) => LinkLayer,
+  spec: LinkMediumSpec,
+  acts: Act[],
+) {
   const told: unknown[] = [];
   const kernel = new Kernel();
   const boards = Array.from({ length: NODES }, () => boardCatalogue.nrf52840);

@@ -96,7 +96,8 @@ function energyViolations(spec: WorldSpec, protocol: Protocol, tamper: (world: W
     const aliveUs = Math.max(0, endUs - bootUs);
     const of = (state: PowerState) => world.ledger.residency(node, state, endUs);
     const radioUs = of(POWER_STATE.listen) + of(POWER_STATE.sample) + of(POWER_STATE.transmit) + offUs[node];
-    if (of(POWER_STATE.sleep) !== aliveUs) violations.push(`${name} was alive for ${aliveUs}, floor ${of(POWER_STATE.sleep)}`);
+    if (of(POWER_STATE.sleep) !== aliveUs)
+      violations.push(`${name} was alive for ${aliveUs}, floor ${of(POWER_STATE.sleep)}`);
     if (radioUs !== aliveUs) violations.push(`${name} was alive for ${aliveUs}, its radio for ${radioUs}`);
     for (let state = 0; state < POWER_STATE_COUNT; state++) {
       if (of(state as PowerState) < 0) violations.push(`${name} was in state ${state} for ${of(state as PowerState)}`);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createBernoulli } from "../../../models/link/bernoulli.ts";
+import { createBernoulli } from "../../../models/link/catalogue.ts";
 import { buildRows } from "../../../sim/net/air/rows.ts";
 import type { Ieee802154Spec, ListeningSpec } from "../../../sim/radio/ieee802154/spec.ts";
 import { createMedium } from "../../../sim/radio/media.ts";

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
-import { createBernoulli } from "../../../models/link/bernoulli.ts";
+import { createBernoulli } from "../../../models/link/catalogue.ts";
 import { createGilbertElliott } from "../../../models/link/gilbert-elliott.ts";
 import type { LossModel } from "../../../models/link/link.ts";
 import type { Host, Protocol } from "../../../sim/host.ts";

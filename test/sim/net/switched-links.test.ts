@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createBernoulli } from "../../../models/link/bernoulli.ts";
+import { createBernoulli } from "../../../models/link/catalogue.ts";
 import type { FrameLossFault } from "../../../sim/faults/fault.ts";
 import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
 import type { SwitchedChoice } from "../../../src/experiment/build/network.ts";

@@ -1,8 +1,7 @@
 /** A switched network by itself, for tests: what it tells of messages that machines hand to it. */
 import { selectProcessor } from "../../../models/accelerator/processor.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { deriveKey, streamKey } from "../../../sim/base/chance.ts";
-import { RngKeyArray } from "../../../sim/base/keys.ts";
+import { deriveKey, RngKeyArray, streamKey } from "../../../sim/base/chance.ts";
 import { EnergyLedger } from "../../../sim/energy/ledger.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";

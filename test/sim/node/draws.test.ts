@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { deriveKey, streamKey } from "../../../sim/base/chance.ts";
-import { RngKeyArray } from "../../../sim/base/keys.ts";
+import { deriveKey, RngKeyArray, streamKey } from "../../../sim/base/chance.ts";
 import { NodeRng } from "../../../sim/node/draws.ts";
 
 const NODES = 3;

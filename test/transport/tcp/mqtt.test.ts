@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
-import type { MqttClientNode } from "../../../sim/protocol/baseline/mqtt/client-node.ts";
+import type { MqttClientNode } from "../../../sim/protocol/baseline/mqtt/protocol.ts";
 import { WallClock } from "../../../src/transport/clock/wall-clock.ts";
 import { SocketHost } from "../../../src/transport/real-host.ts";
 import { protocol, samples } from "../../baseline/mqtt/support.ts";

@@ -3,8 +3,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { encodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { withLengthPrefix } from "../../../sim/protocol/resonance/stream-framing.ts";
 import { ListenError } from "../../../src/transport/links.ts";
-import { parseIntroduction, encodeIntroduction } from "../../../src/transport/tcp/introduction.ts";
-import { TcpLinks } from "../../../src/transport/tcp/tcp-links.ts";
+import { encodeIntroduction, parseIntroduction, TcpLinks } from "../../../src/transport/tcp/tcp-links.ts";
 import { anyPort, Listening, outletOf, peer, until } from "../listening.ts";
 
 const cleanUp: (() => unknown)[] = [];
@@ -103,7 +102,9 @@ describe("links over TCP", () => {
     ["malformed", withLengthPrefix(Uint8Array.of(255, 255))],
     [
       "malformed",
-      withLengthPrefix(encodeEvent({ nodeId: "node-1", timestampMs: 1, vector: Uint8Array.of(1), dimensions: 3, ttl: 0 })),
+      withLengthPrefix(
+        encodeEvent({ nodeId: "node-1", timestampMs: 1, vector: Uint8Array.of(1), dimensions: 3, ttl: 0 }),
+      ),
     ],
     ["stranger", withLengthPrefix(encodeIntroduction("node-7"))],
   ] as const)("are closed to who begins with something %s", async (fault, bytes) => {

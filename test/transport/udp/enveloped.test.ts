@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
 import { FrameError } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
 import { heart, sync } from "../../../sim/protocol/resonance/vframe/message.ts";
-import { encodeEnvelope, decodeEnvelope } from "../../../src/transport/udp/enveloped.ts";
+import { decodeEnvelope, encodeEnvelope } from "../../../src/transport/udp/udp-links.ts";
 
 const letters = fc.record({
   frame: fc.uint8Array({ maxLength: 300 }),

@@ -1,8 +1,7 @@
 import { createSocket, type Socket } from "node:dgram";
 import { afterEach, describe, expect, it } from "vitest";
 import { ListenError } from "../../../src/transport/links.ts";
-import { encodeEnvelope } from "../../../src/transport/udp/enveloped.ts";
-import { UdpLinks } from "../../../src/transport/udp/udp-links.ts";
+import { encodeEnvelope, UdpLinks } from "../../../src/transport/udp/udp-links.ts";
 import { anyPort, Listening, outletOf, peer, until } from "../listening.ts";
 
 const SPACE = 7;

@@ -2,11 +2,11 @@
 import { describe, setting, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
-import { MessageIdTable } from "../../mesh/identity-numbers.ts";
 import { defineProtocol, type ProtocolContext } from "../../mesh/protocol-model.ts";
+import { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { createRoleAssigner, nodeSelectionSetting } from "../chosen-nodes.ts";
 import { NumericIds } from "../name-numbers.ts";
-import { reportCatalogue, resolveReportingPolicy, reportNotes, reportHeartbeats } from "../report-settings.ts";
+import { reportCatalogue, reportHeartbeats, reportNotes, resolveReportingPolicy } from "../report-settings.ts";
 import { BluetoothMeshNode, persistentState } from "./mesh-node.ts";
 import { ADDRESS_MAX, PACKET_BYTES, TTL_MAX } from "./packet.ts";
 

@@ -7,16 +7,14 @@ import { MS_PER_S } from "../../../base/units.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../../host.ts";
 import type { Comparison } from "../../mesh/comparing.ts";
 import { BaseNode } from "../../mesh/frame-node.ts";
-import type { MessageIdTable } from "../../mesh/identity-numbers.ts";
+import type { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { SeenCache } from "../../mesh/seen-cache.ts";
-import { MeshReporter, type MeshReporterState } from "../mesh-readings.ts";
 import type { NumericIds } from "../name-numbers.ts";
 import type { ReportingPolicy } from "../report-settings.ts";
-import { type AdvertiserSettings, BEARER_TIMER, AdvertisingBearer, type TransmitSettings } from "./bearer.ts";
-import { RESPONSE_TIMER, Friend } from "./friend.ts";
-import { isUpdate, decodePoll } from "./friend-packets.ts";
-import { LowPowerNode, POLL_TIMER } from "./low-power.ts";
-import { encodePacket, type MeshPacket, decodePacket } from "./packet.ts";
+import { MeshReporter, type MeshReporterState } from "../report-settings.ts";
+import { type AdvertiserSettings, AdvertisingBearer, BEARER_TIMER, type TransmitSettings } from "./bearer.ts";
+import { Friend, LowPowerNode, POLL_TIMER, RESPONSE_TIMER } from "./friend.ts";
+import { decodePacket, decodePoll, encodePacket, isUpdate, type MeshPacket } from "./packet.ts";
 
 /** Configuration shared by all nodes. */
 export interface BluetoothMeshConfig extends AdvertiserSettings {
@@ -78,7 +76,13 @@ export class BluetoothMeshNode extends BaseNode {
     this.#bearer = new AdvertisingBearer(host, network, saved?.bearer);
     this.#friend = new Friend(host, this.#bearer, saved?.friend);
     if (host.isLeaf === true && network.pollUs !== undefined)
-      this.#lowPower = new LowPowerNode(host, this.#bearer, this.#address, network.pollUs, saved?.lowPower ?? undefined);
+      this.#lowPower = new LowPowerNode(
+        host,
+        this.#bearer,
+        this.#address,
+        network.pollUs,
+        saved?.lowPower ?? undefined,
+      );
     this.#sequence = saved?.sequence ?? 0;
   }
 

@@ -1,23 +1,198 @@
 /** CoAP protocol definition and settings: nodes are servers, and the gateway observes their readings. */
-import type { Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
+
+import type { Values } from "../../../base/parameters.ts";
+import { describe } from "../../../base/parameters.ts";
+import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
-import {
-  defineProtocol,
-  type ProtocolContext,
-  ProtocolSettingError,
-  type SignOfLife,
-} from "../../mesh/protocol-model.ts";
-import { rateLimitSettings, defaultHeartbeatUs } from "../../mesh/report-pace.ts";
+import type { ProtocolContext, SignOfLife } from "../../mesh/protocol-model.ts";
+import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
+import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-pace.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
-import { encodeReadings } from "../payload.ts";
+import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
+import { recoverTimestamp } from "../news.ts";
+import { encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
 import { deadbandNotes, reportingWork } from "../report-rule.ts";
-import { typicalReading, resolvePayloadFormat } from "../written-as.ts";
-import { encodeMessage } from "./codec.ts";
-import { CoapGatewayNode } from "./gateway-node.ts";
+import type { SampleReporterSettings } from "../sample-reporter.ts";
+import { NULL_SINK, ReportingNode } from "../sample-reporter.ts";
+import type { CoapMessage } from "./message.ts";
+import {
+  CODE,
+  decodeMessage,
+  emptyMessage,
+  encodeMessage,
+  isRequest,
+  OPTION,
+  piggybackedResponse,
+  readUriPath,
+  textOption,
+} from "./message.ts";
 import { buildNotification, TOKEN_BYTES } from "./notification.ts";
+import type { ObservationPort, ObservedResource } from "./observation.ts";
+import { Observation } from "./observation.ts";
+import { DIRECTORY_PATH, readEndpointName } from "./registration.ts";
+import type { ServerSettings } from "./server-node.ts";
 import { CoapServerNode } from "./server-node.ts";
-import type { ServerSettings } from "./server-settings.ts";
-import { COAP_PARAMETERS, type CoapValues } from "./settings.ts";
+
+// The CoAP gateway: a resource directory for node registrations, and a client that observes each node.
+
+export interface GatewaySettings extends SampleReporterSettings {
+  /** Path of the nodes' resource, without a leading slash. */
+  readonly path: string;
+}
+
+type GatewayState = {
+  readonly nextId: number;
+  readonly reporter: PlainData;
+  readonly observations: readonly (readonly [Address, PlainData])[];
+};
+
+const MESSAGE_ID_COUNT = 65_536;
+const BYTE_VALUES = 256;
+
+class CoapGatewayNode extends ReportingNode {
+  protected readonly outlet = NULL_SINK;
+  readonly #resource: ObservedResource;
+  /** By node address, which is also the observation's timer ID. */
+  readonly #observations: Map<Address, Observation>;
+  #nextId: number;
+
+  constructor(host: Host, settings: GatewaySettings, state?: PlainData) {
+    const saved = state as GatewayState | undefined;
+    super(host, settings, saved?.reporter);
+    this.#resource = { path: settings.path, format: settings.format };
+    this.#nextId = saved?.nextId ?? 0;
+    this.#observations = new Map(
+      saved?.observations.map(([node, observation]) => [
+        node,
+        Observation.restore(observation, this.#resource, this.#createPort(node)),
+      ]),
+    );
+  }
+
+  override start(): void {
+    this.#nextId = Math.floor(this.host.random() * MESSAGE_ID_COUNT);
+    this.reporter.start();
+    for (const observation of this.#observations.values()) observation.resume();
+  }
+
+  /** CoAP uses only datagrams; a raw frame belongs to another protocol. */
+  override onFrame(): void {
+    this.host.note("malformed");
+  }
+
+  onDatagram(datagram: Uint8Array, from: Address): void {
+    const message = decodeMessage(datagram);
+    if (message === undefined) this.host.note("malformed");
+    else if (message.type === "ack" || message.type === "rst") this.#observations.get(from)?.onAckOrReset(message);
+    else if (isRequest(message.code)) this.#handleRequest(message, from);
+    else this.#handleNotification(message, from);
+  }
+
+  override onTimer(timer: number): void {
+    if (this.#observations.get(timer)?.onTimer() === false) this.#observations.delete(timer);
+  }
+
+  snapshot(): PlainData {
+    return {
+      nextId: this.#nextId,
+      reporter: this.reporter.snapshot(),
+      observations: Array.from(this.#observations, ([node, observation]) => [node, observation.snapshot()]),
+    } satisfies GatewayState;
+  }
+
+  /** Acknowledges a confirmable notification; resets anything that matches no observation. */
+  #handleNotification(message: CoapMessage, from: Address): void {
+    const isKnown = message.code !== CODE.empty && this.#observations.get(from)?.onNotification(message) === true;
+    if (!isKnown) this.#send(emptyMessage("rst", message.id), from);
+    else if (message.type === "con") this.#send(emptyMessage("ack", message.id), from);
+  }
+
+  #handleRequest(message: CoapMessage, from: Address): void {
+    const endpoint = readEndpointName(message);
+    if (readUriPath(message) !== DIRECTORY_PATH)
+      this.#send(piggybackedResponse(message, { code: CODE.notFound }), from);
+    else if (message.code !== CODE.post)
+      this.#send(piggybackedResponse(message, { code: CODE.methodNotAllowed }), from);
+    else if (endpoint === undefined) this.#send(piggybackedResponse(message, { code: CODE.badRequest }), from);
+    else {
+      const options = [DIRECTORY_PATH, `${from}`].map((segment) => textOption(OPTION.locationPath, segment));
+      this.#send(piggybackedResponse(message, { code: CODE.created, options }), from);
+      this.#getOrCreateObservation(from, endpoint).onRegistration(message.id);
+    }
+  }
+
+  #getOrCreateObservation(node: Address, endpoint: string): Observation {
+    const known = this.#observations.get(node);
+    if (known?.endpoint === endpoint) return known;
+    const token = Uint8Array.from({ length: TOKEN_BYTES }, () => this.host.random() * BYTE_VALUES);
+    const observation = Observation.create(endpoint, token, this.#resource, this.#createPort(node));
+    this.#observations.set(node, observation);
+    return observation;
+  }
+
+  #createPort(node: Address): ObservationPort {
+    const host = this.host;
+    return {
+      clockUs: () => host.clockUs(),
+      random: () => host.random(),
+      takeId: () => {
+        const id = this.#nextId;
+        this.#nextId = (id + 1) % MESSAGE_ID_COUNT;
+        return id;
+      },
+      send: (datagram) => host.sendDatagram!(datagram, node),
+      startTimer: (delayUs) => host.setTimer(node, delayUs),
+      stopTimer: () => host.cancelTimer(node),
+      deliver: ({ origin, timestampMs, value }) => host.deliver(origin, timestampMs, value, 0),
+      stampFor: (origin, value, afterMs) => recoverTimestamp(host, origin, value, afterMs),
+      note: (fact) => host.note(fact),
+    };
+  }
+
+  #send(message: CoapMessage, to: Address): void {
+    this.host.sendDatagram!(encodeMessage(message), to);
+  }
+}
+
+// CoAP settings; those shared with MQTT have the same meaning.
+
+const { payload, unit, decimals, batch, queueMessages } = MQTT_PARAMETERS;
+
+const COAP_PARAMETERS = describe({
+  confirmable: {
+    type: "boolean",
+    default: false,
+    doc: "Whether each reading is repeated until the gateway acknowledges it. Otherwise one a day is.",
+    source:
+      "not, by default, in Contiki-NG and libcoap, which confirm every 20th and every 5th; one a day: RFC 7641 §4.5",
+  },
+  delta: { ...DELTA_PARAMETER, optional: true, doc: `${DELTA_PARAMETER.doc} Left out: every sample is published.` },
+  maxAge: {
+    type: "quantity",
+    dimension: "time",
+    minimum: 1_000_000,
+    maximum: 86_400_000_000,
+    doc: "For how long a reading counts as current, in whole seconds; at least twice the time of a batch. After this long without a report a node repeats its last one; where that does not come either, the gateway asks for it. Left out: reporting.silence, and a day at most (RFC 7641 §4.5).",
+    optional: true,
+  },
+  path: {
+    type: "text",
+    default: "reading",
+    doc: "Path of the resource at each node. It travels when a node registers and when the gateway asks, not with readings.",
+    source: "own choice",
+  },
+  payload,
+  unit,
+  decimals,
+  batch,
+  queueMessages: {
+    ...queueMessages,
+    doc: "Readings that may wait at a node, beside one that is being sent; a further one takes the oldest's place, which is counted.",
+    source: "as MQTT's here",
+  },
+});
+
+export type CoapValues = Values<typeof COAP_PARAMETERS>;
 
 const US_PER_S = 1_000_000;
 const DAY_US = 86_400 * US_PER_S;

@@ -11,10 +11,10 @@ import {
   type CoapMessage,
   DEFAULT_MAX_AGE_S,
   isSuccess,
-  readNumberOption,
   numberOption,
   OPTION,
   pathOptions,
+  readNumberOption,
   request,
 } from "./message.ts";
 import { REGISTRATION_LIFETIME_US } from "./registration.ts";

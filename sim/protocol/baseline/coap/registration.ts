@@ -9,9 +9,9 @@ import {
   numberOption,
   OPTION,
   pathOptions,
+  readTextOptions,
   request,
   textOption,
-  readTextOptions,
 } from "./message.ts";
 
 /** The path that RFC 9176 uses in its examples. */

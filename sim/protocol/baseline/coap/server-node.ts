@@ -5,28 +5,148 @@
  * A restarted gateway has lost its observations and answers notifications with RST (RFC 7252 §1.2). The node then registers again and
  * resends its last reading.
  */
-
 import type { Host, PlainData } from "../../../host.ts";
 import type { Comparison } from "../../mesh/comparing.ts";
-import { type PayloadSink, ReportingNode } from "../sample-reporter.ts";
-import { decodeMessage, encodeMessage } from "./codec.ts";
+import type { PayloadSink, SampleReporterSettings } from "../sample-reporter.ts";
+import { ReportingNode } from "../sample-reporter.ts";
 import { ConfirmableExchange, MAX_TRANSMIT_WAIT_US } from "./exchange.ts";
+import type { CoapMessage } from "./message.ts";
 import {
-  piggybackedResponse,
   CODE,
-  type CoapMessage,
+  decodeMessage,
   emptyMessage,
+  encodeMessage,
   isRequest,
   isSuccess,
-  readNumberOption,
   OPTION,
+  piggybackedResponse,
+  readNumberOption,
   readUriPath,
 } from "./message.ts";
-import { contentResponse, buildNotification } from "./notification.ts";
-import { ReadingQueue } from "./readings.ts";
-import { DAY_US, CONFIRM_EARLY_US, buildRegistration } from "./registration.ts";
-import type { ServerSettings } from "./server-settings.ts";
-import { INITIAL_SERVER_STATE, type ServerSnapshot, type ServerState } from "./server-state.ts";
+import type { ContentSettings } from "./notification.ts";
+import { buildNotification, contentResponse } from "./notification.ts";
+import { buildRegistration, CONFIRM_EARLY_US, DAY_US } from "./registration.ts";
+
+// Bounded queue of readings awaiting notification, plus the resource's latest value.
+
+type ReadingQueueState = {
+  readonly waiting: readonly Uint8Array[];
+  readonly latest: Uint8Array | null;
+};
+
+class ReadingQueue {
+  readonly #limit: number;
+  readonly #waiting: Uint8Array[];
+  #latest: Uint8Array | undefined;
+
+  constructor(limit: number, state?: PlainData) {
+    const saved = state as ReadingQueueState | undefined;
+    this.#limit = limit;
+    this.#waiting = [...(saved?.waiting ?? [])];
+    this.#latest = saved?.latest ?? undefined;
+  }
+
+  /** The newest reading, sent or not. */
+  get latest(): Uint8Array | undefined {
+    return this.#latest;
+  }
+
+  /** Whether any reading is unsent. */
+  get isWaiting(): boolean {
+    return this.#waiting.length > 0;
+  }
+
+  /** Appends a reading. Returns false if the oldest was dropped, since observers want the newest state. */
+  add(reading: Uint8Array): boolean {
+    this.#latest = reading;
+    this.#waiting.push(reading);
+    return this.#enforceLimit();
+  }
+
+  take(): Uint8Array | undefined {
+    return this.#waiting.shift();
+  }
+
+  /** Requeues an undelivered reading; returns false if there is no room. */
+  putBack(reading: Uint8Array): boolean {
+    this.#waiting.unshift(reading);
+    return this.#enforceLimit();
+  }
+
+  snapshot(): PlainData {
+    return { waiting: [...this.#waiting], latest: this.#latest ?? null } satisfies ReadingQueueState;
+  }
+
+  #enforceLimit(): boolean {
+    if (this.#waiting.length <= this.#limit) return true;
+    this.#waiting.shift();
+    return false;
+  }
+}
+
+// Configuration shared by all CoAP nodes.
+
+export interface ServerSettings extends SampleReporterSettings, ContentSettings {
+  /** Path of the resource, without a leading slash. */
+  readonly path: string;
+  readonly confirmable: boolean;
+  readonly queueReadings: number;
+}
+
+/** Spacing of non-confirmable notifications until an RTT is measured (RFC 7641 §4.5.1). */
+const FIRST_PAUSE_US = 3_000_000;
+
+interface ServerState {
+  nextId: number;
+  /** The observer's token, or `null`. */
+  observer: Uint8Array | null;
+  /** Observe value of the last notification. */
+  sequence: number;
+  /** The reading in the outstanding message; `null` for a registration or when idle. */
+  sending: Uint8Array | null;
+  /** First transmission time of the outstanding message. */
+  sentUs: number;
+  /** ID of the last non-confirmable notification, for matching an RST; −1 if none. */
+  lastNonId: number;
+  /** ID of the last Observe request; −1 if none. */
+  lastRequestId: number;
+  /** Whether to notify even without a new reading. */
+  isNotificationDue: boolean;
+  /** When the value was last repeated or reported. */
+  lastReportUs: number;
+  registeredUs: number;
+  /** No registration before this instant. */
+  quietUntilUs: number;
+  /** When the observation began or a notification was last acknowledged. */
+  confirmedUs: number;
+  roundTripUs: number;
+  /** No further non-confirmable notification before this instant. */
+  pausedUntilUs: number;
+}
+
+const INITIAL_SERVER_STATE: ServerState = {
+  nextId: 0,
+  observer: null,
+  sequence: 0,
+  sending: null,
+  sentUs: 0,
+  lastNonId: -1,
+  lastRequestId: -1,
+  isNotificationDue: false,
+  lastReportUs: Number.MIN_SAFE_INTEGER,
+  registeredUs: 0,
+  quietUntilUs: 0,
+  confirmedUs: 0,
+  roundTripUs: FIRST_PAUSE_US,
+  pausedUntilUs: 0,
+};
+
+type ServerSnapshot = {
+  readonly server: ServerState;
+  readonly reporter: PlainData;
+  readonly readings: PlainData;
+  readonly exchange: PlainData;
+};
 
 const SERVER_TIMERS = { exchange: 0, silence: 1, pace: 2 } as const;
 const US_PER_S = 1_000_000;
@@ -107,7 +227,8 @@ export class CoapServerNode extends ReportingNode {
     if (timer === SERVER_TIMERS.exchange) {
       if (!this.#exchange.retransmit()) this.#giveUp();
     } else if (timer === SERVER_TIMERS.silence || timer === SERVER_TIMERS.pace) {
-      if (timer === SERVER_TIMERS.silence && this.isObserved && !this.#exchange.isBusy) this.#s.isNotificationDue = true;
+      if (timer === SERVER_TIMERS.silence && this.isObserved && !this.#exchange.isBusy)
+        this.#s.isNotificationDue = true;
       this.#sendNext();
     } else this.reporter.onTimer(timer, this.outlet);
   }
@@ -175,7 +296,13 @@ export class CoapServerNode extends ReportingNode {
     const untilDueUs = type === "con" ? maxAgeUs : this.#s.confirmedUs + DAY_US - this.host.clockUs();
     this.host.setTimer(SERVER_TIMERS.silence, Math.max(0, Math.min(maxAgeUs, untilDueUs)));
     this.#s.sequence = (this.#s.sequence + 1) % SEQUENCE_LIMIT;
-    return buildNotification(this.#settings, { type, id, token: this.#s.observer!, sequence: this.#s.sequence, payload });
+    return buildNotification(this.#settings, {
+      type,
+      id,
+      token: this.#s.observer!,
+      sequence: this.#s.sequence,
+      payload,
+    });
   }
 
   #sendConfirmable(message: CoapMessage, reading: Uint8Array | null): void {
@@ -243,9 +370,11 @@ export class CoapServerNode extends ReportingNode {
 
   #handleRequest(message: CoapMessage): void {
     if (!isRequest(message.code)) this.#send(emptyMessage("rst", message.id));
-    else if (readUriPath(message) !== this.#settings.path) this.#send(piggybackedResponse(message, { code: CODE.notFound }));
+    else if (readUriPath(message) !== this.#settings.path)
+      this.#send(piggybackedResponse(message, { code: CODE.notFound }));
     else if (message.code !== CODE.get) this.#send(piggybackedResponse(message, { code: CODE.methodNotAllowed }));
-    else if (this.#readings.latest === undefined) this.#send(piggybackedResponse(message, { code: CODE.serviceUnavailable }));
+    else if (this.#readings.latest === undefined)
+      this.#send(piggybackedResponse(message, { code: CODE.serviceUnavailable }));
     else if (readNumberOption(message, OPTION.observe) === 0) this.#observe(message);
     else this.#send(piggybackedResponse(message, contentResponse(this.#settings, this.#readings.latest)));
   }

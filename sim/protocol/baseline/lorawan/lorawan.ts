@@ -1,25 +1,193 @@
 /** LoRaWAN protocol definition: end devices, gateways, and a network server with an MQTT broker behind it. */
-import type { Protocol } from "../../../host.ts";
+import type { LorawanHost } from "../../../base/lorawan-radio.ts";
+import type { Address, PlainData, Protocol, SampleBlock } from "../../../host.ts";
+import type { Comparison } from "../../mesh/comparing.ts";
 import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/facts.ts";
-import {
-  defineProtocol,
-  type ProtocolContext,
-  ProtocolSettingError,
-  type SignOfLife,
-} from "../../mesh/protocol-model.ts";
-import { rateLimitSettings, defaultHeartbeatUs } from "../../mesh/report-pace.ts";
+import type { ProtocolContext, SignOfLife } from "../../mesh/protocol-model.ts";
+import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
+import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-pace.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
 import { NumericIds } from "../name-numbers.ts";
-import { BATCH_BYTES_MAX, encodeReadings, type Reading } from "../payload.ts";
+import type { Reading } from "../payload.ts";
+import { BATCH_BYTES_MAX, encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
 import { deadbandNotes, reportingWork } from "../report-rule.ts";
-import { typicalReading, resolvePayloadFormat } from "../written-as.ts";
-import { LorawanDeviceNode, persistentDeviceState } from "./device-node.ts";
+import type { PayloadSink } from "../sample-reporter.ts";
+import { NULL_SINK, ReportingNode } from "../sample-reporter.ts";
 import { deviceStacks } from "./device-stacks.ts";
-import { decodeFrame, OVERHEAD_BYTES } from "./frame.ts";
-import { LorawanGatewayNode, persistentGatewayState } from "./gateway-node.ts";
-import { decodeJoin } from "./join-frame.ts";
-import { DEVICE_ADDRESS_MAX, type LorawanNetwork } from "./network.ts";
-import { LORAWAN_PARAMETERS, type LorawanValues } from "./settings.ts";
+import type { JoinFrame } from "./frame.ts";
+import { decodeFrame, decodeJoin, OVERHEAD_BYTES } from "./frame.ts";
+import { initialJoinState, JoinProcedure, withoutSession } from "./joining.ts";
+import type { Reception } from "./network-server.ts";
+import { NetworkServer, SERVER_TIMER } from "./network-server.ts";
+import type { LorawanNetwork, LorawanValues } from "./settings.ts";
+import { DEVICE_ADDRESS_MAX, LORAWAN_PARAMETERS } from "./settings.ts";
+import { ClassAMac, persistentUplinkState, UPLINK_TIMER } from "./uplinks.ts";
+
+// A LoRaWAN end device: joins the network and sends its readings as uplinks.
+
+type DeviceState = {
+  readonly address: number;
+  /** `null` for a first boot. */
+  readonly reporter: PlainData;
+  /** `null` for a first boot. */
+  readonly uplinks: PlainData;
+  readonly joining: PlainData;
+};
+
+/**
+ * The state kept in flash. ABP devices keep their session and frame counters (LoRaWAN 1.0.4, clause 4.3.1, FCnt; LoRaMac-node v4.7,
+ * NvmDataMgmt.c).
+ */
+function persistentDeviceState(state: PlainData, { joins }: Pick<LorawanNetwork, "joins">): PlainData {
+  const { address, uplinks, joining } = state as DeviceState;
+  if (joins === false) return { address, reporter: null, uplinks: persistentUplinkState(uplinks), joining };
+  return { address, reporter: null, uplinks: null, joining: withoutSession(joining) };
+}
+
+class LorawanDeviceNode extends ReportingNode<LorawanHost> {
+  readonly #address: number;
+  readonly #uplinks: ClassAMac;
+  readonly #joining: JoinProcedure;
+  readonly #server: string;
+  /** Before joining, single readings are dropped and counted once; a dropped batch makes the next sample due. */
+  protected readonly outlet: PayloadSink;
+
+  constructor(host: LorawanHost, network: LorawanNetwork, state?: PlainData) {
+    const saved = state as DeviceState | undefined;
+    super(host, network.reporter, saved?.reporter);
+    this.#server = network.server;
+    this.#address = network.addresses.numberFor(host.name, saved?.address);
+    this.#uplinks = new ClassAMac(host, network.uplinks, this.#address, saved?.uplinks ?? undefined);
+    const joining = saved?.joining ?? initialJoinState(network.joins !== true);
+    this.#joining = new JoinProcedure(host, this.#address, network.deviceStack, joining);
+    const isBatched = network.reporter.batchUs !== undefined;
+    this.outlet = {
+      hasRoom: () => (this.#joining.isJoined ? this.#uplinks.hasRoom : !isBatched),
+      publish: (payload) => {
+        if (this.#joining.isJoined) this.#uplinks.publish(payload);
+        else this.host.note("not-joined");
+      },
+    };
+  }
+
+  override start(): void {
+    if (this.#joining.isJoined) this.#startSession();
+    else this.#joining.start();
+    this.reporter.start();
+  }
+
+  compare(value: number): Comparison | undefined {
+    return this.reporter.compare(value);
+  }
+
+  override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
+    if (!this.#joining.isJoined) this.#joining.requestJoin();
+    this.reporter.report(block, index, takenAtUs, this.outlet);
+  }
+
+  /** Ignores frames from and to other devices. */
+  override onFrame(bytes: Uint8Array): void {
+    const join = decodeJoin(bytes);
+    const frame = decodeFrame(bytes);
+    if (join !== undefined) this.#onJoinFrame(join);
+    else if (frame === undefined) this.host.note("malformed");
+    else if (frame.direction === "down" && frame.device === this.#address) this.#uplinks.onDownlink(frame);
+  }
+
+  override onSendOutcome(token: number): void {
+    if (this.#joining.isJoined) this.#uplinks.onTransmitted(token);
+    else this.#joining.onTransmitted();
+  }
+
+  override onTimer(timer: number): void {
+    if (timer === UPLINK_TIMER) (this.#joining.isJoined ? this.#uplinks : this.#joining).onTimer();
+    else {
+      if (!this.#joining.isJoined) this.#joining.requestJoin();
+      this.reporter.onTimer(timer, this.outlet);
+    }
+  }
+
+  snapshot(): PlainData {
+    return {
+      address: this.#address,
+      reporter: this.reporter.snapshot(),
+      uplinks: this.#uplinks.snapshot(),
+      joining: this.#joining.snapshot(),
+    } satisfies DeviceState;
+  }
+
+  #onJoinFrame({ kind, device }: JoinFrame): void {
+    if (kind !== "accept" || device !== this.#address || this.#joining.isJoined) return;
+    this.#joining.onAccepted();
+    this.#startSession(this.#joining.dataRate);
+    this.reporter.republishLast(this.outlet);
+  }
+
+  /** @param dataRate defaults to the previous one */
+  #startSession(dataRate?: number): void {
+    this.host.setServer?.(this.#server);
+    this.#uplinks.start(dataRate);
+  }
+}
+
+// A LoRaWAN gateway: forwards uplinks to the network server and transmits its downlinks.
+
+type GatewayState = {
+  /** `null` for a first boot. */
+  readonly reporter: PlainData;
+  readonly server: PlainData;
+};
+
+/** The state that survives a reboot. The network server is remote, so only pending uplinks are lost. */
+function persistentGatewayState(state: PlainData): PlainData {
+  const { server } = state as GatewayState;
+  return { reporter: null, server: { ...(server as { readonly [key: string]: PlainData }), pending: [] } };
+}
+
+/** Without an SNR model, all gateways rank equally. */
+const UNKNOWN_SIGNAL_DB = 0;
+
+class LorawanGatewayNode extends ReportingNode<LorawanHost> {
+  protected readonly outlet = NULL_SINK;
+  readonly #server: NetworkServer;
+
+  constructor(host: LorawanHost, network: LorawanNetwork, state?: PlainData) {
+    const saved = state as GatewayState | undefined;
+    super(host, network.reporter, saved?.reporter);
+    this.#server = new NetworkServer(host, network, saved?.server);
+  }
+
+  override start(): void {
+    this.#server.start();
+    this.reporter.start();
+  }
+
+  /** Ignores other gateways' downlinks. */
+  override onFrame(bytes: Uint8Array, from: Address): void {
+    const join = decodeJoin(bytes);
+    const frame = decodeFrame(bytes);
+    if (frame === undefined && join === undefined) this.host.note("malformed");
+    if (frame?.direction !== "up" && join?.kind !== "request") return;
+    const signalToNoiseDb = this.host.signalToNoiseDb?.(from) ?? UNKNOWN_SIGNAL_DB;
+    const dataRate = this.host.lorawan?.dataRateOf(from) ?? 0;
+    const reception: Reception = { gateway: this.host.name, signalToNoiseDb, dataRate, bytes: bytes.slice() };
+    this.host.sendBackhaul?.(reception);
+    this.#server.onReception(reception, from);
+  }
+
+  onBackhaul(message: PlainData): void {
+    this.#server.onReception(message as Reception, undefined);
+  }
+
+  override onTimer(timer: number): void {
+    if (timer === SERVER_TIMER) this.#server.onTimer();
+    else this.reporter.onTimer(timer, NULL_SINK);
+  }
+
+  snapshot(): PlainData {
+    return { reporter: this.reporter.snapshot(), server: this.#server.snapshot() } satisfies GatewayState;
+  }
+}
 
 function build(values: LorawanValues, context: ProtocolContext): Protocol {
   requireGatewaySink(context);
@@ -33,7 +201,8 @@ function build(values: LorawanValues, context: ProtocolContext): Protocol {
     isSetUp: (frame) => decodeJoin(frame) !== undefined,
     messageBytes: OVERHEAD_BYTES + payloadBytes(values, context),
     create: (host) => (host.isGateway ? new LorawanGatewayNode(host, network) : new LorawanDeviceNode(host, network)),
-    storedOf: (state) => ("server" in (state as object) ? persistentGatewayState(state) : persistentDeviceState(state, network)),
+    storedOf: (state) =>
+      "server" in (state as object) ? persistentGatewayState(state) : persistentDeviceState(state, network),
     restore: (host, state) =>
       host.isGateway ? new LorawanGatewayNode(host, network, state) : new LorawanDeviceNode(host, network, state),
   };
@@ -58,7 +227,9 @@ function requireGatewaySink({ audience, gateways }: ProtocolContext): void {
 function payloadLimit(values: LorawanValues, context: ProtocolContext): number | undefined {
   const frameBytes = context.lorawanFrameBytes?.();
   if (frameBytes === undefined) return undefined;
-  const lengths = representativeReadings(context).map((one) => encodeReadings([one], resolvePayloadFormat(values, context)).length);
+  const lengths = representativeReadings(context).map(
+    (one) => encodeReadings([one], resolvePayloadFormat(values, context)).length,
+  );
   const [needed, most] = [Math.max(...lengths), frameBytes - OVERHEAD_BYTES];
   if (needed <= most) return most;
   const isText = context.texts !== undefined;

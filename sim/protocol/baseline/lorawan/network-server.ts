@@ -5,13 +5,18 @@
 import { isSameBytes } from "../../../base/bytes.ts";
 import type { LorawanHost, LorawanRadio } from "../../../base/lorawan-radio.ts";
 import type { Address, PlainData } from "../../../host.ts";
+import { recoverTimestamp } from "../news.ts";
 import { decodeReadings } from "../payload.ts";
-import { recoverTimestamp } from "../stamp-for.ts";
-import { FCNT_MODULUS, type DataFrame, decodeFrame, encodeFrame } from "./frame.ts";
-import { decodeJoin, encodeJoinAccept } from "./join-frame.ts";
-import { DEFAULT_LINK_SETTINGS, isLinkAdrAnsOk, linkSettingsEqual as isSameSetting, type LinkSettings, encodeLinkAdrReq } from "./link-settings.ts";
-import type { LorawanNetwork } from "./network.ts";
-import { type UplinkRecord, ADR_HISTORY_LENGTH, type LinkRecord, networkServers } from "./network-servers.ts";
+import { type DataFrame, decodeFrame, decodeJoin, encodeFrame, encodeJoinAccept, FCNT_MODULUS } from "./frame.ts";
+import {
+  DEFAULT_LINK_SETTINGS,
+  encodeLinkAdrReq,
+  isLinkAdrAnsOk,
+  linkSettingsEqual as isSameSetting,
+  type LinkSettings,
+} from "./link-settings.ts";
+import { ADR_HISTORY_LENGTH, type LinkRecord, networkServers, type UplinkRecord } from "./network-servers.ts";
+import type { LorawanNetwork } from "./settings.ts";
 
 /** A frame as a gateway received it. */
 export type Reception = {
@@ -175,7 +180,12 @@ export class NetworkServer {
   }
 
   /** Sends an ACK or LinkADRReq for the device's next receive window. */
-  #sendDownlink({ device, isConfirmed }: DataFrame, counter: number, newSettings: LinkSettings | undefined, to: Address): void {
+  #sendDownlink(
+    { device, isConfirmed }: DataFrame,
+    counter: number,
+    newSettings: LinkSettings | undefined,
+    to: Address,
+  ): void {
     const options = newSettings && encodeLinkAdrReq(newSettings);
     const frame = { direction: "down", isConfirmed: false, port: undefined, payload: EMPTY_PAYLOAD } as const;
     this.#host.send(to, encodeFrame({ ...frame, device, counter, options, acknowledges: isConfirmed }), 0);

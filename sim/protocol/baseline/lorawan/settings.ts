@@ -1,8 +1,15 @@
 /** LoRaWAN settings and network configuration. Settings shared with MQTT have the same meaning. */
-import { describe, type Values } from "../../../base/parameters.ts";
+
+import type { Values } from "../../../base/parameters.ts";
+import { describe } from "../../../base/parameters.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
-import { type DeviceStackName, deviceStacks } from "./device-stacks.ts";
-import { type NetworkServerName, networkServers } from "./network-servers.ts";
+import type { NumericIds } from "../name-numbers.ts";
+import type { SampleReporterSettings } from "../sample-reporter.ts";
+import type { DeviceStackName } from "./device-stacks.ts";
+import { deviceStacks } from "./device-stacks.ts";
+import type { NetworkServerName } from "./network-servers.ts";
+import { networkServers } from "./network-servers.ts";
+import type { UplinkSettings } from "./uplinks.ts";
 
 const { unit, decimals, batch } = MQTT_PARAMETERS;
 
@@ -67,3 +74,20 @@ export const LORAWAN_PARAMETERS = describe({
 });
 
 export type LorawanValues = Values<typeof LORAWAN_PARAMETERS>;
+
+// Configuration shared by all nodes of a LoRaWAN network.
+
+export interface LorawanNetwork {
+  /** Device addresses by name. */
+  readonly addresses: NumericIds;
+  readonly reporter: SampleReporterSettings;
+  readonly uplinks: UplinkSettings;
+  readonly server: NetworkServerName;
+  /** Whether devices join at every boot; `undefined`: only after a power loss. */
+  readonly joins: boolean | undefined;
+  /** Selects the join strategy. */
+  readonly deviceStack: DeviceStackName;
+}
+
+/** A network without an assigned NetID has 25-bit device addresses (LoRaWAN Backend Interfaces 1.0, NetID type 0). */
+export const DEVICE_ADDRESS_MAX = 33_554_431;

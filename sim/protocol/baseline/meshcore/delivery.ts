@@ -4,23 +4,113 @@
  * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), src/helpers/BaseChatMesh.cpp and docs/faq.md §5.
  */
 import type { Host, PlainData } from "../../../host.ts";
-import type { MessageIdTable } from "../../mesh/identity-numbers.ts";
+import type { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { SeenCache } from "../../mesh/seen-cache.ts";
+import type { DirectMessageSource } from "../direct-messages.ts";
+import { countDirectMessageArrival } from "../direct-messages.ts";
 import type { NumericIds } from "../name-numbers.ts";
-import { PendingAcks, isLastAttempt, ackTimeoutUs } from "./awaited.ts";
+import type { MeshCorePacket, MeshCoreReading, PathReturn } from "./packet.ts";
 import {
-  decodeAck,
   ackCode,
+  decodeAck,
+  decodeDirectText,
+  decodePathReturn,
+  decodeReading,
   encodeAck,
   encodePathReturn,
   encodeReading,
   nodeHash,
-  type MeshCoreReading,
-  type PathReturn,
-  decodePathReturn,
-} from "./contents.ts";
-import { PRIORITY, type SendPacket } from "./outgoing.ts";
-import { type MeshCorePacket, TYPE } from "./packet.ts";
+  TYPE,
+} from "./packet.ts";
+import type { SendPacket } from "./send-queue.ts";
+import { PRIORITY } from "./send-queue.ts";
+
+// Retransmission: a reading is resent until acknowledged, the last time as a flood.
+// Source: examples/companion_radio/MyMesh.cpp and docs/faq.md §5.3.
+
+const ATTEMPTS_MAX = 4;
+/** `EXPECTED_ACK_TABLE_SIZE`; ACKs for older readings are not recognised. */
+const PENDING_ACKS_MAX = 8;
+/** `SEND_TIMEOUT_BASE_MILLIS`, `FLOOD_SEND_TIMEOUT_FACTOR`, `DIRECT_SEND_PERHOP_FACTOR`, `DIRECT_SEND_PERHOP_EXTRA_MILLIS` */
+const TIMEOUT_BASE_US = 500_000;
+const FLOOD_AIRTIMES = 16;
+const HOP_AIRTIMES = 6;
+const HOP_US = 250_000;
+
+interface PendingAck {
+  readonly reading: MeshCoreReading;
+  /** ACK codes of all attempts: the first may be answered after the second was sent. */
+  readonly acks: readonly number[];
+  readonly dueUs: number;
+}
+
+/**
+ * ACK timeout.
+ * @param hops path length of a direct packet; `undefined` for a flood
+ */
+function ackTimeoutUs(airtimeUs: number, hops: number | undefined): number {
+  if (hops === undefined) return TIMEOUT_BASE_US + FLOOD_AIRTIMES * airtimeUs;
+  return TIMEOUT_BASE_US + (HOP_AIRTIMES * airtimeUs + HOP_US) * (hops + 1);
+}
+
+/** Whether this is the last attempt, which drops the known path and floods. */
+function isLastAttempt({ attempt }: MeshCoreReading): boolean {
+  return attempt === ATTEMPTS_MAX - 1;
+}
+
+class PendingAcks {
+  readonly #host: Host;
+  readonly #timer: number;
+  #pending: readonly PendingAck[];
+
+  /** @param timer ID of the node timer to use */
+  constructor(host: Host, timer: number, state?: PlainData) {
+    this.#host = host;
+    this.#timer = timer;
+    this.#pending = (state as unknown as readonly PendingAck[] | undefined) ?? [];
+  }
+
+  start(): void {
+    this.#armTimer();
+  }
+
+  /** Records a transmission or retransmission. */
+  onSent(reading: MeshCoreReading, ack: number, answerUs: number): void {
+    const isSame = (one: PendingAck) => one.reading.timeS === reading.timeS;
+    const acks = [...(this.#pending.find(isSame)?.acks ?? []), ack];
+    const others = this.#pending.filter((one) => !isSame(one));
+    this.#pending = [...others, { reading, acks, dueUs: this.#host.clockUs() + answerUs }].slice(-PENDING_ACKS_MAX);
+    this.#armTimer();
+  }
+
+  /** Returns the acknowledged reading, if it is this node's. */
+  onAck(ack: number): MeshCoreReading | undefined {
+    const ours = this.#pending.find((one) => one.acks.includes(ack));
+    this.#pending = this.#pending.filter((one) => one !== ours);
+    return ours?.reading;
+  }
+
+  /** Returns the next attempts of overdue readings. Those out of attempts are dropped and counted. */
+  onTimer(): readonly MeshCoreReading[] {
+    const nowUs = this.#host.clockUs();
+    const overdue = this.#pending.filter(({ dueUs }) => dueUs <= nowUs);
+    const again = overdue.filter(({ reading }) => reading.attempt + 1 < ATTEMPTS_MAX);
+    this.#pending = this.#pending.filter((one) => !overdue.includes(one) || again.includes(one));
+    for (let i = again.length; i < overdue.length; i++) this.#host.note("given-up");
+    if (again.length === 0) this.#armTimer();
+    return again.map(({ reading }) => ({ ...reading, attempt: reading.attempt + 1 }));
+  }
+
+  snapshot(): PlainData {
+    return this.#pending as unknown as PlainData;
+  }
+
+  #armTimer(): void {
+    if (this.#pending.length === 0) return;
+    const dueUs = Math.min(...this.#pending.map((one) => one.dueUs));
+    this.#host.setTimer(this.#timer, Math.max(0, dueUs - this.#host.clockUs()));
+  }
+}
 
 export interface DeliveryNetwork {
   readonly numbers: NumericIds;
@@ -31,7 +121,7 @@ export interface DeliveryNetwork {
 }
 
 /** One kind of traffic and its destination. */
-export interface Flow {
+interface Flow {
   /** The destination's hash, and whether this node is the destination. */
   readonly to: number;
   readonly isReceiver: boolean;
@@ -192,8 +282,52 @@ export class Delivery {
     this.#path = path;
     if (route === "flood") {
       const payload = encodePathReturn({ path: back, extra: { from: this.#number } }, this.#flow.to);
-      this.#send({ content: { type: TYPE.path, payload }, path, priority: PRIORITY.flood, delayUs: PATH_RETURN_DELAY_US });
+      this.#send({
+        content: { type: TYPE.path, payload },
+        path,
+        priority: PRIORITY.flood,
+        delayUs: PATH_RETURN_DELAY_US,
+      });
     }
     return true;
   }
+}
+
+const FLOW_TIMERS = { readings: 3, texts: 8 } as const;
+/** All gateways share one key, so a node uses the path to the last one that answered. */
+const GATEWAY_HASH = 255;
+const MS_PER_S = 1000;
+
+export function createReadingFlow(host: Host, numbers: NumericIds): Flow {
+  return {
+    to: GATEWAY_HASH,
+    isReceiver: host.isGateway,
+    timer: FLOW_TIMERS.readings,
+    decode: decodeReading,
+    onArrival: ({ from, timeS, value }, hops) =>
+      host.deliver(numbers.nameOf(from) ?? `node ${from}`, timeS * MS_PER_S, value, hops),
+    onRetransmit: () => host.note("repeated"),
+    onAcknowledged: () => {},
+  };
+}
+
+/**
+ * The flow of direct texts to one node.
+ * @param messages this node's text source, if any
+ */
+export function createTextFlow(
+  to: string,
+  host: Host,
+  numbers: NumericIds,
+  messages: DirectMessageSource | undefined,
+): Flow {
+  return {
+    to: nodeHash(numbers.numberFor(to)),
+    isReceiver: host.name === to,
+    timer: FLOW_TIMERS.texts,
+    decode: decodeDirectText,
+    onArrival: ({ text }) => countDirectMessageArrival(host, text!),
+    onRetransmit: () => host.note("message-repeated"),
+    onAcknowledged: ({ timeS }) => messages?.onAck(timeS),
+  };
 }

@@ -8,16 +8,96 @@ import type { Host, PlainData, SampleBlock, SendOutcome } from "../../../host.ts
 import type { Comparison } from "../../mesh/comparing.ts";
 import { BaseNode } from "../../mesh/frame-node.ts";
 import { SeenCache } from "../../mesh/seen-cache.ts";
-import { type DirectMessageTraffic, DirectMessageSource } from "../direct-messages.ts";
-import { MeshReporter, REPORT_TIMER, type MeshReporterState } from "../mesh-readings.ts";
-import type { ReportingPolicy } from "../report-settings.ts";
-import { BackgroundTraffic, type BackgroundTrafficSettings } from "./chatter.ts";
-import { nodeHash } from "./contents.ts";
-import { Delivery, type DeliveryNetwork, persistentPaths } from "./delivery.ts";
-import { createReadingFlow, createTextFlow } from "./exchanges.ts";
-import { type OutgoingPacket, PRIORITY } from "./outgoing.ts";
-import { encodePacket, type MeshCorePacket, decodePacket, type Route, TYPE, withPath } from "./packet.ts";
-import { SEND_TIMER, SendQueue } from "./send-queue.ts";
+import type { DirectMessageTraffic } from "../direct-messages.ts";
+import { DirectMessageSource } from "../direct-messages.ts";
+import { exponentialGap, PeriodicTimer } from "../recurrence.ts";
+import type { MeshReporterState, ReportingPolicy } from "../report-settings.ts";
+import { MeshReporter, REPORT_TIMER } from "../report-settings.ts";
+import type { DeliveryNetwork } from "./delivery.ts";
+import { createReadingFlow, createTextFlow, Delivery, persistentPaths } from "./delivery.ts";
+import type { MeshCorePacket, Route } from "./packet.ts";
+import { decodePacket, encodeAdvert, encodePacket, encodeText, nodeHash, TYPE, withPath } from "./packet.ts";
+import type { OutgoingPacket } from "./send-queue.ts";
+import { PRIORITY, SEND_TIMER, SendQueue } from "./send-queue.ts";
+
+// MeshCore background traffic: adverts (name, position, key) and users' channel texts.
+// Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), examples/simple_repeater/MyMesh.cpp.
+
+interface BackgroundTrafficSettings {
+  /** Intervals of flooded and zero-hop adverts, µs; `undefined` for none. */
+  readonly advertUs: number | undefined;
+  readonly localAdvertUs: number | undefined;
+  /** Mean time between texts, µs, and their length. */
+  readonly textUs: number | undefined;
+  readonly textBytes: number;
+}
+
+interface BackgroundTrafficState {
+  readonly serial: number;
+  readonly recurrences: readonly PlainData[];
+}
+
+const TIMERS = { advert: 4, localAdvert: 5, text: 6 } as const;
+
+class BackgroundTraffic {
+  readonly #host: Host;
+  readonly #number: number;
+  readonly #textBytes: number;
+  readonly #recurrences: { readonly [name in keyof typeof TIMERS]: PeriodicTimer | undefined };
+  #serial: number;
+
+  constructor(host: Host, number: number, settings: BackgroundTrafficSettings, state?: PlainData) {
+    const saved = state as unknown as BackgroundTrafficState | undefined;
+    const every = (timer: number, us: number | undefined, before: PlainData | undefined) =>
+      us === undefined ? undefined : new PeriodicTimer(host, timer, () => us, before ?? undefined);
+    const [advert, localAdvert, text] = saved?.recurrences ?? [];
+    this.#host = host;
+    this.#number = number;
+    this.#textBytes = settings.textBytes;
+    this.#recurrences = {
+      advert: every(TIMERS.advert, settings.advertUs, advert),
+      localAdvert: every(TIMERS.localAdvert, settings.localAdvertUs, localAdvert),
+      text: every(TIMERS.text, settings.textUs, text),
+    };
+    this.#serial = saved?.serial ?? 0;
+  }
+
+  start(): void {
+    const { advert, localAdvert, text } = this.#recurrences;
+    advert?.start();
+    localAdvert?.start();
+    text?.start(exponentialGap);
+  }
+
+  /** Returns the packet due on this timer, if any. */
+  onTimer(timer: number): OutgoingPacket | undefined {
+    const { advert, localAdvert, text } = this.#recurrences;
+    if (timer === TIMERS.text && text?.isDue() === true) {
+      text.restart(exponentialGap(this.#host.random()));
+      const payload = encodeText(this.#number, ++this.#serial, this.#textBytes);
+      return { content: { type: TYPE.groupText, payload }, priority: PRIORITY.flood };
+    }
+    if (timer === TIMERS.advert && advert?.isDue() === true) {
+      advert.restart();
+      return { content: this.#advert(), priority: PRIORITY.advert };
+    }
+    if (timer === TIMERS.localAdvert && localAdvert?.isDue() === true) {
+      localAdvert.restart();
+      return { content: this.#advert(), path: [], priority: PRIORITY.direct };
+    }
+    return undefined;
+  }
+
+  snapshot(): PlainData {
+    const { advert, localAdvert, text } = this.#recurrences;
+    const recurrences = [advert, localAdvert, text].map((one) => one?.snapshot() ?? null);
+    return { serial: this.#serial, recurrences };
+  }
+
+  #advert(): OutgoingPacket["content"] {
+    return { type: TYPE.advert, payload: encodeAdvert(this.#number, this.#host.name, ++this.#serial) };
+  }
+}
 
 /** Configuration shared by all nodes. */
 export interface MeshCoreNetwork extends DeliveryNetwork {
@@ -88,7 +168,8 @@ export class MeshCoreNode extends BaseNode {
     this.#delivery = new Delivery(host, network, createReadingFlow(host, numbers), node, saved?.delivery);
     if (correspondence !== undefined) {
       const { to, everyUs, bytes, writes } = correspondence;
-      if (writes(host.name)) this.#messages = new DirectMessageSource(host, MESSAGE_TIMER, everyUs, bytes, saved?.messages);
+      if (writes(host.name))
+        this.#messages = new DirectMessageSource(host, MESSAGE_TIMER, everyUs, bytes, saved?.messages);
       this.#texts = new Delivery(host, network, createTextFlow(to, host, numbers, this.#messages), node, saved?.texts);
     }
   }
@@ -178,7 +259,10 @@ export class MeshCoreNode extends BaseNode {
     return true;
   }
 
-  #send({ content, path, priority, delayUs = 0 }: OutgoingPacket): { readonly identity: string; readonly bytes: number } {
+  #send({ content, path, priority, delayUs = 0 }: OutgoingPacket): {
+    readonly identity: string;
+    readonly bytes: number;
+  } {
     const route: Route = path === undefined ? "flood" : "direct";
     const frame = encodePacket({ ...content, route, path: path ?? [] });
     const { identity } = decodePacket(frame)!;

@@ -2,15 +2,20 @@
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
-import { MessageIdTable } from "../../mesh/identity-numbers.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
+import { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { createRoleAssigner, nodeSelectionSetting } from "../chosen-nodes.ts";
-import { resolveDirectMessageTraffic, DIRECT_MESSAGE_COUNTERS, MESSAGE_PARAMETERS } from "../direct-messages.ts";
+import { DIRECT_MESSAGE_COUNTERS, MESSAGE_PARAMETERS, resolveDirectMessageTraffic } from "../direct-messages.ts";
 import { NumericIds } from "../name-numbers.ts";
-import { reportIntervalWarnings, reportCatalogue, resolveReportingPolicy, reportNotes, reportHeartbeats } from "../report-settings.ts";
-import { encodeReading } from "./contents.ts";
+import {
+  reportCatalogue,
+  reportHeartbeats,
+  reportIntervalWarnings,
+  reportNotes,
+  resolveReportingPolicy,
+} from "../report-settings.ts";
 import { MeshCoreNode, persistentState } from "./meshcore-node.ts";
-import { frameBytes, PATH_MAX, decodePacket } from "./packet.ts";
+import { decodePacket, encodeReading, frameBytes, PATH_MAX } from "./packet.ts";
 
 const FIRMWARE = "meshcore-dev/MeshCore v1.17.1 (commit d929643)";
 const NODE_NUMBER_MAX = 4_294_967_294;
@@ -210,7 +215,8 @@ function repeaterWarnings(settings: Settings, context: ProtocolContext): string[
 
 function warnings(settings: Settings, context: ProtocolContext): string[] {
   const { report } = settings;
-  const slow = report.kind === "clock" && report.interval !== undefined ? reportIntervalWarnings(report.interval, context) : [];
+  const slow =
+    report.kind === "clock" && report.interval !== undefined ? reportIntervalWarnings(report.interval, context) : [];
   return [...slow, ...repeaterWarnings(settings, context)];
 }
 

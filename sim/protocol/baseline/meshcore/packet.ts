@@ -10,6 +10,8 @@
  *
  * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), docs/packet_format.md, src/Packet.cpp and src/MeshCore.h.
  */
+
+import { hashName } from "../../../base/name-index.ts";
 import { EventError } from "../../mesh/event-error.ts";
 import { DecodeCache } from "../../mesh/frame-memo.ts";
 
@@ -80,4 +82,158 @@ export function withPath(packet: MeshCorePacket, path: readonly number[]): Uint8
   const frame = encodePacket(next);
   memo.prime(frame, next);
   return frame;
+}
+
+// Payloads. Not encrypted, but sized as if they were: a 2-byte MAC, then 16-byte blocks. The firmware identifies the sender by the shared
+// secret; here its ID is stored in the padding.
+// Source: docs/payloads.md, src/Mesh.cpp and src/Utils.cpp.
+
+export interface MeshCoreReading {
+  /** ID of the originating node. */
+  readonly from: number;
+  /** Seconds since the Unix epoch. */
+  readonly timeS: number;
+  readonly value: number;
+  /** Retry count, 0 to 3; makes each attempt a distinct packet. */
+  readonly attempt: number;
+  /** A user's text instead of a value: at least 12 bytes, of which bytes 8 to 11 hold the sender's ID. */
+  readonly text?: Uint8Array | undefined;
+}
+
+/** A returned path: from a flood's receiver with the ACK, or in the other direction with the sender's ID. */
+export interface PathReturn {
+  readonly path: readonly number[];
+  readonly extra: { readonly ack: number } | { readonly from: number };
+}
+
+/** Direct header: destination hash, source hash, MAC. Channel header: channel hash, MAC. */
+const DIRECT_HEADER_BYTES = 4;
+const CHANNEL_HEADER_BYTES = 3;
+const BLOCK_BYTES = 16;
+/** Key, time and signature of an advert; flags, position and name follow. */
+const ADVERT_KEY_BYTES = 32 + 4 + 64;
+const ADVERT_DATA_BYTES = 1 + 8;
+/** `MAX_ADVERT_DATA_SIZE` */
+const ADVERT_DATA_BYTES_MAX = 32;
+/** Time, attempt, two Cayenne LPP bytes, value, and the sender's ID in the padding. */
+const READING_BYTES = 15;
+/** A text follows time and attempt; it starts with its send time and the sender's ID. */
+const TEXT_AT = 5;
+const TEXT_FROM_AT = TEXT_AT + 8;
+/** Dummy type after a path without ACK; its four random bytes hold the sender's ID here. */
+const NO_EXTRA = 0xff;
+
+function allocatePadded(before: number, bytes: number): Uint8Array {
+  return new Uint8Array(before + Math.ceil(bytes / BLOCK_BYTES) * BLOCK_BYTES);
+}
+
+/** A node's one-byte hash in paths and headers: the first byte of its key, never 0 or 255. */
+export function nodeHash(number: number): number {
+  return 1 + (number % 254);
+}
+
+/**
+ * Encodes a reading or direct text.
+ * @param to the receiver's hash; `undefined` for the channel
+ */
+export function encodeReading(
+  { from, timeS, value, attempt, text }: MeshCoreReading,
+  to: number | undefined,
+): Uint8Array {
+  const start = to === undefined ? CHANNEL_HEADER_BYTES : DIRECT_HEADER_BYTES;
+  const bytes = allocatePadded(start, text === undefined ? READING_BYTES : TEXT_AT + text.length);
+  if (to !== undefined) bytes.set([to, nodeHash(from)]);
+  const view = new DataView(bytes.buffer, start);
+  view.setUint32(0, timeS, true);
+  view.setUint8(4, attempt);
+  if (text === undefined) view.setFloat32(7, value);
+  else bytes.set(text, start + TEXT_AT);
+  view.setUint32(text === undefined ? 11 : TEXT_FROM_AT, from, true);
+  return bytes;
+}
+
+/** Decodes a direct text; `undefined` for any other packet. */
+export function decodeDirectText({ type, payload }: MeshCorePacket): MeshCoreReading | undefined {
+  if (type !== TYPE.text || payload.length <= DIRECT_HEADER_BYTES + BLOCK_BYTES) return undefined;
+  const view = new DataView(payload.buffer, payload.byteOffset + DIRECT_HEADER_BYTES);
+  const from = view.getUint32(TEXT_FROM_AT, true);
+  const text = payload.subarray(DIRECT_HEADER_BYTES + TEXT_AT);
+  return { from, timeS: view.getUint32(0, true), value: 0, attempt: view.getUint8(4), text };
+}
+
+/** Decodes a reading; `undefined` for any other packet. */
+export function decodeReading({ type, payload }: MeshCorePacket): MeshCoreReading | undefined {
+  const start = type === TYPE.groupData ? CHANNEL_HEADER_BYTES : DIRECT_HEADER_BYTES;
+  if ((type !== TYPE.groupData && type !== TYPE.text) || payload.length !== start + BLOCK_BYTES) return undefined;
+  const view = new DataView(payload.buffer, payload.byteOffset + start);
+  const value = view.getFloat32(7);
+  const from = view.getUint32(11, true);
+  if (from === 0 || !Number.isFinite(value)) return undefined;
+  return { from, timeS: view.getUint32(0, true), value, attempt: view.getUint8(4) };
+}
+
+/** The four-byte ACK code derived from a message. */
+export function ackCode(identity: string): number {
+  return hashName(identity) >>> 0;
+}
+
+export function encodeAck(ack: number): Uint8Array {
+  const bytes = new Uint8Array(4);
+  new DataView(bytes.buffer).setUint32(0, ack, true);
+  return bytes;
+}
+
+export function decodeAck({ type, payload }: MeshCorePacket): number | undefined {
+  if (type !== TYPE.ack || payload.length !== 4) return undefined;
+  return new DataView(payload.buffer, payload.byteOffset).getUint32(0, true);
+}
+
+/**
+ * Encodes a returned path.
+ * @param to the destination's hash
+ */
+export function encodePathReturn({ path, extra }: PathReturn, to: number): Uint8Array {
+  const bytes = allocatePadded(DIRECT_HEADER_BYTES, 1 + path.length + 5);
+  bytes[0] = to;
+  bytes[DIRECT_HEADER_BYTES] = path.length;
+  bytes.set(path, DIRECT_HEADER_BYTES + 1);
+  const view = new DataView(bytes.buffer, DIRECT_HEADER_BYTES + 1 + path.length);
+  view.setUint8(0, "ack" in extra ? TYPE.ack : NO_EXTRA);
+  view.setUint32(1, "ack" in extra ? extra.ack : extra.from, true);
+  return bytes;
+}
+
+export function decodePathReturn({ type, payload }: MeshCorePacket): PathReturn | undefined {
+  const steps = payload[DIRECT_HEADER_BYTES];
+  const end = DIRECT_HEADER_BYTES + 1 + steps;
+  if (type !== TYPE.path || !(end + 5 <= payload.length)) return undefined;
+  const number = new DataView(payload.buffer, payload.byteOffset).getUint32(end + 1, true);
+  const path = [...payload.subarray(DIRECT_HEADER_BYTES + 1, end)];
+  if (payload[end] === TYPE.ack) return { path, extra: { ack: number } };
+  return payload[end] === NO_EXTRA && number > 0 ? { path, extra: { from: number } } : undefined;
+}
+
+/**
+ * Encodes an advert: name, position and signed key.
+ * @param serial makes the packet unique, in place of a timestamp
+ */
+export function encodeAdvert(from: number, name: string, serial: number): Uint8Array {
+  const nameBytes = Math.min(name.length, ADVERT_DATA_BYTES_MAX - ADVERT_DATA_BYTES);
+  const bytes = new Uint8Array(ADVERT_KEY_BYTES + ADVERT_DATA_BYTES + nameBytes);
+  const view = new DataView(bytes.buffer);
+  view.setUint32(0, from, true);
+  view.setUint32(32, serial, true);
+  return bytes;
+}
+
+/**
+ * Encodes a channel text, preceded by time and flags.
+ * @param serial makes the packet unique, in place of a timestamp
+ */
+export function encodeText(from: number, serial: number, textBytes: number): Uint8Array {
+  const bytes = allocatePadded(CHANNEL_HEADER_BYTES, 5 + textBytes);
+  const view = new DataView(bytes.buffer, CHANNEL_HEADER_BYTES);
+  view.setUint32(0, from, true);
+  view.setUint32(4, serial, true);
+  return bytes;
 }

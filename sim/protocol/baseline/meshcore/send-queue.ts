@@ -3,6 +3,7 @@
  * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), src/Dispatcher.cpp and src/helpers/StaticPoolPacketManager.cpp.
  */
 import type { Host, PlainData } from "../../../host.ts";
+import type { MeshCorePacket } from "./packet.ts";
 
 /** Queue capacity of repeaters and sensors. */
 const QUEUE_MAX = 32;
@@ -89,3 +90,17 @@ export class SendQueue {
     this.#host.setTimer(SEND_TIMER, Math.max(0, dueUs - this.#host.clockUs()));
   }
 }
+
+/** Lower is more urgent. A relayed flood's priority is its hop count (src/Mesh.cpp, `sendFlood` and `sendDirect`). */
+export const PRIORITY = { direct: 0, flood: 1, path: 2, advert: 3 } as const;
+
+export interface OutgoingPacket {
+  readonly content: Pick<MeshCorePacket, "type" | "payload">;
+  /** Repeaters to route through; empty for zero-hop; omitted to flood. */
+  readonly path?: readonly number[] | undefined;
+  readonly priority: number;
+  readonly delayUs?: number;
+}
+
+/** Sends a locally originated packet; returns its identity and length. */
+export type SendPacket = (outgoing: OutgoingPacket) => { readonly identity: string; readonly bytes: number };

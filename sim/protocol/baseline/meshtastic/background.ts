@@ -1,7 +1,7 @@
 /** Meshtastic background traffic: node info, position, device metrics and users' texts. */
 import { describe, setting, type Values } from "../../../base/parameters.ts";
 import type { Host, PlainData } from "../../../host.ts";
-import { PeriodicTimer, exponentialGap } from "../recurrence.ts";
+import { exponentialGap, PeriodicTimer } from "../recurrence.ts";
 import { PAYLOAD_BYTES_MAX, PORT } from "./packet.ts";
 import { PRIORITY } from "./transmit-queue.ts";
 

@@ -56,6 +56,7 @@ export function lateRelaySlots(signalToNoiseDb: number | undefined): number {
 
 /** Time to wait for an implicit ACK before retransmitting (`getRetransmissionMsec`). */
 export function retransmissionTimeoutUs(airtimeUs: number, slot: number, utilisation: number): number {
-  const slots = (1 << windowForUtilisation(utilisation)) + 2 * WINDOW_MAX + (1 << Math.floor((WINDOW_MAX + WINDOW_MIN) / 2));
+  const slots =
+    (1 << windowForUtilisation(utilisation)) + 2 * WINDOW_MAX + (1 << Math.floor((WINDOW_MAX + WINDOW_MIN) / 2));
   return 2 * airtimeUs + slots * slot + PROCESSING_US;
 }

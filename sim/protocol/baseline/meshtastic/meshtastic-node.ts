@@ -2,23 +2,80 @@
  * A Meshtastic node's application layer: readings, background traffic, direct texts and sleep.
  * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/modules and src/mesh/Default.cpp.
  */
-
 import type { Address, Host, PlainData, SampleBlock, SendOutcome } from "../../../host.ts";
 import type { Comparison } from "../../mesh/comparing.ts";
 import { BaseNode } from "../../mesh/frame-node.ts";
-import { type DirectMessageTraffic, DirectMessageSource, countDirectMessageArrival } from "../direct-messages.ts";
-import { MeshReporter, REPORT_TIMER, type MeshReporterState } from "../mesh-readings.ts";
+import type { DirectMessageTraffic } from "../direct-messages.ts";
+import { countDirectMessageArrival, DirectMessageSource } from "../direct-messages.ts";
 import type { NumericIds } from "../name-numbers.ts";
-import type { ReportingPolicy } from "../report-settings.ts";
-import { BackgroundTraffic, type BackgroundSettings, UTILISATION_LIMIT } from "./background.ts";
-import { type IntervalSettings, effectiveIntervals } from "./intervals.ts";
-import { NODE_INFO_MIN_GAP_US, SLEEP_TIMER, SensorSleep } from "./naps.ts";
+import type { MeshReporterState, ReportingPolicy } from "../report-settings.ts";
+import { MeshReporter, REPORT_TIMER } from "../report-settings.ts";
+import type { BackgroundSettings } from "./background.ts";
+import { BackgroundTraffic, UTILISATION_LIMIT } from "./background.ts";
+import type { IntervalSettings } from "./intervals.ts";
+import { effectiveIntervals } from "./intervals.ts";
 import { congestionFactor, OnlineNodes } from "./online.ts";
-import { type Packet, PORT } from "./packet.ts";
+import type { Packet } from "./packet.ts";
+import { encodeReading, PORT } from "./packet.ts";
 import type { Role } from "./roles.ts";
-import { Router, type RouterState, type RoutingNetwork } from "./router.ts";
-import { encodeReading } from "./telemetry.ts";
+import type { RouterState, RoutingNetwork } from "./router.ts";
+import { Router } from "./router.ts";
 import { PRIORITY } from "./transmit-queue.ts";
+
+// A power-saving sensor sleeps between readings with its radio off, so it neither receives nor relays.
+// Source: src/modules/Telemetry/EnvironmentTelemetry.cpp, src/mesh/MeshModule.cpp.
+
+const SLEEP_TIMER = 8;
+const US_PER_S = 1e6;
+/**
+ * After waking, the firmware sends node info at 30 s, position at 45, device metrics at 60 and the reading at 75, and sleeps at 80. Here
+ * the reading goes first, to be equally fresh.
+ */
+const AWAKE_US = 80 * US_PER_S;
+/** Sleep is postponed while a frame is on the air. */
+const SLEEP_RETRY_US = US_PER_S;
+/** Node info is sent at each wake-up unless sent within this time (`NodeInfoModule::allocReply`). */
+const NODE_INFO_MIN_GAP_US = 600 * US_PER_S;
+
+class SensorSleep {
+  readonly #host: Host;
+  #isAsleep: boolean;
+
+  constructor(host: Host, state?: PlainData) {
+    this.#host = host;
+    this.#isAsleep = state === true;
+  }
+
+  get isAsleep(): boolean {
+    return this.#isAsleep;
+  }
+
+  /** The radio is on at boot. */
+  start(): void {
+    this.#isAsleep = false;
+    this.#host.setTimer(SLEEP_TIMER, AWAKE_US);
+  }
+
+  /** Wakes the node to send; returns whether it was asleep. */
+  wake(): boolean {
+    const wasAsleep = this.#isAsleep;
+    this.start();
+    if (wasAsleep) this.#host.restRadio?.(false);
+    return wasAsleep;
+  }
+
+  /** Ends the awake period; returns whether the node is now asleep. */
+  onTimer(isSending: boolean): boolean {
+    if (isSending) this.#host.setTimer(SLEEP_TIMER, SLEEP_RETRY_US);
+    else this.#host.restRadio?.(true);
+    this.#isAsleep = !isSending;
+    return this.#isAsleep;
+  }
+
+  snapshot(): PlainData {
+    return this.#isAsleep;
+  }
+}
 
 /** Configuration shared by all nodes. */
 export interface MeshtasticNetwork extends RoutingNetwork {
@@ -188,7 +245,9 @@ export class MeshtasticNode extends BaseNode {
   /** Periodic readings defer to a busy channel; change reports do not. */
   #deferIfBusy(): boolean {
     if (this.#network.reporting.filter !== undefined) return false;
-    const isBusy = (this.#host.channelUtilisation?.() ?? 0) >= (this.#role.isSensor ? UTILISATION_LIMIT.most : UTILISATION_LIMIT.polite);
+    const isBusy =
+      (this.#host.channelUtilisation?.() ?? 0) >=
+      (this.#role.isSensor ? UTILISATION_LIMIT.most : UTILISATION_LIMIT.polite);
     if (isBusy) this.#host.note("put-off");
     return isBusy;
   }

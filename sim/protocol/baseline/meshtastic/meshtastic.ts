@@ -2,25 +2,24 @@
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
-import { MessageIdTable } from "../../mesh/identity-numbers.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { resolveDirectMessageTraffic, DIRECT_MESSAGE_COUNTERS, MESSAGE_PARAMETERS } from "../direct-messages.ts";
+import { MessageIdTable } from "../../mesh/seen-cache.ts";
+import { DIRECT_MESSAGE_COUNTERS, MESSAGE_PARAMETERS, resolveDirectMessageTraffic } from "../direct-messages.ts";
 import { NumericIds } from "../name-numbers.ts";
-import { reportCatalogue, resolveReportingPolicy, reportNotes, reportHeartbeats } from "../report-settings.ts";
+import { reportCatalogue, reportHeartbeats, reportNotes, resolveReportingPolicy } from "../report-settings.ts";
 import { BACKGROUND_PARAMETERS } from "./background.ts";
 import { slotUs } from "./contention.ts";
 import {
-  largeMeshWarnings,
+  defaultIntervalNotes,
   LONG_FAST_SYMBOL_US,
+  largeMeshWarnings,
   raisedIntervalWarnings,
   slowSensorWarnings,
-  defaultIntervalNotes,
-} from "./interval-words.ts";
+} from "./intervals.ts";
 import { MeshtasticNode, persistentState } from "./meshtastic-node.ts";
 import { lastByte } from "./next-hops.ts";
-import { encodePacket, HOPS_MAX, PORT, decodePacket } from "./packet.ts";
-import { ROLE_PARAMETERS, assignRoles } from "./roles.ts";
-import { encodeReading } from "./telemetry.ts";
+import { decodePacket, encodePacket, encodeReading, HOPS_MAX, PORT } from "./packet.ts";
+import { assignRoles, ROLE_PARAMETERS } from "./roles.ts";
 
 const FIRMWARE = "meshtastic/firmware v2.7.26 (commit 54e0d8d)";
 const NODE_NUMBER_MAX = 4_294_967_294;
@@ -186,7 +185,9 @@ function unusedFavouriteWarnings({ roles: { clientBase, router, routerLate }, fa
 
 /** A node has one role, and the precedence is not obvious. */
 function duplicateRoleWarnings({ roles }: Settings): string[] {
-  const named = Object.values(roles).flatMap((selection) => (Array.isArray(selection) ? (selection as readonly string[]) : []));
+  const named = Object.values(roles).flatMap((selection) =>
+    Array.isArray(selection) ? (selection as readonly string[]) : [],
+  );
   const twice = [...new Set(named.filter((name, place) => named.indexOf(name) < place))];
   return twice.map((name) => `${name} is named in two roles, and a node has one.`);
 }

@@ -4,13 +4,101 @@
  * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/mesh/FloodingRouter.cpp, NextHopRouter.cpp and ReliableRouter.cpp.
  */
 import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
-import type { MessageIdTable } from "../../mesh/identity-numbers.ts";
+import type { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { SeenCache } from "../../mesh/seen-cache.ts";
+import { retransmissionTimeoutUs } from "./contention.ts";
 import { hopsAway, lastByte, NextHopTable } from "./next-hops.ts";
-import { type OutgoingPacket, Retransmissions, RETRANSMIT_TIMER, RETRANSMISSIONS } from "./own-repeats.ts";
-import { BROADCAST, encodePacket, type Packet, type PacketDraft, PORT, decodePacket, relayedCopy } from "./packet.ts";
-import { BASE_ROLE_FOR_FAVOURITES, type Role } from "./roles.ts";
+import type { Packet, PacketDraft } from "./packet.ts";
+import { BROADCAST, decodePacket, encodePacket, PORT, relayedCopy } from "./packet.ts";
+import type { Role } from "./roles.ts";
+import { BASE_ROLE_FOR_FAVOURITES } from "./roles.ts";
 import { PRIORITY, TRANSMIT_TIMER, TransmitQueue } from "./transmit-queue.ts";
+
+// Packets are retransmitted until a neighbour is heard relaying them (implicit ACK): originated ones, and direct ones given to a next hop.
+
+/** `NUM_RELIABLE_RETX` and `NUM_INTERMEDIATE_RETX`, less the first transmission. */
+const RETRANSMISSIONS = { own: 2, relayed: 1 } as const;
+const RETRANSMIT_TIMER = 3;
+
+interface OutgoingPacket {
+  readonly frame: Uint8Array;
+  readonly identity: string;
+  readonly priority: number;
+}
+
+interface PendingRetransmission extends OutgoingPacket {
+  dueUs: number;
+  left: number;
+}
+
+class Retransmissions {
+  readonly #host: Host;
+  readonly #slotUs: number;
+  readonly #waiting: PendingRetransmission[];
+
+  constructor(host: Host, slotUs: number, state?: PlainData) {
+    this.#host = host;
+    this.#slotUs = slotUs;
+    this.#waiting = ((state ?? []) as unknown as readonly PendingRetransmission[]).map((one) => ({ ...one }));
+  }
+
+  start(): void {
+    this.#armTimer();
+  }
+
+  add({ frame, identity, priority }: OutgoingPacket, left: number = RETRANSMISSIONS.own): void {
+    this.cancel(identity);
+    this.#waiting.push({ frame, identity, priority, left, dueUs: this.#nextUs(frame) });
+    this.#armTimer();
+  }
+
+  /** Drops all pending retransmissions when the node sleeps. */
+  clear(): void {
+    this.#waiting.length = 0;
+    this.#host.cancelTimer(RETRANSMIT_TIMER);
+  }
+
+  cancel(identity: string): void {
+    const index = this.#waiting.findIndex((one) => one.identity === identity);
+    if (index >= 0) this.#waiting.splice(index, 1);
+  }
+
+  /** Extends the timeouts, since no ACK could arrive while this frame was on the air. */
+  extendByAirtime(frame: Uint8Array): void {
+    if (this.#waiting.length === 0) return;
+    const airtimeUs = this.#host.airtimeUs?.(frame.length) ?? 0;
+    for (const one of this.#waiting) one.dueUs += airtimeUs;
+  }
+
+  /** Returns the packets to retransmit. */
+  onTimer(): readonly (OutgoingPacket & { readonly left: number })[] {
+    const nowUs = this.#host.clockUs();
+    const due = this.#waiting.filter(({ dueUs }) => dueUs <= nowUs);
+    for (const one of due) {
+      one.left--;
+      one.dueUs = this.#nextUs(one.frame);
+      if (one.left === 0) this.cancel(one.identity);
+    }
+    this.#armTimer();
+    return due;
+  }
+
+  snapshot(): PlainData {
+    return this.#waiting.map((one) => ({ ...one })) as unknown as PlainData;
+  }
+
+  #nextUs(frame: Uint8Array): number {
+    const host = this.#host;
+    const use = host.channelUtilisation?.() ?? 0;
+    return host.clockUs() + retransmissionTimeoutUs(host.airtimeUs?.(frame.length) ?? 0, this.#slotUs, use);
+  }
+
+  #armTimer(): void {
+    if (this.#waiting.length === 0) return;
+    const dueUs = Math.min(...this.#waiting.map((one) => one.dueUs));
+    this.#host.setTimer(RETRANSMIT_TIMER, Math.max(0, dueUs - this.#host.clockUs()));
+  }
+}
 
 /** Routing configuration shared by all nodes. */
 export interface RoutingNetwork {
@@ -248,7 +336,9 @@ export class Router {
     const nextHop = packet.nextHop === 0 ? 0 : this.#nextHops.nextHopFor(to);
     const hopLimit = packet.hopLimit - (this.#keepsHopLimit(packet) ? 0 : 1);
     const frame =
-      to === BROADCAST ? this.#floodCopy(packet, hopLimit) : this.#nextHops.encodeAndRecord({ ...packet, hopLimit }, nextHop);
+      to === BROADCAST
+        ? this.#floodCopy(packet, hopLimit)
+        : this.#nextHops.encodeAndRecord({ ...packet, hopLimit }, nextHop);
     if (nextHop !== 0) this.#retransmissions.add({ frame, identity, priority }, RETRANSMISSIONS.relayed);
     const relayed = {
       ...{ frame, identity, priority },

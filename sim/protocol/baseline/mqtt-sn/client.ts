@@ -4,12 +4,64 @@
  * answered; when retries run out, the gateway counts as lost. QoS 0 and −1 are fire-and-forget. If the gateway has dropped the session
  * (DISCONNECT, §6.12), the client reconnects and republishes its state, as with MQTT.
  */
+
 import type { PlainData } from "../../../host.ts";
 import { backoffUs } from "../backoff.ts";
-import { SN_TIMERS, type SnClientPort, type SnClientSettings, type SnTimer } from "./client-port.ts";
-import type { Phase, PendingRequest, SnClientState } from "./client-state.ts";
-import type { PublishPacket, SnPacket } from "./packet.ts";
+import type { PublishPacket, SnPacket, SnQos } from "./packet.ts";
 import { RETURN_CODE } from "./packet.ts";
+
+export const SN_TIMERS = { response: 0, alive: 1, reconnect: 2 } as const;
+type SnTimer = (typeof SN_TIMERS)[keyof typeof SN_TIMERS];
+
+interface SnClientPort {
+  readonly clientId: string;
+  clockUs(): number;
+  /** A draw in [0, 1). */
+  random(): number;
+  send(packet: SnPacket): void;
+  startTimer(timer: SnTimer, delayUs: number): void;
+  stopTimer(timer: SnTimer): void;
+  /** Called after reconnecting with an empty queue, so that the node can republish its state. */
+  renewed(): void;
+  /** Delivers a message from the gateway. */
+  message(topic: string, payload: Uint8Array): void;
+}
+
+export interface SnClientSettings {
+  readonly qos: SnQos;
+  readonly keepAliveUs: number;
+  /** `undefined`: the client never sleeps. */
+  readonly sleepUs: number | undefined;
+  readonly queueMessages: number;
+  readonly retryAfterUs: number;
+  readonly retries: number;
+  readonly reconnectMinUs: number;
+  readonly reconnectMaxUs: number;
+  /** Topic filter to subscribe to, if any. */
+  readonly filter: string | undefined;
+}
+
+type Phase = "off" | "connecting" | "active" | "asleep" | "waiting";
+
+interface PendingRequest {
+  readonly packet: SnPacket;
+  readonly triesLeft: number;
+}
+
+type SnClientState = {
+  readonly phase: Phase;
+  /** Connection attempts since the last session was lost. */
+  readonly attempts: number;
+  readonly request: PendingRequest | null;
+  readonly queue: readonly Uint8Array[];
+  readonly topicId: number | null;
+  readonly isSubscribed: boolean;
+  readonly topics: readonly (readonly [number, string])[];
+  readonly messageId: number;
+  readonly lastSentUs: number;
+  /** When it last polled for buffered messages. */
+  readonly fetchedUs: number;
+};
 
 const US_PER_S = 1_000_000;
 const MESSAGE_IDS = 65_535;
@@ -146,7 +198,8 @@ export class SnClient {
       this.#sendRequest({ cmd: "subscribe", messageId: this.#nextId(), qos: qos === 1 ? 1 : 0, topic: filter });
     } else if (qos >= 0 && this.#queue.length > 0 && this.#topicId === undefined) {
       this.#sendRequest({ cmd: "register", topicId: 0, messageId: this.#nextId(), topic: this.#topic });
-    } else if (qos === 1 && this.#queue.length > 0) this.#sendRequest(this.#buildPublish(this.#queue[0], this.#nextId()));
+    } else if (qos === 1 && this.#queue.length > 0)
+      this.#sendRequest(this.#buildPublish(this.#queue[0], this.#nextId()));
     else {
       this.#sendAll();
       if (sleepUs !== undefined) this.#sendRequest({ cmd: "disconnect", durationS: Math.ceil(sleepUs / US_PER_S) });

@@ -3,11 +3,58 @@
  * One request per client is outstanding at a time (REGISTER or a QoS 1 PUBLISH). Messages for a sleeping client are buffered until it
  * polls.
  */
+
 import type { Address, PlainData } from "../../../host.ts";
 import { topicMatches } from "../mqtt/topic.ts";
-import { isUnreachable, nextMessageId, type PendingRequest, asRetransmission, type Session } from "./gateway-session.ts";
 import type { PublishPacket, SnPacket } from "./packet.ts";
 import { RETURN_CODE } from "./packet.ts";
+
+const MESSAGE_IDS = 65_535;
+
+interface QueuedMessage {
+  readonly topicId: number;
+  readonly payload: Uint8Array;
+}
+
+/** An unanswered request to a client. */
+interface PendingRequest {
+  readonly packet: SnPacket & { readonly messageId: number };
+  readonly triesLeft: number;
+  readonly dueUs: number;
+}
+
+/** Per-client state. */
+interface Session {
+  /** `undefined`: it has not subscribed. */
+  subscription: { readonly filter: string; readonly qos: number } | undefined;
+  /** Topic IDs registered with the client. */
+  known: Set<number>;
+  waiting: QueuedMessage[];
+  request: PendingRequest | undefined;
+  isAsleep: boolean;
+  /** A sleeping client has polled and awaits PINGRESP. */
+  isFetching: boolean;
+  messageId: number;
+  heardUs: number;
+  /** Keep-alive or sleep duration; the client is lost after 1.5 times this. 0 for never. */
+  aliveS: number;
+}
+
+/** Allocates the next message ID. */
+function nextMessageId(session: Session): number {
+  session.messageId = (session.messageId % MESSAGE_IDS) + 1;
+  return session.messageId;
+}
+
+/** Whether a client is asleep and not polling. */
+function isUnreachable({ isAsleep, isFetching }: Session): boolean {
+  return isAsleep && !isFetching;
+}
+
+/** Sets DUP on a PUBLISH. */
+function asRetransmission(packet: PendingRequest["packet"]): PendingRequest["packet"] {
+  return packet.cmd === "publish" ? { ...packet, dup: true } : packet;
+}
 
 export interface SnGatewayPort {
   clockUs(): number;

@@ -1,25 +1,225 @@
 /** MQTT-SN protocol definition and settings: MQTT for sensors, over UDP. */
-import type { Protocol } from "../../../host.ts";
+
+import type { Values } from "../../../base/parameters.ts";
+import { describe } from "../../../base/parameters.ts";
+import type { Address, Host, PlainData, Protocol } from "../../../host.ts";
+import type { Comparison } from "../../mesh/comparing.ts";
 import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/facts.ts";
-import {
-  defineProtocol,
-  type ProtocolContext,
-  ProtocolSettingError,
-  type SignOfLife,
-} from "../../mesh/protocol-model.ts";
-import { rateLimitSettings, defaultHeartbeatUs } from "../../mesh/report-pace.ts";
+import type { ProtocolContext, SignOfLife } from "../../mesh/protocol-model.ts";
+import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
+import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-pace.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
 import { checkGateways, subscriberPredicate } from "../mqtt/audience.ts";
-import { type KeepAlivePlan, planKeepAlive, heartbeatGuarantees } from "../mqtt/sign-of-life.ts";
-import { TopicTemplate } from "../mqtt/topic-template.ts";
+import { ReadingReceiver } from "../mqtt/reader.ts";
+import type { MqttReporterSettings } from "../mqtt/reporter.ts";
+import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
+import type { KeepAlivePlan } from "../mqtt/sign-of-life.ts";
+import { heartbeatGuarantees, planKeepAlive } from "../mqtt/sign-of-life.ts";
+import { TopicTemplate } from "../mqtt/topic.ts";
 import { NumericIds } from "../name-numbers.ts";
-import { encodeReadings } from "../payload.ts";
+import { encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
 import { deadbandNotes, reportingWork } from "../report-rule.ts";
-import { typicalReading, resolvePayloadFormat } from "../written-as.ts";
-import type { SnClientSettings } from "./client-port.ts";
-import { SnClientNode, SnGatewayNode, type SnNetwork } from "./nodes.ts";
-import { encodeSn, type SnQos } from "./packet.ts";
-import { MQTT_SN_PARAMETERS, type MqttSnValues } from "./settings.ts";
+import type { PayloadSink } from "../sample-reporter.ts";
+import { ReportingNode } from "../sample-reporter.ts";
+import type { SnClientSettings } from "./client.ts";
+import { SN_TIMERS, SnClient } from "./client.ts";
+import type { SnGatewaySettings } from "./gateway.ts";
+import { SnGateway } from "./gateway.ts";
+import type { SnQos } from "./packet.ts";
+import { decodeSn, encodeSn } from "./packet.ts";
+
+// MQTT-SN client and gateway nodes, which connect the state machines to the host.
+
+interface SnNetwork {
+  readonly reporter: MqttReporterSettings;
+  readonly predefined: NumericIds;
+  readonly gateway: SnGatewaySettings;
+}
+
+type NodeSnapshot = {
+  readonly session: PlainData;
+  readonly reporter: PlainData;
+  readonly reader: PlainData;
+  readonly predefinedId: number;
+};
+
+/** The gateway's only timer. */
+const GATEWAY_TIMER = 0;
+
+/** Common base. MQTT-SN uses only datagrams, so raw frames count as malformed. */
+abstract class SnNode extends ReportingNode {
+  protected readonly reader: ReadingReceiver;
+
+  constructor(host: Host, { reporter }: SnNetwork, saved: NodeSnapshot | undefined) {
+    super(host, reporter, saved?.reporter);
+    this.reader = new ReadingReceiver(host, reporter.topic, reporter.format, saved?.reader);
+  }
+
+  compare(value: number): Comparison | undefined {
+    return this.reporter.compare(value);
+  }
+
+  override onFrame(): void {
+    this.host.note("malformed");
+  }
+}
+
+class SnClientNode extends SnNode {
+  readonly #client: SnClient;
+  readonly #predefinedId: number;
+  protected readonly outlet: PayloadSink = {
+    hasRoom: () => this.#client.hasRoom,
+    publish: (payload) => this.#client.publish(payload),
+  };
+
+  constructor(host: Host, network: SnNetwork, settings: SnClientSettings, state?: PlainData) {
+    const saved = state as NodeSnapshot | undefined;
+    super(host, network, saved);
+    this.#predefinedId = network.predefined.numberFor(host.name, saved?.predefinedId);
+    const port = {
+      clientId: host.name,
+      clockUs: () => host.clockUs(),
+      random: () => host.random(),
+      send: (packet: Parameters<typeof encodeSn>[0]) => host.sendDatagram!(encodeSn(packet)),
+      startTimer: (timer: number, delayUs: number) => {
+        host.setTimer(timer, delayUs);
+        if (timer === SN_TIMERS.response) host.expectAnswer?.(true);
+      },
+      stopTimer: (timer: number) => {
+        host.cancelTimer(timer);
+        if (timer === SN_TIMERS.response) host.expectAnswer?.(false);
+      },
+      renewed: () => this.reporter.republishLast(this.outlet),
+      message: (topic: string, payload: Uint8Array) => this.reader.receive(topic, payload),
+    };
+    const topic = network.reporter.topic.topicFor(host.name);
+    this.#client = new SnClient(settings, port, topic, this.#predefinedId, saved?.session);
+  }
+
+  override start(): void {
+    this.#client.start();
+    this.reporter.start();
+  }
+  onDatagram(datagram: Uint8Array): void {
+    const packet = decodeSn(datagram);
+    if (packet === undefined) this.host.note("malformed");
+    else this.#client.onPacket(packet);
+  }
+  override onTimer(timer: number): void {
+    this.reporter.onTimer(timer, this.outlet);
+    for (const clientTimer of Object.values(SN_TIMERS)) if (clientTimer === timer) this.#client.onTimer(clientTimer);
+  }
+  snapshot(): PlainData {
+    return {
+      session: this.#client.snapshot(),
+      reporter: this.reporter.snapshot(),
+      reader: this.reader.snapshot(),
+      predefinedId: this.#predefinedId,
+    } satisfies NodeSnapshot;
+  }
+}
+
+class SnGatewayNode extends SnNode {
+  readonly #gateway: SnGateway;
+  protected readonly outlet: PayloadSink;
+
+  constructor(host: Host, network: SnNetwork, state?: PlainData) {
+    const saved = state as NodeSnapshot | undefined;
+    super(host, network, saved);
+    const { predefined, reporter } = network;
+    this.outlet = {
+      hasRoom: () => true,
+      publish: (payload) => this.#gateway.publish(reporter.topic.topicFor(host.name), payload),
+    };
+    const port = {
+      clockUs: () => host.clockUs(),
+      send: (to: Address, packet: Parameters<typeof encodeSn>[0]) => host.sendDatagram!(encodeSn(packet), to),
+      startTimer: (delayUs: number) => host.setTimer(GATEWAY_TIMER, delayUs),
+      message: (topic: string, payload: Uint8Array) => this.reader.receive(topic, payload),
+      predefinedTopic: (id: number) => {
+        const name = predefined.nameOf(id);
+        return name === undefined ? undefined : reporter.topic.topicFor(name);
+      },
+      overflow: () => host.note("overflow"),
+    };
+    this.#gateway = new SnGateway(network.gateway, port, saved?.session);
+  }
+
+  override start(): void {
+    this.#gateway.start();
+    this.reporter.start();
+  }
+  onDatagram(datagram: Uint8Array, from: Address): void {
+    const packet = decodeSn(datagram);
+    if (packet === undefined) this.host.note("malformed");
+    else this.#gateway.onPacket(packet, from);
+  }
+  override onTimer(timer: number): void {
+    if (timer === GATEWAY_TIMER) this.#gateway.onTimer();
+    else this.reporter.onTimer(timer, this.outlet);
+  }
+  snapshot(): PlainData {
+    return {
+      session: this.#gateway.snapshot(),
+      reporter: this.reporter.snapshot(),
+      reader: this.reader.snapshot(),
+      predefinedId: 0,
+    } satisfies NodeSnapshot;
+  }
+}
+
+// MQTT-SN settings; those shared with MQTT have the same meaning.
+
+const { keepAlive, topic, payload, unit, decimals, batch, queueMessages, reconnectMin, reconnectMax } = MQTT_PARAMETERS;
+
+const MQTT_SN_PARAMETERS = describe({
+  qos: {
+    type: "integer",
+    minimum: -1,
+    maximum: 1,
+    default: 0,
+    doc: "Quality of service: −1 without a connection, on topics that the gateway knows beforehand; 0 at most once; 1 at least once.",
+    source: "as MQTT's here",
+  },
+  delta: { ...DELTA_PARAMETER, optional: true, doc: `${DELTA_PARAMETER.doc} Left out: every sample is published.` },
+  sleep: {
+    type: "one-of",
+    doc: "Whether a client falls asleep when it has nothing to do. The gateway then keeps its messages until it asks for them, after this time.",
+    options: [
+      { type: "choice", doc: "A client stays awake; its radio may sleep all the same.", options: ["off"] },
+      { type: "quantity", dimension: "time", doc: "How long it sleeps.", minimum: 1_000_000, maximum: 65_000_000_000 },
+    ],
+    default: "off",
+    source: "own choice: a radio that listens in intervals is always in reach",
+  },
+  keepAlive,
+  topic,
+  payload,
+  unit,
+  decimals,
+  batch,
+  queueMessages,
+  retryAfter: {
+    type: "quantity",
+    dimension: "time",
+    exclusiveMinimum: 0,
+    default: "10 s",
+    doc: "How long an answer may take before the request is repeated.",
+    source: "MQTT-SN 1.2 §7.2: T_retry of 10 to 15 s",
+  },
+  retries: {
+    type: "integer",
+    minimum: 0,
+    maximum: 100,
+    default: 3,
+    doc: "How often a request is repeated before the connection counts as lost.",
+    source: "MQTT-SN 1.2 §7.2: N_retry of 3 to 5",
+  },
+  reconnectMin,
+  reconnectMax,
+});
+
+type MqttSnValues = Values<typeof MQTT_SN_PARAMETERS>;
 
 /** Gateway queue per client; the same as the MQTT broker's. */
 const GATEWAY_QUEUE_MESSAGES = 1000;

@@ -27,7 +27,10 @@ export function checkGateways(name: string, { gateways, audience }: ProtocolCont
  * Returns a test for whether a node subscribes.
  * @throws ProtocolSettingError if the subscribers are unknown
  */
-export function subscriberPredicate(name: string, { audience, isAudienceMember }: ProtocolContext): (node: string) => boolean {
+export function subscriberPredicate(
+  name: string,
+  { audience, isAudienceMember }: ProtocolContext,
+): (node: string) => boolean {
   if (audience === "sink") return () => false;
   if (audience === "all") return () => true;
   if (isAudienceMember !== undefined) return isAudienceMember;

@@ -1,21 +1,257 @@
 /** An MQTT 3.1.1 broker with its connections, sessions and retained messages. It does no I/O itself and no authentication. */
 import type { PlainData } from "../../../host.ts";
-import { BrokerConnection } from "./broker-connection.ts";
-import type { BrokerPort, BrokerSettings } from "./broker-port.ts";
-import { BrokerSession, evictExcessSession, NO_STREAM } from "./broker-session.ts";
-import {
-  type ConnectPacket,
-  type Message,
-  type MqttPacket,
-  PACKET_LIMIT,
-  type PublishPacket,
-  type Qos,
-  type SubscribePacket,
+import type { SocketWrite } from "./backlog.ts";
+import { WriteBacklog } from "./backlog.ts";
+import { encodeAndCache, PacketDecoder } from "./codec.ts";
+import type { OutboxLimits } from "./outbox.ts";
+import { Outbox } from "./outbox.ts";
+import type {
+  ConnectPacket,
+  Message,
+  MqttPacket,
+  PublishPacket,
+  Qos,
+  SubscribePacket,
+  Subscription,
 } from "./packet.ts";
-import { encodeAndCache } from "./packet-memo.ts";
-import { RetainedMessages } from "./retained.ts";
-import { ACCEPTED, connackReturnCode } from "./return-code.ts";
-import { isTopicFilter } from "./topic.ts";
+import { PACKET_LIMIT, PROTOCOL_LEVEL } from "./packet.ts";
+import { isTopicFilter, topicMatches } from "./topic.ts";
+
+// One client's connection to the broker.
+
+interface ConnectionState {
+  readonly clientId: string | null;
+  readonly lastHeardUs: number;
+  readonly allowanceUs: number;
+  readonly pending: Uint8Array;
+  readonly backlog: Uint8Array;
+  readonly will: Message | null;
+}
+
+class BrokerConnection {
+  readonly decoder: PacketDecoder;
+  readonly #backlog: WriteBacklog;
+  /** `undefined` until CONNECT was accepted. */
+  clientId: string | undefined;
+  lastHeardUs: number;
+  /** Idle timeout; `Infinity` for none. */
+  allowanceUs: number;
+  /** Last will; `undefined` if there is none or after DISCONNECT. */
+  will: Message | undefined;
+
+  constructor(nowUs: number, allowanceUs: number, pending?: Uint8Array, backlog?: Uint8Array) {
+    this.decoder = pending === undefined ? new PacketDecoder() : PacketDecoder.resume(pending);
+    this.#backlog = new WriteBacklog(backlog);
+    this.lastHeardUs = nowUs;
+    this.allowanceUs = allowanceUs;
+  }
+
+  static restore(state: PlainData): BrokerConnection {
+    const saved = state as unknown as ConnectionState;
+    // JSON has no Infinity, so it is stored as −1.
+    const allowanceUs = saved.allowanceUs < 0 ? Number.POSITIVE_INFINITY : saved.allowanceUs;
+    const connection = new BrokerConnection(saved.lastHeardUs, allowanceUs, saved.pending, saved.backlog);
+    connection.clientId = saved.clientId ?? undefined;
+    connection.will = saved.will ?? undefined;
+    return connection;
+  }
+
+  /** When the idle timeout expires. */
+  get deadlineUs(): number {
+    return this.lastHeardUs + this.allowanceUs;
+  }
+
+  /** Whether the socket has accepted everything sent. */
+  get isWritable(): boolean {
+    return this.#backlog.isEmpty;
+  }
+
+  get waitingBytes(): number {
+    return this.#backlog.bytes.length;
+  }
+
+  send(bytes: Uint8Array, write: SocketWrite): void {
+    this.#backlog.send(bytes, write);
+  }
+
+  drain(write: SocketWrite): void {
+    this.#backlog.drain(write);
+  }
+
+  snapshot(): PlainData {
+    const state: ConnectionState = {
+      clientId: this.clientId ?? null,
+      lastHeardUs: this.lastHeardUs,
+      allowanceUs: this.allowanceUs === Number.POSITIVE_INFINITY ? -1 : this.allowanceUs,
+      pending: this.decoder.pending,
+      backlog: this.#backlog.bytes,
+      will: this.will ?? null,
+    };
+    return state as unknown as PlainData;
+  }
+}
+
+/** The broker's I/O interface. */
+interface BrokerPort {
+  clockUs(): number;
+  /** Queues bytes on a stream and returns how many were accepted. */
+  write(stream: number, bytes: Uint8Array): number;
+  /** Closes a stream; no further events follow for it. */
+  close(stream: number): void;
+  /** (Re)starts the broker's only timer. */
+  startTimer(delayUs: number): void;
+  /** Delivers a published message or will to the application. */
+  message(topic: string, payload: Uint8Array): void;
+  /** Reports invalid bytes or a protocol violation. */
+  malformed(): void;
+  /** Reports a message dropped from a full queue, or not retained for lack of room. */
+  overflow(): void;
+}
+
+export interface BrokerSettings extends OutboxLimits {
+  /** Time allowed from opening a stream to CONNECT. */
+  readonly connectTimeoutUs: number;
+}
+
+// A client's session, which can outlive its connection.
+
+interface SessionState {
+  readonly clientId: string;
+  readonly cleanSession: boolean;
+  readonly stream: number;
+  readonly subscriptions: readonly Subscription[];
+  readonly outbox: PlainData;
+  readonly received: readonly number[];
+}
+
+/** Our choice: bounds the memory that corrupt or forged client IDs can use. */
+const SESSIONS_MAX = 65_536;
+const NO_STREAM = -1;
+
+class BrokerSession {
+  readonly clientId: string;
+  readonly outbox: Outbox;
+  cleanSession: boolean;
+  /** The current connection, or {@link NO_STREAM}. */
+  stream: number;
+  readonly #subscriptions = new Map<string, Qos>();
+  /** IDs of QoS 2 messages awaiting PUBREL. */
+  readonly #received = new Set<number>();
+
+  constructor(clientId: string, cleanSession: boolean, stream: number, limits: OutboxLimits, outbox?: PlainData) {
+    this.clientId = clientId;
+    this.cleanSession = cleanSession;
+    this.stream = stream;
+    this.outbox = new Outbox(limits, outbox);
+  }
+
+  static restore(state: PlainData, limits: OutboxLimits): BrokerSession {
+    const saved = state as unknown as SessionState;
+    const session = new BrokerSession(saved.clientId, saved.cleanSession, saved.stream, limits, saved.outbox);
+    for (const { filter, qos } of saved.subscriptions) session.#subscriptions.set(filter, qos as Qos);
+    for (const messageId of saved.received) session.#received.add(messageId);
+    return session;
+  }
+
+  /** Adds or replaces a well-formed filter. */
+  subscribe(filter: string, qos: Qos): void {
+    this.#subscriptions.set(filter, qos);
+  }
+
+  unsubscribe(filter: string): void {
+    this.#subscriptions.delete(filter);
+  }
+
+  /** Records a QoS 2 message; false for a duplicate (clause 4.3.3). */
+  receive(messageId: number): boolean {
+    const isNew = !this.#received.has(messageId);
+    this.#received.add(messageId);
+    return isNew;
+  }
+
+  /** Frees a QoS 2 message ID on PUBREL. */
+  release(messageId: number): void {
+    this.#received.delete(messageId);
+  }
+
+  /** Highest QoS among the filters matching a topic, or `undefined`. */
+  subscribedQos(topic: string): Qos | undefined {
+    let best: Qos | undefined;
+    for (const [filter, qos] of this.#subscriptions)
+      if ((best === undefined || qos > best) && topicMatches(filter, topic)) best = qos;
+    return best;
+  }
+
+  snapshot(): PlainData {
+    const subscriptions = Array.from(this.#subscriptions, ([filter, qos]) => ({ filter, qos }));
+    const { clientId, cleanSession, stream } = this;
+    const received = [...this.#received];
+    const outbox = this.outbox.snapshot();
+    const state: SessionState = { clientId, cleanSession, stream, subscriptions, outbox, received };
+    return state as unknown as PlainData;
+  }
+}
+
+/** Above the session limit, evicts the oldest disconnected session. */
+function evictExcessSession(sessions: Map<string, BrokerSession>): void {
+  if (sessions.size <= SESSIONS_MAX) return;
+  for (const { clientId, stream } of sessions.values()) {
+    if (stream !== NO_STREAM) continue;
+    sessions.delete(clientId);
+    return;
+  }
+}
+
+// Retained messages: the last one of each topic (clause 3.3.1.3).
+
+/** Our choice: about 100 bytes for each of half a million topics. */
+const RETAINED_BYTES_MAX = 64 * 1024 * 1024;
+
+class RetainedMessages {
+  readonly #byTopic = new Map<string, Message>();
+  #bytes = 0;
+
+  constructor(state?: PlainData) {
+    for (const message of (state as unknown as readonly Message[] | undefined) ?? []) this.store(message);
+  }
+
+  /** Replaces the topic's message; an empty payload deletes it. Returns false if there is no room. */
+  store(message: Message): boolean {
+    const before = this.#byTopic.get(message.topic);
+    if (before !== undefined) this.#bytes -= retainedSize(before);
+    this.#byTopic.delete(message.topic);
+    if (message.payload.length === 0) return true;
+    if (this.#bytes + retainedSize(message) > RETAINED_BYTES_MAX) return false;
+    this.#bytes += retainedSize(message);
+    // Copy, since the payload may be a view that keeps a large buffer alive.
+    this.#byTopic.set(message.topic, { ...message, payload: message.payload.slice() });
+    return true;
+  }
+
+  /** Messages matching a well-formed filter, least recently updated first. */
+  matching(filter: string): readonly Message[] {
+    return [...this.#byTopic.values()].filter(({ topic }) => topicMatches(filter, topic));
+  }
+
+  snapshot(): PlainData {
+    return [...this.#byTopic.values()] as unknown as PlainData;
+  }
+}
+
+function retainedSize({ topic, payload }: Message): number {
+  return topic.length + payload.length;
+}
+
+// CONNACK return codes (clause 3.2.2.3).
+
+const ACCEPTED = 0;
+const UNACCEPTABLE_PROTOCOL = 1;
+const IDENTIFIER_REJECTED = 2;
+
+function connackReturnCode(packet: ConnectPacket): number {
+  if (packet.protocolLevel !== PROTOCOL_LEVEL) return UNACCEPTABLE_PROTOCOL;
+  return packet.clientId === "" && !packet.cleanSession ? IDENTIFIER_REJECTED : ACCEPTED;
+}
 
 type BrokerState = {
   readonly connections: readonly { readonly stream: number; readonly connection: PlainData }[];

@@ -1,15 +1,106 @@
 /** Protocol definitions for `mqtt` and `mqtt-deadband`, with their notes for the user. */
+
 import { describe } from "../../../base/parameters.ts";
-import { type Facts, FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/facts.ts";
-import { defineProtocol, type ProtocolContext } from "../../mesh/protocol-model.ts";
+import type { Facts } from "../../mesh/facts.ts";
+import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/facts.ts";
+import type { ProtocolContext } from "../../mesh/protocol-model.ts";
+import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { batchNotes, everySampleHeartbeat } from "../batch.ts";
 import { withLorawanFallback } from "../lorawan/mqtt-behind.ts";
+import { encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
 import { deadbandNotes } from "../report-rule.ts";
-import { urgentOnlyNotes, urgentFilter } from "./only-urgent.ts";
+import { encodePacket } from "./codec.ts";
 import { buildMqttProtocol } from "./protocol.ts";
-import { reportSizeNote } from "./report-note.ts";
-import { DELTA_PARAMETER, MQTT_PARAMETERS, type MqttValues, ONLY_PARAMETER } from "./settings.ts";
-import { planKeepAlive, heartbeatGuarantees } from "./sign-of-life.ts";
+import type { MqttValues } from "./settings.ts";
+import { DELTA_PARAMETER, MQTT_PARAMETERS, ONLY_PARAMETER } from "./settings.ts";
+import { heartbeatGuarantees, planKeepAlive } from "./sign-of-life.ts";
+import { TopicTemplate } from "./topic.ts";
+
+// `only: urgent` publishes only texts of urgent priority, like a syslog filter.
+
+type OnlySetting = "urgent" | undefined;
+
+type OnlyValues = Parameters<typeof planKeepAlive>[0] & { readonly only: OnlySetting };
+
+/**
+ * The sample filter for `only`, or `undefined`.
+ * @throws ProtocolSettingError if texts have no priority, or heartbeats would repeat the last one
+ */
+function urgentFilter(values: OnlyValues, context: ProtocolContext): ((value: number) => boolean) | undefined {
+  if (values.only === undefined) return undefined;
+  const urgent = context.texts?.urgent;
+  if (urgent === undefined)
+    throw new ProtocolSettingError(
+      "nodes do not know which of their samples are urgent",
+      ["only"],
+      "name the column of a priority under sensor.event, and those of its values that count under sensor.eventValues",
+    );
+  if (planKeepAlive(values, context).silenceUs !== undefined)
+    throw new ProtocolSettingError(
+      "nodes repeat their last message as a heartbeat here, which would be an old alarm",
+      ["only"],
+      "write will: sensors/{node}/status, so that the broker reports which nodes are alive",
+    );
+  return (value) => urgent.has(value);
+}
+
+function urgentOnlyNotes(only: OnlySetting, { texts }: Pick<ProtocolContext, "texts">): readonly string[] {
+  if (only === undefined || texts?.urgent === undefined) return [];
+  const { size } = texts.urgent;
+  return [
+    `Only texts with a priority that counts are published: ${size} of the ${texts.texts.length} different ones. That all is well again is not among them.`,
+  ];
+}
+
+// Size and frame count of a typical report; a few bytes often decide half the traffic.
+
+/** A size change that a name or unit could easily cause. */
+const NEAR_BYTES = 20;
+
+type ReportValues = Pick<MqttValues, "topic" | "payload" | "decimals" | "unit" | "qos">;
+
+/** Describes the PUBLISH that carries one reading. */
+function reportSizeNote(values: ReportValues, context: ProtocolContext): string {
+  const { topic, payload, header } = publishSizes(values, context);
+  const bytes = topic + payload + header;
+  const sentence = `A report of one ${context.texts === undefined ? "reading" : "text"} is a PUBLISH of about ${bytes} bytes: ${topic} of topic, ${payload} of payload and ${header} of header`;
+  if (context.streamCarriage === undefined) return `${sentence}.`;
+  const { segments, frames } = context.streamCarriage(bytes);
+  const many = segments === 1 ? "one TCP segment" : `${segments} TCP segments, each acknowledged before the next,`;
+  return `${sentence}. It travels as ${many} in ${formatFrames(frames)}${formatFrameBoundary(bytes, context.streamCarriage)}.`;
+}
+
+function publishSizes(values: ReportValues, context: ProtocolContext) {
+  const reading = typicalReading(context);
+  const template = TopicTemplate.parse(values.topic);
+  const topic = typeof template === "string" ? values.topic : template.topicFor(reading.origin);
+  const payload = encodeReadings([reading], resolvePayloadFormat(values, context));
+  const qos = values.qos === 0 ? 0 : 1;
+  const packet = encodePacket({ cmd: "publish", topic, payload, qos, dup: false, messageId: qos });
+  const topicBytes = new TextEncoder().encode(topic).length;
+  return { topic: topicBytes, payload: payload.length, header: packet.length - topicBytes - payload.length };
+}
+
+/** Describes the frames that a few bytes less would save, or a few more would cost. */
+function formatFrameBoundary(bytes: number, carriage: NonNullable<ProtocolContext["streamCarriage"]>): string {
+  const { frames } = carriage(bytes);
+  const steps = Array.from({ length: Math.min(NEAR_BYTES, bytes - 1) }, (_, i) => i + 1);
+  const fewer = steps.find((step) => carriage(bytes - step).frames < frames);
+  if (fewer !== undefined)
+    return `; ${formatBytes(fewer)} less, of topic or payload, would fit ${formatFrames(carriage(bytes - fewer).frames)}`;
+  const more = steps.find((step) => carriage(bytes + step).frames > frames);
+  return more === undefined
+    ? ""
+    : `; ${formatBytes(more)} more would take ${formatFrames(carriage(bytes + more).frames)}`;
+}
+
+function formatFrames(count: number): string {
+  return count === 1 ? "one frame" : `${count} frames`;
+}
+
+function formatBytes(count: number): string {
+  return count === 1 ? "1 byte" : `${count} bytes`;
+}
 
 const SOURCE = 'OASIS Standard "MQTT Version 3.1.1", 29 October 2014';
 

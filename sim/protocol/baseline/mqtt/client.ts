@@ -5,14 +5,58 @@
  * If nothing is queued it republishes its state, as ESPHome does (mqtt_client.cpp, `check_connected`): the last QoS 0 message may be lost,
  * or the broker may have restarted.
  */
+
 import type { PlainData } from "../../../host.ts";
 import { backoffUs } from "../backoff.ts";
 import { WriteBacklog } from "./backlog.ts";
-import { CLIENT_TIMERS, type ClientPort, type ClientSettings, type ClientTimer } from "./client-port.ts";
-import { PacketDecoder } from "./decoder.ts";
+import { encodeAndCache, PacketDecoder } from "./codec.ts";
+import type { OutboxLimits } from "./outbox.ts";
 import { Outbox } from "./outbox.ts";
-import { type Message, type MqttPacket, PROTOCOL_LEVEL } from "./packet.ts";
-import { encodeAndCache } from "./packet-memo.ts";
+import type { Message, MqttPacket, Subscription } from "./packet.ts";
+import { PROTOCOL_LEVEL } from "./packet.ts";
+import type { StatusMessages } from "./status.ts";
+
+/** The client's timer IDs. */
+export const CLIENT_TIMERS = { keepAlive: 0, response: 1, reconnect: 2 } as const;
+export type ClientTimer = (typeof CLIENT_TIMERS)[keyof typeof CLIENT_TIMERS];
+
+/** The session's I/O interface. */
+export interface ClientPort {
+  readonly clientId: string;
+  clockUs(): number;
+  /** A draw in [0, 1). */
+  random(): number;
+  /** Opens a stream to the broker; the session's `onOpen` or `onClose` follows. */
+  open(): void;
+  /** Queues bytes and returns how many were accepted. */
+  write(bytes: Uint8Array): number;
+  /** Closes the stream; no further events follow for it. */
+  close(): void;
+  startTimer(timer: ClientTimer, delayUs: number): void;
+  stopTimer(timer: ClientTimer): void;
+  /** Delivers a message from the broker. */
+  message(topic: string, payload: Uint8Array): void;
+  /** Called after reconnecting with an empty queue, so that the node can republish its state. */
+  renewed(): void;
+  /** Reports invalid bytes or a protocol violation. */
+  malformed(): void;
+}
+
+export interface ClientSettings extends OutboxLimits {
+  /** 0 switches the keep-alive off. */
+  readonly keepAliveUs: number;
+  readonly cleanSession: boolean;
+  /** Connect for each message and then disconnect, instead of staying connected. */
+  readonly isBrief?: true | undefined;
+  /** CONNACK timeout. PINGRESP may take until the next keep-alive, if that is later. */
+  readonly responseTimeoutUs: number;
+  readonly reconnectMinUs: number;
+  readonly reconnectMaxUs: number;
+  /** Subscribed after every CONNACK. */
+  readonly subscriptions: readonly Subscription[];
+  /** Birth and last-will messages, if any. */
+  readonly status?: StatusMessages;
+}
 
 type Phase = "off" | "opening" | "connecting" | "connected" | "waiting";
 

@@ -2,18 +2,56 @@
  * MQTT packet codec and stream decoder, based on `mqtt-packet` except for writing PUBLISH. The library accepts some truncated packets, so
  * its output is validated.
  */
-import { generate, type Packet, parser } from "mqtt-packet";
-import {
-  type Message,
-  MqttError,
-  type MqttPacket,
-  PACKET_LIMIT,
-  PROTOCOL_LEVEL,
-  type PublishPacket,
-  type Qos,
-} from "./packet.ts";
-import { writePublish } from "./publish-writer.ts";
+
+import type { Packet } from "mqtt-packet";
+import { generate, parser } from "mqtt-packet";
+import { arenaBytes } from "../../../base/arena.ts";
+import { concatBytes, utf8Bytes } from "../../../base/bytes.ts";
+import type { Message, MqttPacket, PublishPacket, Qos } from "./packet.ts";
+import { MqttError, PACKET_LIMIT, PROTOCOL_LEVEL } from "./packet.ts";
 import { isTopicName } from "./topic.ts";
+
+// Fast PUBLISH encoder: nodes send thousands, and the library builds each from a dozen chunks.
+
+const PUBLISH = 0x30;
+const DUP = 0x08;
+const RETAIN = 0x01;
+const UINT16_MAX = 65_535;
+
+/**
+ * Encodes a PUBLISH (clause 3.3).
+ * @throws MqttError `malformed` if the topic or packet identifier does not fit
+ */
+function writePublish({ topic, payload, qos, retain, dup, messageId }: PublishPacket): Uint8Array {
+  const name = utf8Bytes(topic);
+  if (name.length === 0 || name.length > UINT16_MAX)
+    throw new MqttError("malformed", `A topic of ${name.length} bytes cannot be written.`);
+  if (qos > 0 && !(messageId >= 1 && messageId <= UINT16_MAX))
+    throw new MqttError("malformed", `${messageId} is no packet identifier.`);
+  const length = 2 + name.length + (qos > 0 ? 2 : 0) + payload.length;
+  const headerBytes = 1 + lengthBytes(length);
+  const bytes = arenaBytes(headerBytes + length);
+  bytes[0] = PUBLISH | (dup ? DUP : 0) | (qos << 1) | (retain ? RETAIN : 0);
+  let at = 1;
+  for (let left = length; at < headerBytes; left >>>= 7) bytes[at++] = (left & 0x7f) | (left > 0x7f ? 0x80 : 0);
+  at = put16(bytes, at, name.length);
+  bytes.set(name, at);
+  at += name.length;
+  if (qos > 0) at = put16(bytes, at, messageId);
+  bytes.set(payload, at);
+  return bytes;
+}
+
+/** Size of the Remaining Length field (clause 2.2.3): seven bits per byte. */
+function lengthBytes(length: number): number {
+  return length < 1 << 7 ? 1 : length < 1 << 14 ? 2 : length < 1 << 21 ? 3 : 4;
+}
+
+function put16(bytes: Uint8Array, at: number, value: number): number {
+  bytes[at] = value >>> 8;
+  bytes[at + 1] = value;
+  return at + 2;
+}
 
 const VERSION = { protocolVersion: PROTOCOL_LEVEL };
 const MESSAGE_ID_MAX = 65_535;
@@ -191,4 +229,102 @@ function asBuffer(bytes: Uint8Array): Buffer {
 
 function errorMessage(cause: unknown): string {
   return cause instanceof Error ? cause.message : String(cause);
+}
+
+// Caches a packet on its immutable encoded bytes, so that a peer that receives the same array skips decoding.
+
+const CACHED_PACKET = Symbol("packet");
+
+type BytesWithPacket = Uint8Array & { [CACHED_PACKET]?: MqttPacket };
+
+/** Like {@link encodePacket}, but caches a PUBLISH on the result. The packet must not be modified afterwards. */
+export function encodeAndCache(packet: MqttPacket): Uint8Array {
+  const bytes: BytesWithPacket = encodePacket(packet);
+  if (packet.cmd === "publish" && topicRoundTrips(packet.topic)) bytes[CACHED_PACKET] = packet;
+  return bytes;
+}
+
+/** The packet cached on these bytes, if any. */
+function cachedPacket(bytes: Uint8Array): MqttPacket | undefined {
+  return (bytes as BytesWithPacket)[CACHED_PACKET];
+}
+
+/** Receivers reject wildcards, and UTF-8 cannot encode lone surrogates. */
+function topicRoundTrips(topic: string): boolean {
+  return isTopicName(topic) && topic.isWellFormed();
+}
+
+// Stream decoder: splits a byte stream into packets, however it is chunked.
+
+const EMPTY = new Uint8Array(0);
+/** The remaining length is a variable byte integer of at most four bytes (clause 2.2.3). */
+const LENGTH_BYTES_MAX = 4;
+
+/** After a failure, every later chunk returns the same failure. */
+export interface DecodeResult {
+  readonly packets: readonly MqttPacket[];
+  readonly failure: MqttError | undefined;
+}
+
+/** Holds at most one unfinished packet (≤ {@link PACKET_LIMIT} bytes). */
+export class PacketDecoder {
+  #pending: Uint8Array = EMPTY;
+  #failure: MqttError | undefined;
+
+  /** The incomplete packet: the whole state of a decoder that has not failed. */
+  get pending(): Uint8Array {
+    return this.#pending;
+  }
+
+  /** Restores a decoder with an incomplete packet. */
+  static resume(pending: Uint8Array): PacketDecoder {
+    const decoder = new PacketDecoder();
+    decoder.#pending = pending;
+    return decoder;
+  }
+
+  /** Decodes the next chunk; never throws. */
+  push(chunk: Uint8Array): DecodeResult {
+    const cached = cachedPacket(chunk);
+    if (cached !== undefined && this.#pending.length === 0 && this.#failure === undefined)
+      return { packets: [cached], failure: undefined };
+    const packets: MqttPacket[] = [];
+    if (this.#failure !== undefined) return { packets, failure: this.#failure };
+    const bytes = this.#pending.length === 0 ? chunk : concatBytes([this.#pending, chunk]);
+    let offset = 0;
+    try {
+      for (
+        let end = packetEnd(bytes, offset);
+        end !== undefined && end <= bytes.length;
+        end = packetEnd(bytes, offset)
+      ) {
+        packets.push(decodePacket(bytes.subarray(offset, end)));
+        offset = end;
+      }
+    } catch (error) {
+      this.#failure = error instanceof MqttError ? error : new MqttError("malformed", String(error));
+      this.#pending = EMPTY;
+      return { packets, failure: this.#failure };
+    }
+    this.#pending = offset === bytes.length ? EMPTY : bytes.slice(offset);
+    return { packets, failure: undefined };
+  }
+}
+
+/** Where the packet that starts at `start` ends, or `undefined` while its header is not complete. */
+function packetEnd(bytes: Uint8Array, start: number): number | undefined {
+  let length = 0;
+  let scale = 1;
+  for (let i = 0; i < LENGTH_BYTES_MAX; i++) {
+    const at = start + 1 + i;
+    if (at >= bytes.length) return undefined;
+    length += (bytes[at] & 0x7f) * scale;
+    scale *= 128;
+    if ((bytes[at] & 0x80) === 0) {
+      const total = 2 + i + length;
+      if (total > PACKET_LIMIT) throw new MqttError("too-long", `A packet of ${total} bytes was announced.`);
+      return start + total;
+    }
+  }
+  throw new MqttError("malformed", "The remaining length of a packet has more than four bytes.");
 }

@@ -1,9 +1,8 @@
 /** Decodes received MQTT messages, drops duplicates and delivers the readings. */
 import type { Host, PlainData } from "../../../host.ts";
-import { isNewerReading } from "../news.ts";
+import { isNewerReading, recoverTimestamp } from "../news.ts";
 import { decodeReadings, type PayloadFormat, type Reading } from "../payload.ts";
-import { recoverTimestamp } from "../stamp-for.ts";
-import type { TopicTemplate } from "./topic-template.ts";
+import type { TopicTemplate } from "./topic.ts";
 
 /** Updated in place: a number stored directly in the map would allocate on each update. */
 interface LatestTimestamp {

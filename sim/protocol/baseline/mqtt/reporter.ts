@@ -1,7 +1,7 @@
 /** Settings for wrapping a node's payloads in MQTT messages. */
 import type { SampleReporterSettings } from "../sample-reporter.ts";
 import type { Message, Qos } from "./packet.ts";
-import type { TopicTemplate } from "./topic-template.ts";
+import type { TopicTemplate } from "./topic.ts";
 
 export interface MqttReporterSettings extends SampleReporterSettings {
   readonly qos: Qos;
@@ -11,6 +11,10 @@ export interface MqttReporterSettings extends SampleReporterSettings {
 }
 
 /** Builds the message in which a node publishes a payload. */
-export function buildReportMessage({ qos, topic, retain }: MqttReporterSettings, origin: string, payload: Uint8Array): Message {
+export function buildReportMessage(
+  { qos, topic, retain }: MqttReporterSettings,
+  origin: string,
+  payload: Uint8Array,
+): Message {
   return { topic: topic.topicFor(origin), qos, payload, ...(retain && { retain }) };
 }

@@ -27,7 +27,10 @@ interface KeepAliveSettings {
 }
 
 /** Uses the configured keep-alive, or else `reporting.silence`. Without a will, remote subscribers need a repeated reading as heartbeat. */
-export function planKeepAlive({ keepAlive, will = "off", connection }: KeepAliveSettings, context: ProtocolContext): KeepAlivePlan {
+export function planKeepAlive(
+  { keepAlive, will = "off", connection }: KeepAliveSettings,
+  context: ProtocolContext,
+): KeepAlivePlan {
   if (isBrief(connection, context)) return { keepAliveUs: 0, silenceUs: defaultHeartbeatUs(context) };
   if (keepAlive !== undefined) return { keepAliveUs: keepAlive, silenceUs: undefined };
   const silenceUs = defaultHeartbeatUs(context);

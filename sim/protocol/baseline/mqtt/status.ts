@@ -4,7 +4,7 @@
  */
 import type { Host } from "../../../host.ts";
 import type { Message } from "./packet.ts";
-import type { TopicTemplate } from "./topic-template.ts";
+import type { TopicTemplate } from "./topic.ts";
 
 const ONLINE = "online";
 const OFFLINE = "offline";

@@ -2,15 +2,98 @@
  * The `prediction` baseline (derivative-based prediction): a node sends a linear model of its samples, and suppresses reports while they
  * fit it.
  */
-
+import { shortestFloat32Decimal } from "../../../base/digits.ts";
 import { describe } from "../../../base/parameters.ts";
+import type { PlainData, SampleBlock } from "../../../host.ts";
 import { FORWARDING_COUNTERS } from "../../mesh/facts.ts";
-import { meshHeartbeats } from "../../mesh/flood-parameters.ts";
+import { meshHeartbeats, routeWarnings } from "../../mesh/flood-parameters.ts";
 import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { routeWarnings } from "../../mesh/route.ts";
+import type { ScalarReport, ScalarRule } from "../report-rule.ts";
 import { unitSuffix } from "../report-rule.ts";
-import { scalarNotes, scalarParameters, buildScalarProtocol } from "../scalar-settings.ts";
-import { LinearPredictionRule } from "./line-rule.ts";
+import { buildScalarProtocol, scalarNotes, scalarParameters } from "../scalar-settings.ts";
+
+// After U. Raza, A. Camerra, A. L. Murphy, T. Palpanas, G. P. Picco, IEEE TKDE 27(8), 2015. The slope is taken between the means of a
+// window's first and last few samples. Our changes: the line starts at the newest sample, so that jumps are reported at once, and the slope
+// is 0 until the window covers enough of the new trend.
+
+export interface LineSettings {
+  /** Allowed deviation from the line, in sensor units. */
+  readonly tolerance: number;
+  /** Consecutive deviations before a new line is sent. */
+  readonly patience: number;
+  /** Window length for the slope, and samples averaged at each end. */
+  readonly window: number;
+  readonly edge: number;
+}
+
+type LineState = {
+  readonly recent: readonly number[];
+  readonly line: ScalarReport | null;
+  readonly off: number;
+};
+
+export class LinearPredictionRule implements ScalarRule {
+  readonly #settings: LineSettings;
+  /** Recent samples, newest last. */
+  readonly #recent: number[];
+  /** The receivers' current estimate, advanced with every sample. */
+  #line: ScalarReport | undefined;
+  #misses: number;
+
+  constructor(settings: LineSettings, state?: PlainData) {
+    const saved = state as LineState | undefined;
+    this.#settings = settings;
+    this.#recent = [...(saved?.recent ?? [])];
+    this.#line = saved?.line ?? undefined;
+    this.#misses = saved?.off ?? 0;
+  }
+
+  /** No lookahead: every sample advances the line and the window. */
+  scan(_block: SampleBlock, from: number): number {
+    return from;
+  }
+
+  take(value: number, isAllowed: () => boolean): ScalarReport | undefined {
+    const { tolerance, patience, window } = this.#settings;
+    if (this.#line !== undefined) this.#line = { ...this.#line, value: this.#line.value + this.#line.perSample };
+    if (!Number.isFinite(value)) return undefined;
+    this.#recent.push(value);
+    if (this.#recent.length > window) this.#recent.shift();
+    if (this.#line !== undefined) {
+      this.#misses = Math.abs(value - this.#line.value) > tolerance ? this.#misses + 1 : 0;
+      if (this.#misses < patience) return undefined;
+    }
+    if (!isAllowed()) return undefined;
+    this.#misses = 0;
+    this.#line = { value: shortestFloat32Decimal(Math.fround(value)), perSample: Math.fround(this.#slope(value)) };
+    return this.#line;
+  }
+
+  current(): ScalarReport | undefined {
+    return this.#line;
+  }
+
+  snapshot(): PlainData {
+    return { recent: [...this.#recent], line: this.#line ?? null, off: this.#misses } satisfies LineState;
+  }
+
+  /** Slope per sample. 0 if the window is not full, or its line misses the newest sample (a jump, not a trend). */
+  #slope(newest: number): number {
+    const { window, edge, tolerance } = this.#settings;
+    if (this.#recent.length < window) return 0;
+    const first = meanOf(this.#recent, 0, edge);
+    const last = meanOf(this.#recent, window - edge, window);
+    const perSample = (last - first) / (window - edge);
+    const atNewest = last + (perSample * (edge - 1)) / 2;
+    return Math.abs(newest - atNewest) > tolerance ? 0 : perSample;
+  }
+}
+
+function meanOf(values: readonly number[], from: number, to: number): number {
+  let sum = 0;
+  for (let i = from; i < to; i++) sum += values[i];
+  return sum / (to - from);
+}
 
 /** Addition, subtraction, absolute value and comparison, plus storing the sample. */
 const SAMPLE_WORK = { operations: 4, bytes: 16 };
@@ -61,7 +144,9 @@ export const prediction = defineProtocol({
         `write edge: ${Math.floor(window / 2)} or less`,
       );
     const line = { tolerance, patience, window, edge };
-    return buildScalarProtocol(settings, (state) => new LinearPredictionRule(line, state), SAMPLE_WORK, context, { saysChange: true });
+    return buildScalarProtocol(settings, (state) => new LinearPredictionRule(line, state), SAMPLE_WORK, context, {
+      saysChange: true,
+    });
   },
   notes: (settings, context) => [
     `A line is sent when ${settings.patience === 1 ? "a sample is" : `${settings.patience} samples in a row are`} more than ${settings.delta}${unitSuffix(context)} off the last one.`,

@@ -1,16 +1,16 @@
 /** State shared by all nodes of a network with embedding-space alignment: anchors, cached solutions and true errors. */
 import { catchExpected } from "../../../base/errors.ts";
 import { setAndReturn } from "../../../base/stored.ts";
-import type { Host } from "../../../host.ts";
+import type { Host, Work } from "../../../host.ts";
 import type { Capabilities } from "../handshake/capabilities.ts";
 import type { Packing } from "../vector/packing.ts";
 import { decodeFloat16, encodeFloat16 } from "../vframe/half-array.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
-import { AlignmentError } from "./alignment-error.ts";
-import { AnchorCollection, type AnchorPlan, buildPointSet } from "./anchor-plan.ts";
+import type { AnchorPlan } from "./anchor-plan.ts";
+import { AnchorCollection, buildPointSet } from "./anchor-plan.ts";
 import type { NodeEmbeddingSpace, NodeEmbeddingSpaces } from "./dialect.ts";
-import type { PointSet } from "./point-set.ts";
-import { type Alignment, HALF_PRECISION, alignmentResidual } from "./procrustes.ts";
+import type { Alignment, PointSet } from "./procrustes.ts";
+import { AlignmentError, alignmentResidual, HALF_PRECISION } from "./procrustes.ts";
 import { cachedProcrustes } from "./solve-once.ts";
 
 /** Fires when the node's encoder is replaced, to record the new true error. */
@@ -150,7 +150,11 @@ export class AlignmentNetwork {
       host.setTimer(REPLACED_TIMER, replacedAtUs - host.clockUs());
   }
 
-  #solve(against: object, space: NodeEmbeddingSpace, pair: (own: PointSet) => [PointSet, PointSet]): Solution | undefined {
+  #solve(
+    against: object,
+    space: NodeEmbeddingSpace,
+    pair: (own: PointSet) => [PointSet, PointSet],
+  ): Solution | undefined {
     const { plan, residualMax } = this.settings;
     const known = this.#solutions.get(against) ?? new Map<NodeEmbeddingSpace, Solution | undefined>();
     this.#solutions.set(against, known);
@@ -175,4 +179,36 @@ export class AlignmentNetwork {
       align: true,
     };
   }
+}
+
+// Processing cost of alignment. Aᵀ B takes 2 N d² operations. The Golub-Reinsch SVD of an m × n matrix takes 4 m² n + 8 m n² + 9 n³ (G.
+// Golub, C. Van Loan, "Matrix Computations", 4th edition, Figure 8.6.1), or 21 d³ for m = n = d. U Vᵀ takes 2 d³.
+// Bytes are a lower bound: both anchor sets once as float32, three d × d matrices once as float64.
+
+const SINGLE_BYTES = 4;
+const DOUBLE_BYTES = 8;
+
+/** Cost of solving for the rotation. */
+export function solvingWork(anchors: number, dimensions: number): Work {
+  const square = dimensions * dimensions;
+  return {
+    operations: 2 * anchors * square + 23 * square * dimensions,
+    bytes: 2 * anchors * dimensions * SINGLE_BYTES + solvingMemoryBytes(dimensions),
+  };
+}
+
+/** The solver's working memory: Aᵀ B, U and V. */
+export function solvingMemoryBytes(dimensions: number): number {
+  return 3 * dimensions * dimensions * DOUBLE_BYTES;
+}
+
+/** Cost of rotating vectors; the matrix is read once per vector. */
+export function rotationWork(vectors: number, dimensions: number): Work {
+  const square = dimensions * dimensions;
+  return { operations: 2 * vectors * square, bytes: vectors * (square + 2 * dimensions) * SINGLE_BYTES };
+}
+
+/** Cost of encoding anchors at `each` per anchor. */
+export function encodingWork(anchors: number, each: Work): Work {
+  return { ...each, operations: anchors * each.operations, bytes: anchors * each.bytes };
 }

@@ -1,7 +1,7 @@
 /** Splitting and reassembly of anchor sets. Each chunk is one datagram, so that lost ones can be requested by index. */
 import { missingRanges, type Range } from "../vstream/ranges.ts";
-import { AlignmentError } from "./alignment-error.ts";
-import type { PointSet } from "./point-set.ts";
+import type { PointSet } from "./procrustes.ts";
+import { AlignmentError } from "./procrustes.ts";
 
 /** Frame overhead: header, one one-dimensional slice, CRC. */
 export const ANCHOR_FRAME_BYTES = 43;

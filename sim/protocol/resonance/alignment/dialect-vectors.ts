@@ -2,7 +2,7 @@
 import type { Codeword, Encoder } from "../../../base/encoder.ts";
 import type { Host } from "../../../host.ts";
 import type { SemanticEvent } from "../semantic-event.ts";
-import type { StateCodec, DecodedState } from "../state-vectors.ts";
+import type { DecodedState, StateCodec } from "../state-vectors.ts";
 import { type Packing, VectorError } from "../vector/packing.ts";
 import type { AlignmentNetwork } from "./alignment-network.ts";
 import type { NodeEmbeddingSpace } from "./dialect.ts";

@@ -3,7 +3,7 @@
  * gateways share one.
  */
 
-import { deriveKey, type RngKey, normals } from "../../../base/chance.ts";
+import { deriveKey, normals, type RngKey } from "../../../base/chance.ts";
 import type { Encoder } from "../../../base/encoder.ts";
 import { hashName } from "../../../base/name-index.ts";
 import { setAndReturn } from "../../../base/stored.ts";

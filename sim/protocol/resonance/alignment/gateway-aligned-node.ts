@@ -7,12 +7,11 @@ import type { FramedEvent } from "../event-framing.ts";
 import { NodeLayer } from "../node-layer.ts";
 import { type ResonanceNetwork, ResonanceNode, type ResonanceState } from "../resonance-node.ts";
 import type { AlignmentNetwork } from "./alignment-network.ts";
-import { rotationWork } from "./alignment-work.ts";
+import { rotationWork } from "./alignment-network.ts";
 import { SensorSpaceCodec } from "./dialect-vectors.ts";
 import { COLLECT_TIMER, GatewaySessions, type GatewayState, SOLVE_WORK } from "./gateway-sessions.ts";
 import { CHUNK_TOKEN, ENCODE_WORK, SENSOR_TIMERS, SensorSession, type SensorState } from "./sensor-session.ts";
-import { isEnvelope } from "./session-envelope.ts";
-import { SessionRoutes, type DownwardRoutes } from "./session-routes.ts";
+import { type DownwardRoutes, isEnvelope, SessionRoutes } from "./session-routes.ts";
 
 const ROTATE_WORK = 14;
 /** Our choice: limit on events queued for the gateway's processor. */

@@ -6,15 +6,150 @@
  * Anchors are forwarded unchanged, so errors do not accumulate, chunks from different neighbours match, and a replaced encoder realigns
  * without traffic. The cost is flash for one set.
  */
+
+import type { Codeword } from "../../../base/encoder.ts";
 import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
+import { DecodeCache } from "../../mesh/frame-memo.ts";
 import { NodeLayer } from "../node-layer.ts";
-import { type ResonanceNetwork, ResonanceNode, type ResonanceState } from "../resonance-node.ts";
-import { isAnchorExchange, peekStreamId } from "../streams.ts";
-import { type AlignmentNetwork, REPLACED_TIMER, type Solution, BACKGROUND_WORK } from "./alignment-network.ts";
-import { encodingWork, solvingWork, rotationWork } from "./alignment-work.ts";
-import { type AnchorMessage, chunkFrame, readAnchorMessage, requestFrame } from "./anchor-exchange-frames.ts";
-import { AnchorCollection, chunkBytes, type AnchorCollectionState } from "./anchor-plan.ts";
-import { CommonSpaceCodec } from "./common-space-vectors.ts";
+import type { ResonanceNetwork, ResonanceState } from "../resonance-node.ts";
+import { ResonanceNode } from "../resonance-node.ts";
+import type { SemanticEvent } from "../semantic-event.ts";
+import type { DecodedState, StateCodec } from "../state-vectors.ts";
+import { isAnchorExchange, peekStreamId, STREAM } from "../streams.ts";
+import { VectorError } from "../vector/packing.ts";
+import { decodeFrame } from "../vframe/decode.ts";
+import { encodeFrame } from "../vframe/encode.ts";
+import { FrameError } from "../vframe/frame-error.ts";
+import { DTYPE, MODALITY, TYPE } from "../vframe/layout.ts";
+import type { Message } from "../vframe/message.ts";
+import { ask, think } from "../vframe/message.ts";
+import { byteSlice } from "../vframe/tensor.ts";
+import type { AlignmentNetwork, Solution } from "./alignment-network.ts";
+import { BACKGROUND_WORK, encodingWork, REPLACED_TIMER, rotationWork, solvingWork } from "./alignment-network.ts";
+import type { AnchorCollectionState } from "./anchor-plan.ts";
+import { AnchorCollection, chunkBytes } from "./anchor-plan.ts";
+import type { Alignment } from "./procrustes.ts";
+import { applyAlignment } from "./procrustes.ts";
+import { rotateVectorBack } from "./random-rotation.ts";
+
+// V-Frames of the anchor exchange. A chunk is a Think frame with one I8 slice and the chunk index as sequence number. A request is an Ask
+// frame with an I8 bitmap of missing chunks, LSB first, starting at the sequence number. The stream ID selects broadcast or unicast.
+
+/** Chunks per request. Our choice: its 75 bytes fit one IEEE 802.15.4 frame. */
+const REQUEST_CHUNKS = 256;
+
+type AnchorMessage = { readonly isUnicast: boolean; readonly spaceHash32: number } & (
+  | { readonly kind: "chunk"; readonly chunk: number; readonly bytes: Uint8Array }
+  | { readonly kind: "request"; readonly chunks: readonly number[] }
+);
+
+function encodeAnchorFrame(message: Message, sequence: number, isUnicast: boolean, spaceHash32: number): Uint8Array {
+  const streamId = isUnicast ? STREAM.unicastAnchors : STREAM.broadcastAnchors;
+  return encodeFrame({ ...message, streamId, frameSeq: BigInt(sequence), spaceHash32, modality: MODALITY.mixed });
+}
+
+/** Encodes one chunk of anchors. */
+function chunkFrame(chunk: number, bytes: Uint8Array, isUnicast: boolean, spaceHash32: number): Uint8Array {
+  return encodeAnchorFrame(think(byteSlice(bytes)), chunk, isUnicast, spaceHash32);
+}
+
+/**
+ * Encodes a request for the chunks that fit one bitmap.
+ * @param chunks ascending, not empty
+ */
+function requestFrame(chunks: readonly number[], isUnicast: boolean, spaceHash32: number): Uint8Array {
+  const [first] = chunks;
+  const bits = chunks.map((chunk) => chunk - first).filter((bit) => bit < REQUEST_CHUNKS);
+  const bitmap = new Uint8Array((bits.at(-1)! >>> 3) + 1);
+  for (const bit of bits) bitmap[bit >>> 3] |= 1 << (bit & 7);
+  return encodeAnchorFrame(ask(byteSlice(bitmap)), first, isUnicast, spaceHash32);
+}
+
+/** @throws FrameError */
+function decodeAnchorFrame(bytes: Uint8Array): AnchorMessage {
+  const { type, streamId, frameSeq, slices, spaceHash32 } = decodeFrame(bytes);
+  const common = { isUnicast: streamId === STREAM.unicastAnchors, spaceHash32 };
+  const { dtype, payload } = slices.length === 1 ? slices[0] : { dtype: undefined, payload: bytes };
+  const first = Number(frameSeq);
+  if (type === TYPE.think && dtype === DTYPE.i8) return { ...common, kind: "chunk", chunk: first, bytes: payload };
+  if (type !== TYPE.ask || dtype !== DTYPE.i8 || payload.length * 8 > REQUEST_CHUNKS)
+    throw new FrameError("bad-message", { found: "another frame", expected: "anchors, or a request for them" });
+  const chunks: number[] = [];
+  for (let bit = 0; bit < payload.length * 8; bit++)
+    if ((payload[bit >>> 3] >>> (bit & 7)) & 1) chunks.push(first + bit);
+  return { ...common, kind: "request", chunks };
+}
+
+const memo = new DecodeCache(decodeAnchorFrame, FrameError);
+
+/** Decodes an anchor exchange frame; `undefined` if malformed. */
+function readAnchorMessage(bytes: Uint8Array): AnchorMessage | undefined {
+  return memo.tryDecode(bytes);
+}
+
+// State codec of a node with its own rotation into the common space; rotates on send and on receive.
+
+class CommonSpaceCodec implements StateCodec {
+  readonly #host: Host;
+  readonly #resonance: ResonanceNetwork;
+  readonly #network: AlignmentNetwork;
+  readonly #alignment: () => Alignment | undefined;
+
+  /**
+   * @param resonance its `vectors` codec is that of the common space
+   * @param alignment returns the node's rotation, if it has one
+   */
+  constructor(
+    host: Host,
+    resonance: ResonanceNetwork,
+    network: AlignmentNetwork,
+    alignment: () => Alignment | undefined,
+  ) {
+    this.#host = host;
+    this.#resonance = resonance;
+    this.#network = network;
+    this.#alignment = alignment;
+  }
+
+  get spaceHash32(): number {
+    return this.#resonance.vectors.spaceHash32;
+  }
+
+  get mustWait(): boolean {
+    return this.#alignment() === undefined;
+  }
+
+  /** Quantises after rotating, so that the densest packings can carry the vector. */
+  pack({ components }: Codeword): Uint8Array {
+    const common = applyAlignment(this.#alignment()!, this.#network.spaceOf(this.#host).rotate(components));
+    this.#host.work(rotationWork(1, components.length), BACKGROUND_WORK);
+    return this.#resonance.vectors.pack({ components: quantiseLike(common, components) });
+  }
+
+  unpack(event: SemanticEvent): DecodedState | VectorError | undefined {
+    const { vectors, encoder } = this.#resonance;
+    const common = vectors.unpack(event);
+    if (common === undefined || common instanceof VectorError) return common;
+    if (!this.#network.settings.reads(this.#host.name)) return undefined;
+    const alignment = this.#alignment();
+    if (alignment === undefined) {
+      this.#host.note("not-aligned");
+      return undefined;
+    }
+    this.#host.work(rotationWork(1, encoder.dimensions), BACKGROUND_WORK);
+    const received = this.#network.settings.packing.decode(event.vector, encoder.dimensions);
+    const own = this.#network.spaceOf(this.#host).rotateBack(rotateVectorBack(received, alignment.rotation));
+    const components = quantiseLike(own, received);
+    return { state: encoder.recognise(components), value: encoder.decode(components) };
+  }
+}
+
+/** Rounds to the alphabet of the vector before rotation: whole numbers up to its largest magnitude, trits for most encoders. */
+function quantiseLike(vector: Float64Array, original: Int8Array | Float32Array): Int8Array {
+  let largest = 0;
+  for (const component of original) largest = Math.max(largest, Math.round(Math.abs(component)));
+  return Int8Array.from(vector, (component) => Math.max(-largest, Math.min(largest, Math.round(component))));
+}
 
 const REQUEST_TIMER = 11;
 const SEND_TIMER = 12;
@@ -193,14 +328,16 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     const host = this.#host;
     const progress = this.#progress;
     const source = this.#nextSource();
-    const mayBeAsleep = !progress.hearsBroadcasts && (host.isLeaf === true || progress.unanswered >= REQUESTS_BEFORE_FALLBACK);
+    const mayBeAsleep =
+      !progress.hearsBroadcasts && (host.isLeaf === true || progress.unanswered >= REQUESTS_BEFORE_FALLBACK);
     const isUnicast = !host.sharedMedium || mayBeAsleep;
     progress.source = source ?? null;
     progress.unanswered++;
     this.#setExpectingAnswer(isUnicast);
     this.#waitForChunks();
     if (source === undefined) host.note("not-routed");
-    else host.send(source, requestFrame(this.#pickMissingChunks(), isUnicast, this.#network.anchorSpace), REQUEST_TOKEN);
+    else
+      host.send(source, requestFrame(this.#pickMissingChunks(), isUnicast, this.#network.anchorSpace), REQUEST_TOKEN);
   }
 
   /**

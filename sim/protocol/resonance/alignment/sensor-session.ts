@@ -7,11 +7,16 @@ import { readyDocument } from "../handshake/documents.ts";
 import { HandshakeInitiator, type InitiatorState } from "../handshake/initiator.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import type { Range } from "../vstream/ranges.ts";
-import { type AlignmentNetwork, REPLACED_TIMER } from "./alignment-network.ts";
-import { encodingWork } from "./alignment-work.ts";
+import { type AlignmentNetwork, encodingWork, REPLACED_TIMER } from "./alignment-network.ts";
 import { type AnchorPlan, chunkRows, chunkSpan } from "./anchor-plan.ts";
-import { readControl } from "./read-control.ts";
-import { type AlignedNotice, type AnchorRequest, anchorFrame, type ChunkId, controlFrame } from "./session-frames.ts";
+import {
+  type AlignedNotice,
+  type AnchorRequest,
+  anchorFrame,
+  type ChunkId,
+  controlFrame,
+  readControl,
+} from "./session-frames.ts";
 import type { SessionRoutes } from "./session-routes.ts";
 
 /** Timer IDs and tokens, distinct from those of the wrapped protocol. */

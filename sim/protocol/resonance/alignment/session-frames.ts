@@ -1,10 +1,16 @@
 /** V-Frames of gateway alignment sessions: Sync frames for control, and Think frames on dedicated streams for anchors. */
+
+import { catchExpected } from "../../../base/errors.ts";
+import type { HandshakeDocument } from "../handshake/documents.ts";
+import { HandshakeError, readHandshake } from "../handshake/documents.ts";
 import { STREAM } from "../streams.ts";
+import { decodeFrame } from "../vframe/decode.ts";
 import { encodeFrame } from "../vframe/encode.ts";
-import type { Frame } from "../vframe/frame.ts";
+import { FrameError } from "../vframe/frame-error.ts";
 import type { Json, JsonObject } from "../vframe/json-slice.ts";
+import type { Frame } from "../vframe/layout.ts";
 import { DTYPE, MODALITY, TYPE } from "../vframe/layout.ts";
-import { sync, think } from "../vframe/message.ts";
+import { readMessage, sync, think } from "../vframe/message.ts";
 import { f16Slice } from "../vframe/tensor.ts";
 import type { Range } from "../vstream/ranges.ts";
 
@@ -26,11 +32,7 @@ export interface ChunkId {
 }
 
 /** Encodes a chunk of anchors, whose components are in the given space. */
-export function anchorFrame(
-  { kind, number }: ChunkId,
-  components: ArrayLike<number>,
-  spaceHash32: number,
-): Uint8Array {
+export function anchorFrame({ kind, number }: ChunkId, components: ArrayLike<number>, spaceHash32: number): Uint8Array {
   const stream = kind === "set" ? STREAM.anchors : STREAM.probes;
   return encodeFrame({ ...think(f16Slice(components)), ...headerFields(stream, number, spaceHash32) });
 }
@@ -89,7 +91,33 @@ export function alignedDocument({ session, residual }: AlignedNotice): JsonObjec
 }
 
 /** Parses the notice; `undefined` for any other or malformed document. */
-export function readAligned({ method, session, residual }: JsonObject): AlignedNotice | undefined {
+function readAligned({ method, session, residual }: JsonObject): AlignedNotice | undefined {
   if (method !== "aligned" || typeof session !== "string" || typeof residual !== "number") return undefined;
   return { session, residual };
+}
+
+export type SessionControl =
+  | { readonly kind: "handshake"; readonly document: HandshakeDocument }
+  | { readonly kind: "request"; readonly request: AnchorRequest }
+  | { readonly kind: "aligned"; readonly notice: AlignedNotice };
+
+/** Decodes a V-Frame; `undefined` if malformed. */
+export function tryDecodeFrame(bytes: Uint8Array): Frame | undefined {
+  return catchExpected([FrameError], () => decodeFrame(bytes));
+}
+
+/** Parses a control frame or its bytes; `undefined` if unrecognised. */
+export function readControl(received: Uint8Array | Frame): SessionControl | undefined {
+  const frame = received instanceof Uint8Array ? tryDecodeFrame(received) : received;
+  if (frame === undefined) return undefined;
+  return catchExpected([FrameError, HandshakeError], () => {
+    const message = readMessage(frame);
+    if (message.kind !== "sync") return undefined;
+    const document = readHandshake(message.document);
+    if (document !== undefined) return { kind: "handshake", document };
+    const request = readRequest(message.document);
+    if (request !== undefined) return { kind: "request", request };
+    const notice = readAligned(message.document);
+    return notice && { kind: "aligned", notice };
+  });
 }

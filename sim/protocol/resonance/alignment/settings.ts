@@ -7,13 +7,16 @@ import { type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-
 import type { ResonanceNetwork } from "../resonance-node.ts";
 import { isAnchorExchange, peekStreamId } from "../streams.ts";
 import type { Packing } from "../vector/packing.ts";
-import { AlignmentNetwork } from "./alignment-network.ts";
-import { solvingMemoryBytes } from "./alignment-work.ts";
+import { AlignmentNetwork, solvingMemoryBytes } from "./alignment-network.ts";
 import { type AnchorPlan, anchorPlan, planBytes, storedAnchorPlan } from "./anchor-plan.ts";
 import { NodeEmbeddingSpaces } from "./dialect.ts";
 import { GatewayAlignedNode, type GatewayAlignedState, persistentGatewayAlignedState } from "./gateway-aligned-node.ts";
-import { NeighbourAlignedNode, type NeighbourAlignedState, persistentNeighbourAlignedState } from "./neighbour-aligned-node.ts";
-import { isEnvelope } from "./session-envelope.ts";
+import {
+  NeighbourAlignedNode,
+  type NeighbourAlignedState,
+  persistentNeighbourAlignedState,
+} from "./neighbour-aligned-node.ts";
+import { isEnvelope } from "./session-routes.ts";
 
 const US_PER_MS = 1000;
 /** Our choice: the largest healthy residual relative to the noise. Both sides add noise (√2), and single anchors vary around the mean. */
@@ -148,7 +151,11 @@ function checkAnchors(settings: AlignmentValues, dimensions: number): void {
 }
 
 /** Neighbour chunks are unfragmented: broadcasts are not acknowledged, and one lost fragment loses the chunk. */
-function chooseAnchorPlan(settings: AlignmentValues, dimensions: number, { datagramFrames }: ProtocolContext): AnchorPlan {
+function chooseAnchorPlan(
+  settings: AlignmentValues,
+  dimensions: number,
+  { datagramFrames }: ProtocolContext,
+): AnchorPlan {
   if (settings.with === "gateway")
     return anchorPlan(settings.anchors, dimensions, settings.frame ?? UNICAST_FRAME_BYTES);
   let frameBytes = FRAME_BYTES_MAX;
@@ -175,7 +182,13 @@ export function alignedNodeFactory(
   const network = new AlignmentNetwork({
     plan: chooseAnchorPlan(settings, encoder.dimensions, context),
     probePlan: anchorPlan(1, encoder.dimensions, frame ?? UNICAST_FRAME_BYTES),
-    dialects: new NodeEmbeddingSpaces({ encoder, networkKey, noise, encoders, isGatewayUnrotated: settings.with === "neighbour" }),
+    dialects: new NodeEmbeddingSpaces({
+      encoder,
+      networkKey,
+      noise,
+      encoders,
+      isGatewayUnrotated: settings.with === "neighbour",
+    }),
     residualMax: residual,
     probeEveryUs: probe === "off" ? undefined : probe,
     replacedAtUs: replaced === "never" ? undefined : context.epochMs * US_PER_MS + replaced,

@@ -3,7 +3,7 @@
  * of both anchor sets, so results are unchanged. Each node is still charged the simulated work.
  */
 import { xxh3Hex } from "../../../base/hashes.ts";
-import type { PointSet } from "./point-set.ts";
+import type { PointSet } from "./procrustes.ts";
 import { type Alignment, type ProcrustesOptions, procrustes } from "./procrustes.ts";
 
 /** LRU capacity; a 384-dimensional solution takes 1.2 MB. */

@@ -4,7 +4,7 @@ import { BaseNode } from "../../mesh/frame-node.ts";
 import { messageIdentity } from "../../mesh/message.ts";
 import { TimestampGenerator } from "../../mesh/time-stamps.ts";
 import { sync } from "../vframe/message.ts";
-import { type QuestionNetwork, answeringWork, QuestionQueue } from "./asking-network.ts";
+import { answeringWork, type QuestionNetwork, QuestionQueue } from "./asking-network.ts";
 import {
   answerFrame,
   encodeDatagram,

@@ -1,19 +1,124 @@
 /** The `asking` protocol definition: nodes send free-text questions, which the gateway answers or routes to specialists. */
-import { describe, type Values } from "../../../base/parameters.ts";
+
+import type { Values } from "../../../base/parameters.ts";
+import { describe } from "../../../base/parameters.ts";
 import type { TrainingExample } from "../../../base/texts.ts";
-import type { Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
-import { type Facts, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
-import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { requireEncoder } from "../../mesh/threshold.ts";
+import type { Address, Host, PlainData, Protocol, ProtocolNode, SampleBlock } from "../../../host.ts";
+import type { Facts } from "../../mesh/facts.ts";
+import { FORWARDING_COUNTERS } from "../../mesh/facts.ts";
+import { BaseNode } from "../../mesh/frame-node.ts";
+import { messageIdentity } from "../../mesh/message.ts";
+import type { ProtocolContext } from "../../mesh/protocol-model.ts";
+import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
+import { requireEncoder } from "../../mesh/semantic-filter.ts";
+import { TimestampGenerator } from "../../mesh/time-stamps.ts";
 import { packings } from "../vector/catalogue.ts";
 import { VectorError } from "../vector/packing.ts";
+import { sync } from "../vframe/message.ts";
 import type { QuestionNetwork } from "./asking-network.ts";
-import { QuestionNode, type QuestionNodeState } from "./asking-node.ts";
-import type { LearningSettings } from "./learner.ts";
-import { LearningNode, type LearningState } from "./learning-node.ts";
-import { questionFrames } from "./question-frames.ts";
-import { RouterNode, type RouterState } from "./router-node.ts";
-import { NO_WORK, type TrainingSetup, trainNetwork } from "./taught-network.ts";
+import { answeringWork, QuestionQueue } from "./asking-network.ts";
+import type { QuestionNodeState } from "./asking-node.ts";
+import { QuestionNode } from "./asking-node.ts";
+import type { LearnerState, LearningSettings } from "./learner.ts";
+import { OnlineLearner } from "./learner.ts";
+import type { Question } from "./question-frames.ts";
+import { encodeDatagram, questionFrames, readAnswer, readDatagram } from "./question-frames.ts";
+import type { RouterState } from "./router-node.ts";
+import { RouterNode } from "./router-node.ts";
+import type { TrainingSetup } from "./taught-network.ts";
+import { NO_WORK, trainNetwork } from "./taught-network.ts";
+
+// A node that asks the gateway until it is trained, and then answers its own questions.
+
+const ANSWER_WORK = 2;
+/** Sender address of locally answered questions. */
+const LOCAL_ADDRESS = -1;
+
+type LearningState = {
+  readonly asking: QuestionNodeState;
+  readonly learner: LearnerState;
+  readonly lastStampMs: number;
+  readonly asked: Uint8Array;
+  readonly waiting: readonly Question[];
+};
+
+class LearningNode extends BaseNode {
+  readonly #host: Host;
+  readonly #network: QuestionNetwork;
+  readonly #asking: QuestionNode;
+  readonly #learner: OnlineLearner;
+  readonly #stamps: TimestampGenerator;
+  readonly #waiting: QuestionQueue;
+  /** The last query sent to the gateway. */
+  #lastQuery: Uint8Array;
+
+  constructor(host: Host, network: QuestionNetwork, learning: LearningSettings, state?: LearningState) {
+    super();
+    this.#host = host;
+    this.#network = network;
+    this.#asking = new QuestionNode(host, network, state?.asking);
+    this.#learner = new OnlineLearner(learning, state?.learner);
+    this.#stamps = new TimestampGenerator(host, state?.lastStampMs);
+    this.#waiting = new QuestionQueue(host, answeringWork(network), ANSWER_WORK, state?.waiting);
+    this.#lastQuery = state?.asked ?? new Uint8Array();
+  }
+
+  override start(): void {
+    this.#asking.start();
+    this.#waiting.start();
+  }
+
+  /** Every sample is a question. */
+  override scanSamples(_block: SampleBlock, from: number): number {
+    return from;
+  }
+
+  override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
+    const query = this.#network.queryOf(block.values[index]);
+    if (!this.#learner.isReady) {
+      this.#lastQuery = query;
+      this.#asking.onSample(block, index, takenAtUs);
+      return;
+    }
+    const timestampMs = this.#stamps.next(takenAtUs);
+    this.#host.published(block.firstOrdinal + index, timestampMs);
+    this.#waiting.add({ from: LOCAL_ADDRESS, stream: 0, about: messageIdentity(this.#host.name, timestampMs), query });
+  }
+
+  onDatagram(datagram: Uint8Array, from: Address): void {
+    const read = readDatagram(datagram);
+    const vector = this.#network.vectorOf(this.#lastQuery);
+    if (vector !== undefined && read?.message.kind === "critique") {
+      this.#learner.onCritique(vector, read.message);
+      return;
+    }
+    if (vector !== undefined && read?.message.kind === "think") this.#learner.onAnswer(vector, readAnswer(read.frame));
+    this.#asking.onDatagram(datagram, from);
+  }
+
+  override onTimer(): void {
+    this.#asking.onTimer();
+  }
+
+  /** Reports the answer to the gateway, without the question. */
+  override onWorkDone(): void {
+    const question = this.#waiting.next();
+    const vector = question && this.#network.vectorOf(question.query);
+    if (vector === undefined) return;
+    this.#host.note("answered-here");
+    this.#host.sendDatagram?.(encodeDatagram(sync({ answer: this.#learner.classify(vector), about: question!.about })));
+  }
+
+  snapshot(): LearningState & PlainData {
+    return {
+      asking: this.#asking.snapshot(),
+      learner: this.#learner.snapshot(),
+      lastStampMs: this.#stamps.lastMs,
+      asked: this.#lastQuery,
+      waiting: this.#waiting.snapshot(),
+    };
+  }
+}
 
 const parameters = describe({
   who: {
@@ -109,7 +214,10 @@ function resolveTrainingSetup(settings: Settings, context: ProtocolContext): Tra
   };
 }
 
-function requireSpecialists({ who, specialists = [] }: Settings, lessons: readonly TrainingExample[]): readonly string[] {
+function requireSpecialists(
+  { who, specialists = [] }: Settings,
+  lessons: readonly TrainingExample[],
+): readonly string[] {
   const topics = new Set(lessons.map(({ topic }) => topic)).size;
   const required = who === "gateway" ? 0 : topics;
   if (new Set(specialists).size === required && specialists.length === required) return specialists;
@@ -123,7 +231,10 @@ function requireSpecialists({ who, specialists = [] }: Settings, lessons: readon
 }
 
 /** @throws ProtocolSettingError if nodes learn but the gateway does not answer */
-function resolveLearning({ who, learns, weights }: Settings, lessons: readonly TrainingExample[]): LearningSettings | undefined {
+function resolveLearning(
+  { who, learns, weights }: Settings,
+  lessons: readonly TrainingExample[],
+): LearningSettings | undefined {
   if (learns === "off") return undefined;
   if (who !== "gateway")
     throw new ProtocolSettingError(

@@ -6,8 +6,8 @@ import { catchExpected } from "../../../base/errors.ts";
 import type { Address } from "../../../host.ts";
 import { decodeFrame } from "../vframe/decode.ts";
 import { encodeFrame } from "../vframe/encode.ts";
-import type { DecodedFrame } from "../vframe/frame.ts";
 import { FrameError } from "../vframe/frame-error.ts";
+import type { DecodedFrame } from "../vframe/layout.ts";
 import { MODALITY, UINT32_MAX } from "../vframe/layout.ts";
 import { ask, type Message, readMessage, think } from "../vframe/message.ts";
 import { byteSlice } from "../vframe/tensor.ts";
@@ -26,7 +26,10 @@ export type Question = {
 };
 
 /** Parses a question's origin and timestamp, as written by {@link identityOf}. */
-export function parseQuestionId({ about }: Pick<Question, "about">): { readonly name: string; readonly timestampMs: number } {
+export function parseQuestionId({ about }: Pick<Question, "about">): {
+  readonly name: string;
+  readonly timestampMs: number;
+} {
   const slash = about.indexOf("/");
   return { name: about.slice(slash + 1), timestampMs: Number(about.slice(0, slash)) };
 }

@@ -3,16 +3,16 @@ import type { Address, Host, PlainData } from "../../../host.ts";
 import { BaseNode } from "../../mesh/frame-node.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import { heart } from "../vframe/message.ts";
-import { type QuestionNetwork, answeringWork, QuestionQueue } from "./asking-network.ts";
+import { answeringWork, type QuestionNetwork, QuestionQueue } from "./asking-network.ts";
 import {
   answerFrame,
-  readAnswer,
-  parseQuestionId,
   encodeDatagram,
+  parseQuestionId,
   type Question,
   QuestionReassembler,
   type QuestionReassemblerState,
   questionFrames,
+  readAnswer,
   readDatagram,
 } from "./question-frames.ts";
 

@@ -1,14 +1,48 @@
 /** Trains the models of a question-answering network and builds its query routing, by vector or by keyword. */
-
 import type { Encoder } from "../../../base/encoder.ts";
 import { catchExpected } from "../../../base/errors.ts";
-import type { TrainingExample, TextTable } from "../../../base/texts.ts";
+import type { TextTable, TrainingExample } from "../../../base/texts.ts";
 import type { Work } from "../../../host.ts";
-import { type Packing, VectorError } from "../vector/packing.ts";
+import type { Packing } from "../vector/packing.ts";
+import { VectorError } from "../vector/packing.ts";
 import type { QuestionNetwork } from "./asking-network.ts";
-import { KeywordRouter } from "./keywords.ts";
-import { buildCritique, type LearningSettings } from "./learner.ts";
+import type { LearningSettings } from "./learner.ts";
+import { buildCritique } from "./learner.ts";
 import { CentroidClassifier } from "./learnt-model.ts";
+
+/** Selects a specialist without vectors: each word of a question votes for the topics whose training texts contain it. */
+export class KeywordRouter {
+  /** Per word, the number of training texts of each topic that contain it. */
+  readonly #counts = new Map<string, number[]>();
+  readonly #topics: number;
+
+  constructor(lessons: readonly { readonly text: string; readonly topic: number }[]) {
+    this.#topics = Math.max(...lessons.map(({ topic }) => topic)) + 1;
+    for (const { text, topic } of lessons)
+      for (const word of tokenise(text)) {
+        const counts = this.#counts.get(word) ?? Array.from({ length: this.#topics }, () => 0);
+        counts[topic]++;
+        this.#counts.set(word, counts);
+      }
+  }
+
+  /** The topic with the most votes; the first on a tie. */
+  classify(text: string): number {
+    const votes = Array.from({ length: this.#topics }, () => 0);
+    for (const word of tokenise(text)) {
+      const counts = this.#counts.get(word) ?? [];
+      const all = counts.reduce((sum, count) => sum + count, 0);
+      counts.forEach((count, topic) => {
+        votes[topic] += count / all;
+      });
+    }
+    return votes.indexOf(Math.max(...votes));
+  }
+}
+
+function tokenise(text: string): ReadonlySet<string> {
+  return new Set(text.toLowerCase().match(/\p{L}+/gu));
+}
 
 /** Training data and settings. */
 export interface TrainingSetup {
@@ -59,7 +93,10 @@ function trainModels(setup: TrainingSetup): readonly CentroidClassifier[] {
   });
 }
 
-function createCorrections(model: CentroidClassifier, learning: LearningSettings | undefined): QuestionNetwork["correctionFor"] {
+function createCorrections(
+  model: CentroidClassifier,
+  learning: LearningSettings | undefined,
+): QuestionNetwork["correctionFor"] {
   if (learning === undefined || learning.from === "labels") return () => undefined;
   const { centroids: middles } = model;
   return (question, answer, n) => {

@@ -1,5 +1,7 @@
 /** The result of a completed handshake, its session salt, and the check of data frames against it. */
 import { hexToBytes } from "@noble/hashes/utils.js";
+import type { Frame } from "../vframe/layout.ts";
+import { TYPE } from "../vframe/layout.ts";
 import type { Capabilities, Terms } from "./capabilities.ts";
 import { SALT_DIGITS } from "./documents.ts";
 
@@ -44,4 +46,20 @@ export function drawSalt(random: () => number): string {
       .toString(16)
       .padStart(HEX_DIGITS, "0");
   return salt;
+}
+
+/** Control frames always pass, so that errors can be reported. */
+export type FrameAdmission = "control" | "data" | "no-session" | "wrong-space";
+
+/**
+ * Classifies a peer's frame. Data needs an agreed session and the agreed space.
+ * @param agreement `undefined` before the handshake completes
+ */
+export function admitFrame(
+  { type, spaceHash32 }: Pick<Frame, "type" | "spaceHash32">,
+  agreement: Agreement | undefined,
+): FrameAdmission {
+  if (type === TYPE.sync) return "control";
+  if (agreement === undefined) return "no-session";
+  return spaceHash32 === agreement.peer.spaceHash32 ? "data" : "wrong-space";
 }

@@ -4,8 +4,19 @@
  * Unknown fields are ignored, except that `x-` fields are preserved.
  */
 import type { Json, JsonObject } from "../vframe/json-slice.ts";
-import { type Capabilities, type Refusal, type Terms, UNSPECIFIED_SPACE } from "./capabilities.ts";
-import { HandshakeError } from "./handshake-error.ts";
+import type { Capabilities, Refusal, Terms } from "./capabilities.ts";
+import { UNSPECIFIED_SPACE } from "./capabilities.ts";
+
+/** A malformed handshake message. */
+export class HandshakeError extends Error {
+  override readonly name = "HandshakeError";
+  readonly field: string;
+  constructor(field: string, found: unknown, expected: string) {
+    const shown = JSON.stringify(found)?.slice(0, 80) ?? "nothing";
+    super(`The handshake's field ${field} is ${shown}; it should be ${expected}.`);
+    this.field = field;
+  }
+}
 
 /** Each side's share of the session salt: 6 bytes in hexadecimal. */
 export const SALT_DIGITS = 12;

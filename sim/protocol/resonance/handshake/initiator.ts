@@ -4,7 +4,14 @@
  * never accepted under mismatched terms.
  */
 import { type Agreement, drawSalt } from "./agreement.ts";
-import { type Capabilities, negotiate, spaceMismatch, formatSpace, type Terms, UNSPECIFIED_SPACE } from "./capabilities.ts";
+import {
+  type Capabilities,
+  formatSpace,
+  negotiate,
+  spaceMismatch,
+  type Terms,
+  UNSPECIFIED_SPACE,
+} from "./capabilities.ts";
 import { errorDocument, type HandshakeDocument, pingDocument, readyDocument, UNKNOWN_SESSION } from "./documents.ts";
 import type { HandshakePort } from "./port.ts";
 

@@ -3,7 +3,7 @@
  * first data. A new ping suspends the current agreement, since the peer may have lost it; if the ping was merely late, `ready` restores it.
  */
 import { type Agreement, drawSalt, initiatorSalt, responderSalt } from "./agreement.ts";
-import { type Capabilities, negotiate, formatSpace } from "./capabilities.ts";
+import { type Capabilities, formatSpace, negotiate } from "./capabilities.ts";
 import { capabilityDocument, errorDocument, type HandshakeDocument, UNKNOWN_SESSION } from "./documents.ts";
 import type { HandshakePort } from "./port.ts";
 

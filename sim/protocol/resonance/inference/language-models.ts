@@ -20,7 +20,14 @@ const GPT_OSS_VOCABULARY = 201_088;
 
 const llama2 = { ...Q4_K_M, vocabulary: LLAMA_2_VOCABULARY } as const;
 const llama3 = { ...Q4_K_M, keyWidth: 1024, keyHeads: 8, vocabulary: LLAMA_3_VOCABULARY } as const;
-const llama4 = { ...Q4_K_M, layers: 48, width: 5120, keyWidth: 1024, keyHeads: 8, vocabulary: LLAMA_4_VOCABULARY } as const;
+const llama4 = {
+  ...Q4_K_M,
+  layers: 48,
+  width: 5120,
+  keyWidth: 1024,
+  keyHeads: 8,
+  vocabulary: LLAMA_4_VOCABULARY,
+} as const;
 const qwen = { ...Q4_K_M, keyWidth: 1024, keyHeads: 8 } as const;
 /** Five of six layers use a 1024-token sliding window, so memory for long contexts is overestimated. */
 const gemma3 = { ...Q4_K_M, vocabulary: GEMMA_VOCABULARY, tables: 1 } as const;

@@ -1,10 +1,10 @@
 /** Size of messages with hidden states, by precision and format. */
-import { type RngKey, normals } from "../../../base/chance.ts";
-import { type Precision, i8Scale, quantise } from "../latent/precision.ts";
+import { normals, type RngKey } from "../../../base/chance.ts";
+import { i8Scale, type Precision, quantise } from "../latent/precision.ts";
 import { encodeFrame } from "../vframe/encode.ts";
-import type { Slice } from "../vframe/frame.ts";
 import { FrameError } from "../vframe/frame-error.ts";
 import { decodeFloat16, encodeFloat16 } from "../vframe/half-array.ts";
+import type { Slice } from "../vframe/layout.ts";
 import { MODALITY } from "../vframe/layout.ts";
 import { type TensorSlices, think } from "../vframe/message.ts";
 import { sliceValues, sparseSlice } from "../vframe/tensor.ts";
@@ -33,7 +33,8 @@ const HTTP_HEAD =
  */
 export function createStateSizer(key: RngKey, width: number, form: StateEncoding): (tokens: number) => number {
   const halves = encodeFloat16(normals(key, 0, width));
-  const tensor = form.states === "sparse" ? sparsify(halves, form.kept) : quantise(halves, form.states, i8Scale(halves));
+  const tensor =
+    form.states === "sparse" ? sparsify(halves, form.kept) : quantise(halves, form.states, i8Scale(halves));
   if (form.format === "v-frame") {
     const bytes = encodeStateFrame(tensor).length;
     return (tokens) => tokens * bytes;

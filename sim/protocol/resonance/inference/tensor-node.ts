@@ -5,7 +5,7 @@
 import type { Address, Host } from "../../../host.ts";
 import { BaseNode } from "../../mesh/frame-node.ts";
 import { type ConversationState, ConversationTracker } from "./conversations.ts";
-import { type InferenceMessage, readMessage, type InferenceStep, tokenMessageBytes, writeMessage } from "./message.ts";
+import { type InferenceMessage, type InferenceStep, readMessage, tokenMessageBytes, writeMessage } from "./message.ts";
 import { batchForStep, type InferenceNetwork } from "./network.ts";
 import { stepWork } from "./token-work.ts";
 
@@ -132,7 +132,8 @@ export class TensorNode extends BaseNode {
     const parts = isOutput && sums.through === "first" ? 0 : machines.length - 1;
     if (isWaiting || !isComputed || heard[0] < parts) return;
     if (isOutput) {
-      if (this.#conversations.isCurrent({ group, question, written })) this.#begin(this.#conversations.emitToken(group));
+      if (this.#conversations.isCurrent({ group, question, written }))
+        this.#begin(this.#conversations.emitToken(group));
       return;
     }
     if (sums.through === "first") this.#sendToAll({ ...this.#currentStep(group), kind: "sum" }, this.#partBytes(group));

@@ -1,6 +1,6 @@
 /** Work and memory of one machine's share of a model for one inference step. */
 import type { Work } from "../../../host.ts";
-import { kvCacheBytes, type LanguageModel, layerCost, outputCost, batchReadBytes } from "./language-model.ts";
+import { batchReadBytes, kvCacheBytes, type LanguageModel, layerCost, outputCost } from "./language-model.ts";
 
 export interface ModelShare {
   /** Layers that it works on. */

@@ -1,24 +1,24 @@
 /** Receiving end of a latent-stream session: answers the handshake, reassembles streams, and sends NACKs and ACKs. */
 import type { Address, Host, PlainData } from "../../../host.ts";
 import type { Agreement } from "../handshake/agreement.ts";
+import { admitFrame } from "../handshake/agreement.ts";
 import type { HandshakeDocument } from "../handshake/documents.ts";
-import { admitFrame } from "../handshake/gate.ts";
 import { reportSpaceMismatch } from "../handshake/port.ts";
 import { HandshakeResponder, type ResponderState } from "../handshake/responder.ts";
 import { encodeFrame } from "../vframe/encode.ts";
-import type { FrameHeader } from "../vframe/frame.ts";
 import { FrameError } from "../vframe/frame-error.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
+import type { FrameHeader } from "../vframe/layout.ts";
 import { MODALITY } from "../vframe/layout.ts";
 import { sync } from "../vframe/message.ts";
 import type { Sealer, SealerState } from "../vframe/seal.ts";
 import { ackDocument } from "../vstream/control.ts";
 import { LINK_LIMITS, StreamLink } from "../vstream/link.ts";
-import { sequenceSpace, FEEDBACK_BASE } from "../vstream/numbering.ts";
+import { FEEDBACK_BASE, sequenceSpace } from "../vstream/numbering.ts";
 import type { ReceiverState, StreamReceiver } from "../vstream/receiver.ts";
 import { StreamError } from "../vstream/stream-error.ts";
 import { type LatentState, reassembleState } from "./latent-state.ts";
-import { handshakeFrame, meetsSealRequirement, type LatentNetwork, createOpener, createSealer } from "./session.ts";
+import { createOpener, createSealer, handshakeFrame, type LatentNetwork, meetsSealRequirement } from "./session.ts";
 
 /** Our choice: ended streams remembered. IDs this far below the highest also count as ended. */
 const ENDED_MAX = 64;

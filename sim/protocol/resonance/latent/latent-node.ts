@@ -2,13 +2,11 @@
 import type { Address, Host, PlainData, SampleBlock, SendOutcome } from "../../../host.ts";
 import { BaseNode } from "../../mesh/frame-node.ts";
 import { TimestampGenerator } from "../../mesh/time-stamps.ts";
-import { type HandshakeDocument, readHandshake } from "../handshake/documents.ts";
-import { HandshakeError } from "../handshake/handshake-error.ts";
-import { decodeFrame } from "../vframe/decode.ts";
-import type { FrameHeader } from "../vframe/frame.ts";
+import { type HandshakeDocument, HandshakeError, readHandshake } from "../handshake/documents.ts";
+import { decodeFrame, readHeader } from "../vframe/decode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
-import { readHeader } from "../vframe/header.ts";
 import { readJson } from "../vframe/json-slice.ts";
+import type { FrameHeader } from "../vframe/layout.ts";
 import { TYPE } from "../vframe/layout.ts";
 import { sequenceSpace } from "../vstream/numbering.ts";
 import { isPacket } from "../vstream/packets/packet.ts";
@@ -18,8 +16,8 @@ import { StreamError } from "../vstream/stream-error.ts";
 import { SessionReceiver, type SessionReceiverState } from "./downlink.ts";
 import type { LatentState } from "./latent-state.ts";
 import { relativeError } from "./precision.ts";
-import { HANDSHAKE_STREAM, meetsSealRequirement, type LatentNetwork, createOpener } from "./session.ts";
-import { STREAM_TOKEN, SessionSender, type SessionSenderState } from "./uplink.ts";
+import { createOpener, HANDSHAKE_STREAM, type LatentNetwork, meetsSealRequirement } from "./session.ts";
+import { SessionSender, type SessionSenderState, STREAM_TOKEN } from "./uplink.ts";
 
 const NACK_TIMER = 3;
 const PACKET_TIMER = 5;
@@ -52,7 +50,8 @@ export class LatentNode extends BaseNode {
     this.#host = host;
     this.#network = network;
     const { transport } = network;
-    if (transport !== "udp") this.#packets = new ReliableTransport(host, PACKET_TIMER, transport === "tcp", state?.packets);
+    if (transport !== "udp")
+      this.#packets = new ReliableTransport(host, PACKET_TIMER, transport === "tcp", state?.packets);
     this.#uplink = new SessionSender(host, network, this.#send, state?.uplink);
     for (const [peer, downlink] of state?.downlinks ?? [])
       this.#downlinks.set(peer, new SessionReceiver(host, network, peer, this.#send, downlink));
@@ -125,7 +124,8 @@ export class LatentNode extends BaseNode {
     try {
       action();
     } catch (error) {
-      const isProtocolError = error instanceof FrameError || error instanceof StreamError || error instanceof HandshakeError;
+      const isProtocolError =
+        error instanceof FrameError || error instanceof StreamError || error instanceof HandshakeError;
       if (!isProtocolError) throw error;
       this.#host.note("malformed");
     }

@@ -1,14 +1,14 @@
 /** Hidden states and KV caches: generation, splitting into stream frames, and reassembly. */
 import { concatBytes } from "../../../base/bytes.ts";
-import { bits32, deriveKey, type RngKey, normals } from "../../../base/chance.ts";
-import type { DecodedFrame } from "../vframe/frame.ts";
+import { bits32, deriveKey, normals, type RngKey } from "../../../base/chance.ts";
 import { encodeFloat16 } from "../vframe/half-array.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
+import type { DecodedFrame } from "../vframe/layout.ts";
 import { CRC_BYTES, DIMENSION_BYTES, headerBytes, SLICE_HEAD_BYTES } from "../vframe/layout.ts";
 import { cache, type Message, readMessage, type Tensor, think } from "../vframe/message.ts";
 import { TAG_BYTES } from "../vframe/seal.ts";
 import type { ParityPlan } from "../vstream/parity.ts";
-import { GROUP_BYTES, GROUP_ELEMENTS, FLOAT16_BYTES, dequantise, type Precision, quantise } from "./precision.ts";
+import { dequantise, FLOAT16_BYTES, GROUP_BYTES, GROUP_ELEMENTS, type Precision, quantise } from "./precision.ts";
 
 export type LatentState = {
   /** The originating node. */
@@ -97,7 +97,10 @@ export function headExtensions({ origin, timestampMs, hops }: LatentState, step?
 }
 
 /** Reassembles the state of a complete stream; `undefined` if HEAD lacks its metadata. */
-export function reassembleState(extensions: JsonObject | undefined, frames: readonly DecodedFrame[]): LatentState | undefined {
+export function reassembleState(
+  extensions: JsonObject | undefined,
+  frames: readonly DecodedFrame[],
+): LatentState | undefined {
   const { "x-origin": origin, "x-time": timestampMs, "x-hops": hops, "x-step": step = 1 } = extensions ?? {};
   if (typeof origin !== "string" || !isCount(timestampMs) || !isCount(hops) || typeof step !== "number")
     return undefined;

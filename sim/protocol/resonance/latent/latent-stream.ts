@@ -3,14 +3,14 @@ import { streamKey } from "../../../base/chance.ts";
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, type Facts, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
+import { resolveRoute } from "../../mesh/flood-parameters.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { resolveRoute } from "../../mesh/route.ts";
 import { LINK_LIMITS } from "../vstream/link.ts";
 import { PACKET_OVERHEAD_BYTES } from "../vstream/packets/packet.ts";
 import { LatentNode, type LatentNodeState } from "./latent-node.ts";
 import { type ChunkPlan, chunkElements, frameCounts, StateSource } from "./latent-state.ts";
 import { GROUP_BYTES, GROUP_ELEMENTS, PRECISIONS, type Precision } from "./precision.ts";
-import { latentCapabilities, type LatentNetwork, looksLikeHandshake } from "./session.ts";
+import { type LatentNetwork, latentCapabilities, looksLikeHandshake } from "./session.ts";
 
 const parameters = describe({
   state: {

@@ -6,7 +6,7 @@ import type { StreamControl } from "../vstream/control.ts";
 import { Interleaver } from "../vstream/link.ts";
 import { type SenderState, type StreamOptions, StreamSender } from "../vstream/sender.ts";
 import { headExtensions, type LatentState, splitState } from "./latent-state.ts";
-import { type Precision, i8Scale } from "./precision.ts";
+import { i8Scale, type Precision } from "./precision.ts";
 import type { LatentNetwork } from "./session.ts";
 
 export type OutgoingStreamsState = {

@@ -3,9 +3,9 @@ import { bits32, deriveKey, type RngKey } from "../../../base/chance.ts";
 import { type Agreement, sessionSalt } from "../handshake/agreement.ts";
 import type { Capabilities } from "../handshake/capabilities.ts";
 import { encodeFrame } from "../vframe/encode.ts";
-import type { FrameHeader } from "../vframe/frame.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
-import { HEADER_OFFSET, FLAG, MODALITY, TYPE, VERSION } from "../vframe/layout.ts";
+import type { FrameHeader } from "../vframe/layout.ts";
+import { FLAG, HEADER_OFFSET, MODALITY, TYPE, VERSION } from "../vframe/layout.ts";
 import { sync } from "../vframe/message.ts";
 import { type Direction, KEY_BYTES, Opener, Sealer, type SealerState } from "../vframe/seal.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
@@ -53,7 +53,12 @@ export const SESSION_STREAMS_MAX = 1000;
  * @param dimensions of a hidden state
  * @param hasQ4 whether Q4 may be used
  */
-export function latentCapabilities(dimensions: number, compresses: boolean, seals: boolean, hasQ4 = false): Capabilities {
+export function latentCapabilities(
+  dimensions: number,
+  compresses: boolean,
+  seals: boolean,
+  hasQ4 = false,
+): Capabilities {
   const space = { spaceId: "latent-stream", arch: `${dimensions}`, dataSig: "" };
   return {
     protocols: [1],
@@ -85,8 +90,13 @@ export function handshakeFrame(document: JsonObject, ordinal: number, { capabili
 
 /** Whether a frame, or its first fragment, belongs to a handshake. */
 export function looksLikeHandshake(bytes: Uint8Array): boolean {
-  const isSync = bytes[HEADER_OFFSET.version] === VERSION && bytes[HEADER_OFFSET.type] === TYPE.sync && bytes.length >= HEADER_OFFSET.frameSeq;
-  return isSync && new DataView(bytes.buffer, bytes.byteOffset).getUint32(HEADER_OFFSET.streamId, true) === HANDSHAKE_STREAM;
+  const isSync =
+    bytes[HEADER_OFFSET.version] === VERSION &&
+    bytes[HEADER_OFFSET.type] === TYPE.sync &&
+    bytes.length >= HEADER_OFFSET.frameSeq;
+  return (
+    isSync && new DataView(bytes.buffer, bytes.byteOffset).getUint32(HEADER_OFFSET.streamId, true) === HANDSHAKE_STREAM
+  );
 }
 
 /** The encryptor for one direction; `undefined` in a plaintext session. */

@@ -2,19 +2,72 @@
  * Sending end of a latent-stream session: a handshake with the next hop, then several concurrent streams of states. One frame is handed to
  * the link at a time, so that no queue overflows. A stream ends when acknowledged or, without retransmission, when fully sent.
  */
+
 import type { Host, PlainData, SendOutcome } from "../../../host.ts";
 import type { Agreement } from "../handshake/agreement.ts";
 import type { HandshakeDocument } from "../handshake/documents.ts";
-import { HandshakeInitiator, type InitiatorState } from "../handshake/initiator.ts";
+import type { InitiatorState } from "../handshake/initiator.ts";
+import { HandshakeInitiator } from "../handshake/initiator.ts";
 import { reportSpaceMismatch } from "../handshake/port.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import type { Sealer, SealerState } from "../vframe/seal.ts";
 import type { StreamControl } from "../vstream/control.ts";
 import type { LatentState } from "./latent-state.ts";
-import { OutgoingStreams, type OutgoingStreamsState } from "./outgoing.ts";
-import { recordTransfer, INITIAL_ADAPTIVE_PRECISION, recordOffer, type AdaptivePrecisionState, currentPrecision } from "./pace.ts";
+import type { OutgoingStreamsState } from "./outgoing.ts";
+import { OutgoingStreams } from "./outgoing.ts";
 import type { Precision } from "./precision.ts";
-import { handshakeFrame, type LatentNetwork, SESSION_STREAMS_MAX, createSealer } from "./session.ts";
+import { GROUP_BYTES, PRECISIONS } from "./precision.ts";
+import type { LatentNetwork } from "./session.ts";
+import { createSealer, handshakeFrame, SESSION_STREAMS_MAX } from "./session.ts";
+
+// Adaptive precision: coarser when a state takes longer to transfer than the interval between states, finer when there is headroom.
+// Transfer time reflects loss, interference and link speed.
+
+/** Our choice: the fraction of the interval that a finer state may take, for hysteresis. */
+const UPGRADE_HEADROOM = 0.7;
+/** TCP's RTT smoothing weight (RFC 6298, clause 2). */
+const EWMA_WEIGHT = 1 / 8;
+
+export type AdaptivePrecisionState = {
+  /** Index into {@link PRECISIONS}. */
+  readonly level: number;
+  /** Smoothed transfer time and interval, µs; 0 until measured. */
+  readonly takesUs: number;
+  readonly everyUs: number;
+  readonly lastUs: number;
+};
+
+export const INITIAL_ADAPTIVE_PRECISION: AdaptivePrecisionState = { level: 0, takesUs: 0, everyUs: 0, lastUs: 0 };
+
+export function currentPrecision({ level }: AdaptivePrecisionState): Precision {
+  return PRECISIONS[level];
+}
+
+/** Updates the mean interval when a state is queued. */
+export function recordOffer(state: AdaptivePrecisionState, nowUs: number): AdaptivePrecisionState {
+  const everyUs = state.lastUs === 0 ? 0 : ewma(state.everyUs, nowUs - state.lastUs);
+  return { ...state, everyUs, lastUs: nowUs };
+}
+
+/** Updates the mean transfer time when a state arrives or is abandoned, and adapts the level. */
+export function recordTransfer(state: AdaptivePrecisionState, tookUs: number): AdaptivePrecisionState {
+  const now = { ...state, takesUs: ewma(state.takesUs, tookUs) };
+  const { level, takesUs, everyUs } = now;
+  if (everyUs === 0) return now;
+  if (takesUs > everyUs && level < PRECISIONS.length - 1) return switchLevel(now, level + 1);
+  const canUpgrade = level > 0 && switchLevel(now, level - 1).takesUs < UPGRADE_HEADROOM * everyUs;
+  return canUpgrade ? switchLevel(now, level - 1) : now;
+}
+
+/** Rescales the expected transfer time by the new size. */
+function switchLevel(state: AdaptivePrecisionState, level: number): AdaptivePrecisionState {
+  const [from, to] = [state.level, level].map((one) => GROUP_BYTES[PRECISIONS[one]]);
+  return { ...state, level, takesUs: (state.takesUs * to) / from };
+}
+
+function ewma(mean: number, newest: number): number {
+  return mean === 0 ? newest : mean + EWMA_WEIGHT * (newest - mean);
+}
 
 /** Send token of stream frames; its outcome triggers the next frame. */
 export const STREAM_TOKEN = 1;

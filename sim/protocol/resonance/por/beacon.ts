@@ -5,7 +5,7 @@
  */
 import { setAndReturn } from "../../../base/stored.ts";
 import { DecodeCache } from "../../mesh/frame-memo.ts";
-import { isAnchorExchange, STREAM, peekStreamId } from "../streams.ts";
+import { isAnchorExchange, peekStreamId, STREAM } from "../streams.ts";
 import { decodeFrame } from "../vframe/decode.ts";
 import { encodeFrame } from "../vframe/encode.ts";
 import { FrameError } from "../vframe/frame-error.ts";

@@ -51,7 +51,9 @@ export function withPhaseLock(protocol: Protocol, network: PhaseNetwork): Protoc
   return {
     ...protocol,
     ...(identityIn && { identityIn: (frame) => (looksLikeBeacon(frame) ? undefined : identityIn(frame)) }),
-    ...(storedOf && { storedOf: (state) => ({ phase: null, protocol: storedOf((state as PhaseLockedState).protocol) }) }),
+    ...(storedOf && {
+      storedOf: (state) => ({ phase: null, protocol: storedOf((state as PhaseLockedState).protocol) }),
+    }),
     create: (host: Host) => new PhaseLockedNode(protocol.create(host), createLock(host, network)),
     restore: (host: Host, state: PlainData) => {
       const { phase, protocol: inner } = state as PhaseLockedState;

@@ -1,7 +1,14 @@
 /** Settings of Proof-of-Resonance phase locking, and the stand-alone `por` protocol. */
-import { describe, type Values } from "../../../base/parameters.ts";
+
+import type { Values } from "../../../base/parameters.ts";
+import { describe } from "../../../base/parameters.ts";
+import type { Host, PlainData, Protocol } from "../../../host.ts";
 import type { Facts } from "../../mesh/facts.ts";
+import { FORWARDING_COUNTERS } from "../../mesh/facts.ts";
+import { BaseNode } from "../../mesh/frame-node.ts";
+import { defineProtocol } from "../../mesh/protocol-model.ts";
 import { BeaconCodecs } from "./beacon.ts";
+import { withPhaseLock } from "./locked-node.ts";
 import type { PhaseNetwork } from "./phase-lock.ts";
 
 export const phaseParameters = describe({
@@ -85,3 +92,38 @@ export function phaseNotes({ coupling, beacon, guard }: Values<typeof phaseParam
     `Phase locking by ${coupling} coupling: at most a beacon ${every} once locked, ${within}; before that, whole intervals are strobed.`,
   ];
 }
+
+// `por`: Proof-of-Resonance without other traffic, to measure the cost of phase locking.
+
+/** A node that sends nothing. */
+class IdleNode extends BaseNode {
+  readonly #host: Host;
+
+  constructor(host: Host) {
+    super();
+    this.#host = host;
+  }
+  override onFrame(): void {
+    this.#host.note("malformed");
+  }
+  snapshot(): PlainData {
+    return null;
+  }
+}
+
+const idleProtocol: Protocol = {
+  sampleWork: { operations: 0, bytes: 0 },
+  create: (host) => new IdleNode(host),
+  restore: (host) => new IdleNode(host),
+};
+
+export const por = defineProtocol({
+  summary: "Synchronises nodes by phase-locked beacons and sends nothing else: the cost of synchronisation.",
+  source: "SemeAIPletinnya/proof-of-resonance-online, carried over from a chain to a network",
+  parameters: phaseParameters,
+  build: (settings) => withPhaseLock(idleProtocol, buildPhaseNetwork(settings)),
+  notes: (settings) => ["Nothing is sensed or reported.", ...phaseNotes(settings)],
+  signsOfLife: () => [],
+  carriesTexts: true,
+  facts: { malformed: FORWARDING_COUNTERS.malformed, ...PHASE_COUNTERS },
+});

@@ -15,7 +15,12 @@ export interface ConvergenceResult {
  * 1 diverges.
  * @throws RangeError if their lengths differ
  */
-export function resonate(first: ArrayLike<number>, second: ArrayLike<number>, alpha: number, steps: number): ConvergenceResult {
+export function resonate(
+  first: ArrayLike<number>,
+  second: ArrayLike<number>,
+  alpha: number,
+  steps: number,
+): ConvergenceResult {
   if (first.length !== second.length)
     throw new RangeError(`vectors of ${first.length} and ${second.length} components`);
   const a = Float64Array.from(first);

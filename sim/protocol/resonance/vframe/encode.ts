@@ -1,13 +1,13 @@
 /** V-Frame encoder: compresses, then encrypts, then appends the CRC. */
 import { crc32 } from "node:zlib";
-import type { Frame, Slice } from "./frame.ts";
 import { FrameError } from "./frame-error.ts";
+import type { Frame, Slice } from "./layout.ts";
 import {
-  HEADER_OFFSET,
   CRC_BYTES,
   DIMENSION_BYTES,
   FLAG,
   FRAME_BYTES_MAX,
+  HEADER_OFFSET,
   headerBytes,
   isDtype,
   isFrameType,
@@ -19,8 +19,8 @@ import {
   UINT64_MAX,
   VERSION,
 } from "./layout.ts";
-import { requirePayload } from "./payload.ts";
 import { type Sealer, TAG_BYTES } from "./seal.ts";
+import { requirePayload } from "./tensor.ts";
 import { compress } from "./zstd.ts";
 
 export interface EncodeOptions {

@@ -1,7 +1,7 @@
 /** JSON documents as I8 slices, used in Sync frames and Critique explanations. */
 import { utf8ToBytes } from "@noble/hashes/utils.js";
-import type { Slice } from "./frame.ts";
 import { FrameError } from "./frame-error.ts";
+import type { Slice } from "./layout.ts";
 import { DTYPE } from "./layout.ts";
 import { byteSlice } from "./tensor.ts";
 

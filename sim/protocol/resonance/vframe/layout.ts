@@ -10,7 +10,15 @@ export const VERSION = 1;
 export const FRAME_BYTES_MAX = 65_536;
 
 /** Offsets of the fixed header fields. */
-export const HEADER_OFFSET = { version: 0, type: 1, flags: 2, streamId: 4, frameSeq: 8, numSlices: 16, sliceLen: 24 } as const;
+export const HEADER_OFFSET = {
+  version: 0,
+  type: 1,
+  flags: 2,
+  streamId: 4,
+  frameSeq: 8,
+  numSlices: 16,
+  sliceLen: 24,
+} as const;
 export const SLICE_LEN_BYTES = 4;
 /** space_hash32 and modality, after the slice lengths. */
 export const HEADER_END_BYTES = 5;
@@ -56,4 +64,53 @@ export function isModality(modality: number): modality is Modality {
 /** Header size, and hence body offset, for a slice count. */
 export function headerBytes(slices: number): number {
   return HEADER_OFFSET.sliceLen + slices * SLICE_LEN_BYTES + HEADER_END_BYTES;
+}
+
+/** A tensor, as bytes. */
+export interface Slice {
+  readonly dtype: Dtype;
+  /** At least one dimension; any may be 0. */
+  readonly shape: readonly number[];
+  /** The packed elements; read-only, since it may be a view of the frame. */
+  readonly payload: Uint8Array;
+}
+
+/** A V-Frame to encode. */
+export interface Frame {
+  readonly type: FrameType;
+  /** 32 bits. */
+  readonly streamId: number;
+  /** 64 bits. */
+  readonly frameSeq: bigint;
+  /** The vectors' embedding space; 0 for none. */
+  readonly spaceHash32: number;
+  readonly modality: Modality;
+  /** This frame ends a stream whose TAIL carries an xxh3-64. */
+  readonly strongTail?: boolean;
+  readonly slices: readonly Slice[];
+}
+
+/** The fields that can be read without decrypting or decompressing the body. */
+export interface FrameHeader {
+  readonly version: number;
+  readonly type: FrameType;
+  readonly flags: number;
+  readonly streamId: number;
+  readonly frameSeq: bigint;
+  /** Plain payload length of each slice, bytes. */
+  readonly sliceLengths: readonly number[];
+  readonly spaceHash32: number;
+  readonly modality: Modality;
+  readonly crc32: number;
+  /** Offset of the body; all before it is the header. */
+  readonly bodyStart: number;
+  /** Offset of the CRC. */
+  readonly bodyEnd: number;
+}
+
+export interface DecodedFrame extends Frame {
+  readonly strongTail: boolean;
+  readonly header: FrameHeader;
+  /** Accepted irregularities. */
+  readonly warnings: readonly string[];
 }

@@ -3,9 +3,10 @@
  * [JSON]; Critique [divergence, dimension mask?, explanation JSON?].
  * A tensor is one slice, or a Q4 slice followed by its F16 scales. Q4 without scales holds integers, as in the published tests.
  */
-import type { Frame, Slice } from "./frame.ts";
+
 import { FrameError } from "./frame-error.ts";
-import { type JsonObject, jsonSlice, tryReadJson, readJson } from "./json-slice.ts";
+import { type JsonObject, jsonSlice, readJson, tryReadJson } from "./json-slice.ts";
+import type { Frame, Slice } from "./layout.ts";
 import { DTYPE, type FrameType, TYPE, TYPE_NAMES } from "./layout.ts";
 import { sliceValues } from "./tensor.ts";
 

@@ -6,8 +6,8 @@
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { sha256 } from "@noble/hashes/sha2.js";
-import type { Frame } from "./frame.ts";
 import { FrameError } from "./frame-error.ts";
+import type { Frame } from "./layout.ts";
 
 export const KEY_BYTES = 32;
 export const SALT_BYTES = 12;

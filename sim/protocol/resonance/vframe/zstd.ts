@@ -116,7 +116,11 @@ function readHeader(bytes: Uint8Array, at: OffsetLocator): ZstdHeader {
   requireBytes(bytes, start, at);
   const windowAt = isSingleSegment ? undefined : MAGIC_BYTES + 1;
   if (windowAt !== undefined && windowLog(bytes[windowAt]) > WINDOW_LOG_MAX)
-    throw compressionError(`a window of 2^${windowLog(bytes[windowAt])} bytes`, `at most 2^${WINDOW_LOG_MAX}`, at(windowAt));
+    throw compressionError(
+      `a window of 2^${windowLog(bytes[windowAt])} bytes`,
+      `at most 2^${WINDOW_LOG_MAX}`,
+      at(windowAt),
+    );
   const declared = declaredSize(viewOf(bytes), sizeField, sizeBytes);
   return { start, declared, windowAt, hasChecksum: (descriptor & 0x04) !== 0 };
 }
@@ -131,14 +135,24 @@ function declaredSize(view: DataView, position: number, bytes: number): number |
 
 function requireBytes(bytes: Uint8Array, end: number, at: OffsetLocator): void {
   if (bytes.length < end)
-    throw compressionError(`${bytes.length} bytes of zstd`, `at least ${end}`, at(bytes.length), "The body is cut short.");
+    throw compressionError(
+      `${bytes.length} bytes of zstd`,
+      `at least ${end}`,
+      at(bytes.length),
+      "The body is cut short.",
+    );
 }
 
 function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
-function compressionError(found: string, expected: string, where: { readonly offset?: number }, hint?: string): FrameError {
+function compressionError(
+  found: string,
+  expected: string,
+  where: { readonly offset?: number },
+  hint?: string,
+): FrameError {
   return new FrameError("bad-compression", { ...where, found, expected, ...(hint !== undefined && { hint }) });
 }
 

@@ -1,6 +1,6 @@
 /** A stream's length and hashes as announced by HEAD and TAIL, and the checks of received frames against them. */
 import { md5Hex, xxh3Hex } from "../../../base/hashes.ts";
-import type { StreamControl, Head, Tail } from "./control.ts";
+import type { Head, StreamControl, Tail } from "./control.ts";
 import { StreamError } from "./stream-error.ts";
 
 export interface ReceiverLimits {

@@ -2,8 +2,9 @@
  * Stream control messages, as JSON in Sync frames. HEAD announces a stream, TAIL ends it, `fec` carries a parity shard in a second slice,
  * and receivers answer with `nack` or `ack`. 64-bit hashes are 16 hexadecimal digits.
  */
-import type { Slice } from "../vframe/frame.ts";
+
 import type { JsonObject } from "../vframe/json-slice.ts";
+import type { Slice } from "../vframe/layout.ts";
 import type { Direction } from "../vframe/seal.ts";
 import type { Range } from "./ranges.ts";
 import { StreamError } from "./stream-error.ts";

@@ -1,11 +1,11 @@
 /** Multiplexing of several streams on one link by stream_id: demultiplexes received frames and interleaves senders. */
 import { type DecodeOptions, decodeFrame } from "../vframe/decode.ts";
-import type { DecodedFrame } from "../vframe/frame.ts";
+import type { DecodedFrame } from "../vframe/layout.ts";
 import { TYPE } from "../vframe/layout.ts";
 import type { ReceiverLimits } from "./announced.ts";
 import type { StreamControl } from "./control.ts";
 import { sequenceSpace } from "./numbering.ts";
-import { parseControl, type ReceiveOutcome, RECEIVER_LIMITS, type ReceiverState, StreamReceiver } from "./receiver.ts";
+import { parseControl, RECEIVER_LIMITS, type ReceiveOutcome, type ReceiverState, StreamReceiver } from "./receiver.ts";
 import type { StreamSender } from "./sender.ts";
 
 /** The result of receiving a frame. */

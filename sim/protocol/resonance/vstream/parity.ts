@@ -53,7 +53,10 @@ export function requireParity({ first, count, index, shard }: Parity, block: Par
  * Recovers a block's lost frames; empty if too many are lost or the parity does not match.
  * @param held looks up a received frame
  */
-export function recoverFrames(block: ParityBlock, held: (seq: number) => Uint8Array | undefined): readonly Uint8Array[] {
+export function recoverFrames(
+  block: ParityBlock,
+  held: (seq: number) => Uint8Array | undefined,
+): readonly Uint8Array[] {
   const wires = Array.from({ length: block.count }, (_, i) => held(block.first + i));
   const lost = wires.filter((wire) => wire === undefined).length;
   if (lost === 0 || lost > block.shards.size) return [];

@@ -1,12 +1,12 @@
 /** Stream receiver: reassembles frames that arrive in any order and tracks which are missing. */
-import { isSameBytes, concatBytes } from "../../../base/bytes.ts";
+import { concatBytes, isSameBytes } from "../../../base/bytes.ts";
 import { type DecodeOptions, decodeFrame } from "../vframe/decode.ts";
-import type { DecodedFrame } from "../vframe/frame.ts";
 import { FrameError } from "../vframe/frame-error.ts";
 import { type JsonObject, tryReadJson } from "../vframe/json-slice.ts";
+import type { DecodedFrame } from "../vframe/layout.ts";
 import { TYPE } from "../vframe/layout.ts";
-import { StreamManifest, type ReceiverLimits } from "./announced.ts";
-import { ackDocument, type StreamControl, type Head, nackDocument, type Parity, readControl } from "./control.ts";
+import { type ReceiverLimits, StreamManifest } from "./announced.ts";
+import { ackDocument, type Head, nackDocument, type Parity, readControl, type StreamControl } from "./control.ts";
 import { sequenceSpace } from "./numbering.ts";
 import { type ParityBlock, recoverFrames, requireParity } from "./parity.ts";
 import { missingRanges, type Range } from "./ranges.ts";
@@ -193,7 +193,8 @@ export class StreamReceiver {
     for (const wire of recoverFrames(block, (seq) => this.#held.get(seq)?.wire)) {
       try {
         const frame = decodeFrame(wire, this.#decoding);
-        if (sequenceSpace(frame.frameSeq) === "stream" && this.#takeFrame(wire, frame) === "accepted") this.#recovered++;
+        if (sequenceSpace(frame.frameSeq) === "stream" && this.#takeFrame(wire, frame) === "accepted")
+          this.#recovered++;
       } catch (error) {
         if (!(error instanceof FrameError || error instanceof StreamError)) throw error;
         // This parity belongs to other frames: drop it instead of retrying on every frame.

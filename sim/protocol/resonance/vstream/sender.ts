@@ -2,14 +2,14 @@
 import { md5Hex, xxh3Hex } from "../../../base/hashes.ts";
 import type { EncodeOptions } from "../vframe/encode.ts";
 import { encodeFrame } from "../vframe/encode.ts";
-import type { Frame } from "../vframe/frame.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
+import type { Frame } from "../vframe/layout.ts";
 import { heart, type Message, sync } from "../vframe/message.ts";
 import type { Direction } from "../vframe/seal.ts";
 import { byteSlice } from "../vframe/tensor.ts";
-import { type StreamControl, headDocument, parityDocument, tailDocument } from "./control.ts";
+import { headDocument, parityDocument, type StreamControl, tailDocument } from "./control.ts";
 import { HEART_BASE, PARITY_BASE } from "./numbering.ts";
-import { type ParityPlan, computeParity } from "./parity.ts";
+import { computeParity, type ParityPlan } from "./parity.ts";
 import { StreamError } from "./stream-error.ts";
 
 /** Settings shared by all frames of a stream. */
@@ -151,12 +151,20 @@ function withParity(wires: readonly Uint8Array[], plan: ParityPlan, options: Str
       frames.push([first + i, wire]);
     });
     for (const { shard, ...parity } of computeParity(first, block, plan.parity))
-      frames.push([null, encodeStreamFrame(sync(parityDocument(parity), [byteSlice(shard)]), number++, false, options)]);
+      frames.push([
+        null,
+        encodeStreamFrame(sync(parityDocument(parity), [byteSlice(shard)]), number++, false, options),
+      ]);
   }
   return frames;
 }
 
-function encodeStreamFrame(message: Message, frameSeq: bigint, strongTail: boolean, options: StreamOptions): Uint8Array {
+function encodeStreamFrame(
+  message: Message,
+  frameSeq: bigint,
+  strongTail: boolean,
+  options: StreamOptions,
+): Uint8Array {
   const { streamId, spaceHash32, modality } = options;
   return encodeFrame({ ...message, streamId, frameSeq, spaceHash32, modality, strongTail }, options);
 }

@@ -1,5 +1,6 @@
 /** Delivery metrics: PDR, latency, hops, losses, direct messages and recovery from faults. */
 import type { MetricDeclarations } from "../declaration.ts";
+import type { Recovery } from "../recovery.ts";
 import type { RunTotals } from "../seen-run.ts";
 
 export const DELIVERY_METRICS = {
@@ -98,3 +99,75 @@ export const DELIVERY_METRICS = {
     rows: [{ label: "noted", as: "events" }],
   },
 } as const satisfies MetricDeclarations<RunTotals>;
+
+// Metrics of direct (user-to-node) messages.
+
+/** Reads a counter; `null` if no direct message was sent. */
+const directCounter =
+  (fact: string) =>
+  ({ record: { facts } }: RunTotals): number | null =>
+    facts.has("message-sent") ? (facts.get(fact) ?? 0) : null;
+
+export const DIRECT_MESSAGE_METRICS = {
+  directMessages: {
+    type: "number",
+    isOptional: true,
+    doc: "messages that users sent to a single node (`messages` of a mesh); `null` where there are none, as the next",
+    of: directCounter("message-sent"),
+    rows: [{ label: "direct messages", as: "events" }],
+  },
+  directArrived: {
+    type: "number",
+    isOptional: true,
+    doc: "of these, those that were delivered",
+    of: directCounter("message-arrived"),
+    rows: [{ label: "direct messages arrived", as: "percent", per: "directMessages" }],
+  },
+  directAcknowledged: {
+    type: "number",
+    isOptional: true,
+    doc: "of these, those whose acknowledgement reached the sender",
+    of: directCounter("message-acknowledged"),
+    rows: [{ label: "direct messages acknowledged", as: "percent", per: "directMessages" }],
+  },
+  directRepeats: {
+    type: "number",
+    isOptional: true,
+    doc: "retransmissions by their senders",
+    of: directCounter("message-repeated"),
+    rows: [{ label: "direct messages repeated", as: "events" }],
+  },
+  directDelayS: {
+    type: "quantiles",
+    unit: "s",
+    isOptional: true,
+    doc: "from a direct message to its arrival",
+    of: ({ record }) => record.messageDelayS.quantiles(),
+    rows: [
+      { at: "p50", label: "direct message delay median", as: "time" },
+      { at: "max", label: "direct message delay max", as: "time" },
+    ],
+  },
+} as const satisfies MetricDeclarations<RunTotals>;
+
+// Metrics of recovery from faults.
+
+const US_PER_S = 1e6;
+
+export const RECOVERY_METRICS = {
+  recoveryS: {
+    type: "number",
+    unit: "s",
+    isOptional: true,
+    doc: "from the end of a fault (`faults`) until the subscribers had heard from every node with a sensor that is up at the end of the run, at worst; `null` where some were never heard, and where no fault ended within the run. A permanent fault counts as ending when it starts; time during which a node or all gateways are down is excluded",
+    of: ({ tookUs }) => (tookUs === undefined ? null : tookUs / US_PER_S),
+    rows: [{ label: "all heard again after a fault", as: "time" }],
+  },
+  unheardAfterFaults: {
+    type: "number",
+    isOptional: true,
+    doc: "of these nodes, those that were not heard again; `null` where no fault ended within the run",
+    of: ({ unheard }) => unheard ?? null,
+    rows: [{ label: "nodes not heard again", as: "events" }],
+  },
+} as const satisfies MetricDeclarations<Recovery>;

@@ -3,8 +3,8 @@ import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
 import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/language-models.ts";
 import type { ClusterNetwork, PublishedRun } from "../cluster.ts";
+import { cloud, gigabit, lowLatencyWifi } from "../cluster.ts";
 import { fitBandwidth, fitMachineWithSlowOutput } from "../machine-of-runs.ts";
-import { cloud, gigabit, lowLatencyWifi } from "../networks.ts";
 
 const REPOSITORY = "b4rtaz/distributed-llama";
 const README = `${REPOSITORY}, README, June 2024`;

@@ -3,8 +3,8 @@ import { MS_PER_S } from "../../../../sim/base/units.ts";
 import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/language-models.ts";
 import type { PublishedRun } from "../cluster.ts";
+import { gigabit, thunderbolt, thunderboltRdma, wifi } from "../cluster.ts";
 import { fitBandwidth, fitMachine } from "../machine-of-runs.ts";
-import { gigabit, thunderbolt, thunderboltRdma, wifi } from "../networks.ts";
 
 const EXO = "exo-explore/exo";
 const unit = "tokens/s";

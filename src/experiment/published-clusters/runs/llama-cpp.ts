@@ -3,8 +3,8 @@ import { MS_PER_S } from "../../../../sim/base/units.ts";
 import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/language-models.ts";
 import type { PublishedRun } from "../cluster.ts";
+import { fiveGigabit, gb10Cable, gigabit } from "../cluster.ts";
 import { fitBandwidth, fitMachine } from "../machine-of-runs.ts";
-import { fiveGigabit, gb10Cable, gigabit } from "../networks.ts";
 
 const CLUSTER = "geerlingguy/ai-benchmarks, issue 21";
 
@@ -31,7 +31,8 @@ const splitEvenly = (machines: number, layers: number) =>
     { length: machines },
     (_, i) => Math.floor(((i + 1) * layers) / machines) - Math.floor((i * layers) / machines),
   );
-const pipeline = (machines: number, layers: number) => ({ split: "pipeline", layers: splitEvenly(machines, layers) }) as const;
+const pipeline = (machines: number, layers: number) =>
+  ({ split: "pipeline", layers: splitEvenly(machines, layers) }) as const;
 
 export const llamaCpp: readonly PublishedRun[] = [
   {

@@ -3,8 +3,8 @@ import { MS_PER_S } from "../../../../sim/base/units.ts";
 import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/language-models.ts";
 import type { PublishedRun } from "../cluster.ts";
+import { fiveGigabit, gb10Cable, slowInternet } from "../cluster.ts";
 import { fitBandwidth, fitMachine } from "../machine-of-runs.ts";
-import { slowInternet, fiveGigabit, gb10Cable } from "../networks.ts";
 import { framework } from "./llama-cpp.ts";
 
 const unit = "tokens/s";

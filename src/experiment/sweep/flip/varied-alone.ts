@@ -1,11 +1,87 @@
 /** One-at-a-time sensitivity analysis: which settings of a scenario are varied, and over which values. */
+
 import { scenarioDescription } from "../../../scenario/description.ts";
 import type { Scenario } from "../../../scenario/resolved.ts";
 import type { Parameters, SweptValue } from "../../../scenario/sweep/axis.ts";
 import { toComparisonKeys } from "../../../scenario/sweep/keys.ts";
 import { toSweptValue } from "../../../scenario/sweep/written.ts";
-import { type FoundSetting, findSetting } from "../../build/setting-at.ts";
-import { PLAUSIBLE_RANGES, type PlausibleRange } from "./ranges.ts";
+import type { FoundSetting } from "../../build/setting-at.ts";
+import { findSetting } from "../../build/setting-at.ts";
+
+// Plausible ranges of the settings that `resonance sweep --flip` varies.
+
+/** Paths of World settings, or the name of a per-protocol setting. */
+type SettingLocation = { readonly paths: readonly string[] } | { readonly ofProtocols: string };
+
+type PlausibleRange = SettingLocation & {
+  /** Display name: "listening interval". */
+  readonly name: string;
+  /** Ascending values; `options`: all choices; `widths`: scale factors for an interval. */
+  readonly values: readonly SweptValue[] | "options" | { readonly widths: readonly number[] };
+  /** Rationale for the values. */
+  readonly source: string;
+};
+
+export const PLAUSIBLE_RANGES: readonly PlausibleRange[] = [
+  {
+    name: "listening interval",
+    paths: ["radio.listening.interval"],
+    values: ["125 ms", "500 ms", "1 s", "2 s", "4 s"],
+    source:
+      "from Contiki's 8 checks a second (A. Dunkels, SICS T2011:13) to one in 4 s, an own choice: alarms then take seconds for each hop",
+  },
+  {
+    name: "poll interval",
+    paths: ["radio.listening.pollInterval", "radio.leaves.pollInterval"],
+    values: ["1 s", "2.5 s", "5 s", "7.5 s"],
+    source:
+      "own choice, below the 7.68 s after which a parent gives a frame up (IEEE 802.15.4, macTransactionPersistenceTime)",
+  },
+  {
+    name: "CSL period",
+    paths: ["radio.listening.period", "radio.leaves.period"],
+    values: ["250 ms", "500 ms", "1 s", "2 s", "4 s"],
+    source:
+      "own choice, around the 1 s of Nordic's measurements (nRF Connect SDK, OpenThread power consumption): from a quarter to four times",
+  },
+  {
+    name: "keep-alive",
+    ofProtocols: "keepAlive",
+    values: ["1 min", "10 min", "1 h", "18 h"],
+    source: "from the usual 60 s of MQTT libraries to the longest that MQTT 3.1.1 allows (3.1.2.10: 18 h 12 min)",
+  },
+  {
+    name: "longest silence",
+    paths: ["reporting.silence"],
+    values: ["10 min", "1 h", "6 h", "1 d"],
+    source:
+      "from what Home Assistant asks of battery-powered devices of Matter (python-matter-server) to a day, an own choice; Zigbee2MQTT has 1 h",
+  },
+  {
+    name: "encoder range",
+    paths: ["encoder.range"],
+    values: { widths: [0.5, 1, 2, 4] },
+    source: "own choice: half to four times as wide, since few people know beforehand what their sensors will read",
+  },
+  {
+    name: "frame loss",
+    paths: ["channel.loss", "topology.link.loss"],
+    values: ["0 %", "10 %", "20 %", "30 %"],
+    source: "own choice: from an undisturbed channel to one that loses almost every third frame",
+  },
+  {
+    name: "payload",
+    ofProtocols: "payload",
+    values: "options",
+    source: "all forms that there are",
+  },
+  {
+    name: "board",
+    paths: ["nodes.board"],
+    values: "options",
+    source: "all boards that there are",
+  },
+];
 
 /** One value of a varied setting. */
 export interface SensitivityStep {
@@ -37,7 +113,8 @@ export function findSensitivityRanges(
   taken: ReadonlySet<string> = new Set(),
 ): readonly SensitivityRange[] {
   return PLAUSIBLE_RANGES.flatMap((range) => {
-    const found = "paths" in range ? findWorldSettings(range.paths, readable) : findProtocolSettings(range.ofProtocols, readable);
+    const found =
+      "paths" in range ? findWorldSettings(range.paths, readable) : findProtocolSettings(range.ofProtocols, readable);
     if (found.length === 0 || found.some(([path]) => taken.has(path))) return [];
     return buildSteps(range, found) ?? [];
   });
@@ -81,12 +158,20 @@ function buildSteps(range: PlausibleRange, found: readonly Located[]): Sensitivi
 }
 
 /** Number of values before the scenario's own. */
-function ownValueIndex({ values }: PlausibleRange, [own, ...tried]: readonly (number | string)[], others: number): number {
+function ownValueIndex(
+  { values }: PlausibleRange,
+  [own, ...tried]: readonly (number | string)[],
+  others: number,
+): number {
   if (typeof values === "object" && "widths" in values) return values.widths.filter((width) => width < 1).length;
   return Math.min(others, tried.filter((key) => typeof key === "number" && key < Number(own)).length);
 }
 
-function candidateValues({ values }: PlausibleRange, parameter: FoundSetting["parameter"], own: unknown): readonly SweptValue[] {
+function candidateValues(
+  { values }: PlausibleRange,
+  parameter: FoundSetting["parameter"],
+  own: unknown,
+): readonly SweptValue[] {
   if (values === "options") return parameter.type === "choice" ? parameter.options : [];
   if (!("widths" in values)) return values;
   const widened = values.widths.filter((width) => width !== 1).map((width) => scaleInterval(width, own));

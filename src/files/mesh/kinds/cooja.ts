@@ -1,12 +1,15 @@
 /** Reads Cooja simulations (.csc): mote positions and directed-graph links. */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
-import type { MeshFormat } from "../mesh-kind.ts";
-import { findElements, childText, type XmlElement } from "../xml.ts";
+import type { MeshFormat } from "../mesh-text.ts";
+import { childText, findElements, type XmlElement } from "../xml.ts";
 
 export const cooja: MeshFormat = {
   name: "a simulation of Cooja",
   is: ({ xml }) => xml?.name === "simconf",
-  read: ({ xml }) => ({ nodes: findElements(xml, "mote").map(parseMote), links: findElements(xml, "edge").flatMap(parseEdge) }),
+  read: ({ xml }) => ({
+    nodes: findElements(xml, "mote").map(parseMote),
+    links: findElements(xml, "edge").flatMap(parseEdge),
+  }),
 };
 
 /** Coordinates are attributes of `pos`, or sibling elements in older files. */

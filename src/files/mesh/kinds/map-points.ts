@@ -1,7 +1,7 @@
 /** Reads named points from KML and GPX map files. */
 import type { MeshNode } from "../../site/mesh.ts";
-import type { MeshFormat } from "../mesh-kind.ts";
-import { findElements, childText, type XmlElement } from "../xml.ts";
+import type { MeshFormat } from "../mesh-text.ts";
+import { childText, findElements, type XmlElement } from "../xml.ts";
 
 export const kml: MeshFormat = {
   name: "KML",
@@ -9,7 +9,8 @@ export const kml: MeshFormat = {
   read({ xml }) {
     const nodes = findElements(xml, "Placemark").flatMap((mark, i) => {
       const [point] = findElements(mark, "Point");
-      const [x, y, heightM] = point === undefined ? [] : childText(point, "coordinates").split(",").map(Number.parseFloat);
+      const [x, y, heightM] =
+        point === undefined ? [] : childText(point, "coordinates").split(",").map(Number.parseFloat);
       // An unknown height is written as 0.
       return toNode(childText(mark, "name"), `placemark ${i + 1}`, [x, y, heightM || undefined]);
     });

@@ -1,7 +1,7 @@
 /** Reads MeshCore contact exports and map data, keyed or as a list. */
-import type { MeshNode, MeshRole, MeshPosition } from "../../site/mesh.ts";
-import type { MeshFormat } from "../mesh-kind.ts";
-import { isObject, type JsonObject, type MeshText, geoPosition } from "../mesh-text.ts";
+import type { MeshNode, MeshPosition, MeshRole } from "../../site/mesh.ts";
+import type { MeshFormat } from "../mesh-text.ts";
+import { geoPosition, isObject, type JsonObject, type MeshText } from "../mesh-text.ts";
 
 /** By advert type: chat, repeater, room server, sensor. Only repeaters forward messages. */
 const ROLES: readonly (MeshRole | undefined)[] = [undefined, "leaf", "relay", "leaf", "leaf"];

@@ -1,16 +1,82 @@
 /** Compares all radios on one log: network lifetime, unusable radios, and changes that would reverse the result. */
+
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { ScenarioProblem } from "../../../scenario/problem.ts";
-import { type RadioOption, RADIO_OPTIONS } from "../../../scenario/radio-ways.ts";
+import type { RadioOption } from "../../../scenario/radio-ways.ts";
+import { RADIO_OPTIONS } from "../../../scenario/radio-ways.ts";
 import type { Request } from "../../command.ts";
 import { ScenarioError } from "../../load-scenario.ts";
 import type { Deployment } from "../deployment.ts";
 import { countOutOfReach } from "../plant.ts";
 import { buildQuestion } from "../question.ts";
 import type { StageRunner } from "../rounds.ts";
-import { compareLifetimes } from "./life.ts";
-import { type RadioCandidate, type RadioTrial, runRadioTrial } from "./tried.ts";
-import { type Reversal, findReversals } from "./turns.ts";
+import type { Lifetime } from "./life.ts";
+import { compareLifetimes, NO_LIFETIME } from "./life.ts";
+import type { RadioCandidate, RadioTrial } from "./tried.ts";
+import { runRadioTrial } from "./tried.ts";
+
+// A condition under which another radio wins: another seed, board or setting, or a longer distance.
+
+export interface Reversal {
+  /** "on Heltec V3 boards". */
+  readonly words: string;
+  /** The radio that the change applies to; `undefined` for all. */
+  readonly of: string | undefined;
+  /** The radio that then wins. */
+  readonly better: string;
+}
+
+/** One run cannot resolve small differences. Our choice. */
+const CLEAR_MARGIN = 0.1;
+
+export function findReversals(ways: readonly RadioTrial[], taken: readonly RadioTrial[]): readonly Reversal[] {
+  const [first] = taken;
+  if (first === undefined) return [];
+  const rivals = ways.filter((one) => !taken.includes(one));
+  return [...bySeed(first, rivals), ...byRadioChange(taken, rivals), ...byCommonChange(ways, taken)];
+}
+
+function bySeed({ lives }: RadioTrial, rivals: readonly RadioTrial[]): readonly Reversal[] {
+  return rivals.flatMap(({ way, lives: others }) => {
+    const better = lives.filter((life, world) => compareLifetimes(others[world] ?? NO_LIFETIME, life) < 0).length;
+    return better === 0
+      ? []
+      : [{ words: `in ${better} of ${lives.length} simulations`, of: undefined, better: way.name }];
+  });
+}
+
+/** Variations that drop the winner below another radio, or lift another above it. */
+function byRadioChange(taken: readonly RadioTrial[], rivals: readonly RadioTrial[]): readonly Reversal[] {
+  const [first, ...alike] = taken as readonly [RadioTrial, ...RadioTrial[]];
+  const [second] = [...alike, ...rivals];
+  const worse = first.changed.flatMap(({ change, life }) =>
+    change.isOfAll || second === undefined || compareLifetimes(second.asIs, life, CLEAR_MARGIN) >= 0
+      ? []
+      : [{ words: change.words, of: first.way.name, better: second.way.name }],
+  );
+  const better = rivals.flatMap(({ way, changed }) =>
+    changed.flatMap(({ change, life }) =>
+      change.isOfAll || compareLifetimes(life, first.asIs, CLEAR_MARGIN) >= 0
+        ? []
+        : [{ words: change.words, of: way.name, better: way.name }],
+    ),
+  );
+  return [...worse, ...better];
+}
+
+function byCommonChange(ways: readonly RadioTrial[], [first]: readonly RadioTrial[]): readonly Reversal[] {
+  const words = [
+    ...new Set(ways.flatMap(({ changed }) => changed.flatMap(({ change }) => (change.isOfAll ? [change.words] : [])))),
+  ];
+  return words.flatMap((one) => {
+    const changedIn = ({ changed }: RadioTrial) => changed.find(({ change }) => change.words === one);
+    const lifeOf = (way: RadioTrial): Lifetime => changedIn(way)?.life ?? NO_LIFETIME;
+    const [best] = ways.toSorted((a, b) => compareLifetimes(lifeOf(a), lifeOf(b), 0));
+    return best === undefined || compareLifetimes(lifeOf(best), lifeOf(first!), CLEAR_MARGIN) >= 0
+      ? []
+      : [{ words: `${one}${changedIn(best)?.change.proviso ?? ""}`, of: undefined, better: best.way.name }];
+  });
+}
 
 /** A radio excluded from the comparison, with the reason. */
 export interface ExcludedRadio {

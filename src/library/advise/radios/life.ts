@@ -1,6 +1,6 @@
 /** Network lifetime as the criterion for ranking radios. */
 import type { Arm, Measures } from "../../../experiment/sweep/study.ts";
-import { LIFE_HORIZON_YEARS, lifeYears, EQUIVALENCE_MARGIN, worstLifeYears } from "../../../verdict/need.ts";
+import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS, lifeYears, worstLifeYears } from "../../../verdict/need.ts";
 import { findIneligibleArms } from "../../../verdict/order.ts";
 import { medianOverRuns } from "../../../verdict/spread.ts";
 

@@ -1,20 +1,23 @@
 /** Formats a radio comparison for the terminal and as JSON: conclusion, tables and caveats. */
 import { count, duration } from "../../../../reports/number.ts";
 import { glossaryEntries } from "../../../../reports/protocols/names.ts";
-import { formatCostRange } from "../../../../reports/protocols/sentences.ts";
-import { capital, joinList, formatMissedCi } from "../../../../reports/protocols/words.ts";
+import {
+  capital,
+  formatCostRange,
+  formatMissedCi,
+  joinList,
+  worstCaseNote,
+} from "../../../../reports/protocols/words.ts";
 import { alignedLines, proseLines } from "../../../../reports/text.ts";
-import { worstCaseNote } from "../../../../reports/verdict/left-open.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
-import { LIFE_HORIZON_YEARS, EQUIVALENCE_MARGIN } from "../../../verdict/need.ts";
+import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../../verdict/need.ts";
 import { shellQuote } from "../../command.ts";
 import { boardCaveats, boardName } from "../boards.ts";
 import { selfDischargeNotes } from "../self-discharge.ts";
 import { thresholdText } from "../words.ts";
-import type { RadioRanking, ExcludedRadio } from "./compared.ts";
+import type { ExcludedRadio, RadioRanking, Reversal } from "./compared.ts";
 import { isCutOff } from "./life.ts";
 import { questionBoard, type RadioTrial } from "./tried.ts";
-import type { Reversal } from "./turns.ts";
 
 export interface RadioTextOptions {
   /** Defaults that were applied, as short phrases: "8 nodes (--nodes)". */
@@ -103,9 +106,7 @@ function reversalLines({ ways, taken, turns }: RadioRanking): readonly string[] 
     return taken.includes(one) ? [] : one.changed.filter(({ change }) => !change.isOfAll);
   });
   const tried = new Set(judged.map(({ change }) => change.words));
-  return [
-    `The choice of radio also holds ${joinList([`in each of ${ways[0]!.lives.length} simulations`, ...tried])}.`,
-  ];
+  return [`The choice of radio also holds ${joinList([`in each of ${ways[0]!.lives.length} simulations`, ...tried])}.`];
 }
 
 function relayLines(ways: readonly RadioTrial[]): readonly string[] {

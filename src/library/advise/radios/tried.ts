@@ -1,18 +1,92 @@
 /** Evaluates one radio on a log: finds its best protocol, then varies one assumption at a time. */
+
 import type { ArmSummary } from "../../../../reports/protocols/summary.ts";
 import type { Arm } from "../../../experiment/sweep/study.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
+import { builtInCatalogues } from "../../../scenario/known-catalogues.ts";
+import { parseQuantity } from "../../../scenario/quantity.ts";
 import type { RadioOption } from "../../../scenario/radio-ways.ts";
+import type { Parameters } from "../../../scenario/sweep/axis.ts";
+import { boardName } from "../boards.ts";
+import type { Choice } from "../choice.ts";
 import { planConfirmation } from "../judge.ts";
 import type { Question } from "../question.ts";
-import { type Recommendation, recommend } from "../recommendation.ts";
+import type { Recommendation } from "../recommendation.ts";
+import { recommend } from "../recommendation.ts";
 import type { StageRunner } from "../rounds.ts";
 import { renderScenario } from "../scenario.ts";
 import { searchSettings } from "../search.ts";
 import { bestPerProtocol } from "../settings.ts";
 import { safeThresholds } from "../thresholds.ts";
-import { type Variation, changesOf, oneAtATime } from "./changes.ts";
-import { compareLifetimes, type Lifetime, armLifetime, NO_LIFETIME } from "./life.ts";
+import type { Lifetime } from "./life.ts";
+import { armLifetime, compareLifetimes, NO_LIFETIME } from "./life.ts";
+
+// A change to one assumption of the comparison, for sensitivity analysis.
+
+interface Variation {
+  /** Whether it applies to all radios alike. */
+  readonly isOfAll: boolean;
+  /** The setting, with its assumed value and the alternative. */
+  readonly axis: Choice;
+  /** "on Heltec V3 boards". */
+  readonly words: string;
+  /** What the radio needs then, and did not before: ", if relays are mains-powered". */
+  readonly proviso?: string;
+}
+
+/** Lists the variations: another board, twice the distance, and other device settings. */
+function changesOf(way: RadioOption, { world, plant }: Question, fixed: Parameters): readonly Variation[] {
+  const { board, placement } = world.nodes as FreeSettings;
+  const other = Object.entries(builtInCatalogues.boards).find(
+    ([name, { radios }]) => name !== board && way.radio in radios,
+  );
+  const spacing = String((placement as FreeSettings).spacing);
+  const apart = parseQuantity("length", spacing);
+  const twice = apart.ok ? `${2 * apart.value} m` : undefined;
+  const listening = fixed[plant.radio.path]!;
+  const next = plant.radio.values.indexOf(listening) + 1;
+  return [
+    ...(other === undefined
+      ? []
+      : [
+          {
+            isOfAll: false,
+            axis: { path: "nodes.board", values: [String(board), other[0]] },
+            words: `on ${boardName(other[0])} boards`,
+          },
+        ]),
+    ...(next === 0 || next >= plant.radio.values.length
+      ? []
+      : [
+          {
+            isOfAll: false,
+            axis: { path: plant.radio.path, values: [listening, plant.radio.values[next]!] },
+            words: `if nodes ${plant.radio.words![next]}`,
+          },
+        ]),
+    ...(way.others ?? []).map(({ path, usual, value, words }) => ({
+      isOfAll: false,
+      axis: { path, values: [usual, value] },
+      words,
+    })),
+    ...(twice === undefined
+      ? []
+      : [
+          {
+            isOfAll: true,
+            axis: { path: "nodes.placement.spacing", values: [spacing, twice] },
+            words: `with nodes ${twice} apart`,
+            ...(way.devices === undefined && plant.kind === "direct" && { proviso: ", if relays are mains-powered" }),
+          },
+        ]),
+  ];
+}
+
+/** Exclusion conditions that allow only one variation at a time. */
+function oneAtATime(changes: readonly Variation[]): readonly string[] {
+  const differs = ({ axis: { path, values } }: Variation) => `${path} != ${values[0]}`;
+  return changes.flatMap((a, i) => changes.slice(i + 1).map((b) => `${differs(a)} and ${differs(b)}`));
+}
 
 /** Sample budgets per search round (all nodes, settings and seeds) and per confirmation run; a comparison takes about 20 s. Our choices. */
 const SAMPLES = { round: 20_000, world: 10_000 };
@@ -47,7 +121,11 @@ export interface RadioTrial extends RadioCandidate {
  * Runs the search, the confirmation and the variations for one radio.
  * @returns `undefined` if time ran out or nothing could be simulated
  */
-export async function runRadioTrial(candidate: RadioCandidate, mayMiss: number, runs: StageRunner): Promise<RadioTrial | undefined> {
+export async function runRadioTrial(
+  candidate: RadioCandidate,
+  mayMiss: number,
+  runs: StageRunner,
+): Promise<RadioTrial | undefined> {
   const { way } = candidate;
   const asked = candidate.question.plant.kind === "batteries" ? narrowSearch(candidate.question) : candidate.question;
   let best = await findBest(way, asked, runs);
@@ -62,7 +140,12 @@ export async function runRadioTrial(candidate: RadioCandidate, mayMiss: number, 
   const changes = changesOf(way, question, part.fixed);
   const varied = await runs.run(
     "vary",
-    renderScenario(question, { ...part, worlds: 1, varied: changes.map(({ axis }) => axis), except: oneAtATime(changes) }),
+    renderScenario(question, {
+      ...part,
+      worlds: 1,
+      varied: changes.map(({ axis }) => axis),
+      except: oneAtATime(changes),
+    }),
   );
   const lifeWith = (change: Variation | undefined): Lifetime => {
     const arm = varied.study.arms.find(({ circumstances, choices }) => {

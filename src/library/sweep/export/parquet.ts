@@ -33,7 +33,9 @@ export function* exportParquet(list: ResultList): Generator<Uint8Array<ArrayBuff
     writer,
     schema: [
       { name: "results", num_children: columns.length },
-      ...columns.map(({ name, type }): SchemaElement => ({ name, repetition_type: "OPTIONAL", ...PARQUET_TYPES[type] })),
+      ...columns.map(
+        ({ name, type }): SchemaElement => ({ name, repetition_type: "OPTIONAL", ...PARQUET_TYPES[type] }),
+      ),
     ],
     kvMetadata: [{ key: COLUMNS_KEY, value: JSON.stringify(Object.fromEntries(meanings)) }],
     createdBy: `resonance-sim version ${VERSION}`,

@@ -1,12 +1,74 @@
 /** What-if settings of the network: node count, loss, battery, radio preset, listening interval and relay power. */
+
 import type { batteryCatalogue } from "../../../../models/battery/catalogue.ts";
 import { cells } from "../../../../models/battery/cells.ts";
+import type { WorldSpec } from "../../../../sim/world-spec.ts";
 import { parseQuantity, printQuantity } from "../../../scenario/quantity.ts";
 import { toComparisonKeys } from "../../../scenario/sweep/keys.ts";
 import type { AdjustableSetting } from "../../messages.ts";
-import { isDataRate } from "./relays.ts";
-import { formatInterval, roundNumber, roundTime } from "./round.ts";
-import { STEP_FACTORS, isWithinBounds, type LocatedSetting, locateSetting, createOrderedSetting, type ReadableSettings, createStep } from "./step.ts";
+import type { LocatedSetting, ReadableSettings, SettingOverrides } from "./step.ts";
+import {
+  createOrderedSetting,
+  createStep,
+  formatInterval,
+  isWithinBounds,
+  locateSetting,
+  roundNumber,
+  roundTime,
+  STEP_FACTORS,
+} from "./step.ts";
+
+interface PowerSettings {
+  readonly gateways: number;
+  readonly mains?: unknown;
+  readonly relays?: unknown;
+}
+
+/** Whether a radio preset is a LoRaWAN data rate. */
+function isDataRate(preset: string): boolean {
+  return /^DR\d+$/u.test(preset);
+}
+
+/**
+ * Whether some nodes need others to reach a gateway.
+ * @param nodes with mains-powered relays
+ */
+export function hasRelays(nodes: WorldSpec["nodes"]): boolean {
+  return nodes.some(({ isLeaf, isGateway }) => !isGateway && isLeaf !== true);
+}
+
+/**
+ * Offers a switch between battery relays (low-power listening, if supported) and mains relays (always on), which matters more than the
+ * protocol. `undefined` if the scenario names its relays or can have none.
+ */
+export function relayPowerSetting(readable: ReadableSettings): AdjustableSetting | undefined {
+  const { gateways, mains = "none", relays } = readable.nodes as PowerSettings;
+  const { kind, preset } = readable.radio as { readonly kind: string; readonly preset?: string };
+  const listening = locateSetting("radio.listening", readable);
+  const supportsLpl = listening?.parameter.type === "variant" && "lpl" in listening.parameter.catalogue;
+  const { kind: policy } = (listening?.value ?? {}) as { readonly kind?: string };
+  // Abstract links are always on, and LoRaWAN devices talk only to gateways.
+  const mayRelay = supportsLpl
+    ? policy === "lpl" || policy === "always-on"
+    : kind !== "link" && !isDataRate(preset ?? "");
+  if (gateways === 0 || typeof mains !== "string" || relays !== undefined || !mayRelay) return undefined;
+  const isOnMains = mains === "relays";
+  const leaves = locateSetting("radio.leaves", readable);
+  const toBatteries: SettingOverrides = [
+    ["nodes.mains", "none"],
+    ...(supportsLpl ? [["radio.listening", "lpl"] as const] : []),
+    ...(leaves === undefined ? [] : [[leaves.path, null] as const]),
+  ];
+  const toMains: SettingOverrides = [
+    ["nodes.mains", "relays"],
+    ...(supportsLpl ? [["radio.listening", "always-on"] as const] : []),
+  ];
+  const steps = [
+    createStep("on batteries", isOnMains ? toBatteries : []),
+    createStep("on the mains", isOnMains ? [] : toMains),
+  ];
+  return { name: "nodes that relay", isOrdered: false, steps, own: isOnMains ? 1 : 0 };
+}
 
 /** From no interference to losing almost every third frame. Our choice, as in `resonance sweep --flip`. */
 const LOSSES = ["0 %", "10 %", "20 %", "30 %"];
@@ -88,8 +150,16 @@ const INTERVAL_LABELS: { readonly [path: string]: Pick<AdjustableSetting, "name"
   "radio.listening.interval": { ...LISTENING_LABELS, about: "Nodes sleep in between." },
   "radio.listening.period": { ...LISTENING_LABELS, about: "Nodes sleep in between." },
   "radio.leaves.period": { ...LISTENING_LABELS, about: "Sensors sleep in between." },
-  "radio.listening.pollInterval": { name: INTERVAL_NAME, doing: "Polling", about: "Nodes sleep, and poll for messages." },
-  "radio.leaves.pollInterval": { name: INTERVAL_NAME, doing: "Polling", about: "Sensors sleep, and poll for messages." },
+  "radio.listening.pollInterval": {
+    name: INTERVAL_NAME,
+    doing: "Polling",
+    about: "Nodes sleep, and poll for messages.",
+  },
+  "radio.leaves.pollInterval": {
+    name: INTERVAL_NAME,
+    doing: "Polling",
+    about: "Sensors sleep, and poll for messages.",
+  },
 };
 
 /** Which battery-powered nodes sleep between messages. */
@@ -103,7 +173,10 @@ export interface Sleepers {
 const isLeafPath = (path: string) => path.startsWith("radio.leaves.");
 
 /** Offers the listening or poll interval; without sleeping relays, that of the leaves takes precedence. */
-export function listeningSetting(readable: ReadableSettings, { leaves, relays }: Sleepers): AdjustableSetting | undefined {
+export function listeningSetting(
+  readable: ReadableSettings,
+  { leaves, relays }: Sleepers,
+): AdjustableSetting | undefined {
   const paths = Object.keys(INTERVAL_LABELS).filter((path) => leaves || !isLeafPath(path));
   const inOrder = relays ? paths : paths.toSorted((a, b) => +isLeafPath(b) - +isLeafPath(a));
   const [found] = inOrder.flatMap((path) => locateSetting(path, readable) ?? []);

@@ -3,8 +3,15 @@ import { findSetting } from "../../../experiment/build/setting-at.ts";
 import { scenarioDescription } from "../../../scenario/description.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
 import type { AdjustableSetting } from "../../messages.ts";
-import { roundNumber } from "./round.ts";
-import { STEP_FACTORS, isWithinBounds, type LocatedSetting, createOrderedSetting, type ReadableSettings, createStep } from "./step.ts";
+import {
+  createOrderedSetting,
+  createStep,
+  isWithinBounds,
+  type LocatedSetting,
+  type ReadableSettings,
+  roundNumber,
+  STEP_FACTORS,
+} from "./step.ts";
 
 /** A threshold and the change it corresponds to, in the sensor's unit or as a fraction. */
 interface Threshold extends LocatedSetting {
@@ -22,7 +29,10 @@ const SAME_WITHIN = 0.02;
 const MAX_SHARE = 0.9;
 
 /** Builds the setting; `undefined` if no protocol has a threshold. */
-export function thresholdSetting(readable: ReadableSettings, sensorUnit: string | undefined): AdjustableSetting | undefined {
+export function thresholdSetting(
+  readable: ReadableSettings,
+  sensorUnit: string | undefined,
+): AdjustableSetting | undefined {
   const { kind, range } = (readable.encoder ?? {}) as { readonly kind?: string; readonly range?: unknown };
   const span = encoderSpan(range);
   const found = findThresholds(readable).map((one): Threshold => {

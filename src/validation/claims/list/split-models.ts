@@ -1,7 +1,7 @@
 /** Claims about models that are split over several machines, and about the forms in which states travel between them. */
 import { streamKey } from "../../../../sim/base/chance.ts";
 import { MS_PER_S } from "../../../../sim/base/units.ts";
-import { type Format, createStateSizer } from "../../../../sim/protocol/resonance/inference/state-bytes.ts";
+import { createStateSizer, type Format } from "../../../../sim/protocol/resonance/inference/state-bytes.ts";
 import { publishedRuns } from "../../../experiment/published-clusters/runs.ts";
 import { simulatedTokensPerS } from "../../../experiment/published-clusters/simulate.ts";
 import type { Metrics } from "../../../experiment/result.ts";

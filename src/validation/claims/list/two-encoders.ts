@@ -1,5 +1,5 @@
 /** What vectors of texts tell others: a gateway with another encoder, and an observer. */
-import { builtInIntents } from "../../../../models/sensor/text/question-phrases.ts";
+import { builtInIntents } from "../../../../models/sensor/text/questions.ts";
 import { streamKey } from "../../../../sim/base/chance.ts";
 import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/random-rotation.ts";
 import { alignSpaces, type EmbeddingSpace } from "../../../experiment/meaning/alignment.ts";
@@ -19,7 +19,8 @@ const pairs = texts.flatMap((first, i) => {
   return i % 2 === 1 || second === undefined ? [] : [{ first, second, score: 0 }];
 });
 
-const spaceBy = async (name: "letter-grams" | "use-lite", some = texts) => buildEmbeddingSpace(await openEncoder(name), some);
+const spaceBy = async (name: "letter-grams" | "use-lite", some = texts) =>
+  buildEmbeddingSpace(await openEncoder(name), some);
 
 function turned({ name, dimensions, vectors }: EmbeddingSpace): EmbeddingSpace {
   const rotation = randomRotation(streamKey("claims", "encoder"), dimensions);

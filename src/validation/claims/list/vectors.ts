@@ -7,8 +7,7 @@ import { anchor } from "../../../../sim/protocol/resonance/alignment/dialect.ts"
 import { applyAlignment, procrustes } from "../../../../sim/protocol/resonance/alignment/procrustes.ts";
 import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/random-rotation.ts";
 import { packings } from "../../../../sim/protocol/resonance/vector/catalogue.ts";
-import { decisionEnergyJ } from "../../../experiment/break-even/deciding.ts";
-import { availableProcessors } from "../../../experiment/break-even/processors.ts";
+import { availableProcessors, decisionEnergyJ } from "../../../experiment/break-even/compute.ts";
 import { buildBoard } from "../../../experiment/build/board.ts";
 import { builtInScenario } from "../../../scenario/load.ts";
 import type { Chapter, Claim } from "../claim.ts";

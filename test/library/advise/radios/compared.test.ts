@@ -37,17 +37,20 @@ function drafted(everyS: number) {
 }
 const REQUEST = { file: join(temporary.folder, "made-up.yaml"), seed: "1", set: [] };
 
-it.each(RADIO_OPTIONS)("$name has a board with its radio, carries a log, and reaches as far as the path loss lets it", (way) => {
-  expect(Object.keys(boardCatalogue[way.board as keyof typeof boardCatalogue].radios)).toContain(way.radio);
-  const { protocols, plant, world } = buildQuestion(drafted(60), { ways: [way] }, REQUEST.file, 0.01);
-  expect(Object.keys(protocols)).not.toEqual([]);
-  expect(plant.radio.words!.every((words) => words !== "")).toBe(true);
-  const far = reachM(world, REQUEST);
-  expect(far).toBeGreaterThan(25);
-  const behindWalls = { ...world, channel: { pathLoss: { kind: "log-distance", exponent: 4 } } };
-  // The same loss: 30 times the logarithm of one distance, and 40 times that of the other.
-  expect(Math.log(reachM(behindWalls, REQUEST)) / Math.log(far)).toBeCloseTo(0.75, 1);
-});
+it.each(RADIO_OPTIONS)(
+  "$name has a board with its radio, carries a log, and reaches as far as the path loss lets it",
+  (way) => {
+    expect(Object.keys(boardCatalogue[way.board as keyof typeof boardCatalogue].radios)).toContain(way.radio);
+    const { protocols, plant, world } = buildQuestion(drafted(60), { ways: [way] }, REQUEST.file, 0.01);
+    expect(Object.keys(protocols)).not.toEqual([]);
+    expect(plant.radio.words!.every((words) => words !== "")).toBe(true);
+    const far = reachM(world, REQUEST);
+    expect(far).toBeGreaterThan(25);
+    const behindWalls = { ...world, channel: { pathLoss: { kind: "log-distance", exponent: 4 } } };
+    // The same loss: 30 times the logarithm of one distance, and 40 times that of the other.
+    expect(Math.log(reachM(behindWalls, REQUEST)) / Math.log(far)).toBeCloseTo(0.75, 1);
+  },
+);
 
 it("knows radios and their ways by name", () => {
   expect(parseRadio("Wi-Fi")?.map(({ name }) => name)).toEqual(["Wi-Fi", "ESP-NOW"]);

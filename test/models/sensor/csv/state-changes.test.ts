@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { detectStateChanges } from "../../../../models/sensor/csv/state-changes.ts";
+import { detectStateChanges } from "../../../../models/sensor/csv/csv.ts";
 import { streamKey } from "../../../../sim/base/chance.ts";
 import { samplesOf } from "../../../support/laws/sensor.ts";
 import { csvSensor, MINUTE, minutely } from "../support.ts";

@@ -1,20 +1,22 @@
 /** Two ends of a connection over a channel that loses, doubles and delays. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { initialOutboundState, Outbound } from "../../../../sim/protocol/resonance/vstream/packets/outbound.ts";
 import {
   decodePacket,
   encodeAcknowledgement,
   encodePacket,
   WINDOW,
 } from "../../../../sim/protocol/resonance/vstream/packets/packet.ts";
-import { ReliableTransport, type ReliableTransportState } from "../../../../sim/protocol/resonance/vstream/packets/packets.ts";
 import {
   INITIAL_ROUND_TRIP,
+  initialOutboundState,
   lossDelayUs,
-  updateRoundTrip,
+  Outbound,
   probeTimeoutUs,
-} from "../../../../sim/protocol/resonance/vstream/packets/round-trip.ts";
+  ReliableTransport,
+  type ReliableTransportState,
+  updateRoundTrip,
+} from "../../../../sim/protocol/resonance/vstream/packets/packets.ts";
 import { StreamError } from "../../../../sim/protocol/resonance/vstream/stream-error.ts";
 import { FakeHost } from "../../../support/fake-host.ts";
 
@@ -38,7 +40,10 @@ class Channel {
   constructor(isOrdered: boolean, fates: readonly (0 | 1 | 2)[]) {
     this.#isOrdered = isOrdered;
     this.#fates = fates;
-    this.ends = [new ReliableTransport(this.hosts[0], TIMER, isOrdered), new ReliableTransport(this.hosts[1], TIMER, isOrdered)];
+    this.ends = [
+      new ReliableTransport(this.hosts[0], TIMER, isOrdered),
+      new ReliableTransport(this.hosts[1], TIMER, isOrdered),
+    ];
     this.#startUs = this.hosts[0].nowUs;
   }
 

@@ -2,10 +2,10 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { fromDecibel, toDecibel } from "../../../../sim/base/maths.ts";
 import { WirelessChannel } from "../../../../sim/net/air/air.ts";
-import { RADIO_MODE, NOT_REPORTED, TO_ALL } from "../../../../sim/net/air/air-contract.ts";
-import type { EndedReceptions } from "../../../../sim/net/air/finished.ts";
-import type { RadioRows } from "../../../../sim/net/air/radio-rows.ts";
-import { PowerThresholds } from "../../../../sim/net/air/reach.ts";
+import type { EndedReceptions } from "../../../../sim/net/air/air-contract.ts";
+import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/air-contract.ts";
+import { PowerThresholds } from "../../../../sim/net/air/frame-chance.ts";
+import type { RadioRows } from "../../../../sim/net/air/rows.ts";
 import { buildRows, findLink, NOISE_UNITS, type RowSource, toPowerUnits } from "../../../../sim/net/air/rows.ts";
 import { FRAME_OUTCOMES } from "../../../../sim/net/outcome.ts";
 import { layer } from "../../../../sim/radio/ieee802154/layer.ts";
@@ -216,7 +216,10 @@ describe("what the channel takes", () => {
     };
     const frameErrorKeys = radioKeys("air", rows.nodes).frameError;
     const settings = { lockThresholdDb: -5, ccaAboveNoiseDb: 10, errorRule: "physical" } as const;
-    const air = new WirelessChannel({ layer, rows, clock, frameErrorKeys, isTaken, ...settings }, { ended, missed() {} });
+    const air = new WirelessChannel(
+      { layer, rows, clock, frameErrorKeys, isTaken, ...settings },
+      { ended, missed() {} },
+    );
     for (let round = 0; round < 20; round++) {
       for (let node = 0; node < NODES; node++) {
         air.mode.fill(RADIO_MODE.listening);

@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { logDistance, type PathLoss } from "../../../../models/channel/path-loss.ts";
 import { distanceM, type Position } from "../../../../models/placement/placement.ts";
 import { fromDecibel, toDecibel } from "../../../../sim/base/maths.ts";
-import { type Culling, type PositionedField, buildRowsFromPositions } from "../../../../sim/net/air/field.ts";
-import type { RadioRows } from "../../../../sim/net/air/radio-rows.ts";
+import { buildRowsFromPositions, type Culling, type PositionedField } from "../../../../sim/net/air/field.ts";
+import type { RadioRows } from "../../../../sim/net/air/rows.ts";
 import { NOISE_UNITS, toPowerUnits } from "../../../../sim/net/air/rows.ts";
 import { radioKeys } from "../../radio/ieee802154/ns3-grid.ts";
 
@@ -60,7 +60,12 @@ const places = fc.array(fc.record({ x: fc.integer({ min: 0, max: 120 }), y: fc.i
   maxLength: 25,
 });
 
-function fieldOf(positions: readonly Position[], noiseStepDb: number, asymmetry: number, culling: Culling): PositionedField {
+function fieldOf(
+  positions: readonly Position[],
+  noiseStepDb: number,
+  asymmetry: number,
+  culling: Culling,
+): PositionedField {
   return {
     positions,
     pathLoss: pathLossOf(positions.length, asymmetry),

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createBernoulli } from "../../../../models/link/bernoulli.ts";
+import { createBernoulli } from "../../../../models/link/catalogue.ts";
 import { DTLS, LINK_SECURITY_BYTES, TLS } from "../../../../models/security/security.ts";
 import { TlsStream } from "../../../../sim/net/security/tls-stream.ts";
 import { World } from "../../../../sim/world.ts";

@@ -1,10 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ADDRESS_MAX, ALL_NODES } from "../../../../sim/net/sixlowpan/address.ts";
-import { SixlowpanError } from "../../../../sim/net/sixlowpan/error.ts";
-import { fragment, MTU_BYTES, parseFragment } from "../../../../sim/net/sixlowpan/fragment.ts";
-import { compress, decompress, type Packet, decompressWithoutAddresses } from "../../../../sim/net/sixlowpan/iphc.ts";
-import { Reassembler } from "../../../../sim/net/sixlowpan/reassembly.ts";
+import { fragment, MTU_BYTES, parseFragment, Reassembler } from "../../../../sim/net/sixlowpan/fragment.ts";
+import {
+  compress,
+  decompress,
+  decompressWithoutAddresses,
+  type Packet,
+  SixlowpanError,
+} from "../../../../sim/net/sixlowpan/iphc.ts";
 import { MAX_PAYLOAD_BYTES } from "../../../../sim/radio/ieee802154/standard.ts";
 
 const UDP = {

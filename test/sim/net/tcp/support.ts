@@ -1,7 +1,7 @@
 /** Stacks joined by a channel that may lose, repeat and delay what it carries. */
-import type { TcpCloseReason } from "../../../../sim/net/tcp/connection-port.ts";
+import type { TcpCloseReason } from "../../../../sim/net/tcp/connection.ts";
 import { decodeSegment, type Segment } from "../../../../sim/net/tcp/segment.ts";
-import { type TcpOptions, TcpStack, type TcpEnvironment } from "../../../../sim/net/tcp/stack.ts";
+import { type TcpEnvironment, type TcpOptions, TcpStack } from "../../../../sim/net/tcp/stack.ts";
 
 /** What becomes of one datagram: one delay for each copy that arrives. */
 export type Fate = readonly number[];

@@ -1,7 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { SOCKET_BUFFER_BYTES } from "../../../../sim/net/tcp/connection.ts";
-import { rtoAfterLostSyn, backOffRto, INITIAL_RTO, updateRto } from "../../../../sim/net/tcp/retransmission-timeout.ts";
+import {
+  backOffRto,
+  INITIAL_RTO,
+  rtoAfterLostSyn,
+  SOCKET_BUFFER_BYTES,
+  updateRto,
+} from "../../../../sim/net/tcp/connection.ts";
 import { TcpStack } from "../../../../sim/net/tcp/stack.ts";
 import { Channel, type Fate, HOP_US, letters, type Reactions, WHOLE_FRAME } from "./support.ts";
 

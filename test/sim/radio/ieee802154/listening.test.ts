@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { telosb } from "../../../../models/board/telosb.ts";
-import { WakeSchedule, type ListeningPolicy } from "../../../../sim/radio/ieee802154/listening.ts";
+import { type ListeningPolicy, WakeSchedule } from "../../../../sim/radio/ieee802154/listening.ts";
 import {
   ASSESSMENT_US,
   CHECK_US,

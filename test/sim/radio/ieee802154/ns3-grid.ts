@@ -5,13 +5,12 @@
 
 import { logDistance } from "../../../../models/channel/path-loss.ts";
 import { placements } from "../../../../models/placement/catalogue.ts";
-import { deriveKey, streamKey, type RngPurpose } from "../../../../sim/base/chance.ts";
-import { RngKeyArray } from "../../../../sim/base/keys.ts";
+import { deriveKey, RngKeyArray, type RngPurpose, streamKey } from "../../../../sim/base/chance.ts";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
 import { TO_ALL } from "../../../../sim/net/air/air-contract.ts";
-import { type Culling, buildRowsFromPositions } from "../../../../sim/net/air/field.ts";
+import { buildRowsFromPositions, type Culling } from "../../../../sim/net/air/field.ts";
 import { aboveNoiseDb } from "../../../../sim/net/air/physical-layer.ts";
-import type { RadioRows } from "../../../../sim/net/air/radio-rows.ts";
+import type { RadioRows } from "../../../../sim/net/air/rows.ts";
 import { FRAME_OUTCOMES } from "../../../../sim/net/outcome.ts";
 import { layer } from "../../../../sim/radio/ieee802154/layer.ts";
 import { type RadioKeys, RadioNetwork } from "../../../../sim/radio/ieee802154/radio-network.ts";
@@ -128,7 +127,8 @@ export function startOffsetsUs(nodes: number): Float64Array {
 
 /** Keys of nodes named n0, n1, … */
 export function radioKeys(seed: string, nodes: number): RadioKeys {
-  const keys = (purpose: RngPurpose): RngKeyArray => new RngKeyArray(nodes, (node) => deriveKey(streamKey(seed, purpose), `n${node}`));
+  const keys = (purpose: RngPurpose): RngKeyArray =>
+    new RngKeyArray(nodes, (node) => deriveKey(streamKey(seed, purpose), `n${node}`));
   return { frameError: keys("frame-error"), backoff: keys("mac-backoff"), listeningPhase: keys("listening-phase") };
 }
 

@@ -4,7 +4,7 @@
  */
 import { createLinearBattery } from "../../../../models/battery/linear.ts";
 import { nrf52840 } from "../../../../models/board/nrf52840.ts";
-import { createBernoulli } from "../../../../models/link/bernoulli.ts";
+import { createBernoulli } from "../../../../models/link/catalogue.ts";
 import type { Host, Protocol, ProtocolNode } from "../../../../sim/host.ts";
 import { aboveNoiseDb } from "../../../../sim/net/air/physical-layer.ts";
 import { layer } from "../../../../sim/radio/ieee802154/layer.ts";

@@ -3,8 +3,7 @@ import { describe, expect, test } from "vitest";
 import { exp, fromDecibel, toDecibel } from "../../../../sim/base/maths.ts";
 import { noiseFigureDb, noiseFloorDbm } from "../../../../sim/net/air/physical-layer.ts";
 import { SuccessTable } from "../../../../sim/net/air/success-table.ts";
-import { layer } from "../../../../sim/radio/ieee802154/layer.ts";
-import { bitErrorRate, logBitSuccess } from "../../../../sim/radio/ieee802154/oqpsk.ts";
+import { bitErrorRate, layer, logBitSuccess } from "../../../../sim/radio/ieee802154/layer.ts";
 import { BIT_US } from "../../../../sim/radio/ieee802154/standard.ts";
 
 const { success } = layer;

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { COPY_GAP_US } from "../../../../sim/radio/ieee802154/low-power-listening.ts";
 import { TURNAROUND_US } from "../../../../sim/radio/ieee802154/standard.ts";
-import { NO_EDGE, StrobeTable } from "../../../../sim/radio/ieee802154/trains.ts";
+import { NO_EDGE, StrobeTable } from "../../../../sim/radio/ieee802154/strobing.ts";
 
 /** A strobe, before which of its copies it is held, and how long after that it is let go, if it is. */
 const strobe = fc.record({

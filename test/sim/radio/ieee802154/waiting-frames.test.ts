@@ -1,8 +1,7 @@
 /** Frames that wait for receivers that sleep: bursts, one queue a neighbour, and what a sender remembers of their wakes. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { FrameScheduler } from "../../../../sim/radio/ieee802154/agenda.ts";
-import { Bursts } from "../../../../sim/radio/ieee802154/bursts.ts";
+import { Bursts, FrameScheduler } from "../../../../sim/radio/ieee802154/mac.ts";
 import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
 
 const INTERVAL_US = 1_000_000;

@@ -53,7 +53,10 @@ function answers({ changes = {}, uplinksS, answerAfterS, answerBytes = 10 }: Sce
     protocol,
   );
   world.run();
-  return { got: got.map((s) => Number(s.toFixed(3))), listenedUs: world.ledger.residency(1, POWER_STATE.listen, 60_000_000) };
+  return {
+    got: got.map((s) => Number(s.toFixed(3))),
+    listenedUs: world.ledger.residency(1, POWER_STATE.listen, 60_000_000),
+  };
 }
 
 describe("a device of class A", () => {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { airtimeUs } from "../../../../sim/radio/lora/airtime.ts";
-import { PRESET_NAMES, findPreset, presetsByRegion } from "../../../../sim/radio/lora/presets.ts";
-import { findBand, regions, offTimeUs } from "../../../../sim/radio/lora/regions.ts";
+import { findPreset, PRESET_NAMES, presetsByRegion } from "../../../../sim/radio/lora/presets.ts";
+import { findBand, offTimeUs, regions } from "../../../../sim/radio/lora/regions.ts";
 
 test("after 20 bytes at SF12 a band of 1 % is closed for 130.572 s", () => {
   const airtime = airtimeUs(presetsByRegion.eu868.DR0, 20);

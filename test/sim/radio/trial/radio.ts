@@ -4,10 +4,10 @@ import { exp, fromDecibel } from "../../../../sim/base/maths.ts";
 import { describe } from "../../../../sim/base/parameters.ts";
 import { POWER_STATE } from "../../../../sim/energy/ledger.ts";
 import { WirelessChannel } from "../../../../sim/net/air/air.ts";
-import { RADIO_MODE, NOT_REPORTED, TO_ALL } from "../../../../sim/net/air/air-contract.ts";
-import type { EndedReceptions } from "../../../../sim/net/air/finished.ts";
+import type { EndedReceptions } from "../../../../sim/net/air/air-contract.ts";
+import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/air-contract.ts";
 import type { SpreadLayer } from "../../../../sim/net/air/physical-layer.ts";
-import type { RadioRows } from "../../../../sim/net/air/radio-rows.ts";
+import type { RadioRows } from "../../../../sim/net/air/rows.ts";
 import { receivedDbm } from "../../../../sim/net/air/rows.ts";
 import { SuccessTable } from "../../../../sim/net/air/success-table.ts";
 import type { StochasticLinkLayer } from "../../../../sim/net/carrier.ts";
@@ -134,7 +134,12 @@ class TrialCarrier implements StochasticLinkLayer {
     this.air.mode[node] = mode;
     if (!ledger.isUp(node)) return;
     listener.beforeLoadChange(node);
-    const state = mode === RADIO_MODE.transmitting ? POWER_STATE.transmit : mode === RADIO_MODE.down ? POWER_STATE.off : POWER_STATE.listen;
+    const state =
+      mode === RADIO_MODE.transmitting
+        ? POWER_STATE.transmit
+        : mode === RADIO_MODE.down
+          ? POWER_STATE.off
+          : POWER_STATE.listen;
     ledger.setRadio(node, state, kernel.nowUs);
     listener.afterLoadChange(node);
   }

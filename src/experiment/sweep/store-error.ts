@@ -1,4 +1,0 @@
-/** Thrown when a sweep store is unreadable or belongs to another sweep. */
-export class SweepStoreError extends Error {
-  override readonly name = "SweepStoreError";
-}

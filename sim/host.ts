@@ -35,7 +35,7 @@ export interface SampleBlock {
   readonly labels: Uint8Array;
 }
 
-/** The name of a counter. Protocols declare their own (`sim/protocol/mesh/facts.ts`). */
+/** The name of a counter. Protocols declare their own (`sim/protocol/mesh/counters.ts`). */
 export type Fact = string;
 
 /** A byte stream to a peer: TCP over real sockets, or embedded TCP in the simulation. */

@@ -1,6 +1,6 @@
 /** Observer interface. Observers are passive: the digest does not depend on them. */
 import type { Fact } from "./host.ts";
-import type { FrameOutcome } from "./net/outcome.ts";
+import type { FrameOutcome } from "./net/frame-outcome.ts";
 
 /** Optional callbacks for observable events. Times are simulation time in µs. */
 export interface Observer {

@@ -3,12 +3,12 @@
 import type { Processor } from "../models/accelerator/processor.ts";
 import type { BatteryModel } from "../models/battery/battery.ts";
 import type { Board } from "../models/board/board.ts";
-import type { PeripheralDraw, SampleDraw } from "../models/part/part.ts";
-import type { Security } from "../models/security/security.ts";
+import type { PeripheralDraw, SampleDraw } from "../models/part/peripheral.ts";
+import type { Security } from "../models/security/security-overhead.ts";
 import type { SensorSeries } from "../models/sensor/sensor.ts";
 import type { Panel } from "../models/solar/panel.ts";
 import type { WorldFault } from "./faults/fault.ts";
-import type { MediumSpec } from "./radio/media.ts";
+import type { MediumSpec } from "./radio/medium-factory.ts";
 import type { Trace } from "./trace/trace.ts";
 
 export interface NodeSpec {

@@ -10,13 +10,13 @@ export {
   encodeEvent,
   type SemanticEvent,
 } from "../sim/protocol/resonance/semantic-event.ts";
-export { packings as vectorPackings } from "../sim/protocol/resonance/vector/catalogue.ts";
+export { packings as vectorPackings } from "../sim/protocol/resonance/vector/packings.ts";
 export { type Packing, VectorError } from "../sim/protocol/resonance/vector/packing.ts";
 export { type DecodeOptions, decodeFrame } from "../sim/protocol/resonance/vframe/decode.ts";
 export { type EncodeOptions, encodeFrame } from "../sim/protocol/resonance/vframe/encode.ts";
 export { FrameError } from "../sim/protocol/resonance/vframe/frame-error.ts";
-export type { DecodedFrame, Frame, FrameHeader, Slice } from "../sim/protocol/resonance/vframe/layout.ts";
-export { DTYPE, MODALITY, TYPE } from "../sim/protocol/resonance/vframe/layout.ts";
+export type { DecodedFrame, Frame, FrameHeader, Slice } from "../sim/protocol/resonance/vframe/frame-format.ts";
+export { DTYPE, MODALITY, TYPE } from "../sim/protocol/resonance/vframe/frame-format.ts";
 export {
   ask,
   cache,

@@ -5,9 +5,9 @@
  */
 
 export type { StudyAdvice } from "../reports/study/advice.ts";
-export type { TableOptions } from "../reports/text.ts";
+export type { TableOptions } from "../reports/terminal-text.ts";
 export { type Explained, QuestionError } from "./experiment/explain/explain.ts";
-export type { Finding, Survey } from "./experiment/explain/survey.ts";
+export type { Finding, Survey } from "./experiment/explain/incident-survey.ts";
 export type {
   BeliefMetrics,
   ByLayer,
@@ -31,15 +31,15 @@ export {
   TABLES,
   type Table,
   type TableName,
-} from "./experiment/tables/description.ts";
+} from "./experiment/tables/table-schemas.ts";
 export { VERSION } from "./experiment/version.ts";
-export { renderMarkdown, renderTable, type Verdict, verdictOf } from "./features/compare/run-text.ts";
+export { renderMarkdown, renderTable, type Verdict, verdictOf } from "./features/compare/run-report.ts";
 export type { AdviseOptions, AdviseProgress, RadioComparison } from "./library/advise/log-advice.ts";
 export { type AdviceOn, advise } from "./library/advise.ts";
 export { type ExplainOptions, explain } from "./library/explain.ts";
-export type { PageSource } from "./library/kept-run.ts";
+export type { PageSource } from "./library/run-record.ts";
 export { type LoadedScenario, type LoadOptions, loadScenario, ScenarioError } from "./library/load-scenario.ts";
-export type { GivenProtocols } from "./library/own-module/given.ts";
+export type { GivenProtocols } from "./library/own-module/protocol-objects.ts";
 export { type ChainQuestion, type ChainStudy, studyChains } from "./library/por/chain-study.ts";
 export { type GainStudy, type SoloAnswer, studyGain, type TurnsAnswer } from "./library/por/gain-study.ts";
 export { studyVectors, type VectorQuestion, type VectorStudy } from "./library/por/vector-study.ts";
@@ -47,6 +47,6 @@ export { FolderError } from "./library/result-folder.ts";
 export { type DrawnChart, renderCharts, renderPage, writeResults } from "./library/results.ts";
 export { type Run, type RunOptions, run } from "./library/run.ts";
 export type { SweepProgress } from "./library/sweep/progress.ts";
-export type { StudyResult } from "./library/sweep/told-study.ts";
+export type { StudyResult } from "./library/sweep/study-report.ts";
 export { type SweepOptions, sweep } from "./library/sweep.ts";
 export type { ScenarioProblem } from "./scenario/problem.ts";

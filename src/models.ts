@@ -2,7 +2,7 @@
  * Entry point resonance-sim/models, for custom boards, sensors, encoders, batteries, accelerators, topologies, placements and radios. Each
  * is the default export of a file that a scenario names: `radio: { from: ./my-radio.ts }`.
  */
-export type { OwnPart } from "../models/own/definition.ts";
+export type { OwnPart } from "../models/own/validation.ts";
 export { defineEncoder, type EncoderDefinition } from "../models/own/encoder.ts";
 export {
   type AcceleratorDefinition,
@@ -18,7 +18,7 @@ export {
   defineTopology,
   type PlacementDefinition,
   type TopologyDefinition,
-} from "../models/own/site.ts";
+} from "../models/own/topology-and-placement.ts";
 export type { Position } from "../models/placement/placement.ts";
 // Unlike those of `Math`, these give identical results on every machine.
 export { cos, erfc, exp, ln, pow, sin } from "../sim/base/maths.ts";

@@ -2,7 +2,7 @@
  * Computers with an operating system as accelerators, powered off or suspended between calls.
  * Wake-up dominates their energy but is rarely measured: the defaults are mid-range values of the ranges in their sources.
  */
-import { defineBuiltInAccelerator } from "./machine.ts";
+import { defineBuiltInAccelerator } from "./accelerator-model.ts";
 
 const TMAC = "microsoft/T-MAC, docs/profiling_data.md, 2024";
 const SWITCHED_OFF = {

@@ -3,7 +3,7 @@
  * The FPGA papers give speed and active power but not the reconfiguration time after power-off; those defaults are mid-range values of the
  * ranges in their sources.
  */
-import { defineBuiltInAccelerator, FLASH_LOAD_RATE } from "./machine.ts";
+import { defineBuiltInAccelerator, FLASH_LOAD_RATE } from "./accelerator-model.ts";
 
 const SWITCHED_OFF = "own choice, as none is published: its supply is switched off between calls";
 const FPGA_CONFIGURATION = "unverified: an FPGA takes 0.1 to 1 s to be configured";

@@ -1,5 +1,5 @@
 /** Commercial cells and packs, from their data sheets. Curves are read from charts, to about 2 % of the capacity. */
-import { type CellDataSheet, type Curve, defineCell, defineRechargeableCell } from "./cell.ts";
+import { type CellDataSheet, type Curve, defineCell, defineRechargeableCell } from "./cell-model.ts";
 
 const PHONE_KERNEL_SOURCE = "MotorolaMobilityLLC/kernel-mtk, include/mt-plat";
 const PANASONIC_COIN = "Panasonic, Manganese Dioxide Lithium Coin Batteries: Individual Specifications";

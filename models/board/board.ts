@@ -1,5 +1,5 @@
 /** Board model: current draw per state and radio, and processor speed. */
-import type { SampleDraw } from "../part/part.ts";
+import type { SampleDraw } from "../part/peripheral.ts";
 
 /** Currents are those of the whole board, in A at {@link supplyV}. */
 export interface Board {

@@ -4,10 +4,10 @@
  * the directions differ by N(0, σ_asym²).
  * Draws are keyed by the two nodes' RNG keys, so a link's shadowing does not depend on the other nodes.
  */
-import { deriveKeyFrom, keyPrecedes, normal, type RngKey } from "../../sim/base/chance.ts";
+import { deriveKeyFrom, keyPrecedes, normal, type RngKey } from "../../sim/base/random.ts";
 import { log10, PI } from "../../sim/base/maths.ts";
 import { defineModel } from "../../sim/base/parameters.ts";
-import { memoiseByDistance } from "./by-distance.ts";
+import { memoiseByDistance } from "./distance-cache.ts";
 
 /** Each node's RNG key for the "shadowing" stream. */
 export interface PathLossContext {

@@ -2,7 +2,7 @@
 import { levelBundle } from "./level-bundle.ts";
 import { levelHdc } from "./level-hdc.ts";
 import { oracleLabel } from "./oracle-label.ts";
-import { letterGrams, network, useLite } from "./text/text-model.ts";
+import { letterGrams, network, useLite } from "./text/catalogue.ts";
 
 export const encoders = {
   "level-hdc": levelHdc,

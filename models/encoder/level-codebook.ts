@@ -6,8 +6,8 @@
  * Sources: A. Rahimi et al., "Hyperdimensional biosignal processing", ICRC 2016; P. Kanerva, "Hyperdimensional computing", Cognitive
  * Computation 1(2), 2009.
  */
-import { bits32, deriveKey, type RngKey, uniformBelow } from "../../sim/base/chance.ts";
-import { cosineDistance } from "../../sim/base/cosine.ts";
+import { bits32, deriveKey, type RngKey, uniformBelow } from "../../sim/base/random.ts";
+import { cosineDistance } from "../../sim/base/cosine-distance.ts";
 import type { Codeword } from "../../sim/base/encoder.ts";
 
 /** An interned codeword: one object per level and codebook. */

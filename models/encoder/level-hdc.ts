@@ -6,7 +6,7 @@ import type { Codeword, Encoder } from "../../sim/base/encoder.ts";
 import { defineModel, describe, type Values } from "../../sim/base/parameters.ts";
 import type { Work } from "../../sim/host.ts";
 import { type EncoderContext, EncoderError, requireReadings } from "./encoder-model.ts";
-import { encodeAndCompare, WorkCounter } from "./kernels/tally.ts";
+import { encodeAndCompare, WorkCounter } from "./kernels/counted-kernels.ts";
 import { LevelCodebook } from "./level-codebook.ts";
 
 const parameters = describe({

@@ -9,7 +9,7 @@ import type { Codeword, Encoder } from "../../sim/base/encoder.ts";
 import { defineModel } from "../../sim/base/parameters.ts";
 import type { Work } from "../../sim/host.ts";
 import { type EncoderContext, EncoderError, requireReadings } from "./encoder-model.ts";
-import { comparisonWork } from "./kernels/tally.ts";
+import { comparisonWork } from "./kernels/counted-kernels.ts";
 import { LevelCodebook } from "./level-codebook.ts";
 import { levelHdc } from "./level-hdc.ts";
 

@@ -1,12 +1,12 @@
 /** User-defined boards, batteries and accelerators, specified by data-sheet figures. */
 import type { Parameters } from "../../sim/base/parameters.ts";
 import type { AcceleratorContext, Processor } from "../accelerator/processor.ts";
-import { type Curve, defineCell, defineRechargeableCell } from "../battery/cell.ts";
+import { type Curve, defineCell, defineRechargeableCell } from "../battery/cell-model.ts";
 import type { Board, RadioFigures } from "../board/board.ts";
 import { boardCatalogue } from "../board/catalogue.ts";
-import { withCurrents } from "../board/own-currents.ts";
-import type { BySettings, ModelDescription, OwnPart, Rule, Rules, WithSettings } from "./definition.ts";
-import * as is from "./definition.ts";
+import { withCurrents } from "../board/custom-board.ts";
+import type { BySettings, ModelDescription, OwnPart, Rule, Rules, WithSettings } from "./validation.ts";
+import * as is from "./validation.ts";
 
 type DeepPartial<T> = T extends readonly unknown[] ? T : { readonly [M in keyof T]?: DeepPartial<T[M]> };
 type PlainObject = { readonly [member: string]: unknown };

@@ -1,12 +1,12 @@
 /** User-defined sensors. */
-import { type RngKey, uniform } from "../../sim/base/chance.ts";
+import { type RngKey, uniform } from "../../sim/base/random.ts";
 import { normalFromUniforms } from "../../sim/base/maths.ts";
 import type { Parameters, Values } from "../../sim/base/parameters.ts";
 import { periodicTimes } from "../sensor/periodic-times.ts";
 import type { Sensor } from "../sensor/sensor.ts";
 import { vibrationParameters } from "../sensor/vibration.ts";
-import type { OwnPart, WithSettings } from "./definition.ts";
-import * as is from "./definition.ts";
+import type { OwnPart, WithSettings } from "./validation.ts";
+import * as is from "./validation.ts";
 
 /** A seeded random number generator. */
 export interface Draws {

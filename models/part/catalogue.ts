@@ -3,7 +3,7 @@
  * If a source gives the mean current at 1 Hz, one sample costs that second's charge above sleep, drawn over {@link SAMPLE_PULSE_US}. Our
  * choice: only the charge matters.
  */
-import type { Peripheral, SampleDraw } from "./part.ts";
+import type { Peripheral, SampleDraw } from "./peripheral.ts";
 
 const SAMPLE_PULSE_US = 10_000;
 

@@ -1,12 +1,12 @@
 /** Sensor models available to a scenario. To add one, write its file and list it here. */
 import { defineModel, describe } from "../../sim/base/parameters.ts";
-import { csv } from "./csv/csv.ts";
-import { episodes } from "./episodes.ts";
+import { csv } from "./csv/csv-sensor.ts";
+import { episodes } from "./episode-sensor.ts";
 import { periodicTimes } from "./periodic-times.ts";
 import { publishedVibration } from "./published-vibration.ts";
-import { quantities } from "./quantities/quantities.ts";
+import { quantities } from "./quantities/multi-quantity-sensor.ts";
 import type { Sensor, SensorContext } from "./sensor.ts";
-import { text } from "./text/text.ts";
+import { text } from "./text/text-sensor.ts";
 import { vibration } from "./vibration.ts";
 
 /** Arbitrary: the `none` sensor, for compute-only nodes, takes no samples. */

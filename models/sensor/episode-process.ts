@@ -1,10 +1,10 @@
 /** Anomaly episodes of one node: start, end and offset, drawn from an alternating renewal process. */
 
-import { deriveKey, type RngKey, uniform } from "../../sim/base/chance.ts";
+import { deriveKey, type RngKey, uniform } from "../../sim/base/random.ts";
 import { exp, exponentialFromUniform } from "../../sim/base/maths.ts";
 import { describe } from "../../sim/base/parameters.ts";
 import { SettingError } from "../../sim/base/setting-error.ts";
-import type { TimeWindow } from "./windows.ts";
+import type { TimeWindow } from "./alarm-windows.ts";
 
 /** Means in µs, magnitudes in sensor units. */
 export interface EpisodeProcess {

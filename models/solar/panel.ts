@@ -1,6 +1,6 @@
 /** Solar panel that charges a node's battery: settings and charging current per time step. */
-import type { RngKey } from "../../sim/base/chance.ts";
-import { normal } from "../../sim/base/chance.ts";
+import type { RngKey } from "../../sim/base/random.ts";
+import { normal } from "../../sim/base/random.ts";
 import { cos, erfc, exp, expm1, ln, PI, sin } from "../../sim/base/maths.ts";
 import type { Values } from "../../sim/base/parameters.ts";
 import { describe, setting } from "../../sim/base/parameters.ts";

@@ -4,7 +4,7 @@
  * that probability, a link to a uniformly drawn node; self-loops and duplicates are dropped.
  */
 import { defineModel, describe } from "../../sim/base/parameters.ts";
-import { linkInLine } from "./line.ts";
+import { linkInLine } from "./deterministic-topologies.ts";
 import type { Graph, TopologyContext } from "./topology.ts";
 
 /** The catalogue entry `chords`. */

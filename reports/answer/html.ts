@@ -1,7 +1,7 @@
 /** Renders an answer as HTML sections. */
 import { type Html, html, keepUnitsTogether, renderBulletList } from "../page/html.ts";
 import type { Answer, Cell, Table } from "./answer.ts";
-import { cellText, formatMeasured } from "./cells.ts";
+import { cellText, formatMeasured } from "./cell-text.ts";
 
 /** The top of a page: the main table, the conclusion and the method. */
 export function answerHtml({ tables: [main], headline, method, warnings }: Answer): Html {

@@ -1,7 +1,7 @@
 /** An answer's tables as LaTeX, to be `\input` into a paper that uses the packages booktabs and adjustbox. */
-import { printable } from "../text.ts";
+import { printable } from "../terminal-text.ts";
 import { type Answer, type Cell, type Table, titleLine } from "./answer.ts";
-import { cellText, formatMeasured } from "./cells.ts";
+import { cellText, formatMeasured } from "./cell-text.ts";
 
 const REPLACEMENTS: { readonly [character: string]: string } = {
   "\\": "\\textbackslash{}",

@@ -1,7 +1,7 @@
 /** An answer as Markdown, with GitHub's tables. */
-import { printable } from "../text.ts";
+import { printable } from "../terminal-text.ts";
 import type { Answer, Table } from "./answer.ts";
-import { cellText, columnTitle } from "./cells.ts";
+import { cellText, columnTitle } from "./cell-text.ts";
 
 /** Escapes text for Markdown. */
 export function markdownText(text: string): string {

@@ -8,9 +8,9 @@ import {
   resolveTerminal,
   type Style,
   type TableOptions,
-} from "../text.ts";
+} from "../terminal-text.ts";
 import { type Answer, type Table, titleLine } from "./answer.ts";
-import { cellText } from "./cells.ts";
+import { cellText } from "./cell-text.ts";
 
 export interface TerminalOptions extends TableOptions {
   /** Whether details are printed, and all rows. */

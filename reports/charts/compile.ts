@@ -2,7 +2,7 @@
 import type { Signal, Spec } from "vega";
 import { compile, type TopLevelSpec } from "vega-lite";
 import type { Chart, Theme } from "./chart.ts";
-import { HOVER } from "./parts.ts";
+import { HOVER } from "./spec-helpers.ts";
 import { themeColourSignals, themeConfig } from "./theme.ts";
 
 /** Used if neither container nor picture sets a width. */

@@ -1,7 +1,7 @@
 /** What the map holds: where every node is, who hears whom, and what each protocol made of the nodes. */
-import type { RunTables } from "../../src/experiment/tables/description.ts";
-import { ringLayout } from "./layout.ts";
-import { groupRowIndices, roundSignificant } from "./values.ts";
+import type { RunTables } from "../../src/experiment/tables/table-schemas.ts";
+import { ringLayout } from "./ring-layout.ts";
+import { groupRowIndices, roundSignificant } from "./chart-values.ts";
 
 /** More nodes cannot be distinguished on a map. */
 const NODES_MAX = 2_000;

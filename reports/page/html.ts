@@ -1,5 +1,5 @@
 /** HTML templates with automatic escaping. */
-import { printable } from "../text.ts";
+import { printable } from "../terminal-text.ts";
 
 /** Trusted markup, inserted without escaping. */
 export class Html {

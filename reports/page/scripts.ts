@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { escapeInlineScript } from "./policy.ts";
+import { escapeInlineScript } from "./content-security-policy.ts";
 
 const require = createRequire(import.meta.url);
 

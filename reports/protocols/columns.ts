@@ -1,12 +1,12 @@
 /** Column definitions for the protocol tables on HTML pages. */
 import type { Measures } from "../../src/experiment/sweep/study.ts";
-import { isInference } from "../../src/verdict/contest.ts";
-import { medianOverRuns } from "../../src/verdict/spread.ts";
-import { duration } from "../number.ts";
-import type { TextColumn } from "../text.ts";
-import { formatSize, type PrimaryMetric, short } from "./gauge.ts";
-import type { ArmSummary } from "./summary.ts";
-import { formatAnswered, formatMedianCost, formatMissed, formatShare } from "./words.ts";
+import { isInference } from "../../src/verdict/contestants.ts";
+import { medianOverRuns } from "../../src/verdict/quartiles.ts";
+import { duration } from "../number-format.ts";
+import type { TextColumn } from "../terminal-text.ts";
+import { formatSize, type PrimaryMetric, short } from "./primary-metric.ts";
+import type { ArmSummary } from "./arm-summary.ts";
+import { formatAnswered, formatMedianCost, formatMissed, formatShare } from "./metric-text.ts";
 
 export type TableColumn = TextColumn<ArmSummary>;
 

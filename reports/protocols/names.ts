@@ -1,8 +1,8 @@
 /** Display names and colours of protocols and arms, the same on every page. */
 
 import type { Arm, Parameters, Study } from "../../src/experiment/sweep/study.ts";
-import { SettingNames } from "../study/settings.ts";
-import { printable } from "../text.ts";
+import { SettingNames } from "../study/setting-names.ts";
+import { printable } from "../terminal-text.ts";
 
 interface KindInfo {
   readonly name: string;

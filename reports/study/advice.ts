@@ -1,11 +1,11 @@
 /** A recommendation for a study's page, as plain data that is stored beside the results. */
 
-import type { FaultImpactReport } from "../../src/experiment/common-faults/told.ts";
+import type { FaultImpactReport } from "../../src/experiment/common-faults/fault-impact.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
-import type { LoggedAlarm } from "../../src/verdict/alarms.ts";
-import type { Answer } from "../../src/verdict/answer.ts";
-import type { ArmSummary } from "../protocols/summary.ts";
-import type { FactorGroup } from "./sites.ts";
+import type { LoggedAlarm } from "../../src/verdict/missed-alarms.ts";
+import type { Answer } from "../../src/verdict/claims.ts";
+import type { ArmSummary } from "../protocols/arm-summary.ts";
+import type { FactorGroup } from "./factor-groups.ts";
 
 export interface StudyAdvice {
   readonly headline: string;

@@ -1,7 +1,7 @@
 /** Data types and markup of the interactive explorer on a sweep's page. reports/page/client/explorer.mjs draws it. */
 import { compile, type TopLevelSpec } from "vega-lite";
 import { createVegaLogger } from "../charts/compile.ts";
-import { MARKS } from "../figure/spec.ts";
+import { MARKS } from "../figure/vega-specs.ts";
 import { embeddedJson, type Html, html, line } from "../page/html.ts";
 
 /** In a specification, this stands for the title of the chosen metric. */

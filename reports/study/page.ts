@@ -1,26 +1,26 @@
 /** Renders a study's HTML page (comparison, explorer, charts, assumptions) and the files beside it. */
 import type { Study } from "../../src/experiment/sweep/study.ts";
-import { STUDY_ALPHA } from "../../src/verdict/verdict.ts";
+import { STUDY_ALPHA } from "../../src/verdict/conclusion.ts";
 import { answerDetailsHtml, answerHtml } from "../answer/html.ts";
 import type { PageChart } from "../charts/chart.ts";
-import { faultsSection } from "../faults/section.ts";
-import { count } from "../number.ts";
+import { faultsSection } from "../faults/fault-section.ts";
+import { count } from "../number-format.ts";
 import { buildClientChartData } from "../page/figures.ts";
 import { type Html, html, keepUnitsTogether, line, renderBulletList } from "../page/html.ts";
-import { renderInteractivePage } from "../page/shell.ts";
-import { type PageSimulator, simulatorSection } from "../page/simulator.ts";
-import { glossary, listSection, protocolTable } from "../page/tables.ts";
+import { renderInteractivePage } from "../page/page-template.ts";
+import { type PageSimulator, simulatorSection } from "../page/embedded-simulator.ts";
+import { glossary, listSection, protocolTable } from "../page/tables-and-lists.ts";
 import { answerColumns, costColumns, primaryColumns, settingsColumns, type TableColumn } from "../protocols/columns.ts";
-import type { ArmSummary } from "../protocols/summary.ts";
-import { formatMissedCi, joinList } from "../protocols/words.ts";
+import type { ArmSummary } from "../protocols/arm-summary.ts";
+import { formatMissedCi, joinList } from "../protocols/metric-text.ts";
 import { renderSpec, renderSvg } from "../render/svg.ts";
-import { percentOf } from "../verdict/compared.ts";
+import { percentOf } from "../verdict/ratio-text.ts";
 import type { Answered, StudyAnswer } from "./advice.ts";
-import { SETTINGS_FILE } from "./arms-data.ts";
+import { SETTINGS_FILE } from "./settings-csv.ts";
 import { formatCsv } from "./csv.ts";
 import { dataFigure, dataLink } from "./data-figure.ts";
 import { explorerSection } from "./explorer.ts";
-import { SENSITIVITY_FILE, sensitivitySection } from "./flip/view.ts";
+import { SENSITIVITY_FILE, sensitivitySection } from "./flip/report.ts";
 import { type StudyView, studySubtitle } from "./view.ts";
 
 /** Most rows in the settings table; the CSV file has all. */

@@ -1,29 +1,29 @@
 /** The view model of a study's page: summaries, factor groups, charts and their data. */
-import type { FaultImpactReport } from "../../src/experiment/common-faults/told.ts";
+import type { FaultImpactReport } from "../../src/experiment/common-faults/fault-impact.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
-import { isInference } from "../../src/verdict/contest.ts";
+import { isInference } from "../../src/verdict/contestants.ts";
 import { evaluateExpectations, type StudyExpectation } from "../../src/verdict/expectations.ts";
-import { toComparableStudy } from "../../src/verdict/groups.ts";
-import { attributeSavings } from "../../src/verdict/savings.ts";
-import type { Verdict } from "../../src/verdict/verdict.ts";
+import { toComparableStudy } from "../../src/verdict/factor-groups.ts";
+import { attributeSavings } from "../../src/verdict/attribution.ts";
+import type { Verdict } from "../../src/verdict/conclusion.ts";
 import type { Answer } from "../answer/answer.ts";
-import { studyExpectationLines } from "../expectations.ts";
-import { count, duration } from "../number.ts";
-import { type PrimaryMetric, primaryMetric } from "../protocols/gauge.ts";
-import { formatSeeds } from "../protocols/words.ts";
-import { describeSavings, describeTestResult, type Saving } from "../verdict/worded.ts";
+import { studyExpectationLines } from "../expectation-text.ts";
+import { count, duration } from "../number-format.ts";
+import { type PrimaryMetric, primaryMetric } from "../protocols/primary-metric.ts";
+import { formatSeeds } from "../protocols/metric-text.ts";
+import { describeSavings, describeTestResult, type Saving } from "../verdict/result-text.ts";
 import { orderByAdvice, type StudyAdvice, type StudyAnswer } from "./advice.ts";
-import { SETTINGS_FILE, settingsCsv } from "./arms-data.ts";
-import { costChart, selectChartGroups } from "./cost-bars.ts";
+import { SETTINGS_FILE, settingsCsv } from "./settings-csv.ts";
+import { costChart, selectChartGroups } from "./cost-chart.ts";
 import type { CsvTable } from "./csv.ts";
 import type { StudyChart } from "./data-figure.ts";
 import type { Explorer } from "./explorer.ts";
-import type { SensitivityView } from "./flip/view.ts";
-import { sensitivityView } from "./flip/view.ts";
-import { factorGrid, gridCsv, mapChart, ratioChart } from "./map.ts";
-import { SettingNames } from "./settings.ts";
-import { SUPPRESSION_METHOD, type SuppressionView, suppressionView } from "./silence/view.ts";
-import { type FactorGroup, factorGroups } from "./sites.ts";
+import type { SensitivityView } from "./flip/report.ts";
+import { sensitivityView } from "./flip/report.ts";
+import { factorGrid, gridCsv, mapChart, ratioChart } from "./factor-charts.ts";
+import { SettingNames } from "./setting-names.ts";
+import { SUPPRESSION_METHOD, type SuppressionView, suppressionView } from "./silence/gain-report.ts";
+import { type FactorGroup, factorGroups } from "./factor-groups.ts";
 
 export interface StudyView {
   readonly study: Study;

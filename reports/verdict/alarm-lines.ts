@@ -1,8 +1,8 @@
 /** Formats the outcome of each logged alarm as a line: missed ones first, then the slowest. */
 import type { Study } from "../../src/experiment/sweep/study.ts";
-import type { LoggedAlarm } from "../../src/verdict/alarms.ts";
-import { count, duration } from "../number.ts";
-import { STALE_S } from "../protocols/words.ts";
+import type { LoggedAlarm } from "../../src/verdict/missed-alarms.ts";
+import { count, duration } from "../number-format.ts";
+import { STALE_S } from "../protocols/metric-text.ts";
 
 /**
  * Returns the lines.

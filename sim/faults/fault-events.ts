@@ -1,6 +1,6 @@
 /** Scheduled fault events, which change a node or the network at an instant, and their trace rows. */
 import { NO_ROW, NOBODY, type Trace } from "../trace/trace.ts";
-import type { NodeFailures } from "./failures.ts";
+import type { NodeFailures } from "./node-failures.ts";
 import { isPowerFault, type WorldFault } from "./fault.ts";
 
 /** Prefixes of the trace row kinds. */

@@ -7,10 +7,10 @@ import type { EnergyLedger } from "../energy/ledger.ts";
 import { POWER_STATE } from "../energy/ledger.ts";
 import type { Address } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import type { LinkLayerListener, StochasticLinkLayer } from "./carrier.ts";
-import type { DuplicateFilter } from "./echoes.ts";
-import { FrameBufferPool } from "./frame-buffers.ts";
-import { LinkSampler, NO_EDGE } from "./link-chance.ts";
+import type { LinkLayerListener, StochasticLinkLayer } from "./link-layer.ts";
+import type { DuplicateFilter } from "./duplicate-filter.ts";
+import { FrameBufferPool } from "./frame-buffer-pool.ts";
+import { LinkSampler, NO_EDGE } from "./link-sampler.ts";
 import type { LinkMediumSpec } from "./link-spec.ts";
 import type { LinkLayerParts } from "./medium.ts";
 

@@ -5,14 +5,14 @@
  */
 import type { Address, SendOutcome, StreamId } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import type { LinkLayer, LinkLayerListener, StochasticLinkLayer } from "./carrier.ts";
-import { UNTRACKED_TOKEN } from "./carrier.ts";
+import type { LinkLayer, LinkLayerListener, StochasticLinkLayer } from "./link-layer.ts";
+import { UNTRACKED_TOKEN } from "./link-layer.ts";
 import type { Network, NetworkListener } from "./network.ts";
-import { cachedDatagram, cachedPacket, cachePacket, sentAtUs } from "./packet-memo.ts";
+import { cachedDatagram, cachedPacket, cachePacket, sentAtUs } from "./packet-cache.ts";
 import type { Routes } from "./routes.ts";
 import type { Rpl, RplTransport } from "./rpl/rpl.ts";
-import { ALL_NODES } from "./sixlowpan/address.ts";
-import { fragment, MTU_BYTES, Reassembler } from "./sixlowpan/fragment.ts";
+import { ALL_NODES } from "./sixlowpan/address-and-checksum.ts";
+import { fragment, MTU_BYTES, Reassembler } from "./sixlowpan/fragmentation.ts";
 import type { Packet, UdpPacket } from "./sixlowpan/iphc.ts";
 import {
   compress,
@@ -24,8 +24,8 @@ import {
   UDP_PORT_BASE,
   uncompressedBytes,
 } from "./sixlowpan/iphc.ts";
-import { TcpStreams } from "./streams.ts";
-import type { SegmentSizes } from "./tcp/unsent.ts";
+import { TcpStreams } from "./tcp-streams.ts";
+import type { SegmentSizes } from "./tcp/send-buffer.ts";
 
 // Tracks datagrams in flight, and derives each one's outcome from those of its frames.
 

@@ -1,10 +1,10 @@
 /** Creates the medium for abstract links, whose receivers are always on. */
 import { InstantLinks } from "./instant-links.ts";
 import type { LinkMediumSpec, SwitchedSpec } from "./link-spec.ts";
-import { QueuedLinks } from "./links.ts";
+import { QueuedLinks } from "./queued-links.ts";
 import type { LinkLayerParts, Medium } from "./medium.ts";
 import { SwitchedLinks } from "./switched-links.ts";
-import { PACKET_BYTES, PACKET_HEADER_BYTES } from "./wire.ts";
+import { PACKET_BYTES, PACKET_HEADER_BYTES } from "./ethernet-overhead.ts";
 
 export function linkMedium(spec: LinkMediumSpec): Medium {
   const { switched } = spec;

@@ -1,5 +1,5 @@
 /** Specification of abstract links along a graph's edges. */
-import type { LossModel } from "../../models/link/link.ts";
+import type { LossModel } from "../../models/link/loss-model.ts";
 import type { Graph } from "../../models/topology/topology.ts";
 
 /** Extra parameters of a switched LAN that carries TCP. */

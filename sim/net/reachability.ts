@@ -1,11 +1,11 @@
 /** Connectivity graph and link loss rates, from which routes and neighbour lists are derived. */
-import type { LossModel } from "../../models/link/link.ts";
+import type { LossModel } from "../../models/link/loss-model.ts";
 import type { Graph } from "../../models/topology/topology.ts";
 import { exp } from "../base/maths.ts";
 import type { SpreadLayer } from "./air/physical-layer.ts";
-import type { RadioRows } from "./air/rows.ts";
-import { findLink } from "./air/rows.ts";
-import type { LinkLoss } from "./routing.ts";
+import type { RadioRows } from "./air/power-rows.ts";
+import { findLink } from "./air/power-rows.ts";
+import type { LinkLoss } from "./etx-tree.ts";
 
 /** A radio link is usable if the longest frame has at least this reception ratio in both directions, without interference. */
 const MIN_LINK_PRR = 0.5;

@@ -5,8 +5,8 @@
  */
 import type { Graph } from "../../models/topology/topology.ts";
 import type { Reachability } from "./reachability.ts";
-import { etxTree, type LinkLoss, NO_PARENT } from "./routing.ts";
-import { ADDRESS_MAX } from "./sixlowpan/address.ts";
+import { etxTree, type LinkLoss, NO_PARENT } from "./etx-tree.ts";
+import { ADDRESS_MAX } from "./sixlowpan/address-and-checksum.ts";
 
 export interface RoutingRole {
   readonly isGateway: boolean;

@@ -1,6 +1,6 @@
 /** Per-node clocks with constant drift, and a variant with injected clock faults. */
 
-import { ActiveFaults, affectedNodeMask } from "../faults/current-faults.ts";
+import { ActiveFaults, affectedNodeMask } from "../faults/active-faults.ts";
 import type { ClockFault, WorldFault } from "../faults/fault.ts";
 import { faultsOfKind } from "../faults/fault.ts";
 import type { Kernel } from "../kernel/kernel.ts";

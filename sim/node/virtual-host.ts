@@ -3,17 +3,17 @@ import type { LorawanHost, LorawanRadio } from "../base/lorawan-radio.ts";
 import type { EnergyLedger } from "../energy/ledger.ts";
 import type { Address, Fact, PlainData, StreamId, Timing, Work } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import type { StochasticLinkLayer } from "../net/carrier.ts";
-import type { DuplicateFilter } from "../net/echoes.ts";
+import type { StochasticLinkLayer } from "../net/link-layer.ts";
+import type { DuplicateFilter } from "../net/duplicate-filter.ts";
 import type { Network } from "../net/network.ts";
-import type { ObserverHub } from "../watch.ts";
+import type { ObserverHub } from "../observer-hub.ts";
 import type { WorldSpec } from "../world-spec.ts";
 import type { Backhaul } from "./backhaul.ts";
 import type { Clocks } from "./clocks.ts";
-import type { NodeRng } from "./draws.ts";
+import type { NodeRng } from "./node-rng.ts";
 import type { Processors } from "./processor.ts";
-import type { WakeSchedules } from "./rhythms.ts";
-import type { SampleScheduler } from "./sampling.ts";
+import type { WakeSchedules } from "./wake-schedules.ts";
+import type { SampleScheduler } from "./sample-scheduler.ts";
 import type { Timers } from "./timers.ts";
 
 export interface HostDependencies {

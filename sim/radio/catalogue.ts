@@ -6,7 +6,7 @@ import { wifi } from "./wifi/radio.ts";
 
 // For user-defined radios.
 export type { RadioDefinition } from "./packet/definition.ts";
-export { defineRadio } from "./packet/radio.ts";
+export { defineRadio } from "./packet/define-radio.ts";
 
 export const radioCatalogue = { ieee802154, lora, wifi, ble };
 

@@ -1,7 +1,7 @@
 /** The deployment site: everything besides a radio's settings that is needed to build its medium. */
 import type { Board } from "../../models/board/board.ts";
-import type { LossModel } from "../../models/link/link.ts";
-import type { RadioRows } from "../net/air/rows.ts";
+import type { LossModel } from "../../models/link/loss-model.ts";
+import type { RadioRows } from "../net/air/power-rows.ts";
 import type { Reachability } from "../net/reachability.ts";
 
 export interface RadioSite {

@@ -5,10 +5,10 @@
  * woke the queue.
  */
 
-import { setAndReturn } from "../base/stored.ts";
+import { setAndReturn } from "../base/set-and-return.ts";
 import type { Kernel } from "../kernel/kernel.ts";
-import { decorateLinkLayer, type LinkLayer, type LinkLayerListener } from "../net/carrier.ts";
-import { FRAME_OUTCOMES, type FrameOutcome } from "../net/outcome.ts";
+import { decorateLinkLayer, type LinkLayer, type LinkLayerListener } from "../net/link-layer.ts";
+import { FRAME_OUTCOMES, type FrameOutcome } from "../net/frame-outcome.ts";
 import { NO_ROW, type Trace } from "./trace.ts";
 
 const TO_ALL = -1;

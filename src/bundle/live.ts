@@ -15,21 +15,21 @@ const NODE_SUBSTITUTES: { readonly [module: string]: string } = {
 };
 /** Replacements for our modules that run neural networks or WebAssembly, stream files, wait for threads, or are unused in pages. */
 const SOURCE_SUBSTITUTES: { readonly [source: string]: string } = {
-  [here("../library/encoder/encoded-texts.ts")]: here("../live/engine/instead/encoded-texts.ts"),
-  [here("../library/encoder/model-files.ts")]: here("../live/engine/instead/model-files.ts"),
-  [here("../library/own-module/fault.ts")]: here("../live/engine/instead/own-module.ts"),
-  [here("../library/own-module/given.ts")]: here("../live/engine/instead/own-module.ts"),
-  [here("../library/own-module/load.ts")]: here("../live/engine/instead/own-module.ts"),
-  [here("../library/long-file.ts")]: here("../live/engine/instead/long-file.ts"),
-  [here("../library/packed/packed-text.ts")]: here("../live/engine/instead/packed-text.ts"),
-  [here("../experiment/tables/tabulation.ts")]: here("../live/engine/instead/tabulation.ts"),
+  [here("../library/encoder/encode-sync.ts")]: here("../live/engine/instead/encoded-texts.ts"),
+  [here("../library/encoder/tfjs-model-files.ts")]: here("../live/engine/instead/model-files.ts"),
+  [here("../library/own-module/error-location.ts")]: here("../live/engine/instead/own-module.ts"),
+  [here("../library/own-module/protocol-objects.ts")]: here("../live/engine/instead/own-module.ts"),
+  [here("../library/own-module/load-module.ts")]: here("../live/engine/instead/own-module.ts"),
+  [here("../library/text-file.ts")]: here("../live/engine/instead/long-file.ts"),
+  [here("../library/packed/unpack-sync.ts")]: here("../live/engine/instead/packed-text.ts"),
+  [here("../experiment/tables/run-tables.ts")]: here("../live/engine/instead/tabulation.ts"),
   [here("../experiment/invariants/invariants.ts")]: here("../live/engine/instead/invariants.ts"),
   [here("../../sim/base/hashes.ts")]: here("../live/engine/instead/hashes.ts"),
 };
 
 /** Result pages cover only their own scenario, so they omit the log adviser. */
 const RESULTS_PAGE_SUBSTITUTES: typeof SOURCE_SUBSTITUTES = {
-  [here("../live/engine/advise.ts")]: here("../live/engine/instead/advise.ts"),
+  [here("../live/engine/upload-requests.ts")]: here("../live/engine/instead/advise.ts"),
 };
 
 /** Pages that simulate: result pages, and the standalone page, which also accepts logs, meshes and scenarios. */

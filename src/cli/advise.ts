@@ -4,7 +4,7 @@ import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { wrongInput } from "./failure.ts";
 import { logOptions } from "./log-options.ts";
-import { argument, json, optional, textFlag, withLog } from "./scenario-options.ts";
+import { argument, json, optional, textFlag, withLog } from "./flags.ts";
 
 const log = argument("log", "A log of readings, such as a CSV file; or a file that describes a mesh");
 
@@ -37,15 +37,15 @@ export const advise = Command.make(
   "advise",
   { log, ...flags },
   Effect.fnUntraced(function* ({ log, ...given }) {
-    const { readMeshFile: meshFrom } = yield* Effect.promise(() => import("./inspected.ts"));
+    const { readMeshFile: meshFrom } = yield* Effect.promise(() => import("./inspect-file.ts"));
     const mesh = yield* meshFrom(log);
     if (mesh !== undefined) {
-      const { runMeshAdvice: advisedOfMesh } = yield* Effect.promise(() => import("./advise/advised-mesh.ts"));
+      const { runMeshAdvice: advisedOfMesh } = yield* Effect.promise(() => import("./advise/advise-mesh.ts"));
       return yield* advisedOfMesh(log, mesh, given);
     }
     for (const option of ["places", "gateway"] as const)
       if (given[option] !== undefined) return yield* wrongInput(`--${option} is for meshes, and ${log} is a log.`);
-    const { advised } = yield* Effect.promise(() => import("./advise/advised.ts"));
+    const { advised } = yield* Effect.promise(() => import("./advise/advise-log.ts"));
     yield* advised(log, given);
   }),
 ).pipe(Command.withDescription("Recommend a protocol and settings from a log of sensor readings"));

@@ -4,11 +4,11 @@ import type { Request } from "../library/command.ts";
 import { onBackend } from "../library/encoder/tensorflow.ts";
 import { openRun } from "../library/opened-run.ts";
 import { readScenario } from "../library/scenario-file.ts";
-import { tryRead } from "../library/unless-failing.ts";
+import { tryRead } from "../library/try-read.ts";
 import { type LoadResult, parseScenario } from "../scenario/load.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 import { sampleCells } from "../scenario/sweep/cells.ts";
-import { loadSweep } from "../scenario/sweep/load.ts";
+import { loadSweep } from "../scenario/sweep/load-sweep.ts";
 import { noNeuralEncoderError } from "./failure.ts";
 
 type Source = Pick<Request, "file" | "set">;

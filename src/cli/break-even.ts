@@ -5,7 +5,7 @@ import * as Effect from "effect/Effect";
 import type { Request } from "../library/command.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 import { attempt, type Failure, wrongInput } from "./failure.ts";
-import { backend, changesOf, file, json, seed, set, textFlag } from "./scenario-options.ts";
+import { backend, changesOf, file, json, seed, set, textFlag } from "./flags.ts";
 import { jsonText, print, printToStderr, terminalStyle } from "./terminal.ts";
 
 const out = textFlag(
@@ -34,7 +34,7 @@ export const breakEven = Command.make(
     const study = yield* runStudy(options.batch, { file, set: yield* changesOf(options), seed });
     if (options.json) yield* print(jsonText(study));
     else {
-      const { renderBreakEven } = yield* Effect.promise(() => import("../../reports/break-even/table.ts"));
+      const { renderBreakEven } = yield* Effect.promise(() => import("../../reports/break-even/break-even-table.ts"));
       yield* print(renderBreakEven(study, yield* terminalStyle));
     }
     if (path === undefined) {
@@ -42,8 +42,8 @@ export const breakEven = Command.make(
       return;
     }
     yield* attempt(async (signal) => {
-      const { breakEvenPage } = await import("../../reports/break-even/page.ts");
-      const { writeAtomically: writeWhole } = await import("../library/whole-file.ts");
+      const { breakEvenPage } = await import("../../reports/break-even/break-even-page.ts");
+      const { writeAtomically: writeWhole } = await import("../library/atomic-file.ts");
       await writeWhole(path, [await breakEvenPage(study)], signal);
     });
     yield* printToStderr(`The page is ${path}.`);
@@ -59,9 +59,9 @@ const MIN_MESSAGES = 20;
 
 /** Simulates the cost of a message and compares it with the cost of deciding whether to send. */
 const runStudy = Effect.fnUntraced(function* (batch: number, request: Request) {
-  const { runInThread } = yield* Effect.promise(() => import("./thread.ts"));
+  const { runInThread } = yield* Effect.promise(() => import("./worker-client.ts"));
   const { pricedMessages, pricedProtocols } = yield* Effect.promise(
-    () => import("../experiment/break-even/messages.ts"),
+    () => import("../experiment/break-even/message-cost.ts"),
   );
   const { computeBreakEven: breakEvenOf } = yield* Effect.promise(() => import("../experiment/break-even/compute.ts"));
   const { settings } = yield* loadRequestedScenario(request);

@@ -3,7 +3,7 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { beginSweepThread } from "./early-thread.ts";
-import { json, optional, textFlag } from "./scenario-options.ts";
+import { json, optional, textFlag } from "./flags.ts";
 
 const count = (name: string, description: string) => optional(Flag.Int(name), description);
 
@@ -32,10 +32,10 @@ export const cluster = Command.make(
   "cluster",
   flags,
   Effect.fnUntraced(function* (given) {
-    const { checkClusterNames: known } = yield* Effect.promise(() => import("./cluster/known.ts"));
+    const { checkClusterNames: known } = yield* Effect.promise(() => import("./cluster/check-names.ts"));
     yield* known(given);
     if (given.model !== undefined && given.machines !== undefined) beginSweepThread();
-    const { runCluster: clustered } = yield* Effect.promise(() => import("./cluster/clustered.ts"));
+    const { runCluster: clustered } = yield* Effect.promise(() => import("./cluster/run-cluster.ts"));
     yield* clustered(given);
   }),
 ).pipe(Command.withDescription("Estimate how fast a cluster runs a language model, compared with a single machine"));

@@ -1,9 +1,9 @@
 /** Formats the comparison of two runs as text or JSON. */
-import type { FirstDifference, Pair } from "../experiment/diff/compare.ts";
+import type { FirstDifference, Pair } from "../experiment/diff/compare-runs.ts";
 import { type Observable, observableDocument } from "../experiment/diff/observable.ts";
-import { formatObservable } from "../experiment/diff/words.ts";
+import { formatObservable } from "../experiment/diff/observable-text.ts";
 import { VERSION } from "../experiment/version.ts";
-import type { DiffResult } from "./port.ts";
+import type { DiffResult } from "./worker-messages.ts";
 
 const US_PER_S = 1e6;
 /** Maximum names shown per list. */

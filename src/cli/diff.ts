@@ -3,8 +3,8 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { EXIT, Failure, wrongInput } from "./failure.ts";
-import type { DiffResult } from "./port.ts";
-import { argument, json, listFlag, parseTimeFlag, textFlag } from "./scenario-options.ts";
+import type { DiffResult } from "./worker-messages.ts";
+import { argument, json, listFlag, parseTimeFlag, textFlag } from "./flags.ts";
 import { jsonText, print } from "./terminal.ts";
 
 const run = (name: string) => argument(name, "A scenario file, a result folder or a checkpoint.json");
@@ -31,7 +31,7 @@ export const diff = Command.make(
       return yield* wrongInput(`--context ${context}: expected a number from 0 to ${CONTEXT_MAX}.`);
     }
     const fromUs = yield* parseTimeFlag("--from", from);
-    const { rerunInThread } = yield* Effect.promise(() => import("./thread.ts"));
+    const { rerunInThread } = yield* Effect.promise(() => import("./worker-client.ts"));
     const { diffDocument, diffText } = yield* Effect.promise(() => import("./diff-text.ts"));
     const job = { kind: "diff", runs: [a, b], set: [setA, setB], protocol, context, fromUs } as const;
     const diffed = yield* rerunInThread(job);

@@ -1,7 +1,7 @@
 /** `resonance encoders`: measures how well text encoders agree with human similarity ratings. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { backend, json, listFlag, switchFlag, textFlag } from "./scenario-options.ts";
+import { backend, json, listFlag, switchFlag, textFlag } from "./flags.ts";
 
 const flags = {
   pairs: textFlag(
@@ -28,7 +28,7 @@ export const encoders = Command.make(
   "encoders",
   flags,
   Effect.fnUntraced(function* (asked) {
-    const { runEncoders: encodersMeasured } = yield* Effect.promise(() => import("./encoders-measured.ts"));
+    const { runEncoders: encodersMeasured } = yield* Effect.promise(() => import("./encoders-run.ts"));
     yield* encodersMeasured(asked);
   }),
 ).pipe(Command.withDescription("Measure text encoders: semantic changes missed, and paraphrases sent"));

@@ -3,10 +3,10 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { parseTime } from "../experiment/explain/asked-time.ts";
+import { parseTime } from "../experiment/explain/time-parser.ts";
 import { versionSentence } from "../experiment/result-changes.ts";
 import { attempt } from "./failure.ts";
-import { argument, backend, changesOf, json, parseTimeFlag, set, textFlag } from "./scenario-options.ts";
+import { argument, backend, changesOf, json, parseTimeFlag, set, textFlag } from "./flags.ts";
 import { jsonText, print, printToStderr } from "./terminal.ts";
 
 const run = argument("run", "A scenario file, a result folder or a checkpoint.json");
@@ -27,7 +27,7 @@ async function findStudyScenario(folder: string): Promise<string | undefined> {
   const { SCENARIO_FILE } = await import("../library/sweep/study-files.ts");
   const own = join(folder, SCENARIO_FILE);
   if (!existsSync(join(folder, RESULTS_FILE)) || !existsSync(own)) return undefined;
-  const { loadStoredStudy: storedStudy } = await import("../library/sweep/sweep.ts");
+  const { loadStoredStudy: storedStudy } = await import("../library/sweep/run-sweep.ts");
   const { locateOriginalScenario: scenarioWithLogs } = await import("../library/sweep/stored-study.ts");
   // The folder's copy names logs relative to the original scenario.
   const first = await scenarioWithLogs(folder, await storedStudy(folder));
@@ -40,7 +40,7 @@ export const explain = Command.make(
   { run, ...flags, set, backend, json },
   Effect.fnUntraced(function* ({ run, event, node, protocol, set, backend, json }) {
     const atUs = (event !== undefined ? parseTime(event) : undefined) ?? (yield* parseTimeFlag("--event", event));
-    const { rerunInThread } = yield* Effect.promise(() => import("./thread.ts"));
+    const { rerunInThread } = yield* Effect.promise(() => import("./worker-client.ts"));
     const { formatExplanation: explainedText } = yield* Effect.promise(() => import("./explain-text.ts"));
     const question = { atUs, node };
     const scenario = yield* attempt(() => findStudyScenario(run));

@@ -3,7 +3,7 @@ import { closeSync, openSync, readSync, rmSync, writeFileSync } from "node:fs";
 import { distance } from "fastest-levenshtein";
 import type { JsonObject } from "../../sim/protocol/resonance/vframe/json-slice.ts";
 import { jsonSlice } from "../../sim/protocol/resonance/vframe/json-slice.ts";
-import type { Dtype, Frame, Slice } from "../../sim/protocol/resonance/vframe/layout.ts";
+import type { Dtype, Frame, Slice } from "../../sim/protocol/resonance/vframe/frame-format.ts";
 import {
   DTYPE,
   DTYPE_NAMES,
@@ -11,14 +11,14 @@ import {
   FRAME_BYTES_MAX,
   MODALITY_NAMES,
   TYPE_NAMES,
-} from "../../sim/protocol/resonance/vframe/layout.ts";
-import type { SealedSession } from "../../sim/protocol/resonance/vframe/seal.ts";
-import { Opener, Sealer } from "../../sim/protocol/resonance/vframe/seal.ts";
+} from "../../sim/protocol/resonance/vframe/frame-format.ts";
+import type { SealedSession } from "../../sim/protocol/resonance/vframe/encryption.ts";
+import { Opener, Sealer } from "../../sim/protocol/resonance/vframe/encryption.ts";
 import { f16Slice, i8Slice, q4Slice, sparseSlice } from "../../sim/protocol/resonance/vframe/tensor.ts";
 import { decodeText } from "../library/file-text.ts";
 import { systemReason } from "../library/system-reason.ts";
 import { wrongInput } from "./failure.ts";
-import { FLAG_BITS } from "./frame-document.ts";
+import { FLAG_BITS } from "./frame-output.ts";
 
 /** Larger than any frame's hex text or description. */
 const INPUT_BYTES_MAX = 4_194_304;

@@ -2,7 +2,7 @@
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { type Failure, toFailure, wrongInput } from "./failure.ts";
-import { argument, json, switchFlag, textFlag } from "./scenario-options.ts";
+import { argument, json, switchFlag, textFlag } from "./flags.ts";
 import { jsonText, print, printToStderr } from "./terminal.ts";
 
 const frameFile = argument("file", "The file with the frame; - is stdin");
@@ -17,7 +17,7 @@ const session = {
 const decode = Command.make("decode", { file: frameFile, hex, json, data, ...session }, (options) =>
   runAndPrint(async () => {
     const { readFrameBytes: frameBytes, createOpener: openerOf } = await import("./frame-input.ts");
-    const { decodedDocument, decodedText } = await import("./frame-document.ts");
+    const { decodedDocument, decodedText } = await import("./frame-output.ts");
     const { decodeFrame } = await import("../../sim/protocol/resonance/vframe/decode.ts");
     const opener = openerOf(options);
     const frame = decodeFrame(await frameBytes(options.file, options.hex), opener === undefined ? {} : { opener });
@@ -30,7 +30,7 @@ const decode = Command.make("decode", { file: frameFile, hex, json, data, ...ses
 const inspect = Command.make("inspect", { file: frameFile, hex, ...session }, (options) =>
   runAndPrint(async () => {
     const { readFrameBytes: frameBytes, createOpener: openerOf } = await import("./frame-input.ts");
-    const { dumpFrame: dump } = await import("./frame-document.ts");
+    const { dumpFrame: dump } = await import("./frame-output.ts");
     const { text, problem } = dump(await frameBytes(options.file, options.hex), openerOf(options));
     return { output: text, complaints: [], ...(problem !== undefined && { failure: wrongInput(problem) }) };
   }),

@@ -3,7 +3,7 @@ import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { attemptSync, wrongInput } from "./failure.ts";
 import { logOptions, toLogReadOptions } from "./log-options.ts";
-import { argument, textFlag } from "./scenario-options.ts";
+import { argument, textFlag } from "./flags.ts";
 import { print, printToStderr, programName } from "./terminal.ts";
 
 const file = argument("file", "A log of readings, such as a CSV file");
@@ -24,10 +24,10 @@ export const init = Command.make(
   "init",
   { file, alarm, unit, out, ...logOptions },
   Effect.fnUntraced(function* (options) {
-    const { draftScenarioFile: draftInto } = yield* Effect.promise(() => import("./init/write.ts"));
+    const { draftScenarioFile: draftInto } = yield* Effect.promise(() => import("./init/write-scenario.ts"));
     const { file } = options;
-    const { parseAlarmOption: alarmFrom } = yield* Effect.promise(() => import("../library/advise/said.ts"));
-    const { inspectMeshFile: inspectedMesh } = yield* Effect.promise(() => import("./inspected.ts"));
+    const { parseAlarmOption: alarmFrom } = yield* Effect.promise(() => import("../library/advise/advice-options.ts"));
+    const { inspectMeshFile: inspectedMesh } = yield* Effect.promise(() => import("./inspect-file.ts"));
     const mesh = yield* inspectedMesh(file);
     if (mesh !== undefined) {
       const cause = `${file} holds no readings: it is ${mesh.kind}, with ${mesh.nodes.length} nodes.`;

@@ -2,7 +2,7 @@
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { logOptions, toLogReadOptions } from "./log-options.ts";
-import { argument, json } from "./scenario-options.ts";
+import { argument, json } from "./flags.ts";
 import { jsonText, print, printToStderr } from "./terminal.ts";
 
 const log = argument("log", "A table of readings, such as CSV, or a file that describes a mesh");
@@ -12,7 +12,7 @@ export const inspect = Command.make(
   { log, json, ...logOptions },
   Effect.fnUntraced(function* ({ log, json, ...given }) {
     const { inspectLogFile: inspected, inspectMeshFile: inspectedMesh } = yield* Effect.promise(
-      () => import("./inspected.ts"),
+      () => import("./inspect-file.ts"),
     );
     const mesh = yield* inspectedMesh(log);
     if (mesh !== undefined) {
@@ -22,14 +22,14 @@ export const inspect = Command.make(
     const summary = yield* inspected(log, toLogReadOptions(given));
     if ("texts" in summary) {
       const { formatTextLogInspection: textsText } = yield* Effect.promise(
-        () => import("../library/draft/texts-summary.ts"),
+        () => import("../library/draft/text-log-summary.ts"),
       );
       return yield* print(json ? jsonText(summary) : textsText(summary));
     }
     if (json) return yield* print(jsonText(summary));
     yield* printToStderr(...summary.warnings.map((warning) => `Note: ${warning}`));
     const { formatLogInspection: inspectedText } = yield* Effect.promise(
-      () => import("../library/draft/inspection.ts"),
+      () => import("../library/draft/inspect-log.ts"),
     );
     return yield* print(inspectedText(summary));
   }),

@@ -5,13 +5,13 @@ import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 
 import * as Option from "effect/Option";
-import { isModulePath } from "../../sim/protocol/own/kind.ts";
-import { formatAlternatives } from "../scenario/fault.ts";
-import { type ListLookup, loadCatalogue, lookUp } from "./asked.ts";
-import { type Catalogue, type CatalogueName, catalogueNames, SINGULARS } from "./catalogue.ts";
+import { isModulePath } from "../../sim/protocol/own/custom-kind.ts";
+import { formatAlternatives } from "../scenario/value-error.ts";
+import { type ListLookup, loadCatalogue, lookUp } from "./list-query.ts";
+import { type Catalogue, type CatalogueName, catalogueNames, SINGULARS } from "./list-catalogues.ts";
 import { wrongInput } from "./failure.ts";
-import { loadUserModule } from "./own-module.ts";
-import { json } from "./scenario-options.ts";
+import { loadUserModule } from "./user-module.ts";
+import { json } from "./flags.ts";
 import { print, terminalStyle } from "./terminal.ts";
 
 const what = Argument.String("what").pipe(

@@ -1,10 +1,10 @@
 /** Formats catalogues for `resonance list`, as text and as JSON. */
 import type { BoardRadios } from "../../models/board/board.ts";
-import { wrap } from "../../reports/text.ts";
+import { wrap } from "../../reports/terminal-text.ts";
 import type { Parameters } from "../../sim/base/parameters.ts";
-import type { ListQuery } from "./asked.ts";
-import { type Catalogue, type CatalogueEntry, type CatalogueName, fullSettingPath, sectionPath } from "./catalogue.ts";
-import { type SettingRow, settingRows } from "./settings.ts";
+import type { ListQuery } from "./list-query.ts";
+import { type Catalogue, type CatalogueEntry, type CatalogueName, fullSettingPath, sectionPath } from "./list-catalogues.ts";
+import { type SettingRow, settingRows } from "./setting-rows.ts";
 
 /** A kind as data. Boards have figures instead of settings. */
 export interface ListedKind {

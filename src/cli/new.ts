@@ -2,7 +2,7 @@
 import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { CUSTOM_FAMILIES } from "../../sim/protocol/own/kind.ts";
+import { CUSTOM_FAMILIES } from "../../sim/protocol/own/custom-kind.ts";
 import { printToStderr } from "./terminal.ts";
 
 const what = Argument.Literals("what", CUSTOM_FAMILIES).pipe(
@@ -16,7 +16,7 @@ export const create = Command.make(
   "new",
   { what, folder },
   Effect.fnUntraced(function* ({ what, folder }) {
-    const { scaffoldProject: writeProject } = yield* Effect.promise(() => import("../library/own-module/project.ts"));
+    const { scaffoldProject: writeProject } = yield* Effect.promise(() => import("../library/own-module/scaffold-project.ts"));
     const { shellQuote: quoted } = yield* Effect.promise(() => import("../library/command.ts"));
     const [module, ...others] = writeProject(what, folder);
     yield* printToStderr(

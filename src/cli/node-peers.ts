@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { problemLines } from "../library/scenario-file.ts";
 import { systemReason } from "../library/system-reason.ts";
-import { parseYaml, toPlainData } from "../scenario/yaml-text.ts";
+import { parseYaml, toPlainData } from "../scenario/parse-yaml.ts";
 import type { Peer } from "../transport/links.ts";
-import { type Endpoint, formatEndpoint, parseEndpoint, type SocketTransport } from "../transport/socket-address.ts";
+import { type Endpoint, formatEndpoint, parseEndpoint, type SocketTransport } from "../transport/endpoint.ts";
 import { type Failure, wrongInput } from "./failure.ts";
 import type { PlannedNode } from "./node-plan.ts";
 

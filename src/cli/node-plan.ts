@@ -1,24 +1,24 @@
 /** Configures one node of a scenario to run on real sockets. */
 import { randomInt } from "node:crypto";
 import { selectProcessor, workDurationUs } from "../../models/accelerator/processor.ts";
-import { deriveKey, deriveKeyFrom, streamKey, uniform } from "../../sim/base/chance.ts";
-import type { SampleSymbols } from "../../sim/base/symbols.ts";
+import { deriveKey, deriveKeyFrom, streamKey, uniform } from "../../sim/base/random.ts";
+import type { SampleSymbols } from "../../sim/base/symbolic-samples.ts";
 import type { Work } from "../../sim/host.ts";
 import type { LinkMediumSpec } from "../../sim/net/link-spec.ts";
 import { buildRoutes } from "../../sim/net/routes.ts";
 import { latentCapabilities } from "../../sim/protocol/resonance/latent/session.ts";
-import { packings } from "../../sim/protocol/resonance/vector/catalogue.ts";
+import { packings } from "../../sim/protocol/resonance/vector/packings.ts";
 import { spaceHash32 } from "../../sim/protocol/resonance/vframe/space-hash.ts";
-import { createMedium } from "../../sim/radio/media.ts";
-import { withAccelerator } from "../../sim/world-for.ts";
+import { createMedium } from "../../sim/radio/medium-factory.ts";
+import { withAccelerator } from "../../sim/protocol-world-spec.ts";
 import type { NodeSpec } from "../../sim/world-spec.ts";
 import { type BuiltScenario, build } from "../experiment/build/build.ts";
 import type { BuiltProtocol } from "../experiment/build/protocol.ts";
 import type { Request } from "../library/command.ts";
 import { openScenario, problemLines, setupProblem } from "../library/scenario-file.ts";
 import type { Scenario, Settings } from "../scenario/resolved.ts";
-import type { InteropAdapter } from "../transport/published/outlet.ts";
-import type { NodePlan } from "../transport/real-node.ts";
+import type { InteropAdapter } from "../transport/published/interop.ts";
+import type { NodePlan } from "../transport/socket-node.ts";
 import { wrongInput } from "./failure.ts";
 
 /** Source of a node's random numbers. */

@@ -1,8 +1,8 @@
 /** Output of `resonance node`: text lines or JSON Lines. */
-import { formatSampleValue, isSymbolic, type SampleSymbols, sampleValueToJson } from "../../sim/base/symbols.ts";
-import { oneLine, quotedText } from "../../sim/base/texts.ts";
-import type { HostObserver } from "../transport/real-host.ts";
-import type { NodeCounts } from "../transport/real-node.ts";
+import { formatSampleValue, isSymbolic, type SampleSymbols, sampleValueToJson } from "../../sim/base/symbolic-samples.ts";
+import { oneLine, quotedText } from "../../sim/base/text-table.ts";
+import type { HostObserver } from "../transport/socket-host.ts";
+import type { NodeCounts } from "../transport/socket-node.ts";
 
 /** Output buffered for a stalled reader; further lines are dropped. */
 const WAITING_BYTES_MAX = 16_777_216;

@@ -1,14 +1,14 @@
 /** Life cycle of a node on real sockets: its clock, peers, stdin commands and output. */
 import { createInterface } from "node:readline";
-import { tryRead } from "../library/unless-failing.ts";
+import { tryRead } from "../library/try-read.ts";
 import type { Clock, ClockTimer } from "../transport/clock/clock.ts";
 import { StepError, SteppedClock } from "../transport/clock/stepped-clock.ts";
 import { WallClock } from "../transport/clock/wall-clock.ts";
 import { ListenError } from "../transport/links.ts";
-import { NoStreamsError } from "../transport/real-host.ts";
-import { SocketNode, type SocketNodeOptions } from "../transport/real-node.ts";
-import { type Endpoint, formatEndpoint, isLoopback } from "../transport/socket-address.ts";
-import { Lockstep } from "../transport/stepping.ts";
+import { NoStreamsError } from "../transport/socket-host.ts";
+import { SocketNode, type SocketNodeOptions } from "../transport/socket-node.ts";
+import { type Endpoint, formatEndpoint, isLoopback } from "../transport/endpoint.ts";
+import { Lockstep } from "../transport/lockstep.ts";
 import { type Failure, toFailure, wrongInput } from "./failure.ts";
 import { type PeerMap, parsePeers, resolveNeighbours } from "./node-peers.ts";
 import type { PlannedNode } from "./node-plan.ts";

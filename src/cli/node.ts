@@ -3,7 +3,7 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { attempt } from "./failure.ts";
-import { backend, changesOf, type FlagValues, file, json, set, switchFlag, textFlag } from "./scenario-options.ts";
+import { backend, changesOf, type FlagValues, file, json, set, switchFlag, textFlag } from "./flags.ts";
 import { printToStderr } from "./terminal.ts";
 
 const name = Flag.String("name").pipe(

@@ -1,5 +1,5 @@
 /** Worker thread that renders the page for stored results. */
-import { runPageJob } from "./page-work.ts";
-import { serveJob } from "./tell.ts";
+import { runPageJob } from "./page-job.ts";
+import { serveJob } from "./serve-job.ts";
 
 await serveJob(runPageJob);

@@ -16,7 +16,7 @@ export const page = Command.make(
   { file },
   Effect.fnUntraced(function* ({ file }) {
     const { PageError, writeStandalonePage: writeOwnPage } = yield* Effect.promise(
-      () => import("../library/own-page.ts"),
+      () => import("../library/standalone-page.ts"),
     );
     yield* Effect.tryPromise({
       try: () => writeOwnPage(file),

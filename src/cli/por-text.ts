@@ -1,6 +1,6 @@
 /** Text output of `resonance por`: a headline, sentences and a table. */
-import { count, number, percent } from "../../reports/number.ts";
-import { alignedLines, COLOURED, PLAIN, printable, type TableOptions, wrap } from "../../reports/text.ts";
+import { count, number, percent } from "../../reports/number-format.ts";
+import { alignedLines, COLOURED, PLAIN, printable, type TableOptions, wrap } from "../../reports/terminal-text.ts";
 import type { ChainFigures, ChainStudy, Mean } from "../library/por/chain-study.ts";
 import type { GainStudy } from "../library/por/gain-study.ts";
 import type { Range, VectorStudy } from "../library/por/vector-study.ts";

@@ -5,7 +5,7 @@ import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import * as Option from "effect/Option";
 import { type Failure, wrongInput } from "./failure.ts";
-import { argument, json, optional, textFlag } from "./scenario-options.ts";
+import { argument, json, optional, textFlag } from "./flags.ts";
 import { jsonText, print, terminalStyle } from "./terminal.ts";
 
 const amount = (name: string, description: string) =>
@@ -87,7 +87,7 @@ const runAndPrint = Effect.fnUntraced(function* (
   isJson: boolean,
   work: () => Promise<{ readonly study: object; readonly answer: import("./por-text.ts").PorAnswer }>,
 ) {
-  const { logFailure } = yield* Effect.promise(() => import("./inspected.ts"));
+  const { logFailure } = yield* Effect.promise(() => import("./inspect-file.ts"));
   const { study, answer } = yield* Effect.tryPromise({
     try: work,
     catch: (error): Failure =>

@@ -1,6 +1,6 @@
 /** Formats the output of `--profile`. */
-import { count, duration, number, percent } from "../../reports/number.ts";
-import { alignedLines } from "../../reports/text.ts";
+import { count, duration, number, percent } from "../../reports/number-format.ts";
+import { alignedLines } from "../../reports/terminal-text.ts";
 import type { ProtocolProfile } from "../experiment/trace/instruments.ts";
 
 const NS_PER_MS = 1e6;

@@ -4,8 +4,8 @@ import * as Effect from "effect/Effect";
 import { versionSentence } from "../experiment/result-changes.ts";
 import { VERSION } from "../experiment/version.ts";
 import { wrongResult } from "./failure.ts";
-import { differingProtocols, type ReplayResult } from "./port.ts";
-import { argument, json, parseTimeFlag, switchFlag, textFlag } from "./scenario-options.ts";
+import { differingProtocols, type ReplayResult } from "./worker-messages.ts";
+import { argument, json, parseTimeFlag, switchFlag, textFlag } from "./flags.ts";
 import { jsonText, print, printToStderr } from "./terminal.ts";
 
 const US_PER_S = 1e6;
@@ -19,7 +19,7 @@ export const replay = Command.make(
   { run, until, verify, json },
   Effect.fnUntraced(function* (options) {
     const untilUs = yield* parseTimeFlag("--until", options.until);
-    const { rerunInThread } = yield* Effect.promise(() => import("./thread.ts"));
+    const { rerunInThread } = yield* Effect.promise(() => import("./worker-client.ts"));
     const job = { kind: "replay", run: options.run, untilUs, isVerified: options.verify } as const;
     const replayed = yield* rerunInThread(job);
     const wrong = replayed.expected === undefined ? [] : differingProtocols(replayed.expected, replayed.digests);

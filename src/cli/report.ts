@@ -4,13 +4,13 @@ import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { REPORT_FILE } from "../experiment/store/layout.ts";
+import { REPORT_FILE } from "../experiment/store/result-folder.ts";
 import type { Study } from "../experiment/sweep/study.ts";
 import { attempt, wrongInput } from "./failure.ts";
-import { replaceFolderPage } from "./folders.ts";
-import { outputFlags, parseOutputFlags, printOutput } from "./output.ts";
-import { argument, switchFlag, withLog } from "./scenario-options.ts";
-import { analyseStudy, printConclusion, writeReportPage } from "./study-page.ts";
+import { replaceFolderPage } from "./result-folders.ts";
+import { outputFlags, parseOutputFlags, printOutput } from "./metric-output.ts";
+import { argument, switchFlag, withLog } from "./flags.ts";
+import { analyseStudy, printConclusion, writeReportPage } from "./study-output.ts";
 import { print, printToStderr } from "./terminal.ts";
 
 const folder = argument("folder", "A result folder, as `run --out` or `sweep` writes it");
@@ -30,7 +30,7 @@ export const report = Command.make(
       return yield* printOutput(folder, output);
     }
     const { loadStoredStudy: storedStudy, RESULTS_FILE } = yield* Effect.promise(
-      () => import("../library/sweep/sweep.ts"),
+      () => import("../library/sweep/run-sweep.ts"),
     );
     if (existsSync(join(folder, RESULTS_FILE))) {
       const study = yield* attempt(() => storedStudy(folder));
@@ -43,7 +43,7 @@ export const report = Command.make(
       }
       return yield* showPage(folder, open);
     }
-    const { pageInThread } = yield* Effect.promise(() => import("./thread.ts"));
+    const { pageInThread } = yield* Effect.promise(() => import("./worker-client.ts"));
     const job = { kind: "page", folder, withPng: png, withLog } as const;
     const files = yield* pageInThread(job);
     yield* replaceFolderPage(folder, files);

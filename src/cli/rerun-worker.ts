@@ -1,5 +1,5 @@
 /** Worker thread that repeats runs. */
-import { runRerunJob } from "./rerun-work.ts";
-import { serveJob } from "./tell.ts";
+import { runRerunJob } from "./rerun-job.ts";
+import { serveJob } from "./serve-job.ts";
 
 await serveJob(runRerunJob);

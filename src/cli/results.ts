@@ -3,9 +3,9 @@ import { extname, resolve } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
-import type { ExportFormat } from "../library/sweep/export/forms.ts";
+import type { ExportFormat } from "../library/sweep/export/formats.ts";
 import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
-import { argument, optional, switchFlag, textFlag } from "./scenario-options.ts";
+import { argument, optional, switchFlag, textFlag } from "./flags.ts";
 import { printAll, printToStderr } from "./terminal.ts";
 
 const folder = argument("folder", "A folder that `resonance sweep` has written");
@@ -27,7 +27,7 @@ export const results = Command.make(
       attempt(() => resultsIn(folder)),
       Effect.fnUntraced(function* (store) {
         const { listResults } = yield* Effect.promise(() => import("../experiment/sweep/result-list.ts"));
-        const { EXPORT_FORMATS: FORMS } = yield* Effect.promise(() => import("../library/sweep/export/forms.ts"));
+        const { EXPORT_FORMATS: FORMS } = yield* Effect.promise(() => import("../library/sweep/export/formats.ts"));
         const list = yield* attempt(async () => listResults(store, distinct));
         const pieces = FORMS[form](list);
         if (file === undefined) yield* printAll(pieces);
@@ -49,7 +49,7 @@ function repeatsNote(rows: number): string {
 
 function writeAtomically(file: string, pieces: Iterable<string | Uint8Array>): Effect.Effect<void, Failure> {
   return attempt(async (signal) => {
-    const { writeAtomically: writeWhole } = await import("../library/whole-file.ts");
+    const { writeAtomically: writeWhole } = await import("../library/atomic-file.ts");
     await writeWhole(file, pieces, signal);
   });
 }

@@ -6,21 +6,21 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import type { Backend } from "../../models/encoder/text/text-encoder.ts";
-import { formatClock } from "../experiment/explain/times.ts";
+import { formatClock } from "../experiment/explain/time-format.ts";
 import type { Violation } from "../experiment/invariants/violation.ts";
 import { INVARIANTS } from "../experiment/invariants/violation.ts";
 import type { RunResult } from "../experiment/result.ts";
-import { REPORT_FILE } from "../experiment/store/layout.ts";
+import { REPORT_FILE } from "../experiment/store/result-folder.ts";
 import { RESULTS_FILE } from "../experiment/sweep/store-file.ts";
 import type { Request } from "../library/command.ts";
 import { formatCommand, shellQuote } from "../library/command.ts";
 import type { StagingFolder } from "../library/result-folder.ts";
-import { requireExpectationsMet } from "./expected.ts";
+import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, Failure, toFailure, wrongInput, wrongResult } from "./failure.ts";
-import { discardDraft, publishFolder, reserveFolder } from "./folders.ts";
-import type { DiagnosticOptions, RunFolderFiles, RunJob, RunOutcome } from "./port.ts";
+import { discardDraft, publishFolder, reserveFolder } from "./result-folders.ts";
+import type { DiagnosticOptions, RunFolderFiles, RunJob, RunOutcome } from "./worker-messages.ts";
 import type { RepeatedCell } from "./run-cell.ts";
-import type { FlagValues } from "./scenario-options.ts";
+import type { FlagValues } from "./flags.ts";
 import {
   argument,
   backend,
@@ -34,7 +34,7 @@ import {
   switchFlag,
   textFlag,
   withLog,
-} from "./scenario-options.ts";
+} from "./flags.ts";
 import { ignoredSectionsNote, print, printToStderr, terminalStyle } from "./terminal.ts";
 
 // Reports the invariant violations that `--check` found, with commands to investigate them.
@@ -237,7 +237,7 @@ const buildRequest = Effect.fnUntraced(function* (asked: RunFlagValues) {
   const { file, seed, only } = asked;
   const request: Request = { file, set: yield* changesOf(asked), seed };
   if (only === undefined) return request;
-  const { restrictProtocols: withOnly } = yield* Effect.promise(() => import("./only.ts"));
+  const { restrictProtocols: withOnly } = yield* Effect.promise(() => import("./protocol-filter.ts"));
   const names = only.split(",").map((name) => name.trim());
   const changed = withOnly(request, names);
   return typeof changed === "string" ? yield* wrongInput(changed) : changed;
@@ -289,7 +289,7 @@ function checkOutcome(
 
 /** Runs the job in a worker, showing progress. */
 const simulateJob = Effect.fnUntraced(function* (job: RunJob, repeated?: RepeatedCell) {
-  const { runInThread } = yield* Effect.promise(() => import("./thread.ts"));
+  const { runInThread } = yield* Effect.promise(() => import("./worker-client.ts"));
   const outcome = yield* runInThread(job);
   if (outcome.ignored.length > 0 && repeated === undefined) {
     yield* printToStderr(ignoredSectionsNote(outcome.ignored));
@@ -320,12 +320,12 @@ async function loadResultPrinter(form: OutputForm) {
     const { withComparison } = await import("../study/comparison.ts");
     return ({ result }: RunOutcome) => print(jsonDocument(withComparison(result)));
   }
-  const { renderFaultTable: faultText } = await import("../../reports/faults/text.ts");
+  const { renderFaultTable: faultText } = await import("../../reports/faults/fault-table.ts");
   if (form === "markdown") {
-    const { renderMarkdown } = await import("../features/compare/run-text.ts");
+    const { renderMarkdown } = await import("../features/compare/run-report.ts");
     return ({ result }: RunOutcome) => print(renderMarkdown(result) + faultText(result.broken));
   }
-  const { renderSummary: renderInShort, renderTable } = await import("../features/compare/run-text.ts");
+  const { renderSummary: renderInShort, renderTable } = await import("../features/compare/run-report.ts");
   const render = form === "full" ? renderTable : renderInShort;
   return ({ result }: RunOutcome) =>
     Effect.flatMap(terminalStyle, (terminal) => print(render(result, terminal) + faultText(result.broken)));

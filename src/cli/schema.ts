@@ -3,7 +3,7 @@
 import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { loadUserModule } from "./own-module.ts";
+import { loadUserModule } from "./user-module.ts";
 import { print } from "./terminal.ts";
 
 const modules = Argument.String("module").pipe(

@@ -3,13 +3,13 @@ import { basename, extname, join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
-import { count } from "../../reports/number.ts";
-import { displayWidth, truncate } from "../../reports/text.ts";
-import type { SweepOptions, SweepProgress } from "../library/sweep/sweep.ts";
-import type { SweepListeners } from "../library/sweep/swept.ts";
-import { requireExpectationsMet } from "./expected.ts";
+import { count } from "../../reports/number-format.ts";
+import { displayWidth, truncate } from "../../reports/terminal-text.ts";
+import type { SweepOptions, SweepProgress } from "../library/sweep/run-sweep.ts";
+import type { SweepListeners } from "../library/sweep/run-study.ts";
+import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
-import { checkOutput, isFigure, outputFlags, parseOutputFlags, printOutput } from "./output.ts";
+import { checkOutput, isFigure, outputFlags, parseOutputFlags, printOutput } from "./metric-output.ts";
 import { progressLine } from "./progress.ts";
 import {
   backend,
@@ -21,8 +21,8 @@ import {
   switchFlag,
   textFlag,
   withLog,
-} from "./scenario-options.ts";
-import { analyseStudy, printConclusion, writeReportPage } from "./study-page.ts";
+} from "./flags.ts";
+import { analyseStudy, printConclusion, writeReportPage } from "./study-output.ts";
 import { jsonText, print, printToStderr, stderrColumns } from "./terminal.ts";
 
 const set = listFlag(
@@ -97,7 +97,7 @@ export const sweep = Command.make(
       ...(part !== undefined && { shard: part }),
     };
     const { runStudy: swept, addFaultStudy: withFaults } = yield* Effect.promise(
-      () => import("../library/sweep/swept.ts"),
+      () => import("../library/sweep/run-study.ts"),
     );
     const outcome = yield* withProgress((listeners) =>
       swept(request, folder, { ...own, ...listeners, isUntilCertain }),
@@ -117,7 +117,7 @@ export const sweep = Command.make(
       const told = asked.faults
         ? yield* withProgress((listeners) => withFaults(calm, request, folder, { ...own, ...listeners }))
         : calm;
-      const { toStudyResult: resultOf } = yield* Effect.promise(() => import("../library/sweep/told-study.ts"));
+      const { toStudyResult: resultOf } = yield* Effect.promise(() => import("../library/sweep/study-report.ts"));
       if (asked.json) yield* print(jsonText(resultOf(told, study)));
       else if (output === undefined || isFigure(output.format)) yield* printConclusion(told, { isFull: asked.full });
       if (outcome.unwritten !== undefined) yield* printToStderr(outcome.unwritten);

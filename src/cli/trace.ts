@@ -2,7 +2,7 @@
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { attempt } from "./failure.ts";
-import { argument, textFlag } from "./scenario-options.ts";
+import { argument, textFlag } from "./flags.ts";
 import { print } from "./terminal.ts";
 
 const folder = argument("folder", "A result folder, as `run --trace --out` writes it");
@@ -17,7 +17,7 @@ const flags = {
 export const trace = Command.make("trace", { folder, ...flags }, ({ folder, protocol, ...question }) =>
   attempt(async () => {
     const { openTrace } = await import("../experiment/trace/read-trace.ts");
-    const { explainTrace: answerTo, loadSampleFormatter: saidSamples } = await import("./trace-answer.ts");
+    const { explainTrace: answerTo, loadSampleFormatter: saidSamples } = await import("./trace-text.ts");
     const opened = await openTrace(folder, protocol);
     return answerTo(opened, question, saidSamples(folder));
   }).pipe(Effect.flatMap((answer) => print(`${answer}\n`))),

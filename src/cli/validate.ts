@@ -1,9 +1,9 @@
 /** `resonance validate`: checks a scenario without running it. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { runBlocking } from "./blocking.ts";
+import { runBlocking } from "./interruption.ts";
 import { wrongInput } from "./failure.ts";
-import { backend, changesOf, file, json, set, switchFlag } from "./scenario-options.ts";
+import { backend, changesOf, file, json, set, switchFlag } from "./flags.ts";
 import { ignoredSectionsNote, jsonText, print, printToStderr } from "./terminal.ts";
 
 const resolved = switchFlag("resolved", "Print the scenario with all defaults filled in");
@@ -16,16 +16,16 @@ export const validate = Command.make(
     if (json && resolved) return yield* wrongInput("--json and --resolved exclude each other.");
     const set = yield* changesOf(options);
     const { summariseCsvSensor: csvFacts, summariseMessageSensor: messageFacts } = yield* Effect.promise(
-      () => import("./log-facts.ts"),
+      () => import("./sensor-log-summary.ts"),
     );
     const { formatLogSummary: summarySentence } = yield* Effect.promise(
       () => import("../library/draft/log-summary.ts"),
     );
     const { formatMessageSummary: messageSentence } = yield* Effect.promise(
-      () => import("../library/draft/texts-summary.ts"),
+      () => import("../library/draft/text-log-summary.ts"),
     );
     const { studySize: studyFacts, formatStudySize: studySentence } = yield* Effect.promise(
-      () => import("./study-facts.ts"),
+      () => import("./study-size.ts"),
     );
     const {
       checkScenario,

@@ -1,22 +1,22 @@
 /** The result of a run as plain data, for tables, JSON and pages. Undefined quantities are `null`, never zero. */
-import type { UnspecifiedInput } from "../scenario/left-open.ts";
-import type { FaultImpactReport } from "./common-faults/told.ts";
+import type { UnspecifiedInput } from "../scenario/unspecified.ts";
+import type { FaultImpactReport } from "./common-faults/fault-impact.ts";
 import type { DrawnFault } from "./drawn-fault.ts";
-import type { CheckedExpectation } from "./expect/checked.ts";
+import type { CheckedExpectation } from "./expect/expectation-result.ts";
 import type { Violation } from "./invariants/violation.ts";
-import type { MetricsOf } from "./metrics/declaration.ts";
-import type { ESTIMATION_METRICS, SUPPRESSION_METRICS } from "./metrics/declared/beliefs.ts";
-import type { DELIVERY_METRICS, DIRECT_MESSAGE_METRICS, RECOVERY_METRICS } from "./metrics/declared/delivery.ts";
-import type { ENCODING_METRICS, INFERENCE_METRICS } from "./metrics/declared/encoding.ts";
-import type { ENERGY_METRICS } from "./metrics/declared/energy.ts";
+import type { MetricsOf } from "./metrics/metric-declaration.ts";
+import type { ESTIMATION_METRICS, SUPPRESSION_METRICS } from "./metrics/declared/estimation-metrics.ts";
+import type { DELIVERY_METRICS, DIRECT_MESSAGE_METRICS, RECOVERY_METRICS } from "./metrics/declared/delivery-metrics.ts";
+import type { ENCODING_METRICS, INFERENCE_METRICS } from "./metrics/declared/compute-metrics.ts";
+import type { ENERGY_METRICS } from "./metrics/declared/energy-metrics.ts";
 import type {
   ALIGNMENT_METRICS,
   COHERENCE_METRICS,
   SET_UP_METRICS,
   STARTUP_METRICS,
-} from "./metrics/declared/startup.ts";
-import type { TRAFFIC_METRICS } from "./metrics/declared/traffic.ts";
-import type { FirstBattery } from "./metrics/first-battery.ts";
+} from "./metrics/declared/startup-metrics.ts";
+import type { TRAFFIC_METRICS } from "./metrics/declared/traffic-metrics.ts";
+import type { FirstBattery } from "./metrics/first-depleted-node.ts";
 
 /**
  * The outcome of one logged alarm at one node in one run, as seen by the sink or the first subscriber.
@@ -39,8 +39,8 @@ export interface AlarmFate {
   readonly staleS: number | null;
 }
 
-export type { CheckedExpectation, FoundValue } from "./expect/checked.ts";
-export type { ByLayer, EnergyByState, Life, Quantiles, TimeQuantiles } from "./metrics/quantities.ts";
+export type { CheckedExpectation, FoundValue } from "./expect/expectation-result.ts";
+export type { ByLayer, EnergyByState, Life, Quantiles, TimeQuantiles } from "./metrics/metric-types.ts";
 
 /**
  * Accuracy of the subscribers' estimates, aggregated over all evaluated pairs of a sensing node and another subscriber. Ground truth

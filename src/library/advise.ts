@@ -1,7 +1,7 @@
 /** Public API for recommendations. */
 import type { StudyAdvice } from "../../reports/study/advice.ts";
 import type { AdviseOptions, RadioComparison } from "./advise/log-advice.ts";
-import { withOutputFolder } from "./in-folder.ts";
+import { withOutputFolder } from "./output-folder.ts";
 
 /** The return type of `advise`, depending on the `radio` option. */
 export type AdviceOn<Radio extends string> = string extends Radio

@@ -1,15 +1,15 @@
 /** Loads a result folder for tables and figures, and writes figures into it. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { figureSpec } from "../../reports/figure/spec.ts";
+import { figureSpec } from "../../reports/figure/vega-specs.ts";
 import { openResults } from "../experiment/store/open-results.ts";
 import { RESULTS_FILE } from "../experiment/sweep/store-file.ts";
 import type { Study } from "../experiment/sweep/study.ts";
 import { PlotError } from "../features/plot/layout.ts";
 import { type Plot, plotFigure, plotName } from "../features/plot/plot.ts";
-import { runAsStudy } from "../verdict/one-world.ts";
-import { makeFolder } from "./make-folder.ts";
-import { writeManaged } from "./own-files.ts";
+import { runAsStudy } from "../verdict/single-run-study.ts";
+import { makeFolder } from "./fs-helpers.ts";
+import { writeManaged } from "./managed-files.ts";
 import { loadStoredStudy } from "./sweep/stored-study.ts";
 
 const FIGURES_FOLDER = "figures";

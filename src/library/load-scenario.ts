@@ -2,7 +2,7 @@
 import type { ScenarioProblem } from "../scenario/problem.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 import type { Request } from "./command.ts";
-import { changesOf, type GivenProtocols } from "./own-module/given.ts";
+import { changesOf, type GivenProtocols } from "./own-module/protocol-objects.ts";
 import { type OpenedScenario, type OpenResult, openScenario, problemLines, setupProblem } from "./scenario-file.ts";
 
 /** All problems of a scenario. The message has one per line, each with its location. */

@@ -1,6 +1,6 @@
 /** Builds and verifies the manifest of a result folder. */
 import type { RunResult } from "../experiment/result.ts";
-import { RESOLVED_FILE, SCENARIO_FILE } from "../experiment/store/layout.ts";
+import { RESOLVED_FILE, SCENARIO_FILE } from "../experiment/store/result-folder.ts";
 import { type Manifest, RESULT_FOLDER_FORMAT } from "../experiment/store/manifest.ts";
 import { readVerifiedFile } from "../experiment/store/open-results.ts";
 import { StoreError } from "../experiment/store/store-error.ts";

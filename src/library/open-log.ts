@@ -3,8 +3,8 @@ import { readFileSync, statSync } from "node:fs";
 import { LogError } from "../files/log/log-error.ts";
 import { type LogText, toLogText } from "../files/table/sample.ts";
 import { decodeText } from "./file-text.ts";
-import { chunkedFileText, LONGEST_TEXT } from "./long-file.ts";
-import { readPackedTextSync } from "./packed/packed-text.ts";
+import { chunkedFileText, LONGEST_TEXT } from "./text-file.ts";
+import { readPackedTextSync } from "./packed/unpack-sync.ts";
 import { systemReason } from "./system-reason.ts";
 
 /**

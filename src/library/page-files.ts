@@ -2,15 +2,15 @@
 import { parse } from "yaml";
 import type { PageChart } from "../../reports/charts/chart.ts";
 import { CHART_IDS } from "../../reports/charts/chart.ts";
-import type { PageScenario } from "../../reports/page/simulator.ts";
+import type { PageScenario } from "../../reports/page/embedded-simulator.ts";
 import { pageParts } from "../bundle/page-parts.ts";
-import { CHARTS_FOLDER, type FolderFiles, REPORT_FILE } from "../experiment/store/layout.ts";
+import { CHARTS_FOLDER, type FolderFiles, REPORT_FILE } from "../experiment/store/result-folder.ts";
 import { formatSettingPath } from "../scenario/problem.ts";
-import type { PageSource } from "./kept-run.ts";
+import type { PageSource } from "./run-record.ts";
 import { hasUserCode, pageScenario } from "./page-scenario.ts";
 import { pageSimulator, USER_CODE_NOTICE } from "./page-simulator.ts";
-import { findMissedAlarmScene } from "./sweep/missed-world.ts";
-import { tryRead } from "./unless-failing.ts";
+import { findMissedAlarmScene } from "./sweep/missed-alarm-scene.ts";
+import { tryRead } from "./try-read.ts";
 
 /** All possible chart paths, relative to the folder. */
 export const CHART_FILES: readonly string[] = CHART_IDS.flatMap((id) => [chartFile(id, "svg"), chartFile(id, "png")]);
@@ -40,10 +40,10 @@ export async function renderPageFiles(run: PageSource, { withPng, withLog }: Pag
 
 /** Loads the rendering code on demand, since it is large. */
 export async function loadRenderers() {
-  const { buildRunCharts: chartsOf } = await import("../../reports/charts/charts.ts");
+  const { buildRunCharts: chartsOf } = await import("../../reports/charts/run-charts.ts");
   const { renderSvg } = await import("../../reports/render/svg.ts");
-  const { renderPage } = await import("../../reports/page/page.ts");
-  const { rankRun: runAnswerOf } = await import("../../reports/verdict/run.ts");
+  const { renderPage } = await import("../../reports/page/run-page.ts");
+  const { rankRun: runAnswerOf } = await import("../../reports/verdict/run-ranking.ts");
   const { runAnswer } = await import("../features/compare/answer.ts");
   await pageParts();
   return { chartsOf, renderSvg, renderPage, runAnswer, runAnswerOf };

@@ -1,13 +1,13 @@
 /** Prepares the scenario and simulator embedded in a page, leaving out the author's comments and paths. */
 import { basename, dirname, resolve } from "node:path";
 import { parse, stringify } from "yaml";
-import type { PageScenario } from "../../reports/page/simulator.ts";
-import { collectFiles, type FileReference } from "../scenario/files.ts";
+import type { PageScenario } from "../../reports/page/embedded-simulator.ts";
+import { collectFiles, type FileReference } from "../scenario/file-references.ts";
 import { parseScenario } from "../scenario/load.ts";
 import { applyOverride, readOverrides } from "../scenario/overrides.ts";
-import { usesCustomCode } from "../scenario/own-modules.ts";
+import { usesCustomCode } from "../scenario/custom-modules.ts";
 import { isSettings } from "../scenario/shape.ts";
-import { parseYaml, toPlainData } from "../scenario/yaml-text.ts";
+import { parseYaml, toPlainData } from "../scenario/parse-yaml.ts";
 import type { Request } from "./command.ts";
 
 /**

@@ -1,4 +1,4 @@
-import type { PageScenario, PageScene, PageSimulator } from "../../reports/page/simulator.ts";
+import type { PageScenario, PageScene, PageSimulator } from "../../reports/page/embedded-simulator.ts";
 import { pageParts } from "../bundle/page-parts.ts";
 
 /** Shown instead of the animation. */

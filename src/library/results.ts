@@ -1,5 +1,5 @@
 /** Public API for rendering a run's page and charts and writing its result folder. */
-import type { PageSource } from "./kept-run.ts";
+import type { PageSource } from "./run-record.ts";
 import { chartsOf, renderRunPage } from "./page-files.ts";
 import { discardStaging, publishFolder, reserveFolder } from "./result-folder.ts";
 import type { Run } from "./run.ts";

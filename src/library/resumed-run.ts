@@ -4,7 +4,7 @@ import { dirname, join, resolve } from "node:path";
 import { stringify } from "yaml";
 import type { Checkpoint } from "../experiment/checkpoint/checkpoint.ts";
 import { changesSince, isNewer, versionSentence } from "../experiment/result-changes.ts";
-import { CHECKPOINT_FILE, SCENARIO_FILE } from "../experiment/store/layout.ts";
+import { CHECKPOINT_FILE, SCENARIO_FILE } from "../experiment/store/result-folder.ts";
 import type { Manifest } from "../experiment/store/manifest.ts";
 import { readManifest, readVerifiedFile } from "../experiment/store/open-results.ts";
 import { sha256Hex } from "../experiment/store/sha256.ts";

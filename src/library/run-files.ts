@@ -1,8 +1,8 @@
 /** Builds the files of a run's result folder, for both the API and the command line. */
 import { relative, sep } from "node:path";
-import { type RunArtifacts, serializeRun } from "../experiment/store/folder-files.ts";
-import type { FolderFiles } from "../experiment/store/layout.ts";
-import { resolveLinks } from "./make-folder.ts";
+import { type RunArtifacts, serializeRun } from "../experiment/store/serialize-run.ts";
+import type { FolderFiles } from "../experiment/store/result-folder.ts";
+import { resolveLinks } from "./fs-helpers.ts";
 import { type PageOptions, renderPageFiles } from "./page-files.ts";
 
 /**

@@ -1,9 +1,9 @@
 /** Public API for a single run. */
-import type { RunArtifacts } from "../experiment/store/folder-files.ts";
-import { recordRun } from "./kept-run.ts";
+import type { RunArtifacts } from "../experiment/store/serialize-run.ts";
+import { recordRun } from "./run-record.ts";
 import { type LoadedScenario, requireOpened, withSetupErrors } from "./load-scenario.ts";
 import { toOpenedRun } from "./opened-run.ts";
-import { changesOf, type GivenProtocols } from "./own-module/given.ts";
+import { changesOf, type GivenProtocols } from "./own-module/protocol-objects.ts";
 import { openScenarioText } from "./scenario-file.ts";
 import { runToEnd, simulation } from "./simulation.ts";
 

@@ -1,7 +1,7 @@
 /** Executes an opened run. Shared by the command line and the API. */
 import type { BuiltScenario } from "../experiment/build/build.ts";
 import { type Checkpoint, verifyCheckpoint } from "../experiment/checkpoint/checkpoint.ts";
-import { buildForked } from "../experiment/checkpoint/forked.ts";
+import { buildForked } from "../experiment/checkpoint/fork.ts";
 import type { DigestMark } from "../experiment/protocol-run.ts";
 import { type Progress, type RunOutput, runStepwise } from "../experiment/run.ts";
 import type { Instruments } from "../experiment/trace/instruments.ts";

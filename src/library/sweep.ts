@@ -1,9 +1,9 @@
 /** Public API for parameter sweeps. */
 import { QuestionError } from "../experiment/explain/explain.ts";
-import { withOutputFolder } from "./in-folder.ts";
-import { changesOf, type GivenProtocols } from "./own-module/given.ts";
+import { withOutputFolder } from "./output-folder.ts";
+import { changesOf, type GivenProtocols } from "./own-module/protocol-objects.ts";
 import type { SweepProgress } from "./sweep/progress.ts";
-import type { StudyResult } from "./sweep/told-study.ts";
+import type { StudyResult } from "./sweep/study-report.ts";
 
 /** The options of `resonance sweep`, by the same names. */
 export interface SweepOptions {
@@ -52,8 +52,8 @@ export async function sweep(file: string, options: SweepOptions = {}): Promise<S
       throw new QuestionError(`${name} has to be a whole number of at least 1.`);
   }
   // Loaded lazily, so that programs without sweeps start faster.
-  const { runStudy: swept, addFaultStudy: withFaults } = await import("./sweep/swept.ts");
-  const { toStudyResult: resultOf, buildStudyReport: toldOf } = await import("./sweep/told-study.ts");
+  const { runStudy: swept, addFaultStudy: withFaults } = await import("./sweep/run-study.ts");
+  const { toStudyResult: resultOf, buildStudyReport: toldOf } = await import("./sweep/study-report.ts");
   const { writePageOrWarn: writePageOrTell } = await import("./sweep/write-page.ts");
   const note = (sentence: string) => options.onNote?.(sentence);
   const listeners = {

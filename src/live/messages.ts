@@ -3,17 +3,17 @@
  * Each {@link EngineRequest} has an id chosen by the page, which every {@link EngineResponse} repeats. The last response to a request is
  * `done` or `refused`.
  */
-import type { LogTime } from "../experiment/explain/times.ts";
+import type { LogTime } from "../experiment/explain/time-format.ts";
 import type { RunResult } from "../experiment/result.ts";
-import type { AdviceInput } from "../library/advise/said.ts";
-import type { SweepAnswer, SweepJob } from "../library/sweep/port.ts";
+import type { AdviceInput } from "../library/advise/advice-options.ts";
+import type { SweepAnswer, SweepJob } from "../library/sweep/worker-messages.ts";
 import type { FaultTimeline } from "./faults.ts";
 import type { LogDescription, UnpackResult, UploadedArchive, UploadedLog, UploadedMesh } from "./given.ts";
-import type { TraceChunk } from "./reel.ts";
+import type { TraceChunk } from "./trace-chunk.ts";
 
 export * from "./faults.ts";
 export * from "./given.ts";
-export * from "./reel.ts";
+export * from "./trace-chunk.ts";
 
 export type { LogTime };
 

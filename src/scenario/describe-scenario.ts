@@ -1,7 +1,7 @@
 /** Declarative description of a scenario file, from which validation, defaults, error messages and the JSON Schema are derived. */
 
 import { pathLosses } from "../../models/channel/path-loss.ts";
-import { lossCatalogue } from "../../models/link/catalogue.ts";
+import { lossCatalogue } from "../../models/link/loss-catalogue.ts";
 import type { VariantCatalogue } from "../../sim/base/parameters.ts";
 import { describe, setting } from "../../sim/base/parameters.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";

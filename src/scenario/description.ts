@@ -2,7 +2,7 @@
 import type { Value, Values, Variant } from "../../sim/base/parameters.ts";
 import { describeProtocol, describeScenario } from "./describe-scenario.ts";
 import type { describeLink, describeTopologyShared } from "./describe-topology.ts";
-import { builtInCatalogues } from "./known-catalogues.ts";
+import { builtInCatalogues } from "./built-in-catalogues.ts";
 
 export const scenarioDescription = {
   settings: describeScenario(builtInCatalogues),

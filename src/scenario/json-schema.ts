@@ -1,11 +1,11 @@
 /** Generates the JSON Schema of scenario files, for editors, from the description that validates them. */
 import type { Numeric, Parameter, Parameters, Quantity, Variant, VariantCatalogue } from "../../sim/base/parameters.ts";
-import { CUSTOM_FAMILIES } from "../../sim/protocol/own/kind.ts";
-import { settingDefault } from "./compile.ts";
-import { allParameters, type CustomKindEntry } from "./own-kinds.ts";
+import { CUSTOM_FAMILIES } from "../../sim/protocol/own/custom-kind.ts";
+import { settingDefault } from "./compile-schema.ts";
+import { allParameters, type CustomKindEntry } from "./custom-kinds.ts";
 import { acceptedUnits } from "./quantity.ts";
 import { PROTOCOLS_DOC, type ScenarioDescription } from "./schema.ts";
-import { STUDY_SCHEMAS } from "./sweep/describe.ts";
+import { STUDY_SCHEMAS } from "./sweep/describe-sweep.ts";
 import { unitsOf } from "./units.ts";
 
 export type JsonSchema = { readonly [keyword: string]: unknown };

@@ -1,9 +1,9 @@
 /** Parses and applies the overrides `--set path=value` and `--seed`. */
-import { describeValue, type InvalidSetting } from "./fault.ts";
+import { describeValue, type InvalidSetting } from "./value-error.ts";
 import type { ScenarioProblem } from "./problem.ts";
 import { isSettings } from "./shape.ts";
 import { expandShortForm } from "./short-forms.ts";
-import { parseYaml, toPlainData } from "./yaml-text.ts";
+import { parseYaml, toPlainData } from "./parse-yaml.ts";
 
 /** A parsed override; `place` names it in messages. */
 export interface Override {

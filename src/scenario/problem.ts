@@ -1,5 +1,5 @@
 /** Scenario errors with their location in a file or an override. */
-import type { InvalidSetting, InvalidValue } from "./fault.ts";
+import type { InvalidSetting, InvalidValue } from "./value-error.ts";
 
 /** An error in a scenario, as shown to the user. */
 export interface ScenarioProblem {

@@ -7,7 +7,7 @@ import * as BigDecimal from "effect/BigDecimal";
 import * as Option from "effect/Option";
 import { log10 } from "../../sim/base/maths.ts";
 import type { Dimension } from "../../sim/base/parameters.ts";
-import { didYouMean, type InvalidValue } from "./fault.ts";
+import { didYouMean, type InvalidValue } from "./value-error.ts";
 import { unitsOf } from "./units.ts";
 
 /** A value with its unit as written (`undefined` if none), or an error. */

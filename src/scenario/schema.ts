@@ -3,8 +3,8 @@ import * as Result from "effect/Result";
 import * as Schema from "effect/Schema";
 import * as SchemaParser from "effect/SchemaParser";
 import type { Parameter, Parameters, Variant } from "../../sim/base/parameters.ts";
-import type { SensorUnit } from "./compile.ts";
-import { compileMembers, compileSetting } from "./compile.ts";
+import type { SensorUnit } from "./compile-schema.ts";
+import { compileMembers, compileSetting } from "./compile-schema.ts";
 import {
   type CompiledSchema,
   dispatchSchema,
@@ -15,9 +15,9 @@ import {
   struct,
   type Transform,
   transformSchema,
-} from "./compiled.ts";
-import { didYouMean, formatAlternatives, type InvalidSetting } from "./fault.ts";
-import { BoundedCache } from "./recent.ts";
+} from "./schema-combinators.ts";
+import { didYouMean, formatAlternatives, type InvalidSetting } from "./value-error.ts";
+import { BoundedCache } from "./bounded-cache.ts";
 import { isSettings } from "./shape.ts";
 
 /** The top-level settings, and the description of an entry of `protocols`. */

@@ -4,7 +4,7 @@ import { boardCatalogue } from "../../models/board/catalogue.ts";
 import { BAND_HZ, defaultReferenceLoss } from "../../models/channel/path-loss.ts";
 import type { Parameter, Parameters, VariantCatalogue } from "../../sim/base/parameters.ts";
 import { DEFAULT_RADIO } from "../../sim/radio/catalogue.ts";
-import { findRadio } from "../../sim/radio/media.ts";
+import { findRadio } from "../../sim/radio/medium-factory.ts";
 import { expandExpect } from "./describe-expect.ts";
 import { scenarioDescription } from "./description.ts";
 import { parseQuantity } from "./quantity.ts";

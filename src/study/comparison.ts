@@ -2,13 +2,13 @@
 
 import type { RunResult } from "../experiment/result.ts";
 import type { Arm, Measures, Parameters, Study } from "../experiment/sweep/study.ts";
-import { protocolFamily } from "../verdict/contest.ts";
-import type { CostMetric } from "../verdict/need.ts";
-import { chooseCostMetric } from "../verdict/need.ts";
-import { runAsStudy } from "../verdict/one-world.ts";
-import type { TargetFailure } from "../verdict/service.ts";
-import { bestReliability, checkReliabilityTarget, sumReliability } from "../verdict/service.ts";
-import { completedRuns } from "../verdict/spread.ts";
+import { protocolFamily } from "../verdict/contestants.ts";
+import type { CostMetric } from "../verdict/cost-metric.ts";
+import { chooseCostMetric } from "../verdict/cost-metric.ts";
+import { runAsStudy } from "../verdict/single-run-study.ts";
+import type { TargetFailure } from "../verdict/reliability-target.ts";
+import { bestReliability, checkReliabilityTarget, sumReliability } from "../verdict/reliability-target.ts";
+import { completedRuns } from "../verdict/quartiles.ts";
 import type { Estimate, IntervalMethod } from "./estimate.ts";
 import { estimateMetric, estimateRatio, intervalMethod, MISSED_ALARMS } from "./estimate.ts";
 

@@ -1,12 +1,12 @@
 /** Estimates of metrics and their ratios over seeds, with 95 % intervals. The seed is the unit of replication. */
 import tQuantile from "@stdlib/stats-base-dists-t-quantile";
 import { exp } from "../../sim/base/maths.ts";
-import { logRatios } from "../experiment/statistics/comparison.ts";
-import type { Interval } from "../experiment/statistics/interval.ts";
-import { anytimeValidInterval, summarizeSample } from "../experiment/statistics/interval.ts";
+import { logRatios } from "../experiment/statistics/paired-comparison.ts";
+import type { Interval } from "../experiment/statistics/confidence-sequence.ts";
+import { anytimeValidInterval, summarizeSample } from "../experiment/statistics/confidence-sequence.ts";
 import type { Arm, Measures, Study } from "../experiment/sweep/study.ts";
-import { missStatistics } from "../verdict/alarms.ts";
-import { countRunMisses } from "../verdict/misses.ts";
+import { missStatistics } from "../verdict/missed-alarms.ts";
+import { countRunMisses } from "../verdict/miss-count.ts";
 
 const ALPHA = 0.05;
 

@@ -1,6 +1,6 @@
 /** One metric over all swept parameters: an estimate for each protocol and combination of values. */
 import { METRICS } from "../experiment/metrics/catalogue.ts";
-import { metricColumn } from "../experiment/metrics/columns.ts";
+import { metricColumn } from "../experiment/metrics/metric-columns.ts";
 import type { Arm, Parameters, Study, SweptAxis } from "../experiment/sweep/study.ts";
 import { parametersOf } from "./comparison.ts";
 import { type Estimate, estimateMetric, type IntervalMethod, intervalMethod, valuesBySeed } from "./estimate.ts";

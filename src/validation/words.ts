@@ -1,5 +1,5 @@
 /** How comparisons are put into words. */
-import { number } from "../../reports/number.ts";
+import { number } from "../../reports/number-format.ts";
 import type { Comparison, KindSummary } from "./compare.ts";
 import type { Kind } from "./published.ts";
 

@@ -1,13 +1,13 @@
 /** Tests a scenario's `expect` assertions statistically over a study's runs. */
 import { evaluateExpectation } from "../experiment/expect/check.ts";
-import type { Expectation } from "../experiment/expect/read.ts";
-import { parseExpectations } from "../experiment/expect/read.ts";
+import type { Expectation } from "../experiment/expect/parse-expectation.ts";
+import { parseExpectations } from "../experiment/expect/parse-expectation.ts";
 import { bisectFirst } from "../experiment/statistics/bisect.ts";
-import type { Interval } from "../experiment/statistics/interval.ts";
-import { type BoundErrors, proportionBounds } from "../experiment/statistics/share-sequence.ts";
+import type { Interval } from "../experiment/statistics/confidence-sequence.ts";
+import { type BoundErrors, proportionBounds } from "../experiment/statistics/proportion-sequence.ts";
 import type { Arm, Parameters, Study } from "../experiment/sweep/study.ts";
-import { completedRuns, quartiles } from "./spread.ts";
-import { STUDY_ALPHA } from "./verdict.ts";
+import { completedRuns, quartiles } from "./quartiles.ts";
+import { STUDY_ALPHA } from "./conclusion.ts";
 
 /** `open`: not yet certain. */
 export type ExpectedOutcome = "met" | "not met" | "open";

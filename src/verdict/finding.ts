@@ -1,17 +1,17 @@
 /** Finds the cheapest contestant that meets the reliability target, each at its best setting, for one factor combination. */
 
-import type { Comparison, ComparisonRule } from "../experiment/statistics/comparison.ts";
-import { comparePaired, forecastExtraSeeds, logRatios } from "../experiment/statistics/comparison.ts";
-import { isExcessive } from "../experiment/statistics/excess.ts";
+import type { Comparison, ComparisonRule } from "../experiment/statistics/paired-comparison.ts";
+import { comparePaired, forecastExtraSeeds, logRatios } from "../experiment/statistics/paired-comparison.ts";
+import { isExcessive } from "../experiment/statistics/excess-test.ts";
 import type { Arm, Measures, Parameters } from "../experiment/sweep/study.ts";
-import type { TuningChoice, TuningResult, TuningRule } from "./choice.ts";
-import { alphaShare, seedsNeededFor, tuneContestants } from "./choice.ts";
-import type { Contest, Side } from "./contest.ts";
-import { defineContest, sideOf } from "./contest.ts";
-import { countRunMisses } from "./misses.ts";
-import type { CostMetric } from "./need.ts";
-import { EQUIVALENCE_MARGIN, offPeakCost, runCost } from "./need.ts";
-import type { MayMiss, TargetFailure } from "./service.ts";
+import type { TuningChoice, TuningResult, TuningRule } from "./tuning.ts";
+import { alphaShare, seedsNeededFor, tuneContestants } from "./tuning.ts";
+import type { Contest, Side } from "./contestants.ts";
+import { defineContest, sideOf } from "./contestants.ts";
+import { countRunMisses } from "./miss-count.ts";
+import type { CostMetric } from "./cost-metric.ts";
+import { EQUIVALENCE_MARGIN, offPeakCost, runCost } from "./cost-metric.ts";
+import type { MayMiss, TargetFailure } from "./reliability-target.ts";
 import {
   absoluteMissLimit,
   bestReliability,
@@ -22,7 +22,7 @@ import {
   pooledMissRate,
   pooledPdr,
   sumReliability,
-} from "./service.ts";
+} from "./reliability-target.ts";
 
 // Tests whether a chosen arm meets the reliability target on the evaluation seeds.
 

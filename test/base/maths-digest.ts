@@ -3,7 +3,7 @@
  * Run as a child process: a C library picks its routines when a process starts.
  */
 import { createHash } from "node:crypto";
-import { bits32, streamKey, uniform } from "../../sim/base/chance.ts";
+import { bits32, streamKey, uniform } from "../../sim/base/random.ts";
 import * as maths from "../../sim/base/maths.ts";
 
 const COUNT = 20_000;

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createBernoulli } from "../../models/link/catalogue.ts";
-import { PublishedValues } from "../../sim/node/said-values.ts";
-import { recoverTimestamp } from "../../sim/protocol/baseline/news.ts";
+import { createBernoulli } from "../../models/link/loss-catalogue.ts";
+import { PublishedValues } from "../../sim/node/published-values.ts";
+import { recoverTimestamp } from "../../sim/protocol/baseline/reading-timestamps.ts";
 import { FakeHost } from "../support/fake-host.ts";
 import { runText } from "../support/scenarios.ts";
 import { tallied } from "../support/tally.ts";

@@ -1,6 +1,6 @@
 /** Boards draw what they do under the firmware of the mesh that runs on them. */
 import { describe, expect, it } from "vitest";
-import { adaptWorldToProtocol } from "../../sim/world-for.ts";
+import { adaptWorldToProtocol } from "../../sim/protocol-world-spec.ts";
 import { build } from "../../src/experiment/build/build.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { isNewerReading } from "../../sim/protocol/baseline/news.ts";
+import { isNewerReading } from "../../sim/protocol/baseline/reading-timestamps.ts";
 
 it("newer readings are news, copies and older ones are not, unless what is known was from the future", () => {
   const nowMs = 1_767_225_600_000;

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { publishedSamples } from "../../models/sensor/published-vibration.ts";
 import type { Protocol } from "../../sim/host.ts";
 import { decodeScalar, encodeScalar } from "../../sim/protocol/baseline/scalar-message.ts";
-import { deadband, sendAll } from "../../sim/protocol/baseline/scalar-settings.ts";
+import { deadband, sendAll } from "../../sim/protocol/baseline/scalar-protocols.ts";
 import { EPOCH_US, FakeHost } from "../support/fake-host.ts";
 import { FakeNetwork, lineOf } from "../support/fake-network.ts";
 

@@ -4,10 +4,10 @@
  */
 import { boardCatalogue } from "../../models/board/catalogue.ts";
 import { levelHdc } from "../../models/encoder/level-hdc.ts";
-import { createBernoulli } from "../../models/link/catalogue.ts";
+import { createBernoulli } from "../../models/link/loss-catalogue.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
 import type { Graph } from "../../models/topology/topology.ts";
-import { setupStream, streamKey } from "../../sim/base/chance.ts";
+import { setupStream, streamKey } from "../../sim/base/random.ts";
 import type { Protocol } from "../../sim/host.ts";
 import { resonance } from "../../sim/protocol/resonance/resonance.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";

@@ -3,9 +3,9 @@
  * and batteries as in the factory hall. What a radio costs is not in it; everything else is.
  */
 import { createKibam } from "../../models/battery/kibam.ts";
-import { nrf52840 } from "../../models/board/nrf52840.ts";
-import { createBernoulli } from "../../models/link/catalogue.ts";
-import { episodes } from "../../models/sensor/episodes.ts";
+import { nrf52840 } from "../../models/board/nrf52-boards.ts";
+import { createBernoulli } from "../../models/link/loss-catalogue.ts";
+import { episodes } from "../../models/sensor/episode-sensor.ts";
 import type { Graph } from "../../models/topology/topology.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
 import { buildNodes } from "../../src/experiment/build/nodes.ts";

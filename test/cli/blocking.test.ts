@@ -1,9 +1,9 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { describe, expect, it } from "vitest";
-import { runBlocking } from "../../src/cli/blocking.ts";
+import { runBlocking } from "../../src/cli/interruption.ts";
 
-const source = new URL("../../src/cli/blocking.ts", import.meta.url).href;
+const source = new URL("../../src/cli/interruption.ts", import.meta.url).href;
 /** A program that listens to signals, and is busy for ever. */
 const busy = `
   import { writeSync } from "node:fs";

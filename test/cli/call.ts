@@ -11,7 +11,7 @@ import * as Exit from "effect/Exit";
 import { vi } from "vitest";
 import { runCommandLine } from "../../src/cli/command-line.ts";
 import { Failure } from "../../src/cli/failure.ts";
-import { type Thread, Threads } from "../../src/cli/thread.ts";
+import { type Thread, Threads } from "../../src/cli/worker-client.ts";
 import { threadHere } from "../support/threads-here.ts";
 import type { Ended } from "./launch.ts";
 

@@ -25,6 +25,6 @@ it.each([
 
 it("they are refused before the simulator is loaded", () => {
   const simulator = (path: string) => path.startsWith("src/library/sweep/") || path === "sim/world.ts";
-  expect([...loadedWith("src/cli/cluster/known.ts")].filter(simulator)).toEqual([]);
-  expect([...loadedWith("src/cli/cluster/clustered.ts")].filter(simulator)).not.toEqual([]);
+  expect([...loadedWith("src/cli/cluster/check-names.ts")].filter(simulator)).toEqual([]);
+  expect([...loadedWith("src/cli/cluster/run-cluster.ts")].filter(simulator)).not.toEqual([]);
 });

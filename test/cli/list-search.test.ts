@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { describe as described } from "../../sim/base/parameters.ts";
-import { catalogueNames, sectionPath } from "../../src/cli/catalogue.ts";
+import { catalogueNames, sectionPath } from "../../src/cli/list-catalogues.ts";
 import type { ListedKind } from "../../src/cli/listing.ts";
-import { sections } from "../../src/cli/sections.ts";
-import { searchableRows } from "../../src/cli/settings.ts";
+import { sections } from "../../src/cli/list-sections.ts";
+import { searchableRows } from "../../src/cli/setting-rows.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
 import { called } from "./call.ts";
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { METRICS } from "../../src/experiment/metrics/catalogue.ts";
 import { checkScenario, problemLines } from "../../src/library/scenario-file.ts";
-import { loadSweep } from "../../src/scenario/sweep/load.ts";
+import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
 import { read, root } from "../house/project.ts";
 import { called } from "./call.ts";
 import { type Temporary, temporaryFolder } from "./temporary.ts";

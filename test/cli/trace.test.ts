@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Failure } from "../../src/cli/failure.ts";
 import { parseDiagnostics } from "../../src/cli/run.ts";
-import { explainTrace } from "../../src/cli/trace-answer.ts";
+import { explainTrace } from "../../src/cli/trace-text.ts";
 import { formatJsonDocument } from "../../src/experiment/store/result-json.ts";
 import { openTrace } from "../../src/experiment/trace/read-trace.ts";
 import { runText } from "../support/scenarios.ts";

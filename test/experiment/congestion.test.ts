@@ -1,6 +1,6 @@
 /** A field of sleepers that talk through each other: hidden senders collide now and then, and the field has to calm down. */
 import { expect, it, vi } from "vitest";
-import { AckHistory } from "../../sim/radio/ieee802154/wake-knowledge.ts";
+import { AckHistory } from "../../sim/radio/ieee802154/wake-predictor.ts";
 import { runText } from "../support/scenarios.ts";
 
 const FIELD = `

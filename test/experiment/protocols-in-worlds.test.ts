@@ -4,7 +4,7 @@ import { describe, expect, it, test } from "vitest";
 import type { Protocol } from "../../sim/host.ts";
 import { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
-import { builtInCatalogues } from "../../src/scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
 import { alive } from "../bench/measure.ts";
 import { violationsOf } from "../support/invariants.ts";
 import { PROTOCOLS } from "../support/protocols.ts";

@@ -8,7 +8,7 @@ import type { Protocol } from "../../sim/host.ts";
 import type { LinkMediumSpec } from "../../sim/net/link-spec.ts";
 import { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
-import { RunRecord } from "../../src/experiment/metrics/record.ts";
+import { RunRecord } from "../../src/experiment/metrics/run-record.ts";
 import { observedMetrics } from "../../src/experiment/protocol-run.ts";
 import { protocol as mqtt } from "../baseline/mqtt/support.ts";
 import { radioRecipe, radioWorldOf } from "../support/radio-worlds.ts";

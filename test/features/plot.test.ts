@@ -1,6 +1,6 @@
 /** One metric against swept parameters: estimates, layout and figure. */
 import { describe, expect, it } from "vitest";
-import { figureSpec } from "../../reports/figure/spec.ts";
+import { figureSpec } from "../../reports/figure/vega-specs.ts";
 import { renderSpec } from "../../reports/render/svg.ts";
 import type { Measures, Study, SweptAxis, SweptValue } from "../../src/experiment/sweep/study.ts";
 import { chooseLayout, numericSteps, PlotError } from "../../src/features/plot/layout.ts";

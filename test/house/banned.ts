@@ -33,7 +33,7 @@ const OUTSIDE: { readonly [name: string]: string } = {
   process: "settings",
   globalThis: "settings",
   console: "the record",
-  crypto: "sim/base/chance.ts",
+  crypto: "sim/base/random.ts",
   Intl: "plain comparison of code units",
   fetch: "the scenario's files",
   require: "an import",

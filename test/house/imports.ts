@@ -58,13 +58,13 @@ export function isDeterministic(path: string): boolean {
 
 /** Declarations of metrics. Reports read them as they are, so that they bring nothing along. */
 const DECLARED = "src/experiment/metrics/declared/";
-const METRICS = ["src/experiment/metrics/catalogue.ts", "src/experiment/metrics/columns.ts"];
+const METRICS = ["src/experiment/metrics/catalogue.ts", "src/experiment/metrics/metric-columns.ts"];
 
 /**
  * Whoever looks into a radio's folder from outside: its line in the catalogue, what is compared with published values, and the count of
  * strobes, which are IEEE 802.15.4's alone.
  */
-const OPEN_RADIOS = ["sim/radio/catalogue.ts", "src/validation/", "src/experiment/metrics/traffic.ts", "test/"];
+const OPEN_RADIOS = ["sim/radio/catalogue.ts", "src/validation/", "src/experiment/metrics/traffic-counters.ts", "test/"];
 
 function isShut(path: string, target: string): boolean {
   const folder = /^sim\/radio\/[^/]+\//.exec(target)?.[0];
@@ -87,8 +87,8 @@ export function forbiddenImports(path: string, source: string): readonly string[
       if (isDeterministic(path) && REACHES_OUTSIDE.test(specifier)) {
         return [`${where} ${part} is simulated code and may not import ${specifier}`];
       }
-      if (specifier === "seedrandom" && !path.startsWith("test/") && path !== "sim/base/chance.ts") {
-        return [`${where} draws come from sim/base/chance.ts, not from ${specifier}`];
+      if (specifier === "seedrandom" && !path.startsWith("test/") && path !== "sim/base/random.ts") {
+        return [`${where} draws come from sim/base/random.ts, not from ${specifier}`];
       }
       return [];
     }

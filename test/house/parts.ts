@@ -73,20 +73,20 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "src/features/": ["src/features/", "src/study/", "src/verdict/", "src/experiment/", "reports/", "sim/base/"],
   // Swept values are read as the scenario writes them.
   "src/features/plot/": ["src/features/", "src/study/", "src/experiment/", "src/scenario/", "reports/"],
-  "reports/answer/": ["reports/answer/", "reports/number.ts", "reports/text.ts", "reports/page/html.ts"],
+  "reports/answer/": ["reports/answer/", "reports/number-format.ts", "reports/terminal-text.ts", "reports/page/html.ts"],
   "reports/": [
     "reports/",
     "src/verdict/",
     "src/experiment/metrics/catalogue.ts",
-    "src/experiment/metrics/columns.ts",
-    "src/experiment/metrics/declaration.ts",
-    "src/experiment/break-even/study.ts",
+    "src/experiment/metrics/metric-columns.ts",
+    "src/experiment/metrics/metric-declaration.ts",
+    "src/experiment/break-even/break-even-result.ts",
     "src/experiment/common-faults/",
-    "src/experiment/meaning/result.ts",
+    "src/experiment/meaning/encoder-results.ts",
     "src/experiment/result.ts",
     "src/experiment/sweep/study.ts",
     "src/experiment/statistics/",
-    "src/experiment/tables/description.ts",
+    "src/experiment/tables/table-schemas.ts",
   ],
   "src/library/": [
     "src/library/",
@@ -107,7 +107,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "models/topology/graph.ts",
     "models/topology/topology.ts",
     "sim/base/setting-error.ts",
-    "sim/base/texts.ts",
+    "sim/base/text-table.ts",
     "sim/host.ts",
   ],
   // What a machine takes for a language model follows from the protocol's own formulas.
@@ -131,7 +131,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "sim/host.ts",
   ],
   // What pages show and ask knows the engine by its messages only.
-  "src/live/film/": ["src/live/film/", "src/live/dom.ts", "src/live/messages.ts", "src/experiment/explain/times.ts"],
+  "src/live/film/": ["src/live/film/", "src/live/dom.ts", "src/live/messages.ts", "src/experiment/explain/time-format.ts"],
   "src/live/ask/": ["src/live/ask/", "src/live/dom.ts", "src/live/messages.ts"],
   "src/validation/": [
     "src/validation/",
@@ -145,7 +145,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "sim/",
     "models/",
   ],
-  "src/bundle/": ["src/", "reports/page/client/", "reports/page/packed.ts", "reports/page/policy.ts"],
+  "src/bundle/": ["src/", "reports/page/client/", "reports/page/pack.ts", "reports/page/content-security-policy.ts"],
   "src/index.ts": ["src/", "reports/", "sim/", "models/"],
   "src/index.mjs": ["src/"],
   "src/formats.ts": ["sim/protocol/resonance/", "sim/protocol/mesh/"],

@@ -34,8 +34,8 @@ it.each([
   `switch (kind) { case "ieee802154": break; }`,
   `if (kinds.includes("lora")) slow();`,
 ])("who asks is caught: %s", (source) => {
-  expect(comparisons("sim/world-for.ts", source)).toHaveLength(1);
-  expect(comparisons("sim/world-for.ts", source.replace(/"\w+"/, '"links"'))).toEqual([]);
+  expect(comparisons("sim/protocol-world-spec.ts", source)).toHaveLength(1);
+  expect(comparisons("sim/protocol-world-spec.ts", source.replace(/"\w+"/, '"links"'))).toEqual([]);
 });
 
 it("a radio may ask for itself", () => {

@@ -2,10 +2,10 @@ import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { sha256Hex } from "../../src/experiment/store/sha256.ts";
-import { detectLog } from "../../src/files/log/settle.ts";
+import { detectLog } from "../../src/files/log/detect-log.ts";
 import { summarizeLog } from "../../src/library/draft/log-summary.ts";
 import { decodeText } from "../../src/library/file-text.ts";
-import { chunkedFileText, hashFile } from "../../src/library/long-file.ts";
+import { chunkedFileText, hashFile } from "../../src/library/text-file.ts";
 import { temporaryFolder } from "../cli/temporary.ts";
 
 const temporary = temporaryFolder();

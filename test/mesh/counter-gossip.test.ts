@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { FORWARD_TIMER } from "../../sim/protocol/mesh/forward-queue.ts";
 import { CounterGossip } from "../../sim/protocol/mesh/gossip.ts";
-import type { Message, MessageCodec } from "../../sim/protocol/mesh/message.ts";
+import type { Message, MessageCodec } from "../../sim/protocol/mesh/relay.ts";
 import { FakeHost } from "../support/fake-host.ts";
 
 const codec: MessageCodec<Message> = {

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fanoutForwarding, flooding, Gossip, probabilisticForwarding } from "../../sim/protocol/mesh/gossip.ts";
-import type { Message, MessageCodec } from "../../sim/protocol/mesh/message.ts";
+import type { Message, MessageCodec } from "../../sim/protocol/mesh/relay.ts";
 import { FakeHost } from "../support/fake-host.ts";
 
 const frame = Uint8Array.of(7);

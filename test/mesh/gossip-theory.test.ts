@@ -1,10 +1,10 @@
 /** How far messages get, and at what price, against theory: real nodes in real worlds, over links that are ideal but for loss. */
 import { describe, expect, it } from "vitest";
-import { createBernoulli } from "../../models/link/catalogue.ts";
-import { grid } from "../../models/topology/line.ts";
+import { createBernoulli } from "../../models/link/loss-catalogue.ts";
+import { grid } from "../../models/topology/deterministic-topologies.ts";
 import { randomRegular } from "../../models/topology/random-regular.ts";
 import type { Graph, TopologyContext } from "../../models/topology/topology.ts";
-import { setupStream } from "../../sim/base/chance.ts";
+import { setupStream } from "../../sim/base/random.ts";
 import { World } from "../../sim/world.ts";
 import { gossipWorld } from "../bench/gossip-world.ts";
 import { protocolOf, type Settings } from "../protocol/support.ts";

@@ -1,8 +1,8 @@
 /** Plumtree against a model of one node that is as simple as it can be, and in small networks that break. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { DuplicateFilter } from "../../sim/protocol/mesh/hearing.ts";
-import type { Message, MessageCodec } from "../../sim/protocol/mesh/message.ts";
+import { DuplicateFilter } from "../../sim/protocol/mesh/duplicate-filter.ts";
+import type { Message, MessageCodec } from "../../sim/protocol/mesh/relay.ts";
 import {
   decodeControlOrError,
   encodeControl,

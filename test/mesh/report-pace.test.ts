@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type AlarmLimits, ReportRateLimiter } from "../../sim/protocol/mesh/report-pace.ts";
+import { type AlarmLimits, ReportRateLimiter } from "../../sim/protocol/mesh/report-rate-limit.ts";
 
 const S = 1e6;
 const LIMITS: AlarmLimits = { low: 40, high: 60 };

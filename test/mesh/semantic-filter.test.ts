@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { cosineDistance } from "../../sim/base/cosine.ts";
+import { cosineDistance } from "../../sim/base/cosine-distance.ts";
 import type { Codeword, Encoder } from "../../sim/base/encoder.ts";
 import {
   exceedsThreshold,

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { PlainData, ProtocolNode } from "../../sim/host.ts";
 import { encodeEvent } from "../../sim/protocol/resonance/semantic-event.ts";
-import { packings } from "../../sim/protocol/resonance/vector/catalogue.ts";
+import { packings } from "../../sim/protocol/resonance/vector/packings.ts";
 import { EPOCH_US, FakeHost } from "../support/fake-host.ts";
 import { blockOf, encoder, protocolOf, type Settings } from "./support.ts";
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { levelHdc } from "../../models/encoder/level-hdc.ts";
 import { oracleLabel } from "../../models/encoder/oracle-label.ts";
 import { publishedSamples } from "../../models/sensor/published-vibration.ts";
-import { streamKey } from "../../sim/base/chance.ts";
+import { streamKey } from "../../sim/base/random.ts";
 import type { Encoder } from "../../sim/base/encoder.ts";
 import type { SampleBlock } from "../../sim/host.ts";
 import { ProtocolSettingError } from "../../sim/protocol/mesh/protocol-model.ts";

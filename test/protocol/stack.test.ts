@@ -5,7 +5,7 @@ import type { Host, Protocol } from "../../sim/host.ts";
 import { framings } from "../../sim/protocol/resonance/event-framing.ts";
 import { encodeEvent } from "../../sim/protocol/resonance/semantic-event.ts";
 import { decodeFrame } from "../../sim/protocol/resonance/vframe/decode.ts";
-import { DTYPE, TYPE } from "../../sim/protocol/resonance/vframe/layout.ts";
+import { DTYPE, TYPE } from "../../sim/protocol/resonance/vframe/frame-format.ts";
 import { World } from "../../sim/world.ts";
 import { build } from "../../src/experiment/build/build.ts";
 import { runProtocol } from "../../src/experiment/protocol-run.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { EventError } from "../../sim/protocol/mesh/event-error.ts";
-import { StreamParser, withLengthPrefix } from "../../sim/protocol/resonance/stream-framing.ts";
+import { StreamParser, withLengthPrefix } from "../../sim/protocol/resonance/length-prefix-framing.ts";
 
 const events = fc.array(fc.uint8Array({ maxLength: 30 }), { maxLength: 6 });
 

@@ -1,6 +1,6 @@
 /** Ready-made Resonance for tests. */
 import { levelHdc } from "../../models/encoder/level-hdc.ts";
-import { streamKey } from "../../sim/base/chance.ts";
+import { streamKey } from "../../sim/base/random.ts";
 import type { Values } from "../../sim/base/parameters.ts";
 import type { Protocol, SampleBlock } from "../../sim/host.ts";
 import { resonance } from "../../sim/protocol/resonance/resonance.ts";

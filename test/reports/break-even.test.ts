@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { breakEvenChart, phoneChart } from "../../reports/break-even/chart.ts";
-import { energyText, formatBreakEvenFindings, rangeText, shareText } from "../../reports/break-even/finding.ts";
-import { breakEvenPage } from "../../reports/break-even/page.ts";
-import { renderBreakEven } from "../../reports/break-even/table.ts";
+import { breakEvenChart, phoneChart } from "../../reports/break-even/break-even-chart.ts";
+import { energyText, formatBreakEvenFindings, rangeText, shareText } from "../../reports/break-even/break-even-text.ts";
+import { breakEvenPage } from "../../reports/break-even/break-even-page.ts";
+import { renderBreakEven } from "../../reports/break-even/break-even-table.ts";
 import type { Chart } from "../../reports/charts/chart.ts";
 import { renderSvg } from "../../reports/render/svg.ts";
-import type { BreakEven, EncoderCost } from "../../src/experiment/break-even/study.ts";
+import type { BreakEven, EncoderCost } from "../../src/experiment/break-even/break-even-result.ts";
 
 const encoder = (name: string, energyJ: number | null): EncoderCost => ({
   ...{ name, about: "", operations: 1, bytes: 1, modelBytes: 0 },

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { buildComparison } from "../../reports/rows.ts";
+import { buildComparison } from "../../reports/comparison.ts";
 import { METRICS } from "../../src/experiment/metrics/catalogue.ts";
 import type { Metrics, RunResult } from "../../src/experiment/result.ts";
 import { root } from "../house/project.ts";

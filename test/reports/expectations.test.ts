@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { expectationLines, studyExpectationLines } from "../../reports/expectations.ts";
-import { SettingNames } from "../../reports/study/settings.ts";
+import { expectationLines, studyExpectationLines } from "../../reports/expectation-text.ts";
+import { SettingNames } from "../../reports/study/setting-names.ts";
 import { evaluateExpectations } from "../../src/verdict/expectations.ts";
 import { studyOf } from "../verdict/made-study.ts";
 

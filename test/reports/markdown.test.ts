@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { metricsMarkdown } from "../../reports/markdown.ts";
+import { metricsMarkdown } from "../../reports/run-markdown.ts";
 import { runAnswer } from "../../src/features/compare/answer.ts";
-import { renderMarkdown } from "../../src/features/compare/run-text.ts";
+import { renderMarkdown } from "../../src/features/compare/run-report.ts";
 import { sample } from "./sample.ts";
 
 /** The number of cells of each table line. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { count, duration, fittingScale, NOT_AVAILABLE, number, percent, ratio } from "../../reports/number.ts";
+import { count, duration, fittingScale, NOT_AVAILABLE, number, percent, ratio } from "../../reports/number-format.ts";
 
 describe("numbers", () => {
   it.each([

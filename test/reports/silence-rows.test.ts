@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { buildComparison } from "../../reports/rows.ts";
+import { buildComparison } from "../../reports/comparison.ts";
 import type { BeliefMetrics, RunResult } from "../../src/experiment/result.ts";
 import { mqttMetrics, sample } from "./sample.ts";
 

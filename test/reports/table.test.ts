@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { buildComparison } from "../../reports/rows.ts";
-import { displayWidth } from "../../reports/text.ts";
+import { buildComparison } from "../../reports/comparison.ts";
+import { displayWidth } from "../../reports/terminal-text.ts";
 import type { Metrics, RunResult } from "../../src/experiment/result.ts";
 import { runAnswer } from "../../src/features/compare/answer.ts";
-import { renderTable } from "../../src/features/compare/run-text.ts";
+import { renderTable } from "../../src/features/compare/run-report.ts";
 import { mqttMetrics, resonanceMetrics, sample } from "./sample.ts";
 
 const wide = renderTable(sample, { width: 120, colour: false });

@@ -2,10 +2,10 @@ import { Result, SchemaParser } from "effect";
 import { describe, expect, it } from "vitest";
 import type { Parameter, Parameters } from "../../sim/base/parameters.ts";
 import { withSharedSettings } from "../../src/scenario/catalogues.ts";
-import { compileSetting, settingDefault } from "../../src/scenario/compile.ts";
-import { PARSE_OPTIONS } from "../../src/scenario/compiled.ts";
+import { compileSetting, settingDefault } from "../../src/scenario/compile-schema.ts";
+import { PARSE_OPTIONS } from "../../src/scenario/schema-combinators.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
-import { formatExpected } from "../../src/scenario/expectation.ts";
+import { formatExpected } from "../../src/scenario/expected-text.ts";
 
 /** Every setting of a description with its path, kinds included. */
 function* everySetting(parameters: Parameters, path = ""): Generator<readonly [string, Parameter]> {

@@ -5,8 +5,8 @@ import gossip from "../../scenarios/own/my-protocol.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
 import { type JsonSchema, scenarioJsonSchema } from "../../src/scenario/json-schema.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
-import { STUDY_SYNTAX_EXAMPLES } from "../../src/scenario/sweep/describe.ts";
-import { readSweep } from "../../src/scenario/sweep/read.ts";
+import { STUDY_SYNTAX_EXAMPLES } from "../../src/scenario/sweep/describe-sweep.ts";
+import { readSweep } from "../../src/scenario/sweep/read-sweep.ts";
 import { readRepeat } from "../../src/scenario/sweep/seeds.ts";
 import { scenarios } from "./arbitrary.ts";
 

@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
 import { describe, expect, it } from "vitest";
-import { collectFiles } from "../../src/scenario/files.ts";
+import { collectFiles } from "../../src/scenario/file-references.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 

@@ -1,12 +1,12 @@
 /** What the digest covers: everything that is observed, in the order in which each node sees it, and nothing else. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { deriveKey, RngKeyArray } from "../../sim/base/chance.ts";
+import { deriveKey, RngKeyArray } from "../../sim/base/random.ts";
 import { NameIndex } from "../../sim/base/name-index.ts";
 import { Digest } from "../../sim/digest.ts";
-import { FRAME_OUTCOMES } from "../../sim/net/outcome.ts";
+import { FRAME_OUTCOMES } from "../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../sim/observer.ts";
-import { ObserverHub } from "../../sim/watch.ts";
+import { ObserverHub } from "../../sim/observer-hub.ts";
 
 const NAMES = ["a", "b", "c"];
 const KEYS = new RngKeyArray(NAMES.length, (node) => deriveKey({ k0: 1, k1: 2 }, NAMES[node]));

@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { formatMeasured } from "../../reports/answer/cells.ts";
+import { formatMeasured } from "../../reports/answer/cell-text.ts";
 import { answerLatex } from "../../reports/answer/latex.ts";
 import { answerMarkdown } from "../../reports/answer/markdown.ts";
 import { answerText } from "../../reports/answer/terminal.ts";
 import { comparisonAnswer } from "../../src/features/compare/answer.ts";
 import { compareStudy, LIFETIME } from "../../src/study/comparison.ts";
 import { intervalMethod, meanEstimate, ratioEstimate } from "../../src/study/estimate.ts";
-import { runAsStudy } from "../../src/verdict/one-world.ts";
+import { runAsStudy } from "../../src/verdict/single-run-study.ts";
 import { CASES } from "../reports/study/cases.ts";
 import { circumstancesOf, madeUp } from "../support/made-studies.ts";
 import { runShipped } from "../support/scenarios.ts";

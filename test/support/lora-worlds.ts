@@ -1,8 +1,8 @@
 /** Worlds of LoRa radios whose powers are given one by one. */
 import { createLinearBattery } from "../../models/battery/linear.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
-import { createBernoulli } from "../../models/link/catalogue.ts";
-import { buildRows } from "../../sim/net/air/rows.ts";
+import { createBernoulli } from "../../models/link/loss-catalogue.ts";
+import { buildRows } from "../../sim/net/air/power-rows.ts";
 import { captureRules } from "../../sim/radio/lora/capture.ts";
 import type { LoraSpec } from "../../sim/radio/lora/spec.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";

@@ -3,7 +3,7 @@
  * five minutes, with a slow drift, a daily cycle, noise that remembers, two failures and one clock that was set back.
  * Nothing in it was measured.
  */
-import { deriveKey, streamKey, uniform } from "../../sim/base/chance.ts";
+import { deriveKey, streamKey, uniform } from "../../sim/base/random.ts";
 import { normalFromUniforms, sin, TWO_PI } from "../../sim/base/maths.ts";
 
 const ROWS = 2016;

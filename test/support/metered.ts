@@ -1,5 +1,5 @@
 /** Memory and numbers that tell how often they are used: a second witness beside the counts of a kernel. */
-import type { NumericArray } from "../../models/encoder/kernels/tally.ts";
+import type { NumericArray } from "../../models/encoder/kernels/counted-kernels.ts";
 
 /** What was seen from outside. */
 export class Meter {

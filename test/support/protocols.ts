@@ -1,8 +1,8 @@
 /** Every protocol, set so that it acts often in the small worlds of `worlds.ts`. */
-import { streamKey } from "../../sim/base/chance.ts";
-import { TextTable } from "../../sim/base/texts.ts";
+import { streamKey } from "../../sim/base/random.ts";
+import { TextTable } from "../../sim/base/text-table.ts";
 import type { Protocol } from "../../sim/host.ts";
-import { builtInCatalogues } from "../../src/scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
 import { defaultsOf } from "./defaults.ts";
 
 const encoder = builtInCatalogues.encoders["level-hdc"].build(

@@ -3,7 +3,7 @@
  * level of its own, drift and noise; now and then one cavitates, and vibrates much more at once, or its load grows, and it creeps up.
  * Nothing in it was measured.
  */
-import { deriveKey, streamKey, uniform } from "../../sim/base/chance.ts";
+import { deriveKey, streamKey, uniform } from "../../sim/base/random.ts";
 import { normalFromUniforms } from "../../sim/base/maths.ts";
 
 const PUMPS = 12;

@@ -2,15 +2,15 @@
 
 import fc from "fast-check";
 import { logDistance } from "../../models/channel/path-loss.ts";
-import { createBernoulli } from "../../models/link/catalogue.ts";
+import { createBernoulli } from "../../models/link/loss-catalogue.ts";
 import type { Position } from "../../models/placement/placement.ts";
-import { deriveKey, streamKey } from "../../sim/base/chance.ts";
-import { buildRowsFromPositions } from "../../sim/net/air/field.ts";
+import { deriveKey, streamKey } from "../../sim/base/random.ts";
+import { buildRowsFromPositions } from "../../sim/net/air/rows-from-positions.ts";
 import { aboveNoiseDb, noiseFloorDbm } from "../../sim/net/air/physical-layer.ts";
 import { Routes } from "../../sim/net/routes.ts";
-import { layer } from "../../sim/radio/ieee802154/layer.ts";
+import { layer } from "../../sim/radio/ieee802154/phy.ts";
 import type { Ieee802154Spec, ListeningSpec } from "../../sim/radio/ieee802154/spec.ts";
-import { createMedium } from "../../sim/radio/media.ts";
+import { createMedium } from "../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
 import { nodeOf, PLAIN, type WorldRecipe } from "./worlds.ts";
 

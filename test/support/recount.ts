@@ -1,8 +1,8 @@
 /** An account of every node's radio made from nothing but what was observed on the air, beside the ledger's own. */
 
 import { fromDecibel } from "../../sim/base/maths.ts";
-import type { RadioRows } from "../../sim/net/air/rows.ts";
-import type { FrameOutcome } from "../../sim/net/outcome.ts";
+import type { RadioRows } from "../../sim/net/air/power-rows.ts";
+import type { FrameOutcome } from "../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../sim/observer.ts";
 import type { Ieee802154Spec } from "../../sim/radio/ieee802154/spec.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";

@@ -3,7 +3,7 @@ import { answerText } from "../../reports/answer/terminal.ts";
 import { buildStudyView } from "../../reports/study/view.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import { sweepAnswer } from "../../src/features/compare/sweep-answer.ts";
-import { concludeStudy } from "../../src/verdict/verdict.ts";
+import { concludeStudy } from "../../src/verdict/conclusion.ts";
 
 export function sweepText(study: Study): string {
   const verdict = concludeStudy(study);

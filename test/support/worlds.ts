@@ -2,9 +2,9 @@
 import fc from "fast-check";
 import { createLinearBattery } from "../../models/battery/linear.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
-import { createBernoulli } from "../../models/link/catalogue.ts";
+import { createBernoulli } from "../../models/link/loss-catalogue.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
-import { deriveKey, streamKey, uniform } from "../../sim/base/chance.ts";
+import { deriveKey, streamKey, uniform } from "../../sim/base/random.ts";
 import type { NodeSpec, WorldSpec } from "../../sim/world-spec.ts";
 
 /** What a random world is made of; printed by fast-check where a property fails. */

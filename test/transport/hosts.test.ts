@@ -3,9 +3,9 @@ import type { Host, Protocol, ProtocolNode } from "../../sim/host.ts";
 import type { VirtualHost } from "../../sim/node/virtual-host.ts";
 import { build } from "../../src/experiment/build/build.ts";
 import { openScenario } from "../../src/library/scenario-file.ts";
-import { builtInCatalogues } from "../../src/scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
 import { SteppedClock } from "../../src/transport/clock/stepped-clock.ts";
-import { NoStreamsError, SocketHost } from "../../src/transport/real-host.ts";
+import { NoStreamsError, SocketHost } from "../../src/transport/socket-host.ts";
 import { type Temporary, temporaryFolder } from "../cli/temporary.ts";
 
 type All = typeof builtInCatalogues.protocols;

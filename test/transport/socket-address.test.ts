@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { formatEndpoint, isLoopback, parseEndpoint } from "../../src/transport/socket-address.ts";
+import { formatEndpoint, isLoopback, parseEndpoint } from "../../src/transport/endpoint.ts";
 
 const endpoints = fc.record({
   carriage: fc.constantFrom("udp" as const, "tcp" as const),

@@ -4,7 +4,7 @@
  * inputs are exact and therefore identical on every machine.
  * Source: S. Ma et al., "The Era of 1-bit LLMs", arXiv 2402.17764, 2024.
  */
-import type { NumericArray, WorkCounter } from "./tally.ts";
+import type { NumericArray, WorkCounter } from "./counted-kernels.ts";
 
 const BITS = 32;
 const WORD_BYTES = 4;

@@ -5,7 +5,7 @@
  * Halseth, P. Kanerva, "Language geometry using random indexing", QI 2016.
  */
 import type { Work } from "../../../sim/host.ts";
-import { WorkCounter } from "../kernels/tally.ts";
+import { WorkCounter } from "../kernels/counted-kernels.ts";
 import type { MeaningEncoder } from "./text-encoder.ts";
 
 const GRAM_LENGTH = 3;

@@ -3,9 +3,9 @@
 import type { Recordings } from "../../../src/files/recording/recording.ts";
 import type { Rows } from "../../../src/files/recording/rows.ts";
 import { LineTally } from "../../../src/files/table/line-tally.ts";
-import { quoted, quotedList } from "../../../src/files/table/names.ts";
+import { quoted, quotedList } from "../../../src/files/table/name-text.ts";
 import { timestampText } from "../../../src/files/table/timestamp.ts";
-import type { TimeWindow } from "../windows.ts";
+import type { TimeWindow } from "../alarm-windows.ts";
 import { firstNotBefore, type Trace } from "./trace.ts";
 
 /** Gaps in a recording. */

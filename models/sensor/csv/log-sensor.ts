@@ -2,9 +2,9 @@
 
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import type { Recording, Recordings } from "../../../src/files/recording/recording.ts";
-import { didYouMean, quotedList as listedNames, quoted } from "../../../src/files/table/names.ts";
+import { didYouMean, quotedList as listedNames, quoted } from "../../../src/files/table/name-text.ts";
 import type { LogMapping, Sensor, SensorSeries } from "../sensor.ts";
-import { lazily } from "../windows.ts";
+import { lazily } from "../alarm-windows.ts";
 import { findGaps, type TraceWarningInput, traceWarnings } from "./csv-warnings.ts";
 import {
   checkParts,
@@ -13,7 +13,7 @@ import {
   excerptRecording,
   type LogExcerpts,
   totalExcerptUs,
-} from "./parts.ts";
+} from "./log-excerpts.ts";
 import { createTrace, type RecordingAnnotations, type Trace, traceSeries, vanDerCorput } from "./trace.ts";
 
 /** A gap of more than this many periods counts as sensor absence. Our choice. */

@@ -1,14 +1,14 @@
 /** Synthetic machine log messages: mostly routine status in varying wording, with occasional machine faults. */
 
-import type { RngKey } from "../../../sim/base/chance.ts";
-import { deriveKey, uniform, uniformBelow } from "../../../sim/base/chance.ts";
+import type { RngKey } from "../../../sim/base/random.ts";
+import { deriveKey, uniform, uniformBelow } from "../../../sim/base/random.ts";
 import type { Values } from "../../../sim/base/parameters.ts";
 import { describe } from "../../../sim/base/parameters.ts";
-import { TextTable } from "../../../sim/base/texts.ts";
+import { TextTable } from "../../../sim/base/text-table.ts";
 import { drawEpisodes, episodeAt, episodeTimingSettings, missedEpisodeWarnings } from "../episode-process.ts";
 import { periodicTimes } from "../periodic-times.ts";
 import type { Sensor, SensorSeries, Subjects } from "../sensor.ts";
-import { clipWindows } from "../windows.ts";
+import { clipWindows } from "../alarm-windows.ts";
 
 // Corpus of machine log messages, with several wordings per topic. A language model wrote them in the style of maintenance logs.
 

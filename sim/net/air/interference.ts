@@ -5,8 +5,8 @@
  * time.
  * CCAs need no events: while one is pending, the peak power at its node is updated whenever a transmission begins or ends.
  */
-import type { EndedReceptions, WirelessChannelOptions } from "./air-contract.ts";
-import type { RadioRows } from "./rows.ts";
+import type { EndedReceptions, WirelessChannelOptions } from "./channel-types.ts";
+import type { RadioRows } from "./power-rows.ts";
 
 /** Layout of a receiver's state in one cache line: node i's fields start at i << {@link NUMBER_BITS}. */
 export const NUMBER_BITS = 3;

@@ -1,10 +1,10 @@
 /** Events that a radio network reports to the world. */
 import type { SendOutcome } from "../../host.ts";
-import type { FrameOutcome } from "../outcome.ts";
+import type { FrameOutcome } from "../frame-outcome.ts";
 
 /**
  * Radio states with distinct currents. `sampling` is duty-cycled sleep including its periodic channel checks, listening for
- * `samplingFraction` of the time on average (`low-power-listening.ts`). Turnaround counts as listening.
+ * `samplingFraction` of the time on average (`lpl-timing.ts`). Turnaround counts as listening.
  */
 export type RadioState = "off" | "sampling" | "listen" | "transmit";
 

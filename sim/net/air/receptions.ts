@@ -4,9 +4,9 @@
  */
 
 import { fromDecibel } from "../../base/maths.ts";
-import type { EndedReceptions } from "./air-contract.ts";
-import { RADIO_MODE, TO_ALL, type WirelessChannelOptions } from "./air-contract.ts";
-import type { PowerThresholds } from "./frame-chance.ts";
+import type { EndedReceptions } from "./channel-types.ts";
+import { RADIO_MODE, TO_ALL, type WirelessChannelOptions } from "./channel-types.ts";
+import type { PowerThresholds } from "./frame-error-model.ts";
 import {
   CHUNK_START,
   chunkLogSuccess,
@@ -23,8 +23,8 @@ import {
   NUMBER_BITS,
   SIGNAL_POWER,
 } from "./interference.ts";
-import type { RadioRows } from "./rows.ts";
-import { longestRow } from "./rows.ts";
+import type { RadioRows } from "./power-rows.ts";
+import { longestRow } from "./power-rows.ts";
 
 const IMPOSSIBLE = Number.NEGATIVE_INFINITY;
 

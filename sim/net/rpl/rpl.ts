@@ -1,23 +1,23 @@
 /**
  * RPL routing (RFC 6550), with the timers of Contiki-NG (os/net/routing/rpl-lite).
  * Nodes advertise their rank in DIOs and probe links that have gone stale. When frames to the parent are lost, a node chooses another
- * (`candidates.ts`) and sends a DAO. Without any parent, it advertises infinite rank and sends DIS messages until it finds one.
+ * (`parent-candidates.ts`) and sends a DAO. Without any parent, it advertises infinite rank and sends DIS messages until it finds one.
  * Simplifications: initial routes are precomputed, a gateway has each new route at once even if the DAO is lost, and nodes have exact
  * knowledge of their descendants. Sleepy leaves are handled in `rpl.ts`.
  */
 
-import type { RngKeyArray } from "../../base/chance.ts";
-import { uniform } from "../../base/chance.ts";
+import type { RngKeyArray } from "../../base/random.ts";
+import { uniform } from "../../base/random.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { NO_EVENT } from "../../kernel/kernel.ts";
-import type { StochasticLinkLayer } from "../carrier.ts";
+import type { StochasticLinkLayer } from "../link-layer.ts";
 import type { SlowRadio } from "../medium.ts";
 import type { Routes } from "../routes.ts";
-import { ALL_NODES } from "../sixlowpan/address.ts";
+import { ALL_NODES } from "../sixlowpan/address-and-checksum.ts";
 import type { Packet, UdpPacket } from "../sixlowpan/iphc.ts";
 import { COMPRESSED_BYTES, INITIAL_HOP_LIMIT, UDP_PORT_BASE } from "../sixlowpan/iphc.ts";
-import { ETX_UNIT, INFINITE_RANK, ParentCandidates } from "./candidates.ts";
+import { ETX_UNIT, INFINITE_RANK, ParentCandidates } from "./parent-candidates.ts";
 import { Trickle } from "./trickle.ts";
 
 // RPL control messages (RFC 6550 §6), with the lengths of Contiki-NG (os/net/routing/rpl-lite/rpl-icmp6.c). They are sent over UDP instead

@@ -1,6 +1,6 @@
 /** One end of a TLS 1.3 connection. Message sizes and order are realistic; cryptographic fields are zeros. */
 
-import { TLS } from "../../../models/security/security.ts";
+import { TLS } from "../../../models/security/security-overhead.ts";
 import { concatBytes } from "../../base/bytes.ts";
 
 const HANDSHAKE = 22;

@@ -7,8 +7,8 @@
  */
 
 import { arenaBytes } from "../../base/arena.ts";
-import { CodedError } from "../../base/errors.ts";
-import { ALL_NODES, internetChecksum, NEXT_HEADER, pseudoHeaderSum, wordSum } from "./address.ts";
+import { CodedError } from "../../base/codec-errors.ts";
+import { ALL_NODES, internetChecksum, NEXT_HEADER, pseudoHeaderSum, wordSum } from "./address-and-checksum.ts";
 
 // Reasons why a 6LoWPAN packet cannot be decoded or encoded.
 

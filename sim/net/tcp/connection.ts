@@ -5,8 +5,8 @@
  */
 import type { Segment } from "./segment.ts";
 import { FLAG, seqAdd, seqDiff, sequenceLength } from "./segment.ts";
-import type { SegmentSizes, SendBuffer } from "./unsent.ts";
-import { takeSegmentPayload, unsentBytes } from "./unsent.ts";
+import type { SegmentSizes, SendBuffer } from "./send-buffer.ts";
+import { takeSegmentPayload, unsentBytes } from "./send-buffer.ts";
 
 /** Why the peer or the network ended a connection. */
 export type TcpCloseReason = "closed" | "reset" | "timed-out" | "refused";

@@ -1,11 +1,11 @@
 /** A node's TCP stack: listening ports, connections and segment demultiplexing. */
 
-import { catchExpected } from "../../base/errors.ts";
+import { catchExpected } from "../../base/codec-errors.ts";
 import type { ConnectionPort, ConnectionState, TcpCloseReason, TcpPeer } from "./connection.ts";
 import { NO_TIMER, TcpConnection } from "./connection.ts";
 import type { Segment } from "./segment.ts";
 import { decodeSegment, encodeSegment, FLAG, seqAdd, seqDiff, sequenceLength, TcpError } from "./segment.ts";
-import type { SegmentSizes } from "./unsent.ts";
+import type { SegmentSizes } from "./send-buffer.ts";
 
 /** An entry of a stack's connection table. Most nodes have at most one. */
 interface ConnectionEntry {
@@ -107,7 +107,7 @@ const FIRST_EPHEMERAL_PORT = 49_152;
 const EPHEMERAL_PORT_COUNT = 16_384;
 const TWO_POW_32 = 4_294_967_296;
 
-/** Caches the segment on its immutable encoded bytes, so that a receiver of the same array skips decoding. See `packet-memo.ts`. */
+/** Caches the segment on its immutable encoded bytes, so that a receiver of the same array skips decoding. See `packet-cache.ts`. */
 const SEGMENT = Symbol("segment");
 
 type BytesWithSegment = Uint8Array & { [SEGMENT]?: Segment };

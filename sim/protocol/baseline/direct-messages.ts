@@ -1,10 +1,10 @@
 /** Direct text messages from users to one node: settings, traffic source and counters. */
-import type { RngKey } from "../../base/chance.ts";
+import type { RngKey } from "../../base/random.ts";
 import { describe, setting, type Values } from "../../base/parameters.ts";
 import type { Host, PlainData } from "../../host.ts";
 import { ProtocolSettingError } from "../mesh/protocol-model.ts";
-import { createRoleAssigner, nodeSelectionSetting } from "./chosen-nodes.ts";
-import { exponentialGap, PeriodicTimer } from "./recurrence.ts";
+import { createRoleAssigner, nodeSelectionSetting } from "./node-selection.ts";
+import { exponentialGap, PeriodicTimer } from "./periodic-timer.ts";
 
 const DEFAULT_SOURCE = "own choice: user messages are not part of a comparison unless requested";
 

@@ -1,9 +1,9 @@
 /** Payload codec for sensor samples (numbers, texts or several quantities) in five forms. */
 
 import { utf8Bytes } from "../../base/bytes.ts";
-import { roundForText } from "../../base/digits.ts";
-import type { PackedQuantities } from "../../base/quantities.ts";
-import type { TextTable } from "../../base/texts.ts";
+import { roundForText } from "../../base/reading-precision.ts";
+import type { PackedQuantities } from "../../base/packed-quantities.ts";
+import type { TextTable } from "../../base/text-table.ts";
 import type { ProtocolContext } from "../mesh/protocol-model.ts";
 import { ProtocolSettingError } from "../mesh/protocol-model.ts";
 

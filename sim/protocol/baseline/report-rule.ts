@@ -1,7 +1,7 @@
 /** Rules that select the samples to publish (all, or by deadband), and their processing cost. */
-import type { SampleSymbols } from "../../base/symbols.ts";
+import type { SampleSymbols } from "../../base/symbolic-samples.ts";
 import type { PlainData, SampleBlock, Work } from "../../host.ts";
-import type { Comparison } from "../mesh/comparing.ts";
+import type { Comparison } from "../mesh/change-comparison.ts";
 import type { ProtocolContext } from "../mesh/protocol-model.ts";
 import type { Batch } from "./batch.ts";
 

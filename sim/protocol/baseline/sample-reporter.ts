@@ -1,10 +1,10 @@
 /** Selects, timestamps, batches and encodes samples for publication. */
 
 import type { Host, PlainData, SampleBlock } from "../../host.ts";
-import type { Comparison } from "../mesh/comparing.ts";
-import { BaseNode } from "../mesh/frame-node.ts";
-import { type RateLimitSettings, ReportRateLimiter } from "../mesh/report-pace.ts";
-import { TimestampGenerator } from "../mesh/time-stamps.ts";
+import type { Comparison } from "../mesh/change-comparison.ts";
+import { BaseNode } from "../mesh/base-node.ts";
+import { type RateLimitSettings, ReportRateLimiter } from "../mesh/report-rate-limit.ts";
+import { TimestampGenerator } from "../mesh/timestamp-generator.ts";
 import {
   BATCH_BYTES_MAX,
   encodeReadings,

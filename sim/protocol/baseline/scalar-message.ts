@@ -12,9 +12,9 @@
  *
  * Batched readings follow, oldest first, each as a 4-byte age in ms and a value.
  */
-import { CodedError } from "../../base/errors.ts";
-import { DecodeCache } from "../mesh/frame-memo.ts";
-import { type Message, type MessageCodec, messageIdentity } from "../mesh/message.ts";
+import { CodedError } from "../../base/codec-errors.ts";
+import { DecodeCache } from "../mesh/decode-cache.ts";
+import { type Message, type MessageCodec, messageIdentity } from "../mesh/relay.ts";
 
 /** Bytes beside the name: its length, time, ttl, value. */
 const FIXED_BYTES = 1 + 6 + 1 + 4;

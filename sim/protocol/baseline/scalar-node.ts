@@ -1,13 +1,13 @@
 /** A node that sends plain sensor values (all, or only changes) over the same mesh as Resonance. */
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
-import type { Comparison } from "../mesh/comparing.ts";
-import { createRelay, type FloodSettings } from "../mesh/flood-parameters.ts";
-import { BaseNode } from "../mesh/frame-node.ts";
-import { DuplicateFilter } from "../mesh/hearing.ts";
-import { hopCount, type Relay } from "../mesh/message.ts";
-import { type RateLimitSettings, ReportRateLimiter, type Urgency } from "../mesh/report-pace.ts";
+import type { Comparison } from "../mesh/change-comparison.ts";
+import { createRelay, type FloodSettings } from "../mesh/forwarding-settings.ts";
+import { BaseNode } from "../mesh/base-node.ts";
+import { DuplicateFilter } from "../mesh/duplicate-filter.ts";
+import { hopCount, type Relay } from "../mesh/relay.ts";
+import { type RateLimitSettings, ReportRateLimiter, type Urgency } from "../mesh/report-rate-limit.ts";
 import type { MessageIdTable } from "../mesh/seen-cache.ts";
-import { TimestampGenerator } from "../mesh/time-stamps.ts";
+import { TimestampGenerator } from "../mesh/timestamp-generator.ts";
 import type { ScalarReport, ScalarRule } from "./report-rule.ts";
 import { BATCH_TIMER } from "./sample-reporter.ts";
 import { encodeScalar, type ScalarMessage, scalarCodec } from "./scalar-message.ts";

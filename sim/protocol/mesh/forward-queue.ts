@@ -3,7 +3,7 @@
  * earliest frame is sent early rather than dropped.
  */
 import type { Host } from "../../host.ts";
-import type { PendingForward } from "./message.ts";
+import type { PendingForward } from "./relay.ts";
 
 /** Our choice: the frames heard in one jitter period with about ten neighbours, plus margin. */
 const PENDING_MAX = 16;

@@ -6,7 +6,7 @@
 import type { Address, Host } from "../../host.ts";
 import type { Forwarder } from "./forward-queue.ts";
 import { FORWARD_TIMER, ForwardQueue } from "./forward-queue.ts";
-import type { Message, MessageCodec, OverhearingHooks, PendingForward, Relay } from "./message.ts";
+import type { Message, MessageCodec, OverhearingHooks, PendingForward, Relay } from "./relay.ts";
 
 /** A stateless forwarding strategy, shared by all nodes. */
 export interface ForwardingStrategy {

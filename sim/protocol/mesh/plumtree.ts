@@ -10,8 +10,8 @@ import type { Address, Host } from "../../host.ts";
 import { EventError } from "./event-error.ts";
 import type { Forwarder } from "./forward-queue.ts";
 import { FORWARD_TIMER, ForwardQueue } from "./forward-queue.ts";
-import { DecodeCache } from "./frame-memo.ts";
-import type { Message, MessageCodec, OverhearingHooks, PendingForward, Relay, SeenMessages } from "./message.ts";
+import { DecodeCache } from "./decode-cache.ts";
+import type { Message, MessageCodec, OverhearingHooks, PendingForward, Relay, SeenMessages } from "./relay.ts";
 import {
   fieldTag,
   LENGTH_DELIMITED,

@@ -1,14 +1,14 @@
 /** The interface of protocol definitions: a settings schema and a factory for a {@link Protocol}. */
 
-import type { RngKey } from "../../base/chance.ts";
+import type { RngKey } from "../../base/random.ts";
 import type { Encoder } from "../../base/encoder.ts";
 import type { Model, Parameters, Values } from "../../base/parameters.ts";
 import { ModelError } from "../../base/setting-error.ts";
-import type { SampleSymbols } from "../../base/symbols.ts";
+import type { SampleSymbols } from "../../base/symbolic-samples.ts";
 import type { Protocol } from "../../host.ts";
-import { type Facts, NETWORK_COUNTERS } from "./facts.ts";
+import { type Facts, NETWORK_COUNTERS } from "./counters.ts";
 import type { Machine } from "./machine.ts";
-import type { AlarmLimits, ReportTimes } from "./report-pace.ts";
+import type { AlarmLimits, ReportTimes } from "./report-rate-limit.ts";
 
 /** Scenario information available while building a protocol. */
 export interface ProtocolContext extends SampleSymbols {

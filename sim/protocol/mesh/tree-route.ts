@@ -1,6 +1,6 @@
 /** Hop-by-hop forwarding to the gateway along the network layer's routing tree. */
 import type { Host } from "../../host.ts";
-import type { Message, MessageCodec, Relay } from "./message.ts";
+import type { Message, MessageCodec, Relay } from "./relay.ts";
 
 /** Hop limit on the tree: IP's default (RFC 1700, "IP time to live"). It only guards against transient loops while routes change. */
 export const TREE_HOPS_MAX = 64;

@@ -1,13 +1,13 @@
 /** Wire framing of semantic events: bare protobuf, or the single I8 slice of a Think V-Frame. */
 import { EventError } from "../mesh/event-error.ts";
-import { DecodeCache } from "../mesh/frame-memo.ts";
-import type { MessageCodec } from "../mesh/message.ts";
+import { DecodeCache } from "../mesh/decode-cache.ts";
+import type { MessageCodec } from "../mesh/relay.ts";
 import { decodeEventOrError, forwardedCopy, type SemanticEvent } from "./semantic-event.ts";
-import { STREAM } from "./streams.ts";
+import { STREAM } from "./stream-ids.ts";
 import { decodeFrame } from "./vframe/decode.ts";
 import { encodeFrame } from "./vframe/encode.ts";
 import { FrameError } from "./vframe/frame-error.ts";
-import { DTYPE, MODALITY, TYPE } from "./vframe/layout.ts";
+import { DTYPE, MODALITY, TYPE } from "./vframe/frame-format.ts";
 import { think } from "./vframe/message.ts";
 import { byteSlice } from "./vframe/tensor.ts";
 

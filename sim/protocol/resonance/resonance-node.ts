@@ -3,18 +3,18 @@
  */
 import type { Codeword, Encoder } from "../../base/encoder.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
-import type { Comparison } from "../mesh/comparing.ts";
-import { createRelay, type FloodSettings } from "../mesh/flood-parameters.ts";
-import { BaseNode } from "../mesh/frame-node.ts";
-import { DuplicateFilter } from "../mesh/hearing.ts";
-import { hopCount, type Relay } from "../mesh/message.ts";
-import { type RateLimitSettings, ReportRateLimiter } from "../mesh/report-pace.ts";
+import type { Comparison } from "../mesh/change-comparison.ts";
+import { createRelay, type FloodSettings } from "../mesh/forwarding-settings.ts";
+import { BaseNode } from "../mesh/base-node.ts";
+import { DuplicateFilter } from "../mesh/duplicate-filter.ts";
+import { hopCount, type Relay } from "../mesh/relay.ts";
+import { type RateLimitSettings, ReportRateLimiter } from "../mesh/report-rate-limit.ts";
 import type { MessageIdTable } from "../mesh/seen-cache.ts";
 import { exceedsThreshold, findFirstChange, isWithinThreshold } from "../mesh/semantic-filter.ts";
-import { TimestampGenerator } from "../mesh/time-stamps.ts";
+import { TimestampGenerator } from "../mesh/timestamp-generator.ts";
 import type { EventFraming, FramedEvent } from "./event-framing.ts";
 import { encodeEvent } from "./semantic-event.ts";
-import type { StateCodec } from "./state-vectors.ts";
+import type { StateCodec } from "./state-codec.ts";
 import { VectorError } from "./vector/packing.ts";
 
 /** Configuration shared by all nodes. */

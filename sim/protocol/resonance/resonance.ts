@@ -7,7 +7,7 @@ import { xxh3Hex } from "../../base/hashes.ts";
 import { describe, type Values } from "../../base/parameters.ts";
 import type { Protocol } from "../../host.ts";
 import { EVENT_BYTES_MAX } from "../mesh/event-error.ts";
-import { type Facts, FORWARDING_COUNTERS } from "../mesh/facts.ts";
+import { type Facts, FORWARDING_COUNTERS } from "../mesh/counters.ts";
 import {
   checkForward,
   floodParameters,
@@ -18,21 +18,21 @@ import {
   resolveRoute,
   routeNote,
   routeWarnings,
-} from "../mesh/flood-parameters.ts";
+} from "../mesh/forwarding-settings.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-model.ts";
-import { rateLimitSettings } from "../mesh/report-pace.ts";
+import { rateLimitSettings } from "../mesh/report-rate-limit.ts";
 import { MessageIdTable } from "../mesh/seen-cache.ts";
 import { requireEncoder, THRESHOLD_PARAMETER, thresholdNotes } from "../mesh/semantic-filter.ts";
-import { formatSpaceHash, SPACE_KEY } from "./alignment/dialect-vectors.ts";
+import { formatSpaceHash, SPACE_KEY } from "./alignment/sensor-space-codec.ts";
 import { ALIGNMENT_COUNTERS, alignedNodeFactory, alignmentNotes, alignmentParameters } from "./alignment/settings.ts";
 import { framings } from "./event-framing.ts";
-import { withPhaseLock } from "./por/locked-node.ts";
-import { buildPhaseNetwork, PHASE_COUNTERS, phaseNotes, phaseParameters } from "./por/settings.ts";
+import { withPhaseLock } from "./por/phase-locked-node.ts";
+import { buildPhaseNetwork, PHASE_COUNTERS, phaseNotes, phaseParameters } from "./por/por-protocol.ts";
 import { type ResonanceNetwork, ResonanceNode, type ResonanceState } from "./resonance-node.ts";
 import { encodeEvent } from "./semantic-event.ts";
-import { SharedSpaceCodec } from "./state-vectors.ts";
-import { packings } from "./vector/catalogue.ts";
-import { UINT32_MAX } from "./vframe/layout.ts";
+import { SharedSpaceCodec } from "./state-codec.ts";
+import { packings } from "./vector/packings.ts";
+import { UINT32_MAX } from "./vframe/frame-format.ts";
 import { spaceHash32 } from "./vframe/space-hash.ts";
 
 const alignment = {

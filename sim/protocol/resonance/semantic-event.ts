@@ -6,8 +6,8 @@
  * canonical. Unknown fields are skipped and not forwarded.
  */
 import { EventError } from "../mesh/event-error.ts";
-import { DecodeCache } from "../mesh/frame-memo.ts";
-import { messageIdentity } from "../mesh/message.ts";
+import { DecodeCache } from "../mesh/decode-cache.ts";
+import { messageIdentity } from "../mesh/relay.ts";
 import {
   fieldTag,
   LENGTH_DELIMITED,

@@ -1,6 +1,6 @@
 /** Serialisable description of a Bluetooth LE network. */
-import type { LossModel } from "../../../models/link/link.ts";
-import type { RadioRows } from "../../net/air/rows.ts";
+import type { LossModel } from "../../../models/link/loss-model.ts";
+import type { RadioRows } from "../../net/air/power-rows.ts";
 
 /** When a node scans: never, always, or on demand from its protocol. */
 export const SCAN = { never: 0, always: 1, told: 2 } as const;

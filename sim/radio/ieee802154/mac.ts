@@ -7,25 +7,25 @@
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { NO_EVENT } from "../../kernel/kernel.ts";
-import type { WirelessChannel } from "../../net/air/air.ts";
-import { RADIO_MODE, TO_ALL } from "../../net/air/air-contract.ts";
+import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
+import { RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
-import type { FrameOutcome } from "../../net/outcome.ts";
-import type { ListenTimeAccount } from "./awake-account.ts";
+import type { FrameOutcome } from "../../net/frame-outcome.ts";
+import type { ListenTimeAccount } from "./listen-time-account.ts";
 import type { Backoff } from "./backoff.ts";
-import { WINDOW_RETRIES } from "./csl.ts";
+import { WINDOW_RETRIES } from "./csl-timing.ts";
 import type { FrameQueue } from "./frame-queue.ts";
 import { NO_FRAME } from "./frame-queue.ts";
-import { isIndirectToken } from "./held-frames.ts";
-import type { WakeSchedule } from "./listening.ts";
+import { isIndirectToken } from "./indirect-queue.ts";
+import type { WakeSchedule } from "./wake-schedule.ts";
 import {
   BURST_WAIT_US,
   LOCKED_STROBE_US,
   SENDER_CHECK_US,
   SENDER_CHECKS,
   SHORTEST_STROBED_MPDU_BYTES,
-} from "./low-power-listening.ts";
-import type { CslWindows } from "./sample-windows.ts";
+} from "./lpl-timing.ts";
+import type { CslWindows } from "./csl-windows.ts";
 import * as phy from "./standard.ts";
 import { ACK_WAIT_US, airtimeUs, CCA_US, LONG_INTERFRAME_US, MAX_MPDU_BYTES, TURNAROUND_US } from "./standard.ts";
 import type { Strobing } from "./strobing.ts";

@@ -2,17 +2,17 @@
 
 import type { Board } from "../../../models/board/board.ts";
 import { fromDecibel } from "../../base/maths.ts";
-import { NOISE_UNITS, receiverQueries } from "../../net/air/rows.ts";
+import { NOISE_UNITS, receiverQueries } from "../../net/air/power-rows.ts";
 import type { Medium } from "../../net/medium.ts";
 import type { RadioField } from "../../net/reachability.ts";
 import { radioReachability } from "../../net/reachability.ts";
-import { SHORTEST_WINDOW_US } from "./csl.ts";
-import { layer } from "./layer.ts";
-import { ASSESSMENT_PAUSE_US, samplingFraction } from "./low-power-listening.ts";
-import { RadioLinkLayer } from "./radio-carrier.ts";
+import { SHORTEST_WINDOW_US } from "./csl-timing.ts";
+import { layer } from "./phy.ts";
+import { ASSESSMENT_PAUSE_US, samplingFraction } from "./lpl-timing.ts";
+import { RadioLinkLayer } from "./link-layer.ts";
 import type { Ieee802154Spec, ListeningSpec } from "./spec.ts";
 import { MAX_FRAME_RETRIES, MAX_PAYLOAD_BYTES, MIN_BACKOFF_EXPONENT, UNIT_BACKOFF_US } from "./standard.ts";
-import { checkC, emptyWindowC, frameWakeC } from "./wake-up.ts";
+import { checkC, emptyWindowC, frameWakeC } from "./wake-up-charge.ts";
 
 /** Lists the IEEE 802.15.4 modelling assumptions that affect all protocols. */
 function describeIeee802154Assumptions({

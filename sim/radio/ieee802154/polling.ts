@@ -1,23 +1,23 @@
 /**
  * Data polling by sleepy leaves (IEEE Std 802.15.4-2006, 7.5.6.3), as in OpenThread (src/core/mac/data_poll_sender.cpp).
- * A poll is an ordinary frame. The parent acknowledges it and sends one buffered frame (`held-frames.ts`), for which the leaf stays awake.
+ * A poll is an ordinary frame. The parent acknowledges it and sends one buffered frame (`indirect-queue.ts`), for which the leaf stays awake.
  * If an ACK or a frame has the frame-pending bit set, the leaf polls again at once. It polls fast while it expects a reply, and detaches
  * from a parent that stops answering (`parent-search.ts`).
  */
-import { LINK_SECURITY_BYTES } from "../../../models/security/security.ts";
+import { LINK_SECURITY_BYTES } from "../../../models/security/security-overhead.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { NO_EVENT } from "../../kernel/kernel.ts";
-import type { WirelessChannel } from "../../net/air/air.ts";
-import { RADIO_MODE } from "../../net/air/air-contract.ts";
+import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
+import { RADIO_MODE } from "../../net/air/channel-types.ts";
 import type { RadioListener, RadioState } from "../../net/air/radio-listener.ts";
-import type { FrameOutcome } from "../../net/outcome.ts";
-import { FAILED_POLLS, POLL_RETRY_US } from "./csl.ts";
+import type { FrameOutcome } from "../../net/frame-outcome.ts";
+import { FAILED_POLLS, POLL_RETRY_US } from "./csl-timing.ts";
 import type { FrameQueue } from "./frame-queue.ts";
-import { IndirectQueue, isIndirectToken } from "./held-frames.ts";
-import type { WakeSchedule } from "./listening.ts";
+import { IndirectQueue, isIndirectToken } from "./indirect-queue.ts";
+import type { WakeSchedule } from "./wake-schedule.ts";
 import { ATTACH_ATTEMPT_US, ParentSearch } from "./parent-search.ts";
-import { ACKNOWLEDGED_AFTER_US } from "./quiet-exchange.ts";
+import { ACKNOWLEDGED_AFTER_US } from "./poll-fast-path.ts";
 import * as phy from "./standard.ts";
 import { DATA_REQUEST_COMMAND } from "./standard.ts";
 

@@ -4,29 +4,29 @@
  * {@link RadioListener}. Nodes are indices, each with its own RNG keys.
  */
 
-import type { RngKeyArray } from "../../base/chance.ts";
+import type { RngKeyArray } from "../../base/random.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
-import { WirelessChannel } from "../../net/air/air.ts";
-import type { EndedReceptions } from "../../net/air/air-contract.ts";
+import { WirelessChannel } from "../../net/air/wireless-channel.ts";
+import type { EndedReceptions } from "../../net/air/channel-types.ts";
 import {
   NOT_REPORTED,
   RADIO_MODE,
   TO_ALL,
   type WirelessChannelListener,
   type WirelessChannelOptions,
-} from "../../net/air/air-contract.ts";
+} from "../../net/air/channel-types.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
-import { longestRow } from "../../net/air/rows.ts";
-import { FRAME_OUTCOMES, type FrameOutcome, frameOutcomeIndex } from "../../net/outcome.ts";
-import { ListenTimeAccount } from "./awake-account.ts";
+import { longestRow } from "../../net/air/power-rows.ts";
+import { FRAME_OUTCOMES, type FrameOutcome, frameOutcomeIndex } from "../../net/frame-outcome.ts";
+import { ListenTimeAccount } from "./listen-time-account.ts";
 import { Backoff } from "./backoff.ts";
 import { FrameQueue } from "./frame-queue.ts";
-import { layer } from "./layer.ts";
-import { type ListeningPolicy, WakeSchedule } from "./listening.ts";
+import { layer } from "./phy.ts";
+import { type ListeningPolicy, WakeSchedule } from "./wake-schedule.ts";
 import { Mac, Transmitter } from "./mac.ts";
 import { Polling } from "./polling.ts";
-import { PollFastPath } from "./quiet-exchange.ts";
-import { CslWindows } from "./sample-windows.ts";
+import { PollFastPath } from "./poll-fast-path.ts";
+import { CslWindows } from "./csl-windows.ts";
 import { MAX_FRAME_RETRIES, MAX_PAYLOAD_BYTES } from "./standard.ts";
 import { Strobing } from "./strobing.ts";
 

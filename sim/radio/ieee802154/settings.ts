@@ -1,7 +1,7 @@
 /** Scenario settings of IEEE 802.15.4 radios. */
 import { describe, setting, type VariantCatalogue } from "../../base/parameters.ts";
-import { LONGEST_PERIOD_US } from "./csl.ts";
-import { layer } from "./layer.ts";
+import { LONGEST_PERIOD_US } from "./csl-timing.ts";
+import { layer } from "./phy.ts";
 import { CCA_ABOVE_SENSITIVITY_DB } from "./standard.ts";
 
 /** MAC modes. A sleeping leaf's parent is its next hop to the gateway. */

@@ -1,7 +1,7 @@
 /** Serialisable description of an IEEE 802.15.4 network. */
-import type { LossModel } from "../../../models/link/link.ts";
-import type { RadioRows } from "../../net/air/rows.ts";
-import type { ListeningPolicy } from "./listening.ts";
+import type { LossModel } from "../../../models/link/loss-model.ts";
+import type { RadioRows } from "../../net/air/power-rows.ts";
+import type { ListeningPolicy } from "./wake-schedule.ts";
 
 /** A node's MAC mode, without the parent, which is later taken from the route to the gateway. */
 export type ListeningSpec = WithoutParent<ListeningPolicy>;

@@ -5,18 +5,18 @@
  * however many nodes receive it.
  */
 
-import type { RngKeyArray } from "../../base/chance.ts";
-import { deriveKeyFrom, uniform } from "../../base/chance.ts";
+import type { RngKeyArray } from "../../base/random.ts";
+import { deriveKeyFrom, uniform } from "../../base/random.ts";
 import { fromDecibel, toDecibel } from "../../base/maths.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
-import type { RadioRows } from "../../net/air/rows.ts";
-import { findLink, findLinkInRange, longestRow } from "../../net/air/rows.ts";
-import { frameOutcomeIndex } from "../../net/outcome.ts";
+import type { RadioRows } from "../../net/air/power-rows.ts";
+import { findLink, findLinkInRange, longestRow } from "../../net/air/power-rows.ts";
+import { frameOutcomeIndex } from "../../net/frame-outcome.ts";
 import type { CaptureRule } from "./capture.ts";
 import { captureRatioDb, LOCKING_SYMBOLS } from "./capture.ts";
 import { chanceInNoise, DEMODULATION_WIDTH_DB, demodulationThresholdDb } from "./demodulation.ts";
-import type { LoraTransmission, LoraTxParameters } from "./flight.ts";
-import { LoraTransmissionPool } from "./flight.ts";
+import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
+import { LoraTransmissionPool } from "./transmission.ts";
 import { SPREADING_FACTORS, symbolUs } from "./modulation.ts";
 import type { Mode } from "./receivers.ts";
 import { LoraReceivers, MODE } from "./receivers.ts";

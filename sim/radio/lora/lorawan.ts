@@ -2,7 +2,7 @@
 import type { Values } from "../../base/parameters.ts";
 import type { NetworkServer } from "../radio-model.ts";
 import { type Preset, type PresetName, presetsByRegion } from "./presets.ts";
-import { LORAWAN_DBM } from "./radio-plan.ts";
+import { LORAWAN_DBM } from "./config.ts";
 import { findBand, type RegionName, regions } from "./regions.ts";
 import type { parameters } from "./settings.ts";
 import type { LoraSpec } from "./spec.ts";

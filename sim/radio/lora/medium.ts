@@ -3,12 +3,12 @@
 import type { Board } from "../../../models/board/board.ts";
 import { boardRadio } from "../../../models/board/board.ts";
 import { US_PER_S } from "../../base/units.ts";
-import { receiverQueries } from "../../net/air/rows.ts";
+import { receiverQueries } from "../../net/air/power-rows.ts";
 import type { Medium, SlowRadio } from "../../net/medium.ts";
 import { airtimeUs } from "./airtime.ts";
 import { captureRules } from "./capture.ts";
-import { LoraLinkLayer } from "./carrier.ts";
-import { loraReachability } from "./reach.ts";
+import { LoraLinkLayer } from "./link-layer.ts";
+import { loraReachability } from "./reachability.ts";
 import { OBSERVATION_US } from "./regions.ts";
 import type { LoraSpec } from "./spec.ts";
 

@@ -1,10 +1,10 @@
 /** The LoRa radio model: its entry in the radio catalogue. */
 
-import { DEFAULT_MESH_FIRMWARE } from "../../../models/board/under-firmware.ts";
+import { DEFAULT_MESH_FIRMWARE } from "../../../models/board/mesh-firmware.ts";
 import { fromDecibel } from "../../base/maths.ts";
 import type { Values } from "../../base/parameters.ts";
 import type { PhysicalLayer } from "../../net/air/physical-layer.ts";
-import type { RadioRows } from "../../net/air/rows.ts";
+import type { RadioRows } from "../../net/air/power-rows.ts";
 import { defineRadio } from "../radio-model.ts";
 import type { RadioSite } from "../radio-site.ts";
 import { airtimeUs } from "./airtime.ts";
@@ -20,9 +20,9 @@ import {
 import { isLorawan, lorawanServer, payloadsByFactor, toLorawanSettings } from "./lorawan.ts";
 import { loraMedium } from "./medium.ts";
 import { symbolUs } from "./modulation.ts";
-import type { RateRange } from "./node-rates.ts";
-import type { LoraConfig } from "./radio-plan.ts";
-import { defaultPowerDbm, resolveLoraConfig } from "./radio-plan.ts";
+import type { RateRange } from "./adaptive-data-rate.ts";
+import type { LoraConfig } from "./config.ts";
+import { defaultPowerDbm, resolveLoraConfig } from "./config.ts";
 import type { Region } from "./regions.ts";
 import { regions } from "./regions.ts";
 import { parameters } from "./settings.ts";

@@ -1,6 +1,6 @@
 /** Receiver state of each LoRa radio: mode, tuning, locks, receive time and channel utilisation. */
 import type { Kernel } from "../../kernel/kernel.ts";
-import { frameOutcomeIndex } from "../../net/outcome.ts";
+import { frameOutcomeIndex } from "../../net/frame-outcome.ts";
 
 // Per-node channel utilisation: the fraction of the last minute spent receiving or sending, in six 10 s buckets as in Meshtastic
 // (airtime.cpp).

@@ -1,6 +1,6 @@
 /** Serialisable description of a Wi-Fi network. */
-import type { LossModel } from "../../../models/link/link.ts";
-import type { RadioRows } from "../../net/air/rows.ts";
+import type { LossModel } from "../../../models/link/loss-model.ts";
+import type { RadioRows } from "../../net/air/power-rows.ts";
 import type { WifiRateName } from "./rates.ts";
 
 /**

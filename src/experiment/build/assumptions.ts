@@ -1,11 +1,11 @@
 /** The modelling assumptions listed with every result. */
 
 import type { Processor } from "../../../models/accelerator/processor.ts";
-import { DTLS, LINK_SECURITY_BYTES, type Security, TLS } from "../../../models/security/security.ts";
+import { DTLS, LINK_SECURITY_BYTES, type Security, TLS } from "../../../models/security/security-overhead.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import { COMPRESSED_BYTES } from "../../../sim/net/sixlowpan/iphc.ts";
 import { HEADER_BYTES } from "../../../sim/net/tcp/segment.ts";
-import { createMedium, findRadio } from "../../../sim/radio/media.ts";
+import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { RunResult } from "../result.ts";
 

@@ -1,13 +1,13 @@
 /** Builds the nodes' boards from the settings. */
 import type { Board } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { type CustomCurrents, withCurrents } from "../../../models/board/own-currents.ts";
+import { type CustomCurrents, withCurrents } from "../../../models/board/custom-board.ts";
 import {
   type CustomComputer,
   nearestComputerByBandwidth,
   withComputerFigures,
-} from "../../../models/board/own-machine.ts";
-import { findRadio } from "../../../sim/radio/media.ts";
+} from "../../../models/board/custom-computer.ts";
+import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { SetupError } from "./setup-error.ts";
 

@@ -5,12 +5,12 @@ import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import { buildRoutes, type RoutingRole } from "../../../sim/net/routes.ts";
-import { ADDRESS_MAX } from "../../../sim/net/sixlowpan/address.ts";
-import { createMedium, type MediumSpec } from "../../../sim/radio/media.ts";
+import { ADDRESS_MAX } from "../../../sim/net/sixlowpan/address-and-checksum.ts";
+import { createMedium, type MediumSpec } from "../../../sim/radio/medium-factory.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { formatAlternatives } from "../../scenario/fault.ts";
+import { formatAlternatives } from "../../scenario/value-error.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import type { SubscriberChoice } from "./audience.ts";
+import type { SubscriberChoice } from "./subscribers.ts";
 import { buildBoard } from "./board.ts";
 import { SetupError } from "./setup-error.ts";
 

@@ -1,12 +1,12 @@
 /** Settings that can reverse a close comparison, listed with every result: value, source of the default, and the protocols favoured. */
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { Parameter } from "../../../sim/base/parameters.ts";
-import { findRadio } from "../../../sim/radio/media.ts";
+import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import { type DecisiveSetting, FEWER_FRAMES, type RawRadioSettings } from "../../../sim/radio/radio-model.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import { type FoundSetting, findSetting } from "./setting-at.ts";
+import { type FoundSetting, findSetting } from "./find-setting.ts";
 
 /** Only with TCP. */
 const SEGMENTS: DecisiveSetting = {

@@ -1,20 +1,20 @@
 /** Fault injection: expands a scenario's `faults` into timed events. Their targets and times are drawn before the run. */
 import type { Position } from "../../../models/placement/placement.ts";
-import type { RngKey } from "../../../sim/base/chance.ts";
-import { deriveKey, streamKey, uniform } from "../../../sim/base/chance.ts";
+import type { RngKey } from "../../../sim/base/random.ts";
+import { deriveKey, streamKey, uniform } from "../../../sim/base/random.ts";
 import { exponentialFromUniform } from "../../../sim/base/maths.ts";
-import { isSymbolic } from "../../../sim/base/symbols.ts";
+import { isSymbolic } from "../../../sim/base/symbolic-samples.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { formatExpected } from "../../scenario/expectation.ts";
+import { formatExpected } from "../../scenario/expected-text.ts";
 import { printQuantity } from "../../scenario/quantity.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { mainRelay, routingTree } from "../common-faults/relay-loss.ts";
 import type { DrawnFault, FaultSettings } from "../drawn-fault.ts";
-import { dateToInterval, parseTime } from "../explain/asked-time.ts";
-import type { DatedRun } from "../explain/when.ts";
-import { createTimePhrases, findRunDates } from "../explain/when.ts";
+import { dateToInterval, parseTime } from "../explain/time-parser.ts";
+import type { DatedRun } from "../explain/run-dates.ts";
+import { createTimePhrases, findRunDates } from "../explain/run-dates.ts";
 import { SetupError } from "./setup-error.ts";
 
 /** The network into which faults are injected. */

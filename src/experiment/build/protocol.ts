@@ -2,20 +2,20 @@
 
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import type { Encoder } from "../../../sim/base/encoder.ts";
-import { isSymbolic } from "../../../sim/base/symbols.ts";
-import type { TextTable } from "../../../sim/base/texts.ts";
+import { isSymbolic } from "../../../sim/base/symbolic-samples.ts";
+import type { TextTable } from "../../../sim/base/text-table.ts";
 import type { Work } from "../../../sim/host.ts";
 import type { InferenceWorkload, SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
-import { type EquippedProtocol, withAccelerator } from "../../../sim/world-for.ts";
-import { builtInCatalogues } from "../../scenario/known-catalogues.ts";
-import { findCustomKind, redefinesAccelerator } from "../../scenario/own-kinds.ts";
+import { type EquippedProtocol, withAccelerator } from "../../../sim/protocol-world-spec.ts";
+import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import { findCustomKind, redefinesAccelerator } from "../../scenario/custom-kinds.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import { checkLorawan } from "./beside-mesh.ts";
+import { checkLorawan } from "./lorawan-checks.ts";
 import { checkProcessorKeepsUp } from "./checks.ts";
 import { describeMachines } from "./machines.ts";
-import { checkMessagesFit, messageAirtimeNotes } from "./messages.ts";
-import { rangeWarnings } from "./range-check.ts";
+import { checkMessagesFit, messageAirtimeNotes } from "./message-fit.ts";
+import { rangeWarnings } from "./encoder-range.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
 import type { BuiltWorld } from "./world.ts";
 

@@ -1,7 +1,7 @@
 /** Builds a sensor from its settings. It is independent of the seed, so successive runs can share it. */
 
 import type { Sensor } from "../../../models/sensor/sensor.ts";
-import { builtInCatalogues } from "../../scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { FileTexts } from "./file-texts.ts";
 import { withSetupErrors } from "./setup-error.ts";

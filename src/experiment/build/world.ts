@@ -2,56 +2,56 @@
 
 import type { EncoderContext } from "../../../models/encoder/encoder-model.ts";
 import type { Position } from "../../../models/placement/placement.ts";
-import { DTLS, TLS } from "../../../models/security/security.ts";
+import { DTLS, TLS } from "../../../models/security/security-overhead.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
-import { streamKey } from "../../../sim/base/chance.ts";
-import { countDatagramFrames } from "../../../sim/net/datagram-frames.ts";
-import { computeSegmentSizes, tcpWriteCost } from "../../../sim/net/tcp/carriage.ts";
+import { streamKey } from "../../../sim/base/random.ts";
+import { countDatagramFrames } from "../../../sim/net/fragment-count.ts";
+import { computeSegmentSizes, tcpWriteCost } from "../../../sim/net/tcp/segment-sizes.ts";
 import type { ProtocolContext } from "../../../sim/protocol/mesh/protocol-model.ts";
-import type { AlarmLimits } from "../../../sim/protocol/mesh/report-pace.ts";
-import type { MediumSpec } from "../../../sim/radio/media.ts";
-import { createMedium, findRadio } from "../../../sim/radio/media.ts";
+import type { AlarmLimits } from "../../../sim/protocol/mesh/report-rate-limit.ts";
+import type { MediumSpec } from "../../../sim/radio/medium-factory.ts";
+import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { RadioProtocolHints } from "../../../sim/radio/radio-model.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import { quantityText } from "../../scenario/quantity.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
-import type { AlarmRule } from "../beliefs/alarm.ts";
-import { alarmBounds } from "../beliefs/alarm.ts";
-import type { EvaluationSetup } from "../beliefs/built-audience.ts";
+import type { AlarmRule } from "../beliefs/alarm-intervals.ts";
+import { alarmBounds } from "../beliefs/alarm-intervals.ts";
+import type { EvaluationSetup } from "../beliefs/evaluation-setup.ts";
 import {
   buildEvaluationSetup,
   evaluationAssumptions,
   evaluationWarnings,
   undetectableEventWarnings,
-} from "../beliefs/built-audience.ts";
-import type { EvaluationRules } from "../beliefs/case.ts";
-import { buildEvaluationRules, hasLimit, rulesFor } from "../beliefs/limits.ts";
-import { faultLifetimeWarnings, silentLogWarnings } from "../common-faults/warnings.ts";
+} from "../beliefs/evaluation-setup.ts";
+import type { EvaluationRules } from "../beliefs/evaluation-input.ts";
+import { buildEvaluationRules, hasLimit, rulesFor } from "../beliefs/evaluation-rules.ts";
+import { faultLifetimeWarnings, silentLogWarnings } from "../common-faults/fault-notes.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
-import type { FirstBattery } from "../metrics/first-battery.ts";
-import { assignSubscribers, NOT_A_SUBSCRIBER } from "./audience.ts";
+import type { FirstBattery } from "../metrics/first-depleted-node.ts";
+import { assignSubscribers, NOT_A_SUBSCRIBER } from "./subscribers.ts";
 import { checkAddressCount, checkAddresses, checkAudience, checkBoards, logEndWarnings } from "./checks.ts";
 import { createEquipmentLookup } from "./equipment.ts";
 import { applyJoins, buildFaults } from "./faults.ts";
 import type { FileTexts } from "./file-texts.ts";
 import { defaultGatewayNames } from "./gateways.ts";
-import { checkGroups, groupAssumptions, rolesInGroups } from "./groups.ts";
+import { checkGroups, groupAssumptions, rolesInGroups } from "./node-groups.ts";
 import { describeMachines, machineAssumptions } from "./machines.ts";
-import { mainsAssumptions, mainsWarnings, withRolesOverLinks } from "./mains.ts";
-import { buildRadioTopology } from "./measured-radio.ts";
-import type { NetworkPlan } from "./network.ts";
-import { buildLinkNetwork } from "./network.ts";
+import { mainsAssumptions, mainsWarnings, withRolesOverLinks } from "./node-roles.ts";
+import { buildRadioTopology } from "./radio-topology.ts";
+import type { NetworkPlan } from "./link-network.ts";
+import { buildLinkNetwork } from "./link-network.ts";
 import { checkNodeNames } from "./node-names.ts";
 import type { SensingNodes } from "./nodes.ts";
 import { buildNodes, copyAssumptions, durationForSeries, nameSensingNodes } from "./nodes.ts";
-import { buildRadioNetwork } from "./radio.ts";
-import { terrainWarnings } from "./radio-field.ts";
-import type { SampledValues } from "./range-check.ts";
-import { sampledValues, typicalValue } from "./range-check.ts";
+import { buildRadioNetwork } from "./radio-network.ts";
+import { terrainWarnings } from "./node-placement.ts";
+import type { SampledValues } from "./encoder-range.ts";
+import { sampledValues, typicalValue } from "./encoder-range.ts";
 import { buildSensor } from "./sensor.ts";
 import { SetupError, withSetupErrors } from "./setup-error.ts";
-import type { SiteNames } from "./site.ts";
-import { readSiteNames, siteAssumptions } from "./site.ts";
+import type { SiteNames } from "./site-names.ts";
+import { readSiteNames, siteAssumptions } from "./site-names.ts";
 
 // The requirements passed to protocols: reporting intervals, and the alarms that must not wait.
 

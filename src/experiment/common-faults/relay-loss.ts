@@ -1,6 +1,6 @@
 /** Analyses how the loss of a relay affects the nodes behind it. */
-import { etxTree, NO_PARENT } from "../../../sim/net/routing.ts";
-import { createMedium } from "../../../sim/radio/media.ts";
+import { etxTree, NO_PARENT } from "../../../sim/net/etx-tree.ts";
+import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 
 /** A network's dependence on single relays. */

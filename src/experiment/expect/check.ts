@@ -1,7 +1,7 @@
 /** Checks a scenario's expectations against results. */
-import type { CheckedExpectation, FoundValue } from "./checked.ts";
-import { type NamedMetric, RECOVERY, UNHEARD } from "./named-metrics.ts";
-import type { ComparisonOperator, Expectation } from "./read.ts";
+import type { CheckedExpectation, FoundValue } from "./expectation-result.ts";
+import { type NamedMetric, RECOVERY, UNHEARD } from "./metric-aliases.ts";
+import type { ComparisonOperator, Expectation } from "./parse-expectation.ts";
 
 const HOLDS: { readonly [comparison in ComparisonOperator]: (value: number, limit: number) => boolean } = {
   "<": (value, limit) => value < limit,

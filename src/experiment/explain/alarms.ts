@@ -1,10 +1,10 @@
 /** Finds the alarms of a run and when the sink detected each. */
-import { EstimateRecord } from "../beliefs/belief-record.ts";
-import type { EvaluationInput } from "../beliefs/case.ts";
+import { EstimateRecord } from "../beliefs/estimate-record.ts";
+import type { EvaluationInput } from "../beliefs/evaluation-input.ts";
 import type { EventIntervals } from "../beliefs/detection.ts";
-import { hasLimit, rulesFor } from "../beliefs/limits.ts";
-import { matchAnyDelivery, matchEvents, subscriberView } from "../beliefs/noticing.ts";
-import { EventFinder, GroundTruth } from "../beliefs/truth.ts";
+import { hasLimit, rulesFor } from "../beliefs/evaluation-rules.ts";
+import { matchAnyDelivery, matchEvents, subscriberView } from "../beliefs/event-matching.ts";
+import { EventFinder, GroundTruth } from "../beliefs/ground-truth.ts";
 import type { BuiltWorld } from "../build/world.ts";
 
 /** Slot of the subscriber that is evaluated: the sink, or the first subscriber. */

@@ -1,12 +1,12 @@
 /** Catalogue of all metrics, in result order. To add one, declare it in its group's file. */
 import type { Metrics } from "../result.ts";
-import type { MetricDescription } from "./declaration.ts";
-import { ESTIMATION_METRICS, SUPPRESSION_METRICS } from "./declared/beliefs.ts";
-import { DELIVERY_METRICS, DIRECT_MESSAGE_METRICS, RECOVERY_METRICS } from "./declared/delivery.ts";
-import { ENCODING_METRICS, INFERENCE_METRICS } from "./declared/encoding.ts";
-import { ENERGY_METRICS } from "./declared/energy.ts";
-import { ALIGNMENT_METRICS, COHERENCE_METRICS, SET_UP_METRICS, STARTUP_METRICS } from "./declared/startup.ts";
-import { TRAFFIC_METRICS } from "./declared/traffic.ts";
+import type { MetricDescription } from "./metric-declaration.ts";
+import { ESTIMATION_METRICS, SUPPRESSION_METRICS } from "./declared/estimation-metrics.ts";
+import { DELIVERY_METRICS, DIRECT_MESSAGE_METRICS, RECOVERY_METRICS } from "./declared/delivery-metrics.ts";
+import { ENCODING_METRICS, INFERENCE_METRICS } from "./declared/compute-metrics.ts";
+import { ENERGY_METRICS } from "./declared/energy-metrics.ts";
+import { ALIGNMENT_METRICS, COHERENCE_METRICS, SET_UP_METRICS, STARTUP_METRICS } from "./declared/startup-metrics.ts";
+import { TRAFFIC_METRICS } from "./declared/traffic-metrics.ts";
 
 export type MetricName = keyof Metrics;
 

@@ -1,7 +1,7 @@
 /** Offered load on the channel around each node. */
-import { createMedium } from "../../../sim/radio/media.ts";
+import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import type { TrafficCounters } from "./traffic.ts";
+import type { TrafficCounters } from "./traffic-counters.ts";
 
 /** Contention dominates above this load (pure ALOHA peaks at 0.5; Abramson 1970). */
 const CONGESTED = 0.5;

@@ -2,9 +2,9 @@
 import { US_PER_S } from "../../../sim/base/units.ts";
 import { POWER_STATE, type PowerState } from "../../../sim/energy/ledger.ts";
 import type { World } from "../../../sim/world.ts";
-import type { Consumption, LifetimeInput } from "./life.ts";
-import { applyWorstCase, worstCaseAssumptions } from "./life.ts";
-import type { EnergyByState } from "./quantities.ts";
+import type { Consumption, LifetimeInput } from "./battery-lifetime.ts";
+import { applyWorstCase, worstCaseAssumptions } from "./battery-lifetime.ts";
+import type { EnergyByState } from "./metric-types.ts";
 
 /** A node's totals since the start. Metrics subtract those at the end of the warm-up. */
 export interface NodeTotals extends Consumption {

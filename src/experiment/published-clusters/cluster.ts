@@ -4,7 +4,7 @@ import type { LanguageModel } from "../../../sim/protocol/resonance/inference/la
 import type { InferenceSettings } from "../../../sim/protocol/resonance/inference/settings.ts";
 import { inferenceSettings } from "../../../sim/protocol/resonance/inference/settings.ts";
 import { parseTimeUs } from "../../scenario/quantity.ts";
-import type { SwitchedChoice } from "../build/network.ts";
+import type { SwitchedChoice } from "../build/link-network.ts";
 
 /** A catalogue network, with optional overrides. */
 export type ClusterNetwork = Pick<SwitchedChoice, "network" | "roundTrip" | "bitRate">;

@@ -3,8 +3,8 @@ import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import * as Result from "effect/Result";
 import type { RunResult } from "../result.ts";
-import { TableBuilder } from "../tables/builder.ts";
-import type { RunTables } from "../tables/description.ts";
+import { TableBuilder } from "../tables/table-builder.ts";
+import type { RunTables } from "../tables/table-schemas.ts";
 import {
   INPUTS_FOLDER,
   MANIFEST_FILE,
@@ -16,7 +16,7 @@ import {
   TABLE_NAMES,
   tableFile,
   tracedProtocol,
-} from "./layout.ts";
+} from "./result-folder.ts";
 import { decodeManifest, type Manifest, RESULT_FOLDER_FORMAT } from "./manifest.ts";
 import { parseRunResult } from "./result-json.ts";
 import { sha256Hex } from "./sha256.ts";

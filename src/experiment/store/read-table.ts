@@ -1,6 +1,6 @@
 /** Reads result tables from Parquet files. */
 import { type DecodedArray, type FileMetaData, parquetMetadata, parquetRead } from "hyparquet";
-import { type ColumnDescription, TABLES, type Table, type TableName } from "../tables/description.ts";
+import { type ColumnDescription, TABLES, type Table, type TableName } from "../tables/table-schemas.ts";
 import { StoreError } from "./store-error.ts";
 import { tableSchema } from "./write-table.ts";
 

@@ -1,7 +1,7 @@
 /** Writes result tables as Parquet files, deterministically. */
 import { type DecodedArray, parquetMetadata, type SchemaElement } from "hyparquet";
 import { parquetWriteBuffer } from "hyparquet-writer";
-import { type ColumnDescription, TABLES, type Table, type TableName } from "../tables/description.ts";
+import { type ColumnDescription, TABLES, type Table, type TableName } from "../tables/table-schemas.ts";
 import { VERSION } from "../version.ts";
 
 /** Metadata key of the column documentation: JSON, column → { doc, unit }. */

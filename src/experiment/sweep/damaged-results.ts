@@ -1,6 +1,6 @@
 /** Reports and deletes corrupt result rows. */
-import type { StoreConnection } from "./statements.ts";
-import { SweepStoreError } from "./statements.ts";
+import type { StoreConnection } from "./store-connection.ts";
+import { SweepStoreError } from "./store-connection.ts";
 
 /** Maximum number of results named in the message. */
 const NAMED_MAX = 3;

@@ -1,16 +1,16 @@
 /** Reads a study from a sweep store. */
 
-import { metricsRead } from "../expect/read.ts";
-import { withIdleListeningWarning } from "../metrics/idle-listening.ts";
+import { metricsRead } from "../expect/parse-expectation.ts";
+import { withIdleListeningWarning } from "../metrics/idle-listening-warning.ts";
 import type { AlarmFate } from "../result.ts";
 import { createMeasuresReader, createParameterSplitter, type PlacedArm, parametersByArm } from "./arms.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
-import { createAlarmOutcomeReader } from "./fates.ts";
-import { type PlannedFlip, splitSensitivityArms } from "./flip/read-flip.ts";
-import type { EliminatedArms } from "./gaps.ts";
-import type { SweepStore } from "./store.ts";
+import { createAlarmOutcomeReader } from "./alarm-outcomes.ts";
+import { type PlannedFlip, splitSensitivityArms } from "./flip/read-sensitivity.ts";
+import type { EliminatedArms } from "./completeness.ts";
+import type { SweepStore } from "./sweep-store.ts";
 import type { Arm, Measures, Parameters, Study } from "./study.ts";
-import { isResultIntact } from "./sums.ts";
+import { isResultIntact } from "./checksums.ts";
 
 /** A study's metadata, without its results. */
 export type StudyHeader = Omit<Study, "arms" | "failures" | "flip"> & {

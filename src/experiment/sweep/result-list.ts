@@ -4,16 +4,16 @@
  */
 import { createHash } from "node:crypto";
 import { METRICS, type MetricName } from "../metrics/catalogue.ts";
-import { METRIC_COLUMNS, type MetricColumn, metricColumn } from "../metrics/columns.ts";
+import { METRIC_COLUMNS, type MetricColumn, metricColumn } from "../metrics/metric-columns.ts";
 import { parametersByArm } from "./arms.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
-import { createSurplusTable } from "./gaps.ts";
-import { readPlanIdentity, STUDY_KEY } from "./planned.ts";
+import { createSurplusTable } from "./completeness.ts";
+import { readPlanIdentity, STUDY_KEY } from "./plan-identity.ts";
 import { decodeMetricValues, type StudyHeader } from "./read-study.ts";
-import { SweepStoreError } from "./statements.ts";
-import type { SweepStore } from "./store.ts";
+import { SweepStoreError } from "./store-connection.ts";
+import type { SweepStore } from "./sweep-store.ts";
 import type { Parameters as Settings, SweptValue } from "./study.ts";
-import { checkPlan, isResultIntact, translateCorruptionError } from "./sums.ts";
+import { checkPlan, isResultIntact, translateCorruptionError } from "./checksums.ts";
 
 /** The result of one protocol for one cell and seed. */
 export interface ListedResult {

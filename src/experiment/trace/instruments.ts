@@ -5,7 +5,7 @@ import { ProfilingKernel } from "../../../sim/kernel/profiling-kernel.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { checkInstant } from "../checkpoint/forked.ts";
+import { checkInstant } from "../checkpoint/fork.ts";
 
 // Profile of a run's wall-clock and simulated time. Wall-clock time is never part of a result.
 

@@ -3,12 +3,12 @@
 import { join } from "node:path";
 import type { DecodedArray, FileMetaData } from "hyparquet";
 import { parquetMetadata, parquetRead } from "hyparquet";
-import { tracedProtocol, traceFile } from "../store/layout.ts";
+import { tracedProtocol, traceFile } from "../store/result-folder.ts";
 import { readManifest, readVerifiedFile } from "../store/open-results.ts";
 import { describeColumns } from "../store/read-table.ts";
 import { StoreError } from "../store/store-error.ts";
-import type { TraceColumnName } from "./columns.ts";
-import { TRACE_COLUMNS } from "./columns.ts";
+import type { TraceColumnName } from "./trace-schema.ts";
+import { TRACE_COLUMNS } from "./trace-schema.ts";
 import { TRACE_SCHEMA } from "./write-trace.ts";
 
 const ROWS_MAX = 2147483647;

@@ -1,20 +1,20 @@
 /** Builds the answer of a run or sweep: comparison table, conclusion, caveats and warnings. */
 import type { Answer, Section } from "../../../reports/answer/answer.ts";
-import { expectationLines } from "../../../reports/expectations.ts";
-import { formatRunWarnings } from "../../../reports/notes.ts";
-import { count, duration, formatCountWithNoun, wholePercent } from "../../../reports/number.ts";
+import { expectationLines } from "../../../reports/expectation-text.ts";
+import { formatRunWarnings } from "../../../reports/run-notes.ts";
+import { count, duration, formatCountWithNoun, wholePercent } from "../../../reports/number-format.ts";
 import { ArmNames } from "../../../reports/protocols/names.ts";
-import { CONGESTED, joinList } from "../../../reports/protocols/words.ts";
+import { CONGESTED, joinList } from "../../../reports/protocols/metric-text.ts";
 import { alarmLines } from "../../../reports/verdict/alarm-lines.ts";
 import type { EnergyByState, RunResult } from "../../experiment/result.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
 import type { IntervalMethod } from "../../study/estimate.ts";
 import { estimateMetric, MISSED_ALARMS } from "../../study/estimate.ts";
-import { aggregateLoggedAlarms } from "../../verdict/alarms.ts";
-import { countRunMisses } from "../../verdict/misses.ts";
-import { chooseCostMetric } from "../../verdict/need.ts";
-import { runAsStudy } from "../../verdict/one-world.ts";
+import { aggregateLoggedAlarms } from "../../verdict/missed-alarms.ts";
+import { countRunMisses } from "../../verdict/miss-count.ts";
+import { chooseCostMetric } from "../../verdict/cost-metric.ts";
+import { runAsStudy } from "../../verdict/single-run-study.ts";
 import { writeConclusion } from "./conclusion.ts";
 import { type ComparisonContext, comparisonTable, explainingTables, referenceTables } from "./tables.ts";
 

@@ -1,14 +1,14 @@
 /** The conclusion of a comparison in at most three sentences: Resonance against MQTT, its causes, and the best of all. */
-import { significant } from "../../../reports/answer/cells.ts";
-import { count, wholePercent } from "../../../reports/number.ts";
-import { capital, joinList } from "../../../reports/protocols/words.ts";
-import { QUANTITIES, type QuantityTerms, ratioSentence } from "../../../reports/verdict/compared.ts";
+import { significant } from "../../../reports/answer/cell-text.ts";
+import { count, wholePercent } from "../../../reports/number-format.ts";
+import { capital, joinList } from "../../../reports/protocols/metric-text.ts";
+import { QUANTITIES, type QuantityTerms, ratioSentence } from "../../../reports/verdict/ratio-text.ts";
 import { meanOf } from "../../experiment/statistics/averages.ts";
 import { type ComparedArm, type ComparedGroup, LIFETIME } from "../../study/comparison.ts";
 import type { Estimate } from "../../study/estimate.ts";
 import { MISSED_ALARMS } from "../../study/estimate.ts";
-import { eventNoun } from "../../verdict/contest.ts";
-import { EQUIVALENCE_MARGIN } from "../../verdict/need.ts";
+import { eventNoun } from "../../verdict/contestants.ts";
+import { EQUIVALENCE_MARGIN } from "../../verdict/cost-metric.ts";
 import { columnFor } from "./metric-column.ts";
 import { armIn, type ComparisonContext } from "./tables.ts";
 

@@ -1,13 +1,13 @@
 /** How a metric is titled and scaled in tables and on axes. */
 import type { Cell, Column } from "../../../reports/answer/answer.ts";
-import { fittingScale, type UnitScale } from "../../../reports/number.ts";
-import { ENERGY_UNITS, TIME_UNITS } from "../../../reports/row-maker.ts";
-import { metricColumn } from "../../experiment/metrics/columns.ts";
+import { fittingScale, type UnitScale } from "../../../reports/number-format.ts";
+import { ENERGY_UNITS, TIME_UNITS } from "../../../reports/row-builder.ts";
+import { metricColumn } from "../../experiment/metrics/metric-columns.ts";
 import { medianOf } from "../../experiment/statistics/averages.ts";
 import { LIFETIME } from "../../study/comparison.ts";
 import type { Estimate } from "../../study/estimate.ts";
 import { isShare, MISSED_ALARMS } from "../../study/estimate.ts";
-import { DAYS_PER_YEAR } from "../../verdict/need.ts";
+import { DAYS_PER_YEAR } from "../../verdict/cost-metric.ts";
 
 /** Other metrics use their path as the title. */
 const TITLES: ReadonlyMap<string, string> = new Map([

@@ -1,13 +1,13 @@
 /** Builds the answer of a sweep: the comparison, followed by any other requested analyses. */
 import type { Answer } from "../../../reports/answer/answer.ts";
 import type { StudyView } from "../../../reports/study/view.ts";
-import { describeTestResult } from "../../../reports/verdict/worded.ts";
+import { describeTestResult } from "../../../reports/verdict/result-text.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import { compareStudy } from "../../study/comparison.ts";
-import { defineContest } from "../../verdict/contest.ts";
-import { completedRuns } from "../../verdict/spread.ts";
-import type { Verdict } from "../../verdict/verdict.ts";
-import { outlierCommands, type RunCommands } from "../plot/runs.ts";
+import { defineContest } from "../../verdict/contestants.ts";
+import { completedRuns } from "../../verdict/quartiles.ts";
+import type { Verdict } from "../../verdict/conclusion.ts";
+import { outlierCommands, type RunCommands } from "../plot/outliers.ts";
 import { comparisonAnswer, congestionWarnings, section } from "./answer.ts";
 
 /**

@@ -1,10 +1,10 @@
 /** One metric against the swept parameters, as a table, as CSV and as a figure. */
 import type { Answer, Table } from "../../../reports/answer/answer.ts";
-import { columnTitle } from "../../../reports/answer/cells.ts";
-import type { Figure, FigureMark } from "../../../reports/figure/spec.ts";
+import { columnTitle } from "../../../reports/answer/cell-text.ts";
+import type { Figure, FigureMark } from "../../../reports/figure/vega-specs.ts";
 import { ArmNames } from "../../../reports/protocols/names.ts";
 import type { CsvTable } from "../../../reports/study/csv.ts";
-import { SettingNames } from "../../../reports/study/settings.ts";
+import { SettingNames } from "../../../reports/study/setting-names.ts";
 import type { Parameters, Study, SweptAxis } from "../../experiment/sweep/study.ts";
 import { intervalMethod, MISSED_ALARMS } from "../../study/estimate.ts";
 import { axisCombinations, buildSeries, parameterKey, type Series, type SeriesPoint } from "../../study/series.ts";

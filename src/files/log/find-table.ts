@@ -4,12 +4,12 @@ import { MAX_ROWS } from "../recording/rows.ts";
 import { SEPARATORS, type SeparatorName } from "../table/format.ts";
 import { forEachRecord } from "../table/records.ts";
 import { type LogSample, type LogText, sampleLog, shrinkSample } from "../table/sample.ts";
-import type { Column } from "../table/table.ts";
-import { detectTable, type Table } from "../table/table.ts";
+import type { Column } from "../table/table-layout.ts";
+import { detectTable, type Table } from "../table/table-layout.ts";
 import { LogError, quotedCells } from "./log-error.ts";
-import { rankValueColumns } from "./reading-column.ts";
+import { rankValueColumns } from "./value-column.ts";
 import { findTimeColumn, type TimeColumn } from "./time-column.ts";
-import type { LogHints } from "./wishes.ts";
+import type { LogHints } from "./log-hints.ts";
 
 /** Separators usable if cells contain spaces. */
 export const TEXT_SEPARATORS: readonly SeparatorName[] = ["comma", "semicolon", "tab", "bar"];

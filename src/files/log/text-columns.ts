@@ -1,12 +1,12 @@
 /** Detects the message, node, event and priority columns of a text log. */
 
 import { isNoEvent } from "../recording/event-column.ts";
-import type { Column, Table } from "../table/table.ts";
+import type { Column, Table } from "../table/table-layout.ts";
 import { LogError, quotedCells } from "./log-error.ts";
-import { findNodeColumn } from "./node-choice.ts";
-import { mayBeReading, rankValueColumns } from "./reading-column.ts";
+import { findNodeColumn } from "./node-column.ts";
+import { mayBeReading, rankValueColumns } from "./value-column.ts";
 import { shortList } from "./time-column.ts";
-import type { LogHints } from "./wishes.ts";
+import type { LogHints } from "./log-hints.ts";
 
 // Event and priority columns.
 

@@ -4,12 +4,12 @@ import { US_PER_DAY } from "../../../sim/base/units.ts";
 import type { DateOrder } from "../table/calendar.ts";
 import { isBeyondDay, parseTimeOfDay, splitDate } from "../table/calendar.ts";
 import { splitNames } from "../table/columns.ts";
-import type { Column, Table } from "../table/table.ts";
+import type { Column, Table } from "../table/table-layout.ts";
 import type { Fraction, TimeForm, TimeFormat } from "../table/time-format.ts";
 import { FRACTIONS, joinedTimeReader, timeReader } from "../table/time-format.ts";
 import { detectDateOrders } from "./date-order.ts";
 import { LogError, quotedCells } from "./log-error.ts";
-import type { LogHints } from "./wishes.ts";
+import type { LogHints } from "./log-hints.ts";
 
 // Sub-second columns, as in: date, time, ms.
 

@@ -1,9 +1,9 @@
 /** Converts a Parquet file to CSV. */
 import { type Compressors, type FileMetaData, type ParquetParsers, parquetMetadata, parquetScan } from "hyparquet";
 import { wrapAsLogError } from "../log/log-error.ts";
-import { CsvWriter } from "./csv.ts";
+import { CsvWriter } from "./csv-writer.ts";
 import { isoClock, isoDate, isoTime } from "./iso-time.ts";
-import type { SizeLimit } from "./limit.ts";
+import type { SizeLimit } from "./size-limit.ts";
 
 type Element = FileMetaData["schema"][number];
 type Write = (cell: unknown) => string;

@@ -5,11 +5,11 @@ import { Parser } from "saxen";
 import { wrapAsLogError } from "../log/log-error.ts";
 import type { XmlElement } from "../mesh/xml.ts";
 import { findElements, localName, parseXml } from "../mesh/xml.ts";
-import { CsvWriter } from "./csv.ts";
+import { CsvWriter } from "./csv-writer.ts";
 import { DAY_MS, isoClock, isoDate, isoTime } from "./iso-time.ts";
-import type { SizeLimit } from "./limit.ts";
-import type { Part } from "./part.ts";
-import { selectPart } from "./part.ts";
+import type { SizeLimit } from "./size-limit.ts";
+import type { Part } from "./select-part.ts";
+import { selectPart } from "./select-part.ts";
 
 // Workbook metadata: sheets, styles and shared strings (ECMA-376, part 1, chapter 18).
 

@@ -1,5 +1,5 @@
 /** Parses a log's event column, which labels the rows that belong to an incident. */
-import type { TimeWindow } from "../../../sim/base/window.ts";
+import type { TimeWindow } from "../../../sim/base/time-window.ts";
 import type { Recording } from "./recording.ts";
 
 /** Cells that mean "no event". The last ones are syslog's lowest severities (RFC 5424 §6.2.1). */

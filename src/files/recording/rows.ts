@@ -8,7 +8,7 @@ import type { TableFormat } from "../table/format.ts";
 import { SEPARATORS } from "../table/format.ts";
 import { GrowingArray } from "../table/growing-array.ts";
 import { LineTally } from "../table/line-tally.ts";
-import { quoted } from "../table/names.ts";
+import { quoted } from "../table/name-text.ts";
 import { isGap, numberReader } from "../table/number.ts";
 import type { TextChunks } from "../table/records.ts";
 import { forEachRecord } from "../table/records.ts";

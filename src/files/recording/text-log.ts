@@ -1,8 +1,8 @@
 /** Collects a message log's distinct texts and the subject of each row. */
 
 import { SettingError } from "../../../sim/base/setting-error.ts";
-import { TextTable } from "../../../sim/base/texts.ts";
-import { quoted } from "../table/names.ts";
+import { TextTable } from "../../../sim/base/text-table.ts";
+import { quoted } from "../table/name-text.ts";
 import { EventColumn } from "./event-column.ts";
 import type { CellReader } from "./rows.ts";
 

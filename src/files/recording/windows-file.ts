@@ -1,11 +1,11 @@
 /** Reads labelled windows: the ground-truth intervals in which a machine was in an alarm state. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { US_PER_DAY } from "../../../sim/base/units.ts";
-import type { TimeWindow } from "../../../sim/base/window.ts";
+import type { TimeWindow } from "../../../sim/base/time-window.ts";
 import { type DateOrder, epochDays, parseTimeOfDay, splitDate } from "../table/calendar.ts";
 import type { TableFormat } from "../table/format.ts";
 import { SEPARATORS } from "../table/format.ts";
-import { didYouMean, quoted, quotedList } from "../table/names.ts";
+import { didYouMean, quoted, quotedList } from "../table/name-text.ts";
 import { forEachRecord } from "../table/records.ts";
 import { epochUs, localToUtcUs, parseTimestampUs, parseZoneOffsets, TIMESTAMP_FORMS } from "../table/timestamp.ts";
 

@@ -1,5 +1,5 @@
 /** A mesh network as described by a file: nodes, positions and link qualities. */
-import type { Quality } from "./quality.ts";
+import type { Quality } from "./link-quality.ts";
 
 export interface MeshPosition {
   /** Degrees east and north, or m to the right and up. */

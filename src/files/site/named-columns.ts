@@ -1,7 +1,7 @@
 /** Reads small tables with a header line, as written by spreadsheets and mesh tools. */
 
 import { SettingError } from "../../../sim/base/setting-error.ts";
-import { quoted } from "../table/names.ts";
+import { quoted } from "../table/name-text.ts";
 import { forEachRecord, type Separator } from "../table/records.ts";
 
 /** Accepted headings per column, most likely first: lower-case letters and digits, without a bracketed unit. */

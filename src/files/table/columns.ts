@@ -1,6 +1,6 @@
 /** Looks up table columns by name. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
-import { didYouMean, quoted, quotedList } from "./names.ts";
+import { didYouMean, quoted, quotedList } from "./name-text.ts";
 
 /** The names of the columns that hold the time, the value and (optionally) the node. */
 export interface ColumnNames {

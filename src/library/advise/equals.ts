@@ -1,11 +1,11 @@
 /** Which protocol to take where several are equally good. */
-import { isAlike, type PrimaryMetric } from "../../../reports/protocols/gauge.ts";
-import type { ArmSummary } from "../../../reports/protocols/summary.ts";
-import { countMissed } from "../../../reports/protocols/words.ts";
-import type { FactorGroup } from "../../../reports/study/sites.ts";
-import { recommendedArms } from "../../verdict/answer.ts";
-import { sideOf } from "../../verdict/contest.ts";
-import { isSettled } from "../../verdict/verdict.ts";
+import { isAlike, type PrimaryMetric } from "../../../reports/protocols/primary-metric.ts";
+import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
+import { countMissed } from "../../../reports/protocols/metric-text.ts";
+import type { FactorGroup } from "../../../reports/study/factor-groups.ts";
+import { recommendedArms } from "../../verdict/claims.ts";
+import { sideOf } from "../../verdict/contestants.ts";
+import { isSettled } from "../../verdict/conclusion.ts";
 
 /** The ranked protocols of a study, and what they are compared by. */
 export interface Ranking extends Pick<FactorGroup, "finding" | "best" | "unable" | "arms"> {

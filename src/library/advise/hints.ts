@@ -1,20 +1,20 @@
 /** Notes on a recommendation's certainty and what would change it, one sentence each. */
-import { faultSentences } from "../../../reports/faults/words.ts";
-import { count, duration, formatRoundedDuration } from "../../../reports/number.ts";
-import { formatSeeds, joinList } from "../../../reports/protocols/words.ts";
-import { describeSavings } from "../../../reports/verdict/worded.ts";
-import { commonFaults } from "../../experiment/common-faults/faults.ts";
+import { faultSentences } from "../../../reports/faults/fault-text.ts";
+import { count, duration, formatRoundedDuration } from "../../../reports/number-format.ts";
+import { formatSeeds, joinList } from "../../../reports/protocols/metric-text.ts";
+import { describeSavings } from "../../../reports/verdict/result-text.ts";
+import { commonFaults } from "../../experiment/common-faults/common-faults.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { EQUIVALENCE_MARGIN } from "../../verdict/need.ts";
-import { attributeSavings } from "../../verdict/savings.ts";
+import { EQUIVALENCE_MARGIN } from "../../verdict/cost-metric.ts";
+import { attributeSavings } from "../../verdict/attribution.ts";
 import { describeSilentNodes } from "../draft/log-summary.ts";
-import type { AdviceResult } from "./advised.ts";
-import { boardCaveats } from "./boards.ts";
+import type { AdviceResult } from "./pipeline.ts";
+import { boardCaveats } from "./board-text.ts";
 import { crossValidatedMisses, MIN_ALARMS, thresholdChoice } from "./choice.ts";
-import { findLossyThreshold, lossyThresholdText } from "./more-silence.ts";
-import { isWithin, partsLengthUs, relativeActivity } from "./parts.ts";
+import { findLossyThreshold, lossyThresholdText } from "./lossy-threshold.ts";
+import { isWithin, partsLengthUs, relativeActivity } from "./log-parts.ts";
 import type { Question } from "./question.ts";
-import { armLifetime } from "./radios/life.ts";
+import { armLifetime } from "./radios/lifetime.ts";
 import type { Readings } from "./readings.ts";
 import { selfDischargeNotes } from "./self-discharge.ts";
 

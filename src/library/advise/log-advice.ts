@@ -1,18 +1,18 @@
 /** Public API implementation of advice on a log. */
 import { join } from "node:path";
 import type { StudyAdvice } from "../../../reports/study/advice.ts";
-import { DATE_ORDERS, type LogHints } from "../../files/log/wishes.ts";
+import { DATE_ORDERS, type LogHints } from "../../files/log/log-hints.ts";
 import { ScenarioError } from "../load-scenario.ts";
 import { readMeshFile } from "../mesh/mesh-summary.ts";
 import type { SweepProgress } from "../sweep/progress.ts";
 import { SCENARIO_FILE } from "../sweep/study-files.ts";
-import { buildStudyReport } from "../sweep/told-study.ts";
+import { buildStudyReport } from "../sweep/study-report.ts";
 import { writePageOrWarn } from "../sweep/write-page.ts";
-import { reconcileWithLog } from "./drafted.ts";
-import { saveAdvice } from "./kept-advice.ts";
+import { reconcileWithLog } from "./log-draft.ts";
+import { saveAdvice } from "./advice-file.ts";
 import { compareForLog, type LogComparison, readLog, recommendForLog } from "./log-answer.ts";
-import type { Stage } from "./rounds.ts";
-import { type AdviceInput, parseAdviceInput, problemSentences, SaidError } from "./said.ts";
+import type { Stage } from "./stages.ts";
+import { type AdviceInput, parseAdviceInput, problemSentences, SaidError } from "./advice-options.ts";
 
 /** Progress of an advice run. */
 export interface AdviseProgress extends SweepProgress {

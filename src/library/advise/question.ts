@@ -2,13 +2,13 @@
 import { buildSensor } from "../../experiment/build/sensor.ts";
 import { SetupError } from "../../experiment/build/setup-error.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import type { RadioOption } from "../../scenario/radio-ways.ts";
+import type { RadioOption } from "../../scenario/radio-options.ts";
 import type { SweptValue } from "../../scenario/sweep/axis.ts";
 import type { Request } from "../command.ts";
-import { findValueRange } from "../draft/suggest.ts";
+import { findValueRange } from "../draft/suggest-settings.ts";
 import { requireOpened, ScenarioError } from "../load-scenario.ts";
 import { type OpenedScenario, openScenarioText, setupProblem } from "../scenario-file.ts";
-import { boardName } from "./boards.ts";
+import { boardName } from "./board-text.ts";
 import { holdoutStartUs } from "./choice.ts";
 import { applyDeployment, type Deployment, rankingSettings } from "./deployment.ts";
 import {
@@ -18,10 +18,10 @@ import {
   countRelays,
   type PowerPlan,
   starPowerPlan,
-} from "./plant.ts";
-import { keepFeasible } from "./radios/carried.ts";
+} from "./power-plan.ts";
+import { keepFeasible } from "./radios/feasibility.ts";
 import { loadReadings, type Readings } from "./readings.ts";
-import { buildSearchSpace } from "./rivals.ts";
+import { buildSearchSpace } from "./search-space.ts";
 import { analyzeTexts, type LogAnalysis, textSettings } from "./text-question.ts";
 import { signalStats } from "./thresholds.ts";
 

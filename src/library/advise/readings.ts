@@ -1,8 +1,8 @@
 /** A log's readings and alarms, as the scenario's nodes sense them. */
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
-import type { AlarmRule } from "../../experiment/beliefs/alarm.ts";
-import { rulesFor } from "../../experiment/beliefs/limits.ts";
-import { EventFinder, GroundTruth } from "../../experiment/beliefs/truth.ts";
+import type { AlarmRule } from "../../experiment/beliefs/alarm-intervals.ts";
+import { rulesFor } from "../../experiment/beliefs/evaluation-rules.ts";
+import { EventFinder, GroundTruth } from "../../experiment/beliefs/ground-truth.ts";
 import { buildSensor } from "../../experiment/build/sensor.ts";
 import { type BuiltWorld, buildWorld } from "../../experiment/build/world.ts";
 import type { Request } from "../command.ts";

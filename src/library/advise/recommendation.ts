@@ -1,14 +1,14 @@
 /** Derives a recommendation from a study, by the same criteria as a sweep of its scenario. */
-import { primaryMetric } from "../../../reports/protocols/gauge.ts";
-import type { ArmSummary } from "../../../reports/protocols/summary.ts";
-import { factorGroups } from "../../../reports/study/sites.ts";
+import { primaryMetric } from "../../../reports/protocols/primary-metric.ts";
+import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
+import { factorGroups } from "../../../reports/study/factor-groups.ts";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
 import type { Parameters } from "../../scenario/sweep/axis.ts";
-import { aggregateLoggedAlarms, type LoggedAlarm } from "../../verdict/alarms.ts";
-import type { Answer } from "../../verdict/answer.ts";
-import { buildAnswer } from "../../verdict/answer.ts";
-import { sideOf } from "../../verdict/contest.ts";
-import { concludeStudy } from "../../verdict/verdict.ts";
+import { aggregateLoggedAlarms, type LoggedAlarm } from "../../verdict/missed-alarms.ts";
+import type { Answer } from "../../verdict/claims.ts";
+import { buildAnswer } from "../../verdict/claims.ts";
+import { sideOf } from "../../verdict/contestants.ts";
+import { concludeStudy } from "../../verdict/conclusion.ts";
 import { type Choice, thresholdChoice } from "./choice.ts";
 import { type Ranking, toTake } from "./equals.ts";
 import type { Question } from "./question.ts";

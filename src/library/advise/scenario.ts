@@ -3,7 +3,7 @@ import { parse, stringify } from "yaml";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { Parameters, SweptValue } from "../../scenario/sweep/axis.ts";
 import type { Choice } from "./choice.ts";
-import type { LogParts } from "./parts.ts";
+import type { LogParts } from "./log-parts.ts";
 import type { Question } from "./question.ts";
 
 /** What one stage simulates. */

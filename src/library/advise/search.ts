@@ -4,15 +4,15 @@
  */
 import type { Arm, Measures, Study } from "../../experiment/sweep/study.ts";
 import type { Parameters } from "../../scenario/sweep/axis.ts";
-import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS, lifeYears } from "../../verdict/need.ts";
-import { findIneligibleArms } from "../../verdict/order.ts";
+import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS, lifeYears } from "../../verdict/cost-metric.ts";
+import { findIneligibleArms } from "../../verdict/ranking.ts";
 import { appliesTo, type Choice } from "./choice.ts";
-import { type LogParts, selectParts } from "./parts.ts";
-import { minKeepAliveUs } from "./plant.ts";
+import { type LogParts, selectParts } from "./log-parts.ts";
+import { minKeepAliveUs } from "./power-plan.ts";
 import { type Question, SEARCH_SEED } from "./question.ts";
-import type { StageResult } from "./rounds.ts";
+import type { StageResult } from "./stages.ts";
 import { renderScenario } from "./scenario.ts";
-import { bestPerProtocol, rankProtocols } from "./settings.ts";
+import { bestPerProtocol, rankProtocols } from "./best-settings.ts";
 
 /** Sample budget of a round: about 5 s on a typical machine. */
 const SAMPLES = 200_000;

@@ -1,11 +1,11 @@
 /** Warns when self-discharge, rather than the node's load, limits battery life. */
 import { cells } from "../../../models/battery/cells.ts";
-import { formatYears, short } from "../../../reports/protocols/gauge.ts";
-import { joinList } from "../../../reports/protocols/words.ts";
+import { formatYears, short } from "../../../reports/protocols/primary-metric.ts";
+import { joinList } from "../../../reports/protocols/metric-text.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { builtInCatalogues } from "../../scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
-import { isCutOff } from "./radios/life.ts";
+import { isCutOff } from "./radios/lifetime.ts";
 
 /** Warn if less than this share of the lifetime remains, or more than this share of the charge is lost. Our choices. */
 const WARN_AT = { lifeLeft: 0.8, chargeLost: 0.5 };

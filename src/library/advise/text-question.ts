@@ -1,17 +1,17 @@
-import { count, formatCoarseDuration } from "../../../reports/number.ts";
-import { joinList } from "../../../reports/protocols/words.ts";
-import type { TextTable } from "../../../sim/base/texts.ts";
+import { count, formatCoarseDuration } from "../../../reports/number-format.ts";
+import { joinList } from "../../../reports/protocols/metric-text.ts";
+import type { TextTable } from "../../../sim/base/text-table.ts";
 import type { BuiltWorld } from "../../experiment/build/world.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { builtInCatalogues } from "../../scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import type { Request } from "../command.ts";
 import type { OpenedScenario } from "../scenario-file.ts";
 import type { Choice } from "./choice.ts";
 import { rankingSettings } from "./deployment.ts";
 import type { Readings, Series } from "./readings.ts";
 import { loadReadings } from "./readings.ts";
-import type { SearchSpace } from "./rivals.ts";
-import { extraChoices } from "./rivals.ts";
+import type { SearchSpace } from "./search-space.ts";
+import { extraChoices } from "./search-space.ts";
 import type { SignalStats, ThresholdTrial } from "./thresholds.ts";
 import { safeThresholds } from "./thresholds.ts";
 

@@ -1,29 +1,29 @@
 /** Finds the best way to run a language model on given machines and a network, by generating and simulating a scenario. */
-import { capital, joinList } from "../../../reports/protocols/words.ts";
+import { capital, joinList } from "../../../reports/protocols/metric-text.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import type { DraftSweepOptions } from "../sweep/drafted-sweep.ts";
 import { sweepDraft } from "../sweep/drafted-sweep.ts";
 import { SCENARIO_FILE } from "../sweep/study-files.ts";
-import type { ClusterResult } from "./answer.ts";
-import { collectResults, hasConverged } from "./answer.ts";
+import type { ClusterResult } from "./results.ts";
+import { collectResults, hasConverged } from "./results.ts";
 import { estimate } from "./estimate.ts";
 import { bySize, sizedName } from "./machine-names.ts";
 import type { MachineKind } from "./machines.ts";
 import { parseMachines } from "./machines.ts";
-import type { ResolvedModel } from "./model.ts";
-import { resolveModel } from "./model.ts";
-import { parseClusterNetwork } from "./network.ts";
-import { buildClusterScenario, groupIntoRounds, needsReplications } from "./scenario.ts";
+import type { ResolvedModel } from "./model-option.ts";
+import { resolveModel } from "./model-option.ts";
+import { parseClusterNetwork } from "./network-option.ts";
+import { buildClusterScenario, groupIntoRounds, needsReplications } from "./cluster-scenario.ts";
 import {
   formatClusterAssumptions,
   formatGigabytes,
   formatMachines,
   formatRecommendation,
   formatTokenRate,
-} from "./sentences.ts";
-import type { ClusterQuestion, Strategy } from "./ways.ts";
-import { expandMachineKinds, expectedSpeed, listStrategies, neededBytes } from "./ways.ts";
-import { ClusterError } from "./words.ts";
+} from "./recommendation-text.ts";
+import type { ClusterQuestion, Strategy } from "./strategies.ts";
+import { expandMachineKinds, expectedSpeed, listStrategies, neededBytes } from "./strategies.ts";
+import { ClusterError } from "./name-matching.ts";
 
 // Suggests hardware for a model that does not fit the user's machines.
 

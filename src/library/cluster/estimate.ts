@@ -1,11 +1,11 @@
 /** Analytical speed estimate for a split model. It selects what to simulate and for how long, and identifies the bottleneck. */
-import { streamKey } from "../../../sim/base/chance.ts";
+import { streamKey } from "../../../sim/base/random.ts";
 import { BITS_PER_BYTE, US_PER_S } from "../../../sim/base/units.ts";
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import type { LanguageModel } from "../../../sim/protocol/resonance/inference/language-model.ts";
-import { createStateSizer, type Format } from "../../../sim/protocol/resonance/inference/state-bytes.ts";
-import { type ModelShare, stepWork, type TokenBatch } from "../../../sim/protocol/resonance/inference/token-work.ts";
-import type { ClusterNetwork } from "./network.ts";
+import { createStateSizer, type Format } from "../../../sim/protocol/resonance/inference/state-message-size.ts";
+import { type ModelShare, stepWork, type TokenBatch } from "../../../sim/protocol/resonance/inference/step-work.ts";
+import type { ClusterNetwork } from "./network-option.ts";
 
 /** A component of the time per token. */
 export type Cost = "memory bandwidth" | "arithmetic" | "time per layer" | "network delay" | "network rate" | "program";

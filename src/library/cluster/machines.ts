@@ -1,13 +1,13 @@
 /** Parses `--machines "mac mini m4, 2x Raspberry Pi 5"`, including custom specifications. */
 
 import { usableMemoryBytes } from "../../../models/board/computer/computer.ts";
-import type { CustomComputer } from "../../../models/board/own-machine.ts";
-import { nearestComputerByBandwidth, withComputerFigures } from "../../../models/board/own-machine.ts";
+import type { CustomComputer } from "../../../models/board/custom-computer.ts";
+import { nearestComputerByBandwidth, withComputerFigures } from "../../../models/board/custom-computer.ts";
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import type { NamedComputer } from "./machine-names.ts";
 import { CUSTOM_EXAMPLE, computerById, findComputer, sizedName, withMemory } from "./machine-names.ts";
-import { ClusterError } from "./words.ts";
+import { ClusterError } from "./name-matching.ts";
 
 // Hardware specifications as users write them: "64 GB, 200 GB/s, 100 W".
 

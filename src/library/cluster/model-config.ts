@@ -1,7 +1,7 @@
 /** Reads a model's shape and weight format from a Hugging Face transformers `config.json`. */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import type { ModelShape } from "../../../sim/protocol/resonance/inference/language-model.ts";
-import { tryRead } from "../unless-failing.ts";
+import { tryRead } from "../try-read.ts";
 
 /** Metadata from a model file. The weight format may be missing. */
 export interface ModelInfo {

@@ -1,8 +1,8 @@
 /** An alarm limit that a log's readings never reach. */
 import { shortList } from "../../files/log/time-column.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import type { NodeRange } from "./draft.ts";
-import type { ValueRange } from "./suggest.ts";
+import type { NodeRange } from "./draft-scenario.ts";
+import type { ValueRange } from "./suggest-settings.ts";
 
 export interface UnreachedAlarm {
   /** The log's extreme: "the highest reading is 114.579". */

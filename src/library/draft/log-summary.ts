@@ -1,11 +1,11 @@
 /** Summary of a parsed numeric log, as a JSON object and as one line of text. */
-import { count, duration, formatCountWithNoun, formatRoundedDuration } from "../../../reports/number.ts";
-import { capital } from "../../../reports/protocols/words.ts";
-import { printable } from "../../../reports/text.ts";
-import type { DetectedLog } from "../../files/log/settle.ts";
+import { count, duration, formatCountWithNoun, formatRoundedDuration } from "../../../reports/number-format.ts";
+import { capital } from "../../../reports/protocols/metric-text.ts";
+import { printable } from "../../../reports/terminal-text.ts";
+import type { DetectedLog } from "../../files/log/detect-log.ts";
 import { shortList } from "../../files/log/time-column.ts";
 import { timestampText } from "../../files/table/timestamp.ts";
-import { findValueRange } from "./suggest.ts";
+import { findValueRange } from "./suggest-settings.ts";
 
 export interface LogReading {
   /** ISO 8601 in UTC; elapsed time counts from 1970-01-01T00:00:00Z. */

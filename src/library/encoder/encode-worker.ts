@@ -1,7 +1,7 @@
 /** Worker thread that encodes texts while the calling thread blocks. */
 import { type EncodedText, EncoderError } from "../../../models/encoder/encoder-model.ts";
 import type { Backend } from "../../../models/encoder/text/text-encoder.ts";
-import { serveBlockingCall } from "../waited-thread.ts";
+import { serveBlockingCall } from "../blocking-call.ts";
 import { openEncoder } from "./open-encoder.ts";
 
 export interface EncodeJob {

@@ -4,11 +4,11 @@ import { createRequire } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { EncoderError } from "../../../models/encoder/encoder-model.ts";
 import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
-import { ProjectedEncoder } from "../../../models/encoder/text/projected.ts";
+import { ProjectedEncoder } from "../../../models/encoder/text/random-projection.ts";
 import type { Backend, MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
-import { readTfjsModel } from "./model-files.ts";
-import { EmbeddingNetwork } from "./network.ts";
-import { NeuralEncoder, type NeuralEncoderSource } from "./network-encoder.ts";
+import { readTfjsModel } from "./tfjs-model-files.ts";
+import { EmbeddingNetwork } from "./embedding-network.ts";
+import { NeuralEncoder, type NeuralEncoderSource } from "./neural-encoder.ts";
 import { missingPackageError, TFJS_INSTALL_COMMAND, TFJS_PACKAGES_VERSION, USE_LITE_PACKAGE } from "./tensorflow.ts";
 import { defaultCacheFolder, VectorCache } from "./vector-cache.ts";
 

@@ -1,8 +1,8 @@
 /** Reads a table of scored text pairs, such as the STS Benchmark. */
 
-import { count } from "../../../reports/number.ts";
-import { hasDifferentMeaning, hasSameMeaning, SCORE_MAX, type TextPair } from "../../experiment/meaning/pair.ts";
-import { rejectUnsupportedFormat } from "../../files/log/foreign.ts";
+import { count } from "../../../reports/number-format.ts";
+import { hasDifferentMeaning, hasSameMeaning, SCORE_MAX, type TextPair } from "../../experiment/meaning/text-pair.ts";
+import { rejectUnsupportedFormat } from "../../files/log/unsupported-formats.ts";
 import { LogError, quotedCells } from "../../files/log/log-error.ts";
 import { baseName } from "../../files/recording/windows-file.ts";
 import { SEPARATORS } from "../../files/table/format.ts";

@@ -1,5 +1,5 @@
-import { areLinksEstimated, type MeshAnalysis, topologyWithPreset } from "./advised-mesh.ts";
-import { buildTopologyAnswers, cutOffAnswerForPreset, type MeshAnswer } from "./mesh-answers.ts";
+import { areLinksEstimated, type MeshAnalysis, topologyWithPreset } from "./mesh-analysis.ts";
+import { buildTopologyAnswers, cutOffAnswerForPreset, type MeshAnswer } from "./topology-answers.ts";
 import type { MeshSystem } from "./mesh-plan.ts";
 
 const DEFAULT_MAX_NAMES = 5;

@@ -1,10 +1,10 @@
 /** Infers a mesh's protocol stack, usable nodes and gateways from its files, before simulation. */
 import { centre, largestComponent } from "../../../models/topology/graph.ts";
-import type { ParsedMesh } from "../../files/mesh/mesh-in.ts";
+import type { ParsedMesh } from "../../files/mesh/parse-mesh.ts";
 import type { MeshNode } from "../../files/site/mesh.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { builtInCatalogues } from "../../scenario/known-catalogues.ts";
-import { SaidError } from "../advise/said.ts";
+import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import { SaidError } from "../advise/advice-options.ts";
 import { buildMeshGraph } from "./mesh-summary.ts";
 
 export type MeshSystem = "meshtastic" | "meshcore" | "thread";

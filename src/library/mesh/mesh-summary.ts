@@ -1,12 +1,12 @@
 /** Reads a mesh file and summarises it, as a JSON object and as text. */
 import { hopDistances, largestComponent } from "../../../models/topology/graph.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
-import { count } from "../../../reports/number.ts";
-import type { ParsedMesh } from "../../files/mesh/mesh-in.ts";
+import { count } from "../../../reports/number-format.ts";
+import type { ParsedMesh } from "../../files/mesh/parse-mesh.ts";
 import { baseName } from "../../files/recording/windows-file.ts";
 import type { Mesh, MeshRole } from "../../files/site/mesh.ts";
 import { openLog } from "../open-log.ts";
-import { parseMeshFile } from "./read-mesh.ts";
+import { parseMeshFile } from "./parse-mesh.ts";
 
 export interface MeshSummary {
   readonly file: string;

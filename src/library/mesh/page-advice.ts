@@ -1,15 +1,15 @@
 /** Input for the advice at the top of a mesh's results page. */
-import { capital } from "../../../reports/protocols/words.ts";
+import { capital } from "../../../reports/protocols/metric-text.ts";
 import type { StudyAdvice } from "../../../reports/study/advice.ts";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
-import { areLinksEstimated, type MeshAnalysis } from "./advised-mesh.ts";
-import { compareArmsBySeed, deliveryRatioMetric, formatSharePercent, significantSign } from "./compared.ts";
-import { FEW_RELAYS_ARM, FREQUENT_ARM, HOURLY_ARM, ON_CHANGE_ARM, ONE_ROUTER_ARM, PERIODIC_ARM } from "./draft-mesh.ts";
-import type { MeshAnswer } from "./mesh-answers.ts";
-import { formatLowPdrClause } from "./node-by-node.ts";
+import { areLinksEstimated, type MeshAnalysis } from "./mesh-analysis.ts";
+import { compareArmsBySeed, deliveryRatioMetric, formatSharePercent, significantSign } from "./paired-comparison.ts";
+import { FEW_RELAYS_ARM, FREQUENT_ARM, HOURLY_ARM, ON_CHANGE_ARM, ONE_ROUTER_ARM, PERIODIC_ARM } from "./mesh-scenario.ts";
+import type { MeshAnswer } from "./topology-answers.ts";
+import { formatLowPdrClause } from "./per-node-results.ts";
 import { choosePreset } from "./preset-choice.ts";
-import { armsForPreset } from "./simulated-answers.ts";
-import { formatMeshAssumptions } from "./taken-words.ts";
+import { armsForPreset } from "./simulation-answers.ts";
+import { formatMeshAssumptions } from "./assumptions-text.ts";
 
 export interface MeshAdviceInput {
   /** The answers of `advise`, in printed order. */

@@ -1,5 +1,5 @@
 /** Chooses the LoRa preset with the highest simulated PDR. */
-import { joinList } from "../../../reports/protocols/words.ts";
+import { joinList } from "../../../reports/protocols/metric-text.ts";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
 import {
   channelLoadMetric,
@@ -8,8 +8,8 @@ import {
   formatConsistency,
   formatSharePercent,
   MIN_RELEVANT_DIFFERENCE,
-} from "./compared.ts";
-import { PERIODIC_ARM } from "./draft-mesh.ts";
+} from "./paired-comparison.ts";
+import { PERIODIC_ARM } from "./mesh-scenario.ts";
 
 const PRESET_PATH = "radio.preset";
 

@@ -1,13 +1,13 @@
 /** Sizes the solar panel that powers each board of a mesh through the darkest month. */
-import { short } from "../../../reports/protocols/gauge.ts";
+import { short } from "../../../reports/protocols/primary-metric.ts";
 import { type BuiltWorld, buildWorld } from "../../experiment/build/world.ts";
-import { formatCountOf } from "../../experiment/explain/words.ts";
-import { daysWithPanel } from "../../experiment/panel-size.ts";
-import { builtInCatalogues } from "../../scenario/known-catalogues.ts";
+import { formatCountOf } from "../../experiment/explain/text-format.ts";
+import { daysWithPanel } from "../../experiment/solar-lifetime.ts";
+import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { requireOpened } from "../load-scenario.ts";
 import { openScenarioText } from "../scenario-file.ts";
-import { meshNodeBoard } from "./draft-mesh.ts";
-import type { MeshAnswer } from "./mesh-answers.ts";
+import { meshNodeBoard } from "./mesh-scenario.ts";
+import type { MeshAnswer } from "./topology-answers.ts";
 import type { MeshPlan } from "./mesh-plan.ts";
 
 /** Panel ratings sold for such nodes. Our collection. */

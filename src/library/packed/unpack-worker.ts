@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { createGunzip } from "node:zlib";
 import type { Compressors } from "hyparquet";
 import { LogError } from "../../files/log/log-error.ts";
-import { unpackFile } from "../../files/packed/unpacked.ts";
-import { serveBlockingCall } from "../waited-thread.ts";
+import { unpackFile } from "../../files/packed/unpack.ts";
+import { serveBlockingCall } from "../blocking-call.ts";
 
 export interface UnpackJob {
   readonly path: string;

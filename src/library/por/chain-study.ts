@@ -1,5 +1,5 @@
 /** Monte Carlo study of the published Proof-of-Resonance chain, over random initial values and noise. */
-import { setupStream } from "../../../sim/base/chance.ts";
+import { setupStream } from "../../../sim/base/random.ts";
 import { normalFromUniforms } from "../../../sim/base/maths.ts";
 import {
   coherence,
@@ -11,7 +11,7 @@ import {
   stability,
 } from "../../../sim/protocol/resonance/por/chain.ts";
 import { QuestionError } from "../../experiment/explain/explain.ts";
-import { type Interval, summarizeSample } from "../../experiment/statistics/interval.ts";
+import { type Interval, summarizeSample } from "../../experiment/statistics/confidence-sequence.ts";
 import { tFactor } from "../../experiment/statistics/t-sequence.ts";
 
 /** The published engine's parameters, under its names, and the number of chains. */

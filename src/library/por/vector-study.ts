@@ -1,7 +1,7 @@
 /** Tests whether the published convergence rule distinguishes related from unrelated pairs of vectors. */
-import { setupStream } from "../../../sim/base/chance.ts";
+import { setupStream } from "../../../sim/base/random.ts";
 import { normalFromUniforms } from "../../../sim/base/maths.ts";
-import { resonate } from "../../../sim/protocol/resonance/por/two-vector.ts";
+import { resonate } from "../../../sim/protocol/resonance/por/vector-convergence.ts";
 import { QuestionError } from "../../experiment/explain/explain.ts";
 
 export type VectorPair = readonly [first: readonly number[], second: readonly number[]];

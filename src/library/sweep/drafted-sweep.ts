@@ -1,8 +1,8 @@
 /** Options for sweeping a generated mesh or cluster scenario. */
 import { join } from "node:path";
 import type { Study } from "../../experiment/sweep/study.ts";
-import { writeManaged } from "../own-files.ts";
-import { SCENARIO_FILE, type SweepOptions, sweep } from "./sweep.ts";
+import { writeManaged } from "../managed-files.ts";
+import { SCENARIO_FILE, type SweepOptions, sweep } from "./run-sweep.ts";
 
 export interface DraftSweepOptions extends SweepOptions {
   readonly folder: string;

@@ -1,7 +1,7 @@
 /** Writes a report page into a folder without overwriting user files. */
 import { readdirSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
-import { replaceFile } from "../make-folder.ts";
+import { replaceFile } from "../fs-helpers.ts";
 import { FolderError } from "../result-folder.ts";
 
 /**

@@ -1,20 +1,20 @@
 /** One cell and seed of a stored sweep, as a request that `run` can execute. */
 import { dirname, join, relative, resolve } from "node:path";
-import { computeCacheKeys } from "../../experiment/sweep/determinants.ts";
-import { readPlanIdentity } from "../../experiment/sweep/planned.ts";
+import { computeCacheKeys } from "../../experiment/sweep/cache-keys.ts";
+import { readPlanIdentity } from "../../experiment/sweep/plan-identity.ts";
 import type { StudyHeader } from "../../experiment/sweep/read-study.ts";
-import { type SweepStore, SweepStoreError } from "../../experiment/sweep/store.ts";
-import { checkPlan, isResultIntact, translateCorruptionError } from "../../experiment/sweep/sums.ts";
+import { type SweepStore, SweepStoreError } from "../../experiment/sweep/sweep-store.ts";
+import { checkPlan, isResultIntact, translateCorruptionError } from "../../experiment/sweep/checksums.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import { collectFiles, withFilePaths } from "../../scenario/files.ts";
+import { collectFiles, withFilePaths } from "../../scenario/file-references.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import type { Parameters as SweptValues } from "../../scenario/sweep/axis.ts";
-import { formatAssignment } from "../../scenario/sweep/written.ts";
+import { formatAssignment } from "../../scenario/sweep/format-value.ts";
 import { type Request, shellQuote } from "../command.ts";
 import { ScenarioError } from "../load-scenario.ts";
 import { openScenario } from "../scenario-file.ts";
-import { loadStudyHeader } from "./header.ts";
-import { loadFileHashes } from "./named-files.ts";
+import { loadStudyHeader } from "./study-header.ts";
+import { loadFileHashes } from "./input-files.ts";
 import { locateOriginalScenario, openResults } from "./stored-study.ts";
 import { SCENARIO_FILE } from "./study-files.ts";
 

@@ -1,22 +1,22 @@
 /** Writes a study's report page into its folder. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { PageScenario } from "../../../reports/page/simulator.ts";
-import type { ArmSummary } from "../../../reports/protocols/summary.ts";
+import type { PageScenario } from "../../../reports/page/embedded-simulator.ts";
+import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
 import { renderStudyFiles } from "../../../reports/study/page.ts";
 import type { StudyView } from "../../../reports/study/view.ts";
-import type { FileReference } from "../../scenario/files.ts";
-import { isInference } from "../../verdict/contest.ts";
-import { writeManaged } from "../own-files.ts";
+import type { FileReference } from "../../scenario/file-references.ts";
+import { isInference } from "../../verdict/contestants.ts";
+import { writeManaged } from "../managed-files.ts";
 import { hasUserCode, pageScenario } from "../page-scenario.ts";
 import { pageSimulator, USER_CODE_NOTICE } from "../page-simulator.ts";
 import { FolderError } from "../result-folder.ts";
 import { readInputFile } from "../scenario-file.ts";
 import { systemReason } from "../system-reason.ts";
-import { tryRead } from "../unless-failing.ts";
+import { tryRead } from "../try-read.ts";
 import { bestSettingOverrides } from "./best-settings.ts";
-import { saveFaultSummary } from "./kept-faults.ts";
-import { findMissedAlarmScene } from "./missed-world.ts";
+import { saveFaultSummary } from "./fault-summary-file.ts";
+import { findMissedAlarmScene } from "./missed-alarm-scene.ts";
 import { SCENARIO_FILE } from "./study-files.ts";
 
 // The scenario embedded in a study's page: the first seed with the best settings.

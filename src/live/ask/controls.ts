@@ -1,8 +1,8 @@
 /** Sliders, radio buttons and drop-down lists for the what-if settings. */
 import { make } from "../dom.ts";
 import type { AdjustableSetting } from "../messages.ts";
-import { dropCommonPrefix } from "./difference.ts";
-import { isSettingVisible, type WhatIfState } from "./state.ts";
+import { dropCommonPrefix } from "./change-text.ts";
+import { isSettingVisible, type WhatIfState } from "./what-if-state.ts";
 
 export interface SettingControls {
   readonly element: HTMLElement;

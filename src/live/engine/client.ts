@@ -1,7 +1,7 @@
 /** Page-side client of the engine: starts workers from the bundled script and routes responses to their requests. */
 import type { RunResult } from "../../experiment/result.ts";
 import type { AdviceRequest, Engine, EngineRequest, EngineResponse, RequestBody, RunSpec } from "../messages.ts";
-import { PageWorkerPool, type PoolTask } from "./crew.ts";
+import { PageWorkerPool, type PoolTask } from "./worker-pool.ts";
 
 /** Enough for two comparisons and two animations at once, even on few cores. Our choice. */
 const WORKERS = 4;

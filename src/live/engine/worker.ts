@@ -1,10 +1,10 @@
 /** Entry point of a page's worker: handles requests one at a time. */
 import "./node/globals.ts";
 import type { UploadRequest } from "../messages.ts";
-import { handleUploadRequest, isUploadRequest } from "./advise.ts";
-import { handleSimulationRequest, type SimulationRequest } from "./answers.ts";
-import type { WorkerRequest, WorkerResponse } from "./port.ts";
-import { SeedTracker } from "./worlds.ts";
+import { handleUploadRequest, isUploadRequest } from "./upload-requests.ts";
+import { handleSimulationRequest, type SimulationRequest } from "./run-requests.ts";
+import type { WorkerRequest, WorkerResponse } from "./worker-messages.ts";
+import { SeedTracker } from "./seed-runner.ts";
 
 /** Work between checks for messages, which bounds the delay of a cancellation. Our choice. */
 const TIME_SLICE_MS = 40;

@@ -2,7 +2,7 @@
 import { make, setText } from "../dom.ts";
 import type { SiteLayout } from "../messages.ts";
 import type { Recording } from "./recording.ts";
-import { count, formatEnergy } from "./words.ts";
+import { count, formatEnergy } from "./format.ts";
 
 export interface CounterValues {
   /** Frames on every hop, without acknowledgements; not the messages that `run` counts at their origin. */

@@ -2,7 +2,7 @@
 import { make } from "../dom.ts";
 import type { SiteLayout } from "../messages.ts";
 import type { Recording } from "./recording.ts";
-import { listeningMode } from "./still.ts";
+import { listeningMode } from "./static-layer.ts";
 
 const SVG = "http://www.w3.org/2000/svg";
 

@@ -2,7 +2,7 @@
 
 import type { TraceChunk } from "../messages.ts";
 import { EVENT_COLUMNS, EVENT_KINDS, FRAME_COLUMNS, OUTCOME_COLUMNS, OUTCOME_KINDS } from "../messages.ts";
-import { AlarmLog } from "./alarms.ts";
+import { AlarmLog } from "./alarm-log.ts";
 import { Snapshots } from "./snapshots.ts";
 
 // A growable table of typed-array columns: a few dozen bytes per row and no objects.

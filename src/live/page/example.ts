@@ -1,6 +1,6 @@
 /** One of the example files embedded in a page. */
-import type { FormValues } from "./log-fields.ts";
-import { readEmbeddedPart } from "./unpacked.ts";
+import type { FormValues } from "./log-form.ts";
+import { readEmbeddedPart } from "./embedded-parts.ts";
 
 export interface PageExample {
   /** Its button's label. */

@@ -1,11 +1,11 @@
 /** Entry point of the simulator in a report page, run once it is unpacked. */
-import type { PageScenario } from "../../../reports/page/simulator.ts";
+import type { PageScenario } from "../../../reports/page/embedded-simulator.ts";
 import { createEngine } from "../engine/client.ts";
 import type { RunSpec } from "../messages.ts";
 import { MissingFilesPrompt } from "./missing-files.ts";
-import type { PageGlobals, ReportPageApi } from "./of-page.ts";
-import { ScenarioStage } from "./stage.ts";
-import { readEmbeddedPart } from "./unpacked.ts";
+import type { PageGlobals, ReportPageApi } from "./page-api.ts";
+import { ScenarioStage } from "./scenario-stage.ts";
+import { readEmbeddedPart } from "./embedded-parts.ts";
 
 const stage = new ScenarioStage(createEngine(readEmbeddedPart("engine")));
 let cachedScenario: Promise<RunSpec> | undefined;

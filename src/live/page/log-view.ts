@@ -2,7 +2,7 @@
 import { make } from "../dom.ts";
 import type { PageEngine } from "../engine/client.ts";
 import type { EngineResponse, LogDescription, UploadedLog } from "../messages.ts";
-import { type AdviceFollowUp, AdviceSession } from "./advising.ts";
+import { type AdviceFollowUp, AdviceSession } from "./advice-session.ts";
 import type { PageExample } from "./example.ts";
 import {
   ADVANCED_FIELDS,
@@ -12,7 +12,7 @@ import {
   type FormValues,
   LOG_FORMAT_FIELDS,
   optionsToFieldNames,
-} from "./log-fields.ts";
+} from "./log-form.ts";
 
 export interface LogViewOptions {
   /** Set if the log is one of the page's examples. */

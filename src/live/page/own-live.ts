@@ -1,9 +1,9 @@
 /** Entry point of the standalone simulator page, run once it is unpacked. */
 import { createEngine } from "../engine/client.ts";
-import type { PageGlobals, StandalonePageApi } from "./of-page.ts";
-import { ScenarioStage } from "./stage.ts";
-import { UploadHandler } from "./taking.ts";
-import { readEmbeddedPart } from "./unpacked.ts";
+import type { PageGlobals, StandalonePageApi } from "./page-api.ts";
+import { ScenarioStage } from "./scenario-stage.ts";
+import { UploadHandler } from "./upload-handler.ts";
+import { readEmbeddedPart } from "./embedded-parts.ts";
 
 const script = readEmbeddedPart("engine");
 const stage = new ScenarioStage(createEngine(script));

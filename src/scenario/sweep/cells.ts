@@ -1,7 +1,7 @@
 /** Enumerates a sweep's parameter combinations lazily, in constant memory. */
 import type { Parameters, SweptAxis } from "./axis.ts";
 import { type AxisColumns, compileComparison, type Exclusion, type StepPredicate } from "./exclusion.ts";
-import { formatAssignment } from "./written.ts";
+import { formatAssignment } from "./format-value.ts";
 
 /** One combination of swept values. */
 export interface Cell {

@@ -5,7 +5,7 @@
 import * as BigDecimal from "effect/BigDecimal";
 import { log10 } from "../../../sim/base/maths.ts";
 import type { Dimension } from "../../../sim/base/parameters.ts";
-import type { InvalidValue } from "../fault.ts";
+import type { InvalidValue } from "../value-error.ts";
 import { printQuantity } from "../quantity.ts";
 import { UNITS } from "../units.ts";
 import type { SweptValue } from "./axis.ts";

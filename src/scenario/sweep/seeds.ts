@@ -1,5 +1,5 @@
 /** Reads `repeat` and derives a study's seeds. */
-import { describeValue, type InvalidValue } from "../fault.ts";
+import { describeValue, type InvalidValue } from "../value-error.ts";
 import { isSettings } from "../shape.ts";
 
 export const MAXIMUM_SEEDS = 100_000;

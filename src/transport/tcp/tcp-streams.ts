@@ -2,7 +2,7 @@
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import type { ProtocolNode, StreamClosure, StreamId } from "../../../sim/host.ts";
 import { waitUntilListening } from "../links.ts";
-import { formatEndpoint } from "../socket-address.ts";
+import { formatEndpoint } from "../endpoint.ts";
 
 /** The gateway's host, and its port if it differs from the protocol's. */
 export interface StreamTarget {

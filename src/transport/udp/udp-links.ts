@@ -3,18 +3,18 @@
 import type { Socket } from "node:dgram";
 import { createSocket } from "node:dgram";
 import { isIPv6 } from "node:net";
-import { catchExpected } from "../../../sim/base/errors.ts";
+import { catchExpected } from "../../../sim/base/codec-errors.ts";
 import type { Address } from "../../../sim/host.ts";
 import { decodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
 import { FrameError } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
-import { FRAME_BYTES_MAX, MODALITY } from "../../../sim/protocol/resonance/vframe/layout.ts";
+import { FRAME_BYTES_MAX, MODALITY } from "../../../sim/protocol/resonance/vframe/frame-format.ts";
 import { readMessage, sync } from "../../../sim/protocol/resonance/vframe/message.ts";
 import { byteSlice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 import type { InteropOptions, LinkListener, Links, Peer, SendResult } from "../links.ts";
 import { waitUntilListening, zeroLinkCounts } from "../links.ts";
-import { eventSpaceName, tryEncode } from "../published/outlet.ts";
+import { eventSpaceName, tryEncode } from "../published/interop.ts";
 import {
   handleReferenceDatagram,
   parseHandshakeReply,
@@ -22,9 +22,9 @@ import {
   refusalFrame,
   synthesizeReply,
   thinkFrame,
-} from "../published/plain-frames.ts";
-import type { Endpoint } from "../socket-address.ts";
-import { formatEndpoint } from "../socket-address.ts";
+} from "../published/udp-interop.ts";
+import type { Endpoint } from "../endpoint.ts";
+import { formatEndpoint } from "../endpoint.ts";
 
 // Wraps each mesh frame in one V-Frame datagram. Mesh frames are not latent states, so they travel as the attachment of a Sync. The stream
 // id is the sender's address, and the CRC detects corruption.

@@ -1,13 +1,13 @@
 /** Ways to try a claim: reckon, simulate shipped scenarios in several worlds, or measure. */
 import { fileURLToPath } from "node:url";
-import { duration } from "../../../reports/number.ts";
+import { duration } from "../../../reports/number-format.ts";
 import type { Metrics, RunResult } from "../../experiment/result.ts";
-import { anytimeValidInterval, summarizeSample } from "../../experiment/statistics/interval.ts";
+import { anytimeValidInterval, summarizeSample } from "../../experiment/statistics/confidence-sequence.ts";
 import { loadScenario } from "../../library/load-scenario.ts";
 import { run } from "../../library/run.ts";
 import type { Case, Found } from "./claim.ts";
 
-/** As few as an interval can follow from: see `statistics/interval.ts`. */
+/** As few as an interval can follow from: see `statistics/confidence-sequence.ts`. */
 export const SEEDS = ["1", "2", "3", "4", "5", "6"] as const;
 /** The probability with which an interval may miss what is typical. */
 const ALPHA = 0.05;

@@ -1,7 +1,7 @@
 /** Bit errors of IEEE 802.15.4 radios in noise. */
 
 import { exp, fromDecibel } from "../../../sim/base/maths.ts";
-import { layer, logBitSuccess } from "../../../sim/radio/ieee802154/layer.ts";
+import { layer, logBitSuccess } from "../../../sim/radio/ieee802154/phy.ts";
 import { bitsOnAir, MAC_OVERHEAD_BYTES } from "../../../sim/radio/ieee802154/standard.ts";
 import type { PublishedModel } from "../published.ts";
 

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { toDecibel } from "../../../sim/base/maths.ts";
-import type { FrameOutcome } from "../../../sim/net/outcome.ts";
+import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { decodePacket } from "../../../sim/protocol/baseline/meshtastic/packet.ts";
 import { sumOf } from "../../experiment/statistics/averages.ts";

@@ -1,6 +1,6 @@
 /** Whole LoRa nodes against what others measured on theirs: currents, lives and delays, under the firmware that they ran. */
 
-import { heltecV3 } from "../../../models/board/lora-chip.ts";
+import { heltecV3 } from "../../../models/board/lora-boards.ts";
 import { cited, once, type PublishedModel, type PublishedRow } from "../published.ts";
 import { simulated } from "../simulated.ts";
 

@@ -2,7 +2,7 @@
 
 import { exponentialFromUniform } from "../../../sim/base/maths.ts";
 import { US_PER_S } from "../../../sim/base/units.ts";
-import type { FrameOutcome } from "../../../sim/net/outcome.ts";
+import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { airtimeUs } from "../../../sim/radio/lora/airtime.ts";
 import { World } from "../../../sim/world.ts";

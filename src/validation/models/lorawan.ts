@@ -1,5 +1,5 @@
 /** What a device of LoRaWAN draws, and for how long it listens, against what others measured on theirs. */
-import { receiveWindow } from "../../../sim/radio/lora/class-a.ts";
+import { receiveWindow } from "../../../sim/radio/lora/class-a-timing.ts";
 import { symbolUs } from "../../../sim/radio/lora/modulation.ts";
 import { presetsByRegion } from "../../../sim/radio/lora/presets.ts";
 import type { PublishedModel, PublishedRow } from "../published.ts";

@@ -3,10 +3,10 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
-import { streamKey } from "../../../sim/base/chance.ts";
-import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/random-rotation.ts";
-import { alignSpaces } from "../../experiment/meaning/alignment.ts";
-import type { EncodersResult } from "../../experiment/meaning/result.ts";
+import { streamKey } from "../../../sim/base/random.ts";
+import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/rotation.ts";
+import { alignSpaces } from "../../experiment/meaning/embedding-alignment.ts";
+import type { EncodersResult } from "../../experiment/meaning/encoder-results.ts";
 import { measureEncoders } from "../../library/encoder/measure-encoders.ts";
 import { MESSAGE_PAIRS } from "../../library/encoder/message-pairs.ts";
 import { openEncoder } from "../../library/encoder/open-encoder.ts";

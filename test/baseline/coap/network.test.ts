@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createBernoulli } from "../../../models/link/catalogue.ts";
+import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import { World } from "../../../sim/world.ts";
 import { runText } from "../../support/scenarios.ts";
 import { tallied } from "../../support/tally.ts";

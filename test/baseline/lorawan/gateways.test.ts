@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { createBernoulli } from "../../../models/link/catalogue.ts";
+import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import { lorawan } from "../../../sim/protocol/baseline/lorawan/lorawan.ts";
 import { World } from "../../../sim/world.ts";
 import { defaultsOf } from "../../support/defaults.ts";

@@ -3,7 +3,7 @@ import {
   ADR_HISTORY_LENGTH,
   type LinkRecord,
   networkServers,
-} from "../../../sim/protocol/baseline/lorawan/network-servers.ts";
+} from "../../../sim/protocol/baseline/lorawan/adr-algorithms.ts";
 
 const EUROPE = { thresholdsDb: [-20, -17.5, -15, -12.5, -10, -7.5], weakestPower: 7 };
 const FIRST = { dataRate: 0, power: 0, transmissions: 1 };

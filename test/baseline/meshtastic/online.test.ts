@@ -1,6 +1,6 @@
 /** Which nodes a node remembers, and how many of them it counts as online. */
 import { expect, test } from "vitest";
-import { OnlineNodes } from "../../../sim/protocol/baseline/meshtastic/online.ts";
+import { OnlineNodes } from "../../../sim/protocol/baseline/meshtastic/online-nodes.ts";
 
 const HOUR_US = 3_600_000_000;
 

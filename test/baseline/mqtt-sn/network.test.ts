@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createBernoulli } from "../../../models/link/catalogue.ts";
+import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import { mqttSn } from "../../../sim/protocol/baseline/mqtt-sn/mqtt-sn.ts";
 import { World } from "../../../sim/world.ts";
-import { builtInCatalogues } from "../../../src/scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../../src/scenario/built-in-catalogues.ts";
 import { runText } from "../../support/scenarios.ts";
 import { Tally, tallied } from "../../support/tally.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";

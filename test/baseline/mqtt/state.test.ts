@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { ProtocolNode } from "../../../sim/host.ts";
-import type { MqttClientNode, MqttGatewayNode } from "../../../sim/protocol/baseline/mqtt/protocol.ts";
+import type { MqttClientNode, MqttGatewayNode } from "../../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import type { FakeHost } from "../../support/fake-host.ts";
 import { type Member, Network, protocol, S, samples } from "./support.ts";
 

@@ -2,7 +2,7 @@
 import type { Values } from "../../../sim/base/parameters.ts";
 import type { Protocol, SampleBlock } from "../../../sim/host.ts";
 import { mqtt, mqttDeadband } from "../../../sim/protocol/baseline/mqtt/catalogue.ts";
-import type { MqttClientNode, MqttGatewayNode } from "../../../sim/protocol/baseline/mqtt/protocol.ts";
+import type { MqttClientNode, MqttGatewayNode } from "../../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import type { MQTT_PARAMETERS } from "../../../sim/protocol/baseline/mqtt/settings.ts";
 import type { ProtocolContext } from "../../../sim/protocol/mesh/protocol-model.ts";
 import { EPOCH_US, FakeHost } from "../../support/fake-host.ts";

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { longerCommand } from "../../../src/cli/advise/given.ts";
+import { longerCommand } from "../../../src/cli/advise/options.ts";
 import { applyDeployment } from "../../../src/library/advise/deployment.ts";
-import { substituteAlarmNote } from "../../../src/library/advise/drafted.ts";
-import { parseAlarmOption } from "../../../src/library/draft/alarm.ts";
-import { parseArea, parseBattery, parseMoney } from "../../../src/library/draft/amounts.ts";
+import { substituteAlarmNote } from "../../../src/library/advise/log-draft.ts";
+import { parseAlarmOption } from "../../../src/library/draft/alarm-option.ts";
+import { parseArea, parseBattery, parseMoney } from "../../../src/library/draft/parse-amounts.ts";
 import { checkAlarmReached, constantAlarmWarning } from "../../../src/library/draft/beyond-log.ts";
 
 describe("a rule of alarm as people say it", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { MAX_ALARMS } from "../../../src/experiment/beliefs/alarm-fates.ts";
+import { MAX_ALARMS } from "../../../src/experiment/beliefs/alarm-outcomes.ts";
 import { run } from "../../../src/experiment/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 

@@ -1,14 +1,14 @@
 /** Small scenes written by hand: one sensor, what it really read, and what each member heard of it when. */
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
-import { TextTable } from "../../../sim/base/texts.ts";
+import { TextTable } from "../../../sim/base/text-table.ts";
 import type { SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { EstimateRecord } from "../../../src/experiment/beliefs/belief-record.ts";
-import type { EvaluationInput, EvaluationRules } from "../../../src/experiment/beliefs/case.ts";
-import { evaluateEstimates } from "../../../src/experiment/beliefs/judge.ts";
-import { selectSubscribers } from "../../../src/experiment/beliefs/judged-members.ts";
-import type { Evaluation } from "../../../src/experiment/beliefs/judgement.ts";
+import { EstimateRecord } from "../../../src/experiment/beliefs/estimate-record.ts";
+import type { EvaluationInput, EvaluationRules } from "../../../src/experiment/beliefs/evaluation-input.ts";
+import { evaluateEstimates } from "../../../src/experiment/beliefs/evaluate.ts";
+import { selectSubscribers } from "../../../src/experiment/beliefs/evaluated-subscribers.ts";
+import type { Evaluation } from "../../../src/experiment/beliefs/evaluation-result.ts";
 
 /** A message that arrived: which sample it tells of, and when it was there. */
 export interface News {

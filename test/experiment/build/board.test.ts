@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { withCurrents } from "../../../models/board/own-currents.ts";
+import { withCurrents } from "../../../models/board/custom-board.ts";
 import { buildBoard } from "../../../src/experiment/build/board.ts";
 import { runText } from "../../support/scenarios.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createBernoulli } from "../../../models/link/catalogue.ts";
+import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import { checkAddressCount, checkAddresses } from "../../../src/experiment/build/checks.ts";
 import type { RunResult } from "../../../src/experiment/result.ts";
 import { run } from "../../../src/experiment/run.ts";

@@ -1,6 +1,6 @@
 /** Scenarios with synchronised leaves (CSL): what they draw, what is said of them, and which settings are refused. */
 import { describe, expect, it } from "vitest";
-import { nrf52840 } from "../../../models/board/nrf52840.ts";
+import { nrf52840 } from "../../../models/board/nrf52-boards.ts";
 import { World } from "../../../sim/world.ts";
 import { describeAssumptions } from "../../../src/experiment/build/assumptions.ts";
 import { build } from "../../../src/experiment/build/build.ts";

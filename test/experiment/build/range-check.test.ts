@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { rangeWarnings, sampledValues } from "../../../src/experiment/build/range-check.ts";
+import { rangeWarnings, sampledValues } from "../../../src/experiment/build/encoder-range.ts";
 import { SetupError } from "../../../src/experiment/build/setup-error.ts";
 import { runText } from "../../support/scenarios.ts";
 

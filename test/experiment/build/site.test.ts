@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createMedium } from "../../../sim/radio/media.ts";
+import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import { build } from "../../../src/experiment/build/build.ts";
 import { run } from "../../../src/experiment/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";

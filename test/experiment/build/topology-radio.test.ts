@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { topologyCatalogue } from "../../../models/topology/catalogue.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
-import { createMedium } from "../../../sim/radio/media.ts";
+import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import { build } from "../../../src/experiment/build/build.ts";
-import { networkConnectivity } from "../../../src/experiment/build/hearing.ts";
+import { networkConnectivity } from "../../../src/experiment/build/connectivity.ts";
 import { run } from "../../../src/experiment/run.ts";
-import { buildSiteLayout } from "../../../src/live/engine/site.ts";
+import { buildSiteLayout } from "../../../src/live/engine/site-layout.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const TEXT = `title: topology with a radio

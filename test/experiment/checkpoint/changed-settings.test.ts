@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
 import { SetupError } from "../../../src/experiment/build/setup-error.ts";
-import { buildForked, changesBetween, FORKABLE_SETTINGS } from "../../../src/experiment/checkpoint/forked.ts";
+import { buildForked, changesBetween, FORKABLE_SETTINGS } from "../../../src/experiment/checkpoint/fork.ts";
 import { replayDigests } from "../../../src/experiment/checkpoint/replay.ts";
 import { run } from "../../../src/experiment/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
 import type { BuiltScenario } from "../../../src/experiment/build/build.ts";
-import { buildForked, type Fork } from "../../../src/experiment/checkpoint/forked.ts";
+import { buildForked, type Fork } from "../../../src/experiment/checkpoint/fork.ts";
 import type { DigestMark } from "../../../src/experiment/protocol-run.ts";
 import { run } from "../../../src/experiment/run.ts";
 import type { Scenario } from "../../../src/scenario/resolved.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { describeFaults } from "../../../src/experiment/common-faults/happened.ts";
-import { renderSummary } from "../../../src/features/compare/run-text.ts";
+import { renderSummary } from "../../../src/features/compare/run-report.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const DAY_S = 86_400;

@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { evaluateExpectation } from "../../../src/experiment/expect/check.ts";
-import { findMetric, metricNames } from "../../../src/experiment/expect/named-metrics.ts";
-import type { Expectation } from "../../../src/experiment/expect/read.ts";
-import { readExpectation } from "../../../src/experiment/expect/read.ts";
+import { findMetric, metricNames } from "../../../src/experiment/expect/metric-aliases.ts";
+import type { Expectation } from "../../../src/experiment/expect/parse-expectation.ts";
+import { readExpectation } from "../../../src/experiment/expect/parse-expectation.ts";
 import { mqttMetrics } from "../../reports/sample.ts";
 
 const PROTOCOLS = ["mqtt", "coap", "resonance"];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { normals, streamKey } from "../../../sim/base/chance.ts";
-import { measureRotationLeakage } from "../../../src/experiment/meaning/observer.ts";
+import { normals, streamKey } from "../../../sim/base/random.ts";
+import { measureRotationLeakage } from "../../../src/experiment/meaning/known-plaintext-attack.ts";
 
 const DIMENSIONS = 64;
 const key = streamKey("observer of encoders", "encoder");

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { COPY_GAP_US } from "../../../sim/radio/ieee802154/low-power-listening.ts";
+import { COPY_GAP_US } from "../../../sim/radio/ieee802154/lpl-timing.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { computeChannelLoad, loadWarning } from "../../../src/experiment/metrics/channel-load.ts";
-import { TrafficCounters } from "../../../src/experiment/metrics/traffic.ts";
+import { TrafficCounters } from "../../../src/experiment/metrics/traffic-counters.ts";
 import { radioRecipe, radioWorldOf } from "../../support/radio-worlds.ts";
 import { runText } from "../../support/scenarios.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";

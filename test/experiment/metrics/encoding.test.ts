@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { boardProcessor } from "../../../models/accelerator/processor.ts";
-import { nrf52840 } from "../../../models/board/nrf52840.ts";
+import { nrf52840 } from "../../../models/board/nrf52-boards.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
 import { Processors } from "../../../sim/node/processor.ts";
 import { run } from "../../../src/experiment/run.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { idleListeningWarnings, withIdleListeningWarning } from "../../../src/experiment/metrics/idle-listening.ts";
+import { idleListeningWarnings, withIdleListeningWarning } from "../../../src/experiment/metrics/idle-listening-warning.ts";
 import type { Arm, Study } from "../../../src/experiment/sweep/study.ts";
 import { runText } from "../../support/scenarios.ts";
 

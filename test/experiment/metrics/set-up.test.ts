@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { fragment } from "../../../sim/net/sixlowpan/fragment.ts";
+import { fragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { compress } from "../../../sim/net/sixlowpan/iphc.ts";
 import { encodeEnvelope, isEnvelope } from "../../../sim/protocol/resonance/alignment/session-routes.ts";
 import { looksLikeHandshake } from "../../../sim/protocol/resonance/latent/session.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
-import { buildForked } from "../../../src/experiment/checkpoint/forked.ts";
-import { computeMetricGroup } from "../../../src/experiment/metrics/declaration.ts";
-import { SET_UP_METRICS } from "../../../src/experiment/metrics/declared/startup.ts";
-import { SetUpRecord } from "../../../src/experiment/metrics/set-up.ts";
+import { buildForked } from "../../../src/experiment/checkpoint/fork.ts";
+import { computeMetricGroup } from "../../../src/experiment/metrics/metric-declaration.ts";
+import { SET_UP_METRICS } from "../../../src/experiment/metrics/declared/startup-metrics.ts";
+import { SetUpRecord } from "../../../src/experiment/metrics/setup-overhead.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 function packetOf(payload: Uint8Array): Uint8Array {

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { commonFaults } from "../../../src/experiment/common-faults/faults.ts";
-import { AlignmentRecord } from "../../../src/experiment/metrics/alignment.ts";
-import { CoherenceRecord } from "../../../src/experiment/metrics/coherence.ts";
-import { RunRecord } from "../../../src/experiment/metrics/record.ts";
-import { StartupRecord, startupWarnings } from "../../../src/experiment/metrics/startup.ts";
+import { commonFaults } from "../../../src/experiment/common-faults/common-faults.ts";
+import { AlignmentRecord } from "../../../src/experiment/metrics/alignment-record.ts";
+import { CoherenceRecord } from "../../../src/experiment/metrics/phase-coherence.ts";
+import { RunRecord } from "../../../src/experiment/metrics/run-record.ts";
+import { StartupRecord, startupWarnings } from "../../../src/experiment/metrics/startup-cost.ts";
 import type { Metrics } from "../../../src/experiment/result.ts";
 import { run } from "../../../src/experiment/run.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";

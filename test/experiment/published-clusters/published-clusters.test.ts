@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { languageModels } from "../../../sim/protocol/resonance/inference/language-models.ts";
+import { languageModels } from "../../../sim/protocol/resonance/inference/model-catalogue.ts";
 import {
   clusterErrors,
   estimateTokensPerS,
   publishedTokensPerS,
-} from "../../../src/experiment/published-clusters/errors.ts";
-import { fitBandwidth, fitMachine } from "../../../src/experiment/published-clusters/machine-of-runs.ts";
-import { publishedRuns } from "../../../src/experiment/published-clusters/runs.ts";
-import { simulatedTokensPerS } from "../../../src/experiment/published-clusters/simulate.ts";
+} from "../../../src/experiment/published-clusters/prediction-errors.ts";
+import { fitBandwidth, fitMachine } from "../../../src/experiment/published-clusters/machine-fit.ts";
+import { publishedRuns } from "../../../src/experiment/published-clusters/published-runs.ts";
+import { simulatedTokensPerS } from "../../../src/experiment/published-clusters/simulate-cluster.ts";
 
 const ofOneUser = publishedRuns.filter(({ cluster }) => (cluster.settings.users ?? 1) === 1);
 

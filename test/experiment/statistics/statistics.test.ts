@@ -1,20 +1,20 @@
 import fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import { alphaShareOfLastChoice, isTuningSeed } from "../../../src/experiment/statistics/choosing.ts";
+import { alphaShareOfLastChoice, isTuningSeed } from "../../../src/experiment/statistics/tuning-split.ts";
 import {
   comparePaired,
   forecastExtraSeeds,
   logRatios,
   toRatioInterval,
-} from "../../../src/experiment/statistics/comparison.ts";
-import { bettingWealth, isExcessive } from "../../../src/experiment/statistics/excess.ts";
+} from "../../../src/experiment/statistics/paired-comparison.ts";
+import { bettingWealth, isExcessive } from "../../../src/experiment/statistics/excess-test.ts";
 import {
   anytimeValidInterval,
   requiredMajority,
   signTestWealth,
   summarizeSample,
-} from "../../../src/experiment/statistics/interval.ts";
+} from "../../../src/experiment/statistics/confidence-sequence.ts";
 import { splitOutliers, unseenShare } from "../../../src/experiment/statistics/outliers.ts";
 import { PRIOR_PRECISION, tFactor } from "../../../src/experiment/statistics/t-sequence.ts";
 

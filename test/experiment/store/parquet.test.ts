@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { parquetMetadata } from "hyparquet";
 import { parquetWriteBuffer } from "hyparquet-writer";
 import { describe, expect, it } from "vitest";
-import { TABLE_NAMES } from "../../../src/experiment/store/layout.ts";
+import { TABLE_NAMES } from "../../../src/experiment/store/result-folder.ts";
 import { readParquetTable } from "../../../src/experiment/store/read-table.ts";
 import { StoreError } from "../../../src/experiment/store/store-error.ts";
 import { COLUMNS_KEY, encodeParquetTable, tableSchema } from "../../../src/experiment/store/write-table.ts";
@@ -11,7 +11,7 @@ import {
   TABLES,
   type Table,
   type TableName,
-} from "../../../src/experiment/tables/description.ts";
+} from "../../../src/experiment/tables/table-schemas.ts";
 import { outputOfShipped } from "../../support/scenarios.ts";
 
 type AnyTable = { readonly [column: string]: readonly string[] | Float64Array };

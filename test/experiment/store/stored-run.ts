@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import type { RunResult } from "../../../src/experiment/result.ts";
 import type { RunOutput } from "../../../src/experiment/run.ts";
-import { serializeRun } from "../../../src/experiment/store/folder-files.ts";
-import type { FolderFiles } from "../../../src/experiment/store/layout.ts";
+import { serializeRun } from "../../../src/experiment/store/serialize-run.ts";
+import type { FolderFiles } from "../../../src/experiment/store/result-folder.ts";
 import type { Manifest } from "../../../src/experiment/store/manifest.ts";
-import type { RunTables } from "../../../src/experiment/tables/description.ts";
+import type { RunTables } from "../../../src/experiment/tables/table-schemas.ts";
 
 const manifestOf = (result: RunResult): Omit<Manifest, "contents"> => ({
   kind: "run",

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { unflattenMetrics, visitNumbers } from "../../../src/experiment/sweep/flat-metrics.ts";
-import { readPlanIdentity } from "../../../src/experiment/sweep/planned.ts";
+import { readPlanIdentity } from "../../../src/experiment/sweep/plan-identity.ts";
 import { readStudy } from "../../../src/experiment/sweep/read-study.ts";
-import { SweepStore, SweepStoreError } from "../../../src/experiment/sweep/store.ts";
+import { SweepStore, SweepStoreError } from "../../../src/experiment/sweep/sweep-store.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-store-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

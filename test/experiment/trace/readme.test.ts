@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { TRACE_COLUMNS, TRACE_DETAILS } from "../../../src/experiment/trace/columns.ts";
+import { TRACE_COLUMNS, TRACE_DETAILS } from "../../../src/experiment/trace/trace-schema.ts";
 
 const text = readFileSync(join(import.meta.dirname, "../../../src/experiment/trace/README.md"), "utf8");
 

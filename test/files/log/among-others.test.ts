@@ -1,6 +1,6 @@
 /** The reading among what else devices, gateways and historians write beside it. */
 import { describe, expect, it } from "vitest";
-import { detectLog } from "../../../src/files/log/settle.ts";
+import { detectLog } from "../../../src/files/log/detect-log.ts";
 import { toLogText } from "../../../src/files/table/sample.ts";
 
 const at = (i, stepS = 600) => new Date(Date.UTC(2026, 11, 1) + i * stepS * 1000).toISOString();

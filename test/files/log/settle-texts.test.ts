@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { detectTextLog } from "../../../src/files/log/settle-texts.ts";
+import { detectTextLog } from "../../../src/files/log/detect-text-log.ts";
 import { toLogText } from "../../../src/files/table/sample.ts";
 
 const ROWS = [

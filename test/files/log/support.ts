@@ -1,7 +1,7 @@
 /** Short ways to understand logs in tests. */
 
-import { detectLog } from "../../../src/files/log/settle.ts";
-import type { LogHints } from "../../../src/files/log/wishes.ts";
+import { detectLog } from "../../../src/files/log/detect-log.ts";
+import type { LogHints } from "../../../src/files/log/log-hints.ts";
 import { toLogText } from "../../../src/files/table/sample.ts";
 import { type LogSummary, summarizeLog } from "../../../src/library/draft/log-summary.ts";
 

@@ -2,7 +2,7 @@
 import { createGunzip } from "node:zlib";
 import { gzipSync, strToU8, zipSync } from "fflate";
 import type { Compressors } from "hyparquet";
-import { unpackFile } from "../../../src/files/packed/unpacked.ts";
+import { unpackFile } from "../../../src/files/packed/unpack.ts";
 
 type Cell = string | number | Date;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { streamKey } from "../../../sim/base/chance.ts";
+import { streamKey } from "../../../sim/base/random.ts";
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { readWindows } from "../../../src/files/recording/windows-file.ts";
 import { csvSensor, MINUTE, minutely } from "../../models/sensor/support.ts";

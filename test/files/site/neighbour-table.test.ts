@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { file, readTopologyNodeNames } from "../../../models/topology/file.ts";
+import { file, readTopologyNodeNames } from "../../../models/topology/file-topology.ts";
 
 function read(text: string) {
   const names = readTopologyNodeNames(text, "mesh.csv");

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { neighbourTable } from "../../../src/files/site/neighbour-table.ts";
-import { parsePositions } from "../../../src/files/site/place-table.ts";
+import { parsePositions } from "../../../src/files/site/position-table.ts";
 
 /** Names that are no numbers, gaps or words of headings. */
 const name = fc

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it, vi } from "vitest";
 import { advise } from "../../../src/library/advise/log-answer.ts";
-import { headlineOf } from "../../../src/library/advise/words.ts";
+import { headlineOf } from "../../../src/library/advise/recommendation-text.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 

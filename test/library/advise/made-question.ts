@@ -1,5 +1,5 @@
 /** Logs and questions made up for the tests of recommendations. */
-import { BATTERIES } from "../../../src/library/advise/plant.ts";
+import { BATTERIES } from "../../../src/library/advise/power-plan.ts";
 import type { Question } from "../../../src/library/advise/question.ts";
 import type { LogAlarm, Readings } from "../../../src/library/advise/readings.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { partsLengthUs, relativeActivity, selectParts } from "../../../src/library/advise/parts.ts";
+import { partsLengthUs, relativeActivity, selectParts } from "../../../src/library/advise/log-parts.ts";
 import type { LogAlarm, Readings } from "../../../src/library/advise/readings.ts";
 import { DAY_US, logOf } from "./made-question.ts";
 

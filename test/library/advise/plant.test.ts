@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { applyPowerPlan, BATTERIES, choosePowerPlan, countRelays } from "../../../src/library/advise/plant.ts";
+import { applyPowerPlan, BATTERIES, choosePowerPlan, countRelays } from "../../../src/library/advise/power-plan.ts";
 import { checkScenario } from "../../../src/library/scenario-file.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 

@@ -1,8 +1,8 @@
 /** What is said of the errors of answers about clusters. */
 import { expect, it } from "vitest";
-import { publishedRuns } from "../../../src/experiment/published-clusters/runs.ts";
+import { publishedRuns } from "../../../src/experiment/published-clusters/published-runs.ts";
 import { parseCluster } from "../../../src/library/cluster/cluster.ts";
-import { predictionErrors } from "../../../src/library/cluster/errors.ts";
+import { predictionErrors } from "../../../src/library/cluster/accuracy.ts";
 
 it("errors are those of answers that people get, with the catalogue's machines", () => {
   const row = publishedRuns.find(

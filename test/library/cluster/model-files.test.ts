@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { languageModels } from "../../../sim/protocol/resonance/inference/language-models.ts";
-import { resolveModel } from "../../../src/library/cluster/model.ts";
+import { languageModels } from "../../../sim/protocol/resonance/inference/model-catalogue.ts";
+import { resolveModel } from "../../../src/library/cluster/model-option.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-models-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { sha256Hex } from "../../../src/experiment/store/sha256.ts";
 import { openLog } from "../../../src/library/open-log.ts";
-import { readPackedTextSync } from "../../../src/library/packed/packed-text.ts";
+import { readPackedTextSync } from "../../../src/library/packed/unpack-sync.ts";
 import { checkScenario, readInputFile } from "../../../src/library/scenario-file.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { archive, gzip, workbook } from "../../files/packed/support.ts";

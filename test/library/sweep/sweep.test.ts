@@ -4,12 +4,12 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { codeIdentity } from "../../../src/bundle/code-identity.ts";
 import { listResults } from "../../../src/experiment/sweep/result-list.ts";
-import { SweepStore } from "../../../src/experiment/sweep/store.ts";
+import { SweepStore } from "../../../src/experiment/sweep/sweep-store.ts";
 import { loadScenario } from "../../../src/library/load-scenario.ts";
 import { run } from "../../../src/library/run.ts";
-import { mergeShards } from "../../../src/library/sweep/merge.ts";
-import { IdleThreads } from "../../../src/library/sweep/pool.ts";
-import { loadStoredStudy, SweepStoreError, sweep } from "../../../src/library/sweep/sweep.ts";
+import { mergeShards } from "../../../src/library/sweep/merge-shards.ts";
+import { IdleThreads } from "../../../src/library/sweep/sweep-pool.ts";
+import { loadStoredStudy, SweepStoreError, sweep } from "../../../src/library/sweep/run-sweep.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-sweep-"));

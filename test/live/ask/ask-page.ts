@@ -1,9 +1,9 @@
 /** A page from disk that asks "what if?", under the policy that reports have. */
 import { resolve } from "node:path";
 import { rolldown } from "rolldown";
-import { buildContentSecurityPolicy } from "../../../reports/page/policy.ts";
+import { buildContentSecurityPolicy } from "../../../reports/page/content-security-policy.ts";
 import { STYLE } from "../../../reports/page/style.ts";
-import { listAdjustableSettings } from "../../../src/live/engine/settings.ts";
+import { listAdjustableSettings } from "../../../src/live/engine/adjustable-settings.ts";
 import type { RunSpec } from "../../../src/live/messages.ts";
 
 /** Its HTML. @param worldMs how long the made-up engine takes for a world */

@@ -8,7 +8,7 @@ import {
   latestUpdate,
   matchUpdatesBySeeds,
   placeholderRows,
-} from "../../../src/live/ask/course.ts";
+} from "../../../src/live/ask/comparison-progress.ts";
 import type { EngineResponse } from "../../../src/live/messages.ts";
 import { madeUpJudged } from "./made-up.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ComparisonScheduler } from "../../../src/live/ask/mount.ts";
+import { ComparisonScheduler } from "../../../src/live/ask/what-if-panel.ts";
 import type { Engine, EngineResponse, RunSpec } from "../../../src/live/messages.ts";
 import { madeUpJudged } from "./made-up.ts";
 

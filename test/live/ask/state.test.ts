@@ -11,8 +11,8 @@ import {
   toShellCommand,
   withFaults,
   withPositions,
-} from "../../../src/live/ask/state.ts";
-import { openRunSpec } from "../../../src/live/engine/asked.ts";
+} from "../../../src/live/ask/what-if-state.ts";
+import { openRunSpec } from "../../../src/live/engine/open-spec.ts";
 import type { AdjustableSetting, AdjustableSettings } from "../../../src/live/messages.ts";
 
 const step = (label: string, ...set: string[]) => ({ label, set, typed: set.map((one) => ` --set ${one}`).join("") });

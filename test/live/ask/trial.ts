@@ -1,7 +1,7 @@
 /** The script of a page that asks "what if?" of the made-up engine. The page holds the scenario and its settings. */
-import { isShareLink } from "../../../src/live/ask/link.ts";
-import { mountWhatIfPanel } from "../../../src/live/ask/mount.ts";
-import { previewSharedScenario } from "../../../src/live/ask/offer.ts";
+import { isShareLink } from "../../../src/live/ask/share-link.ts";
+import { mountWhatIfPanel } from "../../../src/live/ask/what-if-panel.ts";
+import { previewSharedScenario } from "../../../src/live/ask/link-preview.ts";
 import type { RunSpec, Scene } from "../../../src/live/messages.ts";
 import { madeUpEngine } from "./made-up.ts";
 

@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { codeIdentity } from "../../../src/bundle/code-identity.ts";
-import { planStudy } from "../../../src/library/sweep/plan.ts";
-import { sweep } from "../../../src/library/sweep/sweep.ts";
-import { simulateJobStepwise } from "../../../src/library/sweep/sweep-work.ts";
-import { MemoryResultStore } from "../../../src/live/engine/results.ts";
+import { planStudy } from "../../../src/library/sweep/study-plan.ts";
+import { sweep } from "../../../src/library/sweep/run-sweep.ts";
+import { simulateJobStepwise } from "../../../src/library/sweep/simulate-job.ts";
+import { MemoryResultStore } from "../../../src/live/engine/memory-store.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
 sweepHere();

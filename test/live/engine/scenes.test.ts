@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { handleSimulationRequest } from "../../../src/live/engine/answers.ts";
+import { handleSimulationRequest } from "../../../src/live/engine/run-requests.ts";
 import { EVENT_COLUMNS, EVENT_KINDS } from "../../../src/live/messages.ts";
 
 /** Coarse reports miss half of the episodes, which raise readings by less than they tell. */

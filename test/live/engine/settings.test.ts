@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { build } from "../../../src/experiment/build/build.ts";
-import { handleSimulationRequest } from "../../../src/live/engine/answers.ts";
-import { openRunSpec } from "../../../src/live/engine/asked.ts";
-import { listAdjustableSettings } from "../../../src/live/engine/settings.ts";
+import { handleSimulationRequest } from "../../../src/live/engine/run-requests.ts";
+import { openRunSpec } from "../../../src/live/engine/open-spec.ts";
+import { listAdjustableSettings } from "../../../src/live/engine/adjustable-settings.ts";
 import type { RunSpec } from "../../../src/live/messages.ts";
 
 /** What the scenarios read. */

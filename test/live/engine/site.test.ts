@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { build } from "../../../src/experiment/build/build.ts";
 import { loadScenario } from "../../../src/library/load-scenario.ts";
-import { buildSiteLayout } from "../../../src/live/engine/site.ts";
+import { buildSiteLayout } from "../../../src/live/engine/site-layout.ts";
 import { type Temporary, temporaryFolder } from "../../cli/temporary.ts";
 
 let temporary: Temporary;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { handleSimulationRequest } from "../../../src/live/engine/answers.ts";
-import { jammedArea } from "../../../src/live/film/breaking.ts";
-import { nodeStatusAt } from "../../../src/live/film/facts.ts";
-import { formatFaultEntry, formatNodeFaults } from "../../../src/live/film/fault-words.ts";
-import { explainRelayOutage } from "../../../src/live/film/panel.ts";
+import { handleSimulationRequest } from "../../../src/live/engine/run-requests.ts";
+import { jammedArea } from "../../../src/live/film/fault-menu.ts";
+import { nodeStatusAt } from "../../../src/live/film/node-status.ts";
+import { formatFaultEntry, formatNodeFaults } from "../../../src/live/film/fault-text.ts";
+import { explainRelayOutage } from "../../../src/live/film/protocol-panel.ts";
 import { Recording } from "../../../src/live/film/recording.ts";
 import { askedOfShipped } from "../engine/engine-page.ts";
 import { madeUpSite, reelOf } from "./made-up.ts";

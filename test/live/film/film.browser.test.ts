@@ -6,7 +6,7 @@ import type { Browser, Locator, Page } from "playwright-core";
 import { rolldown } from "rolldown";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 
-import { buildContentSecurityPolicy } from "../../../reports/page/policy.ts";
+import { buildContentSecurityPolicy } from "../../../reports/page/content-security-policy.ts";
 import { STYLE } from "../../../reports/page/style.ts";
 import { chromiumPath, launch } from "../../reports/page/browser.ts";
 import { LOSSLESS } from "./made-up.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { AlarmFocus } from "../../../src/live/film/attention.ts";
+import { AlarmFocus } from "../../../src/live/film/alarm-focus.ts";
 import { Playhead } from "../../../src/live/film/playhead.ts";
 import { Recording } from "../../../src/live/film/recording.ts";
 import { madeUpSite, reelOf } from "./made-up.ts";

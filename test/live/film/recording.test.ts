@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Recording } from "../../../src/live/film/recording.ts";
-import { MarkCollector } from "../../../src/live/film/scene.ts";
+import { MarkCollector } from "../../../src/live/film/visible-marks.ts";
 import { ENERGY_COLUMNS } from "../../../src/live/messages.ts";
 import { madeUpReels, madeUpSite, reelOf } from "./made-up.ts";
 

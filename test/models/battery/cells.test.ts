@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { WORST_CASE_USABLE_SHARE } from "../../../models/battery/battery.ts";
-import { type CellDataSheet, usableChargeC } from "../../../models/battery/cell.ts";
+import { type CellDataSheet, usableChargeC } from "../../../models/battery/cell-model.ts";
 import { cells } from "../../../models/battery/cells.ts";
 import { checkBatteryLaws } from "../../support/laws/battery.ts";
 import { loads } from "./loads.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { type Board, boardRadio, radioFiguresForMedium } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { withCurrents } from "../../../models/board/own-currents.ts";
-import { withFirmwareCurrents } from "../../../models/board/under-firmware.ts";
+import { withCurrents } from "../../../models/board/custom-board.ts";
+import { withFirmwareCurrents } from "../../../models/board/mesh-firmware.ts";
 
 /** @throws Error where a board's figures contradict each other */
 function checkBoardLaws(board: Board): void {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { memoiseByDistance } from "../../../models/channel/by-distance.ts";
+import { memoiseByDistance } from "../../../models/channel/distance-cache.ts";
 
 test("gives what the function gives, whatever was asked before", () => {
   const few = fc.constantFrom(0, 25, 25 * Math.SQRT2, 50);

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { bernoulli, createBernoulli, lossCatalogue, none } from "../../../models/link/catalogue.ts";
-import type { LossModel } from "../../../models/link/link.ts";
+import { bernoulli, createBernoulli, lossCatalogue, none } from "../../../models/link/loss-catalogue.ts";
+import type { LossModel } from "../../../models/link/loss-model.ts";
 import { checkFrameRate, checkMeanLoss, checkPurity, linkNamed } from "../../support/laws/loss.ts";
 
 /** Ten years, the longest time that a scenario may have. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { file, readPlacedNodeNames } from "../../../models/placement/file.ts";
+import { file, readPlacedNodeNames } from "../../../models/placement/file-placement.ts";
 import { distanceM } from "../../../models/placement/placement.ts";
 
 function placed(text: string, gatewayNames: readonly string[] = ["gateway"]) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { sensors } from "../../../models/sensor/catalogue.ts";
 import { drawEpisodes } from "../../../models/sensor/episode-process.ts";
-import { deriveKey, streamKey } from "../../../sim/base/chance.ts";
+import { deriveKey, streamKey } from "../../../sim/base/random.ts";
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { samplesOf } from "../../support/laws/sensor.ts";
 import { HOUR, MINUTE, noFiles, SECOND } from "./support.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { SampleCacheBudget } from "../../../models/sensor/episodes.ts";
+import { SampleCacheBudget } from "../../../models/sensor/episode-sensor.ts";
 
 /** Whose sample k is k, labelled where it is odd; counts what it draws. */
 class Counting {

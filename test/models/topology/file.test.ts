@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { file } from "../../../models/topology/file.ts";
+import { file } from "../../../models/topology/file-topology.ts";
 import { TopologyError } from "../../../models/topology/topology.ts";
 import { edgesOf, graphOf } from "../../support/laws/graph.ts";
 import { contextOf } from "./support.ts";

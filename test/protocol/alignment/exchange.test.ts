@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { anchorPlan, planBytes } from "../../../sim/protocol/resonance/alignment/anchor-plan.ts";
+import { anchorPlan, planBytes } from "../../../sim/protocol/resonance/alignment/anchor-chunks.ts";
 import type { GatewayAlignedState } from "../../../sim/protocol/resonance/alignment/gateway-aligned-node.ts";
 import { decodeEnvelope } from "../../../sim/protocol/resonance/alignment/session-routes.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
-import { TYPE } from "../../../sim/protocol/resonance/vframe/layout.ts";
+import { TYPE } from "../../../sim/protocol/resonance/vframe/frame-format.ts";
 import { Exchange, encoder, GATEWAY, SENSOR, toldOf, trueHalves } from "./exchange.ts";
 
 type Step =

@@ -7,7 +7,7 @@ import {
   chunkRows,
   chunkSpan,
   planBytes,
-} from "../../../sim/protocol/resonance/alignment/anchor-plan.ts";
+} from "../../../sim/protocol/resonance/alignment/anchor-chunks.ts";
 import { AlignmentError } from "../../../sim/protocol/resonance/alignment/procrustes.ts";
 import { readRequest, requestDocument } from "../../../sim/protocol/resonance/alignment/session-frames.ts";
 import {

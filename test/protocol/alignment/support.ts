@@ -1,9 +1,9 @@
 /** Anchors in two spaces, for tests. */
-import { normals, streamKey } from "../../../sim/base/chance.ts";
-import { anchor } from "../../../sim/protocol/resonance/alignment/dialect.ts";
+import { normals, streamKey } from "../../../sim/base/random.ts";
+import { anchor } from "../../../sim/protocol/resonance/alignment/embedding-space.ts";
 import type { PointSet } from "../../../sim/protocol/resonance/alignment/procrustes.ts";
-import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/random-rotation.ts";
-import { decodeFloat16, encodeFloat16 } from "../../../sim/protocol/resonance/vframe/half-array.ts";
+import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/rotation.ts";
+import { decodeFloat16, encodeFloat16 } from "../../../sim/protocol/resonance/vframe/float16-array.ts";
 
 const key = streamKey("alignment", "encoder");
 

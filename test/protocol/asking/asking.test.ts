@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { CentroidClassifier } from "../../../sim/protocol/resonance/asking/learnt-model.ts";
+import { CentroidClassifier } from "../../../sim/protocol/resonance/asking/centroid-classifier.ts";
 import { QuestionReassembler, questionFrames } from "../../../sim/protocol/resonance/asking/question-frames.ts";
-import { KeywordRouter } from "../../../sim/protocol/resonance/asking/taught-network.ts";
+import { KeywordRouter } from "../../../sim/protocol/resonance/asking/train-network.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { run } from "../../../src/experiment/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";

@@ -9,11 +9,11 @@ import {
   pingDocument,
   readHandshake,
   readyDocument,
-} from "../../../sim/protocol/resonance/handshake/documents.ts";
+} from "../../../sim/protocol/resonance/handshake/messages.ts";
 import { PINGS_MAX } from "../../../sim/protocol/resonance/handshake/initiator.ts";
 import { OFFER_LIFETIME_US } from "../../../sim/protocol/resonance/handshake/responder.ts";
 import type { JsonObject } from "../../../sim/protocol/resonance/vframe/json-slice.ts";
-import { TYPE } from "../../../sim/protocol/resonance/vframe/layout.ts";
+import { TYPE } from "../../../sim/protocol/resonance/vframe/frame-format.ts";
 import { CAPABILITIES, Conversation } from "./conversation.ts";
 
 const half = () => 0.5;

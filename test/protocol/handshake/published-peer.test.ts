@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Capabilities } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
-import { readHandshake } from "../../../sim/protocol/resonance/handshake/documents.ts";
+import { readHandshake } from "../../../sim/protocol/resonance/handshake/messages.ts";
 import type { JsonObject } from "../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { CAPABILITIES, Conversation } from "./conversation.ts";
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { kvCacheBytes, layerCost, outputCost } from "../../../sim/protocol/resonance/inference/language-model.ts";
-import { languageModels } from "../../../sim/protocol/resonance/inference/language-models.ts";
+import { languageModels } from "../../../sim/protocol/resonance/inference/model-catalogue.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const world = (protocols: string, { link = "{ kind: ideal, latency: 2 ms }", more = "", duration = "3 min" } = {}) => `

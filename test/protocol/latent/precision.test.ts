@@ -12,18 +12,18 @@ import {
   PRECISIONS,
   type Precision,
   relativeError,
-} from "../../../sim/protocol/resonance/latent/precision.ts";
+} from "../../../sim/protocol/resonance/latent/quantisation.ts";
 import {
   type AdaptivePrecisionState,
   currentPrecision,
   INITIAL_ADAPTIVE_PRECISION,
   recordOffer,
   recordTransfer,
-} from "../../../sim/protocol/resonance/latent/uplink.ts";
+} from "../../../sim/protocol/resonance/latent/session-sender.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
-import { encodeFloat16 } from "../../../sim/protocol/resonance/vframe/half-array.ts";
-import { MODALITY } from "../../../sim/protocol/resonance/vframe/layout.ts";
+import { encodeFloat16 } from "../../../sim/protocol/resonance/vframe/float16-array.ts";
+import { MODALITY } from "../../../sim/protocol/resonance/vframe/frame-format.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const elements = fc.array(fc.double({ min: -100, max: 100, noNaN: true }), { minLength: 2, maxLength: 700 });

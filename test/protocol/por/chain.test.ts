@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { streamKey, uniform } from "../../../sim/base/chance.ts";
+import { streamKey, uniform } from "../../../sim/base/random.ts";
 import { normalFromUniforms } from "../../../sim/base/maths.ts";
 import {
   coherence,

@@ -1,7 +1,7 @@
 /** Phase locking where it is meant to run: on virtual nodes whose clocks drift. */
 import { describe, expect, it } from "vitest";
-import { wrapPhaseDifference } from "../../../sim/protocol/resonance/por/phase.ts";
-import { por } from "../../../sim/protocol/resonance/por/settings.ts";
+import { wrapPhaseDifference } from "../../../sim/protocol/resonance/por/phase-math.ts";
+import { por } from "../../../sim/protocol/resonance/por/por-protocol.ts";
 import { World } from "../../../sim/world.ts";
 import { runText } from "../../support/scenarios.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";

@@ -8,7 +8,7 @@ import {
   type PhaseNetwork,
   type PhaseState,
 } from "../../../sim/protocol/resonance/por/phase-lock.ts";
-import { por } from "../../../sim/protocol/resonance/por/settings.ts";
+import { por } from "../../../sim/protocol/resonance/por/por-protocol.ts";
 import { EPOCH_US, FakeHost } from "../../support/fake-host.ts";
 import { TimedHost } from "./timed-host.ts";
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { resonate } from "../../../sim/protocol/resonance/por/two-vector.ts";
+import { resonate } from "../../../sim/protocol/resonance/por/vector-convergence.ts";
 
 const norm = (a: ArrayLike<number>, b: ArrayLike<number>) =>
   Math.sqrt(Array.from(a).reduce((sum, value, i) => sum + (value - b[i]) ** 2, 0));

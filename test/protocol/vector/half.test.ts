@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { fromFloat16Bits, toFloat16Bits } from "../../../sim/protocol/resonance/vector/half.ts";
+import { fromFloat16Bits, toFloat16Bits } from "../../../sim/protocol/resonance/vector/float16.ts";
 
 /** The runtime's own half-precision arrays (Node 24 has them). */
 const Oracle = (globalThis as unknown as { Float16Array: new (buffer: ArrayBuffer) => { [index: number]: number } })

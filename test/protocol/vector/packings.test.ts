@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { type PackingName, packings } from "../../../sim/protocol/resonance/vector/catalogue.ts";
+import { type PackingName, packings } from "../../../sim/protocol/resonance/vector/packings.ts";
 import { VectorError } from "../../../sim/protocol/resonance/vector/packing.ts";
 
 const names = Object.keys(packings) as PackingName[];

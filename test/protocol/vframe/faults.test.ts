@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { decodeFrame, readHeader, UNCOMPRESSED_WARNING } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
 import { FrameError, type FrameErrorCode } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
-import type { Frame } from "../../../sim/protocol/resonance/vframe/layout.ts";
+import type { Frame } from "../../../sim/protocol/resonance/vframe/frame-format.ts";
 import { byteSlice, f16Slice, sparseSlice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 import { compress } from "../../../sim/protocol/resonance/vframe/zstd.ts";
 import { frameOf } from "./support.ts";

@@ -5,7 +5,7 @@
 import { expect, it } from "vitest";
 import { decodeFrame, UNCOMPRESSED_WARNING } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
-import type { Slice } from "../../../sim/protocol/resonance/vframe/layout.ts";
+import type { Slice } from "../../../sim/protocol/resonance/vframe/frame-format.ts";
 import { readMessage } from "../../../sim/protocol/resonance/vframe/message.ts";
 import { byteSlice, f16Slice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 import { frameOf } from "./support.ts";

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
-import { Opener, Sealer } from "../../../sim/protocol/resonance/vframe/seal.ts";
+import { Opener, Sealer } from "../../../sim/protocol/resonance/vframe/encryption.ts";
 import { frames } from "./support.ts";
 
 const session = { key: new Uint8Array(32).fill(9), salt: new Uint8Array(12).fill(2), direction: "responder" } as const;

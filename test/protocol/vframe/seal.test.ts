@@ -2,7 +2,7 @@ import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { describe, expect, it } from "vitest";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
-import { directionKey, Opener, Sealer } from "../../../sim/protocol/resonance/vframe/seal.ts";
+import { directionKey, Opener, Sealer } from "../../../sim/protocol/resonance/vframe/encryption.ts";
 import { f16Slice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 import { frameOf, hexOf, unhex } from "./support.ts";
 

@@ -1,7 +1,7 @@
 /** Frames for tests. */
 import fc from "fast-check";
-import type { Frame, Slice } from "../../../sim/protocol/resonance/vframe/layout.ts";
-import { DTYPE, type FrameType, type Modality } from "../../../sim/protocol/resonance/vframe/layout.ts";
+import type { Frame, Slice } from "../../../sim/protocol/resonance/vframe/frame-format.ts";
+import { DTYPE, type FrameType, type Modality } from "../../../sim/protocol/resonance/vframe/frame-format.ts";
 import { byteSlice, f16Slice, q4Slice, sparseSlice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 
 export const unhex = (text: string) => Uint8Array.from(text.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { fromFloat16Bits, toFloat16Bits } from "../../../sim/protocol/resonance/vector/half.ts";
-import { decodeFloat16, encodeFloat16 } from "../../../sim/protocol/resonance/vframe/half-array.ts";
+import { fromFloat16Bits, toFloat16Bits } from "../../../sim/protocol/resonance/vector/float16.ts";
+import { decodeFloat16, encodeFloat16 } from "../../../sim/protocol/resonance/vframe/float16-array.ts";
 import {
   f16Slice,
   i8Slice,

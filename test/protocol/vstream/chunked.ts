@@ -1,5 +1,5 @@
 /** Content for streams. */
-import type { FrameType } from "../../../sim/protocol/resonance/vframe/layout.ts";
+import type { FrameType } from "../../../sim/protocol/resonance/vframe/frame-format.ts";
 import type { Message } from "../../../sim/protocol/resonance/vframe/message.ts";
 import { byteSlice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 

@@ -10,7 +10,7 @@ import {
   readControl,
   type StreamControl,
   tailDocument,
-} from "../../../sim/protocol/resonance/vstream/control.ts";
+} from "../../../sim/protocol/resonance/vstream/control-frames.ts";
 import { StreamError } from "../../../sim/protocol/resonance/vstream/stream-error.ts";
 
 const digits = (length: number) =>

@@ -3,9 +3,9 @@ import { parse, View } from "vega";
 import { expressionInterpreter } from "vega-interpreter";
 import { describe, expect, it } from "vitest";
 import type { Chart, Theme } from "../../../reports/charts/chart.ts";
-import { buildRunCharts } from "../../../reports/charts/charts.ts";
+import { buildRunCharts } from "../../../reports/charts/run-charts.ts";
 import { compileChart, compilePicture, vegaConfigForTheme } from "../../../reports/charts/compile.ts";
-import { printable } from "../../../reports/text.ts";
+import { printable } from "../../../reports/terminal-text.ts";
 import type { RunResult } from "../../../src/experiment/result.ts";
 import { type Made, madeResult, madeTables, NO_TABLES } from "./synthetic.ts";
 

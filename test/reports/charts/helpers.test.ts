@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { ringLayout } from "../../../reports/charts/layout.ts";
+import { ringLayout } from "../../../reports/charts/ring-layout.ts";
 import { buildMapData } from "../../../reports/charts/map-data.ts";
-import { chooseTimeUnit, formatSiQuantity, logTicks } from "../../../reports/charts/values.ts";
+import { chooseTimeUnit, formatSiQuantity, logTicks } from "../../../reports/charts/chart-values.ts";
 import { madeTables } from "./synthetic.ts";
 
 describe("places without positions", () => {

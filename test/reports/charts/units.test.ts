@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { buildRunCharts } from "../../../reports/charts/charts.ts";
+import { buildRunCharts } from "../../../reports/charts/run-charts.ts";
 import { renderSvg } from "../../../reports/render/svg.ts";
 import { type Made, madeResult, madeTables } from "./synthetic.ts";
 

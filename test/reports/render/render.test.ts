@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { buildRunCharts } from "../../../reports/charts/charts.ts";
+import { buildRunCharts } from "../../../reports/charts/run-charts.ts";
 import { renderPng } from "../../../reports/render/png.ts";
 import { renderSvg } from "../../../reports/render/svg.ts";
 import { type Made, madeResult, madeTables } from "../charts/synthetic.ts";

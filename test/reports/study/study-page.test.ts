@@ -7,7 +7,7 @@ import { renderSvg } from "../../../reports/render/svg.ts";
 import { renderStudyFiles, renderStudyPage } from "../../../reports/study/page.ts";
 import { buildStudyView } from "../../../reports/study/view.ts";
 import type { Study } from "../../../src/experiment/sweep/study.ts";
-import { concludeStudy } from "../../../src/verdict/verdict.ts";
+import { concludeStudy } from "../../../src/verdict/conclusion.ts";
 import { madeUp } from "../../support/made-studies.ts";
 import { axisOf, studyByRuns } from "../../support/studies.ts";
 import { CASES, exploredView, LARGE, ODD_NAME } from "./cases.ts";

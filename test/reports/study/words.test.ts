@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import type { Board } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { formatSize, formatYears } from "../../../reports/protocols/gauge.ts";
+import { formatSize, formatYears } from "../../../reports/protocols/primary-metric.ts";
 import { glossaryEntries, namedProtocols } from "../../../reports/protocols/names.ts";
-import type { ArmSummary } from "../../../reports/protocols/summary.ts";
-import { capital, formatMissed, formatShare, missedClause } from "../../../reports/protocols/words.ts";
-import { SettingNames } from "../../../reports/study/settings.ts";
+import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
+import { capital, formatMissed, formatShare, missedClause } from "../../../reports/protocols/metric-text.ts";
+import { SettingNames } from "../../../reports/study/setting-names.ts";
 import { baselineProtocols } from "../../../sim/protocol/baseline/catalogue.ts";
 import { resonanceProtocols } from "../../../sim/protocol/resonance/catalogue.ts";
-import type { MissStatistics } from "../../../src/verdict/alarms.ts";
+import type { MissStatistics } from "../../../src/verdict/missed-alarms.ts";
 import { axisOf } from "../../support/studies.ts";
 
 describe("names of protocols", () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { lifeAssumptions, worstCaseNote } from "../../../reports/protocols/words.ts";
-import { rankRun } from "../../../reports/verdict/run.ts";
+import { lifeAssumptions, worstCaseNote } from "../../../reports/protocols/metric-text.ts";
+import { rankRun } from "../../../reports/verdict/run-ranking.ts";
 import type { RunResult } from "../../../src/experiment/result.ts";
 import { lives, resultOf } from "./made.ts";
 

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { rankRun } from "../../../reports/verdict/run.ts";
+import { rankRun } from "../../../reports/verdict/run-ranking.ts";
 import type { Metrics } from "../../../src/experiment/result.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
-import { verdictOf } from "../../../src/features/compare/run-text.ts";
+import { verdictOf } from "../../../src/features/compare/run-report.ts";
 import { mqttMetrics } from "../sample.ts";
 import { all, lives, type Made, resultOf } from "./made.ts";
 

@@ -4,7 +4,7 @@ import { readOverrides } from "../../../src/scenario/overrides.ts";
 import type { SweptAxis } from "../../../src/scenario/sweep/axis.ts";
 import { cellOverrides, countCells, enumerateCells } from "../../../src/scenario/sweep/cells.ts";
 import type { Exclusion } from "../../../src/scenario/sweep/exclusion.ts";
-import { toSweptValue } from "../../../src/scenario/sweep/written.ts";
+import { toSweptValue } from "../../../src/scenario/sweep/format-value.ts";
 
 const names = ["a", "b", "c", "d"] as const;
 

@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { parseScenario } from "../../../src/scenario/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
 import { cellOverrides, enumerateCells } from "../../../src/scenario/sweep/cells.ts";
-import { type LoadSweepOptions, loadSweep } from "../../../src/scenario/sweep/load.ts";
-import { readSweep } from "../../../src/scenario/sweep/read.ts";
+import { type LoadSweepOptions, loadSweep } from "../../../src/scenario/sweep/load-sweep.ts";
+import { readSweep } from "../../../src/scenario/sweep/read-sweep.ts";
 
 const HALL = `title: Ten machines
 seed: hall-1

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
-import { AwakeOverhead } from "../../../sim/energy/awake.ts";
+import { AwakeOverhead } from "../../../sim/energy/awake-overhead.ts";
 import { POWER_STATE } from "../../../sim/energy/ledger.ts";
 import { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";

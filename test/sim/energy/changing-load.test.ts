@@ -3,7 +3,7 @@ import type { BatteryModel } from "../../../models/battery/battery.ts";
 import { createKibam } from "../../../models/battery/kibam.ts";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { STRETCH_US } from "../../../sim/energy/mortality.ts";
+import { STRETCH_US } from "../../../sim/energy/battery-depletion.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { toyProtocol } from "../../support/toy-protocols.ts";

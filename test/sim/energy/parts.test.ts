@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { createKibam } from "../../../models/battery/kibam.ts";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import type { PeripheralDraw } from "../../../models/part/part.ts";
+import type { PeripheralDraw } from "../../../models/part/peripheral.ts";
 import type { Panel } from "../../../models/solar/panel.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";

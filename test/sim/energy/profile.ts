@@ -1,6 +1,6 @@
 /** Batteries under loads that are known beforehand: the mortality's verdict, and an integration step by step. */
 import type { BatteryModel } from "../../../models/battery/battery.ts";
-import { BatteryDepletion } from "../../../sim/energy/mortality.ts";
+import { BatteryDepletion } from "../../../sim/energy/battery-depletion.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
 
 /** Currents that follow each other again and again; lengths in ms. */

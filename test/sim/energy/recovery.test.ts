@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createKibam } from "../../../models/battery/kibam.ts";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
-import { STRETCH_US } from "../../../sim/energy/mortality.ts";
+import { STRETCH_US } from "../../../sim/energy/battery-depletion.ts";
 import { availableAfter, deathUs, type Profile, type Telling, type Wells } from "./profile.ts";
 
 const LARGEST_A = 0.02;

@@ -1,9 +1,9 @@
 /** The board nrf52840 against Nordic's measurements of Thread on it (nRF Connect SDK, "OpenThread power consumption"). */
 import { expect, test } from "vitest";
-import { nrf52840 } from "../../../models/board/nrf52840.ts";
+import { nrf52840 } from "../../../models/board/nrf52-boards.ts";
 import { POWER_STATE } from "../../../sim/energy/ledger.ts";
 import { BYTE_US } from "../../../sim/radio/ieee802154/standard.ts";
-import { frameWakeC } from "../../../sim/radio/ieee802154/wake-up.ts";
+import { frameWakeC } from "../../../sim/radio/ieee802154/wake-up-charge.ts";
 import { World } from "../../../sim/world.ts";
 import { radioWorldOf } from "../../support/radio-worlds.ts";
 import { silent } from "../../support/toy-protocols.ts";

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { countDatagramFrames } from "../../../sim/net/datagram-frames.ts";
-import { fragment } from "../../../sim/net/sixlowpan/fragment.ts";
+import { countDatagramFrames } from "../../../sim/net/fragment-count.ts";
+import { fragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { compress, SERVICE_PORT } from "../../../sim/net/sixlowpan/iphc.ts";
 import { MAX_PAYLOAD_BYTES } from "../../../sim/radio/ieee802154/standard.ts";
-import { createMedium } from "../../../sim/radio/media.ts";
+import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
 
 it("a datagram takes the frames that the network layer makes of it", () => {

@@ -2,10 +2,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { levelHdc } from "../../../models/encoder/level-hdc.ts";
-import { streamKey } from "../../../sim/base/chance.ts";
+import { streamKey } from "../../../sim/base/random.ts";
 import type { Protocol } from "../../../sim/host.ts";
-import { DuplicateFilter } from "../../../sim/net/echoes.ts";
-import { cachePacket } from "../../../sim/net/packet-memo.ts";
+import { DuplicateFilter } from "../../../sim/net/duplicate-filter.ts";
+import { cachePacket } from "../../../sim/net/packet-cache.ts";
 import { UDP_PORT_BASE } from "../../../sim/net/sixlowpan/iphc.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { resonance } from "../../../sim/protocol/resonance/resonance.ts";

@@ -2,9 +2,9 @@
 import fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
-import { FrameBufferPool } from "../../../sim/net/frame-buffers.ts";
+import { FrameBufferPool } from "../../../sim/net/frame-buffer-pool.ts";
 import { FlightPool } from "../../../sim/net/instant-links.ts";
-import { cachePacket } from "../../../sim/net/packet-memo.ts";
+import { cachePacket } from "../../../sim/net/packet-cache.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
 import { World } from "../../../sim/world.ts";

@@ -1,9 +1,9 @@
 /** Several gateways in one world: each serves its own network, and short addresses are each network's own. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createBernoulli } from "../../../models/link/catalogue.ts";
+import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import { Routes } from "../../../sim/net/routes.ts";
-import { createMedium } from "../../../sim/radio/media.ts";
+import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { protocol as mqtt } from "../../baseline/mqtt/support.ts";
 import { radioRecipe, radioWorldOf } from "../../support/radio-worlds.ts";

@@ -1,7 +1,7 @@
 /** Every frame of one exchange over three hops of radio, and of events that need one frame or two, derived by hand. */
 import { describe, expect, it } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
-import { parseFragment } from "../../../sim/net/sixlowpan/fragment.ts";
+import { parseFragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { decompressWithoutAddresses } from "../../../sim/net/sixlowpan/iphc.ts";
 import { decodeSegmentUnchecked } from "../../../sim/net/tcp/segment.ts";
 import { World } from "../../../sim/world.ts";

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { SendOutcome } from "../../../sim/host.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
-import type { LinkLayer } from "../../../sim/net/carrier.ts";
+import type { LinkLayer } from "../../../sim/net/link-layer.ts";
 import { IpNetwork } from "../../../sim/net/ip-network.ts";
 import { Routes } from "../../../sim/net/routes.ts";
 import { compress, decompress } from "../../../sim/net/sixlowpan/iphc.ts";

@@ -1,13 +1,13 @@
 /** What must hold in every small world of radios, whatever protocol runs in it. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { streamKey } from "../../../sim/base/chance.ts";
+import { streamKey } from "../../../sim/base/random.ts";
 import { POWER_STATE, POWER_STATE_COUNT, type PowerState } from "../../../sim/energy/ledger.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { builtInCatalogues } from "../../../src/scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../../src/scenario/built-in-catalogues.ts";
 import { protocol as mqtt } from "../../baseline/mqtt/support.ts";
 import { broken, violationsOf } from "../../support/invariants.ts";
 import { type RadioRecipe, radioRecipe, radioWorldOf, withWindows } from "../../support/radio-worlds.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { createBernoulli } from "../../../models/link/catalogue.ts";
-import { buildRows } from "../../../sim/net/air/rows.ts";
+import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
+import { buildRows } from "../../../sim/net/air/power-rows.ts";
 import type { Ieee802154Spec, ListeningSpec } from "../../../sim/radio/ieee802154/spec.ts";
-import { createMedium } from "../../../sim/radio/media.ts";
+import { createMedium } from "../../../sim/radio/medium-factory.ts";
 
 const NOISE_DBM = -100;
 const ON: ListeningSpec = { kind: "always-on" };

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { topologyCatalogue as t } from "../../../models/topology/catalogue.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
-import { etxTree, type LinkLoss } from "../../../sim/net/routing.ts";
+import { etxTree, type LinkLoss } from "../../../sim/net/etx-tree.ts";
 import { contextOf } from "../../models/topology/support.ts";
 import { graphOf } from "../../support/laws/graph.ts";
 

@@ -2,9 +2,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
-import { createBernoulli } from "../../../models/link/catalogue.ts";
+import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import { createGilbertElliott } from "../../../models/link/gilbert-elliott.ts";
-import type { LossModel } from "../../../models/link/link.ts";
+import type { LossModel } from "../../../models/link/loss-model.ts";
 import type { Host, Protocol } from "../../../sim/host.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";

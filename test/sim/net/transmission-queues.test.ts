@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "../../../sim/net/transmission.ts";
+import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "../../../sim/net/transmission-pool.ts";
 
 const NODES = 3;
 const FRAME = new Uint8Array(1);

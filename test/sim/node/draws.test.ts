@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { deriveKey, RngKeyArray, streamKey } from "../../../sim/base/chance.ts";
-import { NodeRng } from "../../../sim/node/draws.ts";
+import { deriveKey, RngKeyArray, streamKey } from "../../../sim/base/random.ts";
+import { NodeRng } from "../../../sim/node/node-rng.ts";
 
 const NODES = 3;
 const keys = new RngKeyArray(NODES, (node) => deriveKey(streamKey("seed", "node"), `node-${node}`));

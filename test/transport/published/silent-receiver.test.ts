@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from "vitest";
-import { pingDocument, readHandshake } from "../../../sim/protocol/resonance/handshake/documents.ts";
+import { pingDocument, readHandshake } from "../../../sim/protocol/resonance/handshake/messages.ts";
 import { HandshakeInitiator } from "../../../sim/protocol/resonance/handshake/initiator.ts";
 import { latentCapabilities } from "../../../sim/protocol/resonance/latent/session.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
@@ -7,8 +7,8 @@ import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
 import type { JsonObject } from "../../../sim/protocol/resonance/vframe/json-slice.ts";
 import { type Message, readMessage, sync, think } from "../../../sim/protocol/resonance/vframe/message.ts";
 import { f16Slice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
-import { tailDocument } from "../../../sim/protocol/resonance/vstream/control.ts";
-import { sequenceSpace } from "../../../sim/protocol/resonance/vstream/numbering.ts";
+import { tailDocument } from "../../../sim/protocol/resonance/vstream/control-frames.ts";
+import { sequenceSpace } from "../../../sim/protocol/resonance/vstream/sequence-spaces.ts";
 import { UdpLinks } from "../../../src/transport/udp/udp-links.ts";
 import { anyPort, Listening, peer, until } from "../listening.ts";
 

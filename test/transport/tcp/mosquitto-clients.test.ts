@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { promisify } from "node:util";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { WallClock } from "../../../src/transport/clock/wall-clock.ts";
-import { SocketHost } from "../../../src/transport/real-host.ts";
+import { SocketHost } from "../../../src/transport/socket-host.ts";
 import { protocol } from "../../baseline/mqtt/support.ts";
 import { findMosquitto } from "./mosquitto.ts";
 

@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, it } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
-import type { MqttClientNode } from "../../../sim/protocol/baseline/mqtt/protocol.ts";
+import type { MqttClientNode } from "../../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import { WallClock } from "../../../src/transport/clock/wall-clock.ts";
-import { SocketHost } from "../../../src/transport/real-host.ts";
+import { SocketHost } from "../../../src/transport/socket-host.ts";
 import { protocol, samples } from "../../baseline/mqtt/support.ts";
 import { findMosquitto, startMosquitto } from "./mosquitto.ts";
 

@@ -1,13 +1,13 @@
 /** Bluetooth mesh protocol definition and settings: managed flooding over advertisements. */
 import { describe, setting, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
-import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
+import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext } from "../../mesh/protocol-model.ts";
 import { MessageIdTable } from "../../mesh/seen-cache.ts";
-import { createRoleAssigner, nodeSelectionSetting } from "../chosen-nodes.ts";
-import { NumericIds } from "../name-numbers.ts";
-import { reportCatalogue, reportHeartbeats, reportNotes, resolveReportingPolicy } from "../report-settings.ts";
-import { BluetoothMeshNode, persistentState } from "./mesh-node.ts";
+import { createRoleAssigner, nodeSelectionSetting } from "../node-selection.ts";
+import { NumericIds } from "../numeric-ids.ts";
+import { reportCatalogue, reportHeartbeats, reportNotes, resolveReportingPolicy } from "../mesh-reporting.ts";
+import { BluetoothMeshNode, persistentState } from "./bluetooth-mesh-node.ts";
 import { ADDRESS_MAX, PACKET_BYTES, TTL_MAX } from "./packet.ts";
 
 const ZEPHYR = "zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/Kconfig";

@@ -17,7 +17,7 @@
  * transport.c.
  */
 import { EventError } from "../../mesh/event-error.ts";
-import { DecodeCache } from "../../mesh/frame-memo.ts";
+import { DecodeCache } from "../../mesh/decode-cache.ts";
 
 const HEADER_BYTES = 9;
 const CONTENT_AT = HEADER_BYTES + 1 + 3;

@@ -3,13 +3,13 @@
 import type { Values } from "../../../base/parameters.ts";
 import { describe } from "../../../base/parameters.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
-import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
+import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import type { ProtocolContext, SignOfLife } from "../../mesh/protocol-model.ts";
 import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-pace.ts";
+import { defaultHeartbeatUs, rateLimitSettings } from "../../mesh/report-rate-limit.ts";
 import { batchNotes, batchUs, everySampleHeartbeat } from "../batch.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
-import { recoverTimestamp } from "../news.ts";
+import { recoverTimestamp } from "../reading-timestamps.ts";
 import { encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
 import { deadbandNotes, reportingWork } from "../report-rule.ts";
 import type { SampleReporterSettings } from "../sample-reporter.ts";
@@ -29,7 +29,7 @@ import {
 import { buildNotification, TOKEN_BYTES } from "./notification.ts";
 import type { ObservationPort, ObservedResource } from "./observation.ts";
 import { Observation } from "./observation.ts";
-import { DIRECTORY_PATH, readEndpointName } from "./registration.ts";
+import { DIRECTORY_PATH, readEndpointName } from "./resource-directory.ts";
 import type { ServerSettings } from "./server-node.ts";
 import { CoapServerNode } from "./server-node.ts";
 

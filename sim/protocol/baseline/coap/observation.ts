@@ -3,9 +3,9 @@
  * timeout.
  */
 import type { PlainData } from "../../../host.ts";
-import { isNewerReading } from "../news.ts";
+import { isNewerReading } from "../reading-timestamps.ts";
 import { decodeReadings, type PayloadFormat, type Reading } from "../payload.ts";
-import { ConfirmableExchange, type ExchangePort, MAX_TRANSMIT_WAIT_US } from "./exchange.ts";
+import { ConfirmableExchange, type ExchangePort, MAX_TRANSMIT_WAIT_US } from "./confirmable-exchange.ts";
 import {
   CODE,
   type CoapMessage,
@@ -17,7 +17,7 @@ import {
   readNumberOption,
   request,
 } from "./message.ts";
-import { REGISTRATION_LIFETIME_US } from "./registration.ts";
+import { REGISTRATION_LIFETIME_US } from "./resource-directory.ts";
 
 export type ObservationCounter = "duplicate" | "outdated" | "malformed" | "given-up";
 

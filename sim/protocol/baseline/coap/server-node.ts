@@ -6,10 +6,10 @@
  * resends its last reading.
  */
 import type { Host, PlainData } from "../../../host.ts";
-import type { Comparison } from "../../mesh/comparing.ts";
+import type { Comparison } from "../../mesh/change-comparison.ts";
 import type { PayloadSink, SampleReporterSettings } from "../sample-reporter.ts";
 import { ReportingNode } from "../sample-reporter.ts";
-import { ConfirmableExchange, MAX_TRANSMIT_WAIT_US } from "./exchange.ts";
+import { ConfirmableExchange, MAX_TRANSMIT_WAIT_US } from "./confirmable-exchange.ts";
 import type { CoapMessage } from "./message.ts";
 import {
   CODE,
@@ -25,7 +25,7 @@ import {
 } from "./message.ts";
 import type { ContentSettings } from "./notification.ts";
 import { buildNotification, contentResponse } from "./notification.ts";
-import { buildRegistration, CONFIRM_EARLY_US, DAY_US } from "./registration.ts";
+import { buildRegistration, CONFIRM_EARLY_US, DAY_US } from "./resource-directory.ts";
 
 // Bounded queue of readings awaiting notification, plus the resource's latest value.
 

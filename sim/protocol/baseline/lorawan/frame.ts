@@ -7,7 +7,7 @@
  * | 1 | 4 | DevAddr | device address |
  * | 5 | 1 | FCtrl | flags; FOpts length in the low four bits |
  * | 6 | 2 | FCnt | low 16 bits of the frame counter |
- * | 8 | n | FOpts | MAC commands: `link-settings.ts` |
+ * | 8 | n | FOpts | MAC commands: `link-adr-commands.ts` |
  * | 8 + n | 1 or 0 | FPort | omitted without a payload |
  * | 9 + n | m | FRMPayload | |
  * | last | 4 | MIC | |

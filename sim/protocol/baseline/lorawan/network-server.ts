@@ -5,7 +5,7 @@
 import { isSameBytes } from "../../../base/bytes.ts";
 import type { LorawanHost, LorawanRadio } from "../../../base/lorawan-radio.ts";
 import type { Address, PlainData } from "../../../host.ts";
-import { recoverTimestamp } from "../news.ts";
+import { recoverTimestamp } from "../reading-timestamps.ts";
 import { decodeReadings } from "../payload.ts";
 import { type DataFrame, decodeFrame, decodeJoin, encodeFrame, encodeJoinAccept, FCNT_MODULUS } from "./frame.ts";
 import {
@@ -14,8 +14,8 @@ import {
   isLinkAdrAnsOk,
   linkSettingsEqual as isSameSetting,
   type LinkSettings,
-} from "./link-settings.ts";
-import { ADR_HISTORY_LENGTH, type LinkRecord, networkServers, type UplinkRecord } from "./network-servers.ts";
+} from "./link-adr-commands.ts";
+import { ADR_HISTORY_LENGTH, type LinkRecord, networkServers, type UplinkRecord } from "./adr-algorithms.ts";
 import type { LorawanNetwork } from "./settings.ts";
 
 /** A frame as a gateway received it. */

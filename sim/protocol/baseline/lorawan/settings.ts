@@ -3,13 +3,13 @@
 import type { Values } from "../../../base/parameters.ts";
 import { describe } from "../../../base/parameters.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
-import type { NumericIds } from "../name-numbers.ts";
+import type { NumericIds } from "../numeric-ids.ts";
 import type { SampleReporterSettings } from "../sample-reporter.ts";
-import type { DeviceStackName } from "./device-stacks.ts";
-import { deviceStacks } from "./device-stacks.ts";
-import type { NetworkServerName } from "./network-servers.ts";
-import { networkServers } from "./network-servers.ts";
-import type { UplinkSettings } from "./uplinks.ts";
+import type { DeviceStackName } from "./join-strategies.ts";
+import { deviceStacks } from "./join-strategies.ts";
+import type { NetworkServerName } from "./adr-algorithms.ts";
+import { networkServers } from "./adr-algorithms.ts";
+import type { UplinkSettings } from "./class-a-mac.ts";
 
 const { unit, decimals, batch } = MQTT_PARAMETERS;
 

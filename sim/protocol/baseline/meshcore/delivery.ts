@@ -8,7 +8,7 @@ import type { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { SeenCache } from "../../mesh/seen-cache.ts";
 import type { DirectMessageSource } from "../direct-messages.ts";
 import { countDirectMessageArrival } from "../direct-messages.ts";
-import type { NumericIds } from "../name-numbers.ts";
+import type { NumericIds } from "../numeric-ids.ts";
 import type { MeshCorePacket, MeshCoreReading, PathReturn } from "./packet.ts";
 import {
   ackCode,

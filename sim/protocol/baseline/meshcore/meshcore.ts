@@ -1,19 +1,19 @@
 /** MeshCore protocol definition and settings: a LoRa mesh in which only repeaters forward. */
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
-import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
+import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { MessageIdTable } from "../../mesh/seen-cache.ts";
-import { createRoleAssigner, nodeSelectionSetting } from "../chosen-nodes.ts";
+import { createRoleAssigner, nodeSelectionSetting } from "../node-selection.ts";
 import { DIRECT_MESSAGE_COUNTERS, MESSAGE_PARAMETERS, resolveDirectMessageTraffic } from "../direct-messages.ts";
-import { NumericIds } from "../name-numbers.ts";
+import { NumericIds } from "../numeric-ids.ts";
 import {
   reportCatalogue,
   reportHeartbeats,
   reportIntervalWarnings,
   reportNotes,
   resolveReportingPolicy,
-} from "../report-settings.ts";
+} from "../mesh-reporting.ts";
 import { MeshCoreNode, persistentState } from "./meshcore-node.ts";
 import { decodePacket, encodeReading, frameBytes, PATH_MAX } from "./packet.ts";
 

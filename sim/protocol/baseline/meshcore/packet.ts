@@ -13,7 +13,7 @@
 
 import { hashName } from "../../../base/name-index.ts";
 import { EventError } from "../../mesh/event-error.ts";
-import { DecodeCache } from "../../mesh/frame-memo.ts";
+import { DecodeCache } from "../../mesh/decode-cache.ts";
 
 export const PAYLOAD_BYTES_MAX = 184;
 /** `MAX_PATH_SIZE`; the length has six bits. */

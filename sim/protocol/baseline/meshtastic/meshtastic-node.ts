@@ -3,18 +3,18 @@
  * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/modules and src/mesh/Default.cpp.
  */
 import type { Address, Host, PlainData, SampleBlock, SendOutcome } from "../../../host.ts";
-import type { Comparison } from "../../mesh/comparing.ts";
-import { BaseNode } from "../../mesh/frame-node.ts";
+import type { Comparison } from "../../mesh/change-comparison.ts";
+import { BaseNode } from "../../mesh/base-node.ts";
 import type { DirectMessageTraffic } from "../direct-messages.ts";
 import { countDirectMessageArrival, DirectMessageSource } from "../direct-messages.ts";
-import type { NumericIds } from "../name-numbers.ts";
-import type { MeshReporterState, ReportingPolicy } from "../report-settings.ts";
-import { MeshReporter, REPORT_TIMER } from "../report-settings.ts";
-import type { BackgroundSettings } from "./background.ts";
-import { BackgroundTraffic, UTILISATION_LIMIT } from "./background.ts";
-import type { IntervalSettings } from "./intervals.ts";
-import { effectiveIntervals } from "./intervals.ts";
-import { congestionFactor, OnlineNodes } from "./online.ts";
+import type { NumericIds } from "../numeric-ids.ts";
+import type { MeshReporterState, ReportingPolicy } from "../mesh-reporting.ts";
+import { MeshReporter, REPORT_TIMER } from "../mesh-reporting.ts";
+import type { BackgroundSettings } from "./background-traffic.ts";
+import { BackgroundTraffic, UTILISATION_LIMIT } from "./background-traffic.ts";
+import type { IntervalSettings } from "./broadcast-intervals.ts";
+import { effectiveIntervals } from "./broadcast-intervals.ts";
+import { congestionFactor, OnlineNodes } from "./online-nodes.ts";
 import type { Packet } from "./packet.ts";
 import { encodeReading, PORT } from "./packet.ts";
 import type { Role } from "./roles.ts";

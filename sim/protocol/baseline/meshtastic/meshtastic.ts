@@ -1,23 +1,23 @@
 /** Meshtastic protocol definition and settings: a LoRa mesh with managed flooding. */
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
-import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
+import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { DIRECT_MESSAGE_COUNTERS, MESSAGE_PARAMETERS, resolveDirectMessageTraffic } from "../direct-messages.ts";
-import { NumericIds } from "../name-numbers.ts";
-import { reportCatalogue, reportHeartbeats, reportNotes, resolveReportingPolicy } from "../report-settings.ts";
-import { BACKGROUND_PARAMETERS } from "./background.ts";
-import { slotUs } from "./contention.ts";
+import { NumericIds } from "../numeric-ids.ts";
+import { reportCatalogue, reportHeartbeats, reportNotes, resolveReportingPolicy } from "../mesh-reporting.ts";
+import { BACKGROUND_PARAMETERS } from "./background-traffic.ts";
+import { slotUs } from "./contention-window.ts";
 import {
   defaultIntervalNotes,
   LONG_FAST_SYMBOL_US,
   largeMeshWarnings,
   raisedIntervalWarnings,
   slowSensorWarnings,
-} from "./intervals.ts";
+} from "./broadcast-intervals.ts";
 import { MeshtasticNode, persistentState } from "./meshtastic-node.ts";
-import { lastByte } from "./next-hops.ts";
+import { lastByte } from "./next-hop-table.ts";
 import { decodePacket, encodePacket, encodeReading, HOPS_MAX, PORT } from "./packet.ts";
 import { assignRoles, ROLE_PARAMETERS } from "./roles.ts";
 

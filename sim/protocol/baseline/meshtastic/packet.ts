@@ -15,7 +15,7 @@
  * telemetry.proto.
  */
 import { EventError } from "../../mesh/event-error.ts";
-import { DecodeCache } from "../../mesh/frame-memo.ts";
+import { DecodeCache } from "../../mesh/decode-cache.ts";
 import { FIXED_32, fieldTag, LENGTH_DELIMITED, readFields, VARINT } from "../../mesh/protobuf-fields.ts";
 
 // A reading as `Telemetry` with `EnvironmentMetrics` (telemetry.proto), in the first field, timestamped in whole seconds.

@@ -6,8 +6,8 @@
 import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
 import type { MessageIdTable } from "../../mesh/seen-cache.ts";
 import { SeenCache } from "../../mesh/seen-cache.ts";
-import { retransmissionTimeoutUs } from "./contention.ts";
-import { hopsAway, lastByte, NextHopTable } from "./next-hops.ts";
+import { retransmissionTimeoutUs } from "./contention-window.ts";
+import { hopsAway, lastByte, NextHopTable } from "./next-hop-table.ts";
 import type { Packet, PacketDraft } from "./packet.ts";
 import { BROADCAST, decodePacket, encodePacket, PORT, relayedCopy } from "./packet.ts";
 import type { Role } from "./roles.ts";

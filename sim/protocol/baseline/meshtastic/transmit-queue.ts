@@ -4,7 +4,7 @@
  * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/mesh/RadioLibInterface.cpp and MeshPacketQueue.cpp.
  */
 import type { Host, PlainData } from "../../../host.ts";
-import { lateRelaySlots, originBackoffSlots, relayBackoffSlots } from "./contention.ts";
+import { lateRelaySlots, originBackoffSlots, relayBackoffSlots } from "./contention-window.ts";
 import type { Role } from "./roles.ts";
 
 /** `MAX_TX_QUEUE` */

@@ -6,7 +6,7 @@
  */
 
 import type { PlainData } from "../../../host.ts";
-import { backoffUs } from "../backoff.ts";
+import { backoffUs } from "../reconnect-backoff.ts";
 import type { PublishPacket, SnPacket, SnQos } from "./packet.ts";
 import { RETURN_CODE } from "./packet.ts";
 

@@ -1,7 +1,7 @@
 /** An MQTT 3.1.1 broker with its connections, sessions and retained messages. It does no I/O itself and no authentication. */
 import type { PlainData } from "../../../host.ts";
-import type { SocketWrite } from "./backlog.ts";
-import { WriteBacklog } from "./backlog.ts";
+import type { SocketWrite } from "./write-backlog.ts";
+import { WriteBacklog } from "./write-backlog.ts";
 import { encodeAndCache, PacketDecoder } from "./codec.ts";
 import type { OutboxLimits } from "./outbox.ts";
 import { Outbox } from "./outbox.ts";

@@ -1,19 +1,19 @@
 /** Protocol definitions for `mqtt` and `mqtt-deadband`, with their notes for the user. */
 
 import { describe } from "../../../base/parameters.ts";
-import type { Facts } from "../../mesh/facts.ts";
-import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/facts.ts";
+import type { Facts } from "../../mesh/counters.ts";
+import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/counters.ts";
 import type { ProtocolContext } from "../../mesh/protocol-model.ts";
 import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { batchNotes, everySampleHeartbeat } from "../batch.ts";
-import { withLorawanFallback } from "../lorawan/mqtt-behind.ts";
+import { withLorawanFallback } from "../lorawan/mqtt-over-lorawan.ts";
 import { encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
 import { deadbandNotes } from "../report-rule.ts";
 import { encodePacket } from "./codec.ts";
-import { buildMqttProtocol } from "./protocol.ts";
+import { buildMqttProtocol } from "./build-protocol.ts";
 import type { MqttValues } from "./settings.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS, ONLY_PARAMETER } from "./settings.ts";
-import { heartbeatGuarantees, planKeepAlive } from "./sign-of-life.ts";
+import { heartbeatGuarantees, planKeepAlive } from "./keep-alive.ts";
 import { TopicTemplate } from "./topic.ts";
 
 // `only: urgent` publishes only texts of urgent priority, like a syslog filter.

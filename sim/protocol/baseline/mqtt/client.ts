@@ -7,14 +7,14 @@
  */
 
 import type { PlainData } from "../../../host.ts";
-import { backoffUs } from "../backoff.ts";
-import { WriteBacklog } from "./backlog.ts";
+import { backoffUs } from "../reconnect-backoff.ts";
+import { WriteBacklog } from "./write-backlog.ts";
 import { encodeAndCache, PacketDecoder } from "./codec.ts";
 import type { OutboxLimits } from "./outbox.ts";
 import { Outbox } from "./outbox.ts";
 import type { Message, MqttPacket, Subscription } from "./packet.ts";
 import { PROTOCOL_LEVEL } from "./packet.ts";
-import type { StatusMessages } from "./status.ts";
+import type { StatusMessages } from "./status-messages.ts";
 
 /** The client's timer IDs. */
 export const CLIENT_TIMERS = { keepAlive: 0, response: 1, reconnect: 2 } as const;

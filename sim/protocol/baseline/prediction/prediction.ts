@@ -2,15 +2,15 @@
  * The `prediction` baseline (derivative-based prediction): a node sends a linear model of its samples, and suppresses reports while they
  * fit it.
  */
-import { shortestFloat32Decimal } from "../../../base/digits.ts";
+import { shortestFloat32Decimal } from "../../../base/reading-precision.ts";
 import { describe } from "../../../base/parameters.ts";
 import type { PlainData, SampleBlock } from "../../../host.ts";
-import { FORWARDING_COUNTERS } from "../../mesh/facts.ts";
-import { meshHeartbeats, routeWarnings } from "../../mesh/flood-parameters.ts";
+import { FORWARDING_COUNTERS } from "../../mesh/counters.ts";
+import { meshHeartbeats, routeWarnings } from "../../mesh/forwarding-settings.ts";
 import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import type { ScalarReport, ScalarRule } from "../report-rule.ts";
 import { unitSuffix } from "../report-rule.ts";
-import { buildScalarProtocol, scalarNotes, scalarParameters } from "../scalar-settings.ts";
+import { buildScalarProtocol, scalarNotes, scalarParameters } from "../scalar-protocols.ts";
 
 // After U. Raza, A. Camerra, A. L. Murphy, T. Palpanas, G. P. Picco, IEEE TKDE 27(8), 2015. The slope is taken between the means of a
 // window's first and last few samples. Our changes: the line starts at the newest sample, so that jumps are reported at once, and the slope

@@ -1,17 +1,17 @@
 /** State shared by all nodes of a network with embedding-space alignment: anchors, cached solutions and true errors. */
-import { catchExpected } from "../../../base/errors.ts";
-import { setAndReturn } from "../../../base/stored.ts";
+import { catchExpected } from "../../../base/codec-errors.ts";
+import { setAndReturn } from "../../../base/set-and-return.ts";
 import type { Host, Work } from "../../../host.ts";
 import type { Capabilities } from "../handshake/capabilities.ts";
 import type { Packing } from "../vector/packing.ts";
-import { decodeFloat16, encodeFloat16 } from "../vframe/half-array.ts";
+import { decodeFloat16, encodeFloat16 } from "../vframe/float16-array.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
-import type { AnchorPlan } from "./anchor-plan.ts";
-import { AnchorCollection, buildPointSet } from "./anchor-plan.ts";
-import type { NodeEmbeddingSpace, NodeEmbeddingSpaces } from "./dialect.ts";
+import type { AnchorPlan } from "./anchor-chunks.ts";
+import { AnchorCollection, buildPointSet } from "./anchor-chunks.ts";
+import type { NodeEmbeddingSpace, NodeEmbeddingSpaces } from "./embedding-space.ts";
 import type { Alignment, PointSet } from "./procrustes.ts";
 import { AlignmentError, alignmentResidual, HALF_PRECISION } from "./procrustes.ts";
-import { cachedProcrustes } from "./solve-once.ts";
+import { cachedProcrustes } from "./procrustes-cache.ts";
 
 /** Fires when the node's encoder is replaced, to record the new true error. */
 export const REPLACED_TIMER = 15;

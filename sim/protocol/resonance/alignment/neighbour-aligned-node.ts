@@ -9,28 +9,28 @@
 
 import type { Codeword } from "../../../base/encoder.ts";
 import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
-import { DecodeCache } from "../../mesh/frame-memo.ts";
+import { DecodeCache } from "../../mesh/decode-cache.ts";
 import { NodeLayer } from "../node-layer.ts";
 import type { ResonanceNetwork, ResonanceState } from "../resonance-node.ts";
 import { ResonanceNode } from "../resonance-node.ts";
 import type { SemanticEvent } from "../semantic-event.ts";
-import type { DecodedState, StateCodec } from "../state-vectors.ts";
-import { isAnchorExchange, peekStreamId, STREAM } from "../streams.ts";
+import type { DecodedState, StateCodec } from "../state-codec.ts";
+import { isAnchorExchange, peekStreamId, STREAM } from "../stream-ids.ts";
 import { VectorError } from "../vector/packing.ts";
 import { decodeFrame } from "../vframe/decode.ts";
 import { encodeFrame } from "../vframe/encode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
-import { DTYPE, MODALITY, TYPE } from "../vframe/layout.ts";
+import { DTYPE, MODALITY, TYPE } from "../vframe/frame-format.ts";
 import type { Message } from "../vframe/message.ts";
 import { ask, think } from "../vframe/message.ts";
 import { byteSlice } from "../vframe/tensor.ts";
 import type { AlignmentNetwork, Solution } from "./alignment-network.ts";
 import { BACKGROUND_WORK, encodingWork, REPLACED_TIMER, rotationWork, solvingWork } from "./alignment-network.ts";
-import type { AnchorCollectionState } from "./anchor-plan.ts";
-import { AnchorCollection, chunkBytes } from "./anchor-plan.ts";
+import type { AnchorCollectionState } from "./anchor-chunks.ts";
+import { AnchorCollection, chunkBytes } from "./anchor-chunks.ts";
 import type { Alignment } from "./procrustes.ts";
 import { applyAlignment } from "./procrustes.ts";
-import { rotateVectorBack } from "./random-rotation.ts";
+import { rotateVectorBack } from "./rotation.ts";
 
 // V-Frames of the anchor exchange. A chunk is a Think frame with one I8 slice and the chunk index as sequence number. A request is an Ask
 // frame with an I8 bitmap of missing chunks, LSB first, starting at the sequence number. The stream ID selects broadcast or unicast.

@@ -8,8 +8,8 @@
  */
 
 import { Matrix, SingularValueDecomposition } from "ml-matrix";
-import { CodedError } from "../../../base/errors.ts";
-import { rotateVector } from "./random-rotation.ts";
+import { CodedError } from "../../../base/codec-errors.ts";
+import { rotateVector } from "./rotation.ts";
 
 export type AlignmentErrorCode =
   | "wrong-shape" // the two sets differ in size, or are empty

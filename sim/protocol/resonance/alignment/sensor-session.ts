@@ -3,12 +3,12 @@
  * anchors that reveal encoder drift. It stores no anchors: each is encoded as it is sent.
  */
 import type { Host, SendOutcome } from "../../../host.ts";
-import { readyDocument } from "../handshake/documents.ts";
+import { readyDocument } from "../handshake/messages.ts";
 import { HandshakeInitiator, type InitiatorState } from "../handshake/initiator.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import type { Range } from "../vstream/ranges.ts";
 import { type AlignmentNetwork, encodingWork, REPLACED_TIMER } from "./alignment-network.ts";
-import { type AnchorPlan, chunkRows, chunkSpan } from "./anchor-plan.ts";
+import { type AnchorPlan, chunkRows, chunkSpan } from "./anchor-chunks.ts";
 import {
   type AlignedNotice,
   type AnchorRequest,

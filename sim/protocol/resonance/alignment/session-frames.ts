@@ -1,15 +1,15 @@
 /** V-Frames of gateway alignment sessions: Sync frames for control, and Think frames on dedicated streams for anchors. */
 
-import { catchExpected } from "../../../base/errors.ts";
-import type { HandshakeDocument } from "../handshake/documents.ts";
-import { HandshakeError, readHandshake } from "../handshake/documents.ts";
-import { STREAM } from "../streams.ts";
+import { catchExpected } from "../../../base/codec-errors.ts";
+import type { HandshakeDocument } from "../handshake/messages.ts";
+import { HandshakeError, readHandshake } from "../handshake/messages.ts";
+import { STREAM } from "../stream-ids.ts";
 import { decodeFrame } from "../vframe/decode.ts";
 import { encodeFrame } from "../vframe/encode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
 import type { Json, JsonObject } from "../vframe/json-slice.ts";
-import type { Frame } from "../vframe/layout.ts";
-import { DTYPE, MODALITY, TYPE } from "../vframe/layout.ts";
+import type { Frame } from "../vframe/frame-format.ts";
+import { DTYPE, MODALITY, TYPE } from "../vframe/frame-format.ts";
 import { readMessage, sync, think } from "../vframe/message.ts";
 import { f16Slice } from "../vframe/tensor.ts";
 import type { Range } from "../vstream/ranges.ts";

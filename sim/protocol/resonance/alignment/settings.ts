@@ -1,15 +1,15 @@
 /** Settings, validation and node factory for Resonance's embedding-space alignment. */
-import { deriveKey, streamKey } from "../../../base/chance.ts";
+import { deriveKey, streamKey } from "../../../base/random.ts";
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
-import { type Facts, OVERFLOW_COUNTER } from "../../mesh/facts.ts";
+import { type Facts, OVERFLOW_COUNTER } from "../../mesh/counters.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import type { ResonanceNetwork } from "../resonance-node.ts";
-import { isAnchorExchange, peekStreamId } from "../streams.ts";
+import { isAnchorExchange, peekStreamId } from "../stream-ids.ts";
 import type { Packing } from "../vector/packing.ts";
 import { AlignmentNetwork, solvingMemoryBytes } from "./alignment-network.ts";
-import { type AnchorPlan, anchorPlan, planBytes, storedAnchorPlan } from "./anchor-plan.ts";
-import { NodeEmbeddingSpaces } from "./dialect.ts";
+import { type AnchorPlan, anchorPlan, planBytes, storedAnchorPlan } from "./anchor-chunks.ts";
+import { NodeEmbeddingSpaces } from "./embedding-space.ts";
 import { GatewayAlignedNode, type GatewayAlignedState, persistentGatewayAlignedState } from "./gateway-aligned-node.ts";
 import {
   NeighbourAlignedNode,

@@ -2,13 +2,13 @@
  * Questions and answers as V-Frames in datagrams. A question is one or more Ask frames, whose sequence number counts the frames remaining.
  * The answer is a Think frame on the same stream.
  */
-import { catchExpected } from "../../../base/errors.ts";
+import { catchExpected } from "../../../base/codec-errors.ts";
 import type { Address } from "../../../host.ts";
 import { decodeFrame } from "../vframe/decode.ts";
 import { encodeFrame } from "../vframe/encode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
-import type { DecodedFrame } from "../vframe/layout.ts";
-import { MODALITY, UINT32_MAX } from "../vframe/layout.ts";
+import type { DecodedFrame } from "../vframe/frame-format.ts";
+import { MODALITY, UINT32_MAX } from "../vframe/frame-format.ts";
 import { ask, type Message, readMessage, think } from "../vframe/message.ts";
 import { byteSlice } from "../vframe/tensor.ts";
 

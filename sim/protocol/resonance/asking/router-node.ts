@@ -1,9 +1,9 @@
 /** The gateway of a question-answering network: routes each question to specialists and returns the answer. */
 import type { Address, Host, PlainData } from "../../../host.ts";
-import { BaseNode } from "../../mesh/frame-node.ts";
+import { BaseNode } from "../../mesh/base-node.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import { heart } from "../vframe/message.ts";
-import { answeringWork, type QuestionNetwork, QuestionQueue } from "./asking-network.ts";
+import { answeringWork, type QuestionNetwork, QuestionQueue } from "./question-network.ts";
 import {
   answerFrame,
   encodeDatagram,

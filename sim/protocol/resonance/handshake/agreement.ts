@@ -1,9 +1,9 @@
 /** The result of a completed handshake, its session salt, and the check of data frames against it. */
 import { hexToBytes } from "@noble/hashes/utils.js";
-import type { Frame } from "../vframe/layout.ts";
-import { TYPE } from "../vframe/layout.ts";
+import type { Frame } from "../vframe/frame-format.ts";
+import { TYPE } from "../vframe/frame-format.ts";
 import type { Capabilities, Terms } from "./capabilities.ts";
-import { SALT_DIGITS } from "./documents.ts";
+import { SALT_DIGITS } from "./messages.ts";
 
 export type Agreement = {
   readonly terms: Terms;

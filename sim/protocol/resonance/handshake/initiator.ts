@@ -12,8 +12,8 @@ import {
   type Terms,
   UNSPECIFIED_SPACE,
 } from "./capabilities.ts";
-import { errorDocument, type HandshakeDocument, pingDocument, readyDocument, UNKNOWN_SESSION } from "./documents.ts";
-import type { HandshakePort } from "./port.ts";
+import { errorDocument, type HandshakeDocument, pingDocument, readyDocument, UNKNOWN_SESSION } from "./messages.ts";
+import type { HandshakePort } from "./handshake-port.ts";
 
 /** Initial timeout, µs; doubles with each ping, as in RFC 6298 §2. */
 export const FIRST_WAIT_US = 1_000_000;

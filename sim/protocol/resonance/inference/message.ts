@@ -1,5 +1,5 @@
 /** Messages between machines during inference. They identify the step; the payload is padding of realistic length. */
-import { HEAD_BYTES } from "./state-bytes.ts";
+import { HEAD_BYTES } from "./state-message-size.ts";
 
 /**
  * `state`: hidden states for the next pipeline stage; `token`: the result; `begin`: start of a tensor-parallel step; `part`: a partial sum;

@@ -1,8 +1,8 @@
 /** Settings of `inference`: model, machines, partition and transfer format. */
 import { describe, type Values } from "../../../base/parameters.ts";
-import { PRECISIONS } from "../latent/precision.ts";
-import { languageModels } from "./language-models.ts";
-import { FORMATS } from "./state-bytes.ts";
+import { PRECISIONS } from "../latent/quantisation.ts";
+import { languageModels } from "./model-catalogue.ts";
+import { FORMATS } from "./state-message-size.ts";
 
 const OTHER_BITS = { type: "number", exclusiveMinimum: 0, maximum: 64, optional: true } as const;
 

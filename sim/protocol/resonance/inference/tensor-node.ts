@@ -3,11 +3,11 @@
  * each step and gathers the output.
  */
 import type { Address, Host } from "../../../host.ts";
-import { BaseNode } from "../../mesh/frame-node.ts";
+import { BaseNode } from "../../mesh/base-node.ts";
 import { type ConversationState, ConversationTracker } from "./conversations.ts";
 import { type InferenceMessage, type InferenceStep, readMessage, tokenMessageBytes, writeMessage } from "./message.ts";
-import { batchForStep, type InferenceNetwork } from "./network.ts";
-import { stepWork } from "./token-work.ts";
+import { batchForStep, type InferenceNetwork } from "./cluster-config.ts";
+import { stepWork } from "./step-work.ts";
 
 /** One 32-bit logit per vocabulary entry. */
 const LOGIT_BYTES = 4;

@@ -1,23 +1,23 @@
 /** A latent-stream node: sends its own hidden states, and relays those of the previous hop, towards the gateway. */
 import type { Address, Host, PlainData, SampleBlock, SendOutcome } from "../../../host.ts";
-import { BaseNode } from "../../mesh/frame-node.ts";
-import { TimestampGenerator } from "../../mesh/time-stamps.ts";
-import { type HandshakeDocument, HandshakeError, readHandshake } from "../handshake/documents.ts";
+import { BaseNode } from "../../mesh/base-node.ts";
+import { TimestampGenerator } from "../../mesh/timestamp-generator.ts";
+import { type HandshakeDocument, HandshakeError, readHandshake } from "../handshake/messages.ts";
 import { decodeFrame, readHeader } from "../vframe/decode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
 import { readJson } from "../vframe/json-slice.ts";
-import type { FrameHeader } from "../vframe/layout.ts";
-import { TYPE } from "../vframe/layout.ts";
-import { sequenceSpace } from "../vstream/numbering.ts";
-import { isPacket } from "../vstream/packets/packet.ts";
-import { ReliableTransport, type ReliableTransportState } from "../vstream/packets/packets.ts";
+import type { FrameHeader } from "../vframe/frame-format.ts";
+import { TYPE } from "../vframe/frame-format.ts";
+import { sequenceSpace } from "../vstream/sequence-spaces.ts";
+import { isPacket } from "../vstream/packets/packet-codec.ts";
+import { ReliableTransport, type ReliableTransportState } from "../vstream/packets/reliable-transport.ts";
 import { parseControl } from "../vstream/receiver.ts";
 import { StreamError } from "../vstream/stream-error.ts";
-import { SessionReceiver, type SessionReceiverState } from "./downlink.ts";
+import { SessionReceiver, type SessionReceiverState } from "./session-receiver.ts";
 import type { LatentState } from "./latent-state.ts";
-import { relativeError } from "./precision.ts";
+import { relativeError } from "./quantisation.ts";
 import { createOpener, HANDSHAKE_STREAM, type LatentNetwork, meetsSealRequirement } from "./session.ts";
-import { SessionSender, type SessionSenderState, STREAM_TOKEN } from "./uplink.ts";
+import { SessionSender, type SessionSenderState, STREAM_TOKEN } from "./session-sender.ts";
 
 const NACK_TIMER = 3;
 const PACKET_TIMER = 5;

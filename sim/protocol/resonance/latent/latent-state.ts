@@ -1,14 +1,14 @@
 /** Hidden states and KV caches: generation, splitting into stream frames, and reassembly. */
 import { concatBytes } from "../../../base/bytes.ts";
-import { bits32, deriveKey, normals, type RngKey } from "../../../base/chance.ts";
-import { encodeFloat16 } from "../vframe/half-array.ts";
+import { bits32, deriveKey, normals, type RngKey } from "../../../base/random.ts";
+import { encodeFloat16 } from "../vframe/float16-array.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
-import type { DecodedFrame } from "../vframe/layout.ts";
-import { CRC_BYTES, DIMENSION_BYTES, headerBytes, SLICE_HEAD_BYTES } from "../vframe/layout.ts";
+import type { DecodedFrame } from "../vframe/frame-format.ts";
+import { CRC_BYTES, DIMENSION_BYTES, headerBytes, SLICE_HEAD_BYTES } from "../vframe/frame-format.ts";
 import { cache, type Message, readMessage, type Tensor, think } from "../vframe/message.ts";
-import { TAG_BYTES } from "../vframe/seal.ts";
+import { TAG_BYTES } from "../vframe/encryption.ts";
 import type { ParityPlan } from "../vstream/parity.ts";
-import { dequantise, FLOAT16_BYTES, GROUP_BYTES, GROUP_ELEMENTS, type Precision, quantise } from "./precision.ts";
+import { dequantise, FLOAT16_BYTES, GROUP_BYTES, GROUP_ELEMENTS, type Precision, quantise } from "./quantisation.ts";
 
 export type LatentState = {
   /** The originating node. */

@@ -1,15 +1,15 @@
 /** The `latent-stream` protocol definition: each sample becomes a hidden state, sent as a stream of V-Frames in a session. */
-import { streamKey } from "../../../base/chance.ts";
+import { streamKey } from "../../../base/random.ts";
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
-import { CROWDED_OUT_COUNTER, type Facts, FORWARDING_COUNTERS } from "../../mesh/facts.ts";
-import { resolveRoute } from "../../mesh/flood-parameters.ts";
+import { CROWDED_OUT_COUNTER, type Facts, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
+import { resolveRoute } from "../../mesh/forwarding-settings.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
-import { LINK_LIMITS } from "../vstream/link.ts";
-import { PACKET_OVERHEAD_BYTES } from "../vstream/packets/packet.ts";
+import { LINK_LIMITS } from "../vstream/stream-multiplexer.ts";
+import { PACKET_OVERHEAD_BYTES } from "../vstream/packets/packet-codec.ts";
 import { LatentNode, type LatentNodeState } from "./latent-node.ts";
 import { type ChunkPlan, chunkElements, frameCounts, StateSource } from "./latent-state.ts";
-import { GROUP_BYTES, GROUP_ELEMENTS, PRECISIONS, type Precision } from "./precision.ts";
+import { GROUP_BYTES, GROUP_ELEMENTS, PRECISIONS, type Precision } from "./quantisation.ts";
 import { type LatentNetwork, latentCapabilities, looksLikeHandshake } from "./session.ts";
 
 const parameters = describe({

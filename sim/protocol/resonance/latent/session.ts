@@ -1,17 +1,17 @@
 /** Configuration, encryption and handshake frames shared by both ends of a latent-stream session. */
-import { bits32, deriveKey, type RngKey } from "../../../base/chance.ts";
+import { bits32, deriveKey, type RngKey } from "../../../base/random.ts";
 import { type Agreement, sessionSalt } from "../handshake/agreement.ts";
 import type { Capabilities } from "../handshake/capabilities.ts";
 import { encodeFrame } from "../vframe/encode.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
-import type { FrameHeader } from "../vframe/layout.ts";
-import { FLAG, HEADER_OFFSET, MODALITY, TYPE, VERSION } from "../vframe/layout.ts";
+import type { FrameHeader } from "../vframe/frame-format.ts";
+import { FLAG, HEADER_OFFSET, MODALITY, TYPE, VERSION } from "../vframe/frame-format.ts";
 import { sync } from "../vframe/message.ts";
-import { type Direction, KEY_BYTES, Opener, Sealer, type SealerState } from "../vframe/seal.ts";
+import { type Direction, KEY_BYTES, Opener, Sealer, type SealerState } from "../vframe/encryption.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
 import type { ParityPlan } from "../vstream/parity.ts";
 import type { StateSource } from "./latent-state.ts";
-import type { Precision } from "./precision.ts";
+import type { Precision } from "./quantisation.ts";
 
 /** Plain datagrams, or reliable packets ordered globally (tcp) or per stream (quic). */
 export type Transport = "udp" | "tcp" | "quic";

@@ -3,13 +3,13 @@
  * holds the sender's cycle count at send time as fraction (u32, in 2⁻³²) and whole cycles (u32), a reply-request flag (u8), and four bytes
  * for the link layer's timestamp.
  */
-import { setAndReturn } from "../../../base/stored.ts";
-import { DecodeCache } from "../../mesh/frame-memo.ts";
-import { isAnchorExchange, peekStreamId, STREAM } from "../streams.ts";
+import { setAndReturn } from "../../../base/set-and-return.ts";
+import { DecodeCache } from "../../mesh/decode-cache.ts";
+import { isAnchorExchange, peekStreamId, STREAM } from "../stream-ids.ts";
 import { decodeFrame } from "../vframe/decode.ts";
 import { encodeFrame } from "../vframe/encode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
-import { MODALITY, UINT32_MAX } from "../vframe/layout.ts";
+import { MODALITY, UINT32_MAX } from "../vframe/frame-format.ts";
 import { readMessage, think } from "../vframe/message.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
 import { byteSlice } from "../vframe/tensor.ts";

@@ -14,7 +14,7 @@ import type { Host } from "../../../host.ts";
 import { FrameError } from "../vframe/frame-error.ts";
 import type { Beacon, BeaconCodec, BeaconCodecs } from "./beacon.ts";
 import { encodeBeacon } from "./beacon.ts";
-import { wrapPhase } from "./phase.ts";
+import { wrapPhase } from "./phase-math.ts";
 
 // Oscillator coupling rules. Each gives a phase shift in cycles from the neighbours' leads, in [−½, ½) cycles.
 

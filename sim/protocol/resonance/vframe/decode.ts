@@ -1,7 +1,7 @@
 /** V-Frame decoder. The slices of an uncompressed, unencrypted frame are views of its bytes. */
 import { crc32 } from "node:zlib";
 import { FrameError, formatHex } from "./frame-error.ts";
-import type { DecodedFrame, FrameHeader, FrameType, Slice } from "./layout.ts";
+import type { DecodedFrame, FrameHeader, FrameType, Slice } from "./frame-format.ts";
 import {
   CRC_BYTES,
   DIMENSION_BYTES,
@@ -19,8 +19,8 @@ import {
   SLICE_LEN_BYTES,
   TYPE,
   VERSION,
-} from "./layout.ts";
-import type { Opener } from "./seal.ts";
+} from "./frame-format.ts";
+import type { Opener } from "./encryption.ts";
 import { requirePayload } from "./tensor.ts";
 import { beginsAsZstd, decompress } from "./zstd.ts";
 

@@ -1,7 +1,7 @@
 /** V-Frame encoder: compresses, then encrypts, then appends the CRC. */
 import { crc32 } from "node:zlib";
 import { FrameError } from "./frame-error.ts";
-import type { Frame, Slice } from "./layout.ts";
+import type { Frame, Slice } from "./frame-format.ts";
 import {
   CRC_BYTES,
   DIMENSION_BYTES,
@@ -18,8 +18,8 @@ import {
   UINT32_MAX,
   UINT64_MAX,
   VERSION,
-} from "./layout.ts";
-import { type Sealer, TAG_BYTES } from "./seal.ts";
+} from "./frame-format.ts";
+import { type Sealer, TAG_BYTES } from "./encryption.ts";
 import { requirePayload } from "./tensor.ts";
 import { compress } from "./zstd.ts";
 

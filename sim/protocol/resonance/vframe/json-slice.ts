@@ -1,8 +1,8 @@
 /** JSON documents as I8 slices, used in Sync frames and Critique explanations. */
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 import { FrameError } from "./frame-error.ts";
-import type { Slice } from "./layout.ts";
-import { DTYPE } from "./layout.ts";
+import type { Slice } from "./frame-format.ts";
+import { DTYPE } from "./frame-format.ts";
 import { byteSlice } from "./tensor.ts";
 
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;

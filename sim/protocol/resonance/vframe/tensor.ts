@@ -2,9 +2,9 @@
 
 import type { FrameErrorDetails } from "./frame-error.ts";
 import { FrameError } from "./frame-error.ts";
-import { decodeFloat16, encodeFloat16 } from "./half-array.ts";
-import type { Dtype, Slice } from "./layout.ts";
-import { DTYPE, DTYPE_NAMES, FRAME_BYTES_MAX, UINT32_MAX } from "./layout.ts";
+import { decodeFloat16, encodeFloat16 } from "./float16-array.ts";
+import type { Dtype, Slice } from "./frame-format.ts";
+import { DTYPE, DTYPE_NAMES, FRAME_BYTES_MAX, UINT32_MAX } from "./frame-format.ts";
 
 // Payload sizes and validation.
 

@@ -3,7 +3,7 @@
  * is a frame prefixed with its length (u32, little-endian).
  */
 
-import type { Parity } from "./control.ts";
+import type { Parity } from "./control-frames.ts";
 import { parityShards, recoverShards, SHARDS_MAX } from "./reed-solomon.ts";
 import { StreamError } from "./stream-error.ts";
 

@@ -1,10 +1,10 @@
 /** Published runs of b4rtaz/distributed-llama: tensor parallelism, 4-bit weights, 8-bit states. */
 import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
 import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";
-import { languageModels } from "../../../../sim/protocol/resonance/inference/language-models.ts";
+import { languageModels } from "../../../../sim/protocol/resonance/inference/model-catalogue.ts";
 import type { ClusterNetwork, PublishedRun } from "../cluster.ts";
 import { cloud, gigabit, lowLatencyWifi } from "../cluster.ts";
-import { fitBandwidth, fitMachineWithSlowOutput } from "../machine-of-runs.ts";
+import { fitBandwidth, fitMachineWithSlowOutput } from "../machine-fit.ts";
 
 const REPOSITORY = "b4rtaz/distributed-llama";
 const README = `${REPOSITORY}, README, June 2024`;

@@ -1,10 +1,10 @@
 /** Published runs of exo-explore/exo: pipeline and tensor parallelism on Apple computers. */
 import { MS_PER_S } from "../../../../sim/base/units.ts";
 import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";
-import { languageModels } from "../../../../sim/protocol/resonance/inference/language-models.ts";
+import { languageModels } from "../../../../sim/protocol/resonance/inference/model-catalogue.ts";
 import type { PublishedRun } from "../cluster.ts";
 import { gigabit, thunderbolt, thunderboltRdma, wifi } from "../cluster.ts";
-import { fitBandwidth, fitMachine } from "../machine-of-runs.ts";
+import { fitBandwidth, fitMachine } from "../machine-fit.ts";
 
 const EXO = "exo-explore/exo";
 const unit = "tokens/s";

@@ -1,10 +1,10 @@
 /** Published runs of ggml-org/llama.cpp with RPC: layers are spread over computers that work in turn. */
 import { MS_PER_S } from "../../../../sim/base/units.ts";
 import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
-import { languageModels } from "../../../../sim/protocol/resonance/inference/language-models.ts";
+import { languageModels } from "../../../../sim/protocol/resonance/inference/model-catalogue.ts";
 import type { PublishedRun } from "../cluster.ts";
 import { fiveGigabit, gb10Cable, gigabit } from "../cluster.ts";
-import { fitBandwidth, fitMachine } from "../machine-of-runs.ts";
+import { fitBandwidth, fitMachine } from "../machine-fit.ts";
 
 const CLUSTER = "geerlingguy/ai-benchmarks, issue 21";
 

@@ -1,6 +1,6 @@
 /** Reads Cooja simulations (.csc): mote positions and directed-graph links. */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
-import type { MeshFormat } from "../mesh-text.ts";
+import type { MeshFormat } from "../mesh-format.ts";
 import { childText, findElements, type XmlElement } from "../xml.ts";
 
 export const cooja: MeshFormat = {

@@ -1,7 +1,7 @@
 /** Reads K7 link traces from IEEE 802.15.4 testbeds (K. Brun-Laguna et al.): a JSON line followed by a table. */
 import { SettingError } from "../../../../sim/base/setting-error.ts";
 import type { MeshLink } from "../../site/mesh.ts";
-import type { MeshFormat } from "../mesh-text.ts";
+import type { MeshFormat } from "../mesh-format.ts";
 
 const COLUMNS = /^datetime,src,dst,channels?,mean_rssi,pdr\b/u;
 

@@ -1,6 +1,6 @@
 /** Reads named points from KML and GPX map files. */
 import type { MeshNode } from "../../site/mesh.ts";
-import type { MeshFormat } from "../mesh-text.ts";
+import type { MeshFormat } from "../mesh-format.ts";
 import { childText, findElements, type XmlElement } from "../xml.ts";
 
 export const kml: MeshFormat = {

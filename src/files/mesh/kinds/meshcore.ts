@@ -1,7 +1,7 @@
 /** Reads MeshCore contact exports and map data, keyed or as a list. */
 import type { MeshNode, MeshPosition, MeshRole } from "../../site/mesh.ts";
-import type { MeshFormat } from "../mesh-text.ts";
-import { geoPosition, isObject, type JsonObject, type MeshText } from "../mesh-text.ts";
+import type { MeshFormat } from "../mesh-format.ts";
+import { geoPosition, isObject, type JsonObject, type MeshText } from "../mesh-format.ts";
 
 /** By advert type: chat, repeater, room server, sensor. Only repeaters forward messages. */
 const ROLES: readonly (MeshRole | undefined)[] = [undefined, "leaf", "relay", "leaf", "leaf"];

@@ -1,9 +1,9 @@
 /** Readers for Meshtastic data: `--info` and `--nodes` output, public maps, and NeighborInfo reports. */
 import type { MeshLink, MeshNode, MeshPosition, MeshRole } from "../../site/mesh.ts";
-import { parseQuality } from "../../site/quality.ts";
+import { parseQuality } from "../../site/link-quality.ts";
 import { tryParseJson } from "../../table/json-records.ts";
-import type { JsonObject, MeshFormat, MeshText } from "../mesh-text.ts";
-import { framedRows, geoPosition, isObject, objectAfter } from "../mesh-text.ts";
+import type { JsonObject, MeshFormat, MeshText } from "../mesh-format.ts";
+import { framedRows, geoPosition, isObject, objectAfter } from "../mesh-format.ts";
 
 /** Formats a node number as the usual Meshtastic ID: "!" and eight hex digits. */
 function nodeId(number: unknown): string {

@@ -1,8 +1,8 @@
 /** Reads NetJSON NetworkGraph files from routing daemons and community network maps. */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
-import { lossFromEtx, parseQuality } from "../../site/quality.ts";
-import type { MeshFormat } from "../mesh-text.ts";
-import { geoPosition, isObject, type JsonObject } from "../mesh-text.ts";
+import { lossFromEtx, parseQuality } from "../../site/link-quality.ts";
+import type { MeshFormat } from "../mesh-format.ts";
+import { geoPosition, isObject, type JsonObject } from "../mesh-format.ts";
 
 export const netjson: MeshFormat = {
   name: "NetJSON's NetworkGraph",

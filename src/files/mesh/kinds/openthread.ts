@@ -1,8 +1,8 @@
 /** Reads OpenThread CLI output: neighbour and router tables, and `meshdiag topology`. */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
-import type { Quality } from "../../site/quality.ts";
-import type { MeshFormat, MeshText } from "../mesh-text.ts";
-import { framedRows } from "../mesh-text.ts";
+import type { Quality } from "../../site/link-quality.ts";
+import type { MeshFormat, MeshText } from "../mesh-format.ts";
+import { framedRows } from "../mesh-format.ts";
 
 /** Fallback name of the node that ran the command. */
 const SELF = "this node";

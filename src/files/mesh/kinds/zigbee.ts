@@ -1,8 +1,8 @@
 /** Readers for Zigbee networks exported by ZHA and Zigbee2MQTT. */
 import type { MeshLink, MeshNode, MeshRole } from "../../site/mesh.ts";
-import { rssiFromLqi } from "../../site/quality.ts";
-import type { JsonObject, MeshFormat, MeshText } from "../mesh-text.ts";
-import { isObject } from "../mesh-text.ts";
+import { rssiFromLqi } from "../../site/link-quality.ts";
+import type { JsonObject, MeshFormat, MeshText } from "../mesh-format.ts";
+import { isObject } from "../mesh-format.ts";
 
 const ROLES: { readonly [type: string]: MeshRole } = { coordinator: "gateway", router: "relay", enddevice: "leaf" };
 

@@ -1,6 +1,6 @@
 /** Browser stub for `src/library/own-module/`: pages run no user code. */
-import type { InvalidValue } from "../../../scenario/fault.ts";
-import { NO_MODULES } from "../../../scenario/own-modules.ts";
+import type { InvalidValue } from "../../../scenario/value-error.ts";
+import { NO_MODULES } from "../../../scenario/custom-modules.ts";
 
 export function loadModule(): InvalidValue {
   return NO_MODULES;

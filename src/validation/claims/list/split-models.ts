@@ -1,9 +1,9 @@
 /** Claims about models that are split over several machines, and about the forms in which states travel between them. */
-import { streamKey } from "../../../../sim/base/chance.ts";
+import { streamKey } from "../../../../sim/base/random.ts";
 import { MS_PER_S } from "../../../../sim/base/units.ts";
-import { createStateSizer, type Format } from "../../../../sim/protocol/resonance/inference/state-bytes.ts";
-import { publishedRuns } from "../../../experiment/published-clusters/runs.ts";
-import { simulatedTokensPerS } from "../../../experiment/published-clusters/simulate.ts";
+import { createStateSizer, type Format } from "../../../../sim/protocol/resonance/inference/state-message-size.ts";
+import { publishedRuns } from "../../../experiment/published-clusters/published-runs.ts";
+import { simulatedTokensPerS } from "../../../experiment/published-clusters/simulate-cluster.ts";
 import type { Metrics } from "../../../experiment/result.ts";
 import type { Case, Claim } from "../claim.ts";
 import { arithmetic, reckoned, type Setting, simulation } from "../trials.ts";

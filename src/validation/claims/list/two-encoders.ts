@@ -1,9 +1,9 @@
 /** What vectors of texts tell others: a gateway with another encoder, and an observer. */
-import { builtInIntents } from "../../../../models/sensor/text/questions.ts";
-import { streamKey } from "../../../../sim/base/chance.ts";
-import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/random-rotation.ts";
-import { alignSpaces, type EmbeddingSpace } from "../../../experiment/meaning/alignment.ts";
-import { measureRotationLeakage } from "../../../experiment/meaning/observer.ts";
+import { builtInIntents } from "../../../../models/sensor/text/question-sensor.ts";
+import { streamKey } from "../../../../sim/base/random.ts";
+import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/rotation.ts";
+import { alignSpaces, type EmbeddingSpace } from "../../../experiment/meaning/embedding-alignment.ts";
+import { measureRotationLeakage } from "../../../experiment/meaning/known-plaintext-attack.ts";
 import { buildEmbeddingSpace } from "../../../library/encoder/measure-encoders.ts";
 import { MESSAGE_PAIRS } from "../../../library/encoder/message-pairs.ts";
 import { openEncoder } from "../../../library/encoder/open-encoder.ts";

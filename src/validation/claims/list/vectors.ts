@@ -1,12 +1,12 @@
 /** Claims about vectors, their alignment, and hardware for them. */
 
-import { MINI_LM, transformerWork } from "../../../../models/encoder/text/transformer.ts";
-import { streamKey } from "../../../../sim/base/chance.ts";
-import { buildPointSet } from "../../../../sim/protocol/resonance/alignment/anchor-plan.ts";
-import { anchor } from "../../../../sim/protocol/resonance/alignment/dialect.ts";
+import { MINI_LM, transformerWork } from "../../../../models/encoder/text/transformer-cost.ts";
+import { streamKey } from "../../../../sim/base/random.ts";
+import { buildPointSet } from "../../../../sim/protocol/resonance/alignment/anchor-chunks.ts";
+import { anchor } from "../../../../sim/protocol/resonance/alignment/embedding-space.ts";
 import { applyAlignment, procrustes } from "../../../../sim/protocol/resonance/alignment/procrustes.ts";
-import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/random-rotation.ts";
-import { packings } from "../../../../sim/protocol/resonance/vector/catalogue.ts";
+import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/rotation.ts";
+import { packings } from "../../../../sim/protocol/resonance/vector/packings.ts";
 import { availableProcessors, decisionEnergyJ } from "../../../experiment/break-even/compute.ts";
 import { buildBoard } from "../../../experiment/build/board.ts";
 import { builtInScenario } from "../../../scenario/load.ts";

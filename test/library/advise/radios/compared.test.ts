@@ -4,11 +4,11 @@ import { afterAll, expect, it } from "vitest";
 import { boardCatalogue } from "../../../../models/board/catalogue.ts";
 import { adviseRadios } from "../../../../src/library/advise/log-answer.ts";
 import { buildQuestion } from "../../../../src/library/advise/question.ts";
-import { reachM } from "../../../../src/library/advise/radios/compared.ts";
-import { comparisonJson, comparisonText } from "../../../../src/library/advise/radios/text.ts";
-import { parseRadio } from "../../../../src/library/advise/said.ts";
+import { reachM } from "../../../../src/library/advise/radios/comparison.ts";
+import { comparisonJson, comparisonText } from "../../../../src/library/advise/radios/comparison-text.ts";
+import { parseRadio } from "../../../../src/library/advise/advice-options.ts";
 import { ScenarioError } from "../../../../src/library/load-scenario.ts";
-import { RADIO_OPTIONS } from "../../../../src/scenario/radio-ways.ts";
+import { RADIO_OPTIONS } from "../../../../src/scenario/radio-options.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { encoders } from "../../../../models/encoder/catalogue.ts";
-import { streamKey } from "../../../../sim/base/chance.ts";
-import { TextTable } from "../../../../sim/base/texts.ts";
+import { streamKey } from "../../../../sim/base/random.ts";
+import { TextTable } from "../../../../sim/base/text-table.ts";
 
 const texts = new TextTable([
   "Oil leaks at the valve",

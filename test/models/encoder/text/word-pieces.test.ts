@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createUnigramTokeniser, createWordTokeniser } from "../../../../models/encoder/text/word-pieces.ts";
+import { createUnigramTokeniser, createWordTokeniser } from "../../../../models/encoder/text/tokenisers.ts";
 
 const marks = ["�", "<s>", "</s>", "x1", "x2", "x3"].map((mark) => [mark, 0] as const);
 const pieces = [...marks, ["▁", -3], ["▁pump", -4], ["▁p", -2], ["ump", -3], ["s", -2], ["▁pumps", -6.5]] as const;

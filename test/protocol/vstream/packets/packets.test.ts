@@ -6,7 +6,7 @@ import {
   encodeAcknowledgement,
   encodePacket,
   WINDOW,
-} from "../../../../sim/protocol/resonance/vstream/packets/packet.ts";
+} from "../../../../sim/protocol/resonance/vstream/packets/packet-codec.ts";
 import {
   INITIAL_ROUND_TRIP,
   initialOutboundState,
@@ -16,7 +16,7 @@ import {
   ReliableTransport,
   type ReliableTransportState,
   updateRoundTrip,
-} from "../../../../sim/protocol/resonance/vstream/packets/packets.ts";
+} from "../../../../sim/protocol/resonance/vstream/packets/reliable-transport.ts";
 import { StreamError } from "../../../../sim/protocol/resonance/vstream/stream-error.ts";
 import { FakeHost } from "../../../support/fake-host.ts";
 

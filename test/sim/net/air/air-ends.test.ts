@@ -1,10 +1,10 @@
 /** What becomes of frames as they end: whole or cut, for all or for one, one by one or one within the other. */
 import { expect, test } from "vitest";
-import { WirelessChannel } from "../../../../sim/net/air/air.ts";
-import type { EndedReceptions } from "../../../../sim/net/air/air-contract.ts";
-import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/air-contract.ts";
-import { FRAME_OUTCOMES } from "../../../../sim/net/outcome.ts";
-import { layer } from "../../../../sim/radio/ieee802154/layer.ts";
+import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
+import type { EndedReceptions } from "../../../../sim/net/air/channel-types.ts";
+import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
+import { FRAME_OUTCOMES } from "../../../../sim/net/frame-outcome.ts";
+import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
 import { airtimeUs } from "../../../../sim/radio/ieee802154/standard.ts";
 import { radioKeys } from "../../radio/ieee802154/ns3-grid.ts";
 import { field, NODES } from "./air-field.ts";

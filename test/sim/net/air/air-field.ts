@@ -1,14 +1,14 @@
 /** A field of sixty radios, and air over it. */
 
 import { logDistance } from "../../../../models/channel/path-loss.ts";
-import { placements } from "../../../../models/placement/catalogue.ts";
-import { setupStream } from "../../../../sim/base/chance.ts";
-import { WirelessChannel } from "../../../../sim/net/air/air.ts";
-import { RADIO_MODE } from "../../../../sim/net/air/air-contract.ts";
-import { buildRowsFromPositions, type Culling } from "../../../../sim/net/air/field.ts";
-import type { RadioRows } from "../../../../sim/net/air/rows.ts";
-import { NOISE_UNITS } from "../../../../sim/net/air/rows.ts";
-import { layer } from "../../../../sim/radio/ieee802154/layer.ts";
+import { placements } from "../../../../models/placement/placements.ts";
+import { setupStream } from "../../../../sim/base/random.ts";
+import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
+import { RADIO_MODE } from "../../../../sim/net/air/channel-types.ts";
+import { buildRowsFromPositions, type Culling } from "../../../../sim/net/air/rows-from-positions.ts";
+import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
+import { NOISE_UNITS } from "../../../../sim/net/air/power-rows.ts";
+import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
 import { radioKeys } from "../../radio/ieee802154/ns3-grid.ts";
 
 /** The transmitter of each link. */

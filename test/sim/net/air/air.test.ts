@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { fromDecibel, toDecibel } from "../../../../sim/base/maths.ts";
-import { WirelessChannel } from "../../../../sim/net/air/air.ts";
-import type { EndedReceptions } from "../../../../sim/net/air/air-contract.ts";
-import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/air-contract.ts";
-import { PowerThresholds } from "../../../../sim/net/air/frame-chance.ts";
-import type { RadioRows } from "../../../../sim/net/air/rows.ts";
-import { buildRows, findLink, NOISE_UNITS, type RowSource, toPowerUnits } from "../../../../sim/net/air/rows.ts";
-import { FRAME_OUTCOMES } from "../../../../sim/net/outcome.ts";
-import { layer } from "../../../../sim/radio/ieee802154/layer.ts";
+import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
+import type { EndedReceptions } from "../../../../sim/net/air/channel-types.ts";
+import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
+import { PowerThresholds } from "../../../../sim/net/air/frame-error-model.ts";
+import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
+import { buildRows, findLink, NOISE_UNITS, type RowSource, toPowerUnits } from "../../../../sim/net/air/power-rows.ts";
+import { FRAME_OUTCOMES } from "../../../../sim/net/frame-outcome.ts";
+import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
 import { radioKeys } from "../../radio/ieee802154/ns3-grid.ts";
 import { airOver, field, NODES, sourcesOf, withRecluse } from "./air-field.ts";
 

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { fromDecibel } from "../../../../sim/base/maths.ts";
-import { RADIO_MODE, TO_ALL } from "../../../../sim/net/air/air-contract.ts";
-import type { RadioRows } from "../../../../sim/net/air/rows.ts";
-import { buildRows, NOISE_UNITS } from "../../../../sim/net/air/rows.ts";
+import { RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
+import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
+import { buildRows, NOISE_UNITS } from "../../../../sim/net/air/power-rows.ts";
 import { airOver, field, NODES, NOISE_DBM, sourcesOf, withRecluse } from "./air-field.ts";
 
 const pair = buildRows({

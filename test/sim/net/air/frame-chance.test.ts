@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { deriveKeyFrom, uniform } from "../../../../sim/base/chance.ts";
-import { allocateEndedReceptions } from "../../../../sim/net/air/air-contract.ts";
-import { FrameErrorModel } from "../../../../sim/net/air/frame-chance.ts";
-import type { RadioRows } from "../../../../sim/net/air/rows.ts";
-import { buildRows } from "../../../../sim/net/air/rows.ts";
-import { layer } from "../../../../sim/radio/ieee802154/layer.ts";
+import { deriveKeyFrom, uniform } from "../../../../sim/base/random.ts";
+import { allocateEndedReceptions } from "../../../../sim/net/air/channel-types.ts";
+import { FrameErrorModel } from "../../../../sim/net/air/frame-error-model.ts";
+import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
+import { buildRows } from "../../../../sim/net/air/power-rows.ts";
+import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
 import { gridRows, radioKeys } from "../../radio/ieee802154/ns3-grid.ts";
 
 const NODES = 64;

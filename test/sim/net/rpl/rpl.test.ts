@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Routes } from "../../../../sim/net/routes.ts";
-import { ParentCandidates } from "../../../../sim/net/rpl/candidates.ts";
+import { ParentCandidates } from "../../../../sim/net/rpl/parent-candidates.ts";
 import { World } from "../../../../sim/world.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../../support/worlds.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createMedium } from "../../../../sim/radio/media.ts";
+import { createMedium } from "../../../../sim/radio/medium-factory.ts";
 import { World } from "../../../../sim/world.ts";
 import { radioWorldOf } from "../../../support/radio-worlds.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";

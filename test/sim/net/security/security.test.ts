@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createBernoulli } from "../../../../models/link/catalogue.ts";
-import { DTLS, LINK_SECURITY_BYTES, TLS } from "../../../../models/security/security.ts";
+import { createBernoulli } from "../../../../models/link/loss-catalogue.ts";
+import { DTLS, LINK_SECURITY_BYTES, TLS } from "../../../../models/security/security-overhead.ts";
 import { TlsStream } from "../../../../sim/net/security/tls-stream.ts";
 import { World } from "../../../../sim/world.ts";
-import { builtInCatalogues } from "../../../../src/scenario/known-catalogues.ts";
+import { builtInCatalogues } from "../../../../src/scenario/built-in-catalogues.ts";
 import { protocol as mqtt } from "../../../baseline/mqtt/support.ts";
 import { runText } from "../../../support/scenarios.ts";
 import { tallied } from "../../../support/tally.ts";

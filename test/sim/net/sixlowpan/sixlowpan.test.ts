@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ADDRESS_MAX, ALL_NODES } from "../../../../sim/net/sixlowpan/address.ts";
-import { fragment, MTU_BYTES, parseFragment, Reassembler } from "../../../../sim/net/sixlowpan/fragment.ts";
+import { ADDRESS_MAX, ALL_NODES } from "../../../../sim/net/sixlowpan/address-and-checksum.ts";
+import { fragment, MTU_BYTES, parseFragment, Reassembler } from "../../../../sim/net/sixlowpan/fragmentation.ts";
 import {
   compress,
   decompress,

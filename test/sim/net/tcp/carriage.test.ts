@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { fragment } from "../../../../sim/net/sixlowpan/fragment.ts";
+import { fragment } from "../../../../sim/net/sixlowpan/fragmentation.ts";
 import { compress } from "../../../../sim/net/sixlowpan/iphc.ts";
-import { computeSegmentSizes, tcpWriteCost } from "../../../../sim/net/tcp/carriage.ts";
+import { computeSegmentSizes, tcpWriteCost } from "../../../../sim/net/tcp/segment-sizes.ts";
 import { encodeSegment, FLAG } from "../../../../sim/net/tcp/segment.ts";
-import { type SendBuffer, takeSegmentPayload } from "../../../../sim/net/tcp/unsent.ts";
+import { type SendBuffer, takeSegmentPayload } from "../../../../sim/net/tcp/send-buffer.ts";
 import { MAX_PAYLOAD_BYTES } from "../../../../sim/radio/ieee802154/standard.ts";
-import { createMedium } from "../../../../sim/radio/media.ts";
+import { createMedium } from "../../../../sim/radio/medium-factory.ts";
 import { PLAIN, worldOf } from "../../../support/worlds.ts";
 
 const radio = (queueFrames: number) => ({ payloadBytes: MAX_PAYLOAD_BYTES, queueFrames });

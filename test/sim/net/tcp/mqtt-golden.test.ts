@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { fragment } from "../../../../sim/net/sixlowpan/fragment.ts";
+import { fragment } from "../../../../sim/net/sixlowpan/fragmentation.ts";
 import { compress, INITIAL_HOP_LIMIT } from "../../../../sim/net/sixlowpan/iphc.ts";
 import { encodeSegment } from "../../../../sim/net/tcp/segment.ts";
-import type { MqttClientNode } from "../../../../sim/protocol/baseline/mqtt/protocol.ts";
+import type { MqttClientNode } from "../../../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import { MAX_PAYLOAD_BYTES } from "../../../../sim/radio/ieee802154/standard.ts";
 import { protocol, samples } from "../../../baseline/mqtt/support.ts";
 import { GATEWAY, MSS, NODE, reactionsOf, StackHost } from "./stack-host.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { MqttClientNode } from "../../../../sim/protocol/baseline/mqtt/protocol.ts";
+import type { MqttClientNode } from "../../../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import { protocol, S, samples } from "../../../baseline/mqtt/support.ts";
 import { GATEWAY, NODE, reactionsOf, StackHost } from "./stack-host.ts";
 import { Channel, type Fate, HOP_US } from "./support.ts";

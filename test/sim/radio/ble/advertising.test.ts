@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../../models/board/catalogue.ts";
-import { bitErrorRate } from "../../../../sim/radio/ble/layer.ts";
+import { bitErrorRate } from "../../../../sim/radio/ble/phy.ts";
 import { runText } from "../../../support/scenarios.ts";
 
 /** One thermometer beside a gateway, or as many as are asked for. */

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { AckHistory } from "../../../../sim/radio/ieee802154/wake-knowledge.ts";
+import { AckHistory } from "../../../../sim/radio/ieee802154/wake-predictor.ts";
 
 const NODES = 4;
 const node = fc.nat(NODES - 1);

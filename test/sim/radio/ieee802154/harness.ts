@@ -1,10 +1,10 @@
 /** A small radio network with every report written down, for tests. */
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
-import { TO_ALL } from "../../../../sim/net/air/air-contract.ts";
+import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import type { RadioState } from "../../../../sim/net/air/radio-listener.ts";
-import { buildRows } from "../../../../sim/net/air/rows.ts";
-import { FRAME_OUTCOMES } from "../../../../sim/net/outcome.ts";
-import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/listening.ts";
+import { buildRows } from "../../../../sim/net/air/power-rows.ts";
+import { FRAME_OUTCOMES } from "../../../../sim/net/frame-outcome.ts";
+import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
 import { RadioNetwork, type RadioNetworkOptions } from "../../../../sim/radio/ieee802154/radio-network.ts";
 import { radioKeys } from "./ns3-grid.ts";
 

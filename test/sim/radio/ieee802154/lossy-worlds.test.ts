@@ -1,7 +1,7 @@
 /** Whole worlds of radios over a channel that takes frames: what they come to is pinned, so that making them faster changes
  * nothing. At this spacing some frames arrive from beyond reach. */
 import { expect, test } from "vitest";
-import { createBernoulli } from "../../../../models/link/catalogue.ts";
+import { createBernoulli } from "../../../../models/link/loss-catalogue.ts";
 import type { ListeningSpec } from "../../../../sim/radio/ieee802154/spec.ts";
 import { World } from "../../../../sim/world.ts";
 import { chatter, gridWorld } from "./ns3-world.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { TO_ALL } from "../../../../sim/net/air/air-contract.ts";
+import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import * as phy from "../../../../sim/radio/ieee802154/standard.ts";
 import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
 

@@ -4,15 +4,15 @@
  */
 
 import { logDistance } from "../../../../models/channel/path-loss.ts";
-import { placements } from "../../../../models/placement/catalogue.ts";
-import { deriveKey, RngKeyArray, type RngPurpose, streamKey } from "../../../../sim/base/chance.ts";
+import { placements } from "../../../../models/placement/placements.ts";
+import { deriveKey, RngKeyArray, type RngPurpose, streamKey } from "../../../../sim/base/random.ts";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
-import { TO_ALL } from "../../../../sim/net/air/air-contract.ts";
-import { buildRowsFromPositions, type Culling } from "../../../../sim/net/air/field.ts";
+import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
+import { buildRowsFromPositions, type Culling } from "../../../../sim/net/air/rows-from-positions.ts";
 import { aboveNoiseDb } from "../../../../sim/net/air/physical-layer.ts";
-import type { RadioRows } from "../../../../sim/net/air/rows.ts";
-import { FRAME_OUTCOMES } from "../../../../sim/net/outcome.ts";
-import { layer } from "../../../../sim/radio/ieee802154/layer.ts";
+import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
+import { FRAME_OUTCOMES } from "../../../../sim/net/frame-outcome.ts";
+import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
 import { type RadioKeys, RadioNetwork } from "../../../../sim/radio/ieee802154/radio-network.ts";
 import { CCA_ABOVE_SENSITIVITY_DB } from "../../../../sim/radio/ieee802154/standard.ts";
 

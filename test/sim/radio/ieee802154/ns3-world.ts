@@ -3,11 +3,11 @@
  * energy ledger and the digest. Payloads are shorter by the packet's compressed headers, so that frames are as long.
  */
 import { createLinearBattery } from "../../../../models/battery/linear.ts";
-import { nrf52840 } from "../../../../models/board/nrf52840.ts";
-import { createBernoulli } from "../../../../models/link/catalogue.ts";
+import { nrf52840 } from "../../../../models/board/nrf52-boards.ts";
+import { createBernoulli } from "../../../../models/link/loss-catalogue.ts";
 import type { Host, Protocol, ProtocolNode } from "../../../../sim/host.ts";
 import { aboveNoiseDb } from "../../../../sim/net/air/physical-layer.ts";
-import { layer } from "../../../../sim/radio/ieee802154/layer.ts";
+import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
 import type { ListeningSpec } from "../../../../sim/radio/ieee802154/spec.ts";
 import { CCA_ABOVE_SENSITIVITY_DB } from "../../../../sim/radio/ieee802154/standard.ts";
 import type { WorldSpec } from "../../../../sim/world-spec.ts";

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { exp, fromDecibel, toDecibel } from "../../../../sim/base/maths.ts";
 import { noiseFigureDb, noiseFloorDbm } from "../../../../sim/net/air/physical-layer.ts";
 import { SuccessTable } from "../../../../sim/net/air/success-table.ts";
-import { bitErrorRate, layer, logBitSuccess } from "../../../../sim/radio/ieee802154/layer.ts";
+import { bitErrorRate, layer, logBitSuccess } from "../../../../sim/radio/ieee802154/phy.ts";
 import { BIT_US } from "../../../../sim/radio/ieee802154/standard.ts";
 
 const { success } = layer;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
-import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/listening.ts";
+import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
 import { World } from "../../../../sim/world.ts";
 import { radioWorldOf } from "../../../support/radio-worlds.ts";
 import { flooder } from "../../../support/toy-protocols.ts";

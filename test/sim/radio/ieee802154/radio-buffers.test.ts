@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Protocol } from "../../../../sim/host.ts";
-import { FrameBufferPool } from "../../../../sim/net/frame-buffers.ts";
-import { cachePacket } from "../../../../sim/net/packet-memo.ts";
+import { FrameBufferPool } from "../../../../sim/net/frame-buffer-pool.ts";
+import { cachePacket } from "../../../../sim/net/packet-cache.ts";
 import { FrameQueue, NO_FRAME } from "../../../../sim/radio/ieee802154/frame-queue.ts";
 import { World } from "../../../../sim/world.ts";
 import type { WorldSpec } from "../../../../sim/world-spec.ts";

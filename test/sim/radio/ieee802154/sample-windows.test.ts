@@ -1,7 +1,7 @@
 /** Synchronised leaves (CSL): windows by hand, and what must hold of frames between a parent and its leaves. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { type ListeningPolicy, WakeSchedule } from "../../../../sim/radio/ieee802154/listening.ts";
+import { type ListeningPolicy, WakeSchedule } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
 import { ALWAYS_ON, Harness } from "./harness.ts";
 import { radioKeys } from "./ns3-grid.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { boardCatalogue } from "../../../../models/board/catalogue.ts";
 import type { Parameter } from "../../../../sim/base/parameters.ts";
-import { layer } from "../../../../sim/radio/ieee802154/layer.ts";
+import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
 import { listening, parameters } from "../../../../sim/radio/ieee802154/settings.ts";
 
 test("boards have the sensitivities of their data sheets", () => {

@@ -1,7 +1,7 @@
 /** Channel checks that follow their nodes: by drifting clocks, moved by the protocol, and strobed for by what it promises. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { type ListeningPolicy, WakeSchedule } from "../../../../sim/radio/ieee802154/listening.ts";
+import { type ListeningPolicy, WakeSchedule } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
 import { ALWAYS_ON, Harness } from "./harness.ts";
 import { radioKeys } from "./ns3-grid.ts";
 

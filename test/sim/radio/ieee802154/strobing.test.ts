@@ -1,9 +1,9 @@
 /** What duty-cycled listening costs and brings: ageing phases, checks, whom to strobe for, and when to stop. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { ListenTimeAccount } from "../../../../sim/radio/ieee802154/awake-account.ts";
-import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/listening.ts";
-import { COPY_GAP_US } from "../../../../sim/radio/ieee802154/low-power-listening.ts";
+import { ListenTimeAccount } from "../../../../sim/radio/ieee802154/listen-time-account.ts";
+import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
+import { COPY_GAP_US } from "../../../../sim/radio/ieee802154/lpl-timing.ts";
 import { ALWAYS_ON, Harness, SILENT } from "./harness.ts";
 
 const INTERVAL_US = 125_000;

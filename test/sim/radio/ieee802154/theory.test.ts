@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { deriveKey, streamKey, uniform } from "../../../../sim/base/chance.ts";
+import { deriveKey, streamKey, uniform } from "../../../../sim/base/random.ts";
 import { exponentialFromUniform } from "../../../../sim/base/maths.ts";
 import { ALWAYS_ON, Harness } from "./harness.ts";
 

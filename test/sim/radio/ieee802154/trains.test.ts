@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { COPY_GAP_US } from "../../../../sim/radio/ieee802154/low-power-listening.ts";
+import { COPY_GAP_US } from "../../../../sim/radio/ieee802154/lpl-timing.ts";
 import { TURNAROUND_US } from "../../../../sim/radio/ieee802154/standard.ts";
 import { NO_EDGE, StrobeTable } from "../../../../sim/radio/ieee802154/strobing.ts";
 

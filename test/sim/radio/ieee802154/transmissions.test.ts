@@ -1,9 +1,9 @@
 import { deepStrictEqual } from "node:assert";
 import { expect, test } from "vitest";
-import { setupStream } from "../../../../sim/base/chance.ts";
+import { setupStream } from "../../../../sim/base/random.ts";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
-import { TO_ALL } from "../../../../sim/net/air/air-contract.ts";
-import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/listening.ts";
+import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
+import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
 import { ALWAYS_ON, Harness } from "./harness.ts";
 
 const NODES = 12;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { boardCatalogue } from "../../../../models/board/catalogue.ts";
-import { checkC, checkOnUs } from "../../../../sim/radio/ieee802154/wake-up.ts";
+import { checkC, checkOnUs } from "../../../../sim/radio/ieee802154/wake-up-charge.ts";
 
 const { nrf52840, telosb } = boardCatalogue;
 /** ContikiMAC's, between the two assessments of a check. */

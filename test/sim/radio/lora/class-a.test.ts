@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { POWER_STATE } from "../../../../sim/energy/ledger.ts";
-import { receiveWindow } from "../../../../sim/radio/lora/class-a.ts";
+import { receiveWindow } from "../../../../sim/radio/lora/class-a-timing.ts";
 import type { LoraSpec } from "../../../../sim/radio/lora/spec.ts";
 import { World } from "../../../../sim/world.ts";
 import { FAST, loraWorld } from "../../../support/lora-worlds.ts";

@@ -4,7 +4,7 @@
  */
 import { parentPort } from "node:worker_threads";
 import { boardCatalogue } from "../../../../models/board/catalogue.ts";
-import { nrf52840 } from "../../../../models/board/nrf52840.ts";
+import { nrf52840 } from "../../../../models/board/nrf52-boards.ts";
 import { radioCatalogue } from "../../../../sim/radio/catalogue.ts";
 import { trial } from "./radio.ts";
 
@@ -17,7 +17,7 @@ Object.assign(boardCatalogue, { "trial-board": { ...nrf52840, radios: { trial: {
 const { runText, scenarioOf } = await import("../../../support/scenarios.ts");
 const { run } = await import("../../../../src/experiment/run.ts");
 const { computeBreakEven: breakEvenOf } = await import("../../../../src/experiment/break-even/compute.ts");
-const { pricedProtocols } = await import("../../../../src/experiment/break-even/messages.ts");
+const { pricedProtocols } = await import("../../../../src/experiment/break-even/message-cost.ts");
 
 const textOf = (protocols: string, more = "", spacing = "20 m") => `title: A trial
 seed: any

@@ -1,0 +1,241 @@
+/** Catalogue entries of the text encoders: `letter-grams`, `use-lite` and `network`. */
+import { cosineDistance } from "../../../sim/base/cosine-distance.ts";
+import type { Codeword, Encoder } from "../../../sim/base/encoder.ts";
+import { defineModel, setting } from "../../../sim/base/parameters.ts";
+import type { Work } from "../../../sim/host.ts";
+import type { EncoderContext } from "../encoder-model.ts";
+import { EncoderError, requireTexts } from "../encoder-model.ts";
+import { comparisonWork } from "../kernels/counted-kernels.ts";
+import { LetterGrams } from "./letter-grams.ts";
+import type { Quantisation } from "./quantise.ts";
+import { quantise } from "./quantise.ts";
+import type { Backend } from "./text-encoder.ts";
+import { BACKENDS } from "./text-encoder.ts";
+
+// Codebook of a scenario's texts: one precomputed codeword per text index.
+
+/** A vector at least this far from every codeword matches no text. */
+const ORTHOGONAL_DISTANCE = 1;
+
+class TextCodebook implements Encoder {
+  readonly dimensions: number;
+  readonly work: Work;
+  readonly language: string | undefined;
+  readonly backend: Backend | undefined;
+  readonly #codewords: readonly Codeword[];
+  /** Fast path for exact matches, the usual case; holds the first text with these components. */
+  readonly #indexByComponents = new Map<string, number>();
+
+  /**
+   * @param components each text's codeword, by text index
+   * @param works cost of encoding each text; a run charges the mean, since all of a node's samples have the same cost
+   * @param language the only language that the encoder supports, if specified
+   * @param backend the back end that computed the vectors, for neural encoders
+   */
+  constructor(components: readonly Int8Array[], works: readonly Work[], language?: string, backend?: Backend) {
+    this.backend = backend;
+    this.language = language;
+    this.dimensions = components[0].length;
+    this.#codewords = components.map((one) => ({ components: one }));
+    components.forEach((one, number) => {
+      const key = componentsKey(one);
+      if (!this.#indexByComponents.has(key)) this.#indexByComponents.set(key, number);
+    });
+    this.work = meanWork(works, comparisonWork(this.dimensions));
+  }
+
+  encode(text: number): Codeword {
+    return this.#codewords[text];
+  }
+
+  distance(a: Codeword, b: Codeword): number {
+    return a === b ? 0 : cosineDistance(a.components, b.components);
+  }
+
+  /** Returns the index of the nearest text (the first on ties). */
+  decode(components: Int8Array): number {
+    if (components.length !== this.dimensions) return Number.NaN;
+    return this.#indexByComponents.get(componentsKey(components)) ?? this.#nearest(components);
+  }
+
+  recognise(components: Int8Array): Codeword {
+    return this.#codewords[this.decode(components)] ?? { components };
+  }
+
+  /** Always NaN: semantic distance has no unit. */
+  distanceInSensorUnits(): number {
+    return Number.NaN;
+  }
+
+  #nearest(components: Int8Array): number {
+    let nearest = Number.NaN;
+    let least = ORTHOGONAL_DISTANCE;
+    this.#codewords.forEach((codeword, number) => {
+      const distance = cosineDistance(codeword.components, components);
+      if (distance >= least) return;
+      least = distance;
+      nearest = number;
+    });
+    return nearest;
+  }
+}
+
+/** Map key with one character per component. */
+function componentsKey(components: Int8Array): string {
+  let key = "";
+  for (const component of components) key += String.fromCharCode(component + 128);
+  return key;
+}
+
+function meanWork(works: readonly Work[], comparison: Work): Work {
+  const mean = (of: (work: Work) => number) =>
+    Math.round(works.reduce((sum, work) => sum + of(work), 0) / works.length + of(comparison));
+  return {
+    operations: mean((work) => work.operations),
+    bytes: mean((work) => work.bytes),
+    modelBytes: mean((work) => work.modelBytes ?? 0),
+    forAccelerator: true,
+  };
+}
+
+/** Quantisation for each value of the `form` setting. */
+const FORMS = {
+  ternary: { kind: "ternary-deviation", k: 0.3 },
+  sparse: { kind: "ternary-quantile", sparsity: 0.7 },
+  binary: { kind: "binary" },
+  steps: { kind: "steps" },
+} as const satisfies { readonly [form: string]: Quantisation };
+
+const form = setting({
+  type: "choice",
+  options: Object.keys(FORMS) as (keyof typeof FORMS)[],
+  default: "ternary",
+  doc: "What components become: −1, 0 and 1 (ternary; sparse has 70 % zeros), −1 and 1 (binary), or 255 steps. The protocol's vector must carry it: trit5, binary or i8.",
+  source: "SEP Level 1: ternary, 0 within 0.3 standard deviations",
+});
+
+const projection = setting({
+  type: "integer",
+  minimum: 1,
+  maximum: 65_536,
+  optional: true,
+  doc: "Dimensions into which vectors are projected at random, by additions only; left out: they stay as they are.",
+});
+
+const numbers = setting({
+  type: "boolean",
+  optional: true,
+  doc: "Whether numbers belong to what a text means. false: texts that differ in numbers alone are the same, so that neither a new reading nor the number of a machine counts as a change; codes such as E218 stay. Left out: they do.",
+});
+
+const backend = setting({
+  type: "choice",
+  options: BACKENDS,
+  default: "wasm",
+  doc: "The TensorFlow.js back end that computes the vectors: wasm gives the same bits on every machine; native is faster, needs @tensorflow/tfjs-node, and its last bits differ between machines.",
+  source: "own choice: reproducible results",
+});
+
+function preprocessTexts(texts: readonly string[], hasNumbers: boolean | undefined): readonly string[] {
+  return hasNumbers === false ? texts.map(withoutNumbers) : texts;
+}
+
+/** Limit on the components of all texts together. Our choice: half a gigabyte. */
+const MAX_COMPONENTS = 500_000_000;
+
+export const letterGrams = defineModel({
+  summary: "Encodes texts by their letters, three in a row: few operations, and no sense of synonyms",
+  source: "P. Kanerva, J. Kristoferson, A. Holst, CogSci 2000; A. Joshi, J. Halseth, P. Kanerva, QI 2016",
+  parameters: {
+    dimensions: {
+      type: "integer",
+      minimum: 1,
+      maximum: 32_768,
+      default: 384,
+      doc: "Components of a vector.",
+      source: "SEP Level 1, size of the MiniLM embeddings that it carries",
+    },
+    form,
+    numbers,
+  },
+  build({ dimensions, form, numbers }, context: EncoderContext): TextCodebook {
+    const texts = preprocessTexts(requireTexts(context).texts, numbers);
+    if (texts.length * dimensions > MAX_COMPONENTS)
+      throw new EncoderError(
+        `${texts.length} texts of ${dimensions} dimensions would take more than half a gigabyte.`,
+        ["dimensions"],
+        `Use at most ${Math.floor(MAX_COMPONENTS / texts.length)}.`,
+      );
+    const letters = new LetterGrams(dimensions);
+    return new TextCodebook(
+      texts.map((text) => quantise(letters.vectorOf(text), FORMS[form])),
+      texts.map((text) => letters.workOf(text)),
+    );
+  },
+});
+
+export const useLite = defineModel({
+  summary: "Encodes English sentences by a network, the Universal Sentence Encoder lite; needs optional packages",
+  source: "D. Cer et al., Universal Sentence Encoder, arXiv 1803.11175, 2018",
+  parameters: { form, projection, numbers, backend },
+  build: ({ form, projection, numbers, backend }, context: EncoderContext) =>
+    buildNeuralCodebook(
+      projectedEncoderName("use-lite", projection),
+      { form, numbers, backend, language: "English" },
+      context,
+    ),
+});
+
+export const network = defineModel({
+  summary: "Encodes texts by a network of one's own, in TensorFlow.js' format",
+  source: "own definition",
+  parameters: {
+    model: {
+      type: "file",
+      doc: "The network's model.json, with its weights and its vocabulary (vocab.json) in the same folder.",
+    },
+    form,
+    projection,
+    numbers,
+    backend,
+  },
+  build: ({ model, form, projection, numbers, backend }, context: EncoderContext) =>
+    buildNeuralCodebook(projectedEncoderName(model, projection), { form, numbers, backend }, context),
+});
+
+/** Appends the projection's dimension to an encoder name, in the library's syntax. */
+function projectedEncoderName(encoder: string, dimensions: number | undefined): string {
+  return dimensions === undefined ? encoder : `${encoder}:${dimensions}`;
+}
+
+interface NetworkSettings {
+  readonly form: keyof typeof FORMS;
+  readonly numbers: boolean | undefined;
+  readonly backend: Backend;
+  /** The only language that the encoder supports. */
+  readonly language?: string;
+}
+
+function buildNeuralCodebook(
+  encoder: string,
+  { form, numbers, backend, language }: NetworkSettings,
+  context: EncoderContext,
+): TextCodebook {
+  const texts = preprocessTexts(requireTexts(context).texts, numbers);
+  if (context.encoded === undefined) throw new Error("Networks are opened by the library, which was not asked.");
+  const encoded = context.encoded(encoder, texts, backend);
+  return new TextCodebook(
+    encoded.map(({ vector }) => quantise(vector, FORMS[form])),
+    encoded.map(({ work }) => work),
+    language,
+    backend,
+  );
+}
+
+/** Matches numbers with sign, decimals or grouping, and times of day: "-4.5", "1,204", "12:30". Skips digits in codes such as E218. */
+const NUMBER = /(?<![\p{L}\p{N}_-])[+\u2212-]?\p{N}+(?:[.,:/]\p{N}+)*(?![\p{L}\p{N}_])/gu;
+
+/** Replaces each number in a text with `#`. */
+export function withoutNumbers(text: string): string {
+  return text.replace(NUMBER, "#");
+}

@@ -1,0 +1,64 @@
+/**
+ * Sparse random projection of an encoder's vectors to another dimension. Each output component is a signed sum of a random third of the
+ * inputs. Angles are preserved up to noise, which falls as the dimension grows; no information is added.
+ * Source: D. Achlioptas, "Database-friendly random projections", Journal of Computer and System Sciences 66(4), 2003.
+ */
+import { bits32, type RngKey, streamKey } from "../../../sim/base/random.ts";
+import type { Work } from "../../../sim/host.ts";
+import { WorkCounter } from "../kernels/counted-kernels.ts";
+import { multiplyTernary, TernaryMatrix } from "../kernels/ternary-matrix.ts";
+import { quantise } from "./quantise.ts";
+import type { Backend, MeaningEncoder } from "./text-encoder.ts";
+
+/** All nodes of all networks share one projection. */
+const KEY = streamKey("projection", "encoder");
+
+export class ProjectedEncoder implements MeaningEncoder {
+  readonly name: string;
+  readonly backend: Backend | undefined;
+  readonly dimensions: number;
+  readonly #encoder: MeaningEncoder;
+  readonly #matrix: TernaryMatrix;
+  readonly #work: Work;
+
+  constructor(encoder: MeaningEncoder, dimensions: number) {
+    this.name = `${encoder.name}:${dimensions}`;
+    this.backend = encoder.backend;
+    this.dimensions = dimensions;
+    this.#encoder = encoder;
+    this.#matrix = new TernaryMatrix(randomTrits(KEY, dimensions * encoder.dimensions), dimensions, encoder.dimensions);
+    const tally = new WorkCounter();
+    this.#project(new Float32Array(encoder.dimensions), tally);
+    this.#work = tally.work;
+  }
+
+  async vectorsOf(texts: readonly string[]): Promise<readonly Float32Array[]> {
+    const vectors = await this.#encoder.vectorsOf(texts);
+    return vectors.map((vector) => this.#project(vector, new WorkCounter()));
+  }
+
+  workOf(text: string): Work {
+    const { operations, bytes, modelBytes = 0 } = this.#encoder.workOf(text);
+    return {
+      operations: operations + this.#work.operations,
+      bytes: bytes + this.#work.bytes,
+      modelBytes: modelBytes + this.#matrix.bytes,
+      forAccelerator: true,
+    };
+  }
+
+  /** Quantises first, because integer sums are exact in any order. */
+  #project(vector: Float32Array, tally: WorkCounter): Float32Array {
+    const output = new Int32Array(this.dimensions);
+    multiplyTernary(this.#matrix, quantise(vector, { kind: "steps" }), output, tally);
+    return Float32Array.from(output);
+  }
+}
+
+/** −1 and 1 with probability 1/6 each, otherwise 0. */
+function randomTrits(key: RngKey, count: number): Int8Array {
+  return Int8Array.from({ length: count }, (_, i) => {
+    const draw = bits32(key, i) % 6;
+    return draw === 0 ? -1 : draw === 1 ? 1 : 0;
+  });
+}

@@ -1,0 +1,144 @@
+/** Node placement from a file of latitudes and longitudes, or of planar coordinates in metres. */
+
+import { cos, PI } from "../../sim/base/maths.ts";
+import { defineModel, describe } from "../../sim/base/parameters.ts";
+import { SettingError } from "../../sim/base/setting-error.ts";
+import { type NamedPosition, parsePositions } from "../../src/files/site/position-table.ts";
+import { quoted } from "../../src/files/table/name-text.ts";
+import { centredGateways, distanceM, type Placement, type PlacementContext, type Position } from "./placement.ts";
+
+/** The catalogue entry `file`. */
+export const file = defineModel({
+  summary: "positions from a file: latitude and longitude from CSV or GeoJSON, or metres",
+  source: "own definition; GeoJSON as in RFC 7946",
+  parameters: describe({
+    path: {
+      type: "file",
+      doc: "A CSV table whose first line names its columns: name, latitude, longitude and (if known) altitude in m, or name, x and y in m; or GeoJSON with a point for each node. With nodes.count left out, the nodes are those of the file.",
+    },
+    gatewayNodes: {
+      type: "list",
+      of: { type: "text", names: "node", doc: "A name in the file." },
+      doc: "The nodes that are gateways; left out: those called gateway, or else one is put in the middle.",
+      optional: true,
+    },
+  }),
+  build({ path }, context: PlacementContext): Placement {
+    const { names = [], gatewayNames = [], gateways } = context;
+    const positions = readNodePositions(context.text?.(path) ?? "", path);
+    const positionOf = (name: string) => {
+      const position = positions.get(name);
+      if (position !== undefined) return position;
+      throw new SettingError({
+        path: "path",
+        found: `no position for ${quoted(name)} in ${path}`,
+        expected: "a position for each node",
+        hint: "leave nodes.count out, and the nodes are those of the file",
+      });
+    };
+    const nodes = names.map(positionOf);
+    const isPlaced = gateways > 0 && gatewayNames.every((name) => positions.has(name));
+    return { nodes, gateways: isPlaced ? gatewayNames.map(positionOf) : centredGateways(nodes, gateways) };
+  },
+});
+
+/**
+ * Returns the node names in file order.
+ * @throws SettingError if the file is invalid
+ */
+export function readPlacedNodeNames(text: string, path: string): readonly string[] {
+  return parseValidPlaces(text, path).map(({ name }) => name);
+}
+
+/**
+ * Returns the positions by node name.
+ * @throws SettingError if the file is invalid
+ */
+export function readNodePositions(text: string, path: string): ReadonlyMap<string, Position> {
+  const places = parseValidPlaces(text, path);
+  return new Map(toPositions(places).map((position, i) => [places[i]!.name, position]));
+}
+
+function parseValidPlaces(text: string, path: string): readonly NamedPosition[] {
+  const places = parsePositions(text, path);
+  const lines = new Map<string, string>();
+  for (const { name, where } of places) {
+    const first = lines.get(name);
+    if (first !== undefined) {
+      throw new SettingError({
+        path: "path",
+        found: `${quoted(name)} twice in ${path} (${first} and ${where})`,
+        expected: "each node once, by a name of its own",
+        hint: "remove the older one, or take a column that distinguishes them as the name",
+      });
+    }
+    lines.set(name, where);
+  }
+  checkCoordinates(places, path);
+  return places;
+}
+
+/** Converts to metres. Missing altitudes default to the median of the given ones. */
+function toPositions(places: readonly NamedPosition[]): readonly Position[] {
+  const heights = places.flatMap(({ heightM }) => heightM ?? []).sort((a, b) => a - b);
+  const usual = heights[heights.length >> 1];
+  const flat = projectToPlane(places);
+  return flat.map((position, i) => (usual === undefined ? position : { ...position, z: places[i]!.heightM ?? usual }));
+}
+
+/** The earth's mean radius, m (H. Moritz, Geodetic Reference System 1980). */
+const EARTH_RADIUS_M = 6_371_008.8;
+const RADIANS = PI / 180;
+/** A node is rejected as an outlier if its distance from the centre exceeds both this and a multiple of the 90th percentile. Our choice. */
+const OUTLIER_DISTANCE_M = 100_000;
+const OUTLIER_FACTOR = 10;
+
+/** Equirectangular projection around the median position, with x pointing east. The distance error over 100 km is below 1 %. */
+function projectToPlane(places: readonly NamedPosition[]): readonly Position[] {
+  if (places.some(({ isGeographic }) => !isGeographic)) return places.map(({ x, y }) => ({ x, y }));
+  const [x0, y0] = [median(places.map(({ x }) => x)), median(places.map(({ y }) => y))];
+  const eastM = EARTH_RADIUS_M * RADIANS * cos(y0 * RADIANS);
+  return places.map(({ x, y }) => ({ x: wrapLongitude(x - x0) * eastM, y: (y - y0) * EARTH_RADIUS_M * RADIANS }));
+}
+
+/** @throws SettingError if a coordinate is out of range or an outlier */
+function checkCoordinates(places: readonly NamedPosition[], path: string): void {
+  for (const { name, where, x, y, isGeographic } of places) {
+    if (!isGeographic || (Math.abs(y) <= 90 && Math.abs(x) <= 180)) continue;
+    throw new SettingError({
+      path: "path",
+      found: `latitude ${y} and longitude ${x} of ${quoted(name)} (${path}, ${where})`,
+      expected: "a latitude from -90 to 90 and a longitude from -180 to 180",
+      ...(Math.abs(x) <= 90 && Math.abs(y) <= 180 && { hint: "they seem to be swapped" }),
+    });
+  }
+  checkOutliers(places, path);
+}
+
+function checkOutliers(places: readonly NamedPosition[], path: string): void {
+  const middle = { x: 0, y: 0 };
+  const distances = projectToPlane(places).map((position) => distanceM(position, middle));
+  if (!places[0]!.isGeographic || places.length < 3) return;
+  const usual = distances.toSorted((a, b) => a - b)[Math.floor(0.9 * (places.length - 1))]!;
+  const at = distances.findIndex((distance) => distance > OUTLIER_DISTANCE_M && distance > OUTLIER_FACTOR * usual);
+  if (at < 0) return;
+  const { name, where, x, y } = places[at]!;
+  throw new SettingError({
+    path: "path",
+    found: `${quoted(name)} ${Math.round(distances[at]! / 1000)} km from the others (${path}, ${where})`,
+    expected: "nodes of one network",
+    hint:
+      x === 0 && y === 0
+        ? "0, 0 stands for a node without a fix: remove it"
+        : "remove it, or see whether its latitude and longitude are swapped",
+  });
+}
+
+/** Wraps a longitude difference across the date line. */
+function wrapLongitude(degrees: number): number {
+  return degrees > 180 ? degrees - 360 : degrees < -180 ? degrees + 360 : degrees;
+}
+
+function median(values: readonly number[]): number {
+  return values.toSorted((a, b) => a - b)[values.length >> 1]!;
+}

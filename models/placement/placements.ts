@@ -1,0 +1,150 @@
+/** Node placements available to a scenario. */
+
+import type { Quantity } from "../../sim/base/parameters.ts";
+import { defineModel, describe } from "../../sim/base/parameters.ts";
+import { SettingError } from "../../sim/base/setting-error.ts";
+import { file } from "./file-placement.ts";
+import type { Placement, PlacementContext, Position } from "./placement.ts";
+import { centredGateways, gatewaysForLattice } from "./placement.ts";
+
+// Nodes on a square grid, filled row by row.
+
+export const grid = defineModel({
+  summary: "a square grid, filled row by row",
+  source: "own definition; as ns-3's GridPositionAllocator, RowFirst",
+  parameters: {
+    spacing: {
+      type: "quantity",
+      dimension: "length",
+      doc: "distance of neighbours in a row and in a column",
+      default: "30 m",
+      exclusiveMinimum: 0,
+      source: "own choice: three rings in reach of an ideal receiver at 0 dBm and exponent 3",
+    },
+    columns: {
+      type: "integer",
+      doc: "nodes in a row; by default the grid is as square as it can be",
+      minimum: 1,
+      optional: true,
+    },
+  },
+  build(values, context: PlacementContext): Placement {
+    const columns = values.columns ?? Math.ceil(Math.sqrt(context.count));
+    const nodes: Position[] = [];
+    for (let i = 0; i < context.count; i++)
+      nodes.push({ x: (i % columns) * values.spacing, y: Math.floor(i / columns) * values.spacing });
+    return { nodes, gateways: gatewaysForLattice(nodes, context.gateways, values.spacing) };
+  },
+});
+
+// Nodes on a line, as along a road, pipe or tunnel.
+
+export const line = defineModel({
+  summary: "a straight line at equal distances",
+  source: "own definition",
+  parameters: {
+    spacing: {
+      type: "quantity",
+      dimension: "length",
+      doc: "distance of neighbours",
+      default: "30 m",
+      exclusiveMinimum: 0,
+      source: "own choice, as for the grid",
+    },
+    gateway: {
+      type: "choice",
+      doc: "where a single gateway stands: one spacing before the first node, or in the middle; a single node is always one spacing away",
+      options: ["end", "middle"],
+      default: "middle",
+      source: "own choice: a gateway stands at the centre, as in the other placements",
+    },
+  },
+  build(values, context: PlacementContext): Placement {
+    const nodes: Position[] = [];
+    for (let i = 0; i < context.count; i++) nodes.push({ x: i * values.spacing, y: 0 });
+    const isAtEnd = values.gateway === "end" && context.gateways === 1;
+    return {
+      nodes,
+      gateways: isAtEnd ? [{ x: -values.spacing, y: 0 }] : gatewaysForLattice(nodes, context.gateways, values.spacing),
+    };
+  },
+});
+
+const coordinate = { type: "quantity", dimension: "length", doc: "Along x, then along y." } as const satisfies Quantity;
+/** Lengths are non-negative, so the field's corner is at 0 m, 0 m. */
+const point = { type: "list", of: coordinate, doc: "A point, [x, y].", minimumLength: 2, maximumLength: 2 } as const;
+
+/** Positions listed explicitly in the scenario. */
+export const points = defineModel({
+  summary: "point by point, as [[0 m, 0 m], [25 m, 10 m]]",
+  source: "own definition",
+  parameters: describe({
+    nodes: { type: "list", of: point, doc: "The points of the sensing nodes, in their order.", minimumLength: 1 },
+    gateways: {
+      type: "list",
+      of: point,
+      doc: "The points of the gateways; left out: one is put in the middle, several are spread out.",
+      optional: true,
+    },
+  }),
+  build({ nodes, gateways }, context: PlacementContext): Placement {
+    const placed = pointsToPositions(context.count, nodes, "nodes");
+    return {
+      nodes: placed,
+      gateways:
+        gateways === undefined
+          ? centredGateways(placed, context.gateways)
+          : pointsToPositions(context.gateways, gateways, "gateways"),
+    };
+  },
+});
+
+function pointsToPositions(count: number, given: readonly (readonly number[])[], path: string): readonly Position[] {
+  if (given.length === count) return given.map(([x, y]) => ({ x: x!, y: y! }));
+  throw new SettingError({
+    path,
+    found: `${given.length} of them for ${count} ${path}`,
+    expected: "a point for each",
+    hint: `set nodes.${path === "nodes" ? "count" : path} to ${given.length}`,
+  });
+}
+
+// Nodes placed independently and uniformly in a rectangle.
+
+export const random = defineModel({
+  summary: "uniformly at random in a rectangle, gateways at its centre",
+  source: "own definition (binomial point process)",
+  parameters: {
+    width: {
+      type: "quantity",
+      dimension: "length",
+      doc: "width of the rectangle",
+      default: "200 m",
+      exclusiveMinimum: 0,
+      source: "own choice",
+    },
+    height: {
+      type: "quantity",
+      dimension: "length",
+      doc: "height of the rectangle",
+      default: "200 m",
+      exclusiveMinimum: 0,
+      source: "own choice",
+    },
+  },
+  build(values, context: PlacementContext): Placement {
+    const { width, height } = values;
+    const nodes: Position[] = [];
+    for (let i = 0; i < context.count; i++) {
+      const x = context.random() * width;
+      nodes.push({ x, y: context.random() * height });
+    }
+    const corners = [
+      { x: 0, y: 0 },
+      { x: width, y: height },
+    ];
+    return { nodes, gateways: centredGateways(corners, context.gateways) };
+  },
+});
+
+export const placements = { grid, line, random, points, file } as const;

@@ -1,0 +1,183 @@
+/** Sensor that replays a CSV file. Ground truth comes from labelled windows or a state-change rule. */
+
+import type { Values } from "../../../sim/base/parameters.ts";
+import { defineModel, describe } from "../../../sim/base/parameters.ts";
+import { SettingError } from "../../../sim/base/setting-error.ts";
+import type { Recording, Recordings } from "../../../src/files/recording/recording.ts";
+import { toRecordings } from "../../../src/files/recording/recording.ts";
+import { readRows } from "../../../src/files/recording/rows.ts";
+import { baseName, readWindows } from "../../../src/files/recording/windows-file.ts";
+import { formatParameters } from "../../../src/files/table/format.ts";
+import type { Sensor, SensorContext } from "../sensor.ts";
+import type { TimeWindow } from "../alarm-windows.ts";
+import { mergeWindows } from "../alarm-windows.ts";
+import type { ListedWindows } from "./csv-warnings.ts";
+import { ABSENT_PERIODS, logSensor } from "./log-sensor.ts";
+import { partsParameter } from "./log-excerpts.ts";
+
+// Derives ground truth for unlabelled series by detecting changes of state.
+
+/** Times are in log time. */
+export interface ChangeRule {
+  /** Threshold for a new state, in sensor units. */
+  readonly change: number;
+  /** Time for which the threshold must stay exceeded. */
+  readonly holdUs: number;
+  /** A longer gap between samples counts as sensor absence. */
+  readonly absentAfterUs: number;
+}
+
+/**
+ * Detects the state changes of a series.
+ * The state h starts as the first sample. A departure begins at a sample x with |x − h| > change and continues while samples exceed the
+ * threshold on the same side. A sample beyond the opposite threshold starts a new departure; any other ends it. The first sample at least
+ * `hold` after the start confirms the change and becomes the new h. A gap restarts the departure. With `hold` 0, every departing sample is
+ * a change.
+ * A change's window spans the first to the confirming sample, inclusive; staying in the new state is not an alarm.
+ * @returns windows [start, end) in time order, each ending 1 µs after the confirming sample
+ */
+export function detectStateChanges(timesUs: Float64Array, values: Float64Array, rule: ChangeRule): TimeWindow[] {
+  const { change, holdUs, absentAfterUs } = rule;
+  const windows: TimeWindow[] = [];
+  let held = values[0] ?? 0;
+  let side = 0;
+  let beganUs = 0;
+  for (let k = 0; k < values.length; k++) {
+    const timeUs = timesUs[k]!;
+    const moved = values[k]! - held;
+    const newSide = Math.abs(moved) > change ? Math.sign(moved) : 0;
+    const wasAbsent = k > 0 && timeUs - timesUs[k - 1]! > absentAfterUs;
+    if (newSide !== side || wasAbsent) beganUs = timeUs;
+    side = newSide;
+    if (side !== 0 && timeUs - beganUs >= holdUs) {
+      windows.push([beganUs, timeUs + 1]);
+      held = values[k]!;
+      side = 0;
+    }
+  }
+  return windows;
+}
+
+const NAB = "column names of the Numenta Anomaly Benchmark (A. Lavin, S. Ahmad, IEEE ICMLA 2015)";
+
+export const csvParameters = describe({
+  file: {
+    type: "file",
+    doc: "Table of readings as text, such as CSV. Its format is detected unless format is given.",
+  },
+  timestamp: {
+    type: "text",
+    default: "timestamp",
+    doc: 'Column of the time; "Date + Time" where two columns hold it.',
+    source: NAB,
+  },
+  value: {
+    type: "text",
+    default: "value",
+    doc: 'Column of the reading; "Loft + Cellar" where each node has a column of its own, which gives it its name.',
+    source: NAB,
+  },
+  node: {
+    type: "text",
+    optional: true,
+    doc: "Column that identifies the node. Without it every node has the whole file, each with a different cyclic offset.",
+  },
+  format: {
+    type: "group",
+    optional: true,
+    members: formatParameters,
+    doc: "How the table is written. resonance init finds it out and writes it here.",
+  },
+  windows: {
+    type: "file",
+    optional: true,
+    doc: "The true states of alarm: lines with a start and an end; or JSON, a list of [start, end] or an object from the CSV file's name to such a list. Ends included.",
+  },
+  truth: {
+    type: "group",
+    optional: true,
+    doc: "What counts as an event in a series without windows: a move from the held state that stays on its side for the hold time.",
+    members: {
+      change: {
+        type: "quantity",
+        dimension: "sensor",
+        minimum: 0,
+        doc: "A value further than this from the last held one departs from it.",
+      },
+      hold: {
+        type: "quantity",
+        dimension: "time",
+        minimum: 0,
+        doc: "How long, in the file's own time, a departure must last to be a change of state.",
+      },
+    },
+  },
+  speedup: {
+    type: "number",
+    exclusiveMinimum: 0,
+    default: 1,
+    doc: "Divides the file's time: 60 turns an hour of readings into a minute of the run.",
+    source: "own definition: time as recorded",
+  },
+  parts: partsParameter,
+});
+
+type CsvSettings = Values<typeof csvParameters>;
+
+/** The catalogue entry `csv`. See {@link logSensor}. */
+export const csv = defineModel({
+  summary: "A CSV file of one's own readings",
+  source: "own definition; time order, gaps and truth as documented with its settings",
+  parameters: csvParameters,
+  build(settings, context: SensorContext): Sensor {
+    const fileName = baseName(settings.file);
+    const { timestamp, value, node, speedup, parts, format } = settings;
+    const rows = readRows(
+      context.long?.(settings.file) ?? [context.text(settings.file)],
+      fileName,
+      { timestamp, value, node },
+      format,
+    );
+    const recordings = toRecordings(rows, fileName, format);
+    const listed = readListedWindows(settings, context, recordings);
+    const windowsOf = groundTruthWindows(settings, listed, recordings, ABSENT_PERIODS * recordings.periodUs);
+    const annotate = (_recording: Recording, n: number) => ({ windows: windowsOf(n) });
+    return logSensor({ fileName, rows, recordings, toldOf: annotate, speedup, parts, listed, noun: "reading" });
+  },
+});
+
+/** Returns a function from node index to its windows [start, end) in log time, or to `undefined` without ground truth. */
+function groundTruthWindows(
+  { truth }: CsvSettings,
+  listed: ListedWindows | undefined,
+  { nodes }: Recordings,
+  absentAfterUs: number,
+): (n: number) => readonly TimeWindow[] | undefined {
+  if (listed !== undefined && truth !== undefined) {
+    throw new SettingError({
+      path: "truth",
+      found: "a rule for changes of state beside a file of windows",
+      expected: "one truth: windows or truth, not both",
+    });
+  }
+  if (truth !== undefined) {
+    const rule = { change: truth.change, holdUs: truth.hold, absentAfterUs };
+    return (n) => detectStateChanges(nodes[n]!.timesUs, nodes[n]!.values, rule);
+  }
+  return () => listed?.windows;
+}
+
+/** Reads the windows file, if any, and converts it to log time. */
+function readListedWindows(
+  { file, windows, format }: CsvSettings,
+  context: SensorContext,
+  { originUs }: Recordings,
+): ListedWindows | undefined {
+  if (windows === undefined) return undefined;
+  const fileName = baseName(windows);
+  const listed = readWindows(context.text(windows), fileName, baseName(file), format);
+  return {
+    fileName,
+    windows: mergeWindows(listed.map(([start, end]): TimeWindow => [start - originUs, end - originUs + 1])),
+  };
+}

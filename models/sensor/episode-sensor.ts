@@ -1,0 +1,204 @@
+/** Sensor with anomaly episodes in continuous time, independent of the sampling. */
+
+import type { RngKey } from "../../sim/base/random.ts";
+import { deriveKey, normal } from "../../sim/base/random.ts";
+import { defineModel, describe } from "../../sim/base/parameters.ts";
+import type { EpisodeProcess, Episodes } from "./episode-process.ts";
+import { drawEpisodes, firstEndingAfter, missedEpisodeWarnings } from "./episode-process.ts";
+import { periodicInstantsBefore } from "./periodic-times.ts";
+import type { Sensor, SensorContext, SensorSeries } from "./sensor.ts";
+import { PUBLISHED_PROCESS, vibrationParameters } from "./vibration.ts";
+import type { TimeWindow } from "./alarm-windows.ts";
+import { clipWindows } from "./alarm-windows.ts";
+
+// Cache of generated samples, which every protocol and its metrics read several times.
+
+interface SampleSource {
+  /** Fills `values` and `labels` from index 0 with the samples [from, to). */
+  draw(from: number, to: number, values: Float64Array, labels: Uint8Array): void;
+}
+
+/** Cache limit per sensor. Our choice: four million samples, less than the rest of a world takes. */
+const MAX_CACHE_BYTES = 36e6;
+/** Size of a value with its label, and fixed overhead per node. */
+const SAMPLE_BYTES = 9;
+const NODE_BYTES = 500;
+/** Minimum number of samples generated at once. */
+const BLOCK = 256;
+
+/** Memory budget shared by the nodes of one sensor. */
+export class SampleCacheBudget {
+  private leftBytes = MAX_CACHE_BYTES;
+
+  /** Allocates one node's cache; `undefined` if over budget, in which case samples are regenerated on every read. */
+  allocate(count: number): SampleCache | undefined {
+    const bytes = NODE_BYTES + count * SAMPLE_BYTES;
+    if (bytes > this.leftBytes) return undefined;
+    this.leftBytes -= bytes;
+    return new SampleCache(count);
+  }
+}
+
+/** One node's samples, generated on demand. */
+class SampleCache {
+  private readonly values: Float64Array;
+  private readonly labels: Uint8Array;
+  private drawn = 0;
+
+  constructor(count: number) {
+    this.values = new Float64Array(count);
+    this.labels = new Uint8Array(count);
+  }
+
+  /** Like `SensorSeries.read`; missing samples are drawn from `source`. */
+  read(from: number, to: number, values: Float64Array, labels: Uint8Array, source: SampleSource): void {
+    if (to > this.drawn) {
+      const end = Math.min(this.values.length, Math.max(to, this.drawn + BLOCK));
+      source.draw(this.drawn, end, this.values.subarray(this.drawn), this.labels.subarray(this.drawn));
+      this.drawn = end;
+    }
+    // For the usual few samples, a loop is faster than `TypedArray.set`.
+    for (let ordinal = from; ordinal < to; ordinal++) {
+      values[ordinal - from] = this.values[ordinal];
+      labels[ordinal - from] = this.labels[ordinal];
+    }
+  }
+}
+
+export const episodesParameters = describe({
+  every: { type: "quantity", dimension: "time", minimum: 1, doc: "Interval between samples." },
+  baseline: { ...vibrationParameters.baseline, doc: "Mean value of the healthy machine." },
+  noise: {
+    type: "quantity",
+    dimension: "sensor",
+    minimum: 0,
+    default: "2",
+    doc: "Standard deviation of the Gaussian noise on every sample.",
+    source: `${PUBLISHED_PROCESS}; its ± 2 Hz taken as a standard deviation`,
+  },
+  episode: {
+    type: "group",
+    doc: "When episodes begin, how long they last and how far they shift the value.",
+    members: {
+      every: {
+        type: "quantity",
+        dimension: "time",
+        minimum: 1,
+        doc: "Mean of the exponential time from the end of an episode (or the start of the run) to the next one's start.",
+      },
+      lasts: { type: "quantity", dimension: "time", minimum: 1, doc: "Mean of an episode's exponential duration." },
+      magnitude: {
+        type: "interval",
+        of: { type: "quantity", dimension: "sensor", minimum: 0, doc: "Distance from the baseline." },
+        default: ["15", "30"],
+        doc: "Each episode shifts the value by one uniform draw from this interval, up or down alike.",
+        source: PUBLISHED_PROCESS,
+      },
+    },
+  },
+});
+
+/**
+ * value(t) = baseline + N(0, noise²) + the offset of the episode active at t, if any.
+ * The ground-truth windows are the episodes, including those too short to contain a sample.
+ */
+export const episodes = defineModel({
+  summary: "Faults that last for a while, with Gaussian noise",
+  source: "own definition: alternating renewal process with exponential times (D. R. Cox, Renewal Theory, 1962, ch. 7)",
+  parameters: episodesParameters,
+  build({ every, baseline, noise, episode }, _context: SensorContext): Sensor {
+    const faults = { gapUs: episode.every, lastsUs: episode.lasts, magnitude: episode.magnitude };
+    let course: SeriesConfig = {
+      periodUs: every,
+      baseline,
+      noise,
+      faults,
+      durationUs: 0,
+      cacheBudget: new SampleCacheBudget(),
+    };
+    return {
+      periodUs: every,
+      warnings: missedEpisodeWarnings(every, episode.lasts, "episodes"),
+      series(_nodeName, _nodeIndex, key, phaseUs, durationUs) {
+        // One object, shared by all nodes of a run.
+        if (course.durationUs !== durationUs) course = { ...course, durationUs };
+        return new EpisodeSeries(course, key, phaseUs);
+      },
+    };
+  },
+});
+
+interface SeriesConfig {
+  readonly periodUs: number;
+  readonly baseline: number;
+  readonly noise: number;
+  readonly faults: EpisodeProcess;
+  /** Duration of the run. */
+  readonly durationUs: number;
+  readonly cacheBudget: SampleCacheBudget;
+}
+
+/** One node's series. It is small and draws its episodes lazily, since there may be a million nodes. */
+class EpisodeSeries implements SensorSeries, SampleSource {
+  readonly count: number;
+  private readonly config: SeriesConfig;
+  /** The RNG key, inlined: a separate object would take three times the memory. */
+  private readonly k0: number;
+  private readonly k1: number;
+  private readonly phaseUs: number;
+  private drawn: Episodes | undefined;
+  private clipped: readonly TimeWindow[] | undefined;
+  private cache: SampleCache | undefined;
+
+  constructor(course: SeriesConfig, key: RngKey, phaseUs: number) {
+    this.config = course;
+    this.k0 = key.k0;
+    this.k1 = key.k1;
+    this.phaseUs = phaseUs;
+    this.count = periodicInstantsBefore(course.durationUs, phaseUs, course.periodUs);
+  }
+
+  timeUs(ordinal: number): number {
+    return this.phaseUs + ordinal * this.config.periodUs;
+  }
+
+  countBefore(timeUs: number): number {
+    return Math.min(this.count, periodicInstantsBefore(timeUs, this.phaseUs, this.config.periodUs));
+  }
+
+  get windows(): readonly TimeWindow[] {
+    this.clipped ??= clipWindows(this.episodes().windows, this.config.durationUs);
+    return this.clipped;
+  }
+
+  read(from: number, to: number, values: Float64Array, labels: Uint8Array): void {
+    this.cache ??= this.config.cacheBudget.allocate(this.count);
+    if (this.cache === undefined) this.draw(from, to, values, labels);
+    else this.cache.read(from, to, values, labels, this);
+  }
+
+  draw(from: number, to: number, values: Float64Array, labels: Uint8Array): void {
+    const { baseline, noise } = this.config;
+    const noiseKey = deriveKey(this.key(), "noise");
+    const drawn = this.episodes();
+    const { windows: held, offsets } = drawn;
+    let n = firstEndingAfter(drawn, this.timeUs(from));
+    for (let k = from; k < to; k++) {
+      const timeUs = this.timeUs(k);
+      while (n < held.length && held[n]![1] <= timeUs) n++;
+      const anomalous = n < held.length && held[n]![0] <= timeUs;
+      const gauss = normal(noiseKey, k);
+      labels[k - from] = anomalous ? 1 : 0;
+      values[k - from] = baseline + noise * gauss + (anomalous ? offsets[n]! : 0);
+    }
+  }
+
+  private key(): RngKey {
+    return { k0: this.k0, k1: this.k1 };
+  }
+
+  private episodes(): Episodes {
+    this.drawn ??= drawEpisodes(deriveKey(this.key(), "episodes"), this.config.faults, this.config.durationUs);
+    return this.drawn;
+  }
+}

@@ -1,0 +1,152 @@
+/** Sensor of several quantities at once, such as temperature, humidity and vibration bands. */
+import { defineModel, describe, type Values } from "../../../sim/base/parameters.ts";
+import { maxStepsPerQuantity, PackedQuantities } from "../../../sim/base/packed-quantities.ts";
+import { SettingError } from "../../../sim/base/setting-error.ts";
+import { EventColumn, eventWindows } from "../../../src/files/recording/event-column.ts";
+import { type Recording, toRecordings } from "../../../src/files/recording/recording.ts";
+import { type CellReader, readRows } from "../../../src/files/recording/rows.ts";
+import { baseName } from "../../../src/files/recording/windows-file.ts";
+import { defaultFormat } from "../../../src/files/table/default-format.ts";
+import { GrowingArray } from "../../../src/files/table/growing-array.ts";
+import { numberReader } from "../../../src/files/table/number.ts";
+import { csvParameters } from "../csv/csv-sensor.ts";
+import { logSensor } from "../csv/log-sensor.ts";
+import type { Sensor, SensorContext } from "../sensor.ts";
+import { createSyntheticReadingSensor, type QuantitySpec, syntheticReadingParameters } from "./synthetic-readings.ts";
+import { ReadingRange } from "./quantisation-steps.ts";
+
+/** With this many quantities packed into one number, each has 90 steps, about 1 % of its range. */
+const MAX_QUANTITIES = 8;
+
+const parameters = describe({
+  quantities: {
+    type: "list",
+    minimumLength: 2,
+    maximumLength: MAX_QUANTITIES,
+    doc: "What is measured: [{ name: temperature, unit: °C, range: [20, 100] }, …].",
+    of: {
+      type: "group",
+      doc: "A quantity.",
+      members: {
+        name: { type: "text", doc: "Its name, and its column in a log." },
+        unit: { type: "text", optional: true, doc: "Its unit, for sentences." },
+        range: {
+          type: "interval",
+          of: { type: "number", doc: "A value." },
+          strict: true,
+          doc: "Between which values it is at work: its changes are measured as shares of this range.",
+        },
+      },
+    },
+  },
+  file: { type: "file", optional: true, doc: "Table of readings with a column for each quantity, such as CSV." },
+  timestamp: csvParameters.timestamp,
+  event: {
+    type: "text",
+    optional: true,
+    doc: "Column of event labels. Consecutive rows with the same label are one event; empty, 0, no, none, normal, ok, notice, info and debug mean nothing.",
+  },
+  node: csvParameters.node,
+  format: csvParameters.format,
+  speedup: csvParameters.speedup,
+  parts: csvParameters.parts,
+  machine: {
+    type: "group",
+    optional: true,
+    doc: "Machines that are made up, instead of a log: each quantity is noise in the middle of its range, until a fault shifts one or all.",
+    members: syntheticReadingParameters,
+  },
+});
+
+type LogSettings = Omit<Values<typeof parameters>, "file" | "machine">;
+
+/** The catalogue entry `quantities`: takes either a log file or a synthetic machine. */
+export const quantities = defineModel({
+  summary: "Several quantities at once: from a log, or from machines that are made up",
+  source: "own definition; what counts as an event as documented with its settings",
+  parameters,
+  build({ file, machine, ...settings }, context: SensorContext): Sensor {
+    if (file !== undefined && machine === undefined) return createLogSensor(file, settings, context);
+    if (machine !== undefined && file === undefined) return createSyntheticReadingSensor(settings.quantities, machine);
+    throw new SettingError({
+      path: file === undefined ? "file" : "machine",
+      found: file === undefined ? "neither a log nor a machine" : "a machine beside a log",
+      expected: "one of both: file, or machine: { every: 1 min, fault: { every: 1 d, lasts: 10 min } }",
+    });
+  },
+});
+
+/** See {@link logSensor}. */
+function createLogSensor(file: string, settings: LogSettings, context: SensorContext): Sensor {
+  const { timestamp, event, node, speedup, parts } = settings;
+  const fileName = baseName(file);
+  const pieces = context.long?.(file) ?? [context.text(file)];
+  const [first, ...others] = settings.quantities.map(({ name }) => name);
+  const columns = { timestamp, value: first!, valueSetting: "quantities", quantities: others, node, event } as const;
+  const format = settings.format ?? defaultFormat(pieces, fileName, columns);
+  const read = new RowCollector(settings.quantities, numberReader({ ...format, isGrouped: format.grouped }));
+  const rows = readRows(pieces, fileName, columns, format, read.row);
+  const straight = toRecordings(rows, fileName, format);
+  const quantities = read.quantities();
+  const readings = read.readings();
+  const count = settings.quantities.length;
+  const numberOf = (row: number) => quantities.numberOf(readings.subarray(row * count, (row + 1) * count));
+  const numbered = straight.nodes.map((recording) => ({ ...recording, values: recording.values.map(numberOf) }));
+  const recordings = { ...straight, nodes: numbered };
+  const meanings = { nameOf: read.events.nameOf, isAbout: () => true };
+  const annotate = (recording: Recording) => {
+    const subjects = event === undefined ? undefined : read.events.subjectsOf(recording);
+    const windows = subjects && eventWindows(recording, subjects, recordings.periodUs);
+    return { windows, messages: { quantities, subjects, meanings } };
+  };
+  const log = {
+    fileName,
+    rows,
+    recordings,
+    toldOf: annotate,
+    speedup,
+    parts,
+    listed: undefined,
+    noun: "message",
+  } as const;
+  return { ...logSensor(log), quantities };
+}
+
+/** Collects each row's readings. A row's value is its index until all ranges are known. */
+class RowCollector {
+  readonly events = new EventColumn();
+  readonly #measured: readonly QuantitySpec[];
+  readonly #extents: readonly ReadingRange[];
+  readonly #readings = new GrowingArray((length) => new Float64Array(length));
+  readonly #numberOf: (cell: string) => number;
+
+  constructor(measured: readonly QuantitySpec[], numberOf: (cell: string) => number) {
+    this.#measured = measured;
+    this.#extents = measured.map(() => new ReadingRange());
+    this.#numberOf = numberOf;
+  }
+
+  /** Returns NaN if any quantity is missing. */
+  readonly row: CellReader = (cell, event, line, others) => {
+    const readings = [cell, ...others].map(this.#numberOf);
+    if (readings.some(Number.isNaN)) return Number.NaN;
+    readings.forEach((reading, i) => {
+      this.#extents[i]!.add(reading);
+      this.#readings.push(reading);
+    });
+    this.events.take(event, line);
+    return this.#readings.length / readings.length - 1;
+  };
+
+  /** All readings, row by row. */
+  readings(): Float64Array {
+    return this.#readings.values();
+  }
+
+  quantities(): PackedQuantities {
+    const most = maxStepsPerQuantity(this.#measured.length);
+    return new PackedQuantities(
+      this.#measured.map(({ name, unit = "", range }, i) => ({ name, unit, range, ...this.#extents[i]!.steps(most) })),
+    );
+  }
+}

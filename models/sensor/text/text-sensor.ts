@@ -1,0 +1,106 @@
+/** Sensor that produces text messages instead of numeric readings. */
+import { defineModel, describe, type Values } from "../../../sim/base/parameters.ts";
+import { SettingError } from "../../../sim/base/setting-error.ts";
+import { eventWindows } from "../../../src/files/recording/event-column.ts";
+import { type Recording, toRecordings } from "../../../src/files/recording/recording.ts";
+import { readRows } from "../../../src/files/recording/rows.ts";
+import { TextCollector } from "../../../src/files/recording/text-log.ts";
+import { baseName } from "../../../src/files/recording/windows-file.ts";
+import { csvParameters } from "../csv/csv-sensor.ts";
+import { logSensor } from "../csv/log-sensor.ts";
+import type { Sensor, SensorContext } from "../sensor.ts";
+import { createMachineMessageSensor, machineMessageParameters } from "./machine-messages.ts";
+import { createQuestionSensor, questionParameters } from "./question-sensor.ts";
+
+const OWN = "own choice: a plain name";
+
+const parameters = describe({
+  file: {
+    type: "file",
+    optional: true,
+    doc: "Table of messages as text, such as CSV; each row has a time and a text. The settings below are about it.",
+  },
+  timestamp: csvParameters.timestamp,
+  text: { type: "text", default: "text", doc: "Column of the message.", source: OWN },
+  event: {
+    type: "text",
+    optional: true,
+    doc: "Column with the topic of a message, such as a number of the incident. Consecutive messages on the same topic are one event; empty, 0, no, none, normal, ok, notice, info and debug mean nothing that matters. A mere priority, such as high, makes one event of different faults in a row, unless more than two hours lie between them.",
+  },
+  eventValues: {
+    type: "list",
+    of: { type: "text", doc: "A value of the column `event`, in capitals or small letters." },
+    optional: true,
+    doc: "The values of the column `event` that count, such as high and urgent of a priority. Left out: all but those that mean nothing that matters.",
+  },
+  node: csvParameters.node,
+  format: csvParameters.format,
+  speedup: csvParameters.speedup,
+  parts: csvParameters.parts,
+  machine: {
+    type: "group",
+    optional: true,
+    doc: "Machines that are made up, instead of a log: they write about themselves, with paraphrases, repeats and rare faults.",
+    members: machineMessageParameters,
+  },
+  questions: {
+    type: "group",
+    optional: true,
+    doc: "People who ask questions, instead of a log: in several wordings about several topics, for the protocol `asking`.",
+    members: questionParameters,
+  },
+});
+
+type TextSettings = Values<typeof parameters>;
+
+/** The catalogue entry `text`: takes exactly one of a log file, a synthetic machine or synthetic questions. */
+export const text = defineModel({
+  summary: "Messages instead of readings: from a log, or from machines or people that are made up",
+  source: "own definition; what counts as an event as documented with its settings",
+  parameters,
+  build({ file, machine, questions: asked, ...columns }, context: SensorContext): Sensor {
+    const given = [file, machine, asked].filter((one) => one !== undefined).length;
+    const beside = asked === undefined ? "a machine beside a log" : "questions beside other texts";
+    if (given !== 1)
+      throw new SettingError({
+        path: given === 0 ? "file" : asked === undefined ? "machine" : "questions",
+        found: given === 0 ? "neither a log nor a machine" : beside,
+        expected:
+          "one of these: file, machine: { every: 10 min, fault: { every: 7 d, lasts: 2 h } }, or questions: { every: 10 min }",
+      });
+    if (machine !== undefined) return createMachineMessageSensor(machine);
+    return asked === undefined ? createLogSensor(file!, columns, context) : createQuestionSensor(asked, context);
+  },
+});
+
+/** See {@link logSensor}. */
+function createLogSensor(
+  file: string,
+  settings: Omit<TextSettings, "file" | "machine" | "questions">,
+  context: SensorContext,
+): Sensor {
+  const { timestamp, text, event, eventValues, node, format, speedup, parts } = settings;
+  const fileName = baseName(file);
+  const collected = new TextCollector(fileName, eventValues);
+  const pieces = context.long?.(file) ?? [context.text(file)];
+  const columns = { timestamp, value: text, valueSetting: "text", node, event } as const;
+  const rows = readRows(pieces, fileName, columns, format, collected.read);
+  const recordings = toRecordings(rows, fileName, format);
+  const texts = collected.texts();
+  const annotate = (recording: Recording) => {
+    const subjects = event === undefined ? undefined : collected.events.subjectsOf(recording);
+    const windows = subjects && eventWindows(recording, subjects, recordings.periodUs);
+    return { windows, messages: { texts, subjects, meanings: collected.meanings } };
+  };
+  const log = {
+    fileName,
+    rows,
+    recordings,
+    toldOf: annotate,
+    speedup,
+    parts,
+    listed: undefined,
+    noun: "message",
+  } as const;
+  return { ...logSensor(log), texts };
+}

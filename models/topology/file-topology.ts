@@ -1,0 +1,184 @@
+/**
+ * Topology from a text file. Each line has two node names, separated by spaces or a comma, and optionally a link quality. `#` at the start
+ * of a line or after a space begins a comment; empty lines are ignored. Links are bidirectional and listed once, except that a quality may
+ * be given per direction.
+ * A file with a header line is read as a neighbour table, as mesh firmware reports it: receiver, transmitter and link quality.
+ */
+
+import { defineModel, describe } from "../../sim/base/parameters.ts";
+import type { MeasuredLink } from "../../src/files/site/mesh.ts";
+import { neighbourTable } from "../../src/files/site/neighbour-table.ts";
+import { parseQuality, type Quality, type QualityKind } from "../../src/files/site/link-quality.ts";
+import { EdgeCollection } from "./graph.ts";
+import { type MeasuredGraph, type TopologyContext, TopologyError } from "./topology.ts";
+
+/** Maximum number of names listed in an error message. */
+const NAMES_SHOWN = 8;
+
+/** The catalogue entry `file`. */
+export const file = defineModel({
+  summary: "Links from a text file: two node names a line, or a neighbour table with how well each neighbour is heard.",
+  source: "own definition; columns of a neighbour table as in Meshtastic's NeighborInfo",
+  parameters: describe({
+    path: {
+      type: "file",
+      doc: "A text file with two node names a line, and a quality if known (12 %, -7.5 dB or -101 dBm); # begins a comment. Or a CSV table whose first line names its columns: node, neighbour (the node it hears), and snr, rssi or loss. With nodes.count left out, the nodes are those of the file.",
+    },
+    snrBandwidth: {
+      type: "quantity",
+      dimension: "frequency",
+      doc: "the bandwidth at which LoRa radios measured the file's signal-to-noise ratios, which are converted to the channel in use; left out: radio.bandwidth where that is written, else 250 kHz with Meshtastic's presets, and the preset's own with those of MeshCore and LoRaWAN",
+      optional: true,
+      exclusiveMinimum: 0,
+    },
+    gatewayNodes: {
+      type: "list",
+      of: { type: "text", names: "node", doc: "A name in the file." },
+      doc: "The nodes that are gateways; left out: those called gateway, or as chosen by the setting gateway.",
+      optional: true,
+    },
+  }),
+  build({ path }, context: TopologyContext): MeasuredGraph {
+    const text = context.text(path);
+    const vertices = new Map(context.names.map((name, vertex) => [name, vertex]));
+    const vertexOf = (name: string, where: string) =>
+      vertices.get(name) ??
+      fail(
+        path,
+        where,
+        `there is no node "${name}"`,
+        `the nodes are ${formatNameList(context.names)}; leave nodes.count out to take the file's`,
+      );
+    const measured = neighbourTable(text, path);
+    return measured === undefined
+      ? parseLinkList(text, path, context.order, vertexOf)
+      : graphFromMeasuredLinks(measured, context.order, vertexOf);
+  },
+});
+
+/** Returns the node names in order of appearance. */
+export function readTopologyNodeNames(text: string, path: string): readonly string[] {
+  const measured = neighbourTable(text, path);
+  if (measured !== undefined) return [...new Set(measured.flatMap(({ hearer, heard }) => [hearer, heard]))];
+  return [...new Set(linesOf(text).flatMap((line) => tokenise(line).slice(0, 2)))];
+}
+
+type VertexLookup = (name: string, where: string) => number;
+
+function parseLinkList(text: string, path: string, order: number, vertexOf: VertexLookup): MeasuredGraph {
+  const edges = new EdgeCollection(order);
+  const qualities = new LinkQualities(order);
+  let plain = 0;
+  for (const [index, content] of linesOf(text).entries()) {
+    const line = `line ${index + 1}`;
+    const words = tokenise(content);
+    if (words.length === 0) continue;
+    const quality = words.length < 3 ? undefined : parseQuality(words.slice(2).join(" "));
+    if (words.length !== 2 && quality === undefined) throw malformedLinkError(path, line, words);
+    const [hearer, heard] = [vertexOf(words[0], line), vertexOf(words[1], line)];
+    if (hearer === heard) fail(path, line, `"${words[0]}" is linked with itself`, "name two different nodes");
+    if (quality !== undefined) addQuality(qualities, quality, { path, line, hearer, heard });
+    else if (!edges.add(hearer, heard))
+      fail(path, line, `"${words[0]}" and "${words[1]}" are linked already`, "list each link once");
+    plain += quality === undefined ? 1 : 0;
+    if (plain > 0 && qualities.kind !== undefined)
+      fail(path, line, "some links have a quality, and others have none", "give one for each link, or for none");
+  }
+  return qualities.kind === undefined ? edges.toGraph() : qualities.toGraph();
+}
+
+interface LinkEntry {
+  readonly path: string;
+  readonly line: string;
+  readonly hearer: number;
+  readonly heard: number;
+}
+
+function addQuality(
+  qualities: LinkQualities,
+  { kind, value }: Quality,
+  { path, line, hearer, heard }: LinkEntry,
+): void {
+  qualities.kind ??= kind;
+  if (qualities.kind !== kind)
+    fail(path, line, `a quality as ${kind}, and others as ${qualities.kind}`, "give all of them in one unit");
+  qualities.add(hearer, heard, value);
+}
+
+function malformedLinkError(path: string, line: string, words: readonly string[]): TopologyError {
+  const hint = 'write a link as "a b", or with a quality as "a b 12 %", "a b -7.5 dB" or "a b -101 dBm", one a line';
+  return new TopologyError(
+    `${path}, ${line}: two node names are expected, not ${words.length}`,
+    ["path"],
+    words.length === 3 ? `${hint}; or name the columns in the first line: node, neighbour, snr` : hint,
+  );
+}
+
+function fail(path: string, line: string, message: string, hint: string): never {
+  throw new TopologyError(`${path}, ${line}: ${message}`, ["path"], hint);
+}
+
+function linesOf(text: string): readonly string[] {
+  return text.replace(/^\uFEFF/u, "").split(/\r\n|\r|\n/u);
+}
+
+function tokenise(line: string): readonly string[] {
+  const [content] = line.split(/(?:^|\s)#/u);
+  return content.split(/\s*,\s*|\s+/u).filter((name) => name !== "");
+}
+
+function formatNameList(names: readonly string[]): string {
+  const shown = names.slice(0, NAMES_SHOWN).join(", ");
+  return names.length > NAMES_SHOWN ? `${shown} and ${names.length - NAMES_SHOWN} more` : shown;
+}
+
+/** Collects the quality of each directed link while a file is read. */
+class LinkQualities {
+  private readonly order: number;
+  /** All values in the file, by receiver and transmitter. */
+  private readonly values = new Map<number, number[]>();
+  kind: QualityKind | undefined;
+
+  constructor(order: number) {
+    this.order = order;
+  }
+
+  add(hearer: number, heard: number, value: number): void {
+    const key = hearer * this.order + heard;
+    const values = this.values.get(key);
+    if (values === undefined) this.values.set(key, [value]);
+    else values.push(value);
+  }
+
+  /** Uses each link's median quality. A missing direction takes the quality of the reverse one. */
+  toGraph(): MeasuredGraph {
+    const edges = new EdgeCollection(this.order);
+    for (const key of this.values.keys()) edges.add(Math.floor(key / this.order), key % this.order);
+    const graph = edges.toGraph();
+    const heardAt = (hearer: number, heard: number) => this.values.get(hearer * this.order + heard);
+    const qualities = graph.neighbours.map((neighbours, from) =>
+      neighbours.map((to) => median(heardAt(to, from) ?? heardAt(from, to)!)),
+    );
+    return { ...graph, measured: { kind: this.kind!, qualities } };
+  }
+}
+
+function median(values: readonly number[]): number {
+  const sorted = values.toSorted((a, b) => a - b);
+  const middle = sorted.length >> 1;
+  return sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2;
+}
+
+/** @param vertexOf throws for an unknown node */
+function graphFromMeasuredLinks(
+  links: readonly MeasuredLink[],
+  order: number,
+  vertexOf: (name: string, where: string) => number,
+): MeasuredGraph {
+  const qualities = new LinkQualities(order);
+  for (const { where, hearer, heard, quality } of links) {
+    qualities.kind = quality.kind;
+    qualities.add(vertexOf(hearer, where), vertexOf(heard, where), quality.value);
+  }
+  return qualities.toGraph();
+}

@@ -1,0 +1,341 @@
+/** Vega-Lite specifications of figures for papers. One px is one pt in print; dashes and shapes distinguish lines in greyscale. */
+import type { TopLevelSpec } from "vega-lite";
+import { proseLines } from "../terminal-text.ts";
+
+export interface FigureMark {
+  readonly panel: string;
+  readonly line: string;
+  /** `null` where the line does not depend on x: it is horizontal. */
+  readonly x: number | string | null;
+  readonly mean: number;
+  readonly low?: number;
+  readonly high?: number;
+}
+
+export interface Figure {
+  readonly x: { readonly title: string } & (
+    | { readonly values: readonly number[] }
+    | { readonly categories: readonly string[] }
+  );
+  readonly yTitle: string;
+  readonly panels: readonly string[];
+  readonly lines: readonly string[];
+  readonly marks: readonly FigureMark[];
+  /** Printed below: the method of the intervals. */
+  readonly note: string;
+}
+
+/** Okabe and Ito's palette for colour-blind readers (2008), without its yellow. */
+const COLOURS = ["#0072b2", "#d55e00", "#009e73", "#000000", "#cc79a7", "#e69f00", "#56b4e9"];
+const DASHES = [[5, 2.5], [], [1.5, 1.5], [6, 2, 1.5, 2], [9, 3], [6, 2, 1.5, 2, 1.5, 2]];
+const SHAPES = ["square", "circle", "triangle-up", "diamond", "triangle-down"];
+
+const FONT_SIZE = 9;
+/** Average character width, for wrapping text before it is measured. */
+const CHARACTER_WIDTH = 0.58 * FONT_SIZE;
+const NOTE_CHARACTER_WIDTH = 0.47 * (FONT_SIZE - 2);
+/** With its axis, one panel fills a column of 3.5 in (252 pt), and three fill the text width. */
+const PANEL = { alone: 195, several: 140, height: 125, gap: 14 };
+const KEY = { height: 12, sample: 26, gap: 5 };
+/** Positive values that span this factor get a logarithmic axis. Our choice. */
+const LOG_SPAN = 50;
+/** With at most this many x values, each gets a tick. */
+const TICKS_MAX = 7;
+/** Without a precision, Vega would label a tick at 0.15 with "0.1". */
+const TICK_FORMAT = ",.10~r";
+
+export function isLogarithmic(values: readonly number[]): boolean {
+  const sorted = values.toSorted((a, b) => a - b);
+  return sorted[0] > 0 && sorted.at(-1)! >= LOG_SPAN * sorted[0];
+}
+
+/** Name of a figure's data set, so that a page can replace it. */
+export const MARKS = "marks";
+const POINT = { type: "point", filled: true, size: 26, opacity: 1 };
+
+/** The encodings that distinguish lines. */
+function lineStyles(lines: readonly string[]) {
+  const styleOf = <A>(range: readonly A[]) => ({
+    field: "line",
+    type: "nominal",
+    scale: { domain: lines, range: lines.map((_, i) => range[i % range.length]) },
+    legend: null,
+  });
+  return { color: styleOf(COLOURS), strokeDash: styleOf(DASHES), shape: styleOf(SHAPES) };
+}
+
+/** A quantitative position whose scale fits the data. */
+function valueAxis(field: string, title: string, isLog = false) {
+  return {
+    field,
+    type: "quantitative",
+    title: isLog ? `${title}, log scale` : title,
+    scale: isLog ? { type: "log", nice: false, padding: 6 } : { zero: false, nice: false, padding: 6 },
+    axis: { tickCount: isLog ? 3 : 5, format: TICK_FORMAT },
+  };
+}
+
+function panelWidth(panels: readonly string[]): number {
+  return panels.length === 1 ? PANEL.alone : PANEL.several;
+}
+
+/** One metric against one parameter, with its data and style inside. */
+export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): TopLevelSpec {
+  const { color, strokeDash, shape } = lineStyles(lines);
+  const isLogY = isLogarithmic(marks.map(({ mean }) => mean)) && marks.every(({ low = 1 }) => low > 0);
+  const y = (field: string) => valueAxis(field, yTitle, isLogY);
+  const interval = { y: y("low"), y2: { field: "high" }, color };
+  const varying = [{ filter: "datum.x !== null" }];
+  const constant = [{ filter: "datum.x === null" }];
+  const moving = new Set(marks.filter((mark) => mark.x !== null).map(({ line }) => line));
+  const position =
+    "values" in x
+      ? { x: numericAxis(x.title, x.values) }
+      : {
+          x: categoricalAxis(x.title, x.categories, panelWidth(panels)),
+          xOffset: { field: "line", scale: { domain: lines.filter((line) => moving.has(line)) } },
+        };
+  const layer = [
+    { transform: constant, mark: { type: "rect", opacity: 0.15 }, encoding: interval },
+    {
+      transform: varying,
+      mark: "values" in x ? { type: "area", opacity: 0.2 } : { type: "rule" },
+      encoding: { ...position, ...interval },
+    },
+    { transform: constant, mark: "rule", encoding: { y: y("mean"), color, strokeDash } },
+    ...("values" in x
+      ? [{ transform: varying, mark: "line", encoding: { ...position, y: y("mean"), color, strokeDash } }]
+      : []),
+    { transform: varying, mark: POINT, encoding: { ...position, y: y("mean"), color, shape } },
+  ];
+  const hasMarks = ({ transform }: (typeof layer)[number]) =>
+    marks.some((mark) => (mark.x === null) === (transform === constant));
+  const entries = lines.map((line) => ({
+    line,
+    hasShape: moving.has(line),
+    hasDash: "values" in x || marks.some((mark) => mark.line === line && mark.x === null),
+  }));
+  return framedSpec({ panels, marks, note, entries, layer: layer.filter(hasMarks) });
+}
+
+interface Frame {
+  readonly panels: readonly string[];
+  readonly marks: readonly { readonly panel: string }[];
+  readonly note: string;
+  /** Legend entries; empty for no legend. */
+  readonly entries: readonly { readonly line: string; readonly hasShape: boolean; readonly hasDash: boolean }[];
+  /** What each panel draws. */
+  readonly layer: readonly object[];
+  /** Applied to the marks of all panels together. */
+  readonly transform?: readonly object[];
+}
+
+/** The frame of every figure: legend, panels with common scales, note and style. */
+function framedSpec({ panels, marks, note, entries, layer, transform }: Frame): TopLevelSpec {
+  const columns = panels.length === 4 ? 2 : Math.min(3, panels.length);
+  const width = panelWidth(panels);
+  const fullWidth = columns * width + (columns - 1) * PANEL.gap;
+  const lines = entries.map(({ line }) => line);
+  const { color, strokeDash, shape } = lineStyles(lines);
+  const body = { width, height: PANEL.height, layer };
+  const header = { title: null, labelExpr: "split(datum.value, ', ')", labelFontSize: FONT_SIZE, labelPadding: 3 };
+  const chart =
+    panels.length === 1
+      ? body
+      : {
+          facet: { field: "panel", type: "nominal", sort: { field: "rank", op: "min" }, header },
+          columns,
+          spacing: PANEL.gap,
+          spec: body,
+          resolve: { axis: { x: "independent" } },
+        };
+
+  // Vega's own legend shows either the dash or the shape of a line, so the key is a small chart.
+  const keyWidth = KEY.sample + 3 * KEY.gap + CHARACTER_WIDTH * Math.max(...lines.map(({ length }) => length));
+  const keysInRow = Math.max(1, Math.floor(fullWidth / keyWidth));
+  const keys = entries.map((entry, i) => ({
+    ...entry,
+    left: (i % keysInRow) * keyWidth,
+    top: (Math.floor(i / keysInRow) + 0.5) * KEY.height,
+  }));
+  const at = (offset: number) => ({
+    x: { value: { expr: `datum.left + ${offset}` } },
+    y: { value: { expr: "datum.top" } },
+  });
+  const key = {
+    data: { values: keys },
+    width: fullWidth,
+    height: Math.ceil(lines.length / keysInRow) * KEY.height,
+    view: { stroke: null },
+    layer: [
+      {
+        transform: [{ filter: "datum.hasDash" }],
+        mark: "rule",
+        encoding: { ...at(0), x2: at(KEY.sample).x, color, strokeDash },
+      },
+      { transform: [{ filter: "datum.hasShape" }], mark: POINT, encoding: { ...at(KEY.sample / 2), color, shape } },
+      {
+        mark: { type: "text", align: "left", fontSize: FONT_SIZE },
+        encoding: { ...at(KEY.sample + KEY.gap), text: { field: "line" } },
+      },
+    ],
+  };
+
+  const text = { labelFontSize: FONT_SIZE, titleFontSize: FONT_SIZE, titleFontWeight: "normal" };
+  const values = marks.map((mark) => ({ ...mark, rank: panels.indexOf(mark.panel) }));
+  const spec = {
+    $schema: "https://vega.github.io/schema/vega-lite/v6.json",
+    title: { text: proseLines(note, "", Math.floor(fullWidth / NOTE_CHARACTER_WIDTH)), orient: "bottom" },
+    spacing: 6,
+    vconcat: [
+      ...(entries.length === 0 ? [] : [key]),
+      { data: { name: MARKS, values }, ...(transform && { transform }), ...chart },
+    ],
+    config: {
+      background: "white",
+      font: "Helvetica, Arial, sans-serif",
+      padding: 3,
+      view: { stroke: "#888888" },
+      axis: { ...text, domain: false, gridColor: "#e6e6e6", tickSize: 3, labelOverlap: "greedy", labelSeparation: 3 },
+      legend: text,
+      line: { strokeWidth: 1.3 },
+      rule: { strokeWidth: 1.3 },
+      title: { fontSize: FONT_SIZE - 2, fontWeight: "normal", color: "#444444", anchor: "start", offset: 6 },
+    },
+  };
+  // The compiler's types cannot follow encodings that are assembled from parts.
+  return spec as unknown as TopLevelSpec;
+}
+
+function numericAxis(title: string, values: readonly number[]) {
+  const isLog = isLogarithmic(values);
+  const ticks = values.length <= TICKS_MAX ? { values: values.toSorted((a, b) => a - b) } : { tickCount: 5 };
+  return {
+    field: "x",
+    type: "quantitative",
+    title: isLog ? `${title}, log scale` : title,
+    scale: { ...(isLog ? { type: "log" } : { zero: false }), nice: false, padding: 14 },
+    axis: {
+      ...ticks,
+      grid: false,
+      format: TICK_FORMAT,
+      labelFlush: false,
+    },
+  };
+}
+
+function categoricalAxis(title: string, categories: readonly string[], width: number) {
+  const fits = categories.every(({ length }) => length * CHARACTER_WIDTH <= width / categories.length);
+  return {
+    field: "x",
+    type: "nominal",
+    title,
+    scale: { domain: categories, paddingInner: 0.4, paddingOuter: 0.2 },
+    axis: { labelAngle: fits ? 0 : -40, labelOverlap: false },
+  };
+}
+
+type FrameData = Pick<Frame, "panels" | "marks" | "note">;
+type LineFrameData = FrameData & { readonly lines: readonly string[]; readonly xTitle: string };
+
+interface Steps {
+  readonly title: string;
+  readonly steps: readonly string[];
+}
+
+/** Cells show their values up to this many columns and rows. */
+const LABELLED_MAX = { x: 5, y: 10 };
+
+/** Marks have `x`, `y` and `mean`. Viridis is monotonic in lightness, so it survives greyscale. */
+export function heatMapSpec(frame: FrameData, x: Steps, y: Steps, title: string): TopLevelSpec {
+  const across = categoricalAxis(x.title, x.steps, panelWidth(frame.panels));
+  const position = {
+    x: { ...across, scale: { domain: x.steps }, axis: { ...across.axis, labelOverlap: "greedy" } },
+    y: { field: "y", type: "nominal", title: y.title, scale: { domain: y.steps.toReversed() } },
+  };
+  const legend = { orient: "top", gradientLength: 180, gradientThickness: 7, format: ",.4~r", offset: 6 };
+  const fill = { field: "mean", type: "quantitative", title, scale: { scheme: "viridis", zero: false }, legend };
+  const numbers = {
+    mark: {
+      type: "text",
+      fontSize: FONT_SIZE - 2,
+      color: { expr: "luminance(scale('fill', datum.mean)) > 0.25 ? 'black' : 'white'" },
+    },
+    encoding: { ...position, text: { field: "mean", format: ",.3~r" } },
+  };
+  const hasRoom = x.steps.length <= LABELLED_MAX.x && y.steps.length <= LABELLED_MAX.y;
+  const layer = [{ mark: "rect", encoding: { ...position, fill } }, ...(hasRoom ? [numbers] : [])];
+  return framedSpec({ ...frame, entries: [], layer });
+}
+
+/** Marks have a latency as `mean`, and the percentage of deliveries up to it as `y`. */
+export function cdfSpec({ lines, xTitle, ...frame }: LineFrameData, isLog: boolean): TopLevelSpec {
+  const { color, strokeDash, shape } = lineStyles(lines);
+  const x = valueAxis("mean", xTitle, isLog);
+  const position = {
+    x: { ...x, axis: { ...x.axis, grid: false } },
+    y: valueAxis("y", "deliveries (cumulative %)"),
+    color,
+  };
+  const layer = [
+    { mark: "line", encoding: { ...position, strokeDash, order: { field: "y" } } },
+    { mark: POINT, encoding: { ...position, shape } },
+  ];
+  return framedSpec({ ...frame, entries: lines.map((line) => ({ line, hasShape: true, hasDash: true })), layer });
+}
+
+const EXTENTS = {
+  joinaggregate: [
+    { op: "max", field: "x", as: "right" },
+    { op: "min", field: "mean", as: "bottom" },
+    { op: "max", field: "mean", as: "top" },
+  ],
+};
+
+const ALONG_LINE = { groupby: ["line"], sort: [{ field: "arm" }] };
+
+/** Merges the labels of neighbouring marks that are closer than a label's size: "0.05–0.2". The marks do not move. */
+const MERGED_LABELS = [
+  { window: ["x", "mean"].map((field) => ({ op: "lag", field, as: `${field}Before` })), ...ALONG_LINE },
+  {
+    // The distance from the mark before, in widths and heights of a label.
+    calculate:
+      "datum.xBefore === null ? 0 : hypot((datum.x - datum.xBefore) / (0.2 * datum.right) || 0, (datum.mean - datum.meanBefore) / (0.08 * (datum.top - datum.bottom)) || 0)",
+    as: "step",
+  },
+  { window: [{ op: "sum", field: "step", as: "distance" }], ...ALONG_LINE },
+  { calculate: "floor(datum.distance)", as: "cluster" },
+  { joinaggregate: ["argmin", "argmax"].map((op) => ({ op, field: "arm", as: op })), groupby: ["line", "cluster"] },
+  { filter: "datum.arm === datum.argmin.arm" },
+  { calculate: "datum.arm === datum.argmax.arm ? datum.y : datum.y + '–' + datum.argmax.y", as: "label" },
+];
+
+/**
+ * Marks have the cost as `mean`, `low` and `high`, missed alarms as `x`, `xLow` and `xHigh`, and their settings as `y`.
+ * @param joined the lines whose marks are connected, in the order of `arm`
+ */
+export function tradeOffSpec({ lines, xTitle, ...frame }: LineFrameData, yTitle: string, joined: readonly string[]) {
+  const { color, strokeDash, shape } = lineStyles(lines);
+  const x = (field: string) => valueAxis(field, xTitle);
+  // The padding leaves room for labels, which alternate above and below a line.
+  const y = (field: string) => ({ ...valueAxis(field, yTitle), scale: { zero: false, nice: false, padding: 13 } });
+  const position = { x: x("x"), y: y("mean"), color };
+  const bar = { type: "rule", strokeWidth: 0.7 };
+  const layer = [
+    { mark: bar, encoding: { ...position, x: x("xLow"), x2: { field: "xHigh" } } },
+    { mark: bar, encoding: { ...position, y: y("low"), y2: { field: "high" } } },
+    {
+      transform: [{ filter: { field: "line", oneOf: joined } }],
+      mark: "line",
+      encoding: { ...position, strokeDash, order: { field: "arm" } },
+    },
+    { mark: POINT, encoding: { ...position, shape } },
+    {
+      transform: MERGED_LABELS,
+      mark: { type: "text", align: "left", dx: 3, dy: { expr: "datum.cluster % 2 ? 7 : -6" }, fontSize: FONT_SIZE - 2 },
+      encoding: { ...position, text: { field: "label" } },
+    },
+  ];
+  const entries = lines.map((line) => ({ line, hasShape: true, hasDash: joined.includes(line) }));
+  return framedSpec({ ...frame, entries, layer, transform: [EXTENTS] });
+}

@@ -1,0 +1,98 @@
+/** Charge drawn by peripherals. It is a closed form of a node's uptime and sample count, so it needs no events. */
+
+import type { PeripheralDraw, SampleDraw } from "../../models/part/peripheral.ts";
+import type { SensorSeries } from "../../models/sensor/sensor.ts";
+import { US_PER_S } from "../base/units.ts";
+
+export interface NodePeripherals {
+  readonly parts?: readonly PeripheralDraw[] | undefined;
+  readonly sensor: SensorSeries | undefined;
+}
+
+export class PeripheralLoads {
+  private readonly nodes: readonly NodePeripherals[];
+  private readonly upUs: (node: number, atUs: number) => number;
+  private readonly steadyA: Float64Array;
+  /** Charge of the samples before the last boot. */
+  private readonly earlierC: Float64Array;
+  /** Index of the first sample since the last boot; `Infinity` while the node is down. */
+  private readonly firstOrdinal: Float64Array;
+
+  /** @param upUs a node's total uptime at a given time */
+  constructor(nodes: readonly NodePeripherals[], upUs: (node: number, atUs: number) => number) {
+    this.nodes = nodes;
+    this.upUs = upUs;
+    this.steadyA = Float64Array.from(nodes, ({ parts = [] }) => parts.reduce((sum, part) => sum + part.steadyA, 0));
+    this.earlierC = new Float64Array(nodes.length);
+    this.firstOrdinal = new Float64Array(nodes.length).fill(Number.POSITIVE_INFINITY);
+  }
+
+  /** Returns `undefined` if no node has peripherals, so that batteries can skip them. */
+  static of(
+    nodes: readonly NodePeripherals[],
+    upUs: (node: number, atUs: number) => number,
+  ): PeripheralLoads | undefined {
+    return nodes.some(({ parts = [] }) => parts.length > 0) ? new PeripheralLoads(nodes, upUs) : undefined;
+  }
+
+  powerUp(node: number, atUs: number): void {
+    this.firstOrdinal[node] = this.nodes[node].sensor?.countBefore(atUs) ?? Number.POSITIVE_INFINITY;
+  }
+
+  powerDown(node: number, atUs: number): void {
+    this.earlierC[node] = this.samplesC(node, atUs);
+    this.firstOrdinal[node] = Number.POSITIVE_INFINITY;
+  }
+
+  /** Charge drawn up to `atUs`, which must not be in the future. Pure. */
+  drawnC(node: number, atUs: number): number {
+    return (this.upUs(node, atUs) * this.steadyA[node]) / US_PER_S + this.samplesC(node, atUs);
+  }
+
+  /** The current at `atUs`, including a sample taken then. Pure. */
+  currentA(node: number, atUs: number): number {
+    const sinceUs = this.sinceSampleUs(node, atUs + 1) - 1;
+    return this.sum(node, this.steadyA[node], ({ currentA, lastsUs }) => (sinceUs < lastsUs ? currentA : 0));
+  }
+
+  largestCurrentA(node: number): number {
+    return this.sum(node, this.steadyA[node], ({ currentA }) => currentA);
+  }
+
+  /** Time until the current next changes: the end of a pulse, or the next sample. */
+  steadyUs(node: number, atUs: number): number {
+    const { sensor, parts = [] } = this.nodes[node];
+    if (sensor === undefined || !parts.some(({ sample }) => sample !== undefined)) return Number.POSITIVE_INFINITY;
+    const sinceUs = this.sinceSampleUs(node, atUs + 1) - 1;
+    const next = sensor.countBefore(atUs + 1);
+    let steadyUs = next < sensor.count ? sensor.timeUs(next) - atUs : Number.POSITIVE_INFINITY;
+    for (const { sample } of parts) {
+      if (sample !== undefined && sample.lastsUs > sinceUs) steadyUs = Math.min(steadyUs, sample.lastsUs - sinceUs);
+    }
+    return steadyUs;
+  }
+
+  /** Charge of all samples so far, minus the part of the last pulse still to come. */
+  private samplesC(node: number, atUs: number): number {
+    const { sensor } = this.nodes[node];
+    if (sensor === undefined) return 0;
+    const taken = sensor.countBefore(atUs) - this.firstOrdinal[node];
+    if (!(taken > 0)) return this.earlierC[node];
+    const sinceUs = this.sinceSampleUs(node, atUs);
+    return this.sum(node, this.earlierC[node], ({ currentA, lastsUs }) => {
+      return (currentA * (taken * lastsUs - Math.max(0, lastsUs - sinceUs))) / US_PER_S;
+    });
+  }
+
+  /** Time since the last sample after the boot; `Infinity` if there is none. */
+  private sinceSampleUs(node: number, atUs: number): number {
+    const { sensor } = this.nodes[node];
+    const before = sensor?.countBefore(atUs) ?? 0;
+    return before > this.firstOrdinal[node] ? atUs - sensor!.timeUs(before - 1) : Number.POSITIVE_INFINITY;
+  }
+
+  private sum(node: number, first: number, of: (sample: SampleDraw) => number): number {
+    const { parts = [] } = this.nodes[node];
+    return parts.reduce((sum, { sample }) => (sample === undefined ? sum : sum + of(sample)), first);
+  }
+}

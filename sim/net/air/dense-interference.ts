@@ -1,0 +1,231 @@
+/** Interference model for fully connected fields, where power sums are computed on demand. */
+
+import type { WirelessChannelOptions } from "./channel-types.ts";
+import { HOPELESS_LOG } from "./frame-error-model.ts";
+import {
+  CHUNK_START,
+  chunkLogSuccess,
+  ERROR_FREE_LIMIT,
+  Interference,
+  LOG_SUCCESS,
+  NO_LIMIT,
+  NUMBER_BITS,
+  SIGNAL_POWER,
+} from "./interference.ts";
+import type { RadioRows } from "./power-rows.ts";
+
+// Matrix of the received power between all pairs, for fields of up to a few thousand nodes. Sums over active transmitters are computed on
+// demand, since most are never needed.
+
+export class PowerMatrix {
+  /** In units, one row per transmitter; the diagonal is zero. */
+  readonly table: Float32Array;
+  private readonly nodes: number;
+  /** Active transmitters, unordered. */
+  private readonly onAir: Int32Array;
+  private onAirCount = 0;
+
+  private constructor({ nodes, start, receiver, power }: RadioRows) {
+    this.nodes = nodes;
+    this.onAir = new Int32Array(nodes);
+    this.table = new Float32Array(nodes * nodes);
+    for (let node = 0; node < nodes; node++)
+      for (let edge = start[node]; edge < start[node + 1]; edge++)
+        this.table[node * nodes + receiver[edge]] = power[edge];
+  }
+
+  /** Returns `undefined` unless the rows contain all pairs. */
+  static of(rows: RadioRows): PowerMatrix | undefined {
+    return rows.receiver.length === rows.nodes * (rows.nodes - 1) ? new PowerMatrix(rows) : undefined;
+  }
+
+  /** Total received power at a node, in units. */
+  at(node: number): number {
+    const { table, nodes, onAir, onAirCount } = this;
+    let sum = 0;
+    for (let i = 0; i < onAirCount; i++) sum += table[onAir[i] * nodes + node];
+    return sum;
+  }
+
+  /** Writes the power of all other transmitters at the receivers of the first `count` links. */
+  sumInterference(
+    transmitter: number,
+    receiver: RadioRows["receiver"],
+    links: Int32Array,
+    count: number,
+    interferenceUnits: Float64Array,
+  ): void {
+    const { table, nodes, onAir, onAirCount } = this;
+    for (let i = 0; i < count; i++) interferenceUnits[i] = 0;
+    for (let place = 0; place < onAirCount; place++) {
+      if (onAir[place] !== transmitter) addRow(table, onAir[place] * nodes, receiver, links, count, interferenceUnits);
+    }
+  }
+
+  add(transmitter: number): void {
+    this.onAir[this.onAirCount++] = transmitter;
+  }
+
+  remove(transmitter: number): void {
+    let place = 0;
+    while (this.onAir[place] !== transmitter) place++;
+    this.onAir[place] = this.onAir[--this.onAirCount];
+  }
+}
+
+function addRow(
+  table: Float32Array,
+  row: number,
+  receiver: RadioRows["receiver"],
+  links: Int32Array,
+  count: number,
+  interferenceUnits: Float64Array,
+): void {
+  for (let i = 0; i < count; i++) interferenceUnits[i] += table[row + receiver[links[i]]];
+}
+
+// Peak power of pending CCAs. In a fully connected field, every transmission affects all of them.
+
+const NOT_WATCHING = -1;
+
+class DenseCcaTracker {
+  private readonly powers: PowerMatrix;
+  private readonly clock: { readonly nowUs: number };
+  private count = 0;
+  /** Nodes with a pending CCA, unordered; `place` is each node's index here. */
+  private readonly nodes: Int32Array;
+  private readonly place: Int32Array;
+  private readonly fromUs: Float64Array;
+  private readonly peakUnits: Float64Array;
+
+  constructor(powers: PowerMatrix, nodes: number, clock: { readonly nowUs: number }) {
+    this.powers = powers;
+    this.clock = clock;
+    this.nodes = new Int32Array(nodes);
+    this.place = new Int32Array(nodes).fill(NOT_WATCHING);
+    this.fromUs = new Float64Array(nodes);
+    this.peakUnits = new Float64Array(nodes);
+  }
+
+  /** Starts tracking a node's peak power after `afterUs`. */
+  begin(node: number, afterUs: number): void {
+    this.fromUs[node] = this.clock.nowUs + afterUs;
+    this.peakUnits[node] = 0;
+    if (this.place[node] !== NOT_WATCHING) return;
+    this.place[node] = this.count;
+    this.nodes[this.count++] = node;
+  }
+
+  /** Stops tracking and returns the peak power in units; 0 if it was not tracked. */
+  end(node: number): number {
+    const place = this.place[node];
+    if (place === NOT_WATCHING) return 0;
+    const last = this.nodes[--this.count];
+    this.nodes[place] = last;
+    this.place[last] = place;
+    this.place[node] = NOT_WATCHING;
+    return Math.max(this.peakUnits[node], this.powers.at(node));
+  }
+
+  /** Call it after adding power and before removing it. */
+  note(): void {
+    const { nodes, fromUs, powers, peakUnits } = this;
+    const { nowUs } = this.clock;
+    for (let i = 0; i < this.count; i++) {
+      const node = nodes[i];
+      if (fromUs[node] <= nowUs) peakUnits[node] = Math.max(peakUnits[node], powers.at(node));
+    }
+  }
+}
+
+/** Keeps an unordered list of open receptions, which may include some that have become hopeless since a lock last ended. */
+export class DenseInterference extends Interference {
+  private readonly pairs: PowerMatrix;
+  private readonly ccaTracker: DenseCcaTracker;
+
+  constructor(options: WirelessChannelOptions, pairs: PowerMatrix) {
+    const { nodes } = options.rows;
+    super(options, nodes);
+    this.pairs = pairs;
+    this.ccaTracker = new DenseCcaTracker(pairs, nodes, options.clock);
+  }
+
+  powerAt(node: number): number {
+    return this.pairs.at(node);
+  }
+
+  sumInterference(transmitter: number, links: Int32Array, count: number, heard: Float64Array): void {
+    this.pairs.sumInterference(transmitter, this.rows.receiver, links, count, heard);
+  }
+
+  begin(transmitter: number): void {
+    this.change(transmitter, 1);
+    this.pairs.add(transmitter);
+    this.ccaTracker.note();
+  }
+
+  end(transmitter: number, isCredited: boolean): void {
+    this.ccaTracker.note();
+    if (isCredited) this.change(transmitter, -1);
+    else this.subtractPower(transmitter);
+    this.pairs.remove(transmitter);
+  }
+
+  watch(node: number, afterUs: number): void {
+    this.ccaTracker.begin(node, afterUs);
+  }
+
+  unwatch(node: number): number {
+    return this.ccaTracker.end(node);
+  }
+
+  opened(count: number): void {
+    this.openCount = count;
+  }
+
+  /** Removes the receptions that are no longer open. */
+  closed(): void {
+    const { state, open, openCount } = this;
+    let kept = 0;
+    for (let i = 0; i < openCount; i++) {
+      const node = open[i];
+      open[kept] = node;
+      if (state[(node << NUMBER_BITS) | ERROR_FREE_LIMIT] !== NO_LIMIT) kept++;
+    }
+    this.openCount = kept;
+  }
+
+  private change(transmitter: number, sign: 1 | -1): void {
+    const { state, received, open, openCount, successes, steps } = this;
+    const { table } = this.pairs;
+    const { noise } = this.rows;
+    const { nowUs } = this.clock;
+    const row = transmitter * open.length;
+    for (let i = 0; i < openCount; i++) {
+      const node = open[i];
+      const at = node << NUMBER_BITS;
+      const units = received[node];
+      const changed = units + sign * table[row + node];
+      const noiseUnits = noise[node];
+      const isDisturbed = units > state[at | ERROR_FREE_LIMIT];
+      if (node === transmitter) continue;
+      if (isDisturbed) {
+        const lastedUs = nowUs - state[at | CHUNK_START];
+        const log =
+          state[at | LOG_SUCCESS] +
+          chunkLogSuccess(successes, steps, state[at | SIGNAL_POWER], noiseUnits, units, lastedUs);
+        state[at | LOG_SUCCESS] = log;
+        if (log <= HOPELESS_LOG) state[at | ERROR_FREE_LIMIT] = NO_LIMIT;
+      }
+      received[node] = changed;
+      state[at | CHUNK_START] = nowUs;
+    }
+  }
+
+  private subtractPower(transmitter: number): void {
+    const { received, open, openCount } = this;
+    const { table } = this.pairs;
+    const row = transmitter * open.length;
+    for (let i = 0; i < openCount; i++) received[open[i]] -= table[row + open[i]];
+  }
+}

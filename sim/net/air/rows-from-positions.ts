@@ -1,0 +1,195 @@
+/**
+ * Builds the received-power rows from node positions: for all pairs or, in large fields, only for nearby ones.
+ * Ignoring weak interferers would overestimate reception, more so in dense networks. `cut-off` therefore adds their mean power, weighted by
+ * channel activity, to each receiver's noise.
+ */
+
+import { memoiseByDistance } from "../../../models/channel/distance-cache.ts";
+import type { PathLoss } from "../../../models/channel/path-loss.ts";
+import type { Position } from "../../../models/placement/placement.ts";
+import { distanceM } from "../../../models/placement/placement.ts";
+import { fromDecibel } from "../../base/maths.ts";
+import type { RadioRows, RowSource } from "./power-rows.ts";
+import { buildRows } from "./power-rows.ts";
+
+/** Square cells whose side is the cut-off distance, so that all nodes within it are in the same or an adjacent cell. */
+class SpatialGrid {
+  readonly sideM: number;
+  private readonly columns: number;
+  private readonly rows: number;
+  private readonly members: number[][];
+  private readonly cellOf: Int32Array;
+  private readonly aroundCell: Int32Array[] = [];
+  private readonly beyondMw = new Map<number, number>();
+  /** Mean power between two cell centres, by their offset in rows and columns. */
+  private far: Float64Array | undefined;
+
+  constructor(positions: readonly Position[], sideM: number) {
+    const left = positions.reduce((least, { x }) => Math.min(least, x), Number.POSITIVE_INFINITY);
+    const bottom = positions.reduce((least, { y }) => Math.min(least, y), Number.POSITIVE_INFINITY);
+    const right = positions.reduce((most, { x }) => Math.max(most, x), Number.NEGATIVE_INFINITY);
+    const top = positions.reduce((most, { y }) => Math.max(most, y), Number.NEGATIVE_INFINITY);
+    this.sideM = sideM;
+    this.columns = Math.floor((right - left) / sideM) + 1;
+    this.rows = Math.floor((top - bottom) / sideM) + 1;
+    this.members = Array.from({ length: this.columns * this.rows }, () => []);
+    this.cellOf = Int32Array.from(positions, ({ x, y }) => {
+      return Math.floor((y - bottom) / sideM) * this.columns + Math.floor((x - left) / sideM);
+    });
+    for (let node = 0; node < positions.length; node++) this.members[this.cellOf[node]].push(node);
+  }
+
+  /** Nodes in the same and adjacent cells, ascending and including `node`. */
+  nearbyNodes(node: number): Int32Array {
+    const cell = this.cellOf[node];
+    const cached = this.aroundCell[cell];
+    if (cached !== undefined) return cached;
+    const column = cell % this.columns;
+    const row = (cell - column) / this.columns;
+    const found: number[] = [];
+    for (let y = Math.max(0, row - 1); y <= Math.min(this.rows - 1, row + 1); y++)
+      for (let x = Math.max(0, column - 1); x <= Math.min(this.columns - 1, column + 1); x++)
+        found.push(...this.members[y * this.columns + x]);
+    const sorted = Int32Array.from(found).sort();
+    this.aroundCell[cell] = sorted;
+    return sorted;
+  }
+
+  /** Total power from all non-adjacent cells, using the distance between cell centres. */
+  farFieldMw(node: number, meanMw: (distanceM: number) => number): number {
+    const cell = this.cellOf[node];
+    const cached = this.beyondMw.get(cell);
+    if (cached !== undefined) return cached;
+    const column = cell % this.columns;
+    const row = (cell - column) / this.columns;
+    const farMw = this.farMw(meanMw);
+    let sumMw = 0;
+    for (let other = 0; other < this.members.length; other++) {
+      const dx = Math.abs((other % this.columns) - column);
+      const dy = Math.abs(Math.floor(other / this.columns) - row);
+      if (dx > 1 || dy > 1) sumMw += this.members[other].length * farMw[dy * this.columns + dx];
+    }
+    this.beyondMw.set(cell, sumMw);
+    return sumMw;
+  }
+
+  private farMw(meanMw: (distanceM: number) => number): Float64Array {
+    this.far ??= Float64Array.from({ length: this.columns * this.rows }, (_, place) => {
+      const dx = place % this.columns;
+      const dy = Math.floor(place / this.columns);
+      return meanMw(this.sideM * Math.sqrt(dx * dx + dy * dy));
+    });
+    return this.far;
+  }
+}
+
+/** Policy for omitting weak links. */
+export type Culling =
+  | { readonly kind: "none" }
+  | {
+      readonly kind: "cut-off";
+      /** Links at least this far below the receiver's noise are omitted. */
+      readonly belowNoiseDb: number;
+      /** Mean fraction of time that a node transmits; omitted power counts as noise with this weight. */
+      readonly activity: number;
+    };
+
+export interface PositionedField {
+  readonly positions: readonly Position[];
+  readonly pathLoss: PathLoss;
+  readonly transmitPowerDbm: number;
+  /** Each receiver's noise floor. */
+  readonly noiseDbm: readonly number[];
+  /** SINR above which a receiver locks. */
+  readonly lockThresholdDb: number;
+  readonly culling: Culling;
+}
+
+/**
+ * Links that would need shadowing beyond this many standard deviations (1 in 740) to exceed the cut-off are not examined; their mean power
+ * counts as noise.
+ */
+const FADE_DEVIATIONS = 3;
+const LARGEST_DISTANCE_M = 1e6;
+const NO_LINK = Number.NEGATIVE_INFINITY;
+
+/** Builds the rows of a field. */
+export function buildRowsFromPositions(field: PositionedField): RadioRows {
+  const { positions, noiseDbm, lockThresholdDb, culling } = field;
+  const common = { nodes: positions.length, noiseDbm: (node: number) => noiseDbm[node], lockThresholdDb };
+  if (culling.kind === "none") return buildRows({ ...common, pairsOf: everyPair(field) });
+  const { pathLoss, transmitPowerDbm } = field;
+  const quietest = noiseDbm.reduce((least, value) => Math.min(least, value), Number.POSITIVE_INFINITY);
+  const budgetDb = transmitPowerDbm - (quietest - culling.belowNoiseDb) + FADE_DEVIATIONS * pathLoss.fadeDb;
+  const cells = new SpatialGrid(positions, distanceAtLoss(pathLoss, budgetDb));
+  const farMw = new Float64Array(positions.length);
+  const meanMw = memoiseByDistance((distance) => fromDecibel(transmitPowerDbm - pathLoss.meanLossDb(distance)));
+  return buildRows({
+    ...common,
+    pairsOf: pairsNearby(field, culling.belowNoiseDb, { cells, meanMw, farMw }),
+    farFieldMw: (node) => culling.activity * (farMw[node] + cells.farFieldMw(node, meanMw)),
+  });
+}
+
+function everyPair({ positions, pathLoss, transmitPowerDbm }: PositionedField): RowSource["pairsOf"] {
+  return (node, add) => {
+    for (let other = node + 1; other < positions.length; other++) {
+      const distance = distanceM(positions[node], positions[other]);
+      const loss = pathLoss.lossDb(node, other, distance);
+      const lossBack = pathLoss.isSymmetric ? loss : pathLoss.lossDb(other, node, distance);
+      add(other, transmitPowerDbm - loss, transmitPowerDbm - lossBack);
+    }
+  };
+}
+
+/** The grid, the mean power by distance, and each node's sum of omitted power. */
+interface CullingState {
+  readonly cells: SpatialGrid;
+  readonly meanMw: (distanceM: number) => number;
+  readonly farMw: Float64Array;
+}
+
+/** Enumerates pairs in adjacent cells. Omitted power is added to each node's `farMw` in ascending order of the other node. */
+function pairsNearby(
+  field: PositionedField,
+  belowNoiseDb: number,
+  { cells, meanMw, farMw }: CullingState,
+): RowSource["pairsOf"] {
+  const { positions, pathLoss, transmitPowerDbm, noiseDbm } = field;
+  return (node, add) => {
+    const around = cells.nearbyNodes(node);
+    for (let i = around.indexOf(node) + 1; i < around.length; i++) {
+      const other = around[i];
+      const distance = distanceM(positions[node], positions[other]);
+      if (distance > cells.sideM) {
+        const mean = meanMw(distance);
+        farMw[node] += mean;
+        farMw[other] += mean;
+        continue;
+      }
+      const loss = pathLoss.lossDb(node, other, distance);
+      const lossBack = pathLoss.isSymmetric ? loss : pathLoss.lossDb(other, node, distance);
+      const there = transmitPowerDbm - loss;
+      const back = transmitPowerDbm - lossBack;
+      const isThere = there > noiseDbm[other] - belowNoiseDb;
+      const isBack = back > noiseDbm[node] - belowNoiseDb;
+      if (isThere || isBack) add(other, isThere ? there : NO_LINK, isBack ? back : NO_LINK);
+      if (isThere && isBack) continue;
+      const thereMw = fromDecibel(there);
+      if (!isThere) farMw[other] += thereMw;
+      if (!isBack) farMw[node] += back === there ? thereMw : fromDecibel(back);
+    }
+  };
+}
+
+/** The distance at which the mean loss reaches `lossDb`, by bisection. */
+function distanceAtLoss(pathLoss: PathLoss, lossDb: number): number {
+  let near = 1;
+  let far = LARGEST_DISTANCE_M;
+  for (let i = 0; i < 60; i++) {
+    const middle = (near + far) / 2;
+    if (pathLoss.meanLossDb(middle) < lossDb) near = middle;
+    else far = middle;
+  }
+  return far;
+}

@@ -1,0 +1,364 @@
+/**
+ * One wireless channel: transmissions, cumulative interference and receiver locks.
+ * A transmission is one begin and one end, each a single pass over its row of receivers. An idle, listening receiver locks on a frame's
+ * first bit if the SINR exceeds the lock threshold, and stays locked until the frame ends, as in ns-3's lr-wpan. Each period of constant
+ * interference ("chunk") adds bits · ln(1 − BER) to the log of the success probability; one draw at the end decides.
+ * A node sends one frame at a time, so a transmission is identified by its transmitter.
+ */
+
+import type { RngKeyArray } from "../../base/random.ts";
+import { fromDecibel } from "../../base/maths.ts";
+import type { FrameOutcome } from "../frame-outcome.ts";
+import { frameOutcomeIndex } from "../frame-outcome.ts";
+import type { EndedReceptions, WirelessChannelListener, WirelessChannelOptions } from "./channel-types.ts";
+import { allocateEndedReceptions, NOT_REPORTED, RADIO_MODE, TO_ALL } from "./channel-types.ts";
+import { FrameErrorModel, PowerThresholds } from "./frame-error-model.ts";
+import type { Interference } from "./interference.ts";
+import { NOBODY } from "./interference.ts";
+import { DenseInterference, PowerMatrix } from "./dense-interference.ts";
+import { Receptions } from "./receptions.ts";
+import { SparseInterference } from "./sparse-interference.ts";
+import type { RadioRows } from "./power-rows.ts";
+import { findLink, longestRow, NOISE_UNITS } from "./power-rows.ts";
+
+// Fast path for frames without interference: their outcome is known at the start, so receivers need no tracking.
+
+const RECEIVED = frameOutcomeIndex("received");
+
+class InterferenceFreePath {
+  /** Sender of the frame on air, or {@link NOBODY}. */
+  transmitter = NOBODY;
+  private readonly options: WirelessChannelOptions;
+  private readonly errorModel: FrameErrorModel;
+  private readonly receptions: Receptions;
+  /** Each node's last used link, or −1; most nodes always send to the same neighbour. */
+  private readonly links: Int32Array;
+  /** The single reception that is reported. */
+  private readonly finished = allocateEndedReceptions(1);
+
+  constructor(options: WirelessChannelOptions, chance: FrameErrorModel, receptions: Receptions) {
+    this.options = options;
+    this.errorModel = chance;
+    this.receptions = receptions;
+    this.links = new Int32Array(options.rows.nodes).fill(-1);
+  }
+
+  /** Whether a frame starting now reaches its destination, assuming no other event until it ends. */
+  reaches(transmitter: number, destination: number, frameBytes: number): boolean {
+    const { receptions } = this;
+    const isHeard = receptions.mode[destination] === RADIO_MODE.listening && !receptions.isAnyDeaf();
+    return isHeard && this.willArrive(transmitter, destination, 0, frameBytes);
+  }
+
+  /** Whether a frame starting after `afterUs` will be received; its draw is known in advance. */
+  willArrive(transmitter: number, receiver: number, afterUs: number, frameBytes: number): boolean {
+    const { finished, errorModel: chance, receptions } = this;
+    const { clock, isTaken } = this.options;
+    const link = this.linkOf(transmitter, receiver);
+    if (link < 0) return false;
+    const startUs = clock.nowUs + afterUs;
+    finished.nodes[0] = receiver;
+    finished.links[0] = link;
+    finished.sinceUs[0] = startUs;
+    finished.logs[0] = receptions.noiseOnlyLogSuccess(link, frameBytes);
+    chance.decideAll(transmitter, finished, 0, 1);
+    return finished.isClear[0] === 1 && isTaken?.(transmitter, receiver, startUs) !== true;
+  }
+
+  private linkOf(transmitter: number, receiver: number): number {
+    const { links } = this;
+    const { rows } = this.options;
+    const link = links[transmitter];
+    if (link < 0 || rows.receiver[link] !== receiver) links[transmitter] = findLink(rows, transmitter, receiver);
+    return links[transmitter];
+  }
+
+  /** Adds an ended frame's duration to all listeners in range. */
+  keepBusy(transmitter: number, durationUs: number): void {
+    this.receptions.addLockedTime(transmitter, durationUs);
+  }
+
+  /** Ends the frame on air and returns its reception. */
+  end(destination: number, durationUs: number): EndedReceptions {
+    const { finished } = this;
+    this.keepBusy(this.transmitter, durationUs);
+    this.transmitter = NOBODY;
+    finished.nodes[0] = destination;
+    finished.outcomes[0] = RECEIVED;
+    return finished;
+  }
+}
+
+const LINK_LOSS = frameOutcomeIndex("link-loss");
+const SENDER_DIED = frameOutcomeIndex("sender-died");
+const COLLISION = frameOutcomeIndex("collision");
+const BELOW_SENSITIVITY = frameOutcomeIndex("below-sensitivity");
+
+export class WirelessChannel {
+  readonly rows: RadioRows;
+  /** CCA threshold in power units. */
+  readonly ccaUnits: number;
+  readonly mode: Uint8Array;
+  /** Destination of each node's transmission, or {@link TO_ALL}. */
+  readonly destination: Int32Array;
+  readonly startUs: Float64Array;
+  private readonly clock: WirelessChannelOptions["clock"];
+  private readonly listener: WirelessChannelListener;
+  private readonly errorModel: FrameErrorModel;
+  private readonly isFrameLost: WirelessChannelOptions["isTaken"];
+  private readonly creditsEnds: boolean;
+  /** Length of each node's frame, up to 65,535 bytes. */
+  readonly frameBytes: Uint16Array;
+  private readonly interference: Interference;
+  private readonly receptions: Receptions;
+  readonly reach: PowerThresholds;
+  readonly undisturbed: InterferenceFreePath;
+  /** Number of ongoing transmissions, excluding the interference-free fast path. */
+  private onAir = 0;
+  /** Links over which the starting frame is missed. */
+  private readonly missedLinks: Int32Array;
+  /** Stack of the receptions of ending transmissions, whose handling may nest. No node is locked on two. */
+  private finished = allocateEndedReceptions(0);
+  /** Indices of the lost receptions. */
+  private readonly lost: Int32Array;
+  private readonly maxReceivers: number;
+  private finishedTop = 0;
+
+  constructor(options: WirelessChannelOptions, listener: WirelessChannelListener) {
+    const { nodes } = options.rows;
+    this.rows = options.rows;
+    this.listener = listener;
+    this.isFrameLost = options.isTaken;
+    this.errorModel = new FrameErrorModel(options.layer, options.rows, options.frameErrorKeys);
+    this.ccaUnits = fromDecibel(options.ccaAboveNoiseDb) * NOISE_UNITS;
+    this.creditsEnds = options.errorRule === "physical";
+    this.destination = new Int32Array(nodes).fill(TO_ALL);
+    this.startUs = new Float64Array(nodes);
+    this.frameBytes = new Uint16Array(nodes);
+    this.reach = new PowerThresholds(options.layer);
+    this.interference = createInterference(options);
+    this.receptions = new Receptions(options, this.interference, this.reach);
+    this.undisturbed = new InterferenceFreePath(options, this.errorModel, this.receptions);
+    this.mode = this.receptions.mode;
+    this.clock = options.clock;
+    this.maxReceivers = longestRow(options.rows);
+    this.missedLinks = new Int32Array(this.maxReceivers);
+    this.lost = new Int32Array(this.maxReceivers + 1);
+    this.ensureCapacity();
+  }
+
+  /** Switches the frame-error draws to new per-node keys. */
+  rekey(keys: RngKeyArray): void {
+    this.errorModel.rekey(keys);
+  }
+
+  /** Starts a frame. Receivers lock on it if they can; intended receivers that cannot are reported as having missed it. */
+  begin(transmitter: number, frameBytes: number, destination: number): void {
+    const { receptions, listener, missedLinks: passed } = this;
+    const { receiver, power } = this.rows;
+    this.startInterfering(transmitter, frameBytes, destination);
+    const reach = this.reach.withinUnits(frameBytes);
+    const missing = receptions.lockAll(transmitter, frameBytes, destination, passed);
+    for (let i = 0; i < missing; i++) {
+      const node = receiver[passed[i]];
+      listener.missed(node, transmitter, this.missReason(node, power[passed[i]] >= reach));
+    }
+  }
+
+  /** Fast path for a frame that ends before any other event. Returns false, without effect, if it might still be lost. */
+  beginUndisturbed(transmitter: number, frameBytes: number, destination: number): boolean {
+    if (this.onAir > 0 || !this.undisturbed.reaches(transmitter, destination, frameBytes)) return false;
+    this.undisturbed.transmitter = transmitter;
+    this.recordTransmission(transmitter, frameBytes, destination);
+    return true;
+  }
+
+  /** Starts a train of copies. Receivers lock on it only through {@link catchCopy}. */
+  beginTrain(transmitter: number, frameBytes: number, destination: number): void {
+    this.startInterfering(transmitter, frameBytes, destination);
+  }
+
+  /** Locks a listening receiver on a copy that starts now within a train. Returns whether it locked. */
+  catchCopy(transmitter: number, edge: number): boolean {
+    return this.receptions.lockOne(transmitter, this.frameBytes[transmitter], edge);
+  }
+
+  /** Ends the copy that a receiver caught, and decides its outcome. */
+  endCopy(node: number): void {
+    this.ensureCapacity();
+    const { receptions, finished, finishedTop } = this;
+    const transmitter = receptions.lockedOn(node);
+    finished.nodes[finishedTop] = node;
+    finished.links[finishedTop] = receptions.linkOf(node);
+    receptions.release(transmitter, finished, finishedTop, finishedTop + 1);
+    this.decideReceptions(transmitter, finishedTop, finishedTop + 1, true);
+  }
+
+  /**
+   * Ends a transmission.
+   * @param isWhole false if it was truncated, so that no node receives it
+   */
+  end(transmitter: number, isWhole: boolean): void {
+    const { undisturbed } = this;
+    if (transmitter === undisturbed.transmitter) {
+      const lastedUs = this.clock.nowUs - this.startUs[transmitter];
+      this.listener.ended(transmitter, undisturbed.end(this.destination[transmitter], lastedUs), 0, 1);
+      return;
+    }
+    this.onAir--;
+    this.ensureCapacity();
+    const { receptions, finished } = this;
+    const base = this.finishedTop;
+    const top = receptions.findLocked(transmitter, finished, base);
+    // Release these locks before the other receivers' chunks are closed.
+    receptions.release(transmitter, finished, base, top);
+    this.interference.end(transmitter, this.creditsEnds);
+    this.decideReceptions(transmitter, base, top, isWhole);
+  }
+
+  /** The transmitter that a receiver is locked on, or −1. */
+  lockOf(node: number): number {
+    return this.receptions.lockedOn(node);
+  }
+
+  /** The link of a node's last lock. */
+  lastEdge(node: number): number {
+    return this.receptions.linkOf(node);
+  }
+
+  /** Total time that a node was locked on frames. */
+  lockedUs(node: number): number {
+    return this.receptions.lockedUs(node);
+  }
+
+  /** Blocks a node's reception during its TX-to-RX turnaround. */
+  deafen(node: number, durationUs: number): void {
+    this.receptions.deafen(node, durationUs);
+  }
+
+  /** Aborts a node's current reception, if any. */
+  dropLock(node: number, reason: FrameOutcome): void {
+    const { receptions } = this;
+    const transmitter = receptions.lockedOn(node);
+    if (transmitter === NOBODY) return;
+    this.ensureCapacity();
+    const { finished, finishedTop } = this;
+    finished.nodes[finishedTop] = node;
+    receptions.release(transmitter, finished, finishedTop, finishedTop + 1);
+    if (this.isMeantFor(node, transmitter, receptions.linkOf(node))) this.listener.missed(node, transmitter, reason);
+  }
+
+  /** Schedules a CCA to start after `afterUs`. */
+  beginAssessment(node: number, afterUs: number): void {
+    this.interference.watch(node, afterUs);
+  }
+
+  /** Ends or cancels a CCA. Returns whether the channel was busy, by energy or by a lock. */
+  endAssessment(node: number): boolean {
+    return this.interference.unwatch(node) >= this.ccaUnits || this.receptions.lockedOn(node) !== NOBODY;
+  }
+
+  /** Ensures space for the receivers of one more ending transmission. Outer calls keep their old arrays. */
+  private ensureCapacity(): void {
+    const least = this.finishedTop + this.maxReceivers + 1;
+    if (this.finished.nodes.length < least) this.finished = allocateEndedReceptions(least);
+  }
+
+  private startInterfering(transmitter: number, frameBytes: number, destination: number): void {
+    this.recordTransmission(transmitter, frameBytes, destination);
+    this.onAir++;
+    this.interference.begin(transmitter);
+  }
+
+  private recordTransmission(transmitter: number, frameBytes: number, destination: number): void {
+    this.mode[transmitter] = RADIO_MODE.transmitting;
+    this.frameBytes[transmitter] = frameBytes;
+    this.destination[transmitter] = destination;
+    this.startUs[transmitter] = this.clock.nowUs;
+  }
+
+  /** Why a node cannot lock on a frame that begins now. */
+  missReason(node: number, isInReach: boolean): FrameOutcome {
+    const mode = this.mode[node];
+    if (mode === RADIO_MODE.down) return "receiver-down";
+    if (!isInReach) return "below-sensitivity";
+    if (mode === RADIO_MODE.asleep) return "not-listening";
+    if (mode === RADIO_MODE.receiving) return "receiver-busy";
+    return mode === RADIO_MODE.listening && !this.receptions.isDeaf(node) ? "collision" : "half-duplex";
+  }
+
+  /** Decides and reports the outcome at each listed receiver. */
+  private decideReceptions(transmitter: number, base: number, top: number, isWhole: boolean): void {
+    const { finished } = this;
+    this.finishedTop = top;
+    if (isWhole) this.errorModel.decideAll(transmitter, finished, base, top);
+    else finished.isClear.fill(0, base, top);
+    const lost = this.classifyOutcomes(transmitter, finished, base, top, isWhole ? COLLISION : SENDER_DIED);
+    if (isWhole) this.attributeToNoise(transmitter, finished, lost);
+    if (this.isFrameLost !== undefined) this.applyExtraLoss(transmitter, base, top, this.isFrameLost);
+    this.listener.ended(transmitter, finished, base, top);
+    this.finishedTop = base;
+  }
+
+  /** Writes each intended receiver's outcome, collects the failures in `lost` and returns their count. */
+  private classifyOutcomes(
+    transmitter: number,
+    finished: EndedReceptions,
+    base: number,
+    top: number,
+    outcome: number,
+  ): number {
+    const { lost } = this;
+    const { nodes, links, isClear, outcomes } = finished;
+    const { power } = this.rows;
+    const destination = this.destination[transmitter];
+    const isForAll = destination === TO_ALL;
+    const reach = isForAll ? this.reach.withinUnits(this.frameBytes[transmitter]) : Number.POSITIVE_INFINITY;
+    let count = 0;
+    for (let i = base; i < top; i++) {
+      const isDestination = nodes[i] === destination;
+      const isMissing = isClear[i] === 0 && (power[links[i]] >= reach || isDestination);
+      const isReceived = isClear[i] === 1 && (isForAll || isDestination);
+      outcomes[i] = isReceived ? RECEIVED : isMissing ? outcome : NOT_REPORTED;
+      lost[count] = i;
+      if (isMissing) count++;
+    }
+    return count;
+  }
+
+  /** A frame that the same draw would have lost without interference counts as lost to noise. */
+  private attributeToNoise(transmitter: number, finished: EndedReceptions, count: number): void {
+    const { lost, errorModel: chance } = this;
+    const frameBytes = this.frameBytes[transmitter];
+    for (let i = 0; i < count; i++) {
+      if (!chance.survivesNoiseAlone(transmitter, finished, lost[i], frameBytes))
+        finished.outcomes[lost[i]] = BELOW_SENSITIVITY;
+    }
+  }
+
+  /** Applies the loss model and faults to received frames; only intended receivers report the loss. */
+  private applyExtraLoss(
+    transmitter: number,
+    base: number,
+    top: number,
+    isTaken: NonNullable<WirelessChannelOptions["isTaken"]>,
+  ): void {
+    const { nodes, links, sinceUs, outcomes } = this.finished;
+    for (let i = base; i < top; i++) {
+      const node = nodes[i];
+      if (outcomes[i] === RECEIVED && isTaken(transmitter, node, sinceUs[i]))
+        outcomes[i] = this.isMeantFor(node, transmitter, links[i]) ? LINK_LOSS : NOT_REPORTED;
+    }
+  }
+
+  private isMeantFor(node: number, transmitter: number, edge: number): boolean {
+    const destination = this.destination[transmitter];
+    if (destination !== TO_ALL) return destination === node;
+    return this.rows.power[edge] >= this.reach.withinUnits(this.frameBytes[transmitter]);
+  }
+}
+
+function createInterference(options: WirelessChannelOptions): Interference {
+  const pairs = PowerMatrix.of(options.rows);
+  return pairs === undefined ? new SparseInterference(options) : new DenseInterference(options, pairs);
+}

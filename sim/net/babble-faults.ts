@@ -1,0 +1,44 @@
+/** Babbling-node fault: a node keeps broadcasting garbage frames alongside its normal traffic. */
+import type { EnergyLedger } from "../energy/ledger.ts";
+import { faultsOfKind, type WorldFault } from "../faults/fault.ts";
+import type { Kernel } from "../kernel/kernel.ts";
+import type { FrameReceiver, LinkLayer } from "./link-layer.ts";
+import { UNTRACKED_TOKEN } from "./link-layer.ts";
+
+/** Starts with the "not a LoWPAN frame" dispatch (RFC 4944, 5.1). Our choice: the length of a short message. */
+const NOISE = new Uint8Array(64);
+
+interface BabbleParts {
+  readonly kernel: Kernel;
+  readonly ledger: Pick<EnergyLedger, "isUp">;
+  /** Collects the faults that had an effect. */
+  readonly effectiveFaults: Set<WorldFault>;
+}
+
+/** Schedules the garbage frames. Returns a receiver that hides their send outcomes from `above`. */
+export function startBabbling(
+  above: FrameReceiver,
+  faults: readonly WorldFault[] | undefined,
+  carrier: LinkLayer,
+  parts: BabbleParts,
+): FrameReceiver {
+  const babbling = faultsOfKind(faults, "babble");
+  if (babbling.length === 0) return above;
+  const { kernel, ledger, effectiveFaults } = parts;
+  const kind = kernel.register("babble", (node, which) => {
+    const fault = babbling[which];
+    if (kernel.nowUs >= fault.untilUs) return;
+    kernel.after(fault.everyUs, node, kind, which);
+    if (!ledger.isUp(node)) return;
+    effectiveFaults.add(fault);
+    carrier.broadcast(node, NOISE, UNTRACKED_TOKEN, undefined);
+  });
+  for (const [which, { atUs, nodes }] of babbling.entries())
+    for (const node of nodes) kernel.schedule(atUs, node, kind, which);
+  return {
+    frameArrived: (node, frame, from) => above.frameArrived(node, frame, from),
+    sendEnded: (node, token, outcome) => {
+      if (token !== UNTRACKED_TOKEN) above.sendEnded(node, token, outcome);
+    },
+  };
+}

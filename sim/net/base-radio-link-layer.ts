@@ -1,0 +1,87 @@
+/** Base class of the radios' link layers: neighbours, frame loss and radio state in the energy ledger. */
+import type { LossModel } from "../../models/link/loss-model.ts";
+import type { RngKeyArray } from "../base/random.ts";
+import type { PowerState } from "../energy/ledger.ts";
+import type { Address, SendOutcome } from "../host.ts";
+import { TO_ALL } from "./air/channel-types.ts";
+import type { RadioRows } from "./air/power-rows.ts";
+import { findLink, reportedDbm } from "./air/power-rows.ts";
+import { combineFrameLoss, type FrameLossTest } from "./loss-faults.ts";
+import { LinkKeyCache } from "./link-keys.ts";
+import type { LinkLayerParts } from "./medium.ts";
+import { deriveNodeKeys } from "./purpose-keys.ts";
+
+export abstract class BaseRadioLinkLayer<Spec extends { readonly rows: RadioRows; readonly loss: LossModel }> {
+  readonly sharedMedium = true;
+  readonly isInstant = false;
+  protected readonly spec: Spec;
+  protected readonly parts: LinkLayerParts;
+  /** Combines the loss model and faults. */
+  protected readonly isFrameLost: FrameLossTest;
+  private readonly links: LinkKeyCache;
+  private readonly neighboursOf: (node: number) => readonly Address[];
+  /** Filled on demand, since most nodes never query their neighbours. */
+  private readonly neighbourCache = new Map<number, readonly Address[]>();
+
+  constructor(spec: Spec, parts: LinkLayerParts, neighboursOf: (node: number) => readonly Address[]) {
+    const { loss } = spec;
+    const links = new LinkKeyCache(parts.seed, parts.nodeKeys);
+    this.spec = spec;
+    this.parts = parts;
+    this.links = links;
+    this.neighboursOf = neighboursOf;
+    this.isFrameLost = combineFrameLoss(
+      loss.meanLoss > 0 ? (from, to, startUs) => loss.isLost(links.of(from, to), startUs, 0) : undefined,
+      parts.faults,
+    );
+  }
+
+  abstract send(node: number, to: Address, frame: Uint8Array, token: number): void;
+
+  /** Switches the frame-error and back-off RNG streams to new keys. */
+  protected abstract rekey(frameError: RngKeyArray, backoff: RngKeyArray): void;
+
+  neighbours(node: number): readonly Address[] {
+    const known = this.neighbourCache.get(node) ?? this.neighboursOf(node);
+    this.neighbourCache.set(node, known);
+    return known;
+  }
+
+  signalStrengthDbm(node: number, from: Address): number | undefined {
+    const { rows } = this.spec;
+    const edge = findLink(rows, from, node);
+    return edge < 0 ? undefined : reportedDbm(rows, edge);
+  }
+
+  broadcast(node: number, frame: Uint8Array, token: number): void {
+    this.send(node, TO_ALL, frame, token);
+  }
+
+  reseed(seed: string): void {
+    this.links.reseed(seed);
+    this.parts.faults?.reseed(seed);
+    this.rekey(deriveNodeKeys(this.parts, seed, "frame-error"), deriveNodeKeys(this.parts, seed, "mac-backoff"));
+  }
+
+  deliver(receiver: number, frame: Uint8Array, from: number): void {
+    this.parts.listener.frameArrived(receiver, frame, from);
+  }
+
+  frameOnAir(node: number, airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void {
+    this.parts.listener.frameOnAir(node, airtimeUs, onAirBytes, to, frame);
+  }
+
+  sendEnded(node: number, token: number, outcome: SendOutcome): void {
+    this.parts.listener.sendEnded(node, token, outcome);
+  }
+
+  /** @param hasToWake whether to charge a radio wake-up */
+  protected setRadioState(node: number, state: PowerState, hasToWake = false): void {
+    const { kernel, ledger, listener } = this.parts;
+    if (!ledger.isUp(node)) return;
+    listener.beforeLoadChange(node);
+    if (hasToWake) ledger.bookWakeUp(node);
+    ledger.setRadio(node, state, kernel.nowUs);
+    listener.afterLoadChange(node);
+  }
+}

@@ -1,0 +1,85 @@
+/**
+ * Corruption fault: bit errors that pass all lower-layer checksums and reach the protocol.
+ * Network headers stay intact, since corrupting them would only lose the packet or misroute it to where a checksum fails.
+ */
+import { deriveKeyFrom, uniformAt } from "../base/random.ts";
+import { ActiveFaults, affectedNodeMask } from "../faults/active-faults.ts";
+import { type CorruptionFault, faultsOfKind, type WorldFault } from "../faults/fault.ts";
+import type { Address } from "../host.ts";
+import type { Kernel } from "../kernel/kernel.ts";
+import { LinkFrameCounter } from "./link-frame-counter.ts";
+import type { LinkKeyCache } from "./link-keys.ts";
+import type { NetworkListener } from "./network.ts";
+
+/**
+ * Bits flipped per message: the fewest that the IEEE 802.15.4 FCS can miss. CRC-16-CCITT has Hamming distance 4 at such lengths (Koopman
+ * and Chakravarty, "Cyclic redundancy code polynomial selection for embedded networks", DSN 2004).
+ */
+const CHANGED_BITS = 4;
+/** Draws per message: whether it is affected, and which bits. */
+const DRAWS = 1 + CHANGED_BITS;
+
+interface CorruptionParts {
+  readonly kernel: Pick<Kernel, "nowUs">;
+  readonly nodeKeys: { readonly length: number };
+  readonly detectsCorruption: () => boolean;
+  /** Collects the faults that had an effect. */
+  readonly effectiveFaults: Set<WorldFault>;
+}
+
+/** Wraps a network listener with the corruption faults, if there are any. */
+export function withCorruptionFaults(
+  nodes: NetworkListener,
+  faults: readonly WorldFault[] | undefined,
+  links: LinkKeyCache | undefined,
+  parts: CorruptionParts,
+): NetworkListener {
+  const corruptionFaults = faultsOfKind(faults, "corrupt");
+  if (links === undefined || corruptionFaults.length === 0) return nodes;
+  const read = createCorrupter(corruptionFaults, links, parts);
+  return {
+    frameArrived(node, frame, from, sentUs) {
+      const bytes = read(node, frame, from);
+      if (bytes === frame || !parts.detectsCorruption()) nodes.frameArrived(node, bytes, from, sentUs);
+      else nodes.malformed(node);
+    },
+    datagramArrived(node, datagram, from) {
+      const bytes = read(node, datagram, from);
+      if (bytes === datagram || !parts.detectsCorruption()) nodes.datagramArrived(node, bytes, from);
+      else nodes.malformed(node);
+    },
+    // Each chunk of a stream counts as a message, and uses the RNG key of the node's link to itself.
+    streamData: (node, stream, bytes) => nodes.streamData(node, stream, read(node, bytes, node)),
+    sendEnded: (node, token, outcome) => nodes.sendEnded(node, token, outcome),
+    malformed: (node) => nodes.malformed(node),
+    tooLong: (node) => nodes.tooLong(node),
+    streamOpened: (node, stream, incoming) => nodes.streamOpened(node, stream, incoming),
+    streamWritable: (node, stream) => nodes.streamWritable(node, stream),
+    streamClosed: (node, stream, why) => nodes.streamClosed(node, stream, why),
+    random: (node) => nodes.random(node),
+  };
+}
+
+/** Returns a function that corrupts a copy of a message, or returns the same array if it is unaffected. */
+function createCorrupter(faults: readonly CorruptionFault[], links: LinkKeyCache, parts: CorruptionParts) {
+  const count = parts.nodeKeys.length;
+  const corruptionFaults = new ActiveFaults(faults, parts.kernel, (fault) => affectedNodeMask(fault, count));
+  const counts = new LinkFrameCounter(parts.kernel, count);
+  return (node: number, bytes: Uint8Array, from: Address): Uint8Array => {
+    const current = corruptionFaults.at(node);
+    if (current.length === 0 || bytes.length === 0) return bytes;
+    const key = deriveKeyFrom(links.of(from, node).frame, { k0: 3, k1: 0 });
+    const first = counts.add(from, node) * DRAWS;
+    const draw = (number: number) => uniformAt(key, parts.kernel.nowUs, first + number);
+    const hitDraw = draw(0);
+    const applicable = current.filter(({ fault }) => hitDraw < fault.share);
+    if (applicable.length === 0) return bytes;
+    for (const { fault } of applicable) parts.effectiveFaults.add(fault);
+    const corrupted = bytes.slice();
+    for (let bit = 1; bit <= CHANGED_BITS; bit++) {
+      const at = Math.floor(draw(bit) * corrupted.length * 8);
+      corrupted[at >> 3] ^= 1 << (at & 7);
+    }
+    return corrupted;
+  };
+}

@@ -1,0 +1,54 @@
+/**
+ * Static routes in a network that nodes join later. Routes are recomputed at each join, without traffic. A node that has not joined is used
+ * as a relay only if there is no other route, which then works once it joins.
+ */
+import { faultsOfKind, type JoinFault, type WorldFault } from "../faults/fault.ts";
+import type { StochasticLinkLayer } from "./link-layer.ts";
+import type { Medium } from "./medium.ts";
+import type { Routes, RoutingRole } from "./routes.ts";
+import { etxTree, NO_PARENT } from "./etx-tree.ts";
+
+interface JoiningRoutesParts {
+  readonly nodes: readonly RoutingRole[];
+  readonly medium: Medium;
+  readonly routes: Routes;
+}
+
+export class JoiningRoutes {
+  private readonly parts: JoiningRoutesParts;
+  private readonly joins: readonly JoinFault[];
+
+  /** Sets the initial routes; returns `undefined` if no node joins later. */
+  static of(faults: readonly WorldFault[] | undefined, parts: JoiningRoutesParts): JoiningRoutes | undefined {
+    const joins = faultsOfKind(faults, "join");
+    return joins.length === 0 ? undefined : new JoiningRoutes(joins, parts);
+  }
+
+  private constructor(joins: readonly JoinFault[], parts: JoiningRoutesParts) {
+    this.parts = parts;
+    this.joins = joins;
+    parts.routes.replan(this.parentsAt(Number.NEGATIVE_INFINITY));
+  }
+
+  /** Lets newly joined nodes relay. A sleepy leaf gets a new parent only if its radio can switch. */
+  joined(nowUs: number, carrier: StochasticLinkLayer): void {
+    const { routes, nodes, medium } = this.parts;
+    const parents = this.parentsAt(nowUs);
+    const changed = nodes.flatMap((_, node) => (routes.nextHopToGateway(node) === parents[node] ? [] : [node]));
+    const sleeping = changed.filter((node) => medium.hearsBroadcasts?.(node) === false && parents[node] !== NO_PARENT);
+    for (const node of sleeping)
+      if (carrier.changeParent?.(node, parents[node]) !== true) parents[node] = routes.nextHopToGateway(node)!;
+    routes.replan(parents);
+  }
+
+  private parentsAt(nowUs: number): Int32Array {
+    const { nodes, medium } = this.parts;
+    const { graph, meanLoss } = medium.reachability();
+    const gateways = nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : []));
+    const isLeaf = Uint8Array.from(nodes, (node) => (node.isLeaf === true ? 1 : 0));
+    const finalParents = etxTree(graph, gateways, meanLoss, isLeaf);
+    for (const { atUs, nodes: joining } of this.joins) if (atUs > nowUs) for (const node of joining) isLeaf[node] = 1;
+    const now = etxTree(graph, gateways, meanLoss, isLeaf);
+    return now.map((parent, node) => (parent === NO_PARENT ? finalParents[node] : parent));
+  }
+}

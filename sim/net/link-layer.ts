@@ -1,0 +1,135 @@
+/** Link-layer interface of abstract links and radios: single-hop frames between neighbours. */
+import type { LorawanRadio } from "../base/lorawan-radio.ts";
+import type { Address, Protocol, SendOutcome } from "../host.ts";
+import type { DuplicateFilter } from "./duplicate-filter.ts";
+import type { FrameOutcome } from "./frame-outcome.ts";
+
+/** Control of radios whose channel checks follow their node's schedule. Times are simulation time and may be fractional. */
+export interface WakeSchedule {
+  /** On each node's own clock. */
+  readonly checkIntervalUs: number;
+  /** Schedules a node's checks at `beatUs` and every interval after; see the host's `keepRhythm`. */
+  keepRhythm(node: number, beatUs: number, guardUs: number | undefined): void;
+}
+
+/** Single-hop frame delivery. */
+export interface LinkLayer {
+  /** Whether one transmission reaches all neighbours. */
+  readonly sharedMedium: boolean;
+  /** `Infinity` if unlimited. */
+  readonly mtuBytes: number;
+  /** Whether frames leave immediately. Their outcome is then always `sent` and is not reported. */
+  readonly isInstant: boolean;
+  /** Present if channel checks can follow their node's schedule. */
+  readonly steering?: WakeSchedule | undefined;
+  /** Nodes in range, ascending. */
+  neighbours(node: number): readonly Address[];
+  /**
+   * Lends an uninitialised frame buffer, which must be sent before the next is requested. It is reused once the frame has been delivered or
+   * lost.
+   */
+  buffer(bytes: number): Uint8Array;
+  send(node: number, to: Address, frame: Uint8Array, token: number): void;
+  broadcast(node: number, frame: Uint8Array, token: number, except: Address | undefined): void;
+  /** The node has booted; its receiver follows its MAC mode. */
+  nodeUp(node: number): void;
+  /** The node has died; its current and queued frames are lost. */
+  nodeDown(node: number): void;
+}
+
+type LinkLayerOverrides = Pick<LinkLayer, "send" | "broadcast"> & Partial<Pick<LinkLayer, "buffer" | "nodeDown">>;
+
+/** Wraps a link layer, overriding some methods. Slower than a class, so not used in plain runs. */
+export function decorateLinkLayer(inner: LinkLayer, overrides: LinkLayerOverrides): LinkLayer {
+  return {
+    sharedMedium: inner.sharedMedium,
+    // A getter, since the MTU grows once a protocol drives the radio.
+    get mtuBytes() {
+      return inner.mtuBytes;
+    },
+    isInstant: inner.isInstant,
+    neighbours: (node) => inner.neighbours(node),
+    buffer: overrides.buffer ?? ((bytes) => inner.buffer(bytes)),
+    send: overrides.send,
+    broadcast: overrides.broadcast,
+    nodeUp: (node) => inner.nodeUp(node),
+    nodeDown: overrides.nodeDown ?? ((node) => inner.nodeDown(node)),
+  };
+}
+
+/** A world's underlying link layer, with randomness and optional radio features. */
+export interface StochasticLinkLayer extends LinkLayer {
+  /** Total time spent receiving frames; the rest of the listening time is idle. */
+  receivingUs(node: number): number;
+  /** RSSI of a neighbour in whole dBm; `undefined` if out of range. Absent for abstract links. */
+  signalStrengthDbm?(node: number, from: Address): number | undefined;
+  /** SNR of a neighbour; `undefined` if out of range. */
+  signalToNoiseDb?(node: number, from: Address): number | undefined;
+  /** See {@link LorawanHost}. */
+  lorawan?(node: number): LorawanRadio | undefined;
+  setServer?(node: number, name: string | undefined): void;
+  /** Extra airtime that a node spent because it had to start at a slow data rate. */
+  settlingUs?(node: number): number;
+  /** Fraction of the last minute that a node spent receiving or transmitting. */
+  channelUtilisation?(node: number): number;
+  /** Whether a node senses the channel as busy now. */
+  isChannelBusy?(node: number): boolean;
+  /** Airtime of a frame, including link-layer overhead. */
+  airtimeUs?(node: number, frameBytes: number): number;
+  /**
+   * Whether the protocol drives the radio ({@link Protocol.drivesRadio}): frames then get no headers and are sent as soon as the channel is
+   * free. Absent if that makes no difference.
+   */
+  isDriven?: boolean;
+  /**
+   * A node awaits an end-to-end response or, with `isExpected` false, has received it. Polling radios poll their parent faster meanwhile.
+   */
+  expectAnswer?(node: number, isExpected: boolean): void;
+  /** Turns a node's radio on or off, if protocols can drive it. */
+  listen?(node: number, isOn: boolean): void;
+  /** Called when a sleepy leaf stays awake to find another parent because its own does not respond. */
+  parentSought?: ((leaf: number) => void) | undefined;
+  /** Keeps a sleepy leaf awake to find another parent. */
+  seekParent?(leaf: number): void;
+  /** Makes a sleepy leaf poll another parent; returns false if it keeps its current one. */
+  changeParent?(leaf: number, parent: number): boolean;
+  /** Cancels a queued frame and reports it as dropped. Returns false if it is not queued. */
+  withdraw?(node: number, token: number): boolean;
+  /** Total time by which a node's sample windows exceeded the minimum length. */
+  longerWindowsUs?(node: number): number;
+  /** Reseeds all later draws; frames in flight are unaffected. */
+  reseed(seed: string): void;
+}
+
+/** Callbacks from the link layer to the network layer. */
+export interface FrameReceiver {
+  frameArrived(node: number, frame: Uint8Array, from: Address): void;
+  sendEnded(node: number, token: number, outcome: SendOutcome): void;
+}
+
+/** All callbacks of a link layer. */
+export interface LinkLayerListener extends FrameReceiver {
+  /** A duplicate arrived that need not be passed to the node; see {@link DuplicateFilter}. */
+  echoArrived(node: number): void;
+  /**
+   * A transmission begins now.
+   * @param to the destination, or −1 for a broadcast
+   * @param frame empty for an ACK or a poll
+   */
+  frameOnAir(node: number, airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void;
+  /** A transmission that began `lastedUs` ago was repeated `copies` more times. */
+  copiesOnAir(node: number, lastedUs: number, copies: number, airtimeUs: number): void;
+  /** Outcome of a frame at a receiver, or at its sender if it was never transmitted. */
+  frameOutcome(receiver: number, transmitter: number, outcome: FrameOutcome): void;
+  /** Bulk `frameOutcome` for the first `count` receivers, with numeric outcomes. The arrays must not be retained. */
+  frameOutcomes(receivers: Int32Array, transmitter: number, outcomes: Int32Array, count: number): void;
+  /** Called just before a node's current draw changes. */
+  beforeLoadChange(node: number): void;
+  /** Called just after it. */
+  afterLoadChange(node: number): void;
+  /** Whether a node's battery is so near depletion that each load must be an event. */
+  isNearEnd?(node: number): boolean;
+}
+
+/** Token of frames whose outcome is not needed. Radios count their internal tokens down from −1, so the minimum 32-bit integer is free. */
+export const UNTRACKED_TOKEN = -2_147_483_648;

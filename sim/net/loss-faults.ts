@@ -1,0 +1,104 @@
+/** Frame loss caused by faults: jammed receivers, degraded links and partitions. */
+
+import type { RngKeyArray } from "../base/random.ts";
+import { uniformAt } from "../base/random.ts";
+import { type ActiveFault, ActiveFaults } from "../faults/active-faults.ts";
+import { type FrameLossFault, faultsOfKind, type WorldFault } from "../faults/fault.ts";
+import type { Kernel } from "../kernel/kernel.ts";
+import { LinkKeyCache } from "./link-keys.ts";
+
+/** Our choice: longer than the airtime of any frame or train of copies. */
+const LONGEST_FRAME_US = 60_000_000;
+/** A node's role in a fault: affected itself, or at the far end of the affected links. */
+const AFFECTED = 1;
+const FAR_END = 2;
+
+export interface LinkFaultsParts {
+  readonly kernel: Pick<Kernel, "nowUs">;
+  readonly nodeKeys: RngKeyArray;
+  readonly seed: string;
+  /** Collects the faults that had an effect. */
+  readonly effectiveFaults: Set<WorldFault>;
+}
+
+export class LinkFaults {
+  private readonly effectiveFaults: Set<WorldFault>;
+  /** RNG keys of the faults' draws. */
+  readonly links: LinkKeyCache;
+  private readonly current: ActiveFaults<FrameLossFault>;
+
+  /** Returns `undefined` if no fault affects frames. */
+  static of(faults: readonly WorldFault[] | undefined, parts: LinkFaultsParts): LinkFaults | undefined {
+    const losing = faultsOfKind(faults, "loss");
+    const hasNoLinkFaults =
+      losing.length + faultsOfKind(faults, "arrivals").length + faultsOfKind(faults, "corrupt").length === 0;
+    return hasNoLinkFaults ? undefined : new LinkFaults(losing, parts);
+  }
+
+  private constructor(faults: readonly FrameLossFault[], { kernel, nodeKeys, seed, effectiveFaults }: LinkFaultsParts) {
+    this.effectiveFaults = effectiveFaults;
+    this.links = new LinkKeyCache(seed, nodeKeys, "faults");
+    this.current = new ActiveFaults(faults, kernel, (fault) => nodeRoles(fault, nodeKeys.length), {
+      lingersUs: LONGEST_FRAME_US,
+    });
+  }
+
+  /** Reseeds all later draws. */
+  reseed(seed: string): void {
+    this.links.reseed(seed);
+  }
+
+  /**
+   * Whether faults destroy a frame that has been on a link from `startUs` until now.
+   * @param repeat the frame's index among those that its sender began at that instant
+   */
+  isLost(from: number, to: number, startUs: number, repeat: number): boolean {
+    const current = this.current.now();
+    return current.length > 0 && this.isLostTo(current, from, to, startUs, repeat);
+  }
+
+  /** One draw covers all faults on the link, whose losses are independent. */
+  private isLostTo(
+    current: readonly ActiveFault<FrameLossFault>[],
+    from: number,
+    to: number,
+    startUs: number,
+    repeat: number,
+  ): boolean {
+    let survival = 1;
+    for (const one of current) if (affectsLink(one, from, to, startUs)) survival *= 1 - one.fault.share;
+    if (survival === 1 || (survival > 0 && uniformAt(this.links.of(from, to).frame, startUs, repeat) < survival))
+      return false;
+    for (const one of current) if (affectsLink(one, from, to, startUs)) this.effectiveFaults.add(one.fault);
+    return true;
+  }
+}
+
+function nodeRoles({ nodes, others }: FrameLossFault, count: number): Uint8Array {
+  const isNamed = typeof others !== "string";
+  const sides = new Uint8Array(count).fill(isNamed ? 0 : FAR_END);
+  if (isNamed) for (const node of others) sides[node] = FAR_END;
+  for (const node of nodes) sides[node] = others === "rest" ? AFFECTED : sides[node] | AFFECTED;
+  return sides;
+}
+
+function affectsLink(
+  { fault, sides }: ActiveFault<FrameLossFault>,
+  from: number,
+  to: number,
+  startUs: number,
+): boolean {
+  if (startUs >= fault.untilUs) return false;
+  const isIn = fault.isInwards && (sides[to] & AFFECTED) > 0 && (sides[from] & FAR_END) > 0;
+  return isIn || (fault.isOutwards && (sides[from] & AFFECTED) > 0 && (sides[to] & FAR_END) > 0);
+}
+
+/** Tests for radio frame loss other than by noise and interference; `undefined` if there is none. */
+export type FrameLossTest = ((from: number, to: number, startUs: number) => boolean) | undefined;
+
+/** Combines a loss model's test with the faults'. */
+export function combineFrameLoss(isLost: FrameLossTest, faults: LinkFaults | undefined): FrameLossTest {
+  if (faults === undefined) return isLost;
+  if (isLost === undefined) return (from, to, startUs) => faults.isLost(from, to, startUs, 0);
+  return (from, to, startUs) => isLost(from, to, startUs) || faults.isLost(from, to, startUs, 0);
+}

@@ -1,0 +1,157 @@
+/**
+ * Replay fault: a node resends old frames, like a stuck queue or a faulty relay. A frame goes to its original destination, or is broadcast
+ * if it was overheard. It carries the replaying node's address and a new link-layer sequence number.
+ */
+
+import type { EnergyLedger } from "../energy/ledger.ts";
+import type { DuplicateMonitor } from "../faults/duplicate-monitor.ts";
+import { faultsOfKind, type ReplayFault, type WorldFault } from "../faults/fault.ts";
+import type { Address } from "../host.ts";
+import type { Kernel } from "../kernel/kernel.ts";
+import { decorateLinkLayer, type FrameReceiver, type LinkLayer, UNTRACKED_TOKEN } from "./link-layer.ts";
+import { copyFrame } from "./packet-cache.ts";
+
+/** The fault behind each replayed frame, keyed by the frame's private copy. */
+const REPEATED_BY = new WeakMap<Uint8Array, WorldFault>();
+
+interface ReplayParts {
+  readonly kernel: Kernel;
+  readonly ledger: Pick<EnergyLedger, "isUp">;
+  /** Collects the faults that had an effect. */
+  readonly effectiveFaults: Set<WorldFault>;
+  readonly copies: DuplicateMonitor | undefined;
+}
+
+/** A frame that the node sent or received. */
+interface RecordedFrame {
+  readonly frame: Uint8Array;
+  /** `undefined`: broadcast to all but `except`. */
+  readonly to: Address | undefined;
+  readonly except: Address | undefined;
+  /** The first repetition for which the frame is old enough. */
+  readonly from: number;
+}
+
+/** Wrappers that record and replay frames around a link layer. */
+export interface ReplayLayer {
+  readonly carrier: LinkLayer;
+  /** Wraps the receiver, to record and track arriving frames. */
+  wrapReceiver(above: FrameReceiver): FrameReceiver;
+}
+
+/** Schedules the replays; returns `undefined` without replay faults. */
+export function createReplayLayer(
+  carrier: LinkLayer,
+  faults: readonly WorldFault[] | undefined,
+  parts: ReplayParts,
+): ReplayLayer | undefined {
+  const replays = faultsOfKind(faults, "replay");
+  if (replays.length === 0) return undefined;
+  const buffers = replays.flatMap((fault) => fault.nodes.map((node) => new ReplayBuffer(fault, node, carrier, parts)));
+  const buffersByNode = new Map<number, readonly ReplayBuffer[]>();
+  for (const buffer of buffers) buffersByNode.set(buffer.node, [...(buffersByNode.get(buffer.node) ?? []), buffer]);
+  const kind = parts.kernel.register("replay", (_, which, repetition) =>
+    buffers[which].repeat(repetition, kind, which),
+  );
+  buffers.forEach(({ fault, node }, which) => {
+    parts.kernel.schedule(fault.atUs, node, kind, which, 0);
+  });
+  /** Marks broadcast frames, so that receivers can recognise them. */
+  const broadcasts = new WeakSet<Uint8Array>();
+  return {
+    carrier: recordingLinkLayer(carrier, buffersByNode, broadcasts),
+    wrapReceiver: (above) => recordingReceiver(above, buffersByNode, broadcasts, parts.copies!),
+  };
+}
+
+/** The frames that one node replays for one fault, at most one per repetition. */
+class ReplayBuffer {
+  readonly fault: ReplayFault;
+  readonly node: number;
+  private readonly carrier: LinkLayer;
+  private readonly parts: ReplayParts;
+  private frames: RecordedFrame[] = [];
+
+  constructor(fault: ReplayFault, node: number, carrier: LinkLayer, parts: ReplayParts) {
+    this.fault = fault;
+    this.node = node;
+    this.carrier = carrier;
+    this.parts = parts;
+  }
+
+  record(frame: Uint8Array, to: Address | undefined, except: Address | undefined): void {
+    const { atUs, untilUs, ageUs, everyUs } = this.fault;
+    const oldUs = this.parts.kernel.nowUs + ageUs;
+    if (oldUs >= untilUs) return;
+    const from = Math.max(0, Math.ceil((oldUs - atUs) / everyUs));
+    if (this.frames.at(-1)?.from === from) this.frames.pop();
+    this.frames.push({ frame: copyFrame(frame), to, except, from });
+  }
+
+  clear(): void {
+    this.frames = [];
+  }
+
+  repeat(repetition: number, kind: number, which: number): void {
+    const { kernel, ledger, effectiveFaults } = this.parts;
+    const { node, fault, frames } = this;
+    if (kernel.nowUs >= fault.untilUs) return;
+    kernel.after(fault.everyUs, node, kind, which, repetition + 1);
+    const next = frames.findIndex(({ from }) => from > repetition);
+    frames.splice(0, (next < 0 ? frames.length : next) - 1);
+    const old = frames[0];
+    if (old === undefined || old.from > repetition || !ledger.isUp(node)) return;
+    effectiveFaults.add(fault);
+    REPEATED_BY.set(old.frame, fault);
+    if (old.to === undefined) this.carrier.broadcast(node, old.frame, UNTRACKED_TOKEN, old.except);
+    else this.carrier.send(node, old.to, old.frame, UNTRACKED_TOKEN);
+  }
+}
+
+type BuffersByNode = ReadonlyMap<number, readonly ReplayBuffer[]>;
+
+/** Records the frames that nodes send. */
+function recordingLinkLayer(
+  inner: LinkLayer,
+  buffersByNode: BuffersByNode,
+  broadcasts: WeakSet<Uint8Array>,
+): LinkLayer {
+  return decorateLinkLayer(inner, {
+    send(node, to, frame, token) {
+      broadcasts.delete(frame);
+      for (const buffer of buffersByNode.get(node) ?? []) buffer.record(frame, to, undefined);
+      inner.send(node, to, frame, token);
+    },
+    broadcast(node, frame, token, except) {
+      broadcasts.add(frame);
+      for (const buffer of buffersByNode.get(node) ?? []) buffer.record(frame, undefined, except);
+      inner.broadcast(node, frame, token, except);
+    },
+    nodeDown(node) {
+      for (const buffer of buffersByNode.get(node) ?? []) buffer.clear();
+      inner.nodeDown(node);
+    },
+  });
+}
+
+/** Records the broadcasts that nodes receive. */
+function recordingReceiver(
+  above: FrameReceiver,
+  buffersByNode: BuffersByNode,
+  broadcasts: WeakSet<Uint8Array>,
+  copies: DuplicateMonitor,
+): FrameReceiver {
+  return {
+    frameArrived(node, frame, from) {
+      const buffers = buffersByNode.get(node);
+      if (buffers !== undefined && broadcasts.has(frame))
+        for (const buffer of buffers) buffer.record(frame, undefined, undefined);
+      const repeatedBy = REPEATED_BY.get(frame);
+      if (repeatedBy === undefined) above.frameArrived(node, frame, from);
+      else copies.handOver(repeatedBy, () => above.frameArrived(node, frame, from));
+    },
+    sendEnded(node, token, outcome) {
+      if (token !== UNTRACKED_TOKEN) above.sendEnded(node, token, outcome);
+    },
+  };
+}

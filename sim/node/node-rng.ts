@@ -1,0 +1,35 @@
+/** Random numbers for protocol code: an independent stream for each node. */
+
+import type { RngKey } from "../base/random.ts";
+import { deriveKey, deriveKeyFrom, RngKeyArray, streamKey, uniform } from "../base/random.ts";
+import type { WorldSpec } from "../world-spec.ts";
+
+export class NodeRng {
+  private readonly nodeKeys: RngKeyArray;
+  private key: RngKey;
+  /** Draws made per node; allocated on first use. */
+  private counts = new Uint32Array(0);
+
+  constructor(nodeKeys: RngKeyArray, seed: string) {
+    this.nodeKeys = nodeKeys;
+    this.key = streamKey(seed, "node");
+  }
+
+  /** The node's next draw in [0, 1). */
+  next(node: number): number {
+    if (this.counts.length === 0) this.counts = new Uint32Array(this.nodeKeys.length);
+    return uniform(deriveKeyFrom(this.key, this.nodeKeys.at(node)), this.counts[node]++);
+  }
+
+  /** Switches to another seed for all later draws. */
+  reseed(seed: string): void {
+    this.key = streamKey(seed, "node");
+  }
+}
+
+// Derives a key from each node's name, for RNG streams and digests.
+
+export function deriveNodeKeys({ seed, nodes }: Pick<WorldSpec, "seed" | "nodes">): RngKeyArray {
+  const key = streamKey(seed, "node");
+  return new RngKeyArray(nodes.length, (node) => deriveKey(key, nodes[node].name));
+}

@@ -1,0 +1,33 @@
+/**
+ * History of values published without a timestamp. A received value is matched to the first equal one after the receiver's previous
+ * reading. After losses, a constant value matches an earlier reading until it changes.
+ */
+import { setAndReturn } from "../base/set-and-return.ts";
+
+/** More than clients and broker buffer for one receiver. */
+const HISTORY_LENGTH = 2048;
+
+interface PublishedValue {
+  readonly timestampMs: number;
+  readonly value: number;
+}
+
+export class PublishedValues {
+  /** By origin, in time order. */
+  private readonly history = new Map<string, PublishedValue[]>();
+
+  add(origin: string, timestampMs: number, value: number): void {
+    const entries = this.history.get(origin) ?? setAndReturn(this.history, origin, []);
+    entries.push({ timestampMs, value });
+    if (entries.length === 2 * HISTORY_LENGTH) entries.splice(0, HISTORY_LENGTH);
+  }
+
+  /** Timestamp of the origin's first message after `afterMs` with this value. */
+  findTimestamp(origin: string, value: number, afterMs: number): number | undefined {
+    const entries = this.history.get(origin) ?? [];
+    let from = entries.length;
+    while (from > 0 && entries[from - 1].timestampMs > afterMs) from--;
+    for (let i = from; i < entries.length; i++) if (entries[i].value === value) return entries[i].timestampMs;
+    return undefined;
+  }
+}

@@ -1,0 +1,190 @@
+/**
+ * Schedules sensor samples with lookahead. The protocol scans blocks of future samples for the first one it might act on, and only that one
+ * becomes an event. A change in the protocol's state triggers a rescan.
+ */
+
+import type { MeasuredSeries } from "../faults/sensor-faults.ts";
+import type { ProtocolNode, SampleBlock } from "../host.ts";
+import { type Kernel, NO_EVENT } from "../kernel/kernel.ts";
+
+/** Block length bounds: short for nodes that report often, long for quiet ones. */
+const SHORTEST_BLOCK = 4;
+const LONGEST_BLOCK = 1024;
+/** Lookahead limit in samples; beyond it, the scan resumes in a later event. */
+const SCAN_AHEAD = 16384;
+
+export interface SensorOwner {
+  readonly sensor: MeasuredSeries | undefined;
+}
+
+export interface SampleSchedulerDependencies {
+  readonly kernel: Kernel;
+  readonly nodes: readonly SensorOwner[];
+  /** Processing time per sample, µs; delays the node's reaction. */
+  sampleUs(node: number): number;
+  protocolNode(node: number): ProtocolNode;
+  /** The node's local clock at an instant of the run. */
+  localClockUs(node: number, atUs: number): number;
+  isUp(node: number): boolean;
+  /** Disables lookahead from the start. */
+  readonly everySampleIsAnEvent: boolean;
+  /** Called when a node without lookahead starts or stops processing a sample. */
+  beforeLoadChange(node: number): void;
+  afterLoadChange(node: number): void;
+}
+
+export class SampleScheduler {
+  private readonly parts: SampleSchedulerDependencies;
+  /** The first sample that is not yet scanned. */
+  private readonly cursor: Float64Array;
+  /** Ordinal of the last sample event plus one; events carry 32-bit ordinals. */
+  private readonly nextUntaken: Int32Array;
+  private readonly blockLength: Uint16Array;
+  private readonly pending: Float64Array;
+  /** 1 while a sample is being processed. */
+  private readonly computing: Uint8Array;
+  /** Power-down count modulo 256; invalidates decisions from before a reboot. */
+  private readonly bootEpoch: Uint8Array;
+  /** 1 for nodes whose every sample is an event. */
+  private readonly lookaheadDisabled: Uint8Array;
+  private readonly block: { firstOrdinal: number; values: Float64Array; labels: Uint8Array };
+  private readonly takenKind: number;
+  private readonly decideKind: number;
+  private readonly scanKind: number;
+
+  constructor(parts: SampleSchedulerDependencies) {
+    const nodes = parts.nodes.length;
+    this.parts = parts;
+    this.cursor = new Float64Array(nodes);
+    this.nextUntaken = new Int32Array(nodes);
+    this.blockLength = new Uint16Array(nodes).fill(SHORTEST_BLOCK);
+    this.pending = new Float64Array(nodes).fill(NO_EVENT);
+    this.computing = new Uint8Array(nodes);
+    this.bootEpoch = new Uint8Array(nodes);
+    this.lookaheadDisabled = new Uint8Array(nodes).fill(parts.everySampleIsAnEvent ? 1 : 0);
+    this.block = { firstOrdinal: 0, values: new Float64Array(LONGEST_BLOCK), labels: new Uint8Array(LONGEST_BLOCK) };
+    this.takenKind = parts.kernel.register("sample", (node, ordinal) => this.onSampleTaken(node, ordinal));
+    this.decideKind = parts.kernel.register("decision", (node, ordinal, life) => {
+      if (life === this.bootEpoch[node]) this.decide(node, ordinal);
+    });
+    this.scanKind = parts.kernel.register("scan", (node) => this.scan(node));
+  }
+
+  /** Starts sampling at boot. */
+  powerUp(node: number): void {
+    const series = this.parts.nodes[node].sensor;
+    if (series === undefined) return;
+    this.parts.kernel.cancelIn(this.pending, node);
+    this.cursor[node] = series.countBefore(this.parts.kernel.nowUs);
+    this.scan(node);
+  }
+
+  powerDown(node: number): void {
+    this.parts.kernel.cancelIn(this.pending, node);
+    this.computing[node] = 0;
+    this.bootEpoch[node]++;
+  }
+
+  /** Rescans the samples strictly after the current time. */
+  rescan(node: number): void {
+    this.scanFrom(node, this.parts.kernel.nowUs + 1);
+  }
+
+  /** Rescans after a change of the node's rules, including a sample at the current time. */
+  invalidateLookahead(node: number): void {
+    this.scanFrom(node, this.parts.kernel.nowUs);
+  }
+
+  /** Makes every further sample an event; used when the battery is nearly empty and every load matters. */
+  disableLookahead(node: number): void {
+    this.lookaheadDisabled[node] = 1;
+    if (this.parts.isUp(node)) this.scanFrom(node, this.parts.kernel.nowUs);
+  }
+
+  isLookaheadDisabled(node: number): boolean {
+    return this.lookaheadDisabled[node] === 1;
+  }
+
+  private scanFrom(node: number, fromUs: number): void {
+    const series = this.parts.nodes[node].sensor;
+    if (series === undefined || this.computing[node] === 1) return;
+    this.parts.kernel.cancelIn(this.pending, node);
+    this.cursor[node] = Math.max(this.nextUntaken[node], series.countBefore(fromUs));
+    this.scan(node);
+  }
+
+  /** Finds the next sample on which the node might act, and makes it an event. */
+  private scan(node: number): void {
+    const series = this.parts.nodes[node].sensor!;
+    const ahead = this.cursor[node] + SCAN_AHEAD;
+    this.pending[node] = NO_EVENT;
+    while (this.cursor[node] < series.count) {
+      const from = this.cursor[node];
+      if (this.lookaheadDisabled[node] === 1) {
+        this.scheduleAtSample(node, from, this.takenKind);
+        return;
+      }
+      if (from >= ahead) {
+        this.scheduleAtSample(node, from, this.scanKind);
+        return;
+      }
+      const length = Math.min(this.blockLength[node], series.count - from);
+      const found = this.parts.protocolNode(node).scanSamples(this.read(series, from, length), 0, length);
+      this.cursor[node] = from + found;
+      if (found < length) {
+        this.blockLength[node] = Math.max(SHORTEST_BLOCK, this.blockLength[node] >> 1);
+        this.scheduleAtSample(node, from + found, this.takenKind);
+        return;
+      }
+      this.blockLength[node] = Math.min(LONGEST_BLOCK, this.blockLength[node] * 2);
+    }
+  }
+
+  /** Schedules an event at a sample's time, or now if the processor lags behind the sensor. */
+  private scheduleAtSample(node: number, ordinal: number, kind: number): void {
+    const { kernel, nodes } = this.parts;
+    const afterUs = Math.max(0, nodes[node].sensor!.timeUs(ordinal) - kernel.nowUs);
+    kernel.afterInto(this.pending, node, afterUs, node, kind, ordinal | 0);
+  }
+
+  private onSampleTaken(node: number, ordinal: number): void {
+    const { kernel } = this.parts;
+    this.pending[node] = NO_EVENT;
+    this.computing[node] = 1;
+    this.cursor[node] = ordinal + 1;
+    this.nextUntaken[node] = ordinal + 1;
+    if (this.lookaheadDisabled[node] === 1) {
+      this.parts.beforeLoadChange(node);
+      this.parts.afterLoadChange(node);
+      if (!this.parts.isUp(node)) return;
+    }
+    const sampleUs = this.parts.sampleUs(node);
+    if (sampleUs === 0) this.decide(node, ordinal);
+    else kernel.after(sampleUs, node, this.decideKind, ordinal, this.bootEpoch[node]);
+  }
+
+  private decide(node: number, ordinal: number): void {
+    if (!this.parts.isUp(node)) return;
+    const series = this.parts.nodes[node].sensor!;
+    const protocolNode = this.parts.protocolNode(node);
+    const isFollowed = this.lookaheadDisabled[node] === 1;
+    if (isFollowed) {
+      this.parts.beforeLoadChange(node);
+      this.parts.afterLoadChange(node);
+      if (!this.parts.isUp(node)) return;
+    }
+    const block = this.read(series, ordinal, 1);
+    if (!isFollowed || protocolNode.scanSamples(block, 0, 1) === 0) {
+      protocolNode.onSample(block, 0, this.parts.localClockUs(node, series.timeUs(ordinal)));
+    }
+    this.computing[node] = 0;
+    if (this.parts.isUp(node)) this.scan(node);
+  }
+
+  /** Fills the shared block; it is valid until the next call. */
+  private read(series: MeasuredSeries, from: number, length: number): SampleBlock {
+    this.block.firstOrdinal = from;
+    series.read(from, from + length, this.block.values, this.block.labels);
+    return this.block;
+  }
+}

@@ -1,0 +1,184 @@
+/** Forwards a run's observable events to the digest and the observers, neither of which can affect the run. */
+import type { RngKeyArray } from "./base/random.ts";
+import type { NameIndex } from "./base/name-index.ts";
+import { type Digest, hashBytes, OBSERVED } from "./digest.ts";
+import type { Fact, Host } from "./host.ts";
+import type { Kernel } from "./kernel/kernel.ts";
+import { FRAME_OUTCOMES, type FrameOutcome } from "./net/frame-outcome.ts";
+import { PublishedValues } from "./node/published-values.ts";
+import type { Observer } from "./observer.ts";
+import type { NodeSpec } from "./world-spec.ts";
+
+const TWO_POW_32 = 4294967296;
+const OUTCOME_NUMBER = new Map(FRAME_OUTCOMES.map((outcome, number) => [outcome, number]));
+const RECEIVED = 0;
+const BROADCAST_WORD = -1;
+/** Only this prefix of a frame is hashed, along with its length. Only messages on local networks are longer. */
+const HASHED_BYTES = 65_536;
+
+/** An observer that implements callback `K`. */
+type ObserverWith<K extends keyof Observer> = Observer & Required<Pick<Observer, K>>;
+
+export class ObserverHub {
+  /** Values sent in messages that have no timestamp. */
+  readonly said = new PublishedValues();
+  readonly digest: Digest;
+  /** `undefined` if no observer subscribes. */
+  readonly packetArrived: ((node: number, from: number | undefined) => void) | undefined;
+  private readonly kernel: Pick<Kernel, "nowUs">;
+  /** A hash word per node, independent of its index. */
+  private readonly nodeWords: Int32Array;
+  private readonly indexByName: NameIndex;
+  private readonly observers: readonly Observer[];
+  /** Subscribers to the most frequent events. */
+  private readonly watchers: {
+    readonly frameOnAir: readonly ObserverWith<"frameOnAir">[];
+    readonly frameOutcome: readonly ObserverWith<"frameOutcome">[];
+    readonly delivered: readonly ObserverWith<"delivered">[];
+    readonly noted: readonly ObserverWith<"noted">[];
+  };
+  private readonly valueBits = new DataView(new ArrayBuffer(8));
+  private hashedFrame: Uint8Array | undefined;
+  private hashedUs = -0.5;
+  private frameHash = 0;
+  private cachedOrigin: string | undefined;
+  private originWord = 0;
+
+  constructor(
+    kernel: Pick<Kernel, "nowUs">,
+    digest: Digest,
+    nodeKeys: RngKeyArray,
+    indexByName: NameIndex,
+    observers: readonly Observer[],
+  ) {
+    this.kernel = kernel;
+    this.digest = digest;
+    this.nodeWords = Int32Array.from({ length: nodeKeys.length }, (_, node) => nodeKeys.at(node).k0);
+    this.indexByName = indexByName;
+    this.observers = observers;
+    this.watchers = {
+      frameOnAir: observersWith(observers, "frameOnAir"),
+      frameOutcome: observersWith(observers, "frameOutcome"),
+      delivered: observersWith(observers, "delivered"),
+      noted: observersWith(observers, "noted"),
+    };
+    const forPackets = observersWith(observers, "packetArrived");
+    if (forPackets.length > 0)
+      this.packetArrived = (node, from) => {
+        if (from !== undefined) for (const watcher of forPackets) watcher.packetArrived(node, from, this.kernel.nowUs);
+      };
+  }
+
+  booted(node: number): void {
+    const { nowUs } = this.kernel;
+    this.digest.absorb(node, nowUs, OBSERVED.boot, 0, 0, 0);
+    for (const observer of this.observers) observer.booted?.(node, nowUs);
+  }
+
+  died(node: number): void {
+    const { nowUs } = this.kernel;
+    this.digest.absorb(node, nowUs, OBSERVED.death, 0, 0, 0);
+    for (const observer of this.observers) observer.died?.(node, nowUs);
+  }
+
+  frameOnAir(node: number, airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void {
+    const { nowUs } = this.kernel;
+    const toWord = to < 0 ? BROADCAST_WORD : this.nodeWords[to];
+    this.digest.absorb(node, nowUs, OBSERVED.frameOnAir, this.hashFrame(frame), onAirBytes, toWord);
+    const watchers = this.watchers.frameOnAir;
+    for (let i = 0; i < watchers.length; i++) watchers[i].frameOnAir(node, nowUs, airtimeUs, onAirBytes, to, frame);
+  }
+
+  copiesOnAir(node: number, lastedUs: number, copies: number, airtimeUs: number): void {
+    const { nowUs } = this.kernel;
+    this.digest.absorb(node, nowUs, OBSERVED.copiesOnAir, copies, airtimeUs, 0);
+    for (const observer of this.observers) observer.copiesOnAir?.(node, nowUs - lastedUs, copies, airtimeUs, nowUs);
+  }
+
+  frameOutcome(receiver: number, transmitter: number, outcome: FrameOutcome): void {
+    const { nowUs } = this.kernel;
+    const number = outcome === "received" ? RECEIVED : OUTCOME_NUMBER.get(outcome)!;
+    this.digest.absorb(receiver, nowUs, OBSERVED.frameOutcome, this.nodeWords[transmitter], number, 0);
+    const watchers = this.watchers.frameOutcome;
+    for (let i = 0; i < watchers.length; i++) watchers[i].frameOutcome(receiver, transmitter, nowUs, outcome);
+  }
+
+  /** Bulk `frameOutcome` for the first `count` receivers, with numeric outcomes. */
+  frameOutcomes(receivers: Int32Array, transmitter: number, outcomes: Int32Array, count: number): void {
+    const { nowUs } = this.kernel;
+    const word = this.nodeWords[transmitter];
+    this.digest.absorbEach(receivers, count, nowUs, OBSERVED.frameOutcome, word, outcomes);
+    for (const watcher of this.watchers.frameOutcome) {
+      for (let i = 0; i < count; i++)
+        watcher.frameOutcome(receivers[i], transmitter, nowUs, FRAME_OUTCOMES[outcomes[i]]);
+    }
+  }
+
+  /** @param said see {@link Host.published} */
+  published(spec: NodeSpec, node: number, ordinal: number, timestampMs: number, said: number | undefined): void {
+    if (said !== undefined) this.said.add(spec.name, timestampMs, said);
+    const takenAtUs = spec.sensor!.timeUs(ordinal);
+    for (const observer of this.observers) {
+      observer.published?.(node, ordinal, timestampMs, takenAtUs, this.kernel.nowUs);
+    }
+  }
+
+  delivered(node: number, origin: string, timestampMs: number, value: number, hops: number, perSample: number): void {
+    const { nowUs } = this.kernel;
+    this.valueBits.setFloat64(0, Number.isNaN(value) ? Number.NaN : value);
+    const stampHigh = Math.floor(timestampMs / TWO_POW_32) | 0;
+    this.digest.absorb(node, nowUs, OBSERVED.delivery, this.originHash(origin), timestampMs | 0, stampHigh);
+    this.digest.absorb(node, nowUs, OBSERVED.delivery, this.valueBits.getInt32(0), this.valueBits.getInt32(4), hops);
+    if (perSample !== 0) {
+      this.valueBits.setFloat64(0, perSample);
+      this.digest.absorb(node, nowUs, OBSERVED.delivery, this.valueBits.getInt32(0), this.valueBits.getInt32(4), 0);
+    }
+    const watchers = this.watchers.delivered;
+    for (let i = 0; i < watchers.length; i++)
+      watchers[i].delivered(node, origin, timestampMs, value, hops, nowUs, perSample);
+  }
+
+  /** Not hashed: its effects (frames received or missed) already are. */
+  keptRhythm(node: number, beatUs: number, periodUs: number, guardUs: number | undefined): void {
+    for (const observer of this.observers) observer.keptRhythm?.(node, beatUs, periodUs, guardUs, this.kernel.nowUs);
+  }
+
+  /** Not hashed: the broker's frames already are. */
+  toldOfConnection(node: number, origin: string, isConnected: boolean): void {
+    const { nowUs } = this.kernel;
+    for (const observer of this.observers) observer.toldOfConnection?.(node, origin, isConnected, nowUs);
+  }
+
+  noted(node: number, fact: Fact, amount?: number, limit?: number): void {
+    const watchers = this.watchers.noted;
+    for (let i = 0; i < watchers.length; i++) watchers[i].noted(node, fact, this.kernel.nowUs, amount, limit);
+  }
+
+  /** Caches the last origin, since a flood causes many deliveries in a row. */
+  private originHash(origin: string): number {
+    if (this.cachedOrigin !== origin) {
+      const from = this.indexByName.get(origin);
+      this.cachedOrigin = origin;
+      this.originWord = from === undefined ? hashBytes(new TextEncoder().encode(origin)) : this.nodeWords[from];
+    }
+    return this.originWord;
+  }
+
+  /** Cached per instant: a broadcast over links repeats the same frame, but its buffer may be reused later. */
+  private hashFrame(frame: Uint8Array): number {
+    const { nowUs } = this.kernel;
+    if (this.hashedFrame !== frame || this.hashedUs !== nowUs) {
+      this.hashedFrame = frame;
+      this.hashedUs = nowUs;
+      this.frameHash = hashBytes(frame.length > HASHED_BYTES ? frame.subarray(0, HASHED_BYTES) : frame);
+    }
+    return this.frameHash;
+  }
+}
+
+function observersWith<K extends keyof Observer>(
+  observers: readonly Observer[],
+  reaction: K,
+): readonly ObserverWith<K>[] {
+  return observers.filter((observer): observer is ObserverWith<K> => observer[reaction] !== undefined);
+}

@@ -1,0 +1,71 @@
+/** Adapts a world specification to one protocol's accelerator, firmware and radio mode. */
+import type { Processor } from "../models/accelerator/processor.ts";
+import type { Board } from "../models/board/board.ts";
+import { type ProcessorSleep, withFirmwareCurrents } from "../models/board/mesh-firmware.ts";
+import type { Protocol } from "./host.ts";
+import { findRadio, type MediumSpec } from "./radio/medium-factory.ts";
+import type { NodeSpec, WorldSpec } from "./world-spec.ts";
+
+/** A protocol with the hardware that the scenario assigns only to it. */
+export interface EquippedProtocol extends Protocol {
+  /** Returns the accelerator for sensing nodes with this board, replacing the world's. */
+  readonly acceleratorOn?: ((board: Board) => Processor | undefined) | undefined;
+}
+
+/** Returns the nodes with a protocol's own accelerator, if it has one. Gateways get none. */
+export function withAccelerator(
+  nodes: readonly NodeSpec[],
+  acceleratorOn: EquippedProtocol["acceleratorOn"],
+): readonly NodeSpec[] {
+  if (acceleratorOn === undefined) return nodes;
+  const cache = new Map<Board, Processor | undefined>();
+  return nodes.map((node) => {
+    if (node.isGateway) return node;
+    if (!cache.has(node.board)) cache.set(node.board, acceleratorOn(node.board));
+    return { ...node, accelerator: cache.get(node.board) };
+  });
+}
+
+/**
+ * Returns the world as a protocol runs in it. LoRaWAN protocols get devices and gateways instead of a mesh, protocols that drive the radio
+ * do their own encryption, and boards draw the currents of the protocol's (or the radio's default) firmware.
+ * @throws RadioError if the region does not allow such radios
+ */
+export function adaptWorldToProtocol(
+  given: WorldSpec,
+  {
+    usesLorawan,
+    drivesRadio,
+    firmware,
+    acceleratorOn,
+  }: Pick<EquippedProtocol, "usesLorawan" | "drivesRadio" | "firmware" | "acceleratorOn">,
+): WorldSpec {
+  const spec = acceleratorOn === undefined ? given : { ...given, nodes: withAccelerator(given.nodes, acceleratorOn) };
+  const radio = findRadio(spec.medium.kind);
+  if (drivesRadio !== true || radio?.isDrivable !== true) {
+    const usual = radio?.usualFirmware?.(spec.medium);
+    return usual === undefined ? spec : { ...spec, nodes: withFirmware(spec.nodes, usual) };
+  }
+  const isSecured = spec.security !== undefined && spec.security !== "none";
+  const server = usesLorawan === true ? radio.server : undefined;
+  // A radio's server always returns one of that radio's media.
+  const served = server?.mediumOf(spec.medium) ?? spec.medium;
+  const medium = ((firmware && radio.underFirmware?.(served, firmware)) ?? served) as MediumSpec;
+  const nodes = firmware === undefined ? spec.nodes : withFirmware(spec.nodes, firmware);
+  if (!isSecured && medium === spec.medium && nodes === spec.nodes) return spec;
+  return { ...spec, security: "none", medium, nodes };
+}
+
+/** Without light sleep, the per-message awake charge is dropped: the receive current already includes it. */
+function withFirmware(nodes: readonly NodeSpec[], firmware: NonNullable<Protocol["firmware"]>): readonly NodeSpec[] {
+  const cache = new Map<ProcessorSleep, Map<Board, Board>>();
+  return nodes.map((node) => {
+    const sleep = firmware.sleepOf(node.name);
+    const boards = cache.get(sleep) ?? new Map<Board, Board>();
+    cache.set(sleep, boards);
+    const board = boards.get(node.board) ?? withFirmwareCurrents(node.board, firmware.name, sleep);
+    boards.set(node.board, board);
+    if (board === node.board) return node;
+    return sleep === "light" ? { ...node, board } : { ...node, board, awake: undefined };
+  });
+}

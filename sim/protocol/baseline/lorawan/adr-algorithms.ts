@@ -1,0 +1,118 @@
+/**
+ * ADR algorithms of network servers: choose each device's data rate, power and NbTrans from SNR and loss. A server version that behaves
+ * differently gets its own entry.
+ */
+import type { DataRates } from "../../../base/lorawan-radio.ts";
+import { FCNT_MODULUS } from "./frame.ts";
+import type { LinkSettings } from "./link-adr-commands.ts";
+
+/** An uplink's FCnt and best SNR. */
+export type UplinkRecord = readonly [counter: number, signalToNoiseDb: number];
+
+/** A server's view of one device's link. */
+export type LinkRecord = {
+  readonly current: LinkSettings;
+  /** The last {@link ADR_HISTORY_LENGTH} uplinks with these settings, oldest first; never empty. */
+  readonly heard: readonly UplinkRecord[];
+};
+
+interface AdrAlgorithm {
+  readonly summary: string;
+  readonly source: string;
+  /** The device's next settings. */
+  choose(link: LinkRecord, rates: DataRates): LinkSettings;
+}
+
+/** Uplinks that ADR considers (recentUplinkCount; required_history_count). */
+export const ADR_HISTORY_LENGTH = 20;
+const POWER_STEP_DB = 2;
+const NB_TRANS_MAX = 3;
+
+export const networkServers = {
+  "the-things-stack": {
+    summary: "The Things Stack 3: 15 dB above what is needed, after the first message",
+    source: "TheThingsNetwork/lorawan-stack v3, pkg/networkserver/mac/adr.go",
+    choose: theThingsStack,
+  },
+  chirpstack: {
+    summary: "ChirpStack 4: 10 dB above what is needed, in steps of 3 dB",
+    source: "chirpstack/chirpstack v4, src/adr/default.rs; config.rs: installation_margin",
+    choose: chirpstack,
+  },
+} as const satisfies { readonly [name: string]: AdrAlgorithm };
+
+export type NetworkServerName = keyof typeof networkServers;
+
+/** Best SNR above the data rate's demodulation floor, dB. */
+function marginDb({ current, heard }: LinkRecord, { thresholdsDb }: DataRates): number {
+  const best = heard.reduce((most, [, signalToNoiseDb]) => Math.max(most, signalToNoiseDb), Number.NEGATIVE_INFINITY);
+  return best - thresholdsDb[current.dataRate];
+}
+
+/** Uplinks lost between the first and last received. */
+function countLost(heard: readonly UplinkRecord[]): number {
+  return counterSpan(heard) - heard.length;
+}
+
+function counterSpan(heard: readonly UplinkRecord[]): number {
+  const [[first], [last]] = [heard[0], heard[heard.length - 1]];
+  return ((last - first + FCNT_MODULUS) % FCNT_MODULUS) + 1;
+}
+
+/** Extra margin while the history is short. */
+const SHORT_HISTORY_MARGIN_DB = 2.5;
+const RATE_STEP_DB = 2.5;
+
+function theThingsStack(link: LinkRecord, rates: DataRates): LinkSettings {
+  const { current, heard } = link;
+  const hasFullHistory = heard.length >= ADR_HISTORY_LENGTH;
+  let spareDb = marginDb(link, rates) - 15 - (hasFullHistory ? 0 : SHORT_HISTORY_MARGIN_DB);
+  const steps = Math.max(0, Math.trunc(spareDb / RATE_STEP_DB));
+  const dataRate = Math.min(rates.thresholdsDb.length - 1, current.dataRate + steps);
+  spareDb -= (dataRate - current.dataRate) * RATE_STEP_DB;
+  const before = dataRate > current.dataRate ? 0 : current.power;
+  return {
+    dataRate,
+    power: choosePower(before, spareDb, rates.weakestPower, hasFullHistory),
+    transmissions: theThingsTransmissions(current.transmissions, heard),
+  };
+}
+
+/** The lowest power that keeps the margin. With a short history, small increases are skipped. */
+function choosePower(before: number, spareDb: number, weakest: number, hasFullHistory: boolean): number {
+  let power = weakest;
+  while (power > 0 && (power - before) * POWER_STEP_DB > spareDb) power--;
+  const moreDb = (before - power) * POWER_STEP_DB;
+  return !hasFullHistory && moreDb > 0 && moreDb <= SHORT_HISTORY_MARGIN_DB ? before : power;
+}
+
+function theThingsTransmissions(before: number, heard: readonly UplinkRecord[]): number {
+  if (heard.length < ADR_HISTORY_LENGTH / 2) return before;
+  const lost = countLost(heard) / counterSpan(heard);
+  if (lost < 0.05) return 1 + Math.trunc(before / 3);
+  if (lost < 0.1) return before;
+  return lost < 0.3 ? 2 + Math.trunc(before / 2) : NB_TRANS_MAX;
+}
+
+/** By upper bound on the loss ratio: the next NbTrans after 1, 2 and 3. */
+const CHIRPSTACK_TRANSMISSIONS = [
+  [0.05, [1, 1, 2]],
+  [0.1, [1, 2, 3]],
+  [0.3, [2, 3, 3]],
+  [Number.POSITIVE_INFINITY, [3, 3, 3]],
+] as const;
+
+function chirpstack(link: LinkRecord, rates: DataRates): LinkSettings {
+  const { current, heard } = link;
+  const lost = heard.length < ADR_HISTORY_LENGTH ? 0 : countLost(heard) / heard.length;
+  const [, following] = CHIRPSTACK_TRANSMISSIONS.find(([below]) => lost < below)!;
+  const transmissions = following[Math.min(NB_TRANS_MAX, current.transmissions) - 1];
+  const steps = Math.trunc((marginDb(link, rates) - 10) / 3);
+  if (steps < 0) {
+    const power = heard.length < ADR_HISTORY_LENGTH ? current.power : Math.max(0, current.power + steps);
+    return { ...current, power, transmissions };
+  }
+  const dataRate = Math.min(rates.thresholdsDb.length - 1, current.dataRate + steps);
+  const power = Math.min(rates.weakestPower, current.power + steps - (dataRate - current.dataRate));
+  return { dataRate, power, transmissions };
+}

@@ -1,0 +1,188 @@
+/**
+ * Over-the-air activation (OTAA) on a device. It retries by its stack's strategy (`join-strategies.ts`) until accepted or out of airtime
+ * budget, and after that whenever it has data to send.
+ */
+import type { LorawanHost } from "../../../base/lorawan-radio.ts";
+import type { PlainData } from "../../../host.ts";
+import type { DeviceStackName } from "./join-strategies.ts";
+import { deviceStacks, drawDataRate } from "./join-strategies.ts";
+import { encodeJoinRequest, JOIN_REQUEST_BYTES } from "./frame.ts";
+import { DEFAULT_LINK_SETTINGS } from "./link-adr-commands.ts";
+import { UPLINK_TIMER } from "./class-a-mac.ts";
+
+// Airtime budget for Join-Requests, which protects a network when all devices reboot (LoRaWAN 1.0.3, clause 7). As in LoRaMac-node v4.7
+// (RegionCommon.c: `UpdateTimeCredits`), a period's budget may be spent at once.
+
+const S = 1_000_000;
+const HOUR_US = 3600 * S;
+const DAY_US = 24 * HOUR_US;
+/** Start after boot and budget of each period; the latest repeats daily. */
+const JOIN_BUDGET_PERIODS = [
+  { fromUs: 11 * HOUR_US, mostUs: 8.7 * S },
+  { fromUs: HOUR_US, mostUs: 36 * S },
+  { fromUs: 0, mostUs: 36 * S },
+] as const;
+
+type JoinBudget = {
+  readonly bootedUs: number;
+  /** Start of the last request's period, µs since boot, and the airtime used in it. */
+  readonly periodUs: number;
+  readonly spentUs: number;
+};
+
+export function createJoinBudget(bootedUs: number): JoinBudget {
+  return { bootedUs, periodUs: 0, spentUs: 0 };
+}
+
+/** The budget after one more request; `undefined` if it would be exceeded. */
+export function spendJoinBudget(before: JoinBudget, airtimeUs: number, nowUs: number): JoinBudget | undefined {
+  const { bootedUs } = before;
+  const upUs = nowUs - bootedUs;
+  const { fromUs, mostUs: budgetUs } = JOIN_BUDGET_PERIODS.find((one) => one.fromUs <= upUs)!;
+  const periodUs = fromUs === JOIN_BUDGET_PERIODS[0].fromUs ? upUs - ((upUs - fromUs) % DAY_US) : fromUs;
+  const spentUs = (periodUs === before.periodUs ? before.spentUs : 0) + airtimeUs;
+  return spentUs > budgetUs ? undefined : { bootedUs, periodUs, spentUs };
+}
+
+const US_PER_S = 1_000_000;
+/** From the end of a request to RX2 (LoRaMac-node v4.7, RegionCommon.h). */
+const JOIN_ACCEPT_DELAY2_US = 6 * US_PER_S;
+const TOKEN = 0;
+
+type JoiningState = {
+  readonly isJoined: boolean;
+  readonly requests: number;
+  /** Whether a Join-Accept is awaited. */
+  readonly isAsking: boolean;
+  /** `null` until joining starts after a boot. */
+  readonly allowance: JoinBudget | null;
+  /** Data rate of the last request, and remaining quota per data rate. */
+  readonly dataRate: number;
+  readonly ratesLeft: readonly number[];
+};
+
+const BOOT_STATE = {
+  isAsking: false,
+  allowance: null,
+  dataRate: DEFAULT_LINK_SETTINGS.dataRate,
+  ratesLeft: [],
+} as const;
+
+/** Join state at first boot, with or without a session. */
+export function initialJoinState(isJoined: boolean): PlainData {
+  return { isJoined, requests: 0, ...BOOT_STATE };
+}
+
+/** Join state after losing the session: only the request count (DevNonce) remains. */
+export function withoutSession(state: PlainData): PlainData {
+  const { requests } = state as JoiningState;
+  return { isJoined: false, requests, ...BOOT_STATE };
+}
+
+export class JoinProcedure {
+  readonly #host: LorawanHost;
+  readonly #device: number;
+  readonly #stack: DeviceStackName;
+  #isJoined: boolean;
+  #requests: number;
+  #isAsking: boolean;
+  #allowance: JoinBudget | null;
+  #dataRate: number;
+  #ratesLeft: readonly number[];
+
+  constructor(host: LorawanHost, device: number, stack: DeviceStackName, state: PlainData) {
+    const { isJoined, requests, isAsking, allowance, dataRate, ratesLeft } = state as JoiningState;
+    this.#host = host;
+    this.#device = device;
+    this.#stack = stack;
+    this.#isJoined = isJoined;
+    this.#requests = requests;
+    this.#isAsking = isAsking;
+    this.#allowance = allowance;
+    this.#dataRate = dataRate;
+    this.#ratesLeft = ratesLeft;
+  }
+
+  get isJoined(): boolean {
+    return this.#isJoined;
+  }
+
+  /** Data rate of the last request, which the device keeps after joining. */
+  get dataRate(): number {
+    return this.#dataRate;
+  }
+
+  /** Starts joining after a boot without a session. */
+  start(): void {
+    const { firstWithinUs } = deviceStacks[this.#stack];
+    this.#host.setServer?.(undefined);
+    this.#host.note("joining");
+    this.#allowance = createJoinBudget(this.#host.clockUs());
+    this.#isAsking = firstWithinUs > 0;
+    if (this.#isAsking) this.#host.setTimer(UPLINK_TIMER, Math.floor(firstWithinUs * this.#host.random()));
+    else this.requestJoin();
+  }
+
+  /** Sends a Join-Request unless one is pending or the budget is spent. */
+  requestJoin(): void {
+    if (this.#isAsking || this.#allowance === null) return;
+    this.#chooseRate();
+    const left = spendJoinBudget(this.#allowance, this.#requestAirtimeUs, this.#host.clockUs());
+    if (left === undefined) return;
+    this.#allowance = left;
+    this.#isAsking = true;
+    this.#host.broadcast(encodeJoinRequest(this.#device, this.#requests++), TOKEN);
+  }
+
+  /** Schedules the retry after a request's receive windows. */
+  onTransmitted(): void {
+    const { againAfterUs } = deviceStacks[this.#stack];
+    const againUs = againAfterUs(this.#host.random(), this.#requestAirtimeUs, this.#upUs);
+    this.#host.setTimer(UPLINK_TIMER, JOIN_ACCEPT_DELAY2_US + againUs);
+  }
+
+  /** No Join-Accept arrived. */
+  onTimer(): void {
+    this.#isAsking = false;
+    this.requestJoin();
+  }
+
+  onAccepted(): void {
+    this.#host.cancelTimer(UPLINK_TIMER);
+    this.#host.note("joined");
+    this.#isJoined = true;
+    this.#isAsking = false;
+  }
+
+  snapshot(): PlainData {
+    return {
+      isJoined: this.#isJoined,
+      requests: this.#requests,
+      isAsking: this.#isAsking,
+      allowance: this.#allowance,
+      dataRate: this.#dataRate,
+      ratesLeft: this.#ratesLeft,
+    } satisfies JoiningState;
+  }
+
+  get #requestAirtimeUs(): number {
+    return this.#host.airtimeUs?.(JOIN_REQUEST_BYTES) ?? 0;
+  }
+
+  get #upUs(): number {
+    return this.#host.clockUs() - this.#allowance!.bootedUs;
+  }
+
+  #chooseRate(): void {
+    const { lorawan } = this.#host;
+    const shares = lorawan?.dataRates.joinShares;
+    this.#dataRate = DEFAULT_LINK_SETTINGS.dataRate;
+    if (shares !== undefined && this.#upUs < deviceStacks[this.#stack].variesRateUs)
+      ({ dataRate: this.#dataRate, left: this.#ratesLeft } = drawDataRate(
+        shares,
+        this.#ratesLeft,
+        this.#host.random(),
+      ));
+    lorawan?.set(this.#dataRate, DEFAULT_LINK_SETTINGS.power, true);
+  }
+}

@@ -1,0 +1,275 @@
+/** Sensor reporting shared by the Meshtastic, MeshCore and Bluetooth mesh models: the `report` setting, reading selection and timing. */
+import type { Codeword } from "../../base/encoder.ts";
+import type { Quantity, Values } from "../../base/parameters.ts";
+import { describe } from "../../base/parameters.ts";
+import type { Host, PlainData, SampleBlock, Work } from "../../host.ts";
+import type { Comparison } from "../mesh/change-comparison.ts";
+import { floodParameters, heartbeatUs, meshHeartbeats } from "../mesh/forwarding-settings.ts";
+import type { ProtocolContext, SignOfLife } from "../mesh/protocol-model.ts";
+import type { SemanticFilterRule } from "../mesh/semantic-filter.ts";
+import { exceedsThreshold, requireEncoder, THRESHOLD_PARAMETER, thresholdNotes } from "../mesh/semantic-filter.ts";
+import { timeOfDayUs } from "../mesh/timestamp-generator.ts";
+import { DELTA_PARAMETER } from "./mqtt/settings.ts";
+import { PeriodicTimer } from "./periodic-timer.ts";
+import { deadbandWork, ReportRule, unitSuffix } from "./report-rule.ts";
+
+// Selection of the readings to report: periodic or on change.
+
+/** Change detector: a `ReportRule` with a deadband, or a {@link SemanticChangeFilter}. */
+interface ChangeFilter {
+  /** Whether the reading has changed enough to report. Pure. */
+  isDue(value: number, label: number): boolean;
+  /** See {@link Comparing.compare}. */
+  compare(value: number, label: number): Comparison | undefined;
+  published(value: number, label: number): void;
+  snapshot(): PlainData;
+}
+
+/** Resonance's filter: passes a value whose embedding is far enough from the last one reported. */
+class SemanticChangeFilter implements ChangeFilter {
+  readonly #rule: SemanticFilterRule;
+  #last: Codeword | undefined;
+
+  constructor(rule: SemanticFilterRule, state?: PlainData) {
+    this.#rule = rule;
+    const components = state as Uint8Array | null | undefined;
+    this.#last = components ? rule.encoder.recognise(Int8Array.from(components)) : undefined;
+  }
+
+  isDue(value: number, label: number): boolean {
+    return Number.isFinite(value) && exceedsThreshold(this.#rule, this.#rule.encoder.encode(value, label), this.#last);
+  }
+  compare(value: number, label: number): Comparison | undefined {
+    const { encoder, threshold } = this.#rule;
+    if (this.#last === undefined) return undefined;
+    return { found: encoder.distance(encoder.encode(value, label), this.#last), limit: threshold };
+  }
+  published(value: number, label: number): void {
+    this.#last = this.#rule.encoder.encode(value, label);
+  }
+  snapshot(): PlainData {
+    return this.#last === undefined ? null : Uint8Array.from(this.#last.components);
+  }
+}
+
+type SelectorState = {
+  readonly isAwaited: boolean;
+  readonly filter: PlainData;
+};
+
+class ReadingSelector {
+  readonly #filter: ChangeFilter | undefined;
+  /** Whether the next reading is due regardless of value. */
+  #isForced: boolean;
+
+  /** @param filter builds the filter from its snapshot; without one, only {@link forceNext} makes a reading due */
+  constructor(filter: ((state?: PlainData) => ChangeFilter) | undefined, state?: PlainData) {
+    const saved = state as SelectorState | undefined;
+    this.#filter = filter?.(saved?.filter);
+    this.#isForced = saved?.isAwaited ?? true;
+  }
+
+  /** See {@link ProtocolNode.scanSamples}. */
+  scan({ values, labels }: SampleBlock, from: number, to: number): number {
+    if (!this.#isForced && this.#filter === undefined) return to;
+    for (let i = from; i < to; i++)
+      if (this.#isForced ? Number.isFinite(values[i]) : this.#filter!.isDue(values[i], labels[i])) return i;
+    return to;
+  }
+
+  /** See {@link Comparing.compare}. */
+  compare(value: number, label: number): Comparison | undefined {
+    return this.#isForced ? undefined : this.#filter?.compare(value, label);
+  }
+
+  isDue(block: SampleBlock, index: number): boolean {
+    return this.scan(block, index, index + 1) === index;
+  }
+
+  markReported({ values, labels }: SampleBlock, index: number): void {
+    this.#isForced = false;
+    this.#filter?.published(values[index], labels[index]);
+  }
+
+  /** Makes the next reading due regardless of value. The caller must rescan the samples. */
+  forceNext(): void {
+    this.#isForced = true;
+  }
+
+  snapshot(): PlainData {
+    return { isAwaited: this.#isForced, filter: this.#filter?.snapshot() ?? null } satisfies SelectorState;
+  }
+}
+
+/** How long something takes, for sentences to users. */
+const US_PER_MIN = 60e6;
+const US_PER_HOUR = 60 * US_PER_MIN;
+/** Longer intervals are shown in hours. */
+const HOURS_FROM_US = 10 * US_PER_HOUR;
+
+/** Formats an interval with two significant digits: "5 min", "12 h". */
+export function formatInterval(us: number): string {
+  const [count, unit] = us < HOURS_FROM_US ? [us / US_PER_MIN, "min"] : [us / US_PER_HOUR, "h"];
+  return `${Number(count.toPrecision(2))} ${unit}`;
+}
+
+const heartbeat = {
+  ...floodParameters.heartbeat,
+  doc: "Whether a node that has reported nothing for this long reports its next reading, whatever it is. Left out: after reporting.silence.",
+} as const;
+
+/**
+ * Variants of the `report` setting.
+ * @param intervalDefault the firmware's default interval and its source
+ */
+export function reportCatalogue<const U extends Partial<Quantity>>(intervalDefault: U) {
+  return {
+    clock: {
+      summary: "The newest reading is sent periodically, whatever its value, as the firmware does.",
+      parameters: describe({
+        interval: {
+          type: "quantity",
+          dimension: "time",
+          doc: "The time between two reports.",
+          exclusiveMinimum: 0,
+          ...intervalDefault,
+        },
+      }),
+    },
+    change: {
+      summary: "A reading is sent when it differs from the last one sent by more than delta.",
+      parameters: describe({ delta: DELTA_PARAMETER, heartbeat }),
+    },
+    semantic: {
+      summary: "A reading is sent when its meaning has changed: Resonance's filter before the same message.",
+      parameters: describe({ threshold: THRESHOLD_PARAMETER, heartbeat }),
+    },
+  } as const;
+}
+
+type Catalogue = ReturnType<typeof reportCatalogue>;
+
+/** The parsed `report` setting. */
+export type ReportSetting =
+  | { readonly kind: "clock"; readonly interval: number | undefined }
+  | {
+      [K in "change" | "semantic"]: { readonly kind: K } & Values<Catalogue[K]["parameters"]>;
+    }["change" | "semantic"];
+
+/** Report selection and its cost, shared by all nodes. */
+export interface ReportingPolicy {
+  /** `undefined` for periodic reports. */
+  readonly filter: ((state?: PlainData) => ChangeFilter) | undefined;
+  /** Maximum time between reports, µs; `undefined` for no limit. */
+  readonly silenceUs: number | undefined;
+  readonly sampleWork: Work;
+}
+
+/**
+ * Builds the policy for a `report` setting.
+ * @throws ProtocolSettingError for `semantic` without an encoder
+ */
+export function resolveReportingPolicy(report: ReportSetting, context: ProtocolContext): ReportingPolicy {
+  if (report.kind === "clock")
+    return { filter: undefined, silenceUs: report.interval, sampleWork: deadbandWork(undefined) };
+  const silenceUs = heartbeatUs(report, context);
+  if (report.kind === "change") {
+    const { delta } = report;
+    return { filter: (state) => new ReportRule(delta, state), silenceUs, sampleWork: deadbandWork(delta) };
+  }
+  const rule = { encoder: requireEncoder("A semantic filter", context), threshold: report.threshold };
+  return { filter: (state) => new SemanticChangeFilter(rule, state), silenceUs, sampleWork: rule.encoder.work };
+}
+
+/** Describes the setting for the user. */
+export function reportNotes(report: ReportSetting, context: ProtocolContext): readonly string[] {
+  if (report.kind === "clock") return [];
+  if (report.kind === "semantic")
+    return thresholdNotes(report.threshold, requireEncoder("A semantic filter", context), context);
+  return [
+    `A reading is sent when it differs from the last one sent by more than ${report.delta}${unitSuffix(context)}.`,
+  ];
+}
+
+/** Warns if the report interval is shorter than the sampling period. */
+export function reportIntervalWarnings(everyUs: number, { samplePeriodUs = 0 }: ProtocolContext): string[] {
+  const [asked, read] = [everyUs, samplePeriodUs].map(formatInterval);
+  if (everyUs >= samplePeriodUs || asked === read) return [];
+  return [
+    `the sensor is read every ${read}, and each reading is sent once: nodes report every ${read}, not every ${asked}. To hear more, read it more often (sensor.every).`,
+  ];
+}
+
+/** Heartbeat guarantees. Periodic reports give none: a busy channel or large mesh delays them. */
+export function reportHeartbeats(report: ReportSetting, context: ProtocolContext): readonly SignOfLife[] {
+  return report.kind === "clock" ? [] : meshHeartbeats(report, context);
+}
+
+// Periodic reporting timer and whole-second timestamps of a mesh node.
+
+/** ID of the node timer reserved for reporting. */
+export const REPORT_TIMER = 2;
+const US_PER_S = 1e6;
+
+export type MeshReporterState = {
+  /** Timestamp of the last reading, Unix seconds. */
+  readonly lastStampS: number;
+  /** Last timestamp before a memory loss, so that timestamps stay unique. */
+  readonly usedStampS?: number;
+  readonly choice: PlainData;
+  readonly clock: PlainData;
+};
+
+export class MeshReporter {
+  readonly choice: ReadingSelector;
+  readonly #host: Host;
+  readonly #isByClock: boolean;
+  /** Forces the next report regardless of value. */
+  readonly #clock: PeriodicTimer | undefined;
+  readonly #usedStampS: number;
+  #lastStampS: number;
+
+  /** @param scaledUs scales the maximum report interval to current conditions */
+  constructor(
+    host: Host,
+    { filter, silenceUs }: ReportingPolicy,
+    saved?: MeshReporterState,
+    scaledUs = (us: number) => us,
+  ) {
+    this.choice = new ReadingSelector(filter, saved?.choice);
+    this.#host = host;
+    this.#isByClock = filter === undefined;
+    if (silenceUs !== undefined)
+      this.#clock = new PeriodicTimer(host, REPORT_TIMER, () => scaledUs(silenceUs), saved?.clock ?? undefined);
+    this.#usedStampS = saved?.usedStampS ?? 0;
+    this.#lastStampS = saved?.lastStampS ?? 0;
+  }
+
+  start(): void {
+    if (this.#lastStampS > 0) this.#clock?.start();
+  }
+
+  /** Marks a due reading as reported and returns its timestamp, Unix seconds. */
+  report(block: SampleBlock, index: number, takenAtUs: number): number {
+    this.choice.markReported(block, index);
+    // Desynchronise nodes that boot together after their first report.
+    if (this.#lastStampS === 0) this.#clock?.restart(this.#host.random());
+    else if (this.#isByClock) this.#clock?.restartInPhase();
+    else this.#clock?.restart();
+    const takenS = Math.floor(timeOfDayUs(this.#host, takenAtUs) / US_PER_S);
+    this.#lastStampS = Math.max(this.#lastStampS + 1, this.#usedStampS + 1, takenS);
+    return this.#lastStampS;
+  }
+
+  /** {@link REPORT_TIMER} has fired. */
+  onTimer(): void {
+    if (this.#clock?.isDue() !== true) return;
+    this.choice.forceNext();
+    this.#host.rescanSamples();
+  }
+
+  snapshot(): MeshReporterState {
+    const clock = this.#clock?.snapshot() ?? null;
+    return { lastStampS: this.#lastStampS, usedStampS: this.#usedStampS, choice: this.choice.snapshot(), clock };
+  }
+}

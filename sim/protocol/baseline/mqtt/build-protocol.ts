@@ -1,0 +1,370 @@
+/** Builds the MQTT protocol, a factory of client and gateway nodes, from its settings. */
+import type { Host, PlainData, Protocol, ProtocolNode, SampleBlock, StreamClosure, StreamId } from "../../../host.ts";
+import type { Comparison } from "../../mesh/change-comparison.ts";
+import type { ProtocolContext } from "../../mesh/protocol-model.ts";
+import { ProtocolSettingError } from "../../mesh/protocol-model.ts";
+import { rateLimitSettings } from "../../mesh/report-rate-limit.ts";
+import { batchUs } from "../batch.ts";
+import { resolvePayloadFormat } from "../payload.ts";
+import { reportingWork } from "../report-rule.ts";
+import type { PayloadSink } from "../sample-reporter.ts";
+import { ReportingNode } from "../sample-reporter.ts";
+import { checkGateways, subscriberPredicate } from "./subscribers.ts";
+import type { BrokerSettings } from "./broker.ts";
+import { Broker } from "./broker.ts";
+import type { ClientPort, ClientSettings, ClientTimer } from "./client.ts";
+import { CLIENT_TIMERS, ClientSession } from "./client.ts";
+import type { Message } from "./packet.ts";
+import { ReadingReceiver } from "./reading-receiver.ts";
+import type { MqttReporterSettings } from "./report-message.ts";
+import { buildReportMessage } from "./report-message.ts";
+import type { MqttValues } from "./settings.ts";
+import { isBrief, planKeepAlive } from "./keep-alive.ts";
+import { StatusMessages } from "./status-messages.ts";
+import { TopicTemplate } from "./topic.ts";
+
+// An MQTT sensor node: publishes its samples and, if it is a subscriber, subscribes to all nodes' topics.
+
+export interface ClientNodeSettings extends MqttReporterSettings {
+  readonly port: number;
+  /** The session's settings; the client identifier is the node's name. */
+  readonly session: ClientSettings;
+}
+
+type ClientNodeState = {
+  readonly stream: StreamId | null;
+  readonly session: PlainData;
+  readonly reporter: PlainData;
+  readonly reader: PlainData;
+};
+
+export class MqttClientNode extends ReportingNode {
+  readonly #session: ClientSession;
+  readonly #port: HostClientPort;
+  protected readonly outlet: PayloadSink;
+
+  constructor(host: Host, settings: ClientNodeSettings, state?: PlainData) {
+    const saved = state as ClientNodeState | undefined;
+    super(host, settings, saved?.reporter);
+    this.outlet = {
+      hasRoom: () => this.#session.hasRoom,
+      publish: (payload) => this.#session.publish(buildReportMessage(settings, host.name, payload)),
+    };
+    this.#port = new HostClientPort(host, settings, saved, () => this.reporter.republishLast(this.outlet));
+    this.#session = new ClientSession(settings.session, this.#port, saved?.session);
+  }
+
+  /** Whether the broker has accepted the connection. */
+  get isConnected(): boolean {
+    return this.#session.isConnected;
+  }
+
+  /** Messages that are waiting or not yet acknowledged. */
+  get outstanding(): number {
+    return this.#session.outstanding;
+  }
+
+  /** Sends DISCONNECT and stays offline. */
+  disconnect(): void {
+    this.#session.disconnect();
+  }
+
+  override start(): void {
+    this.#port.stream = undefined;
+    this.#session.start();
+    this.reporter.start();
+  }
+
+  compare(value: number): Comparison | undefined {
+    return this.reporter.compare(value);
+  }
+
+  override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
+    this.reporter.report(block, index, takenAtUs, this.outlet);
+    this.#session.retry();
+  }
+
+  override onTimer(timer: number): void {
+    this.reporter.onTimer(timer, this.outlet);
+    for (const clientTimer of Object.values(CLIENT_TIMERS))
+      if (clientTimer === timer) this.#session.onTimer(clientTimer);
+  }
+
+  override onStreamOpen(stream: StreamId): void {
+    if (stream === this.#port.stream) this.#session.onOpen();
+  }
+
+  override onStreamData(stream: StreamId, bytes: Uint8Array): void {
+    if (stream === this.#port.stream) this.#session.onData(bytes);
+  }
+
+  override onStreamWritable(stream: StreamId): void {
+    if (stream === this.#port.stream) this.#session.onWritable();
+  }
+
+  override onStreamClosed(stream: StreamId, _why: StreamClosure): void {
+    if (stream !== this.#port.stream) return;
+    this.#port.stream = undefined;
+    this.#session.onClose();
+  }
+
+  snapshot(): PlainData {
+    return {
+      stream: this.#port.stream ?? null,
+      session: this.#session.snapshot(),
+      reporter: this.reporter.snapshot(),
+      reader: this.#port.reader.snapshot(),
+    } satisfies ClientNodeState;
+  }
+}
+
+/** Adapts the node's host to the session's I/O interface. */
+class HostClientPort implements ClientPort {
+  readonly reader: ReadingReceiver;
+  readonly #host: Host;
+  readonly #brokerPort: number;
+  readonly #status: StatusMessages | undefined;
+  stream: StreamId | undefined;
+  readonly renewed: () => void;
+
+  constructor(
+    host: Host,
+    { port, topic, format, session }: ClientNodeSettings,
+    saved: ClientNodeState | undefined,
+    renewed: () => void,
+  ) {
+    this.renewed = renewed;
+    this.#host = host;
+    this.#brokerPort = port;
+    this.#status = session.status;
+    this.reader = new ReadingReceiver(host, topic, format, saved?.reader);
+    this.stream = saved?.stream ?? undefined;
+  }
+
+  get clientId(): string {
+    return this.#host.name;
+  }
+
+  clockUs(): number {
+    return this.#host.clockUs();
+  }
+
+  random(): number {
+    return this.#host.random();
+  }
+
+  open(): void {
+    this.stream = this.#host.openStream(this.#brokerPort);
+  }
+
+  write(bytes: Uint8Array): number {
+    return this.stream === undefined ? 0 : this.#host.writeStream(this.stream, bytes);
+  }
+
+  close(): void {
+    if (this.stream !== undefined) this.#host.closeStream(this.stream);
+    this.stream = undefined;
+  }
+
+  startTimer(timer: ClientTimer, delayUs: number): void {
+    this.#host.setTimer(timer, delayUs);
+  }
+
+  stopTimer(timer: ClientTimer): void {
+    this.#host.cancelTimer(timer);
+  }
+
+  message(topic: string, payload: Uint8Array): void {
+    if (!this.#status?.handleStatus(this.#host, topic, payload)) this.reader.receive(topic, payload);
+  }
+
+  malformed(): void {
+    this.#host.note("malformed");
+  }
+}
+
+// The MQTT gateway node: runs the broker and delivers received readings to the application.
+
+export interface GatewayNodeSettings extends MqttReporterSettings {
+  readonly broker: BrokerSettings;
+  /** Clients' birth and last-will messages, if any. */
+  readonly status?: StatusMessages;
+}
+
+type GatewayNodeState = {
+  readonly broker: PlainData;
+  readonly reporter: PlainData;
+  readonly reader: PlainData;
+};
+
+/** The gateway's only timer. */
+const BROKER_TIMER = 0;
+
+export class MqttGatewayNode extends ReportingNode {
+  readonly #broker: Broker;
+  readonly #reader: ReadingReceiver;
+  /** The gateway's own sensor publishes directly to the broker. */
+  protected readonly outlet: PayloadSink;
+
+  constructor(host: Host, settings: GatewayNodeSettings, state?: PlainData) {
+    const saved = state as GatewayNodeState | undefined;
+    super(host, settings, saved?.reporter);
+    this.#reader = new ReadingReceiver(host, settings.topic, settings.format, saved?.reader);
+    this.outlet = {
+      hasRoom: () => true,
+      publish: (payload) => this.#broker.publish(buildReportMessage(settings, host.name, payload)),
+    };
+    const port = {
+      clockUs: () => host.clockUs(),
+      write: (stream: StreamId, bytes: Uint8Array) => host.writeStream(stream, bytes),
+      close: (stream: StreamId) => host.closeStream(stream),
+      startTimer: (delayUs: number) => host.setTimer(BROKER_TIMER, delayUs),
+      message: (topic: string, payload: Uint8Array) => {
+        if (!settings.status?.handleStatus(host, topic, payload)) this.#reader.receive(topic, payload);
+      },
+      malformed: () => host.note("malformed"),
+      overflow: () => host.note("overflow"),
+    };
+    this.#broker = new Broker(settings.broker, port, saved?.broker);
+  }
+
+  /** Number of connected clients. */
+  get clients(): number {
+    return this.#broker.clients;
+  }
+
+  override start(): void {
+    this.#broker.start();
+    this.reporter.start();
+  }
+
+  override onTimer(timer: number): void {
+    if (timer === BROKER_TIMER) this.#broker.onTimer();
+    else this.reporter.onTimer(timer, this.outlet);
+  }
+
+  override onStreamOpen(stream: StreamId, incoming: boolean): void {
+    if (incoming) this.#broker.onOpen(stream);
+  }
+
+  override onStreamData(stream: StreamId, bytes: Uint8Array): void {
+    this.#broker.onData(stream, bytes);
+  }
+
+  override onStreamWritable(stream: StreamId): void {
+    this.#broker.onWritable(stream);
+  }
+
+  override onStreamClosed(stream: StreamId): void {
+    this.#broker.onClose(stream);
+  }
+
+  snapshot(): PlainData {
+    return {
+      broker: this.#broker.snapshot(),
+      reporter: this.reporter.snapshot(),
+      reader: this.#reader.snapshot(),
+    } satisfies GatewayNodeState;
+  }
+}
+
+/** Broker queue per subscriber: default of max_queued_messages in mosquitto.conf(5), version 2. */
+const BROKER_QUEUE_MESSAGES = 1000;
+
+/**
+ * Validates the settings and builds the protocol.
+ * @param delta deadband in sensor units, or `undefined` to publish every sample
+ * @param isWanted optional sample filter
+ * @throws ProtocolSettingError if a topic lacks `{node}` or the subscribers are unknown
+ */
+export function buildMqttProtocol(
+  values: MqttValues,
+  delta: number | undefined,
+  context: ProtocolContext,
+  isWanted?: (value: number) => boolean,
+): Protocol {
+  const topic = TopicTemplate.parse(values.topic);
+  if (typeof topic === "string") throw new ProtocolSettingError(topic, ["topic"], "write sensors/{node}");
+  checkGateways("MQTT", context);
+  const isSubscriber = subscriberPredicate("MQTT", context);
+  const qos = values.qos === 0 ? 0 : 1;
+  const retain = values.retain ? { retain: true as const } : {};
+  const status = createStatusMessages(values, topic, { qos, ...retain });
+  const { queueMessages, inflightMessages, port, cleanSession } = values;
+  const format = resolvePayloadFormat({ ...values, delta }, context);
+  const pace = rateLimitSettings(context, delta === undefined ? "samples" : "changes");
+  const { keepAliveUs, silenceUs } = planKeepAlive(values, context);
+  const brief = isBrief(values.connection, context) ? { isBrief: true as const } : {};
+  checkConnection(values, context);
+  const reporter: MqttReporterSettings = {
+    qos,
+    topic,
+    format,
+    delta,
+    isWanted,
+    batchUs: batchUs(values),
+    silenceUs,
+    pace,
+    ...retain,
+  };
+  const broker: BrokerSettings = {
+    queueMessages: BROKER_QUEUE_MESSAGES,
+    inflightMessages,
+    connectTimeoutUs: values.responseTimeout,
+  };
+  const session = {
+    queueMessages,
+    inflightMessages,
+    keepAliveUs,
+    cleanSession,
+    responseTimeoutUs: values.responseTimeout,
+    reconnectMinUs: values.reconnectMin,
+    reconnectMaxUs: Math.max(values.reconnectMin, values.reconnectMax),
+    ...(status && { status }),
+    ...brief,
+  };
+  const filters = [topic.filter, ...(status === undefined ? [] : [status.filter])];
+  // Shared by all nodes, of which there may be 100,000.
+  const gateway = { ...reporter, broker, ...(status && { status }) };
+  const publisher = { ...reporter, port, session: { ...session, subscriptions: [] } };
+  const subscriptions = filters.map((filter) => ({ filter, qos }));
+  // Subscribers must stay connected.
+  const subscriber = { ...reporter, port, session: { ...session, isBrief: undefined, subscriptions } };
+  const make = (host: Host, state?: PlainData): ProtocolNode => {
+    if (host.isGateway) return new MqttGatewayNode(host, gateway, state);
+    return new MqttClientNode(host, isSubscriber(host.name) ? subscriber : publisher, state);
+  };
+  return {
+    sampleWork: reportingWork({ ...values, delta }, context),
+    streamPort: port,
+    create: (host) => make(host),
+    restore: make,
+  };
+}
+
+/** @throws ProtocolSettingError if deep-sleeping nodes would need a persistent connection */
+function checkConnection({ connection }: MqttValues, { forgetsConnections, audience }: ProtocolContext): void {
+  if (forgetsConnections !== true || (connection !== "kept" && audience === "sink")) return;
+  throw new ProtocolSettingError(
+    connection === "kept"
+      ? "Nodes in deep sleep lose their connections, and cannot keep them."
+      : "Nodes in deep sleep lose their connections, and cannot listen to others.",
+    ["connection"],
+    "write radio.sleep: light, with which nodes stay in the network",
+  );
+}
+
+/** @throws ProtocolSettingError if the will topic is invalid or equals the readings' topic */
+function createStatusMessages(
+  { will }: MqttValues,
+  readings: TopicTemplate,
+  common: Pick<Message, "qos" | "retain">,
+): StatusMessages | undefined {
+  if (will === "off") return undefined;
+  const topic = TopicTemplate.parse(will);
+  const hint = "write sensors/{node}/status, or off";
+  if (typeof topic === "string") throw new ProtocolSettingError(topic, ["will"], hint);
+  if (topic.filter === readings.filter)
+    throw new ProtocolSettingError("A last will needs another topic than readings.", ["will"], hint);
+  return new StatusMessages(topic, common);
+}

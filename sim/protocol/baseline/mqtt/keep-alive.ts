@@ -1,0 +1,49 @@
+/** Keep-alive and heartbeat intervals of MQTT and MQTT-SN clients. */
+import type { ProtocolContext, SignOfLife } from "../../mesh/protocol-model.ts";
+import { defaultHeartbeatUs } from "../../mesh/report-rate-limit.ts";
+
+/** The keep-alive is 16 bits of seconds: MQTT 3.1.1 clause 3.1.2.10, MQTT-SN 1.2 §5.4.4. */
+const KEEP_ALIVE_MAX_US = 65_535_000_000;
+/** Delays the ping, so that a heartbeat reading makes it unnecessary. */
+const PING_AFTER_READING_US = 1_000_000;
+
+/** Whether a client connects for each message. Subscribers must stay connected. */
+export function isBrief(connection: "kept" | "brief" | undefined, context: ProtocolContext): boolean {
+  return connection === undefined ? context.forgetsConnections === true : connection === "brief";
+}
+
+export interface KeepAlivePlan {
+  /** Idle time before a ping, which only the broker sees, µs; 0 for never. */
+  readonly keepAliveUs: number;
+  /** Idle time before republishing the last reading, µs; `undefined` for never. */
+  readonly silenceUs: number | undefined;
+}
+
+interface KeepAliveSettings {
+  readonly keepAlive: number | undefined;
+  readonly will?: string;
+  /** Set for clients that can connect per message. */
+  readonly connection?: "kept" | "brief" | undefined;
+}
+
+/** Uses the configured keep-alive, or else `reporting.silence`. Without a will, remote subscribers need a repeated reading as heartbeat. */
+export function planKeepAlive(
+  { keepAlive, will = "off", connection }: KeepAliveSettings,
+  context: ProtocolContext,
+): KeepAlivePlan {
+  if (isBrief(connection, context)) return { keepAliveUs: 0, silenceUs: defaultHeartbeatUs(context) };
+  if (keepAlive !== undefined) return { keepAliveUs: keepAlive, silenceUs: undefined };
+  const silenceUs = defaultHeartbeatUs(context);
+  if (silenceUs === undefined) return { keepAliveUs: 0, silenceUs };
+  const isBrokerEnough = context.audience === "sink" || will !== "off";
+  const keepAliveUs = Math.min(KEEP_ALIVE_MAX_US, isBrokerEnough ? silenceUs : silenceUs + PING_AFTER_READING_US);
+  return { keepAliveUs, silenceUs: isBrokerEnough ? undefined : silenceUs };
+}
+
+/** The heartbeat guarantees of a plan. */
+export function heartbeatGuarantees({ keepAliveUs, silenceUs }: KeepAlivePlan): SignOfLife[] {
+  return [
+    ...(silenceUs === undefined ? [] : [{ everyUs: silenceUs, carriedBy: "messages" } as const]),
+    ...(keepAliveUs === 0 ? [] : [{ everyUs: keepAliveUs, carriedBy: "connection" } as const]),
+  ];
+}

@@ -1,0 +1,51 @@
+/** Decodes received MQTT messages, drops duplicates and delivers the readings. */
+import type { Host, PlainData } from "../../../host.ts";
+import { isNewerReading, recoverTimestamp } from "../reading-timestamps.ts";
+import { decodeReadings, type PayloadFormat, type Reading } from "../payload.ts";
+import type { TopicTemplate } from "./topic.ts";
+
+/** Updated in place: a number stored directly in the map would allocate on each update. */
+interface LatestTimestamp {
+  timestampMs: number;
+}
+
+export class ReadingReceiver {
+  readonly #host: Host;
+  readonly #topic: TopicTemplate;
+  readonly #format: PayloadFormat;
+  /** By origin. Its timestamps only increase, and TCP preserves their order. */
+  readonly #newest: Map<string, LatestTimestamp>;
+
+  constructor(host: Host, topic: TopicTemplate, format: PayloadFormat, state?: PlainData) {
+    this.#host = host;
+    this.#topic = topic;
+    this.#format = format;
+    const saved = (state as unknown as readonly (readonly [string, number])[] | undefined) ?? [];
+    this.#newest = new Map(saved.map(([origin, timestampMs]) => [origin, { timestampMs }]));
+  }
+
+  /** Counts QoS 1 redeliveries as duplicates, and ignores the node's own readings. */
+  receive(topic: string, payload: Uint8Array): void {
+    const readings = decodeReadings(payload, this.#format, this.#topic.parseSender(topic), (origin, value) =>
+      recoverTimestamp(this.#host, origin, value, this.#newest.get(origin)?.timestampMs ?? 0),
+    );
+    if (readings === undefined) this.#host.note("malformed");
+    else for (const reading of readings) this.#deliverIfNew(reading);
+  }
+
+  snapshot(): PlainData {
+    return Array.from(this.#newest, ([origin, { timestampMs }]) => [origin, timestampMs]);
+  }
+
+  #deliverIfNew({ origin, timestampMs, value }: Reading): void {
+    if (origin === this.#host.name) return;
+    const newest = this.#newest.get(origin);
+    if (newest === undefined) this.#newest.set(origin, { timestampMs });
+    else if (isNewerReading(timestampMs, newest.timestampMs, this.#host.clockUs())) newest.timestampMs = timestampMs;
+    else {
+      this.#host.note("duplicate");
+      return;
+    }
+    this.#host.deliver(origin, timestampMs, value, 0);
+  }
+}

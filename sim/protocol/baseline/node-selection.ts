@@ -1,0 +1,57 @@
+/** A setting that selects nodes for a role: by name, or as a random fraction of all nodes. */
+import { deriveKey, type RngKey, streamKey, uniform } from "../../base/random.ts";
+import { setting, type Value } from "../../base/parameters.ts";
+
+export function nodeSelectionSetting<const D extends string>(doc: string, defaultValue: D, source: string) {
+  return setting({
+    type: "one-of",
+    doc,
+    options: [
+      {
+        type: "quantity",
+        dimension: "fraction",
+        doc: "This share of all nodes, chosen at random.",
+        minimum: 0,
+        maximum: 1,
+      },
+      {
+        type: "list",
+        of: { type: "text", names: "node", doc: "A node's name." },
+        doc: "These nodes.",
+        minimumLength: 1,
+      },
+    ],
+    default: defaultValue,
+    source,
+  });
+}
+
+export type NodeSelection = Value<ReturnType<typeof nodeSelectionSetting>>;
+
+/**
+ * Returns a function that gives a node's role, or `undefined`. Explicit names take precedence over the random draw.
+ * @param choices in allocation order; fractions sum to at most 1
+ */
+export function createRoleAssigner<N extends string>(
+  choices: { readonly [name in N]: NodeSelection },
+  networkKey: RngKey = streamKey("mesh", "encoder"),
+): (node: string) => N | undefined {
+  const key = deriveKey(networkKey, "mesh/roles");
+  const names = Object.keys(choices) as N[];
+  return (node) => {
+    const named = names.find((name) => isNamed(choices[name], node));
+    if (named !== undefined) return named;
+    let draw = uniform(deriveKey(key, node), 0);
+    return names.find((name) => {
+      const share = choices[name];
+      if (typeof share !== "number") return false;
+      const isHit = draw < share;
+      draw -= share;
+      return isHit;
+    });
+  };
+}
+
+function isNamed(nodes: NodeSelection, node: string): boolean {
+  return typeof nodes !== "number" && nodes.includes(node);
+}

@@ -1,0 +1,275 @@
+/** Settings of the multi-hop forwarding protocols, and the relay factory. */
+
+import type { Value, Values } from "../../base/parameters.ts";
+import { describe, setting } from "../../base/parameters.ts";
+import type { Host, PlainData, Protocol } from "../../host.ts";
+import type { CountedForward, ForwardingStrategy } from "./gossip.ts";
+import { CounterGossip, fanoutForwarding, flooding, Gossip, probabilisticForwarding } from "./gossip.ts";
+import type { Message, MessageCodec, PendingForward, Relay } from "./relay.ts";
+import type { PlumtreeState } from "./plumtree.ts";
+import { Plumtree } from "./plumtree.ts";
+import type { ProtocolContext, SignOfLife } from "./protocol-model.ts";
+import { ProtocolSettingError } from "./protocol-model.ts";
+import { defaultHeartbeatUs } from "./report-rate-limit.ts";
+import { TreeRoute } from "./tree-route.ts";
+
+/** Forwarding strategies by scenario name. A new one needs an entry here and a case in {@link relayFor}. */
+const forwardCatalogue = {
+  flood: { summary: "Every node forwards every message once, to everyone.", parameters: describe({}) },
+  probabilistic: {
+    summary: "Every node forwards with a probability.",
+    parameters: describe({
+      probability: {
+        type: "number",
+        doc: "Probability that a received message is forwarded; a node's own messages are always sent.",
+        minimum: 0,
+        maximum: 1,
+        default: 0.6,
+        source: "Z. Haas, J. Halpern, L. Li, Gossip-based ad hoc routing, INFOCOM 2002: 0.6 to 0.8 reach nearly all",
+      },
+    }),
+  },
+  counter: {
+    summary: "A node waits, and cancels forwarding if it hears enough copies meanwhile.",
+    parameters: describe({
+      threshold: {
+        type: "integer",
+        doc: "Copies heard, the first included, at which a node cancels forwarding.",
+        minimum: 2,
+        default: 3,
+        source: "S.-Y. Ni et al., The broadcast storm problem in a mobile ad hoc network, MobiCom 1999: 3 or 4",
+      },
+      backoff: {
+        type: "quantity",
+        dimension: "time",
+        doc: "A node decides after a random time between 0 and this, which takes the place of the jitter.",
+        exclusiveMinimum: 0,
+        default: "100 ms",
+        source: "own choice: room for some 20 of the longest IEEE 802.15.4 frames (4.3 ms)",
+      },
+    }),
+  },
+  fanout: {
+    summary: "Every node forwards to a few neighbours, drawn anew for each message. Over links only.",
+    parameters: describe({
+      peers: {
+        type: "integer",
+        doc: "Neighbours that a message is sent to, other than the one it came from.",
+        minimum: 1,
+        default: 4,
+        source: "J. Leitao et al., HyParView, DSN 2007: a fan-out of 4",
+      },
+    }),
+  },
+  plumtree: {
+    summary:
+      "Messages go along a tree that forms and heals by itself; other links carry announcements. Over links only.",
+    parameters: describe({
+      graftAfter: {
+        type: "quantity",
+        dimension: "time",
+        doc: "How long a node waits for an announced message before it asks for it.",
+        exclusiveMinimum: 0,
+        default: "500 ms",
+        source: "own choice: some 20 hops with the default jitter and short links",
+      },
+      graftRetry: {
+        type: "quantity",
+        dimension: "time",
+        doc: "How long it then waits before it asks the next neighbour that announced it.",
+        exclusiveMinimum: 0,
+        default: "100 ms",
+        source: "own choice: a few round trips",
+      },
+      keep: {
+        type: "integer",
+        doc: "Recent messages that a node keeps for neighbours that ask for them.",
+        minimum: 1,
+        maximum: 4096,
+        default: 64,
+        source: "own choice: far above the messages that travel at one time",
+      },
+    }),
+  },
+} as const;
+
+/** Strategies that unicast, and so save nothing on a shared medium. */
+const UNICAST_STRATEGIES: readonly string[] = ["fanout", "plumtree"];
+
+export const floodParameters = describe({
+  ttl: {
+    type: "integer",
+    doc: "Hops that a message may travel by gossip. Along a tree 64 hops are allowed instead.",
+    minimum: 1,
+    maximum: 255,
+    default: 3,
+    source: "nick-yudin/resonance-protocol, reference_impl/python/basic/gossip.py (TTL_LIMIT)",
+  },
+  forward: {
+    type: "variant",
+    doc: "How gossip forwards a message; along a tree there is nothing to choose.",
+    catalogue: forwardCatalogue,
+    default: "flood",
+  },
+  jitter: {
+    type: "quantity",
+    dimension: "time",
+    doc: "In gossip, a node forwards after a random time between 0 and this.",
+    minimum: 0,
+    default: "20 ms",
+    source: "own choice: a few airtimes of the longest IEEE 802.15.4 frame (4.3 ms)",
+  },
+  seenCache: {
+    type: "integer",
+    doc: "Messages that a node caches to drop duplicates; the least recently used is evicted.",
+    minimum: 1,
+    default: 4096,
+    source: "own choice: far above the messages that travel at one time",
+  },
+  heartbeat: {
+    type: "one-of",
+    doc: "Whether a node repeats its last state as a heartbeat after this long without a message. Left out: after reporting.silence.",
+    options: [
+      { type: "choice", doc: "No heartbeat.", options: ["off"] },
+      { type: "quantity", dimension: "time", doc: "The heartbeat interval.", exclusiveMinimum: 0 },
+    ],
+    optional: true,
+  },
+});
+
+type Settings = Values<typeof floodParameters>;
+
+/** Settings that configure a relay. */
+export type FloodSettings = Omit<Settings, "heartbeat">;
+
+/** Idle time after which a node resends its last state, µs; `undefined` for never. */
+export function heartbeatUs({ heartbeat }: Pick<Settings, "heartbeat">, context: ProtocolContext): number | undefined {
+  if (heartbeat === undefined) return defaultHeartbeatUs(context);
+  return heartbeat === "off" ? undefined : heartbeat;
+}
+
+/** The heartbeat guarantee, if heartbeats are on. */
+export function meshHeartbeats(settings: Pick<Settings, "heartbeat">, context: ProtocolContext): SignOfLife[] {
+  const everyUs = heartbeatUs(settings, context);
+  return everyUs === undefined ? [] : [{ everyUs, carriedBy: "messages" }];
+}
+
+/**
+ * Checks that the forwarding strategy suits the medium.
+ * @throws ProtocolSettingError for a unicast strategy on a shared medium
+ */
+export function checkForward(
+  route: "flood" | "tree",
+  { forward }: Pick<Settings, "forward">,
+  { sharedMedium }: ProtocolContext,
+): void {
+  if (route === "tree" || sharedMedium !== true || !UNICAST_STRATEGIES.includes(forward.kind)) return;
+  throw new ProtocolSettingError(
+    `${forward.kind} sends to single neighbours, and here one transmission reaches all of them`,
+    ["forward", "kind"],
+    "write forward: counter or forward: probabilistic, or use a topology of point-to-point links",
+  );
+}
+
+/** Provides {@link Protocol.identityIn}, unless relays need to hear duplicates or send control frames. */
+export function identityReader(
+  { decode }: Pick<MessageCodec<Message>, "decode">,
+  route: "flood" | "tree",
+  { forward }: Pick<Settings, "forward">,
+): Pick<Protocol, "identityIn"> {
+  if (route === "flood" && (forward.kind === "counter" || forward.kind === "plumtree")) return {};
+  return { identityIn: (frame) => decode(frame)?.identity };
+}
+
+/** Creates the configured relay, optionally from a snapshot. */
+export function createRelay<M extends Message>(
+  route: "flood" | "tree",
+  settings: FloodSettings,
+  host: Host,
+  codec: MessageCodec<M>,
+  state?: PlainData,
+): Relay<M> {
+  if (route === "tree") return new TreeRoute(host, codec);
+  const { forward, ttl, jitter } = settings;
+  if (forward.kind === "counter") {
+    const { threshold, backoff } = forward;
+    return new CounterGossip(host, codec, { ttl, threshold, backoff }, state as CountedForward[] | undefined);
+  }
+  if (forward.kind === "plumtree")
+    return new Plumtree(host, codec, { ...forward, ttl, jitter }, state as PlumtreeState | undefined);
+  return new Gossip(host, codec, settings, selectForwarding(forward), state as PendingForward[] | undefined);
+}
+
+function selectForwarding(
+  forward: Exclude<Settings["forward"], { readonly kind: "counter" | "plumtree" }>,
+): ForwardingStrategy {
+  if (forward.kind === "probabilistic") return probabilisticForwarding(forward.probability);
+  return forward.kind === "fanout" ? fanoutForwarding(forward.peers) : flooding;
+}
+
+// The `route` setting: a tree to the gateway, or flooding.
+
+export type Route = "flood" | "tree";
+
+export const ROUTE_PARAMETER = setting({
+  type: "choice",
+  doc: "Hop by hop to the gateway, or to everyone by gossip (flooding). Left out: the tree where the gateway alone listens.",
+  options: ["tree", "flood"],
+  optional: true,
+});
+
+type RouteSetting = Value<typeof ROUTE_PARAMETER>;
+
+/**
+ * Resolves the route; the default is a tree if the gateway is the only subscriber.
+ * @throws ProtocolSettingError for a tree with other subscribers or no gateway
+ */
+export function resolveRoute(route: RouteSetting, context: ProtocolContext): Route {
+  const chosen = route ?? (context.audience === "sink" ? "tree" : "flood");
+  if (chosen === "tree" && context.audience !== "sink") {
+    throw new ProtocolSettingError(
+      "a tree reaches only the gateway",
+      ["route"],
+      "write route: flood, or audience: sink",
+    );
+  }
+  if (chosen === "tree" && context.gateways === 0) {
+    throw new ProtocolSettingError(
+      "there is no gateway for a tree to lead to",
+      ["route"],
+      "write route: flood, or nodes: { gateways: 1 }",
+    );
+  }
+  return chosen;
+}
+
+/**
+ * Describes the route, and why it was chosen if it is the default.
+ * @param what plural noun for the messages
+ */
+export function routeNote(
+  what: string,
+  { route, ttl }: { readonly route: RouteSetting; readonly ttl: number },
+  context: ProtocolContext,
+): string {
+  const isTree = resolveRoute(route, context) === "tree";
+  const way = isTree ? "go hop by hop to the gateway" : `are flooded over ${ttl} hops`;
+  if (route !== undefined) return `${what} ${way}.`;
+  return `${what} ${way}, since ${isTree ? "it alone listens" : "others than the gateway listen"} (route).`;
+}
+
+/** Warns if `forward` has no effect, or if subscribers sleep through floods. */
+export function routeWarnings(
+  { route, forward }: { readonly route: RouteSetting; readonly forward: { readonly kind: string } },
+  context: ProtocolContext,
+): string[] {
+  const { sleepingMembers = 0, nodes } = context;
+  if (resolveRoute(route, context) === "flood")
+    return sleepingMembers === 0
+      ? []
+      : [
+          `${sleepingMembers}${nodes === undefined ? "" : ` of ${nodes}`} nodes are to hear what others send, and sleep through floods: write \`leaves: lpl\` under radio (\`leaves: listen\` for a radio of your own), or audience: sink.`,
+        ];
+  if (forward.kind === "flood") return [];
+  return [`forward: ${forward.kind} changes nothing along a tree. To flood messages, write route: flood.`];
+}

@@ -1,0 +1,246 @@
+/** `defineProtocol` for user-defined protocols: validates them and fills in defaults. */
+
+import type { Parameters, Values } from "../../base/parameters.ts";
+import type { Host, PlainData, Protocol, ProtocolNode, Work } from "../../host.ts";
+import type { ProtocolContext, ProtocolModel } from "../mesh/protocol-model.ts";
+import * as model from "../mesh/protocol-model.ts";
+import type { CustomKind } from "./custom-kind.ts";
+
+// A `Host` wrapper that validates the calls of user-defined protocols. Built-in protocols skip the checks for speed.
+
+/** Our choice: timers that a node may set without time advancing; far more than any protocol needs. */
+const TIMERS_AT_ONCE_MAX = 100_000;
+
+/** Valid ranges of arguments. */
+interface HostBounds {
+  /** Addresses are below this. */
+  readonly nodes: number;
+  /** The ordinal of the node's latest sample. */
+  lastOrdinal: number;
+}
+
+/** Wraps a host with argument checks. Frames are copied, so the caller may reuse its buffers. */
+function createCheckedHost(host: Host, bounds: HostBounds): Host {
+  const calls: { [name: PropertyKey]: unknown } = {
+    ...checkedSendCalls(host, bounds),
+    ...checkedTimerCalls(host),
+    ...checkedRecordCalls(host, bounds),
+  };
+  return new Proxy(host, {
+    get(_, name) {
+      const value: unknown = calls[name] ?? host[name as keyof Host];
+      if (typeof value !== "function") return value;
+      calls[name] ??= value.bind(host);
+      return calls[name];
+    },
+  });
+}
+
+function checkedSendCalls(host: Host, { nodes }: HostBounds): Pick<Host, "send" | "broadcast" | "neighbours"> {
+  const copyOf = (call: string, frame: Uint8Array) => {
+    requireArgument(
+      frame instanceof Uint8Array && frame.length > 0,
+      call,
+      "a frame of one or more bytes in a Uint8Array",
+      frame,
+    );
+    return new Uint8Array(frame);
+  };
+  return {
+    neighbours: () => [...host.neighbours()], // copied, since the list is shared
+    send(to, frame, token = 0) {
+      requireArgument(isCount(to) && to < nodes, "send", "the address of a neighbour", to);
+      host.send(to, copyOf("send", frame), token);
+    },
+    broadcast: (frame, token = 0, except) => host.broadcast(copyOf("broadcast", frame), token, except),
+  };
+}
+
+function checkedTimerCalls(host: Host): Pick<Host, "setTimer" | "work"> {
+  let lastUs = -1;
+  let atOnce = 0;
+  return {
+    setTimer(timer, delayUs) {
+      requireArgument(
+        isCount(timer) && timer === (timer | 0),
+        "setTimer",
+        "a timer's number, a whole one from 0 on",
+        timer,
+      );
+      requireArgument(Number.isFinite(delayUs) && delayUs >= 0, "setTimer", "a delay in µs, 0 or more", delayUs);
+      const nowUs = host.clockUs();
+      atOnce = nowUs === lastUs ? atOnce + 1 : 1;
+      lastUs = nowUs;
+      requireArgument(
+        atOnce <= TIMERS_AT_ONCE_MAX,
+        "setTimer",
+        "a delay that lets time pass in a loop of timers",
+        delayUs,
+      );
+      host.setTimer(timer, delayUs);
+    },
+    work(work, token = 0) {
+      requireArgument(isWork(work), "work", "{ operations, bytes }, each 0 or more", work);
+      host.work(work, token);
+    },
+  };
+}
+
+function checkedRecordCalls(host: Host, bounds: HostBounds): Pick<Host, "published" | "deliver"> {
+  const STAMP = "a time stamp in whole ms";
+  return {
+    published(ordinal, timestampMs, said) {
+      const isTaken = isCount(ordinal) && ordinal <= bounds.lastOrdinal;
+      requireArgument(isTaken, "published", "the sample's ordinal, block.firstOrdinal + index", ordinal);
+      requireArgument(isCount(timestampMs), "published", STAMP, timestampMs);
+      host.published(ordinal, timestampMs, said);
+    },
+    deliver(origin, timestampMs, value, hops = 0, perSample) {
+      requireArgument(typeof origin === "string", "deliver", "the name of the node that measured", origin);
+      requireArgument(isCount(timestampMs), "deliver", STAMP, timestampMs);
+      requireArgument(typeof value === "number", "deliver", "a number as the value", value);
+      requireArgument(isCount(hops), "deliver", "a whole number of hops, 0 if not known", hops);
+      host.deliver(origin, timestampMs, value, hops, perSample);
+    },
+  };
+}
+
+/** Whether a value is a valid {@link Work}. */
+function isWork(work: Work | undefined): boolean {
+  return [work?.operations, work?.bytes].every((amount) => Number.isFinite(amount) && amount! >= 0);
+}
+
+function isCount(value: number): boolean {
+  return Number.isSafeInteger(value) && value >= 0;
+}
+
+function requireArgument(holds: boolean, call: string, expected: string, found: unknown): void {
+  if (holds) return;
+  const description = typeof found === "object" && found !== null ? `this ${found.constructor?.name}` : String(found);
+  throw new Error(`host.${call}() takes ${expected}, not ${typeof found === "string" ? "a text" : description}`);
+}
+
+/** A node's event handlers. Omitted ones do nothing; without `scanSamples`, every sample is passed to `onSample`. */
+export interface NodeReactions extends Partial<ProtocolNode> {
+  /** Restores a `snapshot`, after a mid-run change of settings or a fault that preserves memory. */
+  restore?(state: PlainData): void;
+  /** For `explain`: this reading's change, and the threshold for sending it. Must have no side effects. */
+  compare?(value: number): { readonly found: number; readonly limit: number } | undefined;
+}
+
+/** A user-defined protocol: its settings and node behaviour. */
+export interface ProtocolDefinition<G extends Parameters>
+  extends Partial<Pick<ProtocolModel<G>, "source" | "notes" | "warnings" | "signsOfLife" | "facts">>,
+    Pick<ProtocolModel<G>, "summary" | "carriesTexts" | "needsNoSensor"> {
+  /** Its settings, with units, bounds and defaults; none by default. */
+  readonly parameters?: G;
+  /** Creates a node. Keep all state in here, since one process runs many nodes and runs. */
+  node(host: Host, settings: Values<G>, context: ProtocolContext): NodeReactions;
+  /** Properties of all nodes: work per sample (none by default) and use of datagrams or streams. */
+  traits?(settings: Values<G>, context: ProtocolContext): Partial<Omit<Protocol, "create" | "restore">>;
+}
+
+/** A protocol that scenarios can name by file path, and programs can pass to `run` and `sweep`. */
+export interface OwnProtocol<G extends Parameters = Parameters> extends ProtocolModel<G>, CustomKind<"protocol"> {
+  /** Stack trace of the definition, from which worker threads locate its file. */
+  readonly definedAt: string;
+}
+
+const MEMBERS =
+  "summary source parameters node traits notes warnings signsOfLife facts carriesTexts needsNoSensor".split(" ");
+
+/**
+ * Defines a custom protocol, to be its file's default export.
+ * @throws Error if `node` is missing or a member is unknown
+ */
+export function defineProtocol<const G extends Parameters = Record<never, never>>(
+  protocol: ProtocolDefinition<G>,
+): OwnProtocol<G> {
+  if (typeof protocol?.node !== "function") throw new Error("defineProtocol() takes { summary, node(host) { … } }");
+  const unknown = Object.keys(protocol).find((name) => !MEMBERS.includes(name));
+  if (unknown !== undefined) throw new Error(`defineProtocol() knows no ${unknown}, only ${MEMBERS.join(", ")}`);
+  const { source = "own definition", notes = () => [], signsOfLife = () => [], facts = {} } = protocol;
+  const definedAt = new Error().stack ?? "";
+  const build = (settings: Values<G>, context: ProtocolContext): Protocol => {
+    const make = (host: Host, state?: PlainData) => {
+      const bounds = { nodes: context.nodes ?? Infinity, lastOrdinal: state === undefined ? -1 : Infinity };
+      const node = protocol.node(createCheckedHost(host, bounds), settings, context);
+      const wrong = validateHandlers(node, state !== undefined);
+      if (wrong !== undefined) throw definitionError(wrong, definedAt);
+      if (state !== undefined) node.restore!(state);
+      return withDefaultHandlers(node, bounds, definedAt);
+    };
+    const traits = { sampleWork: { operations: 0, bytes: 0 }, ...protocol.traits?.(settings, context) };
+    if (!isWork(traits.sampleWork))
+      throw definitionError("sampleWork is { operations, bytes }, each 0 or more", definedAt);
+    return { ...traits, create: (host) => make(host), restore: make };
+  };
+  const parameters = protocol.parameters ?? ({} as G);
+  return {
+    ...model.defineProtocol({ ...protocol, source, parameters, notes, signsOfLife, facts, build }),
+    ownKind: "protocol",
+    definedAt,
+  };
+}
+
+const noop = () => {};
+
+const DEFAULT_HANDLERS: Required<ProtocolNode> = {
+  start: noop,
+  scanSamples: (_, from) => from,
+  onSample: noop,
+  onFrame: noop,
+  onDatagram: noop,
+  onBackhaul: noop,
+  onSendOutcome: noop,
+  onTimer: noop,
+  onWorkDone: noop,
+  onStreamOpen: noop,
+  onStreamData: noop,
+  onStreamWritable: noop,
+  onStreamClosed: noop,
+  snapshot: () => null,
+};
+
+const HANDLER_NAMES = Object.keys(DEFAULT_HANDLERS) as (keyof ProtocolNode)[];
+
+/** Run-time type check of a node's handlers; returns the problem, if any. */
+function validateHandlers(node: NodeReactions, isRestored: boolean): string | undefined {
+  if (typeof node !== "object" || node === null || "then" in node)
+    return "node() has to return the node's reactions at once: { onSample, onFrame, … }";
+  const unknown = Object.keys(node).find((name) => /^on[A-Z]/.test(name) && !(name in DEFAULT_HANDLERS));
+  if (unknown !== undefined) return `${unknown} is never called; the reactions are ${HANDLER_NAMES.join(", ")}`;
+  const late = HANDLER_NAMES.find((name) => node[name]?.constructor.name === "AsyncFunction");
+  if (late !== undefined) return `${late} is async, but a node waits by host.setTimer() only`;
+  if (isRestored && (node.snapshot === undefined || node.restore === undefined))
+    return "a node needs snapshot() and restore(state) to keep its memory through a fault or a change of settings";
+  return undefined;
+}
+
+/** No user code is on the stack, so the error points at the definition. */
+function definitionError(message: string, definedAt: string): Error {
+  return Object.assign(new Error(message), { stack: definedAt });
+}
+
+/** Fills in missing handlers. Frames are copied, since the engine reuses its buffers. */
+function withDefaultHandlers(node: NodeReactions, bounds: HostBounds, definedAt: string): ProtocolNode {
+  const all = Object.fromEntries(
+    HANDLER_NAMES.map((name) => [name, node[name]?.bind(node) ?? DEFAULT_HANDLERS[name]]),
+  ) as typeof DEFAULT_HANDLERS;
+  return {
+    ...all,
+    ...(node.compare && { compare: node.compare.bind(node) }),
+    onStreamData: (stream, bytes) => all.onStreamData(stream, new Uint8Array(bytes)),
+    onFrame: (frame, from, ageUs) => all.onFrame(new Uint8Array(frame), from, ageUs),
+    onDatagram: (datagram, from) => all.onDatagram(new Uint8Array(datagram), from),
+    onSample(block, index, takenAtUs) {
+      bounds.lastOrdinal = block.firstOrdinal + index;
+      all.onSample(block, index, takenAtUs);
+    },
+    scanSamples(block, from, to) {
+      const found = all.scanSamples(block, from, to);
+      if (Number.isInteger(found) && found >= from && found <= to) return found;
+      throw definitionError(`scanSamples() has to return an index from ${from} to ${to}, not ${found}`, definedAt);
+    },
+  };
+}

@@ -1,0 +1,139 @@
+/**
+ * Per-node embedding spaces, modelling separately trained encoders. Each sensor's space is a random rotation of the network encoder's;
+ * gateways share one.
+ */
+
+import { deriveKey, normals, type RngKey } from "../../../base/random.ts";
+import type { Encoder } from "../../../base/encoder.ts";
+import { hashName } from "../../../base/name-index.ts";
+import { setAndReturn } from "../../../base/set-and-return.ts";
+import { spaceHash32 } from "../vframe/space-hash.ts";
+import { randomRotation, rotateVector, rotateVectorBack } from "./rotation.ts";
+
+export interface EmbeddingSpaceSettings {
+  readonly encoder: Encoder;
+  readonly networkKey: RngKey;
+  /** Standard deviation of an encoder's noise on anchors, relative to that of a component. */
+  readonly noise: number;
+  /** Number of distinct sensor encoders; by default one per sensor. */
+  readonly encoders?: number | undefined;
+  /** Whether gateways use the network encoder's own space, in which codewords are ternary. */
+  readonly isGatewayUnrotated?: boolean;
+}
+
+/** Decoded vectors are scaled to the int8 range. */
+const INT8_MAX = 127;
+/** Covers an alignment of the published size; further anchors are regenerated on demand. */
+const CACHED_ANCHORS = 1000;
+
+const GATEWAYS = "gateways";
+
+/** All embedding spaces of a network, created on demand. */
+export class NodeEmbeddingSpaces {
+  readonly settings: EmbeddingSpaceSettings;
+  readonly #spaces = new Map<string, NodeEmbeddingSpace>();
+  readonly #anchors: Float64Array[] = [];
+
+  constructor(settings: EmbeddingSpaceSettings) {
+    this.settings = settings;
+  }
+
+  ofGateways(): NodeEmbeddingSpace {
+    return this.#getOrCreate(GATEWAYS, GATEWAYS);
+  }
+
+  /** @param generation number of encoder replacements; the space ID stays the same */
+  ofSensor(node: string, generation: number): NodeEmbeddingSpace {
+    const { encoders } = this.settings;
+    const spaceId = encoders === undefined ? `sensor/${node}` : `encoder/${encoderIndex(node, encoders)}`;
+    return this.#getOrCreate(spaceId, `${spaceId}/${generation}`);
+  }
+
+  /** Anchor `row` before any rotation, equal for all nodes. */
+  baseAnchor(row: number): Float64Array {
+    const { networkKey, encoder } = this.settings;
+    const kept = this.#anchors[row];
+    if (kept !== undefined) return kept;
+    const one = anchor(networkKey, row, encoder.dimensions);
+    if (row < CACHED_ANCHORS) this.#anchors[row] = one;
+    return one;
+  }
+
+  #getOrCreate(spaceId: string, name: string): NodeEmbeddingSpace {
+    return this.#spaces.get(name) ?? setAndReturn(this.#spaces, name, new NodeEmbeddingSpace(this, spaceId, name));
+  }
+}
+
+/** Assigns encoders round-robin to numbered nodes, so that all are used, and by name hash to others. */
+function encoderIndex(node: string, encoders: number): number {
+  const [number] = /\d{1,9}$/.exec(node) ?? [hashName(node) >>> 0];
+  return Number(number) % encoders;
+}
+
+/** One generation of one encoder's space. */
+export class NodeEmbeddingSpace {
+  readonly spaceId: string;
+  readonly spaceHash32: number;
+  readonly #network: NodeEmbeddingSpaces;
+  readonly #rotation: Float64Array;
+  readonly #noiseKey: RngKey;
+
+  /** @param name identifies this generation of the space */
+  constructor(network: NodeEmbeddingSpaces, spaceId: string, name: string) {
+    const { networkKey, encoder, isGatewayUnrotated } = network.settings;
+    const { dimensions } = encoder;
+    this.spaceId = spaceId;
+    this.spaceHash32 = spaceHash32({ spaceId, arch: "rotated", dataSig: "" });
+    this.#network = network;
+    this.#rotation =
+      isGatewayUnrotated === true && spaceId === GATEWAYS
+        ? Float64Array.from({ length: dimensions * dimensions }, (_, i) => (i % (dimensions + 1) === 0 ? 1 : 0))
+        : randomRotation(deriveKey(networkKey, `dialect/${name}`), dimensions);
+    this.#noiseKey = deriveKey(networkKey, `noise/${name}`);
+  }
+
+  /** Rotates a state into this space. */
+  rotate(components: ArrayLike<number>): Float64Array {
+    return rotateVector(components, this.#rotation);
+  }
+
+  /** The inverse of {@link rotate}. */
+  rotateBack(vector: ArrayLike<number>): Float64Array {
+    return rotateVectorBack(vector, this.#rotation);
+  }
+
+  /** True error of an estimated rotation into another space: the mean cosine distance over all directions. */
+  trueError(rotation: Float64Array, other: NodeEmbeddingSpace): number {
+    const { dimensions } = this.#network.settings.encoder;
+    let trace = 0;
+    for (let at = 0; at < dimensions * dimensions; at += dimensions) {
+      const axis = rotateVector(this.#rotation.subarray(at, at + dimensions), rotation);
+      for (let i = 0; i < dimensions; i++) trace += axis[i] * other.#rotation[at + i];
+    }
+    return Math.max(0, 1 - trace / dimensions);
+  }
+
+  /** Rotates a vector back and quantises it to int8. */
+  toCodewordComponents(vector: ArrayLike<number>): Int8Array {
+    const back = this.rotateBack(vector);
+    const largest = back.reduce((most, component) => Math.max(most, Math.abs(component)), 0);
+    return Int8Array.from(back, (component) => (largest === 0 ? 0 : Math.round((component / largest) * INT8_MAX)));
+  }
+
+  /** Anchor number `row`, passed through this encoder. */
+  anchor(row: number): Float64Array {
+    const { noise, encoder } = this.#network.settings;
+    const seen = rotateVector(this.#network.baseAnchor(row), this.#rotation);
+    if (noise === 0) return seen;
+    const error = normals(this.#noiseKey, row * encoder.dimensions, encoder.dimensions);
+    return seen.map((component, i) => component + noise * error[i]);
+  }
+}
+
+/**
+ * Generates anchor `row`: isotropic, with unit variance per component.
+ * @param key shared by the network, so that all nodes get the same
+ */
+export function anchor(key: RngKey, row: number, dimensions: number): Float64Array {
+  return normals(deriveKey(key, "anchors"), row * dimensions, dimensions);
+}

@@ -1,0 +1,63 @@
+/** State codec for gateway alignment: sensors send vectors in their own spaces, and the gateway rotates them into its own. */
+import type { Codeword, Encoder } from "../../../base/encoder.ts";
+import type { Host } from "../../../host.ts";
+import type { SemanticEvent } from "../semantic-event.ts";
+import type { DecodedState, StateCodec } from "../state-codec.ts";
+import { type Packing, VectorError } from "../vector/packing.ts";
+import type { AlignmentNetwork } from "./alignment-network.ts";
+import type { NodeEmbeddingSpace } from "./embedding-space.ts";
+import { type Alignment, applyAlignment } from "./procrustes.ts";
+
+/** The `meta` key for an event's space hash, in hexadecimal. */
+export const SPACE_KEY = "space";
+const HEX = 16;
+
+/** Formats a space hash for an event's `meta`. */
+export function formatSpaceHash(spaceHash32: number): string {
+  return spaceHash32.toString(HEX);
+}
+
+export class SensorSpaceCodec implements StateCodec {
+  /** Relays accept any space; the gateway checks it against its sessions. */
+  readonly acceptsAnySpace = true;
+  readonly #encoder: Encoder;
+  readonly #packing: Packing;
+  readonly #space: () => NodeEmbeddingSpace;
+  readonly #alignmentFor: ((event: SemanticEvent) => Alignment | undefined) | undefined;
+
+  /** @param alignmentFor looks up an event's alignment; omitted on non-gateways */
+  constructor(host: Host, network: AlignmentNetwork, alignmentFor?: (event: SemanticEvent) => Alignment | undefined) {
+    this.#encoder = network.settings.dialects.settings.encoder;
+    this.#packing = network.settings.packing;
+    this.#space = () => network.spaceOf(host);
+    this.#alignmentFor = alignmentFor;
+  }
+
+  get spaceHash32(): number {
+    return this.#space().spaceHash32;
+  }
+
+  get meta(): SemanticEvent["meta"] {
+    return [[SPACE_KEY, formatSpaceHash(this.spaceHash32)]];
+  }
+
+  pack(state: Codeword): Uint8Array {
+    return this.#packing.encode(this.#space().rotate(state.components));
+  }
+
+  unpack(event: SemanticEvent): DecodedState | VectorError | undefined {
+    const { dimensions } = this.#encoder;
+    if (event.dimensions !== dimensions)
+      return new VectorError("wrong-length", `The network uses ${dimensions} dimensions, not ${event.dimensions}.`);
+    const alignment = this.#alignmentFor?.(event);
+    if (alignment === undefined) return undefined;
+    try {
+      const ours = applyAlignment(alignment, this.#packing.decode(event.vector, dimensions));
+      const components = this.#space().toCodewordComponents(ours);
+      return { state: this.#encoder.recognise(components), value: this.#encoder.decode(components) };
+    } catch (error) {
+      if (error instanceof VectorError) return error;
+      throw error;
+    }
+  }
+}

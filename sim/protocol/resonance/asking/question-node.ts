@@ -1,0 +1,125 @@
+/** A node that sends questions to the gateway and, if it is a specialist, answers those routed to it. */
+import type { Address, Host, PlainData, SampleBlock } from "../../../host.ts";
+import { BaseNode } from "../../mesh/base-node.ts";
+import { messageIdentity } from "../../mesh/relay.ts";
+import { TimestampGenerator } from "../../mesh/timestamp-generator.ts";
+import { sync } from "../vframe/message.ts";
+import { answeringWork, type QuestionNetwork, QuestionQueue } from "./question-network.ts";
+import {
+  answerFrame,
+  encodeDatagram,
+  type Question,
+  QuestionReassembler,
+  type QuestionReassemblerState,
+  questionFrames,
+  readDatagram,
+} from "./question-frames.ts";
+
+const ANNOUNCE_TIMER = 1;
+const ANSWER_WORK = 1;
+/** Our choice: a specialist repeats its announcement until acknowledged. */
+const ANNOUNCE_EVERY_US = 10_000_000;
+
+export type QuestionNodeState = {
+  readonly lastStampMs: number;
+  readonly isKnown: boolean;
+  readonly parts: QuestionReassemblerState;
+  readonly waiting: readonly Question[];
+};
+
+export class QuestionNode extends BaseNode {
+  readonly #host: Host;
+  readonly #network: QuestionNetwork;
+  /** −1 if not a specialist. */
+  readonly #specialistIndex: number;
+  readonly #stamps: TimestampGenerator;
+  readonly #parts: QuestionReassembler;
+  readonly #waiting: QuestionQueue;
+  /** Whether the gateway has acknowledged this specialist. */
+  #isRegistered: boolean;
+
+  constructor(host: Host, network: QuestionNetwork, state?: QuestionNodeState) {
+    super();
+    this.#host = host;
+    this.#network = network;
+    this.#specialistIndex = network.specialists.indexOf(host.name);
+    this.#stamps = new TimestampGenerator(host, state?.lastStampMs);
+    this.#isRegistered = state?.isKnown ?? false;
+    this.#parts = new QuestionReassembler(state?.parts);
+    this.#waiting = new QuestionQueue(host, answeringWork(network), ANSWER_WORK, state?.waiting);
+  }
+
+  override start(): void {
+    this.#waiting.start();
+    this.#announce();
+  }
+
+  /** Every sample is a question. */
+  override scanSamples(_block: SampleBlock, from: number): number {
+    return from;
+  }
+
+  override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
+    const timestampMs = this.#stamps.next(takenAtUs);
+    this.#host.published(block.firstOrdinal + index, timestampMs);
+    const about = messageIdentity(this.#host.name, timestampMs);
+    const query = this.#network.queryOf(block.values[index]);
+    for (const frame of questionFrames({ stream: timestampMs, about, query })) this.#send(frame);
+    this.#host.expectAnswer?.(true);
+  }
+
+  onDatagram(datagram: Uint8Array, from: Address): void {
+    const read = readDatagram(datagram);
+    switch (read?.message.kind) {
+      case "ask": {
+        const question = this.#parts.add(read.frame, from);
+        if (question !== undefined) this.#waiting.add(question);
+        return;
+      }
+      case "think":
+        this.#host.expectAnswer?.(false);
+        this.#host.note("answered");
+        return;
+      case "heart":
+        this.#isRegistered = true;
+        this.#host.cancelTimer(ANNOUNCE_TIMER);
+        return;
+      default:
+        this.#host.note("malformed");
+    }
+  }
+
+  override onTimer(): void {
+    this.#announce();
+  }
+
+  override onWorkDone(): void {
+    const question = this.#waiting.next();
+    if (question === undefined || this.#specialistIndex < 0) return;
+    const vector = this.#network.vectorOf(question.query);
+    if (vector === undefined) this.#host.note("malformed");
+    else {
+      const answer = this.#network.models[this.#specialistIndex].classify(vector);
+      this.#send(answerFrame(question.stream, answer, this.#network.answerBytes));
+    }
+  }
+
+  snapshot(): QuestionNodeState & PlainData {
+    return {
+      lastStampMs: this.#stamps.lastMs,
+      isKnown: this.#isRegistered,
+      parts: this.#parts.snapshot(),
+      waiting: this.#waiting.snapshot(),
+    };
+  }
+
+  #announce(): void {
+    if (this.#specialistIndex < 0 || this.#isRegistered) return;
+    this.#send(encodeDatagram(sync({ specialist: this.#specialistIndex })));
+    this.#host.setTimer(ANNOUNCE_TIMER, ANNOUNCE_EVERY_US);
+  }
+
+  #send(datagram: Uint8Array): void {
+    this.#host.sendDatagram?.(datagram);
+  }
+}

@@ -1,0 +1,311 @@
+/** The `asking` protocol definition: nodes send free-text questions, which the gateway answers or routes to specialists. */
+
+import type { Values } from "../../../base/parameters.ts";
+import { describe } from "../../../base/parameters.ts";
+import type { TrainingExample } from "../../../base/text-table.ts";
+import type { Address, Host, PlainData, Protocol, ProtocolNode, SampleBlock } from "../../../host.ts";
+import type { Facts } from "../../mesh/counters.ts";
+import { FORWARDING_COUNTERS } from "../../mesh/counters.ts";
+import { BaseNode } from "../../mesh/base-node.ts";
+import { messageIdentity } from "../../mesh/relay.ts";
+import type { ProtocolContext } from "../../mesh/protocol-model.ts";
+import { defineProtocol, ProtocolSettingError } from "../../mesh/protocol-model.ts";
+import { requireEncoder } from "../../mesh/semantic-filter.ts";
+import { TimestampGenerator } from "../../mesh/timestamp-generator.ts";
+import { packings } from "../vector/packings.ts";
+import { VectorError } from "../vector/packing.ts";
+import { sync } from "../vframe/message.ts";
+import type { QuestionNetwork } from "./question-network.ts";
+import { answeringWork, QuestionQueue } from "./question-network.ts";
+import type { QuestionNodeState } from "./question-node.ts";
+import { QuestionNode } from "./question-node.ts";
+import type { LearnerState, LearningSettings } from "./online-learner.ts";
+import { OnlineLearner } from "./online-learner.ts";
+import type { Question } from "./question-frames.ts";
+import { encodeDatagram, questionFrames, readAnswer, readDatagram } from "./question-frames.ts";
+import type { RouterState } from "./router-node.ts";
+import { RouterNode } from "./router-node.ts";
+import type { TrainingSetup } from "./train-network.ts";
+import { NO_WORK, trainNetwork } from "./train-network.ts";
+
+// A node that asks the gateway until it is trained, and then answers its own questions.
+
+const ANSWER_WORK = 2;
+/** Sender address of locally answered questions. */
+const LOCAL_ADDRESS = -1;
+
+type LearningState = {
+  readonly asking: QuestionNodeState;
+  readonly learner: LearnerState;
+  readonly lastStampMs: number;
+  readonly asked: Uint8Array;
+  readonly waiting: readonly Question[];
+};
+
+class LearningNode extends BaseNode {
+  readonly #host: Host;
+  readonly #network: QuestionNetwork;
+  readonly #asking: QuestionNode;
+  readonly #learner: OnlineLearner;
+  readonly #stamps: TimestampGenerator;
+  readonly #waiting: QuestionQueue;
+  /** The last query sent to the gateway. */
+  #lastQuery: Uint8Array;
+
+  constructor(host: Host, network: QuestionNetwork, learning: LearningSettings, state?: LearningState) {
+    super();
+    this.#host = host;
+    this.#network = network;
+    this.#asking = new QuestionNode(host, network, state?.asking);
+    this.#learner = new OnlineLearner(learning, state?.learner);
+    this.#stamps = new TimestampGenerator(host, state?.lastStampMs);
+    this.#waiting = new QuestionQueue(host, answeringWork(network), ANSWER_WORK, state?.waiting);
+    this.#lastQuery = state?.asked ?? new Uint8Array();
+  }
+
+  override start(): void {
+    this.#asking.start();
+    this.#waiting.start();
+  }
+
+  /** Every sample is a question. */
+  override scanSamples(_block: SampleBlock, from: number): number {
+    return from;
+  }
+
+  override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
+    const query = this.#network.queryOf(block.values[index]);
+    if (!this.#learner.isReady) {
+      this.#lastQuery = query;
+      this.#asking.onSample(block, index, takenAtUs);
+      return;
+    }
+    const timestampMs = this.#stamps.next(takenAtUs);
+    this.#host.published(block.firstOrdinal + index, timestampMs);
+    this.#waiting.add({ from: LOCAL_ADDRESS, stream: 0, about: messageIdentity(this.#host.name, timestampMs), query });
+  }
+
+  onDatagram(datagram: Uint8Array, from: Address): void {
+    const read = readDatagram(datagram);
+    const vector = this.#network.vectorOf(this.#lastQuery);
+    if (vector !== undefined && read?.message.kind === "critique") {
+      this.#learner.onCritique(vector, read.message);
+      return;
+    }
+    if (vector !== undefined && read?.message.kind === "think") this.#learner.onAnswer(vector, readAnswer(read.frame));
+    this.#asking.onDatagram(datagram, from);
+  }
+
+  override onTimer(): void {
+    this.#asking.onTimer();
+  }
+
+  /** Reports the answer to the gateway, without the question. */
+  override onWorkDone(): void {
+    const question = this.#waiting.next();
+    const vector = question && this.#network.vectorOf(question.query);
+    if (vector === undefined) return;
+    this.#host.note("answered-here");
+    this.#host.sendDatagram?.(encodeDatagram(sync({ answer: this.#learner.classify(vector), about: question!.about })));
+  }
+
+  snapshot(): LearningState & PlainData {
+    return {
+      asking: this.#asking.snapshot(),
+      learner: this.#learner.snapshot(),
+      lastStampMs: this.#stamps.lastMs,
+      asked: this.#lastQuery,
+      waiting: this.#waiting.snapshot(),
+    };
+  }
+}
+
+const parameters = describe({
+  who: {
+    type: "choice",
+    options: ["most-alike", "keywords", "all", "gateway"],
+    default: "most-alike",
+    doc: "Which model answers a question: the specialist whose training examples are nearest to its vector; the one whose keywords it has, and then texts travel instead of vectors; all specialists, each of which has learnt all topics, one after the other until more than half agree; or one model at the gateway that has learnt all topics.",
+    source:
+      "ryssroad/resonant.layer-chan.tun: an ensemble of specialists behind a semantic router; its rivals are own choice",
+  },
+  specialists: {
+    type: "list",
+    of: { type: "text", names: "node", doc: "The name of a node." },
+    optional: true,
+    doc: "The nodes on which specialists are: one for each topic, in their order. With `gateway`, left out.",
+  },
+  vector: {
+    type: "choice",
+    doc: "How a question's vector is packed. The encoder's form must fit: `steps` goes with binary, i8, f16 and float32.",
+    options: ["trit5", "ternary2", "sparse", "binary", "i8", "f16", "float32"],
+    default: "binary",
+    source: "own choice: the shortest",
+  },
+  weights: {
+    type: "integer",
+    minimum: 1,
+    default: 2048,
+    doc: "Numbers that each model keeps: one for each answer that it knows and component that it looks at. With fewer it looks at a part of the vector. With `most-alike`, the gateway's model of the topics comes on top, and always looks at all.",
+    source: "own choice: 512 components for each of a specialist's four answers",
+  },
+  learns: {
+    type: "one-of",
+    doc: "Whether nodes learn from the gateway's answers until they answer by themselves, with `who: gateway`.",
+    options: [
+      { type: "choice", doc: "They always ask.", options: ["off"] },
+      {
+        type: "group",
+        doc: "They do.",
+        members: {
+          from: {
+            type: "choice",
+            options: ["labels", "critiques", "model"],
+            doc: "The answers alone; also by how much each question's vector diverges from the one that the gateway's model has for its answer, which the node so gets to know; or the gateway's whole model, of which each answer brings a part.",
+          },
+          answers: {
+            type: "integer",
+            minimum: 1,
+            default: 30,
+            doc: "After so many answers a node has learnt enough. Of a whole model it needs all parts, one for each answer that there is.",
+            source: "own choice: about two for each answer that there is",
+          },
+        },
+      },
+    ],
+    default: "off",
+    source: "own choice; critiques: ryssroad/resonant.layer-chan.tun, continual learning by Critique frames",
+  },
+  answer: {
+    type: "quantity",
+    dimension: "size",
+    minimum: 2,
+    maximum: 1024,
+    default: "100 B",
+    doc: "How long an answer is.",
+    source: "own choice: a sentence or two",
+  },
+});
+
+type Settings = Values<typeof parameters>;
+
+function resolveTrainingSetup(settings: Settings, context: ProtocolContext): TrainingSetup {
+  const { texts, audience, gateways } = context;
+  if (audience !== "sink" || gateways !== 1)
+    throw new ProtocolSettingError(
+      "Questions go through one gateway, which is the audience.",
+      [],
+      "write audience: sink, and nodes: { gateways: 1 }",
+    );
+  if (texts?.lessons === undefined)
+    throw new ProtocolSettingError(
+      "Models learn from questions whose answers are known, and this sensor gives none.",
+      [],
+      "write sensor: { kind: text, questions: { every: 10 min } }",
+    );
+  const encoder = requireEncoder("Asking", context);
+  const { lessons } = texts;
+  const { who, weights, vector, answer } = settings;
+  return {
+    ...{ who, weights, encoder, texts, lessons, answerBytes: answer },
+    packing: packings[vector],
+    specialists: requireSpecialists(settings, lessons),
+    learning: resolveLearning(settings, lessons),
+  };
+}
+
+function requireSpecialists(
+  { who, specialists = [] }: Settings,
+  lessons: readonly TrainingExample[],
+): readonly string[] {
+  const topics = new Set(lessons.map(({ topic }) => topic)).size;
+  const required = who === "gateway" ? 0 : topics;
+  if (new Set(specialists).size === required && specialists.length === required) return specialists;
+  throw new ProtocolSettingError(
+    `${specialists.length} nodes are named, and ${required} different ones are needed here.`,
+    ["specialists"],
+    required === 0
+      ? "leave them out: the gateway answers"
+      : `name a node for each of the ${topics} topics, such as [${Array.from({ length: topics }, (_, i) => `node-${i + 1}`).join(", ")}]`,
+  );
+}
+
+/** @throws ProtocolSettingError if nodes learn but the gateway does not answer */
+function resolveLearning(
+  { who, learns, weights }: Settings,
+  lessons: readonly TrainingExample[],
+): LearningSettings | undefined {
+  if (learns === "off") return undefined;
+  if (who !== "gateway")
+    throw new ProtocolSettingError(
+      "Nodes learn from the gateway, and here others answer.",
+      ["learns"],
+      "write who: gateway",
+    );
+  const classes = new Set(lessons.map(({ answer }) => answer)).size;
+  return { from: learns.from, answers: learns.from === "model" ? classes : learns.answers, weights };
+}
+
+/** @throws ProtocolSettingError also if the packing cannot carry the encoder's output */
+function buildCheckedNetwork(settings: Settings, context: ProtocolContext): QuestionNetwork {
+  const setup = resolveTrainingSetup(settings, context);
+  try {
+    return trainNetwork(setup);
+  } catch (error) {
+    if (error instanceof VectorError)
+      throw new ProtocolSettingError(error.message, ["vector"], "write encoder: { form: steps }, or vector: binary");
+    if (error instanceof RangeError)
+      throw new ProtocolSettingError(error.message, ["weights"], "give models more room");
+    throw error;
+  }
+}
+
+function build(settings: Settings, context: ProtocolContext): Protocol {
+  const network = buildCheckedNetwork(settings, context);
+  const learning = resolveLearning(settings, context.texts?.lessons ?? []);
+  const make = (host: Host, state?: PlainData): ProtocolNode => {
+    if (host.isGateway) return new RouterNode(host, network, state as unknown as RouterState);
+    return learning === undefined
+      ? new QuestionNode(host, network, state as unknown as QuestionNodeState)
+      : new LearningNode(host, network, learning, state as unknown as LearningState);
+  };
+  return {
+    sampleWork: settings.who === "keywords" ? NO_WORK : requireEncoder("Asking", context).work,
+    usesDatagrams: true,
+    create: (host) => make(host),
+    restore: make,
+    // Keep all state: specialists do not re-announce after a gateway restart.
+    storedOf: (state) => state,
+  };
+}
+
+function notes(settings: Settings, context: ProtocolContext): string[] {
+  const network = buildCheckedNetwork(settings, context);
+  const datagrams = questionFrames({ stream: 0, about: `${context.epochMs}/node-10`, query: network.queryOf(0) });
+  const bytes = datagrams.reduce((sum, { length }) => sum + length, 0);
+  const frames = datagrams.map(({ length }) => context.datagramFrames?.(length) ?? 1).reduce((a, b) => a + b);
+  return [
+    `A question of ${network.queryOf(0).length} bytes travels in V-Frames of ${bytes}, and takes ${frames} ${frames === 1 ? "frame" : "frames"} a hop.`,
+    "An answer counts once it reaches the gateway, which forwards it to the asking node.",
+  ];
+}
+
+const { duplicate, malformed } = FORWARDING_COUNTERS;
+const QUESTION_COUNTERS = {
+  duplicate,
+  malformed,
+  answered: "an answer came back to the node that had asked",
+  "answered-here": "a node answered its own question, since it had learnt enough",
+  "no-specialist": "no node that could answer was known yet",
+} as const satisfies Facts;
+
+export const asking = defineProtocol({
+  summary: "Nodes send questions in free text, and the gateway routes each to a specialist.",
+  source: "ryssroad/resonant.layer-chan.tun: Ask and Think frames, and specialists behind a semantic router",
+  parameters,
+  build,
+  notes,
+  signsOfLife: () => [{ everyUs: "sample", carriedBy: "messages" }],
+  carriesTexts: true,
+  facts: QUESTION_COUNTERS,
+});

@@ -1,0 +1,67 @@
+/** Size of messages with hidden states, by precision and format. */
+import { normals, type RngKey } from "../../../base/random.ts";
+import { i8Scale, type Precision, quantise } from "../latent/quantisation.ts";
+import { encodeFrame } from "../vframe/encode.ts";
+import { FrameError } from "../vframe/frame-error.ts";
+import { decodeFloat16, encodeFloat16 } from "../vframe/float16-array.ts";
+import type { Slice } from "../vframe/frame-format.ts";
+import { MODALITY } from "../vframe/frame-format.ts";
+import { type TensorSlices, think } from "../vframe/message.ts";
+import { sliceValues, sparseSlice } from "../vframe/tensor.ts";
+
+export const FORMATS = ["v-frame", "tensor", "json"] as const;
+export type Format = (typeof FORMATS)[number];
+
+export interface StateEncoding {
+  readonly states: Precision | "sparse";
+  readonly format: Format;
+  /** For `sparse`, the fraction of elements kept. */
+  readonly kept: number;
+}
+
+/** Size of the header that identifies a message. */
+export const HEAD_BYTES = 16;
+
+/** A typical HTTP request header for JSON transfer; the response is empty. */
+const HTTP_HEAD =
+  "POST /forward HTTP/1.1\r\nHost: 192.168.178.20:8000\r\nContent-Type: application/json\r\nContent-Length: 1000000\r\nConnection: keep-alive\r\n\r\n";
+
+/**
+ * Returns a function from token count to message bytes. It encodes one Gaussian state and scales linearly.
+ * @param width hidden state dimension
+ * @throws RangeError if a state does not fit a V-Frame
+ */
+export function createStateSizer(key: RngKey, width: number, form: StateEncoding): (tokens: number) => number {
+  const halves = encodeFloat16(normals(key, 0, width));
+  const tensor =
+    form.states === "sparse" ? sparsify(halves, form.kept) : quantise(halves, form.states, i8Scale(halves));
+  if (form.format === "v-frame") {
+    const bytes = encodeStateFrame(tensor).length;
+    return (tokens) => tokens * bytes;
+  }
+  const slices: readonly Slice[] = "payload" in tensor ? [tensor] : tensor;
+  if (form.format === "json") {
+    const bytes = JSON.stringify(Array.from(sliceValues(slices[0]!))).length;
+    return (tokens) => HTTP_HEAD.length + tokens * bytes;
+  }
+  const bytes = slices.reduce((sum, { payload }) => sum + payload.length, 0);
+  return (tokens) => HEAD_BYTES + tokens * bytes;
+}
+
+/** Keeps the largest elements and zeroes the rest. */
+function sparsify(halves: Uint8Array, kept: number): Slice {
+  const values = decodeFloat16(halves);
+  const sizes = values.map(Math.abs).sort();
+  const least = sizes[Math.floor((1 - kept) * sizes.length)] ?? 0;
+  return sparseSlice(values.map((value) => (Math.abs(value) < least ? 0 : value)));
+}
+
+function encodeStateFrame(tensor: TensorSlices): Uint8Array {
+  try {
+    return encodeFrame({ ...think(tensor), streamId: 1, frameSeq: 0n, spaceHash32: 0, modality: MODALITY.mixed });
+  } catch (error) {
+    if (error instanceof FrameError && error.fault === "too-long")
+      throw new RangeError("a hidden state that no V-Frame holds");
+    throw error;
+  }
+}

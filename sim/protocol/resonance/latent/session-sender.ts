@@ -1,0 +1,285 @@
+/**
+ * Sending end of a latent-stream session: a handshake with the next hop, then several concurrent streams of states. One frame is handed to
+ * the link at a time, so that no queue overflows. A stream ends when acknowledged or, without retransmission, when fully sent.
+ */
+
+import type { Host, PlainData, SendOutcome } from "../../../host.ts";
+import type { Agreement } from "../handshake/agreement.ts";
+import type { HandshakeDocument } from "../handshake/messages.ts";
+import type { InitiatorState } from "../handshake/initiator.ts";
+import { HandshakeInitiator } from "../handshake/initiator.ts";
+import { reportSpaceMismatch } from "../handshake/handshake-port.ts";
+import type { JsonObject } from "../vframe/json-slice.ts";
+import type { Sealer, SealerState } from "../vframe/encryption.ts";
+import type { StreamControl } from "../vstream/control-frames.ts";
+import type { LatentState } from "./latent-state.ts";
+import type { OutgoingStreamsState } from "./outgoing-streams.ts";
+import { OutgoingStreams } from "./outgoing-streams.ts";
+import type { Precision } from "./quantisation.ts";
+import { GROUP_BYTES, PRECISIONS } from "./quantisation.ts";
+import type { LatentNetwork } from "./session.ts";
+import { createSealer, handshakeFrame, SESSION_STREAMS_MAX } from "./session.ts";
+
+// Adaptive precision: coarser when a state takes longer to transfer than the interval between states, finer when there is headroom.
+// Transfer time reflects loss, interference and link speed.
+
+/** Our choice: the fraction of the interval that a finer state may take, for hysteresis. */
+const UPGRADE_HEADROOM = 0.7;
+/** TCP's RTT smoothing weight (RFC 6298, clause 2). */
+const EWMA_WEIGHT = 1 / 8;
+
+export type AdaptivePrecisionState = {
+  /** Index into {@link PRECISIONS}. */
+  readonly level: number;
+  /** Smoothed transfer time and interval, µs; 0 until measured. */
+  readonly takesUs: number;
+  readonly everyUs: number;
+  readonly lastUs: number;
+};
+
+export const INITIAL_ADAPTIVE_PRECISION: AdaptivePrecisionState = { level: 0, takesUs: 0, everyUs: 0, lastUs: 0 };
+
+export function currentPrecision({ level }: AdaptivePrecisionState): Precision {
+  return PRECISIONS[level];
+}
+
+/** Updates the mean interval when a state is queued. */
+export function recordOffer(state: AdaptivePrecisionState, nowUs: number): AdaptivePrecisionState {
+  const everyUs = state.lastUs === 0 ? 0 : ewma(state.everyUs, nowUs - state.lastUs);
+  return { ...state, everyUs, lastUs: nowUs };
+}
+
+/** Updates the mean transfer time when a state arrives or is abandoned, and adapts the level. */
+export function recordTransfer(state: AdaptivePrecisionState, tookUs: number): AdaptivePrecisionState {
+  const now = { ...state, takesUs: ewma(state.takesUs, tookUs) };
+  const { level, takesUs, everyUs } = now;
+  if (everyUs === 0) return now;
+  if (takesUs > everyUs && level < PRECISIONS.length - 1) return switchLevel(now, level + 1);
+  const canUpgrade = level > 0 && switchLevel(now, level - 1).takesUs < UPGRADE_HEADROOM * everyUs;
+  return canUpgrade ? switchLevel(now, level - 1) : now;
+}
+
+/** Rescales the expected transfer time by the new size. */
+function switchLevel(state: AdaptivePrecisionState, level: number): AdaptivePrecisionState {
+  const [from, to] = [state.level, level].map((one) => GROUP_BYTES[PRECISIONS[one]]);
+  return { ...state, level, takesUs: (state.takesUs * to) / from };
+}
+
+function ewma(mean: number, newest: number): number {
+  return mean === 0 ? newest : mean + EWMA_WEIGHT * (newest - mean);
+}
+
+/** Send token of stream frames; its outcome triggers the next frame. */
+export const STREAM_TOKEN = 1;
+const HANDSHAKE_TIMER = 1;
+const RETRY_TIMER = 2;
+const PAUSE_TIMER = 4;
+
+/** Our choice: queue capacity in states; more are dropped. */
+const WAITING_MAX = 16;
+/** Our choice: pause after a failed handshake, about its duration. */
+const HANDSHAKE_RETRY_US = 60_000_000;
+/** Pause after a queue drop. Our choice: about the time to drain eight frames. */
+const PAUSE_US = 50_000;
+
+export type SessionSenderState = {
+  readonly initiator: InitiatorState;
+  /** The streams' session; null before the first. */
+  readonly agreement: Agreement | null;
+  readonly waiting: readonly LatentState[];
+  readonly outgoing: OutgoingStreamsState;
+  /** Not reset between sessions, so that late frames match no new stream. */
+  readonly nextStream: number;
+  /** Streams of this session so far. */
+  readonly opened: number;
+  readonly documents: number;
+  readonly sealer: SealerState;
+  readonly pace: AdaptivePrecisionState;
+};
+
+export class SessionSender {
+  readonly #host: Host;
+  readonly #send: Host["send"];
+  readonly #network: LatentNetwork;
+  readonly #initiator: HandshakeInitiator;
+  /** The session that {@link #outgoing} belongs to. */
+  #agreement: Agreement | undefined;
+  #sealer: Sealer | undefined;
+  #outgoing: OutgoingStreams;
+  #waiting: LatentState[];
+  #nextStream: number;
+  #opened: number;
+  #documents: number;
+  #pace: AdaptivePrecisionState;
+  /** Whether the link has a frame that is not yet sent. */
+  #isBusy = false;
+
+  /**
+   * @param send transport for stream frames
+   * @param state a {@link snapshot} to restore
+   */
+  constructor(host: Host, network: LatentNetwork, send: Host["send"], state?: SessionSenderState) {
+    this.#host = host;
+    this.#send = send;
+    this.#network = network;
+    this.#initiator = new HandshakeInitiator(this.#port(), network.capabilities, state?.initiator);
+    this.#agreement = state?.agreement ?? undefined;
+    this.#sealer = this.#agreement && createSealer(this.#agreement, "initiator", network.key, state?.sealer);
+    this.#pace = state?.pace ?? INITIAL_ADAPTIVE_PRECISION;
+    this.#outgoing = new OutgoingStreams(host, network, this.#sealer, this.#onStreamEnded, state?.outgoing);
+    this.#waiting = [...(state?.waiting ?? [])];
+    this.#nextStream = state?.nextStream ?? 1;
+    this.#opened = state?.opened ?? 0;
+    this.#documents = state?.documents ?? 0;
+  }
+
+  /** Resumes after a restart. */
+  start(): void {
+    this.#initiator.resume();
+    this.#scheduleHandshakeRetry();
+    this.#pump();
+  }
+
+  /** The agreement with the next hop, if any. */
+  get agreement(): Agreement | undefined {
+    return this.#initiator.agreement;
+  }
+
+  /** Queues a state, or drops it if the queue is full. */
+  offer(latent: LatentState): void {
+    this.#pace = recordOffer(this.#pace, this.#host.clockUs());
+    if (this.#waiting.length >= WAITING_MAX) this.#host.note("crowded-out");
+    else this.#waiting.push(latent);
+    this.#pump();
+  }
+
+  onHandshake(document: HandshakeDocument): void {
+    const before = this.agreement?.session;
+    this.#initiator.receive(document);
+    this.#scheduleHandshakeRetry();
+    if (this.agreement !== undefined && this.agreement.session !== before) this.#host.note("agreed");
+    this.#pump();
+  }
+
+  /** Handles an ACK or NACK. */
+  onFeedback(streamId: number, control: StreamControl): void {
+    this.#outgoing.onFeedback(streamId, control);
+    this.#pump();
+  }
+
+  /** Sends the next frame; after a drop, which counts as a loss, pauses first. */
+  onFrameSent(outcome: SendOutcome): void {
+    if (outcome === "dropped") this.#host.setTimer(PAUSE_TIMER, PAUSE_US);
+    else {
+      this.#isBusy = false;
+      this.#pump();
+    }
+  }
+
+  onTimer(timer: number): void {
+    const isFailed = this.#initiator.state.phase === "failed";
+    if (timer === PAUSE_TIMER) this.#isBusy = false;
+    else if (timer === RETRY_TIMER) this.#outgoing.retry();
+    else if (isFailed && this.#hasWork) this.#initiator.begin();
+    else {
+      this.#initiator.onTimer();
+      this.#scheduleHandshakeRetry();
+    }
+    this.#pump();
+  }
+
+  snapshot(): SessionSenderState & PlainData {
+    return {
+      initiator: this.#initiator.state,
+      agreement: this.#agreement ?? null,
+      waiting: [...this.#waiting],
+      outgoing: this.#outgoing.snapshot(),
+      nextStream: this.#nextStream,
+      opened: this.#opened,
+      documents: this.#documents,
+      sealer: this.#sealer?.state ?? [],
+      pace: this.#pace,
+    } satisfies SessionSenderState as SessionSenderState & PlainData;
+  }
+
+  get #precision(): Precision {
+    const { precision } = this.#network;
+    return precision === "adaptive" ? currentPrecision(this.#pace) : precision;
+  }
+
+  readonly #onStreamEnded = (tookUs: number): void => {
+    const { level } = this.#pace;
+    if (this.#network.precision !== "adaptive") return;
+    this.#pace = recordTransfer(this.#pace, tookUs);
+    if (this.#pace.level !== level) this.#host.note(this.#pace.level > level ? "coarser" : "finer");
+  };
+
+  get #hasWork(): boolean {
+    return this.#waiting.length + this.#outgoing.latents.length > 0;
+  }
+
+  /** Sends the next frame if the link is idle. */
+  #pump(): void {
+    const { agreement } = this;
+    if (agreement === undefined) this.#startHandshakeIfNeeded();
+    else {
+      if (agreement.session !== this.#agreement?.session) this.#switchSession(agreement);
+      if (!this.#isBusy) this.#sendNext();
+    }
+    const { dueUs } = this.#outgoing;
+    if (dueUs === undefined) this.#host.cancelTimer(RETRY_TIMER);
+    else this.#host.setTimer(RETRY_TIMER, Math.max(0, dueUs - this.#host.clockUs()));
+  }
+
+  #startHandshakeIfNeeded(): void {
+    const { state } = this.#initiator;
+    const isLost = state.phase === "failed" && state.why === "session-lost";
+    if (this.#hasWork && (state.phase === "idle" || isLost)) this.#initiator.begin();
+  }
+
+  #scheduleHandshakeRetry(): void {
+    if (this.#initiator.state.phase === "failed") this.#host.setTimer(HANDSHAKE_TIMER, HANDSHAKE_RETRY_US);
+  }
+
+  /** Restarts the active streams, whose frames are bound to the old session. */
+  #switchSession(agreement: Agreement): void {
+    this.#waiting = [...this.#outgoing.latents, ...this.#waiting];
+    this.#agreement = agreement;
+    this.#sealer = createSealer(agreement, "initiator", this.#network.key);
+    this.#outgoing = new OutgoingStreams(this.#host, this.#network, this.#sealer, this.#onStreamEnded);
+    this.#opened = 0;
+  }
+
+  #sendNext(): void {
+    while (this.#outgoing.latents.length < this.#network.streams && this.#waiting.length > 0) {
+      if (this.#sealer !== undefined && this.#opened === SESSION_STREAMS_MAX) {
+        // The sealer's stream limit is reached: start a session with a new salt.
+        if (this.#outgoing.latents.length === 0) this.#initiator.begin();
+        break;
+      }
+      this.#outgoing.open(this.#nextStream++, this.#waiting.shift()!, this.#precision);
+      this.#opened++;
+    }
+    const to = this.#host.nextHopToGateway();
+    const wire = to === undefined || this.agreement === undefined ? undefined : this.#outgoing.next();
+    if (to === undefined || wire === undefined) return;
+    this.#isBusy = true;
+    this.#send(to, wire, STREAM_TOKEN);
+  }
+
+  #port() {
+    return {
+      clockUs: () => this.#host.clockUs(),
+      random: () => this.#host.random(),
+      send: (document: JsonObject) => {
+        const to = this.#host.nextHopToGateway();
+        const frame = handshakeFrame(document, this.#documents++, this.#network);
+        if (to !== undefined) this.#host.send(to, frame, 0);
+      },
+      spacesDiffer: (theirs: string, own: string) =>
+        reportSpaceMismatch(this.#host, this.#host.nextHopToGateway(), theirs, own),
+      setTimer: (delayUs: number) => this.#host.setTimer(HANDSHAKE_TIMER, delayUs),
+      cancelTimer: () => this.#host.cancelTimer(HANDSHAKE_TIMER),
+    };
+  }
+}

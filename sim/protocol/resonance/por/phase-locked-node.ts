@@ -1,0 +1,63 @@
+/** Adds phase locking to any protocol's node: beacons go to the lock, everything else to the wrapped node. */
+import type { Address, Host, PlainData, Protocol, ProtocolNode, SendOutcome } from "../../../host.ts";
+import { NodeLayer } from "../node-layer.ts";
+import { looksLikeBeacon } from "./beacon.ts";
+import { BEACON_TIMER, BEACON_TOKEN, PhaseLock, type PhaseNetwork, type PhaseState } from "./phase-lock.ts";
+import { FtspLock, type FtspState } from "./ftsp-lock.ts";
+
+/** `phase` is null after a restart. */
+export type PhaseLockedState = { readonly phase: PhaseState | FtspState | null; readonly protocol: PlainData };
+
+export class PhaseLockedNode extends NodeLayer {
+  protected readonly inner: ProtocolNode;
+  readonly #lock: PhaseLock | FtspLock;
+
+  /** @param inner must not use {@link BEACON_TIMER}, {@link BEACON_TOKEN} or streams */
+  constructor(inner: ProtocolNode, lock: PhaseLock | FtspLock) {
+    super();
+    this.inner = inner;
+    this.#lock = lock;
+  }
+
+  override start(): void {
+    this.#lock.start();
+    this.inner.start();
+  }
+  override onFrame(frame: Uint8Array, from: Address, ageUs?: number): void {
+    if (looksLikeBeacon(frame)) this.#lock.onFrame(frame, ageUs);
+    else this.inner.onFrame(frame, from, ageUs);
+  }
+  override onSendOutcome(token: number, outcome: SendOutcome): void {
+    if (token === BEACON_TOKEN) this.#lock.onSent();
+    else this.inner.onSendOutcome(token, outcome);
+  }
+  override onTimer(timer: number): void {
+    if (timer === BEACON_TIMER) this.#lock.onTimer();
+    else this.inner.onTimer(timer);
+  }
+  snapshot(): PhaseLockedState {
+    return { phase: this.#lock.snapshot(), protocol: this.inner.snapshot() };
+  }
+}
+
+function createLock(host: Host, network: PhaseNetwork, state?: PhaseState | FtspState): PhaseLock | FtspLock {
+  if (network.rule === "root") return new FtspLock(host, network, state as FtspState | undefined);
+  return new PhaseLock(host, network, state as PhaseState | undefined);
+}
+
+/** Wraps a protocol so that its nodes are phase-locked. */
+export function withPhaseLock(protocol: Protocol, network: PhaseNetwork): Protocol {
+  const { identityIn, storedOf } = protocol;
+  return {
+    ...protocol,
+    ...(identityIn && { identityIn: (frame) => (looksLikeBeacon(frame) ? undefined : identityIn(frame)) }),
+    ...(storedOf && {
+      storedOf: (state) => ({ phase: null, protocol: storedOf((state as PhaseLockedState).protocol) }),
+    }),
+    create: (host: Host) => new PhaseLockedNode(protocol.create(host), createLock(host, network)),
+    restore: (host: Host, state: PlainData) => {
+      const { phase, protocol: inner } = state as PhaseLockedState;
+      return new PhaseLockedNode(protocol.restore(host, inner), createLock(host, network, phase ?? undefined));
+    },
+  };
+}

@@ -1,0 +1,129 @@
+/** Settings of Proof-of-Resonance phase locking, and the stand-alone `por` protocol. */
+
+import type { Values } from "../../../base/parameters.ts";
+import { describe } from "../../../base/parameters.ts";
+import type { Host, PlainData, Protocol } from "../../../host.ts";
+import type { Facts } from "../../mesh/counters.ts";
+import { FORWARDING_COUNTERS } from "../../mesh/counters.ts";
+import { BaseNode } from "../../mesh/base-node.ts";
+import { defineProtocol } from "../../mesh/protocol-model.ts";
+import { BeaconCodecs } from "./beacon.ts";
+import { withPhaseLock } from "./phase-locked-node.ts";
+import type { PhaseNetwork } from "./phase-lock.ts";
+
+export const phaseParameters = describe({
+  coupling: {
+    type: "choice",
+    doc: "How a node adjusts to others: towards their mean, by the sine of each difference (Kuramoto), with each pulse (Mirollo and Strogatz), or to the gateway's clock alone, which is flooded (FTSP).",
+    options: ["mean", "kuramoto", "pulse", "root"],
+    default: "mean",
+    source: "SemeAIPletinnya/proof-of-resonance-online, por_core/phase_lock.py: towards the local mean",
+  },
+  strength: {
+    type: "number",
+    doc: "Of the coupling: the share of the way to the mean, Kuramoto's K a round, or a pulse's ε.",
+    exclusiveMinimum: 0,
+    maximum: 2,
+    default: 0.5,
+    source: "own choice: halfway; the published chain takes 0.15 of the way, in steps that cost nothing",
+  },
+  beacon: {
+    type: "quantity",
+    dimension: "time",
+    doc: "How often a phase-locked node sends a beacon at most: fewer where three neighbours agree.",
+    minimum: 1_000,
+    default: "2 min",
+    source:
+      "own choice: clocks of ±20 ppm then diverge by less than the guard, even before a node has estimated its drift",
+  },
+  search: {
+    type: "quantity",
+    dimension: "time",
+    doc: "The same for a node that is not phase-locked.",
+    minimum: 1_000,
+    default: "5 s",
+    source: "own choice: a strobe of 125 ms then takes a fortieth of a node's time",
+  },
+  guard: {
+    type: "quantity",
+    dimension: "time",
+    doc: "How far neighbours may be off while a node considers itself phase-locked; frames are repeated around a beat for so long.",
+    exclusiveMinimum: 0,
+    default: "5 ms",
+    source: "own choice: twice what clocks of ±20 ppm diverge by in a beacon's interval, and reserve",
+  },
+  period: {
+    type: "quantity",
+    dimension: "time",
+    doc: "Of the oscillator, where no radio follows its node; else it is the radio's own interval.",
+    minimum: 1_000,
+    default: "125 ms",
+    source: "A. Dunkels, SICS T2011:13: 8 channel checks a second",
+  },
+});
+
+export const PHASE_COUNTERS = {
+  beacon: "a node broadcast its phase",
+  "in-step": "its neighbours' phases came within its guard",
+  "out-of-step": "its neighbours' phases no longer are within its guard",
+} as const satisfies Facts;
+
+/** Builds the configuration shared by all nodes. */
+export function buildPhaseNetwork(settings: Values<typeof phaseParameters>): PhaseNetwork {
+  const { coupling, strength, beacon, search, guard, period } = settings;
+  return {
+    rule: coupling,
+    strength,
+    beaconUs: beacon,
+    searchUs: search,
+    guardUs: guard,
+    periodUs: period,
+    spaces: new BeaconCodecs(),
+  };
+}
+
+/** Describes the phase locking for the user. */
+export function phaseNotes({ coupling, beacon, guard }: Values<typeof phaseParameters>): string[] {
+  const every = `every ${beacon / 1e6} s`;
+  const within = `with neighbours within ${guard / 1000} ms`;
+  if (coupling === "root")
+    return [`Phase locking to the gateway's clock: a beacon ${every}, strobed for a whole interval, ${within}.`];
+  return [
+    `Phase locking by ${coupling} coupling: at most a beacon ${every} once locked, ${within}; before that, whole intervals are strobed.`,
+  ];
+}
+
+// `por`: Proof-of-Resonance without other traffic, to measure the cost of phase locking.
+
+/** A node that sends nothing. */
+class IdleNode extends BaseNode {
+  readonly #host: Host;
+
+  constructor(host: Host) {
+    super();
+    this.#host = host;
+  }
+  override onFrame(): void {
+    this.#host.note("malformed");
+  }
+  snapshot(): PlainData {
+    return null;
+  }
+}
+
+const idleProtocol: Protocol = {
+  sampleWork: { operations: 0, bytes: 0 },
+  create: (host) => new IdleNode(host),
+  restore: (host) => new IdleNode(host),
+};
+
+export const por = defineProtocol({
+  summary: "Synchronises nodes by phase-locked beacons and sends nothing else: the cost of synchronisation.",
+  source: "SemeAIPletinnya/proof-of-resonance-online, carried over from a chain to a network",
+  parameters: phaseParameters,
+  build: (settings) => withPhaseLock(idleProtocol, buildPhaseNetwork(settings)),
+  notes: (settings) => ["Nothing is sensed or reported.", ...phaseNotes(settings)],
+  signsOfLife: () => [],
+  carriesTexts: true,
+  facts: { malformed: FORWARDING_COUNTERS.malformed, ...PHASE_COUNTERS },
+});

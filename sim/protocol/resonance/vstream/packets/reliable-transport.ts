@@ -1,0 +1,366 @@
+/** QUIC-like reliable transport between a node and its neighbours: acknowledgements, loss detection and retransmission. */
+
+import type { Address, Host } from "../../../../host.ts";
+import type { Acknowledgement, FramePacket } from "./packet-codec.ts";
+import { decodePacket, encodeAcknowledgement, encodePacket, WINDOW } from "./packet-codec.ts";
+
+// RTT estimation and loss timers: RFC 9002, 5.3, 6.1.2 and 6.2.1. TCP with RACK is similar (RFC 8985).
+
+/** kInitialRtt. */
+const INITIAL_RTT_US = 333_000;
+/** kTimeThreshold. */
+const TIME_THRESHOLD = 9 / 8;
+/** kGranularity. */
+const GRANULARITY_US = 1000;
+/** RFC 9000, clause 18.2: the default of max_ack_delay. */
+const MAX_ACK_DELAY_US = 25_000;
+/** RFC 6298, clause 2.5: an upper bound of the timeout. */
+const TIMEOUT_MAX_US = 60_000_000;
+
+type RoundTrip = { readonly latestUs: number; readonly smoothedUs: number; readonly variationUs: number };
+
+export const INITIAL_ROUND_TRIP: RoundTrip = {
+  latestUs: 0,
+  smoothedUs: INITIAL_RTT_US,
+  variationUs: INITIAL_RTT_US / 2,
+};
+
+export function updateRoundTrip({ latestUs, smoothedUs, variationUs }: RoundTrip, roundTripUs: number): RoundTrip {
+  if (latestUs === 0) return { latestUs: roundTripUs, smoothedUs: roundTripUs, variationUs: roundTripUs / 2 };
+  return {
+    latestUs: roundTripUs,
+    smoothedUs: (7 * smoothedUs + roundTripUs) / 8,
+    variationUs: (3 * variationUs + Math.abs(smoothedUs - roundTripUs)) / 4,
+  };
+}
+
+/** Time threshold after which a packet is declared lost if a later one was acknowledged. */
+export function lossDelayUs({ latestUs, smoothedUs }: RoundTrip): number {
+  return Math.ceil(Math.max(GRANULARITY_US, TIME_THRESHOLD * Math.max(latestUs, smoothedUs)));
+}
+
+/**
+ * Probe timeout (PTO), counted from the last packet sent.
+ * @param times consecutive timeouts so far
+ */
+export function probeTimeoutUs({ smoothedUs, variationUs }: RoundTrip, times: number): number {
+  let timeout = smoothedUs + Math.max(GRANULARITY_US, 4 * variationUs) + MAX_ACK_DELAY_US;
+  for (let n = 0; n < times && timeout < TIMEOUT_MAX_US; n++) timeout *= 2;
+  return Math.ceil(Math.min(TIMEOUT_MAX_US, timeout));
+}
+
+// Receiving side: acknowledges packets and delivers each frame once, in send order or on arrival.
+
+/** RFC 9000, 13.2.2: acknowledge every second packet. */
+const PACKETS_TO_ACKNOWLEDGE = 2;
+
+type InboundState = {
+  readonly connection: number;
+  /** Ordinal of the first missing frame. */
+  readonly next: number;
+  /** Frames received beyond `next`; null once delivered. */
+  readonly beyond: readonly (readonly [ordinal: number, frame: Uint8Array | null])[];
+  /** Most recent packet numbers, highest first. */
+  readonly numbers: readonly number[];
+  /** Packets since the last acknowledgement. */
+  readonly unsaid: number;
+  /** Acknowledgement deadline in local time. */
+  readonly dueUs: number | null;
+};
+
+function initialInboundState(connection: number): InboundState {
+  return { connection, next: 0, beyond: [], numbers: [], unsaid: 0, dueUs: null };
+}
+
+class Inbound {
+  readonly #isOrdered: boolean;
+  readonly #acknowledge: (packet: Uint8Array) => void;
+  #s: InboundState;
+
+  /** @param isOrdered deliver in order, as TCP does */
+  constructor(isOrdered: boolean, acknowledge: (packet: Uint8Array) => void, state = initialInboundState(0)) {
+    this.#isOrdered = isOrdered;
+    this.#acknowledge = acknowledge;
+    this.#s = state;
+  }
+
+  get state(): InboundState {
+    return this.#s;
+  }
+
+  /** Returns the frames that can now be delivered. */
+  receive(packet: FramePacket, nowUs: number): readonly Uint8Array[] {
+    if (packet.connection !== this.#s.connection) this.#s = initialInboundState(packet.connection);
+    this.#count(packet.number, nowUs);
+    return this.#take(packet);
+  }
+
+  /** Sends the delayed acknowledgement if due. */
+  onTimer(nowUs: number): void {
+    const { dueUs, connection, numbers } = this.#s;
+    if (dueUs === null || dueUs > nowUs) return;
+    this.#s = { ...this.#s, unsaid: 0, dueUs: null };
+    this.#acknowledge(encodeAcknowledgement(connection, numbers));
+  }
+
+  /** Out-of-order packets are acknowledged at once to speed up loss detection (RFC 9000, 13.2.1). */
+  #count(number: number, nowUs: number): void {
+    const { numbers: before, dueUs } = this.#s;
+    const isNext = number === (before[0] ?? -1) + 1;
+    const numbers = [...new Set([number, ...before])].sort((a, b) => b - a).slice(0, WINDOW);
+    const unsaid = this.#s.unsaid + 1;
+    const isDue = !isNext || unsaid >= PACKETS_TO_ACKNOWLEDGE;
+    this.#s = { ...this.#s, numbers, unsaid, dueUs: isDue ? nowUs : (dueUs ?? nowUs + MAX_ACK_DELAY_US) };
+    this.onTimer(nowUs);
+  }
+
+  #take({ ordinal, oldest, frame }: FramePacket): readonly Uint8Array[] {
+    const beyond = new Map(this.#s.beyond);
+    const ready: Uint8Array[] = [];
+    let { next } = this.#s;
+    if (ordinal >= next && !beyond.has(ordinal)) {
+      if (!this.#isOrdered) ready.push(frame);
+      beyond.set(ordinal, this.#isOrdered ? frame.slice() : null);
+    }
+    const handOver = (from: number) => {
+      const held = beyond.get(from);
+      if (held) ready.push(held);
+      beyond.delete(from);
+    };
+    // Frames below `oldest` were acknowledged before this node lost its state.
+    for (const skipped of [...beyond.keys()].sort((a, b) => a - b)) if (skipped < oldest) handOver(skipped);
+    next = Math.max(next, oldest);
+    while (beyond.has(next)) handOver(next++);
+    this.#s = { ...this.#s, next, beyond: [...beyond] };
+    return ready;
+  }
+}
+
+// Sending side: retransmits with QUIC's loss detection (RFC 9002, 6), under a new packet number. There is no congestion control, because
+// losses on these links are random, not caused by congestion.
+
+/** kPacketThreshold: the reordering, in packets, at which a packet is declared lost. */
+const PACKET_THRESHOLD = 3;
+
+type NumberedFrame = { readonly ordinal: number; readonly frame: Uint8Array };
+type InFlightPacket = { readonly number: number; readonly ordinal: number; readonly sentAtUs: number };
+
+type OutboundState = {
+  readonly connection: number;
+  readonly nextNumber: number;
+  readonly nextOrdinal: number;
+  /** Unacknowledged, in order. */
+  readonly frames: readonly NumberedFrame[];
+  /** Packets in flight, in send order. */
+  readonly flying: readonly InFlightPacket[];
+  /** Frames waiting for room in the window. */
+  readonly waiting: readonly (readonly [frame: Uint8Array, token: number])[];
+  /** The highest number acknowledged. */
+  readonly highest: number;
+  readonly roundTrip: RoundTrip;
+  /** Consecutive timeouts. */
+  readonly timeouts: number;
+};
+
+/**
+ * Creates the state of a new connection.
+ * @param connection a random ID
+ */
+export function initialOutboundState(connection: number): OutboundState {
+  return {
+    ...{ connection, nextNumber: 0, nextOrdinal: 0, frames: [], flying: [], waiting: [] },
+    ...{ highest: -1, roundTrip: INITIAL_ROUND_TRIP, timeouts: 0 },
+  };
+}
+
+export class Outbound {
+  readonly #send: (packet: Uint8Array, token: number | undefined) => void;
+  #s: OutboundState;
+
+  /** @param send transmits a packet with its frame's token; retransmissions have no token */
+  constructor(state: OutboundState, send: (packet: Uint8Array, token: number | undefined) => void) {
+    this.#s = state;
+    this.#send = send;
+  }
+
+  get state(): OutboundState {
+    return this.#s;
+  }
+
+  /** The next timer deadline in local time, if any. */
+  get dueUs(): number | undefined {
+    const { flying, highest, roundTrip, timeouts } = this.#s;
+    const overtaken = flying.find(({ number }) => number < highest);
+    if (overtaken !== undefined) return overtaken.sentAtUs + lossDelayUs(roundTrip);
+    const last = flying.at(-1);
+    return last && last.sentAtUs + probeTimeoutUs(roundTrip, timeouts);
+  }
+
+  offer(frame: Uint8Array, token: number, nowUs: number): void {
+    this.#s = { ...this.#s, waiting: [...this.#s.waiting, [frame, token]] };
+    this.#fill(nowUs);
+  }
+
+  onAcknowledgement({ connection, numbers }: Acknowledgement, nowUs: number): void {
+    const { flying, frames, highest, roundTrip } = this.#s;
+    const news = connection === this.#s.connection ? flying.filter(({ number }) => numbers.includes(number)) : [];
+    if (news.length === 0) return;
+    const last = news.at(-1)!;
+    const arrived = new Set(news.map(({ ordinal }) => ordinal));
+    this.#s = {
+      ...this.#s,
+      frames: frames.filter(({ ordinal }) => !arrived.has(ordinal)),
+      flying: flying.filter(({ ordinal }) => !arrived.has(ordinal)),
+      highest: Math.max(highest, last.number),
+      // Sample the RTT from the highest only: the others may include ACK delay.
+      roundTrip: last.number === numbers[0] ? updateRoundTrip(roundTrip, nowUs - last.sentAtUs) : roundTrip,
+      timeouts: 0,
+    };
+    this.#repeatLost(nowUs);
+    this.#fill(nowUs);
+  }
+
+  onTimer(nowUs: number): void {
+    const { dueUs } = this;
+    if (dueUs === undefined || dueUs > nowUs) return;
+    if (this.#repeatLost(nowUs)) return;
+    this.#s = { ...this.#s, timeouts: this.#s.timeouts + 1 };
+    this.#launch(this.#s.frames[0], undefined, nowUs);
+  }
+
+  /** Retransmits lost packets; returns whether there were any. */
+  #repeatLost(nowUs: number): boolean {
+    const { flying, frames, highest, roundTrip } = this.#s;
+    const sentBeforeUs = nowUs - lossDelayUs(roundTrip);
+    const lost = flying.filter(
+      ({ number, sentAtUs }) => number < highest && (number <= highest - PACKET_THRESHOLD || sentAtUs <= sentBeforeUs),
+    );
+    for (const { ordinal } of lost) this.#launch(frames.find((frame) => frame.ordinal === ordinal)!, undefined, nowUs);
+    return lost.length > 0;
+  }
+
+  /** Sends waiting frames while the window has room. */
+  #fill(nowUs: number): void {
+    for (;;) {
+      const { waiting, nextOrdinal: ordinal, frames } = this.#s;
+      if (waiting.length === 0 || ordinal - (frames[0]?.ordinal ?? ordinal) >= WINDOW) return;
+      const [frame, token] = waiting[0];
+      this.#s = {
+        ...this.#s,
+        waiting: waiting.slice(1),
+        nextOrdinal: ordinal + 1,
+        frames: [...frames, { ordinal, frame }],
+      };
+      this.#launch({ ordinal, frame }, token, nowUs);
+    }
+  }
+
+  #launch({ ordinal, frame }: NumberedFrame, token: number | undefined, nowUs: number): void {
+    const { connection, nextNumber: number, frames, flying } = this.#s;
+    const others = flying.filter((packet) => packet.ordinal !== ordinal);
+    this.#s = {
+      ...this.#s,
+      nextNumber: number + 1,
+      flying: [...others, { number, ordinal, sentAtUs: nowUs }],
+    };
+    this.#send(encodePacket({ connection, number, ordinal, oldest: frames[0].ordinal, frame }), token);
+  }
+}
+
+/** Connection IDs have 32 bits. */
+const CONNECTION_IDS = 4_294_967_296;
+
+/** Serialisable state of all connections. */
+export type ReliableTransportState = {
+  readonly outbound: readonly (readonly [to: Address, state: OutboundState])[];
+  readonly inbound: readonly (readonly [from: Address, state: InboundState])[];
+};
+
+export class ReliableTransport {
+  readonly #host: Host;
+  readonly #timer: number;
+  readonly #isOrdered: boolean;
+  readonly #outbound: Map<Address, Outbound>;
+  readonly #inbound: Map<Address, Inbound>;
+
+  /**
+   * @param timer the host timer reserved for this transport
+   * @param isOrdered whether a lost frame blocks later ones, as in TCP
+   * @param state a saved {@link snapshot}
+   */
+  constructor(
+    host: Host,
+    timer: number,
+    isOrdered: boolean,
+    state: ReliableTransportState = { outbound: [], inbound: [] },
+  ) {
+    this.#host = host;
+    this.#timer = timer;
+    this.#isOrdered = isOrdered;
+    this.#outbound = new Map(state.outbound.map(([to, one]) => [to, this.#outboundTo(to, one)]));
+    this.#inbound = new Map(state.inbound.map(([from, one]) => [from, this.#inboundFrom(from, one)]));
+  }
+
+  /** Like the host's `send`; the outcome is reported once the window has room. */
+  send(to: Address, frame: Uint8Array, token: number): void {
+    const known = this.#outbound.get(to);
+    const outbound =
+      known ?? this.#outboundTo(to, initialOutboundState(Math.floor(this.#host.random() * CONNECTION_IDS)));
+    if (known === undefined) this.#outbound.set(to, outbound);
+    outbound.offer(frame, token, this.#host.clockUs());
+    this.setTimer();
+  }
+
+  /**
+   * Receives a packet and returns the frames that can be delivered.
+   * @throws StreamError
+   */
+  hear(bytes: Uint8Array, from: Address): readonly Uint8Array[] {
+    const packet = decodePacket(bytes);
+    const nowUs = this.#host.clockUs();
+    let frames: readonly Uint8Array[] = [];
+    if (packet.kind === "acknowledgement") this.#outbound.get(from)?.onAcknowledgement(packet, nowUs);
+    else {
+      const inbound = this.#inbound.get(from) ?? this.#inboundFrom(from);
+      this.#inbound.set(from, inbound);
+      frames = inbound.receive(packet, nowUs);
+    }
+    this.setTimer();
+    return frames;
+  }
+
+  onTimer(): void {
+    const nowUs = this.#host.clockUs();
+    for (const one of [...this.#inbound.values(), ...this.#outbound.values()]) one.onTimer(nowUs);
+    this.setTimer();
+  }
+
+  /** Arms the timer for the earliest deadline; also call it after a restart. */
+  setTimer(): void {
+    const due = [
+      ...[...this.#inbound.values()].map(({ state }) => state.dueUs ?? Number.POSITIVE_INFINITY),
+      ...[...this.#outbound.values()].map(({ dueUs }) => dueUs ?? Number.POSITIVE_INFINITY),
+    ];
+    const firstUs = Math.min(...due);
+    if (firstUs === Number.POSITIVE_INFINITY) this.#host.cancelTimer(this.#timer);
+    else this.#host.setTimer(this.#timer, Math.max(0, firstUs - this.#host.clockUs()));
+  }
+
+  snapshot(): ReliableTransportState {
+    return {
+      outbound: [...this.#outbound].map(([to, { state }]) => [to, state]),
+      inbound: [...this.#inbound].map(([from, { state }]) => [from, state]),
+    };
+  }
+
+  #outboundTo(to: Address, state: OutboundState): Outbound {
+    return new Outbound(state, (packet, token) => {
+      if (token === undefined) this.#host.note("sent-again");
+      this.#host.send(to, packet, token ?? 0);
+    });
+  }
+
+  #inboundFrom(from: Address, state?: InboundState): Inbound {
+    return new Inbound(this.#isOrdered, (packet) => this.#host.send(from, packet, 0), state);
+  }
+}

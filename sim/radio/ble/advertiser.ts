@@ -1,0 +1,168 @@
+/**
+ * Bluetooth LE advertising events: a node sends its message on each of the three channels and repeats this at intervals. There is no CCA
+ * and no acknowledgement.
+ */
+
+import type { RngKeyArray } from "../../base/random.ts";
+import { uniformBelow } from "../../base/random.ts";
+import type { SendOutcome } from "../../host.ts";
+import type { Kernel } from "../../kernel/kernel.ts";
+import { RADIO_MODE } from "../../net/air/channel-types.ts";
+import { type Transmission, TransmissionPool, TransmissionQueues } from "../../net/transmission-pool.ts";
+import type { AdvertisingChannels } from "./advertising-channels.ts";
+import { airtimeUs, CHANNELS, frameBytes, LONGEST_DELAY_US } from "./standard.ts";
+
+/** Gap between the packets of an event (T_IFS). The standard allows up to 10 ms. */
+export const INTER_FRAME_SPACE_US = 150;
+
+/** Advertising events per message, and their interval. */
+export interface Repetition {
+  readonly events: number;
+  readonly intervalUs: number;
+}
+
+export interface AdvertiserOptions {
+  readonly kernel: Kernel;
+  readonly channels: AdvertisingChannels;
+  readonly delayKeys: RngKeyArray;
+  readonly queueFrames: number;
+}
+
+export interface AdvertiserListener {
+  /**
+   * A node starts or stops transmitting.
+   * @param isFirst whether an event begins
+   */
+  transmits(node: number, isOn: boolean, isFirst?: boolean): void;
+  /**
+   * A packet is about to be sent.
+   * @param count packets of this message already sent
+   */
+  packetOnAir(node: number, message: Transmission, bytes: number, count: number): void;
+  packetOver(node: number, lastedUs: number, count: number): void;
+  /** A node has finished advertising a message. */
+  over(node: number, message: Transmission): void;
+  sendEnded(node: number, token: number, outcome: SendOutcome): void;
+}
+
+export class Advertiser {
+  /** Whether the protocol schedules transmissions: each message is then sent once, with its own AD type. */
+  isDriven = false;
+  private readonly parts: AdvertiserOptions;
+  private readonly repetition: Repetition;
+  private readonly listener: AdvertiserListener;
+  private readonly pool = new TransmissionPool();
+  private readonly queues: TransmissionQueues;
+  /** Per node: packets sent of the current message. */
+  private readonly sent: Int32Array;
+  private readonly isOnAir: Uint8Array;
+  /** Per node: generation counter that invalidates stale events. */
+  private readonly serial: Int32Array;
+  private readonly draws: Uint32Array;
+  private delayKeys: RngKeyArray;
+  private readonly beginKind: number;
+  private readonly endKind: number;
+
+  constructor(nodes: number, parts: AdvertiserOptions, repetition: Repetition, listener: AdvertiserListener) {
+    this.parts = parts;
+    this.repetition = repetition;
+    this.listener = listener;
+    this.queues = new TransmissionQueues(nodes, this.pool);
+    this.sent = new Int32Array(nodes);
+    this.isOnAir = new Uint8Array(nodes);
+    this.serial = new Int32Array(nodes);
+    this.draws = new Uint32Array(nodes);
+    this.delayKeys = parts.delayKeys;
+    const planned = (name: string, act: (node: number) => void) =>
+      parts.kernel.register(name, (node, serial) => {
+        if (serial === this.serial[node]) act(node);
+      });
+    this.beginKind = planned("advertisement", (node) => this.begin(node));
+    this.endKind = planned("advertisement ends", (node) => this.end(node));
+  }
+
+  rekey(delayKeys: RngKeyArray): void {
+    this.delayKeys = delayKeys;
+  }
+
+  buffer(bytes: number): Uint8Array {
+    return this.pool.buffer(bytes);
+  }
+
+  currentMessage(node: number): Transmission {
+    return this.pool.at(this.queues.first(node));
+  }
+
+  /** Returns false if the node's queue is full. */
+  push(node: number, to: number, frame: Uint8Array, token: number): boolean {
+    const waiting = this.queues.length(node);
+    if (waiting >= this.parts.queueFrames) return false;
+    this.queues.push(node, this.pool.allocate(node, to, frame, token, 0));
+    if (waiting === 0) this.begin(node);
+    return true;
+  }
+
+  /** On node failure: aborts the transmission and empties the queue. */
+  clear(node: number): void {
+    this.serial[node]++;
+    if (this.isOnAir[node] === 1) this.parts.channels.end(node, this.sent[node] % CHANNELS, false);
+    this.isOnAir[node] = 0;
+    this.sent[node] = 0;
+    this.queues.clear(node);
+  }
+
+  private begin(node: number): void {
+    const { channels, kernel } = this.parts;
+    const message = this.currentMessage(node);
+    const serial = ++this.serial[node];
+    const count = this.sent[node];
+    const bytes = frameBytes(message.frame.length, this.isDriven);
+    channels.set(node, RADIO_MODE.transmitting, "half-duplex");
+    this.listener.transmits(node, true, count % CHANNELS === 0);
+    // The battery may have run out.
+    if (serial !== this.serial[node]) return;
+    this.isOnAir[node] = 1;
+    this.listener.packetOnAir(node, message, bytes, count);
+    channels.begin(node, count % CHANNELS, bytes, message.to);
+    kernel.after(airtimeUs(bytes), node, this.endKind, serial);
+  }
+
+  private end(node: number): void {
+    const { channels, kernel } = this.parts;
+    const count = this.sent[node];
+    const channel = count % CHANNELS;
+    const serial = ++this.serial[node];
+    const isLast = channel === CHANNELS - 1;
+    this.listener.packetOver(node, airtimeUs(frameBytes(this.currentMessage(node).frame.length, this.isDriven)), count);
+    this.listener.transmits(node, false);
+    if (serial !== this.serial[node]) return;
+    this.isOnAir[node] = 0;
+    if (isLast) channels.set(node, RADIO_MODE.listening);
+    channels.end(node, channel, true);
+    if (serial !== this.serial[node]) return;
+    this.sent[node]++;
+    if (isLast) this.scheduleNextEvent(node);
+    else kernel.after(INTER_FRAME_SPACE_US, node, this.beginKind, serial);
+  }
+
+  /** After an event: repeats the message up to the limit, unless a newer one is waiting. */
+  private scheduleNextEvent(node: number): void {
+    const { events, intervalUs } = this.repetition;
+    const isDone = this.isDriven || this.sent[node] >= CHANNELS * events || this.queues.length(node) > 1;
+    const serial = this.serial[node];
+    if (isDone) this.finish(node);
+    if (serial !== this.serial[node] || this.queues.length(node) === 0) return;
+    const delayUs = uniformBelow(this.delayKeys.at(node), this.draws[node]++, LONGEST_DELAY_US + 1);
+    this.parts.kernel.after(this.isDriven ? INTER_FRAME_SPACE_US : intervalUs + delayUs, node, this.beginKind, serial);
+  }
+
+  private finish(node: number): void {
+    const index = this.queues.first(node);
+    const message = this.pool.at(index);
+    const { token } = message;
+    this.listener.over(node, message);
+    this.sent[node] = 0;
+    this.queues.drop(node, index);
+    this.listener.sendEnded(node, token, "sent");
+  }
+}

@@ -1,0 +1,207 @@
+/** Bluetooth LE link layer: carries frames in advertisements and records radio states in the energy ledger. */
+import type { RngKeyArray, RngPurpose } from "../../base/random.ts";
+import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
+import type { Address } from "../../host.ts";
+import type { EndedReceptions } from "../../net/air/channel-types.ts";
+import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts";
+import type { RadioRows } from "../../net/air/power-rows.ts";
+import { findLink, longestRow } from "../../net/air/power-rows.ts";
+import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
+import type { StochasticLinkLayer } from "../../net/link-layer.ts";
+import type { LinkLayerParts } from "../../net/medium.ts";
+import { frameOutcomeIndex } from "../../net/frame-outcome.ts";
+import { deriveNodeKeys } from "../../net/purpose-keys.ts";
+import type { Transmission } from "../../net/transmission-pool.ts";
+import { AdvertisingChannels } from "./advertising-channels.ts";
+import { Advertiser, type AdvertiserListener } from "./advertiser.ts";
+import { bleNeighbours } from "./reachability.ts";
+import { type BleSpec, SCAN } from "./spec.ts";
+import { airtimeUs, BEACON_BYTES, ELEMENT_PAYLOAD_BYTES, frameBytes } from "./standard.ts";
+
+const RECEIVED = frameOutcomeIndex("received");
+/** The receiver has seen no packet of the message. */
+const NO_OUTCOME = -1;
+
+export class BleLinkLayer extends BaseRadioLinkLayer<BleSpec> implements StochasticLinkLayer, AdvertiserListener {
+  private readonly channels: AdvertisingChannels;
+  private readonly events: Advertiser;
+  /** Links to nodes that scan. */
+  private readonly scannerLinks: RadioRows;
+  /** Per link: outcome code of the message being advertised, or {@link NO_OUTCOME}. */
+  private readonly outcomes: Int8Array;
+  /** Scratch buffers: receivers that missed a whole message, and the reasons. */
+  private readonly lostAt: Int32Array;
+  private readonly lostBy: Int32Array;
+
+  constructor(spec: BleSpec, parts: LinkLayerParts) {
+    super(spec, parts, (node) => bleNeighbours(spec, node));
+    const { kernel } = parts;
+    const keysFor = (purpose: RngPurpose) => deriveNodeKeys(parts, parts.seed, purpose);
+    const { scans, queueFrames } = spec;
+    const rows = scannerRows(spec.rows, scans);
+    this.scannerLinks = rows;
+    this.outcomes = new Int8Array(rows.receiver.length).fill(NO_OUTCOME);
+    this.lostAt = new Int32Array(longestRow(rows));
+    this.lostBy = new Int32Array(longestRow(rows));
+    this.channels = new AdvertisingChannels(
+      {
+        spec: { ...spec, rows },
+        clock: kernel,
+        frameErrorKeys: keysFor("frame-error"),
+        phaseKeys: keysFor("listening-phase"),
+        clockDriftPpm: parts.clockDriftPpm,
+        isTaken: this.isFrameLost,
+      },
+      {
+        ended: (from, finished, at, to) => this.onPacketsDecoded(from, finished, at, to),
+        missed: (node, from, why) => this.note(findLink(rows, from, node), frameOutcomeIndex(why)),
+      },
+    );
+    const eventParts = { kernel, channels: this.channels, delayKeys: keysFor("mac-backoff"), queueFrames };
+    this.events = new Advertiser(rows.nodes, eventParts, spec, this);
+  }
+
+  get mtuBytes(): number {
+    return this.events.isDriven ? ELEMENT_PAYLOAD_BYTES : BEACON_BYTES;
+  }
+
+  /** Always true: an advertisement has no room for IP headers, so messages are sent unchanged. */
+  get isDriven(): boolean {
+    return true;
+  }
+
+  set isDriven(isDriven: boolean) {
+    this.events.isDriven = isDriven;
+  }
+
+  airtimeUs(_node: number, messageBytes: number): number {
+    return airtimeUs(frameBytes(messageBytes, this.events.isDriven));
+  }
+
+  buffer(bytes: number): Uint8Array {
+    return this.events.buffer(bytes);
+  }
+
+  send(node: number, to: Address, frame: Uint8Array, token: number): void {
+    if (this.events.push(node, to, frame, token)) return;
+    this.parts.listener.frameOutcome(node, node, "queue-full");
+    this.sendEnded(node, token, "dropped");
+  }
+
+  nodeUp(node: number): void {
+    this.channels.set(node, RADIO_MODE.listening);
+    this.setRadioState(node, this.restState(node));
+  }
+
+  nodeDown(node: number): void {
+    this.events.clear(node);
+    this.channels.set(node, RADIO_MODE.down, "receiver-down");
+    this.setRadioState(node, POWER_STATE.off);
+    this.clearOutcomes(node);
+  }
+
+  /** Switches the receiver of a node that scans on demand; no effect on other nodes. */
+  listen(node: number, isOn: boolean): void {
+    if (this.spec.scans[node] !== SCAN.told) return;
+    this.channels.setScanning(node, isOn);
+    if (this.parts.ledger.radio(node) !== POWER_STATE.transmit) this.setRadioState(node, this.restState(node));
+  }
+
+  receivingUs(node: number): number {
+    return this.channels.lockedUs(node);
+  }
+
+  protected rekey(frameError: RngKeyArray, backoff: RngKeyArray): void {
+    this.channels.rekey(frameError);
+    this.events.rekey(backoff);
+  }
+
+  transmits(node: number, isOn: boolean, isFirst = false): void {
+    this.setRadioState(node, isOn ? POWER_STATE.transmit : this.restState(node), isFirst);
+  }
+
+  packetOnAir(node: number, { to, frame }: Transmission, bytes: number, count: number): void {
+    if (count === 0) this.parts.listener.frameOnAir(node, airtimeUs(bytes), bytes, to, frame);
+  }
+
+  packetOver(node: number, lastedUs: number, count: number): void {
+    if (count > 0) this.parts.listener.copiesOnAir(node, lastedUs, 1, lastedUs);
+  }
+
+  /** Reports the last packet's outcome for each intended receiver that missed the whole message. */
+  over(node: number, { to }: Transmission): void {
+    const { start, split, receiver } = this.scannerLinks;
+    const { lostAt, lostBy } = this;
+    let count = 0;
+    for (let link = start[node]; link < split[node]; link++) {
+      const outcome = this.outcomes[link];
+      if (outcome === NO_OUTCOME || outcome === RECEIVED || !this.accepts(receiver[link], to)) continue;
+      lostAt[count] = receiver[link];
+      lostBy[count++] = outcome;
+    }
+    this.parts.listener.frameOutcomes(lostAt, node, lostBy, count);
+    this.clearOutcomes(node);
+  }
+
+  private clearOutcomes(node: number): void {
+    const { start, split } = this.scannerLinks;
+    this.outcomes.fill(NO_OUTCOME, start[node], split[node]);
+  }
+
+  private onPacketsDecoded(from: number, { nodes, links, outcomes }: EndedReceptions, at: number, to: number): void {
+    const addressee = this.events.currentMessage(from).to;
+    for (let i = at; i < to; i++) {
+      if (outcomes[i] === NOT_REPORTED || !this.accepts(nodes[i], addressee)) continue;
+      const isNew = this.outcomes[links[i]] !== RECEIVED;
+      this.note(links[i], outcomes[i]);
+      if (!isNew || outcomes[i] !== RECEIVED) continue;
+      this.parts.listener.frameOutcome(nodes[i], from, "received");
+      this.parts.listener.frameArrived(nodes[i], this.events.currentMessage(from).frame, from);
+    }
+  }
+
+  /** A node that scans on demand is waiting for a reply and ignores broadcasts. */
+  private accepts(node: number, to: number): boolean {
+    return to !== TO_ALL || this.spec.scans[node] !== SCAN.told;
+  }
+
+  /** Records a packet's outcome unless the message was already received. */
+  private note(link: number, outcome: number): void {
+    if (this.outcomes[link] !== RECEIVED) this.outcomes[link] = outcome;
+  }
+
+  private restState(node: number): PowerState {
+    const { scans, scanIntervalUs, scanWindowUs } = this.spec;
+    if (!this.channels.listens(node)) return POWER_STATE.off;
+    return scanWindowUs < scanIntervalUs && scans[node] === SCAN.always ? POWER_STATE.sample : POWER_STATE.listen;
+  }
+}
+
+/**
+ * Drops links to nodes that never scan (most nodes): neither signal nor interference matters to them.
+ * @param scans per node, 0 if it never scans
+ */
+function scannerRows(rows: RadioRows, scans: Uint8Array): RadioRows {
+  const { nodes, start, split, receiver, power } = rows;
+  let kept = 0;
+  for (const node of receiver) if (scans[node] !== SCAN.never) kept++;
+  if (kept === receiver.length) return rows;
+  const heard = {
+    start: new Int32Array(nodes + 1),
+    split: new Int32Array(nodes),
+    receiver: new Int32Array(kept),
+    power: new Float32Array(kept),
+  };
+  let end = 0;
+  for (let node = 0; node < nodes; node++) {
+    heard.split[node] = end;
+    for (let link = start[node]; link < start[node + 1]; link++) {
+      if (scans[receiver[link]] === SCAN.never) continue;
+      heard.receiver[end] = receiver[link];
+      heard.power[end++] = power[link];
+      if (link < split[node]) heard.split[node] = end;
+    }
+    heard.start[node + 1] = end;
+  }
+  return { ...rows, ...heard };
+}

@@ -1,0 +1,334 @@
+/**
+ * Coordinated sampled listening (CSL, timing in `csl-timing.ts`): a leaf sleeps except for one window per period, in which its parent may send.
+ * Empty windows have no events. The mean sampling current covers the shortest window; widening due to clock drift is charged whenever a
+ * frame resynchronises leaf and parent. An idle leaf polls to resynchronise.
+ * If the frame-pending bit is set, the leaf polls for the next frame at once, as in OpenThread (data_poll_sender.cpp, `ProcessRxFrame`).
+ * Only the parent has a leaf's schedule.
+ */
+
+import type { SendOutcome } from "../../host.ts";
+import type { Kernel } from "../../kernel/kernel.ts";
+import { NO_EVENT } from "../../kernel/kernel.ts";
+import type { WirelessChannel } from "../../net/air/wireless-channel.ts";
+import { RADIO_MODE } from "../../net/air/channel-types.ts";
+import type { RadioListener } from "../../net/air/radio-listener.ts";
+import * as csl from "./csl-timing.ts";
+import type { ListeningPolicy, WakeSchedule } from "./wake-schedule.ts";
+import { ATTACH_ATTEMPT_US, ParentSearch } from "./parent-search.ts";
+import type { LeafOptions } from "./polling.ts";
+import { dataRequest, ForwardingListener, FRAME_WAIT_US } from "./polling.ts";
+import * as phy from "./standard.ts";
+
+// Energy accounting for windows widened by clock drift. Charged at each resynchronisation, because empty windows have no events.
+
+type CslLeafPolicy = Extract<ListeningPolicy, { readonly kind: "csl" }>;
+
+interface WindowWideningOptions {
+  readonly kernel: Pick<Kernel, "nowUs">;
+  readonly air: Pick<WirelessChannel, "mode">;
+  readonly listening: WakeSchedule;
+  readonly listener: Pick<RadioListener, "book">;
+}
+
+class WindowWidening {
+  /** Per leaf: total window time beyond the shortest window. */
+  readonly widenedUs: Float64Array;
+  private readonly parts: WindowWideningOptions;
+  private readonly lastSyncUs: Float64Array;
+  /** Per leaf: window time cut off by frames since the last synchronisation. */
+  private readonly unspentUs: Float64Array;
+
+  constructor(parts: WindowWideningOptions) {
+    const { length } = parts.listening.policies;
+    this.parts = parts;
+    this.widenedUs = new Float64Array(length);
+    this.lastSyncUs = new Float64Array(length);
+    this.unspentUs = new Float64Array(length);
+  }
+
+  start(leaf: number): void {
+    this.lastSyncUs[leaf] = this.parts.kernel.nowUs;
+    this.unspentUs[leaf] = 0;
+  }
+
+  /** Corrects for a window cut short by a frame. It is charged like any other window, so the time spent in it would count twice. */
+  cut(leaf: number, spentUs: number, leftUs: number): void {
+    this.bookListening(leaf, -spentUs);
+    this.unspentUs[leaf] += leftUs - spentUs;
+  }
+
+  /** Charges the widening since the last synchronisation, and resynchronises. */
+  settle(leaf: number): void {
+    const { kernel, air, listening } = this.parts;
+    if (air.mode[leaf] === RADIO_MODE.down) return;
+    const { periodUs, clockTolerancePpm } = this.policyOf(leaf);
+    const fromUs = this.lastSyncUs[leaf];
+    const firstUs = listening.nextWindowUs(leaf, fromUs + 1) - fromUs;
+    const windows = Math.max(0, Math.floor((kernel.nowUs - fromUs - firstUs) / periodUs) + 1);
+    const agesUs = windows * firstUs + (periodUs * windows * (windows - 1)) / 2;
+    const mostUs = windows * (periodUs - csl.SHORTEST_WINDOW_US);
+    const widerUs = Math.min(2 * csl.driftUs(clockTolerancePpm, agesUs), mostUs) - this.unspentUs[leaf];
+    const longerUs = Math.max(0, Math.round(widerUs));
+    this.lastSyncUs[leaf] = kernel.nowUs;
+    this.unspentUs[leaf] = 0;
+    if (longerUs === 0) return;
+    this.widenedUs[leaf] += longerUs;
+    this.bookListening(leaf, longerUs);
+  }
+
+  /** Charges listening in place of sampling. */
+  private bookListening(leaf: number, durationUs: number): void {
+    const { air, listener } = this.parts;
+    listener.book(leaf, "listen", durationUs);
+    // For a sleeping radio, the link layer subtracts the sampling time itself.
+    if (air.mode[leaf] !== RADIO_MODE.asleep) listener.book(leaf, "sampling", -durationUs);
+  }
+
+  /** Widening of the current window on each side. */
+  driftUs(leaf: number): number {
+    const { periodUs, clockTolerancePpm } = this.policyOf(leaf);
+    const drift = csl.driftUs(clockTolerancePpm, this.parts.kernel.nowUs - this.lastSyncUs[leaf]);
+    return Math.min(drift, (periodUs - csl.SHORTEST_WINDOW_US) / 2);
+  }
+
+  private policyOf(leaf: number): CslLeafPolicy {
+    return this.parts.listening.policies[leaf] as CslLeafPolicy;
+  }
+}
+
+/** Distinct from sender tokens and from that of `polling.ts`. */
+const POLL_TOKEN = -2;
+const NOBODY = -1;
+/** No window is open. */
+const CLOSED = -1;
+/** From the start of the parent's CCA to the first bit on the air. */
+const CCA_LEAD_US = phy.CCA_US + phy.TURNAROUND_US;
+/** From the end of the CCA to the frame header, the reference point of a window. */
+const UNTIL_HEADER_US = phy.TURNAROUND_US + phy.PHY_OVERHEAD_BYTES * phy.BYTE_US;
+
+type CslPolicy = Extract<ListeningPolicy, { readonly kind: "csl" }>;
+
+export interface CslWindowsOptions extends LeafOptions {
+  /** End of the run, up to which windows are charged. Default: up to the last contact. */
+  readonly endUs?: number | undefined;
+}
+
+export class CslWindows extends ForwardingListener {
+  private readonly parts: CslWindowsOptions;
+  private readonly request: Uint8Array;
+  /** Each CSL leaf's parent; {@link NOBODY} for other nodes. */
+  private readonly parentOf: Int32Array;
+  /** Per leaf: whether it has polled and stays on for a pending frame. */
+  private readonly isAwake: Uint8Array;
+  private readonly search: ParentSearch;
+  private readonly widths: WindowWidening;
+  /** Per leaf: when its parent last received a frame from it. */
+  private readonly heardUs: Float64Array;
+  /** Per leaf: when its window was opened for a frame, and the time then remaining. */
+  private readonly openedUs: Float64Array;
+  private readonly leftUs: Float64Array;
+  private readonly pollStep: Float64Array;
+  private readonly shutStep: Float64Array;
+  private readonly pollKind: number;
+  private readonly shutKind: number;
+
+  constructor(parts: CslWindowsOptions) {
+    super(parts.listener);
+    const { policies } = parts.listening;
+    const { kernel, endUs } = parts;
+    const column = (): Float64Array => new Float64Array(policies.length);
+    this.parts = parts;
+    this.request = dataRequest(parts.isSecured);
+    this.parentOf = Int32Array.from(policies, (policy) => (policy.kind === "csl" ? policy.parent : NOBODY));
+    this.isAwake = new Uint8Array(policies.length);
+    this.search = new ParentSearch(policies.length);
+    this.widths = new WindowWidening(parts);
+    this.heardUs = column();
+    this.openedUs = column().fill(CLOSED);
+    this.leftUs = column();
+    this.pollStep = column().fill(NO_EVENT);
+    this.shutStep = column().fill(NO_EVENT);
+    this.pollKind = kernel.register("sampled listening: poll", (leaf) => this.poll(leaf));
+    this.shutKind = kernel.register("sampled listening: window ends", (leaf) => this.closeWindow(leaf));
+    const settleKind = kernel.register("sampled listening: run ends", (leaf) => this.widths.settle(leaf));
+    if (endUs === undefined) return;
+    for (let leaf = 0; leaf < policies.length; leaf++)
+      if (this.parentOf[leaf] !== NOBODY) kernel.schedule(endUs - 1, leaf, settleKind);
+  }
+
+  /** Starts a leaf, synchronised with its parent. */
+  start(node: number): void {
+    if (this.parentOf[node] === NOBODY) return;
+    const { nowUs } = this.parts.kernel;
+    this.widths.start(node);
+    this.heardUs[node] = nowUs;
+    this.schedulePoll(node, this.keepAliveUs(node));
+  }
+
+  /** Clears a node's state at power-down. */
+  stop(node: number): void {
+    const { kernel } = this.parts;
+    kernel.cancelIn(this.pollStep, node);
+    kernel.cancelIn(this.shutStep, node);
+    this.search.end(node);
+    this.isAwake[node] = 0;
+    this.openedUs[node] = CLOSED;
+  }
+
+  /** Keeps a leaf awake for one attach attempt. */
+  seekParent(leaf: number): void {
+    this.parts.hold(leaf, true);
+    this.scheduleClose(leaf, ATTACH_ATTEMPT_US);
+    this.parts.parentSought?.(leaf);
+  }
+
+  /** Re-parents a leaf and synchronises it with the new parent. */
+  changeParent(leaf: number, parent: number): void {
+    this.closeWindow(leaf);
+    this.widths.settle(leaf);
+    this.stop(leaf);
+    this.parentOf[leaf] = parent;
+    if (this.parts.air.mode[leaf] !== RADIO_MODE.down) this.start(leaf);
+  }
+
+  /** Whether the destination is a CSL leaf. */
+  isLeaf(to: number): boolean {
+    return to >= 0 && this.parentOf[to] !== NOBODY;
+  }
+
+  /** Whether a frame from a parent must wait for its leaf's window. */
+  isFor(node: number, to: number): boolean {
+    return to >= 0 && this.parentOf[to] === node && this.isAwake[to] === 0;
+  }
+
+  /** Delay, at least `afterUs`, until the CCA for the leaf's next window. */
+  untilCcaUs(leaf: number, afterUs: number): number {
+    const { kernel, listening } = this.parts;
+    return listening.nextWindowUs(leaf, kernel.nowUs + afterUs + CCA_LEAD_US) - CCA_LEAD_US - kernel.nowUs;
+  }
+
+  /** Opens the leaf's window after the parent's successful CCA; the leaf listens until it ends. */
+  open(leaf: number): void {
+    const { kernel, air, hold, listener } = this.parts;
+    if (air.mode[leaf] === RADIO_MODE.down) return;
+    const leftUs = Math.round(UNTIL_HEADER_US + csl.UNCERTAINTY_US + this.widths.driftUs(leaf));
+    if (air.mode[leaf] === RADIO_MODE.asleep) {
+      air.mode[leaf] = RADIO_MODE.listening;
+      listener.radioState(leaf, "listen", true);
+      this.openedUs[leaf] = kernel.nowUs;
+      this.leftUs[leaf] = leftUs;
+    }
+    hold(leaf, true);
+    this.scheduleClose(leaf, leftUs);
+  }
+
+  /** A node's total window time beyond the shortest window. */
+  longerUs(node: number): number {
+    return this.widths.widenedUs[node];
+  }
+
+  override deliver(receiver: number, frame: Uint8Array, from: number): void {
+    const isUnicast = this.parts.air.destination[from] === receiver;
+    if (isUnicast && this.parentOf[from] === receiver) this.onFrameFromLeaf(from);
+    if (frame === this.request) {
+      this.onPollReceived(receiver, from);
+      return;
+    }
+    if (isUnicast && this.parentOf[receiver] === from) this.onFrameFromParent(receiver, from);
+    this.listener.deliver(receiver, frame, from);
+  }
+
+  override sendEnded(node: number, token: number, outcome: SendOutcome): void {
+    if (token === POLL_TOKEN) this.onPollEnded(node, outcome);
+    else {
+      if (this.isLeaf(node) && this.search.recordOutcome(node, outcome)) this.scheduleNextPoll(node, outcome);
+      this.listener.sendEnded(node, token, outcome);
+    }
+  }
+
+  /** The frame and its ACK resynchronise both nodes. */
+  private onFrameFromLeaf(leaf: number): void {
+    this.widths.settle(leaf);
+    this.heardUs[leaf] = this.parts.kernel.nowUs;
+  }
+
+  private onFrameFromParent(leaf: number, parent: number): void {
+    this.closeWindow(leaf);
+    this.widths.settle(leaf);
+    if (this.parts.queue.holdsFor(parent, leaf, 2)) this.sendPoll(leaf);
+  }
+
+  /** Sends a keep-alive poll before the parent's timeout. */
+  private poll(leaf: number): void {
+    const dueUs = this.heardUs[leaf] + this.keepAliveUs(leaf) - this.parts.kernel.nowUs;
+    if (dueUs > 0 && !this.search.isSearching(leaf)) this.schedulePoll(leaf, dueUs);
+    else if (!this.sendPoll(leaf)) this.schedulePoll(leaf, csl.POLL_RETRY_US);
+  }
+
+  private sendPoll(leaf: number): boolean {
+    const { queue, wake } = this.parts;
+    const isQueued = queue.push(leaf, this.parentOf[leaf], this.request, POLL_TOKEN);
+    if (isQueued) wake(leaf);
+    return isQueued;
+  }
+
+  /** Sends buffered frames without waiting for a window. */
+  private onPollReceived(parent: number, leaf: number): void {
+    const { queue, wake } = this.parts;
+    if (!queue.holdsFor(parent, leaf, 1)) return;
+    this.isAwake[leaf] = 1;
+    wake(parent);
+  }
+
+  private onPollEnded(leaf: number, outcome: SendOutcome): void {
+    if (outcome === "lost" && this.search.isSearching(leaf)) {
+      this.search.recordFailedAttempt(leaf);
+      this.seekParent(leaf);
+    }
+    this.search.recordOutcome(leaf, outcome);
+    this.scheduleNextPoll(leaf, outcome);
+    if (outcome !== "acknowledged") this.isAwake[leaf] = 0;
+    if (this.isAwake[leaf] === 0) return;
+    this.parts.hold(leaf, true);
+    this.scheduleClose(leaf, FRAME_WAIT_US);
+  }
+
+  /** Called after each frame to the parent. */
+  private scheduleNextPoll(leaf: number, outcome: SendOutcome): void {
+    const usualUs = outcome === "acknowledged" ? this.keepAliveUs(leaf) : csl.POLL_RETRY_US;
+    this.parts.kernel.cancelIn(this.pollStep, leaf);
+    this.schedulePoll(leaf, this.search.isSearching(leaf) ? ATTACH_ATTEMPT_US + this.search.pauseUs(leaf) : usualUs);
+  }
+
+  private schedulePoll(leaf: number, afterUs: number): void {
+    this.parts.kernel.afterInto(this.pollStep, leaf, afterUs, leaf, this.pollKind);
+  }
+
+  private scheduleClose(leaf: number, afterUs: number): void {
+    const { kernel } = this.parts;
+    kernel.cancelIn(this.shutStep, leaf);
+    kernel.afterInto(this.shutStep, leaf, afterUs, leaf, this.shutKind);
+  }
+
+  /** Called when the expected frame has arrived or timed out. */
+  private closeWindow(leaf: number): void {
+    const { kernel, hold } = this.parts;
+    kernel.cancelIn(this.shutStep, leaf);
+    this.isAwake[leaf] = 0;
+    if (this.openedUs[leaf] !== CLOSED) {
+      const spentUs = Math.min(kernel.nowUs - this.openedUs[leaf], this.leftUs[leaf]);
+      this.widths.cut(leaf, spentUs, this.leftUs[leaf]);
+      this.openedUs[leaf] = CLOSED;
+    }
+    hold(leaf, false);
+  }
+
+  /** Longest time that a leaf may go without sending. */
+  private keepAliveUs(leaf: number): number {
+    return this.policyOf(leaf).timeoutUs - csl.POLL_RETRY_US;
+  }
+
+  private policyOf(leaf: number): CslPolicy {
+    return this.parts.listening.policies[leaf] as CslPolicy;
+  }
+}

@@ -1,0 +1,163 @@
+/** IEEE 802.15.4 link layer: adapts the radio network to the network layer and the energy ledger. */
+
+import type { RngKeyArray, RngPurpose } from "../../base/random.ts";
+import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
+import type { Address } from "../../host.ts";
+import type { RadioListener, RadioState } from "../../net/air/radio-listener.ts";
+import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
+import type { StochasticLinkLayer, WakeSchedule } from "../../net/link-layer.ts";
+import type { LinkLayerParts } from "../../net/medium.ts";
+import type { FrameOutcome } from "../../net/frame-outcome.ts";
+import { deriveNodeKeys } from "../../net/purpose-keys.ts";
+import { type RadioField, radioNeighbours } from "../../net/reachability.ts";
+import type { Routes } from "../../net/routes.ts";
+import type { ListeningPolicy } from "./wake-schedule.ts";
+import { RadioNetwork } from "./radio-network.ts";
+import type { Ieee802154Spec, ListeningSpec } from "./spec.ts";
+import { MAX_PAYLOAD_BYTES } from "./standard.ts";
+
+export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implements StochasticLinkLayer, RadioListener {
+  readonly mtuBytes = MAX_PAYLOAD_BYTES;
+  private readonly medium: RadioNetwork;
+  readonly steering: WakeSchedule | undefined;
+  parentSought: ((leaf: number) => void) | undefined;
+
+  constructor(spec: Ieee802154Spec, field: RadioField, parts: LinkLayerParts) {
+    super(spec, parts, (node) => radioNeighbours(field, node));
+    const keysFor = (purpose: RngPurpose) => deriveNodeKeys(parts, parts.seed, purpose);
+    this.medium = new RadioNetwork({
+      ...spec,
+      kernel: parts.kernel,
+      keys: {
+        frameError: keysFor("frame-error"),
+        backoff: keysFor("mac-backoff"),
+        listeningPhase: keysFor("listening-phase"),
+      },
+      listening: resolvePolicies(spec.listening, parts.routes),
+      listener: this,
+      isTaken: this.isFrameLost,
+      queueFramesOf: spec.queueFramesOf && Uint16Array.from(spec.queueFramesOf),
+      clockDriftPpm: parts.clockDriftPpm,
+      endUs: parts.endUs,
+      isSecured: parts.isSecured,
+      parentSought: (leaf) => this.parentSought?.(leaf),
+    });
+    const { checkIntervalUs } = this.medium;
+    this.steering =
+      checkIntervalUs === undefined
+        ? undefined
+        : {
+            checkIntervalUs,
+            keepRhythm: (node, beatUs, guardUs) => this.medium.keepRhythm(node, beatUs, guardUs),
+          };
+  }
+
+  buffer(bytes: number): Uint8Array {
+    return this.medium.buffer(bytes);
+  }
+
+  send(node: number, to: Address, frame: Uint8Array, token: number): void {
+    this.medium.send(node, to, frame, token);
+  }
+
+  expectAnswer(node: number, isExpected: boolean): void {
+    this.medium.expectAnswer(node, isExpected);
+  }
+
+  seekParent(leaf: number): void {
+    this.medium.leafManager(leaf)?.seekParent(leaf);
+  }
+
+  changeParent(leaf: number, parent: number): boolean {
+    const parents = this.medium.leafManager(leaf);
+    parents?.changeParent(leaf, parent);
+    return parents !== undefined;
+  }
+
+  nodeUp(node: number): void {
+    this.medium.powerUp(node);
+  }
+
+  nodeDown(node: number): void {
+    this.medium.powerDown(node);
+  }
+
+  receivingUs(node: number): number {
+    return this.medium.lockedUs(node);
+  }
+
+  longerWindowsUs(node: number): number {
+    return this.medium.longerWindowsUs(node);
+  }
+
+  protected rekey(frameError: RngKeyArray, backoff: RngKeyArray): void {
+    this.medium.rekey({ frameError, backoff });
+  }
+
+  radioState(node: number, state: RadioState, hasWoken = false): void {
+    const { kernel, ledger, listener } = this.parts;
+    if (!ledger.isUp(node)) return;
+    const next = toLedgerState(state);
+    listener.beforeLoadChange(node);
+    if (!hasWoken && isResting(ledger.radio(node)) && !isResting(next)) ledger.bookWakeUp(node);
+    ledger.setRadio(node, next, kernel.nowUs);
+    listener.afterLoadChange(node);
+  }
+
+  book(node: number, state: Exclude<RadioState, "off">, durationUs: number): void {
+    const { ledger, listener } = this.parts;
+    listener.beforeLoadChange(node);
+    ledger.book(node, toLedgerState(state), durationUs);
+    // Subtract this time from the sampling state, to avoid counting it twice.
+    if (ledger.radio(node) === POWER_STATE.sample) ledger.book(node, POWER_STATE.sample, -durationUs);
+    listener.afterLoadChange(node);
+  }
+
+  copiesOnAir(node: number, lastedUs: number, copies: number, airtimeUs: number): void {
+    this.parts.listener.copiesOnAir(node, lastedUs, copies, airtimeUs);
+  }
+
+  isNearEnd(node: number): boolean {
+    return this.parts.listener.isNearEnd?.(node) ?? false;
+  }
+
+  outcomeAt(receiver: number, transmitter: number, outcome: FrameOutcome): void {
+    this.parts.listener.frameOutcome(receiver, transmitter, outcome);
+  }
+
+  outcomesAt(receivers: Int32Array, transmitter: number, outcomes: Int32Array, count: number): void {
+    this.parts.listener.frameOutcomes(receivers, transmitter, outcomes, count);
+  }
+}
+
+/**
+ * Fills in the parents of sleeping leaves; copies the list only if there are any.
+ * @throws RangeError if one has no parent
+ */
+function resolvePolicies(listening: readonly ListeningSpec[], routes: Routes): readonly ListeningPolicy[] {
+  if (listening.every(isComplete)) return listening;
+  return listening.map((policy, node) => resolvePolicy(policy, node, routes));
+}
+
+function isComplete(policy: ListeningSpec): policy is Exclude<ListeningSpec, { readonly kind: "sleepy-leaf" | "csl" }> {
+  return policy.kind !== "sleepy-leaf" && policy.kind !== "csl";
+}
+
+/** @throws RangeError for a leaf without a parent, which scenario validation should have rejected */
+function resolvePolicy(policy: ListeningSpec, node: number, routes: Routes): ListeningPolicy {
+  if (isComplete(policy)) return policy;
+  const parent = routes.nextHopToGateway(node);
+  if (parent === undefined) throw new RangeError(`the sleeping leaf ${node} has no parent`);
+  return { ...policy, parent };
+}
+
+/** Hot path: comparisons are faster than a table lookup by name. */
+function toLedgerState(state: RadioState): PowerState {
+  if (state === "listen") return POWER_STATE.listen;
+  if (state === "transmit") return POWER_STATE.transmit;
+  return state === "sampling" ? POWER_STATE.sample : POWER_STATE.off;
+}
+
+function isResting(state: PowerState): boolean {
+  return state === POWER_STATE.off || state === POWER_STATE.sample;
+}

@@ -1,0 +1,226 @@
+/**
+ * Predicts when LPL receivers wake up, and so when and for how long a sender strobes.
+ * An ACK reveals the neighbour's phase. With clock tolerance θ, after a time L the wake-up lies within ±2 θ L of the prediction (A.
+ * El-Hoiydi, J.-D. Decotignie, WiseMAC, ISCC 2004: a preamble of min(4 θ L, T_W)). A sender starts one guard time early, as in ContikiMAC,
+ * or earlier if drift requires it. Senders assume worst-case drift, while wake-ups occur at their nominal times.
+ * With locked phases the spread comes from the settings, and synchronisation costs nothing. With steered phases a sender relies on the
+ * guard time that its protocol declares.
+ */
+
+import { TO_ALL } from "../../net/air/channel-types.ts";
+import type { RadioRows } from "../../net/air/power-rows.ts";
+import { findLink } from "../../net/air/power-rows.ts";
+import type { WakeSchedule } from "./wake-schedule.ts";
+import { MISSES_MAX, MISSING_MAX_US } from "./lpl-timing.ts";
+import { MIN_BACKOFF_EXPONENT, UNIT_BACKOFF_US } from "./standard.ts";
+
+// Per link: time of the last ACK, and misses since. Most nodes send only to their parent, so the first receiver is stored in an array and
+// any others in a map.
+
+const NOBODY = -1;
+
+export class AckHistory {
+  private readonly clock: { readonly nowUs: number };
+  private readonly first: Int32Array;
+  private readonly firstUs: Float64Array;
+  private readonly nodes: number;
+  /** Keyed by transmitter · nodes + receiver. */
+  private readonly further = new Map<number, number>();
+  /** Missed ACKs since the last contact, keyed as above. Sparse. */
+  private readonly misses = new Map<number, { count: number; readonly sinceUs: number }>();
+
+  constructor(nodes: number, clock: { readonly nowUs: number }) {
+    this.clock = clock;
+    this.nodes = nodes;
+    this.first = new Int32Array(nodes).fill(NOBODY);
+    this.firstUs = new Float64Array(nodes);
+  }
+
+  /** Time since the last ACK; `undefined` if there was none or it has expired. */
+  agoUs(transmitter: number, receiver: number): number | undefined {
+    const { nowUs } = this.clock;
+    if (this.first[transmitter] === receiver) return nowUs - this.firstUs[transmitter];
+    const lastUs = this.further.get(transmitter * this.nodes + receiver);
+    return lastUs === undefined ? undefined : nowUs - lastUs;
+  }
+
+  note(transmitter: number, receiver: number): void {
+    const { first } = this;
+    if (this.misses.size > 0) this.misses.delete(transmitter * this.nodes + receiver);
+    const { nowUs } = this.clock;
+    if (first[transmitter] === NOBODY) {
+      first[transmitter] = receiver;
+      this.further.delete(transmitter * this.nodes + receiver);
+    }
+    if (first[transmitter] === receiver) this.firstUs[transmitter] = nowUs;
+    else this.further.set(transmitter * this.nodes + receiver, nowUs);
+  }
+
+  /** Forgets the contact after too many misses, or after missing for too long. */
+  recordMiss(transmitter: number, receiver: number): void {
+    if (this.agoUs(transmitter, receiver) === undefined) return;
+    const pair = transmitter * this.nodes + receiver;
+    const { nowUs } = this.clock;
+    const misses = this.misses.get(pair) ?? { count: 0, sinceUs: nowUs };
+    misses.count++;
+    this.misses.set(pair, misses);
+    if (misses.count >= MISSES_MAX || nowUs - misses.sinceUs >= MISSING_MAX_US) this.forget(transmitter, receiver);
+  }
+
+  private forget(transmitter: number, receiver: number): void {
+    this.misses.delete(transmitter * this.nodes + receiver);
+    if (this.first[transmitter] === receiver) this.first[transmitter] = NOBODY;
+    else this.further.delete(transmitter * this.nodes + receiver);
+  }
+}
+
+/** The phase is unknown, so the sender strobes for a whole interval. */
+export const UNKNOWN = -1;
+/** Longest back-off of a first attempt, which the sender's lead includes. */
+export const LONGEST_BACKOFF_US: number = ((1 << MIN_BACKOFF_EXPONENT) - 1) * UNIT_BACKOFF_US;
+const MILLION = 1_000_000;
+
+/** Summary of the LPL receivers that a transmitter can wake. */
+interface LplNeighbourhood {
+  /** Their longest check interval and guard time; 0 if there are none. */
+  readonly intervalUs: number;
+  readonly guardUs: number;
+  /** Whether all their phases are locked, or all steered. */
+  readonly isLocked: boolean;
+  readonly isSteered: boolean;
+}
+
+const NO_LPL_NEIGHBOURS: LplNeighbourhood = { intervalUs: 0, guardUs: 0, isLocked: false, isSteered: false };
+
+export class WakePredictor {
+  private readonly clock: { readonly nowUs: number };
+  private readonly rows: RadioRows;
+  private readonly listening: WakeSchedule;
+  private readonly ccaUnits: number;
+  /** Per transmitter: index into the few distinct neighbourhoods, one per mix of policies. */
+  private readonly neighbourhoodIndex: Int32Array;
+  private readonly neighbourhoods: LplNeighbourhood[] = [];
+  private readonly contacts: AckHistory;
+  /** Links that missed an ACK within the declared guard time. */
+  private readonly distrusted = new Set<number>();
+
+  /** @param ccaUnits the CCA threshold */
+  constructor(clock: { readonly nowUs: number }, rows: RadioRows, listening: WakeSchedule, ccaUnits: number) {
+    this.clock = clock;
+    this.rows = rows;
+    this.listening = listening;
+    this.ccaUnits = ccaUnits;
+    this.contacts = new AckHistory(rows.nodes, clock);
+    this.neighbourhoodIndex = this.indexNeighbourhoods();
+  }
+
+  /** Whether a check can detect a signal on this link. */
+  canWake(edge: number): boolean {
+    return this.rows.power[edge] >= this.ccaUnits;
+  }
+
+  /** The wake interval that a strobe must cover; 0 if no receiver sleeps. */
+  intervalUs(node: number, to: number): number {
+    if (to === TO_ALL) return this.neighbourhood(node).intervalUs;
+    return to === node ? 0 : this.listening.intervalOf(to);
+  }
+
+  /** Delay, at least `afterUs`, until the expected wake-up. Requires a known uncertainty. */
+  untilWakeUs(node: number, to: number, afterUs: number): number {
+    const { nowUs } = this.clock;
+    const fromUs = nowUs + afterUs;
+    if (this.declaredGuardUs(node, to) !== undefined) return this.listening.nextBeatUs(node, fromUs) - nowUs;
+    if (to !== TO_ALL && this.phaseOf(to) !== "locked") return this.listening.nextWakeUs(to, fromUs) - nowUs;
+    const intervalUs = this.intervalUs(node, to);
+    return Math.ceil(fromUs / intervalUs) * intervalUs - nowUs;
+  }
+
+  /** How long before the expected wake-up the sender starts. Requires a known uncertainty. */
+  leadUs(node: number, to: number, uncertaintyUs: number): number {
+    const policy = to === TO_ALL ? undefined : this.listening.policies[to];
+    if (policy?.kind !== "lpl" || policy.phase === "locked" || this.declaredGuardUs(node, to) !== undefined)
+      return uncertaintyUs + LONGEST_BACKOFF_US;
+    return Math.max(policy.guardUs, uncertaintyUs + LONGEST_BACKOFF_US);
+  }
+
+  /** Uncertainty, on each side, of the wake-up expected in `afterUs`, or {@link UNKNOWN}. */
+  uncertaintyUs(node: number, to: number, afterUs: number): number {
+    const promiseUs = this.declaredGuardUs(node, to);
+    if (promiseUs !== undefined) return promiseUs;
+    if (to === TO_ALL) {
+      const { isLocked, guardUs } = this.neighbourhood(node);
+      return isLocked ? guardUs : UNKNOWN;
+    }
+    const policy = this.listening.policies[to];
+    if (policy.kind !== "lpl") return UNKNOWN;
+    if (policy.phase === "locked") return policy.guardUs;
+    const agoUs = this.contacts.agoUs(node, to);
+    if (agoUs === undefined || this.hasMoved(to, agoUs)) return UNKNOWN;
+    const driftUs = Math.ceil((2 * policy.clockTolerancePpm * (agoUs + afterUs)) / MILLION);
+    return 2 * driftUs > policy.intervalUs ? UNKNOWN : driftUs;
+  }
+
+  /** Records an acknowledged strobe. */
+  learn(node: number, to: number): void {
+    this.contacts.note(node, to);
+    if (this.distrusted.size > 0) this.distrusted.delete(findLink(this.rows, node, to));
+  }
+
+  /** Records a missing ACK: distrusts the declared guard, and counts towards forgetting the phase. */
+  miss(node: number, to: number): void {
+    this.contacts.recordMiss(node, to);
+    if (this.listening.checkIntervalUs !== undefined) this.distrusted.add(findLink(this.rows, node, to));
+  }
+
+  private phaseOf(node: number): "independent" | "locked" | "steered" | undefined {
+    const policy = this.listening.policies[node];
+    return policy.kind === "lpl" ? policy.phase : undefined;
+  }
+
+  /** Whether a node's phase has changed in the last `agoUs`. */
+  private hasMoved(node: number, agoUs: number): boolean {
+    return this.listening.hasMovedSince(node, this.clock.nowUs - agoUs);
+  }
+
+  /** Maximum offset of the receivers' checks from the sender's own, as declared by its protocol. */
+  private declaredGuardUs(node: number, to: number): number | undefined {
+    const guardUs = this.listening.promisedGuardUs(node);
+    if (guardUs === undefined || 2 * guardUs > this.listening.checkIntervalUs!) return undefined;
+    if (to === TO_ALL) return this.neighbourhood(node).isSteered ? guardUs : undefined;
+    if (this.phaseOf(to) !== "steered" || this.distrusted.has(findLink(this.rows, node, to))) return undefined;
+    return guardUs;
+  }
+
+  private neighbourhood(node: number): LplNeighbourhood {
+    return this.neighbourhoods[this.neighbourhoodIndex[node]];
+  }
+
+  private indexNeighbourhoods(): Int32Array {
+    const { rows, listening, neighbourhoods: audiences } = this;
+    const known = new Map<string, number>();
+    return Int32Array.from({ length: rows.nodes }, (_, node) => {
+      const audience = listening.hasLplNodes ? this.summariseNeighbours(node) : NO_LPL_NEIGHBOURS;
+      const kind = Object.values(audience).join();
+      const number = known.get(kind) ?? audiences.push(audience) - 1;
+      known.set(kind, number);
+      return number;
+    });
+  }
+
+  private summariseNeighbours(node: number): LplNeighbourhood {
+    const { start, split, receiver } = this.rows;
+    let intervalUs = 0;
+    let guardUs = 0;
+    let isLocked = true;
+    let isSteered = true;
+    for (let edge = start[node]; edge < split[node]; edge++) {
+      const policy = this.listening.policies[receiver[edge]];
+      if (policy.kind !== "lpl" || !this.canWake(edge)) continue;
+      isLocked &&= policy.phase === "locked" && (intervalUs === 0 || policy.intervalUs === intervalUs);
+      isSteered &&= policy.phase === "steered";
+      intervalUs = Math.max(intervalUs, policy.intervalUs);
+      guardUs = Math.max(guardUs, policy.guardUs);
+    }
+    return { intervalUs, guardUs, isLocked: isLocked && intervalUs > 0, isSteered: isSteered && intervalUs > 0 };
+  }
+}

@@ -1,0 +1,223 @@
+/** Each node's duty-cycling policy and wake-up times. Wake-ups are computed, so an idle one needs no event. */
+
+import type { RngKeyArray } from "../../base/random.ts";
+import { uniformBelow } from "../../base/random.ts";
+import { CHECK_ON_US } from "./lpl-timing.ts";
+
+/** A node's MAC mode. */
+export type ListeningPolicy =
+  /** The receiver is on whenever the node does not transmit. */
+  | { readonly kind: "always-on" }
+  /**
+   * Low-power listening: one channel check per interval. `independent`: each node has its own phase, which senders learn from ACKs, with an
+   * uncertainty that grows over time. `locked`: all phases lie within `spreadUs`, so broadcasts need not strobe for a whole interval.
+   * `steered`: each node follows its own drifting clock and its protocol sets the phase; senders rely on the guard time that their protocol
+   * declares.
+   */
+  | {
+      readonly kind: "lpl";
+      readonly intervalUs: number;
+      /** Minimum lead of a strobe before a known wake-up; in `locked` mode it covers the spread. */
+      readonly guardUs: number;
+      readonly phase: "independent" | "locked" | "steered";
+      readonly spreadUs: number;
+      /** Drift that senders assume for both clocks since the last contact. */
+      readonly clockTolerancePpm: number;
+      /** Receiver on-time of an idle check. Default: ContikiMAC on an nRF52840. */
+      readonly checkOnUs?: number;
+    }
+  /** The node sleeps, sends at any time and polls its parent. It receives no broadcasts. */
+  | { readonly kind: "sleepy-leaf"; readonly pollIntervalUs: number; readonly parent: number }
+  /** The node sleeps, sends at any time and listens for its parent once per period. It receives no broadcasts. */
+  | {
+      readonly kind: "csl";
+      readonly periodUs: number;
+      /** Inactivity after which the parent drops the leaf, which polls before then. */
+      readonly timeoutUs: number;
+      /** Applies to both leaf and parent. */
+      readonly clockTolerancePpm: number;
+      readonly parent: number;
+    };
+
+/** Policy as one byte, because it is read for every frame and receiver. */
+const POLICY_CODE = { "always-on": 0, "sleepy-leaf": 1, lpl: 2, csl: 3 } as const;
+const { lpl: SAMPLER, "always-on": ALWAYS_ON } = POLICY_CODE;
+/** The protocol has declared no guard time. */
+const NO_GUARD = -1;
+const PER_MILLION = 1e6;
+
+/** Check schedules and guard times set by protocols. Only with `steered` phases. */
+interface SteeredSchedules {
+  /** Nominal check interval. */
+  readonly checkIntervalUs: number;
+  /** Check interval by each node's clock, including gateways, which track the schedule without checking. */
+  readonly intervalUs: Float64Array;
+  readonly phaseUs: Float64Array;
+  readonly guardUs: Float64Array;
+  /** When each node last changed its phase. */
+  readonly movedUs: Float64Array;
+}
+
+export class WakeSchedule {
+  readonly policies: readonly ListeningPolicy[];
+  /** Whether any node has to be strobed. */
+  readonly hasLplNodes: boolean;
+  private readonly phaseUs: Float64Array;
+  /** Each node's {@link POLICY_CODE}. */
+  private readonly policyCode: Uint8Array;
+  /** Check interval: one number if common to all, else per node. */
+  private readonly intervalUs: number | Float64Array;
+  private readonly rhythms: SteeredSchedules | undefined;
+
+  /**
+   * @param keys each node's "listening-phase" key
+   * @param clockDriftPpm positive if the clock runs fast; used for steered phases
+   */
+  constructor(policies: readonly ListeningPolicy[], keys: RngKeyArray, clockDriftPpm?: (node: number) => number) {
+    this.policies = policies;
+    this.hasLplNodes = policies.some(({ kind }) => kind === "lpl");
+    this.policyCode = Uint8Array.from(policies, ({ kind }) => POLICY_CODE[kind]);
+    this.phaseUs = new Float64Array(policies.length);
+    policies.forEach((policy, node) => {
+      if (policy.kind === "csl") this.phaseUs[node] = uniformBelow(keys.at(node), 0, policy.periodUs);
+      if (policy.kind !== "lpl") return;
+      if (policy.phase === "locked" && policy.spreadUs > policy.guardUs)
+        throw new RangeError(`a guard of ${policy.guardUs} µs does not cover a spread of ${policy.spreadUs} µs`);
+      const rangeUs = policy.phase === "locked" ? policy.spreadUs + 1 : policy.intervalUs;
+      this.phaseUs[node] = uniformBelow(keys.at(node), 0, rangeUs);
+    });
+    this.rhythms = createSteeredSchedules(policies, clockDriftPpm);
+    this.intervalUs = checkIntervals(policies, this.rhythms);
+  }
+
+  /** Check interval of steered nodes, in local time; `undefined` if there are none. */
+  get checkIntervalUs(): number | undefined {
+    return this.rhythms?.checkIntervalUs;
+  }
+
+  /**
+   * Sets a steered node's schedule: a check at `beatUs` and every local interval after it.
+   * @param beatUs simulation time, possibly fractional
+   * @param guardUs declared maximum offset of its neighbours' checks
+   */
+  keepRhythm(node: number, beatUs: number, guardUs: number | undefined, nowUs: number): void {
+    const { rhythms } = this;
+    if (rhythms === undefined) return;
+    const interval = rhythms.intervalUs[node];
+    const phaseUs = beatUs - Math.floor(beatUs / interval) * interval;
+    rhythms.phaseUs[node] = phaseUs;
+    rhythms.guardUs[node] = guardUs === undefined ? NO_GUARD : Math.ceil(guardUs);
+    const policy = this.policies[node];
+    if (policy.kind !== "lpl" || policy.phase !== "steered") return;
+    this.phaseUs[node] = phaseUs;
+    rhythms.movedUs[node] = nowUs;
+  }
+
+  /** Declared maximum offset between a node's checks and its neighbours', if any. */
+  promisedGuardUs(node: number): number | undefined {
+    const guardUs = this.rhythms?.guardUs[node] ?? NO_GUARD;
+    return guardUs === NO_GUARD ? undefined : guardUs;
+  }
+
+  /** Whether a node's phase has changed since `sinceUs`. */
+  hasMovedSince(node: number, sinceUs: number): boolean {
+    return (this.rhythms?.movedUs[node] ?? -1) >= sinceUs;
+  }
+
+  /** The first check of a node's steered schedule at or after `fromUs`. */
+  nextBeatUs(node: number, fromUs: number): number {
+    return nextPeriodicUs(this.rhythms!.intervalUs[node], this.rhythms!.phaseUs[node], fromUs);
+  }
+
+  /** The longest check interval of any node; 0 if none checks. */
+  get longestIntervalUs(): number {
+    const { intervalUs } = this;
+    return typeof intervalUs === "number" ? intervalUs : intervalUs.reduce((most, each) => Math.max(most, each), 0);
+  }
+
+  isLpl(node: number): boolean {
+    return this.policyCode[node] === SAMPLER;
+  }
+
+  /** Whether the node uses LPL checks or CSL windows. */
+  wakesPeriodically(node: number): boolean {
+    return this.policyCode[node] >= SAMPLER;
+  }
+
+  /** Whether the receiver is off while the node is idle. */
+  isDutyCycled(node: number): boolean {
+    return this.policyCode[node] !== ALWAYS_ON;
+  }
+
+  /** A node's check interval; 0 if it makes no checks. */
+  intervalOf(node: number): number {
+    const { policyCode: manner, intervalUs } = this;
+    if (manner[node] !== SAMPLER) return 0;
+    return typeof intervalUs === "number" ? intervalUs : intervalUs[node];
+  }
+
+  /** Receiver on-time of an idle check. */
+  checkOnUs(node: number): number {
+    const policy = this.policies[node];
+    return (policy.kind === "lpl" ? policy.checkOnUs : undefined) ?? CHECK_ON_US;
+  }
+
+  /** The first wake-up of an LPL node at or after `fromUs`. */
+  nextWakeUs(node: number, fromUs: number): number {
+    return nextPeriodicUs(this.intervalOf(node), this.phaseUs[node], fromUs);
+  }
+
+  /** The first window of a CSL leaf at or after `fromUs`. */
+  nextWindowUs(leaf: number, fromUs: number): number {
+    const policy = this.policies[leaf];
+    return nextPeriodicUs(policy.kind === "csl" ? policy.periodUs : 0, this.phaseUs[leaf], fromUs);
+  }
+
+  /** Time since an LPL node's last wake-up. */
+  sinceWakeUs(node: number, nowUs: number): number {
+    const interval = this.intervalOf(node);
+    const phase = this.phaseUs[node];
+    return nowUs - Math.ceil(phase + Math.floor((nowUs - phase) / interval) * interval);
+  }
+}
+
+/** Rounded up to whole µs. */
+function nextPeriodicUs(interval: number, phase: number, fromUs: number): number {
+  return Math.ceil(phase + Math.max(0, Math.ceil((fromUs - phase) / interval)) * interval);
+}
+
+/** Nominal intervals, or local-clock intervals for steered nodes. */
+function checkIntervals(
+  policies: readonly ListeningPolicy[],
+  rhythms: SteeredSchedules | undefined,
+): number | Float64Array {
+  const intervalUs = Float64Array.from(policies, (policy, node) => {
+    if (policy.kind !== "lpl") return 0;
+    return policy.phase === "steered" ? rhythms!.intervalUs[node] : policy.intervalUs;
+  });
+  const one = intervalUs.reduce((most, each) => Math.max(most, each), 0);
+  return intervalUs.every((each) => each === 0 || each === one) ? one : intervalUs;
+}
+
+/** @throws RangeError if steered intervals differ, which scenario validation should have rejected */
+function createSteeredSchedules(
+  policies: readonly ListeningPolicy[],
+  clockDriftPpm: ((node: number) => number) | undefined,
+): SteeredSchedules | undefined {
+  const steered = policies.filter((policy) => policy.kind === "lpl" && policy.phase === "steered");
+  const intervals = new Set(steered.map((policy) => (policy.kind === "lpl" ? policy.intervalUs : 0)));
+  if (intervals.size > 1) throw new RangeError("checks that follow their nodes have one interval");
+  const [checkIntervalUs] = intervals;
+  if (checkIntervalUs === undefined) return undefined;
+  const count = policies.length;
+  return {
+    checkIntervalUs,
+    intervalUs: Float64Array.from(
+      policies,
+      (_, node) => checkIntervalUs / (1 + (clockDriftPpm?.(node) ?? 0) / PER_MILLION),
+    ),
+    phaseUs: new Float64Array(count),
+    guardUs: new Float64Array(count).fill(NO_GUARD),
+    movedUs: new Float64Array(count).fill(-1),
+  };
+}

@@ -1,0 +1,184 @@
+/** Resolves LoRa settings into a full configuration, with defaults from the preset and the region. */
+
+import type { Board } from "../../../models/board/board.ts";
+import { boardRadio } from "../../../models/board/board.ts";
+import type { Values } from "../../base/parameters.ts";
+import { RadioError } from "../radio-site.ts";
+import { airtimeUs, MAX_PAYLOAD_BYTES } from "./airtime.ts";
+import type { DownlinkConfig } from "./class-a-timing.ts";
+import type { DutyRule } from "./duty-cycle.ts";
+import type { Modulation } from "./modulation.ts";
+import { BANDWIDTHS_HZ } from "./modulation.ts";
+import type { Preset } from "./presets.ts";
+import { findPreset, presetsByRegion } from "./presets.ts";
+import type { Region, SubBand } from "./regions.ts";
+import { findBand, regions } from "./regions.ts";
+import type { parameters } from "./settings.ts";
+import { GATEWAY_DEMODULATORS, LORAWAN_HEADER_BYTES, MESH_HEADER_BYTES } from "./settings.ts";
+
+type Settings = Values<typeof parameters>;
+
+/** Resolved configuration of a LoRa network. */
+export interface LoraConfig {
+  readonly network: Preset["network"];
+  readonly modulation: Modulation;
+  /** Channel frequencies and their band indices; with region `none`, all share one unlimited band. */
+  readonly channelsHz: readonly number[];
+  readonly channelBands: readonly number[];
+  /** Permitted duty cycle per band. */
+  readonly shares: readonly number[];
+  readonly dutyRule: DutyRule;
+  /** Highest power allowed on all channels. */
+  readonly mostDbm: number;
+  readonly isPatient: boolean;
+  readonly access: "aloha" | "cad";
+  /** LoRaWAN only. */
+  readonly downlink: DownlinkConfig | undefined;
+  /** How many frames a gateway can receive at once. */
+  readonly gatewayDemodulators: number;
+  readonly headerBytes: number;
+  /** Header plus payload. */
+  readonly longestFrameBytes: number;
+}
+
+const NO_LIMIT: SubBand = { fromHz: 0, toHz: Number.POSITIVE_INFINITY, share: 1, mostDbm: Number.POSITIVE_INFINITY };
+const KHZ = 1000;
+const US_PER_MS = 1000;
+/** From this bandwidth on, frequency hopping is not required (47 CFR 15.247 (a)(2)). */
+const WIDE_HZ = 500_000;
+const MHZ = 1e6;
+
+/**
+ * Resolves the settings.
+ * @throws RadioError if the region lacks the preset or forbids the settings
+ */
+export function resolveLoraConfig(settings: Settings): LoraConfig {
+  const { region: name } = settings;
+  const regionName = name === "none" ? "eu868" : name;
+  const region: Region = regions[regionName];
+  const preset = findPreset(regionName, settings.preset);
+  if (preset === undefined) {
+    const known = Object.keys(presetsByRegion[regionName]).join(", ");
+    throw new RadioError(["preset"], `${settings.preset} in ${regionName}`, `one of ${known}`);
+  }
+  const modulation = resolveModulation(settings, preset);
+  const isMesh = preset.network === "mesh";
+  if (isMesh && settings.listening === "windows") {
+    const hint = "take a preset of LoRaWAN, such as DR5";
+    throw new RadioError(["listening"], "windows in a mesh", "always-on, since nodes relay for others", hint);
+  }
+  if (!isMesh && settings.retries > 0) {
+    const hint = "write confirmed: true at the protocol lorawan";
+    throw new RadioError(
+      ["retries"],
+      `${settings.retries} in LoRaWAN`,
+      "0, since its network server acknowledges",
+      hint,
+    );
+  }
+  const channelsHz = resolveChannels(settings, region, isMesh);
+  const bands = channelsHz.map((hertz) =>
+    name === "none" ? NO_LIMIT : requireBand(region, hertz, modulation, settings),
+  );
+  const { secondWindow } = region;
+  const secondBand = name === "none" ? NO_LIMIT : findBand(region, secondWindow.frequencyHz, secondWindow.bandwidthHz)!;
+  const distinct = [...new Set(isMesh ? bands : [...bands, secondBand])];
+  const headerBytes = isMesh ? MESH_HEADER_BYTES : LORAWAN_HEADER_BYTES;
+  const longestFrameBytes = preset.payloadBytes === undefined ? MAX_PAYLOAD_BYTES : preset.payloadBytes + headerBytes;
+  if (!isMesh && name !== "none") checkDwell(region, modulation, longestFrameBytes);
+  return {
+    network: preset.network,
+    modulation,
+    channelsHz,
+    channelBands: bands.map((band) => distinct.indexOf(band)),
+    shares: distinct.map(({ share }) => share),
+    mostDbm: Math.min(...bands.map(({ mostDbm }) => mostDbm)),
+    dutyRule: settings.dutyCycle ?? (isMesh ? "hour" : "allowance"),
+    isPatient: (settings.overLimit ?? (isMesh ? "drop" : "wait")) === "wait",
+    access: settings.access ?? (isMesh ? "cad" : "aloha"),
+    downlink: isMesh
+      ? undefined
+      : {
+          deviceClass: settings.listening === "always-on" ? "C" : "A",
+          firstBandwidthHz: region.answerBandwidthHz,
+          joinChannels: region.joinChannels,
+          second: { ...secondWindow, band: distinct.indexOf(secondBand) },
+        },
+    gatewayDemodulators: isMesh ? 1 : GATEWAY_DEMODULATORS,
+    headerBytes,
+    longestFrameBytes,
+  };
+}
+
+/** Presets respect the dwell time, but overrides may not. */
+function checkDwell({ dwellUs }: Region, modulation: Modulation, frameBytes: number): void {
+  if (dwellUs === undefined || modulation.bandwidthHz >= WIDE_HZ) return;
+  const lastsUs = airtimeUs(modulation, frameBytes);
+  if (lastsUs <= dwellUs) return;
+  const { spreadingFactor } = modulation;
+  throw new RadioError(
+    ["spreadingFactor"],
+    `${spreadingFactor}, at which ${frameBytes} bytes last ${Math.round(lastsUs / US_PER_MS)} ms`,
+    `frames of at most ${dwellUs / US_PER_MS} ms, as the region asks on narrow channels`,
+    "take a preset as it is, or write region: none",
+  );
+}
+
+function resolveModulation(settings: Settings, preset: Preset): Modulation {
+  const { spreadingFactor, bandwidth, codingRate, preamble } = settings;
+  if (bandwidth !== undefined && !BANDWIDTHS_HZ.includes(bandwidth)) {
+    const known = BANDWIDTHS_HZ.map((hertz) => hertz / KHZ).join(", ");
+    throw new RadioError(["bandwidth"], `${bandwidth / KHZ} kHz`, `one of ${known} kHz`);
+  }
+  return {
+    spreadingFactor: spreadingFactor ?? preset.spreadingFactor,
+    bandwidthHz: bandwidth ?? preset.bandwidthHz,
+    codingRate: codingRate ?? preset.codingRate,
+    preambleSymbols: preamble ?? preset.preambleSymbols,
+  };
+}
+
+function resolveChannels({ frequency }: Settings, region: Region, isMesh: boolean): readonly number[] {
+  if (frequency !== undefined) return [frequency];
+  return isMesh ? [region.meshHz] : region.lorawanHz;
+}
+
+function requireBand(region: Region, hertz: number, { bandwidthHz }: Modulation, settings: Settings): SubBand {
+  const band = findBand(region, hertz, bandwidthHz);
+  const channel = `${bandwidthHz / KHZ} kHz around ${hertz / MHZ} MHz`;
+  if (band === undefined) {
+    const bands = region.bands.map(({ fromHz, toHz }) => `${fromHz / MHZ} to ${toHz / MHZ}`).join(", ");
+    const hint = "take a narrower preset or another frequency, or write region: none";
+    throw new RadioError(
+      [settings.frequency === undefined ? "preset" : "frequency"],
+      `${channel}, which no band of ${settings.region} holds`,
+      `a channel within ${bands} MHz`,
+      hint,
+    );
+  }
+  if (settings.txPower === undefined || settings.txPower <= band.mostDbm) return band;
+  throw new RadioError(
+    ["txPower"],
+    `${settings.txPower} dBm`,
+    `at most ${band.mostDbm} dBm, which ${settings.region} allows on ${channel}`,
+    "transmit with less, or write region: none",
+  );
+}
+
+/** Default LoRaWAN power. ETSI EN 300 220-2 allows 25 mW in all bands. */
+export const LORAWAN_DBM = 14;
+
+/**
+ * Default transmit power. Meshes use the maximum that region and radio allow (Meshtastic 2.7, RadioInterface.cpp: `limitPower`; MeshCore
+ * 1.17 uses each board's maximum, `LORA_TX_POWER`). All nodes use the same power, so the weakest board sets it.
+ * @param boards of all nodes, each with a LoRa radio
+ */
+export function defaultPowerDbm({ network, mostDbm }: LoraConfig, boards: readonly Board[]): number {
+  if (network === "lorawan") return LORAWAN_DBM;
+  let powerDbm = mostDbm;
+  for (const board of new Set(boards)) {
+    const { transmitA } = boardRadio(board, "lora");
+    powerDbm = Math.min(powerDbm, transmitA[transmitA.length - 1][0]);
+  }
+  return powerDbm;
+}

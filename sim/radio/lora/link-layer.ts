@@ -1,0 +1,324 @@
+/** LoRa link layer: adapts the channel and the MAC to the network layer and the energy ledger. */
+
+import type { RngKeyArray } from "../../base/random.ts";
+import type { LorawanRadio } from "../../base/lorawan-radio.ts";
+import type { PowerState } from "../../energy/ledger.ts";
+import { POWER_STATE } from "../../energy/ledger.ts";
+import type { Address, SendOutcome } from "../../host.ts";
+import { findLink } from "../../net/air/power-rows.ts";
+import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
+import type { StochasticLinkLayer } from "../../net/link-layer.ts";
+import type { LinkLayerParts } from "../../net/medium.ts";
+import { deriveNodeKeys } from "../../net/purpose-keys.ts";
+import type { LoraMacListener } from "./mac.ts";
+import { ACKNOWLEDGEMENT_BYTES, LoraArq, LoraMac } from "./mac.ts";
+import type { LoraAirListener } from "./air.ts";
+import { LoraAir } from "./air.ts";
+import { airtimeUs } from "./airtime.ts";
+import type { Uplink } from "./downlink-scheduler.ts";
+import { DownlinkScheduler } from "./downlink-scheduler.ts";
+import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
+import { AdrState } from "./adaptive-data-rate.ts";
+import { loraNeighbours, reportedSnrDb } from "./reachability.ts";
+import { MODE } from "./receivers.ts";
+import type { LoraSpec } from "./spec.ts";
+import { ReceiveWindows, RX2_CHANNEL, rx1Channel, tuneAll } from "./receive-windows.ts";
+
+/**
+ * A node's transmission parameters. LoRaWAN gateways use those of RX2, to which class C devices listen.
+ * @param rates only with ADR
+ */
+function txParameters(
+  spec: LoraSpec,
+  rates: AdrState | undefined,
+  node: number,
+  channel: number,
+  bytes: number,
+): LoraTxParameters {
+  const { downlink, isDevice, spreadingFactors, modulation } = spec;
+  if (downlink !== undefined && isDevice?.[node] === 0)
+    return {
+      spreadingFactor: downlink.second.spreadingFactor,
+      bandwidthHz: downlink.second.bandwidthHz,
+      channel: RX2_CHANNEL,
+      isDownlink: true,
+    };
+  const { bandwidthHz } = modulation;
+  if (rates === undefined) return { spreadingFactor: spreadingFactors[node], bandwidthHz, channel, isDownlink: false };
+  const spreadingFactor = rates.factorFor(node, bytes);
+  return { spreadingFactor, bandwidthHz, channel, isDownlink: false, strength: rates.strength(node) };
+}
+
+/**
+ * Parameters, band and airtime of a downlink in a receive window.
+ * @param secondFactor the RX2 spreading factor; `undefined` for RX1
+ */
+function downlinkParameters(
+  { downlink, modulation, channels }: LoraSpec,
+  uplink: Pick<LoraTxParameters, "spreadingFactor" | "channel">,
+  secondFactor: number | undefined,
+  bytes: number,
+): { readonly sending: LoraTxParameters; readonly band: number; readonly durationUs: number } {
+  const { firstBandwidthHz, second } = downlink!;
+  const isFirst = secondFactor === undefined;
+  const sending = {
+    spreadingFactor: secondFactor ?? uplink.spreadingFactor,
+    bandwidthHz: isFirst ? firstBandwidthHz : second.bandwidthHz,
+    channel: isFirst ? rx1Channel(downlink!, modulation, uplink.channel) : RX2_CHANNEL,
+    isDownlink: true,
+  };
+  const { band } = isFirst ? channels[uplink.channel] : second;
+  return { sending, band, durationUs: airtimeUs({ ...modulation, ...sending }, bytes) };
+}
+
+const TO_ALL = -1;
+
+export class LoraLinkLayer
+  extends BaseRadioLinkLayer<LoraSpec>
+  implements StochasticLinkLayer, LoraAirListener, LoraMacListener
+{
+  isDriven = false;
+  private readonly air: LoraAir;
+  private readonly access: LoraMac;
+  /** Class A only: receive windows and the gateways' downlink queues. */
+  private readonly windows: ReceiveWindows | undefined;
+  private readonly downlinks: DownlinkScheduler | undefined;
+  /** Only with link-layer acknowledgements. */
+  private readonly arq: LoraArq | undefined;
+  /** Only with adaptive data rate (ADR). */
+  private readonly rates: AdrState | undefined;
+
+  constructor(spec: LoraSpec, parts: LinkLayerParts) {
+    super(spec, parts, (node) => loraNeighbours(spec, node));
+    const { kernel } = parts;
+    this.air = new LoraAir(
+      {
+        kernel,
+        ...spec,
+        frameErrorKeys: deriveNodeKeys(parts, parts.seed, "frame-error"),
+        isTaken: this.isFrameLost,
+      },
+      this,
+    );
+    tuneAll(this.air.receivers, spec);
+    if (spec.rateRange !== undefined) this.rates = new AdrState(spec.rateRange, spec.spreadingFactors, parts.ledger);
+    this.access = new LoraMac(
+      {
+        kernel,
+        air: this.air,
+        ...spec,
+        retries: spec.retries ?? 0,
+        headerBytes: () => this.headerBytes,
+        isPrompt: () => this.isDriven,
+        channelsOf: (node) => this.windows?.channelsOf(node),
+        sendingOf: (node, channel, bytes) => txParameters(spec, this.rates, node, channel, bytes),
+        backoffKeys: deriveNodeKeys(parts, parts.seed, "mac-backoff"),
+      },
+      this,
+    );
+    const { downlink, modulation, queueFrames, retries } = spec;
+    if (retries !== undefined)
+      this.arq = new LoraArq({
+        ...{ kernel, pool: this.access.pool, nodes: spec.rows.nodes },
+        airtimeUs: (node, frameBytes) => this.access.airtimeUs(node, frameBytes),
+        acknowledge: (node, index) => this.acknowledge(node, index),
+        hold: (node) => this.access.hold(node),
+        repeat: (node) => this.access.resume(node),
+        finish: (node, outcome) => this.access.finish(node, false, outcome),
+        draw: (node, bound) => this.access.draw(node, bound),
+      });
+    const { receivers } = this.air;
+    if (downlink?.deviceClass !== "A") return;
+    this.windows = new ReceiveWindows({
+      ...{ kernel, receivers, modulation, plan: downlink },
+      listen: (node, isOn) => this.listen(node, isOn),
+      over: (node) => this.access.resume(node),
+    });
+    this.downlinks = new DownlinkScheduler({
+      ...{ kernel, queueFrames, windows: this.windows },
+      isFleeting: () => this.isDriven,
+      quality: (gateway, device) => spec.rows.power[findLink(spec.rows, device, gateway)],
+      drop: (gateway, index, isRedundant) => {
+        if (!isRedundant) this.refused(gateway, "duty-cycle");
+        this.finishDownlink(index, "dropped");
+      },
+      answer: (gateway, index, uplink, secondFactor) => this.sendDownlink(gateway, index, uplink, secondFactor),
+    });
+  }
+
+  get mtuBytes(): number {
+    return this.spec.longestFrameBytes - this.headerBytes;
+  }
+
+  private get headerBytes(): number {
+    return this.isDriven ? 0 : this.spec.headerBytes;
+  }
+
+  signalToNoiseDb(node: number, from: Address): number | undefined {
+    return reportedSnrDb(this.spec, node, from, this.rates?.belowFullDb(from));
+  }
+
+  lorawan(node: number): LorawanRadio | undefined {
+    return this.isDriven ? this.rates?.radioFor(node) : undefined;
+  }
+
+  setServer(node: number, name: string | undefined): void {
+    this.windows?.setServer(node, name);
+  }
+
+  settlingUs(node: number): number {
+    return this.rates?.settlingUs(node) ?? 0;
+  }
+
+  channelUtilisation(node: number): number {
+    return this.air.receivers.use.share(node, this.parts.kernel.nowUs);
+  }
+
+  isChannelBusy(node: number): boolean {
+    return this.access.isBusy(node);
+  }
+
+  airtimeUs(node: number, frameBytes: number): number {
+    return this.access.airtimeUs(node, frameBytes);
+  }
+
+  buffer(bytes: number): Uint8Array {
+    return this.access.pool.buffer(bytes);
+  }
+
+  send(node: number, to: Address, frame: Uint8Array, token: number): void {
+    const { downlinks, access } = this;
+    if (downlinks === undefined || !this.isClassADevice(to)) {
+      access.send(node, to, frame, token);
+      return;
+    }
+    const index = access.pool.allocate(node, to, frame, token, 0);
+    if (downlinks.hold(node, to, index)) return;
+    access.pool.release(index);
+    this.refused(node, "queue-full");
+    this.sendEnded(node, token, "dropped");
+  }
+
+  /** Gateways drop broadcasts, which class A devices would miss (LoRaWAN 1.0.4: multicast is for classes B and C). */
+  override broadcast(node: number, frame: Uint8Array, token: number): void {
+    if (this.windows === undefined || this.isClassADevice(node)) this.access.send(node, TO_ALL, frame, token);
+    else this.sendEnded(node, token, "dropped");
+  }
+
+  withdraw(node: number, token: number): boolean {
+    return this.access.withdraw(node, token);
+  }
+
+  nodeUp(node: number): void {
+    this.listen(node, !this.isClassADevice(node));
+  }
+
+  nodeDown(node: number): void {
+    this.windows?.forget(node);
+    this.arq?.forget(node);
+    this.access.clear(node);
+    if (!this.isClassADevice(node)) this.downlinks?.forget(node, (index) => this.access.pool.release(index));
+    this.air.setMode(node, MODE.down);
+  }
+
+  receivingUs(node: number): number {
+    return this.air.receivers.lockedUs(node);
+  }
+
+  protected rekey(frameError: RngKeyArray, backoff: RngKeyArray): void {
+    this.air.rekey(frameError);
+    this.access.rekey(backoff);
+  }
+
+  goAhead(node: number, index: number, sending: LoraTxParameters, airtimeUs: number): void {
+    const { ledger, listener } = this.parts;
+    const { pool } = this.access;
+    const { to, frame } = pool.at(index);
+    if (!sending.isDownlink) this.rates?.recordUplink(node, sending.spreadingFactor, airtimeUs);
+    this.radioState(node, POWER_STATE.transmit);
+    if (!ledger.isUp(node)) return;
+    pool.retain(index);
+    listener.frameOnAir(node, airtimeUs, (frame.length || ACKNOWLEDGEMENT_BYTES) + this.headerBytes, to, frame);
+    this.air.begin(node, to, index, airtimeUs, sending);
+  }
+
+  refused(node: number, why: "queue-full" | "duty-cycle"): void {
+    this.parts.listener.frameOutcome(node, node, why);
+  }
+
+  outcomes(receivers: Int32Array, transmitter: number, outcomes: Int32Array, count: number): void {
+    this.parts.listener.frameOutcomes(receivers, transmitter, outcomes, count);
+  }
+
+  arrived(receiver: number, flight: LoraTransmission): void {
+    if (this.isClassADevice(receiver)) this.windows!.onFrameReceived(receiver);
+    else if (this.isClassADevice(flight.transmitter)) this.downlinks!.onUplink(receiver, flight);
+    else if (this.isAcknowledged(flight) && !this.arq!.isNew(receiver, flight)) return;
+    this.parts.listener.frameArrived(receiver, this.access.pool.at(flight.frame).frame, flight.transmitter);
+  }
+
+  released(node: number): void {
+    this.windows?.released(node);
+  }
+
+  ended(flight: LoraTransmission, isWhole: boolean): void {
+    const { transmitter, frame } = flight;
+    const isAsleep = this.isClassADevice(transmitter);
+    if (isWhole) this.listen(transmitter, !isAsleep);
+    if (isWhole && this.parts.ledger.isUp(transmitter)) {
+      if (isAsleep) this.windows!.onUplinkEnded(flight);
+      if (this.isClassADevice(flight.to)) this.finishDownlink(frame, "sent");
+      else if (this.isAcknowledged(flight)) this.arq!.sent(transmitter, frame);
+      else this.access.finish(transmitter, isAsleep);
+    } else if (this.isClassADevice(flight.to)) this.access.pool.release(frame);
+    this.access.pool.release(frame);
+  }
+
+  /** Whether a frame requires an ACK or is one. */
+  private isAcknowledged({ to }: LoraTransmission): boolean {
+    return this.arq !== undefined && to >= 0 && !this.isDriven;
+  }
+
+  private isClassADevice(node: number): boolean {
+    return this.windows !== undefined && node >= 0 && this.spec.isDevice![node] === 1;
+  }
+
+  listen(node: number, isOn: boolean): void {
+    this.air.setMode(node, isOn ? MODE.listening : MODE.asleep);
+    this.radioState(node, isOn ? POWER_STATE.listen : POWER_STATE.off);
+  }
+
+  /** Sends a downlink as a receive window opens. Returns false if the gateway cannot. */
+  private sendDownlink(gateway: number, index: number, uplink: Uplink, secondFactor?: number) {
+    const bytes = this.access.pool.at(index).frame.length + this.headerBytes;
+    const { sending, band, durationUs } = downlinkParameters(this.spec, uplink, secondFactor, bytes);
+    if (this.air.receivers.mode[gateway] === MODE.transmitting || !this.access.claim(gateway, band, durationUs))
+      return false;
+    this.goAhead(gateway, index, sending, durationUs);
+    return true;
+  }
+
+  private acknowledge(node: number, index: number): void {
+    const { access, air, spec } = this;
+    const durationUs = access.airtimeUs(node, ACKNOWLEDGEMENT_BYTES);
+    const isFree = air.receivers.mode[node] === MODE.listening;
+    if (isFree && access.claim(node, spec.channels[0].band, durationUs))
+      this.goAhead(node, index, txParameters(spec, undefined, node, 0, ACKNOWLEDGEMENT_BYTES), durationUs);
+    access.pool.release(index);
+  }
+
+  private finishDownlink(index: number, outcome: SendOutcome): void {
+    const { sender, token } = this.access.pool.at(index);
+    this.access.pool.release(index);
+    this.sendEnded(sender, token, outcome);
+  }
+
+  private radioState(node: number, state: PowerState): void {
+    const { kernel, ledger, listener } = this.parts;
+    if (!ledger.isUp(node)) return;
+    listener.beforeLoadChange(node);
+    if (ledger.radio(node) === POWER_STATE.off && state !== POWER_STATE.off) ledger.bookWakeUp(node);
+    ledger.setRadio(node, state, kernel.nowUs);
+    listener.afterLoadChange(node);
+  }
+}

@@ -1,0 +1,411 @@
+/**
+ * LoRa MAC: sends each node's frames in order, subject to duty-cycle limits and, optionally, carrier sensing.
+ * `aloha` sends at once, as LoRaWAN devices do. `cad` repeats a random back-off and channel activity detection until the channel is clear;
+ * the back-off grows with channel utilisation (Meshtastic, RadioLibInterface.cpp: `onNotify`).
+ */
+
+import type { RngKeyArray } from "../../base/random.ts";
+import { uniformBelow } from "../../base/random.ts";
+import type { SendOutcome } from "../../host.ts";
+import type { Kernel } from "../../kernel/kernel.ts";
+import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "../../net/transmission-pool.ts";
+import type { LoraAir } from "./air.ts";
+import { airtimeUs, MAX_PAYLOAD_BYTES } from "./airtime.ts";
+import { LOCKING_SYMBOLS } from "./capture.ts";
+import { createDutyCycle } from "./duty-cycle.ts";
+import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
+import type { Modulation } from "./modulation.ts";
+import { SPREADING_FACTORS, symbolUs } from "./modulation.ts";
+import { MODE } from "./receivers.ts";
+import type { LoraSpec } from "./spec.ts";
+
+// Channel activity detection (CAD): detects LoRa chirps, even below the noise floor, where energy detection fails.
+
+/**
+ * CAD duration: two symbols of listening and half a symbol of processing (Semtech AN1200.48; Meshtastic, RadioInterface.cpp:
+ * `computeSlotTimeMsec`).
+ */
+export const DETECTION_SYMBOLS = 2.5;
+/**
+ * From a clear CAD until others can detect the frame: a 30 km round trip, radio turnaround and firmware (Meshtastic, RadioInterface.cpp:
+ * 0.2 + 0.4 + 7 ms).
+ */
+export const REACTION_US = 7600;
+
+/** Duration of one CAD. */
+function detectionUs(modulation: Modulation): number {
+  return DETECTION_SYMBOLS * symbolUs(modulation);
+}
+
+/** Back-off slot: the time that others need to detect a new frame. */
+function slotUs(modulation: Modulation): number {
+  return detectionUs(modulation) + REACTION_US;
+}
+
+/** Sizes of the contention window, as powers of two slots (Meshtastic, RadioInterface.h: `CWmin`, `CWmax`). */
+const WINDOW = { least: 3, most: 8 } as const;
+
+/** Contention window exponent for a channel utilisation (Meshtastic, `getTxDelayMsec`). */
+function backoffExponentByUtilisation(channelUtilisation: number): number {
+  return WINDOW.least + Math.floor((WINDOW.most - WINDOW.least) * Math.min(1, channelUtilisation));
+}
+
+/**
+ * Contention window exponent when all neighbours may send at once, as in flooding. Our choice: about one slot per node, which avoids most
+ * collisions with little delay.
+ */
+function backoffExponentByNodes(nodes: number): number {
+  return Math.min(WINDOW.most, Math.max(WINDOW.least, Math.ceil(log2(nodes))));
+}
+
+function log2(count: number): number {
+  return 32 - Math.clz32(Math.max(0, count - 1));
+}
+
+/** A channel, with the band whose duty-cycle limit applies. */
+export interface Channel {
+  readonly band: number;
+}
+
+export interface LoraMacOptions
+  extends Pick<LoraSpec, "modulation" | "access" | "shares" | "dutyRule" | "isPatient" | "queueFrames"> {
+  readonly kernel: Kernel;
+  readonly air: LoraAir;
+  readonly channels: readonly Channel[];
+  /** Retransmission limit. */
+  readonly retries: number;
+  /** Bytes that the link layer adds to each frame. */
+  headerBytes(): number;
+  /** Whether to skip the random back-off on a clear channel. */
+  isPrompt(): boolean;
+  /** A node uses the first n channels; `undefined`: all. */
+  channelsOf(node: number): number | undefined;
+  /** Transmission parameters for a frame on a channel. */
+  sendingOf(node: number, channel: number, bytes: number): LoraTxParameters;
+  /** Each node's "mac-backoff" key. */
+  readonly backoffKeys: RngKeyArray;
+}
+
+export interface LoraMacListener {
+  /** A frame may be sent now. */
+  goAhead(node: number, index: number, sending: LoraTxParameters, airtimeUs: number): void;
+  /** A frame is dropped before transmission. */
+  refused(node: number, why: "queue-full" | "duty-cycle"): void;
+  sendEnded(node: number, token: number, outcome: SendOutcome): void;
+}
+
+const TO_ALL = -1;
+/** `held`: until the node's receive windows end, or an ACK arrives or times out. */
+const PHASE = { idle: 0, waiting: 1, sending: 2, held: 3 } as const;
+
+export class LoraMac {
+  readonly pool = new TransmissionPool();
+  private readonly options: LoraMacOptions;
+  private readonly listener: LoraMacListener;
+  private readonly queues: TransmissionQueues;
+  private readonly duty: ReturnType<typeof createDutyCycle>;
+  private readonly phase: Uint8Array;
+  /** Per node: channel of the next frame. */
+  private readonly channel: Uint8Array;
+  /** Per node: generation counter that invalidates stale attempts. */
+  private readonly serial: Int32Array;
+  private readonly draws: Uint32Array;
+  /** Airtime cache for the default bandwidth, by spreading factor and length; 0 if not yet computed. */
+  private readonly airtimesUs = new Float64Array((SPREADING_FACTORS.most + 1) * (MAX_PAYLOAD_BYTES + 1));
+  private readonly detectionUs: number;
+  /** From the start of a frame until its preamble is detected. */
+  private readonly preambleDetectUs: number;
+  private readonly slotUs: number;
+  private backoffKeys: RngKeyArray;
+  private readonly attemptKind: number;
+
+  constructor(options: LoraMacOptions, listener: LoraMacListener) {
+    const { kernel, air, modulation } = options;
+    const { nodes } = air.rows;
+    this.options = options;
+    this.listener = listener;
+    this.queues = new TransmissionQueues(nodes, this.pool);
+    this.duty = createDutyCycle(options.dutyRule, nodes, options.shares);
+    this.phase = new Uint8Array(nodes);
+    this.channel = new Uint8Array(nodes);
+    this.serial = new Int32Array(nodes);
+    this.draws = new Uint32Array(nodes);
+    this.backoffKeys = options.backoffKeys;
+    this.detectionUs = Math.ceil(detectionUs(modulation));
+    this.preambleDetectUs = Math.ceil(LOCKING_SYMBOLS * symbolUs(modulation));
+    this.slotUs = Math.ceil(slotUs(modulation));
+    this.attemptKind = kernel.register("attempt to send", (node, serial) => {
+      if (serial === this.serial[node]) this.attempt(node);
+    });
+  }
+
+  /** Replaces the RNG keys. */
+  rekey(backoffKeys: RngKeyArray): void {
+    this.backoffKeys = backoffKeys;
+  }
+
+  /** Time on air of a node's frame, µs. */
+  airtimeUs(node: number, frameBytes: number): number {
+    const { modulation, sendingOf, headerBytes } = this.options;
+    const bytes = frameBytes + headerBytes();
+    const sending = sendingOf(node, 0, bytes);
+    if (sending.bandwidthHz !== modulation.bandwidthHz || bytes > MAX_PAYLOAD_BYTES)
+      return airtimeUs({ ...modulation, ...sending }, bytes);
+    const place = sending.spreadingFactor * (MAX_PAYLOAD_BYTES + 1) + bytes;
+    this.airtimesUs[place] ||= airtimeUs({ ...modulation, ...sending }, bytes);
+    return this.airtimesUs[place];
+  }
+
+  send(node: number, to: number, frame: Uint8Array, token: number): void {
+    if (this.queues.length(node) >= this.options.queueFrames) {
+      this.listener.refused(node, "queue-full");
+      this.listener.sendEnded(node, token, "dropped");
+      return;
+    }
+    this.queues.push(node, this.pool.allocate(node, to, frame, token, this.options.retries));
+    if (this.phase[node] === PHASE.idle) this.next(node);
+  }
+
+  /** Whether a node is receiving or would detect a frame. */
+  isBusy(node: number): boolean {
+    const { air, access } = this.options;
+    const { lockCount: taken, mode } = air.receivers;
+    if (taken[node] > 0) return true;
+    if (access !== "receiving") return air.detects(node, this.detectionUs);
+    return mode[node] === MODE.listening && air.detects(node, this.preambleDetectUs, true);
+  }
+
+  /** Cancels a queued frame. Returns false if it is not waiting. */
+  withdraw(node: number, token: number): boolean {
+    let index = this.queues.first(node);
+    const first = index;
+    while (index !== NO_TRANSMISSION && this.pool.at(index).token !== token) index = this.pool.at(index).next;
+    if (index === NO_TRANSMISSION || (index === first && this.phase[node] === PHASE.sending)) return false;
+    this.queues.drop(node, index);
+    if (index === first && this.phase[node] === PHASE.waiting) this.next(node);
+    this.listener.sendEnded(node, token, "dropped");
+    return true;
+  }
+
+  /**
+   * Completes a node's first frame.
+   * @param isHeld whether the next one waits for {@link resume}
+   */
+  finish(node: number, isHeld: boolean, outcome: SendOutcome = "sent"): void {
+    const index = this.queues.first(node);
+    const { token } = this.pool.at(index);
+    this.queues.drop(node, index);
+    if (isHeld) this.phase[node] = PHASE.held;
+    else this.next(node);
+    this.listener.sendEnded(node, token, outcome);
+  }
+
+  /** Suspends a node until {@link resume}. */
+  hold(node: number): void {
+    this.phase[node] = PHASE.held;
+  }
+
+  resume(node: number): void {
+    if (this.phase[node] === PHASE.held) this.next(node);
+  }
+
+  /** Reserves duty-cycle budget for a transmission now. Returns false if there is none. */
+  claim(node: number, band: number, durationUs: number): boolean {
+    const { nowUs } = this.options.kernel;
+    if (this.duty.opensUs(node, band, durationUs, nowUs) > nowUs) return false;
+    this.duty.sent(node, band, durationUs, nowUs);
+    return true;
+  }
+
+  /** Resets the queue and duty-cycle history of a node that has gone down. */
+  clear(node: number): void {
+    this.serial[node]++;
+    this.duty.forget(node);
+    this.phase[node] = PHASE.idle;
+    this.queues.clear(node);
+  }
+
+  /** Starts on the node's first frame, if any. */
+  private next(node: number): void {
+    this.serial[node]++;
+    this.phase[node] = PHASE.idle;
+    const { isPatient, kernel } = this.options;
+    for (let index = this.queues.first(node); index !== NO_TRANSMISSION; index = this.queues.first(node)) {
+      const opensUs = this.chooseChannel(node, this.airtimeUs(node, this.pool.at(index).frame.length));
+      const isOpen = opensUs <= kernel.nowUs;
+      if (isOpen || (isPatient && opensUs < Number.POSITIVE_INFINITY)) {
+        this.scheduleAttempt(node, Math.max(0, opensUs - kernel.nowUs), this.options.isPrompt() && isOpen);
+        return;
+      }
+      const { token } = this.pool.at(index);
+      this.queues.drop(node, index);
+      this.listener.refused(node, "duty-cycle");
+      this.listener.sendEnded(node, token, "dropped");
+      if (this.phase[node] !== PHASE.idle) return;
+    }
+  }
+
+  /** Picks a random channel among those available first, and returns when it is available. */
+  private chooseChannel(node: number, durationUs: number): number {
+    const { channels, kernel } = this.options;
+    const known = this.options.channelsOf(node) ?? channels.length;
+    if (known === 1) return this.duty.opensUs(node, channels[0].band, durationUs, kernel.nowUs);
+    let firstUs = Number.POSITIVE_INFINITY;
+    let count = 0;
+    for (let pass = 0; pass < 2; pass++) {
+      const chosen = pass === 0 || count === 1 ? 0 : this.draw(node, count);
+      count = 0;
+      for (let channel = 0; channel < known; channel++) {
+        const opensUs = Math.max(
+          kernel.nowUs,
+          this.duty.opensUs(node, channels[channel].band, durationUs, kernel.nowUs),
+        );
+        if (pass === 0 && opensUs < firstUs) {
+          firstUs = opensUs;
+          count = 0;
+        }
+        if (opensUs !== firstUs) continue;
+        if (pass === 1 && count === chosen) this.channel[node] = channel;
+        count++;
+      }
+    }
+    return firstUs;
+  }
+
+  /** Schedules an attempt after `waitUs`, plus a random back-off with `cad`. */
+  private scheduleAttempt(node: number, waitUs: number, isPrompt: boolean): void {
+    const { access, kernel } = this.options;
+    this.phase[node] = PHASE.waiting;
+    let afterUs = waitUs;
+    if (access === "cad")
+      afterUs += (isPrompt ? 0 : this.draw(node, this.contentionSlots(node))) * this.slotUs + this.detectionUs;
+    kernel.after(afterUs, node, this.attemptKind, this.serial[node]);
+  }
+
+  /** Contention window. Larger for broadcasts, which neighbours may be sending at the same time. */
+  private contentionSlots(node: number): number {
+    const { air, kernel } = this.options;
+    const byUse = backoffExponentByUtilisation(air.receivers.use.share(node, kernel.nowUs));
+    if (this.pool.at(this.queues.first(node)).to !== TO_ALL) return 1 << byUse;
+    const { start, split } = air.rows;
+    return 1 << Math.max(byUse, backoffExponentByNodes(split[node] - start[node]));
+  }
+
+  private attempt(node: number): void {
+    const { access, air, kernel, channels, sendingOf, headerBytes } = this.options;
+    // A gateway may be sending a reply.
+    const isSending = air.receivers.mode[node] === MODE.transmitting;
+    if (isSending || (access === "cad" && this.isBusy(node))) {
+      this.scheduleAttempt(node, isSending ? this.slotUs : 0, false);
+      return;
+    }
+    const index = this.queues.first(node);
+    const { length } = this.pool.at(index).frame;
+    const durationUs = this.airtimeUs(node, length);
+    const channel = this.channel[node];
+    this.phase[node] = PHASE.sending;
+    this.duty.sent(node, channels[channel].band, durationUs, kernel.nowUs);
+    this.listener.goAhead(node, index, sendingOf(node, channel, length + headerBytes()), durationUs);
+  }
+
+  /** A random integer below `bound`, for back-off. */
+  draw(node: number, bound: number): number {
+    return uniformBelow(this.backoffKeys.at(node), this.draws[node]++, bound);
+  }
+}
+
+// Optional ARQ for unicast frames: the ACK is sent immediately, and an unacknowledged frame is repeated after a random timeout (RadioHead,
+// RHReliableDatagram.cpp: `sendtoWait`).
+
+/** One payload byte, because some chips hang on an empty frame (RadioHead, `acknowledge`). */
+export const ACKNOWLEDGEMENT_BYTES = 1;
+/** Minimum timeout in frame airtimes: RadioHead's 200 ms is about three at its default data rate. */
+const ACK_TIMEOUT_FRAMES = 3;
+const NO_PAYLOAD = new Uint8Array(0);
+
+export interface LoraArqOptions {
+  readonly kernel: Kernel;
+  readonly pool: TransmissionPool;
+  readonly nodes: number;
+  airtimeUs(node: number, frameBytes: number): number;
+  /** Sends an ACK now if possible and permitted; releases its frame either way. */
+  acknowledge(node: number, index: number): void;
+  /** Suspends a node's queue. */
+  hold(node: number): void;
+  /** Retransmits its first frame. */
+  repeat(node: number): void;
+  /** Completes its first frame. */
+  finish(node: number, outcome: SendOutcome): void;
+  /** A random integer below `bound`. */
+  draw(node: number, bound: number): number;
+}
+
+export class LoraArq {
+  private readonly parts: LoraArqOptions;
+  /** Per node: the frame awaiting an ACK. */
+  private readonly expected: Int32Array;
+  /** Per node: generation counter that invalidates stale timeouts. */
+  private readonly serial: Int32Array;
+  private readonly missKind: number;
+  private readonly sendKind: number;
+
+  constructor(parts: LoraArqOptions) {
+    const { kernel, nodes, pool } = parts;
+    this.parts = parts;
+    this.expected = new Int32Array(nodes).fill(NO_TRANSMISSION);
+    this.serial = new Int32Array(nodes);
+    this.missKind = kernel.register("acknowledgement missing", (node, serial) => {
+      if (serial === this.serial[node]) this.miss(node);
+    });
+    this.sendKind = kernel.register("acknowledge", (node, to) =>
+      parts.acknowledge(node, pool.allocate(node, to, NO_PAYLOAD, 0, 0)),
+    );
+  }
+
+  /** Starts the ACK timeout after a unicast frame other than an ACK. */
+  sent(node: number, index: number): void {
+    const { kernel, pool, airtimeUs, draw, hold } = this.parts;
+    const { length } = pool.at(index).frame;
+    if (length === 0) return;
+    hold(node);
+    this.expected[node] = index;
+    const leastUs = ACK_TIMEOUT_FRAMES * airtimeUs(node, length);
+    kernel.after(leastUs + draw(node, leastUs), node, this.missKind, ++this.serial[node]);
+  }
+
+  /** Handles a received unicast frame. Returns false for an ACK or a duplicate. */
+  isNew(node: number, { transmitter, frame }: LoraTransmission): boolean {
+    const { kernel, pool } = this.parts;
+    const sent = pool.at(frame);
+    if (sent.frame.length === 0) {
+      const index = this.expected[node];
+      if (index !== NO_TRANSMISSION && pool.at(index).to === transmitter) this.close(node, "acknowledged");
+      return false;
+    }
+    kernel.after(0, node, this.sendKind, transmitter);
+    const isNew = sent.endUs < 0;
+    sent.endUs = kernel.nowUs;
+    return isNew;
+  }
+
+  /** Cancels a node's ACK timeout. */
+  forget(node: number): void {
+    this.serial[node]++;
+    this.expected[node] = NO_TRANSMISSION;
+  }
+
+  private miss(node: number): void {
+    const { pool, repeat } = this.parts;
+    if (pool.at(this.expected[node]).retriesLeft-- <= 0) {
+      this.close(node, "lost");
+      return;
+    }
+    this.expected[node] = NO_TRANSMISSION;
+    repeat(node);
+  }
+
+  private close(node: number, outcome: SendOutcome): void {
+    this.forget(node);
+    this.parts.finish(node, outcome);
+  }
+}

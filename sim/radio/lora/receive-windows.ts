@@ -1,0 +1,165 @@
+/** Receive windows of LoRaWAN class A devices: RX1 after each uplink, then RX2 if RX1 was empty. */
+
+import type { Kernel } from "../../kernel/kernel.ts";
+import { type DownlinkConfig, JOIN_ACCEPT_EXTRA_US, RECEIVE_DELAYS_US, receiveWindow } from "./class-a-timing.ts";
+import type { LoraTransmission } from "./transmission.ts";
+import { type Modulation, symbolUs } from "./modulation.ts";
+import type { LoraReceivers } from "./receivers.ts";
+import type { LoraSpec } from "./spec.ts";
+
+/** Channel number of RX2. Dedicated RX1 channels are numbered above it. */
+export const RX2_CHANNEL = 64;
+const RX1_CHANNEL_BASE = 65;
+
+/** The RX1 channel for an uplink channel. */
+export function rx1Channel(plan: DownlinkConfig, { bandwidthHz }: Modulation, channel: number): number {
+  return plan.firstBandwidthHz === bandwidthHz ? channel : RX1_CHANNEL_BASE + channel;
+}
+
+/** Sets all nodes' initial tuning; class C devices listen with RX2 parameters. */
+export function tuneAll(receivers: LoraReceivers, { spreadingFactors, downlink, isDevice }: LoraSpec): void {
+  receivers.spreadingFactor.set(spreadingFactors);
+  if (downlink?.deviceClass !== "C") return;
+  isDevice?.forEach((is, node) => {
+    if (is === 0) return;
+    receivers.spreadingFactor[node] = downlink.second.spreadingFactor;
+    receivers.channel[node] = RX2_CHANNEL;
+  });
+}
+
+export interface ReceiveWindowOptions {
+  readonly kernel: Kernel;
+  readonly receivers: LoraReceivers;
+  readonly modulation: Modulation;
+  readonly plan: DownlinkConfig;
+  /** Switches a device's receiver on or off. */
+  listen(node: number, isOn: boolean): void;
+  /** A device's last window has ended. */
+  over(node: number): void;
+}
+
+const NONE = 0;
+const FIRST = 1;
+const SECOND = 2;
+
+export class ReceiveWindows {
+  private readonly parts: ReceiveWindowOptions;
+  /** Per device: the current or next window. */
+  private readonly window: Uint8Array;
+  /** Per device: generation counter that invalidates stale events. */
+  private readonly serial: Int32Array;
+  /** Reference time for the receive delays. */
+  private readonly sentUs: Float64Array;
+  private readonly isJoining: Uint8Array;
+  private readonly secondFactors: Uint8Array;
+  private readonly isClosed: Uint8Array;
+  private readonly hasReceived: Uint8Array;
+  private readonly openKind: number;
+  private readonly closeKind: number;
+
+  constructor(parts: ReceiveWindowOptions) {
+    const nodes = parts.receivers.mode.length;
+    this.parts = parts;
+    this.window = new Uint8Array(nodes);
+    this.serial = new Int32Array(nodes);
+    this.sentUs = new Float64Array(nodes);
+    this.isJoining = new Uint8Array(nodes);
+    this.secondFactors = new Uint8Array(nodes).fill(parts.plan.second.spreadingFactor);
+    this.isClosed = new Uint8Array(nodes);
+    this.hasReceived = new Uint8Array(nodes);
+    this.openKind = parts.kernel.register("receive window opens", (node, serial) => {
+      if (serial === this.serial[node]) this.open(node);
+    });
+    this.closeKind = parts.kernel.register("receive window closes", (node, serial) => {
+      if (serial === this.serial[node]) this.close(node);
+    });
+  }
+
+  /** @param server the network server joined; `undefined` while joining */
+  setServer(node: number, server: string | undefined): void {
+    const { spreadingFactor, joinedFactors } = this.parts.plan.second;
+    this.isJoining[node] = server === undefined ? 1 : 0;
+    this.secondFactors[node] = (server !== undefined && joinedFactors?.[server]) || spreadingFactor;
+  }
+
+  /** A device's RX2 spreading factor. */
+  secondFactorOf(node: number): number {
+    return this.secondFactors[node];
+  }
+
+  /** How many of the channels a device uses; `undefined`: all. */
+  channelsOf(node: number): number | undefined {
+    return this.isJoining[node] === 1 ? this.parts.plan.joinChannels : undefined;
+  }
+
+  /** Additional receive delay while a device is joining. */
+  laterUs(node: number): number {
+    return this.isJoining[node] === 1 ? JOIN_ACCEPT_EXTRA_US : 0;
+  }
+
+  onUplinkEnded({ transmitter, spreadingFactor, channel, endUs }: LoraTransmission): void {
+    const { receivers, plan, modulation } = this.parts;
+    this.serial[transmitter]++;
+    this.sentUs[transmitter] = endUs + this.laterUs(transmitter);
+    this.hasReceived[transmitter] = 0;
+    receivers.spreadingFactor[transmitter] = spreadingFactor;
+    receivers.channel[transmitter] = rx1Channel(plan, modulation, channel);
+    this.expectWindow(transmitter, FIRST);
+  }
+
+  /** Cancels a device's windows. */
+  forget(node: number): void {
+    this.serial[node]++;
+    this.window[node] = NONE;
+  }
+
+  onFrameReceived(node: number): void {
+    this.hasReceived[node] = 1;
+  }
+
+  /** Called when a device's lock ends. */
+  released(node: number): void {
+    if (this.window[node] !== NONE && (this.isClosed[node] === 1 || this.hasReceived[node] === 1)) this.leave(node);
+  }
+
+  private windowTiming(node: number, window: number): ReturnType<typeof receiveWindow> {
+    const { plan, receivers, modulation } = this.parts;
+    const isFirst = window === FIRST;
+    const spreadingFactor = isFirst ? receivers.spreadingFactor[node] : this.secondFactors[node];
+    const bandwidthHz = isFirst ? plan.firstBandwidthHz : plan.second.bandwidthHz;
+    return receiveWindow(symbolUs({ ...modulation, spreadingFactor, bandwidthHz }));
+  }
+
+  private expectWindow(node: number, window: number): void {
+    const { kernel } = this.parts;
+    this.window[node] = window;
+    const opensUs = this.sentUs[node] + RECEIVE_DELAYS_US[window - 1] + this.windowTiming(node, window).opensAfterUs;
+    kernel.after(Math.max(0, opensUs - kernel.nowUs), node, this.openKind, this.serial[node]);
+  }
+
+  private open(node: number): void {
+    const { kernel, receivers, listen } = this.parts;
+    const { lengthUs } = this.windowTiming(node, this.window[node]);
+    if (this.window[node] === SECOND) {
+      receivers.spreadingFactor[node] = this.secondFactors[node];
+      receivers.channel[node] = RX2_CHANNEL;
+    }
+    this.isClosed[node] = 0;
+    kernel.after(lengthUs, node, this.closeKind, this.serial[node]);
+    listen(node, true);
+  }
+
+  /** A reception in progress keeps the receiver on. */
+  private close(node: number): void {
+    this.isClosed[node] = 1;
+    if (this.parts.receivers.lockCount[node] === 0) this.leave(node);
+  }
+
+  private leave(node: number): void {
+    const isLast = this.window[node] === SECOND || this.hasReceived[node] === 1;
+    this.forget(node);
+    if (isLast) this.parts.over(node);
+    else this.expectWindow(node, SECOND);
+    this.parts.listen(node, false);
+  }
+}

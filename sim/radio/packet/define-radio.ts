@@ -1,0 +1,182 @@
+/** User-defined packet radios: builds the radio model, physical layer and medium from a definition. */
+
+import type { Board } from "../../../models/board/board.ts";
+import type { OwnPart } from "../../../models/own/validation.ts";
+import * as is from "../../../models/own/validation.ts";
+import { exp, fromDecibel, ln, toDecibel } from "../../base/maths.ts";
+import type { Parameters, Values } from "../../base/parameters.ts";
+import type { SpreadLayer } from "../../net/air/physical-layer.ts";
+import { receiverQueries } from "../../net/air/power-rows.ts";
+import { SuccessTable } from "../../net/air/success-table.ts";
+import type { Medium } from "../../net/medium.ts";
+import { radioReachability } from "../../net/reachability.ts";
+import type { RadioModel } from "../radio-model.ts";
+import { FEWER_FRAMES } from "../radio-model.ts";
+import type { RadioSite } from "../radio-site.ts";
+import { PacketLinkLayer } from "./link-layer.ts";
+import type { PacketFigures, PacketSpec, RadioDefinition } from "./definition.ts";
+import { FIXED_FIGURE_RULES, MIN_PAYLOAD_BYTES, PACKET_RADIO_SETTINGS, VARYING_FIGURE_RULES } from "./definition.ts";
+
+const US_PER_S = 1e6;
+
+function packetMedium(spec: PacketSpec): Medium {
+  const { rows, layer, sleeps, wakeUs, wakeA, sleepA } = spec;
+  const field = { layer, rows, canWake: () => true };
+  const isAlwaysOn = (node: number) => sleeps?.[node] !== 1;
+  return {
+    isShared: true,
+    takesTime: true,
+    isInstant: false,
+    payloadBytes: spec.longestFrameBytes - spec.headerBytes,
+    queueFrames: spec.settings.queue,
+    reachability: () => radioReachability(field, spec.loss),
+    ...receiverQueries(rows),
+    isAlwaysOn,
+    hearsBroadcasts: isAlwaysOn,
+    sleepsUnasked: (node) => !isAlwaysOn(node),
+    wakeC: (node) => (isAlwaysOn(node) ? 0 : (wakeUs * Math.max(0, wakeA - sleepA)) / US_PER_S),
+    checksA: () => 0,
+    assumptions: () => describeAssumptions(spec),
+    carrier: (parts) => new PacketLinkLayer(spec, field, parts),
+  };
+}
+
+function describeAssumptions(spec: PacketSpec): readonly string[] {
+  const { kind, layer, longestFrameBytes, sensitivityDbm, captureDb, listenBeforeTalk, acknowledgements } = spec;
+  const sleeping = spec.sleeps?.filter(Boolean).length ?? 0;
+  return [
+    `${kind} is a packet radio of your own, on one channel at ${layer.frequencyHz / 1e6} MHz and ${spec.transmitPowerDbm} dBm, without a limit on its duty cycle. A frame has up to ${longestFrameBytes} bytes, ${spec.headerBytes} of them header, and lasts up to ${layer.airtimeUs(longestFrameBytes)} µs (${Math.round((8000 * longestFrameBytes) / layer.airtimeUs(longestFrameBytes))} kbit/s). Its currents come on top of the board's; the processor does no work for a frame.`,
+    sensitivityDbm === undefined
+      ? `A receiver follows a frame that begins ${captureDb} dB above noise (${layer.thermalNoiseDbm} dBm) and interference, and loses it with any wrong bit.`
+      : `A frame arrives if it is stronger than ${sensitivityDbm} dBm, and stays ${captureDb} dB above noise and interference. Links have no partial loss unless channel.loss or topology.link.loss is set.`,
+    `${listenBeforeTalk ? `Nodes back off and listen before they send, up to ${listenBeforeTalk.attempts} times` : "Nodes send without listening first"}. ${acknowledgements ? `A frame to one neighbour is acknowledged, or repeated up to ${acknowledgements.retries} times` : "No frame is acknowledged or repeated"}.`,
+    sleeping === 0
+      ? "All nodes listen whenever they do not send."
+      : `${sleeping} leaves sleep unless they have just sent. Frames are not buffered for them: what arrives while they sleep is lost, which favours protocols that send in one direction.`,
+  ];
+}
+
+type Settings = Values<typeof PACKET_RADIO_SETTINGS> & { readonly kind: string };
+type Check = ReturnType<typeof is.validateDefinition>["check"];
+
+/** Our choices: the BER treated as zero, the maximum dB above the capture ratio at which it must be reached, and the table size. */
+const [NO_ERRORS, CURVE_DB, STEPS] = [1e-10, 25, 8192];
+/** Log success probability per µs that no frame survives. */
+const HOPELESS_LOG = -1e6;
+
+/**
+ * Defines a custom radio, to be the default export of its file.
+ * @throws Error for an invalid figure
+ */
+export function defineRadio<const G extends Parameters = Record<never, never>>(
+  definition: RadioDefinition<G>,
+): OwnPart<"radio"> {
+  const { part, check, figuresAt } = is.validateDefinition("radio", definition, {
+    fixed: FIXED_FIGURE_RULES,
+    varying: VARYING_FIGURE_RULES,
+    shared: PACKET_RADIO_SETTINGS,
+  });
+  const { frequencyHz, transmitA } = definition;
+  const build = (settings: Settings) => {
+    const airtimeUs = (bytes: number) => definition.airtimeUs(bytes, settings as unknown as Values<G>);
+    return createPhy(figuresAt(settings), settings.frequency ?? frequencyHz, airtimeUs, check);
+  };
+  const model: RadioModel<Settings, PacketSpec> = {
+    ...part,
+    build,
+    nameOf: ({ kind }) => kind,
+    usualHz: () => frequencyHz,
+    fitted(board, settings): Board {
+      const { sleepA, receiveA } = figuresAt<PacketFigures>(settings);
+      const awake = is.rule(`more than sleepA, ${sleepA}`, (currentA) => currentA > sleepA);
+      const whole = (currentA: number, member: string) => board.sleepA + check(awake, currentA, member);
+      const own = {
+        receiveA: whole(receiveA, "receiveA"),
+        transmitA: transmitA.map(([powerDbm, currentA]) => [powerDbm, whole(currentA, "a current in transmitA")]),
+      };
+      return { ...board, sleepA: board.sleepA + sleepA, cpuA: board.cpuA + sleepA, radios: { [settings.kind]: own } };
+    },
+    plan(settings, site) {
+      const transmitPowerDbm = settings.txPower ?? transmitA[transmitA.length - 1][0];
+      return buildSpec(
+        { ...figuresAt<PacketFigures>(settings), transmitPowerDbm, layer: build(settings) },
+        settings,
+        site,
+      );
+    },
+    medium: packetMedium,
+    carriesStreams: true,
+    decisive: [
+      { path: "radio.linger", change: "a longer one makes each message of a leaf dearer", favours: FEWER_FRAMES },
+      {
+        path: "radio.answerWait",
+        change: "a longer one makes lost answers dearer",
+        favours: "protocols that await none",
+      },
+    ],
+  };
+  return { ...part, ...model };
+}
+
+function createPhy(figures: PacketFigures, frequencyHz: number, timeOf: (bytes: number) => number, check: Check) {
+  const { headerBytes, longestFrameBytes, sensitivityDbm, bitErrors, captureDb } = figures;
+  const least = headerBytes + MIN_PAYLOAD_BYTES;
+  const room = `at least ${least}: beside headerBytes, fragments of packets need ${MIN_PAYLOAD_BYTES} bytes`;
+  check(
+    is.rule(room, (bytes) => bytes >= least),
+    longestFrameBytes,
+    "longestFrameBytes",
+  );
+  const isOne = () => (sensitivityDbm === undefined) !== (bitErrors === undefined);
+  check(is.rule("either that or bitErrors", isOne), sensitivityDbm, "sensitivityDbm");
+  const lasting = is.between(1, 6e7, " µs");
+  const times = Array.from({ length: longestFrameBytes - headerBytes + 1 }, (_, i) =>
+    // Round up to whole µs, ignoring floating-point error.
+    Math.ceil(check(lasting, timeOf(headerBytes + i), `airtimeUs(${headerBytes + i})`) - 1e-6),
+  );
+  const airtimeUs = (bytes: number) => times[Math.min(times.length - 1, Math.max(0, bytes - headerBytes))];
+  let certainDb = captureDb;
+  let logPerUs = (_ratio: number) => HOPELESS_LOG;
+  if (bitErrors !== undefined) {
+    const rateAt = (db: number) => check(is.between(0, 0.5), bitErrors.rateAt(db), `bitErrors.rateAt(${db})`);
+    while (certainDb < captureDb + CURVE_DB && rateAt(certainDb) > NO_ERRORS) certainDb++;
+    check(
+      is.between(0, NO_ERRORS, `, ${CURVE_DB} dB above captureDb`),
+      rateAt(certainDb),
+      `bitErrors.rateAt(${certainDb})`,
+    );
+    const grows = is.rule("more than for the shortest frame: the bit rate follows from it", (us) => us > times[0]);
+    const longestUs = check(grows, airtimeUs(longestFrameBytes), `airtimeUs(${longestFrameBytes})`);
+    const bitsPerUs = (8 * (times.length - 1)) / (longestUs - times[0]);
+    logPerUs = (ratio) => bitsPerUs * ln(1 - (ratio > 0 ? rateAt(toDecibel(ratio)) : 0.5));
+  }
+  const certainRatio = fromDecibel(certainDb);
+  const success = new SuccessTable({ logPerUs, certainRatio, stepsPerUnit: STEPS / certainRatio });
+  const noiseDbm = bitErrors?.noiseDbm ?? sensitivityDbm! - captureDb;
+  return {
+    frequencyHz,
+    longestFrameBytes,
+    airtimeUs,
+    chanceInNoise: (bytes, ratioDb) => exp(airtimeUs(bytes) * success.logPerUs(fromDecibel(ratioDb))),
+    success,
+    captureDb,
+    thermalNoiseDbm: noiseDbm,
+    idealSensitivityDbm: noiseDbm + captureDb,
+  } satisfies SpreadLayer;
+}
+
+function buildSpec(
+  radio: PacketFigures & Pick<PacketSpec, "layer" | "transmitPowerDbm">,
+  settings: Settings,
+  site: RadioSite,
+): PacketSpec {
+  const { layer, transmitPowerDbm, captureDb } = radio;
+  // Our choice, as for other radios: in large fields, links 10 dB below the noise floor count as noise.
+  const faint = { belowNoiseDb: Math.max(10, -captureDb), activity: 0.001 };
+  const noiseDbm = () => layer.thermalNoiseDbm;
+  const rows = site.rowsOf({ transmitPowerDbm, noiseDbm, lockThresholdDb: captureDb, faint });
+  const spec = { ...radio, kind: settings.kind, settings, rows, loss: site.loss, sleeps: undefined };
+  const reachability = packetMedium(spec).reachability();
+  site.checkReach(reachability);
+  return settings.leaves === "sleep" ? { ...spec, sleeps: site.rolesIn(reachability)?.isLeaf } : spec;
+}

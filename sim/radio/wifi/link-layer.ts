@@ -1,0 +1,296 @@
+/**
+ * Wi-Fi link layer: the sleep, start-up and association state machine of devices.
+ * Messages to a neighbour use ESP-NOW and need only a radio start. IP packets go through the access point: the device associates first if
+ * necessary, and stays awake briefly afterwards for replies.
+ */
+
+import type { RngKeyArray, RngPurpose } from "../../base/random.ts";
+import { POWER_STATE } from "../../energy/ledger.ts";
+import type { Address } from "../../host.ts";
+import type { Kernel } from "../../kernel/kernel.ts";
+import { RADIO_MODE, TO_ALL } from "../../net/air/channel-types.ts";
+import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
+import type { StochasticLinkLayer } from "../../net/link-layer.ts";
+import type { LinkLayerParts } from "../../net/medium.ts";
+import type { FrameOutcome } from "../../net/frame-outcome.ts";
+import { cachedDatagram, copyFrame } from "../../net/packet-cache.ts";
+import { deriveNodeKeys } from "../../net/purpose-keys.ts";
+import type { RadioField } from "../../net/reachability.ts";
+import { radioNeighbours } from "../../net/reachability.ts";
+import { uncompressedBytes } from "../../net/sixlowpan/iphc.ts";
+import type { WifiMacListener, WifiTxParameters } from "./mac.ts";
+import { WifiMac } from "./mac.ts";
+import { wifiRates } from "./rates.ts";
+import type { WifiSpec } from "./spec.ts";
+import {
+  ESP_NOW_BYTES,
+  ESP_NOW_HEADER_BYTES,
+  IP_FRAME_BYTES,
+  IPV6_MORE_BYTES,
+  MTU_BYTES,
+  RETRIES,
+} from "./standard.ts";
+
+// A packet buffered at the access point until a light-sleeping device's next beacon.
+
+interface HeldPacket {
+  /** The access point. */
+  readonly node: number;
+  readonly frame: Uint8Array;
+  readonly token: number;
+}
+
+class PowerSaveBuffer {
+  private readonly kernel: Kernel;
+  private readonly beaconUs: number;
+  private readonly kind: number;
+  private readonly byDevice = new Map<number, HeldPacket[]>();
+
+  /** @param heard called at the beacon with a device's buffered packets */
+  constructor(kernel: Kernel, beaconUs: number, heard: (device: number, packets: readonly HeldPacket[]) => void) {
+    this.kernel = kernel;
+    this.beaconUs = beaconUs;
+    this.kind = kernel.register("beacon", (device) => {
+      const packets = this.byDevice.get(device) ?? [];
+      this.byDevice.delete(device);
+      heard(device, packets);
+    });
+  }
+
+  hold(device: number, packet: HeldPacket): void {
+    const waiting = this.byDevice.get(device);
+    if (waiting !== undefined) {
+      waiting.push(packet);
+      return;
+    }
+    this.byDevice.set(device, [packet]);
+    this.kernel.after(this.beaconUs - (this.kernel.nowUs % this.beaconUs), device, this.kind);
+  }
+}
+
+/** `lingering`: awake and idle. */
+const STAGE = { down: 0, asleep: 1, starting: 2, joining: 3, awake: 4, lingering: 5 } as const;
+
+export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements StochasticLinkLayer, WifiMacListener {
+  readonly mtuBytes = MTU_BYTES;
+  private readonly mac: WifiMac;
+  private readonly stage: Uint8Array;
+  private readonly isJoined: Uint8Array;
+  /** Per device: whether a reply is expected. */
+  private readonly expects: Uint8Array;
+  /** Per device: generation counter that invalidates stale events. */
+  private readonly serial: Int32Array;
+  private readonly held: PowerSaveBuffer;
+  private readonly startedKind: number;
+  private readonly joinedKind: number;
+  private readonly restKind: number;
+
+  constructor(spec: WifiSpec, field: RadioField, parts: LinkLayerParts) {
+    super(spec, parts, (node) => radioNeighbours(field, node));
+    const { kernel } = parts;
+    const { nodes } = spec.rows;
+    const keysFor = (purpose: RngPurpose) => deriveNodeKeys(parts, parts.seed, purpose);
+    const rate = wifiRates[spec.rate];
+    this.stage = new Uint8Array(nodes);
+    this.isJoined = new Uint8Array(nodes);
+    this.expects = new Uint8Array(nodes);
+    this.serial = new Int32Array(nodes);
+    this.mac = new WifiMac(
+      {
+        kernel,
+        rate,
+        air: {
+          rows: spec.rows,
+          frameErrorKeys: keysFor("frame-error"),
+          lockThresholdDb: rate.layer.captureDb,
+          ccaAboveNoiseDb: rate.layer.captureDb,
+          isTaken: this.isFrameLost,
+        },
+        backoffKeys: keysFor("mac-backoff"),
+        queueFrames: spec.queueFrames,
+        sendingOf: (_, frame) => txParameters(frame, spec.espNowRetries),
+      },
+      this,
+    );
+    const planned = (name: string, act: (node: number) => void) =>
+      kernel.register(name, (node, serial) => {
+        if (serial === this.serial[node]) act(node);
+      });
+    this.startedKind = planned("radio has started", (node) => this.started(node));
+    this.joinedKind = planned("joined the access point", (node) => this.joined(node));
+    this.restKind = planned("goes to sleep", (node) => this.sleep(node));
+    this.held = new PowerSaveBuffer(kernel, spec.beaconUs, (device, packets) => this.beacon(device, packets));
+  }
+
+  buffer(bytes: number): Uint8Array {
+    return this.mac.buffer(bytes);
+  }
+
+  send(node: number, to: Address, frame: Uint8Array, token: number): void {
+    if (this.spec.isAccessPoint[node] && this.spec.sleep === "light" && this.stage[to] === STAGE.asleep) {
+      this.held.hold(to, { node, frame: copyFrame(frame), token });
+      return;
+    }
+    this.mac.push(node, to, frame, token);
+    this.wakeToSend(node);
+  }
+
+  /** A beacon announces buffered packets; the device stays awake for them. */
+  private beacon(device: number, packets: readonly HeldPacket[]): void {
+    if (this.stage[device] === STAGE.asleep) this.linger(device);
+    for (const { node, frame, token } of packets) {
+      if (this.stage[node] === STAGE.down) continue;
+      this.mac.push(node, device, frame, token);
+      this.wakeToSend(node);
+    }
+  }
+
+  expectAnswer(node: number, isExpected: boolean): void {
+    this.expects[node] = isExpected ? 1 : 0;
+    if (!isExpected && this.stage[node] === STAGE.lingering) this.linger(node);
+  }
+
+  nodeUp(node: number): void {
+    this.isJoined[node] = 0;
+    this.expects[node] = 0;
+    if (this.staysAwake(node)) this.startListening(node, STAGE.awake);
+    else this.sleep(node);
+  }
+
+  nodeDown(node: number): void {
+    this.serial[node]++;
+    this.mac.clear(node);
+    this.stage[node] = STAGE.down;
+    this.mac.air.mode[node] = RADIO_MODE.down;
+    this.setRadioState(node, POWER_STATE.off);
+  }
+
+  receivingUs(node: number): number {
+    return this.mac.air.lockedUs(node);
+  }
+
+  protected rekey(frameError: RngKeyArray, backoff: RngKeyArray): void {
+    this.mac.rekey(frameError, backoff);
+  }
+
+  outcome(receiver: number, transmitter: number, outcome: FrameOutcome): void {
+    this.parts.listener.frameOutcome(receiver, transmitter, outcome);
+  }
+
+  transmits(node: number, isOn: boolean): void {
+    this.setRadioState(node, isOn ? POWER_STATE.transmit : POWER_STATE.listen);
+  }
+
+  /** An idle device sleeps at once after ESP-NOW, and after the linger time after IP. */
+  next(node: number): void {
+    if (this.mac.first(node) !== undefined) this.wakeToSend(node);
+    else if (this.staysAwake(node) || this.stage[node] === STAGE.down) return;
+    else if (this.isJoined[node] === 1) this.linger(node);
+    else this.sleep(node);
+  }
+
+  private staysAwake(node: number): boolean {
+    return this.spec.isAccessPoint[node] || this.spec.sleep === "off";
+  }
+
+  /** Starts the radio, if necessary, for a queued frame. */
+  private wakeToSend(node: number): void {
+    const stage = this.stage[node];
+    if (stage === STAGE.down || stage === STAGE.starting || stage === STAGE.joining) return;
+    if (stage === STAGE.asleep) {
+      this.setRadioState(node, POWER_STATE.listen);
+      this.scheduleStage(node, STAGE.starting, this.startedKind, this.spec.waking[node].startUs);
+    } else this.started(node);
+  }
+
+  private started(node: number): void {
+    const { spec, parts } = this;
+    const first = this.mac.first(node);
+    if (first === undefined) {
+      this.sleep(node);
+      return;
+    }
+    if (!isIpPacket(first) || spec.isAccessPoint[node] || this.isJoined[node] === 1) {
+      this.proceed(node);
+      return;
+    }
+    const isThere = parts.ledger.isUp(first.to);
+    this.scheduleStage(node, STAGE.joining, this.joinedKind, isThere ? spec.waking[node].joinUs : spec.joinTimeoutUs);
+  }
+
+  private joined(node: number): void {
+    const { ledger, listener } = this.parts;
+    const first = this.mac.first(node)!;
+    const isThere = ledger.isUp(first.to);
+    listener.beforeLoadChange(node);
+    if (isThere) ledger.book(node, POWER_STATE.cpu, this.spec.waking[node].workUs);
+    listener.afterLoadChange(node);
+    this.isJoined[node] = isThere ? 1 : 0;
+    if (isThere) this.proceed(node);
+    else this.onJoinFailed(node);
+  }
+
+  /** The access point is down: drops the waiting IP packets. */
+  private onJoinFailed(node: number): void {
+    this.expects[node] = 0;
+    this.startListening(node, STAGE.awake);
+    for (let first = this.mac.first(node); first !== undefined; first = this.mac.first(node)) {
+      if (!isIpPacket(first)) break;
+      this.mac.drop(node, "receiver-down");
+    }
+    this.next(node);
+  }
+
+  /** Called once the radio is on and, if necessary, associated. */
+  private proceed(node: number): void {
+    this.startListening(node, STAGE.awake);
+    this.mac.proceed(node);
+  }
+
+  private linger(node: number): void {
+    const wasAsleep = this.stage[node] === STAGE.asleep;
+    if (wasAsleep) this.startListening(node, STAGE.awake);
+    this.scheduleStage(node, STAGE.lingering, this.restKind, this.spec.lingerUs);
+  }
+
+  private scheduleStage(node: number, stage: number, kind: number, afterUs: number): void {
+    this.stage[node] = stage;
+    this.parts.kernel.after(afterUs, node, kind, ++this.serial[node]);
+  }
+
+  private startListening(node: number, stage: number): void {
+    const { mode } = this.mac.air;
+    this.serial[node]++;
+    this.stage[node] = stage;
+    if (mode[node] === RADIO_MODE.asleep || mode[node] === RADIO_MODE.down) mode[node] = RADIO_MODE.listening;
+    if (this.parts.ledger.radio(node) !== POWER_STATE.transmit) this.setRadioState(node, POWER_STATE.listen);
+  }
+
+  private sleep(node: number): void {
+    const { air } = this.mac;
+    const isReceiving = air.mode[node] === RADIO_MODE.receiving;
+    if (this.expects[node] === 1 || this.mac.isActive(node) || isReceiving) {
+      this.scheduleStage(node, STAGE.lingering, this.restKind, this.spec.lingerUs);
+      return;
+    }
+    this.serial[node]++;
+    this.stage[node] = STAGE.asleep;
+    air.mode[node] = RADIO_MODE.asleep;
+    if (this.spec.sleep === "deep") this.isJoined[node] = 0;
+    this.setRadioState(node, this.spec.sleep === "light" ? POWER_STATE.sample : POWER_STATE.off);
+  }
+}
+
+/** Whether a frame is an IP packet, which goes through the access point. */
+function isIpPacket({ to, frame }: { readonly to: number; readonly frame: Uint8Array }): boolean {
+  return to !== TO_ALL && cachedDatagram(frame) === undefined;
+}
+
+/** Messages to a neighbour are one or more ESP-NOW frames; everything else is IP. */
+function txParameters(frame: Uint8Array, espNowRetries: number): WifiTxParameters {
+  const message = cachedDatagram(frame);
+  if (message === undefined)
+    return { bytes: IP_FRAME_BYTES + uncompressedBytes(frame) - IPV6_MORE_BYTES, retries: RETRIES, backsOff: true };
+  const parts = Math.max(1, Math.ceil(message.length / ESP_NOW_BYTES));
+  return { bytes: parts * ESP_NOW_HEADER_BYTES + message.length, retries: espNowRetries, backsOff: false };
+}

@@ -1,0 +1,286 @@
+/**
+ * Wi-Fi MAC (DCF): back-off, CCA, transmission and ACK, one frame at a time per node (IEEE Std 802.11-2016, 10.3).
+ * Simplification: a busy channel causes a new back-off, whereas the standard resumes the remaining one.
+ */
+
+import type { RngKeyArray } from "../../base/random.ts";
+import { uniformBelow } from "../../base/random.ts";
+import type { SendOutcome } from "../../host.ts";
+import type { Kernel } from "../../kernel/kernel.ts";
+import { WirelessChannel } from "../../net/air/wireless-channel.ts";
+import type { EndedReceptions } from "../../net/air/channel-types.ts";
+import { NOT_REPORTED, RADIO_MODE, TO_ALL, type WirelessChannelOptions } from "../../net/air/channel-types.ts";
+import { FRAME_OUTCOMES, type FrameOutcome, frameOutcomeIndex } from "../../net/frame-outcome.ts";
+import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "../../net/transmission-pool.ts";
+import type { WifiRate } from "./rates.ts";
+import { ACKNOWLEDGEMENT_BYTES, LONGEST_WINDOW, SIFS_US } from "./standard.ts";
+
+/** Transmission parameters of a frame. */
+export interface WifiTxParameters {
+  /** Including all headers; a multi-frame message counts as one frame. */
+  readonly bytes: number;
+  /** Retransmission limit. */
+  readonly retries: number;
+  /** Whether the contention window doubles on each retry. */
+  readonly backsOff: boolean;
+}
+
+export interface WifiMacOptions {
+  readonly kernel: Kernel;
+  readonly rate: WifiRate;
+  readonly air: Omit<WirelessChannelOptions, "layer" | "clock" | "errorRule">;
+  readonly backoffKeys: RngKeyArray;
+  readonly queueFrames: number;
+  /** Must be pure. */
+  sendingOf(to: number, frame: Uint8Array): WifiTxParameters;
+}
+
+export interface WifiMacListener {
+  deliver(node: number, frame: Uint8Array, from: number): void;
+  sendEnded(node: number, token: number, outcome: SendOutcome): void;
+  outcome(receiver: number, transmitter: number, outcome: FrameOutcome): void;
+  /** A node starts or stops transmitting. */
+  transmits(node: number, isOn: boolean): void;
+  frameOnAir(node: number, airtimeUs: number, bytes: number, to: number, frame: Uint8Array): void;
+  /** A node has finished a frame. The listener calls {@link WifiMac.proceed} to send the next. */
+  next(node: number): void;
+}
+
+const RECEIVED = frameOutcomeIndex("received");
+const NOBODY = -1;
+const NO_BYTES: Uint8Array = new Uint8Array(0);
+
+export class WifiMac {
+  readonly air: WirelessChannel;
+  private readonly pool = new TransmissionPool();
+  private readonly queues: TransmissionQueues;
+  private readonly parts: WifiMacOptions;
+  private readonly listener: WifiMacListener;
+  /** Per node: whether its first frame is in progress. */
+  private readonly isBusy: Uint8Array;
+  /** Per node: generation counter that invalidates stale events. */
+  private readonly serial: Int32Array;
+  private readonly misses: Uint8Array;
+  private readonly draws: Uint32Array;
+  /** Per node: destination of its pending ACK, or {@link NOBODY}. */
+  private readonly ackDestination: Int32Array;
+  private backoffKeys: RngKeyArray;
+  private readonly difsUs: number;
+  private readonly ackAirtimeUs: number;
+  private readonly ccaKind: number;
+  private readonly endKind: number;
+  private readonly answerKind: number;
+  private readonly answeredKind: number;
+  private readonly missedKind: number;
+
+  constructor(parts: WifiMacOptions, listener: WifiMacListener) {
+    const { kernel, rate, air } = parts;
+    const { nodes } = air.rows;
+    this.parts = parts;
+    this.listener = listener;
+    this.air = new WirelessChannel(
+      { ...air, layer: rate.layer, clock: kernel, errorRule: "physical" },
+      {
+        ended: (from, finished, at, to) => this.onFramesDecoded(from, finished, at, to),
+        missed: (node, from, why) => this.reportMiss(node, from, why),
+      },
+    );
+    this.queues = new TransmissionQueues(nodes, this.pool);
+    this.isBusy = new Uint8Array(nodes);
+    this.serial = new Int32Array(nodes);
+    this.misses = new Uint8Array(nodes);
+    this.draws = new Uint32Array(nodes);
+    this.ackDestination = new Int32Array(nodes).fill(NOBODY);
+    this.backoffKeys = parts.backoffKeys;
+    this.difsUs = SIFS_US + 2 * rate.slotUs;
+    this.ackAirtimeUs = rate.layer.airtimeUs(ACKNOWLEDGEMENT_BYTES);
+    const planned = (name: string, act: (node: number) => void) =>
+      kernel.register(name, (node, serial) => {
+        if (serial === this.serial[node]) act(node);
+      });
+    this.ccaKind = planned("look at the channel", (node) => this.performCca(node));
+    this.endKind = planned("transmission ends", (node) => this.end(node));
+    this.missedKind = planned("acknowledgement missed", (node) => this.miss(node));
+    this.answerKind = kernel.register("acknowledgement", (node) => this.sendAck(node));
+    this.answeredKind = kernel.register("acknowledgement ends", (node) => this.onAckSent(node));
+  }
+
+  /** Replaces the RNG keys. */
+  rekey(frameError: RngKeyArray, backoff: RngKeyArray): void {
+    this.air.rekey(frameError);
+    this.backoffKeys = backoff;
+  }
+
+  buffer(bytes: number): Uint8Array {
+    return this.pool.buffer(bytes);
+  }
+
+  /** The node's next frame, if any. */
+  first(node: number): { readonly to: number; readonly frame: Uint8Array } | undefined {
+    const index = this.queues.first(node);
+    return index === NO_TRANSMISSION ? undefined : this.pool.at(index);
+  }
+
+  /** Queues a frame; {@link proceed} sends it. */
+  push(node: number, to: number, frame: Uint8Array, token: number): void {
+    if (this.queues.length(node) >= this.parts.queueFrames) {
+      this.listener.outcome(node, node, "queue-full");
+      this.listener.sendEnded(node, token, "dropped");
+      return;
+    }
+    const retries = to === TO_ALL ? 0 : this.parts.sendingOf(to, frame).retries;
+    this.queues.push(node, this.pool.allocate(node, to, frame, token, retries));
+  }
+
+  /** Starts on the first frame, if the node is idle and has one. The radio must be on. */
+  proceed(node: number): void {
+    if (this.isBusy[node] === 1 || this.queues.first(node) === NO_TRANSMISSION) return;
+    this.misses[node] = 0;
+    this.isBusy[node] = 1;
+    this.backOff(node);
+  }
+
+  /** Whether a node is handling its own frame or an ACK. */
+  isActive(node: number): boolean {
+    return this.isBusy[node] === 1 || this.ackDestination[node] !== NOBODY;
+  }
+
+  /** Drops a node's first frame. */
+  drop(node: number, why: FrameOutcome): void {
+    this.listener.outcome(node, node, why);
+    this.finish(node, "lost");
+  }
+
+  /** On node failure: aborts the transmission and empties the queue. */
+  clear(node: number): void {
+    this.serial[node]++;
+    this.isBusy[node] = 0;
+    this.ackDestination[node] = NOBODY;
+    if (this.air.mode[node] === RADIO_MODE.transmitting) this.air.end(node, false);
+    this.air.dropLock(node, "receiver-down");
+    this.queues.clear(node);
+  }
+
+  private backOff(node: number): void {
+    const { kernel, rate } = this.parts;
+    const doublings = this.sendingOf(node).backsOff ? this.misses[node] : 0;
+    const window = Math.min(LONGEST_WINDOW, ((rate.window + 1) << doublings) - 1);
+    const waitUs = rate.slotUs * uniformBelow(this.backoffKeys.at(node), this.draws[node]++, window + 1);
+    this.air.beginAssessment(node, waitUs);
+    kernel.after(waitUs + this.difsUs, node, this.ccaKind, ++this.serial[node]);
+  }
+
+  private performCca(node: number): void {
+    const isTaken = this.air.endAssessment(node) || this.ackDestination[node] !== NOBODY;
+    if (isTaken) this.backOff(node);
+    else this.transmit(node);
+  }
+
+  private transmit(node: number): void {
+    const { to, frame } = this.pool.at(this.queues.first(node));
+    const { bytes } = this.sendingOf(node);
+    const airtimeUs = this.parts.rate.layer.airtimeUs(bytes);
+    const serial = this.serial[node];
+    this.listener.transmits(node, true);
+    // The battery may have run out.
+    if (serial !== this.serial[node]) return;
+    this.listener.frameOnAir(node, airtimeUs, bytes, to, frame);
+    this.air.begin(node, bytes, to);
+    this.parts.kernel.after(airtimeUs, node, this.endKind, ++this.serial[node]);
+  }
+
+  private sendingOf(node: number): WifiTxParameters {
+    const { to, frame } = this.pool.at(this.queues.first(node));
+    return this.parts.sendingOf(to, frame);
+  }
+
+  private end(node: number): void {
+    const { kernel, rate } = this.parts;
+    const { to } = this.pool.at(this.queues.first(node));
+    const serial = ++this.serial[node];
+    this.air.mode[node] = RADIO_MODE.listening;
+    this.listener.transmits(node, false);
+    this.air.end(node, true);
+    if (serial !== this.serial[node]) return;
+    if (to === TO_ALL) {
+      this.finish(node, "sent");
+      this.listener.next(node);
+    } else kernel.after(SIFS_US + this.ackAirtimeUs + rate.slotUs, node, this.missedKind, serial);
+  }
+
+  private onFramesDecoded(from: number, { nodes, outcomes }: EndedReceptions, at: number, to: number): void {
+    const isAnswer = this.ackDestination[from] !== NOBODY;
+    for (let i = at; i < to; i++) {
+      const node = nodes[i];
+      if (outcomes[i] === NOT_REPORTED) continue;
+      if (isAnswer) {
+        if (outcomes[i] === RECEIVED) this.acknowledged(node);
+      } else if (outcomes[i] === RECEIVED) this.received(node, from);
+      else this.listener.outcome(node, from, FRAME_OUTCOMES[outcomes[i]]);
+    }
+  }
+
+  /** Missed ACKs are not reported; they show in the data frame's outcome. */
+  private reportMiss(node: number, from: number, why: FrameOutcome): void {
+    if (this.ackDestination[from] === NOBODY) this.listener.outcome(node, from, why);
+  }
+
+  private received(node: number, from: number): void {
+    const transmission = this.pool.at(this.queues.first(from));
+    const { frame, isDelivered: isKnown, to } = transmission;
+    this.listener.outcome(node, from, "received");
+    if (to !== TO_ALL) {
+      this.ackDestination[node] = from;
+      this.parts.kernel.after(SIFS_US, node, this.answerKind);
+      transmission.isDelivered = true;
+    }
+    if (!isKnown) this.listener.deliver(node, frame, from);
+  }
+
+  private sendAck(node: number): void {
+    const to = this.ackDestination[node];
+    // The battery may have run out.
+    if (to === NOBODY) return;
+    this.air.dropLock(node, "half-duplex");
+    this.listener.transmits(node, true);
+    if (this.ackDestination[node] === NOBODY) return;
+    this.listener.frameOnAir(node, this.ackAirtimeUs, ACKNOWLEDGEMENT_BYTES, to, NO_BYTES);
+    this.air.begin(node, ACKNOWLEDGEMENT_BYTES, to);
+    this.parts.kernel.after(this.ackAirtimeUs, node, this.answeredKind);
+  }
+
+  private onAckSent(node: number): void {
+    if (this.ackDestination[node] === NOBODY) return;
+    this.air.mode[node] = RADIO_MODE.listening;
+    this.listener.transmits(node, false);
+    this.air.end(node, true);
+    this.ackDestination[node] = NOBODY;
+    if (this.isBusy[node] === 0) this.listener.next(node);
+  }
+
+  private acknowledged(node: number): void {
+    if (this.isBusy[node] === 0) return;
+    this.finish(node, "acknowledged");
+    this.listener.next(node);
+  }
+
+  private miss(node: number): void {
+    const { retriesLeft } = this.pool.at(this.queues.first(node));
+    if (this.misses[node] >= retriesLeft) {
+      this.drop(node, "no-acknowledgement");
+      this.listener.next(node);
+      return;
+    }
+    this.misses[node]++;
+    this.backOff(node);
+  }
+
+  private finish(node: number, outcome: SendOutcome): void {
+    const index = this.queues.first(node);
+    const { token } = this.pool.at(index);
+    this.serial[node]++;
+    this.isBusy[node] = 0;
+    this.queues.drop(node, index);
+    this.listener.sendEnded(node, token, outcome);
+  }
+}

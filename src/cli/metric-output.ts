@@ -1,0 +1,86 @@
+/** `--metric`, `--by`, `--facet` and `--format`: tables and figures for `report` and `sweep`. */
+import { join } from "node:path";
+import * as Flag from "effect/cli/Flag";
+import * as Effect from "effect/Effect";
+import type { PlotRequest } from "../features/plot/layout.ts";
+import type { StudyRequest } from "../library/sweep/study-plan.ts";
+import { attempt, type Failure, toFailure, wrongInput } from "./failure.ts";
+import { type FlagValues, listFlag, optional, textFlag } from "./flags.ts";
+import { print, printToStderr, terminalStyle } from "./terminal.ts";
+
+const TABLE_FORMATS = ["table", "markdown", "latex"] as const;
+const FIGURE_FORMATS = ["svg", "png", "pdf", "vega-lite"] as const;
+const FORMATS = [...TABLE_FORMATS, "csv", ...FIGURE_FORMATS] as const;
+type Format = (typeof FORMATS)[number];
+
+export const outputFlags = {
+  metric: textFlag("metric", "metric", "Show one metric, such as deliveryRatio, latencyS.p99 or missedAlarms"),
+  by: textFlag("by", "path", "The swept parameter on the x axis (default: the first numeric one)"),
+  facet: listFlag("facet", "path", "A swept parameter with a panel for each value (default: all but the x axis)"),
+  format: optional(
+    Flag.Literals("format", FORMATS),
+    "Tables and CSV go to stdout, figures into the folder's figures/; without --metric, the comparison table",
+  ),
+};
+
+/** One metric in any format, or the comparison table. */
+export type MetricOutput =
+  | { readonly plot: PlotRequest; readonly format: Format }
+  | { readonly plot: undefined; readonly format: (typeof TABLE_FORMATS)[number] };
+
+/** Whether a format is written to a file. */
+export function isFigure(format: Format): format is (typeof FIGURE_FORMATS)[number] {
+  return FIGURE_FORMATS.some((one) => one === format);
+}
+
+/** The requested output; `undefined` if no flag is given. */
+export function parseOutputFlags(
+  flags: FlagValues<typeof outputFlags>,
+): Effect.Effect<MetricOutput | undefined, Failure> {
+  const { metric, by, facet, format } = flags;
+  if (metric !== undefined) return Effect.succeed({ plot: { metric, by, facets: facet }, format: format ?? "table" });
+  const needsMetric = (flag: string) =>
+    Effect.fail(wrongInput(`${flag} needs a metric: add --metric deliveryRatio, for example.`));
+  if (by !== undefined || facet.length > 0) return needsMetric(by === undefined ? "--facet" : "--by");
+  if (format === "csv" || (format !== undefined && isFigure(format))) return needsMetric(`--format ${format}`);
+  return Effect.succeed(format && { plot: undefined, format });
+}
+
+const toPlotFailure = (error: unknown): Failure =>
+  error instanceof Error && error.name === "PlotError" ? wrongInput(error.message) : toFailure(error);
+
+/** Checks the metric and the parameters against a sweep's plan, before anything is simulated. */
+export function checkOutput(request: StudyRequest, { plot }: MetricOutput): Effect.Effect<void, Failure> {
+  if (plot === undefined) return Effect.void;
+  return attempt(async () => {
+    const { planStudy: planOf } = await import("../library/sweep/study-plan.ts");
+    const { chooseLayout: layoutOf } = await import("../features/plot/layout.ts");
+    layoutOf(planOf(request).varied.axes, plot);
+  }, toPlotFailure);
+}
+
+/** Prints a table of the results in a folder, or writes a figure there and prints its path. */
+export const printOutput = Effect.fnUntraced(function* (folder: string, { plot: request, format }: MetricOutput) {
+  const { loadStudy: folderStudy, writeFigure } = yield* Effect.promise(() => import("../library/figures.ts"));
+  const study = yield* attempt(() => folderStudy(folder, request?.metric));
+  const terminal = yield* terminalStyle;
+  const { text, warnings } = yield* attempt(async () => {
+    const plots = await import("../features/plot/plot.ts");
+    const plot = request && plots.buildPlot(study, request);
+    if (plot !== undefined && (format === "csv" || isFigure(format))) {
+      const { formatCsv: csvOf } = await import("../../reports/study/csv.ts");
+      const text =
+        format === "csv" ? csvOf(plots.plotCsv(plot)) : `${join(folder, await writeFigure(folder, plot, format))}\n`;
+      return { text, warnings: plots.plotWarnings(plot) };
+    }
+    const { comparisonAnswer } = await import("../features/compare/answer.ts");
+    const { answerLatex } = await import("../../reports/answer/latex.ts");
+    const { answerMarkdown } = await import("../../reports/answer/markdown.ts");
+    const { answerText } = await import("../../reports/answer/terminal.ts");
+    const answer = plot === undefined ? comparisonAnswer(study) : plots.plotAnswer(plot);
+    const render = format === "latex" ? answerLatex : format === "markdown" ? answerMarkdown : undefined;
+    return { text: render?.(answer) ?? answerText(answer, { ...terminal, isFull: true }), warnings: [] };
+  }, toPlotFailure);
+  yield* printToStderr(...warnings.map((warning) => `Warning: ${warning}`));
+  yield* print(text);
+});

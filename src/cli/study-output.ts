@@ -1,0 +1,42 @@
+/** Prints a study's conclusion and writes its page, for `sweep`, `merge` and `report`. */
+import * as Effect from "effect/Effect";
+import type { Study } from "../experiment/sweep/study.ts";
+import type { StudyReport } from "../library/sweep/study-report.ts";
+import type { StudyPageOptions } from "../library/sweep/write-page.ts";
+import { attempt, EXIT, Failure, toFailure } from "./failure.ts";
+import { print, printToStderr, terminalStyle } from "./terminal.ts";
+
+/** Analyses a study's results. */
+export function analyseStudy(folder: string, study: Study): Effect.Effect<StudyReport, Failure> {
+  return attempt(async () => (await import("../library/sweep/study-report.ts")).buildStudyReport(folder, study));
+}
+
+/** Writes the page of a study into its folder. */
+export function writeReportPage(
+  folder: string,
+  { view }: StudyReport,
+  options?: StudyPageOptions,
+): Effect.Effect<void, Failure> {
+  return Effect.tryPromise({
+    try: async () => (await import("../library/sweep/write-page.ts")).writeStudyPage(folder, view, options),
+    catch: (error) =>
+      error instanceof Error && error.name === "FolderError"
+        ? new Failure({ sentences: [error.message], exitCode: EXIT.notWritten })
+        : toFailure(error),
+  });
+}
+
+/** Analyses a study and writes its page. If writing fails, it warns and still returns the analysis. */
+export const analyseAndWritePage = Effect.fnUntraced(function* (folder: string, study: Study, logsOf?: string) {
+  const told = yield* analyseStudy(folder, study);
+  yield* writeReportPage(folder, told, { logsOf }).pipe(Effect.catch(({ sentences }) => printToStderr(...sentences)));
+  return told;
+});
+
+/** Prints the comparison table and its conclusion. */
+export const printConclusion = ({ answer, view }: StudyReport, { isFull = false } = {}): Effect.Effect<void, Failure> =>
+  Effect.gen(function* () {
+    const { answerText } = yield* Effect.promise(() => import("../../reports/answer/terminal.ts"));
+    const { renderFaultTable: faultText } = yield* Effect.promise(() => import("../../reports/faults/fault-table.ts"));
+    yield* print(answerText(answer, { ...(yield* terminalStyle), isFull }) + faultText(view.broken));
+  });

@@ -1,0 +1,124 @@
+/** Collects the outcome of each logged alarm at the sink or first subscriber, identified by its position in the log. */
+import type { LogMapping, SensorSeries } from "../../../models/sensor/sensor.ts";
+import { MS_PER_S, US_PER_MS, US_PER_S } from "../../../sim/base/units.ts";
+import type { NodeSpec } from "../../../sim/world-spec.ts";
+import type { AlarmFate } from "../result.ts";
+import type { AlarmRule } from "./alarm-intervals.ts";
+import type { EventIntervals } from "./detection.ts";
+import { lastStartedIndex } from "./detection.ts";
+import { EventFinder, GroundTruth } from "./ground-truth.ts";
+
+/** An alarm in log time. */
+export interface LogAlarm {
+  /** µs since the log's time 0. */
+  readonly startUs: number;
+  readonly endUs: number;
+}
+
+/** Cached per log and rule, since successive runs share them. */
+const logAlarmCache = new WeakMap<SensorSeries, Map<string, EventIntervals>>();
+
+/**
+ * The log's alarm at one of its samples.
+ * @param ordinal the sample's index in the whole log
+ * @returns `undefined` if there is none: the alarm came from a wrap-around or a seam between excerpts
+ */
+function alarmAt(log: LogMapping, ordinal: number, rule: AlarmRule | undefined): LogAlarm | undefined {
+  const { startUs, endUs } = cachedLogAlarms(log, rule);
+  const atUs = log.whole().timeUs(ordinal);
+  const alarm = lastStartedIndex(startUs, atUs);
+  return alarm < 0 || atUs >= endUs[alarm] ? undefined : { startUs: startUs[alarm], endUs: endUs[alarm] };
+}
+
+function cachedLogAlarms(log: LogMapping, rule: AlarmRule | undefined): EventIntervals {
+  const whole = log.whole();
+  const known = logAlarmCache.get(whole) ?? new Map<string, EventIntervals>();
+  logAlarmCache.set(whole, known);
+  const ruleInLog = inLogTime(rule, log.speedup);
+  const key = JSON.stringify(ruleInLog ?? null);
+  const alarms = known.get(key) ?? findLogAlarms(whole, log, ruleInLog);
+  known.set(key, alarms);
+  return alarms;
+}
+
+function findLogAlarms(whole: SensorSeries, { periodUs }: LogMapping, rule: AlarmRule | undefined): EventIntervals {
+  const lengthUs = whole.timeUs(whole.count - 1) + periodUs;
+  const truth = new GroundTruth({ sensor: whole, bootUs: 0 }, lengthUs, periodUs);
+  const events = new EventFinder(truth, rule);
+  truth.eachStep((atUs, value) => events.step(atUs, value));
+  return events.events()!;
+}
+
+/** Rules are stated in simulated time. */
+function inLogTime(rule: AlarmRule | undefined, speedup: number): AlarmRule | undefined {
+  if (rule?.rate === undefined) return rule;
+  return { ...rule, rate: { ...rule.rate, within: rule.rate.within * speedup } };
+}
+
+/** Limit over all nodes. Our choice: about 300 KB of JSON per protocol, more than anyone reads. */
+export const MAX_ALARMS = 2000;
+
+/** Detection delay and stale time of an event. */
+export interface AlarmDetection {
+  readonly delayUs: number;
+  readonly staleUs: number;
+}
+
+export class AlarmOutcomeCollector {
+  readonly #fates: AlarmFate[] = [];
+  #isKnown = false;
+  #events = 0;
+
+  /**
+   * Adds a node's events; ignored unless its sensor plays a log.
+   * @param noticed by event index; absent events were missed
+   */
+  add(
+    node: NodeSpec,
+    events: EventIntervals,
+    noticed: ReadonlyMap<number, AlarmDetection>,
+    rule: AlarmRule | undefined,
+  ): void {
+    if (node.sensor?.log === undefined) return;
+    this.#isKnown = true;
+    this.#events += events.startUs.length;
+    if (this.#events > MAX_ALARMS) return;
+    this.#fates.push(...alarmOutcomes(node, events, noticed, rule));
+  }
+
+  /** Outcomes by node, in log order; `undefined` if they are undefined or too many. */
+  all(): readonly AlarmFate[] | undefined {
+    return this.#isKnown && this.#events <= MAX_ALARMS ? this.#fates : undefined;
+  }
+}
+
+function alarmOutcomes(
+  { name, sensor }: NodeSpec,
+  { startUs, endUs }: EventIntervals,
+  noticed: ReadonlyMap<number, AlarmDetection>,
+  rule: AlarmRule | undefined,
+): AlarmFate[] {
+  const log = sensor!.log!;
+  const { source, originUs, speedup } = log;
+  const longest = new Map<number, { readonly playedUs: number; readonly fate: AlarmFate }>();
+  startUs.forEach((eventUs, event) => {
+    const playedUs = endUs[event] - eventUs;
+    const first = log.ordinalOf(sensor!.countBefore(eventUs));
+    const beganUs = log.whole().timeUs(first);
+    const alarm = alarmAt(log, first, rule) ?? { startUs: beganUs, endUs: beganUs + playedUs * speedup };
+    const startMs = Math.floor((originUs + alarm.startUs) / US_PER_MS);
+    if ((longest.get(startMs)?.playedUs ?? 0) >= playedUs) return;
+    const { delayUs, staleUs = Number.NaN } = noticed.get(event) ?? {};
+    const fate = {
+      node: name,
+      source,
+      startMs,
+      // Labelled ends are inclusive, so windows last 1 µs longer.
+      lastsS: Math.floor((alarm.endUs - alarm.startUs) / US_PER_MS) / MS_PER_S,
+      delayS: delayUs === undefined ? null : delayUs / US_PER_S,
+      staleS: Number.isNaN(staleUs) ? null : staleUs / US_PER_S,
+    };
+    longest.set(startMs, { playedUs, fate });
+  });
+  return [...longest.values()].map(({ fate }) => fate).sort((a, b) => a.startMs - b.startMs);
+}

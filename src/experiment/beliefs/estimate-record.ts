@@ -1,0 +1,212 @@
+/** Records which updates each evaluated subscriber received from each node, and derives its estimates. */
+
+import { shortestFloat32Decimal } from "../../../sim/base/reading-precision.ts";
+import type { Observer } from "../../../sim/observer.ts";
+import { NumberColumn } from "../metrics/number-column.ts";
+import type { EvaluationInput } from "./evaluation-input.ts";
+import type { EvaluatedSubscribers } from "./evaluated-subscribers.ts";
+
+/** The updates that one subscriber received from one node, in arrival order. */
+export interface UpdateSeries {
+  readonly length: number;
+  /** Arrival time of the i-th update. */
+  atUs(i: number): number;
+  /** When its sample was taken. */
+  takenUs(i: number): number;
+  /** The resulting estimate; NaN if the update carries no value. */
+  value(i: number): number;
+}
+
+/** A linear trend sent with a reading. */
+interface Trend {
+  /** Change per sample. */
+  readonly perSample: number;
+  /** Publication time; the value refers to the last sample before it. */
+  readonly publishedUs: number;
+}
+
+/**
+ * Expands updates with trends into a step series, with one step per sampling period.
+ * @param trendOf the i-th update's trend; `undefined`: the value is constant
+ */
+export function extrapolateTrends(
+  known: UpdateSeries,
+  trendOf: (i: number) => Trend | undefined,
+  samplePeriodUs: number,
+  endUs: number,
+): UpdateSeries {
+  const [atUs, takenUs, values] = [new NumberColumn(), new NumberColumn(), new NumberColumn()];
+  const believe = (instantUs: number, i: number, value: number): void => {
+    atUs.push(instantUs);
+    takenUs.push(known.takenUs(i));
+    values.push(value);
+  };
+  for (let i = 0; i < known.length; i++) {
+    const trend = trendOf(i);
+    const untilUs = i + 1 < known.length ? known.atUs(i + 1) : endUs;
+    if (trend === undefined) {
+      believe(known.atUs(i), i, known.value(i));
+      continue;
+    }
+    const { perSample, publishedUs } = trend;
+    const sampleUs = publishedUs - ((publishedUs - known.takenUs(i)) % samplePeriodUs);
+    let samples = Math.floor((known.atUs(i) - sampleUs) / samplePeriodUs);
+    believe(known.atUs(i), i, known.value(i) + samples * perSample);
+    for (let nextUs = sampleUs + ++samples * samplePeriodUs; nextUs < untilUs; nextUs += samplePeriodUs)
+      believe(nextUs, i, known.value(i) + samples++ * perSample);
+  }
+  return {
+    length: atUs.length,
+    atUs: (i) => atUs.at(i),
+    takenUs: (i) => takenUs.at(i),
+    value: (i) => values.at(i),
+  };
+}
+
+/** A broker's report on a node's connection, as a subscriber received it. */
+export interface ConnectionStatus {
+  readonly atUs: number;
+  readonly isConnected: boolean;
+}
+
+/** One origin's messages, by ascending timestamp. */
+interface PublishedMessages {
+  readonly stampMs: NumberColumn;
+  readonly takenUs: NumberColumn;
+  readonly atUs: NumberColumn;
+}
+
+/**
+ * Keeps only fresh updates: a message older than one already received changes no estimate. Takes 32 bytes per update and about a dozen per
+ * message.
+ */
+export class EstimateRecord implements Observer {
+  readonly judged: EvaluatedSubscribers;
+  readonly #nodes: number;
+  readonly #indexByName: ReadonlyMap<string, number>;
+  readonly #published: (PublishedMessages | undefined)[] = [];
+  /** Per pair: index of the newest message received, or −1. */
+  readonly #newest: Int32Array;
+  readonly #pair = new NumberColumn();
+  readonly #atUs = new NumberColumn();
+  readonly #takenUs = new NumberColumn();
+  readonly #value = new NumberColumn();
+  /** Only for updates that carry a trend. */
+  readonly #trends = new Map<number, Trend>();
+  /** Per pair, in time order. */
+  readonly #statuses = new Map<number, ConnectionStatus[]>();
+  /** The updates of pair p are order[start[p]] … order[start[p + 1] − 1]. */
+  #index: { readonly start: Int32Array; readonly order: Int32Array; readonly length: number } | undefined;
+
+  constructor(names: readonly string[], judged: EvaluatedSubscribers) {
+    this.judged = judged;
+    this.#nodes = names.length;
+    this.#indexByName = new Map(names.map((name, node) => [name, node]));
+    this.#newest = new Int32Array(judged.slots * names.length).fill(-1);
+  }
+
+  published(node: number, _ordinal: number, timestampMs: number, takenAtUs: number, atUs: number): void {
+    let published = this.#published[node];
+    if (published === undefined) {
+      published = { stampMs: new NumberColumn(8), takenUs: new NumberColumn(8), atUs: new NumberColumn(8) };
+      this.#published[node] = published;
+    }
+    published.stampMs.push(timestampMs);
+    published.takenUs.push(takenAtUs);
+    published.atUs.push(atUs);
+  }
+
+  delivered(
+    node: number,
+    origin: string,
+    timestampMs: number,
+    value: number,
+    _hops: number,
+    atUs: number,
+    perSample = 0,
+  ): void {
+    const slot = this.judged.slotOf[node];
+    const from = this.#indexByName.get(origin);
+    if (slot < 0 || from === undefined || this.judged.slotOf[from] === slot) return;
+    const published = this.#published[from];
+    const rank = published === undefined ? -1 : indexOfTimestamp(published.stampMs, timestampMs);
+    const pair = slot * this.#nodes + from;
+    if (published === undefined || rank <= this.#newest[pair]) return;
+    this.#newest[pair] = rank;
+    if (perSample !== 0) this.#trends.set(this.#pair.length, { perSample, publishedUs: published.atUs.at(rank) });
+    this.#pair.push(pair);
+    this.#atUs.push(atUs);
+    this.#takenUs.push(published.takenUs.at(rank));
+    this.#value.push(shortestFloat32Decimal(value));
+  }
+
+  toldOfConnection(node: number, origin: string, isConnected: boolean, atUs: number): void {
+    const slot = this.judged.slotOf[node];
+    const from = this.#indexByName.get(origin);
+    if (slot < 0 || from === undefined) return;
+    const pair = slot * this.#nodes + from;
+    const told = this.#statuses.get(pair);
+    if (told === undefined) this.#statuses.set(pair, [{ atUs, isConnected }]);
+    else told.push({ atUs, isConnected });
+  }
+
+  /** The connection reports about a node that this slot's subscriber received, in order. */
+  statuses(slot: number, node: number): readonly ConnectionStatus[] {
+    return this.#statuses.get(slot * this.#nodes + node) ?? [];
+  }
+
+  /** The updates from a node that this slot's subscriber received. */
+  updates(slot: number, node: number): UpdateSeries {
+    const { start, order } = this.#sorted();
+    const pair = slot * this.#nodes + node;
+    const first = start[pair];
+    return {
+      length: start[pair + 1] - first,
+      atUs: (i) => this.#atUs.at(order[first + i]),
+      takenUs: (i) => this.#takenUs.at(order[first + i]),
+      value: (i) => this.#value.at(order[first + i]),
+    };
+  }
+
+  /** This slot's estimate of a node, with trends extrapolated. */
+  estimates(
+    slot: number,
+    node: number,
+    { samplePeriodUs, durationUs }: Pick<EvaluationInput, "samplePeriodUs" | "durationUs">,
+  ): UpdateSeries {
+    const known = this.updates(slot, node);
+    if (this.#trends.size === 0) return known;
+    const { start, order } = this.#sorted();
+    const first = start[slot * this.#nodes + node];
+    return extrapolateTrends(known, (i) => this.#trends.get(order[first + i]), samplePeriodUs, durationUs);
+  }
+
+  /** Groups updates by pair with a stable counting sort, cached until more arrive. */
+  #sorted(): { readonly start: Int32Array; readonly order: Int32Array } {
+    const { length } = this.#pair;
+    if (this.#index?.length === length) return this.#index;
+    const start = new Int32Array(this.#newest.length + 1);
+    for (let i = 0; i < length; i++) start[this.#pair.at(i) + 1]++;
+    for (let pair = 0; pair < this.#newest.length; pair++) start[pair + 1] += start[pair];
+    const next = start.slice();
+    const order = new Int32Array(length);
+    for (let i = 0; i < length; i++) order[next[this.#pair.at(i)]++] = i;
+    this.#index = { start, order, length };
+    return this.#index;
+  }
+}
+
+/** Binary search that tries the last element first; −1 if absent. */
+function indexOfTimestamp(stamps: NumberColumn, stampMs: number): number {
+  let low = 0;
+  let high = stamps.length - 1;
+  if (high >= 0 && stamps.at(high) === stampMs) return high;
+  while (low <= high) {
+    const middle = (low + high) >>> 1;
+    const found = stamps.at(middle);
+    if (found === stampMs) return middle;
+    if (found < stampMs) low = middle + 1;
+    else high = middle - 1;
+  }
+  return -1;
+}

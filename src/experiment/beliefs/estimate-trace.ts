@@ -1,0 +1,91 @@
+/** Chart data: one subscriber's estimates of selected nodes, with the ground truth. */
+
+import { US_PER_S } from "../../../sim/base/units.ts";
+import type { EstimateRecord, UpdateSeries } from "./estimate-record.ts";
+import type { EvaluationInput } from "./evaluation-input.ts";
+import { type EventIntervals, firstAfterWarmup } from "./detection.ts";
+import type { EstimateRow, EstimateTrace, EventRow, StepRow } from "./evaluation-result.ts";
+import { rulesFor } from "./evaluation-rules.ts";
+import { matchEvents, type SubscriberView, subscriberView } from "./event-matching.ts";
+import { EventFinder, GroundTruth } from "./ground-truth.ts";
+
+/**
+ * Builds the rows.
+ * @param slot the subscriber shown
+ * @param maximumEvents per node
+ */
+export function buildEstimateTrace(
+  record: EstimateRecord,
+  subject: EvaluationInput,
+  slot: number,
+  nodes: readonly number[],
+  maximumEvents: number,
+): EstimateTrace {
+  const truth: StepRow[] = [];
+  const beliefs: EstimateRow[] = [];
+  const events: EventRow[] = [];
+  for (const node of nodes) {
+    const isOther = slot < record.judged.slots && record.judged.slotOf[node] !== slot;
+    const known = isOther ? subscriberView(record, subject, slot, node) : undefined;
+    // Subject numbers are not readings and are not plotted.
+    const isOfSubjects = subject.rules.bySubject === true;
+    const found = appendTruth(subject, node, isOfSubjects ? [] : truth);
+    if (known === undefined) continue;
+    if (!isOfSubjects) appendEstimates(node, known.beliefs, beliefs);
+    for (const row of thinEvenly(eventRows(node, found, known, subject), maximumEvents)) events.push(row);
+  }
+  return { truth, beliefs, events };
+}
+
+/** Keeps at most `most` evenly spaced rows, the same for every protocol. */
+function thinEvenly<Row>(rows: readonly Row[], most: number): readonly Row[] {
+  const step = Math.ceil(rows.length / most);
+  return step <= 1 ? rows : rows.filter((_, i) => i % step === 0);
+}
+
+/**
+ * Appends a row for each change of the ground truth.
+ * @returns the node's events
+ */
+function appendTruth({ nodes, durationUs, samplePeriodUs, rules }: EvaluationInput, node: number, rows: StepRow[]) {
+  const truth = new GroundTruth(nodes[node], durationUs, samplePeriodUs);
+  const search = new EventFinder(truth, rulesFor(rules, node).alarm);
+  let last: number | undefined;
+  truth.eachStep((atUs, value) => {
+    if (!Object.is(value, last)) rows.push({ node, atS: atUs / US_PER_S, value });
+    last = value;
+    search.step(atUs, value);
+  });
+  return search.events();
+}
+
+/** Appends a row for each change of the estimate. */
+function appendEstimates(node: number, known: UpdateSeries, rows: EstimateRow[]): void {
+  let last: number | undefined;
+  for (let i = 0; i < known.length; i++) {
+    const value = known.value(i);
+    if (!Object.is(value, last)) {
+      rows.push({ node, atS: known.atUs(i) / US_PER_S, value, takenS: known.takenUs(i) / US_PER_S });
+    }
+    last = value;
+  }
+}
+
+function eventRows(
+  node: number,
+  events: EventIntervals | undefined,
+  known: SubscriberView,
+  { nodes, rules, durationUs, warmupUs }: EvaluationInput,
+): EventRow[] {
+  const delayUs = new Map<number, number>();
+  const found = (event: number, delay: number) => void delayUs.set(event, delay);
+  const isJudged = matchEvents(events, known, nodes[node], rulesFor(rules, node), durationUs, found) !== undefined;
+  if (events === undefined || !isJudged) return [];
+  return Array.from(events.startUs, (startUs, event) => ({
+    node,
+    startS: startUs / US_PER_S,
+    endS: events.endUs[event] / US_PER_S,
+    isDetected: delayUs.has(event),
+    delayS: (delayUs.get(event) ?? Number.NaN) / US_PER_S,
+  })).slice(firstAfterWarmup(events, warmupUs));
+}

@@ -1,0 +1,158 @@
+/** Sets up the evaluation of subscribers' estimates: its rules, the subscribers evaluated, and its assumptions and warnings. */
+import { US_PER_S } from "../../../sim/base/units.ts";
+import type { NodeSpec } from "../../../sim/world-spec.ts";
+import { EstimateAlarms } from "./alarm-intervals.ts";
+import type { EvaluationRules } from "./evaluation-input.ts";
+import { detectEvents } from "./detection.ts";
+import type { EvaluatedSubscribers } from "./evaluated-subscribers.ts";
+import { selectSubscribers } from "./evaluated-subscribers.ts";
+import { describePerNodeLimits, hasLimit, rulesFor } from "./evaluation-rules.ts";
+import { GroundTruth } from "./ground-truth.ts";
+
+/** Shared by all protocols of a scenario. */
+export interface EvaluationSetup {
+  readonly rules: EvaluationRules;
+  readonly judged: EvaluatedSubscribers;
+  /** The nominal sampling period. */
+  readonly samplePeriodUs: number;
+}
+
+interface EvaluatedWorld {
+  readonly seed: string;
+  readonly nodes: readonly NodeSpec[];
+  readonly durationUs: number;
+  /** Each node's subscriber index, or −1. */
+  readonly members: Int32Array;
+  readonly samplePeriodUs: number;
+}
+
+export function buildEvaluationSetup(rules: EvaluationRules, world: EvaluatedWorld): EvaluationSetup {
+  const { seed, nodes, durationUs, members, samplePeriodUs } = world;
+  const sampled = nodes.map((node) => ({
+    name: node.name,
+    samples: new GroundTruth(node, durationUs, samplePeriodUs).samples,
+  }));
+  return { rules, judged: selectSubscribers(members, sampled, seed), samplePeriodUs };
+}
+
+/**
+ * Describes how events, alarms and ages are defined.
+ * @param unit of the sensor values
+ */
+export function evaluationAssumptions(
+  { rules, judged }: EvaluationSetup,
+  nodes: readonly NodeSpec[],
+  unit?: string,
+): string[] {
+  const sensing = nodes.filter(({ sensor }) => sensor !== undefined);
+  return [
+    ...(sensing.length === 0 ? [] : eventSentences(rules, sensing)),
+    ...describePerNodeLimits(rules, nodes, unit),
+    ...(judged.slots < judged.members
+      ? [`Estimates are evaluated for ${judged.slots} of the ${judged.members} subscribers, chosen at random.`]
+      : []),
+  ];
+}
+
+function eventSentences(rules: EvaluationRules, sensing: readonly NodeSpec[]): string[] {
+  if (rules.bySubject) return describeSubjectEvents(rules, sensing);
+  return hasLimit(rules, "alarm") ? describeAlarmEvents(rules, sensing) : describeMissingEvents(sensing);
+}
+
+function describeSubjectEvents({ grace }: EvaluationRules, sensing: readonly NodeSpec[]): string[] {
+  if (isWithoutSubjects(sensing)) return [];
+  const isOfTexts = isTexts(sensing);
+  const until = `up to ${grace / US_PER_S} s after its end`;
+  if (sensing.some(({ sensor }) => sensor?.texts?.lessons !== undefined))
+    return [
+      `Each question is an event until its node asks the next one. It is answered correctly if a correct answer reaches the gateway ${until}.`,
+    ];
+  return [
+    isOfTexts
+      ? `An event is a run of a node's texts on the same topic; a subscriber detects it if any of them arrives, in any wording, ${until}, and is assumed to understand it.`
+      : `An event is a run of a node's samples with the same label; a subscriber detects it if any of them arrives ${until}, and is assumed to recognise it from the readings.`,
+  ];
+}
+
+function isTexts(sensing: readonly NodeSpec[]): boolean {
+  return sensing.some(({ sensor }) => sensor?.texts !== undefined);
+}
+
+function isWithoutSubjects(sensing: readonly NodeSpec[]): boolean {
+  return sensing.every(({ sensor }) => sensor?.subjects === undefined);
+}
+
+/** For a scenario with neither alarm limits nor labelled events. */
+function describeMissingEvents(sensing: readonly NodeSpec[]): string[] {
+  if (sensing.some(({ sensor }) => sensor?.windows !== undefined)) return [];
+  return [
+    "No alarm is defined: set audience.alarm, or list the times of failures in sensor.windows, to measure missed alarms.",
+  ];
+}
+
+function describeAlarmEvents({ grace }: EvaluationRules, sensing: readonly NodeSpec[]): string[] {
+  const isLabelled = sensing.some(({ sensor }) => sensor?.windows !== undefined);
+  const event = isLabelled ? "a labelled window in which a sample is taken" : "a run of ground-truth samples in alarm";
+  return [
+    `An event is ${event}; a subscriber detects it when its estimate enters alarm between the event's start and ${grace / US_PER_S} s after its end (of several such events, the one that began last). Events continue when the node that should report them is dead.`,
+  ];
+}
+
+/** Warns about settings without effect, and about missing ones needed to measure what suppression misses. */
+export function evaluationWarnings(rules: EvaluationRules, nodes: readonly NodeSpec[]): string[] {
+  const sensing = nodes.filter(({ sensor }) => sensor !== undefined);
+  if (rules.bySubject && sensing.length > 0 && isWithoutSubjects(sensing))
+    return [
+      `The scenario does not define which ${isTexts(sensing) ? "texts" : "readings"} are events, so missed events are not known: set sensor.event to a column that names each event.`,
+    ];
+  const isLabelled = sensing.some(({ sensor }) => sensor?.windows !== undefined);
+  return rules.grace > 0 && !rules.bySubject && !hasLimit(rules, "alarm") && !isLabelled
+    ? ["audience.grace has no effect without audience.alarm."]
+    : [];
+}
+
+/** Sample budget that keeps large networks fast to build; the first nodes represent the rest. Our choice. */
+const SAMPLES_MAX = 200_000;
+/** Our choice: comparisons exclude a protocol that misses 2 % more than others. */
+const UNDETECTABLE_SHARE_LIMIT = 0.02;
+
+interface EventfulWorld {
+  readonly nodes: readonly NodeSpec[];
+  readonly durationUs: number;
+  readonly samplePeriodUs: number;
+}
+
+/** Warns if even an ideal subscriber would miss over 2 % of the labelled events, because their readings never reach the alarm. */
+export function undetectableEventWarnings(rules: EvaluationRules, world: EventfulWorld, most = SAMPLES_MAX): string[] {
+  if (!hasLimit(rules, "alarm")) return [];
+  const { events, seen } = countDetectableEvents(rules, world, most);
+  const unseen = events === 0 ? 0 : 1 - seen / events;
+  if (unseen <= UNDETECTABLE_SHARE_LIMIT) return [];
+  return [
+    `About ${Math.round(unseen * 100)} % of the sensor's labelled events never reach audience.alarm, so every protocol misses them: give limits that they pass, such as outside: [low, high].`,
+  ];
+}
+
+function countDetectableEvents(
+  rules: EvaluationRules,
+  { nodes, durationUs, samplePeriodUs }: EventfulWorld,
+  most: number,
+) {
+  let events = 0;
+  let seen = 0;
+  let left = most;
+  for (const [index, node] of nodes.entries()) {
+    const { alarm, grace } = rulesFor(rules, index);
+    if (node.sensor?.windows === undefined || alarm === undefined) continue;
+    const truth = new GroundTruth(node, durationUs, samplePeriodUs);
+    left -= truth.samples;
+    if (left < 0) break;
+    const alarms = new EstimateAlarms(alarm);
+    // The ideal subscriber holds the last reading through a data gap.
+    truth.eachStep((atUs, value) => Number.isNaN(value) || alarms.step(atUs, value));
+    const windows = truth.windows()!;
+    events += windows.startUs.length;
+    detectEvents(windows, alarms.news, { grace }, () => seen++);
+  }
+  return { events, seen };
+}

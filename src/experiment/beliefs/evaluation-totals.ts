@@ -1,0 +1,83 @@
+/** Accumulates evaluation results over all node–subscriber pairs, for the metrics. */
+import { NumberColumn } from "../metrics/number-column.ts";
+import type { EvaluationRules } from "./evaluation-input.ts";
+import { FailureDetections } from "./failure-detection.ts";
+import { hasLimit, rulesFor } from "./evaluation-rules.ts";
+import { ErrorTotals } from "./estimate-error.ts";
+
+export class EvaluationTotals {
+  private readonly rules: EvaluationRules;
+  /** True without an alarm rule: events can then only be heard, not detected. */
+  readonly isOnlyHeard: boolean;
+  readonly deviation = new ErrorTotals();
+  readonly notices: FailureDetections;
+  readonly detectionsUs = new NumberColumn(8);
+  /** How long estimates stayed in alarm after detected events ended. */
+  readonly staleUs = new NumberColumn(8);
+  /** Per node, summed over subscribers; NaN if events are undefined. */
+  readonly events: Float64Array;
+  readonly detected: Float64Array;
+  /** Without an alarm rule: events of which any sample arrived. */
+  heard = 0;
+  /** Ground-truth events, each counted once. */
+  trueEvents = 0;
+  /** Alarms outside every event. */
+  readonly raised: Float64Array;
+  /** Whether any update arrived, and whether any carried a value. */
+  hasNews = false;
+  hasValues = false;
+  /** Range of the ground truth. */
+  low = Number.POSITIVE_INFINITY;
+  high = Number.NEGATIVE_INFINITY;
+
+  constructor(nodes: number, rules: EvaluationRules, warmupUs = 0) {
+    this.notices = new FailureDetections(warmupUs);
+    this.rules = rules;
+    this.isOnlyHeard = rules.bySubject !== true && !hasLimit(rules, "alarm");
+    this.events = new Float64Array(nodes).fill(Number.NaN);
+    this.detected = new Float64Array(nodes);
+    this.raised = new Float64Array(nodes);
+  }
+
+  observeTruth(value: number): void {
+    if (value < this.low) this.low = value;
+    if (value > this.high) this.high = value;
+  }
+
+  /**
+   * Counts an event as detected or, without an alarm rule, as heard.
+   * @param staleUs NaN if the event outlasts the run
+   */
+  recordDetection(node: number, delayUs: number, staleUs: number): void {
+    if (this.isOnlyHeard) {
+      this.heard++;
+      return;
+    }
+    this.detected[node]++;
+    this.detectionsUs.push(delayUs);
+    if (!Number.isNaN(staleUs)) this.staleUs.push(staleUs);
+  }
+
+  /** False if updates arrived but none carried a value. */
+  get isReadable(): boolean {
+    return this.hasValues || !this.hasNews;
+  }
+
+  /** Whether estimates are compared with a tolerance. */
+  get isCompared(): boolean {
+    return hasLimit(this.rules, "tolerance") && this.isReadable && this.deviation.judgedUs > 0;
+  }
+
+  /** Per node, summed over subscribers; NaN if undefined. */
+  get missedEvents(): Float64Array {
+    const isDefined = (node: number) =>
+      this.isReadable && (this.rules.bySubject === true || rulesFor(this.rules, node).alarm !== undefined);
+    return this.events.map((events, node) => (isDefined(node) ? events - this.detected[node] : Number.NaN));
+  }
+
+  /** Per node, alarms outside every event; NaN if undefined. */
+  get falseAlarms(): Float64Array {
+    const { missedEvents } = this;
+    return this.raised.map((count, node) => (Number.isNaN(missedEvents[node]) ? Number.NaN : count));
+  }
+}

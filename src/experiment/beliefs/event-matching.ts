@@ -1,0 +1,110 @@
+/** Determines which of a node's events a subscriber detected, how late, and how long its estimate stayed stale. */
+
+import { isSymbolic } from "../../../sim/base/symbolic-samples.ts";
+import type { NodeSpec } from "../../../sim/world-spec.ts";
+import { bisectFirst } from "../statistics/bisect.ts";
+import type { AlarmIntervals } from "./alarm-intervals.ts";
+import { estimateAlarms } from "./alarm-intervals.ts";
+import type { EstimateRecord, UpdateSeries } from "./estimate-record.ts";
+import type { EvaluationInput, EvaluationRules } from "./evaluation-input.ts";
+import { detectEvents, type EventIntervals, lastStartedIndex } from "./detection.ts";
+import { detectSubjectEvents, isSubjectEvents, subjectEstimates } from "./subject-events.ts";
+
+/** A subscriber's updates from a node, and the resulting estimate over time. */
+export interface SubscriberView {
+  readonly known: UpdateSeries;
+  readonly beliefs: UpdateSeries;
+}
+
+/**
+ * Called once per detected event.
+ * @param delayUs from the event's start
+ * @param staleUs from its end until the estimate cleared; NaN if it outlasts the run
+ */
+export type DetectionCallback = (event: number, delayUs: number, staleUs: number) => void;
+
+/** The view that the subscriber in a slot has of a node. */
+export function subscriberView(
+  record: EstimateRecord,
+  subject: EvaluationInput,
+  slot: number,
+  node: number,
+): SubscriberView {
+  const { sensor } = subject.nodes[node];
+  const known = record.updates(slot, node);
+  const isOfSubjects = sensor !== undefined && isSymbolic(sensor);
+  return { known, beliefs: isOfSubjects ? subjectEstimates(known, sensor) : record.estimates(slot, node, subject) };
+}
+
+/**
+ * An event of single readings is detected when the estimate enters alarm, and cleared when it leaves. Other events are detected by a
+ * message about them, and cleared by any later sample.
+ * @returns the number of false alarms after the warm-up; `undefined` without an alarm rule
+ */
+export function matchEvents(
+  events: EventIntervals | undefined,
+  { known, beliefs }: SubscriberView,
+  { sensor }: NodeSpec,
+  { alarm, grace, tolerance }: EvaluationRules,
+  durationUs: number,
+  found: DetectionCallback,
+  warmupUs = 0,
+): number | undefined {
+  if (events === undefined) return undefined;
+  const { startUs, endUs } = events;
+  if (isSubjectEvents(events)) {
+    const heard = (event: number, delayUs: number) =>
+      found(event, delayUs, staleUs(events, event, firstArrivalSinceUs(known, endUs[event]), durationUs));
+    return detectSubjectEvents(events, sensor!, known, grace, heard, warmupUs);
+  }
+  if (alarm === undefined) return undefined;
+  const belief = estimateAlarms(beliefs, alarm, durationUs);
+  return detectEvents(events, belief.news, { grace, tolerance, warmupUs }, (event, delayUs) => {
+    const believedUs = alarmedUntilUs(belief.runs, Math.max(endUs[event], startUs[event] + delayUs));
+    found(event, delayUs, staleUs(events, event, believedUs, durationUs));
+  });
+}
+
+/**
+ * For labelled windows without an alarm rule: an event counts as heard if any sample from it arrives within the grace period after its end.
+ */
+export function matchAnyDelivery(
+  events: EventIntervals,
+  { known }: SubscriberView,
+  { grace }: EvaluationRules,
+  durationUs: number,
+  found: DetectionCallback,
+): void {
+  events.startUs.forEach((startUs, event) => {
+    const endUs = events.endUs[event];
+    const first = updatesBefore(known, startUs);
+    if (first === updatesBefore(known, endUs) || known.atUs(first) > endUs + grace) return;
+    found(event, known.atUs(first) - startUs, staleUs(events, event, firstArrivalSinceUs(known, endUs), durationUs));
+  });
+}
+
+/**
+ * From an event's end until the estimate clears, the next event starts or the run ends. NaN if the event outlasts the run.
+ * @param untilUs when the estimate clears
+ */
+function staleUs({ startUs, endUs }: EventIntervals, event: number, untilUs: number, durationUs: number): number {
+  if (endUs[event] >= durationUs) return Number.NaN;
+  return Math.max(0, Math.min(untilUs, startUs[event + 1] ?? durationUs, durationUs) - endUs[event]);
+}
+
+/** The end of the alarm active at `atUs`, or `atUs` if there is none. */
+function alarmedUntilUs(belief: AlarmIntervals, atUs: number): number {
+  const run = lastStartedIndex(belief.startUs.values(), atUs);
+  return run < 0 ? atUs : Math.max(atUs, belief.endUs.at(run));
+}
+
+/** First arrival of a sample taken at or after `takenUs`; `Infinity` if none. */
+function firstArrivalSinceUs(known: UpdateSeries, takenUs: number): number {
+  const first = updatesBefore(known, takenUs);
+  return first < known.length ? known.atUs(first) : Number.POSITIVE_INFINITY;
+}
+
+/** The number of updates whose samples were taken before `takenUs`. */
+function updatesBefore(known: UpdateSeries, takenUs: number): number {
+  return bisectFirst(-1, known.length, (at) => known.takenUs(at) >= takenUs);
+}

@@ -1,0 +1,147 @@
+/** Ground truth: a sensor's true reading over time and the events in it, the same for every protocol. */
+import { ABSENT_PERIODS } from "../../../models/sensor/csv/log-sensor.ts";
+import type { SensorSeries, Subjects } from "../../../models/sensor/sensor.ts";
+import { isSymbolic } from "../../../sim/base/symbolic-samples.ts";
+import type { NodeSpec } from "../../../sim/world-spec.ts";
+import { NumberColumn } from "../metrics/number-column.ts";
+import type { AlarmRule } from "./alarm-intervals.ts";
+import { AlarmIntervals } from "./alarm-intervals.ts";
+import type { EventIntervals } from "./detection.ts";
+import { subjectEvents } from "./subject-events.ts";
+
+const BLOCK = 4096;
+
+type Sensing = Pick<NodeSpec, "sensor" | "bootUs">;
+
+/** Receives the true value from `atUs` on; NaN in a data gap. */
+export type TruthStep = (atUs: number, value: number) => void;
+
+/**
+ * One node's ground truth: each sample's value holds until the next, from the first after boot. It continues after the node dies, as the
+ * monitored machine does. If samples are over three periods apart, it is undefined from one period after the first until the next.
+ */
+export class GroundTruth {
+  /** Time of the first sample; the end of the run if there is none. */
+  readonly startUs: number;
+  readonly endUs: number;
+  readonly samples: number;
+  /** Whether values are subject numbers, which are categorical. */
+  readonly isOfSubjects: boolean;
+  readonly #node: Sensing;
+  readonly #first: number;
+  readonly #periodUs: number;
+
+  /** @param periodUs the nominal sampling period */
+  constructor(node: Sensing, durationUs: number, periodUs: number) {
+    const { sensor, bootUs } = node;
+    this.#node = node;
+    this.#periodUs = periodUs;
+    this.isOfSubjects = sensor !== undefined && isSymbolic(sensor);
+    this.#first = sensor?.countBefore(bootUs) ?? 0;
+    this.samples = sensor === undefined ? 0 : Math.max(0, sensor.countBefore(durationUs) - this.#first);
+    this.startUs = this.samples === 0 ? durationUs : sensor!.timeUs(this.#first);
+    this.endUs = durationUs;
+  }
+
+  /**
+   * The labelled windows after boot. Windows without a sample are dropped, and those with no sample between them are merged. `undefined`
+   * without labels.
+   */
+  windows(): EventIntervals | undefined {
+    const { sensor, bootUs } = this.#node;
+    if (sensor?.subjects !== undefined) return this.#subjectEvents(sensor, sensor.subjects);
+    if (sensor?.windows === undefined) return undefined;
+    const starts = new NumberColumn(8);
+    const ends = new NumberColumn(8);
+    for (const [from, to] of sensor.windows) {
+      const startUs = Math.max(from, bootUs);
+      const endUs = Math.min(to, this.endUs);
+      const before = sensor.countBefore(startUs);
+      if (sensor.countBefore(endUs) <= before) continue;
+      const last = ends.length - 1;
+      if (last >= 0 && sensor.countBefore(ends.at(last)) === before) ends.set(last, endUs);
+      else {
+        starts.push(startUs);
+        ends.push(endUs);
+      }
+    }
+    return { startUs: starts.values(), endUs: ends.values() };
+  }
+
+  #subjectEvents(sensor: SensorSeries, subjects: Subjects): EventIntervals {
+    const end = this.#first + this.samples;
+    return subjectEvents(sensor, subjects, { first: this.#first, end, endUs: this.endUs, periodUs: this.#periodUs });
+  }
+
+  /** Calls back for every step in time order; for texts and multi-quantity samples, with their subject. */
+  eachStep(tell: TruthStep): void {
+    const { sensor } = this.#node;
+    const end = this.#first + this.samples;
+    if (sensor === undefined) return;
+    const values = new Float64Array(Math.min(BLOCK, this.samples));
+    const labels = new Uint8Array(values.length);
+    let lastUs = Number.POSITIVE_INFINITY;
+    for (let from = this.#first; from < end; from += BLOCK) {
+      const to = Math.min(end, from + BLOCK);
+      sensor.read(from, to, values, labels);
+      for (let i = 0; i < to - from; i++) {
+        const atUs = sensor.timeUs(from + i);
+        this.#tellAbsence(lastUs, atUs, tell);
+        tell(atUs, this.isOfSubjects ? (sensor.subjects?.at(from + i) ?? 0) : values[i]);
+        lastUs = atUs;
+      }
+    }
+    this.#tellAbsence(lastUs, this.endUs, tell);
+  }
+
+  /** A pause between texts is not a data gap. */
+  #tellAbsence(lastUs: number, nextUs: number, tell: TruthStep): void {
+    if (this.#node.sensor?.texts !== undefined) return;
+    if (nextUs - lastUs > ABSENT_PERIODS * this.#periodUs) tell(lastUs + this.#periodUs, Number.NaN);
+  }
+}
+
+/** Finds ground-truth events: the labelled windows if there are any, else the alarm intervals of the samples fed to it. */
+export class EventFinder {
+  readonly #truth: GroundTruth;
+  readonly #labelled: EventIntervals | undefined;
+  readonly #runs: AlarmIntervals | undefined;
+  readonly #before = new NumberColumn(8);
+  /** The last reading, and the one before the current alarm. */
+  #last = Number.NaN;
+  #beforeThis = Number.NaN;
+
+  constructor(truth: GroundTruth, rule: AlarmRule | undefined) {
+    this.#truth = truth;
+    this.#labelled = truth.windows();
+    this.#runs = this.#labelled === undefined && rule !== undefined ? new AlarmIntervals(rule) : undefined;
+  }
+
+  /** @param value NaN in a data gap */
+  step(atUs: number, value: number): void {
+    const runs = this.#runs;
+    if (runs === undefined) return;
+    if (Number.isNaN(value)) runs.pause(atUs);
+    else runs.step(atUs, value);
+    this.#noteBefore(runs);
+    if (runs.sinceUs === atUs) this.#beforeThis = this.#last;
+    if (!Number.isNaN(value)) this.#last = value;
+  }
+
+  /** An alarm is listed only once it has ended. */
+  #noteBefore(runs: AlarmIntervals): void {
+    if (runs.startUs.length > this.#before.length) this.#before.push(this.#beforeThis);
+  }
+
+  /** All events, after the last step; `undefined` without labels or an alarm rule. */
+  events(): EventIntervals | undefined {
+    if (this.#runs === undefined) return this.#labelled;
+    this.#runs.end(this.#truth.endUs);
+    this.#noteBefore(this.#runs);
+    return {
+      startUs: this.#runs.startUs.values(),
+      endUs: this.#runs.endUs.values(),
+      before: this.#before.values(),
+    };
+  }
+}

@@ -1,0 +1,28 @@
+/** The connectivity graph of a built network, for queries that need no simulation. */
+import type { Graph } from "../../../models/topology/topology.ts";
+import { createMedium } from "../../../sim/radio/medium-factory.ts";
+import type { BuiltWorld } from "./world.ts";
+
+export interface NetworkConnectivity {
+  /** Vertex names, including gateways. */
+  readonly names: readonly string[];
+  /** Vertex indices of the gateways. */
+  readonly gateways: readonly number[];
+  /** Links that mostly work in both directions. */
+  readonly graph: Graph;
+}
+
+export function networkConnectivity({ world: { nodes, medium } }: Pick<BuiltWorld, "world">): NetworkConnectivity {
+  return {
+    names: nodes.map(({ name }) => name),
+    gateways: nodes.flatMap(({ isGateway }, vertex) => (isGateway ? [vertex] : [])),
+    graph: createMedium(medium).reachability().graph,
+  };
+}
+
+/** Counts the nodes that have no direct link to a gateway. */
+export function countMultiHopNodes({ world: { nodes, medium } }: Pick<BuiltWorld, "world">): number {
+  const { neighbours } = createMedium(medium).reachability().graph;
+  const isStray = (node: number) => !neighbours[node]!.some((one) => nodes[one]!.isGateway);
+  return nodes.filter(({ isGateway }, node) => !isGateway && isStray(node)).length;
+}

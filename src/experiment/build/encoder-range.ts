@@ -1,0 +1,100 @@
+/** Checks that an encoder's range covers the sensor readings; samples beyond either end all encode alike. */
+import { roundForText } from "../../../sim/base/reading-precision.ts";
+import type { NodeSpec } from "../../../sim/world-spec.ts";
+import { SetupError } from "./setup-error.ts";
+
+/** Sample budget: estimates a 1 % share to 0.07 percentage points (one standard deviation). */
+const SAMPLES_MAX = 20_000;
+/** Our choice. */
+const OUTSIDE_SHARE_LIMIT = 0.01;
+
+/** A run's sample values: all, or an evenly spaced subset. */
+export interface SampledValues {
+  readonly values: Float64Array;
+  readonly isComplete: boolean;
+}
+
+/** Up to `most` of the values sampled between boot and the end of the run, by node and in order. */
+export function sampledValues(nodes: readonly NodeSpec[], most = SAMPLES_MAX): SampledValues {
+  const total = nodes.reduce(
+    (sum, { sensor, bootUs }) => sum + (sensor ? sensor.count - sensor.countBefore(bootUs) : 0),
+    0,
+  );
+  const step = Math.max(1, Math.ceil(total / most));
+  const values = new Float64Array(Math.ceil(total / step));
+  const value = new Float64Array(1);
+  const label = new Uint8Array(1);
+  let filled = 0;
+  let before = 0;
+  for (const { sensor, bootUs } of nodes) {
+    if (sensor === undefined) continue;
+    const first = sensor.countBefore(bootUs);
+    const taken = sensor.count - first;
+    if (step === 1) {
+      sensor.read(first, sensor.count, values.subarray(filled, filled + taken), new Uint8Array(taken));
+      filled += taken;
+      continue;
+    }
+    for (let ordinal = filled * step - before; ordinal < taken; ordinal += step) {
+      sensor.read(first + ordinal, first + ordinal + 1, value, label);
+      values[filled++] = value[0];
+    }
+    before += taken;
+  }
+  return { values, isComplete: step === 1 };
+}
+
+/** An encoder's range and its setting. */
+export interface RangeSetting {
+  readonly range: readonly [number, number];
+  /** From the scenario root. */
+  readonly path: readonly string[];
+  /** The sensor's unit, if known. */
+  readonly unit: string | undefined;
+}
+
+/**
+ * Warns if over 1 % of the samples lie outside the range.
+ * @throws SetupError if all do
+ */
+export function rangeWarnings({ values, isComplete }: SampledValues, { range, path, unit }: RangeSetting): string[] {
+  const [low, high] = range;
+  let least = Number.POSITIVE_INFINITY;
+  let most = Number.NEGATIVE_INFINITY;
+  let outside = 0;
+  for (const value of values) {
+    least = Math.min(least, value);
+    most = Math.max(most, value);
+    if (value < low || value > high) outside++;
+  }
+  const share = values.length === 0 ? 0 : outside / values.length;
+  if (share <= OUTSIDE_SHARE_LIMIT) return [];
+  const suffix = unit === undefined ? "" : ` ${unit}`;
+  const span = (from: number, to: number) => `${formatNumber(from)} … ${formatNumber(to)}${suffix}`;
+  if (share === 1) {
+    throw new SetupError(
+      path,
+      `the range ${span(low, high)}, in which none of the samples (${span(least, most)}) lies`,
+      "a range that holds the samples",
+      "give the sensor's operating range",
+    );
+  }
+  const owner = path[0] === "protocols" ? `${path[1]}: ` : "";
+  const percent = `${Math.min(99.9, Number((share * 100).toPrecision(2)))} % of the samples`;
+  return [
+    `${owner}${isComplete ? "" : "about "}${percent} (${span(least, most)}) lie outside the encoder's range ${span(low, high)} and are indistinguishable.`,
+  ];
+}
+
+function formatNumber(value: number): string {
+  return String(Number(value.toPrecision(6)));
+}
+
+const TYPICAL_VALUE_SAMPLES = 100;
+
+/** A typical reading: the sample of median printed length, or `undefined` if there is none. */
+export function typicalValue(nodes: readonly NodeSpec[]): number | undefined {
+  const lengthOf = (value: number) => String(roundForText(value)).length;
+  const values = [...sampledValues(nodes, TYPICAL_VALUE_SAMPLES).values].filter(Number.isFinite);
+  return values.sort((a, b) => lengthOf(a) - lengthOf(b))[values.length >>> 1];
+}

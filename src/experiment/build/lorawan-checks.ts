@@ -1,0 +1,48 @@
+/** Checks and warnings for LoRaWAN protocols in a LoRa mesh scenario, which run on a separate network. */
+
+import type { Protocol } from "../../../sim/host.ts";
+import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
+import { adaptWorldToProtocol } from "../../../sim/protocol-world-spec.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { checkReachability, PLACEMENT_ADVICE, TOPOLOGY_ADVICE } from "./node-placement.ts";
+import { SetupError, withSetupErrors } from "./setup-error.ts";
+import type { BuiltWorld } from "./world.ts";
+
+/**
+ * Notes and warnings for a protocol that runs on its own LoRaWAN network.
+ * @throws SetupError if at least half of the nodes reach no gateway directly, the region forbids the radios, or they are not LoRa
+ */
+export function checkLorawan(
+  { world, positions }: Pick<BuiltWorld, "world" | "positions">,
+  protocol: Protocol,
+): { readonly notes: readonly string[]; readonly warnings: readonly string[] } {
+  const { kind } = world.medium;
+  if (protocol.usesLorawan === true && kind !== "links" && findRadio(kind)?.server === undefined)
+    throw new SetupError(["radio"], kind, "lora, which LoRaWAN is for", "use a board that has it, such as rak4631");
+  const found = withSetupErrors(["radio"], () => adaptWorldToProtocol(world, protocol));
+  if (protocol.usesLorawan !== true || found.medium === world.medium) return { notes: [], warnings: [] };
+  const medium = createMedium(found.medium);
+  const lost = positions === undefined ? TOPOLOGY_ADVICE : PLACEMENT_ADVICE;
+  return {
+    notes: medium.assumptions(),
+    warnings: checkReachability(medium.reachability().graph, found.nodes, lost).map(
+      (warning) => `In LoRaWAN, ${warning}`,
+    ),
+  };
+}
+
+/** Warns if LoRaWAN is compared with a mesh, where listening dominates the energy. */
+export function mixedNetworkWarnings(
+  world: WorldSpec,
+  protocols: readonly { readonly name: string; readonly protocol: Protocol }[],
+): readonly string[] {
+  const apart = protocols
+    .filter(
+      ({ protocol }) => protocol.usesLorawan === true && adaptWorldToProtocol(world, protocol).medium !== world.medium,
+    )
+    .map(({ name }) => name);
+  if (apart.length === 0 || apart.length === protocols.length) return [];
+  return [
+    `LoRaWAN devices sleep (${apart.join(", ")}), while mesh nodes always listen (all others): this, not their traffic, determines the energy. To compare them in one network, write radio: { kind: lora, preset: DR5 }.`,
+  ];
+}

@@ -1,0 +1,60 @@
+/** Node positions for maps of measured topologies. They are for display only, since the measured links determine connectivity. */
+import { readNodePositions } from "../../../models/placement/file-placement.ts";
+import type { Position } from "../../../models/placement/placement.ts";
+import type { Graph } from "../../../models/topology/topology.ts";
+import { hasPositions } from "../../files/site/position-table.ts";
+import { withSetupErrors } from "./setup-error.ts";
+
+/** The settings that may name a file with positions. */
+export interface SiteFiles {
+  readonly topology: { readonly kind: string };
+  readonly placement?: { readonly kind: string } | undefined;
+  readonly text: (path: string) => string;
+}
+
+export interface MapPositions {
+  readonly positions: readonly Position[] | undefined;
+  readonly assumptions: readonly string[];
+}
+
+const NO_POSITIONS: MapPositions = { positions: undefined, assumptions: [] };
+
+/**
+ * Reads positions from the placement's file, or else the topology's.
+ * @param names of all vertices
+ */
+export function mapPositions(
+  { topology, placement, text }: SiteFiles,
+  graph: Graph,
+  names: readonly string[],
+): MapPositions {
+  const file = [placement, topology].find((one) => one?.kind === "file") as { readonly path: string } | undefined;
+  if (file === undefined || (placement === undefined && !hasPositions(text(file.path)))) return NO_POSITIONS;
+  const known = withSetupErrors(["nodes", "placement"], () => readNodePositions(text(file.path), file.path));
+  const positions = names.map((name) => known.get(name));
+  const placed = positions.filter((position) => position !== undefined).length;
+  if (placed === 0) return NO_POSITIONS;
+  const missing = names.length - placed;
+  const [stand, place] =
+    missing === 1 ? ["1 node is drawn", "its position is"] : [`${missing} nodes are drawn`, "their positions are"];
+  return {
+    positions: fillMissingPositions(positions, graph),
+    assumptions: missing === 0 ? [] : [`On maps, ${stand} among the neighbours, since ${place} not known.`],
+  };
+}
+
+/** A node without a position goes to the centroid of its placed neighbours, or else of all placed nodes. */
+function fillMissingPositions(known: readonly (Position | undefined)[], { neighbours }: Graph): readonly Position[] {
+  const isPlaced = (position: Position | undefined) => position !== undefined;
+  const middle = centroid(known.filter(isPlaced));
+  return known.map((position, vertex) => {
+    const around = neighbours[vertex]!.map((other) => known[other]).filter(isPlaced);
+    return position ?? (around.length > 0 ? centroid(around) : middle);
+  });
+}
+
+function centroid(positions: readonly Position[]): Position {
+  const mean = (of: (position: Position) => number) =>
+    positions.reduce((sum, position) => sum + of(position), 0) / positions.length;
+  return { x: mean(({ x }) => x), y: mean(({ y }) => y) };
+}

@@ -1,0 +1,110 @@
+/** Checks before the run whether a protocol's messages fit a slow radio, and how often they can be sent. */
+
+import { S_PER_MIN, US_PER_S } from "../../../sim/base/units.ts";
+import type { Protocol } from "../../../sim/host.ts";
+import { createMedium } from "../../../sim/radio/medium-factory.ts";
+import { adaptWorldToProtocol } from "../../../sim/protocol-world-spec.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { SetupError } from "./setup-error.ts";
+import type { BuiltWorld } from "./world.ts";
+
+/** Longer than any frame of a slow radio. */
+const FRAGMENTED_BYTES = 256;
+
+/** Frames and airtime of a typical message. */
+export interface MessageAirtime {
+  readonly frames: number;
+  readonly airtimeUs: number;
+  /** Permitted duty cycle. */
+  readonly share: number;
+}
+
+/** A message's cost on a slow radio; `undefined` for a fast radio or an unknown message size. */
+export function messageAirtime(
+  protocol: Protocol,
+  { world, context }: Pick<BuiltWorld, "world" | "context">,
+): MessageAirtime | undefined {
+  const { messageBytes, drivesRadio } = protocol;
+  const { slow, payloadBytes } = createMedium(adaptWorldToProtocol(world, protocol).medium);
+  if (slow === undefined || messageBytes === undefined) return undefined;
+  const frames = drivesRadio ? 1 : (context.datagramFrames?.(messageBytes) ?? 1);
+  const headerBytes = drivesRadio ? 0 : slow.headerBytes;
+  const lastBytes = Math.max(0, messageBytes - (frames - 1) * payloadBytes);
+  const airtimeUs = (frames - 1) * slow.airtimeUs(headerBytes + payloadBytes) + slow.airtimeUs(headerBytes + lastBytes);
+  return { frames, airtimeUs, share: slow.share };
+}
+
+/**
+ * Notes and warnings on message airtime.
+ * @throws SetupError if frames are too short even for a fragment
+ */
+export function messageAirtimeNotes(
+  name: string,
+  protocol: Protocol,
+  { world, context }: Pick<BuiltWorld, "world" | "context">,
+): { readonly notes: readonly string[]; readonly warnings: readonly string[] } {
+  const { messageBytes, drivesRadio } = protocol;
+  const { slow, payloadBytes } = createMedium(adaptWorldToProtocol(world, protocol).medium);
+  if (slow !== undefined && !drivesRadio && context.datagramFrames?.(FRAGMENTED_BYTES) === Number.POSITIVE_INFINITY)
+    throw new SetupError(
+      ["protocols", name],
+      `datagrams on a radio whose frames carry ${payloadBytes} bytes, too few even for a part of one`,
+      "a protocol that sends frames of its own, such as lorawan or mqtt",
+      "Or use a faster radio.preset, or place nodes closer to gateways",
+    );
+  const carried = messageAirtime(protocol, { world, context });
+  if (carried === undefined) return { notes: [], warnings: [] };
+  const { frames, airtimeUs, share } = carried;
+  const limit = share < 1 ? `, so that a node may send one every ${timeText(airtimeUs / share)} on average` : "";
+  const notes = [`A message of ${messageBytes} bytes is on the air for about ${timeText(airtimeUs)} per hop${limit}.`];
+  if (frames === 1) return { notes, warnings: [] };
+  return {
+    notes,
+    warnings: [
+      `${name}: a message takes ${frames} frames of this radio, and is lost with any of them: use a faster radio.preset, or shorter messages.`,
+    ],
+  };
+}
+
+function timeText(us: number): string {
+  const seconds = us / US_PER_S;
+  return seconds < 2 * S_PER_MIN
+    ? `${Number(seconds.toPrecision(2))} s`
+    : `${Number((seconds / S_PER_MIN).toPrecision(2))} min`;
+}
+
+/**
+ * Checks that messages fit a radio that carries only short ones.
+ * @throws SetupError if they are too long or need IP packets
+ */
+export function checkMessagesFit(name: string, protocol: Protocol, world: WorldSpec): void {
+  const { carriesPackets, payloadBytes } = createMedium(world.medium);
+  if (carriesPackets !== false) return;
+  const { usesDatagrams, streamPort, drivesRadio, messageBytes, messageBytesOf } = protocol;
+  const path = ["protocols", name];
+  const expected = `messages of at most ${payloadBytes} bytes, which is what one advertisement of this radio carries`;
+  if (usesDatagrams === true || streamPort !== undefined)
+    throw new SetupError(path, "IP packets", expected, "use send-all, deadband, prediction or bluetooth-mesh");
+  // A protocol that drives the radio handles this itself.
+  if (drivesRadio === true && messageBytes !== undefined) return;
+  if (drivesRadio === true)
+    throw new SetupError(path, "LoRa frames", expected, "use send-all, deadband, prediction or bluetooth-mesh");
+  checkNoNetworkOverhead(world);
+  const longest = world.nodes.reduce(
+    (most, node) => Math.max(most, messageBytesOf?.(node.name) ?? 0),
+    messageBytes ?? 0,
+  );
+  if (longest <= payloadBytes) return;
+  const cure =
+    messageBytesOf === undefined
+      ? "use send-all, deadband or bluetooth-mesh, which send single values"
+      : "give nodes shorter names, and send each reading by itself (batch: off)";
+  throw new SetupError(path, `messages of ${longest} bytes`, expected, cure);
+}
+
+/** @throws SetupError for security or routing, which need IP packets or longer frames */
+function checkNoNetworkOverhead({ security = "none", routing = "known" }: WorldSpec): void {
+  const why = "an advertisement of this radio has no room for more than the message";
+  if (security !== "none") throw new SetupError(["security"], security, "none", why);
+  if (routing !== "known") throw new SetupError(["routing"], routing, "known", why);
+}

@@ -1,0 +1,121 @@
+/** Assigns nodes to `nodes.groups` and validates the groups. */
+import type { Reachability } from "../../../sim/net/reachability.ts";
+import { etxTree } from "../../../sim/net/etx-tree.ts";
+import type { Settings } from "../../scenario/resolved.ts";
+import type { FirstBattery } from "../metrics/first-depleted-node.ts";
+import type { Vertex } from "./nodes.ts";
+import { SetupError } from "./setup-error.ts";
+
+/** The settings that determine group membership. */
+export interface GroupSettings {
+  readonly groups?: Settings["nodes"]["groups"];
+  /** Maps a copied node to its original, whose groups it shares. */
+  readonly originals?: ReadonlyMap<string, string> | undefined;
+}
+
+const NO_GROUPS: readonly number[] = [];
+
+/**
+ * Each node's group indices, ascending.
+ * @param relays 1 per relay; if omitted, groups of relays or leaves are empty
+ */
+export function assignGroups(
+  { groups = [], originals }: GroupSettings,
+  vertices: readonly Vertex[],
+  relays?: Uint8Array,
+): readonly (readonly number[])[] {
+  if (groups.length === 0) return vertices.map(() => NO_GROUPS);
+  const named = groups.map(({ who }) => (typeof who === "string" ? undefined : new Set(who)));
+  return vertices.map(({ name, isGateway }, vertex) =>
+    groups.flatMap(({ who }, group) => {
+      const names = named[group];
+      const isIn =
+        names === undefined
+          ? relays !== undefined && !isGateway && (relays[vertex] === 1) === (who === "relays")
+          : names.has(name) || names.has(originals?.get(name) ?? name);
+      return isIn ? [group] : [];
+    }),
+  );
+}
+
+/** Whether any group selects relays or leaves. */
+export function hasRoleGroups({ groups = [] }: GroupSettings): boolean {
+  return groups.some(({ who }) => typeof who === "string");
+}
+
+/**
+ * 1 per relay. If any node may relay, the relays are the parents in the routing tree.
+ * @param leaves 1 per node that never relays
+ * @throws SetupError if the tree is needed and there is no gateway
+ */
+export function findRelays(
+  leaves: Uint8Array | undefined,
+  vertices: readonly Vertex[],
+  { graph, meanLoss }: Reachability,
+): Uint8Array {
+  if (leaves?.includes(1)) return leaves.map((isLeaf) => 1 - isLeaf);
+  const gateways = vertices.flatMap(({ isGateway }, vertex) => (isGateway ? [vertex] : []));
+  if (gateways.length === 0)
+    throw new SetupError(
+      ["nodes", "groups"],
+      "relays or leaves, and no gateway that relays lead to",
+      "the names of the nodes, or a gateway",
+      "write for example `who: [node-1]`, or `gateways: 1`",
+    );
+  const relays = new Set(etxTree(graph, gateways, meanLoss));
+  return Uint8Array.from(vertices, (_, vertex) => (relays.has(vertex) ? 1 : 0));
+}
+
+/**
+ * Warns about empty groups, as relays can depend on the seed.
+ * @throws SetupError if a group contains a gateway, or gives a battery to a mains-powered node
+ */
+export function checkGroups({ groups = [] }: GroupSettings, vertices: readonly Vertex[]): readonly string[] {
+  return groups.flatMap(({ who, battery }, group) => {
+    const members = vertices.filter((vertex) => vertex.groups?.includes(group));
+    const gateway = members.find(({ isGateway }) => isGateway);
+    if (gateway !== undefined)
+      throw new SetupError(
+        ["nodes", "groups", group, "who"],
+        `${gateway.name}, a gateway`,
+        "nodes that sense",
+        "gateways are mains-powered and have the board of nodes.board",
+      );
+    if (members.length === 0) return [`No node is among the ${who} of nodes.groups.${group}, which changes nothing.`];
+    const powered = members.filter(({ isOnMains }) => isOnMains === true);
+    // A role group may include some mains-powered nodes; a named node may not be one.
+    if (battery === undefined || powered.length === 0) return [];
+    if (typeof who === "string" && powered.length < members.length) return [];
+    throw new SetupError(
+      ["nodes", "groups", group, "battery"],
+      `a battery for ${powered[0]!.name}, which is mains-powered (nodes.mains)`,
+      "a battery for nodes that run on one",
+      "leave the battery out, or name the node in nodes.relays, which relay on their batteries",
+    );
+  });
+}
+
+/** Each node's role according to its groups; `undefined` without groups. */
+export function rolesInGroups(
+  { groups = [] }: GroupSettings,
+  vertices: readonly Vertex[],
+): readonly FirstBattery["among"][] | undefined {
+  if (groups.length === 0) return undefined;
+  return vertices.map((vertex) => {
+    const roles = (vertex.groups ?? []).map((group) => groups[group].who);
+    return roles.find((who) => typeof who === "string");
+  });
+}
+
+/** Describes the groups whose hardware differs. */
+export function groupAssumptions({ groups = [] }: GroupSettings, vertices: readonly Vertex[]): readonly string[] {
+  const told = groups.flatMap(({ who, ...own }, group) => {
+    const members = vertices.filter((vertex) => vertex.groups?.includes(group));
+    const what = Object.entries(own).flatMap(([setting, value]) => (value === undefined ? [] : [setting]));
+    if (members.length === 0 || what.length === 0) return [];
+    const named =
+      members.length === 1 ? members[0].name : `${members.length} ${typeof who === "string" ? who : "nodes"}`;
+    return [`${named} (${what.join(", ")})`];
+  });
+  return told.length === 0 ? [] : [`Nodes with different hardware (nodes.groups): ${told.join("; ")}.`];
+}

@@ -1,0 +1,142 @@
+/** Places the nodes of a radio network, builds its path loss model, and checks for unreachable nodes. */
+
+import { type PathLoss, pathLosses } from "../../../models/channel/path-loss.ts";
+import { placements } from "../../../models/placement/placements.ts";
+import type { Position } from "../../../models/placement/placement.ts";
+import type { Graph } from "../../../models/topology/topology.ts";
+import { deriveKey, setupStream, streamKey } from "../../../sim/base/random.ts";
+import { findRadio, type RadioChoice } from "../../../sim/radio/medium-factory.ts";
+import type { Settings } from "../../scenario/resolved.ts";
+import { checkedGatewayNames } from "./gateways.ts";
+import type { NetworkPlan } from "./link-network.ts";
+import { SetupError, withSetupErrors } from "./setup-error.ts";
+
+/** Maximum names listed in a warning. */
+const NAMES_SHOWN = 5;
+
+export interface PlacementOptions {
+  readonly seed: string;
+  /** Names of the sensing nodes. */
+  readonly names: readonly string[];
+  readonly gateways: number;
+  /** If omitted, the default names. */
+  readonly gatewayNames?: readonly string[] | undefined;
+  /** Reads a file that the placement names. */
+  readonly text: (path: string) => string;
+  /** A placement's kind together with its settings. */
+  readonly placement: { readonly kind: keyof typeof placements };
+  /** A path loss model's kind together with its settings. */
+  readonly pathLoss: { readonly kind: keyof typeof pathLosses };
+}
+
+export interface PlacedField {
+  readonly vertices: NetworkPlan["vertices"];
+  readonly positions: readonly Position[];
+  readonly pathLoss: PathLoss;
+}
+
+/** Advice on unreachable nodes, and the setting responsible. */
+export interface UnreachableAdvice {
+  readonly path: readonly string[];
+  readonly advice: string;
+}
+
+export const PLACEMENT_ADVICE: UnreachableAdvice = {
+  path: ["nodes", "placement"],
+  advice: "place them closer, raise radio.txPower, lower channel.pathLoss.exponent, or add gateways",
+};
+
+/** Placement advice with the radio's own hint added. */
+export function placementAdvice(radio: RadioChoice): UnreachableAdvice {
+  const more = findRadio(radio.kind)?.moreReach?.(radio);
+  return more === undefined ? PLACEMENT_ADVICE : { ...PLACEMENT_ADVICE, advice: `${more}, ${PLACEMENT_ADVICE.advice}` };
+}
+
+/** For connectivity given by a topology. */
+export const TOPOLOGY_ADVICE: UnreachableAdvice = {
+  path: ["topology"],
+  advice:
+    "add gateways (nodes.gateways) or links, which a measured topology may have missed; LoRaWAN devices and BLE beacons need a link to a gateway",
+};
+
+/**
+ * Places nodes and gateways.
+ * @throws SetupError if that is impossible
+ */
+export function placeNodes({ seed, names, gateways, placement, text, ...demand }: PlacementOptions): PlacedField {
+  const gatewayNames = demand.gatewayNames ?? checkedGatewayNames(gateways, names);
+  const vertices = [
+    ...names.map((name) => ({ name, isGateway: false })),
+    ...gatewayNames.map((name) => ({ name, isGateway: true })),
+  ];
+  const places = withSetupErrors(["nodes", "placement"], () =>
+    placements[placement.kind].build(placement as never, {
+      count: names.length,
+      gateways,
+      names,
+      gatewayNames,
+      text,
+      random: setupStream(seed, "placement"),
+    }),
+  );
+  const shadowingKey = streamKey(seed, "shadowing");
+  const pathLoss = pathLosses[demand.pathLoss.kind].build(demand.pathLoss as never, {
+    nodeKeys: vertices.map(({ name }) => deriveKey(shadowingKey, name)),
+  });
+  return { vertices, positions: [...places.nodes, ...places.gateways], pathLoss };
+}
+
+/**
+ * Warns about nodes with no path of mostly working links to a gateway (or, without one, to the first node).
+ * @param leaves 1 per node that does not relay
+ * @throws SetupError if at least half of the nodes are unreachable
+ */
+export function checkReachability(
+  graph: Graph,
+  vertices: NetworkPlan["vertices"],
+  { path, advice }: UnreachableAdvice,
+  leaves?: Uint8Array,
+): string[] {
+  const hasGateway = vertices.some(({ isGateway }) => isGateway);
+  const reached = new Uint8Array(graph.order);
+  const queue: number[] = [];
+  const reach = (vertex: number) => {
+    if (reached[vertex] === 1) return;
+    reached[vertex] = 1;
+    queue.push(vertex);
+  };
+  vertices.forEach(({ isGateway }, vertex) => {
+    if (isGateway || (!hasGateway && vertex === 0)) reach(vertex);
+  });
+  for (let next = 0; next < queue.length; next++) {
+    if (leaves?.[queue[next]] !== 1) graph.neighbours[queue[next]].forEach(reach);
+  }
+  const apart = vertices.filter((_, vertex) => reached[vertex] === 0).map(({ name }) => name);
+  if (apart.length === 0) return [];
+  const aim = hasGateway ? "a gateway" : vertices[0].name;
+  const sensing = vertices.filter(({ isGateway }) => !isGateway).length;
+  if (apart.length * 2 >= sensing) {
+    throw new SetupError(
+      path,
+      `${apart.length} of ${sensing} nodes out of reach (${apart[0]} first)`,
+      `a field in which most nodes reach ${aim}, directly or over relays`,
+      advice,
+    );
+  }
+  const some = apart.length > NAMES_SHOWN ? `${apart.slice(0, NAMES_SHOWN).join(", ")} …` : apart.join(", ");
+  return [
+    `${apart.length} of ${sensing} nodes cannot reach ${aim} (${some}), and what they send counts as not delivered: ${advice}.`,
+  ];
+}
+
+const { exponent: usualExponent } = pathLosses["log-distance"].parameters;
+
+/** Warns that terrain is not modelled, if real positions from a file are used with the default path loss. */
+export function terrainWarnings({ nodes, channel, topology }: Settings): readonly string[] {
+  if (topology !== undefined || nodes.placement?.kind !== "file" || channel === undefined) return [];
+  const { exponent, shadowing } = channel.pathLoss;
+  if (exponent !== usualExponent.default || shadowing !== 0) return [];
+  return [
+    "Hills and buildings are not modelled: connectivity follows from distance alone and may be overestimated. Give the signal-to-noise ratios that nodes measured (topology: { kind: file, path: neighbours.csv }), or a path loss exponent for the site (channel.pathLoss.exponent, 3 to 4 among buildings).",
+  ];
+}

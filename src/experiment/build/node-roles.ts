@@ -1,0 +1,151 @@
+/** Assigns node roles: mains-powered nodes, battery-powered relays, and leaves. */
+import type { Reachability } from "../../../sim/net/reachability.ts";
+import { etxTree } from "../../../sim/net/etx-tree.ts";
+import { createMedium } from "../../../sim/radio/medium-factory.ts";
+import type { SiteRoles } from "../../../sim/radio/radio-site.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
+import type { Settings } from "../../scenario/resolved.ts";
+import { assignGroups, findRelays, type GroupSettings, hasRoleGroups } from "./node-groups.ts";
+import type { NetworkPlan } from "./link-network.ts";
+import type { Vertex } from "./nodes.ts";
+import { checkReachability, type UnreachableAdvice } from "./node-placement.ts";
+import { SetupError } from "./setup-error.ts";
+
+/** The settings that determine roles and groups. */
+export interface RoleSettings extends GroupSettings {
+  readonly mains: Settings["nodes"]["mains"];
+  /** Battery-powered relays. */
+  readonly relays?: Settings["nodes"]["relays"];
+}
+
+/**
+ * Assigns the roles; `undefined` if no node is mains-powered and all may relay.
+ * @param known 1 per node already known to relay
+ * @throws SetupError if relays are to be mains-powered but there is no gateway, or a node is listed as both
+ */
+export function assignRoles(
+  { mains = "none", relays }: RoleSettings,
+  vertices: readonly Vertex[],
+  reachability: Reachability,
+  known?: Uint8Array,
+): SiteRoles | undefined {
+  if (mains === "none" && (relays === undefined || relays === "all")) return undefined;
+  const onBattery = new Set(typeof relays === "object" ? relays : []);
+  const onMains = typeof mains === "object" ? namedOnMains(mains, onBattery) : undefined;
+  const inTree = mains === "relays" ? relaysInTree(vertices, reachability) : undefined;
+  const isOnMains = Uint8Array.from(vertices, ({ name, isGateway }, vertex) => {
+    const isChosen =
+      onMains?.has(name) === true || (inTree !== undefined && (inTree.has(vertex) || known?.[vertex] === 1));
+    return isGateway || (isChosen && !onBattery.has(name)) ? 1 : 0;
+  });
+  const isLeaf = isOnMains.map((is, vertex) =>
+    is === 1 || relays === "all" || onBattery.has(vertices[vertex].name) ? 0 : 1,
+  );
+  return { isOnMains, isLeaf };
+}
+
+function namedOnMains(mains: readonly string[], onBattery: ReadonlySet<string>): ReadonlySet<string> {
+  const both = mains.find((name) => onBattery.has(name));
+  if (both === undefined) return new Set(mains);
+  throw new SetupError(
+    ["nodes", "relays"],
+    `${both}, which is mains-powered (nodes.mains)`,
+    "nodes that relay on their batteries",
+    "leave it out: mains-powered nodes always relay",
+  );
+}
+
+function relaysInTree(vertices: readonly Vertex[], { graph, meanLoss }: Reachability): ReadonlySet<number> {
+  const gateways = vertices.flatMap(({ isGateway }, vertex) => (isGateway ? [vertex] : []));
+  if (gateways.length > 0) return new Set(etxTree(graph, gateways, meanLoss));
+  throw new SetupError(
+    ["nodes", "mains"],
+    "relays, and no gateway that they lead to",
+    "the names of the mains-powered nodes, or a gateway",
+    "write for example `mains: [node-1]`, or `gateways: 1`",
+  );
+}
+
+/** Extends the advice for unreachable nodes, which may be behind leaves. */
+export function withRelayAdvice({ mains, relays }: RoleSettings, lost: UnreachableAdvice): UnreachableAdvice {
+  const named = [
+    ...(typeof mains === "object" ? ["nodes.mains"] : []),
+    ...(typeof relays === "object" ? ["nodes.relays"] : []),
+  ];
+  if (named.length === 0 || relays === "all") return lost;
+  return {
+    ...lost,
+    advice: `name more nodes in ${named.join(" or ")}, since all others do not relay, or ${lost.advice}`,
+  };
+}
+
+/** Adds roles and groups to the vertices. */
+export function withRoles(
+  vertices: readonly Vertex[],
+  roles: SiteRoles | undefined,
+  groups: readonly (readonly number[])[],
+): readonly Vertex[] {
+  return vertices.map((vertex, at) => ({
+    ...vertex,
+    ...(roles && { isLeaf: roles.isLeaf[at] === 1, isOnMains: roles.isOnMains[at] === 1 }),
+    groups: groups[at],
+  }));
+}
+
+/**
+ * Assigns roles and groups in a network of links.
+ * @throws SetupError if most nodes could reach a gateway only through a leaf
+ */
+export function withRolesOverLinks(plan: NetworkPlan, settings: RoleSettings): NetworkPlan {
+  const reachability = createMedium(plan.medium).reachability();
+  const roles = assignRoles(settings, plan.vertices, reachability);
+  const relays = hasRoleGroups(settings) ? findRelays(roles?.isLeaf, plan.vertices, reachability) : undefined;
+  const vertices = withRoles(plan.vertices, roles, assignGroups(settings, plan.vertices, relays));
+  if (roles === undefined) return { ...plan, vertices };
+  const path = ["nodes", settings.relays === undefined ? "mains" : "relays"];
+  const lost = withRelayAdvice(settings, { path, advice: "add links or gateways" });
+  const warnings = checkReachability(reachability.graph, plan.vertices, lost, roles.isLeaf);
+  return { ...plan, vertices, warnings: [...plan.warnings, ...warnings] };
+}
+
+/** Warns about always-on relays on batteries, which real deployments usually put on mains power. */
+export function mainsWarnings({ nodes, medium }: Pick<WorldSpec, "nodes" | "medium">): readonly string[] {
+  const { isAlwaysOn } = createMedium(medium);
+  const powered = nodes.flatMap(({ battery, isLeaf }, node) =>
+    battery === undefined ? [] : [{ mayRelay: isLeaf !== true, isListening: isAlwaysOn(node) }],
+  );
+  const listening = powered.filter(({ mayRelay, isListening }) => mayRelay && isListening).length;
+  if (listening === 0 || listening === powered.length) return [];
+  const isMixed = nodes.some(
+    ({ battery, isGateway, isLeaf }) => isLeaf === true || (!isGateway && battery === undefined),
+  );
+  const cure = isMixed
+    ? "write `listening: lpl` under radio, or make them mains-powered (nodes.mains)"
+    : "write `mains: relays` under nodes if they are mains-powered";
+  return [
+    `Relays always listen here (${listening} of ${powered.length}), which quickly drains their batteries: ${cure}.`,
+  ];
+}
+
+/** Describes which nodes are mains-powered and which relay. */
+export function mainsAssumptions(
+  { mains = "none", relays }: RoleSettings,
+  vertices: readonly Vertex[],
+): readonly string[] {
+  const nodes = vertices.filter(({ isGateway }) => !isGateway);
+  const powered = nodes.filter(({ isOnMains }) => isOnMains === true).length;
+  const onBattery = nodes.filter(({ isOnMains, isLeaf }) => isOnMains !== true && isLeaf === false).length;
+  if (mains === "none")
+    return onBattery === 0
+      ? []
+      : [`${onBattery} of ${nodes.length} nodes relay for others, on batteries (nodes.relays).`];
+  const which = mains === "relays" ? "those through which others reach a gateway" : "those that the scenario names";
+  if (powered === 0 && relays === undefined)
+    return [
+      `None of the ${nodes.length} nodes needs mains power (nodes.mains): each that reaches a gateway reaches it directly.`,
+    ];
+  const others = onBattery === 0 ? "which do not relay" : `of which ${onBattery} relay too (nodes.relays)`;
+  return [
+    `${powered} of ${nodes.length} nodes ${powered === 1 ? "is" : "are"} mains-powered, ${which} (nodes.mains): lifetimes and energy are those of the other ${nodes.length - powered}, ${others}.`,
+  ];
+}

@@ -1,0 +1,114 @@
+/** Builds a radio network from the settings: received powers, roles and boards. */
+import type { LossModel } from "../../../models/link/loss-model.ts";
+import { buildRowsFromPositions, type Culling } from "../../../sim/net/air/rows-from-positions.ts";
+import { createMedium, planRadio, type RadioChoice } from "../../../sim/radio/medium-factory.ts";
+import type { RadioPowers, RadioSite, SiteRoles } from "../../../sim/radio/radio-site.ts";
+import { type BoardSettings, createBoardLookup } from "./board.ts";
+import { assignGroups, findRelays, hasRoleGroups } from "./node-groups.ts";
+import { assignRoles, type RoleSettings, withRelayAdvice, withRoles } from "./node-roles.ts";
+import { buildLoss, type LossChoice, type NetworkPlan } from "./link-network.ts";
+import {
+  checkReachability,
+  type PlacementOptions,
+  placementAdvice,
+  placeNodes,
+  type UnreachableAdvice,
+} from "./node-placement.ts";
+import { withSetupErrors } from "./setup-error.ts";
+
+/** Above this many nodes, links far below the noise floor are pruned and counted as mean noise. */
+const EVERY_LINK_NODES = 2000;
+
+/** Radio settings that do not depend on positions. */
+export interface RadioSettings extends BoardSettings, RoleSettings {
+  /** A radio's kind together with its settings. */
+  readonly radio: RadioChoice;
+  /** `channel.loss`; over a topology, `topology.link.loss` takes its place. */
+  readonly loss: LossChoice;
+  readonly clockTolerancePpm: number;
+}
+
+export interface RadioNetworkSettings extends PlacementOptions, RadioSettings {}
+
+/** A site's nodes and the links between them. */
+interface SiteLinks extends Pick<NetworkPlan, "vertices" | "positions"> {
+  /** Creates the `rowsOf` of each {@link RadioSite}. */
+  readonly rowsOfSite: () => RadioSite["rowsOf"];
+  /** Frame loss in addition to noise and interference. */
+  readonly loss: LossModel;
+  readonly lost: UnreachableAdvice;
+}
+
+/**
+ * Builds a network of placed radios.
+ * @throws SetupError if placement fails, too many nodes reach no gateway, or the radio's settings conflict
+ */
+export function buildRadioNetwork(demand: RadioNetworkSettings): NetworkPlan {
+  const { vertices, positions, pathLoss } = placeNodes(demand);
+  const rowsOf: RadioSite["rowsOf"] = ({ noiseDbm, faint, ...powers }) =>
+    buildRowsFromPositions({
+      ...powers,
+      positions,
+      pathLoss,
+      noiseDbm: vertices.map((_, vertex) => noiseDbm(vertex)),
+      culling: chooseCulling(vertices.length, faint),
+    });
+  const loss = buildLoss(demand.loss, ["channel", "loss"]);
+  return planSite(demand, { vertices, positions, loss, lost: placementAdvice(demand.radio), rowsOfSite: () => rowsOf });
+}
+
+/**
+ * Plans the network at a site. Relays depend on connectivity, connectivity on boards, and boards may depend on roles, so relays are added
+ * until a fixed point is reached.
+ * @throws SetupError as {@link buildRadioNetwork}
+ */
+export function planSite(settings: RadioSettings, heard: SiteLinks): NetworkPlan {
+  const { vertices, positions } = heard;
+  const boardOf = createBoardLookup(settings);
+  let relays: Uint8Array | undefined;
+  let groups = assignGroups(settings, vertices);
+  for (;;) {
+    const boards = groups.map(boardOf);
+    const { roles, medium, warnings } = planWithBoards(settings, heard, boards, relays);
+    if (hasRoleGroups(settings)) {
+      const now = findRelays(roles?.isLeaf, vertices, createMedium(medium).reachability());
+      relays = now.map((is, vertex) => is | (relays?.[vertex] ?? 0));
+      groups = assignGroups(settings, vertices, relays);
+    }
+    if (groups.every((own, vertex) => boardOf(own) === boards[vertex]))
+      return { vertices: withRoles(vertices, roles, groups), positions, warnings, medium };
+  }
+}
+
+/** @param relays 1 per node already known to relay */
+function planWithBoards(
+  settings: RadioSettings,
+  { vertices, rowsOfSite, loss, lost }: SiteLinks,
+  boards: RadioSite["boards"],
+  relays: Uint8Array | undefined,
+): Pick<NetworkPlan, "medium" | "warnings"> & { readonly roles: SiteRoles | undefined } {
+  const warnings: string[] = [];
+  let roles: SiteRoles | undefined;
+  const rolesIn: RadioSite["rolesIn"] = (reachability) => {
+    roles ??= assignRoles(settings, vertices, reachability, relays);
+    return roles;
+  };
+  const site: RadioSite = {
+    vertices,
+    boards,
+    clockTolerancePpm: settings.clockTolerancePpm,
+    loss,
+    rowsOf: rowsOfSite(),
+    rolesIn,
+    checkReach: (reachability) => {
+      const advice = withRelayAdvice(settings, lost);
+      warnings.push(...checkReachability(reachability.graph, vertices, advice, rolesIn(reachability)?.isLeaf));
+    },
+  };
+  const medium = withSetupErrors(["radio"], () => planRadio(settings.radio, site));
+  return { medium, warnings, roles };
+}
+
+function chooseCulling(nodes: number, faint: RadioPowers["faint"]): Culling {
+  return nodes <= EVERY_LINK_NODES ? { kind: "none" } : { kind: "cut-off", ...faint };
+}

@@ -1,0 +1,185 @@
+/** Radios over a topology: its edges, and their qualities where a file has them, replace distance and path loss. */
+
+import type { MeasuredGraph } from "../../../models/topology/topology.ts";
+import { fromDecibel, toDecibel } from "../../../sim/base/maths.ts";
+import { aboveNoiseDb, type PhysicalLayer } from "../../../sim/net/air/physical-layer.ts";
+import { buildRowsFromLinks } from "../../../sim/net/air/power-rows.ts";
+import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
+import { createMedium, findRadio, type RadioChoice } from "../../../sim/radio/medium-factory.ts";
+import type { RadioSite } from "../../../sim/radio/radio-site.ts";
+import type { QualityKind } from "../../files/site/link-quality.ts";
+import { changedLinkSettings } from "../../scenario/describe-topology.ts";
+import { mapPositions } from "./map-positions.ts";
+import {
+  buildGraph,
+  buildLinkLoss,
+  checkConnected,
+  type LinkChoice,
+  type LinkNetworkOptions,
+  type NetworkPlan,
+} from "./link-network.ts";
+import { planSite, type RadioSettings } from "./radio-network.ts";
+import { TOPOLOGY_ADVICE } from "./node-placement.ts";
+import { SetupError, withSetupErrors } from "./setup-error.ts";
+
+/** Frame size that loss rates refer to, as for sensitivity. */
+const FRAME_BYTES = 20;
+/** Every radio goes from total loss to none within this SNR range. */
+const SNR_RANGE_DB = [-60, 60] as const;
+const BISECTION_STEPS = 50;
+const AS_MEASURED =
+  "Link strengths come from the topology file, regardless of radio.txPower. Nodes that are not listed as neighbours do not interfere with each other, which favours protocols that send more.";
+/**
+ * How far above the receiver's sensitivity an edge without a quality is, dB. Own choice: noise then loses no frame, every
+ * CCA threshold is exceeded (at most 10 dB, IEEE 802.15.4-2006, 6.9.9), and LoRaWAN's ADR has its margin (15 dB) at SF7.
+ */
+const LINK_MARGIN_DB = 30;
+const UNIFORM = `Neighbours in the topology receive each other ${LINK_MARGIN_DB} dB above their sensitivity, regardless of radio.txPower, so colliding frames are equally strong. Other nodes neither hear nor interfere with each other, which favours protocols that send more.`;
+const ONLY_LOSS =
+  "Of topology.link only loss applies: bit rate, latency, headers, retries and queues are the radio's, and every neighbour hears a transmission, regardless of topology.medium.";
+
+export interface RadioTopologyOptions extends Omit<LinkNetworkOptions, "transmitPowerDbm">, RadioSettings {}
+
+/** Received power on the edges of a graph. */
+interface EdgePowers {
+  /** The power, dBm, at which a vertex is received by its `i`th neighbour, given that neighbour's noise floor. */
+  receivedDbm(vertex: number, i: number, noiseDbm: number): number;
+  readonly assumptions: readonly string[];
+}
+
+/**
+ * Builds a network of radios that hear each other along the edges of a topology.
+ * @throws SetupError if the graph cannot be built, most nodes reach no gateway, or the radio's settings conflict
+ */
+export function buildRadioTopology(demand: RadioTopologyOptions): NetworkPlan {
+  const { radio, topology } = demand;
+  const { graph, vertices } = buildGraph(demand);
+  // Real meshes have isolated nodes, which get a warning.
+  if (topology.kind !== "file") checkConnected({ graph, vertices }, topology);
+  // Each kind takes its own settings.
+  const layer = withSetupErrors(["radio"], () => radioCatalogue[radio.kind].build(radio as never));
+  const powers = graph.measured === undefined ? uniformPowers(layer) : measuredPowers(graph.measured, demand, layer);
+  const rowsOfSite = (): RadioSite["rowsOf"] => {
+    let received: number[][] | undefined;
+    return ({ noiseDbm, lockThresholdDb }) => {
+      // The first call, for the scenario's radio, fixes the powers for other radios at the site.
+      received ??= graph.neighbours.map((neighbours, from) =>
+        neighbours.map((to, i) => powers.receivedDbm(from, i, noiseDbm(to))),
+      );
+      return buildRowsFromLinks({ graph, receivedDbm: received, noiseDbm, lockThresholdDb });
+    };
+  };
+  const { positions, assumptions } = mapPositions(
+    demand,
+    graph,
+    vertices.map(({ name }) => name),
+  );
+  const loss = buildLinkLoss(topology.link);
+  const plan = planSite(demand, { vertices, positions, loss, lost: TOPOLOGY_ADVICE, rowsOfSite });
+  return {
+    ...plan,
+    warnings: [...plan.warnings, ...sleepingRelayWarnings(plan), ...unusedLinkWarnings(topology.link, radio)],
+    assumptions: [...powers.assumptions, ONLY_LOSS, ...assumptions],
+  };
+}
+
+function uniformPowers(layer: PhysicalLayer): EdgePowers {
+  const snrDb = aboveNoiseDb(layer, LINK_MARGIN_DB);
+  return { receivedDbm: (_vertex, _i, noiseDbm) => noiseDbm + snrDb, assumptions: [UNIFORM] };
+}
+
+function measuredPowers(
+  { kind, qualities }: NonNullable<MeasuredGraph["measured"]>,
+  { radio, topology }: RadioTopologyOptions,
+  layer: PhysicalLayer,
+): EdgePowers {
+  // Only a file has qualities.
+  const { snrBandwidth } = topology as { readonly snrBandwidth?: number };
+  const at = kind === "snr" ? bandwidthCorrection(radio, layer, snrBandwidth) : undefined;
+  const addedDb = at?.addedDb ?? 0;
+  return {
+    receivedDbm: (vertex, i, noiseDbm) => addedDb + receivedDbm(kind, qualities[vertex]![i]!, noiseDbm, layer),
+    assumptions: [AS_MEASURED, ...(at === undefined ? [] : [at.assumption])],
+  };
+}
+
+/** Warns of nodes whose edges all lead to receivers that sleep, as Wi-Fi stations do. */
+function sleepingRelayWarnings({ medium: spec, vertices }: NetworkPlan): string[] {
+  const medium = createMedium(spec);
+  if (medium.sleepsUnasked === undefined) return [];
+  const { neighbours } = medium.reachability().graph;
+  const sensing = vertices.flatMap(({ isGateway }, vertex) => (isGateway ? [] : [neighbours[vertex]!]));
+  const cutOff = sensing.filter((others) => others.length > 0 && others.every((other) => medium.sleepsUnasked!(other)));
+  if (cutOff.length === 0) return [];
+  return [
+    `${cutOff.length} of ${sensing.length} nodes have only neighbours that sleep and do not relay, so their messages are lost: give them an edge to a gateway, or keep receivers on.`,
+  ];
+}
+
+/** Warns of link settings that the radio overrides. An explicit default cannot be distinguished from an omitted setting. */
+function unusedLinkWarnings(link: LinkChoice, radio: RadioChoice): string[] {
+  const unused = link.kind === "switched" ? ["kind: switched"] : changedLinkSettings(link);
+  if (unused.length === 0) return [];
+  const paths = unused.map((key) => `topology.link.${key}`).join(", ");
+  return [
+    `Ignored with radio ${radio.kind}: ${paths}. The radio determines timing, headers, retries and queues (resonance list ${radio.kind}); of topology.link only loss applies.`,
+  ];
+}
+
+function receivedDbm(kind: QualityKind, value: number, noiseDbm: number, layer: PhysicalLayer): number {
+  if (kind === "rssi") return value;
+  return noiseDbm + (kind === "snr" ? value : snrForLoss(layer, value));
+}
+
+/** The SNR at which a radio has this frame loss; −∞ for total loss. */
+function snrForLoss(layer: PhysicalLayer, loss: number): number {
+  if (loss >= 1) return Number.NEGATIVE_INFINITY;
+  let [low, high]: [number, number] = [...SNR_RANGE_DB];
+  for (let halving = 0; halving < BISECTION_STEPS; halving++) {
+    const middle = (low + high) / 2;
+    if (1 - layer.chanceInNoise(FRAME_BYTES, middle) > loss) low = middle;
+    else high = middle;
+  }
+  return high;
+}
+
+/** Thermal noise at 290 K in 1 Hz, dBm (Semtech AN1200.22, 3.4). */
+const THERMAL_DBM_PER_HZ = -174;
+/** Most of Meshtastic's presets have 250 kHz, and none less than 125 kHz (MeshRadio.h). */
+const MESHTASTIC = { usualHz: 250e3, leastHz: 125e3 };
+const KHZ = 1000;
+
+interface BandwidthCorrection {
+  /** Converts the file's SNR to the radio's bandwidth at equal signal power. */
+  readonly addedDb: number;
+  readonly assumption: string;
+}
+
+/**
+ * Corrects for the bandwidth at which SNRs were measured: a wider channel has more noise but the same signal.
+ * @param said the scenario's `snrBandwidth`, Hz, if set
+ * @returns `undefined` if the radio has a fixed bandwidth
+ * @throws SetupError if it is set for such a radio
+ */
+function bandwidthCorrection(
+  radio: RadioChoice,
+  layer: PhysicalLayer,
+  said: number | undefined,
+): BandwidthCorrection | undefined {
+  const model = findRadio(radio.kind)!;
+  if (!("bandwidth" in model.parameters)) {
+    if (said === undefined) return undefined;
+    const path = ["topology", "snrBandwidth"];
+    throw new SetupError(path, `${said / KHZ} kHz, and radios whose channels are all alike`, "nothing", "leave it out");
+  }
+  const ownHz = Math.round(fromDecibel(layer.thermalNoiseDbm - THERMAL_DBM_PER_HZ));
+  const isOwn =
+    ("bandwidth" in radio && radio.bandwidth !== undefined) ||
+    model.wayToGateway?.(radio) === "server" ||
+    ownHz < MESHTASTIC.leastHz;
+  const bandwidthHz = said ?? (isOwn ? ownHz : MESHTASTIC.usualHz);
+  return {
+    addedDb: toDecibel(bandwidthHz / ownHz),
+    assumption: `The file's signal-to-noise ratios are taken as measured at ${bandwidthHz / KHZ} kHz (topology.snrBandwidth): in a channel twice as wide they are 3 dB lower.`,
+  };
+}

@@ -1,0 +1,34 @@
+/** Selects a scenario's subscribers (`audience`), the same for every protocol. */
+import { bits32, deriveKey, type RngKey, streamKey } from "../../../sim/base/random.ts";
+
+/** `sink`: the gateways; `all`: every node; a number: that many nodes, drawn by the seed. */
+export type SubscriberChoice = "sink" | "all" | number;
+
+export const NOT_A_SUBSCRIBER = -1;
+
+/** Each node's subscriber index, or {@link NOT_A_SUBSCRIBER}. All gateways form one subscriber, the sink, since they feed the same consumer. */
+export function assignSubscribers(
+  audience: SubscriberChoice,
+  nodes: readonly { readonly name: string; readonly isGateway: boolean }[],
+  seed: string,
+): Int32Array {
+  if (audience === "sink") return Int32Array.from(nodes, (node) => (node.isGateway ? 0 : NOT_A_SUBSCRIBER));
+  if (audience === "all") return Int32Array.from(nodes, (_, index) => index);
+  const key = streamKey(seed, "audience");
+  const order = nodes.map((node, index) => ({ index, name: node.name, rank: rankOf(key, node.name) }));
+  order.sort((a, b) => a.rank - b.rank || (a.name < b.name ? -1 : 1));
+  const members = new Int32Array(nodes.length).fill(NOT_A_SUBSCRIBER);
+  for (const { index } of order.slice(0, audience)) members[index] = index;
+  return members;
+}
+
+/** The number of distinct subscribers. */
+export function subscriberCount(members: Int32Array): number {
+  const distinct = new Set(members);
+  distinct.delete(NOT_A_SUBSCRIBER);
+  return distinct.size;
+}
+
+function rankOf(key: RngKey, name: string): number {
+  return bits32(deriveKey(key, name), 0);
+}

@@ -1,0 +1,75 @@
+/** The common faults: gateway outage, jamming and relay loss, injected at drawn times. */
+import { streamKey, uniform } from "../../../sim/base/random.ts";
+
+export type FaultName = "gateway" | "jam" | "relay";
+
+/** A common fault in scenario form. */
+export interface CommonFault {
+  readonly name: FaultName;
+  /** Occurrences per run. */
+  readonly strikes: number;
+  /** The scenario's `faults`. */
+  readonly faults: readonly object[];
+}
+
+interface FaultTemplate {
+  readonly name: FaultName;
+  /** `undefined`: permanent, so it occurs once. */
+  readonly lastsS?: number;
+  /** One occurrence is drawn per interval of this length, long enough for recovery. */
+  readonly everyS: number;
+  readonly entries: readonly object[];
+}
+
+/** In order of interest. The intervals are our choice. */
+const TEMPLATES: readonly FaultTemplate[] = [
+  { name: "gateway", lastsS: 3600, everyS: 6 * 3600, entries: [{ kind: "down", who: "gateways" }] },
+  {
+    name: "jam",
+    lastsS: 60,
+    everyS: 3600,
+    entries: [
+      { kind: "jammed", who: "all" },
+      { kind: "jammed", who: "gateways" },
+    ],
+  },
+  { name: "relay", everyS: 0, entries: [{ kind: "down", who: "main-relay" }] },
+];
+
+/** Keeps the scenario readable. Our choice. */
+const MAX_OCCURRENCES = 40;
+/** Time after the last fault for every node to be heard: twice the longest heartbeat interval of `reporting`. */
+const RECOVERY_MARGIN_S = 7200;
+
+/** The parts of a network that can fail. */
+export interface FaultableNetwork {
+  readonly gateways: number;
+  readonly hasRelays: boolean;
+}
+
+/**
+ * The faults that fit into a run. Their times depend only on its length, not on any alarm.
+ * @param warmupS no fault occurs before this
+ */
+export function commonFaults(
+  durationS: number,
+  { gateways, hasRelays }: FaultableNetwork,
+  warmupS = 0,
+): readonly CommonFault[] {
+  return TEMPLATES.flatMap(({ name, lastsS, everyS, entries }): readonly CommonFault[] => {
+    const spanS = durationS - warmupS - RECOVERY_MARGIN_S;
+    const isThere = { gateway: gateways > 0, jam: true, relay: hasRelays }[name];
+    if (spanS < 2 * (lastsS ?? 1) || !isThere) return [];
+    const strikes = lastsS === undefined ? 1 : Math.min(MAX_OCCURRENCES, Math.max(1, Math.floor(spanS / everyS)));
+    const key = streamKey(name, "faults");
+    const times = Array.from({ length: strikes }, (_, i) => {
+      // Leave room at the end of the interval, so that occurrences do not overlap.
+      const freeS = spanS / strikes - (lastsS ?? 0);
+      return Math.ceil(warmupS) + Math.floor((i * spanS) / strikes + uniform(key, i) * freeS);
+    });
+    const faults = times.flatMap((atS) =>
+      entries.map((entry) => ({ ...entry, at: `${atS} s`, ...(lastsS !== undefined && { for: `${lastsS} s` }) })),
+    );
+    return [{ name, strikes, faults }];
+  });
+}

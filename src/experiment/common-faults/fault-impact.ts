@@ -1,0 +1,38 @@
+/** The impact of common faults on protocols, as plain data stored with the results. */
+import type { FaultName } from "./common-faults.ts";
+import type { RelayLoss } from "./relay-loss.ts";
+
+/** One fault's impact over all seeds. */
+export interface FaultImpact {
+  /** Number of occurrences. */
+  readonly strikes: number;
+  /** Alarms missed only with the fault; `undefined` without an alarm rule. */
+  readonly missed: number | undefined;
+  /** Alarms detected later than any without the fault; `undefined` if alarms cannot be matched. */
+  readonly late: number | undefined;
+  /** Worst time from a fault's end until every node was heard again; `undefined` if some never were, or if unknown. */
+  readonly heardAgainS: number | undefined;
+  /** Nodes never heard again, in the worst run; `undefined` if unknown. */
+  readonly unheard: number | undefined;
+  /** Energy per occurrence, in seconds of fault-free operation; negative if the outage saves more than it costs. */
+  readonly energyS: number | undefined;
+}
+
+export interface ProtocolFaultImpact {
+  /** The arm's ID. */
+  readonly id: string;
+  /** Display name. */
+  readonly label: string;
+  /** By fault; those not simulated are omitted. */
+  readonly harms: { readonly [name in FaultName]?: FaultImpact };
+}
+
+export interface FaultImpactReport {
+  /** The recommended protocol comes first. */
+  readonly protocols: readonly ProtocolFaultImpact[];
+  /** Dependence on single relays, in the worst of a few seeds, if known. */
+  readonly relayLoss?: RelayLoss;
+  readonly nodes: number;
+  /** All gateways fail together. */
+  readonly gateways: number;
+}

@@ -1,0 +1,53 @@
+/** Descriptions of a run's faults, and warnings on their interaction with logs and lifetimes. */
+
+import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { parseTimeUs, printQuantity } from "../../scenario/quantity.ts";
+import type { Settings } from "../../scenario/resolved.ts";
+import type { DrawnFault } from "../drawn-fault.ts";
+import { formatClock } from "../explain/time-format.ts";
+
+/**
+ * Warns about faults longer than a sampling period during which the log has no readings.
+ * @param periodUs the sampling period in simulated time
+ */
+export function silentLogWarnings(
+  faults: readonly DrawnFault[],
+  { nodes, durationUs }: Pick<WorldSpec, "nodes" | "durationUs">,
+  periodUs: number,
+): readonly string[] {
+  const logs = nodes.flatMap(({ sensor }) => (sensor?.log === undefined ? [] : [sensor]));
+  if (logs.length === 0) return [];
+  const unseen = faults.filter(({ at, for: lasts }) => {
+    const fromUs = parseTimeUs(at);
+    const untilUs = Math.min(durationUs, lasts === undefined ? durationUs : fromUs + parseTimeUs(lasts));
+    return untilUs - fromUs > periodUs && logs.every((log) => log.countBefore(untilUs) === log.countBefore(fromUs));
+  });
+  const [first] = unseen;
+  if (first === undefined) return [];
+  const rest = unseen.length === 1 ? "" : `, nor during ${unseen.length - 1} more`;
+  return [
+    `The log has no readings while the fault of ${formatClock(parseTimeUs(first.at))} lasts${rest}: this run does not show its effect on alarms.`,
+  ];
+}
+
+/**
+ * Warns that lifetimes are projected as if the run's faults recurred. Applies only to temporary faults at fixed times (random ones occur at
+ * their true rate), and only with a radio.
+ */
+export function faultLifetimeWarnings(
+  { faults = [], radio, warmup = 0 }: Settings,
+  durationUs: number,
+): readonly string[] {
+  const passes = faults.some(
+    (one) =>
+      one.at !== undefined &&
+      "for" in one &&
+      one.for !== undefined &&
+      (typeof one.at !== "number" || one.at + one.for > warmup),
+  );
+  if (!passes || radio.kind === "link") return [];
+  const every = printQuantity("time", durationUs - warmup);
+  return [
+    `Lifetimes assume that the faults of this run recur every ${every}, ${warmup > 0 ? "its length after the warm-up" : "its length"}: with a longer \`duration\` they are rarer.`,
+  ];
+}

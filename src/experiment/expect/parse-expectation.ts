@@ -1,0 +1,259 @@
+/**
+ * Parses a scenario's `expect` entries:
+ * [PROTOCOL, … :] METRIC COMPARISON VALUE [in SHARE of worlds]
+ * [PROTOCOL, … :] recovers within TIME [in SHARE of worlds]
+ */
+
+import { US_PER_DAY, US_PER_S } from "../../../sim/base/units.ts";
+import type { InvalidValue } from "../../scenario/value-error.ts";
+import { describeValue, didYouMean, excerpt, formatAlternatives } from "../../scenario/value-error.ts";
+import { unitsOf } from "../../scenario/units.ts";
+import type { MetricUnit, NamedMetric } from "./metric-aliases.ts";
+import { findMetric, metricNames, RECOVERY, UNHEARD } from "./metric-aliases.ts";
+
+export type ComparisonOperator = "<" | "<=" | ">" | ">=" | "=";
+
+/** A unit converts as `amount × times / per`; two integers make 1 % exactly 0.01. */
+interface UnitWord {
+  readonly word: string;
+  readonly times: number;
+  readonly per: number;
+}
+
+/** A parsed `expect` entry. */
+export interface Expectation {
+  /** As written in the scenario. */
+  readonly text: string;
+  /** The protocols that it applies to; `undefined`: all. */
+  readonly about: readonly string[] | undefined;
+  /** The text without the protocol list. */
+  readonly claim: string;
+  readonly metric: NamedMetric;
+  /** Whether the count is compared as a share of its total. */
+  readonly isShare: boolean;
+  readonly comparison: ComparisonOperator;
+  /** In the unit written. */
+  readonly limit: number;
+  readonly unit: UnitWord;
+  /** The fraction of a sweep's seeds in which it must hold. */
+  readonly worlds: number;
+}
+
+const NUMBER_AND_UNIT = /^([+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d{1,2})?)\s*(\S*)$/iu;
+const J_PER_WH = 3600;
+
+/** Unit symbols with their factors to the metric's unit. */
+type UnitFactors = { readonly [word: string]: readonly [times: number, per: number] };
+
+const PERCENT: UnitFactors = { "%": [1, 100], "‰": [1, 1000], percent: [1, 100] };
+
+const ENERGIES: UnitFactors = {
+  J: [1, 1],
+  µJ: [1, 1e6],
+  uJ: [1, 1e6],
+  mJ: [1, 1000],
+  kJ: [1000, 1],
+  MJ: [1e6, 1],
+  mWh: [J_PER_WH, 1000],
+  Wh: [J_PER_WH, 1],
+  kWh: [1000 * J_PER_WH, 1],
+};
+
+function unitFactors(dimension: "time" | "size", per: number): UnitFactors {
+  return Object.fromEntries(
+    Object.entries(unitsOf(dimension).factors).map(([word, one]) => [word, [Number(one), per]]),
+  );
+}
+
+const UNITS_BY_METRIC: { readonly [unit in MetricUnit]: { readonly words: UnitFactors; readonly example: string } } = {
+  s: { words: unitFactors("time", US_PER_S), example: "a time such as 10 s" },
+  µs: { words: unitFactors("time", 1), example: "a time such as 10 ms" },
+  d: { words: unitFactors("time", US_PER_DAY), example: "a time such as 2 years" },
+  J: { words: ENERGIES, example: "an energy such as 40 J" },
+  B: { words: unitFactors("size", 1), example: "a size such as 20 kB" },
+  share: { words: PERCENT, example: "a share such as 95 % or 0.95" },
+  "": { words: {}, example: "a number" },
+};
+
+/** A value with its unit as written. */
+export interface Amount {
+  readonly amount: number;
+  readonly unit: UnitWord;
+}
+
+/**
+ * Parses a value for a metric.
+ * @param isCounted whether the metric is part of a total, so that a percentage is allowed
+ * @param saysUnit whether the metric's name includes its unit, so that the value need not: `energyJ < 40`
+ */
+function readAmount(
+  text: string,
+  unit: MetricUnit,
+  { isCounted, saysUnit }: { readonly isCounted: boolean; readonly saysUnit: boolean },
+): Amount | InvalidValue {
+  const { words: own, example } = UNITS_BY_METRIC[unit];
+  const words = isCounted ? PERCENT : own;
+  const expected = isCounted ? "a number, or a share such as 1 %" : example;
+  const [, digits, word = ""] = NUMBER_AND_UNIT.exec(text.replace(/^−/u, "-")) ?? [];
+  if (digits === undefined)
+    return { expected, ...(/^[+-]?\d+,\d/u.test(text) && { hint: "write decimals with a point" }) };
+  const amount = Number(digits);
+  if (word === "") {
+    if (unit === "share" && amount > 1) return { expected, hint: `did you mean ${digits} %?` };
+    if (isCounted && amount > 0 && amount < 1) return { expected, hint: `did you mean ${toPercent(amount)} %?` };
+    if (unit !== "" && unit !== "share" && !saysUnit) return { expected, hint: "add the unit" };
+    return { amount, unit: { word: unit === "share" ? "" : unit, times: 1, per: 1 } };
+  }
+  const factor = Object.hasOwn(words, word) ? words[word] : undefined;
+  if (factor !== undefined) return { amount, unit: { word, times: factor[0], per: factor[1] } };
+  const minutes = word === "m" && Object.hasOwn(words, "min") ? "minutes are written min" : undefined;
+  const hint = minutes ?? didYouMean(word, Object.keys(words));
+  return { expected, ...(hint !== undefined && { hint }) };
+}
+
+function toPercent(share: number): number {
+  return Number((share * 100).toPrecision(12));
+}
+
+/** Our choice: several times the longest sensible entry. */
+const MAX_LENGTH = 300;
+/** Default fraction of seeds in which an expectation must hold. Our choice: one exception in ten. */
+const DEFAULT_SEED_SHARE = 0.9;
+
+const COMPARISONS: { readonly [word: string]: ComparisonOperator } = {
+  "<": "<",
+  below: "<",
+  under: "<",
+  "less than": "<",
+  "<=": "<=",
+  "≤": "<=",
+  "at most": "<=",
+  ">": ">",
+  above: ">",
+  over: ">",
+  "more than": ">",
+  ">=": ">=",
+  "≥": ">=",
+  "at least": ">=",
+  "=": "=",
+  "==": "=",
+};
+const COMPARISON = /<=|>=|≤|≥|==?|<|>|(?<=\s)(?:below|under|less than|at most|above|over|more than|at least)(?=\s)/iu;
+const NAME = /^[\p{L}\p{N}\s.*'-]+$/u;
+const RECOVERS = /^recovers?\s+within\s+(.*)$/iu;
+const IN_WORLDS = /\sin\s+(?:at\s+least\s+)?([\d.]+)\s*%\s+of\s+(?:all\s+|the\s+)?worlds$/iu;
+const EXAMPLE = "such as missedAlarms < 1 %, or recovers within 5 min";
+
+/** An error with the offending part of the text. */
+type ExpectationError = InvalidValue & { readonly found: string };
+
+/**
+ * Parses one entry.
+ * @param protocols the scenario's protocol names; `undefined` accepts any
+ */
+export function readExpectation(text: string, protocols?: readonly string[]): Expectation | ExpectationError {
+  if (text.length > MAX_LENGTH) return { found: describeValue(text), expected: `at most ${MAX_LENGTH} characters` };
+  const colon = text.indexOf(":");
+  const about = colon < 0 ? undefined : parseProtocolNames(text.slice(0, colon));
+  const unknown = protocols && about?.find((name) => !protocols.includes(name));
+  if (unknown !== undefined) return unknownProtocol(unknown, protocols!);
+  const claim = text.slice(colon + 1).trim();
+  const share = IN_WORLDS.exec(claim);
+  const worlds = share === null ? DEFAULT_SEED_SHARE : Number(share[1]) / 100;
+  if (!(worlds > 0 && worlds < 1)) {
+    const hint = "no number of seeds can rule out an exception";
+    return { found: `${share![1]} % of worlds`, expected: "a share above 0 % and below 100 %", hint };
+  }
+  const read = readClaim(share === null ? claim : claim.slice(0, share.index));
+  return "expected" in read ? read : { text, about, claim, ...read, worlds };
+}
+
+function parseProtocolNames(text: string): readonly string[] | undefined {
+  const names = text.split(/,|\sand\s/u).map((name) => name.trim());
+  return names.length === 1 && names[0]!.toLowerCase() === "all" ? undefined : names;
+}
+
+function unknownProtocol(name: string, protocols: readonly string[]): ExpectationError {
+  const hint = didYouMean(name, protocols) ?? (findMetric(name) && "a metric is followed by a comparison, not a colon");
+  return {
+    found: describeValue(name),
+    expected: `a protocol: ${formatAlternatives(protocols)}`,
+    ...(hint && { hint }),
+  };
+}
+
+type Claim = Pick<Expectation, "metric" | "isShare" | "comparison" | "limit" | "unit">;
+
+function readClaim(claim: string): Claim | ExpectationError {
+  const recovers = RECOVERS.exec(claim);
+  if (recovers !== null) return buildClaim(RECOVERY, "<=", recovers[1]!, false);
+  const found = COMPARISON.exec(claim);
+  if (found === null) {
+    const hint = "comparisons are <, <=, >, >= and =";
+    return { found: describeValue(claim), expected: `a metric, a comparison and a value, ${EXAMPLE}`, hint };
+  }
+  const name = claim.slice(0, found.index).trim();
+  const metric = resolveMetric(name);
+  if ("expected" in metric) return metric;
+  const comparison = COMPARISONS[found[0].toLowerCase()]!;
+  const saysUnit = metric.unit === "B" || metric.paths.includes(name);
+  return buildClaim(metric, comparison, claim.slice(found.index + found[0].length), saysUnit);
+}
+
+function buildClaim(
+  metric: NamedMetric,
+  comparison: ComparisonOperator,
+  value: string,
+  saysUnit: boolean,
+): Claim | ExpectationError {
+  const isCounted = metric.among !== undefined;
+  const text = value.trim();
+  const read = readAmount(text, metric.unit, { isCounted, saysUnit });
+  if ("expected" in read) return { found: describeValue(text), ...read };
+  const { amount, unit } = read;
+  return { metric, isShare: isCounted && unit.word !== "", comparison, limit: amount, unit };
+}
+
+function resolveMetric(name: string): NamedMetric | ExpectationError {
+  const meant = NAME.test(name) ? findMetric(name) : undefined;
+  if (meant !== undefined && "paths" in meant) return meant;
+  const found = describeValue(name);
+  if (meant !== undefined) return { found, expected: `one of its numbers: ${formatAlternatives(meant.of)}` };
+  const hint = didYouMean(name, metricNames()) ?? "reports/README.md lists all metrics";
+  return { found, expected: `a metric, ${excerpt(EXAMPLE)}`, hint };
+}
+
+/** An error with the index of its `expect` entry. */
+export interface IndexedExpectationError extends ExpectationError {
+  readonly index: number;
+}
+
+/** Validates all expectations against the scenario's protocols. */
+export function expectationErrors(
+  texts: readonly string[] = [],
+  protocols: readonly string[],
+): readonly IndexedExpectationError[] {
+  return texts.flatMap((text, index) => {
+    const read = readExpectation(text, protocols);
+    return "expected" in read ? [{ ...read, index }] : [];
+  });
+}
+
+/** The result metrics that the expectations need. */
+export function metricsRead(texts: readonly string[] = []): readonly string[] {
+  const paths = parseExpectations(texts).flatMap(({ metric }) => [
+    ...metric.paths,
+    ...(metric.among === undefined ? [] : [metric.among]),
+    ...(metric.atWorst === undefined ? [] : [metric.atWorst]),
+    ...(metric === RECOVERY ? [UNHEARD] : []),
+  ]);
+  return [...new Set(paths.map((path) => path.split(".")[0]!))];
+}
+
+/** Parses entries that were validated earlier, skipping any from a later version that this one cannot parse. */
+export function parseExpectations(texts: readonly string[] = []): readonly Expectation[] {
+  return texts.flatMap((text) => {
+    const read = readExpectation(text);
+    return "expected" in read ? [] : [read];
+  });
+}

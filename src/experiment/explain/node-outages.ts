@@ -1,0 +1,63 @@
+/** Finds and describes node outages and their cause: an empty battery or a fault. */
+import type { Outage } from "../../../sim/energy/outages.ts";
+import { faultsOfKind } from "../../../sim/faults/fault.ts";
+import type { World } from "../../../sim/world.ts";
+import { nodeEnergyByState } from "../metrics/node-energy.ts";
+import type { TimePhrases } from "./run-dates.ts";
+
+const ENERGY_USE_LABELS = {
+  sleep: "sleep",
+  cpu: "the processor",
+  transmit: "sending",
+  receive: "receiving",
+  idleListening: "idle listening",
+  parts: "sensors and other parts",
+} as const;
+
+/** Returns a node's outages in chronological order. */
+export function findOutages(world: World, node: number): readonly Outage[] {
+  const outages = world.mortality.outages.of(node);
+  const diedUs = world.diedUs[node]!;
+  if (outages.length === 0 && diedUs === Number.POSITIVE_INFINITY && !world.ledger.isUp(node)) {
+    // A fault struck before its first boot.
+    const struck = faultsOfKind(world.spec.faults, "down").filter((one) => one.node === node);
+    return struck.slice(0, 1).map(({ atUs }) => ({ fromUs: atUs, toUs: Number.POSITIVE_INFINITY, isEmpty: false }));
+  }
+  const isListed = diedUs === Number.POSITIVE_INFINITY || outages.some(({ fromUs }) => fromUs === diedUs);
+  return isListed ? outages : [...outages, { fromUs: diedUs, toUs: Number.POSITIVE_INFINITY, isEmpty: true }];
+}
+
+/**
+ * "node-3 was down after 4 h, for 20 min: a fault."
+ * @param untilUs end of the period explained
+ * @param uses its main energy use, as text
+ */
+export function describeOutage(
+  name: string,
+  { fromUs, toUs, isEmpty }: Outage,
+  untilUs: number,
+  when: TimePhrases,
+  uses = "",
+): string {
+  const then = when.from(fromUs, toUs > untilUs ? undefined : toUs);
+  return `${name} was down ${then}: ${isEmpty ? `its battery was empty${uses}` : "a fault"}.`;
+}
+
+/** Returns the time of the node's last restart with loss of memory up to `atUs`, if any. */
+export function lastColdRestartUs({ mortality, spec }: World, node: number, atUs: number): number | undefined {
+  const keeps = (upUs: number) =>
+    faultsOfKind(spec.faults, "up").some((one) => one.node === node && one.atUs === upUs && one.keepsMemory);
+  return mortality.outages.of(node).findLast(({ toUs }) => toUs <= atUs && !keeps(toUs))?.toUs;
+}
+
+export function overlaps({ fromUs, toUs }: Outage, beginUs: number, endUs: number): boolean {
+  return fromUs < endUs && toUs > beginUs;
+}
+
+/** "; 61 % of its energy went into sending" */
+export function describeMainEnergyUse(world: World, node: number): string {
+  const uses = Object.entries(nodeEnergyByState(world, node)) as [keyof typeof ENERGY_USE_LABELS, number][];
+  const total = uses.reduce((sum, [, joules]) => sum + joules, 0);
+  const [use, joules] = uses.reduce((most, one) => (one[1] > most[1] ? one : most));
+  return total > 0 ? `; ${Math.round((100 * joules) / total)} % of its energy went into ${ENERGY_USE_LABELS[use]}` : "";
+}

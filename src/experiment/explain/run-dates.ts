@@ -1,0 +1,127 @@
+/** Phrases simulation times as dates of the replayed log or the scenario, or else as time since the start. */
+import type { LogMapping } from "../../../models/sensor/sensor.ts";
+import { US_PER_MS, US_PER_S } from "../../../sim/base/units.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { parseZoneOffsets } from "../../files/table/timestamp.ts";
+import { scenarioDescription } from "../../scenario/description.ts";
+import type { Scenario } from "../../scenario/resolved.ts";
+import type { LogTime, TimeFormatter } from "./time-format.ts";
+import { createTimeFormatter, formatRoundedDuration } from "./time-format.ts";
+
+// Mapping from simulation time to the dates of the replayed log.
+
+/** Timestamps before 1975 are relative to the log's start, not dates (same rule as in the advice output), µs. */
+const FIRST_US = Date.UTC(1975) * US_PER_MS;
+
+/** The parts of a run that determine its dates. */
+export interface DatedRun {
+  readonly scenario: Scenario;
+  readonly world: Pick<WorldSpec, "nodes">;
+}
+
+interface ReplaySettings {
+  readonly parts?: readonly (readonly [fromUs: number, untilUs: number])[];
+  readonly format?: { readonly zone?: readonly string[] };
+}
+
+/** Maps simulation time to log dates. `undefined` if there is no log, it has no dates, or sensors replay different parts of it. */
+export function buildLogTime({ world, scenario }: DatedRun): LogTime | undefined {
+  const logs = world.nodes.flatMap(({ sensor }) => sensor?.log ?? []);
+  const [log] = logs;
+  if (log === undefined || log.originUs < FIRST_US || (log.source === "" && logs.length > 1)) return undefined;
+  const { parts = [[0, Infinity]], format } = scenario.settings.sensor as ReplaySettings;
+  const zone = parseZoneOffsets(format?.zone ?? []);
+  const localMs = (logUs: number) => {
+    const atUs = log.originUs + logUs;
+    return Math.round((atUs + (zone.findLast(({ fromUs }) => fromUs <= atUs)?.offsetUs ?? 0)) / US_PER_MS);
+  };
+  let playedUs = 0;
+  const stretches = parts.flatMap(([fromUs, untilUs]) => {
+    const beganUs = playedUs;
+    playedUs += (untilUs - fromUs) / log.speedup;
+    // A change of UTC offset starts a new segment.
+    const changes = zone.map((one) => one.fromUs - log.originUs).filter((us) => us > fromUs && us < untilUs);
+    return [firstSampleUs(log, fromUs), ...changes].map((logUs) => ({
+      fromUs: beganUs + (logUs - fromUs) / log.speedup,
+      logMs: localMs(logUs),
+    }));
+  });
+  return { zone: format?.zone === undefined ? "UTC" : "", stretches, ...replayTiming(log) };
+}
+
+function replayTiming({ periodUs, speedup }: LogMapping): Pick<LogTime, "periodMs" | "speedup"> {
+  return { periodMs: periodUs / US_PER_MS, speedup };
+}
+
+/** Time of the log's first sample at or after `fromUs`. */
+function firstSampleUs(log: LogMapping, fromUs: number): number {
+  const whole = log.whole();
+  const ordinal = whole.countBefore(fromUs);
+  return ordinal < whole.count ? whole.timeUs(ordinal) : fromUs;
+}
+
+const SECONDS_PER_UNIT = { d: 86_400, h: 3600, min: 60, s: 1 } as const;
+const DAY = /^\d{4}-\d\d-\d\d /;
+
+/** Formatters for simulation times given in µs. */
+export interface TimePhrases {
+  /** "2026-12-15 03:40 UTC"; without dates, the time since the start: "21 h 40 min". */
+  readonly text: TimeFormatter;
+  /** "at 2026-12-15 03:40 UTC", "after 21 h 40 min". */
+  readonly at: TimeFormatter;
+  /** An interval: "after 4 min, for 8 min"; without an end, "from 4 min on". */
+  readonly from: (fromUs: number, toUs?: number) => string;
+  /** Formatters that omit the day if it is that of `atUs`. */
+  readonly near: (atUs: number) => TimePhrases;
+}
+
+/** Returns the dates of a run, if it has any. */
+export function findRunDates(built: DatedRun): LogTime | undefined {
+  const { epochMs } = built.scenario.settings;
+  // A scenario that sets its epoch is shown with dates.
+  const hasCustomEpoch = epochMs !== Date.parse(scenarioDescription.settings.epoch.default);
+  const ofScenario = { zone: "UTC", stretches: [{ fromUs: 0, logMs: epochMs }], periodMs: 1000, speedup: 1 } as const;
+  return buildLogTime(built) ?? (hasCustomEpoch ? ofScenario : undefined);
+}
+
+/**
+ * Creates the time formatters for a run.
+ * @param dates if absent, times count from the run's start
+ */
+export function createTimePhrases(dates: LogTime | undefined): TimePhrases {
+  return dates === undefined
+    ? buildTimePhrases(formatElapsedTime, "after")
+    : buildTimePhrases(createTimeFormatter(dates), "at");
+}
+
+function buildTimePhrases(text: TimeFormatter, before: "at" | "after"): TimePhrases {
+  const at = (atUs: number) => `${before} ${text(atUs)}`;
+  return {
+    text,
+    at,
+    from: (fromUs, toUs = Number.POSITIVE_INFINITY) =>
+      toUs === Number.POSITIVE_INFINITY
+        ? `from ${text(fromUs)} on`
+        : `${at(fromUs)}, for ${formatRoundedDuration(toUs - fromUs)}`,
+    near: (nearUs) => {
+      const [day] = DAY.exec(text(nearUs)) ?? [];
+      if (day === undefined) return buildTimePhrases(text, before);
+      const short = (atUs: number) =>
+        text(atUs)
+          .replace(day, "")
+          .replace(/^(\d\d:\d\d) UTC$/, "$1");
+      return buildTimePhrases(short, before);
+    },
+  };
+}
+
+/** Formats the time since the start in whole seconds: "1 d 4 h 20 min", "5 min 13 s". */
+export function formatElapsedTime(atUs: number): string {
+  let left = Math.floor(atUs / US_PER_S);
+  const parts = Object.entries(SECONDS_PER_UNIT).flatMap(([unit, length]) => {
+    const count = Math.floor(left / length);
+    left -= count * length;
+    return count === 0 ? [] : [`${count} ${unit}`];
+  });
+  return parts.length === 0 ? "0 s" : parts.join(" ");
+}

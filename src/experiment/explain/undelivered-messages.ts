@@ -1,0 +1,180 @@
+/** Explains where and why an undelivered message was lost. */
+
+import { MILLIONTHS } from "../../../sim/trace/message-trace.ts";
+import { NO_ROW, type Trace } from "../../../sim/trace/trace.ts";
+import { hasClockFault, hasCorruptionFault, hasDelayFault } from "./active-faults.ts";
+import type { CounterEvent, Journey, Outcome, Transfer } from "./message-journeys.ts";
+import { describeLossReasons, explainStall, furthestLoss, type LossContext, nodesInRange } from "./frame-losses.ts";
+import { formatRoundedDuration } from "./time-format.ts";
+import { formatFigure, formatNameList, formatTimes } from "./text-format.ts";
+
+/** Text that continues "Its message of 12:03 …". */
+export interface DeliveryFailure {
+  /** Equal for messages that failed the same way at different times. */
+  readonly groupKey: string;
+  readonly words: string;
+}
+
+const BROADCAST = -1;
+/** Shorter durations are not mentioned, µs. Our choice. */
+const MIN_REPORTED_US = 1e6;
+/** Maximum number of nodes named for not forwarding a message. Our choice. */
+const MAX_DROPS_SHOWN = 2;
+
+/** Reason text for a queue overflow. */
+export const FULL_QUEUE = "its queue was full";
+
+/** Reason for not forwarding, by counter name: "node-7 did not pass it on, since …". */
+const DROP_REASONS: { readonly [fact: string]: (noted: CounterEvent) => string } = {
+  "not-accepted": ({ amount, limit }) => `its filter found ${formatFigure(amount)} < ${formatFigure(limit)}`,
+  suppressed: ({ amount, limit }) =>
+    limit > 0
+      ? `it had seen a similar message: ${formatFigure(amount)} < ${formatFigure(limit)}`
+      : "it had seen a similar message",
+  withheld: () => "its forwarding rule suppressed it",
+  "ttl-expired": () => "its hop limit was reached",
+  "not-routed": () => "it had no route",
+  overflow: () => FULL_QUEUE,
+  "crowded-out": () => FULL_QUEUE,
+  "not-joined": () => "it had not joined its network yet",
+  "too-long": () => "it does not fit into a packet",
+  malformed: () => "it could not decode it",
+  "not-aligned": () => "it was not yet aligned with the sender",
+};
+
+/** Events in which a node decides whether to send a sample. */
+const SAMPLE_EVENTS: ReadonlySet<string> = new Set(["sample", "decision", "work done"]);
+
+export function explainDeliveryFailure(journey: Journey, context: LossContext): DeliveryFailure {
+  const floods = journey.transfers.filter(({ to }) => to === BROADCAST);
+  const lost = floods.length > 0 ? undefined : furthestLoss(journey);
+  if (lost !== undefined) return describeLoss(lost, journey, context);
+  const { trace, untilUs } = context;
+  const later = ` ${formatRoundedDuration(Math.min(trace.stoppedUs ?? untilUs, untilUs) - journey.publishedUs)} later`;
+  const words =
+    floods.length > 0 ? describeFloodEnd(journey, floods, context) : describeUnicastEnd(journey, context, later);
+  return { groupKey: words.replace(later, ""), words };
+}
+
+/**
+ * For a unicast message that was not lost on a link.
+ * @param later time from publication to the end of the explanation, as text
+ */
+function describeUnicastEnd(journey: Journey, context: LossContext, later: string): string {
+  const { names } = context;
+  const [origin] = [...journey.holders.keys()];
+  const [node, { hops, atUs }] = [...journey.holders].reduce((best, one) => (one[1].hops > best[1].hops ? one : best));
+  const refusal = findDrops(journey, context).find((one) => one.node === node);
+  if (refusal !== undefined) return `ended at ${names[node]}, since ${refusal.why}`;
+  const isWaiting = journey.transfers.some(({ from, outcomes }) => from === node && outcomes.length === 0);
+  if (hops > 0) {
+    if (hasDelayFault(context.faults, node, atUs)) return `reached ${names[node]}, where a fault delayed it`;
+    if (isWaiting) return `reached ${names[node]}, and had got no further${later}`;
+    if (context.listeners.has(node) && context.hasForgotten(node, atUs))
+      return `reached ${names[node]}, which had been restarted and had lost its state for ${names[origin!]}`;
+    return `reached ${names[node]}; what happened to it there is not known${clockFaultNote(node, context)}`;
+  }
+  const trouble = isWaiting ? undefined : explainStall(node, journey.publishedUs, context);
+  if (trouble !== undefined) return `waited at ${names[node]}, since ${trouble}`;
+  return `had not left ${names[node]}${later}; why is not known${clockFaultNote(node, context)}`;
+}
+
+/** Mentions a clock fault that may account for an unknown cause. */
+function clockFaultNote(node: number, { faults, untilUs, names }: LossContext): string {
+  return hasClockFault(faults, node, untilUs) ? `, but ${names[node]} had a wrong clock by a fault` : "";
+}
+
+function describeLoss(
+  { from, to, tries, outcomes }: Transfer,
+  { publishedUs }: Journey,
+  context: LossContext,
+): DeliveryFailure {
+  const { names } = context;
+  const why = describeLossReasons(outcomes, from, context);
+  if (tries === 0) {
+    const words = `never left ${names[from]}: ${why}`;
+    return { groupKey: words, words };
+  }
+  const way = `on the way from ${names[from]} to ${names[to]}`;
+  const [firstUs, lastUs] = [outcomes[0]!.atUs, outcomes.at(-1)!.atUs];
+  const later = firstUs - publishedUs < MIN_REPORTED_US ? "" : ` ${formatRoundedDuration(firstUs - publishedUs)} later`;
+  const within = lastUs - firstUs < MIN_REPORTED_US ? "" : ` within ${formatRoundedDuration(lastUs - firstUs)}`;
+  const often = tries > 1 ? `, ${formatTimes(tries)}${within}` : "";
+  return { groupKey: `${way}: ${why}`, words: `was lost${later} ${way}${often}: ${why}` };
+}
+
+/** For a flooded message. */
+function describeFloodEnd(journey: Journey, floods: readonly Transfer[], context: LossContext): string {
+  const { names, listeners } = context;
+  const reached = [...journey.holders.keys()].filter((node) => journey.holders.get(node)!.hops > 0);
+  const refusals = findDrops(journey, context);
+  const deaf = refusals.find(({ node }) => listeners.has(node));
+  if (deaf !== undefined) return `reached ${names[deaf.node]}, which did not accept it, since ${deaf.why}`;
+  const there = reached.find((node) => listeners.has(node));
+  if (there !== undefined) return `reached ${names[there]}; why it did not accept it is not known`;
+  const [{ from }] = floods as [Transfer];
+  if (reached.length === 0 && nodesInRange(context.medium, from).length === 0)
+    return `reached no node: none is in range of ${names[from]}`;
+  const passing = new Set(floods.map((one) => one.from)).size - 1;
+  const passed = passing === 0 ? "none" : passing.toLocaleString("en");
+  const extent =
+    reached.length === 0
+      ? "reached no node"
+      : `reached ${formatNameList(reached.map((node) => names[node]!))}, of which ${passed} forwarded it`;
+  const lost = floods.flatMap((one) => one.outcomes.map((outcome) => ({ ...outcome, from: one.from })));
+  const atListener = lost.filter(({ node, what }) => listeners.has(node) && what !== "received");
+  const isLostThere = atListener.length > 0;
+  const missed = isLostThere ? atListener.slice(-MAX_DROPS_SHOWN) : lossesAtUnreachedNodes(lost, journey).slice(-1);
+  const ends = missed.map((one, i, { [i - 1]: before }) => {
+    const why = describeLossReasons([one], one.from, context);
+    const who = before?.node === one.node ? "nor" : `${names[one.node]} did not hear`;
+    return `${who} ${names[one.from]}: ${why}`;
+  });
+  const stops = refusals
+    .slice(0, isLostThere ? 0 : MAX_DROPS_SHOWN)
+    .map(({ node, why }) => `${names[node]} did not forward it, since ${why}`);
+  const reasons = [...ends, ...stops];
+  if (reasons.length === 0) {
+    const held = reached.find((node) => hasDelayFault(context.faults, node, journey.holders.get(node)!.atUs));
+    const why = held === undefined ? "why it went no further is not known" : `a fault delayed it at ${names[held]}`;
+    return `${extent}; ${why}`;
+  }
+  return `${extent}; ${reasons.join("; ")}`;
+}
+
+type Lost = Outcome & { readonly from: number };
+
+/** Losses at nodes that a flood never reached. Out-of-range losses count only if it reached no node. */
+function lossesAtUnreachedNodes(lost: readonly Lost[], { holders }: Journey): readonly Lost[] {
+  return lost.filter(({ node, what }) => !holders.has(node) && (holders.size === 1 || what !== "below-sensitivity"));
+}
+
+/** Nodes that had the message but did not forward it, latest first. */
+function findDrops({ noted, transfers }: Journey, { listeners, faults }: LossContext) {
+  const whyOf = (one: CounterEvent) =>
+    one.fact === "malformed" && hasCorruptionFault(faults, one.node, one.atUs)
+      ? "a fault had corrupted it"
+      : DROP_REASONS[one.fact]!(one);
+  const senders = new Set(transfers.map(({ from }) => from));
+  return noted
+    .filter(({ node, fact }) => DROP_REASONS[fact] !== undefined && (!senders.has(node) || listeners.has(node)))
+    .map((one) => ({ node: one.node, why: whyOf(one) }))
+    .reverse();
+}
+
+/** Returns the most frequent reason for which a node dropped readings at sampling time, with its count. */
+export function countDroppedReadings(trace: Trace, node: number, fromUs: number, untilUs: number) {
+  const counts = new Map<string, number>();
+  const end = trace.firstFrom(untilUs);
+  for (let row = trace.firstFrom(fromUs); row < end; row++) {
+    if (trace.kinds[trace.kindOf(row)]!.group !== "node") continue;
+    const { node: at, cause, kind, a, b } = trace.row(row);
+    const fact = trace.kinds[kind]!.name;
+    if (at !== node || cause === NO_ROW || DROP_REASONS[fact] === undefined) continue;
+    if (!SAMPLE_EVENTS.has(trace.kinds[trace.kindOf(cause)]!.name)) continue;
+    const why = DROP_REASONS[fact]({ atUs: 0, node, fact, amount: a / MILLIONTHS, limit: b / MILLIONTHS });
+    counts.set(why, (counts.get(why) ?? 0) + 1);
+  }
+  const [most] = [...counts].sort((a, b) => b[1] - a[1]);
+  return most && { why: most[0], count: most[1] };
+}

@@ -1,0 +1,42 @@
+/** A wire format for text embeddings. */
+import { type Quantisation, quantise } from "../../../models/encoder/text/quantise.ts";
+import { cosineDistance } from "../../../sim/base/cosine-distance.ts";
+import { type PackingName, packings } from "../../../sim/protocol/resonance/vector/packings.ts";
+
+export interface VectorFormat {
+  readonly name: string;
+  /** Absent: no quantisation. */
+  readonly quantisation?: Quantisation;
+  readonly packing: PackingName;
+}
+
+export const VECTOR_FORMATS: readonly VectorFormat[] = [
+  { name: "float32", packing: "float32" },
+  // The specification's rule (drops small components) and the reference encoder's (70 % zeros).
+  { name: "ternary k=0.3", quantisation: { kind: "ternary-deviation", k: 0.3 }, packing: "trit5" },
+  { name: "ternary 70 %", quantisation: { kind: "ternary-quantile", sparsity: 0.7 }, packing: "trit5" },
+  { name: "binary", quantisation: { kind: "binary" }, packing: "binary" },
+];
+
+/** Size of a vector in a message. */
+export function vectorByteLength({ packing }: VectorFormat, dimensions: number): number {
+  return packings[packing].byteLength(dimensions, dimensions);
+}
+
+/** Returns the vector as the receiver decodes it. */
+export function applyVectorFormat(vector: Float32Array, { quantisation }: VectorFormat): Float32Array | Int8Array {
+  return quantisation === undefined ? vector : quantise(vector, quantisation);
+}
+
+/** Cosine distance; a zero vector is 1 from any other, and 0 from another zero vector. */
+export function embeddingDistance(a: ArrayLike<number>, b: ArrayLike<number>): number {
+  if (a instanceof Int8Array && b instanceof Int8Array) return cosineDistance(a, b);
+  let [dot, squareA, squareB] = [0, 0, 0];
+  for (let i = 0; i < a.length; i++) {
+    dot += a[i]! * b[i]!;
+    squareA += a[i]! * a[i]!;
+    squareB += b[i]! * b[i]!;
+  }
+  if (squareA === 0 || squareB === 0) return squareA === squareB ? 0 : 1;
+  return Math.max(0, 1 - dot / Math.sqrt(squareA * squareB));
+}

@@ -1,0 +1,99 @@
+/** Records the ground-truth error of each node's embedding alignment. */
+import { US_PER_S } from "../../../sim/base/units.ts";
+import type { Fact } from "../../../sim/host.ts";
+import type { Observer } from "../../../sim/observer.ts";
+import { computeQuantiles } from "./number-column.ts";
+import type { Quantiles } from "./metric-types.ts";
+
+/** The network counts as aligned once this share of its living nodes is, as for phase locking. */
+const ALIGNED_SHARE = 0.95;
+
+export class AlignmentRecord implements Observer {
+  /** Whether the protocol aligns embedding spaces at all. */
+  isUsed = false;
+  /** Time at which the network was first aligned, or NaN. */
+  alignedUs = Number.NaN;
+  /** Cosine error of each node's rotation; NaN where it has none. */
+  private readonly errors: Float64Array;
+  private readonly isAligned: Uint8Array;
+  private readonly isUp: Uint8Array;
+  private readonly gateways: ReadonlySet<number>;
+  private aligned = 0;
+  private alive = 0;
+  /** Nodes yet to boot; they count as unaligned. */
+  private unbooted: number;
+  private readonly hasBooted: Uint8Array;
+
+  /** @param gateways these define the common space and are not counted */
+  constructor(nodes: number, gateways: ReadonlySet<number>) {
+    this.errors = new Float64Array(nodes).fill(Number.NaN);
+    this.isAligned = new Uint8Array(nodes);
+    this.isUp = new Uint8Array(nodes);
+    this.gateways = gateways;
+    this.unbooted = nodes - gateways.size;
+    this.hasBooted = new Uint8Array(nodes);
+  }
+
+  noted(node: number, fact: Fact, atUs: number, error?: number, limit?: number): void {
+    if (fact === "aligning") {
+      this.isUsed = true;
+      this.set(node, Number.NaN, false);
+    } else if (fact === "alignment-error") {
+      this.set(node, error!, error! < limit!);
+      if (Number.isNaN(this.alignedUs) && this.aligned >= ALIGNED_SHARE * (this.alive + this.unbooted))
+        this.alignedUs = atUs;
+    }
+  }
+
+  died(node: number): void {
+    if (this.isUp[node] === 0) return;
+    this.isUp[node] = 0;
+    this.alive--;
+    this.set(node, Number.NaN, false);
+  }
+
+  booted(node: number): void {
+    if (this.gateways.has(node) || this.isUp[node] === 1) return;
+    this.isUp[node] = 1;
+    this.alive++;
+    this.unbooted -= 1 - this.hasBooted[node];
+    this.hasBooted[node] = 1;
+  }
+
+  /** {@link alignedUs} in seconds, or `null`. */
+  get alignedS(): number | null {
+    return Number.isNaN(this.alignedUs) ? null : this.alignedUs / US_PER_S;
+  }
+
+  /** Share of live nodes that are aligned; `null` if alignment is unused or no node is alive. */
+  get share(): number | null {
+    return this.isUsed && this.alive > 0 ? this.aligned / this.alive : null;
+  }
+
+  /** Distribution of the errors of the nodes that have a rotation now. */
+  errorQuantiles(): Quantiles | null {
+    return computeQuantiles(this.errors.filter((error) => !Number.isNaN(error)));
+  }
+
+  /**
+   * Mean error by hop count from the gateway.
+   * @param nextHop a node's parent in the routing tree
+   */
+  errorByHops(nextHop: (node: number) => number | undefined): { readonly [hops: string]: number } {
+    const sums = new Map<number, { sum: number; count: number }>();
+    this.errors.forEach((error, node) => {
+      if (Number.isNaN(error)) return;
+      let hops = 0;
+      for (let at = nextHop(node); at !== undefined; at = nextHop(at)) hops++;
+      const { sum = 0, count = 0 } = sums.get(hops) ?? {};
+      if (hops > 0) sums.set(hops, { sum: sum + error, count: count + 1 });
+    });
+    return Object.fromEntries([...sums].map(([hops, { sum, count }]) => [hops, sum / count]));
+  }
+
+  private set(node: number, error: number, isAligned: boolean): void {
+    this.errors[node] = error;
+    this.aligned += Number(isAligned) - this.isAligned[node];
+    this.isAligned[node] = Number(isAligned);
+  }
+}

@@ -1,0 +1,129 @@
+/**
+ * Metrics of computation: encoding latency and energy, and language-model throughput. Latencies are per delivery, so their means add up to
+ * that of `latencyS`.
+ */
+import type { MetricDeclarations } from "../metric-declaration.ts";
+import type { RunTotals } from "../run-totals.ts";
+
+const US_PER_S = 1e6;
+
+const meanS =
+  (stage: keyof RunTotals["record"]["stagesUs"]) =>
+  ({ record: { stagesUs, deliveries } }: RunTotals): number | null =>
+    deliveries === 0 ? null : stagesUs[stage] / deliveries / US_PER_S;
+
+export const ENCODING_METRICS = {
+  encodingLatencyS: {
+    type: "quantiles",
+    unit: "s",
+    isOptional: true,
+    doc: "the part of each `latencyS` before the message is published: wake-up, compute and queueing at its source; 0 for a heartbeat",
+    of: ({ record }) => record.encodingLatencyS.quantiles(),
+    rows: [
+      { at: "mean", label: "encoding latency mean", as: "time" },
+      { at: "p50", label: "encoding latency median", as: "time" },
+      { at: "p99", label: "encoding latency p99", as: "time" },
+    ],
+  },
+  encodingWakeUpS: {
+    type: "number",
+    unit: "s",
+    isOptional: true,
+    doc: "of its mean, waking the accelerator",
+    of: meanS("wakeUp"),
+    rows: [{ label: "wake-up mean", as: "time" }],
+  },
+  encodingComputeS: {
+    type: "number",
+    unit: "s",
+    isOptional: true,
+    doc: "of its mean, loading the model and computing, on the accelerator or the board's processor",
+    of: meanS("compute"),
+    rows: [{ label: "compute mean", as: "time" }],
+  },
+  encodingQueueingS: {
+    type: "number",
+    unit: "s",
+    isOptional: true,
+    doc: "of its mean, the rest: waiting for the processor or for the protocol (a batch, a connection, an alignment)",
+    of: meanS("queueing"),
+    rows: [{ label: "queueing mean", as: "time" }],
+  },
+  networkLatencyS: {
+    type: "quantiles",
+    unit: "s",
+    isOptional: true,
+    doc: "the other part of each `latencyS`: from publication to delivery, with transmit queues, medium access, relays and any work at the receiver",
+    of: ({ record }) => record.networkLatencyS.quantiles(),
+    rows: [
+      { at: "mean", label: "network latency mean", as: "time" },
+      { at: "p50", label: "network latency median", as: "time" },
+      { at: "p99", label: "network latency p99", as: "time" },
+    ],
+  },
+  acceleratorJ: {
+    type: "number",
+    unit: "J",
+    isOptional: true,
+    doc: "of `energyJ`, what accelerators drew at work and asleep; `energyByStateJ` has it in `cpu` and `sleep`; `null` where no battery-powered node has one, as the next",
+    of: ({ acceleratorJ }) => acceleratorJ,
+    rows: [{ label: "accelerator, within processor and sleep", as: "energy" }],
+  },
+  acceleratorShare: {
+    type: "number",
+    isOptional: true,
+    doc: "`acceleratorJ` / `energyJ`",
+    of: ({ acceleratorJ, energyJ }) => (acceleratorJ === null || energyJ === 0 ? null : acceleratorJ / energyJ),
+    rows: [{ label: "accelerator's share", as: "percent" }],
+  },
+} as const satisfies MetricDeclarations<RunTotals>;
+
+// Language-model token rate, latency and energy.
+
+export const INFERENCE_METRICS = {
+  tokensPerS: {
+    type: "number",
+    isOptional: true,
+    doc: "tokens per second during generation, of all users together; the wait for a machine that was lost counts; `null` without a language model, as the next",
+    of: ({ record, world }) => record.answers.tokensPerS(world.kernel.nowUs),
+    rows: [{ label: "tokens per second", as: "number" }],
+  },
+  firstTokenS: {
+    type: "quantiles",
+    unit: "s",
+    isOptional: true,
+    doc: "from a question to the first token of its answer",
+    of: ({ record }) => record.answers.firstTokenS.quantiles(),
+    rows: [
+      { at: "p50", label: "first token median", as: "time" },
+      { at: "max", label: "first token max", as: "time" },
+    ],
+  },
+  answerS: {
+    type: "number",
+    unit: "s",
+    isOptional: true,
+    doc: "from a question to the last token of its answer, also where the run ends before; `null` where no answer gets beyond its first token",
+    of: ({ record, world }) => record.answers.wholeS(world.kernel.nowUs),
+    rows: [{ label: "whole answer", as: "time" }],
+  },
+  tokenJ: {
+    type: "number",
+    unit: "J",
+    isOptional: true,
+    doc: "energy of all machines that computed, idle power included, for each token written",
+    of: ({ record, computingJ }) => (record.answers.tokens === 0 ? null : computingJ / record.answers.tokens),
+  },
+  answerTokenJ: {
+    type: "number",
+    unit: "J",
+    isOptional: true,
+    doc: "the same for each token of a whole answer, its share of the question included, wherever the run ends; `null` where no answer gets beyond its first token",
+    of: ({ record, computingJ, world }) => {
+      const { nowUs } = world.kernel;
+      const wholeS = record.answers.wholeTokenS(nowUs);
+      return wholeS === null ? null : (computingJ * wholeS * US_PER_S) / (nowUs - (world.spec.warmupUs ?? 0));
+    },
+    rows: [{ label: "energy per token", as: "energy" }],
+  },
+} as const satisfies MetricDeclarations<RunTotals>;

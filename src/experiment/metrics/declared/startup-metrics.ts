@@ -1,0 +1,180 @@
+/** Metrics of network start-up: its cost, the warm-up (which the other metrics exclude), joins, alignment and phase locking. */
+
+import type { Network } from "../../../../sim/net/network.ts";
+import type { AlignmentRecord } from "../alignment-record.ts";
+import type { CoherenceRecord } from "../phase-coherence.ts";
+import type { MetricDeclarations } from "../metric-declaration.ts";
+import type { RunRecord } from "../run-record.ts";
+import type { SetUpRecord } from "../setup-overhead.ts";
+import type { StartupRecord } from "../startup-cost.ts";
+
+const US_PER_S = 1e6;
+
+export const STARTUP_METRICS = {
+  startupS: {
+    type: "number",
+    unit: "s",
+    isOptional: true,
+    doc: "from the start of the run until 95 % of the living nodes had been aligned and 95 % phase-locked, as far as the protocol does either; `null` where it does neither or that never happened, as the next two",
+    of: ({ startup: { completed } }) => (completed === undefined ? null : completed.endUs / US_PER_S),
+    rows: [{ label: "start-up time", as: "time" }],
+  },
+  startupBytes: {
+    type: "number",
+    unit: "B",
+    isOptional: true,
+    doc: "all bytes on air until then",
+    of: ({ startup: { completed } }) => completed?.bytes ?? null,
+    rows: [{ label: "start-up bytes on air", as: "count" }],
+  },
+  startupEnergyJ: {
+    type: "number",
+    unit: "J",
+    isOptional: true,
+    doc: "all energy that battery-powered nodes drew until then",
+    of: ({ startup: { completed } }) => completed?.energyJ ?? null,
+    rows: [{ label: "start-up energy", as: "energy" }],
+  },
+  warmupBytes: {
+    type: "number",
+    unit: "B",
+    isOptional: true,
+    doc: "bytes on air during the warm-up, which `bytesOnAir` leaves out; `null` without `warmup`, as the next",
+    of: ({ record }) => record.warmupTraffic?.bytes ?? null,
+    rows: [{ label: "warm-up bytes on air", as: "count" }],
+  },
+  warmupEnergyJ: {
+    type: "number",
+    unit: "J",
+    isOptional: true,
+    doc: "energy drawn during the warm-up, which `energyJ` leaves out and lifetimes charge once",
+    of: ({ record }) => (record.warmupTraffic === undefined ? null : record.energyTimeline.warmupJ),
+    rows: [{ label: "warm-up energy", as: "energy" }],
+  },
+} as const satisfies MetricDeclarations<{ readonly startup: StartupRecord; readonly record: RunRecord }>;
+
+// Metrics of Procrustes alignment, measured against the ground-truth rotations.
+
+export const ALIGNMENT_METRICS = {
+  alignedShare: {
+    type: "number",
+    isOptional: true,
+    doc: "share of the living nodes that are aligned at the end: their true cosine error is below a tenth of the threshold; `null` without alignment",
+    of: ({ alignment }) => alignment.share,
+    rows: [{ label: "nodes aligned at the end", as: "percent" }],
+  },
+  alignTimeS: {
+    type: "number",
+    unit: "s",
+    isOptional: true,
+    doc: "when 95 % of the living nodes were first aligned; `null` where they never were",
+    of: ({ alignment }) => alignment.alignedS,
+    rows: [{ label: "95 % aligned after", as: "time" }],
+  },
+  alignmentError: {
+    type: "quantiles",
+    isOptional: true,
+    doc: "at the end, of each node that has a rotation: the mean cosine distance between a vector that it rotates into the common space and the true one",
+    of: ({ alignment }) => alignment.errorQuantiles(),
+    rows: [
+      { at: "p50", label: "cosine error median", as: "number" },
+      { at: "max", label: "cosine error max", as: "number" },
+    ],
+  },
+  alignmentErrorByHops: {
+    type: "counts",
+    doc: "its mean, by the number of hops to the gateway",
+    of: ({ alignment, network }) => alignment.errorByHops((node) => network.nextHopToGateway(node)),
+    rows: [{ label: "cosine error at hop", as: "number" }],
+  },
+} as const satisfies MetricDeclarations<{ readonly alignment: AlignmentRecord; readonly network: Network }>;
+
+// Phase-locking metrics.
+
+export const COHERENCE_METRICS = {
+  orderParameter: {
+    type: "number",
+    isOptional: true,
+    doc: "how well the phases of the nodes' oscillators agree at the end: Kuramoto's r = |mean of e^{iφ}|, 1 where locked, near 0 where phases are spread evenly; `null` without phase locking, as the next three",
+    of: ({ looks }) => looks.at(-1)?.orderParameter ?? null,
+    rows: [{ label: "order parameter at the end", as: "number" }],
+  },
+  lockTimeS: {
+    type: "number",
+    unit: "s",
+    isOptional: true,
+    doc: "when 95 % of the living nodes were first phase-locked by their own criterion; `null` where they never were",
+    of: ({ lockedUs }) => (Number.isNaN(lockedUs) ? null : lockedUs / US_PER_S),
+    rows: [{ label: "95 % locked after", as: "number" }],
+  },
+  residualJitterUs: {
+    type: "number",
+    unit: "µs",
+    isOptional: true,
+    doc: "from then on, the RMS deviation of the nodes' phases from their mean",
+    of: ({ errors, squaresUs2 }) => (errors === 0 ? null : Math.sqrt(squaresUs2 / errors)),
+    rows: [{ label: "jitter afterwards", as: "number" }],
+  },
+  lockedShare: {
+    type: "number",
+    isOptional: true,
+    doc: "share of the living nodes that are phase-locked at the end, by their own criterion",
+    of: ({ lockedShare }) => lockedShare,
+    rows: [{ label: "nodes locked at the end", as: "percent" }],
+  },
+} as const satisfies MetricDeclarations<CoherenceRecord>;
+
+// Metrics of set-up: network joins, and alignment between different encoders.
+
+export const SET_UP_METRICS = {
+  setUp: {
+    type: "onAir",
+    doc: "traffic of joins, handshakes, anchors and probes, with acknowledgements, copies and retries: `frames`, `bytes` (B), `airtimeS` (s); connections of MQTT and registrations of CoAP are not counted here",
+    of: ({ frames, bytes, airtimeUs }) => ({ frames, bytes, airtimeS: airtimeUs / US_PER_S }),
+    rows: [
+      { at: "frames", label: "frames on air", as: "count" },
+      { at: "bytes", label: "bytes on air", as: "count" },
+      { at: "bytes", label: "share of all bytes", as: "percent", per: "bytesOnAir" },
+      { at: "airtimeS", label: "airtime", as: "time" },
+    ],
+  },
+  alignmentS: {
+    type: "quantiles",
+    unit: "s",
+    isOptional: true,
+    doc: "where encoders differ: from a node's first step towards alignment until it learns that it is aligned; `null` elsewhere, as the next",
+    of: ({ alignmentS }) => alignmentS.quantiles(),
+    rows: [
+      { at: "p50", label: "alignment time median", as: "number" },
+      { at: "max", label: "alignment time max", as: "number" },
+    ],
+  },
+  alignmentResidual: {
+    type: "quantiles",
+    isOptional: true,
+    doc: "misfit of the aligned spaces at the anchors: 0 is perfect, about 1.4 is random",
+    of: ({ residuals }) => residuals.quantiles(),
+    rows: [
+      { at: "p50", label: "residual median", as: "number" },
+      { at: "max", label: "residual max", as: "number" },
+    ],
+  },
+  joinS: {
+    type: "quantiles",
+    unit: "s",
+    isOptional: true,
+    doc: "in LoRaWAN: from a device's boot until it has joined the network; `null` where none had to, as the next",
+    of: ({ joinS }) => joinS.quantiles(),
+    rows: [
+      { at: "p50", label: "joined after median", as: "time" },
+      { at: "max", label: "joined after max", as: "time" },
+    ],
+  },
+  unjoined: {
+    type: "number",
+    isOptional: true,
+    doc: "devices that were still asking to join at the end of the run",
+    of: ({ unjoined }) => unjoined ?? null,
+    rows: [{ label: "not joined at the end", as: "events" }],
+  },
+} as const satisfies MetricDeclarations<SetUpRecord>;

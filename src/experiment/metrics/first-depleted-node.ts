@@ -1,0 +1,30 @@
+/** Finds the node whose battery is depleted first in a heterogeneous network. */
+import type { World } from "../../../sim/world.ts";
+import { nodeLifetimeDays } from "./battery-lifetime.ts";
+import { lifetimeInput, type WarmupTotals } from "./node-energy.ts";
+
+/** A node and its role. */
+export interface FirstBattery {
+  readonly node: string;
+  /** Absent if it is in neither group. */
+  readonly among?: "relays" | "leaves";
+}
+
+/**
+ * Returns the node with the shortest lifetime; `undefined` without batteries or on a tie between groups.
+ * @param groups role of each node
+ */
+export function findFirstDepleted(
+  world: World,
+  groups: readonly FirstBattery["among"][],
+  baseline: WarmupTotals,
+): FirstBattery | undefined {
+  const lives = world.spec.nodes.flatMap(({ name }, node) => {
+    const source = lifetimeInput(world, node, true, baseline);
+    return source === undefined ? [] : [{ name, among: groups[node], days: nodeLifetimeDays(source) }];
+  });
+  const shortest = lives.reduce((least, { days }) => Math.min(least, days), Number.POSITIVE_INFINITY);
+  const [first, ...others] = lives.filter(({ days }) => days === shortest);
+  if (first === undefined || others.some(({ among }) => among !== first.among)) return undefined;
+  return { node: first.name, ...(first.among && { among: first.among }) };
+}

@@ -1,0 +1,92 @@
+/** Counts the anomalous samples and alarm windows that were suppressed at their source. */
+import type { SensorSeries } from "../../../models/sensor/sensor.ts";
+import type { World } from "../../../sim/world.ts";
+import type { RunRecord } from "./run-record.ts";
+
+const BLOCK = 4096;
+
+/** Counts over all nodes. */
+export interface Anomalies {
+  samples: number;
+  missedSamples: number;
+  windows: number;
+  missedWindows: number;
+}
+
+/** Compares the samples sent with ground truth; `undefined` if no sensor has alarm windows. */
+export function countMissedAnomalies(world: World, record: RunRecord): Anomalies | undefined {
+  const { nodes, warmupUs } = world.spec;
+  if (nodes.every(({ sensor }) => sensor?.windows === undefined)) return undefined;
+  const sent = nodes.map(() => new Set<number>());
+  for (let i = 0; i < record.origin.length; i++) sent[record.origin.at(i)].add(record.ordinal.at(i));
+  const counts: Anomalies = { samples: 0, missedSamples: 0, windows: 0, missedWindows: 0 };
+  nodes.forEach(({ sensor, bootUs }, node) => {
+    if (sensor === undefined) return;
+    const first = sensor.countBefore(Math.max(bootUs, warmupUs ?? 0));
+    const end = Math.max(first, sensor.countBefore(samplingEndUs(world, node)));
+    countSamples(sensor, first, end, sent[node], counts);
+    countWindows(sensor, first, end, sent[node], counts, warmupUs);
+  });
+  return counts;
+}
+
+/** Counts the samples that a node took after the warm-up while it was up. */
+export function samplesTaken(world: World, node: number): number {
+  const { sensor, bootUs } = world.spec.nodes[node];
+  if (sensor === undefined) return 0;
+  const endUs = samplingEndUs(world, node);
+  const { warmupUs = 0 } = world.spec;
+  const between = (fromUs: number, toUs: number) =>
+    Math.max(0, sensor.countBefore(toUs) - sensor.countBefore(Math.max(fromUs, warmupUs)));
+  const outages = world.mortality.outages.of(node);
+  return outages.reduce(
+    (taken, { fromUs, toUs }) => taken - between(fromUs, Math.min(toUs, endUs)),
+    between(bootUs, endUs),
+  );
+}
+
+/** Solar nodes that recover are counted to the end; anomalies during their outages are missed. */
+function samplingEndUs(world: World, node: number): number {
+  return Math.min(world.diedUs[node], world.spec.durationUs);
+}
+
+function countSamples(
+  sensor: SensorSeries,
+  first: number,
+  end: number,
+  sent: ReadonlySet<number>,
+  counts: Anomalies,
+): void {
+  const values = new Float64Array(BLOCK);
+  const labels = new Uint8Array(BLOCK);
+  for (let from = first; from < end; from += BLOCK) {
+    const to = Math.min(end, from + BLOCK);
+    sensor.read(from, to, values, labels);
+    for (let i = 0; i < to - from; i++) {
+      if (labels[i] === 0) continue;
+      counts.samples++;
+      if (!sent.has(from + i)) counts.missedSamples++;
+    }
+  }
+}
+
+/** A window counts if it begins after the warm-up and contains a sample. It is missed if none of its samples was sent. */
+function countWindows(
+  sensor: SensorSeries,
+  first: number,
+  end: number,
+  sent: ReadonlySet<number>,
+  counts: Anomalies,
+  warmupUs: number | undefined,
+): void {
+  for (const [startUs, endUs] of sensor.windows ?? []) {
+    if (warmupUs !== undefined && startUs < warmupUs) continue;
+    const from = Math.max(first, sensor.countBefore(startUs));
+    const to = Math.min(end, sensor.countBefore(endUs));
+    if (to <= from) continue;
+    counts.windows++;
+    let isSent = false;
+    for (let ordinal = from; ordinal < to && !isSent; ordinal++) isSent = sent.has(ordinal);
+    if (!isSent) counts.missedWindows++;
+  }
+}

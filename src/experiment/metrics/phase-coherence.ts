@@ -1,0 +1,124 @@
+/** Measures the phase coherence of the nodes' oscillators against simulation time. */
+import { US_PER_S } from "../../../sim/base/units.ts";
+import type { Observer } from "../../../sim/observer.ts";
+import { phaseCoherence, wrapPhase, wrapPhaseDifference } from "../../../sim/protocol/resonance/por/phase-math.ts";
+
+/** Maximum number of nodes whose phases are kept for plots. */
+const NODES_SHOWN = 48;
+/** The network is locked once this share of live nodes is; in a large one, some may have just booted. */
+const LOCKED_SHARE = 0.95;
+/** Spacing of extra snapshots, as a share of elapsed time and as a minimum, to resolve the fast initial locking. */
+const EARLY_SHARE = 0.05;
+const EARLY_US = US_PER_S;
+const NO_PERIOD = -1;
+/** Below this order parameter the mean phase is undefined (evenly spread phases). */
+const MIN_ORDER_PARAMETER = 1e-9;
+
+export interface PhaseSnapshot {
+  readonly atUs: number;
+  /** Kuramoto's r over the nodes with a running oscillator. */
+  readonly orderParameter: number;
+  /** Share of live nodes that consider themselves phase-locked. */
+  readonly inStepShare: number;
+  /** Lead of each plotted node over the mean phase, µs; NaN without an oscillator. */
+  readonly aheadUs: Float64Array;
+}
+
+export class CoherenceRecord implements Observer {
+  /** Nodes whose phases are kept: all, or an evenly spaced subset. */
+  readonly shown: readonly number[];
+  readonly looks: PhaseSnapshot[] = [];
+  /** Time at which the network first locked, or NaN. */
+  lockedUs = Number.NaN;
+  /** Sum and count of squared offsets from the mean phase since then. */
+  squaresUs2 = 0;
+  errors = 0;
+  private readonly beatUs: Float64Array;
+  private readonly periodUs: Float64Array;
+  private readonly isInStep: Uint8Array;
+  private readonly isDead: Uint8Array;
+  private inStep = 0;
+  private alive: number;
+  private earlyLookUs = 0;
+
+  /** @param nodes node count, including gateways */
+  constructor(nodes: number) {
+    const shown = Math.min(nodes, NODES_SHOWN);
+    this.shown = Array.from({ length: shown }, (_, i) => Math.floor((i * nodes) / shown));
+    this.beatUs = new Float64Array(nodes);
+    this.periodUs = new Float64Array(nodes).fill(NO_PERIOD);
+    this.isInStep = new Uint8Array(nodes);
+    this.isDead = new Uint8Array(nodes);
+    this.alive = nodes;
+  }
+
+  keptRhythm(node: number, beatUs: number, periodUs: number, guardUs: number | undefined, atUs: number): void {
+    this.beatUs[node] = beatUs;
+    this.periodUs[node] = periodUs;
+    this.setInStep(node, guardUs === undefined ? 0 : 1);
+    if (Number.isNaN(this.lockedUs) && this.inStep >= LOCKED_SHARE * this.alive) this.lockedUs = atUs;
+    if (atUs < this.earlyLookUs) return;
+    this.earlyLookUs = atUs + Math.max(EARLY_US, EARLY_SHARE * atUs);
+    this.takeSnapshot(atUs, false);
+  }
+
+  died(node: number): void {
+    if (this.isDead[node] === 1) return;
+    this.isDead[node] = 1;
+    this.alive--;
+    this.setInStep(node, 0);
+    this.periodUs[node] = NO_PERIOD;
+  }
+
+  /** Handles the restart of a dead node. */
+  booted(node: number): void {
+    if (this.isDead[node] === 0) return;
+    this.isDead[node] = 0;
+    this.alive++;
+  }
+
+  /** Share of running oscillators that are locked; `null` if there are none. */
+  get lockedShare(): number | null {
+    const running = this.periodUs.filter((period) => period > 0).length;
+    return running === 0 ? null : this.inStep / running;
+  }
+
+  /** Takes one of the evenly spaced phase snapshots. */
+  look(nowUs: number): void {
+    this.takeSnapshot(nowUs, true);
+  }
+
+  private takeSnapshot(nowUs: number, isEven: boolean): void {
+    const oscillating: number[] = [];
+    this.periodUs.forEach((period, node) => {
+      if (period > 0) oscillating.push(node);
+    });
+    if (oscillating.length === 0) return;
+    const phases = Float64Array.from(oscillating, (node) => this.phase(node, nowUs));
+    const { orderParameter, meanPhase } = phaseCoherence(phases);
+    const hasMeanPhase = orderParameter > MIN_ORDER_PARAMETER;
+    const aheadUs = (node: number) => wrapPhaseDifference(this.phase(node, nowUs) - meanPhase) * this.periodUs[node];
+    if (isEven && nowUs >= this.lockedUs && hasMeanPhase)
+      for (const node of oscillating) {
+        this.squaresUs2 += aheadUs(node) * aheadUs(node);
+        this.errors++;
+      }
+    this.looks.push({
+      atUs: nowUs,
+      orderParameter,
+      inStepShare: this.alive === 0 ? 0 : this.inStep / this.alive,
+      aheadUs: Float64Array.from(this.shown, (node) =>
+        this.periodUs[node] > 0 && hasMeanPhase ? aheadUs(node) : Number.NaN,
+      ),
+    });
+  }
+
+  private phase(node: number, atUs: number): number {
+    return wrapPhase((atUs - this.beatUs[node]) / this.periodUs[node]);
+  }
+
+  private setInStep(node: number, inStep: 0 | 1): void {
+    this.inStep += inStep - this.isInStep[node];
+    this.isInStep[node] = inStep;
+  }
+}

@@ -1,0 +1,119 @@
+/** Paired comparison of two protocols' costs, by log ratios over the same seeds. */
+import { exp, ln } from "../../../sim/base/maths.ts";
+import { bisectFirst } from "./bisect.ts";
+import type { Interval } from "./confidence-sequence.ts";
+import { anytimeValidInterval, requiredMajority, summarizeSample } from "./confidence-sequence.ts";
+
+/** `equal` within the margin, `first` or `second` costs less, or `open` (undecided). */
+export type ComparisonOutcome = "equal" | "first" | "second" | "open";
+
+export interface Comparison {
+  readonly outcome: ComparisonOutcome;
+  /** Confidence interval of ln(first / second); infinite with too few seeds. */
+  readonly interval: Interval;
+  /** Mean log ratio; NaN without data. */
+  readonly mean: number;
+  /** Number of seeds for which both have a value. */
+  readonly worlds: number;
+}
+
+export interface ComparisonRule {
+  /** Anytime-valid probability of a wrong outcome. */
+  readonly alpha: number;
+  /** Equivalence margin, as a share of the larger value. */
+  readonly margin: number;
+}
+
+/** Forecasts beyond this many seeds are meaningless. */
+const FORECAST_MAX = 10_000;
+/** Minimum sample size for a meaningful standard deviation. */
+const FORECAST_MIN = 3;
+
+/** Returns ln(first / second) for each seed where both are defined. Two zeros count as equal. */
+export function logRatios(
+  first: readonly (number | undefined)[],
+  second: readonly (number | undefined)[],
+): readonly number[] {
+  return first.flatMap((a, i) => {
+    const b = second[i];
+    if (a === undefined || b === undefined) return [];
+    const ratio = a === b ? 0 : ln(a / b);
+    return Number.isNaN(ratio) ? [] : [ratio];
+  });
+}
+
+/** Converts an interval of log ratios to ratios. */
+export function toRatioInterval({ low, high }: Interval): Interval {
+  return { low: exp(low), high: exp(high) };
+}
+
+/** Compares two protocols by their {@link logRatios}; valid under repeated testing. */
+export function comparePaired(ratios: readonly number[], { alpha, margin }: ComparisonRule): Comparison {
+  const sample = summarizeSample(ratios);
+  const interval = anytimeValidInterval(sample, alpha);
+  return {
+    outcome: classifyOutcome(interval, sample.mean, equivalenceLimit(margin)),
+    interval,
+    mean: sample.mean,
+    worlds: ratios.length,
+  };
+}
+
+/** Log ratios within ± this limit count as equal. */
+function equivalenceLimit(margin: number): number {
+  return -ln(1 - margin);
+}
+
+/** A winner needs an interval that excludes 0 and a mean beyond the margin. */
+function classifyOutcome({ low, high }: Interval, mean: number, limit: number): ComparisonOutcome {
+  if (low >= -limit && high <= limit) return "equal";
+  if (high < 0 && mean < -limit) return "first";
+  return low > 0 && mean > limit ? "second" : "open";
+}
+
+/** Seeds needed to decide a comparison if all agree. */
+function minSeeds(alpha: number): number {
+  let count = FORECAST_MIN;
+  while (requiredMajority(count, alpha) > count) count++;
+  return count;
+}
+
+/**
+ * Estimates the extra seeds needed to decide a comparison, if they resemble those seen: 0 if decided, `undefined` if unpredictable. With
+ * very few seeds it is a lower bound.
+ */
+export function forecastExtraSeeds(ratios: readonly number[], { alpha, margin }: ComparisonRule): number | undefined {
+  const sample = summarizeSample(ratios);
+  const seen = ratios.length;
+  const limit = equivalenceLimit(margin);
+  const isOpen = (count: number) =>
+    classifyOutcome(anytimeValidInterval(sample, alpha, count), sample.mean, limit) === "open";
+  if (seen > 0 && !Number.isFinite(sample.deviation)) return undefined;
+  if (seen < FORECAST_MIN) return minSeeds(alpha) - seen;
+  if (!isOpen(seen)) return 0;
+  let [few, enough] = [seen, 2 * seen];
+  while (isOpen(enough)) {
+    if (enough > FORECAST_MAX) return undefined;
+    [few, enough] = [enough, 2 * enough];
+  }
+  return bisectFirst(few, enough, (count) => !isOpen(count)) - seen;
+}
+
+// Early elimination: a cost difference so large that more seeds would not reverse it.
+
+/**
+ * 1.5 times the cost in every seed. With two seeds, under 1 % of truly equal pairs look so, even if outliers triple the cost in a tenth of
+ * the seeds (`npm run check:errors`). Our choice.
+ */
+const ELIMINATION_LOG_RATIO = ln(1.5);
+/** A single seed may be an outlier. */
+export const ELIMINATION_MIN_SEEDS = 2;
+
+/**
+ * Whether the first costs far more than the second in every seed.
+ * @param logRatios ln(first / second) per seed
+ * @param worlds minimum number of seeds
+ */
+export function isClearlyWorse(logRatios: readonly number[], worlds: number = ELIMINATION_MIN_SEEDS): boolean {
+  return logRatios.length >= worlds && logRatios.every((ratio) => ratio >= ELIMINATION_LOG_RATIO);
+}

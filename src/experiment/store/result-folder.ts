@@ -1,0 +1,50 @@
+/** File layout of a result folder. */
+import { TABLES, type TableName } from "../tables/table-schemas.ts";
+
+export const RESULT_FILE = "result.json";
+export const SCENARIO_FILE = "scenario.yaml";
+export const RESOLVED_FILE = "resolved.yaml";
+export const MANIFEST_FILE = "manifest.json";
+/** Present only if a checkpoint was requested. */
+export const CHECKPOINT_FILE = "checkpoint.json";
+/** Derived from the other files, so not covered by the manifest. */
+export const REPORT_FILE = "report.html";
+/** Chart images; derived like the report. */
+export const CHARTS_FOLDER = "charts";
+export const TABLES_FOLDER = "tables";
+export const INPUTS_FOLDER = "inputs";
+/** Present only if traces were requested. */
+export const TRACE_FOLDER = "trace";
+const TRACE_FILE = /^trace\/([A-Za-z][A-Za-z0-9-]{0,63})\.parquet$/;
+
+export const TABLE_NAMES = Object.keys(TABLES) as TableName[];
+/** Tables whose file is omitted when empty; few runs have rows, and older folders lack them. */
+export const OPTIONAL_TABLES: readonly TableName[] = ["heard"];
+
+/** Relative path of a table. */
+export function tableFile(name: TableName): string {
+  return `${TABLES_FOLDER}/${name}.parquet`;
+}
+
+/** Relative path of a protocol's trace. */
+export function traceFile(protocol: string): string {
+  return `${TRACE_FOLDER}/${protocol}.parquet`;
+}
+
+/** Returns the protocol name if the path is a trace file. */
+export function tracedProtocol(path: string): string | undefined {
+  return TRACE_FILE.exec(path)?.[1];
+}
+
+/** Files in every result folder, besides the manifest. */
+export const REQUIRED_FILES: readonly string[] = [
+  RESULT_FILE,
+  SCENARIO_FILE,
+  RESOLVED_FILE,
+  ...TABLE_NAMES.filter((name) => !OPTIONAL_TABLES.includes(name)).map(tableFile),
+];
+
+export const OPTIONAL_FILES: readonly string[] = [CHECKPOINT_FILE, ...OPTIONAL_TABLES.map(tableFile)];
+
+/** File contents by relative path. */
+export type FolderFiles = { readonly [path: string]: string | Uint8Array };

@@ -1,0 +1,80 @@
+/**
+ * Cache keys of results: hashes of the World's settings, the protocol's settings and the content of their input files. With the seed and
+ * the code hash they identify a result, so nothing is simulated twice.
+ */
+import { baselineProtocols } from "../../../sim/protocol/baseline/catalogue.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
+import { withoutExampleMarks } from "../../scenario/example-alarms.ts";
+import { withFilePaths } from "../../scenario/file-references.ts";
+import type { Scenario } from "../../scenario/resolved.ts";
+import { hashData } from "./canonical-json.ts";
+
+/** An input file: path of the setting that names it, stored location and content hash. */
+export interface NamedFile {
+  readonly path: readonly (string | number)[];
+  readonly place: string;
+  readonly sha256: string;
+}
+
+/** World settings without the seed. */
+export interface WorldSettings {
+  readonly key: string;
+  /** The scenario without protocols, in its written form. */
+  readonly settings: FreeSettings;
+}
+
+/** One protocol's settings, keyed together with the World's. */
+export interface ArmSettings {
+  readonly key: string;
+  /** Its name in the scenario. */
+  readonly protocol: string;
+  readonly kind: string;
+  /** Its complete entry under `protocols`. */
+  readonly entry: FreeSettings;
+}
+
+export interface KeyedSettings {
+  readonly world: WorldSettings;
+  readonly arms: readonly ArmSettings[];
+}
+
+/** Splits a scenario into World and arm settings, each with its cache key. */
+export function computeCacheKeys({ readable }: Pick<Scenario, "readable">, files: readonly NamedFile[]): KeyedSettings {
+  const byPlace = splitSettings(withFilePaths(readable, files));
+  const byContent = splitSettings(
+    withFilePaths(
+      readable,
+      files.map(({ path, sha256 }) => ({ path, place: sha256 })),
+    ),
+  );
+  const world = { key: hashData(byContent.world), settings: byPlace.world };
+  const arms = Object.entries(byPlace.protocols).map(([protocol, entry]) => ({
+    key: hashData([world.key, byContent.protocols[protocol]]),
+    protocol,
+    kind: String(entry.kind),
+    entry,
+  }));
+  return { world, arms };
+}
+
+interface SplitSettings {
+  readonly world: FreeSettings;
+  readonly protocols: { readonly [name: string]: FreeSettings };
+}
+
+/** Drops the keys that affect no result. The encoder is kept only for protocols that encode. */
+function splitSettings(readable: FreeSettings): SplitSettings {
+  const { title, description, seed, sweep, repeat, expect, verdict, references, encoder, protocols, ...world } =
+    withoutExampleMarks(readable);
+  const entries = Object.entries(protocols as { readonly [name: string]: FreeSettings }).map(([name, entry]) => {
+    const { encoder: own, ...rest } = entry;
+    const used = own ?? encoder;
+    return [name, encodes(entry) && used !== undefined ? { ...rest, encoder: used } : rest] as const;
+  });
+  return { world, protocols: Object.fromEntries(entries) };
+}
+
+/** Baselines send raw samples unless they use the semantic filter. */
+function encodes({ kind, report }: FreeSettings): boolean {
+  return !Object.hasOwn(baselineProtocols, String(kind)) || (report as FreeSettings | undefined)?.kind === "semantic";
+}

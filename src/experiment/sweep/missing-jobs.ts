@@ -1,0 +1,92 @@
+/** Lists the simulations of a plan that have no result yet. */
+import type { StoreConnection } from "./store-connection.ts";
+
+/** One protocol's settings, as stored. */
+export interface StoredArm {
+  readonly id: number;
+  readonly protocol: string;
+  readonly kind: string;
+  /** JSON of its entry under `protocols`. */
+  readonly entry: string;
+}
+
+export type ArmRow = StoredArm & {
+  readonly world: number;
+  /** 1 for the scenario's own settings, 0 for one-at-a-time variations; their warnings are kept apart. */
+  readonly own: number;
+};
+
+/** Groups arms into jobs of at most `armsMax` with the same World and `own` flag. */
+export function groupIntoJobs(rows: readonly ArmRow[], armsMax: number): readonly (readonly ArmRow[])[] {
+  const jobs: ArmRow[][] = [];
+  for (const row of rows) {
+    const job = jobs.at(-1);
+    const [first] = job ?? [];
+    const isOther = first?.world !== row.world || first.own !== row.own;
+    if (job === undefined || isOther || job.length === armsMax) jobs.push([row]);
+    else job.push(row);
+  }
+  return jobs;
+}
+
+/** Missing simulations that share a World. */
+export interface MissingJob {
+  readonly seed: string;
+  /** Index of the World by first appearance in the plan; the same on every shard. */
+  readonly worldPlace: number;
+  /** JSON of a scenario without protocols. */
+  readonly world: string;
+  readonly arms: readonly StoredArm[];
+}
+
+interface MissingJobsQuery {
+  readonly code: string;
+  readonly seeds: readonly string[];
+  /** Maximum simulations per job. */
+  readonly armsMax: number;
+  /** Number of leading cells with the scenario's own settings; default: all. */
+  readonly ownCells: number | undefined;
+}
+
+/** Rows per query. */
+const PAGE = 500;
+
+/** Yields the missing jobs in seed order, including failed ones. */
+export function* missingJobs(
+  store: StoreConnection,
+  { code, seeds, armsMax, ownCells = Number.MAX_SAFE_INTEGER }: MissingJobsQuery,
+): Generator<MissingJob> {
+  // Paged instead of one long cursor, since results are written meanwhile.
+  const page = store.statement(`
+    SELECT id, world, protocol, kind, entry,
+      EXISTS (SELECT 1 FROM cell_arms m WHERE m.arm = arms.id AND m.cell < ?) own FROM arms
+    WHERE (world, id) > (?, ?) AND id IN (SELECT arm FROM cell_arms)
+      AND NOT EXISTS (SELECT 1 FROM results r WHERE r.code = (SELECT id FROM codes WHERE code = ?)
+        AND r.seed = (SELECT id FROM seeds WHERE seed = ?) AND r.arm = arms.id AND r.failure IS NULL)
+    ORDER BY world, id LIMIT ${PAGE}`);
+  const places = worldIndices(store);
+  for (const seed of seeds) {
+    const after = ({ world, id }: Pick<ArmRow, "world" | "id">): readonly ArmRow[] =>
+      page.all(ownCells, world, id, code, seed) as unknown as ArmRow[];
+    let rows = after({ world: -1, id: -1 });
+    while (rows.length > 0) {
+      for (const arms of groupIntoJobs(rows, armsMax)) {
+        const { world } = arms[0]!;
+        yield { seed, worldPlace: places.get(world)!, world: worldText(store, world), arms };
+      }
+      rows = rows.length < PAGE ? [] : after(rows.at(-1)!);
+    }
+  }
+}
+
+function worldIndices(store: StoreConnection): ReadonlyMap<number, number> {
+  const rows = store
+    .statement(`SELECT a.world, min(c.cell) first FROM cell_arms c JOIN arms a ON a.id = c.arm
+      GROUP BY a.world ORDER BY first, a.world`)
+    .all();
+  return new Map(rows.map(({ world }, place) => [Number(world), place]));
+}
+
+function worldText(store: StoreConnection, id: number): string {
+  return String(store.statement("SELECT settings FROM worlds WHERE id = ?").get(id)!.settings);
+}

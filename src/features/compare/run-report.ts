@@ -1,0 +1,77 @@
+/** A run's result as terminal text, Markdown or structured data. The long forms list every metric below the comparison. */
+import { answerMarkdown } from "../../../reports/answer/markdown.ts";
+import { answerText } from "../../../reports/answer/terminal.ts";
+import { metricsMarkdown } from "../../../reports/run-markdown.ts";
+import { isAlike } from "../../../reports/protocols/primary-metric.ts";
+import { metricsText } from "../../../reports/run-table.ts";
+import type { TableOptions } from "../../../reports/terminal-text.ts";
+import { rankRun } from "../../../reports/verdict/run-ranking.ts";
+import { describeSavings } from "../../../reports/verdict/result-text.ts";
+import type { RunResult } from "../../experiment/result.ts";
+import { protocolFamily } from "../../verdict/contestants.ts";
+import { runAsStudy } from "../../verdict/single-run-study.ts";
+import { attributeSavings } from "../../verdict/attribution.ts";
+import { runAnswer } from "./answer.ts";
+
+/** The comparison table and its conclusion, ending with a newline. */
+export function renderSummary(result: RunResult, options?: TableOptions): string {
+  return answerText(runAnswer(result), options);
+}
+
+/** The whole result as text, ending with a newline. */
+export function renderTable(result: RunResult, options: TableOptions = {}): string {
+  return answerText(runAnswer(result), { ...options, isFull: true }) + metricsText(result, options);
+}
+
+/** The whole result as Markdown (GitHub's tables), ending with a newline. */
+export function renderMarkdown(result: RunResult): string {
+  return `${answerMarkdown(runAnswer(result))}\n${metricsMarkdown(result)}`;
+}
+
+/** The result of a run, for programs. */
+export interface Verdict {
+  /** Which side did better with this seed: `close` where they are within 5 %, `none` where one is missing or misses the reliability target. */
+  readonly outcome: "MQTT" | "Resonance" | "close" | "none";
+  /** The best protocol that meets the reliability target, if any does and another was run. */
+  readonly best: string | undefined;
+  /** The conclusion, in at most three sentences. */
+  readonly headline: string;
+  /** Sentences that explain the result. */
+  readonly reasons: readonly string[];
+  /** The statistical method and its limits. */
+  readonly confidence: string;
+  /** Sentences that qualify the result. */
+  readonly caveats: readonly string[];
+}
+
+/** The result of a run. One seed proves nothing: a sweep gives intervals. */
+export function verdictOf(result: RunResult): Verdict {
+  const { rows, unable, gauge } = rankRun(result);
+  const able = rows.filter((one) => !unable.has(one));
+  const [mqtt, resonance] = (["MQTT", "Resonance"] as const).map((family) =>
+    able.find(({ arm }) => protocolFamily(arm.kind) === family),
+  );
+  const areBoth = mqtt?.cost !== undefined && resonance?.cost !== undefined;
+  const isClose = areBoth && isAlike(mqtt.cost.median, resonance.cost.median, gauge);
+  const first = able.find((one) => one === mqtt || one === resonance);
+  const { headline, method, sections, warnings } = runAnswer(result);
+  const linesOf = (...ids: string[]) => sections.flatMap(({ id, lines }) => (ids.includes(id) ? lines : []));
+  const study = runAsStudy(result);
+  return {
+    outcome: !areBoth ? "none" : isClose ? "close" : first === mqtt ? "MQTT" : "Resonance",
+    best: rows.length > 1 && !unable.has(rows[0]) ? rows[0].arm.protocol : undefined,
+    headline: headline.join(" "),
+    reasons: [
+      ...describeSavings(study, attributeSavings(study)).map(({ sentence }) => sentence),
+      ...linesOf("energy", "batteries", "alarms"),
+    ],
+    confidence: method,
+    caveats: [
+      ...[...unable.keys()].map(
+        ({ label }) => `${label} is not counted, because it misses the reliability target or reads the ground truth.`,
+      ),
+      ...linesOf("caveats"),
+      ...warnings,
+    ],
+  };
+}

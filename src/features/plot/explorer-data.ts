@@ -1,0 +1,291 @@
+/** The data of a sweep page's explorer: estimates for each metric and arm, and layouts that place the arms. */
+import { cdfSpec, figureSpec, heatMapSpec, isLogarithmic, tradeOffSpec } from "../../../reports/figure/vega-specs.ts";
+import { ArmNames } from "../../../reports/protocols/names.ts";
+import {
+  type Explorer,
+  type ExplorerMetric,
+  type ExplorerView,
+  METRIC_TITLE,
+  PANELS_SHOWN,
+  type Place,
+} from "../../../reports/study/explorer.ts";
+import { SettingNames, settingText } from "../../../reports/study/setting-names.ts";
+import { METRIC_COLUMNS } from "../../experiment/metrics/metric-columns.ts";
+import type { Parameters, Study, SweptAxis } from "../../experiment/sweep/study.ts";
+import { compareStudy, parametersOf } from "../../study/comparison.ts";
+import { estimateMetric, intervalMethod, MISSED_ALARMS, valuesBySeed } from "../../study/estimate.ts";
+import { buildSeries, parameterKey, type SeriesPoint } from "../../study/series.ts";
+import { columnFor } from "../compare/metric-column.ts";
+import { chooseLayout } from "./layout.ts";
+import { axisPaths, buildPlot, figureNote, figurePlaces, LINES_MAX, metricTitle, pickParameters } from "./plot.ts";
+import type { RunCommands } from "./outliers.ts";
+
+/** Limits that keep the explorer's data to about 1 MB. Our choices. */
+const MAX = { estimates: 20_000, seedValues: 30_000, places: 12_000, views: 24 };
+
+const QUANTILES = [
+  ["latencyS.p50", 50],
+  ["latencyS.p90", 90],
+  ["latencyS.p99", 99],
+  ["latencyS.max", 100],
+] as const;
+
+/** A metric that every run has, so its series has every point. */
+const ANY_METRIC = "transmissions";
+
+/** Builds the explorer's data; `undefined` if the study has no results. */
+export function buildExplorer(study: Study, { cells, quoted }: RunCommands): Explorer | undefined {
+  const { arms, seeds } = study;
+  const isMeasured = (path: string) => arms.some((arm) => valuesBySeed(arm, path).some(Number.isFinite));
+  if (!isMeasured(ANY_METRIC)) return undefined;
+  const { metrics: tabled, primary } = compareStudy(study);
+  const others = METRIC_COLUMNS.filter(({ isFlag }) => !isFlag).map(({ path }) => path);
+  const needed = [...new Set([...tabled, ...QUANTILES.map(([path]) => path)])].filter(isMeasured);
+  const paths = [...needed, ...others.filter((path) => !needed.includes(path) && isMeasured(path))];
+  const metrics = paths
+    .slice(0, Math.max(needed.length, MAX.estimates / arms.length))
+    .map((path, i) => explorerMetric(study, path, (i + 1) * arms.length * seeds.length <= MAX.seedValues));
+  const find = (path: string) => metrics.find((one) => one.path === path);
+  const metric = find(primary) ?? metrics[0];
+  const cost = find(tabled.includes("energyJ") ? "energyJ" : primary) ?? metric;
+
+  const views = new ViewBuilder(study);
+  const tradeOff = views.tradeOff(find(MISSED_ALARMS), cost);
+  const firstX = chooseLayout(study.axes, { metric: ANY_METRIC, facets: [] }).x?.axis;
+  const axes = study.axes.filter(({ steps }) => steps.length > 1);
+  axes.sort((a, b) => Number(b === firstX) - Number(a === firstX));
+  const pairs = axes
+    .flatMap((x) => axes.filter((y) => y !== x).map((y) => [x, y] as const))
+    .filter((pair) => arms.some((arm) => pair.every((axis) => has(parametersOf(arm), axis))));
+  // In the order of their importance: a large sweep gets the first ones only.
+  const makers = [
+    () => views.lines(axes.at(0)),
+    () => tradeOff?.view,
+    () => views.cdf(QUANTILES.flatMap(([path]) => find(path) ?? [])),
+    ...axes.slice(1).map((x) => () => views.lines(x)),
+    ...pairs.map((pair) => () => views.heat(...pair)),
+    ...(axes.length < 3 ? [] : pairs.map((pair) => () => views.lines(...pair))),
+  ];
+  const room = Math.min(MAX.views, Math.floor(MAX.places / views.points.length));
+  const made = makers
+    .slice(0, metrics.length * arms.length > 2 * MAX.estimates ? 0 : room)
+    .flatMap((make) => make() ?? []);
+  const isEmpty = made.length === 0;
+  return {
+    seeds: seeds.map(quoted),
+    arms: (isEmpty ? [] : arms).map((arm) => ({
+      label: views.names.label({ protocol: arm.protocol, settings: parametersOf(arm) }),
+      cell: cells.get(arm.id),
+      gaps: arm.worlds.flatMap((one, i) => (one === undefined ? [i] : [])),
+    })),
+    metrics: isEmpty ? [] : metrics,
+    first: { metric: metric.path, cost: cost.path },
+    quantiles: QUANTILES,
+    axes: axes
+      .map((axis) => ({ path: axis.paths[0], title: views.title(axis) }))
+      .filter(({ path }) => made.some(({ by }) => by === path)),
+    views: made,
+    isReduced: isEmpty || !fits(study) || room < makers.length || metrics.length < paths.length,
+    tradeOff: tradeOff?.spec,
+  };
+}
+
+/** Digits of a value on the page: enough for intervals that are a thousandth of their mean wide. */
+const DIGITS = 5;
+
+function explorerMetric(study: Study, path: string, withSeeds: boolean): ExplorerMetric {
+  const method = intervalMethod(study);
+  const estimates = study.arms.map((arm) => estimateMetric(arm, path, method));
+  const column = columnFor(
+    path,
+    estimates.flatMap((one) => one?.mean ?? []),
+  );
+  const shown = (value: number) => Number((value * column.perBase).toPrecision(DIGITS));
+  const bySeed = (values: readonly (number | undefined)[]) =>
+    values.map((value) => (Number.isFinite(value) ? shown(value!) : null));
+  return {
+    path,
+    title: metricTitle(column),
+    perBase: column.perBase,
+    estimates: estimates.map((one) =>
+      one === undefined || !Number.isFinite(one.mean)
+        ? []
+        : [one.mean, ...(one.interval === undefined ? [] : [one.interval.low, one.interval.high])].map(shown),
+    ),
+    ...(withSeeds && { bySeed: study.arms.map((arm) => bySeed(valuesBySeed(arm, path))) }),
+  };
+}
+
+interface LabelledPoint {
+  readonly point: SeriesPoint;
+  readonly panel: string;
+  readonly line: string;
+  readonly x: Place[3];
+  readonly y?: string;
+}
+
+/** Whether each protocol can be placed at every combination, also of parameters that it does not read. */
+function fits({ axes, arms }: Study): boolean {
+  const protocols = new Set(arms.map(({ protocol }) => protocol)).size;
+  return axes.reduce((product, { steps }) => product * steps.length, protocols) <= MAX.places / 3;
+}
+
+const has = (parameters: Parameters, { paths }: SweptAxis) => paths.some((path) => path in parameters);
+
+/** The arms that read a parameter, with the axes that they read. */
+function restrictToAxis(study: Study, x: SweptAxis): Study {
+  const arms = study.arms.filter((arm) => has(parametersOf(arm), x));
+  return { ...study, arms, axes: study.axes.filter((axis) => arms.some((arm) => has(parametersOf(arm), axis))) };
+}
+
+/** Makes the layouts of a study. */
+class ViewBuilder {
+  readonly names: ArmNames;
+  readonly words: SettingNames;
+  readonly points: readonly SeriesPoint[];
+  readonly #study: Study;
+  readonly #arms: ReadonlyMap<string, number>;
+
+  constructor(study: Study) {
+    this.#study = study;
+    this.names = new ArmNames(study);
+    this.words = new SettingNames(study);
+    this.points = fits(study)
+      ? buildSeries(study, ANY_METRIC).points
+      : study.arms.map((arm) => ({
+          ...arm,
+          parameters: parametersOf(arm),
+          read: parametersOf(arm),
+          estimate: undefined,
+        }));
+    this.#arms = new Map(study.arms.map((arm, i) => [this.#key({ ...arm, read: parametersOf(arm) }), i]));
+  }
+
+  /** An axis title; the path if several protocols have a parameter of the same name. */
+  title(axis: SweptAxis): string {
+    const { title } = this.words.axis(axis);
+    return this.#study.axes.some((one) => one !== axis && this.words.axis(one).title === title) ? axis.paths[0] : title;
+  }
+
+  /** The figure of `resonance report --by x --facet facet`; `undefined` where it has too many points or lines. */
+  lines(x: SweptAxis | undefined, facet?: SweptAxis): ExplorerView | undefined {
+    const by = x?.paths[0];
+    const study = x === undefined || fits(this.#study) ? this.#study : restrictToAxis(this.#study, x);
+    const isDrawn = study.axes.includes(facet ?? x!) && study.arms.some(({ worlds }) => worlds.some(Boolean));
+    if (x !== undefined && !(isDrawn && fits(study))) return undefined;
+    const plot = buildPlot(study, { metric: ANY_METRIC, by, facets: facet?.paths.slice(0, 1) ?? [] });
+    if (facet !== undefined && plot.lines.length > LINES_MAX) return undefined;
+    const { x: axis, places } = figurePlaces(plot);
+    const layout = this.#layout(places.map((point) => ({ ...point, point })));
+    // One mark of each sort gives the figure its layers and its key.
+    const marks = [
+      ...new Map(places.map(({ panel, line, x }) => [`${x === null}${line}`, { panel, line, x, mean: 0 }])).values(),
+    ];
+    const note = figureNote(this.#study, MISSED_ALARMS);
+    return {
+      ...layout,
+      kind: "lines",
+      by,
+      variant: facet === undefined ? "all other parameters" : this.title(facet),
+      spec: figureSpec({ ...layout, x: axis, yTitle: METRIC_TITLE, marks, note }),
+    };
+  }
+
+  heat(x: SweptAxis, y: SweptAxis): ExplorerView {
+    const rest = this.#study.axes.filter((axis) => axis !== x && axis !== y);
+    const step = ({ parameters }: SeriesPoint, { paths }: SweptAxis) =>
+      paths.map((path) => settingText(parameters[path])).join(" / ");
+    const layout = this.#layout(
+      this.points
+        .filter(({ parameters }) => has(parameters, x) && has(parameters, y))
+        .map((point) => ({
+          point,
+          panel: this.names.label({ protocol: point.protocol, settings: pickParameters(point.read, rest) }),
+          line: "",
+          x: step(point, x),
+          y: step(point, y),
+        })),
+    );
+    const [across, up] = [this.words.axis(x), this.words.axis(y)];
+    const frame = { ...layout, marks: [], note: "Means over seeds; missed alarms are pooled." };
+    const spec = heatMapSpec(frame, across, up, METRIC_TITLE);
+    return { ...layout, kind: "heat", by: x.paths[0], variant: this.title(y), spec };
+  }
+
+  /** The latency CDF; `undefined` unless all quantiles are present. */
+  cdf(quantiles: readonly ExplorerMetric[]): ExplorerView | undefined {
+    if (quantiles.length < QUANTILES.length) return undefined;
+    const layout = this.#byProtocol(this.#study.axes, () => "");
+    const isLog = isLogarithmic(
+      quantiles.flatMap(({ estimates, perBase }) =>
+        estimates.flatMap(([mean]) => (mean === undefined ? [] : mean / perBase)),
+      ),
+    );
+    const note =
+      "Marks: each run's median, 90th and 99th percentile and maximum, averaged over the seeds. Only these are stored; the lines between them are interpolated.";
+    const spec = cdfSpec({ ...layout, marks: [], note, xTitle: quantiles[0].title.replace(/^median /, "") }, isLog);
+    return { ...layout, kind: "cdf", variant: "", spec };
+  }
+
+  /** The view, and its first panels with their values; `undefined` where no alarm was missed. */
+  tradeOff(missed: ExplorerMetric | undefined, cost: ExplorerMetric) {
+    if (missed === undefined || !missed.estimates.some(([mean]) => mean > 0)) return undefined;
+    const { axes, arms } = this.#study;
+    const tuned = axes.filter(({ isChoice }) => isChoice);
+    const layout = this.#byProtocol(
+      axes.filter(({ isChoice }) => !isChoice),
+      ({ read }) => Object.values(pickParameters(read, tuned)).map(settingText).join(" / "),
+    );
+    const tunedIn = (arm: number) => tuned.filter((axis) => has(arms[arm].choices, axis));
+    const joined = [
+      ...new Set(layout.places.flatMap(([arm, , line]) => (tunedIn(arm).length === 1 ? layout.lines[line] : []))),
+    ];
+    const labels =
+      tuned.length === 0
+        ? ""
+        : `Labels: ${[...new Set(tuned.map((axis) => this.words.axis(axis).title))].join(", ")}. `;
+    const frame = { ...layout, xTitle: missed.title, note: labels + figureNote(this.#study, MISSED_ALARMS) };
+    const marks = layout.places.flatMap(([arm, panel, line, , y]) => {
+      const [[mean, low, high], [x, xLow, xHigh]] = [cost.estimates[arm], missed.estimates[arm]];
+      return panel < PANELS_SHOWN
+        ? { arm, panel: layout.panels[panel], line: layout.lines[line], mean, low, high, x, xLow, xHigh, y }
+        : [];
+    });
+    const spec = tradeOffSpec({ ...frame, marks: [] }, METRIC_TITLE, joined);
+    const view: ExplorerView = { ...layout, kind: "trade-off", variant: "", spec };
+    return { view, spec: tradeOffSpec({ ...frame, marks }, cost.title, joined) };
+  }
+
+  #byProtocol(panels: readonly SweptAxis[], labelOf: (point: SeriesPoint) => string) {
+    return this.#layout(
+      this.points.map((point) => ({
+        point,
+        panel: this.names.settings(pickParameters(point.parameters, panels)),
+        line: this.names.label({ protocol: point.protocol, settings: {} }),
+        x: null,
+        y: labelOf(point),
+      })),
+    );
+  }
+
+  /** Names become indices, and points that repeat an arm in the same place are dropped. */
+  #layout(placed: readonly LabelledPoint[]): Pick<ExplorerView, "panels" | "lines" | "places"> {
+    const indices = (names: readonly string[]) => new Map([...new Set(names)].map((name, i) => [name, i]));
+    const [panels, lines] = [indices(placed.map(({ panel }) => panel)), indices(placed.map(({ line }) => line))];
+    const places = placed.map(
+      ({ point, panel, line, x, y = "" }): Place => [
+        this.#arms.get(this.#key(point))!,
+        panels.get(panel)!,
+        lines.get(line)!,
+        x,
+        y,
+      ],
+    );
+    const distinct = new Map(places.map((place) => [JSON.stringify(place), place]));
+    return { panels: [...panels.keys()], lines: [...lines.keys()], places: [...distinct.values()] };
+  }
+
+  #key({ protocol, read }: Pick<SeriesPoint, "protocol" | "read">): string {
+    return protocol + parameterKey(read, axisPaths(this.#study.axes));
+  }
+}

@@ -1,0 +1,111 @@
+/** Extracts the text from gzip, zip, .xlsx and Parquet files, which may be nested. Each format's libraries load on demand. */
+import type { Compressors } from "hyparquet";
+import { LogError, wrapAsLogError } from "../log/log-error.ts";
+import { packedKind } from "./signatures.ts";
+import { SizeLimit } from "./size-limit.ts";
+import { selectPart } from "./select-part.ts";
+
+type Bytes = Uint8Array<ArrayBuffer>;
+
+/** Platform-specific decompressors. */
+export interface Unpackers {
+  /**
+   * Streams chunks, so that it can be aborted.
+   * @throws Error for corrupt input
+   */
+  readonly gunzip: (bytes: Bytes) => AsyncIterable<Bytes>;
+  /** Codecs for Parquet pages. */
+  readonly compressors: () => Promise<Compressors>;
+}
+
+/** A packed file and the part to extract. */
+export interface PackedFile {
+  readonly bytes: Bytes;
+  /** For messages. */
+  readonly name: string;
+  /** Selects a file in an archive or a sheet; `book.xlsx#Sheet2` for a sheet in an archive. */
+  readonly part?: string | undefined;
+  /** Maximum unpacked size in bytes. */
+  readonly most?: number | undefined;
+}
+
+/** Nesting limit; allows a workbook in a zip archive in gzip. */
+const MAX_DEPTH = 3;
+
+/**
+ * Unpacks a file to chunks of text in its original encoding; binary tables become UTF-8 CSV.
+ * @throws LogError if the file is corrupt or too large, or the table is ambiguous
+ */
+export async function unpackFile(file: PackedFile, unpackers: Unpackers): Promise<readonly Bytes[]> {
+  let pieces: readonly Bytes[] = [file.bytes];
+  let { part } = file;
+  const limit = new SizeLimit(file.name, file.most);
+  for (let depth = 0; depth < MAX_DEPTH && packedKind(pieces[0] ?? new Uint8Array()) !== undefined; depth++) {
+    const inside = await unpackLayer({ ...file, bytes: concatBytes(pieces), part }, limit.fresh(), unpackers);
+    ({ pieces, part } = inside);
+  }
+  if (part === undefined) return pieces;
+  throw new LogError({ path: "file", cause: `${file.name} has no part "${part}"`, cure: "Leave out what follows #" });
+}
+
+interface Layer {
+  readonly pieces: readonly Bytes[];
+  /** The part selector for the next layer. */
+  readonly part: string | undefined;
+}
+
+async function unpackLayer({ bytes, name, part }: PackedFile, limit: SizeLimit, unpackers: Unpackers): Promise<Layer> {
+  const kind = packedKind(bytes);
+  if (kind === "gzip") return { pieces: await gunzipAll(bytes, name, limit, unpackers), part };
+  if (kind === "parquet") {
+    const { parquetToCsv: parquetText } = await import("./parquet.ts");
+    return { pieces: await parquetText(bytes, { name, limit, compressors: await unpackers.compressors() }), part };
+  }
+  const { extractZip: filesIn, listZip: namesIn } = await import("./zip.ts");
+  const names = namesIn(bytes, name, limit.fresh());
+  if (names.includes("xl/workbook.xml")) {
+    const { workbookToCsv: workbookText } = await import("./workbook.ts");
+    return { pieces: workbookText(bytes, { name, part, limit }), part: undefined };
+  }
+  if (names.includes("[Content_Types].xml") || names.includes("mimetype")) throw documentError(name);
+  const { name: found, content } = selectPart(filesIn(bytes, name), { name, part, kind: "file" });
+  return { pieces: [content], part: part?.slice(found.length + 1) || undefined };
+}
+
+async function gunzipAll(
+  bytes: Bytes,
+  name: string,
+  limit: SizeLimit,
+  { gunzip }: Unpackers,
+): Promise<readonly Bytes[]> {
+  const pieces: Bytes[] = [];
+  try {
+    for await (const piece of gunzip(bytes)) {
+      limit.add(piece.length);
+      pieces.push(piece);
+    }
+  } catch (error) {
+    const cure = "Copy it again from where it was written";
+    throw wrapAsLogError(error, `${name} cannot be unpacked: it is cut off or broken`, cure);
+  }
+  return pieces;
+}
+
+function documentError(name: string): LogError {
+  return new LogError({
+    path: "file",
+    cause: `${name} is a document of an office program, and no workbook of the kind .xlsx`,
+    cure: "Open it in the program that it comes from, and save the table as .xlsx or CSV",
+  });
+}
+
+function concatBytes(pieces: readonly Bytes[]): Bytes {
+  if (pieces.length === 1) return pieces[0]!;
+  const all = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
+  let at = 0;
+  for (const piece of pieces) {
+    all.set(piece, at);
+    at += piece.length;
+  }
+  return all;
+}

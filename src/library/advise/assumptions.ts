@@ -1,0 +1,56 @@
+/** Lists the defaults that a recommendation assumed, each with the flag that overrides it. */
+import { printable } from "../../../reports/terminal-text.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
+import { boardName } from "./board-text.ts";
+import type { Deployment } from "./deployment.ts";
+import type { Question } from "./question.ts";
+
+/** A phrase and its flag: "8 nodes", "--nodes". */
+export type Assumption = readonly [words: string, flag: string];
+
+/**
+ * Lists the applied defaults.
+ * @param alike columns that may be separate sensors, of which all nodes read the first
+ */
+export function listAssumptions(
+  { world, nodes, plant }: Question,
+  deployment: Deployment,
+  alike: readonly string[],
+): readonly Assumption[] {
+  const { placement, board } = world.nodes as FreeSettings;
+  const alarm = alarmSummary(world.audience as FreeSettings);
+  const { spacing } = placement as FreeSettings;
+  const { capacity } = world.battery as FreeSettings;
+  return [
+    ...(deployment.alarm === undefined && alarm !== undefined ? [[alarm, "--alarm"] as const] : []),
+    ...(deployment.nodes === undefined ? [[`${nodes} nodes`, "--nodes"] as const] : []),
+    ...(alike.length < 2
+      ? []
+      : [[`all of them measure as ${printable(alike[0]!)} does`, "--value all: each column is a node"] as const]),
+    ...(deployment.sockets === undefined && plant.kind === "sockets"
+      ? [["mains-powered relays", "--sockets"] as const]
+      : []),
+    ...(deployment.areaM === undefined ? [[`${spacing} apart`, "--area"] as const] : []),
+    ...(deployment.board === undefined ? [[`${boardName(String(board))} boards`, "--board"] as const] : []),
+    ...(deployment.battery === undefined ? [[`batteries of ${capacity}`, "--battery"] as const] : []),
+  ];
+}
+
+/** Per-node alarm limits listed individually. */
+const MAX_LISTED = 3;
+
+/** "alarm above 62 °C", "alarm above −9 (freezer), above 83 (boiler)"; `undefined` where there is none. */
+function alarmSummary({ alarm, perNode }: FreeSettings): string | undefined {
+  if (alarm !== undefined) return `alarm ${limitText(alarm as FreeSettings)}`;
+  const own = ((perNode ?? []) as readonly FreeSettings[]).filter((limits) => limits.alarm !== undefined);
+  if (own.length === 0) return undefined;
+  if (own.length > MAX_LISTED) return `an alarm limit for each of ${own.length} nodes`;
+  return `alarm ${own.map((limits) => `${limitText(limits.alarm as FreeSettings)} for ${limits.node}`).join(" and ")}`;
+}
+
+/** "outside 84.2 … 100". */
+function limitText({ example: _example, ...alarm }: FreeSettings): string {
+  return Object.entries(alarm)
+    .map(([side, limit]) => `${side} ${Array.isArray(limit) ? limit.join(" … ") : limit}`)
+    .join(" ");
+}

@@ -1,0 +1,189 @@
+/** Answers one question within the time limit: searches many settings, then confirms the best on fresh seeds until certain. */
+import type { Arm, Study } from "../../experiment/sweep/study.ts";
+import { concludeStudy } from "../../verdict/conclusion.ts";
+import { sweepCommand } from "../sweep/study-header.ts";
+import { thresholdChoice } from "./choice.ts";
+import { type LogParts, selectParts } from "./log-parts.ts";
+import { minKeepAliveUs } from "./power-plan.ts";
+import type { Question } from "./question.ts";
+import { completedSeeds, type Recommendation, recommend } from "./recommendation.ts";
+import type { StageRunner } from "./stages.ts";
+import { renderScenario, type StagePlan } from "./scenario.ts";
+import { SAMPLES_UNBEATABLE, type SearchResult, searchSettings } from "./search.ts";
+import { bestPerProtocol } from "./best-settings.ts";
+
+/** A recommendation and the evidence for it. */
+export interface Evaluation extends Recommendation {
+  readonly question: Question;
+  /** Simulated parts of the log; `undefined` for all of it. */
+  readonly parts: LogParts | undefined;
+  /** Search result only, not yet confirmed on other seeds. */
+  readonly isFirstLook?: true;
+  /** Describes what was skipped for lack of time; `undefined` if the answer is final. */
+  readonly missing: string | undefined;
+  /** Number of arms tried. */
+  readonly tried: number;
+  /** Duration of each search run. */
+  readonly triedForS: number;
+  /** The plan of the confirmation stage. */
+  readonly part: StagePlan;
+}
+
+/** Time ran out before there was any result. */
+export class NothingKnownError extends Error {
+  override readonly name = "NothingKnownError";
+}
+
+/**
+ * Sample budget of a confirmation run: two weeks of twelve sensors at five-minute intervals. Ten runs take under a minute on a typical
+ * machine. Our choice.
+ */
+const SAMPLES = 50_000;
+/** Seeds needed for a clear answer: three to select and seven to confirm. */
+export const CLEAR_AFTER = 10;
+/** After this many seeds, an open result is declared undecided. Our choice. */
+const SEEDS_MAX = 24;
+
+/** Callbacks for interim results. */
+export interface InterimListeners<Known = Evaluation> {
+  /** Called with the search result, before confirmation. */
+  readonly onFirst?: ((first: Known) => void) | undefined;
+  /** Called with each interim answer. If omitted, none is computed. */
+  readonly onSoFar?: ((soFar: Known) => void) | undefined;
+}
+
+/**
+ * Runs the search and the confirmation for a question.
+ * @throws {ScenarioError | SweepStoreError | NothingKnownError}
+ */
+export async function evaluateQuestion(
+  question: Question,
+  runs: StageRunner,
+  hearers: InterimListeners = {},
+): Promise<Evaluation> {
+  const { onSoFar } = hearers;
+  const tell = (looked: SearchResult): void => {
+    const first = preliminary(looked, question, runs);
+    if (first !== undefined) onSoFar?.({ ...first, missing: NOT_ALL });
+  };
+  const look = (isThorough: boolean) =>
+    searchSettings(question, (text, isNeeded) => runs.run("look", text, { isNeeded }), {
+      isThorough,
+      ...(onSoFar && { onRound: tell }),
+    });
+  const looked = await look(false);
+  const found = await confirm(looked, { question, runs, hearers });
+  const { unbeatable } = looked;
+  const isConfirmed = found.best.some(
+    ({ arm }) => arm.protocol === unbeatable?.protocol && found.answer.recommended.includes(arm.id),
+  );
+  if (unbeatable === undefined || found.missing !== undefined || isConfirmed) return found;
+  return await confirm(await look(true), { question, runs, hearers });
+}
+
+interface EvaluationContext {
+  readonly question: Question;
+  readonly runs: StageRunner;
+  readonly hearers: InterimListeners;
+}
+
+const NOT_ALL = "not all settings were tried";
+
+/** The recommendation from the search alone; `undefined` if it has no result. */
+function preliminary(looked: SearchResult, question: Question, runs: StageRunner): Evaluation | undefined {
+  const { unbeatable, study, tried, parts } = looked;
+  const chosen = bestPerProtocol(looked.arms, question);
+  if (chosen.length === 0) return undefined;
+  // The scenario that judges continues where the first look ended.
+  const first = recommend(
+    { ...study, command: sweepCommand(runs.fileOf("judge")), arms: chosen },
+    { question, fixed: {}, isSpent: false },
+  );
+  const part =
+    unbeatable === undefined
+      ? planConfirmation(question, chosen)
+      : planConfirmation(question, withResonance(unbeatable, question), SAMPLES_UNBEATABLE);
+  const triedForS = study.durationS;
+  return { ...first, question, part, tried, triedForS, parts, isFirstLook: true, missing: "this is a first look" };
+}
+
+/** Confirms the search's choice on other seeds. */
+async function confirm(looked: SearchResult, { question, runs, hearers }: EvaluationContext): Promise<Evaluation> {
+  const first = preliminary(looked, question, runs);
+  if (first === undefined) {
+    const [failure = "It was ended before anything was simulated."] = looked.study.failures;
+    throw new NothingKnownError(failure);
+  }
+  const { part, tried, triedForS } = first;
+  if (!looked.isWhole) {
+    runs.write("judge", renderScenario(question, { ...part, worlds: CLEAR_AFTER })); // For manual follow-up.
+    return { ...first, missing: NOT_ALL };
+  }
+  hearers.onFirst?.(first);
+  const evaluateStudy = (study: Study, isSpent: boolean, missing: string | undefined): Evaluation => {
+    const last = recommend(study, { question, fixed: part.fixed, isSpent });
+    return { ...last, question, part, tried, triedForS, parts: part.parts, missing };
+  };
+  const ran = await runs.run("judge", renderScenario(question, part), {
+    seeds: SEEDS_MAX,
+    isEnough: (study) => {
+      const { isSettled } = concludeStudy(study, { isSpent: false });
+      if (!isSettled) hearers.onSoFar?.(evaluateStudy(study, false, progressText(study.seeds.length, CLEAR_AFTER)));
+      return isSettled;
+    },
+  });
+  const worlds = ran.isWhole ? ran.study.seeds.length : Math.max(CLEAR_AFTER, startedSeeds(ran.study));
+  const { study } = await runs.run("judge", renderScenario(question, { ...part, worlds }));
+  const done = completedSeeds(study);
+  const missing = ran.isWhole ? undefined : progressText(done, worlds);
+  if (missing !== undefined && done === 0) return { ...first, missing };
+  return evaluateStudy(study, ran.isWhole, missing);
+}
+
+function progressText(done: number, worlds: number): string {
+  return `${done} of at least ${Math.max(done, worlds)} seeds are done`;
+}
+
+type Chosen = Pick<Arm, "protocol" | "choices">;
+
+/** Pairs the unbeatable arm with Resonance at its finest threshold: two fixed arms need the fewest seeds. */
+function withResonance(unbeatable: Arm, question: Question): readonly Chosen[] {
+  const { path } = question.plant.radio;
+  const threshold = thresholdChoice(question, "resonance");
+  const choices = {
+    [path]: unbeatable.choices[path]!,
+    ...(threshold !== undefined && { [threshold.path]: threshold.values[0]! }),
+  };
+  return [unbeatable, { protocol: "resonance", choices }];
+}
+
+/**
+ * Plans the confirmation: each protocol with its chosen threshold and the next finer one (in case other seeds miss too many alarms), under
+ * every chosen duty cycle.
+ */
+export function planConfirmation(question: Question, chosen: readonly Chosen[], samples = SAMPLES): StagePlan {
+  const { plant, readings, judgingFromUs, nodes } = question;
+  const settings = chosen.flatMap((arm) => Object.entries(arm.choices));
+  const { path } = plant.radio;
+  const radios = plant.radio.values.filter((value) => chosen.some(({ choices }) => choices[path] === value));
+  const finer = chosen.flatMap(({ protocol, choices }) => {
+    const threshold = thresholdChoice(question, protocol);
+    const place = threshold?.values.indexOf(choices[threshold.path]!) ?? 0;
+    return place > 0
+      ? [{ path: threshold!.path, values: [threshold!.values[place]!, threshold!.values[place - 1]!] }]
+      : [];
+  });
+  const within = judgingFromUs === undefined ? undefined : ([judgingFromUs, readings.durationUs] as const);
+  return {
+    protocols: chosen.map(({ protocol }) => protocol),
+    fixed: { ...Object.fromEntries(settings), [path]: radios[0]! },
+    varied: [{ path, values: radios }, ...finer],
+    parts: selectParts(readings, { samples, nodes, within, signUs: minKeepAliveUs(plant, radios) }),
+    seed: "1",
+  };
+}
+
+/** Counts the seeds with at least one result. */
+function startedSeeds({ arms }: Study): number {
+  return Math.max(0, ...arms.map(({ worlds }) => 1 + worlds.findLastIndex((world) => world !== undefined)));
+}

@@ -1,0 +1,83 @@
+/**
+ * The pipeline from a log to a recommendation. It covers mains- and battery-powered relays, since that is often open for a planned network.
+ */
+import type { FaultImpactReport } from "../../experiment/common-faults/fault-impact.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
+import { runFaultStage } from "./fault-stage.ts";
+import type { Deployment } from "./deployment.ts";
+import { type Evaluation, evaluateQuestion, type InterimListeners, NothingKnownError } from "./evaluation.ts";
+import { BATTERIES } from "./power-plan.ts";
+import { buildQuestion, withPowerPlan } from "./question.ts";
+import type { StageRunner } from "./stages.ts";
+import { testSensitivity, type Variation } from "./sensitivity.ts";
+
+/** A recommendation with its supporting analyses. */
+export interface AdviceResult extends Evaluation {
+  /**
+   * The result with battery-powered relays, if mains power was unspecified. `unknown` if time ran out; `undefined` if not asked for or
+   * irrelevant.
+   */
+  readonly withoutSockets: Evaluation | "unknown" | undefined;
+  /** Results of the sensitivity analysis. */
+  readonly variations: readonly Variation[];
+  /** Results under faults; absent if time ran out. */
+  readonly broken?: FaultImpactReport | undefined;
+  /** Marks an interim result. */
+  readonly isOnTheWay?: true;
+}
+
+export interface AdviceRequest extends InterimListeners<AdviceResult> {
+  readonly deployment: Deployment;
+  /** Share of the alarms that may be missed. */
+  readonly mayMiss: number;
+}
+
+/** Base name of the scenario and results for battery-powered relays. */
+const NO_MAINS_NAME = "without-sockets";
+
+/**
+ * Finds the best protocol for a log. The simulations depend only on the log and the deployment, so a final answer is the same on every
+ * machine.
+ * @param drafted scenario for the log; its paths are relative to the scenarios of `runs`
+ * @throws {ScenarioError | NothingKnownError}, and errors of `runs`
+ */
+export async function computeAdvice(
+  drafted: FreeSettings,
+  asked: AdviceRequest,
+  runs: StageRunner,
+): Promise<AdviceResult> {
+  const { deployment, mayMiss, onFirst, onSoFar } = asked;
+  const question = buildQuestion(drafted, deployment, runs.fileOf("judge"), mayMiss);
+  const isOpen = deployment.sockets === undefined && question.plant.kind === "sockets";
+  const soFar = (judged: Evaluation): AdviceResult => {
+    return { ...judged, withoutSockets: isOpen ? "unknown" : undefined, variations: [], isOnTheWay: true };
+  };
+  const first = await evaluateQuestion(question, runs, {
+    onFirst: (judged) => onFirst?.(soFar(judged)),
+    ...(onSoFar && { onSoFar: (judged) => onSoFar(soFar(judged)) }),
+  });
+  onSoFar?.(soFar(first));
+  const withoutSockets = isOpen ? await evaluateOnBatteries(first, runs) : undefined;
+  const isFinal = first.missing === undefined && !runs.isOver;
+  const variations = isFinal ? await testSensitivity(first, { question, deployment, part: first.part, runs }) : [];
+  const broken =
+    isFinal && !runs.isOver ? await runFaultStage(first, estimateEffort(first, variations), runs) : undefined;
+  return { ...first, withoutSockets, variations, broken };
+}
+
+/** Lower bound on the work so far, in units of one confirmation run. */
+function estimateEffort({ tried, triedForS, study, best }: Evaluation, variations: readonly Variation[]): number {
+  const judging = study.arms.reduce((sum, { worlds }) => sum + worlds.filter((world) => world !== undefined).length, 0);
+  return (tried * triedForS) / study.durationS + judging + variations.length * best.length;
+}
+
+/** Repeats the evaluation with battery-powered relays in the remaining time. */
+async function evaluateOnBatteries({ question }: Evaluation, runs: StageRunner): Promise<Evaluation | "unknown"> {
+  if (runs.isOver) return "unknown";
+  try {
+    return await evaluateQuestion(withPowerPlan(question, BATTERIES), runs.asideFor(NO_MAINS_NAME));
+  } catch (error) {
+    if (error instanceof NothingKnownError) return "unknown";
+    throw error;
+  }
+}

@@ -1,0 +1,49 @@
+/** Network lifetime as the criterion for ranking radios. */
+import type { Arm, Measures } from "../../../experiment/sweep/study.ts";
+import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS, lifeYears, worstLifeYears } from "../../../verdict/cost-metric.ts";
+import { findIneligibleArms } from "../../../verdict/ranking.ts";
+import { medianOverRuns } from "../../../verdict/quartiles.ts";
+
+/** The result of a network with one radio. */
+export interface Lifetime {
+  /** Whether it delivers and stays within the limit on missed alarms. */
+  readonly doesWork: boolean;
+  /** Time to first node death in the median run, capped at the reporting limit. */
+  readonly years: number;
+  /** The same with all unspecified parameters at their worst. */
+  readonly worstYears: number;
+}
+
+export const NO_LIFETIME: Lifetime = { doesWork: false, years: 0, worstYears: 0 };
+
+/** Whether a lifetime is at the reporting limit. The ten-year shelf life has no leap days. */
+export function isCutOff(years: number): boolean {
+  return years > 0.99 * LIFE_HORIZON_YEARS;
+}
+
+/**
+ * Computes an arm's lifetime.
+ * @param world index of a run; by default the median of all
+ */
+export function armLifetime(arm: Arm, mayMiss: number, world?: number): Lifetime {
+  const worlds = arm.worlds.filter((_, i) => world === undefined || world === i);
+  const typical = (of: (one: Measures) => number | undefined) =>
+    medianOverRuns({ worlds }, (one) => Math.min(LIFE_HORIZON_YEARS, of(one) ?? LIFE_HORIZON_YEARS));
+  const years = typical(lifeYears);
+  if (years === undefined) return NO_LIFETIME;
+  return {
+    doesWork: !findIneligibleArms([arm], mayMiss).has(arm),
+    years,
+    worstYears: Math.min(years, typical(worstLifeYears)!),
+  };
+}
+
+/** Negative if `a` is better, 0 if within the margin. Ranks by reliability target, then lifetime, then worst-case lifetime. */
+export function compareLifetimes(a: Lifetime, b: Lifetime, margin = EQUIVALENCE_MARGIN): number {
+  if (a.doesWork !== b.doesWork) return a.doesWork ? -1 : 1;
+  return longer(a.years, b.years, margin) || longer(a.worstYears, b.worstYears, margin);
+}
+
+function longer(a: number, b: number, margin: number): number {
+  return Math.abs(a - b) <= margin * Math.max(a, b) ? 0 : b - a;
+}

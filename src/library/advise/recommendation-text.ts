@@ -1,0 +1,244 @@
+/** Text of a protocol recommendation, shared by the terminal and the report page. */
+import { count, duration, formatCoarseDuration } from "../../../reports/number-format.ts";
+import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
+import {
+  CONGESTED,
+  capital,
+  costClause,
+  formatCostRange,
+  formatShare,
+  joinList,
+  lifeAssumptions,
+  missedClause,
+  STALE_S,
+  worstCaseNote,
+} from "../../../reports/protocols/metric-text.ts";
+import type { StudyAdvice } from "../../../reports/study/advice.ts";
+import { alarmLines } from "../../../reports/verdict/alarm-lines.ts";
+import { findingSentence } from "../../../reports/verdict/result-text.ts";
+import type { Study } from "../../experiment/sweep/study.ts";
+import { sideOf } from "../../verdict/contestants.ts";
+import { medianOverRuns, quartiles } from "../../verdict/quartiles.ts";
+import { isSettled } from "../../verdict/conclusion.ts";
+import type { AdviceResult } from "./pipeline.ts";
+import { chosenIn, equalsIn, isAmongEquals, longestAtWorst } from "./equals.ts";
+import { adviceHints } from "./hints.ts";
+import { CLEAR_AFTER, type Evaluation } from "./evaluation.ts";
+import type { Question } from "./question.ts";
+import { type Advice, completedSeeds, type Recommendation } from "./recommendation.ts";
+
+/** Describes the reporting threshold: "changes above 0.5 °C", "every reading". */
+export function thresholdText({ change, further }: Advice, question: Question): string {
+  return [changeText(change, question), ...further].join(" ");
+}
+
+function changeText(change: number | undefined, { sensorUnit, isOfTexts }: Question): string {
+  if (isOfTexts) {
+    if (change === undefined) return "every message";
+    return change === 0 ? "what is not the same" : `what is less alike than ${change}`;
+  }
+  if (change === undefined) return "every reading";
+  return `changes above ${change}${sensorUnit === undefined ? "" : ` ${sensorUnit}`}`;
+}
+
+/** Formats the detection delay, from alarm onset to arrival: "3 s, the slowest 40 s". */
+export function delayText({ arm }: ArmSummary): string {
+  const delays = arm.worlds.flatMap((world) => world?.detectionDelayS ?? []);
+  const typical = quartiles(delays.map(({ p50 }) => p50))?.median;
+  if (typical === undefined) return "-";
+  const all = [typical, Math.max(...delays.map(({ max }) => max))].map((one) => duration(Math.max(1, Math.ceil(one))));
+  return all[0] === all[1] ? all[0]! : `${all[0]}, the slowest ${all[1]}`;
+}
+
+/** Names the nodes that duty-cycle their radios. */
+export function sleepersLabel({ plant }: Question): string {
+  return plant.kind === "sockets" ? "battery nodes" : "nodes";
+}
+
+/** The recommended protocol with its settings and results; the table has the others. */
+export function headlineOf(recommendation: Recommendation, question: Question, missing?: string): string {
+  const { taken, finding, gauge, study, arms, unable } = recommendation;
+  const start = interim(missing, study);
+  if (taken === undefined) return `${start}Nothing is known yet.`;
+  const results = `${costClause(taken, gauge)}, and ${missedClause(taken)}`;
+  const equals = isAmongEquals(recommendation) ? equalsWords(recommendation, question) : undefined;
+  const summaryOf = (id: string) => arms.find(({ arm }) => arm.id === id)!;
+  const comparison = `${findingSentence(finding, ({ id }) => summaryOf(id).label)}.`;
+  const end = warningsOf(taken);
+  if (equals !== undefined) {
+    const choice = isSettled(finding) ? capital(equals) : `So far, ${equals}`;
+    return [`${start}${choice}: ${results}.`, ...laterWords(equalsIn(recommendation)), ...end].join(" ");
+  }
+  if (chosenIn(recommendation).length === 0)
+    return [start + comparison, `With ${taken.label}, ${results}.`, ...end].join(" ");
+  const others = finding.rivals.flatMap(({ arm }) => (arm.id === taken.arm.id ? [] : [summaryOf(arm.id)]));
+  const beside =
+    finding.outcome === "alone" || finding.kind === "batteries"
+      ? [comparison]
+      : others.map(
+          (one) =>
+            `With ${one.label} it is ${formatCostRange(one, gauge)}${unable.has(one) ? `, and ${missedClause(one)}` : ""}.`,
+        );
+  const use = `${start}Use ${taken.label}${setupText(taken, recommendation, question)}: ${results}.`;
+  return [use, ...beside, ...end].join(" ");
+}
+
+/** "MQTT and Resonance are equally good, so take MQTT on …"; `undefined` where the best has no equal. */
+function equalsWords(recommendation: Recommendation, question: Question): string | undefined {
+  const equals = equalsIn(recommendation);
+  const [first, ...others] = equals;
+  if (others.length === 0) return undefined;
+  const chosen = chosenIn(recommendation);
+  const inTable = others.filter((one) => chosen.includes(one) || sideOf(one.arm) !== "other");
+  // Nothing outlasts the battery's shelf life, whatever else one might try.
+  const which =
+    first.isAtShelfLife && equals.length === recommendation.best.length
+      ? "all protocols"
+      : joinList([first, ...(inTable.length > 0 ? inTable : others)].map(({ label }) => label));
+  const why = longestAtWorst(equals, recommendation.gauge).size < equals.length ? "; for the worst case," : ", so";
+  return `${which} are equally good${why} take ${first.label}${setupText(first, recommendation, question)}`;
+}
+
+/** Which of the equals report an alarm, or its end, much later than the first. */
+function laterWords([first, ...others]: readonly ArmSummary[]): readonly string[] {
+  const isLate = ({ arm, staleS = 0 }: ArmSummary) =>
+    staleS >= STALE_S || arm.worlds.some((world) => (world?.detectionDelayS?.max ?? 0) >= STALE_S);
+  const late = isLate(first) ? [] : others.filter(isLate).map(({ label }) => label);
+  return late.length === 0 ? [] : [`With ${joinList(late, "or")}, some alarms are raised or cleared much later.`];
+}
+
+/** Below this PDR the headline mentions it. Own choice. */
+const DELIVERED_WELL = 0.9;
+
+/** What speaks against the protocol to take, each a sentence. */
+function warningsOf({ arm, staleS = 0, delivered }: ArmSummary): readonly string[] {
+  const load = medianOverRuns(arm, ({ channelLoad }) => channelLoad?.max) ?? 0;
+  return [
+    staleS >= STALE_S && `The gateway clears an alarm up to ${formatCoarseDuration(staleS)} after its end.`,
+    delivered < DELIVERED_WELL && `The PDR is only ${formatShare(delivered)}.`,
+    load > CONGESTED && `The channel is congested: its load reaches ${formatShare(Math.min(1, load))}.`,
+  ].filter((one) => one !== false);
+}
+
+/** The same, or a short sentence for a network with mains-powered relays and one for a network without them; first, how little it rests on. */
+export function fullHeadline(advised: AdviceResult): string {
+  return `${shortLogNote(advised.question)}${headlineForAll(advised)}`;
+}
+
+function headlineForAll(advised: AdviceResult): string {
+  const { question, missing, withoutSockets, study } = advised;
+  if (withoutSockets === undefined) return headlineOf(advised, question, missing);
+  const start = interim(missing, study);
+  const choice = choiceText(advised);
+  if (withoutSockets === "unknown")
+    return `${start}With mains-powered relays, ${choice}. The best choice without them is not known yet.`;
+  const other = choiceText(withoutSockets);
+  if (choice === other) return `${start}With or without mains-powered relays, ${choice}.`;
+  return `${start}With mains-powered relays, ${choice}. Without, ${other}.`;
+}
+
+/** What a short headline leaves out: how the choice is to be set with mains-powered relays and without, a sentence each; else nothing. */
+export function settingSentences(advised: AdviceResult): readonly string[] {
+  const { withoutSockets } = advised;
+  if (withoutSockets === undefined) return [];
+  const own = settingText(advised);
+  const other = withoutSockets === "unknown" ? undefined : settingText(withoutSockets);
+  if (own === other) return own === undefined ? [] : [`${capital(own)}.`];
+  return [
+    ...(own === undefined ? [] : [`With mains-powered relays, ${own}.`]),
+    ...(other === undefined ? [] : [`Without, ${other}.`]),
+  ];
+}
+
+function interim(missing: string | undefined, study: Study): string {
+  if (missing === undefined) return "";
+  const done = completedSeeds(study);
+  const why = done < CLEAR_AFTER ? missing : `${count(done)} simulations were not enough to be sure`;
+  return `Interim answer: ${why}. `;
+}
+
+/** A log with fewer readings is not representative. Our choice. */
+const MIN_READINGS = 50;
+
+/** Warns that the log is too short (with a trailing space); otherwise "". */
+export function shortLogNote({ readings, isOfTexts }: Question): string {
+  const all = readings.series.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
+  if (all >= MIN_READINGS) return "";
+  const what = isOfTexts ? "message" : "reading";
+  return `The log has only ${count(all)} ${all === 1 ? what : `${what}s`}, so take this as a guess. `;
+}
+
+/** "take MQTT-SN: the network lifetime is 5 years": the rest of a sentence. */
+function choiceText(judged: Evaluation): string {
+  const { best, finding, gauge } = judged;
+  const first = best[0]!;
+  const cost = costClause(first, gauge);
+  if (settingText(judged) !== undefined) return `take ${first.label}: ${cost}`;
+  if (finding.outcome === "none") return "no protocol meets the reliability target";
+  return `it is not certain which is best; with ${first.label}, ${cost}`;
+}
+
+/** "use MQTT-SN on Thread or Zigbee nodes, report changes above 0.5 °C and poll every 4 min"; `undefined` where nothing is recommended. */
+function settingText(judged: Evaluation): string | undefined {
+  const { question } = judged;
+  const [chosen] = chosenIn(judged);
+  return equalsWords(judged, question) ?? (chosen && `use ${chosen.label}${setupText(chosen, judged, question)}`);
+}
+
+/** " on Thread or Zigbee nodes, report changes above 0.5 °C and poll every 4 min". */
+function setupText(one: ArmSummary, { adviceFor }: Recommendation, question: Question): string {
+  const advice = adviceFor(one);
+  return ` on ${question.plant.hardware}, ${question.isOfTexts ? "send" : "report"} ${thresholdText(advice, question)} and ${advice.radio}`;
+}
+
+/** The preliminary result, shown while further runs confirm it. */
+export function previewText({ best, gauge }: Recommendation): string {
+  const [first] = best;
+  return first === undefined
+    ? ""
+    : `First look: with ${first.label}, ${costClause(first, gauge)}. More simulations make sure.`;
+}
+
+/** Lists the defaults assumed for nodes and batteries. */
+export function assumptionLines(advised: AdviceResult, assumed: readonly string[]): readonly string[] {
+  const { leavesOpen = [] } = advised.study;
+  const chosen = chosenIn(advised);
+  const range = worstCaseNote(chosen.length > 0 ? chosen : advised.best.slice(0, 1), leavesOpen);
+  const ofLives = range === undefined ? lifeAssumptions(leavesOpen) : `Lifetimes are ${range}.`;
+  return [
+    ...(assumed.length === 0 ? [] : [`Assumed: ${assumed.join(", ")}.`]),
+    ...(ofLives === undefined ? [] : [ofLives]),
+  ];
+}
+
+/** Alarms listed on a page. */
+const MAX_ALARMS = 10;
+
+/**
+ * Builds the advice section of the report page.
+ * @param assumed defaults that were applied, as short phrases
+ */
+export function buildPageAdvice(advised: AdviceResult, assumed: readonly string[]): StudyAdvice {
+  const { answer, alarms, best, taken, question, missing, adviceFor } = advised;
+  return {
+    headline: fullHeadline(advised),
+    sentences: [
+      ...settingSentences(advised),
+      ...alarmLines(alarms, MAX_ALARMS, advised.study.clock, taken?.label),
+      ...adviceHints(advised),
+      ...assumptionLines(advised, assumed),
+    ],
+    confidence: [
+      "The range of missed alarms is a 95 % confidence interval, for alarms like those of the log.",
+      "A range of lifetimes is an anytime-valid 95 % interval, unless it begins at the worst case. Lifetimes within 5 % count as equal.",
+    ],
+    arms: best.map((one) => {
+      const advice = adviceFor(one);
+      const settings = `sends ${thresholdText(advice, question)}, ${sleepersLabel(question)} ${advice.radio}`;
+      return { id: one.arm.id, settings, worlds: one.worlds };
+    }),
+    answer: { ...answer, isSettled: answer.isSettled && missing === undefined },
+    alarms,
+    ...(advised.broken && { broken: advised.broken }),
+  };
+}

@@ -1,0 +1,42 @@
+/** Atomic, streaming file writes. */
+import { open, rename, rm } from "node:fs/promises";
+import { dirname } from "node:path";
+import { threadId } from "node:worker_threads";
+import { makeFolder } from "./fs-helpers.ts";
+import { systemReason } from "./system-reason.ts";
+
+/** A file could not be written. The message is a full sentence. */
+export class FileError extends Error {
+  override readonly name = "FileError";
+}
+
+/**
+ * Writes pieces to a temporary file, then renames it to `file`.
+ * @param signal aborts, leaving any existing file unchanged
+ * @throws {FileError}
+ */
+export async function writeAtomically(
+  file: string,
+  pieces: Iterable<string | Uint8Array>,
+  signal?: AbortSignal,
+): Promise<void> {
+  const part = `${file}.${process.pid}-${threadId}.part`;
+  try {
+    makeFolder(dirname(file));
+    const handle = await open(part, "w");
+    try {
+      for (const piece of pieces) {
+        if (signal?.aborted) return;
+        await handle.writeFile(piece);
+      }
+    } finally {
+      await handle.close();
+    }
+    await rename(part, file);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
+    throw new FileError(`${file} could not be written: ${systemReason(error)}.`);
+  } finally {
+    await rm(part, { force: true }).catch(() => {}); // Do not mask the original error.
+  }
+}

@@ -1,0 +1,185 @@
+/** The recommendation of `resonance cluster` as text: best strategy, its speed, alternatives and assumptions. */
+import { count, formatTwoDigits } from "../../../reports/number-format.ts";
+import { capital, joinList } from "../../../reports/protocols/metric-text.ts";
+import type { ClusterResult } from "./results.ts";
+import type { ClusterQuestion, Machine, StrategyKind } from "./strategies.ts";
+import { neededBytes } from "./strategies.ts";
+
+/** Formats a speed: "21 tokens a second". */
+export function formatTokenRate(tokensPerS: number): string {
+  return `${formatTwoDigits(tokensPerS)} tokens a second`;
+}
+
+/** Formats a size: "39.7 GB". */
+export function formatGigabytes(bytes: number): string {
+  const size = bytes / 1e9;
+  return `${size >= 100 ? count(size) : size.toFixed(1)} GB`;
+}
+
+/** Names a subset of `all`: "the Mac mini M4 and 2 of the 3 Raspberry Pi 5". */
+export function formatMachines(some: readonly Machine[], all: readonly Machine[]): string {
+  const kinds = [...new Set(some.map(({ kind }) => kind))];
+  const words = kinds.map((kind) => {
+    const taken = some.filter((machine) => machine.kind === kind).length;
+    const there = all.filter((machine) => machine.kind === kind).length;
+    if (there === 1) return kind.isNamed ? kind.name : `the ${kind.name}`;
+    if (taken === 1) return `one ${kind.name}`;
+    return taken === there ? `the ${there} ${kind.name}` : `${taken} of the ${there} ${kind.name}`;
+  });
+  return joinList(words);
+}
+
+/**
+ * Speed-up that justifies a more complex strategy. Our choice: two thirds of published clusters were predicted within this factor, and most
+ * of the others were slower than predicted.
+ */
+const MIN_SPEEDUP = 1.2;
+/** Copies come first: they need little or no batching across users. */
+const SIMPLEST_FIRST: readonly StrategyKind[] = ["copies", "alone", "pipeline", "tensor", "8-bit", "json"];
+/** A longer time to first token is mentioned. Our choice. */
+const SLOW_FIRST_TOKEN_S = 10;
+
+/**
+ * Chooses the simplest strategy that is nearly as fast as the fastest.
+ * @param results fastest first
+ */
+export function chooseStrategy(results: readonly ClusterResult[]): ClusterResult {
+  const candidates = results.filter(({ answerS }) => answerS <= MIN_SPEEDUP * results[0]!.answerS);
+  return candidates.toSorted((one, other) => SIMPLEST_FIRST.indexOf(one.kind) - SIMPLEST_FIRST.indexOf(other.kind))[0]!;
+}
+
+/**
+ * Formats the recommendation as sentences.
+ * @param results fastest first
+ */
+export function formatRecommendation(question: ClusterQuestion, results: readonly ClusterResult[]): readonly string[] {
+  const { machines, talk } = question;
+  const best = chooseStrategy(results);
+  const isSlow = best.firstTokenS > SLOW_FIRST_TOKEN_S;
+  return [
+    headline(question, best),
+    ...(machines.length === 1 ? [] : describeAlternatives(question, results, best)),
+    ...(isSlow
+      ? [`To read a question of ${talk.prompt} tokens takes ${formatTwoDigits(best.firstTokenS)} s first.`]
+      : []),
+  ];
+}
+
+function headline({ machines, network, users, model }: ClusterQuestion, best: ClusterResult): string {
+  const who = formatMachines(machinesUsed(best), machines);
+  const speed = `${isOptimistic(best) ? "up to " : ""}${formatTokenRate(best.tokensPerS)}${users > 1 ? ` for ${users} users together` : ""}`;
+  if (machines.length === 1) return `${model.name} on ${who}: ${speed}.`;
+  if (best.kind === "alone") return `Use ${who} alone: ${speed}.`;
+  if (best.kind === "copies") return `Run a copy of the model on each machine, and share the users out: ${speed}.`;
+  const how = best.kind === "tensor" ? "Split every layer between" : "Share the layers out among";
+  return `${how} ${who}: ${speed} over ${network.name}.`;
+}
+
+/** Whether published implementations mostly fall short of the prediction: tensor parallelism and batching. */
+function isOptimistic({ kind, way }: ClusterResult): boolean {
+  return kind === "tensor" || way.parts.some(({ split }) => split.batch > 1);
+}
+
+function describeAlternatives(
+  question: ClusterQuestion,
+  results: readonly ClusterResult[],
+  best: ClusterResult,
+): readonly string[] {
+  const { machines, network, model } = question;
+  const alone = results.find(({ kind }) => kind === "alone");
+  const aloneText =
+    alone && `${capital(formatMachines(machinesUsed(alone), machines))} alone: ${formatTwoDigits(alone.tokensPerS)}.`;
+  const copies = results.find(({ kind }) => kind === "copies");
+  if (best.kind === "alone")
+    return [
+      ...(copies === undefined
+        ? []
+        : [
+            `With a copy on each machine: ${formatTwoDigits(copies.tokensPerS)}, and answers begin after ${formatTwoDigits(copies.firstTokenS)} instead of ${formatTwoDigits(best.firstTokenS)} s.`,
+          ]),
+      ...describeDistributed(question, results, best),
+    ];
+  if (best.kind === "copies") {
+    const shared = findDistributedResult(question, results);
+    const over =
+      shared && `One copy shared out among ${formatMachines(machinesUsed(shared), machines)} over ${network.name}`;
+    return [aloneText, over && `${over}: ${formatTwoDigits(shared.tokensPerS)}.`].filter((one) => one !== undefined);
+  }
+  if (aloneText !== undefined) return [aloneText];
+  const most = Math.max(...machines.map(({ memoryBytes }) => memoryBytes));
+  const other = results.find(({ kind }) => kind !== best.kind && (kind === "tensor" || kind === "pipeline"));
+  const how = other?.kind === "tensor" ? "With every layer split" : "With whole layers on each";
+  return [
+    `No machine holds ${model.name} alone: it takes ${formatGigabytes(neededBytes(question))}, and there are at most ${formatGigabytes(most)}.`,
+    ...(other === undefined ? [] : [`${how}: ${formatTwoDigits(other.tokensPerS)}.`]),
+  ];
+}
+
+/** Describes distribution when it gains little or nothing, and when it would help. */
+function describeDistributed(
+  question: ClusterQuestion,
+  results: readonly ClusterResult[],
+  best: ClusterResult,
+): readonly string[] {
+  const { machines, network, users } = question;
+  const shared = findDistributedResult(question, results);
+  if (shared === undefined) return [];
+  const own = machinesUsed(best);
+  const rest = machinesUsed(shared).filter((machine) => !own.includes(machine));
+  const isWithBest = rest.length < machinesUsed(shared).length;
+  const who = isWithBest
+    ? `with ${formatOtherMachines(rest, machines)}`
+    : `among ${formatMachines(machinesUsed(shared), machines)}`;
+  const isForMany = users === 1 && machines.filter(({ kind }) => kind === own[0]!.kind).length > 1;
+  const isFaster = shared.tokensPerS > best.tokensPerS;
+  return [
+    `Shared ${who} over ${network.name}: ${formatTwoDigits(shared.tokensPerS)}${isFaster ? ", too little more to count on" : ""}.`,
+    `More machines help with models that do not fit ${formatMachines(own, machines)}${isForMany ? ", and with several users at a time" : ""}.`,
+  ];
+}
+
+/** The fastest distributed strategy, preferring one that uses all machines. */
+function findDistributedResult(
+  { machines }: ClusterQuestion,
+  results: readonly ClusterResult[],
+): ClusterResult | undefined {
+  const shared = results.filter(({ kind }) => kind === "pipeline" || kind === "tensor");
+  return shared.find((one) => machinesUsed(one).length === machines.length) ?? shared[0];
+}
+
+/** "the 2 Raspberry Pi 5", "the 9 others". */
+function formatOtherMachines(rest: readonly Machine[], all: readonly Machine[]): string {
+  const kinds = new Set(rest.map(({ kind }) => kind));
+  const isWhole = all.every((machine) => !kinds.has(machine.kind) || rest.includes(machine));
+  if (isWhole) return formatMachines(rest, all);
+  return rest.length === 1 ? "the other one" : `the ${rest.length} others`;
+}
+
+/** The machines that a result uses; for copies, one of each kind. */
+export function machinesUsed({ way }: ClusterResult): readonly Machine[] {
+  return way.parts.flatMap(({ machines }) => machines);
+}
+
+/** Measured on an M1 Pro: 24 tokens a second for one, 71 for eight. */
+const BATCHING_ASSUMPTION =
+  "a program that computes the tokens of several users together at full speed (llama.cpp on a Mac writes three times as many for eight users as for one: its pull 10581)";
+
+/** Lists the defaults assumed for options that were not given. */
+export function formatClusterAssumptions(
+  { network, machines, talk, users }: ClusterQuestion,
+  areLengthsGiven: boolean,
+  modelAssumptions: readonly string[] = [],
+): string {
+  const withoutPower = new Set(
+    machines.flatMap(({ kind }) => (kind.isNamed && kind.own?.power === undefined ? [kind.name] : [])),
+  );
+  const assumed = [
+    ...new Set(machines.flatMap(({ kind }) => kind.assumed)),
+    ...modelAssumptions,
+    ...[...withoutPower].map((name) => `that ${name} draws as much as others of its speed`),
+    ...(network.isAssumed && machines.length > 1 ? [`${network.name} between the machines (--network)`] : []),
+    ...(areLengthsGiven ? [] : [`questions and answers of ${talk.prompt} tokens (--prompt, --answer)`]),
+    ...(users > 1 ? [BATCHING_ASSUMPTION] : []),
+  ];
+  return assumed.length === 0 ? "" : `Assumed: ${joinList(assumed)}.`;
+}

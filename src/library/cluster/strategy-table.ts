@@ -1,0 +1,55 @@
+/** The table that compares strategies for running a model. */
+import { formatTwoDigits } from "../../../reports/number-format.ts";
+import { alignedLines } from "../../../reports/terminal-text.ts";
+import type { ClusterResult } from "./results.ts";
+import { formatMachines, machinesUsed } from "./recommendation-text.ts";
+import type { ClusterQuestion } from "./strategies.ts";
+
+const TITLES = ["soonest first", "tokens/s", "first token", "answer", "J a token", "limited by", "layers"];
+
+/** Returns the table's lines. */
+export function formatStrategyTable(question: ClusterQuestion, results: readonly ClusterResult[]): readonly string[] {
+  return alignedLines([
+    TITLES,
+    ...results.map((result) => [
+      formatStrategy(question, result),
+      formatTwoDigits(result.tokensPerS),
+      `${formatTwoDigits(result.firstTokenS)} s`,
+      `${formatTwoDigits(result.answerS)} s`,
+      formatTwoDigits(result.tokenJ),
+      result.limit,
+      formatLayerAssignment(result),
+    ]),
+  ]);
+}
+
+/** Names a strategy: "pipeline of 3, states as JSON". */
+export function formatStrategy({ machines }: ClusterQuestion, result: ClusterResult): string {
+  const used = machinesUsed(result);
+  if (result.kind === "alone") return `${formatMachines(used, used).replace(/^the /u, "")} alone`;
+  if (result.kind === "copies")
+    return `a copy on each of ${result.way.parts.reduce((sum, { times }) => sum + times, 0)}`;
+  const many = used.length === machines.length ? `all ${used.length}` : String(used.length);
+  if (result.kind === "tensor") return `tensor parallelism of ${many}`;
+  const form = { pipeline: "", json: ", states as JSON", "8-bit": ", states in 8 bits" }[result.kind];
+  return `pipeline of ${many}${form}`;
+}
+
+/** Formats the layers per machine: "Raspberry Pi 5 1 + 1, Mac mini M4 30". */
+export function formatLayerAssignment({ kind, way }: ClusterResult): string {
+  const { split, machines } = way.parts[0]!;
+  if (kind === "alone" || kind === "copies") return "all";
+  if (kind === "tensor")
+    return `1/${machines.length} of each on ${formatMachines(machines, machines).replace(/^the /u, "")}`;
+  const byKind = Map.groupBy(
+    machines.map((machine, place) => ({ machine, layers: split.shares[place]!.layers })),
+    ({ machine }) => machine.kind.name,
+  );
+  return [...byKind].map(([name, own]) => `${name} ${formatSum(own.map(({ layers }) => layers))}`).join(", ");
+}
+
+/** "3 + 3 + 2", or "10 × 3". */
+function formatSum(layers: readonly number[]): string {
+  const equal = Map.groupBy(layers, (one) => one);
+  return [...equal].map(([one, all]) => (all.length > 1 ? `${all.length} × ${one}` : String(one))).join(" + ");
+}

@@ -1,0 +1,61 @@
+/** Parses `--alarm` (">62 °C", "<5 °C or >30 °C", "10 °C in 15 min") and checks the rule against a log. */
+import { LogError } from "../../files/log/log-error.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
+import { parseQuantity } from "../../scenario/quantity.ts";
+import { normalizeDecimalCommas } from "./parse-amounts.ts";
+
+/** The accepted syntax, for error messages. */
+export const ALARM_EXPECTED = 'a limit such as ">62 °C" or "<5 °C or >30 °C", or a change such as "10 °C in 15 min"';
+
+/** An alarm rule in scenario form, with its unit. */
+export interface ParsedAlarm {
+  readonly rule: FreeSettings;
+  readonly unit: string | undefined;
+}
+
+export function parseAlarmOption(typed: string): ParsedAlarm | undefined {
+  const text = normalizeDecimalCommas(typed);
+  const change = /^±?\s*(.+?)\s+(?:in|within)\s+(.+)$/iu.exec(text.trim());
+  if (change !== null) {
+    const [size, time] = [parseQuantity("sensor", change[1]!), parseQuantity("time", change[2]!)];
+    if (!size.ok || !time.ok || size.value <= 0 || time.value <= 0) return undefined;
+    return { rule: { rate: { change: change[1], within: change[2] } }, unit: size.unit };
+  }
+  const limits = text.split(/\s+or\s+|,/iu).map(parseLimit);
+  const [above, below] = (["above", "below"] as const).map((side) => limits.filter((one) => one?.side === side));
+  if (limits.includes(undefined) || above!.length > 1 || below!.length > 1) return undefined;
+  const [high, low] = [above![0], below![0]];
+  const unit = high?.unit ?? low?.unit;
+  if (high !== undefined && low !== undefined) {
+    const fits = low.value < high.value && (low.unit ?? unit) === (high.unit ?? unit);
+    const written = (value: number) => (unit === undefined ? value : `${value} ${unit}`);
+    return fits ? { rule: { outside: [written(low.value), written(high.value)] }, unit } : undefined;
+  }
+  const one = (high ?? low)!;
+  return { rule: { [one.side]: one.unit === undefined ? one.value : `${one.value} ${one.unit}` }, unit };
+}
+
+function parseLimit(text: string) {
+  const match = /^\s*(>=?|≥|above|over|<=?|≤|below|under)\s*(.+)$/iu.exec(text);
+  const limit = match === null ? undefined : parseQuantity("sensor", match[2]!);
+  if (match === null || !limit?.ok) return undefined;
+  const side = /^(>|≥|above|over)/iu.test(match[1]!) ? ("above" as const) : ("below" as const);
+  return { side, value: limit.value, unit: limit.unit };
+}
+
+/** Error for an alarm whose unit differs from the log's `unit`. */
+export function alarmUnitError(alarmUnit: string, unit: string): LogError {
+  return new LogError({
+    path: "alarm",
+    cause: `--alarm is in ${alarmUnit}, the log in ${unit}`,
+    cure: `Give the alarm in ${unit}; or, if the log is in ${alarmUnit}, --unit "${alarmUnit}"`,
+  });
+}
+
+export function textLogAlarmError(log: string): LogError {
+  return new LogError({
+    path: "alarm",
+    cause: `--alarm is a limit of readings, and ${log} holds texts`,
+    cure: "Name the column that marks what must not be missed with --event instead",
+  });
+}

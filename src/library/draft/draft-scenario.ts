@@ -1,0 +1,102 @@
+/** Drafts a runnable scenario from a sensor log. */
+import { relative, resolve, sep } from "node:path";
+import { detectLog } from "../../files/log/detect-log.ts";
+import { detectTextLog } from "../../files/log/detect-text-log.ts";
+import type { PriorityColumn } from "../../files/log/text-columns.ts";
+import type { LogHints } from "../../files/log/log-hints.ts";
+import { baseName } from "../../files/recording/windows-file.ts";
+import { type LogText, toLogText } from "../../files/table/sample.ts";
+import { parseQuantity } from "../../scenario/quantity.ts";
+import { alarmUnitError, type ParsedAlarm, textLogAlarmError } from "./alarm-option.ts";
+import { formatLogSummary, summarizeLog } from "./log-summary.ts";
+import { draftTextScenario, type LogProperties, renderNumericScenario, SHARED_LOG_NODES } from "./scenario-template.ts";
+import { findValueRange, suggestSettings, type ValueRange } from "./suggest-settings.ts";
+
+const US_PER_S = 1e6;
+
+export interface DraftOptions {
+  /** Whether these columns will each be read as a node afterwards, so that no note need suggest it. */
+  readonly readsAll?: (alike: readonly string[]) => boolean;
+  readonly wishes?: LogHints | undefined;
+  /** The unit of the readings. */
+  readonly unit: string | undefined;
+  /** Default: example limits that the log reaches. */
+  readonly alarm?: ParsedAlarm | undefined;
+  /** The folder that will hold the scenario. */
+  readonly folder: string;
+}
+
+/** The range of one node's readings. */
+export interface NodeRange extends ValueRange {
+  readonly node: string;
+}
+
+/** A drafted scenario, with notes on its log. */
+export interface ScenarioDraft {
+  readonly text: string;
+  /** A summary of the log, then any warnings. */
+  readonly sentences: readonly string[];
+  /** One per node named in the log. */
+  readonly ranges: readonly NodeRange[];
+  /** Over the whole log; `undefined` for text logs. */
+  readonly extremes?: ValueRange;
+  /** Text logs: a column that may mark events, if no event values were given. */
+  readonly priority?: PriorityColumn | undefined;
+  /** Columns that may be separate sensors, of which only the first is read. */
+  readonly alike: readonly string[];
+}
+
+/**
+ * Drafts a scenario for the log at path `file`.
+ * @throws {SettingError} if the log cannot be replayed
+ */
+export function draftScenario(file: string, log: LogText | string, options: DraftOptions): ScenarioDraft {
+  const fileName = baseName(file);
+  const content = typeof log === "string" ? toLogText(log) : log;
+  const path = relative(options.folder, resolve(file)).split(sep).join("/");
+  const texts = detectTextLog(content, fileName, options.wishes);
+  if (texts !== undefined) {
+    if (options.alarm !== undefined) throw textLogAlarmError(fileName);
+    return { ...draftTextScenario(texts, path), ranges: [], alike: [] };
+  }
+  const settled = detectLog(content, fileName, options.wishes);
+  const { columns, format, rows, otherValues } = settled;
+  const { nodes, periodUs } = settled.recordings;
+  // A single-sensor log is shared by all nodes, even if it names the sensor.
+  const node = nodes.length > 1 ? columns.node : undefined;
+  const lastUs = nodes.reduce((latest, { timesUs }) => Math.max(latest, timesUs.at(-1)!), 0);
+  const isOneColumn = options.readsAll?.(settled.alikeValues) !== true;
+  const summary = summarizeLog(isOneColumn ? settled : { ...settled, alikeValues: [] });
+  const facts: LogProperties = {
+    fileName,
+    path,
+    columns: { ...columns, node },
+    format,
+    otherValues,
+    nodeNames: rows.nodeNames ?? [],
+    isShared: nodes.length === 1,
+    nodes: nodes.length === 1 ? SHARED_LOG_NODES : nodes.length,
+    rows: rows.values.length,
+    spanS: lastUs / US_PER_S,
+    periodS: periodUs / US_PER_S,
+  };
+  const { alarm } = options;
+  const unit = options.unit ?? usableUnit(settled.unit) ?? alarm?.unit;
+  if (alarm?.unit !== undefined && alarm.unit !== unit) throw alarmUnitError(alarm.unit, unit!);
+  const suggestion = suggestSettings(nodes.map(({ values }) => values));
+  const text = renderNumericScenario(facts, suggestion, { unit, alarm: alarm?.rule });
+  return {
+    text,
+    sentences: [formatLogSummary(summary), ...summary.warnings.map((warning) => `Note: ${warning}`)],
+    alike: settled.alikeValues,
+    ranges: (rows.nodeNames ?? []).map((node, at) => ({ node, ...findValueRange([nodes[at]!.values]) })),
+    extremes: findValueRange([rows.values]),
+  };
+}
+
+/** Normalises a unit; `undefined` if scenarios cannot parse it. */
+function usableUnit(unit: string | undefined): string | undefined {
+  if (unit === undefined) return undefined;
+  const short = unit.replace(/^deg(?:rees?)?\.?\s?([CF])$/i, (_, letter: string) => `°${letter.toUpperCase()}`);
+  return parseQuantity("sensor", `1 ${short}`).ok ? short : undefined;
+}

@@ -1,0 +1,59 @@
+/** Reports how a log is parsed, for `resonance inspect`. */
+import { findGaps, traceWarnings } from "../../../models/sensor/csv/csv-warnings.ts";
+import { ABSENT_PERIODS } from "../../../models/sensor/csv/log-sensor.ts";
+import { count } from "../../../reports/number-format.ts";
+import { printable } from "../../../reports/terminal-text.ts";
+import { type DetectedLog, detectLog } from "../../files/log/detect-log.ts";
+import { detectTextLog } from "../../files/log/detect-text-log.ts";
+import type { LogHints } from "../../files/log/log-hints.ts";
+import type { LogText } from "../../files/table/sample.ts";
+import {
+  formatLogSummary,
+  formatLogTime,
+  formatValueColumns,
+  type LogSummary,
+  summarizeLog,
+  timeKind,
+} from "./log-summary.ts";
+import { inspectTextLog, type TextLogInspection } from "./text-log-summary.ts";
+
+/**
+ * Summarises a numeric or text log.
+ * @throws {SettingError} if the log is unreadable or ambiguous
+ */
+export function inspectLogText(log: LogText, fileName: string, wishes: LogHints): LogSummary | TextLogInspection {
+  const texts = detectTextLog(log, fileName, wishes);
+  return texts === undefined ? inspectReadings(detectLog(log, fileName, wishes)) : inspectTextLog(texts);
+}
+
+function inspectReadings(settled: DetectedLog): LogSummary {
+  const { fileName, rows, recordings } = settled;
+  const gaps = findGaps(recordings, ABSENT_PERIODS * recordings.periodUs);
+  const warnings = traceWarnings({ fileName, rows, recordings, gaps, listed: undefined, traces: [], noun: "reading" });
+  return summarizeLog(settled, warnings);
+}
+
+/** Formats the summary line, followed by the columns it is based on. */
+export function formatLogInspection(log: LogSummary): string {
+  const { time, timeForm, zone, unit, node, nodes, otherValues, first, last } = log;
+  const kind = timeKind(log);
+  const at = (one: typeof first) =>
+    `${one.value} at ${formatLogTime(one.time, kind)}${one.node === null ? "" : ` (${one.node})`}`;
+  const lines = [
+    ["time", `${time} (${timeForm}${kind !== "instant" ? "" : `; ${zone === null ? "UTC" : zone.join(", ")}`})`],
+    [
+      "reading",
+      `${formatValueColumns(log)}${unit === null ? "" : ` in ${unit}`}${log.metric === null ? "" : ` of ${log.metric}`}`,
+    ],
+    ...(otherValues.length === 0 ? [] : [["or", `${otherValues.slice(0, 12).join(", ")} (--value)`]]),
+    [
+      "nodes",
+      nodes.length === 0
+        ? "not told apart"
+        : `${count(nodes.length)} by ${node ?? "column"}: ${nodes.slice(0, 8).join(", ")}${nodes.length > 8 ? " …" : ""}`,
+    ],
+    ["first", at(first)],
+    ["last", at(last)],
+  ];
+  return `${formatLogSummary(log)}\n${lines.map(([name, text]) => `  ${name!.padEnd(8)} ${printable(text!)}\n`).join("")}`;
+}

@@ -1,0 +1,292 @@
+/** YAML templates of the scenarios drafted for numeric and text logs. Their comments explain each guessed value. */
+import { count, duration } from "../../../reports/number-format.ts";
+import type { DetectedTextLog } from "../../files/log/detect-text-log.ts";
+import type { TableFormat } from "../../files/table/format.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
+import type { SuggestedLimits, SuggestedSettings } from "./suggest-settings.ts";
+import { formatMessageSummary, formatPriorityPrompt, inspectTextLog } from "./text-log-summary.ts";
+
+export interface LogProperties {
+  readonly fileName: string;
+  /** Relative to the scenario's folder. */
+  readonly path: string;
+  readonly columns: { readonly timestamp: string; readonly value: string; readonly node: string | undefined };
+  readonly format: TableFormat;
+  /** Other numeric columns. */
+  readonly otherValues: readonly string[];
+  readonly nodeNames: readonly string[];
+  /** The log is of one sensor, so all nodes share its readings. */
+  readonly isShared: boolean;
+  /** Number of nodes in the scenario. */
+  readonly nodes: number;
+  readonly rows: number;
+  readonly spanS: number;
+  readonly periodS: number;
+}
+
+/** Total over all nodes: about half a minute of computing on a typical machine. */
+const MAX_FIRST_RUN_SAMPLES = 250_000;
+const HOUR_S = 3600;
+const DAY_S = 24 * HOUR_S;
+
+export interface TemplateOptions {
+  readonly unit: string | undefined;
+  /** The alarm rule in scenario form; `undefined` for example limits that the log reaches. */
+  readonly alarm: FreeSettings | undefined;
+}
+
+/** Renders the scenario for a numeric log. */
+export function renderNumericScenario(
+  log: LogProperties,
+  suggestion: SuggestedSettings,
+  { unit, alarm }: TemplateOptions,
+): string {
+  const { fileName, rows, spanS, periodS } = log;
+  const value = (one: number) => (unit === undefined ? String(one) : `${one} ${unit}`);
+  const { range, tolerance, threshold, dimensions } = suggestion;
+  return `# A first scenario for ${printable(fileName)}: ${count(rows)} readings over ${duration(spanS)}, one every ${duration(periodS)}.
+# Comments say why a value was chosen. Adjust the values to your deployment; "resonance list" shows all settings.
+title: ${formatYamlString(`Is MQTT or Resonance better for ${printable(fileName)}?`)}
+seed: "1"
+${durationLine(log)}
+
+# Board, distances and battery are not in the log: replace these examples with yours ("resonance list boards").
+${nodesComment(log)}
+${deploymentLines(log.isShared ? log.nodes : undefined)}
+
+${sensorLines(log)}
+
+${alarm === undefined ? audienceLines(log, suggestion, value) : givenAudienceLines(log, suggestion, value, alarm)}
+
+# For Resonance: all readings of the log, and a tenth to spare on either side. Values outside it are indistinguishable.
+${dimensions === undefined ? "" : `# This many dimensions resolve ${value(tolerance)} in this range; they make longer messages.\n`}encoder: { kind: level-hdc, range: [${value(range[0])}, ${value(range[1])}]${dimensions === undefined ? "" : `, dimensions: ${dimensions}`} }
+
+# What is compared: to send every reading; to send changes of more than the tolerance; and Resonance, as sensitive as that
+# (${threshold} of the encoder's range is ${value(tolerance)}).
+protocols:
+  mqtt:
+  mqtt-deadband: { delta: ${value(tolerance)}, payload: compact }
+  mqtt-sn: { delta: ${value(tolerance)}, payload: compact }
+  deadband: { delta: ${value(tolerance)} }
+  resonance: { threshold: ${threshold}, route: flood }
+  resonance-tree: { kind: resonance, threshold: ${threshold}, route: tree }
+`;
+}
+
+/**
+ * Renders example settings for nodes, radio, channel and battery.
+ * @param count number of nodes; `undefined` for as many as in the log
+ */
+function deploymentLines(count: number | undefined): string {
+  return `nodes:
+${
+  count === undefined
+    ? ""
+    : `  count: ${count}
+`
+}  board: nrf52840
+  gateways: 1
+  placement: { kind: grid, spacing: 25 m }
+  mains: relays # relays are mains-powered, as with Thread and Zigbee. If all run on batteries: none
+radio: { kind: ieee802154, txPower: 0 dBm, leaves: { kind: sleepy-leaf, pollInterval: 236 s } } # the others sleep, and poll as often as OpenThread does
+reporting: zigbee2mqtt # reports at least 10 s apart, but alarms at once; a heartbeat every hour
+channel: { pathLoss: { kind: log-distance, exponent: 3.0, shadowing: 4 dB } }
+battery: { kind: linear, capacity: 2000 mAh }`;
+}
+
+/** Runs the whole log unless that would take too long. */
+function durationLine({ nodes, rows, isShared, spanS, periodS }: LogProperties): string {
+  const samples = isShared ? rows * nodes : rows;
+  if (samples <= MAX_FIRST_RUN_SAMPLES) {
+    return `# The run is as long as the log.${spanS > 2 * DAY_S ? " For a first look at less of it: duration: 1 d" : ""}`;
+  }
+  const part = Math.max(periodS, (spanS * MAX_FIRST_RUN_SAMPLES) / samples);
+  const text = part >= 2 * HOUR_S ? `${Math.floor(part / HOUR_S)} h` : `${Math.ceil(part)} s`;
+  return `duration: ${text} # of ${duration(spanS)}: the whole log is ${count(samples)} samples, which takes a while; without this line all of it is run`;
+}
+
+function nodesComment({ columns: { node }, isShared, nodes }: LogProperties): string {
+  return isShared
+    ? `# The log is of one sensor: ${nodes} nodes read it, each from a different offset.`
+    : `# The log has ${count(nodes)} nodes (${node === undefined ? "a column each" : `column ${printable(node)}`}). With a greater count, they are copied: count: ${10 * nodes}`;
+}
+
+const TOLERANCE_COMMENT =
+  "Smaller differences than the tolerance count as none: it is one and a half usual steps between readings.";
+
+/** The `audience` section for a user-supplied alarm. */
+function givenAudienceLines(
+  { nodeNames, periodS }: LogProperties,
+  { perNode, tolerance }: SuggestedSettings,
+  value: (one: number) => string,
+  alarm: FreeSettings,
+): string {
+  const own = (perNode ?? []).map(
+    (limits, node) => `    - { node: ${formatYamlString(nodeNames[node]!)}, tolerance: ${value(limits.tolerance)} }`,
+  );
+  return [
+    `# ${TOLERANCE_COMMENT}`,
+    "audience:",
+    "  who: sink # the gateway",
+    `  tolerance: ${value(tolerance)}`,
+    `  alarm: ${formatYamlFlow(alarm)} # as given`,
+    `  grace: ${formatPeriodSetting(periodS)} # an alarm still counts when it arrives up to one reading after the event`,
+    ...(own.length === 0 ? [] : ["  perNode:", ...own]),
+  ].join("\n");
+}
+
+/** Formats a value as one-line YAML. */
+function formatYamlFlow(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatYamlFlow).join(", ")}]`;
+  if (typeof value !== "object" || value === null) return String(value);
+  return `{ ${Object.entries(value)
+    .map(([name, inner]) => `${name}: ${formatYamlFlow(inner)}`)
+    .join(", ")} }`;
+}
+
+/**
+ * The `audience` section with example alarms.
+ * @param value formats a reading with its unit
+ */
+function audienceLines(
+  { nodeNames, periodS }: LogProperties,
+  { common, perNode, tolerance }: SuggestedSettings,
+  value: (one: number) => string,
+): string {
+  const lines = [
+    "# What must not be missed? The log does not define it, so enter the limits that matter to you. These are examples that the log reaches,",
+    "# so that a first run shows what each protocol misses. Smaller differences than the tolerance count as none: it is one and a",
+    "# half usual steps from one reading to the next.",
+    "audience:",
+    "  who: sink # the gateway",
+    `  tolerance: ${value(tolerance)}`,
+    ...(common === undefined
+      ? []
+      : [`  alarm: { above: ${value(common.above)}, example: true } # ${describeEvents(common)}`]),
+    `  grace: ${formatPeriodSetting(periodS)} # an alarm still counts when it arrives up to one reading after the event`,
+  ];
+  if (perNode === undefined) return lines.join("\n");
+  const own = perNode.map(
+    (limits, node) =>
+      `    - { node: ${formatYamlString(nodeNames[node]!)}, tolerance: ${value(limits.tolerance)}, alarm: { above: ${value(limits.above)}, example: true } } # ${describeEvents(limits)}`,
+  );
+  return [...lines, "  perNode: # the nodes' readings lie too far apart for one alarm", ...own].join("\n");
+}
+
+function describeEvents({ share, events, heard }: SuggestedLimits): string {
+  if (events === 0) return "never reached: the log's readings differ by no more than noise";
+  const percent = Number((100 * share).toPrecision(3));
+  const often = events === 1 ? "once" : `${count(events)} times`;
+  const ripples =
+    heard === events ? "" : `, ${events === 1 ? "" : `${count(events - heard)} of them `}by no more than noise`;
+  return `${percent} % of the readings are at or below it; the log goes above it ${often}${ripples}`;
+}
+
+function sensorLines({ path, columns: { timestamp, value, node }, format, otherValues }: LogProperties): string {
+  const others = otherValues.length === 0 ? "" : ` # or: ${otherValues.slice(0, 8).map(printable).join(", ")}`;
+  const lines = [
+    "sensor:",
+    "  kind: csv",
+    `  file: ${formatYamlString(path)}`,
+    `  timestamp: ${formatYamlString(timestamp)}`,
+    `  value: ${formatYamlString(value)}${others}`,
+    ...(node === undefined ? [] : [`  node: ${formatYamlString(node)}`]),
+    `  format: ${formatTableSettings(format)} # how the log is written: "resonance list csv"`,
+    "  # windows: failures.json # if you know when something was wrong: a list of [start, end]; these are then the events",
+  ];
+  return lines.join("\n");
+}
+
+/** Formats the `format` setting, omitting defaults. */
+function formatTableSettings(format: TableFormat): string {
+  const { grouped, order, ...others } = format;
+  const nonDefault = { ...others, ...(grouped && { grouped }), ...(order === "newest-first" && { order }) };
+  const entries = Object.entries(nonDefault).filter(([, value]) => value !== undefined);
+  const text = (value: unknown): string =>
+    typeof value === "string" ? formatYamlString(value) : JSON.stringify(value);
+  return `{ ${entries.map(([name, value]) => `${name}: ${text(value)}`).join(", ")} }`;
+}
+
+/** Formats a period in scenario syntax. */
+function formatPeriodSetting(periodS: number): string {
+  return Number.isInteger(periodS) && periodS % 60 === 0 ? `${periodS / 60} min` : `${periodS} s`;
+}
+
+/** Formats a YAML string, quoted only if necessary. */
+function formatYamlString(text: string): string {
+  const isPlain = /^[A-Za-z][\w./-]*$/.test(text) && !/^(true|false|null|yes|no|on|off|y|n)$/i.test(text);
+  return isPlain ? text : JSON.stringify(text);
+}
+
+/** Replaces control characters and lone surrogates. */
+function printable(text: string): string {
+  return text.replace(/\p{Cc}/gu, " ").toWellFormed();
+}
+
+/** Number of nodes that replay a log without a node column. */
+export const SHARED_LOG_NODES = 8;
+/** The largest threshold that missed only one fault in the shipped scenario of forty machines. */
+const LETTER_GRAM_THRESHOLD = 0.7;
+
+/**
+ * Renders the scenario for a text log, with notes on how the log was parsed.
+ * @param path the log's path relative to the scenario's folder
+ */
+export function draftTextScenario(settled: DetectedTextLog, path: string) {
+  const { fileName, columns, format, rows, recordings, notes, priority, eventValues } = settled;
+  const { nodes, periodUs } = recordings;
+  const isShared = nodes.length === 1;
+  const spanS = nodes.reduce((latest, { timesUs }) => Math.max(latest, timesUs.at(-1)!), 0) / 1e6;
+  const text = `# A first scenario for ${printable(fileName)}: ${count(rows.values.length)} messages over ${duration(spanS)}, one every ${duration(periodUs / 1e6)}.
+# Comments say why a value was chosen. Adjust the values to your deployment; "resonance list" shows all settings.
+title: ${formatYamlString(`Is MQTT or Resonance better for ${printable(fileName)}?`)}
+seed: "1"
+
+# Board, distances and battery are not in the log: replace these examples with yours ("resonance list boards").
+${isShared ? `# The log has no node column: ${SHARED_LOG_NODES} nodes read it, each from a different offset.\n` : ""}${deploymentLines(isShared ? SHARED_LOG_NODES : undefined)}
+
+sensor:
+  kind: text
+  file: ${formatYamlString(path)}
+  timestamp: ${formatYamlString(columns.timestamp)}
+  text: ${formatYamlString(columns.text)}
+${eventLine(settled)}
+${isShared || columns.node === undefined ? "" : `  node: ${formatYamlString(columns.node)}\n`}  format: ${formatTableSettings(format)} # how the log is written: "resonance list text"
+
+audience: { who: sink, grace: ${formatPeriodSetting(periodUs / 1e6)} } # a message still counts when it arrives so long after its event
+
+# Letters need no package. For meanings, of English texts only: { kind: use-lite }, with a threshold of 0.45
+encoder: { kind: letter-grams }
+
+# What is compared: to send every message; to leave out those that are the same letter by letter; and Resonance, which leaves out
+# those that are similar. The higher its threshold, the more it leaves out, real changes too: "resonance encoders" measures how much.
+protocols:
+  mqtt: { payload: compact }
+  mqtt-deadband: { delta: 0, payload: compact }
+${eventValues === undefined ? "" : "  mqtt-urgent: { kind: mqtt, only: urgent, payload: compact } # by priority: those of eventValues alone\n"}  mqtt-sn: { delta: 0, payload: compact }
+  resonance: { threshold: ${LETTER_GRAM_THRESHOLD}, route: flood }
+  resonance-tree: { kind: resonance, threshold: ${LETTER_GRAM_THRESHOLD}, route: tree }
+`;
+  return {
+    text,
+    sentences: [
+      formatMessageSummary(inspectTextLog(settled)),
+      ...(priority === undefined ? [] : [`${formatPriorityPrompt(priority)}.`]),
+      ...notes.map((note) => `Note: ${note}.`),
+    ],
+    priority,
+  };
+}
+
+function eventLine({ columns: { event }, eventValues, priority }: DetectedTextLog): string {
+  if (event !== undefined) {
+    const values =
+      eventValues && `\n  eventValues: [${eventValues.map(formatYamlString).join(", ")}] # the values of it that count`;
+    return `  event: ${formatYamlString(event)} # the topic of a message: these are the events that must not be missed${values ?? ""}`;
+  }
+  if (priority !== undefined) {
+    const values = priority.values.map(formatYamlString).join(", ");
+    return `  # event: ${formatYamlString(priority.column)} # with those of its values that must not be missed; without them missed events are not known\n  # eventValues: [${values}]`;
+  }
+  return "  # event: COLUMN # if a column holds the topic of a message; without it missed events are not known";
+}

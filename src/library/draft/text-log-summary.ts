@@ -1,0 +1,71 @@
+/** Summary of a parsed text log, as a JSON object and as text. */
+import { count } from "../../../reports/number-format.ts";
+import { quotedText } from "../../../sim/base/text-table.ts";
+import type { DetectedTextLog } from "../../files/log/detect-text-log.ts";
+import type { PriorityColumn } from "../../files/log/text-columns.ts";
+import { isSeverity } from "../../files/recording/event-column.ts";
+
+export interface MessageLogSummary {
+  readonly file: string;
+  readonly rows: number;
+  readonly nodes: number;
+  /** Number of distinct texts; `null` for numeric logs. */
+  readonly texts: number | null;
+  /** Rows marked as events; `null` without an event column. */
+  readonly aboutEvents: number | null;
+  /** The first row as text. */
+  readonly first: string;
+}
+
+/** The summary plus the columns used, for `resonance inspect`. */
+export interface TextLogInspection extends MessageLogSummary {
+  readonly columns: DetectedTextLog["columns"];
+  /** Values of the event column that count as events; `null` if not given. */
+  readonly eventValues: readonly string[] | null;
+  /** A column that may mark events, if no event values were given. */
+  readonly priority: PriorityColumn | null;
+}
+
+export function inspectTextLog(settled: DetectedTextLog): TextLogInspection {
+  const { fileName, columns, rows, recordings, different, first, aboutEvents, eventValues, priority } = settled;
+  return {
+    ...{ file: fileName, rows: rows.values.length, nodes: recordings.nodes.length, texts: different },
+    ...{ aboutEvents: columns.event === undefined ? null : aboutEvents, first, columns },
+    ...{ eventValues: eventValues ?? null, priority: priority ?? null },
+  };
+}
+
+/** Formats the summary line, followed by the columns it is based on. */
+export function formatTextLogInspection(inspection: TextLogInspection): string {
+  const { timestamp, text, node, event } = inspection.columns;
+  const { eventValues, priority } = inspection;
+  const values = eventValues === null ? "" : ` = ${eventValues.join(", ")}`;
+  const lines = [
+    ["time", timestamp],
+    ["text", text],
+    ["nodes", node ?? "not told apart; --node COLUMN names the column that does"],
+    ["events", event === undefined ? noEventColumnHint(priority) : `${event}${values}`],
+  ];
+  return `${formatMessageSummary(inspection)}\n${lines.map(([name, column]) => `  ${name!.padEnd(8)} ${column}\n`).join("")}`;
+}
+
+function noEventColumnHint(priority: TextLogInspection["priority"]): string {
+  if (priority !== null) return formatPriorityPrompt(priority);
+  return "no column, such as event, holds the topic of a text, so missed events are not known";
+}
+
+/** Asks which values of a priority column are events, with an example. */
+export function formatPriorityPrompt({ column, values }: PriorityColumn): string {
+  const named = values.map((value) => quotedText(value));
+  const listed = `${named.slice(0, -1).join(", ")} or ${named.at(-1)}`;
+  const example = JSON.stringify(`${column}=${values.find(isSeverity) ?? values[0]}`);
+  return `${quotedText(column)} says ${listed}: which of these must not be missed? Specify it with --event ${example}; until then missed events are not known`;
+}
+
+/** Formats the summary as one sentence. */
+export function formatMessageSummary({ file, rows, nodes, texts, aboutEvents, first }: MessageLogSummary): string {
+  const who = nodes === 1 ? "" : ` of ${count(nodes)} nodes`;
+  const what = texts === null ? `rows${who}` : `messages${who} in ${count(texts)} different texts`;
+  const about = aboutEvents === null ? "" : `, ${count(aboutEvents)} of them about events`;
+  return `${file}: ${count(rows)} ${what}${about}; the first is ${quotedText(first)}.`;
+}

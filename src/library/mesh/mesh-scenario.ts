@@ -1,0 +1,183 @@
+/** Drafts a scenario for an existing mesh. Its comments mark the assumptions that mesh files cannot supply. */
+import type { MeshNode } from "../../files/site/mesh.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
+import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import { toSweptValue } from "../../scenario/sweep/format-value.ts";
+import { toMatchKey } from "../draft/parse-amounts.ts";
+import type { MeshPlan, MeshSystem } from "./mesh-plan.ts";
+
+/** Paths of the mesh's files, as written in the scenario. */
+export interface MeshPaths {
+  /** The main file, with the links if any. */
+  readonly mesh: string;
+  /** A separate file of positions. */
+  readonly places?: string | undefined;
+}
+
+/**
+ * 3GPP's suburban macro cell with both antennas 1 m above the ground, as Meshtastic's own simulator has it (meshtastic/Meshtasticator,
+ * lib/phy.py, model 5), at 868 MHz.
+ */
+const TOWN_PATH_LOSS = { kind: "log-distance", exponent: 4.49, referenceLoss: "147.2 dB", referenceDistance: "1000 m" };
+
+const RADIOS: { readonly [system in MeshSystem]: object } = {
+  meshtastic: { kind: "lora", preset: "LongFast", region: "eu868" },
+  meshcore: { kind: "lora", preset: "MeshCore", region: "eu868" },
+  thread: { kind: "ieee802154" },
+};
+const DEFAULT_BOARDS: { readonly [system in MeshSystem]: string } = {
+  meshtastic: "rak4631",
+  meshcore: "rak4631",
+  thread: "nrf52840",
+};
+
+/** Protocol names in the drafted scenario. */
+export const PERIODIC_ARM = "by-the-clock";
+export const FREQUENT_ARM = "often";
+export const HOURLY_ARM = "hourly";
+export const ON_CHANGE_ARM = "changes";
+export const FEW_RELAYS_ARM = "few-relays";
+export const ONE_ROUTER_ARM = "one-router";
+/** Eight seeds all agree by chance with probability 1/128. Our choice. */
+const SEEDS = 8;
+/**
+ * All Meshtastic presets that fit the European band of 869.4 to 869.65 MHz. The first is the factory default; the last are dropped when
+ * time is short.
+ */
+const PRESETS = ["LongFast", "MediumFast", "MediumSlow", "ShortFast", "ShortSlow", "LongModerate", "LongSlow"] as const;
+
+/** Mesh files specify neither sensors nor alarms. */
+const EXAMPLE_ALARM = { outside: ["11 °C", "19 °C"], lasts: "1 h" } as const;
+export const EXAMPLE_ALARM_NOTE = `The alarms are an example: temperatures below ${EXAMPLE_ALARM.outside[0]} or above ${EXAMPLE_ALARM.outside[1]}, for an hour on average. Put your own into the scenario.`;
+
+export interface MeshScenarioOptions {
+  readonly paths: MeshPaths;
+  readonly title: string;
+  /** Line of sight instead of a town; used only without measured links. */
+  readonly isOpen: boolean;
+  /** Adds an arm in which only these nodes forward. */
+  readonly relays?: readonly string[];
+  /** Adds an arm with this node in Meshtastic's ROUTER role. */
+  readonly router?: string | undefined;
+}
+
+/** Renders a scenario that can be run and swept. */
+export function renderMeshScenario(
+  plan: MeshPlan,
+  { paths, title, isOpen, relays = [], router }: MeshScenarioOptions,
+): string {
+  const { system, hasLinks, gateways, nodes } = plan;
+  const isPlaced = nodes.every(({ place }) => place !== undefined);
+  const places = { kind: "file", path: paths.places ?? paths.mesh };
+  const gatewayNodes = { gatewayNodes: gateways };
+  const lines = [
+    `# Drafted by "resonance advise" from ${JSON.stringify(paths.mesh)}. Adjust the values to your deployment; "resonance list" shows all settings.`,
+    `title: ${toSweptValue(title)}`,
+    'seed: "1"',
+    "duration: 6 h",
+    "",
+    `nodes: ${toSweptValue({
+      ...equipmentSettings(plan),
+      ...(gateways.length > 1 && { gateways: gateways.length }),
+      ...(isPlaced && { placement: hasLinks ? places : { ...places, ...gatewayNodes } }),
+    })}`,
+    `battery: ${toSweptValue(plan.battery)}`,
+    ...(hasLinks ? [`topology: ${toSweptValue({ kind: "file", path: paths.mesh, ...gatewayNodes })}`] : []),
+    `radio: ${toSweptValue(RADIOS[system])}`,
+    ...(hasLinks || isOpen || system === "thread"
+      ? []
+      : [
+          "# No links were measured: this is a flat town, with antennas 1 m above the ground (Meshtasticator, model 5).",
+          `channel: { pathLoss: ${toSweptValue(TOWN_PATH_LOSS)} }`,
+        ]),
+    "",
+    "# The file has no sensor data. As an example: outdoor temperature, with alarms for heat and frost.",
+    `sensor: { kind: episodes, every: 5 min, baseline: 15 °C, noise: 0.3 °C, episode: { every: 12 h, lasts: ${EXAMPLE_ALARM.lasts}, magnitude: [5 °C, 10 °C] } }`,
+    `audience: { who: sink, tolerance: 2 °C, alarm: { outside: [${EXAMPLE_ALARM.outside.join(", ")}], example: true }, grace: 30 min }`,
+    "",
+    "protocols:",
+    ...protocolLines(plan, relays, router),
+    "",
+    ...(system === "meshtastic" ? [`sweep: { radio.preset: [${PRESETS.join(", ")}] }`] : []),
+    `repeat: { seeds: ${SEEDS} }`,
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+/** Board and mains settings from the mesh file. */
+function equipmentSettings({ system, gateways, nodes }: MeshPlan): object {
+  const sensing = nodes.filter(({ name }) => !gateways.includes(name));
+  const groups = Map.groupBy(sensing, (node) => meshNodeBoard(system, node));
+  const [usual, ...others] = [...groups].toSorted(([, a], [, b]) => b.length - a.length);
+  const mains = sensing.filter((node) => (system === "thread" ? node.role === "relay" : node.isOnMains === true));
+  const isKnown = mains.length > 0;
+  return {
+    board: usual?.[0] ?? DEFAULT_BOARDS[system],
+    ...(others.length > 0 && { groups: others.map(([board, own]) => ({ who: namesOf(own), board })) }),
+    ...(isKnown && { mains: namesOf(mains), ...(system !== "thread" && { relays: "all" }) }),
+    ...(!isKnown && system === "thread" && { mains: "relays" }),
+  };
+}
+
+/** Returns the node's board if the catalogue has it, otherwise the system's default. */
+export function meshNodeBoard(system: MeshSystem, node: MeshNode): string {
+  return findCatalogueBoard(node) ?? DEFAULT_BOARDS[system];
+}
+
+/** Mesh files spell hardware like "HELTEC_V3". */
+function findCatalogueBoard({ hardware = "" }: MeshNode): string | undefined {
+  return Object.keys(builtInCatalogues.boards).find((name) => toMatchKey(name) === toMatchKey(hardware));
+}
+
+function protocolLines(
+  { system, nodes, gateways }: MeshPlan,
+  chosenRelays: readonly string[],
+  router: string | undefined,
+): readonly string[] {
+  if (system === "thread")
+    return [`  ${PERIODIC_ARM}: { kind: send-all }`, `  ${ON_CHANGE_ARM}: { kind: deadband, delta: 2 °C }`];
+  const sensing = nodes.filter(({ name }) => !gateways.includes(name));
+  const relays = namesOf(nodes.filter(({ role }) => role === "relay"));
+  const leaves = namesOf(sensing.filter(({ role }) => role === "leaf"));
+  const muted = namesOf(sensing).filter((name) => !chosenRelays.includes(name));
+  const rolesOf = (router: readonly string[], clientMute: readonly string[]): FreeSettings =>
+    system === "meshcore"
+      ? omitEmpty({ repeaters: [...new Set([...gateways, ...router])] })
+      : omitEmpty({
+          roles: Object.values(omitEmpty({ router, clientMute })).length > 0 && omitEmpty({ router, clientMute }),
+        });
+  const own = rolesOf(relays.length > 0 || system === "meshtastic" ? relays : chosenRelays, leaves);
+  const often = { interval: "15 min" };
+  // On its public channel, Meshtastic sends readings every 30 min at most, and those of routers every 12 h.
+  const ownChannel = system === "meshtastic" ? { publicChannel: false } : {};
+  const line = (name: string, settings: FreeSettings) => `  ${name}: ${toSweptValue({ kind: system, ...settings })}`;
+  const isFewOwn = system === "meshcore" && relays.every((name) => [...gateways, ...chosenRelays].includes(name));
+  return [
+    line(PERIODIC_ARM, { report: often, ...ownChannel, ...own }),
+    line(FREQUENT_ARM, { report: { interval: "5 min" }, ...ownChannel, ...own }),
+    line(HOURLY_ARM, { report: { interval: "1 h" }, ...ownChannel, ...own }),
+    line(ON_CHANGE_ARM, { report: { kind: "change", delta: "2 °C" }, ...own }),
+    ...(router === undefined
+      ? []
+      : [line(ONE_ROUTER_ARM, { report: often, ...ownChannel, ...rolesOf([...relays, router], leaves) })]),
+    ...(chosenRelays.length === 0 || isFewOwn
+      ? []
+      : [
+          line(FEW_RELAYS_ARM, {
+            report: often,
+            ...ownChannel,
+            ...rolesOf(system === "meshcore" ? chosenRelays : [], muted),
+          }),
+        ]),
+  ];
+}
+
+/** Drops settings that are `false` or an empty list. */
+function omitEmpty(settings: FreeSettings): FreeSettings {
+  const hasValue = (value: unknown) => value !== false && !(Array.isArray(value) && value.length === 0);
+  return Object.fromEntries(Object.entries(settings).filter(([, value]) => hasValue(value)));
+}
+
+function namesOf(nodes: readonly MeshNode[]): readonly string[] {
+  return nodes.map(({ name }) => name);
+}

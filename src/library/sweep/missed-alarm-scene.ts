@@ -1,0 +1,35 @@
+/** Finds a run with a missed alarm, so that a table can link to its animation. */
+import type { PageScene } from "../../../reports/page/embedded-simulator.ts";
+import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
+import { countRunMisses } from "../../verdict/miss-count.ts";
+import { bestSettingOverrides } from "./best-settings.ts";
+
+/**
+ * Finds the first seed on which a protocol missed alarms, paired with a protocol that missed fewer, if any.
+ * @param all best first
+ * @returns `undefined` if it missed none
+ */
+export function findMissedAlarmScene(
+  one: ArmSummary,
+  all: readonly ArmSummary[],
+  seeds: readonly string[],
+): PageScene | undefined {
+  const seedIndex = one.arm.worlds.findIndex((_, world) => missedAlarms(one, world) > 0);
+  if (seedIndex < 0) return undefined;
+  const better = all.filter((other) => missedAlarms(other, seedIndex) < missedAlarms(one, seedIndex));
+  const radio = JSON.stringify(one.arm.circumstances);
+  const comparison = better.find(({ arm }) => JSON.stringify(arm.circumstances) === radio) ?? better[0];
+  const shown = comparison === undefined ? [one] : [one, comparison];
+  return {
+    arm: one.arm.id,
+    seed: seeds[seedIndex]!,
+    set: bestSettingOverrides(shown),
+    protocols: shown.map(({ arm }) => arm.protocol),
+  };
+}
+
+/** 0 for a seed that was not simulated. */
+function missedAlarms({ arm }: ArmSummary, seedIndex: number): number {
+  const world = arm.worlds[seedIndex];
+  return (world && countRunMisses(world)?.missed) ?? 0;
+}

@@ -1,0 +1,73 @@
+/** Previews a scenario from a shared link, and simulates it only after confirmation. */
+import { addStyleSheet, make } from "../dom.ts";
+import type { Engine, RunSpec } from "../messages.ts";
+import { formatChanges } from "./change-text.ts";
+import { checkLinkLimits, decodeShareLink } from "./share-link.ts";
+import { baselineSpec, baselineState, listChanges, restoreState } from "./what-if-state.ts";
+import { WHAT_IF_STYLE } from "./style.ts";
+
+/**
+ * Shows the scenario in `hash` (`location.hash`).
+ * @param onAccept called if the user chooses to simulate it
+ * @returns a function that removes the preview
+ */
+export function previewSharedScenario(
+  container: HTMLElement,
+  engine: Engine,
+  hash: string,
+  onAccept: (asked: RunSpec) => void,
+): () => void {
+  addStyleSheet(WHAT_IF_STYLE);
+  container.classList.add("ask");
+  const status = make("p", { role: "status" }, "The link brings a scenario, which is being read …");
+  container.append(status);
+  let stop: (() => void) | undefined;
+  let isEnded = false;
+  const end = () => {
+    isEnded = true;
+    stop?.();
+    container.classList.remove("ask");
+    container.style.minHeight = "";
+    container.replaceChildren();
+  };
+  void decodeShareLink(hash).then((asked) => {
+    if (isEnded) return;
+    if (asked === undefined) {
+      status.textContent = "The link is damaged or too long. Ask for it again, or for the scenario as a file.";
+      return;
+    }
+    const acceptButton = make("button", { type: "button", disabled: "" }, "Simulate it");
+    acceptButton.addEventListener("click", () => {
+      end();
+      onAccept(asked);
+    });
+    const title = make("p", { class: "ask-headline" });
+    const changed = make("p");
+    container.prepend(title, changed);
+    container.append(make("p", {}, acceptButton), renderScenarioText(asked));
+    const own = baselineSpec(asked);
+    stop = engine.ask({ kind: "settings", asked: own }, (answer) => {
+      if (answer.kind === "refused")
+        status.textContent = `The link brings a scenario that is not right: ${answer.problems.join(" ")}`;
+      if (answer.kind !== "settings") return;
+      title.textContent = answer.title;
+      const changes = formatChanges(listChanges(restoreState(baselineState(own, answer), asked)));
+      changed.textContent = changes === "" ? "" : `${changes}.`;
+      const reason = checkLinkLimits(answer);
+      status.textContent = reason ?? "A link brought this scenario. Nothing has been simulated yet.";
+      acceptButton.disabled = reason !== undefined;
+      // A short page could not otherwise scroll it to the top.
+      container.style.minHeight = "100vh";
+      container.scrollIntoView({ block: "start" });
+    });
+  });
+  return end;
+}
+
+function renderScenarioText({ scenario, set = [], seed }: RunSpec): HTMLElement {
+  const changes = [...set, ...(seed === undefined ? [] : [`seed=${seed}`])];
+  const text = make("pre", { class: "ask-text", tabindex: "0" }, make("code", {}, scenario));
+  const list = changes.map((change) => make("li", {}, make("code", {}, change)));
+  const also = list.length === 0 ? [] : [make("p", {}, "With these changes:"), make("ul", {}, ...list)];
+  return make("details", {}, make("summary", {}, "The scenario as text"), text, ...also);
+}

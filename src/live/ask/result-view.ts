@@ -1,0 +1,159 @@
+/** Shows the effect of what-if changes: a sentence, and a table of new and baseline results. */
+import { button, make, setText } from "../dom.ts";
+import type { ComparisonUpdate, Scene } from "../messages.ts";
+import {
+  type BeforeAfterCell,
+  type BeforeAfterRow,
+  type ComparisonProgress,
+  classifyFaultChange,
+  compared,
+  formatCertainty,
+  formatComparisonBasis,
+  latestUpdate,
+  matchUpdatesBySeeds,
+  placeholderRows,
+} from "./comparison-progress.ts";
+import { formatChangeEffect, formatChanges } from "./change-text.ts";
+import type { WhatIfChange } from "./what-if-state.ts";
+
+export interface ResultViewModel {
+  readonly changes: readonly WhatIfChange[];
+  /** Results with the changes. */
+  readonly now: ComparisonProgress;
+  /** Results of the unchanged scenario. */
+  readonly before: ComparisonProgress;
+  /** The latest changes, if they cannot be simulated; the other fields then show the previous state. */
+  readonly refused?: { readonly changes: readonly WhatIfChange[]; readonly problems: readonly string[] } | undefined;
+}
+
+const COMPARING = "Simulating the same as it was, to compare …";
+
+export type OnScene = (scene: Scene) => void;
+
+export interface ResultView {
+  readonly element: HTMLElement;
+  readonly show: (answers: ResultViewModel) => void;
+  /** On narrow screens, moves the result below the setting with this index. */
+  readonly follow: (setting: number) => void;
+}
+
+/**
+ * Creates the view.
+ * @param unlike how the scenario differs from the advice it came from
+ * @param onScene enables "Watch" buttons for missed alarms
+ */
+export function createResultView(unlike?: string, onScene?: OnScene): ResultView {
+  const result = make("p", { class: "ask-headline" });
+  const certainty = make("p", { class: "ask-sure" });
+  const bar = make("progress", { max: "1", "aria-label": "Simulated so far" });
+  const errorLine = make("p", { class: "ask-trouble", role: "alert" });
+  // Screen readers announce it as a whole.
+  const liveRegion = make("div", { role: "status", "aria-atomic": "true" }, result, certainty);
+  const table = make("table");
+  const figures = make("div", { class: "scroll" }, table);
+  const details = make("div");
+  const more = make("details", {}, make("summary", {}, "More about this answer"), details);
+  const note = make("p", { class: "ask-soft", ...(unlike === undefined && { hidden: "" }) }, unlike ?? "");
+  const panel = make("section", { class: "ask-panel" }, errorLine, liveRegion, bar, note);
+  /** The results last rendered, to skip redrawing on mere progress. */
+  let drawn: readonly (ComparisonUpdate | undefined)[] = [];
+  return {
+    element: make("div", { class: "ask-answer" }, panel, figures, more),
+    follow: (setting) => {
+      panel.style.order = String(setting);
+    },
+    show: ({ changes, now, before, refused }) => {
+      const isChanged = changes.length > 0;
+      const pair = isChanged ? matchUpdatesBySeeds(now, before) : undefined;
+      const [judged, former] = [latestUpdate(now), isChanged ? latestUpdate(before) : undefined];
+      const faultKind = judged && classifyFaultChange(changes, judged);
+      const isAwaited = former !== undefined && pair === undefined;
+      setTextOrHide(errorLine, refused === undefined ? "" : formatRefusal(refused));
+      setTextOrHide(
+        result,
+        isChanged
+          ? `${formatChanges(changes)}: ${pair ? formatChangeEffect(pair.now, pair.before, faultKind) : "…"}`
+          : (judged?.headline ?? ""),
+      );
+      setTextOrHide(
+        certainty,
+        pair ? formatComparisonBasis(pair.now) : isAwaited && judged ? COMPARING : formatCertainty(now),
+      );
+      bar.hidden = now.isOver;
+      bar.value = now.done;
+      const shown = isAwaited ? former : (pair?.now ?? judged);
+      const beside = pair?.before ?? former;
+      figures.hidden = shown === undefined;
+      // The details would treat a one-off fault as recurring.
+      more.hidden = judged === undefined || faultKind !== undefined;
+      if (shown === undefined || (shown === drawn[0] && beside === drawn[1] && judged === drawn[2])) return;
+      drawn = [shown, beside, judged];
+      const focused = table.contains(document.activeElement) ? document.activeElement?.ariaLabel : undefined;
+      const rows = isAwaited ? placeholderRows(shown) : compared(shown, beside, faultKind);
+      table.replaceChildren(...renderTable(rows, shown, onScene));
+      if (focused) [...table.querySelectorAll("button")].find(({ ariaLabel }) => ariaLabel === focused)?.focus();
+      details.replaceChildren(...renderDetails(judged, former));
+    },
+  };
+}
+
+function formatRefusal({ changes, problems }: NonNullable<ResultViewModel["refused"]>): string {
+  return `${formatChanges(changes)}: this cannot be simulated. ${problems.join(" ")} What follows is the answer before.`;
+}
+
+function setTextOrHide(element: HTMLElement, text: string): void {
+  setText(element, text);
+  element.hidden = text === "";
+}
+
+function renderDetails(
+  now: ComparisonUpdate | undefined,
+  before: ComparisonUpdate | undefined,
+): readonly HTMLElement[] {
+  if (now === undefined) return [];
+  const sentences = now.sentences.map((sentence) => make("li", {}, sentence));
+  if (before === undefined) return [make("ul", {}, ...sentences)];
+  return [
+    make("p", {}, make("b", {}, "Now: "), now.headline),
+    make("p", {}, make("b", {}, "As it was: "), before.headline),
+    make("ul", {}, ...sentences),
+  ];
+}
+
+function renderTable(
+  rows: readonly BeforeAfterRow[],
+  { compared: name, metric }: ComparisonUpdate,
+  onScene?: OnScene,
+): readonly HTMLElement[] {
+  const hasAlarms = metric !== "speed";
+  const titles = [
+    "Protocol",
+    `${name.slice(0, 1).toUpperCase()}${name.slice(1)}`,
+    ...(hasAlarms ? ["Alarms missed"] : []),
+  ];
+  const head = titles.map((text) => make("th", { scope: "col" }, text));
+  const body = rows.map(({ label, cost, missed, scene, bar, barBefore }) => {
+    const ariaAttributes = { "aria-label": `Watch an alarm that ${label} misses` };
+    const watch = onScene && scene ? [button("Watch", () => onScene(scene), ariaAttributes)] : [];
+    return make(
+      "tr",
+      {},
+      make("th", { scope: "row" }, label),
+      make("td", {}, ...renderCell(cost), renderBar(bar, "ask-bar"), renderBar(barBefore, "ask-bar ask-bar-before")),
+      ...(hasAlarms ? [make("td", {}, ...renderCell(missed), ...watch)] : []),
+    );
+  });
+  return [make("thead", {}, make("tr", {}, ...head)), make("tbody", {}, ...body)];
+}
+
+function renderCell({ now, before, note }: BeforeAfterCell): readonly (Node | string)[] {
+  const more = note ?? (before === now ? "as before" : before && `was ${before}`);
+  return more === undefined ? [now] : [make("b", {}, now), make("small", {}, more)];
+}
+
+/** Hidden from screen readers, since it repeats the numbers. */
+function renderBar(length: number | null, className: string): HTMLElement {
+  const bar = make("span", { class: className, "aria-hidden": "true", ...(length === null && { hidden: "" }) });
+  bar.style.width = `${100 * (length ?? 0)}%`;
+  return bar;
+}

@@ -1,0 +1,101 @@
+/** Panel for reproducing a result elsewhere: scenario text, shell command and link. */
+import { make } from "../dom.ts";
+import type { RunSpec } from "../messages.ts";
+import { encodeShareLink } from "./share-link.ts";
+import { toRunSpec, toShellCommand, type WhatIfState } from "./what-if-state.ts";
+
+export interface SharePanel {
+  readonly element: HTMLElement;
+  /** @param digests of the first seed by protocol, once known */
+  readonly show: (state: WhatIfState, digests?: { readonly [protocol: string]: string }) => void;
+}
+
+export function createSharePanel(): SharePanel {
+  let state: WhatIfState | undefined;
+  /** Computed in advance: some browsers allow copying only during the click. */
+  let link: string | undefined;
+  const command = make("code");
+  const about = make("p");
+  const linkButton = copyButton("Copy a link", () => link!);
+  const linkNote = make("p", { class: "ask-soft" });
+  const digestList = make("pre", { tabindex: "0" });
+  const digestsShown = make("details", {}, make("summary", {}, "Digests of the first seed"), digestList);
+  const line = make("pre", { tabindex: "0" }, command);
+
+  const showLink = async (shown: WhatIfState) => {
+    const made = await encodeShareLink(toRunSpec(shown));
+    if (state !== shown) return;
+    link = made && location.href.replace(/#.*$/, "") + made;
+    linkButton.hidden = link === undefined;
+    linkNote.textContent = formatLinkNote(shown.asked, link);
+  };
+  return {
+    element: make(
+      "details",
+      { class: "ask-along" },
+      make("summary", {}, "The same in a terminal, or for somebody else"),
+      about,
+      make(
+        "div",
+        { class: "command" },
+        line,
+        copyButton("Copy", () => command.textContent ?? "", command),
+      ),
+      digestsShown,
+      make(
+        "p",
+        {},
+        copyButton("Copy the scenario", () => state?.asked.scenario ?? ""),
+        " ",
+        linkButton,
+      ),
+      linkNote,
+    ),
+    show: (next, digests) => {
+      digestsShown.hidden = digests === undefined;
+      digestList.textContent = Object.entries(digests ?? {})
+        .map((entry) => entry.join("  "))
+        .join("\n");
+      if (next === state) return;
+      state = next;
+      command.textContent = toShellCommand(next);
+      about.textContent = formatInstructions(next.asked);
+      void showLink(next);
+    },
+  };
+}
+
+function formatInstructions({ files = {} }: RunSpec): string {
+  const names = Object.keys(files);
+  const beside = names.length === 0 ? "" : `, with ${names.join(" and ")} beside it`;
+  return `Copy the scenario into a file scenario.yaml${beside}. In a clone of resonance-sim, this gives the same digests:`;
+}
+
+function formatLinkNote({ files = {} }: RunSpec, link: string | undefined): string {
+  if (Object.keys(files).length > 0) return "A link cannot carry the log that this scenario reads.";
+  if (link === undefined) return "The scenario is too long for a link.";
+  if (location.protocol !== "file:") return "";
+  const name = decodeURIComponent(location.pathname.split("/").at(-1)!);
+  return `This page is a file on your disk, which the link opens on this computer only. Somebody else needs the file too: send ${name} along. Opened there, its address has to end as the link does, from “#ask=” on.`;
+}
+
+/** Creates a copy button. If the clipboard is unavailable, it selects the element `shown` instead. */
+function copyButton(label: string, text: () => Promise<string> | string, shown?: HTMLElement): HTMLButtonElement {
+  const button = make("button", { type: "button" }, label);
+  const flashLabel = (word: string) => {
+    button.textContent = word;
+    setTimeout(() => {
+      button.textContent = label;
+    }, 2000);
+  };
+  button.addEventListener("click", async () => {
+    try {
+      await navigator.clipboard.writeText(await text());
+      flashLabel("Copied");
+    } catch {
+      if (shown !== undefined) getSelection()?.selectAllChildren(shown);
+      flashLabel(shown === undefined ? "Copying is not allowed here" : "Marked: copy it");
+    }
+  });
+  return button;
+}

@@ -1,0 +1,304 @@
+/** The what-if panel: controls for a scenario's settings, and the simulated effect of changing them. */
+
+import { addStyleSheet, button, make } from "../dom.ts";
+import type { Engine, EngineResponse, FaultEntry, RunSpec } from "../messages.ts";
+import type { OnScene } from "./result-view.ts";
+import { createResultView } from "./result-view.ts";
+import { createControls } from "./controls.ts";
+import type { ComparisonProgress } from "./comparison-progress.ts";
+import { applyResponse, INITIAL_PROGRESS, latestUpdate } from "./comparison-progress.ts";
+import type { NodePosition, WhatIfState } from "./what-if-state.ts";
+import {
+  baselineSpec,
+  baselineState,
+  listChanges,
+  moved,
+  restoreState,
+  toRunSpec,
+  withFaults,
+  withPositions,
+} from "./what-if-state.ts";
+import { WHAT_IF_STYLE } from "./style.ts";
+import { createSharePanel } from "./share-panel.ts";
+
+// Scroll anchoring: keeps a control under the user's finger while the animation above it changes height.
+
+const ANCHOR_EVENTS = ["pointerdown", "click", "input"] as const;
+/** A touch that starts scrolling fires `pointercancel`. */
+const RELEASE_EVENTS = ["wheel", "pointercancel", "keydown"] as const;
+
+interface Anchor {
+  readonly element: Element;
+  /** Distance from the top of the viewport, px. */
+  readonly top: number;
+  /** Scroll position at that time, px. */
+  readonly scrolled: number;
+}
+
+/**
+ * Keeps the last touched control at its viewport position until the user touches something else or scrolls. Native scroll anchoring fails
+ * when the content above is replaced.
+ * @param controls CSS selector of the controls
+ * @returns a function that stops anchoring
+ */
+function anchorTouchedControl(container: HTMLElement, controls: string): () => void {
+  const ended = new AbortController();
+  const listening = { capture: true, passive: true, signal: ended.signal };
+  const { style } = document.documentElement;
+  let anchor: Anchor | undefined;
+  const setAnchor = (element: Element | null, top = element?.getBoundingClientRect().top ?? 0) => {
+    anchor = element === null ? undefined : { element, top, scrolled: scrollY };
+    // Native anchoring would move it twice.
+    style.overflowAnchor = anchor === undefined ? "" : "none";
+  };
+  const onTouch = ({ target }: Event) => {
+    setAnchor(target instanceof Element && container.contains(target) ? target.closest(controls) : null);
+  };
+  const release = () => setAnchor(null);
+  const restorePosition = () => {
+    if (anchor === undefined) return;
+    const driftPx = anchor.element.getBoundingClientRect().top - anchor.top;
+    if (Math.abs(driftPx) < 1) return;
+    scrollBy({ top: driftPx, behavior: "instant" });
+    setAnchor(anchor.element, anchor.top);
+  };
+  /** Follows scrolling by the user or a screen reader. */
+  const onScroll = () => {
+    if (anchor !== undefined) setAnchor(anchor.element, anchor.top - (scrollY - anchor.scrolled));
+  };
+  for (const touch of ANCHOR_EVENTS) document.addEventListener(touch, onTouch, listening);
+  for (const leave of RELEASE_EVENTS) document.addEventListener(leave, release, listening);
+  document.addEventListener("scroll", onScroll, listening);
+  const resized = new ResizeObserver(restorePosition);
+  for (const one of [document.body, container]) resized.observe(one);
+  return () => {
+    release();
+    ended.abort();
+    resized.disconnect();
+  };
+}
+
+// Runs comparisons on the engine one at a time, alternating between the changed scenario and the baseline, and caches their results.
+
+/** As in `npm start`. */
+const MAX_SEEDS = 20;
+
+/** Seed counts at which the next comparison gets its turn. Our choice: doubling, since each switch discards work in progress. */
+const TURN_BOUNDARIES = [0, 2, 4, 8, 16];
+
+function turnsTaken(progress: ComparisonProgress): number {
+  const worlds = latestUpdate(progress)?.worlds ?? -1;
+  // Without a preview, there is nothing to compare until the other comparison catches up.
+  const isAhead = worlds > 0 && !progress.answers.has(0);
+  return TURN_BOUNDARIES.filter((turn) => turn <= worlds).length + (isAhead ? 1 : 0);
+}
+
+/** Survives closing and reopening the panel. */
+const cacheByEngine = new WeakMap<Engine, Map<string, ComparisonProgress>>();
+
+/** Input files are too long for a cache key, so they are keyed by identity. */
+const fileSetIds = new WeakMap<object, number>();
+let lastFileSetId = 0;
+
+function cacheKey({ scenario, set = [], seed, files }: RunSpec): string {
+  if (files !== undefined && !fileSetIds.has(files)) fileSetIds.set(files, ++lastFileSetId);
+  return JSON.stringify([scenario, set, seed, files && fileSetIds.get(files)]);
+}
+
+export class ComparisonScheduler {
+  readonly #engine: Engine;
+  readonly #onCourse: () => void;
+  readonly #courses: Map<string, ComparisonProgress>;
+  /** Highest priority first. */
+  #wanted: readonly RunSpec[] = [];
+  #active: { readonly key: string; end: () => void } | undefined;
+
+  constructor(engine: Engine, onProgress: () => void) {
+    this.#engine = engine;
+    this.#onCourse = onProgress;
+    this.#courses = cacheByEngine.get(engine) ?? new Map();
+    cacheByEngine.set(engine, this.#courses);
+  }
+
+  progressFor(spec: RunSpec): ComparisonProgress {
+    return this.#courses.get(cacheKey(spec)) ?? INITIAL_PROGRESS;
+  }
+
+  /** Replaces the scheduled comparisons, highest priority first. They take turns, so that partial results can be compared. */
+  schedule(...specs: readonly RunSpec[]): void {
+    this.#wanted = specs;
+    this.#next();
+  }
+
+  #next(): void {
+    const open = this.#wanted.filter((spec) => !this.progressFor(spec).isOver);
+    const stages = open.map((spec) => turnsTaken(this.progressFor(spec)));
+    const next = open[stages.indexOf(Math.min(...stages))];
+    const key = next && cacheKey(next);
+    if (this.#active !== undefined) {
+      // Wait for it to end, so that its warm worker runs the next one.
+      if (this.#active.key !== key) this.#active.end();
+    } else if (next !== undefined) this.#ask(next, key!);
+  }
+
+  #ask(spec: RunSpec, key: string): void {
+    let isEnded = false;
+    const active = { key, end: () => {} };
+    this.#active = active;
+    const end = this.#engine.ask({ kind: "judge", asked: spec, worlds: MAX_SEEDS }, (answer) => {
+      const isLast = answer.kind === "done" || answer.kind === "refused";
+      if (!isEnded) this.#courses.set(key, applyResponse(this.progressFor(spec), shareFiles(answer, spec)));
+      if (isLast) this.#active = undefined;
+      if (!isEnded) this.#onCourse();
+      if (isLast || !isEnded) this.#next();
+    });
+    active.end = () => {
+      if (isEnded) return;
+      isEnded = true;
+      end();
+    };
+  }
+}
+
+/** Replaces each scene's copy of the input files with one shared reference. */
+function shareFiles(answer: EngineResponse, { files }: RunSpec): EngineResponse {
+  if (answer.kind !== "judged" || files === undefined) return answer;
+  const rows = answer.rows.map((row) =>
+    row.scene === null ? row : { ...row, scene: { ...row.scene, asked: { ...row.scene.asked, files } } },
+  );
+  return { ...answer, rows };
+}
+
+/** Delay from the last input to simulation. Our choice: too short to notice. */
+const DEBOUNCE_MS = 250;
+
+/** Handle of a mounted panel. Calling it unmounts the panel. */
+export interface WhatIfPanel {
+  (): void;
+  /** Simulates with new node positions, in node order, and any added gateways. */
+  readonly place: (nodes: readonly NodePosition[]) => void;
+  /**
+   * Simulates with other faults.
+   * @param before the previous faults
+   */
+  readonly strike: (faults: readonly FaultEntry[], before: readonly FaultEntry[]) => void;
+}
+
+type StateUpdate = (state: WhatIfState) => WhatIfState;
+
+/**
+ * Mounts the panel and starts simulating the baseline.
+ * @param onAsked called after each change, to update the animation
+ * @param onScene enables "Watch" buttons for missed alarms
+ */
+export function mountWhatIfPanel(
+  place: HTMLElement,
+  engine: Engine,
+  given: RunSpec,
+  onAsked?: (asked: RunSpec) => void,
+  onScene?: OnScene,
+): WhatIfPanel {
+  addStyleSheet(WHAT_IF_STYLE);
+  place.classList.add("ask");
+  const status = make("p", { role: "status" }, "The scenario is being read …");
+  place.append(status);
+  let panel: ReturnType<typeof startPanel> | undefined;
+  /** Changes made before the settings arrived. */
+  const pendingUpdates: StateUpdate[] = [];
+  const scheduler = new ComparisonScheduler(engine, () => panel?.show());
+  const asked = baselineSpec(given);
+  const stop = engine.ask({ kind: "settings", asked }, (answer) => {
+    if (answer.kind === "refused") status.textContent = answer.problems.join(" ");
+    if (answer.kind !== "settings") return;
+    status.remove();
+    const own = baselineState(asked, answer);
+    panel = startPanel(place, { own, first: restoreState(own, given) }, scheduler, { onAsked, onScene });
+    for (const change of pendingUpdates.splice(0)) panel.change(change);
+  });
+  // Start simulating without waiting for the settings.
+  scheduler.schedule(...(asked === given ? [asked] : [given, asked]));
+  const end = () => {
+    stop();
+    panel?.end();
+    scheduler.schedule();
+    place.classList.remove("ask");
+    place.replaceChildren();
+  };
+  const change = (update: StateUpdate) => {
+    if (panel === undefined) pendingUpdates.push(update);
+    else panel.change(update);
+  };
+  return Object.assign(end, {
+    place: (nodes: readonly NodePosition[]) => change((state) => withPositions(state, nodes)),
+    strike: (faults: readonly FaultEntry[], before: readonly FaultEntry[]) =>
+      change((state) => withFaults(state, faults, before)),
+  });
+}
+
+interface Callbacks {
+  readonly onAsked: ((asked: RunSpec) => void) | undefined;
+  readonly onScene: OnScene | undefined;
+}
+
+interface InitialStates {
+  /** The unchanged scenario. */
+  readonly own: WhatIfState;
+  /** With the changes it was opened with. */
+  readonly first: WhatIfState;
+}
+
+function startPanel(
+  place: HTMLElement,
+  { own, first }: InitialStates,
+  scheduler: ComparisonScheduler,
+  { onAsked, onScene }: Callbacks,
+) {
+  let state = first;
+  /** Shown while the current state is rejected. */
+  let lastValid = own;
+  let debounce: ReturnType<typeof setTimeout> | undefined;
+  const view = createResultView(own.asked.unlike, onScene);
+  const sharing = createSharePanel();
+  const controls = createControls(own.shown.settings, (setting, step) => {
+    view.follow(setting);
+    change(moved(state, setting, step));
+  });
+  const undoButton = button("Undo all changes", () => change(own));
+
+  const show = () => {
+    const now = scheduler.progressFor(toRunSpec(state));
+    if (latestUpdate(now) !== undefined) lastValid = state;
+    const shown = now.problems.length > 0 ? lastValid : state;
+    controls.show(state);
+    undoButton.hidden = listChanges(state).length === 0;
+    view.show({
+      changes: listChanges(shown),
+      now: scheduler.progressFor(toRunSpec(shown)),
+      before: scheduler.progressFor(own.asked),
+      refused: now.problems.length > 0 ? { changes: listChanges(state), problems: now.problems } : undefined,
+    });
+    sharing.show(state, latestUpdate(now)?.digests);
+  };
+  const change = (next: WhatIfState) => {
+    state = next;
+    clearTimeout(debounce);
+    debounce = setTimeout(() => {
+      scheduler.schedule(toRunSpec(state), own.asked);
+      onAsked?.(toRunSpec(state));
+      show();
+    }, DEBOUNCE_MS);
+    show();
+  };
+
+  place.append(controls.element, undoButton, view.element, sharing.element);
+  const stopAnchoring = anchorTouchedControl(place, ".ask-setting");
+  show();
+  return {
+    show,
+    end: () => {
+      clearTimeout(debounce);
+      stopAnchoring();
+    },
+    change: (update: StateUpdate) => change(update(state)),
+  };
+}

@@ -1,0 +1,108 @@
+/** Tracks samples and alarm detection during a run, by the same rules as the final metrics. */
+import type { World } from "../../../sim/world.ts";
+import type { EstimateRecord } from "../../experiment/beliefs/estimate-record.ts";
+import type { EventIntervals } from "../../experiment/beliefs/detection.ts";
+import { GroundTruth } from "../../experiment/beliefs/ground-truth.ts";
+import type { BuiltScenario } from "../../experiment/build/build.ts";
+import { type Alarm, createEstimateRecord, evaluateAlarms, findAlarmEvents } from "../../experiment/explain/alarms.ts";
+import type { EVENT_KINDS } from "../messages.ts";
+
+export type EmitEvent = (atUs: number, node: number, what: (typeof EVENT_KINDS)[number], value?: number) => void;
+/** Called once an alarm is known to be detected or missed. */
+export type OnAlarmDecided = (alarm: Alarm) => void;
+
+interface TrackedNode {
+  readonly node: number;
+  readonly truth: GroundTruth;
+  readonly events: EventIntervals;
+  /** Numbers of samples, alarm onsets and alarm ends already emitted. */
+  samples: number;
+  begun: number;
+  ended: number;
+  /** Indices of undecided alarms. */
+  readonly open: Set<number>;
+}
+
+export class AlarmTracker {
+  /** Must be added to the run's observers. */
+  readonly observer: EstimateRecord;
+  readonly #built: BuiltScenario;
+  readonly #watched: readonly TrackedNode[];
+
+  constructor(built: BuiltScenario) {
+    const { world, audience } = built;
+    this.#built = built;
+    this.observer = createEstimateRecord(built);
+    this.#watched = world.nodes.flatMap(({ sensor, bootUs }, node): readonly TrackedNode[] => {
+      if (sensor === undefined) return [];
+      const truth = new GroundTruth(world.nodes[node]!, world.durationUs, audience.samplePeriodUs);
+      const events = findAlarmEvents(built, node);
+      return [{ node, truth, events, samples: sensor.countBefore(bootUs), begun: 0, ended: 0, open: new Set() }];
+    });
+  }
+
+  /** Onset of the first alarm; Infinity if there is none. */
+  get firstUs(): number {
+    return this.#watched.reduce((first, { events }) => Math.min(first, events.startUs[0] ?? Infinity), Infinity);
+  }
+
+  /** All alarms in the ground truth. */
+  get alarms(): readonly Pick<Alarm, "node" | "beginUs">[] {
+    return this.#watched.flatMap(({ node, events }) => Array.from(events.startUs, (beginUs) => ({ node, beginUs })));
+  }
+
+  /** Emits the events since the last call. */
+  update(world: World, emit: EmitEvent, onDecided?: OnAlarmDecided): void {
+    const { nowUs } = world.kernel;
+    for (const tracked of this.#watched) {
+      this.#tellSamples(tracked, Math.min(nowUs, world.diedUs[tracked.node]!), emit);
+      this.#tellAlarms(tracked, nowUs, emit);
+      if (tracked.open.size > 0) this.#decide(tracked, nowUs, emit, onDecided);
+    }
+  }
+
+  #tellSamples(tracked: TrackedNode, untilUs: number, emit: EmitEvent): void {
+    const sensor = this.#built.world.nodes[tracked.node]!.sensor!;
+    const end = Math.max(tracked.samples, sensor.countBefore(untilUs));
+    const values = this.#valuesOf(tracked, tracked.samples, end);
+    values.forEach((value, i) => {
+      emit(sensor.timeUs(tracked.samples + i), tracked.node, "sampled", value);
+    });
+    tracked.samples = end;
+  }
+
+  /** NaN for texts and multi-quantity samples. */
+  #valuesOf({ node, truth }: TrackedNode, from: number, to: number): Float64Array {
+    const values = new Float64Array(to - from).fill(Number.NaN);
+    const sensor = this.#built.world.nodes[node]!.sensor!;
+    if (!truth.isOfSubjects) sensor.read(from, to, values, new Uint8Array(to - from));
+    return values;
+  }
+
+  #tellAlarms(tracked: TrackedNode, nowUs: number, emit: EmitEvent): void {
+    const { node, events } = tracked;
+    const { startUs, endUs } = events;
+    for (; startUs[tracked.begun]! < nowUs; tracked.begun++) {
+      const beganUs = startUs[tracked.begun]!;
+      const first = this.#built.world.nodes[node]!.sensor!.countBefore(beganUs);
+      emit(beganUs, node, "alarm begins", this.#valuesOf(tracked, first, first + 1)[0]);
+      tracked.open.add(tracked.begun);
+    }
+    for (; endUs[tracked.ended]! < nowUs; tracked.ended++) emit(endUs[tracked.ended]!, node, "alarm ends");
+  }
+
+  /** Emits "heard" or "missed" for alarms whose outcome is now certain. */
+  #decide({ node, events, open }: TrackedNode, nowUs: number, emit: EmitEvent, onDecided?: OnAlarmDecided): void {
+    const { world, audience } = this.#built;
+    const alarms = evaluateAlarms(this.#built, this.observer, node, events, nowUs);
+    for (const event of open) {
+      const alarm = alarms[event]!;
+      const isHeard = alarm.heardUs < Infinity;
+      const lastUs = Math.min(alarm.endUs + audience.rules.grace, world.durationUs);
+      if (!isHeard && nowUs <= lastUs && nowUs < world.durationUs) continue;
+      open.delete(event);
+      emit(isHeard ? alarm.heardUs : lastUs, node, isHeard ? "heard" : "missed", alarm.beginUs);
+      onDecided?.(alarm);
+    }
+  }
+}

@@ -1,0 +1,241 @@
+/** Handles requests about uploaded logs and meshes: the page's `resonance inspect` and `resonance advise`. */
+import { count, duration } from "../../../reports/number-format.ts";
+import { SettingError } from "../../../sim/base/setting-error.ts";
+import { toLogText } from "../../files/table/sample.ts";
+import { type AdviceResult, computeAdvice } from "../../library/advise/pipeline.ts";
+import { listAssumptions } from "../../library/advise/assumptions.ts";
+import { parseDraft, reconcileWithLog } from "../../library/advise/log-draft.ts";
+import { NothingKnownError } from "../../library/advise/evaluation.ts";
+import { tableColumns } from "../../library/advise/recommendation.ts";
+import type { Stage } from "../../library/advise/stages.ts";
+import { parseAdviceInput, problemSentences, SaidError } from "../../library/advise/advice-options.ts";
+import { adviceTable } from "../../library/advise/terminal-text.ts";
+import { buildPageAdvice } from "../../library/advise/recommendation-text.ts";
+import { draftScenario } from "../../library/draft/draft-scenario.ts";
+import { formatLogInspection, inspectLogText } from "../../library/draft/inspect-log.ts";
+import type { LogSummary } from "../../library/draft/log-summary.ts";
+import { formatTextLogInspection, type TextLogInspection } from "../../library/draft/text-log-summary.ts";
+import { ScenarioError } from "../../library/load-scenario.ts";
+import { pageScenario } from "../../library/page-scenario.ts";
+import { bestSettingOverrides } from "../../library/sweep/best-settings.ts";
+import type {
+  AdviceRequest,
+  AdviceView,
+  EngineResponse,
+  LogDescription,
+  UnpackResult,
+  UploadedArchive,
+  UploadedLog,
+  UploadedMesh,
+  UploadRequest,
+  WithoutId,
+} from "../messages.ts";
+import { toProblemMessages } from "./run-requests.ts";
+import { describeUploadedMesh } from "./describe-mesh.ts";
+import { setFiles } from "./node/fs.ts";
+import type { WorkerRequest } from "./worker-messages.ts";
+import { Refusal } from "./refusal.ts";
+import { type RoundProgress, RoundsInMemory, type RunCache } from "./memory-rounds.ts";
+import { missedAlarmScene, suppressionScene } from "./scenes.ts";
+import { runJobHere, startJobRunner } from "./job-runner.ts";
+import { unpackUpload } from "./unpack.ts";
+
+type ResponseBody = WithoutId<EngineResponse>;
+type Respond = (said: ResponseBody) => void;
+
+export function isUploadRequest(request: WorkerRequest): request is UploadRequest {
+  return ["files", "unpack", "inspect", "mesh", "advise", "simulate"].includes(request.kind);
+}
+
+/**
+ * Sends all responses to a request. Never throws.
+ * @param end aborting it finishes advice with the results so far
+ */
+export async function handleUploadRequest(
+  request: UploadRequest,
+  onAnswer: (answer: EngineResponse) => void,
+  end = new AbortController(),
+): Promise<void> {
+  const { id } = request;
+  const respond = (said: ResponseBody) => onAnswer({ id, ...said } as EngineResponse);
+  try {
+    if (request.kind === "files") respond({ kind: "files", ...listScenarioFiles(request.scenario) });
+    else if (request.kind === "unpack") respond({ kind: "unpacked", ...(await unpack(request.file)) });
+    else if (request.kind === "inspect") inspect(request.log, respond);
+    else if (request.kind === "mesh") mesh(request.mesh, respond);
+    else if (request.kind === "advise") await advise(request, respond, end);
+    else respond({ kind: "simulated", answers: runJobHere(request) });
+    respond({ kind: "done" });
+  } catch (error) {
+    respond({ kind: "refused", problems: toProblemMessages(error) });
+  }
+}
+
+/** Returns no files for an invalid scenario; its errors are reported when it is simulated. */
+function listScenarioFiles(text: string) {
+  const request = { file: "scenario.yaml", set: [], seed: undefined };
+  const { scenario, missing: names } = pageScenario(text, request, () => undefined) ?? { scenario: text, missing: [] };
+  return { scenario: names.length === 0 ? text : scenario, names };
+}
+
+/** @throws {Refusal} */
+async function unpack(file: UploadedArchive): Promise<UnpackResult> {
+  try {
+    return await unpackUpload(file);
+  } catch (error) {
+    throw toRefusal(error);
+  }
+}
+
+/**
+ * Sends nothing if the files describe no mesh.
+ * @throws {Refusal}
+ */
+function mesh(given: UploadedMesh, respond: Respond): void {
+  const found = withRefusals(() => describeUploadedMesh(given));
+  if (found !== undefined) respond({ kind: "mesh", ...found });
+}
+
+/** @throws {Refusal} */
+function inspect({ name, text, wishes }: UploadedLog, respond: Respond): void {
+  const log = withRefusals(() => inspectLogText(toLogText(text), name, wishes));
+  if ("texts" in log)
+    respond({ kind: "inspected", text: formatTextLogInspection(log), notes: [], ...summarizeTexts(log) });
+  else respond({ kind: "inspected", text: formatLogInspection(log), notes: log.warnings, ...summarizeReadings(log) });
+}
+
+function summarizeReadings(log: LogSummary): Pick<LogDescription, "gist" | "sensors"> {
+  const { rows, nodes, value, unit, metric, spanS, periodS, min, max } = log;
+  const sensors = nodes.length;
+  const of = sensors > 1 ? `${count(sensors)} sensors` : (metric ?? value);
+  const inUnit = unit === null ? "" : ` ${unit}`;
+  const over = duration(spanS < 3600 ? spanS : Math.round(spanS / 60) * 60);
+  return {
+    gist: `${count(rows)} readings of ${of} over ${over}, one every ${duration(periodS)}, from ${min} to ${max}${inUnit}.`,
+    ...(sensors > 0 && { sensors }),
+  };
+}
+
+function summarizeTexts({ rows, nodes }: TextLogInspection): Pick<LogDescription, "gist" | "sensors"> {
+  const who = nodes > 1 ? ` of ${count(nodes)} sensors` : "";
+  return { gist: `${count(rows)} messages${who}.`, ...(nodes > 1 && { sensors: nodes }) };
+}
+
+/** Results for the most recent log, so that interrupted advice can resume. */
+let last: { readonly text: string; readonly kept: RunCache } | undefined;
+
+function cacheForLog({ text }: UploadedLog): RunCache {
+  if (last?.text !== text) last = { text, kept: new Map() };
+  return last.kept;
+}
+
+/**
+ * Recommends a protocol and settings, sending progressively better answers.
+ * @throws {Refusal}
+ */
+async function advise(
+  { log, said, unit, script }: AdviceRequest,
+  respond: Respond,
+  end: AbortController,
+): Promise<void> {
+  const parsed = withRefusals(() => parseAdviceInput(said));
+  // No default time limit: the user can stop it.
+  if (said.time !== undefined) setTimeout(() => end.abort(), parsed.timeS * 1000);
+  const draft = (value = log.wishes.value) =>
+    parseDraft(draftScenario(log.name, log.text, { wishes: { ...log.wishes, value }, unit, folder: "/" }), log.name);
+  const { drafted, alike, deployment, mayMiss } = withRefusals(() =>
+    reconcileWithLog(
+      parsed,
+      draft(),
+      () => draft("all"),
+      (words) => respond({ kind: "found", words }),
+    ),
+  );
+  setFiles({ [log.name]: log.text });
+  const pool = startJobRunner({ [log.name]: log.text }, script);
+  const options = {
+    ...pool,
+    end: end.signal,
+    onProgress: createStepReporter((words) => respond({ kind: "doing", words })),
+  };
+  const rounds = new RoundsInMemory(options, cacheForLog(log));
+  try {
+    const show = (advice: AdviceResult, about: Pick<AdviceView, "isFinal"> = {}): void => {
+      const assumed = listAssumptions(advice.question, deployment, alike).map(([words]) => words);
+      respond({ kind: "advised", ...toAdviceView(advice, assumed, log, rounds), ...about });
+    };
+    const asked = { deployment, mayMiss, onFirst: show, onSoFar: show };
+    const found = await computeAdvice(drafted, asked, rounds);
+    show(found, { isFinal: !end.signal.aborted || isComplete(found) });
+  } catch (error) {
+    throw toRefusal(error);
+  } finally {
+    pool.end();
+  }
+}
+
+/** Whether the advice is complete, apart from the sensitivity analysis. */
+function isComplete({ missing, withoutSockets }: AdviceResult): boolean {
+  return missing === undefined && withoutSockets !== "unknown" && withoutSockets?.missing === undefined;
+}
+
+const STAGE_TEXTS: { readonly [stage in Stage]: (done: RoundProgress) => string } = {
+  look: ({ simulations, of }) => `trying settings, simulation ${simulations} of ${of}`,
+  judge: ({ worlds }) => `confirming with further seeds, ${worlds} done so far`,
+  vary: () => "trying what would change the answer",
+  break: () => "trying what happens if something breaks",
+};
+
+/** Stages repeat for other settings and without mains power, so steps are numbered to show progress. */
+function createStepReporter(report: (words: string) => void): (stage: Stage, done: RoundProgress) => void {
+  let step = 0;
+  let last = "";
+  return (stage, done) => {
+    const now = `${stage} ${done.isAside}`;
+    if (now !== last) step++;
+    last = now;
+    report(`Step ${step}${done.isAside ? ", without mains-powered relays" : ""}: ${STAGE_TEXTS[stage](done)}`);
+  };
+}
+
+function toAdviceView(
+  advice: AdviceResult,
+  assumed: readonly string[],
+  log: UploadedLog,
+  rounds: RoundsInMemory,
+): AdviceView {
+  // For a preview, the number of pending simulations would not describe its basis.
+  const missing = advice.isFirstLook && advice.missing ? "it rests on a first look" : advice.missing;
+  const { headline, sentences } = buildPageAdvice({ ...advice, missing }, assumed);
+  const text = rounds.writtenOf(advice.isFirstLook ? "look" : "judge")!;
+  const request = { file: "scenario.yaml", seed: advice.study.seeds[0], set: bestSettingOverrides(advice.best) };
+  const { scenario, files } = pageScenario(text, request, () => log.text)!;
+  const asked = { scenario, files };
+  const simulated = { asked, seeds: advice.study.seeds };
+  const scenes = tableColumns(advice).map((one) => missedAlarmScene(one, advice.best, simulated));
+  return {
+    headline,
+    sentences,
+    table: adviceTable(advice),
+    scenes,
+    silence: suppressionScene(advice, simulated),
+    asked,
+  };
+}
+
+function withRefusals<A>(act: () => A): A {
+  try {
+    return act();
+  } catch (error) {
+    throw toRefusal(error);
+  }
+}
+
+/** Converts input errors to a `Refusal`; returns other errors unchanged. */
+function toRefusal(error: unknown): unknown {
+  if (error instanceof SaidError || error instanceof NothingKnownError) return new Refusal([error.message]);
+  if (error instanceof ScenarioError) return new Refusal(problemSentences(error.problems));
+  if (!(error instanceof SettingError)) return error;
+  if ("sentences" in error) return new Refusal(error.sentences as readonly string[]);
+  return new Refusal([`Found ${error.found}.`, error.hint ?? `Expected ${error.expected}.`]);
+}

@@ -1,0 +1,211 @@
+/** Tracks the alarm that the viewer is watching or waiting for, across changes of settings. */
+import type { SiteLayout } from "../messages.ts";
+import type { RecordedAlarm } from "./alarm-log.ts";
+import { measuredUs } from "./node-status.ts";
+import type { Playhead } from "./playhead.ts";
+import type { RecordingSession } from "./recording-session.ts";
+import type { DisplayedProtocol } from "./captions.ts";
+import { alarmCaption, captionAt, formatAlarmOutcome } from "./captions.ts";
+import { formatWaitTime } from "./status-lines.ts";
+import { formatClock } from "./format.ts";
+
+/** An alarm followed across changes of settings. It recurs because sensor readings do not depend on them. */
+interface FollowedAlarm {
+  /** By name, since adding a gateway renumbers the nodes. */
+  readonly node: string;
+  readonly beginUs: number;
+  /** Time of its first sample. */
+  readonly measuredUs: number;
+  /** Start of the recorded window. */
+  readonly keepFromUs: number;
+  /** Its outcome when first viewed, by protocol: "missed", "heard after 3 s". */
+  readonly before: ReadonlyMap<string, string>;
+}
+
+/** The alarm to jump to; "missed" is the first one that the first protocol missed. */
+export type AlarmGoal = "missed" | FollowedAlarm;
+
+/** Finds the goal's alarm; `undefined` if not yet simulated, `null` if there is none. */
+function findGoalAlarm(
+  goal: AlarmGoal,
+  site: SiteLayout,
+  [first]: readonly DisplayedProtocol[],
+): RecordedAlarm | undefined | null {
+  const { alarms, untilUs } = first!.recording;
+  const isOver = untilUs >= site.durationUs;
+  if (goal === "missed") return alarms.list.find(({ missedUs }) => missedUs < Infinity) ?? (isOver ? null : undefined);
+  const alarm = alarms.list.find(
+    ({ node, beginUs }) => beginUs === goal.beginUs && site.nodes[node]!.name === goal.node,
+  );
+  return untilUs > goal.measuredUs ? (alarm ?? null) : undefined;
+}
+
+/** Caption while searching for the alarm. */
+function formatSearching(goal: AlarmGoal, [first]: readonly DisplayedProtocol[]): string {
+  if (goal === "missed") return `Looking for an alarm that ${first!.label} missed …`;
+  return `The same alarm with the new settings: ${goal.node} at ${formatClock(goal.beginUs)} …`;
+}
+
+/** Caption if the alarm does not occur. */
+function formatNotFound(goal: AlarmGoal, [first]: readonly DisplayedProtocol[]): string {
+  if (goal === "missed") return `${first!.label} missed no alarm in this run.`;
+  return `The changed run has no alarm of ${goal.node} at ${formatClock(goal.beginUs)}.`;
+}
+
+/**
+ * Describes an alarm so that the next animation can find it.
+ * @param before the alarm followed so far
+ */
+function followAlarm(
+  alarm: RecordedAlarm,
+  site: SiteLayout,
+  shown: readonly DisplayedProtocol[],
+  before?: FollowedAlarm,
+): FollowedAlarm {
+  const node = site.nodes[alarm.node]!.name;
+  const isSame = before?.node === node && before.beginUs === alarm.beginUs;
+  const now = shown.flatMap(({ protocol, recording }): readonly (readonly [string, string])[] => {
+    const became = formatAlarmOutcome(recording.alarms.findSame(alarm), recording.untilUs);
+    return became === undefined ? [] : [[protocol, became]];
+  });
+  return {
+    node,
+    beginUs: alarm.beginUs,
+    measuredUs: measuredUs(shown[0]!.recording, alarm),
+    keepFromUs: shown[0]!.recording.window.fromUs,
+    before: new Map([...now, ...(isSame ? before.before : [])]),
+  };
+}
+
+/** Real time for which an alarm stays in the caption after it ends. Our choice: enough to read it. */
+const LINGER_MS = 3000;
+
+interface FocusedAlarm {
+  readonly alarm: RecordedAlarm;
+  /** Its outcome under earlier settings. */
+  readonly before: FollowedAlarm | undefined;
+  /** Passed on to the next animation. */
+  readonly followed: FollowedAlarm;
+}
+
+export class AlarmFocus {
+  readonly #site: SiteLayout;
+  readonly #playhead: Playhead;
+  readonly #shown: readonly DisplayedProtocol[];
+  readonly #asksOn: boolean;
+  #goal: AlarmGoal | undefined;
+  #looked: FocusedAlarm | undefined;
+  /** Why the requested alarm is not shown. */
+  #missing = "";
+
+  constructor(
+    site: SiteLayout,
+    playhead: Playhead,
+    shown: readonly DisplayedProtocol[],
+    goal: AlarmGoal | undefined,
+    hasWhatIfPanel: boolean,
+  ) {
+    this.#site = site;
+    this.#playhead = playhead;
+    this.#shown = shown;
+    this.#goal = goal;
+    this.#asksOn = hasWhatIfPanel;
+  }
+
+  /** The focused alarm. */
+  get alarm(): RecordedAlarm | undefined {
+    return this.#looked?.alarm;
+  }
+
+  /** Time of the alarm's first sample; later messages concern it. */
+  get measuredUs(): number {
+    return this.#looked!.followed.measuredUs;
+  }
+
+  /** Its outcome under earlier settings, by protocol. */
+  get before(): ReadonlyMap<string, string> {
+    return this.#looked?.before?.before ?? new Map();
+  }
+
+  /** The alarm to show after a change of settings. */
+  get goal(): AlarmGoal | undefined {
+    if (this.#looked === undefined) return this.#goal;
+    return followAlarm(this.#looked.alarm, this.#site, this.#shown, this.#looked.followed);
+  }
+
+  /**
+   * Focuses the awaited alarm once it is simulated.
+   * @returns whether the wait is over: it was found or does not occur
+   */
+  resolveGoal(): boolean {
+    const goal = this.#goal;
+    const alarm = goal && findGoalAlarm(goal, this.#site, this.#shown);
+    if (goal === undefined || alarm === undefined) return false;
+    if (alarm === null) this.#missing = formatNotFound(goal, this.#shown);
+    else this.focusOn(alarm, goal === "missed" ? undefined : goal);
+    this.#goal = undefined;
+    return true;
+  }
+
+  /** @param before its outcome under earlier settings */
+  focusOn(alarm: RecordedAlarm, before?: FollowedAlarm): void {
+    this.#looked = { alarm, before, followed: followAlarm(alarm, this.#site, this.#shown, before) };
+  }
+
+  stopWaiting(): void {
+    this.#goal = undefined;
+    this.#missing = "";
+  }
+
+  clear(): void {
+    this.stopWaiting();
+    this.#looked = undefined;
+  }
+
+  /** Drops the focus if the viewer has moved away from the alarm. */
+  handleSeek(): void {
+    this.stopWaiting();
+    if (!this.#isAtAlarm()) this.#looked = undefined;
+  }
+
+  /** Describes what is shown or awaited. */
+  caption(): string {
+    const { atUs } = this.#playhead;
+    if (this.#goal !== undefined) return formatSearching(this.#goal, this.#shown);
+    if (this.#isAhead()) return `On the way to ${formatClock(atUs)} …`;
+    const looked = this.#isAtAlarm() ? this.alarm : undefined;
+    if (looked !== undefined) return alarmCaption(this.#site, this.#shown, looked, this.before);
+    return captionAt(this.#site, this.#shown, atUs, this.#lingerUs);
+  }
+
+  /** Estimated time until the awaited instant is simulated; `undefined` if not waiting. */
+  waitText(filmings: readonly RecordingSession[]): string | undefined {
+    const { durationUs } = this.#site;
+    if (this.#goal !== undefined)
+      return formatWaitTime(filmings, this.#goal === "missed" ? durationUs : this.#goal.measuredUs);
+    return this.#isAhead() ? formatWaitTime(filmings, this.#playhead.atUs) : undefined;
+  }
+
+  /** Suggests what to do next, or explains why the alarm is not shown. */
+  hint(): string {
+    if (this.alarm === undefined || !this.#asksOn) return this.#missing;
+    return "Change a setting: the animation replays this alarm with it.";
+  }
+
+  /** Whether the playhead is beyond the simulated time. */
+  #isAhead(): boolean {
+    const simulatedUs = Math.min(...this.#shown.map(({ recording }) => recording.untilUs));
+    return simulatedUs === 0 || this.#playhead.atUs > simulatedUs;
+  }
+
+  /** Whether the playhead is at or near the focused alarm. */
+  #isAtAlarm(): boolean {
+    const { atUs } = this.#playhead;
+    const { alarm } = this;
+    return alarm !== undefined && atUs >= alarm.beginUs - this.#lingerUs && atUs <= alarm.endUs + this.#lingerUs;
+  }
+
+  get #lingerUs(): number {
+    return LINGER_MS * 1000 * this.#playhead.factor;
+  }
+}

@@ -1,0 +1,88 @@
+/** Captions of the animation, also read by screen readers. */
+import type { SiteLayout } from "../messages.ts";
+import type { RecordedAlarm } from "./alarm-log.ts";
+import { findCutOffNodes, formatCutOff } from "./cut-off.ts";
+import { activeFaultsAt, formatActiveFaults } from "./fault-text.ts";
+import type { Recording } from "./recording.ts";
+import { count, formatClock, formatRoundedDuration } from "./format.ts";
+
+export interface DisplayedProtocol {
+  readonly protocol: string;
+  readonly label: string;
+  readonly recording: Recording;
+}
+
+/**
+ * Describes active faults, then the current alarm: "12:03: node-7 is in alarm. MQTT: heard after 0.2 s. Resonance: not heard yet."
+ * @param lingerUs how long an alarm stays in the caption after it ends
+ */
+export function captionAt(
+  site: SiteLayout,
+  shown: readonly DisplayedProtocol[],
+  atUs: number,
+  lingerUs: number,
+): string {
+  // One protocol may be simulated further than the other.
+  const alarms = shown.map(({ recording }) => recording.alarms.list);
+  const until = (us: number) =>
+    alarms
+      .map((list) => list.findLast(({ beginUs, endUs }) => beginUs <= atUs && atUs < endUs + us))
+      .find((alarm) => alarm !== undefined);
+  const brokenUs = Math.max(...activeFaultsAt(site, atUs).map(({ fromUs }) => fromUs));
+  const last = until(lingerUs);
+  const alarm = until(0) ?? (last && last.endUs > brokenUs ? last : undefined);
+  const broken = formatFaultStatus(site, shown, atUs);
+  if (alarm === undefined) return broken || formatTotals(site, shown, atUs);
+  const { name } = site.nodes[alarm.node]!;
+  const heard = shown.map(
+    ({ label, recording }) => `${label}: ${formatDetection(recording.alarms.findSame(alarm), atUs)}.`,
+  );
+  const caption = `${formatClock(alarm.beginUs)}: ${name} ${atUs < alarm.endUs ? "is" : "was"} in alarm. ${heard.join(" ")}`;
+  return broken === "" ? caption : `${broken} ${caption}`;
+}
+
+/** Active faults and the nodes they cut off, per protocol if that differs. */
+function formatFaultStatus(site: SiteLayout, shown: readonly DisplayedProtocol[], atUs: number): string {
+  const cutOff = shown.map(({ recording }) => formatCutOff(site, findCutOffNodes(site, recording, atUs)));
+  const isSame = cutOff.every((words) => words === cutOff[0]);
+  const parts = isSame ? cutOff.slice(0, 1) : cutOff.map((words, i) => words && `${shown[i]!.label}: ${words}`);
+  return [formatActiveFaults(site, atUs), ...parts].filter((words) => words !== "").join(" ");
+}
+
+function formatTotals({ writes }: SiteLayout, shown: readonly DisplayedProtocol[], atUs: number): string {
+  if (writes) {
+    const written = shown.map(({ label, recording }) => `${count(recording.tokensAt(atUs))} with ${label}`);
+    return `${formatClock(atUs)}: tokens written: ${written.join(", ")}.`;
+  }
+  const sent = shown.map(({ label, recording }) => `${label} ${count(recording.sentAt(atUs))}`);
+  return `${formatClock(atUs)}: no alarm. Frames sent: ${sent.join(", ")}.`;
+}
+
+/** Formats an alarm's outcome as of an instant: "missed", "heard after 3 s"; `undefined` if undecided. */
+export function formatAlarmOutcome(alarm: RecordedAlarm | undefined, atUs: number): string | undefined {
+  if (alarm === undefined) return undefined;
+  if (alarm.heardUs <= atUs) return `heard after ${formatRoundedDuration(alarm.heardUs - alarm.beginUs)}`;
+  return alarm.missedUs <= atUs ? "missed" : undefined;
+}
+
+function formatDetection(alarm: RecordedAlarm | undefined, atUs: number): string {
+  return alarm === undefined ? "not known" : (formatAlarmOutcome(alarm, atUs) ?? "not heard yet");
+}
+
+/**
+ * Describes the focused alarm's final outcome: "12:03: an alarm of node-7. MQTT: missed."
+ * @param before outcomes under earlier settings by protocol, mentioned if different
+ */
+export function alarmCaption(
+  site: SiteLayout,
+  shown: readonly DisplayedProtocol[],
+  alarm: RecordedAlarm,
+  before: ReadonlyMap<string, string>,
+): string {
+  const outcomes = shown.map(({ protocol, label, recording }) => {
+    const now = formatAlarmOutcome(recording.alarms.findSame(alarm), recording.untilUs) ?? "not known yet";
+    const then = before.get(protocol);
+    return `${label}: ${then === undefined || then === now ? now : `before ${then}, now ${now}`}.`;
+  });
+  return `${formatClock(alarm.beginUs)}: an alarm of ${site.nodes[alarm.node]!.name}. ${outcomes.join(" ")}`;
+}

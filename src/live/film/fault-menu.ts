@@ -1,0 +1,149 @@
+/** Menu for injecting faults at the animation's current time, and for removing them. */
+import { make, setText } from "../dom.ts";
+import type { FaultEntry, SiteLayout, TimedFaultEntry } from "../messages.ts";
+import { formatFaultEntry } from "./fault-text.ts";
+import { count } from "./format.ts";
+
+const US_PER_MS = 1000;
+const MS_PER_S = 1000;
+/** Relative to the field's longer side. Our choice. */
+const JAM_RADIUS_FRACTION = 1 / 6;
+/** Only the most recent faults are listed. Our choice. */
+const MAX_LISTED_FAULTS = 8;
+
+/** "" is permanent. Our choice: a restart, a repair, a night. */
+const DURATIONS = ["1 min", "10 min", "1 h", "8 h", "24 h", ""];
+const DEFAULT_DURATION = "1 h";
+
+/** Called with the new and the previous list of faults. */
+export type OnFaultsChanged = (faults: readonly FaultEntry[], before: readonly FaultEntry[]) => void;
+
+interface FaultAction {
+  /** Button label; `undefined` if the action does not apply. */
+  readonly text: (site: SiteLayout, node: number | undefined) => string | undefined;
+  readonly entry: (site: SiteLayout, node: number) => FaultEntry;
+}
+
+const nameOf = ({ nodes }: SiteLayout, node: number) => nodes[node]!.name;
+const gatewayNames = ({ nodes }: SiteLayout) => nodes.filter(({ role }) => role === "gateway").map(({ name }) => name);
+
+const ACTIONS: readonly FaultAction[] = [
+  {
+    text: (site, node) => (node === undefined ? undefined : `Pull ${nameOf(site, node)}’s plug`),
+    entry: (site, node) => ({ kind: "down", who: [nameOf(site, node)] }),
+  },
+  {
+    text: (site, node) => (node === undefined ? undefined : `Jam ${nameOf(site, node)}’s corner`),
+    entry: (site, node) => ({ kind: "jammed", who: jammedArea(site, node) }),
+  },
+  {
+    text: (site) => {
+      const gateways = gatewayNames(site).length;
+      return gateways === 0 ? undefined : `Close the gateway${gateways === 1 ? "" : "s"}`;
+    },
+    entry: (site) => ({ kind: "down", who: gatewayNames(site) }),
+  },
+];
+
+/** Selects the nodes within a radius or, in a topology defined by links, the node and its neighbours. */
+export function jammedArea(site: SiteLayout, node: number): FaultEntry["who"] {
+  const { nodes, links } = site;
+  if (links === undefined) {
+    const side = (of: readonly number[]) => Math.max(...of) - Math.min(...of);
+    const longer = Math.max(side(nodes.map(({ x }) => x)), side(nodes.map(({ y }) => y)));
+    return { near: nameOf(site, node), within: `${Math.max(1, Math.round(longer * JAM_RADIUS_FRACTION))} m` };
+  }
+  // Links are [from, to, from, to …], so i ^ 1 is the other end.
+  const others = links.flatMap((one, i) => (one === node ? [links[i ^ 1]!] : []));
+  return [node, ...others].map((one) => nameOf(site, one));
+}
+
+export class FaultMenu {
+  /** Toggles the menu. */
+  readonly opener = make(
+    "button",
+    { type: "button", "aria-label": "Break something", "aria-expanded": "false" },
+    "Break …",
+  );
+  readonly element: HTMLElement;
+  readonly #site: SiteLayout;
+  readonly #onStruck: OnFaultsChanged;
+  readonly #choices = ACTIONS.map(() => make("button", { type: "button" }));
+  readonly #hint = make("span", { class: "film-note" });
+  readonly #lasts = make("select", {}, ...DURATIONS.map((one) => make("option", { value: one }, one || "good")));
+  readonly #length = make("label", {}, "For ", this.#lasts);
+  readonly #menu = make("div", { class: "film-row", hidden: "" }, this.#length, ...this.#choices, this.#hint);
+  readonly #list = make("div", { class: "film-row", role: "group", "aria-label": "What is broken" });
+  #faults: readonly TimedFaultEntry[];
+  #node: number | undefined;
+  #atUs = 0;
+
+  constructor(site: SiteLayout, onFaultsChanged: OnFaultsChanged, isOpen = false) {
+    this.#site = site;
+    this.#onStruck = onFaultsChanged;
+    this.#faults = site.faults?.entries ?? [];
+    this.element = make("div", {}, this.#menu, this.#list);
+    this.#lasts.value = DEFAULT_DURATION;
+    this.opener.addEventListener("click", () => this.#open(!this.isOpen));
+    this.#choices.forEach((button, i) => {
+      button.addEventListener("click", () => this.#strike(ACTIONS[i]!));
+    });
+    this.#open(isOpen);
+    this.#tellFaults();
+  }
+
+  get isOpen(): boolean {
+    return !this.#menu.hidden;
+  }
+
+  /** @param node the selected node */
+  show(node: number | undefined, atUs: number): void {
+    this.#node = node;
+    this.#atUs = atUs;
+    const isOver = atUs >= this.#site.durationUs;
+    this.#length.hidden = isOver;
+    this.#choices.forEach((button, i) => {
+      const text = ACTIONS[i]!.text(this.#site, node);
+      button.hidden = text === undefined || isOver;
+      setText(button, text ?? "");
+    });
+    const more = node === undefined ? "Choose a node on a map to pull its plug, or to jam its corner." : "";
+    setText(this.#hint, isOver ? "The animation has ended: go back to the time at which to inject a fault." : more);
+  }
+
+  #open(isOpen: boolean): void {
+    this.#menu.hidden = !isOpen;
+    this.opener.setAttribute("aria-expanded", `${isOpen}`);
+  }
+
+  #strike({ entry }: FaultAction): void {
+    const atMs = Math.floor(this.#atUs / US_PER_MS);
+    const { value: lasts } = this.#lasts;
+    const written = { ...entry(this.#site, this.#node!), at: `${atMs / MS_PER_S} s`, ...(lasts && { for: lasts }) };
+    this.#change([...this.#faults, { entry: written, atUs: atMs * US_PER_MS }]);
+  }
+
+  #change(faults: readonly TimedFaultEntry[]): void {
+    const before = this.#faults;
+    this.#faults = faults;
+    this.#open(false);
+    this.#tellFaults();
+    // The next animation restores the focus, and starts with the menu closed.
+    this.opener.focus({ preventScroll: true });
+    const entriesOf = (some: readonly TimedFaultEntry[]) => some.map(({ entry }) => entry);
+    this.#onStruck(entriesOf(faults), entriesOf(before));
+  }
+
+  #tellFaults(): void {
+    const shown = this.#faults.slice(-MAX_LISTED_FAULTS);
+    const left = this.#faults.length - shown.length;
+    const buttons = shown.map((fault) => {
+      const words = formatFaultEntry(fault);
+      const button = make("button", { type: "button", "aria-label": `Take back: ${words}`, title: "Take it back" });
+      button.append(words, make("span", { "aria-hidden": "true" }, " ✕"));
+      button.addEventListener("click", () => this.#change(this.#faults.filter((one) => one !== fault)));
+      return button;
+    });
+    this.#list.replaceChildren(...(left > 0 ? [`${count(left)} more, and`] : []), ...buttons);
+  }
+}

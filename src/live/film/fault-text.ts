@@ -1,0 +1,63 @@
+/** Formats injected faults for the animation. */
+import type { FaultEntry, FaultInterval, SiteLayout, TimedFaultEntry } from "../messages.ts";
+import { count, formatClock } from "./format.ts";
+
+/** Longer lists are shown as a count. Our choice: fits one line. */
+const MAX_LISTED_NAMES = 3;
+const STATES: { readonly [kind: string]: string } = { partition: "cut off" };
+
+/** Formats a fault: "node-7 down from 12:34 for 10 min". */
+export function formatFaultEntry({ entry, atUs }: TimedFaultEntry): string {
+  const kind = String(entry.kind ?? "down");
+  const state = STATES[kind] ?? kind.replace("-", " ");
+  const begins = atUs === undefined ? "by chance" : `from ${formatClock(atUs)}`;
+  const ends = entry.for === undefined ? (atUs === undefined ? "" : " on") : ` for ${entry.for}`;
+  return `${formatTargets(entry)} ${state} ${begins}${ends}`;
+}
+
+function formatTargets({ who = "all", pick }: FaultEntry): string {
+  const of = pick === undefined ? "" : `${pick} of `;
+  if (Array.isArray(who)) return of + formatNames(who);
+  if (typeof who === "string") return of + (who === "all" ? "all nodes" : who);
+  const { near } = who as { readonly near?: unknown };
+  return of + (typeof near === "string" ? `${near} and around it` : "a corner");
+}
+
+const formatNames = (names: readonly string[]) =>
+  names.length > MAX_LISTED_NAMES ? `${count(names.length)} nodes` : names.join(", ");
+
+/** Formats "node-7, node-8", or a count. */
+export const formatNodeNames = ({ nodes }: SiteLayout, some: readonly number[]) =>
+  formatNames(some.map((node) => nodes[node]!.name));
+
+/** Returns the fault intervals that contain an instant. */
+export function activeFaultsAt({ faults }: SiteLayout, atUs: number): readonly FaultInterval[] {
+  return faults?.strikes.filter(({ fromUs, untilUs }) => fromUs <= atUs && atUs < untilUs) ?? [];
+}
+
+/** Formats a node's active faults as a suffix: "; down since 12:34, until 22:34". */
+export function formatNodeFaults(site: SiteLayout, node: number, atUs: number): string {
+  const own = activeFaultsAt(site, atUs).filter((one) => one.node === node);
+  const clauses = own.map(({ what, fromUs, untilUs }) => {
+    return `; ${what} since ${formatClock(fromUs)}, ${formatEnd(site, untilUs)}`;
+  });
+  return clauses.join("");
+}
+
+function formatEnd({ durationUs }: SiteLayout, untilUs: number): string {
+  if (untilUs === Infinity) return "for good";
+  return untilUs < durationUs ? `until ${formatClock(untilUs)}` : "until the end";
+}
+
+/** Formats all active faults: "The gateway is down until 12:34. node-7 is jammed for good."; "" for none. */
+export function formatActiveFaults(site: SiteLayout, atUs: number): string {
+  const alike = Map.groupBy(activeFaultsAt(site, atUs), ({ what, untilUs }) => `${what} ${formatEnd(site, untilUs)}.`);
+  return Array.from(alike, ([state, strikes]) => {
+    const nodes = [...new Set(strikes.map(({ node }) => node))];
+    const isGateway = nodes.length === 1 && site.nodes[nodes[0]!]!.role === "gateway";
+    const who = isGateway
+      ? site.nodes[nodes[0]!]!.name.replace(/^gateway$/, "The gateway")
+      : formatNodeNames(site, nodes);
+    return `${who} ${nodes.length === 1 ? "is" : "are"} ${state}`;
+  }).join(" ");
+}

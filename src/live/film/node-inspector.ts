@@ -1,0 +1,139 @@
+/** The card below the maps that shows the selected node's status under each protocol. */
+import { make } from "../dom.ts";
+import { ENERGY_COLUMNS, type SiteLayout, type SiteNode } from "../messages.ts";
+import type { LayoutButtons } from "./layout-editor.ts";
+import type { FaultMenu } from "./fault-menu.ts";
+import { type NodeStatus, nodeStatusAt, type TimedValue } from "./node-status.ts";
+import { formatNodeFaults } from "./fault-text.ts";
+import type { DisplayedProtocol } from "./captions.ts";
+import { count, formatClock, formatEnergy, formatReading, percent } from "./format.ts";
+
+const STATE_LABELS: { readonly [state in (typeof ENERGY_COLUMNS)[number]]: string } = {
+  sleep: "sleeping",
+  cpu: "computing",
+  transmit: "sending",
+  receive: "receiving",
+  idleListening: "listening for nothing",
+  parts: "sensors and other parts",
+};
+
+const MAX_LISTED_STATES = 3;
+const MIN_LISTED_SHARE = 0.005;
+
+const ROLE_LABELS = {
+  gateway: "gateway",
+  relay: "passes messages on",
+  leaf: "passes nothing on",
+  node: "passes messages on",
+};
+const LISTENING_LABELS = {
+  always: "always listens",
+  "now and then": "listens now and then",
+  asleep: "sleeps between messages",
+};
+
+const formatTimedValue = (one: TimedValue | undefined) =>
+  one === undefined ? "not known" : `${formatReading(one.value)}, at ${formatClock(one.atUs)}`;
+
+const PENDING = "being simulated …";
+
+const ROWS: readonly (readonly [name: string, of: (statuses: NodeStatus, node: SiteNode) => string])[] = [
+  ["It measured", ({ measured }) => formatTimedValue(measured)],
+  ["Known of it", ({ estimate: believed }) => formatTimedValue(believed)],
+  ["Frames sent or forwarded", formatMessages],
+  ["Battery", formatBattery],
+  ["Energy went into", ({ energyJ, isSimulated }) => (isSimulated ? formatEnergyBreakdown(energyJ) : PENDING)],
+];
+
+function formatMessages({ keptFromUs, sent, lost }: NodeStatus): string {
+  if (keptFromUs === undefined) return "not known";
+  const since = keptFromUs > 0 ? ` since ${formatClock(keptFromUs)}` : "";
+  return `${count(sent)}${since}${lost > 0 ? `, ${count(lost)} of them lost` : ""}`;
+}
+
+function formatBattery({ charge, isSimulated }: NodeStatus, { isOnMains }: SiteNode): string {
+  if (isOnMains) return "mains-powered";
+  if (charge !== undefined) return `${percent(charge)} left`;
+  return isSimulated ? "not known" : PENDING;
+}
+
+/** Formats the largest shares: "listening for nothing 61 %, sleeping 30 %, sending 5 % (of 1.2 J)". */
+function formatEnergyBreakdown(energyJ: readonly number[] | undefined): string {
+  const total = energyJ?.reduce((sum, one) => sum + one, 0) ?? 0;
+  if (energyJ === undefined || total === 0) return "not known";
+  const parts = ENERGY_COLUMNS.map((state, i) => [STATE_LABELS[state], energyJ[i]! / total] as const);
+  const told = parts
+    .filter(([, share]) => share >= MIN_LISTED_SHARE)
+    .sort(([, a], [, b]) => b - a)
+    .slice(0, MAX_LISTED_STATES);
+  return `${told.map(([name, share]) => `${name} ${percent(share)}`).join(", ")} (of ${formatEnergy(total)})`;
+}
+
+/** Shows one node, selected on a map or from a list. */
+export class NodeInspector {
+  readonly element: HTMLElement;
+  readonly #site: SiteLayout;
+  readonly #nodes: HTMLSelectElement;
+  readonly #content = make("div", { class: "film-card", hidden: "" });
+  readonly #tools: HTMLElement;
+  readonly #changed: () => void;
+  readonly faultMenu: FaultMenu | undefined;
+  #told = "";
+
+  constructor(
+    site: SiteLayout,
+    onSelect: () => void,
+    { ofNode, ofAll }: LayoutButtons,
+    breaking: FaultMenu | undefined,
+  ) {
+    this.#site = site;
+    this.faultMenu = breaking;
+    this.#changed = onSelect;
+    const nodes = site.nodes.map(({ name }, i) => make("option", { value: `${i}` }, name));
+    this.#nodes = make("select", {}, make("option", { value: "" }, "none"), ...nodes);
+    this.#nodes.addEventListener("change", () => this.choose(this.node));
+    this.#tools = make("span", { class: "film-arrows" }, ...ofNode);
+    const label = make("label", {}, "Look into a node ", this.#nodes);
+    const row = make("div", { class: "film-row" }, label, breaking?.opener ?? "", this.#tools, ...ofAll);
+    this.element = make("div", {}, row, breaking?.element ?? "", this.#content);
+  }
+
+  get node(): number | undefined {
+    return this.#nodes.value === "" ? undefined : Number(this.#nodes.value);
+  }
+
+  choose(node: number | undefined): void {
+    this.#nodes.value = node === undefined ? "" : `${node}`;
+    this.#changed();
+  }
+
+  show(shown: readonly DisplayedProtocol[], atUs: number): void {
+    const { node } = this;
+    this.faultMenu?.show(node, atUs);
+    this.#content.hidden = node === undefined;
+    this.#tools.hidden = node === undefined;
+    if (node === undefined) return;
+    const { name, role, listens = "always" } = this.#site.nodes[node]!;
+    const table = renderTable(this.#site, shown, node, atUs);
+    const title = `${name}: ${ROLE_LABELS[role]}, ${LISTENING_LABELS[listens]}${formatNodeFaults(this.#site, node, atUs)}`;
+    const told = `${title}${table.textContent}`;
+    if (told === this.#told) return;
+    this.#told = told;
+    this.#content.replaceChildren(make("h4", {}, title), table);
+  }
+}
+
+/** One column per protocol. */
+function renderTable(site: SiteLayout, shown: readonly DisplayedProtocol[], node: number, atUs: number): HTMLElement {
+  const statuses = shown.map(({ recording }) => nodeStatusAt(recording, site, node, atUs));
+  const heads = shown.map(({ label }) => make("th", { scope: "col" }, label));
+  const rows = ROWS.map(([title, of]) =>
+    make(
+      "tr",
+      {},
+      make("th", { scope: "row" }, title),
+      ...statuses.map((one) => make("td", {}, of(one, site.nodes[node]!))),
+    ),
+  );
+  return make("table", {}, make("thead", {}, make("tr", {}, make("td"), ...heads)), make("tbody", {}, ...rows));
+}

@@ -1,0 +1,201 @@
+/** One protocol's map: a static canvas of nodes under a canvas of moving marks. */
+import { make } from "../dom.ts";
+import type { SiteLayout } from "../messages.ts";
+import type { AnimationColours } from "./colours.ts";
+import { readColours } from "./colours.ts";
+import { findCutOffNodes } from "./cut-off.ts";
+import { drawDynamicLayer } from "./dynamic-layer.ts";
+import type { MapProjection } from "./map-projection.ts";
+import { mapHeightPx, nodeAt, projectNodes } from "./map-projection.ts";
+import type { Recording } from "./recording.ts";
+import { MarkCollector } from "./visible-marks.ts";
+import type { Snapshot } from "./snapshots.ts";
+import { appearanceHash, drawStaticLayer } from "./static-layer.ts";
+
+// Dragging of nodes on a map. A mouse drags any node; touch drags only the selected one, so that the page still scrolls.
+
+export interface DragTarget {
+  /** The node at a point, in px. */
+  readonly at: (x: number, y: number) => number | undefined;
+  readonly isChosen: (node: number) => boolean;
+  /** Moves a node by an offset in px. */
+  readonly move: (node: number, byX: number, byY: number) => void;
+  readonly drop: (node: number) => void;
+}
+
+/** A smaller movement is a click. */
+const CLICK_PX = 5;
+
+interface DragState {
+  readonly node: number;
+  x: number;
+  y: number;
+  isMoving: boolean;
+}
+
+function enableNodeDrag(canvas: HTMLCanvasElement, target: DragTarget): void {
+  let drag: DragState | undefined;
+  let hasDropped = false;
+  const canDrag = (event: PointerEvent, node: number) => event.pointerType === "mouse" || target.isChosen(node);
+
+  canvas.addEventListener("pointerdown", (event) => {
+    const node = target.at(event.offsetX, event.offsetY);
+    if (node === undefined || event.button !== 0 || !canDrag(event, node)) return;
+    hasDropped = false;
+    drag = { node, x: event.clientX, y: event.clientY, isMoving: false };
+    canvas.setPointerCapture(event.pointerId);
+  });
+  canvas.addEventListener("pointermove", ({ clientX, clientY }) => {
+    if (drag === undefined) return;
+    const [byX, byY] = [clientX - drag.x, clientY - drag.y];
+    drag.isMoving ||= Math.hypot(byX, byY) > CLICK_PX;
+    if (!drag.isMoving) return;
+    target.move(drag.node, byX, byY);
+    [drag.x, drag.y] = [clientX, clientY];
+  });
+  const release = () => {
+    const dropped = drag?.isMoving === true ? drag.node : undefined;
+    drag = undefined;
+    hasDropped = dropped !== undefined;
+    if (dropped !== undefined) target.drop(dropped);
+  };
+  // Ignore the click that ends a drag: the page may have moved under the pointer.
+  const ignoreOnce = (event: Event) => {
+    if (hasDropped) event.stopImmediatePropagation();
+    hasDropped = false;
+  };
+  canvas.addEventListener("click", ignoreOnce, { capture: true });
+  canvas.addEventListener("pointerup", release);
+  canvas.addEventListener("pointercancel", release);
+  // A touch on the selected node drags it instead of scrolling.
+  canvas.addEventListener(
+    "touchstart",
+    (event) => {
+      const { left, top } = canvas.getBoundingClientRect();
+      const { clientX, clientY } = event.touches[0]!;
+      const node = target.at(clientX - left, clientY - top);
+      if (node !== undefined && target.isChosen(node)) event.preventDefault();
+    },
+    { passive: false },
+  );
+}
+
+export interface MapViewState {
+  readonly atUs: number;
+  /** Simulated time for which a message stays visible. */
+  readonly glowUs: number;
+  readonly chosen: number | undefined;
+  /** Reduced motion. */
+  readonly isCalm: boolean;
+}
+
+export interface MapCallbacks {
+  readonly node: (node: number | undefined) => void;
+  /** Absent if nodes cannot be moved. */
+  readonly move?: (node: number, byMetres: readonly [x: number, y: number]) => void;
+  /** Called when a drag ends. */
+  readonly drop: () => void;
+}
+
+/** A higher ratio costs time without visible gain. Our choice. */
+const MAX_PIXEL_RATIO = 2;
+
+export class NodeMap {
+  readonly element = make("div", { class: "film-map" });
+  readonly #still = make("canvas", { "aria-hidden": "true" });
+  readonly #moving = make("canvas", { role: "img" });
+  readonly #site: SiteLayout;
+  #recording: Recording;
+  #viewer: MarkCollector;
+  #fitted: { readonly places: MapProjection; readonly colours: AnimationColours } | undefined;
+  /** The snapshot on the static canvas and its appearance key; `null` forces a redraw. */
+  #shown: Snapshot | undefined | null = null;
+  #looks = Number.NaN;
+  #chosen: number | undefined;
+
+  constructor(site: SiteLayout, recording: Recording, { node: choose, move, drop }: MapCallbacks) {
+    this.#site = site;
+    this.#recording = recording;
+    this.#viewer = new MarkCollector(recording, site.nodes.length);
+    this.element.append(this.#still, this.#moving);
+    const at = (x: number, y: number) => this.#fitted && nodeAt(this.#fitted.places, x, y);
+    this.#moving.addEventListener("click", ({ offsetX, offsetY }) => choose(at(offsetX, offsetY)));
+    if (move === undefined) return;
+    enableNodeDrag(this.#moving, {
+      at,
+      isChosen: (node) => node === this.#chosen,
+      move: (node, byX, byY) => {
+        const { pxPerMetre } = this.#fitted!.places;
+        if (pxPerMetre > 0) move(node, [byX / pxPerMetre, -byY / pxPerMetre]);
+      },
+      drop: (node) => {
+        choose(node);
+        drop();
+      },
+    });
+  }
+
+  /** Moves one node without refitting the map. */
+  moved(node: number, [byX, byY]: readonly [x: number, y: number]): void {
+    if (this.#fitted === undefined) return;
+    const { x, y, pxPerMetre } = this.#fitted.places;
+    x[node]! += byX * pxPerMetre;
+    y[node]! -= byY * pxPerMetre;
+    this.#shown = null;
+  }
+
+  /** Switches to another recording; `name` is the accessible label. */
+  show(recording: Recording, name: string): void {
+    this.#recording = recording;
+    this.#viewer = new MarkCollector(recording, this.#site.nodes.length);
+    this.#shown = null;
+    this.#moving.setAttribute("aria-label", name);
+  }
+
+  /** Refits the map to its element and rereads the theme colours. */
+  fit(): void {
+    const width = this.element.clientWidth;
+    if (width === 0) return;
+    const height = mapHeightPx(this.#site.nodes, width);
+    const scale = Math.min(MAX_PIXEL_RATIO, devicePixelRatio);
+    this.element.style.height = `${height}px`;
+    for (const canvas of [this.#still, this.#moving]) {
+      canvas.width = Math.round(width * scale);
+      canvas.height = Math.round(height * scale);
+      canvas.getContext("2d")!.setTransform(scale, 0, 0, scale, 0, 0);
+    }
+    this.#fitted = { places: projectNodes(this.#site.nodes, width, height), colours: readColours(this.element) };
+    this.#shown = null;
+  }
+
+  draw({ atUs, glowUs, chosen, isCalm }: MapViewState): void {
+    this.#chosen = chosen;
+    if (this.#fitted === undefined) return;
+    const site = this.#site;
+    const { places, colours } = this.#fitted;
+    const snapshot = this.#recording.snapshots.at(atUs);
+    if (snapshot !== this.#shown) {
+      const looks = appearanceHash(site, snapshot);
+      if (looks !== this.#looks || this.#shown === null)
+        drawStaticLayer(clearCanvas(this.#still), site, places, colours, snapshot);
+      this.#looks = looks;
+      this.#shown = snapshot;
+    }
+    const context = clearCanvas(this.#moving);
+    const cutOff = [...findCutOffNodes(site, this.#recording, atUs).keys()];
+    if (cutOff.length > 0) this.#recording.has.cutOff = true;
+    const computing = (node: number) => this.#recording.snapshots.busyShare(node, atUs);
+    drawDynamicLayer(
+      { context, site, places, colours, isCalm, cutOff, computing },
+      this.#viewer.at(atUs, glowUs),
+      atUs,
+      chosen,
+    );
+  }
+}
+
+function clearCanvas(canvas: HTMLCanvasElement): CanvasRenderingContext2D {
+  const context = canvas.getContext("2d")!;
+  context.clearRect(0, 0, canvas.width, canvas.height);
+  return context;
+}

@@ -1,0 +1,123 @@
+/** Draws a map's static layer: links, nodes and battery gauges. */
+import type { SiteLayout, SiteNode } from "../messages.ts";
+import { type AnimationColours, phaseColour } from "./colours.ts";
+import type { MapProjection } from "./map-projection.ts";
+import type { Snapshot } from "./snapshots.ts";
+
+const FULL_CIRCLE = 2 * Math.PI;
+const TOP = -Math.PI / 2;
+/** More links are unreadable. Our choice. */
+const MAX_LINKS = 4000;
+const MIN_GAUGE_RADIUS_PX = 4;
+/** A gauge appears below `FULL_CHARGE` and takes the alarm colour below `NEARLY_EMPTY`. Our choices. */
+export const FULL_CHARGE = 0.995;
+const NEARLY_EMPTY = 0.2;
+/** Smaller changes are invisible. */
+const GAUGE_STEPS = 32;
+
+export const GATEWAY_SCALE = 1.8;
+
+/** A node's idle radio mode. */
+export const listeningMode = ({ listens = "always" }: SiteNode) => listens;
+
+export function drawStaticLayer(
+  context: CanvasRenderingContext2D,
+  site: SiteLayout,
+  places: MapProjection,
+  colours: AnimationColours,
+  snapshot: Snapshot | undefined,
+): void {
+  drawLinks(context, site.links ?? [], places, colours);
+  site.nodes.forEach((node, i) => {
+    const spot = { x: places.x[i]!, y: places.y[i]!, radius: places.radius };
+    if (node.role === "gateway") drawGateway(context, spot, colours);
+    else drawNode(context, spot, colours, node, nodeState(snapshot, i, node));
+  });
+}
+
+/** Hashes the visible state of a snapshot, to skip redrawing. */
+export function appearanceHash(site: SiteLayout, snapshot: Snapshot | undefined): number {
+  let hash = 0;
+  for (let i = 0; i < site.nodes.length; i++) {
+    const { charge, phase } = nodeState(snapshot, i, site.nodes[i]!);
+    const gauge = charge > FULL_CHARGE ? GAUGE_STEPS : Math.ceil(charge * GAUGE_STEPS);
+    const hue = Number.isNaN(phase) ? 0 : 1 + Math.round(phase * GAUGE_STEPS);
+    hash = (Math.imul(hash, 31) + gauge * 2 * GAUGE_STEPS + hue) | 0;
+  }
+  return hash;
+}
+
+interface Circle {
+  readonly x: number;
+  readonly y: number;
+  readonly radius: number;
+}
+
+interface NodeState {
+  /** 0 … 1; 1 if mains-powered. */
+  readonly charge: number;
+  /** NaN if the protocol has none. */
+  readonly phase: number;
+}
+
+function nodeState(snapshot: Snapshot | undefined, i: number, { isOnMains }: SiteNode): NodeState {
+  return { charge: isOnMains ? 1 : (snapshot?.charge[i] ?? 1), phase: snapshot?.phase?.[i] ?? Number.NaN };
+}
+
+function drawNode(
+  context: CanvasRenderingContext2D,
+  { x, y, radius }: Circle,
+  colours: AnimationColours,
+  node: SiteNode,
+  { charge, phase }: NodeState,
+): void {
+  const line = Math.max(1, radius / 4);
+  context.lineWidth = line;
+  context.strokeStyle = colours.soft;
+  const isFilled = listeningMode(node) === "always";
+  context.fillStyle = Number.isNaN(phase) ? (isFilled ? colours.soft : colours.ground) : phaseColour(phase);
+  context.beginPath();
+  context.arc(x, y, radius - line / 2, 0, FULL_CIRCLE);
+  context.fill();
+  context.stroke();
+  if (listeningMode(node) === "now and then" && Number.isNaN(phase)) {
+    context.fillStyle = colours.soft;
+    context.beginPath();
+    context.arc(x, y, radius - line / 2, 0, FULL_CIRCLE / 2);
+    context.fill();
+  }
+  if (charge > FULL_CHARGE || radius < MIN_GAUGE_RADIUS_PX) return;
+  // An arc for the remaining charge; a slash for an empty battery.
+  context.strokeStyle = charge < NEARLY_EMPTY ? colours.alarm : colours.heard;
+  context.beginPath();
+  if (charge > 0) context.arc(x, y, radius + 2, TOP, TOP + charge * FULL_CIRCLE);
+  else {
+    context.moveTo(x - radius, y - radius);
+    context.lineTo(x + radius, y + radius);
+  }
+  context.stroke();
+}
+
+function drawLinks(
+  context: CanvasRenderingContext2D,
+  links: readonly number[],
+  { x, y }: MapProjection,
+  colours: AnimationColours,
+) {
+  context.strokeStyle = colours.faint;
+  context.lineWidth = 1;
+  context.beginPath();
+  for (let i = 0; i < Math.min(links.length, 2 * MAX_LINKS); i += 2) {
+    context.moveTo(x[links[i]!]!, y[links[i]!]!);
+    context.lineTo(x[links[i + 1]!]!, y[links[i + 1]!]!);
+  }
+  context.stroke();
+}
+
+function drawGateway(context: CanvasRenderingContext2D, { x, y, radius }: Circle, colours: AnimationColours): void {
+  const half = radius * GATEWAY_SCALE;
+  context.fillStyle = colours.ink;
+  context.beginPath();
+  context.roundRect(x - half, y - half, 2 * half, 2 * half, half / 3);
+  context.fill();
+}

@@ -1,0 +1,84 @@
+/** Status lines of the animation: the caption and the simulation's progress. */
+import { make, setText } from "../dom.ts";
+import type { RecordingSession } from "./recording-session.ts";
+import { formatClock, formatRoundedDuration } from "./format.ts";
+
+const US_PER_MS = 1000;
+
+export class ProgressLine {
+  readonly element: HTMLElement;
+  readonly #text = make("span");
+  readonly #again = make("button", { type: "button", hidden: "" });
+  readonly #durationUs: number;
+
+  /** @param onRerun simulates again, recording from the playhead on */
+  constructor(durationUs: number, onRerun: () => void) {
+    this.#durationUs = durationUs;
+    this.element = make("p", { class: "film-progress" }, this.#text, " ", this.#again);
+    this.#again.addEventListener("click", onRerun);
+  }
+
+  update(sessions: readonly RecordingSession[], atUs: number, isShownElsewhere: boolean): void {
+    const problems = sessions.flatMap((one) => one.problems());
+    const stretches = sessions.map(({ recording }) => recording.window);
+    const fromUs = Math.max(...stretches.map((one) => one.fromUs));
+    const untilUs = Math.min(...stretches.map((one) => one.untilUs));
+    const isOutside = atUs < fromUs || (atUs > untilUs && sessions.some(({ recording }) => recording.isFull));
+    const isOver = problems.length === 0 && isOutside;
+    this.#again.hidden = !isOver;
+    if (isOver) setText(this.#again, `Show frames from ${formatClock(atUs)} on${formatRerunTime(sessions, atUs)}`);
+    setText(
+      this.#text,
+      problems.join(" ") ||
+        (isOver ? formatWindowNote(fromUs, untilUs) : isShownElsewhere ? "" : this.#simulated(sessions)),
+    );
+  }
+
+  #simulated(sessions: readonly RecordingSession[]): string {
+    const untilUs = Math.min(...sessions.map(({ recording }) => recording.untilUs));
+    if (untilUs >= this.#durationUs) return "";
+    const leftMs = Math.max(...sessions.map((one) => one.msUntil(this.#durationUs) ?? Infinity));
+    if (leftMs === Infinity) return "The simulation begins …";
+    return `Simulated until ${formatClock(untilUs)}, all of it in ${formatRoundedDuration(leftMs * US_PER_MS)}.`;
+  }
+}
+
+function formatWindowNote(fromUs: number, untilUs: number): string {
+  return `Frames are kept from ${formatClock(fromUs)} to ${formatClock(untilUs)} only: a longer animation takes too much memory.`;
+}
+
+/** Extrapolated from the time taken so far. */
+function formatRerunTime(sessions: readonly RecordingSession[], atUs: number): string {
+  const ms = Math.max(...sessions.map((one) => one.msToRerun(atUs)));
+  return Number.isFinite(ms) ? ` (simulates for ${formatRoundedDuration(ms * US_PER_MS)})` : "";
+}
+
+/** Throttled because screen readers announce it. Our choice. */
+const CAPTION_UPDATE_MS = 1000;
+/** The caption above the maps. */
+export class CaptionLine {
+  readonly #said = make("p", { class: "film-said", role: "status" });
+  /** Not a live region, since its numbers change constantly. */
+  readonly #more = make("p", { class: "film-more" });
+  readonly element = make("div", { class: "film-headline" }, this.#said, this.#more);
+  #sentenceMs = 0;
+
+  skipThrottle(): void {
+    this.#sentenceMs = 0;
+  }
+
+  update(nowMs: number, sentence: () => string, more: string): void {
+    setText(this.#more, more);
+    if (nowMs - this.#sentenceMs < CAPTION_UPDATE_MS) return;
+    this.#sentenceMs = nowMs;
+    setText(this.#said, sentence());
+  }
+}
+
+/** Formats the wait for an instant: "Simulated until 12:03 of 2:00:00, the rest in 14 s." */
+export function formatWaitTime(sessions: readonly RecordingSession[], atUs: number): string {
+  const untilUs = Math.min(...sessions.map(({ recording }) => recording.untilUs));
+  const leftMs = Math.max(...sessions.map((one) => one.msUntil(atUs) ?? Infinity));
+  if (leftMs === Infinity) return "The simulation begins …";
+  return `Simulated until ${formatClock(untilUs)} of ${formatClock(atUs)}, the rest in ${formatRoundedDuration(leftMs * US_PER_MS)}.`;
+}

@@ -1,0 +1,68 @@
+/** Holds the one scenario that a page shows: its own, an uploaded one, or one from a link. */
+import { isShareLink } from "../ask/share-link.ts";
+import { previewSharedScenario } from "../ask/link-preview.ts";
+import type { PageEngine } from "../engine/client.ts";
+import type { RunSpec } from "../messages.ts";
+import { SplitView } from "./split-view.ts";
+
+export class ScenarioStage {
+  readonly engine: PageEngine;
+  #parts: SplitView | undefined;
+  #endOffer = (): void => {};
+  /** Generation counter, to abandon asynchronous work that has been superseded. */
+  #turn = 0;
+
+  constructor(engine: PageEngine) {
+    this.engine = engine;
+  }
+
+  /** `undefined` if no scenario is shown. */
+  get view(): SplitView | undefined {
+    return this.#parts;
+  }
+
+  /** Replaces the current scenario. */
+  begin(place: HTMLElement, asked: RunSpec): SplitView {
+    this.end();
+    this.#parts = new SplitView(place, this.engine, asked);
+    return this.#parts;
+  }
+
+  end(): void {
+    this.#parts?.end();
+    this.#parts = undefined;
+  }
+
+  /**
+   * Clears the stage for new content.
+   * @returns a check that nothing newer has cleared it since
+   */
+  clear(): () => boolean {
+    const generation = ++this.#turn;
+    this.#endOffer();
+    this.end();
+    return () => this.#turn === generation;
+  }
+
+  /** Previews the scenario in the page's URL. */
+  readonly previewLink = (place: HTMLElement): void => {
+    this.clear();
+    this.#endOffer = previewSharedScenario(place, this.engine, location.hash, (asked) => {
+      const linked = this.begin(place, asked);
+      if (document.querySelector("[data-live]") === null) linked.addOpenButtons();
+      linked.show("watch");
+      linked.show("ask");
+    });
+    place.addEventListener("click", clearLinkIfClosed);
+  };
+}
+
+/** Removes a scenario from the URL once it is no longer shown, so that a reload does not bring it back. */
+export function clearShareLink(): void {
+  if (isShareLink(location.hash)) history.replaceState(null, "", location.pathname + location.search);
+}
+
+/** The element is empty once the user has left the linked scenario. */
+function clearLinkIfClosed({ currentTarget }: Event): void {
+  if ((currentTarget as HTMLElement).childElementCount === 0) clearShareLink();
+}

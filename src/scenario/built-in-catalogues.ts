@@ -1,0 +1,27 @@
+import { acceleratorCatalogue } from "../../models/accelerator/catalogue.ts";
+import { batteryCatalogue } from "../../models/battery/catalogue.ts";
+import { boardCatalogue } from "../../models/board/catalogue.ts";
+import { encoders } from "../../models/encoder/catalogue.ts";
+import { lossCatalogue } from "../../models/link/loss-catalogue.ts";
+import { partCatalogue } from "../../models/part/catalogue.ts";
+import { placements } from "../../models/placement/placements.ts";
+import { sensors } from "../../models/sensor/catalogue.ts";
+import { topologyCatalogue } from "../../models/topology/catalogue.ts";
+import { baselineProtocols } from "../../sim/protocol/baseline/catalogue.ts";
+import { resonanceProtocols } from "../../sim/protocol/resonance/catalogue.ts";
+import { radioCatalogue } from "../../sim/radio/catalogue.ts";
+
+/** All built-in catalogues of model kinds. */
+export const builtInCatalogues = {
+  boards: boardCatalogue,
+  accelerators: acceleratorCatalogue,
+  parts: partCatalogue,
+  placements,
+  topologies: topologyCatalogue,
+  losses: lossCatalogue,
+  radios: radioCatalogue,
+  batteries: batteryCatalogue,
+  sensors,
+  encoders,
+  protocols: { ...resonanceProtocols, ...baselineProtocols },
+};

@@ -1,0 +1,66 @@
+/** Validates the setting descriptions of a user module, since Node does not check its types. */
+import * as Result from "effect/Result";
+import * as SchemaParser from "effect/SchemaParser";
+import type { Parameter, Parameters } from "../../sim/base/parameters.ts";
+import type { CustomKind } from "../../sim/protocol/own/custom-kind.ts";
+import { compileSetting } from "./compile-schema.ts";
+import { formatExpected } from "./expected-text.ts";
+import { describeValue, formatAlternatives, type InvalidValue } from "./value-error.ts";
+import { inheritedParameters } from "./custom-kinds.ts";
+import { isSettings } from "./shape.ts";
+import { UNITS } from "./units.ts";
+
+const REQUIRED_MEMBER: { readonly [type in Parameter["type"]]: string } = {
+  integer: "type",
+  number: "type",
+  quantity: "dimension",
+  boolean: "type",
+  choice: "options",
+  text: "type",
+  file: "type",
+  interval: "of",
+  list: "of",
+  "one-of": "options",
+  group: "members",
+  variant: "catalogue",
+};
+const DIMENSIONS = [...Object.keys(UNITS), "sensor"];
+
+/**
+ * Returns the first error in a kind's summary or settings, if any.
+ * @param place its file name for messages
+ */
+export function checkKindDescription(model: CustomKind, place: string): InvalidValue | undefined {
+  const { summary, parameters = {} } = model as { readonly summary?: unknown; readonly parameters?: Parameters };
+  if (typeof summary !== "string") return { found: `no summary in ${place}`, expected: "one sentence on what it is" };
+  const reserved = ["kind", ...Object.keys(inheritedParameters(model))].find((name) => name in parameters);
+  if (reserved !== undefined)
+    return {
+      found: `a setting ${reserved} in ${place}`,
+      expected: `another name: every ${model.ownKind} has this one`,
+    };
+  return checkParameters(parameters, `${place}, parameters`)[0];
+}
+
+function checkParameters(parameters: object, outer: string): readonly InvalidValue[] {
+  return Object.entries(parameters).flatMap(([name, parameter]) => checkParameter(parameter, `${outer}.${name}`));
+}
+
+function checkParameter(parameter: Parameter, place: string): readonly InvalidValue[] {
+  const invalid = (member: string, value: unknown, expected: string) => [
+    { found: `${describeValue(value)} in ${place}${member}`, expected },
+  ];
+  if (!isSettings(parameter)) return invalid("", parameter, '{ type: "integer", doc: "What it is.", default: 3 }');
+  if (!Object.hasOwn(REQUIRED_MEMBER, parameter.type))
+    return invalid(".type", parameter.type, formatAlternatives(Object.keys(REQUIRED_MEMBER)));
+  if (typeof parameter.doc !== "string") return invalid(".doc", parameter.doc, "one sentence on what it is");
+  if (parameter.type === "quantity" && !DIMENSIONS.includes(parameter.dimension))
+    return invalid(".dimension", parameter.dimension, formatAlternatives(DIMENSIONS));
+  const needed = REQUIRED_MEMBER[parameter.type];
+  if (!(needed in parameter)) return invalid(`.${needed}`, undefined, `what every ${parameter.type} has`);
+  if (parameter.type === "group") return checkParameters(parameter.members, `${place}.members`);
+  const inner = "of" in parameter ? checkParameter(parameter.of, `${place}.of`) : [];
+  if (inner.length > 0 || !("default" in parameter) || parameter.type === "variant") return inner;
+  const decoded = SchemaParser.decodeUnknownResult(compileSetting(parameter, { word: undefined }))(parameter.default);
+  return Result.isSuccess(decoded) ? [] : invalid(".default", parameter.default, formatExpected(parameter));
+}

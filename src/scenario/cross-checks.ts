@@ -1,0 +1,173 @@
+/** Validation that involves more than one setting of a scenario. */
+import { radioCatalogue } from "../../sim/radio/catalogue.ts";
+import type { DecodedScenario } from "./description.ts";
+import { describeValue, formatAlternatives, type InvalidSetting } from "./value-error.ts";
+import { builtInCatalogues } from "./built-in-catalogues.ts";
+import { isSettings } from "./shape.ts";
+
+/** Protocol names are used as keys, columns and file names. */
+const PROTOCOL_NAME = /^[a-z][a-z0-9-]{0,63}$/i;
+/** Node names appear in messages and topics. */
+const NODE_PREFIX = /^[A-Za-z0-9][A-Za-z0-9_.-]{0,31}$/;
+const ISO_TIME = /^\d{4}-\d{2}-\d{2}(T\d{2}:\d{2}(:\d{2}(\.\d{1,3})?)?(Z|[+-]\d{2}:\d{2})?)?$/;
+const ALARM_RULES = ["outside", "above", "below", "rate"];
+
+/** Suitable encoders for sensors that do not produce scalar readings. */
+const REQUIRED_ENCODERS: { readonly [sensor: string]: string } = {
+  text: "an encoder of texts: letter-grams, use-lite or network",
+  quantities: "an encoder of several quantities: level-bundle",
+};
+
+/** Checks a file's structure, before its values are decoded. */
+export function checkStructure(root: { readonly [key: string]: unknown }): InvalidSetting[] {
+  return [...checkTopologyOrPlacement(root), ...checkProtocolNames(root), ...checkAlarm(root)];
+}
+
+/**
+ * Replaces errors inside a scalar encoder's settings with one about its kind if the sensor is not scalar, so that the user is not asked to
+ * fix an unusable encoder.
+ */
+export function reportIncompatibleEncoders(
+  { sensor, encoder, protocols }: { readonly [key: string]: unknown },
+  errors: readonly InvalidSetting[],
+): InvalidSetting[] {
+  const expected = REQUIRED_ENCODERS[String(kindOf(sensor))];
+  if (expected === undefined) return [...errors];
+  const own = isSettings(protocols) ? Object.entries(protocols) : [];
+  const incompatible = [
+    { place: ["encoder"], written: encoder },
+    ...own.map(([name, entry]: [string, unknown]) => ({
+      place: ["protocols", name, "encoder"],
+      written: isSettings(entry) ? (entry as { readonly encoder?: unknown }).encoder : undefined,
+    })),
+  ].filter(({ written }) => kindOf(written) === "level-hdc");
+  const isInside = ({ path }: InvalidSetting) =>
+    incompatible.some(({ place }) => place.every((key, i) => key === path[i]));
+  const found = "level-hdc, which takes single readings";
+  return [
+    ...incompatible.map(({ place, written }): InvalidSetting => {
+      return { path: isSettings(written) ? [...place, "kind"] : place, about: "value", found, expected };
+    }),
+    ...errors.filter((error) => !isInside(error)),
+  ];
+}
+
+function kindOf(written: unknown): unknown {
+  return isSettings(written) ? (written as { readonly kind?: unknown }).kind : written;
+}
+
+/** Checks the consistency of individually valid settings. */
+export function checkSettings(decoded: DecodedScenario): InvalidSetting[] {
+  return [...checkSensor(decoded), ...checkGateways(decoded), ...checkAudience(decoded), ...checkTexts(decoded)];
+}
+
+/** Parses an ISO 8601 time to ms since the Unix epoch, as UTC by default; `undefined` if invalid. */
+export function parseEpochMs(text: string): number | undefined {
+  if (!ISO_TIME.test(text)) return undefined;
+  const hasZone = /(Z|[+-]\d{2}:\d{2})$/.test(text) || !text.includes("T");
+  const ms = Date.parse(hasZone ? text : `${text}Z`);
+  if (!Number.isFinite(ms) || ms < 0) return undefined;
+  // Date.parse rolls an invalid day over into the next month, so check the round trip.
+  const day = text.slice(0, 10);
+  return new Date(Date.parse(day)).toISOString().startsWith(day) ? ms : undefined;
+}
+
+/** Exactly one of topology and placement, unless both are files: then links decide and positions only draw the map. */
+function checkTopologyOrPlacement(root: { readonly [key: string]: unknown }): InvalidSetting[] {
+  const { nodes, topology } = root;
+  const placement = isSettings(nodes) ? nodes.placement : undefined;
+  const hasTopology = Object.hasOwn(root, "topology");
+  const areFiles = [topology, placement].every((one) => isSettings(one) && one.kind === "file");
+  const hasPlacement = isSettings(nodes) && Object.hasOwn(nodes, "placement") && !areFiles;
+  const expected = "one of topology and nodes.placement; both only where each is a file";
+  if (hasTopology && hasPlacement) {
+    return [{ path: ["nodes", "placement"], about: "key", found: "both a topology and a placement", expected }];
+  }
+  if (!hasTopology && !hasPlacement) {
+    const hint = "for example topology: { kind: line }";
+    return [{ path: [], about: "value", found: describeValue(topology), expected, hint }];
+  }
+  return hasPlacement ? checkPlacedRadio(root) : checkNoChannel(root);
+}
+
+function checkPlacedRadio({ radio }: { readonly [key: string]: unknown }): InvalidSetting[] {
+  if (kindOf(radio) !== "link") return [];
+  const path = isSettings(radio) ? ["radio", "kind"] : ["radio"];
+  const expected = `${formatAlternatives(Object.keys(radioCatalogue))}, which goes with a placement`;
+  return [{ path, about: "value", found: describeValue("link"), expected }];
+}
+
+function checkNoChannel(root: { readonly [key: string]: unknown }): InvalidSetting[] {
+  if (!Object.hasOwn(root, "channel")) return [];
+  const expected = "no channel, since the links of a topology carry the frames";
+  const hint = "for frame loss write topology.link: { kind: lossy, loss: 5 % }";
+  return [{ path: ["channel"], about: "key", found: "a channel", expected, hint }];
+}
+
+function checkProtocolNames({ protocols }: { readonly [key: string]: unknown }): InvalidSetting[] {
+  if (!isSettings(protocols)) return [];
+  const expected = "a name of letters, digits and hyphens, a letter first, at most 64 long";
+  return Object.keys(protocols)
+    .filter((name) => !PROTOCOL_NAME.test(name))
+    .map((name) => ({ path: ["protocols", name], about: "key", found: describeValue(name), expected }));
+}
+
+function checkAlarm({ audience }: { readonly [key: string]: unknown }): InvalidSetting[] {
+  if (!isSettings(audience)) return [];
+  const { perNode } = audience;
+  const own = Array.isArray(perNode) ? perNode : [];
+  return [
+    ...checkRule(audience.alarm, ["audience", "alarm"]),
+    ...own.flatMap((one, i) => (isSettings(one) ? checkRule(one.alarm, ["audience", "perNode", i, "alarm"]) : [])),
+  ];
+}
+
+function checkRule(alarm: unknown, path: InvalidSetting["path"]): InvalidSetting[] {
+  if (!isSettings(alarm)) return [];
+  const rules = ALARM_RULES.filter((rule) => Object.hasOwn(alarm, rule));
+  if (rules.length === 1) return [];
+  const found = rules.length === 0 ? "no rule" : rules.join(" and ");
+  return [{ path, about: "value", found, expected: "exactly one of outside, above, below, rate" }];
+}
+
+function checkSensor({ sensor, protocols }: DecodedScenario): InvalidSetting[] {
+  const known: { readonly [kind: string]: { readonly needsNoSensor?: true } } = builtInCatalogues.protocols;
+  const reporting = Object.keys(protocols).find((name) => known[protocols[name]!.kind]!.needsNoSensor !== true);
+  if (sensor.kind !== "none" || reporting === undefined) return [];
+  const kinds = formatAlternatives(Object.keys(builtInCatalogues.sensors).filter((kind) => kind !== "none"));
+  const hint = `${reporting} reports what nodes measure`;
+  return [{ path: ["sensor"], about: "value", expected: `settings of one kind: ${kinds}`, hint }];
+}
+
+function checkGateways({ nodes, audience }: DecodedScenario): InvalidSetting[] {
+  const who = subscribersOf(audience);
+  if (who !== "sink" || nodes.gateways !== 0) return [];
+  const expected = "at least 1, where the audience is the sink";
+  return [{ path: ["nodes", "gateways"], about: "value", expected }];
+}
+
+function checkAudience({ nodes, audience }: DecodedScenario): InvalidSetting[] {
+  const who = subscribersOf(audience);
+  const most = nodes.count === undefined ? Infinity : nodes.count + (nodes.gateways ?? 0);
+  if (typeof who !== "number" || who <= most) return [];
+  const expected = `at most ${most}, the number of nodes with the gateways`;
+  return [{ path: ["audience", "who"], about: "value", expected, hint: "all stands for every node" }];
+}
+
+function checkTexts({ nodes, epoch, seed }: DecodedScenario): InvalidSetting[] {
+  const errors: InvalidSetting[] = [];
+  if (seed === "") errors.push({ path: ["seed"], about: "value", expected: "a seed of at least one character" });
+  if (!NODE_PREFIX.test(nodes.prefix)) {
+    const expected = "letters, digits, points, hyphens and underscores, at most 32";
+    errors.push({ path: ["nodes", "prefix"], about: "value", expected });
+  }
+  if (parseEpochMs(epoch) === undefined) {
+    const expected = "a date and time from 1970 on, such as 2026-01-01T00:00:00Z";
+    errors.push({ path: ["epoch"], about: "value", expected });
+  }
+  return errors;
+}
+
+function subscribersOf(audience: DecodedScenario["audience"]): "sink" | "all" | number {
+  return typeof audience === "object" ? audience.who : audience;
+}

@@ -1,0 +1,92 @@
+/** Registry of user-defined model kinds. They are found by name like built-in kinds, but are not listed. */
+import { describe, type VariantCatalogue } from "../../sim/base/parameters.ts";
+import type { CustomFamily, CustomKind } from "../../sim/protocol/own/custom-kind.ts";
+import { scenarioDescription } from "./description.ts";
+import { builtInCatalogues as known } from "./built-in-catalogues.ts";
+
+export interface CustomKindEntry {
+  readonly model: CustomKind;
+  /** Preferred name. */
+  readonly name: string;
+  /** A source of nondeterminism: "my-gossip.ts:12 calls Math.random()". */
+  readonly unsteady?: string | undefined;
+}
+
+const { settings, protocol } = scenarioDescription;
+
+/** Each family's catalogue of models and, if separate, of descriptions. */
+const CATALOGUES: { readonly [family in CustomFamily]: readonly [object, object?] } = {
+  protocol: [known.protocols, protocol.catalogue],
+  board: [known.boards],
+  sensor: [known.sensors],
+  encoder: [known.encoders],
+  battery: [known.batteries],
+  accelerator: [known.accelerators],
+  topology: [known.topologies, settings.topology.catalogue],
+  placement: [known.placements],
+  radio: [known.radios, settings.radio.catalogue],
+};
+
+/** As a file setting, the module is copied with the results and is part of their cache key. */
+const FROM_SETTING = describe({ from: { type: "file", doc: "The module that defines it.", optional: true } });
+
+/** By family and name. */
+const registry = new Map<string, CustomKindEntry>();
+
+/**
+ * Registers a kind.
+ * @returns its name, numbered if the preferred one is taken
+ */
+export function registerCustomKind(own: CustomKindEntry): string {
+  const { model } = own;
+  const [models, described = models] = CATALOGUES[model.ownKind];
+  for (let number = 1; ; number++) {
+    const name = number === 1 ? own.name : `${own.name}-${number}`;
+    if (findCustomKind(model.ownKind, name)?.model === model) return name;
+    // `links` is reserved: the engine's name for a topology's links.
+    if (name in models || name in described || name === "links") continue;
+    registry.set(`${model.ownKind} ${name}`, own);
+    addHidden(models, name, model);
+    if (model.ownKind !== "board") addHidden(described, name, { ...model, parameters: allParameters(model) });
+    return name;
+  }
+}
+
+/** Looks up a user-defined kind. */
+export function findCustomKind(family: CustomFamily, kind: unknown): CustomKindEntry | undefined {
+  return registry.get(`${family} ${kind}`);
+}
+
+/** Whether a kind is built in. */
+export function isBuiltIn(family: CustomFamily, kind: unknown): boolean {
+  return Object.keys(CATALOGUES[family][0]).includes(kind as string);
+}
+
+/** `from`, and the settings shared by all kinds of a family. */
+function familyParameters(family: CustomFamily): VariantCatalogue[string]["parameters"] {
+  const [models, described = models] = CATALOGUES[family] as readonly [VariantCatalogue, VariantCatalogue?];
+  const [kind, { parameters = {} }] = Object.entries(models)[0]!;
+  const shared = Object.entries(described[kind]!.parameters ?? {}).filter(([name]) => !Object.hasOwn(parameters, name));
+  return { ...FROM_SETTING, ...Object.fromEntries(shared) };
+}
+
+/** Whether a custom protocol defines `accelerator` itself. That is allowed, since such modules predate the shared setting. */
+export function redefinesAccelerator(model: (CustomKind & Partial<VariantCatalogue[string]>) | undefined): boolean {
+  return model?.ownKind === "protocol" && model.parameters?.accelerator !== undefined;
+}
+
+/** Returns the shared settings that a kind receives. */
+export function inheritedParameters(model: CustomKind): VariantCatalogue[string]["parameters"] {
+  const shared = Object.entries(familyParameters(model.ownKind));
+  return Object.fromEntries(shared.filter(([name]) => name !== "accelerator" || !redefinesAccelerator(model)));
+}
+
+/** Returns a kind's own and shared settings. */
+export function allParameters(model: CustomKind & Partial<VariantCatalogue[string]>) {
+  return { ...FROM_SETTING, ...model.parameters, ...inheritedParameters(model) };
+}
+
+/** Non-enumerable, so that it is not listed. */
+function addHidden(catalogue: object, name: string, value: object): void {
+  Object.defineProperty(catalogue, name, { value, configurable: true });
+}

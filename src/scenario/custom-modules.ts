@@ -1,0 +1,118 @@
+/**
+ * Resolves user modules named in a scenario: `protocols: { mine: { from: ./my-gossip.ts } }`, `board: ./my-board.ts`. They are loaded
+ * before decoding, since they describe their own settings.
+ */
+import { relative, resolve, sep } from "node:path";
+import { CUSTOM_FAMILIES, type CustomFamily, isModulePath } from "../../sim/protocol/own/custom-kind.ts";
+import { describeValue, type InvalidSetting, type InvalidValue } from "./value-error.ts";
+import { type CustomKindEntry, findCustomKind, isBuiltIn, registerCustomKind } from "./custom-kinds.ts";
+import { isSettings } from "./shape.ts";
+
+/** Loads a module by absolute path, or returns an error. */
+export type LoadModule = (absolute: string) => CustomKindEntry | InvalidValue;
+
+type Path = InvalidSetting["path"];
+type MutableSettings = { [key: string]: unknown };
+
+/** A setting whose kind can come from a module. */
+interface Slot {
+  readonly family: CustomFamily;
+  readonly path: Path;
+  readonly owner: MutableSettings;
+  readonly key: string;
+}
+
+/** Pages run no user code. */
+export const NO_MODULES: InvalidValue = { expected: "a kind of resonance-sim: pages run no code of your own" };
+
+let loadModule: LoadModule = () => NO_MODULES;
+
+/** Installs the module loader. Without one, as in pages, modules are rejected. */
+export function setModuleLoader(loader: LoadModule): void {
+  loadModule = loader;
+}
+
+/**
+ * Loads all modules and writes their kind names into the settings, in place.
+ * @param directoryOf the base directory for a setting's path
+ * @returns the errors
+ */
+export function loadCustomModules(
+  root: MutableSettings,
+  directoryOf: (path: Path) => string,
+): readonly InvalidSetting[] {
+  return findSlots(root).flatMap((slot): InvalidSetting[] => {
+    const { family, owner, key } = slot;
+    const named = moduleReference(slot);
+    if (named === undefined) return [];
+    const { from, path } = named;
+    const fail = (fault: InvalidValue): InvalidSetting[] => [{ path, about: "value", ...fault }];
+    if (!isModulePath(from))
+      return fail({ found: describeValue(from), expected: `the path of a module, such as ./my-${family}.ts` });
+    const absolute = resolve(directoryOf(path), from);
+    const own = loadModule(absolute);
+    if (!("model" in own)) return fail(own);
+    const { ownKind } = own.model;
+    if (ownKind !== family) return fail({ found: `a module with a ${ownKind}`, expected: `one with a ${family}` });
+    const kind = registerCustomKind(own);
+    const pathIn = (setting: Path) => relative(directoryOf(setting), absolute).split(sep).join("/");
+    if (family === "board") Object.assign(owner, { board: kind, boardFrom: pathIn(boardFromPath(slot)) });
+    else owner[key] = { ...(isSettings(owner[key]) && owner[key]), kind, from: pathIn([...slot.path, "from"]) };
+    return [];
+  });
+}
+
+/** A user-defined kind and the setting that uses it. */
+export interface CustomKindUse extends CustomKindEntry {
+  readonly path: Path;
+}
+
+/** Lists the user-defined kinds in validated settings. */
+export function findCustomKindUses(settings: object): readonly CustomKindUse[] {
+  return findSlots(settings as MutableSettings).flatMap(({ family, path, owner, key }) => {
+    const own = findCustomKind(family, isSettings(owner[key]) ? owner[key].kind : owner[key]);
+    return own === undefined ? [] : [{ ...own, path }];
+  });
+}
+
+/** Whether a raw scenario refers to user code. Loads nothing. */
+export function usesCustomCode(root: object): boolean {
+  return (
+    findSlots(root as MutableSettings).some((slot) => moduleReference(slot) !== undefined) ||
+    findCustomKindUses(root).length > 0
+  );
+}
+
+/** The module path that a setting names, and where it is written. */
+function moduleReference(slot: Slot): { readonly from: unknown; readonly path: Path } | undefined {
+  const { family, path, owner, key } = slot;
+  const value = owner[key];
+  if (isModulePath(value)) return { from: value, path };
+  if (isSettings(value)) {
+    const { kind, from } = value;
+    if (isModulePath(kind)) return { from: kind, path: [...path, "kind"] };
+    const isModule = kind === undefined ? from !== undefined : isModulePath(from) && !isBuiltIn(family, kind);
+    return isModule ? { from, path: [...path, "from"] } : undefined;
+  }
+  if (family !== "board" || owner.boardFrom === undefined) return undefined;
+  if (!isBuiltIn(family, value)) return { from: owner.boardFrom, path: boardFromPath(slot) };
+  delete owner.boardFrom; // a built-in board overrides that of a stored scenario
+  return undefined;
+}
+
+function boardFromPath({ path }: Slot): Path {
+  return [...path.slice(0, -1), "boardFrom"];
+}
+
+/** Skips `sweep`, whose values are checked when they are applied. */
+function findSlots(owner: MutableSettings, outer: Path = []): readonly Slot[] {
+  const areProtocols = outer.length === 1 && outer[0] === "protocols";
+  return Object.entries(owner).flatMap(([key, value]) => {
+    if (outer.length === 0 && key === "sweep") return [];
+    const path = [...outer, Array.isArray(owner) ? Number(key) : key];
+    const family = areProtocols ? "protocol" : CUSTOM_FAMILIES.find((one) => one === key && one !== "protocol");
+    const inner = typeof value === "object" && value !== null ? findSlots(value as MutableSettings, path) : [];
+    // Inner slots first, since a setting with a module is replaced by a copy.
+    return family === undefined ? inner : [...inner, { family, path, owner, key }];
+  });
+}

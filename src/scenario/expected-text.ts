@@ -1,0 +1,76 @@
+/** Describes the values that a setting accepts, for error messages, tables and the JSON Schema. */
+import type { Choice, Numeric, Parameter, Quantity, VariantCatalogue } from "../../sim/base/parameters.ts";
+import { formatAlternatives } from "./value-error.ts";
+import { expectedQuantity, printQuantity } from "./quantity.ts";
+import { unitsOf } from "./units.ts";
+
+/** Returns a noun phrase: "a time such as 10 s", "always-on or when-addressed". */
+export function formatExpected(parameter: Parameter): string {
+  switch (parameter.type) {
+    case "quantity":
+      return expectedQuantity(parameter.dimension);
+    case "number":
+    case "integer":
+      return boundedNumber(parameter);
+    case "boolean":
+      return "true or false";
+    case "text":
+      return "a text";
+    case "file":
+      return "the path of a file";
+    case "choice":
+      return formatAlternatives(formatOptions(parameter));
+    case "interval":
+      return `a pair [low, high], each ${formatExpected(parameter.of)}`;
+    case "list":
+      return `a list, each entry ${formatExpected(parameter.of)}`;
+    case "one-of":
+      return parameter.options.map(formatExpected).join(", or ");
+    case "group":
+      return `settings (${Object.keys(parameter.members).join(", ")})`;
+    case "variant":
+      return `settings of one kind: ${formatKinds(parameter.catalogue)}`;
+  }
+}
+
+/** Groups options by category: "scd41, ee895 (CO2)". */
+function formatOptions({ options, kinds }: Choice): readonly string[] {
+  if (kinds === undefined) return options;
+  const byKind = Map.groupBy(options, (option) => kinds[option]);
+  return [...byKind].map(([kind, own]) => (kind === undefined ? own.join(", ") : `${own.join(", ")} (${kind})`));
+}
+
+/** Lists a catalogue's kinds. */
+export function formatKinds(catalogue: VariantCatalogue): string {
+  return formatAlternatives(Object.keys(catalogue));
+}
+
+/** Describes the allowed range if `value` is outside it; otherwise `undefined`. */
+export function checkBounds(parameter: Quantity | Numeric, value: number): string | undefined {
+  const { minimum, exclusiveMinimum, maximum } = parameter;
+  if (minimum !== undefined && value < minimum) return formatLimits(parameter);
+  if (exclusiveMinimum !== undefined && value <= exclusiveMinimum) return formatLimits(parameter);
+  if (maximum !== undefined && value > maximum) return formatLimits(parameter);
+  return undefined;
+}
+
+function formatLimits(parameter: Quantity | Numeric): string {
+  if (parameter.type !== "quantity") return boundedNumber(parameter);
+  return [unitsOf(parameter.dimension).noun, ...formatBounds(parameter)].join(" ");
+}
+
+function boundedNumber(parameter: Numeric): string {
+  const noun = parameter.type === "integer" ? "a whole number" : "a number";
+  return [noun, ...formatBounds(parameter)].join(" ");
+}
+
+function formatBounds(parameter: Quantity | Numeric): string[] {
+  const { minimum, exclusiveMinimum, maximum } = parameter;
+  const print = (value: number): string | number =>
+    parameter.type === "quantity" ? printQuantity(parameter.dimension, value) : value;
+  if (minimum !== undefined && maximum !== undefined) return [`from ${print(minimum)} to ${print(maximum)}`];
+  const lower = minimum !== undefined ? `of at least ${print(minimum)}` : undefined;
+  const above = exclusiveMinimum !== undefined ? `above ${print(exclusiveMinimum)}` : undefined;
+  const upper = maximum === undefined ? undefined : above === undefined ? `of at most` : `and at most`;
+  return [lower, above, upper === undefined ? undefined : `${upper} ${print(maximum!)}`].filter((w) => w !== undefined);
+}

@@ -1,0 +1,66 @@
+/** Finds and rewrites the file paths in a scenario's settings. Does no I/O. */
+import { relative, resolve, sep } from "node:path";
+import type { FreeSettings } from "./description.ts";
+import { findOverrideOf, type Override } from "./overrides.ts";
+import type { Settings } from "./resolved.ts";
+import { type SettingPath, type SettingsContainer, visitSettings } from "./visit-settings.ts";
+
+export interface FileReference {
+  /** The setting's path: ["sensor", "file"]. */
+  readonly path: SettingPath;
+  /** As written, relative to the scenario's directory. Models request the file by this name. */
+  readonly written: string;
+  readonly absolute: string;
+}
+
+/**
+ * Lists all files named in the settings, in order.
+ * @param directory the scenario file's directory
+ */
+export function collectFiles(settings: Settings, directory: string): FileReference[] {
+  const files: FileReference[] = [];
+  visitFiles(settings, (path, written) => {
+    files.push({ path, written, absolute: resolve(directory, written) });
+    return written;
+  });
+  return files;
+}
+
+/** A file setting and its new path. */
+export interface FileRelocation {
+  readonly path: FileReference["path"];
+  readonly place: string;
+}
+
+/** Returns a copy of the settings with these file paths replaced. */
+export function withFilePaths(readable: FreeSettings, files: readonly FileRelocation[]): FreeSettings {
+  const copy = structuredClone(readable);
+  for (const { path, place } of files) {
+    const owner = path.slice(0, -1).reduce<unknown>((at, key) => (at as SettingsContainer)[key], copy);
+    (owner as SettingsContainer)[path.at(-1)!] = place;
+  }
+  return copy;
+}
+
+/** Rewrites file paths from overrides, in place, from the working directory to the scenario's directory. */
+export function rebaseFiles(
+  settings: object,
+  overrides: readonly Override[],
+  { directory, workingDirectory }: { readonly directory: string; readonly workingDirectory: string },
+): void {
+  visitFiles(settings, (path, written) => {
+    const override = findOverrideOf(overrides, path);
+    if (override === undefined || override.isInFile) return written;
+    return relative(directory, resolve(workingDirectory, written)).split(sep).join("/");
+  });
+}
+
+/** Replaces each file setting with the visitor's result. */
+function visitFiles(settings: object, visit: (path: SettingPath, written: string) => string): void {
+  visitSettings(settings, (parameter, path, owner) => {
+    if (parameter.type !== "file") return;
+    const key = path.at(-1)!;
+    const replacement = visit(path, String(owner[key]));
+    if (replacement !== owner[key]) owner[key] = replacement;
+  });
+}

@@ -1,0 +1,259 @@
+/** Parses YAML into a document and into plain data, with limits on size, nesting and aliases. */
+
+import type { Document, Node, Pair } from "yaml";
+import { Composer, isAlias, isMap, isScalar, isSeq, Lexer, LineCounter, Parser } from "yaml";
+import { excerpt } from "./value-error.ts";
+import type { ScenarioProblem } from "./problem.ts";
+import { decodeUnicode } from "./unicode-text.ts";
+
+/** Far above any readable scenario, far below what exhausts memory. */
+export const MAXIMUM_BYTES = 4 * 1024 * 1024;
+
+/** Prevents stack overflows in the recursive composer. Settings nest 7 deep. */
+const MAXIMUM_DEPTH = 64;
+
+/** A parsed document with its line index. */
+export interface ParsedYaml {
+  readonly text: string;
+  readonly document: Document;
+  readonly lines: LineCounter;
+}
+
+export type YamlResult =
+  | { readonly ok: true; readonly yaml: ParsedYaml }
+  | { readonly ok: false; readonly problems: ScenarioProblem[] };
+
+/** Maximum number of problems reported for one text. */
+export const MAXIMUM_PROBLEMS = 100;
+
+// biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what it looks for
+const CONTROL_CHARACTER = /[\0-\x08\x0B\x0C\x0E-\x1F]/u;
+
+/** A Markdown code fence. Indented ones may be part of a scenario's strings. */
+const FENCE = /^(?:```|~~~)/mu;
+/** Non-ASCII spaces around a key, as pasted from web pages and chats. */
+const UNICODE_SPACES = /^[ \u00A0\u202F\u3000]+|:[\u00A0\u202F\u3000]/gmu;
+
+/**
+ * Parses YAML 1.2 (core schema): one document, string keys, no tags.
+ * @param file name for messages
+ */
+export function parseYaml(input: string | Uint8Array, file: string): YamlResult {
+  const refused = (found: string, expected: string, hint?: string): YamlResult => ({
+    ok: false,
+    problems: [{ file, line: 1, column: 1, path: "", found, expected, hint }],
+  });
+  if (input.length > MAXIMUM_BYTES) {
+    return refused(`${Math.ceil(input.length / 2 ** 20)} MiB`, "a scenario of at most 4 MiB");
+  }
+  const decoded = typeof input === "string" ? input : decodeUnicode(input);
+  if (decoded === undefined) return { ok: false, problems: [encodingProblem(input as Uint8Array, file)] };
+  if (CONTROL_CHARACTER.test(decoded)) return refused("control characters", EXPECTED_TEXT, WRONG_FILE_HINT);
+  const text = normalizeWhitespace(decoded);
+  const lines = new LineCounter();
+  let documents: Document[];
+  try {
+    documents = compose(text, lines);
+  } catch (error) {
+    if (!(error instanceof NestingError)) throw error;
+    return { ok: false, problems: [nestingProblem(file, lines, error.offset)] };
+  }
+  const problems = collectProblems(documents, { text, file, lines });
+  if (problems.length > 0) return { ok: false, problems };
+  const document = documents[0]!; // the composer always yields one
+  if (document.contents === null) return refused("nothing", "a scenario");
+  return { ok: true, yaml: { text, document, lines } };
+}
+
+/** Creates the problem for excessive nesting. */
+function nestingProblem(file: string, lines: LineCounter, offset: number): ScenarioProblem {
+  const expected = `at most ${MAXIMUM_DEPTH} levels of nesting`;
+  return yamlProblem(file, lines, offset, { found: "deeper nesting", expected });
+}
+
+/** Creates a problem at an offset in the text. */
+function yamlProblem(
+  file: string,
+  lines: LineCounter,
+  offset: number,
+  { found, expected, hint }: { readonly found: string; readonly expected: string; readonly hint?: string },
+): ScenarioProblem {
+  const { line, col } = lines.linePos(offset);
+  return { file, line: Math.max(1, line), column: Math.max(1, col), path: "", found, expected, hint };
+}
+
+class NestingError extends Error {
+  readonly offset: number;
+  constructor(offset: number) {
+    super("nested too deeply");
+    this.offset = offset;
+  }
+}
+
+/**
+ * Stops after two documents, since a second is already an error.
+ * @throws NestingError
+ */
+function compose(text: string, lines: LineCounter): Document[] {
+  const composer = new Composer({
+    uniqueKeys: false, // quadratic in the library; PlainReader finds duplicate keys instead
+    stringKeys: true,
+    schema: "core",
+    resolveKnownTags: false,
+    logLevel: "error",
+  });
+  const documents: Document[] = [];
+  for (const document of composer.compose(tokens(text, lines), true, text.length)) {
+    documents.push(document);
+    if (documents.length === 2) break;
+  }
+  return documents;
+}
+
+/** Tokenises while enforcing the nesting limit. */
+function* tokens(text: string, lines: LineCounter): ReturnType<Parser["parse"]> {
+  lines.addNewLine(0);
+  const parser = new Parser(lines.addNewLine);
+  for (const lexeme of new Lexer().lex(text)) {
+    if (parser.stack.length > MAXIMUM_DEPTH) throw new NestingError(parser.offset);
+    yield* parser.next(lexeme);
+  }
+  yield* parser.end();
+}
+
+/** Reports only the first syntax error, since it causes many more. */
+function collectProblems(
+  [first, second]: readonly Document[],
+  { text, file, lines }: { readonly text: string; readonly file: string; readonly lines: LineCounter },
+): ScenarioProblem[] {
+  const all = [...first!.errors, ...first!.warnings];
+  const syntax = all.find(({ code }) => code !== "TAG_RESOLVE_FAILED");
+  const fence = syntax === undefined ? -1 : text.search(FENCE);
+  if (fence >= 0) {
+    const hint = "leave out the lines that begin with ``` or ~~~, and what is not between them";
+    return [yamlProblem(file, lines, fence, { found: "a Markdown fence", expected: "YAML alone", hint })];
+  }
+  if (syntax !== undefined) {
+    const hint =
+      syntax.code === "TAB_AS_INDENT" ? "indent with spaces: YAML takes no tabs there" : excerpt(syntax.message);
+    return [yamlProblem(file, lines, syntax.pos[0], { found: "text that is not YAML", expected: "YAML", hint })];
+  }
+  const tag = { found: "a tag", expected: "plain YAML without tags" };
+  const problems = all.slice(0, MAXIMUM_PROBLEMS).map(({ pos }) => yamlProblem(file, lines, pos[0], tag));
+  if (second !== undefined) {
+    const fault = { found: "a second document", expected: "one scenario a file" };
+    problems.push(yamlProblem(file, lines, second.range?.[0] ?? 0, fault));
+  }
+  return problems;
+}
+
+const EXPECTED_TEXT = "YAML text in UTF-8";
+const WRONG_FILE_HINT = "is this a scenario file?";
+
+/** For a legacy encoding or a binary file. */
+function encodingProblem(bytes: Uint8Array, file: string): ScenarioProblem {
+  const before = new TextDecoder().decode(bytes).split("\uFFFD", 1)[0]!;
+  const isText = !CONTROL_CHARACTER.test(Buffer.from(bytes).toString("latin1"));
+  return {
+    file,
+    line: before.split("\n").length,
+    column: before.length - before.lastIndexOf("\n"),
+    path: "",
+    found: "bytes that are not UTF-8",
+    expected: EXPECTED_TEXT,
+    hint: isText ? "save the file again with the encoding UTF-8 (in PowerShell: -Encoding utf8)" : WRONG_FILE_HINT,
+  };
+}
+
+/** Normalises spaces and line ends, preserving offsets. */
+function normalizeWhitespace(text: string): string {
+  const lines = text.includes("\n") ? text : text.replaceAll("\r", "\n");
+  return lines.replace(UNICODE_SPACES, (blanks) => (blanks.startsWith(":") ? ": " : " ".repeat(blanks.length)));
+}
+
+/** Returns the offset at which a YAML node begins. */
+export function nodeOffset(node: unknown): number | undefined {
+  return (node as { range?: readonly number[] } | null)?.range?.[0];
+}
+
+/** Stops a “billion laughs” file; no real scenario needs a tenth of this. */
+const MAXIMUM_ALIASED_VALUES = 10_000;
+
+/** Plain data in which no mapping or list is shared. */
+export type PlainResult =
+  | { readonly ok: true; readonly value: unknown }
+  | { readonly ok: false; readonly problems: ScenarioProblem[] };
+
+/** Converts a document to plain data, expanding aliases. Rejects duplicate or invalid keys, and dangling or excessive aliases. */
+export function toPlainData(yaml: ParsedYaml, file: string): PlainResult {
+  const reader = new PlainReader(yaml, file);
+  const value = reader.read(yaml.document.contents, 0, false);
+  return reader.problems.length === 0 ? { ok: true, value } : { ok: false, problems: reader.problems };
+}
+
+class PlainReader {
+  readonly problems: ScenarioProblem[] = [];
+  readonly #yaml: ParsedYaml;
+  readonly #file: string;
+  readonly #anchors = new Map<string, Node>();
+  #aliased = 0;
+
+  constructor(yaml: ParsedYaml, file: string) {
+    this.#yaml = yaml;
+    this.#file = file;
+  }
+
+  read(node: unknown, depth: number, isAliased: boolean): unknown {
+    if (depth > MAXIMUM_DEPTH) {
+      this.#add(nestingProblem(this.#file, this.#yaml.lines, nodeOffset(node) ?? 0));
+      return null;
+    }
+    if (isAliased && ++this.#aliased > MAXIMUM_ALIASED_VALUES) {
+      if (this.#aliased === MAXIMUM_ALIASED_VALUES + 1) {
+        this.#problem(node, "aliases that repeat very many values", `at most ${MAXIMUM_ALIASED_VALUES} of them`);
+      }
+      return null;
+    }
+    if (isAlias(node)) return this.#readAlias(node.source, node, depth);
+    if (isScalar(node)) return this.#anchored(node, () => node.value);
+    if (isSeq(node)) return this.#anchored(node, () => node.items.map((item) => this.read(item, depth + 1, isAliased)));
+    if (isMap(node)) return this.#anchored(node, () => this.#readMap(node.items as Pair[], depth, isAliased));
+    return null;
+  }
+
+  #readAlias(name: string, node: Node, depth: number): unknown {
+    const target = this.#anchors.get(name);
+    if (target !== undefined) return this.read(target, depth + 1, true);
+    this.#problem(node, `the alias *${name}`, `an anchor &${name} before it`);
+    return null;
+  }
+
+  #anchored<T>(node: Node & { anchor?: string }, value: () => T): T {
+    const read = value();
+    if (node.anchor !== undefined) this.#anchors.set(node.anchor, node); // registered last, which rules out cycles
+    return read;
+  }
+
+  #readMap(items: readonly Pair[], depth: number, isAliased: boolean): object {
+    const entries = new Map<string, unknown>();
+    for (const { key, value } of items) {
+      const name = isScalar(key) && typeof key.value === "string" ? key.value : undefined;
+      if (name === undefined || name === "" || name === "__proto__") {
+        this.#problem(key, "a key that names no setting", "the name of a setting");
+      } else if (entries.has(name)) {
+        this.#problem(key, `the key ${name} a second time`, "each key once");
+      } else {
+        entries.set(name, this.read(value, depth + 1, isAliased));
+      }
+    }
+    return Object.fromEntries(entries);
+  }
+
+  #problem(node: unknown, found: string, expected: string): void {
+    this.#add(yamlProblem(this.#file, this.#yaml.lines, nodeOffset(node) ?? 0, { found, expected }));
+  }
+
+  #add(problem: ScenarioProblem): void {
+    if (this.problems.length < MAXIMUM_PROBLEMS) this.problems.push(problem);
+  }
+}

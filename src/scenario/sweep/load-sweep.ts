@@ -1,0 +1,103 @@
+/** Loads a sweep from a scenario file and the command line: its axes, its seeds and the scenario of each cell. */
+import { type LoadOptions, type LoadResult, ScenarioLoader } from "../load.ts";
+import { formatProblem, type ProblemLocation, problemAt, type ScenarioProblem, sortProblems } from "../problem.ts";
+import { isSettings } from "../shape.ts";
+import { MAXIMUM_PROBLEMS } from "../parse-yaml.ts";
+import { singleValueOverrides } from "./set-options.ts";
+import type { Parameters } from "./axis.ts";
+import { cellOverrides, sampleCells } from "./cells.ts";
+import { readSweep, type SweepDefinition } from "./read-sweep.ts";
+import { expandSeeds, MAXIMUM_SEEDS, readRepeat } from "./seeds.ts";
+import { formatAssignment } from "./format-value.ts";
+
+/** Here `set` may give several values: `path=v1,v2` or `path=1..5`. */
+export interface LoadSweepOptions extends LoadOptions {
+  /** Number of seeds. Default: the scenario's. */
+  readonly seeds?: number;
+}
+
+export interface LoadedSweep extends SweepDefinition {
+  /** Distinct; a larger count extends the same list. */
+  readonly seeds: readonly string[];
+  /**
+   * Loads a cell's scenario. Problems with a swept value are located in the sweep.
+   * @param seed default: the first
+   */
+  scenario(parameters: Parameters, seed?: string): LoadResult;
+}
+
+export type LoadedSweepResult = LoadedSweep | { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
+
+/** Cells validated up front, so that invalid values are reported together. */
+const MAX_PRECHECKED_CELLS = 1000;
+
+/** Loads a sweep and validates each value. Invalid combinations are found only when their cell is loaded. */
+export function loadSweep(input: string | Uint8Array, options: LoadSweepOptions): LoadedSweepResult {
+  const { set = [] } = options;
+  const loader = new ScenarioLoader(input, { ...options, set: singleValueOverrides(set) });
+  const varied = readSweep(loader.rawSection("sweep"), set, (path, about) => loader.saidAt(path, about));
+  const repeat = readRepeat(repeatWithLiteralSeeds(loader));
+  const problems = [...(varied.ok ? [] : varied.problems), ...repeatProblems(repeat, loader, options.seeds)];
+  if (!varied.ok || "expected" in repeat || problems.length > 0) return { ok: false, problems: sortProblems(problems) };
+  const own = String(loader.rawSection("seed") ?? "1");
+  const seeds = expandSeeds(repeat, own, options.seeds);
+  const scenario = (parameters: Parameters, seed = seeds[0]): LoadResult => {
+    const all = { ...varied.fixed, ...parameters };
+    const places = locationsByOverride(all, varied);
+    const loaded = loader.load(cellOverrides(all), seed, (text) => places.get(text)?.line !== undefined);
+    return loaded.ok
+      ? loaded
+      : { ok: false, problems: sortProblems(loaded.problems.map((one) => relocateProblem(places, one))) };
+  };
+  const wrong = checkSweptValues(varied, scenario);
+  return wrong.length > 0 ? { ok: false, problems: wrong } : { ...varied, seeds, scenario };
+}
+
+/** Numeric seeds are taken as written. */
+function repeatWithLiteralSeeds(loader: ScenarioLoader): unknown {
+  const repeat = loader.rawSection("repeat");
+  if (!isSettings(repeat) || !Array.isArray(repeat.seeds)) return repeat;
+  const seeds = repeat.seeds.map((seed: unknown, index) =>
+    typeof seed === "number" ? (loader.saidAt(["repeat", "seeds", index]).source ?? seed) : seed,
+  );
+  return { ...repeat, seeds };
+}
+
+function repeatProblems(
+  repeat: ReturnType<typeof readRepeat>,
+  loader: ScenarioLoader,
+  seeds: number | undefined,
+): readonly ScenarioProblem[] {
+  if ("expected" in repeat) return [problemAt(loader.saidAt(["repeat"]), ["repeat"], repeat, "")];
+  if (seeds === undefined || (Number.isInteger(seeds) && seeds >= 1 && seeds <= MAXIMUM_SEEDS)) return [];
+  const place = { file: `--seeds ${seeds}`, line: undefined, column: undefined };
+  return [problemAt(place, [], { expected: `a whole number from 1 to ${MAXIMUM_SEEDS}` }, String(seeds))];
+}
+
+function locationsByOverride(
+  parameters: Parameters,
+  { places }: SweepDefinition,
+): ReadonlyMap<string, ProblemLocation> {
+  return new Map(Object.entries(parameters).map(([path, value]) => [formatAssignment(path, value), places[path]!]));
+}
+
+/** Moves a problem from a generated override to the swept value's own location. */
+function relocateProblem(places: ReadonlyMap<string, ProblemLocation>, problem: ScenarioProblem): ScenarioProblem {
+  const place = places.get(problem.file.replace(/^--set /u, ""));
+  return place === undefined ? problem : { ...problem, file: place.file, line: place.line, column: place.column };
+}
+
+/** Checks each value in the first cell that has it. */
+function checkSweptValues(
+  { axes, except }: SweepDefinition,
+  scenario: LoadedSweep["scenario"],
+): readonly ScenarioProblem[] {
+  const problems = new Map<string, ScenarioProblem>();
+  let checked = 0;
+  for (const { parameters } of sampleCells(axes, except)) {
+    const loaded = scenario(parameters);
+    for (const problem of loaded.ok ? [] : loaded.problems) problems.set(formatProblem(problem), problem);
+    if (++checked === MAX_PRECHECKED_CELLS || problems.size >= MAXIMUM_PROBLEMS) break;
+  }
+  return sortProblems([...problems.values()]);
+}

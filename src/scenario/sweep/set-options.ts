@@ -1,0 +1,91 @@
+/** Applies a sweep's command-line options `--set path=v1,v2`, `--set path=1..5` and `--set path=value`. */
+import { type Override, readOverrides } from "../overrides.ts";
+import { formatSettingPath } from "../problem.ts";
+import type { Parameters } from "./axis.ts";
+import { readRange } from "./range.ts";
+import type { ProblemCollector } from "./swept-settings.ts";
+import { checkSweptPath, isStudyLevelPath, readSweptValues, type ZippedSettings } from "./swept-settings.ts";
+import { toSweptValue } from "./format-value.ts";
+
+/** The swept settings after applying the command line. */
+export interface SweepAssignments {
+  readonly groups: readonly ZippedSettings[];
+  /** Settings with a single value. */
+  readonly fixed: Parameters;
+}
+
+/** Several values replace a setting's swept values, even within a zipped group; a single value fixes the setting. */
+export function applySetOptions(
+  groups: readonly ZippedSettings[],
+  set: readonly string[],
+  report: ProblemCollector,
+): SweepAssignments {
+  let varied = groups;
+  const fixed = new Map<string, Parameters[string]>();
+  for (const text of set) {
+    const multi = parseMultiValue(text);
+    if (multi !== undefined) {
+      varied = addSweptSetting(varied, text, multi, report);
+      fixed.delete(formatSettingPath(multi.path));
+      continue;
+    }
+    const [override] = readOverrides([text], undefined).overrides;
+    if (override === undefined) continue; // reported when the scenario is loaded
+    const path = formatSettingPath(override.path);
+    varied = varied.map((group) => group.filter((one) => one.path !== path)).filter(({ length }) => length > 0);
+    if (!isStudyLevelPath(path)) fixed.set(path, toSweptValue(override.value));
+    rejectNestedOverride(varied, path, text, report);
+  }
+  return { groups: varied, fixed: Object.fromEntries(fixed) };
+}
+
+/** Returns the `--set` texts with a single value, which apply to the base scenario. */
+export function singleValueOverrides(set: readonly string[]): readonly string[] {
+  return set.filter((text) => parseMultiValue(text) === undefined);
+}
+
+/** Parses the value as a YAML list, so that brackets, braces and quotes protect commas. A title may contain commas. */
+function parseMultiValue(text: string): Override | undefined {
+  const equals = text.indexOf("=");
+  if (equals < 0 || isStudyLevelPath(text.trim())) return undefined;
+  const [override] = readOverrides([`${text.slice(0, equals)}=[${text.slice(equals + 1)}\n]`], undefined).overrides;
+  if (!Array.isArray(override?.value)) return undefined;
+  const [first, ...others] = override.value;
+  const isRange = typeof first === "string" && readRange(first) !== undefined;
+  return others.length > 0 || isRange ? override : undefined;
+}
+
+function addSweptSetting(
+  groups: readonly ZippedSettings[],
+  text: string,
+  { path: steps, value }: Override,
+  report: ProblemCollector,
+): readonly ZippedSettings[] {
+  const path = formatSettingPath(steps);
+  const place = { file: `--set ${text}`, line: undefined, column: undefined };
+  const values = readSweptValues(value);
+  const fault = checkSweptPath(path) ?? ("expected" in values ? values : undefined);
+  if (fault !== undefined) report.add(place, path, fault);
+  if (fault !== undefined || "expected" in values) return groups;
+  const varied = { path, values, place };
+  if (!groups.some((group) => group.some((one) => one.path === path))) return [...groups, [varied]];
+  return groups.map((group) => group.map((one) => (one.path === path ? varied : one)));
+}
+
+/** A fixed value inside a swept setting would be overwritten. */
+function rejectNestedOverride(
+  groups: readonly ZippedSettings[],
+  path: string,
+  text: string,
+  report: ProblemCollector,
+): void {
+  const outer = groups.flat().find((one) => path.startsWith(`${one.path}.`) || path.startsWith(`${one.path}[`));
+  if (outer === undefined) return;
+  const expected = `a setting outside of ${outer.path}, which is varied as a whole`;
+  const place = { file: `--set ${text}`, line: undefined, column: undefined };
+  report.add(place, path, {
+    found: "one of its settings",
+    expected,
+    hint: `write it into each value of ${outer.path}`,
+  });
+}

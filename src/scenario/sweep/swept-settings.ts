@@ -1,0 +1,68 @@
+/** Reads and checks swept settings, for both `sweep` and `--set`. */
+import type { InvalidValue } from "../value-error.ts";
+import { describeValue } from "../value-error.ts";
+import { readOverrides } from "../overrides.ts";
+import type { ProblemLocation, ScenarioProblem } from "../problem.ts";
+import { problemAt } from "../problem.ts";
+import { isSettings } from "../shape.ts";
+import type { SweptValue } from "./axis.ts";
+import { MAXIMUM_VALUES, RANGE_EXPECTED, readRange } from "./range.ts";
+import { toSweptValue } from "./format-value.ts";
+
+/** A swept setting with its values and their source location. */
+export interface SweptSetting {
+  readonly path: string;
+  readonly values: readonly SweptValue[];
+  readonly place: ProblemLocation;
+}
+
+/** Settings that vary together; usually one. */
+export type ZippedSettings = readonly SweptSetting[];
+
+/** Reads a range, or a list of values and ranges. A nested list or mapping is one value. */
+export function readSweptValues(input: unknown): readonly SweptValue[] | InvalidValue {
+  if (isSettings(input)) {
+    const [name = "count"] = Object.keys(input);
+    return { expected: "a list of values, or a range", hint: `join names by dots, as in nodes.${name}: [20, 50]` };
+  }
+  const values: SweptValue[] = [];
+  for (const item of Array.isArray(input) ? input : [input]) {
+    const range = typeof item === "string" ? readRange(item) : undefined;
+    if (range?.ok === false) return { found: describeValue(item), ...range };
+    for (const value of range?.values ?? [toSweptValue(item)]) values.push(value);
+  }
+  if (values.length > 0 && values.length <= MAXIMUM_VALUES) return values;
+  return { expected: `from 1 to ${MAXIMUM_VALUES} values: a list, or ${RANGE_EXPECTED}` };
+}
+
+/** Returns an error if a path cannot be swept. */
+export function checkSweptPath(path: string): InvalidValue | undefined {
+  const [problem] = readOverrides([`${path}=0`], undefined).problems;
+  if (problem !== undefined) return { found: problem.found, expected: problem.expected };
+  if (path === "seed") {
+    return {
+      found: "seeds",
+      expected: "settings of the network or of a protocol",
+      hint: "name seeds by repeat: { seeds: [hall-1, hall-2] }",
+    };
+  }
+  return isStudyLevelPath(path) ? { found: path, expected: "settings of the network or of a protocol" } : undefined;
+}
+
+/** Whether a path belongs to the study as a whole, and so cannot differ between runs. */
+export function isStudyLevelPath(path: string): boolean {
+  return /^(title|description|expect|verdict|references|sweep|repeat)\b/u.test(path);
+}
+
+/** Returns the source location of a setting's key or value. */
+export type LocateSetting = (path: readonly (string | number)[], about: "key" | "value") => ProblemLocation;
+
+/** Collects the problems found while reading a sweep. */
+export class ProblemCollector {
+  readonly problems: ScenarioProblem[] = [];
+
+  /** @param path the formatted setting path */
+  add(place: ProblemLocation, path: string, fault: InvalidValue): void {
+    this.problems.push(problemAt(place, [path], fault, "nothing"));
+  }
+}

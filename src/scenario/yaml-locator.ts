@@ -1,0 +1,61 @@
+/** Finds the line and column of a setting in a YAML document. */
+import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, type YAMLMap } from "yaml";
+import type { InvalidSetting } from "./value-error.ts";
+import type { ParsedYaml } from "./parse-yaml.ts";
+import { nodeOffset } from "./parse-yaml.ts";
+
+export interface YamlLocation {
+  readonly line: number;
+  readonly column: number;
+  /** Whether the whole path exists in the document. */
+  readonly isWhole: boolean;
+  /** Source text of a scalar value. */
+  readonly source: string | undefined;
+}
+
+/** Locates settings by path. A missing setting is located at its nearest ancestor. */
+export class YamlLocator {
+  readonly #yaml: ParsedYaml;
+  readonly #pairs = new WeakMap<YAMLMap, Map<string, Pair>>();
+
+  constructor(yaml: ParsedYaml) {
+    this.#yaml = yaml;
+  }
+
+  /** Locates a setting's value or key. */
+  locate(path: InvalidSetting["path"], about: "key" | "value" = "value"): YamlLocation {
+    let node = this.#resolved(this.#yaml.document.contents);
+    let offset = 0;
+    for (const [index, step] of path.entries()) {
+      const [key, value] = this.#step(node, step);
+      if (key === undefined && value === undefined) return this.#at(offset, false, undefined);
+      const isKeyMeant = about === "key" && index === path.length - 1;
+      node = this.#resolved(value);
+      const isWritten = isScalar(node) ? node.value !== null : node !== undefined;
+      const shown = key === undefined || (isWritten && index === path.length - 1 && !isKeyMeant) ? value : key;
+      offset = nodeOffset(shown) ?? offset;
+    }
+    return this.#at(offset, true, isScalar(node) ? node.source : undefined);
+  }
+
+  #step(node: Node | undefined, step: string | number): readonly [key: unknown, value: unknown] {
+    if (isSeq(node)) return [undefined, node.items[Number(step)]];
+    if (!isMap(node)) return [undefined, undefined];
+    let pairs = this.#pairs.get(node);
+    if (pairs === undefined) {
+      pairs = new Map(node.items.map((pair: Pair) => [String(isScalar(pair.key) ? pair.key.value : ""), pair]));
+      this.#pairs.set(node, pairs);
+    }
+    const pair = pairs.get(String(step));
+    return [pair?.key, pair?.value];
+  }
+
+  #resolved(node: unknown): Node | undefined {
+    return (isAlias(node) ? node.resolve(this.#yaml.document) : (node as Node | null)) ?? undefined;
+  }
+
+  #at(offset: number, isWhole: boolean, source: string | undefined): YamlLocation {
+    const { line, col } = this.#yaml.lines.linePos(offset);
+    return { line: Math.max(1, line), column: Math.max(1, col), isWhole, source };
+  }
+}

@@ -1,0 +1,261 @@
+/** A mesh node on real sockets: owns its host, links and sampler from start to stop. */
+
+import { US_PER_MS } from "../../sim/base/units.ts";
+import type { Address, Fact, Protocol, ProtocolNode, SampleBlock } from "../../sim/host.ts";
+import { formatSpaceMismatch } from "../../sim/protocol/resonance/handshake/handshake-port.ts";
+import type { Clock, ClockTimer } from "./clock/clock.ts";
+import type { LinkCounts, LinkListener, Links, Peer, RejectReason } from "./links.ts";
+import type { InteropAdapter, InteropMessage } from "./published/interop.ts";
+import type { HostObserver, SocketHostOptions } from "./socket-host.ts";
+import { SocketHost } from "./socket-host.ts";
+import type { Endpoint } from "./endpoint.ts";
+import { TcpLinks } from "./tcp/tcp-links.ts";
+import { UdpLinks } from "./udp/udp-links.ts";
+
+// Feeds a sensor's samples to a node as they become due.
+
+/** A node's samples in time order, as provided by a sensor model. */
+interface SampleSource {
+  readonly count: number;
+  /** Time of a sample since the start of the run. */
+  timeUs(ordinal: number): number;
+  /** Number of samples strictly before an instant. */
+  countBefore(runUs: number): number;
+  /** Fills the arrays from index 0 with the samples [from, to). */
+  read(from: number, to: number, values: Float64Array, labels: Uint8Array): void;
+}
+
+export interface SamplerOptions {
+  readonly clock: Clock;
+  readonly source: SampleSource;
+  /** Extra processing delay per sample. */
+  readonly sampleUs: number;
+  react(reaction: (node: ProtocolNode) => void): void;
+}
+
+class Sampler {
+  readonly #parts: SamplerOptions;
+  #next: ClockTimer | undefined;
+
+  constructor(options: SamplerOptions) {
+    this.#parts = options;
+  }
+
+  start(): void {
+    this.#await(0);
+  }
+
+  stop(): void {
+    this.#next?.cancel();
+  }
+
+  /** Skips samples that are already past, as after the machine has slept. */
+  #await(after: number): void {
+    const { clock, source } = this.#parts;
+    const ordinal = Math.max(after, source.countBefore(clock.runUs()));
+    if (ordinal < source.count) this.#next = clock.at(source.timeUs(ordinal), () => this.#take(ordinal));
+  }
+
+  #take(ordinal: number): void {
+    const { clock, source, sampleUs, react } = this.#parts;
+    const block: SampleBlock = { firstOrdinal: ordinal, values: new Float64Array(1), labels: new Uint8Array(1) };
+    source.read(ordinal, ordinal + 1, block.values, block.labels as Uint8Array);
+    const decide = () => {
+      const takenAtUs = clock.localUsAt(source.timeUs(ordinal));
+      react((node) => {
+        if (node.scanSamples(block, 0, 1) === 0) node.onSample(block, 0, takenAtUs);
+      });
+      this.#await(ordinal + 1);
+    };
+    if (sampleUs === 0) decide();
+    else this.#next = clock.at(clock.runUs() + sampleUs, decide);
+  }
+}
+
+/** A node's identity, neighbours and protocol. */
+export interface NodePlan extends Pick<SocketHostOptions, "name" | "random"> {
+  readonly address: Address;
+  readonly isGateway: boolean;
+  /** A leaf does not forward. Default: false. */
+  readonly isLeaf?: boolean;
+  /** Ascending by address. */
+  readonly neighbours: readonly Pick<Peer, "name" | "address">[];
+  readonly nextHopToGateway: Address | undefined;
+  /** 32-bit network identifier. */
+  readonly space: number;
+  readonly protocol: Protocol;
+  /** Translation for the reference programs, if the protocol has one. */
+  readonly outlet?: InteropAdapter | undefined;
+
+  /** Boot time since the start of the run. */
+  readonly bootUs: number;
+  readonly samples: SampleSource | undefined;
+}
+
+export interface SocketNodeOptions extends Pick<SocketHostOptions, "clock" | "gateway" | "workUs" | "observer"> {
+  readonly endpoint: Endpoint;
+  /** Intercepts incoming frames. Default: deliver at once. */
+  readonly arrived?: (frame: Uint8Array, from: Address, deliver: (frame: Uint8Array, from: Address) => void) => void;
+  /** Called when a link goes up or down. */
+  readonly linksChanged?: () => void;
+  /** Receives exceptions from the node's handlers. */
+  readonly failed: (error: unknown) => void;
+}
+
+export interface NodeCounts extends LinkCounts {
+  readonly published: number;
+  readonly delivered: number;
+  readonly facts: ReadonlyMap<Fact, number>;
+  /** Rejected input, by reason. */
+  readonly refused: ReadonlyMap<RejectReason, number>;
+}
+
+export class SocketNode {
+  readonly host: SocketHost;
+  readonly #plan: NodePlan;
+  readonly #options: SocketNodeOptions;
+  readonly #links: Links;
+  readonly #sampler: Sampler | undefined;
+  readonly #observer: HostObserver;
+  readonly #facts = new Map<Fact, number>();
+  readonly #refused: Map<RejectReason, number>;
+  #boots: ClockTimer | undefined;
+  #lastTold = "";
+  #published = 0;
+  #delivered = 0;
+
+  private constructor(plan: NodePlan, options: SocketNodeOptions, links: Links, refused: Map<RejectReason, number>) {
+    const { clock, workUs } = options;
+    const { name, isGateway, isLeaf = false, random, nextHopToGateway, samples, protocol } = plan;
+    const neighbours = plan.neighbours.map(({ address }) => address);
+    this.#plan = plan;
+    this.#options = options;
+    this.#links = links;
+    this.#refused = refused;
+    this.#observer = this.#counting(options.observer);
+    this.host = new SocketHost({
+      ...options,
+      name,
+      isGateway,
+      isLeaf,
+      random,
+      mesh: { links, neighbours, nextHopToGateway },
+      nameOf: (address) => plan.neighbours.find((neighbour) => neighbour.address === address)?.name,
+      observer: this.#observer,
+    });
+    const react = this.host.react.bind(this.host);
+    const sampleUs = workUs?.(protocol.sampleWork) ?? 0;
+    this.#sampler = samples && new Sampler({ clock, source: samples, sampleUs, react });
+  }
+
+  /**
+   * Opens the sockets without sending.
+   * @throws ListenError
+   */
+  static async open(plan: NodePlan, options: SocketNodeOptions): Promise<SocketNode> {
+    const refused = new Map<RejectReason, number>();
+    let node: SocketNode | undefined;
+    const deliver = (frame: Uint8Array, from: Address) =>
+      node?.host.react((protocolNode) => protocolNode.onFrame(frame, from));
+    const { arrived = (frame: Uint8Array, from: Address) => deliver(frame, from) } = options;
+    const listener: LinkListener = {
+      frame: (frame, from) => arrived(frame, from, deliver),
+      refused: (fault) => {
+        refused.set(fault, (refused.get(fault) ?? 0) + 1);
+        if (fault !== "stranger") node?.host.note("malformed");
+      },
+      heard: (what) => {
+        if (node !== undefined) node.#hear(what);
+      },
+      changed: () => options.linksChanged?.(),
+    };
+    const { endpoint } = options;
+    const links = await (endpoint.carriage === "udp"
+      ? UdpLinks.open({ ...plan, endpoint }, listener)
+      : TcpLinks.open({ ...plan, endpoint }, listener));
+    node = new SocketNode(plan, options, links, refused);
+    return node;
+  }
+
+  /** The local endpoint. */
+  get endpoint(): Endpoint {
+    return this.#links.endpoint;
+  }
+
+  /** Whether all neighbours are reachable. */
+  get isReady(): boolean {
+    return this.#links.isReady;
+  }
+
+  get counts(): NodeCounts {
+    const { unsent } = this.#links;
+    return {
+      published: this.#published,
+      delivered: this.#delivered,
+      ...this.#links.counts,
+      facts: unsent === 0 ? this.#facts : new Map([...this.#facts, ["unsent", unsent]]),
+      refused: this.#refused,
+    };
+  }
+
+  /** Sets the neighbours' endpoints and schedules the boot. Call once. */
+  start(peers: readonly Peer[]): void {
+    this.#links.linkTo(peers);
+    this.#boots = this.#options.clock.at(this.#plan.bootUs, () => this.#boot());
+  }
+
+  /** Stops the node and closes its sockets. */
+  async stop(): Promise<void> {
+    this.#boots?.cancel();
+    this.#sampler?.stop();
+    await Promise.all([this.host.stop(), this.#links.stop()]);
+  }
+
+  #boot(): void {
+    try {
+      this.host.run(this.#plan.protocol.create(this.host));
+      this.#sampler?.start();
+    } catch (error) {
+      this.#options.failed(error);
+    }
+  }
+
+  /** Messages from outside the protocol go straight to the observer. */
+  #hear(incoming: InteropMessage): void {
+    if (incoming.kind === "greeting") return;
+    const { source } = incoming;
+    if (incoming.kind === "state") {
+      const timestampMs = incoming.timestampMs ?? Math.floor(this.host.clockUs() / US_PER_MS);
+      this.#observer.delivered?.(source, timestampMs, Number.NaN, 1, incoming.label);
+    } else if (incoming.kind === "critique") {
+      this.host.note("critique");
+      this.#observer.told?.(source, `sends a critique: ${incoming.explanation}`);
+    } else {
+      this.host.note("space-mismatch");
+      const message = formatSpaceMismatch(incoming.theirs, this.host.name, incoming.own);
+      // Suppress repeats of the same notice.
+      if (`${source} ${message}` !== this.#lastTold) this.#observer.told?.(source, message);
+      this.#lastTold = `${source} ${message}`;
+    }
+  }
+
+  /** Wraps an observer with the node's counters. */
+  #counting(observer: HostObserver = {}): HostObserver {
+    return {
+      published: (...what) => {
+        this.#published++;
+        observer.published?.(...what);
+      },
+      delivered: (...what) => {
+        this.#delivered++;
+        observer.delivered?.(...what);
+      },
+      noted: (fact) => {
+        this.#facts.set(fact, (this.#facts.get(fact) ?? 0) + 1);
+        observer.noted?.(fact);
+      },
+      told: (...what) => observer.told?.(...what),
+      unanswered: (at) => observer.unanswered?.(at),
+    };
+  }
+}

@@ -81,7 +81,7 @@ describe("files", () => {
     "src/models.mjs",
     "src/protocol.mjs",
     "src/bundle/prepare.mjs",
-    "src/validation/main.ts",
+    "test/validation/main.ts",
     "vitest.config.ts",
     "test/node-version.ts",
     "test/property-seed.ts",

@@ -64,7 +64,7 @@ const METRICS = ["src/experiment/metrics/catalogue.ts", "src/experiment/metrics/
  * Whoever looks into a radio's folder from outside: its line in the catalogue, what is compared with published values, and the count of
  * strobes, which are IEEE 802.15.4's alone.
  */
-const OPEN_RADIOS = ["sim/radio/catalogue.ts", "src/validation/", "src/experiment/metrics/traffic-counters.ts", "test/"];
+const OPEN_RADIOS = ["sim/radio/catalogue.ts", "test/validation/", "src/experiment/metrics/traffic-counters.ts", "test/"];
 
 function isShut(path: string, target: string): boolean {
   const folder = /^sim\/radio\/[^/]+\//.exec(target)?.[0];

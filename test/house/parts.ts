@@ -133,8 +133,8 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   // What pages show and ask knows the engine by its messages only.
   "src/live/film/": ["src/live/film/", "src/live/dom.ts", "src/live/messages.ts", "src/experiment/explain/time-format.ts"],
   "src/live/ask/": ["src/live/ask/", "src/live/dom.ts", "src/live/messages.ts"],
-  "src/validation/": [
-    "src/validation/",
+  "test/validation/": [
+    "test/validation/",
     "src/cli/failure.ts",
     "src/cli/command-line.ts",
     "src/cli/terminal.ts",

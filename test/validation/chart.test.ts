@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { renderSvg } from "../../reports/render/svg.ts";
-import { errorChart, phoneChart } from "../../src/validation/chart.ts";
-import { compare } from "../../src/validation/compare.ts";
+import { errorChart, phoneChart } from "./chart.ts";
+import { compare } from "./compare.ts";
 
 const LONG = "Zigbee thermometer with display (LYWSD03MMC), polls every 10 s: mean current";
 const compared = compare({

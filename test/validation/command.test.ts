@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { commandLine } from "../../src/validation/command-line.ts";
+import { commandLine } from "./command-line.ts";
 import { outcomeOf } from "../cli/call.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "validation-"));
@@ -16,7 +16,7 @@ interface Done {
 }
 
 function validation(...words: string[]): Promise<Done> {
-  const main = join(import.meta.dirname, "../../src/validation/main.ts");
+  const main = join(import.meta.dirname, "./main.ts");
   return new Promise((resolve) => {
     execFile(process.execPath, [main, ...words], (error, stdout, stderr) => {
       resolve({ code: error === null ? 0 : Number(error.code), stdout, stderr });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { compare, jsonLine, lastDigit, MISSED_FROM, missesOf, summaries } from "../../src/validation/compare.ts";
-import type { PublishedModel, PublishedRow } from "../../src/validation/published.ts";
-import { errorText, missText, openingOf } from "../../src/validation/words.ts";
+import { compare, jsonLine, lastDigit, MISSED_FROM, missesOf, summaries } from "./compare.ts";
+import type { PublishedModel, PublishedRow } from "./published.ts";
+import { errorText, missText, openingOf } from "./words.ts";
 
 const row = (name: string, kind: PublishedRow["kind"], published: string, ours: number, more = {}): PublishedRow => ({
   ...{ row: name, kind, published, unit: "min", source: "nobody's table", ours: () => ours },

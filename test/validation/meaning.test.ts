@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { compare } from "../../src/validation/compare.ts";
-import { meaning } from "../../src/validation/models/meaning.ts";
+import { compare } from "./compare.ts";
+import { meaning } from "./models/meaning.ts";
 
 it("a turned copy of an encoder's space is aligned as published, whatever data there is", () => {
   const [copy] = compare({ ...meaning, rows: meaning.rows.slice(0, 1) });

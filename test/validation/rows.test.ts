@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../models/battery/linear.ts";
-import { publishedModels } from "../../src/validation/catalogue.ts";
-import { compare, missesOf } from "../../src/validation/compare.ts";
-import { batteries } from "../../src/validation/models/batteries.ts";
-import { packets } from "../../src/validation/models/packets.ts";
-import type { PublishedModel } from "../../src/validation/published.ts";
+import { publishedModels } from "./catalogue.ts";
+import { compare, missesOf } from "./compare.ts";
+import { batteries } from "./models/batteries.ts";
+import { packets } from "./models/packets.ts";
+import type { PublishedModel } from "./published.ts";
 
 const rows = publishedModels.flatMap((model) => model.rows.map((row) => ({ ...row, model: model.name })));
 

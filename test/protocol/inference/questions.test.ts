@@ -1,6 +1,6 @@
 /** What users of clusters asked in public, and what their threads found: the simulator agrees, as far as its page of validation promises. */
 import { describe, expect, it } from "vitest";
-import { simulated } from "../../../src/validation/simulated.ts";
+import { simulated } from "../../validation/simulated.ts";
 
 interface Asked {
   readonly model?: string;

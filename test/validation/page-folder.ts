@@ -5,9 +5,9 @@ import { join } from "node:path";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import * as Option from "effect/Option";
-import { wrongInput } from "../cli/failure.ts";
-import { printToStderr } from "../cli/terminal.ts";
-import { systemReason } from "../library/system-reason.ts";
+import { wrongInput } from "../../src/cli/failure.ts";
+import { printToStderr } from "../../src/cli/terminal.ts";
+import { systemReason } from "../../src/library/system-reason.ts";
 
 const PAGE = "report.html";
 

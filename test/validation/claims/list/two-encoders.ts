@@ -2,11 +2,11 @@
 import { builtInIntents } from "../../../../models/sensor/text/question-sensor.ts";
 import { streamKey } from "../../../../sim/base/random.ts";
 import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/rotation.ts";
-import { alignSpaces, type EmbeddingSpace } from "../../../experiment/meaning/embedding-alignment.ts";
-import { measureRotationLeakage } from "../../../experiment/meaning/known-plaintext-attack.ts";
-import { buildEmbeddingSpace } from "../../../library/encoder/measure-encoders.ts";
-import { MESSAGE_PAIRS } from "../../../library/encoder/message-pairs.ts";
-import { openEncoder } from "../../../library/encoder/open-encoder.ts";
+import { alignSpaces, type EmbeddingSpace } from "../../../../src/experiment/meaning/embedding-alignment.ts";
+import { measureRotationLeakage } from "../../../../src/experiment/meaning/known-plaintext-attack.ts";
+import { buildEmbeddingSpace } from "../../../../src/library/encoder/measure-encoders.ts";
+import { MESSAGE_PAIRS } from "../../../../src/library/encoder/message-pairs.ts";
+import { openEncoder } from "../../../../src/library/encoder/open-encoder.ts";
 import type { Found } from "../claim.ts";
 import { SEEDS, typical } from "../trials.ts";
 

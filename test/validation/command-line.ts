@@ -6,10 +6,10 @@ import { runWith } from "effect/cli/Command";
 import * as GlobalFlag from "effect/cli/GlobalFlag";
 import * as Effect from "effect/Effect";
 import * as Layer from "effect/Layer";
-import { presenter } from "../cli/command-line.ts";
-import { Failure, toFailure, wrongInput } from "../cli/failure.ts";
-import { printToStderr } from "../cli/terminal.ts";
-import { VERSION } from "../experiment/version.ts";
+import { presenter } from "../../src/cli/command-line.ts";
+import { Failure, toFailure, wrongInput } from "../../src/cli/failure.ts";
+import { printToStderr } from "../../src/cli/terminal.ts";
+import { VERSION } from "../../src/experiment/version.ts";
 import { validation } from "./command.ts";
 
 const config = CliConfig.layer({ builtIns: [GlobalFlag.Help] });

@@ -1,10 +1,10 @@
 /** Ways to try a claim: reckon, simulate shipped scenarios in several worlds, or measure. */
 import { fileURLToPath } from "node:url";
 import { duration } from "../../../reports/number-format.ts";
-import type { Metrics, RunResult } from "../../experiment/result.ts";
-import { anytimeValidInterval, summarizeSample } from "../../experiment/statistics/confidence-sequence.ts";
-import { loadScenario } from "../../library/load-scenario.ts";
-import { run } from "../../library/run.ts";
+import type { Metrics, RunResult } from "../../../src/experiment/result.ts";
+import { anytimeValidInterval, summarizeSample } from "../../../src/experiment/statistics/confidence-sequence.ts";
+import { loadScenario } from "../../../src/library/load-scenario.ts";
+import { run } from "../../../src/library/run.ts";
 import type { Case, Found } from "./claim.ts";
 
 /** As few as an interval can follow from: see `statistics/confidence-sequence.ts`. */

@@ -2,9 +2,9 @@
 import { streamKey } from "../../../../sim/base/random.ts";
 import { MS_PER_S } from "../../../../sim/base/units.ts";
 import { createStateSizer, type Format } from "../../../../sim/protocol/resonance/inference/state-message-size.ts";
-import { publishedRuns } from "../../../experiment/published-clusters/published-runs.ts";
-import { simulatedTokensPerS } from "../../../experiment/published-clusters/simulate-cluster.ts";
-import type { Metrics } from "../../../experiment/result.ts";
+import { publishedRuns } from "../../../../src/experiment/published-clusters/published-runs.ts";
+import { simulatedTokensPerS } from "../../../../src/experiment/published-clusters/simulate-cluster.ts";
+import type { Metrics } from "../../../../src/experiment/result.ts";
 import type { Case, Claim } from "../claim.ts";
 import { arithmetic, reckoned, type Setting, simulation } from "../trials.ts";
 import { jsonAgainstFrame } from "./frame-times.ts";

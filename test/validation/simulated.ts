@@ -4,10 +4,10 @@ import type { Host, Protocol } from "../../sim/host.ts";
 import type { Observer } from "../../sim/observer.ts";
 import { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
-import { build } from "../experiment/build/build.ts";
-import type { RunResult } from "../experiment/result.ts";
-import { run } from "../experiment/run.ts";
-import { builtInScenario } from "../scenario/load.ts";
+import { build } from "../../src/experiment/build/build.ts";
+import type { RunResult } from "../../src/experiment/result.ts";
+import { run } from "../../src/experiment/run.ts";
+import { builtInScenario } from "../../src/scenario/load.ts";
 
 /**
  * Runs a scenario that names no files.

@@ -1,6 +1,6 @@
 /** The process of `npm run validation`: arguments in, exit code out. */
 import * as NodeRuntime from "@effect/platform-node/NodeRuntime";
-import { tolerateClosedPipes } from "../cli/terminal.ts";
+import { tolerateClosedPipes } from "../../src/cli/terminal.ts";
 import { commandLine } from "./command-line.ts";
 
 tolerateClosedPipes();

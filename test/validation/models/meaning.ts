@@ -5,12 +5,12 @@ import { join } from "node:path";
 import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
 import { streamKey } from "../../../sim/base/random.ts";
 import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/rotation.ts";
-import { alignSpaces } from "../../experiment/meaning/embedding-alignment.ts";
-import type { EncodersResult } from "../../experiment/meaning/encoder-results.ts";
-import { measureEncoders } from "../../library/encoder/measure-encoders.ts";
-import { MESSAGE_PAIRS } from "../../library/encoder/message-pairs.ts";
-import { openEncoder } from "../../library/encoder/open-encoder.ts";
-import { readPairs } from "../../library/encoder/pairs-file.ts";
+import { alignSpaces } from "../../../src/experiment/meaning/embedding-alignment.ts";
+import type { EncodersResult } from "../../../src/experiment/meaning/encoder-results.ts";
+import { measureEncoders } from "../../../src/library/encoder/measure-encoders.ts";
+import { MESSAGE_PAIRS } from "../../../src/library/encoder/message-pairs.ts";
+import { openEncoder } from "../../../src/library/encoder/open-encoder.ts";
+import { readPairs } from "../../../src/library/encoder/pairs-file.ts";
 import type { PublishedModel, PublishedRow } from "../published.ts";
 import { cited } from "../published.ts";
 

@@ -5,7 +5,7 @@
  * bisected to their first difference.
  * Mixing follows MurmurHash3 (A. Appleby, public domain), in two 32-bit lanes with different seeds.
  */
-import type { RngKeyArray } from "./base/random.ts";
+import type { RngKeyArray } from "../models/base/random.ts";
 
 /** Kinds of hashed events. */
 export const OBSERVED = {

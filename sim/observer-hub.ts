@@ -1,6 +1,6 @@
 /** Forwards a run's observable events to the digest and the observers, neither of which can affect the run. */
-import type { RngKeyArray } from "./base/random.ts";
-import type { NameIndex } from "./base/name-index.ts";
+import type { RngKeyArray } from "../models/base/random.ts";
+import type { NameIndex } from "../models/base/name-index.ts";
 import { type Digest, hashBytes, OBSERVED } from "./digest.ts";
 import type { Fact, Host } from "./host.ts";
 import type { Kernel } from "./kernel/kernel.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { Processor } from "../models/accelerator/processor.ts";
-import { NameIndex } from "./base/name-index.ts";
+import { NameIndex } from "../models/base/name-index.ts";
 import { Digest } from "./digest.ts";
 import { AwakeOverhead } from "./energy/awake-overhead.ts";
 import { ChargeMeter } from "./energy/charge-meter.ts";

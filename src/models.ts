@@ -21,6 +21,6 @@ export {
 } from "../models/own/topology-and-placement.ts";
 export type { Position } from "../models/placement/placement.ts";
 // Unlike those of `Math`, these give identical results on every machine.
-export { cos, erfc, exp, ln, pow, sin } from "../sim/base/maths.ts";
-export type { Parameters, Values } from "../sim/base/parameters.ts";
+export { cos, erfc, exp, ln, pow, sin } from "../models/base/maths.ts";
+export type { Parameters, Values } from "../models/base/parameters.ts";
 export { defineRadio, type RadioDefinition } from "../sim/radio/catalogue.ts";

@@ -18,7 +18,7 @@ export type {
   Text,
   Values,
   Variant,
-} from "../sim/base/parameters.ts";
+} from "../models/base/parameters.ts";
 export type {
   Address,
   Fact,

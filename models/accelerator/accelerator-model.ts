@@ -1,6 +1,6 @@
 /** Builds an accelerator's catalogue entry and settings from published figures. */
 
-import { defineModel, describe } from "../../sim/base/parameters.ts";
+import { defineModel, describe } from "../base/parameters.ts";
 import type { Board } from "../board/board.ts";
 import type { AcceleratorContext, Processor } from "./processor.ts";
 

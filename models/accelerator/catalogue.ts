@@ -1,5 +1,5 @@
 /** Accelerator models available to a scenario, by kind. */
-import { defineModel, describe } from "../../sim/base/parameters.ts";
+import { defineModel, describe } from "../base/parameters.ts";
 import { cortexM4, cortexM33, esp32S3, mcuDsp } from "./microcontrollers.ts";
 import type { AcceleratorContext, Processor } from "./processor.ts";
 import { bitnetCpu, jetsonOrinNano, raspberryPi5 } from "./small-computers.ts";

@@ -5,8 +5,8 @@
  * benchmark's other three networks were not used for fitting; `npm run validation` compares with them.
  */
 
-import { defineModel } from "../../sim/base/parameters.ts";
-import { BITS_PER_BYTE } from "../../sim/base/units.ts";
+import { defineModel } from "../base/parameters.ts";
+import { BITS_PER_BYTE } from "../base/units.ts";
 import { defineBuiltInAccelerator, describeRoofline, FLASH_LOAD_RATE } from "./accelerator-model.ts";
 import type { AcceleratorContext, Processor } from "./processor.ts";
 

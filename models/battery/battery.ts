@@ -3,8 +3,8 @@
  * caller, so a snapshot is a copy and no per-battery object is needed.
  */
 
-import type { Values } from "../../sim/base/parameters.ts";
-import { describe } from "../../sim/base/parameters.ts";
+import type { Values } from "../base/parameters.ts";
+import { describe } from "../base/parameters.ts";
 
 const S_PER_DAY = 86_400;
 const S_PER_YEAR = 365 * S_PER_DAY;

@@ -4,8 +4,8 @@
  * temperature. Voltage drops in the cold, so the model slightly overestimates the charge at a high cut-off.
  */
 
-import { defineModel, describe, type Values } from "../../sim/base/parameters.ts";
-import { SettingError } from "../../sim/base/setting-error.ts";
+import { defineModel, describe, type Values } from "../base/parameters.ts";
+import { SettingError } from "../base/setting-error.ts";
 import { solar } from "../solar/panel.ts";
 import type { BatteryModel } from "./battery.ts";
 import { computeAgeing, describeAgeing, type SourcedValue } from "./battery.ts";

@@ -8,8 +8,8 @@
  * has the closed form γ(t) = γ₀ − It, δ(t) = δ₀ + (I/(ck') − δ₀)(1 − e^(−k't)) with k' = k/(c(1 − c)), and
  * y₁ = c(γ − (1 − c)δ). Both are exact over any time: steps need not be short.
  */
-import { exp, expm1, ln } from "../../sim/base/maths.ts";
-import { defineModel, describe } from "../../sim/base/parameters.ts";
+import { exp, expm1, ln } from "../base/maths.ts";
+import { defineModel, describe } from "../base/parameters.ts";
 import { solar } from "../solar/panel.ts";
 import {
   type Ageing,

@@ -1,5 +1,5 @@
 /** Ideal battery: its capacity is independent of the load. */
-import { defineModel, describe } from "../../sim/base/parameters.ts";
+import { defineModel, describe } from "../base/parameters.ts";
 import { solar } from "../solar/panel.ts";
 import {
   type Ageing,

@@ -1,9 +1,9 @@
 /** Build context, input checks and errors shared by the encoder models. */
 
-import type { RngKey } from "../../sim/base/random.ts";
-import { ModelError } from "../../sim/base/setting-error.ts";
-import type { SampleSymbols } from "../../sim/base/symbolic-samples.ts";
-import type { TextTable } from "../../sim/base/text-table.ts";
+import type { RngKey } from "../base/random.ts";
+import { ModelError } from "../base/setting-error.ts";
+import type { SampleSymbols } from "../base/symbolic-samples.ts";
+import type { TextTable } from "../base/text-table.ts";
 import type { Work } from "../../sim/host.ts";
 import type { Backend } from "./text/text-encoder.ts";
 

@@ -4,11 +4,11 @@
  * quantity to its name and bundling them gives the same result up to noise, since unrelated vectors are nearly orthogonal.
  */
 
-import { deriveKey } from "../../sim/base/random.ts";
-import { cosineDistance } from "../../sim/base/cosine-distance.ts";
-import type { Codeword, Encoder } from "../../sim/base/encoder.ts";
-import { defineModel, describe } from "../../sim/base/parameters.ts";
-import type { PackedQuantities } from "../../sim/base/packed-quantities.ts";
+import { deriveKey } from "../base/random.ts";
+import { cosineDistance } from "../base/cosine-distance.ts";
+import type { Codeword, Encoder } from "../base/encoder.ts";
+import { defineModel, describe } from "../base/parameters.ts";
+import type { PackedQuantities } from "../base/packed-quantities.ts";
 import type { Work } from "../../sim/host.ts";
 import { type EncoderContext, EncoderError } from "./encoder-model.ts";
 import { LevelCodebook } from "./level-codebook.ts";

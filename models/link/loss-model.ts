@@ -1,5 +1,5 @@
 /** Interface of link loss models. */
-import type { RngKey } from "../../sim/base/random.ts";
+import type { RngKey } from "../base/random.ts";
 
 /** A stateless loss model: a pure function of link and time. */
 export interface LossModel {

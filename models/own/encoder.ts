@@ -1,7 +1,7 @@
 /** Figures of a user-defined scalar encoder: a codebook with one vector per level of a range. */
-import { cosineDistance } from "../../sim/base/cosine-distance.ts";
-import type { Codeword, Encoder } from "../../sim/base/encoder.ts";
-import type { Parameters, Values } from "../../sim/base/parameters.ts";
+import { cosineDistance } from "../base/cosine-distance.ts";
+import type { Codeword, Encoder } from "../base/encoder.ts";
+import type { Parameters, Values } from "../base/parameters.ts";
 import { type EncoderContext, requireReadings } from "../encoder/encoder-model.ts";
 import type { BySettings, OwnPart, WithSettings } from "./validation.ts";
 import * as is from "./validation.ts";

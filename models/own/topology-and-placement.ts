@@ -1,5 +1,5 @@
 /** User-defined topologies and placements. */
-import type { Parameters, Values } from "../../sim/base/parameters.ts";
+import type { Parameters, Values } from "../base/parameters.ts";
 import { centredGateways, type Placement, type PlacementContext, type Position } from "../placement/placement.ts";
 import { EdgeCollection } from "../topology/graph.ts";
 import type { Graph, TopologyContext } from "../topology/topology.ts";

@@ -1,5 +1,5 @@
 /** Shared types and run-time validation rules for user-defined models. Node does not check types, so every value is checked here. */
-import type { Parameters, Values } from "../../sim/base/parameters.ts";
+import type { Parameters, Values } from "../base/parameters.ts";
 
 export interface ModelDescription {
   /** One-sentence description. */

@@ -1,10 +1,10 @@
 /** Node placement from a file of latitudes and longitudes, or of planar coordinates in metres. */
 
-import { cos, PI } from "../../sim/base/maths.ts";
-import { defineModel, describe } from "../../sim/base/parameters.ts";
-import { SettingError } from "../../sim/base/setting-error.ts";
-import { type NamedPosition, parsePositions } from "../../src/files/site/position-table.ts";
-import { quoted } from "../../src/files/table/name-text.ts";
+import { cos, PI } from "../base/maths.ts";
+import { defineModel, describe } from "../base/parameters.ts";
+import { SettingError } from "../base/setting-error.ts";
+import { type NamedPosition, parsePositions } from "../data/site/position-table.ts";
+import { quoted } from "../data/table/name-text.ts";
 import { centredGateways, distanceM, type Placement, type PlacementContext, type Position } from "./placement.ts";
 
 /** The catalogue entry `file`. */

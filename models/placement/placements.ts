@@ -1,8 +1,8 @@
 /** Node placements available to a scenario. */
 
-import type { Quantity } from "../../sim/base/parameters.ts";
-import { defineModel, describe } from "../../sim/base/parameters.ts";
-import { SettingError } from "../../sim/base/setting-error.ts";
+import type { Quantity } from "../base/parameters.ts";
+import { defineModel, describe } from "../base/parameters.ts";
+import { SettingError } from "../base/setting-error.ts";
 import { file } from "./file-placement.ts";
 import type { Placement, PlacementContext, Position } from "./placement.ts";
 import { centredGateways, gatewaysForLattice } from "./placement.ts";

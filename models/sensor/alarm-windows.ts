@@ -1,6 +1,6 @@
 /** Ground-truth alarm windows: derivation from sample labels, merging and clipping. */
 
-import type { TimeWindow } from "../../sim/base/time-window.ts";
+import type { TimeWindow } from "../base/time-window.ts";
 import type { PeriodicTimes } from "./periodic-times.ts";
 import type { SensorSeries } from "./sensor.ts";
 

@@ -1,5 +1,5 @@
 /** Sensor models available to a scenario. To add one, write its file and list it here. */
-import { defineModel, describe } from "../../sim/base/parameters.ts";
+import { defineModel, describe } from "../base/parameters.ts";
 import { csv } from "./csv/csv-sensor.ts";
 import { episodes } from "./episode-sensor.ts";
 import { periodicTimes } from "./periodic-times.ts";

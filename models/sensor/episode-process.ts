@@ -1,9 +1,9 @@
 /** Anomaly episodes of one node: start, end and offset, drawn from an alternating renewal process. */
 
-import { deriveKey, type RngKey, uniform } from "../../sim/base/random.ts";
-import { exp, exponentialFromUniform } from "../../sim/base/maths.ts";
-import { describe } from "../../sim/base/parameters.ts";
-import { SettingError } from "../../sim/base/setting-error.ts";
+import { deriveKey, type RngKey, uniform } from "../base/random.ts";
+import { exp, exponentialFromUniform } from "../base/maths.ts";
+import { describe } from "../base/parameters.ts";
+import { SettingError } from "../base/setting-error.ts";
 import type { TimeWindow } from "./alarm-windows.ts";
 
 /** Means in µs, magnitudes in sensor units. */

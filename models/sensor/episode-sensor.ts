@@ -1,8 +1,8 @@
 /** Sensor with anomaly episodes in continuous time, independent of the sampling. */
 
-import type { RngKey } from "../../sim/base/random.ts";
-import { deriveKey, normal } from "../../sim/base/random.ts";
-import { defineModel, describe } from "../../sim/base/parameters.ts";
+import type { RngKey } from "../base/random.ts";
+import { deriveKey, normal } from "../base/random.ts";
+import { defineModel, describe } from "../base/parameters.ts";
 import type { EpisodeProcess, Episodes } from "./episode-process.ts";
 import { drawEpisodes, firstEndingAfter, missedEpisodeWarnings } from "./episode-process.ts";
 import { periodicInstantsBefore } from "./periodic-times.ts";

@@ -1,5 +1,5 @@
 /**
- * Mersenne Twister MT19937, used only to reproduce published data. The simulator's own RNG is in `sim/base/random.ts`.
+ * Mersenne Twister MT19937, used only to reproduce published data. The simulator's own RNG is in `models/base/random.ts`.
  * Source: M. Matsumoto, T. Nishimura, "Mersenne Twister: a 623-dimensionally equidistributed uniform pseudo-random number generator", ACM
  * TOMACS 8(1), 1998; seeded by `init_genrand` of the authors' mt19937ar.c (2002).
  */

@@ -1,7 +1,7 @@
 /** The exact data of the published benchmark. */
 
-import { defineModel } from "../../sim/base/parameters.ts";
-import { SettingError } from "../../sim/base/setting-error.ts";
+import { defineModel } from "../base/parameters.ts";
+import { SettingError } from "../base/setting-error.ts";
 import { Mt19937 } from "./mt19937.ts";
 import { periodicTimes } from "./periodic-times.ts";
 import type { Sensor, SensorContext } from "./sensor.ts";

@@ -1,6 +1,6 @@
 /** Sensor interface: a series of samples with ground truth for each node, identical for every protocol. */
-import type { RngKey } from "../../sim/base/random.ts";
-import type { SampleSymbols } from "../../sim/base/symbolic-samples.ts";
+import type { RngKey } from "../base/random.ts";
+import type { SampleSymbols } from "../base/symbolic-samples.ts";
 
 /** One node's samples. Reads are pure: order and block size do not affect the values. */
 export interface SensorSeries extends SampleSymbols {

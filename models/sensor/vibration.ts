@@ -1,7 +1,7 @@
 /** Vibration with independent single-sample anomalies: the published benchmark's process with any seed. */
 
-import { deriveKey, uniform } from "../../sim/base/random.ts";
-import { defineModel, describe } from "../../sim/base/parameters.ts";
+import { deriveKey, uniform } from "../base/random.ts";
+import { defineModel, describe } from "../base/parameters.ts";
 import { periodicTimes } from "./periodic-times.ts";
 import type { Sensor, SensorContext } from "./sensor.ts";
 import { labelledSeries } from "./alarm-windows.ts";

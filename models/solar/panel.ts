@@ -1,9 +1,9 @@
 /** Solar panel that charges a node's battery: settings and charging current per time step. */
-import type { RngKey } from "../../sim/base/random.ts";
-import { normal } from "../../sim/base/random.ts";
-import { cos, erfc, exp, expm1, ln, PI, sin } from "../../sim/base/maths.ts";
-import type { Values } from "../../sim/base/parameters.ts";
-import { describe, setting } from "../../sim/base/parameters.ts";
+import type { RngKey } from "../base/random.ts";
+import { normal } from "../base/random.ts";
+import { cos, erfc, exp, expm1, ln, PI, sin } from "../base/maths.ts";
+import type { Values } from "../base/parameters.ts";
+import { describe, setting } from "../base/parameters.ts";
 
 // Daily clearness index: the fraction of extraterrestrial irradiation that reaches the ground, common to all nodes.
 // Its distribution depends only on its mean (B. Liu, R. Jordan, Solar Energy 4, 1960) and is exponential between an overcast and a clear

@@ -3,7 +3,7 @@
  * Source: nick-yudin/resonance-protocol, `reference_impl/python/basic/gossip.py` (ten nodes, probability 0.3). Each node in turn adds, with
  * that probability, a link to a uniformly drawn node; self-loops and duplicates are dropped.
  */
-import { defineModel, describe } from "../../sim/base/parameters.ts";
+import { defineModel, describe } from "../base/parameters.ts";
 import { linkInLine } from "./deterministic-topologies.ts";
 import type { Graph, TopologyContext } from "./topology.ts";
 

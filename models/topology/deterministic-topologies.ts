@@ -1,5 +1,5 @@
 /** Deterministic topologies: line, ring, grid and complete graph. */
-import { defineModel, describe } from "../../sim/base/parameters.ts";
+import { defineModel, describe } from "../base/parameters.ts";
 import { checkEdgeCount, EdgeCollection } from "./graph.ts";
 import type { Graph, TopologyContext } from "./topology.ts";
 import { TopologyError } from "./topology.ts";

@@ -5,10 +5,10 @@
  * A file with a header line is read as a neighbour table, as mesh firmware reports it: receiver, transmitter and link quality.
  */
 
-import { defineModel, describe } from "../../sim/base/parameters.ts";
-import type { MeasuredLink } from "../../src/files/site/mesh.ts";
-import { neighbourTable } from "../../src/files/site/neighbour-table.ts";
-import { parseQuality, type Quality, type QualityKind } from "../../src/files/site/link-quality.ts";
+import { defineModel, describe } from "../base/parameters.ts";
+import type { MeasuredLink } from "../data/site/mesh.ts";
+import { neighbourTable } from "../data/site/neighbour-table.ts";
+import { parseQuality, type Quality, type QualityKind } from "../data/site/link-quality.ts";
 import { EdgeCollection } from "./graph.ts";
 import { type MeasuredGraph, type TopologyContext, TopologyError } from "./topology.ts";
 

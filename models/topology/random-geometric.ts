@@ -2,8 +2,8 @@
  * Random geometric graph: points uniform in the unit square, linked within a radius. The result may be disconnected.
  * Source: E. Gilbert, "Random plane networks", J. SIAM 9 (1961).
  */
-import { PI } from "../../sim/base/maths.ts";
-import { defineModel, describe } from "../../sim/base/parameters.ts";
+import { PI } from "../base/maths.ts";
+import { defineModel, describe } from "../base/parameters.ts";
 import { checkEdgeCount, EdgeCollection } from "./graph.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 

@@ -6,7 +6,7 @@
  * generation of random graphs with prescribed degree sequences", arXiv:cond-mat/0312028). Above half the maximum degree, the complement is
  * generated.
  */
-import { defineModel, describe } from "../../sim/base/parameters.ts";
+import { defineModel, describe } from "../base/parameters.ts";
 import { checkEdgeCount, EdgeCollection } from "./graph.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 

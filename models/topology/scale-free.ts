@@ -4,7 +4,7 @@
  * m distinct nodes, drawn in proportion to degree from the list of all edge endpoints (V. Batagelj, U. Brandes, "Efficient generation of
  * large random networks", Phys. Rev. E 71, 2005).
  */
-import { defineModel, describe } from "../../sim/base/parameters.ts";
+import { defineModel, describe } from "../base/parameters.ts";
 import { checkEdgeCount, EdgeCollection } from "./graph.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 

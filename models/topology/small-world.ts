@@ -4,7 +4,7 @@
  * In successive laps, each node's link to its 1st, 2nd … neighbour is rewired with some probability to a uniformly drawn non-neighbour. The
  * edge count stays n·k/2; the result may be disconnected.
  */
-import { defineModel, describe } from "../../sim/base/parameters.ts";
+import { defineModel, describe } from "../base/parameters.ts";
 import { checkEdgeCount, EdgeCollection } from "./graph.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 

@@ -1,6 +1,6 @@
 /** Graph types and the interface of topology models. */
-import { ModelError } from "../../sim/base/setting-error.ts";
-import type { QualityKind } from "../../src/files/site/link-quality.ts";
+import { ModelError } from "../base/setting-error.ts";
+import type { QualityKind } from "../data/site/link-quality.ts";
 
 /** An undirected graph on vertices 0 … order − 1. Adjacency lists are sorted, without duplicates or self-loops. */
 export interface Graph {

@@ -4,7 +4,7 @@
  */
 
 import type { SampleDraw } from "../../models/part/peripheral.ts";
-import { US_PER_S } from "../base/units.ts";
+import { US_PER_S } from "../../models/base/units.ts";
 
 interface AwakeNode {
   /** Draw per message, if any. */

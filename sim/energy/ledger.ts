@@ -7,7 +7,7 @@
 import type { Processor } from "../../models/accelerator/processor.ts";
 import type { Board, BoardRadio, RadioFigures } from "../../models/board/board.ts";
 import { radioFiguresForMedium } from "../../models/board/board.ts";
-import { US_PER_S } from "../base/units.ts";
+import { US_PER_S } from "../../models/base/units.ts";
 import { allocateCacheLines, LINE_BITS } from "../cache-lines.ts";
 
 /**

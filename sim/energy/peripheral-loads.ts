@@ -2,7 +2,7 @@
 
 import type { PeripheralDraw, SampleDraw } from "../../models/part/peripheral.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
-import { US_PER_S } from "../base/units.ts";
+import { US_PER_S } from "../../models/base/units.ts";
 
 export interface NodePeripherals {
   readonly parts?: readonly PeripheralDraw[] | undefined;

@@ -2,7 +2,7 @@
 
 import type { BatteryModel, Load } from "../../models/battery/battery.ts";
 import type { Panel } from "../../models/solar/panel.ts";
-import { US_PER_S } from "../base/units.ts";
+import { US_PER_S } from "../../models/base/units.ts";
 import type { PowerSupply } from "./loads.ts";
 
 export class SolarCharger {

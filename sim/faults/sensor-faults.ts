@@ -3,8 +3,8 @@
  */
 
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
-import { deriveKey, deriveKeyFrom, normal, type RngKey, streamKey } from "../base/random.ts";
-import { setAndReturn } from "../base/set-and-return.ts";
+import { deriveKey, deriveKeyFrom, normal, type RngKey, streamKey } from "../../models/base/random.ts";
+import { setAndReturn } from "../../models/base/set-and-return.ts";
 import { faultsOfKind, type SensorFault, type WorldFault } from "./fault.ts";
 
 const TWO_POW_32 = 4294967296;

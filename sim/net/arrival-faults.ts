@@ -1,7 +1,7 @@
 /** Dependencies of the faults that duplicate or delay received frames. */
 
-import type { RngKeyArray } from "../base/random.ts";
-import { deriveKeyFrom, uniformAt } from "../base/random.ts";
+import type { RngKeyArray } from "../../models/base/random.ts";
+import { deriveKeyFrom, uniformAt } from "../../models/base/random.ts";
 import type { EnergyLedger } from "../energy/ledger.ts";
 import type { DuplicateMonitor } from "../faults/duplicate-monitor.ts";
 import { type ActiveFault, ActiveFaults, affectedNodeMask } from "../faults/active-faults.ts";

@@ -1,6 +1,6 @@
 /** Base class of the radios' link layers: neighbours, frame loss and radio state in the energy ledger. */
 import type { LossModel } from "../../models/link/loss-model.ts";
-import type { RngKeyArray } from "../base/random.ts";
+import type { RngKeyArray } from "../../models/base/random.ts";
 import type { PowerState } from "../energy/ledger.ts";
 import type { Address, SendOutcome } from "../host.ts";
 import { TO_ALL } from "./air/channel-types.ts";

@@ -2,7 +2,7 @@
  * Corruption fault: bit errors that pass all lower-layer checksums and reach the protocol.
  * Network headers stay intact, since corrupting them would only lose the packet or misroute it to where a checksum fails.
  */
-import { deriveKeyFrom, uniformAt } from "../base/random.ts";
+import { deriveKeyFrom, uniformAt } from "../../models/base/random.ts";
 import { ActiveFaults, affectedNodeMask } from "../faults/active-faults.ts";
 import { type CorruptionFault, faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { Address } from "../host.ts";

@@ -4,8 +4,8 @@
  * releases it. Buffers that are never released (full queue, dead node) are garbage-collected.
  */
 
-import { arenaBytes } from "../base/arena.ts";
-import { setAndReturn } from "../base/set-and-return.ts";
+import { arenaBytes } from "../../models/base/arena.ts";
+import { setAndReturn } from "../../models/base/set-and-return.ts";
 
 const NO_BYTES: Uint8Array = new Uint8Array(0);
 

@@ -5,8 +5,8 @@
 
 import type { LinkRngKeys, LossModel } from "../../models/link/loss-model.ts";
 import type { Graph } from "../../models/topology/topology.ts";
-import type { RngKeyArray } from "../base/random.ts";
-import { deriveKeyFrom, type RngKey, streamKey, uniformsAt } from "../base/random.ts";
+import type { RngKeyArray } from "../../models/base/random.ts";
+import { deriveKeyFrom, type RngKey, streamKey, uniformsAt } from "../../models/base/random.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import type { LinkFaults } from "./loss-faults.ts";
 import { undirectedKey } from "./link-keys.ts";

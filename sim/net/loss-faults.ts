@@ -1,7 +1,7 @@
 /** Frame loss caused by faults: jammed receivers, degraded links and partitions. */
 
-import type { RngKeyArray } from "../base/random.ts";
-import { uniformAt } from "../base/random.ts";
+import type { RngKeyArray } from "../../models/base/random.ts";
+import { uniformAt } from "../../models/base/random.ts";
 import { type ActiveFault, ActiveFaults } from "../faults/active-faults.ts";
 import { type FrameLossFault, faultsOfKind, type WorldFault } from "../faults/fault.ts";
 import type { Kernel } from "../kernel/kernel.ts";

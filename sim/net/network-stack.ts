@@ -1,5 +1,5 @@
 /** Assembles a world's network stack: routes, link layer, fault injection, security and IP. */
-import type { RngKeyArray } from "../base/random.ts";
+import type { RngKeyArray } from "../../models/base/random.ts";
 import type { EnergyLedger } from "../energy/ledger.ts";
 import type { DuplicateMonitor } from "../faults/duplicate-monitor.ts";
 import { faultsOfKind, type WorldFault } from "../faults/fault.ts";

@@ -1,5 +1,5 @@
 /** Keys of nodes for random draws, one list for each purpose. */
-import { deriveKeyFrom, RngKeyArray, type RngPurpose, streamKey } from "../base/random.ts";
+import { deriveKeyFrom, RngKeyArray, type RngPurpose, streamKey } from "../../models/base/random.ts";
 import type { LinkLayerParts } from "./medium.ts";
 
 /** Derives each node's key for an RNG stream. */

@@ -6,7 +6,7 @@
  * frame per link.
  */
 
-import { arenaBytes } from "../base/arena.ts";
+import { arenaBytes } from "../../models/base/arena.ts";
 import { POWER_STATE } from "../energy/ledger.ts";
 import type { Address } from "../host.ts";
 import type { StochasticLinkLayer } from "./link-layer.ts";

@@ -5,8 +5,8 @@
  * through (RFC 6675), or after a timeout ({@link lossDetectionUs}).
  */
 
-import { pow } from "../base/maths.ts";
-import { BITS_PER_BYTE, US_PER_S } from "../base/units.ts";
+import { pow } from "../../models/base/maths.ts";
+import { BITS_PER_BYTE, US_PER_S } from "../../models/base/units.ts";
 import { POWER_STATE } from "../energy/ledger.ts";
 import type { Address } from "../host.ts";
 import type { StochasticLinkLayer } from "./link-layer.ts";

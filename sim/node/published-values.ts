@@ -2,7 +2,7 @@
  * History of values published without a timestamp. A received value is matched to the first equal one after the receiver's previous
  * reading. After losses, a constant value matches an earlier reading until it changes.
  */
-import { setAndReturn } from "../base/set-and-return.ts";
+import { setAndReturn } from "../../models/base/set-and-return.ts";
 
 /** More than clients and broker buffer for one receiver. */
 const HISTORY_LENGTH = 2048;

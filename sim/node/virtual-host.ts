@@ -1,5 +1,5 @@
 /** The `Host` API of a simulated node: a small per-node object that delegates to the world's components. */
-import type { LorawanHost, LorawanRadio } from "../base/lorawan-radio.ts";
+import type { LorawanHost, LorawanRadio } from "../protocol/mesh/lorawan-radio.ts";
 import type { EnergyLedger } from "../energy/ledger.ts";
 import type { Address, Fact, PlainData, StreamId, Timing, Work } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";

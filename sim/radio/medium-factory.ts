@@ -1,5 +1,5 @@
 /** Builds a simulation's medium, either abstract links or a radio, from its settings. */
-import type { Values } from "../base/parameters.ts";
+import type { Values } from "../../models/base/parameters.ts";
 import { linkMedium } from "../net/link-medium.ts";
 import type { LinkMediumSpec } from "../net/link-spec.ts";
 import type { Medium } from "../net/medium.ts";

@@ -5,7 +5,7 @@
  * woke the queue.
  */
 
-import { setAndReturn } from "../base/set-and-return.ts";
+import { setAndReturn } from "../../models/base/set-and-return.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import { decorateLinkLayer, type LinkLayer, type LinkLayerListener } from "../net/link-layer.ts";
 import { FRAME_OUTCOMES, type FrameOutcome } from "../net/frame-outcome.ts";

@@ -1,6 +1,6 @@
 /** Selects tracing and profiling once, when a `World` is built, so that plain runs have no overhead. */
 
-import { streamKey } from "../base/random.ts";
+import { streamKey } from "../../models/base/random.ts";
 import type { EventHandle, EventHandler } from "../kernel/event-records.ts";
 import { Kernel } from "../kernel/kernel.ts";
 import { ProfilingKernel } from "../kernel/profiling-kernel.ts";

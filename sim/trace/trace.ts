@@ -3,7 +3,7 @@
  * Rows take 30 bytes in typed columns, allocated in chunks. At the limit recording stops rather than wrapping, so every recorded row keeps
  * its cause; counts by kind continue. If recording starts late, rows with earlier causes have none.
  */
-import { setAndReturn } from "../base/set-and-return.ts";
+import { setAndReturn } from "../../models/base/set-and-return.ts";
 
 /** No cause, or a row that was not recorded. */
 export const NO_ROW = -1;

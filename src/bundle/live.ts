@@ -24,7 +24,7 @@ const SOURCE_SUBSTITUTES: { readonly [source: string]: string } = {
   [here("../library/packed/unpack-sync.ts")]: here("../live/engine/instead/packed-text.ts"),
   [here("../experiment/tables/run-tables.ts")]: here("../live/engine/instead/tabulation.ts"),
   [here("../experiment/invariants/invariants.ts")]: here("../live/engine/instead/invariants.ts"),
-  [here("../../sim/base/hashes.ts")]: here("../live/engine/instead/hashes.ts"),
+  [here("../../models/base/hashes.ts")]: here("../live/engine/instead/hashes.ts"),
 };
 
 /** Result pages cover only their own scenario, so they omit the log adviser. */

@@ -6,7 +6,7 @@ import { renderEncoderSummary } from "../../reports/encoders/encoder-text.ts";
 import { count } from "../../reports/number-format.ts";
 import type { EncodersResult } from "../experiment/meaning/encoder-results.ts";
 import { REPORT_FILE } from "../experiment/store/result-folder.ts";
-import { baseName } from "../files/recording/windows-file.ts";
+import { baseName } from "../../models/data/recording/windows-file.ts";
 import { normalizeDecimalCommas } from "../library/draft/parse-amounts.ts";
 import { type EncoderBenchmarkOptions, measureEncoders } from "../library/encoder/measure-encoders.ts";
 import { MESSAGE_PAIRS } from "../library/encoder/message-pairs.ts";

@@ -1,9 +1,9 @@
 /** Reads and summarises log and mesh files for commands. */
 import * as Effect from "effect/Effect";
-import { SettingError } from "../../sim/base/setting-error.ts";
-import type { LogHints } from "../files/log/log-hints.ts";
-import type { ParsedMesh } from "../files/mesh/parse-mesh.ts";
-import { baseName } from "../files/recording/windows-file.ts";
+import { SettingError } from "../../models/base/setting-error.ts";
+import type { LogHints } from "../input/log/log-hints.ts";
+import type { ParsedMesh } from "../input/mesh/parse-mesh.ts";
+import { baseName } from "../../models/data/recording/windows-file.ts";
 import { inspectLogText } from "../library/draft/inspect-log.ts";
 import type { LogSummary } from "../library/draft/log-summary.ts";
 import type { TextLogInspection } from "../library/draft/text-log-summary.ts";

@@ -1,5 +1,5 @@
 /** Names, types and scenario paths of the catalogues that `resonance list` shows. */
-import type { Parameters } from "../../sim/base/parameters.ts";
+import type { Parameters } from "../../models/base/parameters.ts";
 
 /** A catalogue entry: a model with settings, or a board or dimension with fixed figures. */
 export interface CatalogueEntry {

@@ -1,5 +1,5 @@
 /** Resolves the argument of `resonance list` to catalogues, kinds or settings. Catalogues load lazily. */
-import type { Parameters } from "../../sim/base/parameters.ts";
+import type { Parameters } from "../../models/base/parameters.ts";
 import { didYouMean } from "../scenario/value-error.ts";
 import { type Catalogue, type CatalogueName, catalogueNames, fullSettingPath, SINGULARS } from "./list-catalogues.ts";
 import { isNamedBy, type SettingRow, searchableRows, settingRows } from "./setting-rows.ts";

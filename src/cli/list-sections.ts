@@ -1,6 +1,6 @@
 /** The contents of `resonance list`: model catalogues, and scenario sections without kinds. */
 import type { Board } from "../../models/board/board.ts";
-import type { Group, Parameter, Parameters, Variant } from "../../sim/base/parameters.ts";
+import type { Group, Parameter, Parameters, Variant } from "../../models/base/parameters.ts";
 import { faultTargetSettings } from "../scenario/describe-faults.ts";
 import { describeLink, describeTopologyShared } from "../scenario/describe-topology.ts";
 import { scenarioDescription } from "../scenario/description.ts";

@@ -1,7 +1,7 @@
 /** Formats catalogues for `resonance list`, as text and as JSON. */
 import type { BoardRadios } from "../../models/board/board.ts";
 import { wrap } from "../../reports/terminal-text.ts";
-import type { Parameters } from "../../sim/base/parameters.ts";
+import type { Parameters } from "../../models/base/parameters.ts";
 import type { ListQuery } from "./list-query.ts";
 import { type Catalogue, type CatalogueEntry, type CatalogueName, fullSettingPath, sectionPath } from "./list-catalogues.ts";
 import { type SettingRow, settingRows } from "./setting-rows.ts";

@@ -1,6 +1,6 @@
 /** Flags that resolve ambiguities in a log: columns, date order, time zone and decimals. */
 import * as Flag from "effect/cli/Flag";
-import { DATE_ORDERS, type LogHints } from "../files/log/log-hints.ts";
+import { DATE_ORDERS, type LogHints } from "../input/log/log-hints.ts";
 import { type FlagValues, optional, textFlag } from "./flags.ts";
 
 const column = (name: string, description: string) => textFlag(name, "column", description);

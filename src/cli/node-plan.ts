@@ -1,8 +1,8 @@
 /** Configures one node of a scenario to run on real sockets. */
 import { randomInt } from "node:crypto";
 import { selectProcessor, workDurationUs } from "../../models/accelerator/processor.ts";
-import { deriveKey, deriveKeyFrom, streamKey, uniform } from "../../sim/base/random.ts";
-import type { SampleSymbols } from "../../sim/base/symbolic-samples.ts";
+import { deriveKey, deriveKeyFrom, streamKey, uniform } from "../../models/base/random.ts";
+import type { SampleSymbols } from "../../models/base/symbolic-samples.ts";
 import type { Work } from "../../sim/host.ts";
 import type { LinkMediumSpec } from "../../sim/net/link-spec.ts";
 import { buildRoutes } from "../../sim/net/routes.ts";

@@ -1,12 +1,12 @@
 /** Summarises a scenario's sensor log (readings, texts or several quantities) for `validate` and `run`. */
-import { streamKey } from "../../sim/base/random.ts";
-import { formatSampleValue } from "../../sim/base/symbolic-samples.ts";
+import { streamKey } from "../../models/base/random.ts";
+import { formatSampleValue } from "../../models/base/symbolic-samples.ts";
 import type { FileTexts } from "../experiment/build/file-texts.ts";
 import { buildSensor } from "../experiment/build/sensor.ts";
-import { toRecordings } from "../files/recording/recording.ts";
-import { readRows } from "../files/recording/rows.ts";
-import { baseName } from "../files/recording/windows-file.ts";
-import { defaultFormat } from "../files/table/default-format.ts";
+import { toRecordings } from "../../models/data/recording/recording.ts";
+import { readRows } from "../../models/data/recording/rows.ts";
+import { baseName } from "../../models/data/recording/windows-file.ts";
+import { defaultFormat } from "../../models/data/table/default-format.ts";
 import { type LogSummary, summarizeLog } from "../library/draft/log-summary.ts";
 import type { MessageLogSummary } from "../library/draft/text-log-summary.ts";
 import type { Scenario } from "../scenario/resolved.ts";

@@ -1,5 +1,5 @@
 /** Flattens setting descriptions into rows for `resonance list`. */
-import type { Group, Parameter, Parameters, Variant } from "../../sim/base/parameters.ts";
+import type { Group, Parameter, Parameters, Variant } from "../../models/base/parameters.ts";
 import { formatExpected } from "../scenario/expected-text.ts";
 
 /** One setting, as `resonance list` shows it. */

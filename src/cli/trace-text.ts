@@ -1,5 +1,5 @@
 /** Formats causal chains from a trace for `resonance trace`. */
-import { formatSampleValue, isSymbolic } from "../../sim/base/symbolic-samples.ts";
+import { formatSampleValue, isSymbolic } from "../../models/base/symbolic-samples.ts";
 import { buildWorld } from "../experiment/build/world.ts";
 import { CheckpointError } from "../experiment/checkpoint/checkpoint.ts";
 import { formatElapsedTime } from "../experiment/explain/run-dates.ts";

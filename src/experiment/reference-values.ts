@@ -1,5 +1,5 @@
 /** Converts a scenario's `references` to metric values. */
-import { US_PER_S } from "../../sim/base/units.ts";
+import { US_PER_S } from "../../models/base/units.ts";
 import type { Settings } from "../scenario/resolved.ts";
 import { buildBoard } from "./build/board.ts";
 import type { Reference } from "./result.ts";

@@ -1,6 +1,6 @@
 /** Runs a scenario: every protocol, with the same seed and network. */
 
-import { US_PER_S } from "../../sim/base/units.ts";
+import { US_PER_S } from "../../models/base/units.ts";
 import type { Observer } from "../../sim/observer.ts";
 import { hasExampleAlarms } from "../scenario/example-alarms.ts";
 import { findUnspecifiedInputs } from "../scenario/unspecified.ts";

@@ -1,7 +1,7 @@
 /** Opens a log file as text, unpacking it if necessary. */
 import { readFileSync, statSync } from "node:fs";
-import { LogError } from "../files/log/log-error.ts";
-import { type LogText, toLogText } from "../files/table/sample.ts";
+import { LogError } from "../input/log/log-error.ts";
+import { type LogText, toLogText } from "../../models/data/table/sample.ts";
 import { decodeText } from "./file-text.ts";
 import { chunkedFileText, LONGEST_TEXT } from "./text-file.ts";
 import { readPackedTextSync } from "./packed/unpack-sync.ts";

@@ -3,7 +3,7 @@ import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { StringDecoder } from "node:string_decoder";
-import type { LogText } from "../files/table/sample.ts";
+import type { LogText } from "../../models/data/table/sample.ts";
 import { detectUtf16 } from "../scenario/utf16.ts";
 
 /** Files with more bytes are read in chunks. V8's longest string has twice as many characters. */

@@ -1,4 +1,4 @@
-import type { LogHints } from "../files/log/log-hints.ts";
+import type { LogHints } from "../input/log/log-hints.ts";
 
 export interface UploadedLog extends UploadedText {
   /** Parsing options, as for `resonance inspect`. */

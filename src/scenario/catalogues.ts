@@ -1,5 +1,5 @@
 /** The catalogues of model kinds that a scenario can choose from. */
-import type { Parameters, VariantCatalogue } from "../../sim/base/parameters.ts";
+import type { Parameters, VariantCatalogue } from "../../models/base/parameters.ts";
 
 export interface Catalogues {
   /** Boards have no settings; only their names matter here. */

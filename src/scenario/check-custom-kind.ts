@@ -1,7 +1,7 @@
 /** Validates the setting descriptions of a user module, since Node does not check its types. */
 import * as Result from "effect/Result";
 import * as SchemaParser from "effect/SchemaParser";
-import type { Parameter, Parameters } from "../../sim/base/parameters.ts";
+import type { Parameter, Parameters } from "../../models/base/parameters.ts";
 import type { CustomKind } from "../../sim/protocol/own/custom-kind.ts";
 import { compileSetting } from "./compile-schema.ts";
 import { formatExpected } from "./expected-text.ts";

@@ -21,7 +21,7 @@ import type {
   Quantity,
   Text,
   Variant,
-} from "../../sim/base/parameters.ts";
+} from "../../models/base/parameters.ts";
 import type { CompiledSchema } from "./schema-combinators.ts";
 import { dispatchSchema, optional, required, struct, toSchemaIssue, transformSchema, withDefault } from "./schema-combinators.ts";
 import { checkBounds, formatExpected, formatKinds } from "./expected-text.ts";

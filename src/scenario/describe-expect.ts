@@ -1,5 +1,5 @@
 /** The `expect` section: assertions on a run, or on most seeds of a sweep. `src/experiment/expect/` parses them. */
-import { setting } from "../../sim/base/parameters.ts";
+import { setting } from "../../models/base/parameters.ts";
 import { isSettings } from "./shape.ts";
 
 /** Our choice. */

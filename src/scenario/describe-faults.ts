@@ -1,5 +1,5 @@
 /** The `faults` section: kinds of injected fault, their targets and timing. They apply to all protocols alike. */
-import { describe, setting } from "../../sim/base/parameters.ts";
+import { describe, setting } from "../../models/base/parameters.ts";
 import { withSharedSettings } from "./catalogues.ts";
 
 // Target and timing settings, shared by all kinds of fault.

@@ -2,8 +2,8 @@
 
 import { pathLosses } from "../../models/channel/path-loss.ts";
 import { lossCatalogue } from "../../models/link/loss-catalogue.ts";
-import type { VariantCatalogue } from "../../sim/base/parameters.ts";
-import { describe, setting } from "../../sim/base/parameters.ts";
+import type { VariantCatalogue } from "../../models/base/parameters.ts";
+import { describe, setting } from "../../models/base/parameters.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
 import type { Catalogues } from "./catalogues.ts";
 import { withSharedSettings } from "./catalogues.ts";

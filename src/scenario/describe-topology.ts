@@ -6,7 +6,7 @@ import {
   type Parameters,
   setting,
   type VariantCatalogue,
-} from "../../sim/base/parameters.ts";
+} from "../../models/base/parameters.ts";
 import { withSharedSettings } from "./catalogues.ts";
 import { parseQuantity } from "./quantity.ts";
 

@@ -1,5 +1,5 @@
 /** Describes the values that a setting accepts, for error messages, tables and the JSON Schema. */
-import type { Choice, Numeric, Parameter, Quantity, VariantCatalogue } from "../../sim/base/parameters.ts";
+import type { Choice, Numeric, Parameter, Quantity, VariantCatalogue } from "../../models/base/parameters.ts";
 import { formatAlternatives } from "./value-error.ts";
 import { expectedQuantity, printQuantity } from "./quantity.ts";
 import { unitsOf } from "./units.ts";

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { dirname, resolve } from "node:path";
 import * as Result from "effect/Result";
-import type { Parameter } from "../../sim/base/parameters.ts";
+import type { Parameter } from "../../models/base/parameters.ts";
 import { checkSettings, checkStructure, parseEpochMs, reportIncompatibleEncoders } from "./cross-checks.ts";
 import { type DecodedScenario, type FreeSettings, scenarioDescription } from "./description.ts";
 import { describeValue, formatAlternatives, type InvalidSetting } from "./value-error.ts";

@@ -5,8 +5,8 @@
  */
 import * as BigDecimal from "effect/BigDecimal";
 import * as Option from "effect/Option";
-import { log10 } from "../../sim/base/maths.ts";
-import type { Dimension } from "../../sim/base/parameters.ts";
+import { log10 } from "../../models/base/maths.ts";
+import type { Dimension } from "../../models/base/parameters.ts";
 import { didYouMean, type InvalidValue } from "./value-error.ts";
 import { unitsOf } from "./units.ts";
 

@@ -2,7 +2,7 @@
 import * as Result from "effect/Result";
 import * as Schema from "effect/Schema";
 import * as SchemaParser from "effect/SchemaParser";
-import type { Parameter, Parameters, Variant } from "../../sim/base/parameters.ts";
+import type { Parameter, Parameters, Variant } from "../../models/base/parameters.ts";
 import type { SensorUnit } from "./compile-schema.ts";
 import { compileMembers, compileSetting } from "./compile-schema.ts";
 import {

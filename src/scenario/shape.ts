@@ -1,5 +1,5 @@
 /** Selects the alternative of a `one-of` setting by a value's shape, before validation. */
-import type { Choice, Parameter } from "../../sim/base/parameters.ts";
+import type { Choice, Parameter } from "../../models/base/parameters.ts";
 import { parseQuantity } from "./quantity.ts";
 
 /** Whether a value is a mapping. */

@@ -2,7 +2,7 @@
 import type { Board } from "../../models/board/board.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
 import { BAND_HZ, defaultReferenceLoss } from "../../models/channel/path-loss.ts";
-import type { Parameter, Parameters, VariantCatalogue } from "../../sim/base/parameters.ts";
+import type { Parameter, Parameters, VariantCatalogue } from "../../models/base/parameters.ts";
 import { DEFAULT_RADIO } from "../../sim/radio/catalogue.ts";
 import { findRadio } from "../../sim/radio/medium-factory.ts";
 import { expandExpect } from "./describe-expect.ts";

@@ -3,7 +3,7 @@
  * Factors are decimal strings, so that conversion is exact and rounds once. SI prefixes and accepted non-SI units: BIPM, The International
  * System of Units (SI Brochure), 9th edition, tables 7 and 8; binary prefixes: IEC 80000-13.
  */
-import type { Dimension } from "../../sim/base/parameters.ts";
+import type { Dimension } from "../../models/base/parameters.ts";
 
 export interface DimensionUnits {
   /** With its article: "a time". */

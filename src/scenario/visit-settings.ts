@@ -1,5 +1,5 @@
 /** Walks a scenario's settings together with their descriptions. */
-import type { Parameter, Parameters } from "../../sim/base/parameters.ts";
+import type { Parameter, Parameters } from "../../models/base/parameters.ts";
 import { scenarioDescription } from "./description.ts";
 import { acceptsDecoded } from "./shape.ts";
 

@@ -1,6 +1,6 @@
 /** Estimates of metrics and their ratios over seeds, with 95 % intervals. The seed is the unit of replication. */
 import tQuantile from "@stdlib/stats-base-dists-t-quantile";
-import { exp } from "../../sim/base/maths.ts";
+import { exp } from "../../models/base/maths.ts";
 import { logRatios } from "../experiment/statistics/paired-comparison.ts";
 import type { Interval } from "../experiment/statistics/confidence-sequence.ts";
 import { anytimeValidInterval, summarizeSample } from "../experiment/statistics/confidence-sequence.ts";

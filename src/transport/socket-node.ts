@@ -1,6 +1,6 @@
 /** A mesh node on real sockets: owns its host, links and sampler from start to stop. */
 
-import { US_PER_MS } from "../../sim/base/units.ts";
+import { US_PER_MS } from "../../models/base/units.ts";
 import type { Address, Fact, Protocol, ProtocolNode, SampleBlock } from "../../sim/host.ts";
 import { formatSpaceMismatch } from "../../sim/protocol/resonance/handshake/handshake-port.ts";
 import type { Clock, ClockTimer } from "./clock/clock.ts";

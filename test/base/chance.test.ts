@@ -12,7 +12,7 @@ import {
   uniformAt,
   uniformBelow,
   uniformsAt,
-} from "../../sim/base/random.ts";
+} from "../../models/base/random.ts";
 
 const PURPOSES: readonly RngPurpose[] = [
   "topology",

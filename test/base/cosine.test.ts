@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { cosineDistance } from "../../sim/base/cosine-distance.ts";
+import { cosineDistance } from "../../models/base/cosine-distance.ts";
 
 const int8 = (values: readonly number[]) => Int8Array.from(values);
 const trits = (length: number) =>

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { roundForText, shortestFloat32Decimal } from "../../sim/base/reading-precision.ts";
+import { roundForText, shortestFloat32Decimal } from "../../models/base/reading-precision.ts";
 
 /** A reading as a log has it: up to six significant digits. */
 const logged = fc

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { expm1 } from "../../sim/base/maths.ts";
+import { expm1 } from "../../models/base/maths.ts";
 
 /** The naive form, which loses all digits near zero. */
 const naive = (x: number) => Math.exp(x) - 1;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import * as inNode from "../../sim/base/hashes.ts";
+import * as inNode from "../../models/base/hashes.ts";
 import * as inPages from "../../src/live/engine/instead/hashes.ts";
 
 /** The buffer of the official sanity check (xxHash, cli/xsum_sanity_check.c). */

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { deriveKey, type RngKey, RngKeyArray, uniform } from "../../sim/base/random.ts";
+import { deriveKey, type RngKey, RngKeyArray, uniform } from "../../models/base/random.ts";
 
 test("keys come back as they were given, and draw the same", () => {
   const words = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });

@@ -17,7 +17,7 @@ import {
   sin,
   TWO_PI,
   toDecibel,
-} from "../../sim/base/maths.ts";
+} from "../../models/base/maths.ts";
 
 /** The bits of a double as 16 hexadecimal digits. */
 function bits(x: number): string {

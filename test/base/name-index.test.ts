@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { NameIndex } from "../../sim/base/name-index.ts";
+import { NameIndex } from "../../models/base/name-index.ts";
 
 const alike = fc.integer({ min: 0, max: 300 }).map((n) => `node-${n}`);
 const any = fc.oneof(alike, fc.string({ unit: "grapheme" }));

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { maxStepsPerQuantity, PackedQuantities } from "../../sim/base/packed-quantities.ts";
+import { maxStepsPerQuantity, PackedQuantities } from "../../models/base/packed-quantities.ts";
 
 const quantity = fc.record({
   name: fc.constant("q"),

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { pow, pow10 } from "../../sim/base/maths.ts";
+import { pow, pow10 } from "../../models/base/maths.ts";
 
 const special = [0, -0, 0.5, -0.5, 1, -1, 2, 3, 4, 7, -12, 300, -300, 308.3, -323.7, 1e300, -1e300, Number.MIN_VALUE];
 

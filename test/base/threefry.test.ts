@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { lanes, threefry, threefryEach } from "../../sim/base/threefry.ts";
+import { lanes, threefry, threefryEach } from "../../models/base/threefry.ts";
 
 type Vector = readonly [k0: number, k1: number, c0: number, c1: number, x0: number, x1: number];
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PackedQuantities } from "../../sim/base/packed-quantities.ts";
-import { TextTable } from "../../sim/base/text-table.ts";
+import { PackedQuantities } from "../../models/base/packed-quantities.ts";
+import { TextTable } from "../../models/base/text-table.ts";
 import {
   decodeReadings,
   encodeReadings,

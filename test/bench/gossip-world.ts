@@ -7,7 +7,7 @@ import { levelHdc } from "../../models/encoder/level-hdc.ts";
 import { createBernoulli } from "../../models/link/loss-catalogue.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
 import type { Graph } from "../../models/topology/topology.ts";
-import { setupStream, streamKey } from "../../sim/base/random.ts";
+import { setupStream, streamKey } from "../../models/base/random.ts";
 import type { Protocol } from "../../sim/host.ts";
 import { resonance } from "../../sim/protocol/resonance/resonance.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { SettingError } from "../../sim/base/setting-error.ts";
+import { SettingError } from "../../models/base/setting-error.ts";
 import { parseAlarmOption } from "../../src/library/draft/alarm-option.ts";
 import { type DraftOptions, draftScenario } from "../../src/library/draft/draft-scenario.ts";
 import { suggestSettings } from "../../src/library/draft/suggest-settings.ts";

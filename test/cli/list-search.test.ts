@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { describe as described } from "../../sim/base/parameters.ts";
+import { describe as described } from "../../models/base/parameters.ts";
 import { catalogueNames, sectionPath } from "../../src/cli/list-catalogues.ts";
 import type { ListedKind } from "../../src/cli/listing.ts";
 import { sections } from "../../src/cli/list-sections.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { describe as described } from "../../sim/base/parameters.ts";
+import { describe as described } from "../../models/base/parameters.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
 import { loadCatalogue, lookUp } from "../../src/cli/list-query.ts";
 import { type Catalogue, type CatalogueName, catalogueNames } from "../../src/cli/list-catalogues.ts";

@@ -4,7 +4,7 @@ import { isDeterministic } from "./imports.ts";
 import { isCode, projectFiles, read } from "./project.ts";
 
 /** May wait once, for a library's code to be compiled as the module is loaded: nothing of a run is going on yet. */
-const WAITS_AS_IT_LOADS = "sim/base/hashes.ts";
+const WAITS_AS_IT_LOADS = "models/base/hashes.ts";
 
 /** Says `crypto`, the name of a field of the capability document on the wire. */
 const NAMES_A_FIELD = "sim/protocol/resonance/handshake/";
@@ -29,7 +29,7 @@ describe("simulated code", () => {
           .map(({ line, sentence }) => `${path}:${line} ${sentence}`),
       );
     expect(found).toEqual([]);
-    expect(isAllowed("sim/base/maths.ts", "await: use synchronous code")).toBe(false);
+    expect(isAllowed("models/base/maths.ts", "await: use synchronous code")).toBe(false);
   });
 
   it.each([

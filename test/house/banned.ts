@@ -33,7 +33,7 @@ const OUTSIDE: { readonly [name: string]: string } = {
   process: "settings",
   globalThis: "settings",
   console: "the record",
-  crypto: "sim/base/random.ts",
+  crypto: "models/base/random.ts",
   Intl: "plain comparison of code units",
   fetch: "the scenario's files",
   require: "an import",
@@ -65,7 +65,7 @@ export function offences(source: string): readonly Offence[] {
 
 function offence(tokens: readonly Token[], i: number): string | undefined {
   const { kind, text } = tokens[i]!;
-  if (kind === "mark") return text === "**" || text === "**=" ? `${text}: use pow of sim/base/maths.ts` : undefined;
+  if (kind === "mark") return text === "**" || text === "**=" ? `${text}: use pow of models/base/maths.ts` : undefined;
   if (kind !== "word") return undefined;
   const isMember = tokens[i - 1]?.text === "." || tokens[i - 1]?.text === "?.";
   if (isMember) return Object.hasOwn(METHODS, text) ? `${text}: use ${METHODS[text]}` : undefined;
@@ -80,7 +80,7 @@ function offence(tokens: readonly Token[], i: number): string | undefined {
 function mathOffence(tokens: readonly Token[], i: number): string | undefined {
   const name = tokens[i + 2]?.text ?? "";
   if (tokens[i + 1]?.text === "." && EXACT.has(name)) return undefined;
-  return `Math.${name}: engines may round it differently; use sim/base/maths.ts (or chance.ts for draws)`;
+  return `Math.${name}: engines may round it differently; use models/base/maths.ts (or chance.ts for draws)`;
 }
 
 /** Whether the word names a member (`process: …`, `process(…) {` is not recognised). */

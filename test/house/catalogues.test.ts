@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Parameter, Parameters, VariantCatalogue } from "../../sim/base/parameters.ts";
+import type { Parameter, Parameters, VariantCatalogue } from "../../models/base/parameters.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
 

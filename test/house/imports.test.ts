@@ -38,7 +38,7 @@ describe("imports", () => {
     ["src/experiment/run.ts", `import type { LoraSpec } from "../../sim/radio/lora/spec.ts";`],
     ["sim/protocol/resonance/filter.ts", `import { world } from "../../world.ts";`],
     ["sim/protocol/resonance/filter.ts", `import { mqtt } from "../baseline/mqtt.ts";`],
-    ["sim/base/maths.ts", `import { world } from "../../models/link/loss-model.ts";`],
+    ["models/base/maths.ts", `import { world } from "../../models/link/loss-model.ts";`],
     ["models/link/loss.ts", `import seedrandom from "seedrandom";`],
     ["reports/run-table.ts", `import type { WorldSpec } from "../sim/world-spec.ts";`],
     ["reports/run-table.ts", `import { version } from "../src/experiment/result.ts";`],

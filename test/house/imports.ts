@@ -47,7 +47,7 @@ export function filesNamedBy(path: string, source: string): readonly string[] {
 }
 
 /** Simulated code: the same on every machine. */
-export const DETERMINISTIC = ["sim/", "models/", "src/files/table/", "src/files/site/", "src/files/recording/"];
+export const DETERMINISTIC = ["sim/", "models/", "models/data/table/", "models/data/site/", "models/data/recording/"];
 
 /** Packages that reach outside, or schedule: not for simulated code. */
 const REACHES_OUTSIDE = /^(node:(?!(zlib|buffer)$)|effect($|\/)|@effect\/)/;
@@ -87,8 +87,8 @@ export function forbiddenImports(path: string, source: string): readonly string[
       if (isDeterministic(path) && REACHES_OUTSIDE.test(specifier)) {
         return [`${where} ${part} is simulated code and may not import ${specifier}`];
       }
-      if (specifier === "seedrandom" && !path.startsWith("test/") && path !== "sim/base/random.ts") {
-        return [`${where} draws come from sim/base/random.ts, not from ${specifier}`];
+      if (specifier === "seedrandom" && !path.startsWith("test/") && path !== "models/base/random.ts") {
+        return [`${where} draws come from models/base/random.ts, not from ${specifier}`];
       }
       return [];
     }

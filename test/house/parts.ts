@@ -1,23 +1,23 @@
 /** The parts of the house, and what each may import. */
 
-const INFERENCE = ["sim/protocol/resonance/inference/", "sim/protocol/mesh/machine.ts", "sim/base/"];
+const INFERENCE = ["sim/protocol/resonance/inference/", "sim/protocol/mesh/machine.ts", "models/base/"];
 
 /** Part of the house → the parts that it may import. The longest prefix decides which part a file belongs to. */
 export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "sim/host.ts": [],
-  "sim/base/": ["sim/base/", "sim/host.ts"],
+  "models/base/": ["models/base/", "sim/host.ts"],
   // Rivals differ from Resonance in one thing at a time: what does not differ, both have from here.
-  "sim/protocol/mesh/": ["sim/protocol/mesh/", "sim/base/", "sim/host.ts"],
-  "sim/protocol/resonance/": ["sim/protocol/resonance/", "sim/protocol/mesh/", "sim/base/", "sim/host.ts"],
-  "sim/protocol/baseline/": ["sim/protocol/baseline/", "sim/protocol/mesh/", "sim/base/", "sim/host.ts"],
+  "sim/protocol/mesh/": ["sim/protocol/mesh/", "models/base/", "sim/host.ts"],
+  "sim/protocol/resonance/": ["sim/protocol/resonance/", "sim/protocol/mesh/", "models/base/", "sim/host.ts"],
+  "sim/protocol/baseline/": ["sim/protocol/baseline/", "sim/protocol/mesh/", "models/base/", "sim/host.ts"],
   // Logs, node lists and mesh maps as people have them: from bytes to a table to its meaning.
-  "src/files/table/": ["src/files/table/", "sim/base/"],
-  "src/files/site/": ["src/files/site/", "src/files/table/", "sim/base/"],
-  "src/files/recording/": ["src/files/recording/", "src/files/table/", "sim/base/"],
-  "src/files/log/": ["src/files/", "sim/base/"],
-  "src/files/packed/": ["src/files/"],
-  "src/files/mesh/": ["src/files/", "sim/base/"],
-  "models/": ["models/", "src/files/table/", "src/files/site/", "src/files/recording/", "sim/base/", "sim/host.ts"],
+  "models/data/table/": ["models/data/table/", "models/base/"],
+  "models/data/site/": ["models/data/site/", "models/data/table/", "models/base/"],
+  "models/data/recording/": ["models/data/recording/", "models/data/table/", "models/base/"],
+  "src/input/log/": ["src/input/", "models/base/"],
+  "src/input/packed/": ["src/input/"],
+  "src/input/mesh/": ["src/input/", "models/base/"],
+  "models/": ["models/", "models/data/table/", "models/data/site/", "models/data/recording/", "models/base/", "sim/host.ts"],
   "sim/": ["sim/", "models/"],
   // What all radios share knows none of them.
   "sim/net/": [
@@ -28,7 +28,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "sim/faults/",
     "sim/world-spec.ts",
     "models/",
-    "sim/base/",
+    "models/base/",
     "sim/host.ts",
   ],
   "sim/radio/": [
@@ -38,7 +38,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "sim/energy/",
     "sim/cache-lines.ts",
     "models/",
-    "sim/base/",
+    "models/base/",
     "sim/host.ts",
   ],
   "src/transport/": [
@@ -46,21 +46,21 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "sim/protocol/resonance/",
     "sim/protocol/baseline/",
     "sim/protocol/mesh/",
-    "sim/base/",
+    "models/base/",
     "sim/host.ts",
   ],
   "sim/protocol/own/": [
     "sim/protocol/own/",
     "sim/protocol/baseline/scalar-message.ts",
     "sim/protocol/mesh/",
-    "sim/base/",
+    "models/base/",
     "sim/host.ts",
   ],
   "src/scenario/": ["src/scenario/", "sim/", "models/"],
-  "src/experiment/": ["src/experiment/", "src/scenario/", "src/files/", "sim/", "models/"],
+  "src/experiment/": ["src/experiment/", "src/scenario/", "src/input/", "sim/", "models/"],
   "src/verdict/": [
     "src/verdict/",
-    "sim/base/",
+    "models/base/",
     "src/experiment/result.ts",
     "src/experiment/common-faults/",
     "src/experiment/expect/",
@@ -69,8 +69,8 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "src/experiment/sweep/study.ts",
   ],
   // Findings as data: no words.
-  "src/study/": ["src/study/", "src/verdict/", "src/experiment/", "sim/base/"],
-  "src/features/": ["src/features/", "src/study/", "src/verdict/", "src/experiment/", "reports/", "sim/base/"],
+  "src/study/": ["src/study/", "src/verdict/", "src/experiment/", "models/base/"],
+  "src/features/": ["src/features/", "src/study/", "src/verdict/", "src/experiment/", "reports/", "models/base/"],
   // Swept values are read as the scenario writes them.
   "src/features/plot/": ["src/features/", "src/study/", "src/experiment/", "src/scenario/", "reports/"],
   "reports/answer/": ["reports/answer/", "reports/number-format.ts", "reports/terminal-text.ts", "reports/page/html.ts"],
@@ -93,7 +93,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "src/features/",
     "src/study/",
     "sim/protocol/own/",
-    "src/files/",
+    "src/input/",
     "src/experiment/",
     "src/verdict/",
     "src/scenario/",
@@ -106,28 +106,28 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "models/battery/cells.ts",
     "models/topology/graph.ts",
     "models/topology/topology.ts",
-    "sim/base/setting-error.ts",
-    "sim/base/text-table.ts",
+    "models/base/setting-error.ts",
+    "models/base/text-table.ts",
     "sim/host.ts",
   ],
   // What a machine takes for a language model follows from the protocol's own formulas.
   "src/library/cluster/": ["src/library/", "src/experiment/", "src/scenario/", "reports/", "models/", ...INFERENCE],
   // The published engine as it is, without a network around it.
-  "src/library/por/": ["src/library/", "sim/protocol/resonance/por/", "src/experiment/", "sim/base/"],
+  "src/library/por/": ["src/library/", "sim/protocol/resonance/por/", "src/experiment/", "models/base/"],
   "src/cli/": ["src/", "reports/", "sim/", "models/"],
   "src/live/": [
     "src/live/",
     "src/features/",
     "src/study/",
     "src/library/",
-    "src/files/",
+    "src/input/",
     "src/experiment/",
     "src/verdict/",
     "src/scenario/",
     "reports/",
     "sim/",
     "models/",
-    "sim/base/",
+    "models/base/",
     "sim/host.ts",
   ],
   // What pages show and ask knows the engine by its messages only.
@@ -150,9 +150,9 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "src/index.mjs": ["src/"],
   "src/formats.ts": ["sim/protocol/resonance/", "sim/protocol/mesh/"],
   "src/formats.mjs": ["src/"],
-  "src/models.ts": ["models/", "sim/radio/catalogue.ts", "sim/base/"],
+  "src/models.ts": ["models/", "sim/radio/catalogue.ts", "models/base/"],
   "src/models.mjs": ["src/"],
-  "src/protocol.ts": ["sim/protocol/own/", "sim/protocol/mesh/", "sim/base/", "sim/host.ts"],
+  "src/protocol.ts": ["sim/protocol/own/", "sim/protocol/mesh/", "models/base/", "sim/host.ts"],
   "src/protocol.mjs": ["src/"],
   // Examples for other projects know the package by its name only.
   "scenarios/own/": [],

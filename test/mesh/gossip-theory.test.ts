@@ -4,7 +4,7 @@ import { createBernoulli } from "../../models/link/loss-catalogue.ts";
 import { grid } from "../../models/topology/deterministic-topologies.ts";
 import { randomRegular } from "../../models/topology/random-regular.ts";
 import type { Graph, TopologyContext } from "../../models/topology/topology.ts";
-import { setupStream } from "../../sim/base/random.ts";
+import { setupStream } from "../../models/base/random.ts";
 import { World } from "../../sim/world.ts";
 import { gossipWorld } from "../bench/gossip-world.ts";
 import { protocolOf, type Settings } from "../protocol/support.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { cosineDistance } from "../../sim/base/cosine-distance.ts";
-import type { Codeword, Encoder } from "../../sim/base/encoder.ts";
+import { cosineDistance } from "../../models/base/cosine-distance.ts";
+import type { Codeword, Encoder } from "../../models/base/encoder.ts";
 import {
   exceedsThreshold,
   findFirstChange,

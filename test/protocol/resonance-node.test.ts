@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { hashName } from "../../sim/base/name-index.ts";
+import { hashName } from "../../models/base/name-index.ts";
 import { decodeEvent, encodeEvent } from "../../sim/protocol/resonance/semantic-event.ts";
 import { packings } from "../../sim/protocol/resonance/vector/packings.ts";
 import { EPOCH_US, FakeHost } from "../support/fake-host.ts";

@@ -1,6 +1,6 @@
 /** Scenarios of every sort, made from the description: what people could write, with members left out at random. */
 import * as fc from "fast-check";
-import type { List, Numeric, Parameter, Parameters, Quantity, Variant } from "../../sim/base/parameters.ts";
+import type { List, Numeric, Parameter, Parameters, Quantity, Variant } from "../../models/base/parameters.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
 import { printQuantity } from "../../src/scenario/quantity.ts";
 import { unitsOf } from "../../src/scenario/units.ts";

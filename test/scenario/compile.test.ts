@@ -1,6 +1,6 @@
 import { Result, SchemaParser } from "effect";
 import { describe, expect, it } from "vitest";
-import type { Parameter, Parameters } from "../../sim/base/parameters.ts";
+import type { Parameter, Parameters } from "../../models/base/parameters.ts";
 import { compileMembers, compileSetting } from "../../src/scenario/compile-schema.ts";
 import { flattenIssue, PARSE_OPTIONS, struct } from "../../src/scenario/schema-combinators.ts";
 import { formatSettingPath } from "../../src/scenario/problem.ts";

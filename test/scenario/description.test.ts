@@ -1,6 +1,6 @@
 import { Result, SchemaParser } from "effect";
 import { describe, expect, it } from "vitest";
-import type { Parameter, Parameters } from "../../sim/base/parameters.ts";
+import type { Parameter, Parameters } from "../../models/base/parameters.ts";
 import { withSharedSettings } from "../../src/scenario/catalogues.ts";
 import { compileSetting, settingDefault } from "../../src/scenario/compile-schema.ts";
 import { PARSE_OPTIONS } from "../../src/scenario/schema-combinators.ts";

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { Dimension } from "../../sim/base/parameters.ts";
+import type { Dimension } from "../../models/base/parameters.ts";
 import { parseQuantity, printQuantity } from "../../src/scenario/quantity.ts";
 import { MAXIMUM_TIME_US, UNITS, unitsOf } from "../../src/scenario/units.ts";
 

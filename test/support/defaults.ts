@@ -1,5 +1,5 @@
 /** A model's settings as it receives them: those given, and the defaults of all others. */
-import type { OneOf, Parameter, Parameters, Values, Variant } from "../../sim/base/parameters.ts";
+import type { OneOf, Parameter, Parameters, Values, Variant } from "../../models/base/parameters.ts";
 import { parseQuantity } from "../../src/scenario/quantity.ts";
 
 type Given = { readonly [name: string]: unknown };

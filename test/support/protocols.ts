@@ -1,6 +1,6 @@
 /** Every protocol, set so that it acts often in the small worlds of `worlds.ts`. */
-import { streamKey } from "../../sim/base/random.ts";
-import { TextTable } from "../../sim/base/text-table.ts";
+import { streamKey } from "../../models/base/random.ts";
+import { TextTable } from "../../models/base/text-table.ts";
 import type { Protocol } from "../../sim/host.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
 import { defaultsOf } from "./defaults.ts";

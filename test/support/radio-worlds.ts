@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { logDistance } from "../../models/channel/path-loss.ts";
 import { createBernoulli } from "../../models/link/loss-catalogue.ts";
 import type { Position } from "../../models/placement/placement.ts";
-import { deriveKey, streamKey } from "../../sim/base/random.ts";
+import { deriveKey, streamKey } from "../../models/base/random.ts";
 import { buildRowsFromPositions } from "../../sim/net/air/rows-from-positions.ts";
 import { aboveNoiseDb, noiseFloorDbm } from "../../sim/net/air/physical-layer.ts";
 import { Routes } from "../../sim/net/routes.ts";

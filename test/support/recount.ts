@@ -1,6 +1,6 @@
 /** An account of every node's radio made from nothing but what was observed on the air, beside the ledger's own. */
 
-import { fromDecibel } from "../../sim/base/maths.ts";
+import { fromDecibel } from "../../models/base/maths.ts";
 import type { RadioRows } from "../../sim/net/air/power-rows.ts";
 import type { FrameOutcome } from "../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../sim/observer.ts";

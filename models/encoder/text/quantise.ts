@@ -1,5 +1,5 @@
 /** Quantises an encoder's real-valued vectors to the small integers used in a run. */
-import { quantiseByDeviation, quantiseByQuantile } from "../../../sim/base/ternary-quantise.ts";
+import { quantiseByDeviation, quantiseByQuantile } from "../../base/ternary-quantise.ts";
 
 /** Quantisation schemes, each with the packings that carry it losslessly. */
 export type Quantisation =

@@ -3,7 +3,7 @@
  * inputs. Angles are preserved up to noise, which falls as the dimension grows; no information is added.
  * Source: D. Achlioptas, "Database-friendly random projections", Journal of Computer and System Sciences 66(4), 2003.
  */
-import { bits32, type RngKey, streamKey } from "../../../sim/base/random.ts";
+import { bits32, type RngKey, streamKey } from "../../base/random.ts";
 import type { Work } from "../../../sim/host.ts";
 import { WorkCounter } from "../kernels/counted-kernels.ts";
 import { multiplyTernary, TernaryMatrix } from "../kernels/ternary-matrix.ts";

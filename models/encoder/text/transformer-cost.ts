@@ -4,7 +4,7 @@
  * inner), and computes attention between all tokens. Sums, normalisation and softmax add a few percent and are ignored.
  * Source: A. Vaswani et al., "Attention is all you need", NeurIPS 2017, 3.
  */
-import { BITS_PER_BYTE } from "../../../sim/base/units.ts";
+import { BITS_PER_BYTE } from "../../base/units.ts";
 import type { Work } from "../../../sim/host.ts";
 
 export interface TransformerShape {

@@ -1,13 +1,13 @@
 /** Sensor that replays a CSV file. Ground truth comes from labelled windows or a state-change rule. */
 
-import type { Values } from "../../../sim/base/parameters.ts";
-import { defineModel, describe } from "../../../sim/base/parameters.ts";
-import { SettingError } from "../../../sim/base/setting-error.ts";
-import type { Recording, Recordings } from "../../../src/files/recording/recording.ts";
-import { toRecordings } from "../../../src/files/recording/recording.ts";
-import { readRows } from "../../../src/files/recording/rows.ts";
-import { baseName, readWindows } from "../../../src/files/recording/windows-file.ts";
-import { formatParameters } from "../../../src/files/table/format.ts";
+import type { Values } from "../../base/parameters.ts";
+import { defineModel, describe } from "../../base/parameters.ts";
+import { SettingError } from "../../base/setting-error.ts";
+import type { Recording, Recordings } from "../../data/recording/recording.ts";
+import { toRecordings } from "../../data/recording/recording.ts";
+import { readRows } from "../../data/recording/rows.ts";
+import { baseName, readWindows } from "../../data/recording/windows-file.ts";
+import { formatParameters } from "../../data/table/format.ts";
 import type { Sensor, SensorContext } from "../sensor.ts";
 import type { TimeWindow } from "../alarm-windows.ts";
 import { mergeWindows } from "../alarm-windows.ts";

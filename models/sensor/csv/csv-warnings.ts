@@ -1,10 +1,10 @@
 /** Warnings about irregularities in a replayed log file. */
 
-import type { Recordings } from "../../../src/files/recording/recording.ts";
-import type { Rows } from "../../../src/files/recording/rows.ts";
-import { LineTally } from "../../../src/files/table/line-tally.ts";
-import { quoted, quotedList } from "../../../src/files/table/name-text.ts";
-import { timestampText } from "../../../src/files/table/timestamp.ts";
+import type { Recordings } from "../../data/recording/recording.ts";
+import type { Rows } from "../../data/recording/rows.ts";
+import { LineTally } from "../../data/table/line-tally.ts";
+import { quoted, quotedList } from "../../data/table/name-text.ts";
+import { timestampText } from "../../data/table/timestamp.ts";
 import type { TimeWindow } from "../alarm-windows.ts";
 import { firstNotBefore, type Trace } from "./trace.ts";
 

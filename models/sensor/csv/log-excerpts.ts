@@ -1,7 +1,7 @@
 /** Excerpts of a log (the `parts` setting), replayed back to back instead of the whole log. */
-import { setting } from "../../../sim/base/parameters.ts";
-import { SettingError } from "../../../sim/base/setting-error.ts";
-import type { Recording, Recordings } from "../../../src/files/recording/recording.ts";
+import { setting } from "../../base/parameters.ts";
+import { SettingError } from "../../base/setting-error.ts";
+import type { Recording, Recordings } from "../../data/recording/recording.ts";
 import type { TimeWindow } from "../alarm-windows.ts";
 import { firstNotBefore, type RecordingAnnotations } from "./trace.ts";
 

@@ -1,8 +1,8 @@
 /** Sensor that replays a log: assigns each node its trace and start offset. */
 
-import { SettingError } from "../../../sim/base/setting-error.ts";
-import type { Recording, Recordings } from "../../../src/files/recording/recording.ts";
-import { didYouMean, quotedList as listedNames, quoted } from "../../../src/files/table/name-text.ts";
+import { SettingError } from "../../base/setting-error.ts";
+import type { Recording, Recordings } from "../../data/recording/recording.ts";
+import { didYouMean, quotedList as listedNames, quoted } from "../../data/table/name-text.ts";
 import type { LogMapping, Sensor, SensorSeries } from "../sensor.ts";
 import { lazily } from "../alarm-windows.ts";
 import { findGaps, type TraceWarningInput, traceWarnings } from "./csv-warnings.ts";

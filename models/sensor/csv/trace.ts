@@ -1,8 +1,8 @@
 /** A recording with its ground truth in simulation time. Traces are rotated so that nodes sharing a file are not synchronised. */
 
-import type { PackedQuantities } from "../../../sim/base/packed-quantities.ts";
-import type { TextTable } from "../../../sim/base/text-table.ts";
-import type { Recording } from "../../../src/files/recording/recording.ts";
+import type { PackedQuantities } from "../../base/packed-quantities.ts";
+import type { TextTable } from "../../base/text-table.ts";
+import type { Recording } from "../../data/recording/recording.ts";
 import type { LogMapping, SensorSeries, Subjects } from "../sensor.ts";
 import { clipWindows, mergeWindows, type TimeWindow } from "../alarm-windows.ts";
 

@@ -1,14 +1,14 @@
 /** Sensor of several quantities at once, such as temperature, humidity and vibration bands. */
-import { defineModel, describe, type Values } from "../../../sim/base/parameters.ts";
-import { maxStepsPerQuantity, PackedQuantities } from "../../../sim/base/packed-quantities.ts";
-import { SettingError } from "../../../sim/base/setting-error.ts";
-import { EventColumn, eventWindows } from "../../../src/files/recording/event-column.ts";
-import { type Recording, toRecordings } from "../../../src/files/recording/recording.ts";
-import { type CellReader, readRows } from "../../../src/files/recording/rows.ts";
-import { baseName } from "../../../src/files/recording/windows-file.ts";
-import { defaultFormat } from "../../../src/files/table/default-format.ts";
-import { GrowingArray } from "../../../src/files/table/growing-array.ts";
-import { numberReader } from "../../../src/files/table/number.ts";
+import { defineModel, describe, type Values } from "../../base/parameters.ts";
+import { maxStepsPerQuantity, PackedQuantities } from "../../base/packed-quantities.ts";
+import { SettingError } from "../../base/setting-error.ts";
+import { EventColumn, eventWindows } from "../../data/recording/event-column.ts";
+import { type Recording, toRecordings } from "../../data/recording/recording.ts";
+import { type CellReader, readRows } from "../../data/recording/rows.ts";
+import { baseName } from "../../data/recording/windows-file.ts";
+import { defaultFormat } from "../../data/table/default-format.ts";
+import { GrowingArray } from "../../data/table/growing-array.ts";
+import { numberReader } from "../../data/table/number.ts";
 import { csvParameters } from "../csv/csv-sensor.ts";
 import { logSensor } from "../csv/log-sensor.ts";
 import type { Sensor, SensorContext } from "../sensor.ts";

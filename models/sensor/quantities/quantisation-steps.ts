@@ -1,5 +1,5 @@
 /** Chooses quantisation steps so that several quantities can be packed into one number. */
-import { maxStepsPerQuantity, type QuantisedQuantity } from "../../../sim/base/packed-quantities.ts";
+import { maxStepsPerQuantity, type QuantisedQuantity } from "../../base/packed-quantities.ts";
 
 /** Six decimal places. */
 const MAX_STEPS_PER_UNIT = 1e6;

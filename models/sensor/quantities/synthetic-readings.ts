@@ -1,7 +1,7 @@
 /** Synthetic machines with several measured quantities: Gaussian noise, plus anomalies that shift one quantity or all of them. */
-import { deriveKey, normal, type RngKey, uniform, uniformBelow } from "../../../sim/base/random.ts";
-import { describe, type Values } from "../../../sim/base/parameters.ts";
-import { PackedQuantities } from "../../../sim/base/packed-quantities.ts";
+import { deriveKey, normal, type RngKey, uniform, uniformBelow } from "../../base/random.ts";
+import { describe, type Values } from "../../base/parameters.ts";
+import { PackedQuantities } from "../../base/packed-quantities.ts";
 import {
   drawEpisodes,
   type Episodes,

@@ -1,10 +1,10 @@
 /** Synthetic machine log messages: mostly routine status in varying wording, with occasional machine faults. */
 
-import type { RngKey } from "../../../sim/base/random.ts";
-import { deriveKey, uniform, uniformBelow } from "../../../sim/base/random.ts";
-import type { Values } from "../../../sim/base/parameters.ts";
-import { describe } from "../../../sim/base/parameters.ts";
-import { TextTable } from "../../../sim/base/text-table.ts";
+import type { RngKey } from "../../base/random.ts";
+import { deriveKey, uniform, uniformBelow } from "../../base/random.ts";
+import type { Values } from "../../base/parameters.ts";
+import { describe } from "../../base/parameters.ts";
+import { TextTable } from "../../base/text-table.ts";
 import { drawEpisodes, episodeAt, episodeTimingSettings, missedEpisodeWarnings } from "../episode-process.ts";
 import { periodicTimes } from "../periodic-times.ts";
 import type { Sensor, SensorSeries, Subjects } from "../sensor.ts";

@@ -1,13 +1,13 @@
 /** Sensor that produces people's questions. Each question is one event, detected once it is answered correctly. */
 
-import type { RngKey } from "../../../sim/base/random.ts";
-import { deriveKey, uniformBelow } from "../../../sim/base/random.ts";
-import type { Values } from "../../../sim/base/parameters.ts";
-import { describe } from "../../../sim/base/parameters.ts";
-import { SettingError } from "../../../sim/base/setting-error.ts";
-import { TextTable } from "../../../sim/base/text-table.ts";
-import type { ColumnAliases } from "../../../src/files/site/named-columns.ts";
-import { readNamedTable } from "../../../src/files/site/named-columns.ts";
+import type { RngKey } from "../../base/random.ts";
+import { deriveKey, uniformBelow } from "../../base/random.ts";
+import type { Values } from "../../base/parameters.ts";
+import { describe } from "../../base/parameters.ts";
+import { SettingError } from "../../base/setting-error.ts";
+import { TextTable } from "../../base/text-table.ts";
+import type { ColumnAliases } from "../../data/site/named-columns.ts";
+import { readNamedTable } from "../../data/site/named-columns.ts";
 import { periodicTimes } from "../periodic-times.ts";
 import type { Sensor, SensorContext, SensorSeries, Subjects } from "../sensor.ts";
 

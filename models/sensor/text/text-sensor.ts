@@ -1,11 +1,11 @@
 /** Sensor that produces text messages instead of numeric readings. */
-import { defineModel, describe, type Values } from "../../../sim/base/parameters.ts";
-import { SettingError } from "../../../sim/base/setting-error.ts";
-import { eventWindows } from "../../../src/files/recording/event-column.ts";
-import { type Recording, toRecordings } from "../../../src/files/recording/recording.ts";
-import { readRows } from "../../../src/files/recording/rows.ts";
-import { TextCollector } from "../../../src/files/recording/text-log.ts";
-import { baseName } from "../../../src/files/recording/windows-file.ts";
+import { defineModel, describe, type Values } from "../../base/parameters.ts";
+import { SettingError } from "../../base/setting-error.ts";
+import { eventWindows } from "../../data/recording/event-column.ts";
+import { type Recording, toRecordings } from "../../data/recording/recording.ts";
+import { readRows } from "../../data/recording/rows.ts";
+import { TextCollector } from "../../data/recording/text-log.ts";
+import { baseName } from "../../data/recording/windows-file.ts";
 import { csvParameters } from "../csv/csv-sensor.ts";
 import { logSensor } from "../csv/log-sensor.ts";
 import type { Sensor, SensorContext } from "../sensor.ts";

@@ -1,5 +1,5 @@
 /** Types shared by the wireless channel and the MAC layers. */
-import type { RngKeyArray } from "../../base/random.ts";
+import type { RngKeyArray } from "../../../models/base/random.ts";
 import type { FrameOutcome } from "../frame-outcome.ts";
 import type { SpreadLayer } from "./physical-layer.ts";
 import type { RadioRows } from "./power-rows.ts";

@@ -1,9 +1,9 @@
 /** Decides whether frames are received. The draw depends only on transmitter, receiver and start time. */
 
-import type { RngKeyArray } from "../../base/random.ts";
-import { wordsToUniform } from "../../base/random.ts";
-import { exp } from "../../base/maths.ts";
-import { threefryEach } from "../../base/threefry.ts";
+import type { RngKeyArray } from "../../../models/base/random.ts";
+import { wordsToUniform } from "../../../models/base/random.ts";
+import { exp } from "../../../models/base/maths.ts";
+import { threefryEach } from "../../../models/base/threefry.ts";
 import type { EndedReceptions } from "./channel-types.ts";
 import type { SpreadLayer } from "./physical-layer.ts";
 import type { RadioRows } from "./power-rows.ts";

@@ -5,7 +5,7 @@
  */
 
 import type { Graph } from "../../../models/topology/topology.ts";
-import { fromDecibel, toDecibel } from "../../base/maths.ts";
+import { fromDecibel, toDecibel } from "../../../models/base/maths.ts";
 
 /** Received power between radios, as a sparse matrix (CSR) with one row per transmitter. */
 export interface RadioRows {

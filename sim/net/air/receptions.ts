@@ -3,7 +3,7 @@
  * faster than a call per receiver.
  */
 
-import { fromDecibel } from "../../base/maths.ts";
+import { fromDecibel } from "../../../models/base/maths.ts";
 import type { EndedReceptions } from "./channel-types.ts";
 import { RADIO_MODE, TO_ALL, type WirelessChannelOptions } from "./channel-types.ts";
 import type { PowerThresholds } from "./frame-error-model.ts";

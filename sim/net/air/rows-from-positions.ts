@@ -8,7 +8,7 @@ import { memoiseByDistance } from "../../../models/channel/distance-cache.ts";
 import type { PathLoss } from "../../../models/channel/path-loss.ts";
 import type { Position } from "../../../models/placement/placement.ts";
 import { distanceM } from "../../../models/placement/placement.ts";
-import { fromDecibel } from "../../base/maths.ts";
+import { fromDecibel } from "../../../models/base/maths.ts";
 import type { RadioRows, RowSource } from "./power-rows.ts";
 import { buildRows } from "./power-rows.ts";
 

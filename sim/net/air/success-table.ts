@@ -2,7 +2,7 @@
  * Lookup table of frame success probability by linear SINR, for the channel's inner loop. Each part of a frame adds its duration times the
  * entry for its SINR to the log probability.
  */
-import { exp } from "../../base/maths.ts";
+import { exp } from "../../../models/base/maths.ts";
 
 /** The error model that a table is built from. */
 export interface SuccessCurve {

@@ -6,8 +6,8 @@
  * A node sends one frame at a time, so a transmission is identified by its transmitter.
  */
 
-import type { RngKeyArray } from "../../base/random.ts";
-import { fromDecibel } from "../../base/maths.ts";
+import type { RngKeyArray } from "../../../models/base/random.ts";
+import { fromDecibel } from "../../../models/base/maths.ts";
 import type { FrameOutcome } from "../frame-outcome.ts";
 import { frameOutcomeIndex } from "../frame-outcome.ts";
 import type { EndedReceptions, WirelessChannelListener, WirelessChannelOptions } from "./channel-types.ts";

@@ -6,8 +6,8 @@
  * knowledge of their descendants. Sleepy leaves are handled in `rpl.ts`.
  */
 
-import type { RngKeyArray } from "../../base/random.ts";
-import { uniform } from "../../base/random.ts";
+import type { RngKeyArray } from "../../../models/base/random.ts";
+import { uniform } from "../../../models/base/random.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { NO_EVENT } from "../../kernel/kernel.ts";

@@ -3,8 +3,8 @@
  * Sizes and offsets refer to the uncompressed packet, with offsets in units of 8 bytes. The first fragment holds the compressed header. A
  * packet that fits in one frame is sent unchanged.
  */
-import { arenaBytes } from "../../base/arena.ts";
-import { concatBytes } from "../../base/bytes.ts";
+import { arenaBytes } from "../../../models/base/arena.ts";
+import { concatBytes } from "../../../models/base/bytes.ts";
 import { headerLengths, SixlowpanError } from "./iphc.ts";
 
 /** The IPv6 MTU over IEEE 802.15.4 (RFC 4944 §4), bytes of the uncompressed packet. */

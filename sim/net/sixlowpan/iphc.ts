@@ -6,8 +6,8 @@
  * than 1, 64 or 255 adds one.
  */
 
-import { arenaBytes } from "../../base/arena.ts";
-import { CodedError } from "../../base/codec-errors.ts";
+import { arenaBytes } from "../../../models/base/arena.ts";
+import { CodedError } from "../../../models/base/codec-errors.ts";
 import { ALL_NODES, internetChecksum, NEXT_HEADER, pseudoHeaderSum, wordSum } from "./address-and-checksum.ts";
 
 // Reasons why a 6LoWPAN packet cannot be decoded or encoded.

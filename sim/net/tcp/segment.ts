@@ -1,7 +1,7 @@
 /** TCP segment codec (RFC 9293 §3.1) for IPv6. */
 
-import { arenaBytes } from "../../base/arena.ts";
-import { CodedError } from "../../base/codec-errors.ts";
+import { arenaBytes } from "../../../models/base/arena.ts";
+import { CodedError } from "../../../models/base/codec-errors.ts";
 import { internetChecksum, NEXT_HEADER, pseudoHeaderSum, wordSum } from "../sixlowpan/address-and-checksum.ts";
 
 export const FLAG = { fin: 1, syn: 2, rst: 4, psh: 8, ack: 16 } as const;

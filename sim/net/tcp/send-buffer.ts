@@ -1,7 +1,7 @@
 /** TCP send buffer and its segmentation. */
 
-import { arenaBytes } from "../../base/arena.ts";
-import { concatBytes } from "../../base/bytes.ts";
+import { arenaBytes } from "../../../models/base/arena.ts";
+import { concatBytes } from "../../../models/base/bytes.ts";
 
 /** Unsent writes in order; their bytes are immutable. */
 export type SendBuffer = readonly Uint8Array[];

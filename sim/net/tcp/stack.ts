@@ -1,6 +1,6 @@
 /** A node's TCP stack: listening ports, connections and segment demultiplexing. */
 
-import { catchExpected } from "../../base/codec-errors.ts";
+import { catchExpected } from "../../../models/base/codec-errors.ts";
 import type { ConnectionPort, ConnectionState, TcpCloseReason, TcpPeer } from "./connection.ts";
 import { NO_TIMER, TcpConnection } from "./connection.ts";
 import type { Segment } from "./segment.ts";

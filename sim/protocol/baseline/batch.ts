@@ -1,7 +1,7 @@
 /** The `batch` setting, which sends several readings in one message. */
 
-import { isSymbolic } from "../../base/symbolic-samples.ts";
-import { US_PER_S } from "../../base/units.ts";
+import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import { type ProtocolContext, ProtocolSettingError, type SignOfLife } from "../mesh/protocol-model.ts";
 import { BATCH_BYTES_MAX, hasTimestamp, type PayloadChoice, toPayloadForm } from "./payload.ts";
 

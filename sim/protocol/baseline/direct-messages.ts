@@ -1,6 +1,6 @@
 /** Direct text messages from users to one node: settings, traffic source and counters. */
-import type { RngKey } from "../../base/random.ts";
-import { describe, setting, type Values } from "../../base/parameters.ts";
+import type { RngKey } from "../../../models/base/random.ts";
+import { describe, setting, type Values } from "../../../models/base/parameters.ts";
 import type { Host, PlainData } from "../../host.ts";
 import { ProtocolSettingError } from "../mesh/protocol-model.ts";
 import { createRoleAssigner, nodeSelectionSetting } from "./node-selection.ts";

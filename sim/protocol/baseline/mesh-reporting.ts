@@ -1,7 +1,7 @@
 /** Sensor reporting shared by the Meshtastic, MeshCore and Bluetooth mesh models: the `report` setting, reading selection and timing. */
-import type { Codeword } from "../../base/encoder.ts";
-import type { Quantity, Values } from "../../base/parameters.ts";
-import { describe } from "../../base/parameters.ts";
+import type { Codeword } from "../../../models/base/encoder.ts";
+import type { Quantity, Values } from "../../../models/base/parameters.ts";
+import { describe } from "../../../models/base/parameters.ts";
 import type { Host, PlainData, SampleBlock, Work } from "../../host.ts";
 import type { Comparison } from "../mesh/change-comparison.ts";
 import { floodParameters, heartbeatUs, meshHeartbeats } from "../mesh/forwarding-settings.ts";

@@ -1,5 +1,5 @@
 /** Maps names to numeric IDs for use on the air. IDs are hashed from names, so they do not depend on boot order. */
-import { deriveKey, streamKey, uniform } from "../../base/random.ts";
+import { deriveKey, streamKey, uniform } from "../../../models/base/random.ts";
 
 /** Any fixed hash key works. */
 const KEY = streamKey("mqtt-sn", "encoder");

@@ -1,9 +1,9 @@
 /** Payload codec for sensor samples (numbers, texts or several quantities) in five forms. */
 
-import { utf8Bytes } from "../../base/bytes.ts";
-import { roundForText } from "../../base/reading-precision.ts";
-import type { PackedQuantities } from "../../base/packed-quantities.ts";
-import type { TextTable } from "../../base/text-table.ts";
+import { utf8Bytes } from "../../../models/base/bytes.ts";
+import { roundForText } from "../../../models/base/reading-precision.ts";
+import type { PackedQuantities } from "../../../models/base/packed-quantities.ts";
+import type { TextTable } from "../../../models/base/text-table.ts";
 import type { ProtocolContext } from "../mesh/protocol-model.ts";
 import { ProtocolSettingError } from "../mesh/protocol-model.ts";
 

@@ -1,5 +1,5 @@
 /** A periodic timer whose interval may grow while it is running. */
-import { exponentialFromUniform } from "../../base/maths.ts";
+import { exponentialFromUniform } from "../../../models/base/maths.ts";
 import type { Host, PlainData } from "../../host.ts";
 
 type PeriodicTimerState = {

@@ -1,5 +1,5 @@
 /** Ordering and recovery of reading timestamps at a receiver. */
-import { US_PER_MS } from "../../base/units.ts";
+import { US_PER_MS } from "../../../models/base/units.ts";
 import type { Host } from "../../host.ts";
 
 /** Our choice: the skew after a year at 20 ppm. */

@@ -1,5 +1,5 @@
 /** Rules that select the samples to publish (all, or by deadband), and their processing cost. */
-import type { SampleSymbols } from "../../base/symbolic-samples.ts";
+import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { PlainData, SampleBlock, Work } from "../../host.ts";
 import type { Comparison } from "../mesh/change-comparison.ts";
 import type { ProtocolContext } from "../mesh/protocol-model.ts";

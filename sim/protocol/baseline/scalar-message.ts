@@ -12,7 +12,7 @@
  *
  * Batched readings follow, oldest first, each as a 4-byte age in ms and a value.
  */
-import { CodedError } from "../../base/codec-errors.ts";
+import { CodedError } from "../../../models/base/codec-errors.ts";
 import { DecodeCache } from "../mesh/decode-cache.ts";
 import { type Message, type MessageCodec, messageIdentity } from "../mesh/relay.ts";
 

@@ -1,7 +1,7 @@
 /** The `send-all` and `deadband` baselines, and the settings and builder shared by all protocols that send plain values. */
 
-import type { Values } from "../../base/parameters.ts";
-import { describe } from "../../base/parameters.ts";
+import type { Values } from "../../../models/base/parameters.ts";
+import { describe } from "../../../models/base/parameters.ts";
 import type { PlainData, Protocol, Work } from "../../host.ts";
 import { FORWARDING_COUNTERS } from "../mesh/counters.ts";
 import {

@@ -1,5 +1,5 @@
 /** First stage of a node's receive path: decodes frames and drops duplicates. */
-import { hashName } from "../../base/name-index.ts";
+import { hashName } from "../../../models/base/name-index.ts";
 import type { Address, Host } from "../../host.ts";
 import {
   type Message,

@@ -1,5 +1,5 @@
 /** The error thrown by event and packet codecs. */
-import { CodedError } from "../../base/codec-errors.ts";
+import { CodedError } from "../../../models/base/codec-errors.ts";
 
 /** Maximum size of an event or stream frame. */
 export const EVENT_BYTES_MAX = 65_536;

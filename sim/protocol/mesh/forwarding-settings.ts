@@ -1,7 +1,7 @@
 /** Settings of the multi-hop forwarding protocols, and the relay factory. */
 
-import type { Value, Values } from "../../base/parameters.ts";
-import { describe, setting } from "../../base/parameters.ts";
+import type { Value, Values } from "../../../models/base/parameters.ts";
+import { describe, setting } from "../../../models/base/parameters.ts";
 import type { Host, PlainData, Protocol } from "../../host.ts";
 import type { CountedForward, ForwardingStrategy } from "./gossip.ts";
 import { CounterGossip, fanoutForwarding, flooding, Gossip, probabilisticForwarding } from "./gossip.ts";

@@ -1,10 +1,10 @@
 /** The interface of protocol definitions: a settings schema and a factory for a {@link Protocol}. */
 
-import type { RngKey } from "../../base/random.ts";
-import type { Encoder } from "../../base/encoder.ts";
-import type { Model, Parameters, Values } from "../../base/parameters.ts";
-import { ModelError } from "../../base/setting-error.ts";
-import type { SampleSymbols } from "../../base/symbolic-samples.ts";
+import type { RngKey } from "../../../models/base/random.ts";
+import type { Encoder } from "../../../models/base/encoder.ts";
+import type { Model, Parameters, Values } from "../../../models/base/parameters.ts";
+import { ModelError } from "../../../models/base/setting-error.ts";
+import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { Protocol } from "../../host.ts";
 import { type Facts, NETWORK_COUNTERS } from "./counters.ts";
 import type { Machine } from "./machine.ts";

@@ -1,5 +1,5 @@
 /** Rate limit on reports, bypassed when an alarm starts or ends. As in firmware, nodes are configured with the alarm limits. */
-import { RateOfChangeAlarm } from "../../base/rate-of-change-alarm.ts";
+import { RateOfChangeAlarm } from "../../../models/base/rate-of-change-alarm.ts";
 import type { PlainData } from "../../host.ts";
 
 /** Bounds on report intervals, applied equally to all protocols. */

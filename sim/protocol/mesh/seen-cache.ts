@@ -1,5 +1,5 @@
 /** Duplicate detection: a bounded LRU set of message identities per node, over one shared table of interned identities. */
-import { hashName, NameIndex } from "../../base/name-index.ts";
+import { hashName, NameIndex } from "../../../models/base/name-index.ts";
 
 // Many short lists of positive integers in shared pages. A list is a chain of eight-word chunks: a link to the next older chunk and up to
 // seven numbers. Only the newest chunk may be partly filled.

@@ -1,6 +1,6 @@
 /** The semantic filter, which transmits a state only when its embedding has moved by more than θ, and its threshold setting. */
-import type { Codeword, Encoder } from "../../base/encoder.ts";
-import { setting } from "../../base/parameters.ts";
+import type { Codeword, Encoder } from "../../../models/base/encoder.ts";
+import { setting } from "../../../models/base/parameters.ts";
 import type { SampleBlock } from "../../host.ts";
 import type { ProtocolContext } from "./protocol-model.ts";
 import { ProtocolSettingError } from "./protocol-model.ts";

@@ -1,5 +1,5 @@
 /** Strictly increasing message timestamps for one node. With the node's name they identify its messages. */
-import { US_PER_MS } from "../../base/units.ts";
+import { US_PER_MS } from "../../../models/base/units.ts";
 import type { Host } from "../../host.ts";
 
 export class TimestampGenerator {

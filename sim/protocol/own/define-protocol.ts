@@ -1,6 +1,6 @@
 /** `defineProtocol` for user-defined protocols: validates them and fills in defaults. */
 
-import type { Parameters, Values } from "../../base/parameters.ts";
+import type { Parameters, Values } from "../../../models/base/parameters.ts";
 import type { Host, PlainData, Protocol, ProtocolNode, Work } from "../../host.ts";
 import type { ProtocolContext, ProtocolModel } from "../mesh/protocol-model.ts";
 import * as model from "../mesh/protocol-model.ts";

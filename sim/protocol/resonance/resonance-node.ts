@@ -1,7 +1,7 @@
 /**
  * A Resonance node: encodes every sample, suppresses it while it is within θ of the last state, and otherwise sends it through the mesh.
  */
-import type { Codeword, Encoder } from "../../base/encoder.ts";
+import type { Codeword, Encoder } from "../../../models/base/encoder.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../mesh/change-comparison.ts";
 import { createRelay, type FloodSettings } from "../mesh/forwarding-settings.ts";

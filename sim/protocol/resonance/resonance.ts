@@ -2,9 +2,9 @@
  * Resonance protocol definition and settings. The semantic filter and routing are always on; V-Frames, alignment and phase locking are
  * optional. `resonance-por` and `resonance-aligned` are presets with other defaults.
  */
-import type { Encoder } from "../../base/encoder.ts";
-import { xxh3Hex } from "../../base/hashes.ts";
-import { describe, type Values } from "../../base/parameters.ts";
+import type { Encoder } from "../../../models/base/encoder.ts";
+import { xxh3Hex } from "../../../models/base/hashes.ts";
+import { describe, type Values } from "../../../models/base/parameters.ts";
 import type { Protocol } from "../../host.ts";
 import { EVENT_BYTES_MAX } from "../mesh/event-error.ts";
 import { type Facts, FORWARDING_COUNTERS } from "../mesh/counters.ts";

@@ -1,5 +1,5 @@
 /** Converts between codewords and the packed vectors in events. */
-import type { Codeword, Encoder } from "../../base/encoder.ts";
+import type { Codeword, Encoder } from "../../../models/base/encoder.ts";
 import type { SemanticEvent } from "./semantic-event.ts";
 import { type Packing, VectorError } from "./vector/packing.ts";
 

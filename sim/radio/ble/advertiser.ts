@@ -3,8 +3,8 @@
  * and no acknowledgement.
  */
 
-import type { RngKeyArray } from "../../base/random.ts";
-import { uniformBelow } from "../../base/random.ts";
+import type { RngKeyArray } from "../../../models/base/random.ts";
+import { uniformBelow } from "../../../models/base/random.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { RADIO_MODE } from "../../net/air/channel-types.ts";

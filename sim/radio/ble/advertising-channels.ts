@@ -1,7 +1,7 @@
 /** The three Bluetooth LE advertising channels, each a separate `Air`, and the scanners' hopping between them. */
 
-import type { RngKeyArray } from "../../base/random.ts";
-import { uniformBelow } from "../../base/random.ts";
+import type { RngKeyArray } from "../../../models/base/random.ts";
+import { uniformBelow } from "../../../models/base/random.ts";
 import { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import {
   RADIO_MODE,

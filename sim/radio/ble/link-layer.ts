@@ -1,5 +1,5 @@
 /** Bluetooth LE link layer: carries frames in advertisements and records radio states in the energy ledger. */
-import type { RngKeyArray, RngPurpose } from "../../base/random.ts";
+import type { RngKeyArray, RngPurpose } from "../../../models/base/random.ts";
 import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
 import type { EndedReceptions } from "../../net/air/channel-types.ts";

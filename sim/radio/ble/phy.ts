@@ -4,7 +4,7 @@
  * only 0.5. This gives a BER of 10⁻³ at 12.6 dB SNR; real chips tolerate co-channel interference 13 dB below the signal (Microchip
  * PIC32CX-BZ2 data sheet, C/I co-channel).
  */
-import { exp, fromDecibel, ln, toDecibel } from "../../base/maths.ts";
+import { exp, fromDecibel, ln, toDecibel } from "../../../models/base/maths.ts";
 import type { SpreadLayer } from "../../net/air/physical-layer.ts";
 import { SuccessTable } from "../../net/air/success-table.ts";
 import { airtimeUs, LONGEST_FRAME_BYTES } from "./standard.ts";

@@ -2,9 +2,9 @@
 
 import type { Board } from "../../../models/board/board.ts";
 import { boardRadio } from "../../../models/board/board.ts";
-import type { Values } from "../../base/parameters.ts";
-import { describe } from "../../base/parameters.ts";
-import { US_PER_MS, US_PER_S } from "../../base/units.ts";
+import type { Values } from "../../../models/base/parameters.ts";
+import { describe } from "../../../models/base/parameters.ts";
+import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 import { transmitCurrentA } from "../../energy/ledger.ts";
 import { noiseFloorDbm } from "../../net/air/physical-layer.ts";
 import { receiverQueries } from "../../net/air/power-rows.ts";

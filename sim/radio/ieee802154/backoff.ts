@@ -1,7 +1,7 @@
 /** Random back-off, drawn from a counter-based RNG stream per node. */
 
-import type { RngKeyArray } from "../../base/random.ts";
-import { type RngKey, uniform, uniformBelow } from "../../base/random.ts";
+import type { RngKeyArray } from "../../../models/base/random.ts";
+import { type RngKey, uniform, uniformBelow } from "../../../models/base/random.ts";
 import * as phy from "./standard.ts";
 
 /** Contiki 3.0, core/net/mac/csma.c: CSMA_MAX_BACKOFF_EXPONENT. */

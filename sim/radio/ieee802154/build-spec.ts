@@ -1,6 +1,6 @@
 /** Builds an IEEE 802.15.4 network spec from the settings: received powers and each node's MAC mode. */
 import { type Board, boardRadio } from "../../../models/board/board.ts";
-import type { Values } from "../../base/parameters.ts";
+import type { Values } from "../../../models/base/parameters.ts";
 import { aboveNoiseDb, noiseFloorDbm } from "../../net/air/physical-layer.ts";
 import type { Reachability } from "../../net/reachability.ts";
 import { etxTree, NO_PARENT } from "../../net/etx-tree.ts";

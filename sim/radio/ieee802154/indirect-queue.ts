@@ -5,7 +5,7 @@
  * the leaf times out, the parent drops all its frames.
  */
 
-import { setAndReturn } from "../../base/set-and-return.ts";
+import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import type { SendOutcome } from "../../host.ts";
 import { type Kernel, NO_EVENT } from "../../kernel/kernel.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";

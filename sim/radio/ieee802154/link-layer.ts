@@ -1,6 +1,6 @@
 /** IEEE 802.15.4 link layer: adapts the radio network to the network layer and the energy ledger. */
 
-import type { RngKeyArray, RngPurpose } from "../../base/random.ts";
+import type { RngKeyArray, RngPurpose } from "../../../models/base/random.ts";
 import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
 import type { RadioListener, RadioState } from "../../net/air/radio-listener.ts";

@@ -1,7 +1,7 @@
 /** The IEEE 802.15.4 medium: reachability, listening costs, modelling assumptions and link layer. */
 
 import type { Board } from "../../../models/board/board.ts";
-import { fromDecibel } from "../../base/maths.ts";
+import { fromDecibel } from "../../../models/base/maths.ts";
 import { NOISE_UNITS, receiverQueries } from "../../net/air/power-rows.ts";
 import type { Medium } from "../../net/medium.ts";
 import type { RadioField } from "../../net/reachability.ts";

@@ -4,7 +4,7 @@
  * 20-byte frames, which is how IEEE Std 802.15.4-2006 (6.1.7) defines sensitivity. The difference from a data sheet's sensitivity is the
  * receiver's noise figure.
  */
-import { exp, fromDecibel, ln, toDecibel } from "../../base/maths.ts";
+import { exp, fromDecibel, ln, toDecibel } from "../../../models/base/maths.ts";
 import type { SpreadLayer } from "../../net/air/physical-layer.ts";
 import { SuccessTable } from "../../net/air/success-table.ts";
 import { airtimeUs, BIT_US, BYTE_US, MAX_MPDU_BYTES } from "./standard.ts";

@@ -4,7 +4,7 @@
  * {@link RadioListener}. Nodes are indices, each with its own RNG keys.
  */
 
-import type { RngKeyArray } from "../../base/random.ts";
+import type { RngKeyArray } from "../../../models/base/random.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { WirelessChannel } from "../../net/air/wireless-channel.ts";
 import type { EndedReceptions } from "../../net/air/channel-types.ts";

@@ -1,5 +1,5 @@
 /** Scenario settings of IEEE 802.15.4 radios. */
-import { describe, setting, type VariantCatalogue } from "../../base/parameters.ts";
+import { describe, setting, type VariantCatalogue } from "../../../models/base/parameters.ts";
 import { LONGEST_PERIOD_US } from "./csl-timing.ts";
 import { layer } from "./phy.ts";
 import { CCA_ABOVE_SENSITIVITY_DB } from "./standard.ts";

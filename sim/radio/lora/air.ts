@@ -5,9 +5,9 @@
  * however many nodes receive it.
  */
 
-import type { RngKeyArray } from "../../base/random.ts";
-import { deriveKeyFrom, uniform } from "../../base/random.ts";
-import { fromDecibel, toDecibel } from "../../base/maths.ts";
+import type { RngKeyArray } from "../../../models/base/random.ts";
+import { deriveKeyFrom, uniform } from "../../../models/base/random.ts";
+import { fromDecibel, toDecibel } from "../../../models/base/maths.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import type { RadioRows } from "../../net/air/power-rows.ts";
 import { findLink, findLinkInRange, longestRow } from "../../net/air/power-rows.ts";

@@ -2,7 +2,7 @@
 
 import type { Board } from "../../../models/board/board.ts";
 import { boardRadio } from "../../../models/board/board.ts";
-import type { Values } from "../../base/parameters.ts";
+import type { Values } from "../../../models/base/parameters.ts";
 import { RadioError } from "../radio-site.ts";
 import { airtimeUs, MAX_PAYLOAD_BYTES } from "./airtime.ts";
 import type { DownlinkConfig } from "./class-a-timing.ts";

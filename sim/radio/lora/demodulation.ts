@@ -4,7 +4,7 @@
  * Robert, "Closed-form approximation of LoRa modulation BER performance", IEEE Communications Letters 22(9), 2018: at spreading factor 7, a
  * 20-byte frame succeeds with 98 % at the threshold and 0.4 % at 3 dB below.
  */
-import { log10 } from "../../base/maths.ts";
+import { log10 } from "../../../models/base/maths.ts";
 
 /** Minimum SNR by spreading factor (SX1276 data sheet, table 13; extrapolated for 5). */
 const THRESHOLDS_DB: { readonly [spreadingFactor: number]: number } = {

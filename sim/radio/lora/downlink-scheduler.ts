@@ -3,7 +3,7 @@
  * uplink. If several gateways have a frame, the one with the best link sends it, as a network server would choose.
  */
 
-import { setAndReturn } from "../../base/set-and-return.ts";
+import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { RECEIVE_DELAYS_US } from "./class-a-timing.ts";
 import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";

@@ -1,7 +1,7 @@
 /** LoRa link layer: adapts the channel and the MAC to the network layer and the energy ledger. */
 
-import type { RngKeyArray } from "../../base/random.ts";
-import type { LorawanRadio } from "../../base/lorawan-radio.ts";
+import type { RngKeyArray } from "../../../models/base/random.ts";
+import type { LorawanRadio } from "../../protocol/mesh/lorawan-radio.ts";
 import type { PowerState } from "../../energy/ledger.ts";
 import { POWER_STATE } from "../../energy/ledger.ts";
 import type { Address, SendOutcome } from "../../host.ts";

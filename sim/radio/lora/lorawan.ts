@@ -1,5 +1,5 @@
 /** LoRaWAN data rates, and conversion of mesh settings to a LoRaWAN network. */
-import type { Values } from "../../base/parameters.ts";
+import type { Values } from "../../../models/base/parameters.ts";
 import type { NetworkServer } from "../radio-model.ts";
 import { type Preset, type PresetName, presetsByRegion } from "./presets.ts";
 import { LORAWAN_DBM } from "./config.ts";

@@ -4,8 +4,8 @@
  * the back-off grows with channel utilisation (Meshtastic, RadioLibInterface.cpp: `onNotify`).
  */
 
-import type { RngKeyArray } from "../../base/random.ts";
-import { uniformBelow } from "../../base/random.ts";
+import type { RngKeyArray } from "../../../models/base/random.ts";
+import { uniformBelow } from "../../../models/base/random.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "../../net/transmission-pool.ts";

@@ -2,7 +2,7 @@
 
 import type { Board } from "../../../models/board/board.ts";
 import { boardRadio } from "../../../models/board/board.ts";
-import { US_PER_S } from "../../base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import { receiverQueries } from "../../net/air/power-rows.ts";
 import type { Medium, SlowRadio } from "../../net/medium.ts";
 import { airtimeUs } from "./airtime.ts";

@@ -1,5 +1,5 @@
 /** LoRa modulation parameters, which sender and receiver must share. */
-import { US_PER_S } from "../../base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 
 export interface Modulation {
   /** 5 to 12: a symbol is one of 2^SF chirps, and takes 2^SF / bandwidth. */

@@ -1,8 +1,8 @@
 /** The LoRa radio model: its entry in the radio catalogue. */
 
 import { DEFAULT_MESH_FIRMWARE } from "../../../models/board/mesh-firmware.ts";
-import { fromDecibel } from "../../base/maths.ts";
-import type { Values } from "../../base/parameters.ts";
+import { fromDecibel } from "../../../models/base/maths.ts";
+import type { Values } from "../../../models/base/parameters.ts";
 import type { PhysicalLayer } from "../../net/air/physical-layer.ts";
 import type { RadioRows } from "../../net/air/power-rows.ts";
 import { defineRadio } from "../radio-model.ts";

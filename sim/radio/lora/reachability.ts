@@ -1,6 +1,6 @@
 /** LoRa connectivity and link quality without interference. */
 
-import { toDecibel } from "../../base/maths.ts";
+import { toDecibel } from "../../../models/base/maths.ts";
 import { findLink, receivedDbm } from "../../net/air/power-rows.ts";
 import type { Reachability } from "../../net/reachability.ts";
 import { chanceInNoise } from "./demodulation.ts";

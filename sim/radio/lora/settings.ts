@@ -1,5 +1,5 @@
 /** Scenario settings of LoRa radios. Most default to values from the preset and the region. */
-import { describe } from "../../base/parameters.ts";
+import { describe } from "../../../models/base/parameters.ts";
 import { SPREADING_FACTORS } from "./modulation.ts";
 import { PRESET_NAMES } from "./presets.ts";
 

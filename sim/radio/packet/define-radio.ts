@@ -3,8 +3,8 @@
 import type { Board } from "../../../models/board/board.ts";
 import type { OwnPart } from "../../../models/own/validation.ts";
 import * as is from "../../../models/own/validation.ts";
-import { exp, fromDecibel, ln, toDecibel } from "../../base/maths.ts";
-import type { Parameters, Values } from "../../base/parameters.ts";
+import { exp, fromDecibel, ln, toDecibel } from "../../../models/base/maths.ts";
+import type { Parameters, Values } from "../../../models/base/parameters.ts";
 import type { SpreadLayer } from "../../net/air/physical-layer.ts";
 import { receiverQueries } from "../../net/air/power-rows.ts";
 import { SuccessTable } from "../../net/air/success-table.ts";

@@ -3,8 +3,8 @@
  * an ACK cancels that step, and the node then restarts its own frame.
  */
 
-import type { RngKeyArray } from "../../base/random.ts";
-import { uniform } from "../../base/random.ts";
+import type { RngKeyArray } from "../../../models/base/random.ts";
+import { uniform } from "../../../models/base/random.ts";
 import { POWER_STATE } from "../../energy/ledger.ts";
 import type { SendOutcome } from "../../host.ts";
 import { WirelessChannel } from "../../net/air/wireless-channel.ts";

@@ -4,7 +4,7 @@
  * necessary, and stays awake briefly afterwards for replies.
  */
 
-import type { RngKeyArray, RngPurpose } from "../../base/random.ts";
+import type { RngKeyArray, RngPurpose } from "../../../models/base/random.ts";
 import { POWER_STATE } from "../../energy/ledger.ts";
 import type { Address } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";

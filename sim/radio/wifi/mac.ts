@@ -3,8 +3,8 @@
  * Simplification: a busy channel causes a new back-off, whereas the standard resumes the remaining one.
  */
 
-import type { RngKeyArray } from "../../base/random.ts";
-import { uniformBelow } from "../../base/random.ts";
+import type { RngKeyArray } from "../../../models/base/random.ts";
+import { uniformBelow } from "../../../models/base/random.ts";
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { WirelessChannel } from "../../net/air/wireless-channel.ts";

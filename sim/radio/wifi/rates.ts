@@ -1,5 +1,5 @@
 /** Wi-Fi data rates, each with its physical layer. */
-import { exp, fromDecibel, ln, toDecibel } from "../../base/maths.ts";
+import { exp, fromDecibel, ln, toDecibel } from "../../../models/base/maths.ts";
 import type { SpreadLayer } from "../../net/air/physical-layer.ts";
 import { SuccessTable } from "../../net/air/success-table.ts";
 import { ACKNOWLEDGEMENT_BYTES, dsssUs, ht20Us, LONGEST_BYTES } from "./standard.ts";

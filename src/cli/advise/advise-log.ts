@@ -4,7 +4,7 @@ import * as Prompt from "effect/cli/Prompt";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
 import { printable } from "../../../reports/terminal-text.ts";
-import type { PriorityColumn } from "../../files/log/text-columns.ts";
+import type { PriorityColumn } from "../../input/log/text-columns.ts";
 import type { Assumption } from "../../library/advise/assumptions.ts";
 import { hasTextSensor, type LogDraft, reconcileWithLog } from "../../library/advise/log-draft.ts";
 import { saveAdvice } from "../../library/advise/advice-file.ts";

@@ -1,5 +1,5 @@
 /** Applies an alarm rule to a time series, the same way for ground truth and estimates. */
-import { RateOfChangeAlarm } from "../../../sim/base/rate-of-change-alarm.ts";
+import { RateOfChangeAlarm } from "../../../models/base/rate-of-change-alarm.ts";
 import type { AudienceSettings } from "../../scenario/resolved.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
 import type { UpdateSeries } from "./estimate-record.ts";

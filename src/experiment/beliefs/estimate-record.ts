@@ -1,6 +1,6 @@
 /** Records which updates each evaluated subscriber received from each node, and derives its estimates. */
 
-import { shortestFloat32Decimal } from "../../../sim/base/reading-precision.ts";
+import { shortestFloat32Decimal } from "../../../models/base/reading-precision.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { NumberColumn } from "../metrics/number-column.ts";
 import type { EvaluationInput } from "./evaluation-input.ts";

@@ -1,6 +1,6 @@
 /** Chart data: one subscriber's estimates of selected nodes, with the ground truth. */
 
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { EstimateRecord, UpdateSeries } from "./estimate-record.ts";
 import type { EvaluationInput } from "./evaluation-input.ts";
 import { type EventIntervals, firstAfterWarmup } from "./detection.ts";

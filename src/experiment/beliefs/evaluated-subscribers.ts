@@ -1,5 +1,5 @@
 /** Selects the subscribers to evaluate: all, or a sample that fits the time and memory budget. */
-import { bits32, deriveKey, streamKey } from "../../../sim/base/random.ts";
+import { bits32, deriveKey, streamKey } from "../../../models/base/random.ts";
 import { NOT_A_SUBSCRIBER } from "../build/subscribers.ts";
 
 /**

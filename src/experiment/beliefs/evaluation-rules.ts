@@ -1,6 +1,6 @@
 /** Resolves each node's tolerance and alarm rule from `audience` and `audience.perNode`. */
 
-import { isSymbolic } from "../../../sim/base/symbolic-samples.ts";
+import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
 import { printQuantity } from "../../scenario/quantity.ts";

@@ -1,6 +1,6 @@
 /** Determines which of a node's events a subscriber detected, how late, and how long its estimate stayed stale. */
 
-import { isSymbolic } from "../../../sim/base/symbolic-samples.ts";
+import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
 import type { AlarmIntervals } from "./alarm-intervals.ts";

@@ -10,8 +10,8 @@ import { multiplyTernary, TernaryMatrix } from "../../../models/encoder/kernels/
 import { levelHdc } from "../../../models/encoder/level-hdc.ts";
 import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
 import { MINI_LM, transformerWork } from "../../../models/encoder/text/transformer-cost.ts";
-import { bits32, streamKey } from "../../../sim/base/random.ts";
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { bits32, streamKey } from "../../../models/base/random.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { Work } from "../../../sim/host.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";

@@ -1,6 +1,6 @@
 /** Settings that can reverse a close comparison, listed with every result: value, source of the default, and the protocols favoured. */
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import type { Parameter } from "../../../sim/base/parameters.ts";
+import type { Parameter } from "../../../models/base/parameters.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import { type DecisiveSetting, FEWER_FRAMES, type RawRadioSettings } from "../../../sim/radio/radio-model.ts";
 import { scenarioDescription } from "../../scenario/description.ts";

@@ -1,5 +1,5 @@
 /** Checks that an encoder's range covers the sensor readings; samples beyond either end all encode alike. */
-import { roundForText } from "../../../sim/base/reading-precision.ts";
+import { roundForText } from "../../../models/base/reading-precision.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { SetupError } from "./setup-error.ts";
 

@@ -1,9 +1,9 @@
 /** Fault injection: expands a scenario's `faults` into timed events. Their targets and times are drawn before the run. */
 import type { Position } from "../../../models/placement/placement.ts";
-import type { RngKey } from "../../../sim/base/random.ts";
-import { deriveKey, streamKey, uniform } from "../../../sim/base/random.ts";
-import { exponentialFromUniform } from "../../../sim/base/maths.ts";
-import { isSymbolic } from "../../../sim/base/symbolic-samples.ts";
+import type { RngKey } from "../../../models/base/random.ts";
+import { deriveKey, streamKey, uniform } from "../../../models/base/random.ts";
+import { exponentialFromUniform } from "../../../models/base/maths.ts";
+import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { FreeSettings } from "../../scenario/description.ts";

@@ -6,7 +6,7 @@ import type { Position } from "../../../models/placement/placement.ts";
 import { topologyCatalogue } from "../../../models/topology/catalogue.ts";
 import { unreachableName } from "../../../models/topology/graph.ts";
 import type { Graph, MeasuredGraph } from "../../../models/topology/topology.ts";
-import { setupStream } from "../../../sim/base/random.ts";
+import { setupStream } from "../../../models/base/random.ts";
 import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
 import { PACKET_HEADER_BYTES } from "../../../sim/net/ethernet-overhead.ts";
 import type { MediumSpec } from "../../../sim/radio/medium-factory.ts";

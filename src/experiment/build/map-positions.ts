@@ -2,7 +2,7 @@
 import { readNodePositions } from "../../../models/placement/file-placement.ts";
 import type { Position } from "../../../models/placement/placement.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
-import { hasPositions } from "../../files/site/position-table.ts";
+import { hasPositions } from "../../../models/data/site/position-table.ts";
 import { withSetupErrors } from "./setup-error.ts";
 
 /** The settings that may name a file with positions. */

@@ -1,6 +1,6 @@
 /** Checks before the run whether a protocol's messages fit a slow radio, and how often they can be sent. */
 
-import { S_PER_MIN, US_PER_S } from "../../../sim/base/units.ts";
+import { S_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import { adaptWorldToProtocol } from "../../../sim/protocol-world-spec.ts";

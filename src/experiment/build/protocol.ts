@@ -1,9 +1,9 @@
 /** Builds a protocol from its settings for a built network. */
 
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
-import type { Encoder } from "../../../sim/base/encoder.ts";
-import { isSymbolic } from "../../../sim/base/symbolic-samples.ts";
-import type { TextTable } from "../../../sim/base/text-table.ts";
+import type { Encoder } from "../../../models/base/encoder.ts";
+import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
+import type { TextTable } from "../../../models/base/text-table.ts";
 import type { Work } from "../../../sim/host.ts";
 import type { InferenceWorkload, SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";

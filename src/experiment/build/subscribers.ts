@@ -1,5 +1,5 @@
 /** Selects a scenario's subscribers (`audience`), the same for every protocol. */
-import { bits32, deriveKey, type RngKey, streamKey } from "../../../sim/base/random.ts";
+import { bits32, deriveKey, type RngKey, streamKey } from "../../../models/base/random.ts";
 
 /** `sink`: the gateways; `all`: every node; a number: that many nodes, drawn by the seed. */
 export type SubscriberChoice = "sink" | "all" | number;

@@ -4,7 +4,7 @@ import type { EncoderContext } from "../../../models/encoder/encoder-model.ts";
 import type { Position } from "../../../models/placement/placement.ts";
 import { DTLS, TLS } from "../../../models/security/security-overhead.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
-import { streamKey } from "../../../sim/base/random.ts";
+import { streamKey } from "../../../models/base/random.ts";
 import { countDatagramFrames } from "../../../sim/net/fragment-count.ts";
 import { computeSegmentSizes, tcpWriteCost } from "../../../sim/net/tcp/segment-sizes.ts";
 import type { ProtocolContext } from "../../../sim/protocol/mesh/protocol-model.ts";

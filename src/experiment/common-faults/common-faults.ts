@@ -1,5 +1,5 @@
 /** The common faults: gateway outage, jamming and relay loss, injected at drawn times. */
-import { streamKey, uniform } from "../../../sim/base/random.ts";
+import { streamKey, uniform } from "../../../models/base/random.ts";
 
 export type FaultName = "gateway" | "jam" | "relay";
 

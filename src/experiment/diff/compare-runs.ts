@@ -5,10 +5,10 @@
  * difference.
  */
 
-import { deriveKey, RngKeyArray } from "../../../sim/base/random.ts";
-import { NameIndex } from "../../../sim/base/name-index.ts";
-import type { SampleSymbols } from "../../../sim/base/symbolic-samples.ts";
-import { formatSampleValue, isSymbolic } from "../../../sim/base/symbolic-samples.ts";
+import { deriveKey, RngKeyArray } from "../../../models/base/random.ts";
+import { NameIndex } from "../../../models/base/name-index.ts";
+import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
+import { formatSampleValue, isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { Digest } from "../../../sim/digest.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";

@@ -1,6 +1,6 @@
 /** Formats observables as text, dissecting frames by layer where possible. */
 
-import { quotedText } from "../../../sim/base/text-table.ts";
+import { quotedText } from "../../../models/base/text-table.ts";
 import { parseFragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { decompressWithoutAddresses, SixlowpanError } from "../../../sim/net/sixlowpan/iphc.ts";
 import { decodeSegmentUnchecked, FLAG, TcpError } from "../../../sim/net/tcp/segment.ts";

@@ -4,7 +4,7 @@
  * [PROTOCOL, … :] recovers within TIME [in SHARE of worlds]
  */
 
-import { US_PER_DAY, US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
 import type { InvalidValue } from "../../scenario/value-error.ts";
 import { describeValue, didYouMean, excerpt, formatAlternatives } from "../../scenario/value-error.ts";
 import { unitsOf } from "../../scenario/units.ts";

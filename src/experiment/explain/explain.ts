@@ -1,6 +1,6 @@
 /** Explains a run: lists its worst incidents, or traces one event or node. */
 
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { IntervalFault, WorldFault } from "../../../sim/faults/fault.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
 import { World } from "../../../sim/world.ts";

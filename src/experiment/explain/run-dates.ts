@@ -1,8 +1,8 @@
 /** Phrases simulation times as dates of the replayed log or the scenario, or else as time since the start. */
 import type { LogMapping } from "../../../models/sensor/sensor.ts";
-import { US_PER_MS, US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { parseZoneOffsets } from "../../files/table/timestamp.ts";
+import { parseZoneOffsets } from "../../../models/data/table/timestamp.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { LogTime, TimeFormatter } from "./time-format.ts";

@@ -1,6 +1,6 @@
 /** Records the trace, estimates and send decisions needed to explain a run. */
 
-import { isSymbolic } from "../../../sim/base/symbolic-samples.ts";
+import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { applySensorFaults } from "../../../sim/faults/sensor-faults.ts";
 import type { Comparing, Comparison } from "../../../sim/protocol/mesh/change-comparison.ts";
 import { Trace } from "../../../sim/trace/trace.ts";

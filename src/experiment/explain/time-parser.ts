@@ -1,5 +1,5 @@
 /** Parses user-supplied times: simulation times, or dates of the replayed log. */
-import { US_PER_MS, US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 import type { LogTime } from "./time-format.ts";
 import { parseClockUs } from "./time-format.ts";
 

@@ -1,5 +1,5 @@
 /** Checks the invariants of a run (messages, energy, duty cycle, memory, recovery) without affecting it. */
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { PowerState } from "../../../sim/energy/ledger.ts";
 import { nodeCurrents, POWER_STATE, transmitCurrentA } from "../../../sim/energy/ledger.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";

@@ -1,5 +1,5 @@
 /** The protocol-independent invariants and their violations, as plain data stored with results. */
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 
 /** Description of each invariant. */
 export const INVARIANTS = {

@@ -4,7 +4,7 @@
  * because files may be ordered. The published error below 1e-5 holds for a space and a rotated copy of it.
  */
 import { EigenvalueDecomposition, Matrix } from "ml-matrix";
-import { type RngKey, streamKey, uniform } from "../../../sim/base/random.ts";
+import { type RngKey, streamKey, uniform } from "../../../models/base/random.ts";
 import type { PointSet } from "../../../sim/protocol/resonance/alignment/procrustes.ts";
 import {
   type Alignment,

@@ -1,5 +1,5 @@
 /** Error rates of a semantic filter on text pairs, from the distances of their embeddings. */
-import { exp, ln } from "../../../sim/base/maths.ts";
+import { exp, ln } from "../../../models/base/maths.ts";
 import { meanOf } from "../statistics/averages.ts";
 import type { Interval } from "../statistics/confidence-sequence.ts";
 import { wilsonInterval } from "../statistics/wilson-interval.ts";

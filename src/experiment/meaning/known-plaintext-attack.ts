@@ -5,8 +5,8 @@
  * Giannella, H. Kargupta, PKDD 2006).
  */
 import { quantise } from "../../../models/encoder/text/quantise.ts";
-import { deriveKey, normals, streamKey } from "../../../sim/base/random.ts";
-import { vectorAngle } from "../../../sim/base/maths.ts";
+import { deriveKey, normals, streamKey } from "../../../models/base/random.ts";
+import { vectorAngle } from "../../../models/base/maths.ts";
 import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/rotation.ts";
 import { wilsonInterval } from "../statistics/wilson-interval.ts";
 import { type EmbeddingSpace, shuffleByKey, toUnitVector } from "./embedding-alignment.ts";

@@ -1,5 +1,5 @@
 /** Records the ground-truth error of each node's embedding alignment. */
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { Fact } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { computeQuantiles } from "./number-column.ts";

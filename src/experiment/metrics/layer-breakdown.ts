@@ -1,5 +1,5 @@
 /** Attributes the bytes and airtime of frames to protocol layers. */
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import { FRAGN_BYTES, fragmentHeaderBytes } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { hasIphcDispatch, headerLengths, SixlowpanError } from "../../../sim/net/sixlowpan/iphc.ts";
 import type { ByLayer } from "./metric-types.ts";

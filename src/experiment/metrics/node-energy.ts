@@ -1,5 +1,5 @@
 /** Energy drawn by a node, by hardware state. */
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import { POWER_STATE, type PowerState } from "../../../sim/energy/ledger.ts";
 import type { World } from "../../../sim/world.ts";
 import type { Consumption, LifetimeInput } from "./battery-lifetime.ts";

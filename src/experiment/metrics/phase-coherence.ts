@@ -1,5 +1,5 @@
 /** Measures the phase coherence of the nodes' oscillators against simulation time. */
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { phaseCoherence, wrapPhase, wrapPhaseDifference } from "../../../sim/protocol/resonance/por/phase-math.ts";
 

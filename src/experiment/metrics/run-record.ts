@@ -3,7 +3,7 @@
  * warm-up are excluded.
  */
 
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { Fact } from "../../../sim/host.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Processors } from "../../../sim/node/processor.ts";

@@ -1,6 +1,6 @@
 /** Warnings about one protocol, found during its run. */
 import { DEFAULT_CLEARNESS_NOTE } from "../../../models/solar/panel.ts";
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import { onlyDuplicatesFrames } from "../../../sim/faults/duplicate-monitor.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import type { World } from "../../../sim/world.ts";

@@ -1,6 +1,6 @@
 /** Measures set-up overhead: handshake and anchor frames, and the outcome of alignments and joins. */
 
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { Fact, Protocol } from "../../../sim/host.ts";
 import { parseFragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { headerLengths, SixlowpanError } from "../../../sim/net/sixlowpan/iphc.ts";

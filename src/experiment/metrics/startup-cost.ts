@@ -1,5 +1,5 @@
 /** Measures the start-up: from the start of the run until 95 % of the nodes are aligned and phase-locked. */
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { Fact } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";

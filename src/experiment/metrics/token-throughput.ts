@@ -1,5 +1,5 @@
 /** Measures the token rate and response time of language models. */
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { Fact } from "../../../sim/host.ts";
 import type { InferenceWorkload } from "../../../sim/protocol/mesh/protocol-model.ts";
 import { NumberColumn } from "./number-column.ts";

@@ -1,7 +1,7 @@
 /** Simulates a published cluster with the `inference` protocol. */
 import { defineComputer } from "../../../models/board/computer/computer.ts";
 import { localNetworks } from "../../../models/link/local-networks.ts";
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import { inference } from "../../../sim/protocol/resonance/inference/inference.ts";

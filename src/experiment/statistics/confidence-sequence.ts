@@ -4,7 +4,7 @@
  * chance (`npm run check:errors`). No distribution-free interval exists for the mean (R. Bahadur, L. Savage, Annals of Mathematical
  * Statistics 1956), but the sign sequence gives one for the median. An interval here is the hull of both.
  */
-import { pow } from "../../../sim/base/maths.ts";
+import { pow } from "../../../models/base/maths.ts";
 import { bisectFirst } from "./bisect.ts";
 import { tFactor } from "./t-sequence.ts";
 

@@ -1,5 +1,5 @@
 /** Detects outlier seeds, which may dominate a total, and bounds the frequency of unobserved ones. */
-import { pow } from "../../../sim/base/maths.ts";
+import { pow } from "../../../models/base/maths.ts";
 import { medianOf } from "./averages.ts";
 
 /** Modified z-score from which a value is an outlier (B. Iglewicz, D. Hoaglin, "How to Detect and Handle Outliers", 1993). */

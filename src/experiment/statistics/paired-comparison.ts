@@ -1,5 +1,5 @@
 /** Paired comparison of two protocols' costs, by log ratios over the same seeds. */
-import { exp, ln } from "../../../sim/base/maths.ts";
+import { exp, ln } from "../../../models/base/maths.ts";
 import { bisectFirst } from "./bisect.ts";
 import type { Interval } from "./confidence-sequence.ts";
 import { anytimeValidInterval, requiredMajority, summarizeSample } from "./confidence-sequence.ts";

@@ -4,7 +4,7 @@
  * reaches 1/α with probability at most α (J. Ville, 1939; H. Robbins, 1970). The bounds contain every proportion for which it is below
  * that.
  */
-import { exp, ln } from "../../../sim/base/maths.ts";
+import { exp, ln } from "../../../models/base/maths.ts";
 import type { Interval } from "./confidence-sequence.ts";
 
 /** The rest of the prior is uniform. Our choice: 32 successes in a row then show 90 % at α = 5 %; a uniform prior alone needs 69. */

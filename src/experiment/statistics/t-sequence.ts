@@ -12,7 +12,7 @@
  * 1939). The interval holds every m for which the values minus m stay below that; solved for m it is the mean ± the factor
  * below × the standard deviation (divided by n).
  */
-import { pow } from "../../../sim/base/maths.ts";
+import { pow } from "../../../models/base/maths.ts";
 
 /**
  * c², the only free parameter, fixed for all studies. Effects of about two standard deviations (1/c = 2.2) are detected soonest. Between 5

@@ -1,6 +1,6 @@
 /** Builds a run's result tables, one protocol at a time. */
-import { formatSampleValue } from "../../../sim/base/symbolic-samples.ts";
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { formatSampleValue } from "../../../models/base/symbolic-samples.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Evaluation } from "../beliefs/evaluation-result.ts";

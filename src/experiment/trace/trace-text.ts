@@ -1,7 +1,7 @@
 /** Formats trace rows as sentences. */
 
-import { quotedText } from "../../../sim/base/text-table.ts";
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { quotedText } from "../../../models/base/text-table.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import { isFaultRow } from "../../../sim/faults/fault-events.ts";
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";

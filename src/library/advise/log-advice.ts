@@ -1,7 +1,7 @@
 /** Public API implementation of advice on a log. */
 import { join } from "node:path";
 import type { StudyAdvice } from "../../../reports/study/advice.ts";
-import { DATE_ORDERS, type LogHints } from "../../files/log/log-hints.ts";
+import { DATE_ORDERS, type LogHints } from "../../input/log/log-hints.ts";
 import { ScenarioError } from "../load-scenario.ts";
 import { readMeshFile } from "../mesh/mesh-summary.ts";
 import type { SweepProgress } from "../sweep/progress.ts";

@@ -4,7 +4,7 @@ import type { StudyAdvice } from "../../../reports/study/advice.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import { isModulePath } from "../../../sim/protocol/own/custom-kind.ts";
 import { codeIdentity } from "../../bundle/code-identity.ts";
-import type { LogHints } from "../../files/log/log-hints.ts";
+import type { LogHints } from "../../input/log/log-hints.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { draftScenario } from "../draft/draft-scenario.ts";
 import { openLog } from "../open-log.ts";

@@ -1,7 +1,7 @@
 /** A scenario drafted from a log, with the statistics needed to check the user's options against it. */
 import { parse } from "yaml";
 import { printable } from "../../../reports/terminal-text.ts";
-import type { LogError } from "../../files/log/log-error.ts";
+import type { LogError } from "../../input/log/log-error.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import { alarmUnitError, type ParsedAlarm, textLogAlarmError } from "../draft/alarm-option.ts";

@@ -1,6 +1,6 @@
 import { count, formatCoarseDuration } from "../../../reports/number-format.ts";
 import { joinList } from "../../../reports/protocols/metric-text.ts";
-import type { TextTable } from "../../../sim/base/text-table.ts";
+import type { TextTable } from "../../../models/base/text-table.ts";
 import type { BuiltWorld } from "../../experiment/build/world.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";

@@ -1,6 +1,6 @@
 /** Generates the editable scenario file that `resonance cluster` simulates. */
 import { stringify } from "yaml";
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { ResolvedModel } from "./model-option.ts";
 import type { ClusterNetwork } from "./network-option.ts";
 import { type ClusterQuestion, expectedSpeed, type Machine, type Strategy, type StrategyPart } from "./strategies.ts";

@@ -1,6 +1,6 @@
 /** Analytical speed estimate for a split model. It selects what to simulate and for how long, and identifies the bottleneck. */
-import { streamKey } from "../../../sim/base/random.ts";
-import { BITS_PER_BYTE, US_PER_S } from "../../../sim/base/units.ts";
+import { streamKey } from "../../../models/base/random.ts";
+import { BITS_PER_BYTE, US_PER_S } from "../../../models/base/units.ts";
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import type { LanguageModel } from "../../../sim/protocol/resonance/inference/language-model.ts";
 import { createStateSizer, type Format } from "../../../sim/protocol/resonance/inference/state-message-size.ts";

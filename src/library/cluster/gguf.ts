@@ -2,7 +2,7 @@
  * Reads a model's shape and bits per weight from a GGUF header (llama.cpp, Ollama).
  * Source: ggml-org/ggml, docs/gguf.md, version 3 (which differs from 2 only in byte order).
  */
-import { BITS_PER_BYTE } from "../../../sim/base/units.ts";
+import { BITS_PER_BYTE } from "../../../models/base/units.ts";
 import { type FileBytes, ModelFields, ModelFileError, type ModelInfo } from "./model-config.ts";
 
 const VERSIONS = [2, 3];

@@ -1,5 +1,5 @@
 /** Parses `--alarm` (">62 °C", "<5 °C or >30 °C", "10 °C in 15 min") and checks the rule against a log. */
-import { LogError } from "../../files/log/log-error.ts";
+import { LogError } from "../../input/log/log-error.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import { normalizeDecimalCommas } from "./parse-amounts.ts";

@@ -1,5 +1,5 @@
 /** An alarm limit that a log's readings never reach. */
-import { shortList } from "../../files/log/time-column.ts";
+import { shortList } from "../../input/log/time-column.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { NodeRange } from "./draft-scenario.ts";
 import type { ValueRange } from "./suggest-settings.ts";

@@ -1,11 +1,11 @@
 /** Drafts a runnable scenario from a sensor log. */
 import { relative, resolve, sep } from "node:path";
-import { detectLog } from "../../files/log/detect-log.ts";
-import { detectTextLog } from "../../files/log/detect-text-log.ts";
-import type { PriorityColumn } from "../../files/log/text-columns.ts";
-import type { LogHints } from "../../files/log/log-hints.ts";
-import { baseName } from "../../files/recording/windows-file.ts";
-import { type LogText, toLogText } from "../../files/table/sample.ts";
+import { detectLog } from "../../input/log/detect-log.ts";
+import { detectTextLog } from "../../input/log/detect-text-log.ts";
+import type { PriorityColumn } from "../../input/log/text-columns.ts";
+import type { LogHints } from "../../input/log/log-hints.ts";
+import { baseName } from "../../../models/data/recording/windows-file.ts";
+import { type LogText, toLogText } from "../../../models/data/table/sample.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import { alarmUnitError, type ParsedAlarm, textLogAlarmError } from "./alarm-option.ts";
 import { formatLogSummary, summarizeLog } from "./log-summary.ts";

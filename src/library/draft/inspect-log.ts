@@ -3,10 +3,10 @@ import { findGaps, traceWarnings } from "../../../models/sensor/csv/csv-warnings
 import { ABSENT_PERIODS } from "../../../models/sensor/csv/log-sensor.ts";
 import { count } from "../../../reports/number-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
-import { type DetectedLog, detectLog } from "../../files/log/detect-log.ts";
-import { detectTextLog } from "../../files/log/detect-text-log.ts";
-import type { LogHints } from "../../files/log/log-hints.ts";
-import type { LogText } from "../../files/table/sample.ts";
+import { type DetectedLog, detectLog } from "../../input/log/detect-log.ts";
+import { detectTextLog } from "../../input/log/detect-text-log.ts";
+import type { LogHints } from "../../input/log/log-hints.ts";
+import type { LogText } from "../../../models/data/table/sample.ts";
 import {
   formatLogSummary,
   formatLogTime,

@@ -2,9 +2,9 @@
 import { count, duration, formatCountWithNoun, formatRoundedDuration } from "../../../reports/number-format.ts";
 import { capital } from "../../../reports/protocols/metric-text.ts";
 import { printable } from "../../../reports/terminal-text.ts";
-import type { DetectedLog } from "../../files/log/detect-log.ts";
-import { shortList } from "../../files/log/time-column.ts";
-import { timestampText } from "../../files/table/timestamp.ts";
+import type { DetectedLog } from "../../input/log/detect-log.ts";
+import { shortList } from "../../input/log/time-column.ts";
+import { timestampText } from "../../../models/data/table/timestamp.ts";
 import { findValueRange } from "./suggest-settings.ts";
 
 export interface LogReading {

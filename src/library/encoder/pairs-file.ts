@@ -2,12 +2,12 @@
 
 import { count } from "../../../reports/number-format.ts";
 import { hasDifferentMeaning, hasSameMeaning, SCORE_MAX, type TextPair } from "../../experiment/meaning/text-pair.ts";
-import { rejectUnsupportedFormat } from "../../files/log/unsupported-formats.ts";
-import { LogError, quotedCells } from "../../files/log/log-error.ts";
-import { baseName } from "../../files/recording/windows-file.ts";
-import { SEPARATORS } from "../../files/table/format.ts";
-import { isGap, parseDecimal } from "../../files/table/number.ts";
-import { forEachRecord, type Separator, splitCells } from "../../files/table/records.ts";
+import { rejectUnsupportedFormat } from "../../input/log/unsupported-formats.ts";
+import { LogError, quotedCells } from "../../input/log/log-error.ts";
+import { baseName } from "../../../models/data/recording/windows-file.ts";
+import { SEPARATORS } from "../../../models/data/table/format.ts";
+import { isGap, parseDecimal } from "../../../models/data/table/number.ts";
+import { forEachRecord, type Separator, splitCells } from "../../../models/data/table/records.ts";
 import { openLog } from "../open-log.ts";
 
 /** Accepted column names, in lower case. */

@@ -2,8 +2,8 @@
 import { type NetworkConnectivity, networkConnectivity } from "../../experiment/build/connectivity.ts";
 import { SetupError } from "../../experiment/build/setup-error.ts";
 import { buildWorld } from "../../experiment/build/world.ts";
-import type { ParsedMesh } from "../../files/mesh/parse-mesh.ts";
-import type { MeshNode } from "../../files/site/mesh.ts";
+import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
+import type { MeshNode } from "../../../models/data/site/mesh.ts";
 import { SaidError } from "../advise/advice-options.ts";
 import { requireOpened, ScenarioError } from "../load-scenario.ts";
 import { openScenarioText, setupProblem } from "../scenario-file.ts";

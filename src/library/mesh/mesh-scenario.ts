@@ -1,5 +1,5 @@
 /** Drafts a scenario for an existing mesh. Its comments mark the assumptions that mesh files cannot supply. */
-import type { MeshNode } from "../../files/site/mesh.ts";
+import type { MeshNode } from "../../../models/data/site/mesh.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { toSweptValue } from "../../scenario/sweep/format-value.ts";

@@ -2,9 +2,9 @@
 import { hopDistances, largestComponent } from "../../../models/topology/graph.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
 import { count } from "../../../reports/number-format.ts";
-import type { ParsedMesh } from "../../files/mesh/parse-mesh.ts";
-import { baseName } from "../../files/recording/windows-file.ts";
-import type { Mesh, MeshRole } from "../../files/site/mesh.ts";
+import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
+import { baseName } from "../../../models/data/recording/windows-file.ts";
+import type { Mesh, MeshRole } from "../../../models/data/site/mesh.ts";
 import { openLog } from "../open-log.ts";
 import { parseMeshFile } from "./parse-mesh.ts";
 

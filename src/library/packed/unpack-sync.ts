@@ -2,10 +2,10 @@
 import { createHash } from "node:crypto";
 import { existsSync, statSync } from "node:fs";
 import { bundledOrSource } from "../../bundle/bundled.mjs";
-import { LogError } from "../../files/log/log-error.ts";
-import { packedKind, SIGNATURE_BYTES } from "../../files/packed/signatures.ts";
-import { baseName } from "../../files/recording/windows-file.ts";
-import type { LogText } from "../../files/table/sample.ts";
+import { LogError } from "../../input/log/log-error.ts";
+import { packedKind, SIGNATURE_BYTES } from "../../input/packed/signatures.ts";
+import { baseName } from "../../../models/data/recording/windows-file.ts";
+import type { LogText } from "../../../models/data/table/sample.ts";
 import { decodeText } from "../file-text.ts";
 import { chunkedText, fileBytesAt, hashFile, LONGEST_TEXT } from "../text-file.ts";
 import { callBlocking } from "../blocking-call.ts";

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { createGunzip } from "node:zlib";
 import type { Compressors } from "hyparquet";
-import { LogError } from "../../files/log/log-error.ts";
-import { unpackFile } from "../../files/packed/unpack.ts";
+import { LogError } from "../../input/log/log-error.ts";
+import { unpackFile } from "../../input/packed/unpack.ts";
 import { serveBlockingCall } from "../blocking-call.ts";
 
 export interface UnpackJob {

@@ -1,6 +1,6 @@
 /** Tests whether the published convergence rule distinguishes related from unrelated pairs of vectors. */
-import { setupStream } from "../../../sim/base/random.ts";
-import { normalFromUniforms } from "../../../sim/base/maths.ts";
+import { setupStream } from "../../../models/base/random.ts";
+import { normalFromUniforms } from "../../../models/base/maths.ts";
 import { resonate } from "../../../sim/protocol/resonance/por/vector-convergence.ts";
 import { QuestionError } from "../../experiment/explain/explain.ts";
 

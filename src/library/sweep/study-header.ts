@@ -8,7 +8,7 @@ import type { SilencePair } from "../../experiment/sweep/study.ts";
 import { addJsonChecksum, verifyJsonChecksum } from "../../experiment/sweep/checksums.ts";
 import { readWorldInfo } from "../../experiment/sweep/world-facts.ts";
 import { VERSION } from "../../experiment/version.ts";
-import { parseZoneOffsets } from "../../files/table/timestamp.ts";
+import { parseZoneOffsets } from "../../../models/data/table/timestamp.ts";
 import { hasExampleAlarms } from "../../scenario/example-alarms.ts";
 import { findUnspecifiedInputs } from "../../scenario/unspecified.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";

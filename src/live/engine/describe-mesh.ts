@@ -1,5 +1,5 @@
 /** Analyses an uploaded mesh like `resonance advise`, without simulating, and drafts its scenario. */
-import type { ParsedMesh } from "../../files/mesh/parse-mesh.ts";
+import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
 import { analyzeMesh, type MeshAnalysis } from "../../library/mesh/mesh-analysis.ts";
 import { answerTopologyQuestions } from "../../library/mesh/graph-answers.ts";
 import { mergeMeshPositions, parseMeshFile } from "../../library/mesh/parse-mesh.ts";

@@ -9,7 +9,7 @@ import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
 import { countMissed, formatCostRange, formatMissedCi, worstCaseNote } from "../../../reports/protocols/metric-text.ts";
 import { factorGroups } from "../../../reports/study/factor-groups.ts";
 import { describeTestResult } from "../../../reports/verdict/result-text.ts";
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { buildWorld } from "../../experiment/build/world.ts";
 import { formatRoundedDuration } from "../../experiment/explain/time-format.ts";

@@ -1,8 +1,8 @@
 /** Unpacks compressed or archived uploads. */
 import { Gunzip } from "fflate";
 import { compressors } from "hyparquet-compressors";
-import { PartError } from "../../files/packed/select-part.ts";
-import { unpackFile } from "../../files/packed/unpack.ts";
+import { PartError } from "../../input/packed/select-part.ts";
+import { unpackFile } from "../../input/packed/unpack.ts";
 import type { UnpackResult, UploadedArchive } from "../messages.ts";
 import { crc32 } from "./node/zlib.ts";
 

@@ -1,7 +1,7 @@
 /** Handles requests about uploaded logs and meshes: the page's `resonance inspect` and `resonance advise`. */
 import { count, duration } from "../../../reports/number-format.ts";
-import { SettingError } from "../../../sim/base/setting-error.ts";
-import { toLogText } from "../../files/table/sample.ts";
+import { SettingError } from "../../../models/base/setting-error.ts";
+import { toLogText } from "../../../models/data/table/sample.ts";
 import { type AdviceResult, computeAdvice } from "../../library/advise/pipeline.ts";
 import { listAssumptions } from "../../library/advise/assumptions.ts";
 import { parseDraft, reconcileWithLog } from "../../library/advise/log-draft.ts";

@@ -1,5 +1,5 @@
 /** Keys for comparing swept values across units: 10 s equals 10000 ms and is less than 1 min. */
-import type { Dimension } from "../../../sim/base/parameters.ts";
+import type { Dimension } from "../../../models/base/parameters.ts";
 import { parseQuantity } from "../quantity.ts";
 import { UNITS } from "../units.ts";
 import type { SweptValue } from "./axis.ts";

@@ -3,8 +3,8 @@
  * 0.3.
  */
 import * as BigDecimal from "effect/BigDecimal";
-import { log10 } from "../../../sim/base/maths.ts";
-import type { Dimension } from "../../../sim/base/parameters.ts";
+import { log10 } from "../../../models/base/maths.ts";
+import type { Dimension } from "../../../models/base/parameters.ts";
 import type { InvalidValue } from "../value-error.ts";
 import { printQuantity } from "../quantity.ts";
 import { UNITS } from "../units.ts";

@@ -1,5 +1,5 @@
 /** A clock that advances only when stepped, so that callbacks run in a deterministic order. */
-import { US_PER_MS } from "../../../sim/base/units.ts";
+import { US_PER_MS } from "../../../models/base/units.ts";
 import type { Clock, ClockTimer } from "./clock.ts";
 
 const PER_MILLION = 1e6;

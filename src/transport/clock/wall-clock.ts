@@ -1,5 +1,5 @@
 /** The machine's real-time clock. */
-import { US_PER_MS } from "../../../sim/base/units.ts";
+import { US_PER_MS } from "../../../models/base/units.ts";
 import type { Clock, ClockTimer } from "./clock.ts";
 
 /** The limit of setTimeout (signed 32 bits). */

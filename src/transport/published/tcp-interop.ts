@@ -2,8 +2,8 @@
  * Interoperation with the published TCP programs: point events, in the same framing as ours.
  * Source: nick-yudin/resonance-protocol, reference_impl/python/basic/sender.py and receiver.py.
  */
-import { catchExpected } from "../../../sim/base/codec-errors.ts";
-import { MS_PER_S } from "../../../sim/base/units.ts";
+import { catchExpected } from "../../../models/base/codec-errors.ts";
+import { MS_PER_S } from "../../../models/base/units.ts";
 import { EventError } from "../../../sim/protocol/mesh/event-error.ts";
 import { decodePointEvent, encodePointEvent } from "../../../sim/protocol/resonance/point-event.ts";
 import { decodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";

@@ -2,7 +2,7 @@
  * Interoperation with the published UDP programs: one V-Frame per datagram, without an envelope.
  * Source: ryssroad/resonant.layer-chan.tun, python/send_think.py, python/recv_think.py and specs/capability_handshake.md.
  */
-import { catchExpected } from "../../../sim/base/codec-errors.ts";
+import { catchExpected } from "../../../models/base/codec-errors.ts";
 import type { Capabilities, Refusal } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
 import { formatSpace, negotiate, spaceMismatch } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
 import {

@@ -5,7 +5,7 @@
 
 import type { AddressInfo, Server, Socket } from "node:net";
 import { connect, createServer } from "node:net";
-import { catchExpected } from "../../../sim/base/codec-errors.ts";
+import { catchExpected } from "../../../models/base/codec-errors.ts";
 import type { Address } from "../../../sim/host.ts";
 import { EventError } from "../../../sim/protocol/mesh/event-error.ts";
 import { decodeEvent, encodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";

@@ -3,7 +3,7 @@
 import type { Socket } from "node:dgram";
 import { createSocket } from "node:dgram";
 import { isIPv6 } from "node:net";
-import { catchExpected } from "../../../sim/base/codec-errors.ts";
+import { catchExpected } from "../../../models/base/codec-errors.ts";
 import type { Address } from "../../../sim/host.ts";
 import { decodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";

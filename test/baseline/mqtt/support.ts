@@ -1,5 +1,5 @@
 /** A client node and the gateway joined by a pipe that keeps order and can be cut. */
-import type { Values } from "../../../sim/base/parameters.ts";
+import type { Values } from "../../../models/base/parameters.ts";
 import type { Protocol, SampleBlock } from "../../../sim/host.ts";
 import { mqtt, mqttDeadband } from "../../../sim/protocol/baseline/mqtt/catalogue.ts";
 import type { MqttClientNode, MqttGatewayNode } from "../../../sim/protocol/baseline/mqtt/build-protocol.ts";

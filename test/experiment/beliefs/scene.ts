@@ -1,7 +1,7 @@
 /** Small scenes written by hand: one sensor, what it really read, and what each member heard of it when. */
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
-import { TextTable } from "../../../sim/base/text-table.ts";
+import { TextTable } from "../../../models/base/text-table.ts";
 import type { SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { EstimateRecord } from "../../../src/experiment/beliefs/estimate-record.ts";

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { periodicTimes } from "../../../models/sensor/periodic-times.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
-import { TextTable } from "../../../sim/base/text-table.ts";
+import { TextTable } from "../../../models/base/text-table.ts";
 import { splicedSeries } from "../../../src/experiment/checkpoint/fork.ts";
 
 const DURATION_US = 1000;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { normals, streamKey } from "../../../sim/base/random.ts";
+import { normals, streamKey } from "../../../models/base/random.ts";
 import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/rotation.ts";
 import { alignSpaces, type EmbeddingSpace } from "../../../src/experiment/meaning/embedding-alignment.ts";
 

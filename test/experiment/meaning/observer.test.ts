@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { normals, streamKey } from "../../../sim/base/random.ts";
+import { normals, streamKey } from "../../../models/base/random.ts";
 import { measureRotationLeakage } from "../../../src/experiment/meaning/known-plaintext-attack.ts";
 
 const DIMENSIONS = 64;

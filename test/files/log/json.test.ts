@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { forEachRecord } from "../../../src/files/table/records.ts";
+import { forEachRecord } from "../../../models/data/table/records.ts";
 import { lines, READINGS, understood } from "./support.ts";
 
 const object = (r: (typeof READINGS)[number]) => ({ time: `${r.iso}Z`, temp: r.value, "a{b": 'x}"' });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { SettingError } from "../../../sim/base/setting-error.ts";
+import { SettingError } from "../../../models/base/setting-error.ts";
 import { formatLogSummary } from "../../../src/library/draft/log-summary.ts";
 import { lines, understood } from "./support.ts";
 

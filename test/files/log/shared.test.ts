@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { LogError } from "../../../src/files/log/log-error.ts";
-import { detectLog } from "../../../src/files/log/detect-log.ts";
+import { LogError } from "../../../src/input/log/log-error.ts";
+import { detectLog } from "../../../src/input/log/detect-log.ts";
 import { summarizeLog } from "../../../src/library/draft/log-summary.ts";
 import { openLog } from "../../../src/library/open-log.ts";
 

@@ -1,6 +1,6 @@
 /** Sensors that say one of two things. */
 import { describe, expect, it } from "vitest";
-import { readRows } from "../../../src/files/recording/rows.ts";
+import { readRows } from "../../../models/data/recording/rows.ts";
 import { lines, understood } from "./support.ts";
 
 const isOpen = (r) => r.i % 4 === 1;

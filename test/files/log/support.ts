@@ -1,8 +1,8 @@
 /** Short ways to understand logs in tests. */
 
-import { detectLog } from "../../../src/files/log/detect-log.ts";
-import type { LogHints } from "../../../src/files/log/log-hints.ts";
-import { toLogText } from "../../../src/files/table/sample.ts";
+import { detectLog } from "../../../src/input/log/detect-log.ts";
+import type { LogHints } from "../../../src/input/log/log-hints.ts";
+import { toLogText } from "../../../models/data/table/sample.ts";
 import { type LogSummary, summarizeLog } from "../../../src/library/draft/log-summary.ts";
 
 export function understood(text: string, wishes: LogHints = {}): LogSummary {

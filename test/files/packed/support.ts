@@ -2,7 +2,7 @@
 import { createGunzip } from "node:zlib";
 import { gzipSync, strToU8, zipSync } from "fflate";
 import type { Compressors } from "hyparquet";
-import { unpackFile } from "../../../src/files/packed/unpack.ts";
+import { unpackFile } from "../../../src/input/packed/unpack.ts";
 
 type Cell = string | number | Date;
 

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { compressors } from "hyparquet-compressors";
 import { parquetWriteBuffer } from "hyparquet-writer";
 import { describe, expect, it } from "vitest";
-import { splitCells } from "../../../src/files/table/records.ts";
+import { splitCells } from "../../../models/data/table/records.ts";
 import { archive, gzip, textIn, workbook } from "./support.ts";
 
 const LOG = "time,temp\n2026-03-14T13:00:00Z,21.4\n2026-03-14T13:10:00Z,21.6\n2026-03-14T13:20:00Z,21.9\n";

@@ -1,6 +1,6 @@
 /** Elapsed time that begins again, as after a restart of the logger. */
 import { describe, expect, it } from "vitest";
-import { joinRestarts } from "../../../src/files/recording/recording.ts";
+import { joinRestarts } from "../../../models/data/recording/recording.ts";
 import { understood } from "../log/support.ts";
 
 const times = (...runs) => runs.flatMap((length) => Array.from({ length }, (_, i) => i * 60));

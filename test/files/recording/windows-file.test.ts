@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { streamKey } from "../../../sim/base/random.ts";
-import { SettingError } from "../../../sim/base/setting-error.ts";
-import { readWindows } from "../../../src/files/recording/windows-file.ts";
+import { streamKey } from "../../../models/base/random.ts";
+import { SettingError } from "../../../models/base/setting-error.ts";
+import { readWindows } from "../../../models/data/recording/windows-file.ts";
 import { csvSensor, MINUTE, minutely } from "../../models/sensor/support.ts";
 import { samplesOf } from "../../support/laws/sensor.ts";
 

@@ -1,8 +1,8 @@
 /** Tables of meshes in the spellings of spreadsheets and tools mean the same. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { neighbourTable } from "../../../src/files/site/neighbour-table.ts";
-import { parsePositions } from "../../../src/files/site/position-table.ts";
+import { neighbourTable } from "../../../models/data/site/neighbour-table.ts";
+import { parsePositions } from "../../../models/data/site/position-table.ts";
 
 /** Names that are no numbers, gaps or words of headings. */
 const name = fc

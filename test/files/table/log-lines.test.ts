@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { detectLog, logLineReader } from "../../../src/files/table/log-lines.ts";
+import { detectLog, logLineReader } from "../../../models/data/table/log-lines.ts";
 
 const cellsOf = (line: string) => logLineReader()(line);
 

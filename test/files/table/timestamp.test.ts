@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { parseDecimal } from "../../../src/files/table/number.ts";
-import { daysFromCivil, parseTimestampUs, timestampText } from "../../../src/files/table/timestamp.ts";
+import { parseDecimal } from "../../../models/data/table/number.ts";
+import { daysFromCivil, parseTimestampUs, timestampText } from "../../../models/data/table/timestamp.ts";
 
 const SECOND = 1_000_000;
 const read = (text: string) => parseTimestampUs(text, false);

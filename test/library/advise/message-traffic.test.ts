@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { TextTable } from "../../../sim/base/text-table.ts";
+import { TextTable } from "../../../models/base/text-table.ts";
 import { filterLog, isCodable, trafficLines } from "../../../src/library/advise/text-question.ts";
 
 const HOUR = 3600e6;

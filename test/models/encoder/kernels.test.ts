@@ -5,7 +5,7 @@ import { multiplyTernary, TernaryMatrix } from "../../../models/encoder/kernels/
 import { levelHdc } from "../../../models/encoder/level-hdc.ts";
 import { oracleLabel } from "../../../models/encoder/oracle-label.ts";
 import { transformerWork } from "../../../models/encoder/text/transformer-cost.ts";
-import { streamKey } from "../../../sim/base/random.ts";
+import { streamKey } from "../../../models/base/random.ts";
 import { Meter, metered } from "../../support/metered.ts";
 
 const trit = fc.constantFrom(-1, 0, 1);

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { placements } from "../../../models/placement/placements.ts";
 import { distanceM, type Placement } from "../../../models/placement/placement.ts";
-import { setupStream } from "../../../sim/base/random.ts";
+import { setupStream } from "../../../models/base/random.ts";
 
 function context(count: number, gateways = 1, seed = "s") {
   return { count, gateways, random: setupStream(seed, "placement") };

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { neighbourTable } from "../../../src/files/site/neighbour-table.ts";
+import { neighbourTable } from "../../../models/data/site/neighbour-table.ts";
 import { townLinks } from "../../support/town-links.ts";
 
 const shipped = readFileSync(new URL("../../../scenarios/data/town-links.csv", import.meta.url), "utf8");

@@ -1,5 +1,5 @@
 /** Anchors in two spaces, for tests. */
-import { normals, streamKey } from "../../../sim/base/random.ts";
+import { normals, streamKey } from "../../../models/base/random.ts";
 import { anchor } from "../../../sim/protocol/resonance/alignment/embedding-space.ts";
 import type { PointSet } from "../../../sim/protocol/resonance/alignment/procrustes.ts";
 import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/rotation.ts";

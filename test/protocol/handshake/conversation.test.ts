@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { streamKey, uniform } from "../../../sim/base/random.ts";
+import { streamKey, uniform } from "../../../models/base/random.ts";
 import type { Agreement } from "../../../sim/protocol/resonance/handshake/agreement.ts";
 import { HandshakeResponder } from "../../../sim/protocol/resonance/handshake/responder.ts";
 import { Conversation, defaultResponder } from "./conversation.ts";

@@ -1,5 +1,5 @@
 /** Two machines, the second one the gateway, and a channel between them that a test may spoil. */
-import type { Values } from "../../../sim/base/parameters.ts";
+import type { Values } from "../../../models/base/parameters.ts";
 import type { PlainData, Protocol, ProtocolNode } from "../../../sim/host.ts";
 import { latentStream } from "../../../sim/protocol/resonance/latent/latent-stream.ts";
 import { FakeHost } from "../../support/fake-host.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { streamKey, uniform } from "../../../sim/base/random.ts";
-import { normalFromUniforms, vectorAngle } from "../../../sim/base/maths.ts";
+import { streamKey, uniform } from "../../../models/base/random.ts";
+import { normalFromUniforms, vectorAngle } from "../../../models/base/maths.ts";
 import { phaseCoherence, wrapPhase, wrapPhaseDifference } from "../../../sim/protocol/resonance/por/phase-math.ts";
 import { kuramotoShift, meanShift, pulseShift, REFRACTORY } from "../../../sim/protocol/resonance/por/phase-lock.ts";
 

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { levelHdc } from "../../../models/encoder/level-hdc.ts";
-import { streamKey } from "../../../sim/base/random.ts";
+import { streamKey } from "../../../models/base/random.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import { DuplicateFilter } from "../../../sim/net/duplicate-filter.ts";
 import { cachePacket } from "../../../sim/net/packet-cache.ts";

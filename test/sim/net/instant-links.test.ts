@@ -4,7 +4,7 @@ import { selectProcessor } from "../../../models/accelerator/processor.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import { createGilbertElliott } from "../../../models/link/gilbert-elliott.ts";
-import { deriveKey, RngKeyArray, streamKey } from "../../../sim/base/random.ts";
+import { deriveKey, RngKeyArray, streamKey } from "../../../models/base/random.ts";
 import { EnergyLedger } from "../../../sim/energy/ledger.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
 import type { LinkLayer } from "../../../sim/net/link-layer.ts";

@@ -1,7 +1,7 @@
 /** What must hold in every small world of radios, whatever protocol runs in it. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { streamKey } from "../../../sim/base/random.ts";
+import { streamKey } from "../../../models/base/random.ts";
 import { POWER_STATE, POWER_STATE_COUNT, type PowerState } from "../../../sim/energy/ledger.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";

@@ -1,7 +1,7 @@
 /** A switched network by itself, for tests: what it tells of messages that machines hand to it. */
 import { selectProcessor } from "../../../models/accelerator/processor.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { deriveKey, RngKeyArray, streamKey } from "../../../sim/base/random.ts";
+import { deriveKey, RngKeyArray, streamKey } from "../../../models/base/random.ts";
 import { EnergyLedger } from "../../../sim/energy/ledger.ts";
 import type { WorldFault } from "../../../sim/faults/fault.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { deriveKey, RngKeyArray, streamKey } from "../../../sim/base/random.ts";
+import { deriveKey, RngKeyArray, streamKey } from "../../../models/base/random.ts";
 import { NodeRng } from "../../../sim/node/node-rng.ts";
 
 const NODES = 3;

@@ -1,6 +1,6 @@
 /** Bit errors of IEEE 802.15.4 radios in noise. */
 
-import { exp, fromDecibel } from "../../../sim/base/maths.ts";
+import { exp, fromDecibel } from "../../../models/base/maths.ts";
 import { layer, logBitSuccess } from "../../../sim/radio/ieee802154/phy.ts";
 import { bitsOnAir, MAC_OVERHEAD_BYTES } from "../../../sim/radio/ieee802154/standard.ts";
 import type { PublishedModel } from "../published.ts";

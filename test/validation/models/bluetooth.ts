@@ -1,6 +1,6 @@
 /** Bluetooth LE: what beacons draw, and how late and how surely a mesh delivers. */
 
-import { S_PER_DAY, US_PER_MS } from "../../../sim/base/units.ts";
+import { S_PER_DAY, US_PER_MS } from "../../../models/base/units.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { World } from "../../../sim/world.ts";
 import { cited, once, type PublishedModel, type PublishedRow } from "../published.ts";

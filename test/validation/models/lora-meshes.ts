@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { toDecibel } from "../../../sim/base/maths.ts";
+import { toDecibel } from "../../../models/base/maths.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { decodePacket } from "../../../sim/protocol/baseline/meshtastic/packet.ts";

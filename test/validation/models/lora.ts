@@ -1,7 +1,7 @@
 /** LoRa radios: what collisions leave of their frames. */
 
-import { exponentialFromUniform } from "../../../sim/base/maths.ts";
-import { US_PER_S } from "../../../sim/base/units.ts";
+import { exponentialFromUniform } from "../../../models/base/maths.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { airtimeUs } from "../../../sim/radio/lora/airtime.ts";

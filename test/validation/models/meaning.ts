@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
-import { streamKey } from "../../../sim/base/random.ts";
+import { streamKey } from "../../../models/base/random.ts";
 import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/rotation.ts";
 import { alignSpaces } from "../../../src/experiment/meaning/embedding-alignment.ts";
 import type { EncodersResult } from "../../../src/experiment/meaning/encoder-results.ts";

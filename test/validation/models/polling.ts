@@ -1,5 +1,5 @@
 /** What a sleeping node with an nRF52840 draws. */
-import { S_PER_MIN } from "../../../sim/base/units.ts";
+import { S_PER_MIN } from "../../../models/base/units.ts";
 import { cited, once, type PublishedModel, type PublishedRow } from "../published.ts";
 import { simulated } from "../simulated.ts";
 

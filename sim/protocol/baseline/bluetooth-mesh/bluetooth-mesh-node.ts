@@ -3,7 +3,7 @@
  * Source: zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/net.c.
  */
 
-import { MS_PER_S } from "../../../base/units.ts";
+import { MS_PER_S } from "../../../../models/base/units.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../../host.ts";
 import type { Comparison } from "../../mesh/change-comparison.ts";
 import { BaseNode } from "../../mesh/base-node.ts";

@@ -1,5 +1,5 @@
 /** Bluetooth mesh protocol definition and settings: managed flooding over advertisements. */
-import { describe, setting, type Values } from "../../../base/parameters.ts";
+import { describe, setting, type Values } from "../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext } from "../../mesh/protocol-model.ts";

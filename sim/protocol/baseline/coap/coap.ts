@@ -1,7 +1,7 @@
 /** CoAP protocol definition and settings: nodes are servers, and the gateway observes their readings. */
 
-import type { Values } from "../../../base/parameters.ts";
-import { describe } from "../../../base/parameters.ts";
+import type { Values } from "../../../../models/base/parameters.ts";
+import { describe } from "../../../../models/base/parameters.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import type { ProtocolContext, SignOfLife } from "../../mesh/protocol-model.ts";

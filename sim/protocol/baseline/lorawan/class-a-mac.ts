@@ -2,7 +2,7 @@
  * The LoRaWAN class A MAC of a device. It sends and retransmits one uplink at a time, and can receive only in the two windows after each
  * transmission.
  */
-import type { LorawanHost, LorawanRadio } from "../../../base/lorawan-radio.ts";
+import type { LorawanHost, LorawanRadio } from "../../mesh/lorawan-radio.ts";
 import type { PlainData } from "../../../host.ts";
 import type { DataFrame } from "./frame.ts";
 import { encodeFrame, FCNT_MODULUS } from "./frame.ts";

@@ -2,7 +2,7 @@
  * Over-the-air activation (OTAA) on a device. It retries by its stack's strategy (`join-strategies.ts`) until accepted or out of airtime
  * budget, and after that whenever it has data to send.
  */
-import type { LorawanHost } from "../../../base/lorawan-radio.ts";
+import type { LorawanHost } from "../../mesh/lorawan-radio.ts";
 import type { PlainData } from "../../../host.ts";
 import type { DeviceStackName } from "./join-strategies.ts";
 import { deviceStacks, drawDataRate } from "./join-strategies.ts";

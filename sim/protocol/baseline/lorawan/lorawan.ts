@@ -1,5 +1,5 @@
 /** LoRaWAN protocol definition: end devices, gateways, and a network server with an MQTT broker behind it. */
-import type { LorawanHost } from "../../../base/lorawan-radio.ts";
+import type { LorawanHost } from "../../mesh/lorawan-radio.ts";
 import type { Address, PlainData, Protocol, SampleBlock } from "../../../host.ts";
 import type { Comparison } from "../../mesh/change-comparison.ts";
 import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/counters.ts";

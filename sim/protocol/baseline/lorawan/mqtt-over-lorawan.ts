@@ -1,7 +1,7 @@
 /**
  * MQTT scenarios on LoRa radios. TCP does not fit there, so nodes use LoRaWAN and the network server publishes their uplinks to the broker.
  */
-import type { Parameters, Values } from "../../../base/parameters.ts";
+import type { Parameters, Values } from "../../../../models/base/parameters.ts";
 import { type ProtocolContext, type ProtocolModel, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import type { MqttValues } from "../mqtt/settings.ts";
 import { lorawan } from "./lorawan.ts";

@@ -2,8 +2,8 @@
  * The LoRaWAN network server: deduplicates uplinks, publishes them to the MQTT broker, and answers through the gateway with the best SNR.
  * Each gateway runs a replica. All replicas see all receptions and reach the same decisions, and each acts only for its own gateway.
  */
-import { isSameBytes } from "../../../base/bytes.ts";
-import type { LorawanHost, LorawanRadio } from "../../../base/lorawan-radio.ts";
+import { isSameBytes } from "../../../../models/base/bytes.ts";
+import type { LorawanHost, LorawanRadio } from "../../mesh/lorawan-radio.ts";
 import type { Address, PlainData } from "../../../host.ts";
 import { recoverTimestamp } from "../reading-timestamps.ts";
 import { decodeReadings } from "../payload.ts";

@@ -1,7 +1,7 @@
 /** LoRaWAN settings and network configuration. Settings shared with MQTT have the same meaning. */
 
-import type { Values } from "../../../base/parameters.ts";
-import { describe } from "../../../base/parameters.ts";
+import type { Values } from "../../../../models/base/parameters.ts";
+import { describe } from "../../../../models/base/parameters.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
 import type { NumericIds } from "../numeric-ids.ts";
 import type { SampleReporterSettings } from "../sample-reporter.ts";

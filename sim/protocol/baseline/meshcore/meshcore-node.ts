@@ -3,7 +3,7 @@
  * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), src/Mesh.cpp and examples/simple_repeater/MyMesh.cpp.
  */
 
-import { MS_PER_S, US_PER_S } from "../../../base/units.ts";
+import { MS_PER_S, US_PER_S } from "../../../../models/base/units.ts";
 import type { Host, PlainData, SampleBlock, SendOutcome } from "../../../host.ts";
 import type { Comparison } from "../../mesh/change-comparison.ts";
 import { BaseNode } from "../../mesh/base-node.ts";

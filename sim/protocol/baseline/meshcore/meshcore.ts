@@ -1,5 +1,5 @@
 /** MeshCore protocol definition and settings: a LoRa mesh in which only repeaters forward. */
-import { describe, type Values } from "../../../base/parameters.ts";
+import { describe, type Values } from "../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";

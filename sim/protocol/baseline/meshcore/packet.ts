@@ -11,7 +11,7 @@
  * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), docs/packet_format.md, src/Packet.cpp and src/MeshCore.h.
  */
 
-import { hashName } from "../../../base/name-index.ts";
+import { hashName } from "../../../../models/base/name-index.ts";
 import { EventError } from "../../mesh/event-error.ts";
 import { DecodeCache } from "../../mesh/decode-cache.ts";
 

@@ -1,5 +1,5 @@
 /** Meshtastic background traffic: node info, position, device metrics and users' texts. */
-import { describe, setting, type Values } from "../../../base/parameters.ts";
+import { describe, setting, type Values } from "../../../../models/base/parameters.ts";
 import type { Host, PlainData } from "../../../host.ts";
 import { exponentialGap, PeriodicTimer } from "../periodic-timer.ts";
 import { PAYLOAD_BYTES_MAX, PORT } from "./packet.ts";

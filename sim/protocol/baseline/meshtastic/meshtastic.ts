@@ -1,5 +1,5 @@
 /** Meshtastic protocol definition and settings: a LoRa mesh with managed flooding. */
-import { describe, type Values } from "../../../base/parameters.ts";
+import { describe, type Values } from "../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";

@@ -1,7 +1,7 @@
 /** MQTT-SN protocol definition and settings: MQTT for sensors, over UDP. */
 
-import type { Values } from "../../../base/parameters.ts";
-import { describe } from "../../../base/parameters.ts";
+import type { Values } from "../../../../models/base/parameters.ts";
+import { describe } from "../../../../models/base/parameters.ts";
 import type { Address, Host, PlainData, Protocol } from "../../../host.ts";
 import type { Comparison } from "../../mesh/change-comparison.ts";
 import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/counters.ts";

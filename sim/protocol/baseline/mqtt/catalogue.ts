@@ -1,6 +1,6 @@
 /** Protocol definitions for `mqtt` and `mqtt-deadband`, with their notes for the user. */
 
-import { describe } from "../../../base/parameters.ts";
+import { describe } from "../../../../models/base/parameters.ts";
 import type { Facts } from "../../mesh/counters.ts";
 import { FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../mesh/counters.ts";
 import type { ProtocolContext } from "../../mesh/protocol-model.ts";

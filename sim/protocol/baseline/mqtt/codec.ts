@@ -5,8 +5,8 @@
 
 import type { Packet } from "mqtt-packet";
 import { generate, parser } from "mqtt-packet";
-import { arenaBytes } from "../../../base/arena.ts";
-import { concatBytes, utf8Bytes } from "../../../base/bytes.ts";
+import { arenaBytes } from "../../../../models/base/arena.ts";
+import { concatBytes, utf8Bytes } from "../../../../models/base/bytes.ts";
 import type { Message, MqttPacket, PublishPacket, Qos } from "./packet.ts";
 import { MqttError, PACKET_LIMIT, PROTOCOL_LEVEL } from "./packet.ts";
 import { isTopicName } from "./topic.ts";

@@ -1,5 +1,5 @@
 /** MQTT 3.1.1 control packets (OASIS Standard "MQTT Version 3.1.1", 2014-10-29, clause 3). User names and passwords are ignored. */
-import { CodedError } from "../../../base/codec-errors.ts";
+import { CodedError } from "../../../../models/base/codec-errors.ts";
 
 /** Quality of service: 0 at most once, 1 at least once, 2 exactly once. */
 export type Qos = 0 | 1 | 2;

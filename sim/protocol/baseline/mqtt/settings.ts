@@ -1,5 +1,5 @@
 /** Scenario settings of the MQTT baseline. */
-import { describe, setting, type Values } from "../../../base/parameters.ts";
+import { describe, setting, type Values } from "../../../../models/base/parameters.ts";
 
 /** Settings that every MQTT variant has. */
 export const MQTT_PARAMETERS = describe({

@@ -1,5 +1,5 @@
 /** Buffering for short socket writes. */
-import { concatBytes } from "../../../base/bytes.ts";
+import { concatBytes } from "../../../../models/base/bytes.ts";
 
 const EMPTY = new Uint8Array(0);
 

@@ -1,6 +1,6 @@
 /** State shared by all nodes of a network with embedding-space alignment: anchors, cached solutions and true errors. */
-import { catchExpected } from "../../../base/codec-errors.ts";
-import { setAndReturn } from "../../../base/set-and-return.ts";
+import { catchExpected } from "../../../../models/base/codec-errors.ts";
+import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import type { Host, Work } from "../../../host.ts";
 import type { Capabilities } from "../handshake/capabilities.ts";
 import type { Packing } from "../vector/packing.ts";

@@ -3,10 +3,10 @@
  * gateways share one.
  */
 
-import { deriveKey, normals, type RngKey } from "../../../base/random.ts";
-import type { Encoder } from "../../../base/encoder.ts";
-import { hashName } from "../../../base/name-index.ts";
-import { setAndReturn } from "../../../base/set-and-return.ts";
+import { deriveKey, normals, type RngKey } from "../../../../models/base/random.ts";
+import type { Encoder } from "../../../../models/base/encoder.ts";
+import { hashName } from "../../../../models/base/name-index.ts";
+import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
 import { randomRotation, rotateVector, rotateVectorBack } from "./rotation.ts";
 

@@ -7,7 +7,7 @@
  * without traffic. The cost is flash for one set.
  */
 
-import type { Codeword } from "../../../base/encoder.ts";
+import type { Codeword } from "../../../../models/base/encoder.ts";
 import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
 import { DecodeCache } from "../../mesh/decode-cache.ts";
 import { NodeLayer } from "../node-layer.ts";

@@ -2,7 +2,7 @@
  * Process-wide cache of Procrustes solutions: 1000 anchors of 384 dimensions take a third of a second or more. It is keyed by the content
  * of both anchor sets, so results are unchanged. Each node is still charged the simulated work.
  */
-import { xxh3Hex } from "../../../base/hashes.ts";
+import { xxh3Hex } from "../../../../models/base/hashes.ts";
 import type { PointSet } from "./procrustes.ts";
 import { type Alignment, type ProcrustesOptions, procrustes } from "./procrustes.ts";
 

@@ -8,7 +8,7 @@
  */
 
 import { Matrix, SingularValueDecomposition } from "ml-matrix";
-import { CodedError } from "../../../base/codec-errors.ts";
+import { CodedError } from "../../../../models/base/codec-errors.ts";
 import { rotateVector } from "./rotation.ts";
 
 export type AlignmentErrorCode =

@@ -4,7 +4,7 @@
  * Source: F. Mezzadri, "How to generate random matrices from the classical compact groups", Notices of the AMS 54(5), 2007.
  */
 import { Matrix, QrDecomposition } from "ml-matrix";
-import { normals, type RngKey } from "../../../base/random.ts";
+import { normals, type RngKey } from "../../../../models/base/random.ts";
 
 /** The rotation derived from a key, row-major. */
 export function randomRotation(key: RngKey, dimensions: number): Float64Array {

@@ -1,5 +1,5 @@
 /** State codec for gateway alignment: sensors send vectors in their own spaces, and the gateway rotates them into its own. */
-import type { Codeword, Encoder } from "../../../base/encoder.ts";
+import type { Codeword, Encoder } from "../../../../models/base/encoder.ts";
 import type { Host } from "../../../host.ts";
 import type { SemanticEvent } from "../semantic-event.ts";
 import type { DecodedState, StateCodec } from "../state-codec.ts";

@@ -1,6 +1,6 @@
 /** V-Frames of gateway alignment sessions: Sync frames for control, and Think frames on dedicated streams for anchors. */
 
-import { catchExpected } from "../../../base/codec-errors.ts";
+import { catchExpected } from "../../../../models/base/codec-errors.ts";
 import type { HandshakeDocument } from "../handshake/messages.ts";
 import { HandshakeError, readHandshake } from "../handshake/messages.ts";
 import { STREAM } from "../stream-ids.ts";

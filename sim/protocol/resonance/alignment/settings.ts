@@ -1,6 +1,6 @@
 /** Settings, validation and node factory for Resonance's embedding-space alignment. */
-import { deriveKey, streamKey } from "../../../base/random.ts";
-import { describe, type Values } from "../../../base/parameters.ts";
+import { deriveKey, streamKey } from "../../../../models/base/random.ts";
+import { describe, type Values } from "../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { type Facts, OVERFLOW_COUNTER } from "../../mesh/counters.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";

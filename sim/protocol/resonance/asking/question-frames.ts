@@ -2,7 +2,7 @@
  * Questions and answers as V-Frames in datagrams. A question is one or more Ask frames, whose sequence number counts the frames remaining.
  * The answer is a Think frame on the same stream.
  */
-import { catchExpected } from "../../../base/codec-errors.ts";
+import { catchExpected } from "../../../../models/base/codec-errors.ts";
 import type { Address } from "../../../host.ts";
 import { decodeFrame } from "../vframe/decode.ts";
 import { encodeFrame } from "../vframe/encode.ts";

@@ -1,8 +1,8 @@
 /** The `asking` protocol definition: nodes send free-text questions, which the gateway answers or routes to specialists. */
 
-import type { Values } from "../../../base/parameters.ts";
-import { describe } from "../../../base/parameters.ts";
-import type { TrainingExample } from "../../../base/text-table.ts";
+import type { Values } from "../../../../models/base/parameters.ts";
+import { describe } from "../../../../models/base/parameters.ts";
+import type { TrainingExample } from "../../../../models/base/text-table.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode, SampleBlock } from "../../../host.ts";
 import type { Facts } from "../../mesh/counters.ts";
 import { FORWARDING_COUNTERS } from "../../mesh/counters.ts";

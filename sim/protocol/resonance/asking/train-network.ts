@@ -1,7 +1,7 @@
 /** Trains the models of a question-answering network and builds its query routing, by vector or by keyword. */
-import type { Encoder } from "../../../base/encoder.ts";
-import { catchExpected } from "../../../base/codec-errors.ts";
-import type { TextTable, TrainingExample } from "../../../base/text-table.ts";
+import type { Encoder } from "../../../../models/base/encoder.ts";
+import { catchExpected } from "../../../../models/base/codec-errors.ts";
+import type { TextTable, TrainingExample } from "../../../../models/base/text-table.ts";
 import type { Work } from "../../../host.ts";
 import type { Packing } from "../vector/packing.ts";
 import { VectorError } from "../vector/packing.ts";

@@ -1,6 +1,6 @@
 /** Configuration shared by an inference cluster: the model, its partition and message sizes. */
 
-import { streamKey } from "../../../base/random.ts";
+import { streamKey } from "../../../../models/base/random.ts";
 import type { Machine, MachineSpeed } from "../../mesh/machine.ts";
 import type { ProtocolContext } from "../../mesh/protocol-model.ts";
 import { ProtocolSettingError } from "../../mesh/protocol-model.ts";

@@ -1,6 +1,6 @@
 /** Cost model of a language model: bytes read, memory used and arithmetic per token. */
 
-import { pow } from "../../../base/maths.ts";
+import { pow } from "../../../../models/base/maths.ts";
 
 /** A transformer: attention and feed-forward layers, then an output matrix. */
 export interface ModelShape {

@@ -1,5 +1,5 @@
 /** Partitions a model's layers among the machines of a pipeline. */
-import { US_PER_S } from "../../../base/units.ts";
+import { US_PER_S } from "../../../../models/base/units.ts";
 import type { Machine, MachineSpeed } from "../../mesh/machine.ts";
 import { kvCacheBytes, type LanguageModel, layerCost, outputCost } from "./language-model.ts";
 

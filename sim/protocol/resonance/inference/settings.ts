@@ -1,5 +1,5 @@
 /** Settings of `inference`: model, machines, partition and transfer format. */
-import { describe, type Values } from "../../../base/parameters.ts";
+import { describe, type Values } from "../../../../models/base/parameters.ts";
 import { PRECISIONS } from "../latent/quantisation.ts";
 import { languageModels } from "./model-catalogue.ts";
 import { FORMATS } from "./state-message-size.ts";

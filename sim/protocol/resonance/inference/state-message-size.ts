@@ -1,5 +1,5 @@
 /** Size of messages with hidden states, by precision and format. */
-import { normals, type RngKey } from "../../../base/random.ts";
+import { normals, type RngKey } from "../../../../models/base/random.ts";
 import { i8Scale, type Precision, quantise } from "../latent/quantisation.ts";
 import { encodeFrame } from "../vframe/encode.ts";
 import { FrameError } from "../vframe/frame-error.ts";

@@ -1,6 +1,6 @@
 /** Hidden states and KV caches: generation, splitting into stream frames, and reassembly. */
-import { concatBytes } from "../../../base/bytes.ts";
-import { bits32, deriveKey, normals, type RngKey } from "../../../base/random.ts";
+import { concatBytes } from "../../../../models/base/bytes.ts";
+import { bits32, deriveKey, normals, type RngKey } from "../../../../models/base/random.ts";
 import { encodeFloat16 } from "../vframe/float16-array.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import type { DecodedFrame } from "../vframe/frame-format.ts";

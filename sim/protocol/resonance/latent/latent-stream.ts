@@ -1,6 +1,6 @@
 /** The `latent-stream` protocol definition: each sample becomes a hidden state, sent as a stream of V-Frames in a session. */
-import { streamKey } from "../../../base/random.ts";
-import { describe, type Values } from "../../../base/parameters.ts";
+import { streamKey } from "../../../../models/base/random.ts";
+import { describe, type Values } from "../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_COUNTER, type Facts, FORWARDING_COUNTERS } from "../../mesh/counters.ts";
 import { resolveRoute } from "../../mesh/forwarding-settings.ts";

@@ -1,5 +1,5 @@
 /** Configuration, encryption and handshake frames shared by both ends of a latent-stream session. */
-import { bits32, deriveKey, type RngKey } from "../../../base/random.ts";
+import { bits32, deriveKey, type RngKey } from "../../../../models/base/random.ts";
 import { type Agreement, sessionSalt } from "../handshake/agreement.ts";
 import type { Capabilities } from "../handshake/capabilities.ts";
 import { encodeFrame } from "../vframe/encode.ts";

@@ -3,7 +3,7 @@
  * holds the sender's cycle count at send time as fraction (u32, in 2⁻³²) and whole cycles (u32), a reply-request flag (u8), and four bytes
  * for the link layer's timestamp.
  */
-import { setAndReturn } from "../../../base/set-and-return.ts";
+import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import { DecodeCache } from "../../mesh/decode-cache.ts";
 import { isAnchorExchange, peekStreamId, STREAM } from "../stream-ids.ts";
 import { decodeFrame } from "../vframe/decode.ts";

@@ -9,7 +9,7 @@
  * guard.
  * The design is ours: the published engine couples a chain in one process and defines no network.
  */
-import { exp, sin, TWO_PI } from "../../../base/maths.ts";
+import { exp, sin, TWO_PI } from "../../../../models/base/maths.ts";
 import type { Host } from "../../../host.ts";
 import { FrameError } from "../vframe/frame-error.ts";
 import type { Beacon, BeaconCodec, BeaconCodecs } from "./beacon.ts";

@@ -1,5 +1,5 @@
 /** Phase arithmetic in cycles: wrapping and the Kuramoto order parameter. */
-import { cos, sin, TWO_PI, vectorAngle } from "../../../base/maths.ts";
+import { cos, sin, TWO_PI, vectorAngle } from "../../../../models/base/maths.ts";
 
 /** Wraps a phase difference into [−½, ½) cycles. */
 export function wrapPhaseDifference(cycles: number): number {

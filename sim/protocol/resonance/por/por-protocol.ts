@@ -1,7 +1,7 @@
 /** Settings of Proof-of-Resonance phase locking, and the stand-alone `por` protocol. */
 
-import type { Values } from "../../../base/parameters.ts";
-import { describe } from "../../../base/parameters.ts";
+import type { Values } from "../../../../models/base/parameters.ts";
+import { describe } from "../../../../models/base/parameters.ts";
 import type { Host, PlainData, Protocol } from "../../../host.ts";
 import type { Facts } from "../../mesh/counters.ts";
 import { FORWARDING_COUNTERS } from "../../mesh/counters.ts";

@@ -1,5 +1,5 @@
 /** The interface of vector packings. The packing is fixed network-wide and not identified on the wire. */
-import { CodedError } from "../../../base/codec-errors.ts";
+import { CodedError } from "../../../../models/base/codec-errors.ts";
 
 export type VectorErrorCode =
   | "wrong-length" // wrong number of bytes or components

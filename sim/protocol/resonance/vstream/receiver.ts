@@ -1,5 +1,5 @@
 /** Stream receiver: reassembles frames that arrive in any order and tracks which are missing. */
-import { concatBytes, isSameBytes } from "../../../base/bytes.ts";
+import { concatBytes, isSameBytes } from "../../../../models/base/bytes.ts";
 import { type DecodeOptions, decodeFrame } from "../vframe/decode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
 import { type JsonObject, tryReadJson } from "../vframe/json-slice.ts";

@@ -1,5 +1,5 @@
 /** Stream sender: emits frames in order and retransmits those that are NACKed. */
-import { md5Hex, xxh3Hex } from "../../../base/hashes.ts";
+import { md5Hex, xxh3Hex } from "../../../../models/base/hashes.ts";
 import type { EncodeOptions } from "../vframe/encode.ts";
 import { encodeFrame } from "../vframe/encode.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";

@@ -1,5 +1,5 @@
 /** Reasons why a stream cannot be sent or received. */
-import { CodedError } from "../../../base/codec-errors.ts";
+import { CodedError } from "../../../../models/base/codec-errors.ts";
 
 export type StreamErrorCode =
   | "too-long" // exceeds the receiver's limits or the sequence number space

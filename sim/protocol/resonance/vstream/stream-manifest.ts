@@ -1,5 +1,5 @@
 /** A stream's length and hashes as announced by HEAD and TAIL, and the checks of received frames against them. */
-import { md5Hex, xxh3Hex } from "../../../base/hashes.ts";
+import { md5Hex, xxh3Hex } from "../../../../models/base/hashes.ts";
 import type { Head, StreamControl, Tail } from "./control-frames.ts";
 import { StreamError } from "./stream-error.ts";
 

@@ -1,5 +1,5 @@
 /** Published runs of exo-explore/exo: pipeline and tensor parallelism on Apple computers. */
-import { MS_PER_S } from "../../../../sim/base/units.ts";
+import { MS_PER_S } from "../../../../models/base/units.ts";
 import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/model-catalogue.ts";
 import type { PublishedRun } from "../cluster.ts";

@@ -1,5 +1,5 @@
 /** Published runs of ggml-org/llama.cpp with RPC: layers are spread over computers that work in turn. */
-import { MS_PER_S } from "../../../../sim/base/units.ts";
+import { MS_PER_S } from "../../../../models/base/units.ts";
 import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/model-catalogue.ts";
 import type { PublishedRun } from "../cluster.ts";

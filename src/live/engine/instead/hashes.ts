@@ -1,4 +1,4 @@
-/** Browser replacement for `sim/base/hashes.ts`: the content security policy forbids WebAssembly. */
+/** Browser replacement for `models/base/hashes.ts`: the content security policy forbids WebAssembly. */
 import { md5 } from "@noble/hashes/legacy.js";
 import { bytesToHex, concatBytes } from "@noble/hashes/utils.js";
 import { xxh3 } from "./xxh3.ts";

@@ -1,5 +1,5 @@
 /** Helpers that build the steps of what-if settings from round values. */
-import type { Parameter } from "../../../../sim/base/parameters.ts";
+import type { Parameter } from "../../../../models/base/parameters.ts";
 import type { FoundSetting } from "../../../experiment/build/find-setting.ts";
 import { findSetting } from "../../../experiment/build/find-setting.ts";
 import { shellQuote } from "../../../library/command.ts";

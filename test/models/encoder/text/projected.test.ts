@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { LetterGrams } from "../../../../models/encoder/text/letter-grams.ts";
 import { ProjectedEncoder } from "../../../../models/encoder/text/random-projection.ts";
 import { quantise } from "../../../../models/encoder/text/quantise.ts";
-import { cosineDistance } from "../../../../sim/base/cosine-distance.ts";
+import { cosineDistance } from "../../../../models/base/cosine-distance.ts";
 
 describe("a projection", () => {
   const plain = new LetterGrams(128);

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { streamKey } from "../../../../sim/base/random.ts";
-import { SettingError } from "../../../../sim/base/setting-error.ts";
+import { streamKey } from "../../../../models/base/random.ts";
+import { SettingError } from "../../../../models/base/setting-error.ts";
 import { samplesOf } from "../../../support/laws/sensor.ts";
 import { csvSensor, MINUTE, minutely, SECOND } from "../support.ts";
 

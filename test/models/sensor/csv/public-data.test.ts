@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { sensors } from "../../../../models/sensor/catalogue.ts";
-import { streamKey } from "../../../../sim/base/random.ts";
+import { streamKey } from "../../../../models/base/random.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
 
 const folder = process.env.RESONANCE_DATA;

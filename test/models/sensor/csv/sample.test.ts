@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { streamKey } from "../../../../sim/base/random.ts";
+import { streamKey } from "../../../../models/base/random.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
 import { machineTemperatureSample } from "../../../support/machine-temperature-sample.ts";
 import { pumpVibrationSample } from "../../../support/pump-vibration-sample.ts";

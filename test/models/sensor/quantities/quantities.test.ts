@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { encoders } from "../../../../models/encoder/catalogue.ts";
 import { sensors } from "../../../../models/sensor/catalogue.ts";
-import { deriveKey, streamKey } from "../../../../sim/base/random.ts";
+import { deriveKey, streamKey } from "../../../../models/base/random.ts";
 import { obeysSensorLaws, samplesOf } from "../../../support/laws/sensor.ts";
 import { HOUR, MINUTE, noFiles } from "../support.ts";
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { sensors } from "../../../../models/sensor/catalogue.ts";
 import { builtInIntents, topics } from "../../../../models/sensor/text/question-sensor.ts";
-import { streamKey, uniform } from "../../../../sim/base/random.ts";
+import { streamKey, uniform } from "../../../../models/base/random.ts";
 import { CentroidClassifier } from "../../../../sim/protocol/resonance/asking/centroid-classifier.ts";
 import { openEncoder } from "../../../../src/library/encoder/open-encoder.ts";
 import { isInstalled } from "../../../support/installed.ts";

@@ -2,7 +2,7 @@
 
 import { logDistance } from "../../../../models/channel/path-loss.ts";
 import { placements } from "../../../../models/placement/placements.ts";
-import { setupStream } from "../../../../sim/base/random.ts";
+import { setupStream } from "../../../../models/base/random.ts";
 import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
 import { RADIO_MODE } from "../../../../sim/net/air/channel-types.ts";
 import { buildRowsFromPositions, type Culling } from "../../../../sim/net/air/rows-from-positions.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { fromDecibel, toDecibel } from "../../../../sim/base/maths.ts";
+import { fromDecibel, toDecibel } from "../../../../models/base/maths.ts";
 import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
 import type { EndedReceptions } from "../../../../sim/net/air/channel-types.ts";
 import { NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { fromDecibel } from "../../../../sim/base/maths.ts";
+import { fromDecibel } from "../../../../models/base/maths.ts";
 import { RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";
 import { buildRows, NOISE_UNITS } from "../../../../sim/net/air/power-rows.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { deriveKeyFrom, uniform } from "../../../../sim/base/random.ts";
+import { deriveKeyFrom, uniform } from "../../../../models/base/random.ts";
 import { allocateEndedReceptions } from "../../../../sim/net/air/channel-types.ts";
 import { FrameErrorModel } from "../../../../sim/net/air/frame-error-model.ts";
 import type { RadioRows } from "../../../../sim/net/air/power-rows.ts";

@@ -5,7 +5,7 @@
 
 import { logDistance } from "../../../../models/channel/path-loss.ts";
 import { placements } from "../../../../models/placement/placements.ts";
-import { deriveKey, RngKeyArray, type RngPurpose, streamKey } from "../../../../sim/base/random.ts";
+import { deriveKey, RngKeyArray, type RngPurpose, streamKey } from "../../../../models/base/random.ts";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
 import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import { buildRowsFromPositions, type Culling } from "../../../../sim/net/air/rows-from-positions.ts";

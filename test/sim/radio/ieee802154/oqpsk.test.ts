@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { exp, fromDecibel, toDecibel } from "../../../../sim/base/maths.ts";
+import { exp, fromDecibel, toDecibel } from "../../../../models/base/maths.ts";
 import { noiseFigureDb, noiseFloorDbm } from "../../../../sim/net/air/physical-layer.ts";
 import { SuccessTable } from "../../../../sim/net/air/success-table.ts";
 import { bitErrorRate, layer, logBitSuccess } from "../../../../sim/radio/ieee802154/phy.ts";

@@ -1,6 +1,6 @@
 import { deepStrictEqual } from "node:assert";
 import { expect, test } from "vitest";
-import { setupStream } from "../../../../sim/base/random.ts";
+import { setupStream } from "../../../../models/base/random.ts";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
 import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import type { ListeningPolicy } from "../../../../sim/radio/ieee802154/wake-schedule.ts";

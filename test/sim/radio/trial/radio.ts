@@ -1,7 +1,7 @@
 /** A made-up radio of the tests: 5.8 GHz, frames of up to 1,500 bytes at 1 Mbit/s, sent at once and never acknowledged. */
 
-import { exp, fromDecibel } from "../../../../sim/base/maths.ts";
-import { describe } from "../../../../sim/base/parameters.ts";
+import { exp, fromDecibel } from "../../../../models/base/maths.ts";
+import { describe } from "../../../../models/base/parameters.ts";
 import { POWER_STATE } from "../../../../sim/energy/ledger.ts";
 import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
 import type { EndedReceptions } from "../../../../sim/net/air/channel-types.ts";

@@ -1,6 +1,6 @@
 /** Claims about V-Frames: their size and speed. */
-import { setupStream } from "../../../../sim/base/random.ts";
-import { normalFromUniforms } from "../../../../sim/base/maths.ts";
+import { setupStream } from "../../../../models/base/random.ts";
+import { normalFromUniforms } from "../../../../models/base/maths.ts";
 import { type EncodeOptions, encodeFrame } from "../../../../sim/protocol/resonance/vframe/encode.ts";
 import { FrameError } from "../../../../sim/protocol/resonance/vframe/frame-error.ts";
 import { think } from "../../../../sim/protocol/resonance/vframe/message.ts";

@@ -1,5 +1,5 @@
 /** Claims about meshes: who is informed, and how fast. */
-import { MS_PER_S } from "../../../../sim/base/units.ts";
+import { MS_PER_S } from "../../../../models/base/units.ts";
 import type { Metrics } from "../../../../src/experiment/result.ts";
 import type { Case, Chapter, Claim } from "../claim.ts";
 import { type Setting, simulation } from "../trials.ts";

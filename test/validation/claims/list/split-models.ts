@@ -1,6 +1,6 @@
 /** Claims about models that are split over several machines, and about the forms in which states travel between them. */
-import { streamKey } from "../../../../sim/base/random.ts";
-import { MS_PER_S } from "../../../../sim/base/units.ts";
+import { streamKey } from "../../../../models/base/random.ts";
+import { MS_PER_S } from "../../../../models/base/units.ts";
 import { createStateSizer, type Format } from "../../../../sim/protocol/resonance/inference/state-message-size.ts";
 import { publishedRuns } from "../../../../src/experiment/published-clusters/published-runs.ts";
 import { simulatedTokensPerS } from "../../../../src/experiment/published-clusters/simulate-cluster.ts";

@@ -1,6 +1,6 @@
 /** What vectors of texts tell others: a gateway with another encoder, and an observer. */
 import { builtInIntents } from "../../../../models/sensor/text/question-sensor.ts";
-import { streamKey } from "../../../../sim/base/random.ts";
+import { streamKey } from "../../../../models/base/random.ts";
 import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/rotation.ts";
 import { alignSpaces, type EmbeddingSpace } from "../../../../src/experiment/meaning/embedding-alignment.ts";
 import { measureRotationLeakage } from "../../../../src/experiment/meaning/known-plaintext-attack.ts";

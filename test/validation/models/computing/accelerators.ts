@@ -1,7 +1,7 @@
 /** How fast circuits for ternary weights compute, and what they take. */
 
 import { workDurationUs } from "../../../../models/accelerator/processor.ts";
-import { BITS_PER_BYTE, US_PER_MS, US_PER_S } from "../../../../sim/base/units.ts";
+import { BITS_PER_BYTE, US_PER_MS, US_PER_S } from "../../../../models/base/units.ts";
 import { cited, once, type PublishedModel, type PublishedRow } from "../../published.ts";
 import { processorNamed, SUPPLY_V } from "./in-catalogue.ts";
 

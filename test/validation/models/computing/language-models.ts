@@ -1,6 +1,6 @@
 /** How fast processors write with language models, whose weights are read once for each token: the roofline's memory side. */
 import { type Processor, workDurationUs } from "../../../../models/accelerator/processor.ts";
-import { BITS_PER_BYTE, US_PER_S } from "../../../../sim/base/units.ts";
+import { BITS_PER_BYTE, US_PER_S } from "../../../../models/base/units.ts";
 import { once, type PublishedModel, type PublishedRow } from "../../published.ts";
 
 /** A language model, and how fast it was measured. */

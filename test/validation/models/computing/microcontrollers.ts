@@ -1,7 +1,7 @@
 /** What small neural networks take on microcontrollers: MLPerf Tiny, the benchmark that measures time and energy alike. */
 
 import { workDurationUs } from "../../../../models/accelerator/processor.ts";
-import { US_PER_S } from "../../../../sim/base/units.ts";
+import { US_PER_S } from "../../../../models/base/units.ts";
 import { cited, once, type PublishedModel, type PublishedRow } from "../../published.ts";
 import { processorNamed, SUPPLY_V } from "./in-catalogue.ts";
 

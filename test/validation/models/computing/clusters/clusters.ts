@@ -1,5 +1,5 @@
 /** Language models on several machines, as others measured them. */
-import { MS_PER_S } from "../../../../../sim/base/units.ts";
+import { MS_PER_S } from "../../../../../models/base/units.ts";
 import { publishedRuns } from "../../../../../src/experiment/published-clusters/published-runs.ts";
 import { simulatedTokensPerS } from "../../../../../src/experiment/published-clusters/simulate-cluster.ts";
 import type { PublishedModel } from "../../../published.ts";

@@ -1,0 +1,86 @@
+/** Collects a message log's distinct texts and the subject of each row. */
+
+import { SettingError } from "../../base/setting-error.ts";
+import { TextTable } from "../../base/text-table.ts";
+import { quoted } from "../table/name-text.ts";
+import { EventColumn } from "./event-column.ts";
+import type { CellReader } from "./rows.ts";
+
+/** With headers, a text of this length fits the IPv6 minimum MTU of 1280 bytes (RFC 8200 §5). */
+export const MAX_TEXT_BYTES = 1000;
+/** Limit on distinct texts per scenario. Our choice: each is encoded before the run, at 10 ms or more with a sentence encoder. */
+export const MAX_TEXTS = 20_000;
+
+const utf8 = new TextEncoder();
+
+/** Collects the texts of a file while its rows are read. */
+export class TextCollector {
+  readonly events: EventColumn;
+  readonly #fileName: string;
+  /** Priorities are available to the sender; incident labels assigned afterwards are not. */
+  readonly #knowsPriority: boolean;
+  readonly #numbers = new Map<string, number>();
+  /** (text, subject) pairs, each packed into one number. */
+  readonly #said = new Set<number>();
+
+  /** @param eventValues see {@link EventColumn} */
+  constructor(fileName: string, eventValues?: readonly string[]) {
+    this.#fileName = fileName;
+    this.events = new EventColumn(eventValues);
+    this.#knowsPriority = eventValues !== undefined;
+  }
+
+  /**
+   * Records a row's text.
+   * @throws SettingError if it is too long or exceeds `MAX_TEXTS`
+   */
+  readonly read: CellReader = (cell, event, line) => {
+    if (cell === "") return Number.NaN;
+    const number = this.#numberOf(cell.toWellFormed(), line);
+    this.#said.add(this.events.take(event, line) * MAX_TEXTS + number);
+    return number;
+  };
+
+  texts(): TextTable {
+    return new TextTable([...this.#numbers.keys()], this.#knowsPriority ? this.#urgent() : undefined);
+  }
+
+  /** Texts that occur at least once with an event priority. */
+  #urgent(): ReadonlySet<number> {
+    return new Set([...this.#said].filter((pair) => pair >= MAX_TEXTS).map((pair) => pair % MAX_TEXTS));
+  }
+
+  readonly meanings = {
+    isAbout: (text: number, subject: number): boolean =>
+      this.#said.has(this.events.originalOf(subject) * MAX_TEXTS + text),
+    nameOf: (subject: number): string => this.events.nameOf(subject),
+  };
+
+  #numberOf(text: string, line: number): number {
+    const known = this.#numbers.get(text);
+    if (known !== undefined) return known;
+    const bytes = utf8.encode(text).length;
+    if (bytes > MAX_TEXT_BYTES) throw tooLongError(text, bytes, line, this.#fileName);
+    if (this.#numbers.size === MAX_TEXTS) throw tooManyError(line, this.#fileName);
+    this.#numbers.set(text, this.#numbers.size);
+    return this.#numbers.size - 1;
+  }
+}
+
+function tooLongError(text: string, bytes: number, line: number, fileName: string): SettingError {
+  return new SettingError({
+    path: "text",
+    found: `a text of ${bytes} bytes on line ${line} of ${fileName}, ${quoted(text)}`,
+    expected: `texts of at most ${MAX_TEXT_BYTES} bytes of UTF-8, which one packet carries`,
+    hint: "Shorten it, or leave out columns that are no messages.",
+  });
+}
+
+function tooManyError(line: number, fileName: string): SettingError {
+  return new SettingError({
+    path: "text",
+    found: `more than ${MAX_TEXTS} distinct texts in ${fileName}, up to line ${line}`,
+    expected: `at most ${MAX_TEXTS}`,
+    hint: "Keep a part of the log, or take numbers and names out that make every message another one.",
+  });
+}

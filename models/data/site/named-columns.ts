@@ -1,0 +1,132 @@
+/** Reads small tables with a header line, as written by spreadsheets and mesh tools. */
+
+import { SettingError } from "../../base/setting-error.ts";
+import { quoted } from "../table/name-text.ts";
+import { forEachRecord, type Separator } from "../table/records.ts";
+
+/** Accepted headings per column, most likely first: lower-case letters and digits, without a bracketed unit. */
+export type ColumnAliases<Column extends string> = { readonly [column in Column]: readonly string[] };
+
+/** A row's cells by column; "" if missing. */
+export interface NamedRow<Column extends string> {
+  /** 1-based line number. */
+  readonly line: number;
+  readonly cells: { readonly [column in Column]: string };
+}
+
+export interface NamedTable<Column extends string> {
+  /** Recognised columns and their headings. */
+  readonly columns: ReadonlyMap<Column, string>;
+  /** Number of header columns, recognised or not. */
+  readonly width: number;
+  readonly rows: readonly NamedRow<Column>[];
+}
+
+const SEPARATORS: readonly Separator[] = [",", ";", "\t", "|"];
+
+/** Lines allowed above the header, such as a title or "sep=;". Our choice. */
+const MAX_PREAMBLE = 30;
+
+interface Header<Column extends string> {
+  readonly separator: Separator;
+  readonly line: number;
+  readonly known: readonly (Column | undefined)[];
+  readonly written: readonly string[];
+}
+
+/**
+ * Reads a table. Lines starting with # are comments.
+ * @returns `undefined` if no header is found
+ * @throws SettingError for unclosed quotes or a duplicate column
+ */
+export function readNamedTable<Column extends string>(
+  text: string,
+  file: string,
+  aliases: ColumnAliases<Column>,
+): NamedTable<Column> | undefined {
+  const content = text.replace(/^\uFEFF/u, "").replace(/^[^\S\r\n]*#.*$/gmu, "");
+  const header = findHeader(content, file, aliases);
+  if (header === undefined) return undefined;
+  const twice = header.known.find((column, i) => column !== undefined && header.known.indexOf(column) !== i);
+  if (twice !== undefined) {
+    const names = header.written.filter((_, i) => header.known[i] === twice).map(quoted);
+    throw new SettingError({
+      path: "path",
+      found: `two columns for the same (${names.join(" and ")}) in ${file}`,
+      expected: "each thing in one column",
+      hint: "remove or rename the one that is not meant",
+    });
+  }
+  const rows: NamedRow<Column>[] = [];
+  forEachRecord([content], header.separator, file, (cells, line) => {
+    if (line <= header.line) return undefined;
+    const found = Object.fromEntries(Object.keys(aliases).map((column) => [column, ""])) as {
+      [column in Column]: string;
+    };
+    header.known.forEach((column, i) => {
+      if (column !== undefined) found[column] = (cells[i] ?? "").trim();
+    });
+    rows.push({ line, cells: found });
+    return undefined;
+  });
+  return {
+    width: header.written.length,
+    columns: new Map(header.known.flatMap((column, i) => (column === undefined ? [] : [[column, header.written[i]!]]))),
+    rows,
+  };
+}
+
+/** Characters searched for the header; a log may be long. */
+const PREFIX_LENGTH = 65_536;
+
+/** Returns a table's columns without reading its rows; empty if it is not a table. */
+export function namedColumns<Column extends string>(
+  text: string,
+  aliases: ColumnAliases<Column>,
+): ReadonlySet<Column | undefined> {
+  const beginning = text.length <= PREFIX_LENGTH ? text : text.slice(0, text.lastIndexOf("\n", PREFIX_LENGTH) + 1);
+  const content = beginning.replace(/^\uFEFF/u, "").replace(/^[^\S\r\n]*#.*$/gmu, "");
+  return new Set(findHeader(content, "", aliases)?.known);
+}
+
+/** Finds the first line that matches the most columns, trying every separator. */
+function findHeader<Column extends string>(
+  text: string,
+  file: string,
+  aliases: ColumnAliases<Column>,
+): Header<Column> | undefined {
+  let best: Header<Column> | undefined;
+  for (const separator of SEPARATORS) {
+    let above = 0;
+    forEachRecord([text], separator, file, (written, line) => {
+      const known = matchColumns(written, aliases);
+      if (count(known) > count(best?.known ?? [])) best = { separator, line, known, written };
+      return ++above <= MAX_PREAMBLE;
+    });
+  }
+  return best;
+}
+
+function matchColumns<Column extends string>(
+  written: readonly string[],
+  aliases: ColumnAliases<Column>,
+): readonly (Column | undefined)[] {
+  const plain = written.map(normalizeName);
+  const columns = (Object.entries(aliases) as [Column, readonly string[]][]).map(([column, meant]) => {
+    // If several aliases occur (a node's number and its name), the earliest alias wins.
+    return [column, meant.find((word) => plain.includes(word))] as const;
+  });
+  return plain.map((name) => columns.find(([, word]) => word === name)?.[0]);
+}
+
+function count(known: readonly unknown[]): number {
+  return known.filter((column) => column !== undefined).length;
+}
+
+/** "Neighbor ID" → "neighborid", "SNR (dB)" → "snr". */
+function normalizeName(name: string): string {
+  return name
+    .toLowerCase()
+    .replace(/[([].*$/u, "")
+    .replace(/[^\p{L}\p{N}]/gu, "");
+}

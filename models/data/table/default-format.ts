@@ -1,0 +1,73 @@
+/** Default format of a table with no format settings: a header line, and each cell parsed independently. */
+import { SettingError } from "../../base/setting-error.ts";
+import { type ColumnNames, columnNames } from "./columns.ts";
+import { SEPARATORS, type SeparatorName, type TableFormat } from "./format.ts";
+import { forEachRecord, type TextChunks } from "./records.ts";
+
+/** Characters searched for the header. */
+const PREFIX_LENGTH = 65_536;
+const CANDIDATES: readonly SeparatorName[] = ["comma", "semicolon", "tab"];
+
+/**
+ * Returns the start of a file, for header detection.
+ * @throws SettingError for an empty or binary file
+ */
+export function readTextPrefix(pieces: TextChunks, fileName: string): string {
+  let beginning = "";
+  for (const piece of pieces) {
+    beginning += piece.slice(0, PREFIX_LENGTH - beginning.length);
+    if (beginning.length >= PREFIX_LENGTH) break;
+  }
+  if (beginning.replace(/^\uFEFF/, "").trim() === "")
+    throw new SettingError({ ...fileError("an empty file", fileName) });
+  if (beginning.includes("\0")) {
+    const hint = "Save it as text in UTF-8, one row a sample.";
+    throw new SettingError({ ...fileError("a file with zero bytes, which is no UTF-8 text", fileName), hint });
+  }
+  return beginning;
+}
+
+/** Uses the first non-empty line as header, with the separator that yields the most requested columns. */
+export function defaultFormat(pieces: TextChunks, fileName: string, columns: ColumnNames): TableFormat {
+  const beginning = readTextPrefix(pieces, fileName);
+  const candidates = CANDIDATES.map((separator) => ({ separator, ...firstRecord(beginning, separator) }));
+  const wanted = [columns.timestamp, columns.value];
+  const fits = ({ names }: { names: readonly string[] }) => wanted.filter((name) => names.includes(name)).length;
+  candidates.sort((a, b) => fits(b) - fits(a) || b.names.length - a.names.length);
+  const { separator, line } = candidates[0]!;
+  return {
+    ...{ separator, names: line, data: line + 1, time: "any", order: "oldest-first" },
+    ...{ decimal: separator === "comma" ? "point" : "comma", grouped: false },
+    ...{
+      fraction: undefined,
+      zone: undefined,
+      unit: undefined,
+      gaps: undefined,
+      states: undefined,
+      metricColumn: undefined,
+      metric: undefined,
+      quality: undefined,
+    },
+  };
+}
+
+function firstRecord(beginning: string, separator: SeparatorName): { names: readonly string[]; line: number } {
+  let first: { names: readonly string[]; line: number } = { names: [], line: 1 };
+  try {
+    forEachRecord([beginning], SEPARATORS[separator], "", (cells, line) => {
+      first = { names: columnNames(cells), line };
+      return false;
+    });
+  } catch {
+    // Unparsable with this separator: no columns.
+  }
+  return first;
+}
+
+function fileError(found: string, fileName: string) {
+  return {
+    path: "file",
+    found: `${found} (${fileName})`,
+    expected: "a CSV file with a header line and at least two rows",
+  };
+}

@@ -1,0 +1,261 @@
+/** Reads JSON as a table: one object per reading, on separate lines, in a list, or after a log line's prefix. */
+import { SettingError } from "../../base/setting-error.ts";
+
+// Readings nested in one JSON object, as sent by web services: {"channel": {…}, "feeds": [{…}, {…}]}.
+
+/** Matches strings, brackets and newlines. A lone quote starts a string that continues in the next chunk. */
+const TOKENS = /"[^"\\]*(?:\\[\s\S][^"\\]*)*"|["{}[\]\n]/g;
+
+/** A list element, the list's key, and the line on which the element ends. */
+export interface ListItem {
+  readonly text: string;
+  readonly list: string;
+  readonly line: number;
+}
+
+/** The open brackets around a list's objects: "{[" for {"feeds": [{…}]}. */
+type Nesting = string;
+
+/**
+ * Finds the outermost list with several objects in the start of a text.
+ * @returns `undefined` if there is none, or if there are several top-level objects (each is then a reading)
+ */
+function findReadingList(beginning: string): Nesting | undefined {
+  if (!/^\uFEFF?[\s[]*\{/.test(beginning)) return undefined;
+  const counts = new Map<Nesting, number>();
+  let nesting = "";
+  for (const [mark] of beginning.matchAll(TOKENS)) {
+    if (mark === '"') break;
+    if (mark === "{") {
+      const isOutermost = !nesting.includes("{");
+      const place = isOutermost ? "" : nesting;
+      const count = (counts.get(place) ?? 0) + 1;
+      if (isOutermost && count > 1) return undefined;
+      counts.set(place, count);
+    }
+    nesting = updateNesting(nesting, mark);
+  }
+  const lists = [...counts].filter(([place, count]) => place.endsWith("[") && count > 1).map(([place]) => place);
+  return lists.reduce<Nesting | undefined>((a, b) => (a === undefined || b.length < a.length ? b : a), undefined);
+}
+
+function updateNesting(nesting: Nesting, mark: string): Nesting {
+  if (mark === "{" || mark === "[") return nesting + mark;
+  return mark === "}" || mark === "]" ? nesting.slice(0, -1) : nesting;
+}
+
+/**
+ * Streams the objects of all lists at the given nesting. A truncated last object is dropped.
+ * @param checkRest called with the text carried over to the next chunk
+ */
+function* listItems(pieces: Iterable<string>, place: Nesting, checkRest: (rest: string) => void): Generator<ListItem> {
+  let [rest, nesting, key, list, line] = ["", "", "", "", 1];
+  for (const piece of pieces) {
+    const text = rest + piece;
+    let safe = { at: 0, around: nesting, line }; // the next chunk rescans from here
+    let start = -1;
+    for (const { 0: mark, index } of text.matchAll(TOKENS)) {
+      if (mark === '"') {
+        if (start < 0) safe = { at: index, around: nesting, line };
+        break;
+      }
+      if (mark === "{" && start < 0 && nesting === place) {
+        start = index;
+        safe = { at: index, around: nesting, line };
+      }
+      if (mark === "\n") line++;
+      if (mark === "[" && start < 0) list = key;
+      if (mark.length > 1 && start < 0) key = mark.slice(1, -1);
+      nesting = updateNesting(nesting, mark);
+      if (start >= 0 && nesting !== place) continue;
+      const end = index + mark.length;
+      if (start >= 0) yield { text: text.slice(start, end), list, line };
+      start = -1;
+      safe = { at: end, around: nesting, line };
+    }
+    ({ around: nesting, line } = safe);
+    rest = text.slice(safe.at);
+    checkRest(rest);
+  }
+}
+
+/** Columns are inferred from the keys in this many leading characters. Our choice. */
+const PREFIX_LENGTH = 200_000;
+const MAX_OBJECT_LENGTH = 1_000_000;
+
+type TakeRecord = (cells: string[], line: number) => boolean | undefined;
+
+/** Column with the key of a reading's list, if one object holds the lists. */
+export const LIST_COLUMN = "list";
+
+interface ParsedObject {
+  /** The words before it on its line. */
+  readonly words: readonly string[];
+  readonly values: ReadonlyMap<string, string>;
+  readonly line: number;
+}
+
+/**
+ * Passes the column names to `take` as line 0, then each object's values and end line, until it returns false. Nested keys are columns too.
+ * If one object holds all readings in lists, their elements are the rows and the last column names the list.
+ * @throws SettingError if an object is too long
+ */
+export function forEachObject(pieces: Iterable<string>, fileName: string, take: TakeRecord): void {
+  let first: ParsedObject[] | undefined = [];
+  let read = 0;
+  let cellsOf = (_: ParsedObject): string[] => [];
+  const complete = entityReader();
+  const begin = (found: readonly ParsedObject[]): boolean => {
+    first = undefined;
+    const columns = inferColumns(found);
+    cellsOf = columns.cellsOf;
+    return take(columns.names, 0) !== false && found.every((one) => take(cellsOf(one), one.line) !== false);
+  };
+  for (const { text, words, list, line } of scanReadings(pieces, fileName)) {
+    const values = flatten(text);
+    if (values === undefined) continue;
+    complete(values);
+    if (list !== undefined) values.set(LIST_COLUMN, list);
+    const found = { words, values, line };
+    read += text.length;
+    if (first === undefined) {
+      if (take(cellsOf(found), line) === false) return;
+    } else {
+      first.push(found);
+      if (read > PREFIX_LENGTH && !begin(first)) return;
+    }
+  }
+  if (first !== undefined && first.length > 0) begin(first);
+}
+
+/** Home Assistant's short histories (`minimal_response`) name the entity in the first of its states only. */
+function entityReader(): (values: Map<string, string>) => void {
+  let entity: string | undefined;
+  return (values) => {
+    const named = values.get(ENTITY);
+    if (named === undefined && entity !== undefined && values.has("state")) values.set(ENTITY, entity);
+    else entity = named;
+  };
+}
+
+const ENTITY = "entity_id";
+
+interface Reading {
+  readonly text: string;
+  readonly words: readonly string[];
+  readonly list?: string;
+  readonly line: number;
+}
+
+function* scanReadings(pieces: Iterable<string>, fileName: string): Generator<Reading> {
+  const rest = pieces[Symbol.iterator]();
+  const beginning: string[] = [];
+  for (let length = 0; length < PREFIX_LENGTH; length += beginning.at(-1)!.length) {
+    const { done, value } = rest.next();
+    if (done) break;
+    beginning.push(value);
+  }
+  const all = chained(beginning, rest);
+  const place: Nesting | undefined = findReadingList(beginning.join("").slice(0, PREFIX_LENGTH));
+  if (place === undefined) yield* scanObjects(all, fileName);
+  else
+    for (const listed of listItems(all, place, (text) => checkLength(text, fileName))) yield { ...listed, words: [] };
+}
+
+function* chained(beginning: readonly string[], rest: Iterator<string>): Generator<string> {
+  yield* beginning;
+  for (let next = rest.next(); !next.done; next = rest.next()) yield next.value;
+}
+
+/** Streams the top-level objects. A truncated last object is dropped. */
+function* scanObjects(pieces: Iterable<string>, fileName: string): Generator<Reading> {
+  const marks = /\\.|["{}\n]/g;
+  let rest = "";
+  let line = 1;
+  for (const piece of pieces) {
+    const text = rest + piece;
+    let depth = 0;
+    let isText = false;
+    let lineStart = 0;
+    let from = 0; // end of the last object, or start of the line
+    let object = { start: 0, from, line };
+    marks.lastIndex = 0;
+    for (let mark = marks.exec(text); mark !== null; mark = marks.exec(text)) {
+      const [sign] = mark;
+      if (sign === "\n") {
+        line++;
+        lineStart = mark.index + 1;
+      } else if (sign === '"') isText = depth > 0 && !isText;
+      else if (isText) continue;
+      else if (sign === "{" && depth++ === 0) object = { start: mark.index, from: Math.max(from, lineStart), line };
+      else if (sign === "}" && depth > 0 && --depth === 0) {
+        from = mark.index + 1;
+        yield { text: text.slice(object.start, from), words: splitWords(text.slice(object.from, object.start)), line };
+      }
+    }
+    // An incomplete object is rescanned with the next chunk, from the start of its line.
+    rest = text.slice(depth > 0 ? object.from : Math.max(from, lineStart));
+    if (depth > 0) line = object.line;
+    checkLength(rest, fileName);
+  }
+}
+
+function splitWords(text: string): readonly string[] {
+  return text.split(/[\s,;|="[\]]+/).filter((word) => word !== "");
+}
+
+/** Flattens JSON to a map from path to text; `undefined` if invalid. */
+function flatten(text: string): Map<string, string> | undefined {
+  const values = new Map<string, string>();
+  const walk = (value: unknown, path: string): void => {
+    const inner = typeof value === "string" && /^\s*\{/.test(value) ? tryParseJson(value) : undefined;
+    if (inner !== undefined) walk(inner, path);
+    else if (typeof value !== "object" || value === null) values.set(path, String(value));
+    else for (const [key, inner] of Object.entries(value)) walk(inner, path === "" ? key : `${path}.${key}`);
+  };
+  // Quotes are doubled inside a quoted CSV cell.
+  const object = tryParseJson(text) ?? (text.includes('""') ? tryParseJson(text.replaceAll('""', '"')) : undefined);
+  if (object === undefined) return undefined;
+  walk(object, "");
+  return values;
+}
+
+/** Parses JSON; `undefined` if invalid. */
+export function tryParseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** A column is named by its last key, or by its full path if that is ambiguous. */
+function inferColumns(found: readonly ParsedObject[]): {
+  readonly names: string[];
+  readonly cellsOf: (one: ParsedObject) => string[];
+} {
+  const paths = [...new Set(found.flatMap(({ values }) => [...values.keys()]))];
+  const lastKey = (path: string) => path.slice(path.lastIndexOf(".") + 1);
+  const counts = new Map<string, number>();
+  for (const path of paths) counts.set(lastKey(path), (counts.get(lastKey(path)) ?? 0) + 1);
+  const words = found.reduce((most, one) => Math.max(most, one.words.length), 0);
+  return {
+    names: [
+      ...Array.from({ length: words }, (_, at) => `column ${at + 1}`),
+      ...paths.map((path) => (counts.get(lastKey(path)) === 1 ? lastKey(path) : path)),
+    ],
+    cellsOf: (one) => [
+      ...Array.from({ length: words }, (_, at) => one.words[at] ?? ""),
+      ...paths.map((path) => one.values.get(path) ?? ""),
+    ],
+  };
+}
+
+function checkLength(rest: string, fileName: string): void {
+  if (rest.length <= MAX_OBJECT_LENGTH) return;
+  throw new SettingError({
+    path: "file",
+    found: `a JSON object of more than ${MAX_OBJECT_LENGTH} characters in ${fileName}`,
+    expected: "one object for each reading",
+  });
+}

@@ -1,0 +1,135 @@
+/** Streaming tokenizer that splits a table's text into lines and cells. */
+import { SettingError } from "../../base/setting-error.ts";
+import { forEachObject } from "./json-records.ts";
+import { LOG_COLUMNS, logLineReader } from "./log-lines.ts";
+
+/** Text in arbitrary chunks, since a file may exceed the longest string. */
+export type TextChunks = Iterable<string>;
+
+/** In characters. */
+export const MAX_LINE_LENGTH = 1_000_000;
+/** Length limit of a multi-line quoted cell; beyond it, the quote counts as unclosed. */
+const MAX_QUOTED = 65_536;
+
+/** Column separator: one character, or " " for any run of spaces and tabs. "{" means JSON objects and "<" means log lines. */
+export type Separator = "," | ";" | "\t" | "|" | " " | "{" | "<";
+
+/**
+ * Calls `take` with the cells and last line number of each non-empty record, until it returns false. Accepts all line endings and RFC 4180
+ * quoting; a quote inside an unquoted cell is literal.
+ * @throws SettingError for an overlong line or an unclosed quote
+ */
+export function forEachRecord(
+  pieces: TextChunks,
+  separator: Separator,
+  fileName: string,
+  take: (cells: string[], line: number) => boolean | undefined,
+): void {
+  if (separator === "{") {
+    forEachObject(pieces, fileName, take);
+    return;
+  }
+  let line = 0;
+  if (separator === "<") {
+    const cellsOf = logLineReader();
+    const takeLogged = (text: string) => ++line > 0 && (text.trim() === "" || take(cellsOf(text), line) !== false);
+    if (take([...LOG_COLUMNS], 0) !== false) forEachLine(pieces, fileName, takeLogged);
+    return;
+  }
+  let open: string | undefined;
+  const takeLine = (text: string): boolean => {
+    line++;
+    if (open === undefined && text.trim() === "") return true;
+    const record: string = open === undefined ? text : `${open}\n${text}`;
+    const cells = splitCells(record, separator);
+    if (cells === undefined && record.length > MAX_QUOTED) throw unclosedError(line, fileName);
+    open = cells === undefined ? record : undefined;
+    return cells === undefined || take(unwrapLine(cells, separator), line) !== false;
+  };
+  if (forEachLine(pieces, fileName, takeLine) && open !== undefined) throw unclosedError(line, fileName);
+}
+
+/** Some programs put quotes around whole lines. */
+function unwrapLine(cells: string[], separator: Separator): string[] {
+  const isWrapped = cells.length === 1 && separator !== " " && cells[0]!.includes(separator);
+  return isWrapped ? (splitCells(cells[0]!, separator) ?? cells) : cells;
+}
+
+/** Splits a line into cells; `undefined` if a quote is still open at its end. */
+export function splitCells(line: string, separator: Separator): string[] | undefined {
+  if (separator === " ") return line.match(/"[^"]*"|\S+/g)?.map(unquote) ?? [];
+  return line.includes('"') ? quotedCells(line, separator) : line.split(separator);
+}
+
+function unquote(cell: string): string {
+  return cell.length > 1 && cell.startsWith('"') && cell.endsWith('"') ? cell.slice(1, -1) : cell;
+}
+
+function quotedCells(line: string, separator: string): string[] | undefined {
+  const cells: string[] = [];
+  for (let at = 0; ; ) {
+    let cell = "";
+    let from = at;
+    while (line[from] === " ") from++;
+    if (line[from] === '"') {
+      for (let isOpen = true; isOpen; ) {
+        const quote = line.indexOf('"', from + 1);
+        if (quote < 0) return undefined;
+        isOpen = line[quote + 1] === '"';
+        cell += line.slice(from + 1, isOpen ? quote + 1 : quote);
+        from = isOpen ? quote + 1 : quote;
+      }
+      from++;
+    }
+    const next = line.indexOf(separator, from);
+    cells.push(cell + line.slice(from, next < 0 ? line.length : next));
+    if (next < 0) return cells;
+    at = next + 1;
+  }
+}
+
+/**
+ * Calls `take` with each line (CRLF, LF or CR endings, also mixed) until it returns false.
+ * @returns whether all lines were taken
+ */
+function forEachLine(pieces: TextChunks, fileName: string, take: (line: string) => boolean): boolean {
+  let rest = "";
+  let end = "";
+  let isFirst = true;
+  for (const piece of pieces) {
+    const text = rest + (isFirst ? piece.replace(/^\uFEFF/, "") : piece);
+    isFirst = false;
+    if (end === "") end = text.includes("\n") ? "\n" : text.includes("\r") ? "\r" : "";
+    let at = 0;
+    for (let next = end === "" ? -1 : text.indexOf(end); next >= 0; next = text.indexOf(end, at)) {
+      if (next - at > MAX_LINE_LENGTH) throw tooLongError(fileName);
+      const line = text.slice(at, next);
+      at = next + 1;
+      if (!(line.includes("\r") ? splitAtReturns(line).every(take) : take(line))) return false;
+    }
+    rest = text.slice(at);
+    if (rest.length > MAX_LINE_LENGTH) throw tooLongError(fileName);
+  }
+  return rest === "" || splitAtReturns(rest).every(take);
+}
+
+function splitAtReturns(line: string): readonly string[] {
+  return (line.endsWith("\r") ? line.slice(0, -1) : line).split("\r");
+}
+
+function unclosedError(line: number, fileName: string): SettingError {
+  return new SettingError({
+    path: "file",
+    found: `${fileName} malformed (a quote that is still open on line ${line})`,
+    expected: "cells in quotes that end with a quote",
+    hint: "Remove the quote, or double it where it belongs to the text.",
+  });
+}
+
+function tooLongError(fileName: string): SettingError {
+  return new SettingError({
+    path: "file",
+    found: `a line of more than ${MAX_LINE_LENGTH} characters in ${fileName}`,
+    expected: "a table with one row a line",
+  });
+}

@@ -1,0 +1,265 @@
+/**
+ * Detects the format of a numeric sensor log: columns, separators, number and time formats, offsets. The result is explicit, so the
+ * simulation's reader never guesses.
+ */
+
+import { isGoodQuality } from "../../../models/data/recording/rows.ts";
+import { type ColumnNames, splitNames } from "../../../models/data/table/columns.ts";
+import { readTextPrefix } from "../../../models/data/table/default-format.ts";
+import type { TableFormat } from "../../../models/data/table/format.ts";
+import { unitInName } from "../../../models/data/table/number.ts";
+import type { LogText } from "../../../models/data/table/sample.ts";
+import type { Column, Table } from "../../../models/data/table/table-layout.ts";
+import { findTimedTable } from "./find-table.ts";
+import { rejectUnsupportedFormat } from "./unsupported-formats.ts";
+import { LogError, quotedCells } from "./log-error.ts";
+import { findNodeColumn, findQuantityColumns, findTagColumn } from "./node-column.ts";
+import { type DetectedNumberFormat, detectNumberFormat, hasDecimalComma } from "./number-format.ts";
+import { type ParsedLog, readFullLog } from "./read-full-log.ts";
+import {
+  findBinaryStates,
+  findStateColumn,
+  isNamedReading,
+  mayBeReading,
+  rankValueColumns,
+  resolveMixedColumn,
+  sameQuantityColumns,
+} from "./value-column.ts";
+import { isNewestFirst, parseRowTimes, shortList, type TimeColumn } from "./time-column.ts";
+import type { LogHints } from "./log-hints.ts";
+
+export interface DetectedLog extends ParsedLog {
+  readonly fileName: string;
+  readonly columns: ColumnNames;
+  readonly unit: string | undefined;
+  /** Other columns with readings. */
+  readonly otherValues: readonly string[];
+  /** Columns that may each be a separate sensor, if only one is read. */
+  readonly alikeValues: readonly string[];
+}
+
+/**
+ * Detects a log's format and reads it.
+ * @throws SettingError if it is unreadable or ambiguous
+ */
+export function detectLog(text: LogText, fileName: string, wishes: LogHints = {}): DetectedLog {
+  rejectUnsupportedFormat(text.slice(0, 256), fileName);
+  readTextPrefix(text.pieces(), fileName);
+  const { table: written, time } = findTimedTable(text, fileName, wishes);
+  const sorted = resolveMixedColumn(written.columns, wishes.value, fileName);
+  const table = { ...written, columns: sorted.columns };
+  const context = { wishes, table, fileName };
+  const metric = selectQuantity(context, time);
+  const columns = metric === undefined ? table.columns : filterRows(table.columns, metric.column, metric.name);
+  const own = (column: Column) => columns[column.index]!;
+  const timeColumns = time.columns.map(own);
+  const timesUs = parseRowTimes(columns, time);
+  const taken = metric === undefined ? timeColumns : [...timeColumns, own(metric.column)];
+  const named = selectNodeColumn(columns, taken, timesUs, context);
+  const value = selectValueColumns(columns, named === undefined ? timeColumns : [...timeColumns, named], context);
+  // With one value column per node, a node column is used only on request.
+  const node = value.columns.length > 1 && wishes.node === undefined ? undefined : named;
+  const [first] = value.columns as readonly [Column];
+  const cells = value.columns.length === 1 ? first.cells : value.columns.flatMap((column) => column.cells);
+  const states = findBinaryStates(first);
+  const stateNotes =
+    states === undefined ? [] : [`${quotedCells([first.name])} is read as 0 for ${states[0]} and 1 for ${states[1]}`];
+  const number = detectNumberFormat(
+    { ...first, cells },
+    {
+      hasCommas: table.separator === "comma",
+      hasDecimalCommas: columns.some(hasDecimalComma),
+      wish: wishes.decimal,
+      fileName,
+    },
+  );
+  const asked: ColumnNames = {
+    timestamp: time.name,
+    value: value.columns.map(({ name }) => name).join(" + "),
+    node: node?.name,
+  };
+  const format: TableFormat = {
+    ...{ separator: table.separator, names: table.names, data: table.data, time: time.form, fraction: time.fraction },
+    ...{ decimal: number.decimal, grouped: number.isGrouped, unit: number.unit },
+    ...{
+      order: isNewestFirst(timesUs, node, time.form) ? "newest-first" : "oldest-first",
+      zone: undefined,
+      gaps: undefined,
+      states,
+    },
+    ...{ metricColumn: metric?.column.name, metric: metric?.name, quality: qualityColumn(columns, asked)?.name },
+  };
+  return {
+    fileName,
+    columns: asked,
+    unit: detectUnit(first, number, columns),
+    otherValues: value.others,
+    alikeValues: node === undefined && value.columns.length === 1 && value.alike.length > 1 ? value.alike : [],
+    ...readFullLog(text, {
+      fileName,
+      asked,
+      format,
+      time,
+      wishes,
+      notes: [...codePageNotes(written), ...time.notes, ...sorted.notes, ...number.notes, ...stateNotes],
+    }),
+  };
+}
+
+/** Finds a quality column that marks some readings as bad. */
+function qualityColumn(columns: readonly Column[], { value, node }: ColumnNames): Column | undefined {
+  return columns.find(({ name, cells }) => {
+    if (!/qualit|valid|^good$|status|güte/i.test(name) || name === value || name === node) return false;
+    const said = cells.filter((cell) => cell !== "").map(isGoodQuality);
+    // Numbers are OPC quality codes only if 192 (good) occurs.
+    const areCodes = cells.some((cell) => /^\d+$/.test(cell));
+    return said.includes(false) && !said.includes(undefined) && (!areCodes || cells.includes("192"));
+  });
+}
+
+/** Selects the quantity to read if one column holds several. */
+function selectQuantity(
+  { table: { columns }, wishes: { metric: wish, node }, fileName }: DetectionContext,
+  time: TimeColumn,
+): { readonly column: Column; readonly name: string } | undefined {
+  if (wish === null) return undefined;
+  const [reading] = rankValueColumns(columns, time.columns);
+  const tagged = reading && findTagColumn(columns, reading);
+  const quantities = [
+    ...findQuantityColumns(columns, time.columns[0]!),
+    ...(tagged === undefined ? [] : [tagged]),
+  ].filter(({ column }) => column.name !== node);
+  if (wish !== undefined) {
+    const found = quantities.find(({ names }) => names.includes(wish)) ?? quantities[0];
+    if (found?.names.includes(wish)) return { column: found.column, name: wish };
+    const known = found === undefined ? "" : ` (there are ${shortList(found.names)})`;
+    throw new LogError({
+      path: "format.metric",
+      cause: `${fileName} holds no quantity ${quotedCells([wish])}${known}`,
+      cure: "Name another one with --metric, or leave it out",
+    });
+  }
+  const several = quantities.find(({ names }) => names.length > 1);
+  if (several === undefined) {
+    const only = quantities.find(({ column, names: [name] }) =>
+      column.cells.some((cell) => cell !== "" && cell !== name),
+    );
+    return only && { column: only.column, name: only.names[0]! };
+  }
+  throw new LogError({
+    path: "format.metric",
+    cause: `${fileName} holds ${several.names.length} quantities in one column: ${shortList(several.names)}`,
+    cure: `Name one of them with --metric, such as --metric ${JSON.stringify(several.names[0])}; if they are sensors, say --node ${JSON.stringify(several.column.name)}`,
+  });
+}
+
+/** Keeps the rows in which column `by` equals `text`. */
+function filterRows(columns: readonly Column[], by: Column, text: string): readonly Column[] {
+  const isKept = by.cells.map((cell) => cell === text);
+  return columns.map((column) => ({ ...column, cells: column.cells.filter((_, row) => isKept[row]) }));
+}
+
+interface DetectionContext {
+  readonly wishes: LogHints;
+  readonly table: Table;
+  readonly fileName: string;
+}
+
+function selectNodeColumn(
+  columns: readonly Column[],
+  taken: readonly Column[],
+  timesUs: readonly number[],
+  { wishes, table, fileName }: DetectionContext,
+): Column | undefined {
+  if (wishes.node === null) return undefined;
+  if (wishes.node !== undefined) return requireColumn(columns, "node", wishes.node, fileName);
+  const names = [wishes.value];
+  const free = columns.filter(
+    (column) => !taken.includes(column) && !names.includes(column.name) && mayHoldNames(column),
+  );
+  return findNodeColumn(free, timesUs, table.names > 0 || table.separator === "json");
+}
+
+/** Node names are words or integers, not readings. */
+function mayHoldNames(column: Column): boolean {
+  const { kind, cells } = column;
+  return (
+    (kind === "text" && findBinaryStates(column) === undefined) ||
+    (kind === "number" && cells.every((cell) => /^\w*$/.test(cell)))
+  );
+}
+
+function requireColumn(columns: readonly Column[], setting: "value" | "node", name: string, fileName: string): Column {
+  const found = columns.filter((column) => column.name === name);
+  if (found.length === 1) return found[0]!;
+  const cause = `${fileName} has ${found.length === 0 ? "no" : "more than one"} column ${quotedCells([name])}`;
+  throw new LogError({
+    path: setting,
+    cause,
+    cure: `Name one of its columns: ${shortList(columns.map((one) => one.name))}`,
+  });
+}
+
+interface ChosenReadings {
+  /** One column, or one per node. */
+  readonly columns: readonly Column[];
+  readonly others: readonly string[];
+  /** Columns that seem to hold the same quantity for other nodes, including the chosen one. */
+  readonly alike: readonly string[];
+}
+
+/** Value of `--value` for one column per node. */
+const ALL = "all";
+
+function selectValueColumns(
+  columns: readonly Column[],
+  taken: readonly Column[],
+  { wishes: { value: wish }, table, fileName }: DetectionContext,
+): ChosenReadings {
+  const numbers = rankValueColumns(columns, taken);
+  const names = columns.map(({ name }) => name);
+  const isAll = wish === ALL && !names.includes(ALL);
+  const isNamed = numbers[0] !== undefined && isNamedReading(numbers[0]);
+  const state = isNamed ? undefined : findStateColumn(columns, numbers.length === 0);
+  const readings = state === undefined ? numbers : [state, ...numbers];
+  const [first] = readings;
+  if (first === undefined && (wish === undefined || isAll)) {
+    throw new LogError({
+      path: "value",
+      cause: `No column of ${fileName} holds readings beside the time (${quotedCells(table.first)})`,
+      cure: "Name a column of numbers with --value, or save the readings as CSV in a column of their own, such as time,value",
+    });
+  }
+  const chosen = isAll
+    ? sameQuantityColumns(readings, first!)
+    : wish === undefined
+      ? [first!]
+      : splitNames(wish, names).map((name) => requireColumn(columns, "value", name, fileName));
+  const others = readings.filter((one) => !chosen.includes(one) && mayBeReading(one));
+  return {
+    columns: chosen,
+    others: others.map(({ name }) => name),
+    alike: sameQuantityColumns(readings, chosen[0]!).map(({ name }) => name),
+  };
+}
+
+function detectUnit(value: Column, { unit }: DetectedNumberFormat, columns: readonly Column[]): string | undefined {
+  const beside = columns.find(
+    ({ name, cells }) =>
+      /^_?(?:units?|einheit|unit_of_measurement)$/i.test(name) && cells.every((cell) => cell === cells[0]),
+  );
+  const said = /^(?:-|none|unitless)$/i.test(value.unit ?? "") ? undefined : value.unit;
+  return unit ?? said ?? unitInName(value.name) ?? (beside?.cells[0] || undefined);
+}
+
+/** Mojibake: runs of accented characters, or control characters between letters. */
+const GARBLED = /[\u0080-\u00ff]{4}|[\u0080-\u009f].[\u0080-\u009f]/;
+
+/** Warns of garbled names: legacy code pages (e.g. Russian, Japanese) are decoded as Western. */
+function codePageNotes({ columns, first }: Table): readonly string[] {
+  const garbled = [...columns.map(({ name }) => name), ...first].find((text) => GARBLED.test(text));
+  if (garbled === undefined) return [];
+  return [
+    `names such as ${quotedCells([garbled])} are garbled, as the file is not in UTF-8: save it as UTF-8 to have them right; numbers and times are not concerned`,
+  ];
+}

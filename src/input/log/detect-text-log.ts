@@ -1,0 +1,103 @@
+/** Detects the format of a log of text messages and reads it; {@link settle} handles numeric logs. */
+
+import { SettingError } from "../../../models/base/setting-error.ts";
+import { TextCollector } from "../../../models/data/recording/text-log.ts";
+import { readTextPrefix } from "../../../models/data/table/default-format.ts";
+import type { TableFormat } from "../../../models/data/table/format.ts";
+import { ASSUMED_YEAR, detectLog } from "../../../models/data/table/log-lines.ts";
+import { type LogText, sampleLog } from "../../../models/data/table/sample.ts";
+import { findTimedTable, TEXT_SEPARATORS, type TimedTable } from "./find-table.ts";
+import { rejectUnsupportedFormat } from "./unsupported-formats.ts";
+import { LogError, quotedCells } from "./log-error.ts";
+import { type ParsedLog, readFullLog } from "./read-full-log.ts";
+import type { EventColumn, PriorityColumn } from "./text-columns.ts";
+import { findTextColumns } from "./text-columns.ts";
+import { isNewestFirst, parseRowTimes, shortList } from "./time-column.ts";
+import type { LogHints } from "./log-hints.ts";
+
+export interface DetectedTextLog extends ParsedLog {
+  readonly fileName: string;
+  readonly columns: {
+    readonly timestamp: string;
+    readonly text: string;
+    readonly node: string | undefined;
+    /** Column of event labels, if detected. */
+    readonly event: string | undefined;
+  };
+  /** Event values that count, if the user listed them. */
+  readonly eventValues: readonly string[] | undefined;
+  /** A column that may mark events; the user must choose the values. */
+  readonly priority: PriorityColumn | undefined;
+  /** Number of distinct texts. */
+  readonly different: number;
+  /** The first text. */
+  readonly first: string;
+  /** Number of rows that belong to an event. */
+  readonly aboutEvents: number;
+}
+
+const WITHOUT_YEAR = `the lines name no year: ${ASSUMED_YEAR} is assumed`;
+
+/**
+ * Reads a log of text messages.
+ * @returns `undefined` if it holds readings, or no texts
+ * @throws SettingError if it is unreadable or ambiguous
+ */
+export function detectTextLog(text: LogText, fileName: string, wishes: LogHints = {}): DetectedTextLog | undefined {
+  rejectUnsupportedFormat(text.slice(0, 256), fileName);
+  readTextPrefix(text.pieces(), fileName);
+  const timed = tryFindTable(text, fileName, wishes);
+  if (timed === undefined) return undefined;
+  const { table, time } = timed;
+  const timesUs = parseRowTimes(table.columns, time);
+  const free = table.columns.filter((column) => time.columns.every(({ index }) => index !== column.index));
+  const chosen = findTextColumns(table, free, timesUs, wishes, fileName);
+  if (chosen === undefined) return undefined;
+  const { message, event, node, priority } = chosen;
+  const columns = { timestamp: time.name, text: message.name, node: node?.name, event: event?.column.name };
+  const collected = new TextCollector(fileName, event?.values);
+  const asked = { ...columns, value: message.name, valueSetting: "text" } as const;
+  const order = isNewestFirst(timesUs, node, time.form) ? "newest-first" : "oldest-first";
+  const format: TableFormat = {
+    ...{ separator: table.separator, names: table.names, data: table.data, time: time.form, fraction: time.fraction },
+    ...{ decimal: "point", grouped: false, unit: undefined, gaps: undefined, zone: undefined, order },
+    ...{ metricColumn: undefined, metric: undefined, quality: undefined, states: undefined },
+  };
+  const read = readFullLog(text, {
+    fileName,
+    asked,
+    format,
+    time,
+    wishes,
+    notes: time.notes,
+    readCell: collected.read,
+  });
+  const aboutEvents = read.recordings.nodes.reduce(
+    (sum, recording) => sum + collected.events.subjectsOf(recording).filter((subject) => subject > 0).length,
+    0,
+  );
+  if (event?.values !== undefined && aboutEvents === 0) throw noEventsError(event, fileName);
+  const { texts } = collected.texts();
+  const eventInfo = { eventValues: event?.values, priority };
+  return { ...read, ...eventInfo, fileName, columns, different: texts.length, first: texts[0]!, aboutEvents };
+}
+
+function noEventsError({ column, values }: EventColumn, fileName: string): LogError {
+  return new LogError({
+    path: "event",
+    cause: `No message of ${fileName} has ${quotedCells(values!)} in its column ${quotedCells([column.name])}`,
+    cure: `That column holds ${shortList([...new Set(column.cells)].filter((cell) => cell !== ""))}`,
+  });
+}
+
+/** `undefined` on failure; the error is reported when the log is read as numeric. */
+function tryFindTable(text: LogText, fileName: string, wishes: LogHints): TimedTable | undefined {
+  const lines = detectLog(sampleLog(text).head);
+  try {
+    const { table, time } = findTimedTable(text, fileName, wishes, lines === undefined ? TEXT_SEPARATORS : ["lines"]);
+    return { table, time: lines?.isWithoutYear ? { ...time, notes: [...time.notes, WITHOUT_YEAR] } : time };
+  } catch (error) {
+    if (error instanceof SettingError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,146 @@
+/** Detects a log file's table layout and its time columns. */
+
+import { MAX_ROWS } from "../../../models/data/recording/rows.ts";
+import { SEPARATORS, type SeparatorName } from "../../../models/data/table/format.ts";
+import { forEachRecord } from "../../../models/data/table/records.ts";
+import { type LogSample, type LogText, sampleLog, shrinkSample } from "../../../models/data/table/sample.ts";
+import type { Column } from "../../../models/data/table/table-layout.ts";
+import { detectTable, type Table } from "../../../models/data/table/table-layout.ts";
+import { LogError, quotedCells } from "./log-error.ts";
+import { rankValueColumns } from "./value-column.ts";
+import { findTimeColumn, type TimeColumn } from "./time-column.ts";
+import type { LogHints } from "./log-hints.ts";
+
+/** Separators usable if cells contain spaces. */
+export const TEXT_SEPARATORS: readonly SeparatorName[] = ["comma", "semicolon", "tab", "bar"];
+const CANDIDATES: readonly SeparatorName[] = [...TEXT_SEPARATORS, "spaces"];
+/** JSON objects at the start, in an array or after a line prefix; inside a CSV cell their quotes are doubled. */
+const JSON_OBJECT = /^(?:\s*\[)*\s*\{|^[^"{\n]*\{\s*"[^"\n]+"\s*:|^[^{\n]*\n[^{\n]*"\{\s*""[^"\n]+""\s*:/;
+
+export interface TimedTable {
+  readonly table: Table;
+  readonly time: TimeColumn;
+}
+
+/** Finds the table with times and readings, using the declared or best-scoring separator. */
+export function findTimedTable(text: LogText, fileName: string, wishes: LogHints, separators = CANDIDATES): TimedTable {
+  const sample = sampleLog(text);
+  rejectOversized(text, sample, fileName);
+  const probe = shrinkSample(sample);
+  const declaredSeparator = /^sep=(.)/i.exec(sample.head)?.[1];
+  const isJson = JSON_OBJECT.test(sample.head);
+  if (!isJson) rejectSingleLine(sample, fileName);
+  const candidates = isJson ? (["json"] as const) : separators;
+  // A single JSON object is not a table.
+  const isTable = ({ columns }: Table) => !isJson || columns[0]!.cells.length > 1;
+  const tables = candidates.flatMap((separator) => detectTable(probe, separator) ?? []).filter(isTable);
+  const scores = tables.map(
+    (table) => scoreTable(table, wishes, fileName) + (SEPARATORS[table.separator] === declaredSeparator ? 2 : 0),
+  );
+  const best = tables[scores.indexOf(Math.max(...scores))];
+  const table = best && detectTable(sample, best.separator);
+  const time = table && findTimeColumn(table, wishes, fileName);
+  if (table === undefined) forEachRecord([sample.head], ",", fileName, () => undefined); // throws if the lines are malformed
+  if (table === undefined || time === undefined) throw noTimeColumnError(tables, fileName, isJson);
+  if (table.isOverfull) throw tooManyCellsError(table, fileName);
+  return { table: withHeadings(table, sample.head), time };
+}
+
+/** Rejects a log far beyond the row limit by its size, without reading it all. */
+function rejectOversized({ length }: LogText, { head, later }: LogSample, fileName: string): void {
+  if (later.length === 0) return;
+  const rows = length / (head.length / head.split("\n").length);
+  if (rows < 1.5 * MAX_ROWS) return;
+  throw new LogError({
+    path: "file",
+    cause: `${fileName} has some ${Math.round(rows / 1e6)} million rows, and at most ${MAX_ROWS / 1e6} million are read`,
+    cure: "Keep a part of it, or every tenth row",
+  });
+}
+
+/** A single line, whether header or reading, is nothing to simulate. */
+function rejectSingleLine({ head, later }: LogSample, fileName: string): void {
+  const lines = head.split(/\r\n?|\n/).filter((line) => line.trim() !== "");
+  if (later.length > 0 || lines.length !== 1) return;
+  throw new LogError({
+    path: "file",
+    cause: `${fileName} holds a single line`,
+    cure: "Give a log of several readings, one a line, with a line of column names above, such as time,value",
+  });
+}
+
+/** Scores a candidate table: times weigh most, then readings. */
+function scoreTable(table: Table, wishes: LogHints, fileName: string): number {
+  // A real separator also splits the header.
+  const whole = (table.isOverfull ? 0 : 1) + (table.names > 0 ? 1 : 0);
+  try {
+    const time = findTimeColumn(table, wishes, fileName);
+    if (time === undefined) return whole;
+    return whole + 8 + (rankValueColumns(table.columns, time.columns).length > 0 ? 4 : 0);
+  } catch (error) {
+    // Ambiguous dates still count as times; more rows may resolve them.
+    return whole + (error instanceof LogError && error.path === "format.time" ? 12 : 0);
+  }
+}
+
+function noTimeColumnError(tables: readonly Table[], fileName: string, isJson: boolean): LogError {
+  const table = tables.reduce<Table | undefined>(
+    (most, one) => (one.columns.length > (most?.columns.length ?? 0) ? one : most),
+    undefined,
+  );
+  if (table === undefined && isJson) {
+    return new LogError({
+      path: "file",
+      cause: `${fileName} is JSON, but no list of objects with a time and a number each`,
+      cure: "Save the list of readings alone, or as CSV with a line of column names above, such as time,value",
+    });
+  }
+  if (table === undefined) {
+    return new LogError({
+      path: "file",
+      cause: `${fileName} holds no table: no lines with a time and a number side by side`,
+      cure: "Save it as CSV, one reading a line, with a line of column names above, such as time,value",
+    });
+  }
+  return new LogError({
+    path: "timestamp",
+    cause: `No column of ${fileName} holds a time (${quotedCells(table.first)})`,
+    cure: "Name the column with --timestamp; write times as 2026-03-14 13:00:00, or say in the name what they count, such as time (s)",
+  });
+}
+
+function tooManyCellsError({ first }: Table, fileName: string): LogError {
+  return new LogError({
+    path: "file",
+    cause: `Rows of ${fileName} have more cells (${first.length}) than there are column names (${quotedCells(first)}), so that commas seem to be decimal signs, too`,
+    cure: "Save it with semicolons between the columns, or with decimal points",
+  });
+}
+
+/**
+ * Joins two-line headers, such as "Temp" above "Out".
+ * @param text start of the file
+ */
+function withHeadings(table: Table, text: string): Table {
+  if (table.separator !== "spaces" || table.names < 2) return table;
+  const [above = "", names = ""] = text.split(/\r\n?|\n/, table.names).slice(-2);
+  const lower = splitWords(names);
+  if (/\d/.test(above) || lower.length !== table.columns.length) return table;
+  const upper = splitWords(above);
+  const headed = (column: Column): Column => {
+    const { from, to, text } = lower[column.index]!;
+    const over = upper.filter((word) => word.from < to && word.to > from).map((word) => word.text);
+    return over.length === 0 ? column : { ...column, heading: [...over, text].join(" ") };
+  };
+  return { ...table, columns: table.columns.map(headed) };
+}
+
+interface Word {
+  readonly text: string;
+  readonly from: number;
+  readonly to: number;
+}
+
+function splitWords(line: string): readonly Word[] {
+  return Array.from(line.matchAll(/\S+/g), ({ 0: text, index }) => ({ text, from: index, to: index + text.length }));
+}

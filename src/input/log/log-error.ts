@@ -1,0 +1,35 @@
+/** Error for a log that is unreadable or ambiguous. */
+import { SettingError } from "../../../models/base/setting-error.ts";
+
+/** Cause and remedy, one sentence each. */
+export interface LogErrorDetails {
+  /** The sensor setting concerned. */
+  readonly path: string;
+  /** Without a final period. */
+  readonly cause: string;
+  /** Without a final period. */
+  readonly cure: string;
+}
+
+export class LogError extends SettingError {
+  readonly sentences: readonly [cause: string, cure: string];
+
+  constructor({ path, cause, cure }: LogErrorDetails) {
+    super({ path, found: cause, expected: cure });
+    this.name = "LogError";
+    this.sentences = [`${cause}.`, `${cure}.`];
+    this.message = this.sentences.join(" ");
+  }
+}
+
+/** Wraps a library's error in a LogError; a LogError is returned unchanged. */
+export function wrapAsLogError(error: unknown, cause: string, cure: string): LogError {
+  if (error instanceof LogError) return error;
+  return new LogError({ path: "file", cause: `${cause} (${(error as Error).message})`, cure });
+}
+
+/** Quotes up to three cells. */
+export function quotedCells(cells: readonly string[]): string {
+  const shown = cells.slice(0, 3).map((cell) => JSON.stringify(cell.length > 40 ? `${cell.slice(0, 40)}…` : cell));
+  return shown.join(", ");
+}

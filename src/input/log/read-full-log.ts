@@ -1,0 +1,126 @@
+/** Reads all rows of a log and detects what needs them all: fill values and UTC offsets. */
+
+import { type Recordings, toRecordings } from "../../../models/data/recording/recording.ts";
+import { type CellReader, type Rows, readRows } from "../../../models/data/recording/rows.ts";
+import type { ColumnNames } from "../../../models/data/table/columns.ts";
+import type { TableFormat } from "../../../models/data/table/format.ts";
+import type { LogText } from "../../../models/data/table/sample.ts";
+import { inferDstOffsets } from "./daylight-saving.ts";
+import type { TimeColumn } from "./time-column.ts";
+import { offsetsBetween, zoneInName } from "./time-zone.ts";
+import type { LogHints } from "./log-hints.ts";
+
+/** The format detected from a sample of the log. */
+export interface LogReadOptions {
+  readonly fileName: string;
+  readonly asked: ColumnNames;
+  readonly format: TableFormat;
+  readonly time: TimeColumn;
+  readonly wishes: LogHints;
+  readonly notes: readonly string[];
+  /** Reader for non-numeric values. */
+  readonly readCell?: CellReader;
+}
+
+export interface ParsedLog {
+  readonly format: TableFormat;
+  /** Notes on how the log was interpreted; sentences without a final period. */
+  readonly notes: readonly string[];
+  readonly rows: Rows;
+  readonly recordings: Recordings;
+}
+
+export function readFullLog(
+  text: LogText,
+  { fileName, asked, format, time, wishes, notes, readCell }: LogReadOptions,
+): ParsedLog {
+  const read = (gaps: readonly number[] | undefined) =>
+    readRows(text.pieces(), fileName, asked, { ...format, gaps }, readCell);
+  const first = read(undefined);
+  const fills = readCell === undefined ? fillValues(first.values) : [];
+  const gaps = fills.length > 0 ? fills : undefined;
+  const rows = gaps === undefined ? first : read(gaps);
+  const zone = time.isZoned ? undefined : resolveZone(rows, time, format, wishes);
+  const settled = { ...format, gaps, zone: zone?.offsets };
+  const allNotes = [...notes, ...(zone?.notes ?? [])];
+  if (time.isZoned && wishes.timezone !== undefined)
+    allNotes.push("--timezone changes nothing: the log's times name their zone");
+  const recordings = toRecordings(rows, fileName, settled);
+  const { restarts } = recordings;
+  if (restarts.count > 0)
+    allNotes.push(
+      `the time begins again at ${restarts}, as after a restart of the logger; it goes on from the reading before, one usual step later`,
+    );
+  return { rows, format: settled, notes: allNotes, recordings };
+}
+
+function resolveZone(
+  rows: Rows,
+  { columns }: TimeColumn,
+  { order }: TableFormat,
+  { timezone }: LogHints,
+): { readonly offsets: readonly string[]; readonly notes: readonly string[] } | undefined {
+  let [fromUs, toUs] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  for (const us of rows.timesUs) {
+    fromUs = Math.min(fromUs, us);
+    toUs = Math.max(toUs, us);
+  }
+  const zone = timezone ?? columns.map(({ name }) => zoneInName(name)).find((one) => one !== undefined);
+  if (zone !== undefined) return { offsets: offsetsBetween(zone, fromUs, toUs), notes: [] };
+  const offsets = inferDstOffsets(rows, order === "newest-first", medianStepUs(rows));
+  if (offsets === undefined) return undefined;
+  const note =
+    "the times are local ones, as the hour shows that the clocks repeat; --timezone Europe/Berlin, or wherever it was, gives the right instants";
+  return { offsets, notes: [note] };
+}
+
+/** The median step between rows of the first node. */
+function medianStepUs({ timesUs, nodes }: Rows): number {
+  const own = nodes === undefined ? timesUs : timesUs.filter((_, row) => nodes[row] === nodes[0]);
+  const steps = own
+    .subarray(1)
+    .map((us, at) => Math.abs(us - own[at]!))
+    .sort();
+  return steps[steps.length >>> 1] ?? 0;
+}
+
+/** Nines (-999, 9999, -99.9), integer limits, and a DS18B20 library's value for a disconnected sensor. */
+const FILL = /^-?(?:9{2,}\.9+|9{3,}|32767|32768|65535|2147483647|4294967295)$|^-127$/;
+/** Repeated round negative values, such as -200, also mean "no reading". */
+const ROUND = 100;
+const MIN_REPEATS = 3;
+/** Minimum distance of a fill value from the other readings, in multiples of their range. */
+const FILL_DISTANCE = 2;
+
+/** Finds the fill values that lie far from all other readings. */
+function fillValues(values: Float64Array): readonly number[] {
+  const seen = new Set<number>();
+  let low = Number.POSITIVE_INFINITY;
+  let high = Number.NEGATIVE_INFINITY;
+  const round = findRoundFillValue(values);
+  for (const value of values) {
+    if (isFill(value) || value === round) seen.add(value);
+    else {
+      low = Math.min(low, value);
+      high = Math.max(high, value);
+    }
+  }
+  if (low > high) return [];
+  const room = FILL_DISTANCE * Math.max(high - low, 1);
+  return [...seen].filter((value) => value < low - room || value > high + room).sort((a, b) => a - b);
+}
+
+/** Returns the minimum if it is a repeated round negative number. */
+function findRoundFillValue(values: Float64Array): number | undefined {
+  let least = 0;
+  let count = 0;
+  for (const value of values) {
+    if (value < least) [least, count] = [value, 1];
+    else if (value === least) count++;
+  }
+  return least <= -ROUND && least % ROUND === 0 && count >= MIN_REPEATS ? least : undefined;
+}
+
+function isFill(value: number): boolean {
+  return (value > 90 || value < -90) && FILL.test(String(value));
+}

@@ -1,0 +1,171 @@
+/** Detects the message, node, event and priority columns of a text log. */
+
+import { isNoEvent } from "../../../models/data/recording/event-column.ts";
+import type { Column, Table } from "../../../models/data/table/table-layout.ts";
+import { LogError, quotedCells } from "./log-error.ts";
+import { findNodeColumn } from "./node-column.ts";
+import { mayBeReading, rankValueColumns } from "./value-column.ts";
+import { shortList } from "./time-column.ts";
+import type { LogHints } from "./log-hints.ts";
+
+// Event and priority columns.
+
+/** The column that labels each message's event. */
+export interface EventColumn {
+  readonly column: Column;
+  /** Values that count as events; `undefined`: all except "no fault" values. */
+  readonly values: readonly string[] | undefined;
+}
+
+/** A column that may mark events; the user must choose the values. */
+export interface PriorityColumn {
+  readonly column: string;
+  /** Rarest first. */
+  readonly values: readonly string[];
+}
+
+/** Names of event columns. */
+const EVENT =
+  /^(?:event|incident|fault|failure|anomaly|alarm|label|class|st(?:ö|oe)rung|ereignis|fehler)(?:[ _-]?(?:id|no|name|type))?$/i;
+/** Names of severity or category columns, most reliable first. */
+const PRIORITIES = [
+  /^_?(?:alarm|log|event|message|msg|melde|alarm)?[ _-]?(?:priority|prio|priorität|prioritaet|severity|urgency|schweregrad|dringlichkeit)$/i,
+  /^(?:log|alarm|event)?[ _-]?(?:level|stufe|category|kategorie|type|typ|art|kind)$|^(?:meldungs|melde)(?:art|typ|klasse)$/i,
+];
+/** Our choice. */
+const MAX_PRIORITY_VALUES = 12;
+
+/**
+ * Finds the event column.
+ * @throws LogError if the requested column does not exist
+ */
+function findEventColumn(free: readonly Column[], wishes: LogHints, fileName: string): EventColumn | undefined {
+  const { event: requested, value, node } = wishes;
+  if (requested === undefined) {
+    const column = free.find(({ name }) => name !== value && name !== node && EVENT.test(name));
+    return column && { column, values: undefined };
+  }
+  const whole = free.find(({ name }) => name === requested);
+  if (whole !== undefined) return { column: whole, values: undefined };
+  const [, name = requested, list] = /^(.*?)\s*=\s*(.*)$/s.exec(requested) ?? [];
+  const column = free.find((one) => one.name === name);
+  const values = list?.split(",").flatMap((one) => one.trim() || []);
+  if (column !== undefined && values?.length !== 0) return { column, values };
+  throw new LogError({
+    path: "event",
+    cause:
+      column === undefined
+        ? `${fileName} has no column ${quotedCells([name])}`
+        : `--event names no value of ${quotedCells([name])}`,
+    cure: `Write --event COLUMN, or --event "COLUMN=VALUE,VALUE", with one of its columns: ${shortList(free.map((one) => one.name))}`,
+  });
+}
+
+/**
+ * Finds a priority column.
+ * @param free columns other than text and node
+ */
+function findPriorityColumn(free: readonly Column[]): PriorityColumn | undefined {
+  const ranked = PRIORITIES.flatMap((names) => free.filter(({ name }) => names.test(name)));
+  for (const { name, cells } of ranked) {
+    const counts = new Map<string, number>();
+    for (const cell of cells) if (cell !== "") counts.set(cell, (counts.get(cell) ?? 0) + 1);
+    if (counts.size < 2 || counts.size > MAX_PRIORITY_VALUES) continue;
+    return { column: name, values: [...counts].sort((a, b) => a[1] - b[1]).map(([value]) => value) };
+  }
+  return undefined;
+}
+
+export interface TextColumns {
+  readonly message: Column;
+  readonly node: Column | undefined;
+  readonly event: EventColumn | undefined;
+  /** Set only if there is no event column. */
+  readonly priority: PriorityColumn | undefined;
+}
+
+/** Names of message columns. */
+const MESSAGE =
+  /^(?:log|event|alarm|error|fault|status)?[ _-]?(?:message|msg|text|description)$|^(?:alarm|fehler|stör(?:ungs)?|ereignis|status)?(?:meldung|text|nachricht|beschreibung)(?:stext)?$|^(?:mensaje|messaggio|mensagem|melding)$/i;
+/** Names of numeric metadata beside a message, such as severity or code. */
+const METADATA_NAMES =
+  /^_?(?:severity|priority|prio|priorität|(?:log)?[ _-]?level|(?:.*[ _-])?code|facility|line|thread|(?:duration|dauer)(?:[^a-z].*)?)$/i;
+/** Names of columns with codes instead of messages. */
+const CODE = /^(?:(?:alarm|error|fault|event|message|fehler|störungs|melde)[ _-]?)?code$/i;
+/** Names of origin columns, however wordy their values. */
+const MACHINE =
+  /^(?:node|sensor|device|machine|host|hostname|station|asset|equipment|unit|line|plant|location|room|site|source|sender|tag|operator|user|maschine|anlage|gerät|geraet|linie|standort|raum|ort|bediener|schicht|shift|máquina|machina|équipement)(?:[ _-]?(?:id|name|no|nr))?$/i;
+/** Mean words per cell from which a column holds messages rather than states such as "on". */
+const MIN_MEAN_WORDS = 1.5;
+
+/**
+ * Assigns the columns by name, or else by content.
+ * @param free the non-time columns
+ * @returns `undefined` if the log holds readings, or no texts
+ */
+export function findTextColumns(
+  { columns, names }: Table,
+  free: readonly Column[],
+  timesUs: readonly number[],
+  wishes: LogHints,
+  fileName: string,
+): TextColumns | undefined {
+  const found = findEventColumn(free, wishes, fileName);
+  const others = free.filter((column) => column !== found?.column && column.name !== wishes.node);
+  const message = findMessageColumn(others, wishes) ?? eventAsMessage(found, others);
+  if (message === undefined) return undefined;
+  const left = others.filter((column) => column !== message);
+  const priority = findPriorityColumn(left);
+  // If every row has an event id, a priority column is more informative.
+  const isSure = priority === undefined || found?.column.cells.some(isNoEvent) === true;
+  const event = wishes.event === undefined && (message === found?.column || !isSure) ? undefined : found;
+  const candidates = others.filter((column) => column.kind === "text" && column !== message);
+  const node =
+    wishes.node === undefined
+      ? findNodeColumn(candidates, timesUs, names > 0)
+      : wishes.node === null
+        ? undefined
+        : requireNodeColumn(columns, wishes.node, fileName);
+  return { message, event, node, priority: event === undefined ? priority : undefined };
+}
+
+/** In an alarm list ("time, machine, alarm"), the event is also the message. */
+function eventAsMessage(event: EventColumn | undefined, others: readonly Column[]): Column | undefined {
+  return event === undefined || rankValueColumns(others, []).length > 0 ? undefined : wordiestColumn([event.column]);
+}
+
+function findMessageColumn(columns: readonly Column[], { value }: LogHints): Column | undefined {
+  const texts = columns.filter(({ kind }) => kind === "text");
+  if (value !== undefined) return texts.find(({ name }) => name === value);
+  const named = texts.find(({ name }) => MESSAGE.test(name));
+  const readings = rankValueColumns(columns, []);
+  // Without a named message column, any numeric column may be the reading.
+  const isOfReadings = readings.some(
+    (one) => named === undefined || (mayBeReading(one) && !METADATA_NAMES.test(one.name)),
+  );
+  if (isOfReadings) return undefined;
+  return (
+    named ??
+    wordiestColumn(texts.filter(({ name }) => !MACHINE.test(name))) ??
+    texts.find(({ name }) => CODE.test(name))
+  );
+}
+
+function wordiestColumn(columns: readonly Column[]): Column | undefined {
+  const wordsIn = ({ cells }: Column) => {
+    const held = cells.filter((cell) => cell !== "");
+    return held.reduce((sum, cell) => sum + cell.split(/\s+/).length, 0) / Math.max(1, held.length);
+  };
+  const [first] = columns.toSorted((a, b) => wordsIn(b) - wordsIn(a));
+  return first !== undefined && wordsIn(first) >= MIN_MEAN_WORDS ? first : undefined;
+}
+
+function requireNodeColumn(columns: readonly Column[], name: string, fileName: string): Column {
+  const found = columns.find((one) => one.name === name);
+  if (found !== undefined) return found;
+  throw new LogError({
+    path: "node",
+    cause: `${fileName} has no column ${quotedCells([name])}`,
+    cure: `Name one of its columns with --node: ${shortList(columns.map((one) => one.name))}`,
+  });
+}

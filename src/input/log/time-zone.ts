@@ -1,0 +1,67 @@
+/** Resolves time zones to the UTC offsets listed in a log's format settings. */
+import { US_PER_DAY } from "../../../models/base/units.ts";
+import { timestampText, zoneOffsetS } from "../../../models/data/table/timestamp.ts";
+import { LogError, quotedCells } from "./log-error.ts";
+
+/**
+ * Lists a zone's offsets between two instants (µs since 1970), one entry per clock change.
+ * @param zone "+01:00", or an IANA name such as "Europe/Berlin"
+ * @throws LogError for an unknown zone
+ */
+export function offsetsBetween(zone: string, fromUs: number, toUs: number): readonly string[] {
+  const fixed = /^(?:utc|gmt)?\s*[+\u2212-]|^(?:z|utc|gmt)$/i.test(zone) ? zoneOffsetS(zone) : undefined;
+  if (fixed !== undefined && !Number.isNaN(fixed)) return [offsetText(fixed)];
+  const offsetAt = offsetReader(zone);
+  const entries = [offsetText(offsetAt(fromUs - US_PER_DAY))];
+  for (let us = fromUs - US_PER_DAY; us < toUs + US_PER_DAY; us += US_PER_DAY) {
+    if (offsetAt(us) === offsetAt(us + US_PER_DAY)) continue;
+    let [before, after] = [us, us + US_PER_DAY];
+    while (after - before > 1e6) {
+      const middle = Math.round((before + after) / 2e6) * 1e6;
+      if (offsetAt(middle) === offsetAt(us)) before = middle;
+      else after = middle;
+    }
+    entries.push(`${offsetText(offsetAt(after))} from ${timestampText(after)}`);
+  }
+  return entries;
+}
+
+/** Creates a lookup from instant to UTC offset in seconds. */
+function offsetReader(zone: string): (us: number) => number {
+  let format: Intl.DateTimeFormat;
+  try {
+    format = new Intl.DateTimeFormat("en-US", { timeZone: zone, timeZoneName: "longOffset" });
+  } catch {
+    const cause = `${quotedCells([zone])} is no time zone`;
+    throw new LogError({ path: "format.zone", cause, cure: 'Write --timezone as "Europe/Berlin" or "+01:00"' });
+  }
+  return (us) => {
+    const name = format.formatToParts(us / 1e3).find(({ type }) => type === "timeZoneName")!.value;
+    return name === "GMT" ? 0 : zoneOffsetS(name);
+  };
+}
+
+/** Formats a UTC offset as "+01:00". */
+export function offsetText(offsetS: number): string {
+  const minutes = Math.round(Math.abs(offsetS) / 60);
+  const two = (number: number) => String(number).padStart(2, "0");
+  return `${offsetS < 0 ? "-" : "+"}${two(Math.floor(minutes / 60))}:${two(minutes % 60)}`;
+}
+
+/** IANA names for pairs of standard and summer time abbreviations. */
+const PAIRS: { readonly [name: string]: string } = {
+  ...{ "cet/cest": "CET", "gmt/bst": "Europe/London", "eet/eest": "EET" },
+  ...{ "est/edt": "EST5EDT", "cst/cdt": "CST6CDT", "mst/mdt": "MST7MDT", "pst/pdt": "PST8PDT" },
+};
+
+/** Extracts the zone from a heading: "Date Time, GMT-07:00", "Timezone : Europe/Berlin", "Date-Time (CET)". */
+export function zoneInName(name: string): string | undefined {
+  const place = /\b(?:Africa|America|Antarctica|Asia|Atlantic|Australia|Europe|Indian|Pacific)(?:\/\w+)+/.exec(name);
+  if (place !== null) return place[0];
+  const pair = PAIRS[/\b[a-z]{3,4}\/[a-z]{3,4}\b/i.exec(name)?.[0].toLowerCase() ?? ""];
+  if (pair !== undefined) return pair;
+  const offset = /\b(?:GMT|UTC)\s?([+\u2212-]\s?\d{1,2}(?::?\d{2})?)/i.exec(name)?.[1]?.replace(/\s/g, "");
+  const word = /[(,]\s*([a-z]{3,4})\s*\)?$/i.exec(name)?.[1];
+  const offsetS = zoneOffsetS(offset ?? word ?? "");
+  return Number.isNaN(offsetS) || offsetS === 0 ? undefined : offsetText(offsetS);
+}

@@ -1,0 +1,202 @@
+/** Ranks numeric columns by how likely they hold sensor readings rather than counters, ids, diagnostics or states. */
+import { isGap, splitUnit, unitInName } from "../../../models/data/table/number.ts";
+import type { Column } from "../../../models/data/table/table-layout.ts";
+import { columnKind } from "../../../models/data/table/table-layout.ts";
+import { LogError, quotedCells } from "./log-error.ts";
+
+/** Generic names of a value column. */
+const READING = /^_?(?:value|val|payload|state|varvalue|measurement_?value|messwert|wert|valeur|valor|data)$/i;
+/** Names of measured quantities; such a column is preferred wherever it is. */
+const MEASURED =
+  /(?:^|[^a-z])(?:temp(?:erature?)?|temperatur|humidity|hum|feuchte|feuchtigkeit|moisture|pressure|druck|power|leistung|energy|energie|co2|pm ?\d+|lux|illuminance|noise|vibration|level|fuellstand|flow|durchfluss|weight|gewicht|speed|distance|rain|wind)(?:[^a-z]|\d|$)/i;
+/** Names of ids, counters and transport metadata; never readings. */
+const ID_NAMES =
+  /^(?:#|no\.?|nr\.?|index|idx|row|rownum|record|rn|seq(?:uence)?|counter|count|entry_?id|id|table|reading|sample|epoch|(?:time|tiempo|zeit|tijd|temps|tempo)_?(?:ms|us|s)|timestamp|unix.*|.*[ _-]id|.*(?<=[a-z])I[dD]|.*serial.*|sn|s\/n|f_?cnt|frame_?(?:counter|count|no)|f_?port|port|from|to|.*[ _-]name|uptime|qos|retain|hops?.*|payload_?(?:bytes|size|length)|year|month|day|hour|minute|second)$/i;
+/** Names of device, radio and battery diagnostics; lower case, without accents. */
+const DIAGNOSTIC_NAMES = new RegExp(
+  `^(?:${[
+    "rssi|snr|lqi|link_?quality|dr|sf|freq(?:uency)?|channel|canal|signaa?l[ _-]?(?:starke|sterkte|strength|quality|level).*|senal|[tr]x[ _-].*|crc.*",
+    "lat(?:itude)?|lon(?:gitude)?|lng|alt(?:itude)?|elevation",
+    "qn.*|quality|validity|valid|status|flags?|qc",
+    "errors?|errores|erreurs|fehler|fouten|retries|reintentos|versuche|loop[ _-]?(?:ms|us|time|count)|(?:free|used|max)[ _-]?(?:mem|heap|ram|disk).*|heap.*|device_temperature|power_outage_count",
+    "pa(?:ck|qu)ets?.*|pakete?.*|.*(?:paket|packet)[ _-]?(?:zahler|counter|count)|zahler(?:[ _-]pakete)?|contador",
+    "bat(?:t(?:er(?:y|ie))?)?(?:$|[^a-z].*|(?:level|volt|v$|percent|pct|state|status|soc|charge|low|spannung|stand|ladung).*)|vbat.*|akku.*|bateria.*|batterij.*",
+  ].join("|")})$`,
+);
+/** Quantities inside compound words in several languages: Außentemperatur, luchtvochtigheid. */
+const MEASURED_WITHIN =
+  /temperat|temp(?![a-z])|humid|humed|umidi|umidade|feucht|vocht|(?:druck|leistung|fullstand|helligkeit|niederschlag)(?![a-z])|presion|pression|pressao|potencia|puissance|vermogen/;
+/** Short names of temperatures: t1, t_c, tmpf. */
+const TEMPERATURE = /^t(?:mp)?[ _-]?(?:\d{1,2}|[cf]|in|out)$/;
+/** Either a measurement or a battery diagnostic. */
+const ELECTRIC = /volt(?:age|aje)?(?![a-z])|spannung|spanning|tension|current|corriente|courant|strom(?![a-z])/;
+
+/**
+ * Returns the candidate value columns, most likely first.
+ * @param taken columns already assigned
+ */
+export function rankValueColumns(columns: readonly Column[], taken: readonly Column[]): readonly Column[] {
+  const free = columns.filter((column) => column.kind === "number" && !taken.includes(column));
+  const ranked = free.map((column) => ({ column, rank: rankColumn(column) }));
+  return ranked.sort((a, b) => b.rank - a.rank || a.column.index - b.column.index).map(({ column }) => column);
+}
+
+/** Whether a column may hold readings; counters and ids are read only on request. */
+export function mayBeReading(column: Column): boolean {
+  return rankColumn(column) > 0;
+}
+
+/** Whether a column is named after a quantity, or as the reading itself. */
+export function isNamedReading(column: Column): boolean {
+  return rankColumn(column) > 4.2;
+}
+
+/** Names of quantities; columns that differ in these are different kinds of sensor. */
+const QUANTITIES =
+  /temp|hum|feucht|moist|^rh|press|druck|volt|spannung|current|strom|power|leistung|energ|co2|^co$|no2|^o3|so2|voc|pm\d|lux|light|licht|wind|rain|regen|niederschlag|speed|level|acc|gyr|mag|solar|strahl|flow|gas|water|wasser|noise|^\w$/i;
+/** Names of derived columns: extremes, averages, apparent values, set points. */
+const DERIVED =
+  /(?:^|[^a-z])(?:min|max|hi|high|low|avg|average|mean|mittel|median|std|stddev|dpt)(?:[^a-z]|$)|minimum|maximum|dew|taupunkt|feels|heat.?index|wind.?chill|set.?point|soll|target|trend|delta|diff|total/i;
+
+/**
+ * Returns the columns with the same quantity as `first` (included), as candidates for one sensor each. Matches by unit, else by names such
+ * as "temp 1" and "temp 2", or "Loft" and "Cellar".
+ */
+export function sameQuantityColumns(readings: readonly Column[], first: Column): readonly Column[] {
+  const quantity = ({ name: ownName, heading: name = ownName, unit, cells }: Column) => {
+    const written = unit || unitInName(name) || splitUnit(cells.find((cell) => !isGap(cell)) ?? "")?.unit;
+    if (written !== undefined || /^(?:field|column \d)/i.test(name)) return written ?? name;
+    if (TEMPERATURE.test(normalizeName(name))) return "°";
+    return QUANTITIES.test(name) ? name.toLowerCase().replace(/[\d\s_#.-]+/g, "") : "";
+  };
+  const isSensor = ({ name: ownName, heading: name = ownName }: Column) =>
+    !ID_NAMES.test(name) && !DERIVED.test(name) && !DIAGNOSTIC_NAMES.test(normalizeName(name));
+  return readings
+    .filter((column) => column === first || (isSensor(column) && quantity(column) === quantity(first)))
+    .sort((a, b) => a.index - b.index);
+}
+
+function rankColumn({ name: ownName, heading: name = ownName, cells }: Column): number {
+  const values = cells.filter((cell) => cell !== "");
+  const isConstant = values.every((cell) => cell === values[0]);
+  const plain = normalizeName(name);
+  if (READING.test(name)) return 5;
+  if (ID_NAMES.test(name)) return 0; // unless there is nothing else
+  if (DIAGNOSTIC_NAMES.test(plain)) return isConstant ? 1 : 2;
+  if (isMeasured(plain) && !DERIVED.test(name)) return isConstant ? 3 : 4.5;
+  if (isCounter(values)) return 0;
+  if (isConstant) return 1;
+  return ELECTRIC.test(plain) ? 4.2 : 4;
+}
+
+function isMeasured(plain: string): boolean {
+  return MEASURED.test(plain.replaceAll("_", " ")) || MEASURED_WITHIN.test(plain) || TEMPERATURE.test(plain);
+}
+
+/** Splits camelCase, strips accents and converts to lower case. */
+function normalizeName(name: string): string {
+  const words = name.replace(/(?<=[a-z])(?=[A-Z])/g, " ");
+  return words.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
+}
+
+/** Whether cells count rows: 1, 2, 3 … */
+function isCounter(cells: readonly string[]): boolean {
+  const steps = cells.filter((cell, at) => at > 0 && Number(cell) === Number(cells[at - 1]) + 1).length;
+  return cells.length > 3 && steps >= 0.9 * (cells.length - 1) && cells.every((cell) => /^\d+$/.test(cell));
+}
+
+// Mixed columns, as in Home Assistant histories: numeric sensor values among textual switch states.
+
+const MIXED_COLUMN_NAME = /^_?(?:state|value|val|payload|wert|data)$/i;
+
+interface ResolvedColumns {
+  readonly columns: readonly Column[];
+  readonly notes: readonly string[];
+}
+
+/**
+ * Treats a mixed column as numeric if another column separates its numeric from its textual entities.
+ * @param value the requested column
+ * @throws LogError if most rows are text, which the simulation's reader would reject
+ */
+export function resolveMixedColumn(
+  columns: readonly Column[],
+  value: string | undefined,
+  fileName: string,
+): ResolvedColumns {
+  const readings = columns.find(({ name, kind }) => kind === "text" && MIXED_COLUMN_NAME.test(name));
+  const isOther = value === undefined ? columns.some(isNumericReading) : value !== readings?.name;
+  if (readings === undefined || isOther) return { columns, notes: [] };
+  for (const names of columns) {
+    if (names.kind !== "text" || names === readings) continue;
+    const wordy = findNonNumericEntities(names.cells, readings.cells);
+    if (wordy === undefined) continue;
+    const who = `${quotedCells(wordy.slice(0, 3))}${wordy.length > 3 ? ` and ${wordy.length - 3} more` : ""} of ${quotedCells([names.name])}`;
+    const isWordy = (row: number) => wordy.includes(names.cells[row]!);
+    if (names.cells.filter((_, row) => isWordy(row)).length * 2 > names.cells.length) {
+      throw new LogError({
+        path: "value",
+        cause: `Most rows of ${fileName} say words, not numbers: those of ${who}`,
+        cure: "Save the sensors with numbers alone",
+      });
+    }
+    const note = `${who} ${wordy.length === 1 ? "says" : "say"} words, not numbers, and ${wordy.length === 1 ? "is" : "are"} left out`;
+    return { columns: columns.map((one) => (one === readings ? { ...one, kind: "number" } : one)), notes: [note] };
+  }
+  return { columns, notes: [] };
+}
+
+const isNumericReading = (column: Column) => column.kind === "number" && isNamedReading(column);
+
+/** Returns the entities without numbers, provided that all others have only numbers. */
+function findNonNumericEntities(names: readonly string[], readings: readonly string[]): readonly string[] | undefined {
+  const filled = [...names.keys()].filter((row) => !isGap(readings[row]!));
+  const kinds = [...Map.groupBy(filled, (row) => names[row]!)].map(([name, rows]) => {
+    return { name, kind: columnKind(rows.map((row) => readings[row]!)), rows: rows.length };
+  });
+  const numbers = kinds.filter(({ kind }) => kind === "number");
+  const isSorted = numbers.length > 0 && numbers.some(({ rows }) => rows > 1) && kinds.length * 2 <= names.length;
+  return isSorted ? kinds.filter(({ kind }) => kind !== "number").map(({ name }) => name) : undefined;
+}
+
+// Binary sensors, such as door contacts and presence detectors.
+
+/** Words for 0 and 1. */
+const STATE_WORDS = [
+  ["false", "true"],
+  ["off", "on"],
+  ["closed", "open"],
+  ["no", "yes"],
+  ["clear", "detected"],
+  ["dry", "wet"],
+  ["aus", "an"],
+  ["aus", "ein"],
+  ["zu", "auf"],
+  ["geschlossen", "offen"],
+  ["nein", "ja"],
+] as const;
+
+/** Includes the names used by Zigbee2MQTT and Home Assistant. */
+const BINARY_SENSOR_NAMES =
+  /^(?:contact|occupancy|occupied|presence|motion|moving|door|window|opening|water_?leak|leak|smoke|gas|carbon_monoxide|vibration|tür|fenster|kontakt|bewegung|anwesenheit|rauch)$/i;
+
+/** Returns a binary column's words for 0 and 1, as written there. */
+export function findBinaryStates({ kind, cells }: Column): readonly string[] | undefined {
+  if (kind !== "text") return undefined;
+  const distinct = [...new Set(cells)].filter((cell) => !isGap(cell));
+  if (distinct.length > 2) return undefined;
+  const pair = STATE_WORDS.find((words) => distinct.every((cell) => words.some((word) => word === cell.toLowerCase())));
+  return pair?.map((word) => distinct.find((cell) => cell.toLowerCase() === word) ?? word);
+}
+
+/**
+ * Finds a binary sensor's column.
+ * @param isAlone no column is numeric, so any binary column that changes is accepted
+ */
+export function findStateColumn(columns: readonly Column[], isAlone: boolean): Column | undefined {
+  const found = columns.filter((column) => findBinaryStates(column) !== undefined);
+  return (
+    found.find(({ name }) => BINARY_SENSOR_NAMES.test(name)) ??
+    (isAlone ? found.find(({ cells }) => cells.some((cell) => !isGap(cell) && cell !== cells[0])) : undefined)
+  );
+}

@@ -1,0 +1,77 @@
+/** Reads OpenThread CLI output: neighbour and router tables, and `meshdiag topology`. */
+import type { MeshLink, MeshNode } from "../../../../models/data/site/mesh.ts";
+import type { Quality } from "../../../../models/data/site/link-quality.ts";
+import type { MeshFormat, MeshText } from "../mesh-format.ts";
+import { framedRows } from "../mesh-format.ts";
+
+/** Fallback name of the node that ran the command. */
+const SELF = "this node";
+
+export const threadNeighbours: MeshFormat = {
+  name: "OpenThread's table of neighbours or routers",
+  is: (file) => findRows(file).length > 0,
+  read(file) {
+    const all = findRows(file);
+    // The router table includes the node itself, with path cost 0.
+    const own = all.find((row) => row["path cost"] === "0" && row.link === "0");
+    const self = own?.["extended mac"] ?? SELF;
+    const rows = all.filter((row) => row !== own);
+    const nodes = rows.map((row): MeshNode => {
+      const name = row["extended mac"]!;
+      // The low nine bits of a child's RLOC16 are non-zero (Thread specification, 5.9.1).
+      const isChild = row.role === "C" || (Number(row.rloc16) & 0x1ff) !== 0;
+      return { name, ids: [row.rloc16!], where: name, role: isChild ? "leaf" : "relay" };
+    });
+    const links = rows.flatMap((row): readonly MeshLink[] => {
+      const heard = row["extended mac"]!;
+      const rssi = Number(row["avg rssi"]);
+      const quality: Quality | undefined = rssi < 0 ? { kind: "rssi", value: rssi } : linkMargin(row["lq in"]);
+      if (quality === undefined) return [];
+      const back = rssi < 0 ? undefined : linkMargin(row["lq out"]);
+      const there = { where: heard, hearer: self, heard, quality };
+      return back === undefined ? [there] : [there, { where: heard, hearer: heard, heard: self, quality: back }];
+    });
+    return { nodes: [{ name: self, where: "the table", role: "gateway" }, ...nodes], links, linksOf: self };
+  },
+};
+
+function findRows({ text }: MeshText): readonly { readonly [column: string]: string }[] {
+  if (!/Extended MAC/iu.test(text)) return [];
+  return framedRows(text).filter((row) => /^(?!0{16})[\da-f]{16}$/iu.test(row["extended mac"] ?? ""));
+}
+
+/** Minimum SNR in dB for OpenThread link qualities 1, 2 and 3 (link margins in OPENTHREAD_CONFIG_LINK_QUALITY…). */
+const MARGINS_DB = [undefined, 2, 10, 20] as const;
+
+function linkMargin(quality: unknown): Quality | undefined {
+  const value = MARGINS_DB[Number(quality)];
+  return value === undefined ? undefined : { kind: "snr", value };
+}
+
+const ROUTER = /^\s*id:(\d+)\s+rloc16:(0x[\da-f]+)\s+ext-addr:([\da-f]{16})(.*)$/iu;
+const LINKS = /([123])-links:\{([^}]*)\}/gu;
+
+export const threadTopology: MeshFormat = {
+  name: "OpenThread's meshdiag topology",
+  is: ({ text }) => /^\s*id:\d+\s+rloc16:0x[\da-f]+\s+ext-addr:/imu.test(text),
+  read({ text }) {
+    const nodes: MeshNode[] = [];
+    const links: MeshLink[] = [];
+    for (const line of text.split(/\r\n|\r|\n/u)) {
+      const [, id, address, name, rest = ""] = ROUTER.exec(line) ?? [];
+      if (name !== undefined) {
+        const role = /\bbr\b/u.test(rest) ? "gateway" : "relay";
+        nodes.push({ name, ids: [`router ${Number(id)}`, address!], where: `router ${id}`, role });
+      }
+      const hearer = nodes.at(-1)?.name;
+      if (hearer === undefined) continue;
+      for (const [, quality, ids] of line.matchAll(LINKS)) {
+        for (const heard of ids!.trim().split(/\s+/u)) {
+          if (heard === "") continue;
+          links.push({ where: hearer, hearer, heard: `router ${Number(heard)}`, quality: linkMargin(quality) });
+        }
+      }
+    }
+    return { nodes, links };
+  },
+};

@@ -1,9 +1,9 @@
 /** The sections and rows of a protocol comparison, independent of the output format. */
 
-import type { MetricName } from "../src/experiment/metrics/catalogue.ts";
-import { METRICS } from "../src/experiment/metrics/catalogue.ts";
-import type { MetricRow } from "../src/experiment/metrics/metric-declaration.ts";
-import type { Life, Metrics, RunResult } from "../src/experiment/result.ts";
+import type { MetricName } from "../src/run/metrics/catalogue.ts";
+import { METRICS } from "../src/run/metrics/catalogue.ts";
+import type { MetricRow } from "../src/run/metrics/metric-declaration.ts";
+import type { Life, Metrics, RunResult } from "../src/run/result.ts";
 import type { UnitScale } from "./number-format.ts";
 import { count, NOT_AVAILABLE } from "./number-format.ts";
 import type { MetricSelector, Row } from "./row-builder.ts";

@@ -1,6 +1,6 @@
 /** Formats the outcome of a scenario's expectations, one sentence each. */
-import type { CheckedExpectation, FoundValue, RunResult } from "../src/experiment/result.ts";
-import { type ExpectedOfArm, type StudyExpectation, seedsToDecide } from "../src/verdict/expectations.ts";
+import type { CheckedExpectation, FoundValue, RunResult } from "../src/run/result.ts";
+import { type ExpectedOfArm, type StudyExpectation, seedsToDecide } from "../src/study/conclusion/expectations.ts";
 import { count, wholePercent } from "./number-format.ts";
 import { formatSeeds, joinList } from "./protocols/metric-text.ts";
 import type { SettingNames } from "./study/setting-names.ts";

@@ -1,5 +1,5 @@
 /** Builds the rows of a protocol comparison from metrics. */
-import type { Metrics } from "../src/experiment/result.ts";
+import type { Metrics } from "../src/run/result.ts";
 import { count, fittingScale, NOT_AVAILABLE, number, percent, ratio, type UnitScale } from "./number-format.ts";
 
 /** One quantity for all protocols, in protocol order. */

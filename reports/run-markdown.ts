@@ -1,5 +1,5 @@
 /** Formats a run's result as Markdown. */
-import type { RunResult } from "../src/experiment/result.ts";
+import type { RunResult } from "../src/run/result.ts";
 import { markdownText } from "./answer/markdown.ts";
 import { formatRunNotes } from "./run-notes.ts";
 import type { Row } from "./row-builder.ts";

@@ -1,5 +1,5 @@
 /** Text that accompanies a run's figures: summary, notes on settings and warnings. */
-import type { RunResult } from "../src/experiment/result.ts";
+import type { RunResult } from "../src/run/result.ts";
 import { count, duration } from "./number-format.ts";
 import { printable } from "./terminal-text.ts";
 

@@ -1,6 +1,6 @@
 /** Formats a run's result as a terminal table: protocols side by side, with ratios to a reference. */
 
-import type { RunResult } from "../src/experiment/result.ts";
+import type { RunResult } from "../src/run/result.ts";
 import { formatRunNotes } from "./run-notes.ts";
 import { NOT_AVAILABLE } from "./number-format.ts";
 import type { Row } from "./row-builder.ts";

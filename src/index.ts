@@ -6,8 +6,8 @@
 
 export type { StudyAdvice } from "../reports/study/advice.ts";
 export type { TableOptions } from "../reports/terminal-text.ts";
-export { type Explained, QuestionError } from "./experiment/explain/explain.ts";
-export type { Finding, Survey } from "./experiment/explain/incident-survey.ts";
+export { type Explained, QuestionError } from "./run/explain/explain.ts";
+export type { Finding, Survey } from "./run/explain/incident-survey.ts";
 export type {
   BeliefMetrics,
   ByLayer,
@@ -20,19 +20,19 @@ export type {
   Quantiles,
   RunResult,
   TimeQuantiles,
-} from "./experiment/result.ts";
-export type { Manifest } from "./experiment/store/manifest.ts";
-export { openResults, type StoredRun } from "./experiment/store/open-results.ts";
-export { StoreError } from "./experiment/store/store-error.ts";
-export type { Study } from "./experiment/sweep/study.ts";
+} from "./run/result.ts";
+export type { Manifest } from "./run/store/manifest.ts";
+export { openResults, type StoredRun } from "./run/store/open-results.ts";
+export { StoreError } from "./run/store/store-error.ts";
+export type { Study } from "./study/store/study.ts";
 export {
   type ColumnDescription,
   type RunTables,
   TABLES,
   type Table,
   type TableName,
-} from "./experiment/tables/table-schemas.ts";
-export { VERSION } from "./experiment/version.ts";
+} from "./run/tables/table-schemas.ts";
+export { VERSION } from "./run/version.ts";
 export { renderMarkdown, renderTable, type Verdict, verdictOf } from "./features/compare/run-report.ts";
 export type { AdviseOptions, AdviseProgress, RadioComparison } from "./library/advise/log-advice.ts";
 export { type AdviceOn, advise } from "./library/advise.ts";

@@ -1,5 +1,5 @@
 /** Chart of the break-even message energy by encoder and processor, against the radios' message energies. */
-import type { BreakEven, DecisionCost } from "../../src/experiment/break-even/break-even-result.ts";
+import type { BreakEven, DecisionCost } from "../../src/features/break-even/break-even-result.ts";
 import type { Chart } from "../charts/chart.ts";
 import { siWithUnit, vegaLiteSpec, wrappingLegend } from "../charts/spec-helpers.ts";
 import { COLOUR_RANGE, SOFT_INK } from "../charts/theme.ts";

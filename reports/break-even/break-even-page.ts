@@ -1,5 +1,5 @@
 /** HTML report of the break-even study: one self-contained file without scripts. */
-import type { BreakEven, DecisionCost } from "../../src/experiment/break-even/break-even-result.ts";
+import type { BreakEven, DecisionCost } from "../../src/features/break-even/break-even-result.ts";
 import { duration, number } from "../number-format.ts";
 import { type Html, html, keepUnitsTogether, line } from "../page/html.ts";
 import { renderStaticPage } from "../page/static-page.ts";

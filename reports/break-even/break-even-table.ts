@@ -1,5 +1,5 @@
 /** Terminal report of the break-even study: the suppression required for each encoder and radio. */
-import type { BreakEven } from "../../src/experiment/break-even/break-even-result.ts";
+import type { BreakEven } from "../../src/features/break-even/break-even-result.ts";
 import { alignedLines, displayWidth, printable, resolveTerminal, type TableOptions, wrap } from "../terminal-text.ts";
 import {
   batchNotes,

@@ -1,5 +1,5 @@
 /** Break-even thresholds and their wording: the message energy above which encoding a sample to decide on sending it saves energy. */
-import type { BreakEven, EncoderCost, MessagePrice } from "../../src/experiment/break-even/break-even-result.ts";
+import type { BreakEven, EncoderCost, MessagePrice } from "../../src/features/break-even/break-even-result.ts";
 import { count, duration } from "../number-format.ts";
 import { capital, joinList } from "../protocols/metric-text.ts";
 

@@ -1,8 +1,8 @@
 /** Charts of battery charge, projected lifetime and surviving nodes over time. */
-import type { RunResult } from "../../src/experiment/result.ts";
-import type { RunTables } from "../../src/experiment/tables/table-schemas.ts";
-import { chooseCostMetric, DAYS_PER_YEAR, LIFE_HORIZON_YEARS } from "../../src/verdict/cost-metric.ts";
-import { runAsStudy } from "../../src/verdict/single-run-study.ts";
+import type { RunResult } from "../../src/run/result.ts";
+import type { RunTables } from "../../src/run/tables/table-schemas.ts";
+import { chooseCostMetric, DAYS_PER_YEAR, LIFE_HORIZON_YEARS } from "../../src/study/conclusion/cost-metric.ts";
+import { runAsStudy } from "../../src/study/conclusion/single-run-study.ts";
 import type { Chart } from "./chart.ts";
 import type { Line } from "./time-series-chart.ts";
 import { timeSeriesChart } from "./time-series-chart.ts";

@@ -1,8 +1,8 @@
 /** Stacked-bar charts: bytes on air by layer, energy by hardware state and lost frames by cause. */
 
-import type { ByLayer, EnergyByState, RunResult } from "../../src/experiment/result.ts";
-import { sumOf } from "../../src/experiment/statistics/averages.ts";
-import type { RunTables } from "../../src/experiment/tables/table-schemas.ts";
+import type { ByLayer, EnergyByState, RunResult } from "../../src/run/result.ts";
+import { sumOf } from "../../src/run/statistics/averages.ts";
+import type { RunTables } from "../../src/run/tables/table-schemas.ts";
 import { count } from "../number-format.ts";
 import { printable } from "../terminal-text.ts";
 import type { Chart } from "./chart.ts";

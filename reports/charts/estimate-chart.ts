@@ -1,7 +1,7 @@
 /** Chart of a node's ground truth against the sink's estimate under each protocol. */
 
-import type { RunResult } from "../../src/experiment/result.ts";
-import type { RunTables } from "../../src/experiment/tables/table-schemas.ts";
+import type { RunResult } from "../../src/run/result.ts";
+import type { RunTables } from "../../src/run/tables/table-schemas.ts";
 import { count, duration } from "../number-format.ts";
 import { printable } from "../terminal-text.ts";
 import type { Chart } from "./chart.ts";

@@ -1,6 +1,6 @@
 /** Chart of the latency CDF. */
-import type { RunResult } from "../../src/experiment/result.ts";
-import type { RunTables } from "../../src/experiment/tables/table-schemas.ts";
+import type { RunResult } from "../../src/run/result.ts";
+import type { RunTables } from "../../src/run/tables/table-schemas.ts";
 import type { Chart } from "./chart.ts";
 import {
   HOVER,

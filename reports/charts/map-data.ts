@@ -1,5 +1,5 @@
 /** What the map holds: where every node is, who hears whom, and what each protocol made of the nodes. */
-import type { RunTables } from "../../src/experiment/tables/table-schemas.ts";
+import type { RunTables } from "../../src/run/tables/table-schemas.ts";
 import { ringLayout } from "./ring-layout.ts";
 import { groupRowIndices, roundSignificant } from "./chart-values.ts";
 

@@ -1,7 +1,7 @@
 /** Network map: node positions, links, hop counts and battery state. */
-import type { RunResult } from "../../src/experiment/result.ts";
-import type { RunTables } from "../../src/experiment/tables/table-schemas.ts";
-import { DAYS_PER_YEAR, LIFE_HORIZON_YEARS } from "../../src/verdict/cost-metric.ts";
+import type { RunResult } from "../../src/run/result.ts";
+import type { RunTables } from "../../src/run/tables/table-schemas.ts";
+import { DAYS_PER_YEAR, LIFE_HORIZON_YEARS } from "../../src/study/conclusion/cost-metric.ts";
 import { count } from "../number-format.ts";
 import type { Chart } from "./chart.ts";
 import { buildMapData, type MapData } from "./map-data.ts";

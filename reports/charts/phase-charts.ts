@@ -1,6 +1,6 @@
 /** Phase-locking charts: a heat map of each node's offset from the mean phase, and the order parameter over time. */
-import type { RunResult } from "../../src/experiment/result.ts";
-import type { RunTables } from "../../src/experiment/tables/table-schemas.ts";
+import type { RunResult } from "../../src/run/result.ts";
+import type { RunTables } from "../../src/run/tables/table-schemas.ts";
 import { count } from "../number-format.ts";
 import type { Chart } from "./chart.ts";
 import type { Line } from "./time-series-chart.ts";

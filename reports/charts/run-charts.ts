@@ -1,6 +1,6 @@
 /** The list of a run's charts, in reading order. */
-import type { RunResult } from "../../src/experiment/result.ts";
-import type { RunTables } from "../../src/experiment/tables/table-schemas.ts";
+import type { RunResult } from "../../src/run/result.ts";
+import type { RunTables } from "../../src/run/tables/table-schemas.ts";
 import type { NamedProtocol } from "../protocols/names.ts";
 import { rankRun } from "../verdict/run-ranking.ts";
 import { aliveChart, batteryChart } from "./battery-charts.ts";

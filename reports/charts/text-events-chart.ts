@@ -1,6 +1,6 @@
 /** Chart of which text events each protocol detected: one row per event, one mark per protocol. */
-import type { RunResult } from "../../src/experiment/result.ts";
-import type { RunTables } from "../../src/experiment/tables/table-schemas.ts";
+import type { RunResult } from "../../src/run/result.ts";
+import type { RunTables } from "../../src/run/tables/table-schemas.ts";
 import { count } from "../number-format.ts";
 import { printable, truncate } from "../terminal-text.ts";
 import type { Chart } from "./chart.ts";

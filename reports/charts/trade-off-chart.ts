@@ -1,5 +1,5 @@
 /** A run's main chart: each protocol's cost against its missed events. */
-import { LIFE_HORIZON_YEARS } from "../../src/verdict/cost-metric.ts";
+import { LIFE_HORIZON_YEARS } from "../../src/study/conclusion/cost-metric.ts";
 import { barsNote, capital, formatAnswered, missedLabel, shelfLifeNote } from "../protocols/metric-text.ts";
 import type { RunRanking } from "../verdict/run-ranking.ts";
 import type { Chart } from "./chart.ts";

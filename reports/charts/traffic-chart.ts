@@ -1,6 +1,6 @@
 /** Chart of traffic over time. */
-import type { RunResult } from "../../src/experiment/result.ts";
-import type { RunTables } from "../../src/experiment/tables/table-schemas.ts";
+import type { RunResult } from "../../src/run/result.ts";
+import type { RunTables } from "../../src/run/tables/table-schemas.ts";
 import type { Chart } from "./chart.ts";
 import { type Line, timeSeriesChart } from "./time-series-chart.ts";
 import { chooseTimeUnit, groupRowIndices, joinSentences, orZero, roundSignificant, type TimeUnit } from "./chart-values.ts";

@@ -1,5 +1,5 @@
 /** HTML report of an encoder evaluation: conclusion, trade-off curves and tables. */
-import type { EncodersResult } from "../../src/experiment/meaning/encoder-results.ts";
+import type { EncodersResult } from "../../src/features/encoders/encoder-results.ts";
 import type { Chart } from "../charts/chart.ts";
 import { DASHES } from "../charts/palette.ts";
 import {

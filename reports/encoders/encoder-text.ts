@@ -4,8 +4,8 @@ import type {
   EncoderResult,
   EncodersResult,
   ObserverResult,
-} from "../../src/experiment/meaning/encoder-results.ts";
-import type { Interval } from "../../src/experiment/statistics/confidence-sequence.ts";
+} from "../../src/features/encoders/encoder-results.ts";
+import type { Interval } from "../../src/run/statistics/confidence-sequence.ts";
 import { count, wholePercent } from "../number-format.ts";
 import { capital } from "../protocols/metric-text.ts";
 import type { TableOptions, TextColumn } from "../terminal-text.ts";

@@ -1,6 +1,6 @@
 /** HTML section on the impact of injected faults. */
 
-import type { FaultImpactReport } from "../../src/experiment/common-faults/fault-impact.ts";
+import type { FaultImpactReport } from "../../src/run/common-faults/fault-impact.ts";
 import { type Html, html, keepUnitsTogether, line, renderBulletList } from "../page/html.ts";
 import { buildFaultTable, type FaultTable } from "./fault-table.ts";
 import { faultNotes, relaySentences } from "./fault-text.ts";

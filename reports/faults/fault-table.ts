@@ -1,6 +1,6 @@
 /** Table of fault impact by fault and protocol, and its terminal rendering. */
-import type { FaultName } from "../../src/experiment/common-faults/common-faults.ts";
-import type { FaultImpact, FaultImpactReport } from "../../src/experiment/common-faults/fault-impact.ts";
+import type { FaultName } from "../../src/run/common-faults/common-faults.ts";
+import type { FaultImpact, FaultImpactReport } from "../../src/run/common-faults/fault-impact.ts";
 import { count, duration } from "../number-format.ts";
 import { alignedLines, printable, proseLines } from "../terminal-text.ts";
 import { describeFault, FAULTS, faultNotes, formatRecoveryTime, relaySentences } from "./fault-text.ts";

@@ -1,6 +1,6 @@
 /** Sentences on the impact of injected faults. */
-import type { FaultName } from "../../src/experiment/common-faults/common-faults.ts";
-import type { FaultImpact, FaultImpactReport, ProtocolFaultImpact } from "../../src/experiment/common-faults/fault-impact.ts";
+import type { FaultName } from "../../src/run/common-faults/common-faults.ts";
+import type { FaultImpact, FaultImpactReport, ProtocolFaultImpact } from "../../src/run/common-faults/fault-impact.ts";
 import { count, duration, formatCountWithNoun } from "../number-format.ts";
 import { joinList } from "../protocols/metric-text.ts";
 

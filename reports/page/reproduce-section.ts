@@ -1,5 +1,5 @@
 /** How to get the same result again, and how to try more seeds: commands, digests, the scenario in full. */
-import type { RunResult } from "../../src/experiment/result.ts";
+import type { RunResult } from "../../src/run/result.ts";
 import { type Html, html, line } from "./html.ts";
 
 /** Matches a command whose argument is a file in the page's folder. */

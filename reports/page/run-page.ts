@@ -1,6 +1,6 @@
 /** HTML report of one run: the conclusion first, then the details needed to check it. */
-import { METRIC_COLUMNS } from "../../src/experiment/metrics/metric-columns.ts";
-import type { RunResult } from "../../src/experiment/result.ts";
+import { METRIC_COLUMNS } from "../../src/run/metrics/metric-columns.ts";
+import type { RunResult } from "../../src/run/result.ts";
 import type { Answer } from "../answer/answer.ts";
 import { answerDetailsHtml, answerHtml } from "../answer/html.ts";
 import type { PageChart } from "../charts/chart.ts";

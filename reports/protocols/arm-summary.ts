@@ -1,10 +1,10 @@
 /** Summary statistics of each arm of a study over its seeds. */
-import type { Interval } from "../../src/experiment/statistics/confidence-sequence.ts";
-import type { Arm, Measures, Study } from "../../src/experiment/sweep/study.ts";
-import { type MissStatistics, missStatistics, typicalStaleS } from "../../src/verdict/missed-alarms.ts";
-import { LIFE_HORIZON_YEARS, powerW, worstLifeYears } from "../../src/verdict/cost-metric.ts";
-import { pooledPdr, sumReliability } from "../../src/verdict/reliability-target.ts";
-import { completedRuns, quartiles, type Spread } from "../../src/verdict/quartiles.ts";
+import type { Interval } from "../../src/run/statistics/confidence-sequence.ts";
+import type { Arm, Measures, Study } from "../../src/study/store/study.ts";
+import { type MissStatistics, missStatistics, typicalStaleS } from "../../src/study/conclusion/missed-alarms.ts";
+import { LIFE_HORIZON_YEARS, powerW, worstLifeYears } from "../../src/study/conclusion/cost-metric.ts";
+import { pooledPdr, sumReliability } from "../../src/study/conclusion/reliability-target.ts";
+import { completedRuns, quartiles, type Spread } from "../../src/study/conclusion/quartiles.ts";
 import type { SettingNames } from "../study/setting-names.ts";
 import type { PrimaryMetric } from "./primary-metric.ts";
 import { type NamedProtocol, namedProtocols } from "./names.ts";

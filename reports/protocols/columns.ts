@@ -1,7 +1,7 @@
 /** Column definitions for the protocol tables on HTML pages. */
-import type { Measures } from "../../src/experiment/sweep/study.ts";
-import { isInference } from "../../src/verdict/contestants.ts";
-import { medianOverRuns } from "../../src/verdict/quartiles.ts";
+import type { Measures } from "../../src/study/store/study.ts";
+import { isInference } from "../../src/study/conclusion/contestants.ts";
+import { medianOverRuns } from "../../src/study/conclusion/quartiles.ts";
 import { duration } from "../number-format.ts";
 import type { TextColumn } from "../terminal-text.ts";
 import { formatSize, type PrimaryMetric, short } from "./primary-metric.ts";

@@ -1,9 +1,9 @@
 /** Formats protocol metrics (lifetime, missed alarms, shares) for tables and sentences. */
-import type { Interval } from "../../src/experiment/statistics/confidence-sequence.ts";
-import type { UnspecifiedInput } from "../../src/experiment/sweep/study.ts";
-import type { MissStatistics } from "../../src/verdict/missed-alarms.ts";
-import { eventNoun } from "../../src/verdict/contestants.ts";
-import { LIFE_HORIZON_YEARS } from "../../src/verdict/cost-metric.ts";
+import type { Interval } from "../../src/run/statistics/confidence-sequence.ts";
+import type { UnspecifiedInput } from "../../src/study/store/study.ts";
+import type { MissStatistics } from "../../src/study/conclusion/missed-alarms.ts";
+import { eventNoun } from "../../src/study/conclusion/contestants.ts";
+import { LIFE_HORIZON_YEARS } from "../../src/study/conclusion/cost-metric.ts";
 import { count, formatCountWithNoun, ROUNDING_TOLERANCE, roundOutward } from "../number-format.ts";
 import type { PrimaryMetric } from "./primary-metric.ts";
 import { formatYears, short } from "./primary-metric.ts";

@@ -1,6 +1,6 @@
 /** Display names and colours of protocols and arms, the same on every page. */
 
-import type { Arm, Parameters, Study } from "../../src/experiment/sweep/study.ts";
+import type { Arm, Parameters, Study } from "../../src/study/store/study.ts";
 import { SettingNames } from "../study/setting-names.ts";
 import { printable } from "../terminal-text.ts";
 

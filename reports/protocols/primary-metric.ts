@@ -1,7 +1,7 @@
 /** The metric by which a study ranks protocols (lifetime, energy, bytes or token rate), with its unit and formatting. */
 
-import type { Measures, Study } from "../../src/experiment/sweep/study.ts";
-import { eventNoun } from "../../src/verdict/contestants.ts";
+import type { Measures, Study } from "../../src/study/store/study.ts";
+import { eventNoun } from "../../src/study/conclusion/contestants.ts";
 import {
   chooseCostMetric,
   DAYS_PER_YEAR,
@@ -9,7 +9,7 @@ import {
   LIFE_HORIZON_YEARS,
   lifeYears,
   runCost,
-} from "../../src/verdict/cost-metric.ts";
+} from "../../src/study/conclusion/cost-metric.ts";
 import { fittingScale, type UnitScale } from "../number-format.ts";
 import { ENERGY_UNITS, POWER_UNITS } from "../row-builder.ts";
 import { printable } from "../terminal-text.ts";

@@ -1,9 +1,9 @@
 /** A recommendation for a study's page, as plain data that is stored beside the results. */
 
-import type { FaultImpactReport } from "../../src/experiment/common-faults/fault-impact.ts";
-import type { Study } from "../../src/experiment/sweep/study.ts";
-import type { LoggedAlarm } from "../../src/verdict/missed-alarms.ts";
-import type { Answer } from "../../src/verdict/claims.ts";
+import type { FaultImpactReport } from "../../src/run/common-faults/fault-impact.ts";
+import type { Study } from "../../src/study/store/study.ts";
+import type { LoggedAlarm } from "../../src/study/conclusion/missed-alarms.ts";
+import type { Answer } from "../../src/study/conclusion/claims.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
 import type { FactorGroup } from "./factor-groups.ts";
 

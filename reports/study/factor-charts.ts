@@ -1,9 +1,9 @@
 /** Charts of a study's result by factor: a map of the best protocol (two or more factors), or a ratio line (one factor). */
-import type { Study, SweptAxis } from "../../src/experiment/sweep/study.ts";
-import type { Finding } from "../../src/verdict/finding.ts";
-import { EQUIVALENCE_MARGIN } from "../../src/verdict/cost-metric.ts";
-import type { Verdict } from "../../src/verdict/conclusion.ts";
-import { isSettled } from "../../src/verdict/conclusion.ts";
+import type { Study, SweptAxis } from "../../src/study/store/study.ts";
+import type { Finding } from "../../src/study/conclusion/finding.ts";
+import { EQUIVALENCE_MARGIN } from "../../src/study/conclusion/cost-metric.ts";
+import type { Verdict } from "../../src/study/conclusion/conclusion.ts";
+import { isSettled } from "../../src/study/conclusion/conclusion.ts";
 import type { Chart } from "../charts/chart.ts";
 import { KIND_COLOUR, selectParam, tooltipEntries, vegaLiteSpec, wrappingLegend } from "../charts/spec-helpers.ts";
 import { INK, SOFT_INK } from "../charts/theme.ts";

@@ -1,14 +1,14 @@
 /** The arms that share one combination of factor values, and are ranked against each other. */
-import type { Arm, Parameters, Study } from "../../src/experiment/sweep/study.ts";
-import { lifetimeInterval } from "../../src/verdict/claims.ts";
-import { COST_TIE_FACTOR } from "../../src/verdict/tuning.ts";
-import type { Finding } from "../../src/verdict/finding.ts";
-import { groupByFactors } from "../../src/verdict/factor-groups.ts";
-import { type CostMetric, runCost } from "../../src/verdict/cost-metric.ts";
-import { findIneligibleArms, type IneligibleReason, rankArms } from "../../src/verdict/ranking.ts";
-import { pooledMissRate, sumReliability } from "../../src/verdict/reliability-target.ts";
-import { medianOverRuns } from "../../src/verdict/quartiles.ts";
-import type { Verdict } from "../../src/verdict/conclusion.ts";
+import type { Arm, Parameters, Study } from "../../src/study/store/study.ts";
+import { lifetimeInterval } from "../../src/study/conclusion/claims.ts";
+import { COST_TIE_FACTOR } from "../../src/study/conclusion/tuning.ts";
+import type { Finding } from "../../src/study/conclusion/finding.ts";
+import { groupByFactors } from "../../src/study/conclusion/factor-groups.ts";
+import { type CostMetric, runCost } from "../../src/study/conclusion/cost-metric.ts";
+import { findIneligibleArms, type IneligibleReason, rankArms } from "../../src/study/conclusion/ranking.ts";
+import { pooledMissRate, sumReliability } from "../../src/study/conclusion/reliability-target.ts";
+import { medianOverRuns } from "../../src/study/conclusion/quartiles.ts";
+import type { Verdict } from "../../src/study/conclusion/conclusion.ts";
 import type { PrimaryMetric } from "../protocols/primary-metric.ts";
 import { type ArmSummary, summariseArms } from "../protocols/arm-summary.ts";
 import { SettingNames } from "./setting-names.ts";

@@ -1,6 +1,6 @@
 /** Renders a study's HTML page (comparison, explorer, charts, assumptions) and the files beside it. */
-import type { Study } from "../../src/experiment/sweep/study.ts";
-import { STUDY_ALPHA } from "../../src/verdict/conclusion.ts";
+import type { Study } from "../../src/study/store/study.ts";
+import { STUDY_ALPHA } from "../../src/study/conclusion/conclusion.ts";
 import { answerDetailsHtml, answerHtml } from "../answer/html.ts";
 import type { PageChart } from "../charts/chart.ts";
 import { faultsSection } from "../faults/fault-section.ts";

@@ -1,5 +1,5 @@
 /** Display names of swept settings: "threshold 0.1", "listening interval 125 ms". */
-import type { Parameters, Study, SweptAxis, SweptValue } from "../../src/experiment/sweep/study.ts";
+import type { Parameters, Study, SweptAxis, SweptValue } from "../../src/study/store/study.ts";
 import { printable } from "../terminal-text.ts";
 
 /** Settings whose paths would read badly. */

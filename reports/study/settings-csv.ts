@@ -1,7 +1,7 @@
 /** The CSV table behind a study's charts: one row for each arm. */
-import type { Study } from "../../src/experiment/sweep/study.ts";
-import { lifeYears } from "../../src/verdict/cost-metric.ts";
-import { quartiles, type Spread } from "../../src/verdict/quartiles.ts";
+import type { Study } from "../../src/study/store/study.ts";
+import { lifeYears } from "../../src/study/conclusion/cost-metric.ts";
+import { quartiles, type Spread } from "../../src/study/conclusion/quartiles.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
 import type { CsvCell, CsvTable } from "./csv.ts";
 import type { FactorGroup } from "./factor-groups.ts";

@@ -1,11 +1,11 @@
 /** The view model of a study's page: summaries, factor groups, charts and their data. */
-import type { FaultImpactReport } from "../../src/experiment/common-faults/fault-impact.ts";
-import type { Study } from "../../src/experiment/sweep/study.ts";
-import { isInference } from "../../src/verdict/contestants.ts";
-import { evaluateExpectations, type StudyExpectation } from "../../src/verdict/expectations.ts";
-import { toComparableStudy } from "../../src/verdict/factor-groups.ts";
-import { attributeSavings } from "../../src/verdict/attribution.ts";
-import type { Verdict } from "../../src/verdict/conclusion.ts";
+import type { FaultImpactReport } from "../../src/run/common-faults/fault-impact.ts";
+import type { Study } from "../../src/study/store/study.ts";
+import { isInference } from "../../src/study/conclusion/contestants.ts";
+import { evaluateExpectations, type StudyExpectation } from "../../src/study/conclusion/expectations.ts";
+import { toComparableStudy } from "../../src/study/conclusion/factor-groups.ts";
+import { attributeSavings } from "../../src/study/conclusion/attribution.ts";
+import type { Verdict } from "../../src/study/conclusion/conclusion.ts";
 import type { Answer } from "../answer/answer.ts";
 import { studyExpectationLines } from "../expectation-text.ts";
 import { count, duration } from "../number-format.ts";

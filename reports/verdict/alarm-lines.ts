@@ -1,6 +1,6 @@
 /** Formats the outcome of each logged alarm as a line: missed ones first, then the slowest. */
-import type { Study } from "../../src/experiment/sweep/study.ts";
-import type { LoggedAlarm } from "../../src/verdict/missed-alarms.ts";
+import type { Study } from "../../src/study/store/study.ts";
+import type { LoggedAlarm } from "../../src/study/conclusion/missed-alarms.ts";
 import { count, duration } from "../number-format.ts";
 import { STALE_S } from "../protocols/metric-text.ts";
 

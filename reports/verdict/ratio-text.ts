@@ -1,6 +1,6 @@
 /** Formats the ratio between two protocols, with the same wording everywhere. */
-import { type Comparison, toRatioInterval } from "../../src/experiment/statistics/paired-comparison.ts";
-import { type CostMetric, EQUIVALENCE_MARGIN } from "../../src/verdict/cost-metric.ts";
+import { type Comparison, toRatioInterval } from "../../src/run/statistics/paired-comparison.ts";
+import { type CostMetric, EQUIVALENCE_MARGIN } from "../../src/study/conclusion/cost-metric.ts";
 import type { Measured } from "../answer/answer.ts";
 import { formatMeasured, significant } from "../answer/cell-text.ts";
 

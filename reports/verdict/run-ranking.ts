@@ -1,7 +1,7 @@
 /** The protocols of a run in the order of its charts. */
-import type { RunResult } from "../../src/experiment/result.ts";
-import { runAsStudy } from "../../src/verdict/single-run-study.ts";
-import { concludeStudy } from "../../src/verdict/conclusion.ts";
+import type { RunResult } from "../../src/run/result.ts";
+import { runAsStudy } from "../../src/study/conclusion/single-run-study.ts";
+import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";
 import { type PrimaryMetric, primaryMetric } from "../protocols/primary-metric.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";
 import { type FactorGroup, factorGroups } from "../study/factor-groups.ts";

@@ -11,7 +11,7 @@ import { readCache, writeCache } from "./cache.ts";
 declare const BUNDLED_CODE_IDENTITY: string;
 
 /** Everything that affects results is reachable from this file. */
-const SIMULATION = resolve(import.meta.dirname, "../experiment/run.ts");
+const SIMULATION = resolve(import.meta.dirname, "../run/run.ts");
 /** Caches the last identity with the digest of its sources. */
 const CACHE = "code-identity.json";
 /** A version bump alone changes no result. */

@@ -22,8 +22,8 @@ const SOURCE_SUBSTITUTES: { readonly [source: string]: string } = {
   [here("../library/own-module/load-module.ts")]: here("../live/engine/instead/own-module.ts"),
   [here("../library/text-file.ts")]: here("../live/engine/instead/long-file.ts"),
   [here("../library/packed/unpack-sync.ts")]: here("../live/engine/instead/packed-text.ts"),
-  [here("../experiment/tables/run-tables.ts")]: here("../live/engine/instead/tabulation.ts"),
-  [here("../experiment/invariants/invariants.ts")]: here("../live/engine/instead/invariants.ts"),
+  [here("../run/tables/run-tables.ts")]: here("../live/engine/instead/tabulation.ts"),
+  [here("../run/invariants/invariants.ts")]: here("../live/engine/instead/invariants.ts"),
   [here("../../models/base/hashes.ts")]: here("../live/engine/instead/hashes.ts"),
 };
 

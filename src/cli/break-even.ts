@@ -61,9 +61,9 @@ const MIN_MESSAGES = 20;
 const runStudy = Effect.fnUntraced(function* (batch: number, request: Request) {
   const { runInThread } = yield* Effect.promise(() => import("./worker-client.ts"));
   const { pricedMessages, pricedProtocols } = yield* Effect.promise(
-    () => import("../experiment/break-even/message-cost.ts"),
+    () => import("../features/break-even/message-cost.ts"),
   );
-  const { computeBreakEven: breakEvenOf } = yield* Effect.promise(() => import("../experiment/break-even/compute.ts"));
+  const { computeBreakEven: breakEvenOf } = yield* Effect.promise(() => import("../features/break-even/compute.ts"));
   const { settings } = yield* loadRequestedScenario(request);
   const protocols = JSON.stringify(pricedProtocols(settings));
   const job = {

@@ -10,7 +10,7 @@ import * as GlobalFlag from "effect/cli/GlobalFlag";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
 import * as Layer from "effect/Layer";
-import { VERSION } from "../experiment/version.ts";
+import { VERSION } from "../run/version.ts";
 import { advise } from "./advise.ts";
 import { breakEven } from "./break-even.ts";
 import { cluster } from "./cluster.ts";

@@ -1,8 +1,8 @@
 /** Formats the comparison of two runs as text or JSON. */
-import type { FirstDifference, Pair } from "../experiment/diff/compare-runs.ts";
-import { type Observable, observableDocument } from "../experiment/diff/observable.ts";
-import { formatObservable } from "../experiment/diff/observable-text.ts";
-import { VERSION } from "../experiment/version.ts";
+import type { FirstDifference, Pair } from "../features/diff/compare-runs.ts";
+import { type Observable, observableDocument } from "../features/diff/observable.ts";
+import { formatObservable } from "../features/diff/observable-text.ts";
+import { VERSION } from "../run/version.ts";
 import type { DiffResult } from "./worker-messages.ts";
 
 const US_PER_S = 1e6;

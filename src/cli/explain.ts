@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { parseTime } from "../experiment/explain/time-parser.ts";
-import { versionSentence } from "../experiment/result-changes.ts";
+import { parseTime } from "../run/explain/time-parser.ts";
+import { versionSentence } from "../run/result-changes.ts";
 import { attempt } from "./failure.ts";
 import { argument, backend, changesOf, json, parseTimeFlag, set, textFlag } from "./flags.ts";
 import { jsonText, print, printToStderr } from "./terminal.ts";
@@ -23,7 +23,7 @@ const flags = {
 
 /** The scenario of an `advise` or `sweep` folder, which stores no single run; `undefined` for other paths. */
 async function findStudyScenario(folder: string): Promise<string | undefined> {
-  const { RESULTS_FILE } = await import("../experiment/sweep/store-file.ts");
+  const { RESULTS_FILE } = await import("../study/store/store-file.ts");
   const { SCENARIO_FILE } = await import("../library/sweep/study-files.ts");
   const own = join(folder, SCENARIO_FILE);
   if (!existsSync(join(folder, RESULTS_FILE)) || !existsSync(own)) return undefined;

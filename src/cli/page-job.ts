@@ -1,9 +1,9 @@
 /** Worker job of `resonance report`: renders the page for stored results. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { FolderFiles } from "../experiment/store/result-folder.ts";
-import { openResults, type StoredRun } from "../experiment/store/open-results.ts";
-import { StoreError } from "../experiment/store/store-error.ts";
+import type { FolderFiles } from "../run/store/result-folder.ts";
+import { openResults, type StoredRun } from "../run/store/open-results.ts";
+import { StoreError } from "../run/store/store-error.ts";
 import { renderPageFiles } from "../library/page-files.ts";
 import type { PageJob, PostMessage } from "./worker-messages.ts";
 

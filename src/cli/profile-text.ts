@@ -1,7 +1,7 @@
 /** Formats the output of `--profile`. */
 import { count, duration, number, percent } from "../../reports/number-format.ts";
 import { alignedLines } from "../../reports/terminal-text.ts";
-import type { ProtocolProfile } from "../experiment/trace/instruments.ts";
+import type { ProtocolProfile } from "../run/trace/instruments.ts";
 
 const NS_PER_MS = 1e6;
 const NS_PER_S = 1e9;

@@ -1,7 +1,7 @@
 /** `--only`: restricts a scenario to some of its protocols. */
 import { dirname, relative, resolve } from "node:path";
 import { joinList } from "../../reports/protocols/metric-text.ts";
-import { parseExpectations } from "../experiment/expect/parse-expectation.ts";
+import { parseExpectations } from "../run/expect/parse-expectation.ts";
 import type { Request } from "../library/command.ts";
 import { readScenario } from "../library/scenario-file.ts";
 import { collectFiles, withFilePaths } from "../scenario/file-references.ts";

@@ -1,8 +1,8 @@
 /** `resonance replay`: repeats a run and compares its digests. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { versionSentence } from "../experiment/result-changes.ts";
-import { VERSION } from "../experiment/version.ts";
+import { versionSentence } from "../run/result-changes.ts";
+import { VERSION } from "../run/version.ts";
 import { wrongResult } from "./failure.ts";
 import { differingProtocols, type ReplayResult } from "./worker-messages.ts";
 import { argument, json, parseTimeFlag, switchFlag, textFlag } from "./flags.ts";

@@ -1,11 +1,11 @@
 /** Worker jobs of `resonance replay`, `diff` and `explain`, which repeat runs. */
-import type { BuiltScenario } from "../experiment/build/build.ts";
-import { checkInstant } from "../experiment/checkpoint/fork.ts";
-import { replayDigests } from "../experiment/checkpoint/replay.ts";
-import { ComparedRun, compareRuns, type Pair } from "../experiment/diff/compare-runs.ts";
-import { explainRun as explanationOf, QuestionError } from "../experiment/explain/explain.ts";
-import { changesSince } from "../experiment/result-changes.ts";
-import { VERSION } from "../experiment/version.ts";
+import type { BuiltScenario } from "../run/setup/build.ts";
+import { checkInstant } from "../run/checkpoint/fork.ts";
+import { replayDigests } from "../run/checkpoint/replay.ts";
+import { ComparedRun, compareRuns, type Pair } from "../features/diff/compare-runs.ts";
+import { explainRun as explanationOf, QuestionError } from "../run/explain/explain.ts";
+import { changesSince } from "../run/result-changes.ts";
+import { VERSION } from "../run/version.ts";
 import { verifyManifest } from "../library/manifest.ts";
 import { type OpenedRun, openRun, RunError, storedVersion } from "../library/opened-run.ts";
 import { buildRun, runToEnd } from "../library/simulation.ts";

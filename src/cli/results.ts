@@ -26,7 +26,7 @@ export const results = Command.make(
     yield* Effect.acquireUseRelease(
       attempt(() => resultsIn(folder)),
       Effect.fnUntraced(function* (store) {
-        const { listResults } = yield* Effect.promise(() => import("../experiment/sweep/result-list.ts"));
+        const { listResults } = yield* Effect.promise(() => import("../study/store/result-list.ts"));
         const { EXPORT_FORMATS: FORMS } = yield* Effect.promise(() => import("../library/sweep/export/formats.ts"));
         const list = yield* attempt(async () => listResults(store, distinct));
         const pieces = FORMS[form](list);

@@ -1,7 +1,7 @@
 /** `resonance run FOLDER --cell N --seed S`: repeats a run of a sweep and verifies its digests. */
 import * as Effect from "effect/Effect";
 import { codeIdentity } from "../bundle/code-identity.ts";
-import type { RunResult } from "../experiment/result.ts";
+import type { RunResult } from "../run/result.ts";
 import type { Request } from "../library/command.ts";
 import { readStoredCell } from "../library/sweep/stored-cell.ts";
 import { type Failure, wrongResult } from "./failure.ts";

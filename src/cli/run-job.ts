@@ -1,6 +1,6 @@
 /** Worker job of `resonance run` and `resume`: simulates a scenario. */
 import { count } from "../../reports/number-format.ts";
-import { Instruments, type TraceFile } from "../experiment/trace/instruments.ts";
+import { Instruments, type TraceFile } from "../run/trace/instruments.ts";
 import { runWithFaults } from "../library/fault-runs.ts";
 import { formatLogSummary } from "../library/draft/log-summary.ts";
 import { formatMessageSummary } from "../library/draft/text-log-summary.ts";
@@ -94,7 +94,7 @@ async function loadFolderWriter(folder: string, options: PageOptions, tell: Post
 async function createInstruments({ traceRows, traceFromUs, isProfiled }: DiagnosticOptions): Promise<Instruments> {
   const clockNs = isProfiled ? () => performance.now() * NS_PER_MS : undefined;
   if (traceRows === undefined) return new Instruments({ clockNs });
-  const { encodeParquetTrace: parquetOfTrace } = await import("../experiment/trace/write-trace.ts");
+  const { encodeParquetTrace: parquetOfTrace } = await import("../run/trace/write-trace.ts");
   return new Instruments({ clockNs, trace: { rows: traceRows, fromUs: traceFromUs, write: parquetOfTrace } });
 }
 

@@ -6,12 +6,12 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import type { Backend } from "../../models/encoder/text/text-encoder.ts";
-import { formatClock } from "../experiment/explain/time-format.ts";
-import type { Violation } from "../experiment/invariants/violation.ts";
-import { INVARIANTS } from "../experiment/invariants/violation.ts";
-import type { RunResult } from "../experiment/result.ts";
-import { REPORT_FILE } from "../experiment/store/result-folder.ts";
-import { RESULTS_FILE } from "../experiment/sweep/store-file.ts";
+import { formatClock } from "../run/explain/time-format.ts";
+import type { Violation } from "../run/invariants/violation.ts";
+import { INVARIANTS } from "../run/invariants/violation.ts";
+import type { RunResult } from "../run/result.ts";
+import { REPORT_FILE } from "../run/store/result-folder.ts";
+import { RESULTS_FILE } from "../study/store/store-file.ts";
 import type { Request } from "../library/command.ts";
 import { formatCommand, shellQuote } from "../library/command.ts";
 import type { StagingFolder } from "../library/result-folder.ts";
@@ -316,7 +316,7 @@ async function loadPrinters({ looks }: Pick<RunJob, "looks">, form: OutputForm) 
 
 async function loadResultPrinter(form: OutputForm) {
   if (form === "json") {
-    const { formatJsonDocument: jsonDocument } = await import("../experiment/store/result-json.ts");
+    const { formatJsonDocument: jsonDocument } = await import("../run/store/result-json.ts");
     const { withComparison } = await import("../study/comparison.ts");
     return ({ result }: RunOutcome) => print(jsonDocument(withComparison(result)));
   }

@@ -1,8 +1,8 @@
 /** Summarises a scenario's sensor log (readings, texts or several quantities) for `validate` and `run`. */
 import { streamKey } from "../../models/base/random.ts";
 import { formatSampleValue } from "../../models/base/symbolic-samples.ts";
-import type { FileTexts } from "../experiment/build/file-texts.ts";
-import { buildSensor } from "../experiment/build/sensor.ts";
+import type { FileTexts } from "../run/setup/file-texts.ts";
+import { buildSensor } from "../run/setup/sensor.ts";
 import { toRecordings } from "../../models/data/recording/recording.ts";
 import { readRows } from "../../models/data/recording/rows.ts";
 import { baseName } from "../../models/data/recording/windows-file.ts";

@@ -1,6 +1,6 @@
 /** Prints a study's conclusion and writes its page, for `sweep`, `merge` and `report`. */
 import * as Effect from "effect/Effect";
-import type { Study } from "../experiment/sweep/study.ts";
+import type { Study } from "../study/store/study.ts";
 import type { StudyReport } from "../library/sweep/study-report.ts";
 import type { StudyPageOptions } from "../library/sweep/write-page.ts";
 import { attempt, EXIT, Failure, toFailure } from "./failure.ts";

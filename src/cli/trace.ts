@@ -16,7 +16,7 @@ const flags = {
 
 export const trace = Command.make("trace", { folder, ...flags }, ({ folder, protocol, ...question }) =>
   attempt(async () => {
-    const { openTrace } = await import("../experiment/trace/read-trace.ts");
+    const { openTrace } = await import("../run/trace/read-trace.ts");
     const { explainTrace: answerTo, loadSampleFormatter: saidSamples } = await import("./trace-text.ts");
     const opened = await openTrace(folder, protocol);
     return answerTo(opened, question, saidSamples(folder));

@@ -2,7 +2,7 @@
 import type { Worker } from "node:worker_threads";
 import * as Context from "effect/Context";
 import * as Effect from "effect/Effect";
-import type { FolderFiles } from "../experiment/store/result-folder.ts";
+import type { FolderFiles } from "../run/store/result-folder.ts";
 import { acquireThread, type Program } from "./early-thread.ts";
 import { type Failure, toFailure, wrongInput, wrongResult } from "./failure.ts";
 import type { JobStage, PageJob, RerunAnswer, RerunJob, RunJob, RunOutcome, WorkerMessage } from "./worker-messages.ts";

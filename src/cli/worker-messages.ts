@@ -1,10 +1,10 @@
 /** Jobs and replies exchanged between commands and their worker threads. */
 
-import type { Pair, RunComparison } from "../experiment/diff/compare-runs.ts";
-import type { Explained, Question } from "../experiment/explain/explain.ts";
-import type { RunResult } from "../experiment/result.ts";
-import type { FolderFiles } from "../experiment/store/result-folder.ts";
-import type { ProtocolProfile } from "../experiment/trace/instruments.ts";
+import type { Pair, RunComparison } from "../features/diff/compare-runs.ts";
+import type { Explained, Question } from "../run/explain/explain.ts";
+import type { RunResult } from "../run/result.ts";
+import type { FolderFiles } from "../run/store/result-folder.ts";
+import type { ProtocolProfile } from "../run/trace/instruments.ts";
 import type { Request } from "../library/command.ts";
 
 /** Tracing, invariant checks and profiling of a run. */

@@ -1,5 +1,5 @@
 /** Public API for explaining events of a run. */
-import { type Explained, explainRun, type Question, QuestionError } from "../experiment/explain/explain.ts";
+import { type Explained, explainRun, type Question, QuestionError } from "../run/explain/explain.ts";
 import { type LoadedScenario, withSetupErrors } from "./load-scenario.ts";
 import { toOpenedRun } from "./opened-run.ts";
 import type { RunOptions } from "./run.ts";

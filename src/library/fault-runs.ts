@@ -1,14 +1,14 @@
 /** Repeats a run under common faults and measures their effect on each protocol. */
 
 import { namedProtocols } from "../../reports/protocols/names.ts";
-import { buildWorld } from "../experiment/build/world.ts";
-import { commonFaults } from "../experiment/common-faults/common-faults.ts";
-import { countGateways, relayLoss } from "../experiment/common-faults/relay-loss.ts";
-import type { FaultImpactReport, ProtocolFaultImpact } from "../experiment/common-faults/fault-impact.ts";
-import type { RunResult } from "../experiment/result.ts";
+import { buildWorld } from "../run/setup/world.ts";
+import { commonFaults } from "../run/common-faults/common-faults.ts";
+import { countGateways, relayLoss } from "../run/common-faults/relay-loss.ts";
+import type { FaultImpactReport, ProtocolFaultImpact } from "../run/common-faults/fault-impact.ts";
+import type { RunResult } from "../run/result.ts";
 import { formatAssignment, toSweptValue } from "../scenario/sweep/format-value.ts";
-import { measureFaultImpact } from "../verdict/fault-impact.ts";
-import { runAsStudy } from "../verdict/single-run-study.ts";
+import { measureFaultImpact } from "../study/conclusion/fault-impact.ts";
+import { runAsStudy } from "../study/conclusion/single-run-study.ts";
 import { type OpenedRun, scenarioRun } from "./opened-run.ts";
 import type { OpenedScenario } from "./scenario-file.ts";
 

@@ -2,12 +2,12 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { figureSpec } from "../../reports/figure/vega-specs.ts";
-import { openResults } from "../experiment/store/open-results.ts";
-import { RESULTS_FILE } from "../experiment/sweep/store-file.ts";
-import type { Study } from "../experiment/sweep/study.ts";
+import { openResults } from "../run/store/open-results.ts";
+import { RESULTS_FILE } from "../study/store/store-file.ts";
+import type { Study } from "../study/store/study.ts";
 import { PlotError } from "../features/plot/layout.ts";
 import { type Plot, plotFigure, plotName } from "../features/plot/plot.ts";
-import { runAsStudy } from "../verdict/single-run-study.ts";
+import { runAsStudy } from "../study/conclusion/single-run-study.ts";
 import { makeFolder } from "./fs-helpers.ts";
 import { writeManaged } from "./managed-files.ts";
 import { loadStoredStudy } from "./sweep/stored-study.ts";

@@ -2,8 +2,8 @@
 
 import { dirname, posix, relative, sep } from "node:path";
 import { isModulePath } from "../../sim/protocol/own/custom-kind.ts";
-import type { FileTexts } from "../experiment/build/file-texts.ts";
-import { type FolderFiles, INPUTS_FOLDER } from "../experiment/store/result-folder.ts";
+import type { FileTexts } from "../run/setup/file-texts.ts";
+import { type FolderFiles, INPUTS_FOLDER } from "../run/store/result-folder.ts";
 import type { FileReference } from "../scenario/file-references.ts";
 import { codeOf } from "./own-module/load-module.ts";
 

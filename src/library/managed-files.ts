@@ -4,11 +4,11 @@
  */
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { join } from "node:path";
-import type { FolderFiles } from "../experiment/store/result-folder.ts";
-import { sha256Hex } from "../experiment/store/sha256.ts";
-import { SweepStoreError } from "../experiment/sweep/store-connection.ts";
-import { isLegacyStore, isStoreFile, RESULTS_FILE } from "../experiment/sweep/store-file.ts";
-import { translateCorruptionError } from "../experiment/sweep/checksums.ts";
+import type { FolderFiles } from "../run/store/result-folder.ts";
+import { sha256Hex } from "../run/store/sha256.ts";
+import { SweepStoreError } from "../study/store/store-connection.ts";
+import { isLegacyStore, isStoreFile, RESULTS_FILE } from "../study/store/store-file.ts";
+import { translateCorruptionError } from "../study/store/checksums.ts";
 import { makeFolder, replaceFile } from "./fs-helpers.ts";
 import { STUDY_FILES } from "./sweep/study-files.ts";
 import { systemReason } from "./system-reason.ts";

@@ -1,9 +1,9 @@
 /** Builds and verifies the manifest of a result folder. */
-import type { RunResult } from "../experiment/result.ts";
-import { RESOLVED_FILE, SCENARIO_FILE } from "../experiment/store/result-folder.ts";
-import { type Manifest, RESULT_FOLDER_FORMAT } from "../experiment/store/manifest.ts";
-import { readVerifiedFile } from "../experiment/store/open-results.ts";
-import { StoreError } from "../experiment/store/store-error.ts";
+import type { RunResult } from "../run/result.ts";
+import { RESOLVED_FILE, SCENARIO_FILE } from "../run/store/result-folder.ts";
+import { type Manifest, RESULT_FOLDER_FORMAT } from "../run/store/manifest.ts";
+import { readVerifiedFile } from "../run/store/open-results.ts";
+import { StoreError } from "../run/store/store-error.ts";
 import type { Request } from "./command.ts";
 
 /** Input of {@link buildManifest}. */

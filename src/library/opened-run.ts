@@ -2,12 +2,12 @@
 import { readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { EncodeTexts } from "../../models/encoder/encoder-model.ts";
-import type { FileTexts } from "../experiment/build/file-texts.ts";
-import { type Checkpoint, CheckpointError, parseCheckpoint } from "../experiment/checkpoint/checkpoint.ts";
-import type { Fork } from "../experiment/checkpoint/fork.ts";
-import { CHECKPOINT_FILE, RESOLVED_FILE } from "../experiment/store/result-folder.ts";
-import type { Manifest } from "../experiment/store/manifest.ts";
-import { readManifest, readVerifiedFile } from "../experiment/store/open-results.ts";
+import type { FileTexts } from "../run/setup/file-texts.ts";
+import { type Checkpoint, CheckpointError, parseCheckpoint } from "../run/checkpoint/checkpoint.ts";
+import type { Fork } from "../run/checkpoint/fork.ts";
+import { CHECKPOINT_FILE, RESOLVED_FILE } from "../run/store/result-folder.ts";
+import type { Manifest } from "../run/store/manifest.ts";
+import { readManifest, readVerifiedFile } from "../run/store/open-results.ts";
 import type { Request } from "./command.ts";
 import { type OpenedFile, type OpenedScenario, openScenario, openScenarioText, problemLines } from "./scenario-file.ts";
 import { systemReason } from "./system-reason.ts";

@@ -4,7 +4,7 @@ import type { PageChart } from "../../reports/charts/chart.ts";
 import { CHART_IDS } from "../../reports/charts/chart.ts";
 import type { PageScenario } from "../../reports/page/embedded-simulator.ts";
 import { pageParts } from "../bundle/page-parts.ts";
-import { CHARTS_FOLDER, type FolderFiles, REPORT_FILE } from "../experiment/store/result-folder.ts";
+import { CHARTS_FOLDER, type FolderFiles, REPORT_FILE } from "../run/store/result-folder.ts";
 import { formatSettingPath } from "../scenario/problem.ts";
 import type { PageSource } from "./run-record.ts";
 import { hasUserCode, pageScenario } from "./page-scenario.ts";

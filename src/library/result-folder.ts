@@ -12,7 +12,7 @@ import {
 } from "node:fs";
 import { hostname } from "node:os";
 import { basename, dirname, join } from "node:path";
-import type { FolderFiles } from "../experiment/store/result-folder.ts";
+import type { FolderFiles } from "../run/store/result-folder.ts";
 import {
   CHARTS_FOLDER,
   INPUTS_FOLDER,
@@ -21,8 +21,8 @@ import {
   REPORT_FILE,
   REQUIRED_FILES,
   TRACE_FOLDER,
-} from "../experiment/store/result-folder.ts";
-import { readManifest } from "../experiment/store/open-results.ts";
+} from "../run/store/result-folder.ts";
+import { readManifest } from "../run/store/open-results.ts";
 import { makeFolder, resolveLinks } from "./fs-helpers.ts";
 import { CHART_FILES } from "./page-files.ts";
 import { systemReason } from "./system-reason.ts";

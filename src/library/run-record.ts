@@ -2,12 +2,12 @@
 
 import { resolve } from "node:path";
 import { stringify } from "yaml";
-import { checkpointDocument } from "../experiment/checkpoint/checkpoint.ts";
-import type { RunArtifacts } from "../experiment/store/serialize-run.ts";
-import { CHECKPOINT_FILE, RESOLVED_FILE, traceFile } from "../experiment/store/result-folder.ts";
-import type { Manifest } from "../experiment/store/manifest.ts";
-import type { RunTables } from "../experiment/tables/table-schemas.ts";
-import { VERSION } from "../experiment/version.ts";
+import { checkpointDocument } from "../run/checkpoint/checkpoint.ts";
+import type { RunArtifacts } from "../run/store/serialize-run.ts";
+import { CHECKPOINT_FILE, RESOLVED_FILE, traceFile } from "../run/store/result-folder.ts";
+import type { Manifest } from "../run/store/manifest.ts";
+import type { RunTables } from "../run/tables/table-schemas.ts";
+import { VERSION } from "../run/version.ts";
 import { withFilePaths } from "../scenario/file-references.ts";
 import { formatSettingPath } from "../scenario/problem.ts";
 import type { Request } from "./command.ts";

@@ -1,5 +1,5 @@
 /** Public API for a single run. */
-import type { RunArtifacts } from "../experiment/store/serialize-run.ts";
+import type { RunArtifacts } from "../run/store/serialize-run.ts";
 import { recordRun } from "./run-record.ts";
 import { type LoadedScenario, requireOpened, withSetupErrors } from "./load-scenario.ts";
 import { toOpenedRun } from "./opened-run.ts";

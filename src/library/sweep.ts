@@ -1,5 +1,5 @@
 /** Public API for parameter sweeps. */
-import { QuestionError } from "../experiment/explain/explain.ts";
+import { QuestionError } from "../run/explain/explain.ts";
 import { withOutputFolder } from "./output-folder.ts";
 import { changesOf, type GivenProtocols } from "./own-module/protocol-objects.ts";
 import type { SweepProgress } from "./sweep/progress.ts";

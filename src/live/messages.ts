@@ -3,8 +3,8 @@
  * Each {@link EngineRequest} has an id chosen by the page, which every {@link EngineResponse} repeats. The last response to a request is
  * `done` or `refused`.
  */
-import type { LogTime } from "../experiment/explain/time-format.ts";
-import type { RunResult } from "../experiment/result.ts";
+import type { LogTime } from "../run/explain/time-format.ts";
+import type { RunResult } from "../run/result.ts";
 import type { AdviceInput } from "../library/advise/advice-options.ts";
 import type { SweepAnswer, SweepJob } from "../library/sweep/worker-messages.ts";
 import type { FaultTimeline } from "./faults.ts";

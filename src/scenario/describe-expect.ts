@@ -1,4 +1,4 @@
-/** The `expect` section: assertions on a run, or on most seeds of a sweep. `src/experiment/expect/` parses them. */
+/** The `expect` section: assertions on a run, or on most seeds of a sweep. `src/run/expect/` parses them. */
 import { setting } from "../../models/base/parameters.ts";
 import { isSettings } from "./shape.ts";
 

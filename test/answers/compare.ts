@@ -1,5 +1,5 @@
 /** Holds answers against fresh worlds: which claims are false, and whether the better protocol is named. */
-import type { Answer, Claim } from "../../src/verdict/claims.ts";
+import type { Answer, Claim } from "../../src/study/conclusion/claims.ts";
 import { type Asked, type Estimate, estimateOf, type Need, type Worlds } from "./fresh.ts";
 
 /** Fresh worlds of one kind, by the id of the arm. */

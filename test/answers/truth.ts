@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parse, stringify } from "yaml";
 import { codeIdentity } from "../../src/bundle/code-identity.ts";
-import type { Arm, Measures } from "../../src/experiment/sweep/study.ts";
+import type { Arm, Measures } from "../../src/study/store/study.ts";
 import { sweep } from "../../src/library/sweep/run-sweep.ts";
 import type { Worlds } from "./fresh.ts";
 

@@ -1,7 +1,7 @@
 /** Boards draw what they do under the firmware of the mesh that runs on them. */
 import { describe, expect, it } from "vitest";
 import { adaptWorldToProtocol } from "../../sim/protocol-world-spec.ts";
-import { build } from "../../src/experiment/build/build.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
 const FIELD = `title: field

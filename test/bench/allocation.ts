@@ -11,7 +11,7 @@ import { Session } from "node:inspector/promises";
 import { basename } from "node:path";
 import type { Observer } from "../../sim/observer.ts";
 import { World } from "../../sim/world.ts";
-import { build } from "../../src/experiment/build/build.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 import { chatter, gridWorld } from "../sim/radio/ieee802154/ns3-world.ts";

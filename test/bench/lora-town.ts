@@ -5,7 +5,7 @@
  * The town grows with the number of nodes, so that each hears about as many others. Prints one line of JSON.
  */
 import { World } from "../../sim/world.ts";
-import { build } from "../../src/experiment/build/build.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 import { cpuSeconds, memoryMb, seconds } from "./measure.ts";
 import { choiceOf, numberOf, optionsOf, orRefused } from "./options.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { parse } from "yaml";
 import type { Backend } from "../../models/encoder/text/text-encoder.ts";
-import { RESOLVED_FILE } from "../../src/experiment/store/result-folder.ts";
+import { RESOLVED_FILE } from "../../src/run/store/result-folder.ts";
 import { MESSAGE_PAIRS } from "../../src/library/encoder/message-pairs.ts";
 import { openEncoder } from "../../src/library/encoder/open-encoder.ts";
 import { resonance } from "../cli/launch.ts";

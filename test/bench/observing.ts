@@ -6,9 +6,9 @@
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { World } from "../../sim/world.ts";
-import { build } from "../../src/experiment/build/build.ts";
-import { Instruments } from "../../src/experiment/trace/instruments.ts";
-import { encodeParquetTrace } from "../../src/experiment/trace/write-trace.ts";
+import { build } from "../../src/run/setup/build.ts";
+import { Instruments } from "../../src/run/trace/instruments.ts";
+import { encodeParquetTrace } from "../../src/run/trace/write-trace.ts";
 import { SHIPPED, scenarioOf } from "../support/scenarios.ts";
 import { cpuSeconds, memoryMb } from "./measure.ts";
 import { choiceOf, optionsOf } from "./options.ts";

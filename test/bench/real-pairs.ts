@@ -3,7 +3,7 @@
  * Usage: node test/bench/start.ts real-pairs [--seeds 40] > test/experiment/statistics/real-pairs.json
  */
 import { resolve } from "node:path";
-import type { Metrics } from "../../src/experiment/result.ts";
+import type { Metrics } from "../../src/run/result.ts";
 import { loadScenario } from "../../src/library/load-scenario.ts";
 import { run } from "../../src/library/run.ts";
 import { numberOf, optionsOf } from "./options.ts";

@@ -5,7 +5,7 @@
 
 import type { Protocol } from "../../sim/host.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
-import { build } from "../../src/experiment/build/build.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 import { linkField } from "./scale-links.ts";

@@ -8,7 +8,7 @@ import { createBernoulli } from "../../models/link/loss-catalogue.ts";
 import { episodes } from "../../models/sensor/episode-sensor.ts";
 import type { Graph } from "../../models/topology/topology.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
-import { buildNodes } from "../../src/experiment/build/nodes.ts";
+import { buildNodes } from "../../src/run/setup/nodes.ts";
 
 const US_PER_S = 1e6;
 const US_PER_MIN = 60 * US_PER_S;

@@ -4,8 +4,8 @@
  */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { readPlanIdentity } from "../../src/experiment/sweep/plan-identity.ts";
-import { SweepStore } from "../../src/experiment/sweep/sweep-store.ts";
+import { readPlanIdentity } from "../../src/study/store/plan-identity.ts";
+import { SweepStore } from "../../src/study/store/sweep-store.ts";
 import { madeCells, madeResult, madeSeeds, PLANNED } from "../support/made-sweep.ts";
 
 const [, folder = "", seedCount, armsMax] = process.argv.slice(2);

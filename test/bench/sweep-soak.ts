@@ -15,7 +15,7 @@ import { bundle } from "../../src/bundle/bundle.ts";
 import { codeIdentity } from "../../src/bundle/code-identity.ts";
 import { temporaryFolder } from "../../src/bundle/folders.ts";
 import { exitOnSignals } from "../../src/bundle/signals.ts";
-import { listResults } from "../../src/experiment/sweep/result-list.ts";
+import { listResults } from "../../src/study/store/result-list.ts";
 import { exportCsv } from "../../src/library/sweep/export/formats.ts";
 import { openResults } from "../../src/library/sweep/stored-study.ts";
 import { choiceOf, numberOf, optionsOf } from "./options.ts";

@@ -25,12 +25,12 @@ const SMALL: { readonly [path: string]: string } = {
   "models/loss.ts": LOSS,
   "reports/page.ts": `export const page = "<p>";`,
   "sim/world.ts": `import { halved, loss } from "../models/loss.ts";\nexport const world = () => halved(loss.default);`,
-  "src/experiment/run.ts": `
+  "src/run/run.ts": `
 import thrice from "thrice";
 import { world } from "../../sim/world.ts";
 import { VERSION } from "./version.ts";
 export const run = () => ({ result: thrice(world()), version: VERSION });`,
-  "src/experiment/version.ts": `export const VERSION = "1.0.0";`,
+  "src/run/version.ts": `export const VERSION = "1.0.0";`,
   "node_modules/thrice/package.json": `{ "name": "thrice", "version": "1.2.3", "main": "index.js" }`,
   "node_modules/thrice/index.js": "module.exports = (x) => 3 * x;",
 };
@@ -93,7 +93,7 @@ describe("the identity of simulation code", () => {
     ],
     ["what no run uses", "models/loss.ts", `${LOSS}export const other = 1;`],
     ["a report", "reports/page.ts", `export const page = "<b>";`],
-    ["a release", "src/experiment/version.ts", `export const VERSION = "1.0.1";`],
+    ["a release", "src/run/version.ts", `export const VERSION = "1.0.1";`],
     ["another package", "package-lock.json", `{ "packages": {} }`],
   ])("stays through a change of %s", async (_, path, text) => {
     write(home, path, text);

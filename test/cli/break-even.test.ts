@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { BreakEven } from "../../src/experiment/break-even/break-even-result.ts";
+import type { BreakEven } from "../../src/features/break-even/break-even-result.ts";
 import { called } from "./call.ts";
 import { type Temporary, temporaryFolder } from "./temporary.ts";
 

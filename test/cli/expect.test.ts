@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { RunResult } from "../../src/experiment/result.ts";
-import { openResults } from "../../src/experiment/store/open-results.ts";
-import type { Study } from "../../src/experiment/sweep/study.ts";
-import type { StudyExpectation } from "../../src/verdict/expectations.ts";
+import type { RunResult } from "../../src/run/result.ts";
+import { openResults } from "../../src/run/store/open-results.ts";
+import type { Study } from "../../src/study/store/study.ts";
+import type { StudyExpectation } from "../../src/study/conclusion/expectations.ts";
 import { sweepHere } from "../support/threads-here.ts";
 import { calledIn } from "./call.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "./temporary.ts";

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { chmodSync, copyFileSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { basename, delimiter, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { RunResult } from "../../src/experiment/result.ts";
+import type { RunResult } from "../../src/run/result.ts";
 import { checkScenario, problemLines } from "../../src/library/scenario-file.ts";
 import { projectFiles, read, root } from "../house/project.ts";
 import { sweepHere } from "../support/threads-here.ts";

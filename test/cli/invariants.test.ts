@@ -2,7 +2,7 @@
 import * as Effect from "effect/Effect";
 import { expect, it } from "vitest";
 import { requireInvariants } from "../../src/cli/run.ts";
-import type { ProtocolResult } from "../../src/experiment/result.ts";
+import type { ProtocolResult } from "../../src/run/result.ts";
 
 const request = { file: "my mesh.yaml", seed: "7", set: ["duration=1 h"] };
 const twice = { invariant: "twice", atS: 192.5, node: "node-3", what: "was handed X twice", times: 17 } as const;

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { VERSION } from "../../src/experiment/version.ts";
+import { VERSION } from "../../src/run/version.ts";
 import { root } from "../house/project.ts";
 import { claiming, resonance } from "./launch.ts";
 import { temporaryFolder } from "./temporary.ts";

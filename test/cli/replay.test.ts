@@ -1,7 +1,7 @@
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { VERSION } from "../../src/experiment/version.ts";
+import { VERSION } from "../../src/run/version.ts";
 import { called } from "./call.ts";
 import { resonance } from "./launch.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "./temporary.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { VERSION } from "../../src/experiment/version.ts";
+import { VERSION } from "../../src/run/version.ts";
 import { calledIn } from "./call.ts";
 import { type Temporary, temporaryFolder } from "./temporary.ts";
 

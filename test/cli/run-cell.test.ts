@@ -1,7 +1,7 @@
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { SweepStore } from "../../src/experiment/sweep/sweep-store.ts";
+import { SweepStore } from "../../src/study/store/sweep-store.ts";
 import { sweepHere } from "../support/threads-here.ts";
 import { calledIn } from "./call.ts";
 import { SCENARIO, temporaryFolder } from "./temporary.ts";

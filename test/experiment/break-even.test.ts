@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { Processor } from "../../models/accelerator/processor.ts";
-import { computeBreakEven, decisionEnergyJ } from "../../src/experiment/break-even/compute.ts";
-import { pricedProtocols } from "../../src/experiment/break-even/message-cost.ts";
-import { run } from "../../src/experiment/run.ts";
+import { computeBreakEven, decisionEnergyJ } from "../../src/features/break-even/compute.ts";
+import { pricedProtocols } from "../../src/features/break-even/message-cost.ts";
+import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
 describe("the energy of deciding", () => {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { RunRecord } from "../../src/experiment/metrics/run-record.ts";
+import { RunRecord } from "../../src/run/metrics/run-record.ts";
 import { runText } from "../support/scenarios.ts";
 
 /** Nodes in a line whose links lose a share of all frames; each sample is a message to the gateway, or to all. */

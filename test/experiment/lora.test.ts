@@ -1,7 +1,7 @@
 /** LoRa as scenarios ask for it. */
 import { describe, expect, it } from "vitest";
 import type { LoraSpec } from "../../sim/radio/lora/spec.ts";
-import { build } from "../../src/experiment/build/build.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { runShipped, runText, scenarioOf } from "../support/scenarios.ts";
 
 const FIELD = `title: field

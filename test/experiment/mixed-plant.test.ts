@@ -1,6 +1,6 @@
 /** A plant whose relays and leaves are of different makes, from its file to the answer. */
 import { describe, expect, it } from "vitest";
-import { run } from "../../src/experiment/run.ts";
+import { run } from "../../src/run/run.ts";
 import { renderSummary } from "../../src/features/compare/run-report.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { partCatalogue } from "../../models/part/catalogue.ts";
-import { buildForked } from "../../src/experiment/checkpoint/fork.ts";
+import { buildForked } from "../../src/run/checkpoint/fork.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
 
 /** One node that sleeps and hardly ever sends: what its parts draw decides how long it lives. */

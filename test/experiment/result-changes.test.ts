@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { changesSince, isNewer, versionSentence } from "../../src/experiment/result-changes.ts";
-import { VERSION } from "../../src/experiment/version.ts";
+import { changesSince, isNewer, versionSentence } from "../../src/run/result-changes.ts";
+import { VERSION } from "../../src/run/version.ts";
 
 describe("what has changed in results", () => {
   it("is known of older versions, in sentences", () => {

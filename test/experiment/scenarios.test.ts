@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { RunResult } from "../../src/experiment/result.ts";
+import type { RunResult } from "../../src/run/result.ts";
 import { runShipped, runText, SHIPPED } from "../support/scenarios.ts";
 import { DIGESTS } from "./digests.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { run } from "../../src/experiment/run.ts";
+import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
 const TEXT = `title: texts

@@ -57,14 +57,14 @@ export function isDeterministic(path: string): boolean {
 }
 
 /** Declarations of metrics. Reports read them as they are, so that they bring nothing along. */
-const DECLARED = "src/experiment/metrics/declared/";
-const METRICS = ["src/experiment/metrics/catalogue.ts", "src/experiment/metrics/metric-columns.ts"];
+const DECLARED = "src/run/metrics/declared/";
+const METRICS = ["src/run/metrics/catalogue.ts", "src/run/metrics/metric-columns.ts"];
 
 /**
  * Whoever looks into a radio's folder from outside: its line in the catalogue, what is compared with published values, and the count of
  * strobes, which are IEEE 802.15.4's alone.
  */
-const OPEN_RADIOS = ["sim/radio/catalogue.ts", "test/validation/", "src/experiment/metrics/traffic-counters.ts", "test/"];
+const OPEN_RADIOS = ["sim/radio/catalogue.ts", "test/validation/", "src/run/metrics/traffic-counters.ts", "test/"];
 
 function isShut(path: string, target: string): boolean {
   const folder = /^sim\/radio\/[^/]+\//.exec(target)?.[0];
@@ -103,7 +103,7 @@ export function forbiddenImports(path: string, source: string): readonly string[
     if (path.startsWith(DECLARED) && !typeOnly) {
       return [`${where} metrics are declared as data, which reports read: import type`];
     }
-    const isKnown = ["reports/", "src/verdict/", "src/experiment/statistics/", ...METRICS].some((one) =>
+    const isKnown = ["reports/", "src/study/conclusion/", "src/run/statistics/", ...METRICS].some((one) =>
       target.startsWith(one),
     );
     if (part === "reports/" && !isKnown && !typeOnly) {

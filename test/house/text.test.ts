@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { VERSION } from "../../src/experiment/version.ts";
+import { VERSION } from "../../src/run/version.ts";
 import { has, projectFiles, read } from "./project.ts";
 import { unwanted } from "./words.ts";
 

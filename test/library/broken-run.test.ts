@@ -10,7 +10,7 @@ import { simulation } from "../../src/library/simulation.ts";
 import { runFaultStudy } from "../../src/library/sweep/fault-study.ts";
 import { loadFaultSummary, saveFaultSummary } from "../../src/library/sweep/fault-summary-file.ts";
 import { sweep } from "../../src/library/sweep/run-sweep.ts";
-import { concludeStudy } from "../../src/verdict/conclusion.ts";
+import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";
 import { temporaryFolder } from "../cli/temporary.ts";
 import { sweepHere } from "../support/threads-here.ts";
 

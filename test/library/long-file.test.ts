@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
-import { sha256Hex } from "../../src/experiment/store/sha256.ts";
+import { sha256Hex } from "../../src/run/store/sha256.ts";
 import { detectLog } from "../../src/input/log/detect-log.ts";
 import { summarizeLog } from "../../src/library/draft/log-summary.ts";
 import { decodeText } from "../../src/library/file-text.ts";

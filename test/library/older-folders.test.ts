@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { openTrace } from "../../src/experiment/trace/read-trace.ts";
+import { openTrace } from "../../src/run/trace/read-trace.ts";
 import { openResults, renderCharts, renderMarkdown, renderPage, renderTable, verdictOf } from "../../src/index.ts";
 import { called, calledIn } from "../cli/call.ts";
 

@@ -2,7 +2,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { SweepStore } from "../../src/experiment/sweep/sweep-store.ts";
+import { SweepStore } from "../../src/study/store/sweep-store.ts";
 import { claimFiles, writeManaged } from "../../src/library/managed-files.ts";
 import { saveStudyHeader } from "../../src/library/sweep/study-header.ts";
 

@@ -15,7 +15,7 @@ import {
 import { hostname, tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { REQUIRED_FILES } from "../../src/experiment/store/result-folder.ts";
+import { REQUIRED_FILES } from "../../src/run/store/result-folder.ts";
 import {
   discardStaging,
   FolderError,

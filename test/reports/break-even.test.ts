@@ -5,7 +5,7 @@ import { breakEvenPage } from "../../reports/break-even/break-even-page.ts";
 import { renderBreakEven } from "../../reports/break-even/break-even-table.ts";
 import type { Chart } from "../../reports/charts/chart.ts";
 import { renderSvg } from "../../reports/render/svg.ts";
-import type { BreakEven, EncoderCost } from "../../src/experiment/break-even/break-even-result.ts";
+import type { BreakEven, EncoderCost } from "../../src/features/break-even/break-even-result.ts";
 
 const encoder = (name: string, energyJ: number | null): EncoderCost => ({
   ...{ name, about: "", operations: 1, bytes: 1, modelBytes: 0 },

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { buildComparison } from "../../reports/comparison.ts";
-import { METRICS } from "../../src/experiment/metrics/catalogue.ts";
-import type { Metrics, RunResult } from "../../src/experiment/result.ts";
+import { METRICS } from "../../src/run/metrics/catalogue.ts";
+import type { Metrics, RunResult } from "../../src/run/result.ts";
 import { root } from "../house/project.ts";
 import { mqttMetrics, sample } from "./sample.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { expectationLines, studyExpectationLines } from "../../reports/expectation-text.ts";
 import { SettingNames } from "../../reports/study/setting-names.ts";
-import { evaluateExpectations } from "../../src/verdict/expectations.ts";
+import { evaluateExpectations } from "../../src/study/conclusion/expectations.ts";
 import { studyOf } from "../verdict/made-study.ts";
 
 const line = (limit: number, unit: string, protocols: object) => {

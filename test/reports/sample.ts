@@ -1,5 +1,5 @@
 /** A small result with every kind of value in it, for the tests of what is drawn from results. */
-import type { Metrics, RunResult } from "../../src/experiment/result.ts";
+import type { Metrics, RunResult } from "../../src/run/result.ts";
 
 export const mqttMetrics: Metrics = {
   samples: 12_000,

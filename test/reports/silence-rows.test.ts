@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { buildComparison } from "../../reports/comparison.ts";
-import type { BeliefMetrics, RunResult } from "../../src/experiment/result.ts";
+import type { BeliefMetrics, RunResult } from "../../src/run/result.ts";
 import { mqttMetrics, sample } from "./sample.ts";
 
 const UNDEFINED: BeliefMetrics = {

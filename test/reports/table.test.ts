@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { buildComparison } from "../../reports/comparison.ts";
 import { displayWidth } from "../../reports/terminal-text.ts";
-import type { Metrics, RunResult } from "../../src/experiment/result.ts";
+import type { Metrics, RunResult } from "../../src/run/result.ts";
 import { runAnswer } from "../../src/features/compare/answer.ts";
 import { renderTable } from "../../src/features/compare/run-report.ts";
 import { mqttMetrics, resonanceMetrics, sample } from "./sample.ts";

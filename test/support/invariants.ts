@@ -4,7 +4,7 @@ import type { Protocol } from "../../sim/host.ts";
 import type { Observer } from "../../sim/observer.ts";
 import { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
-import { Invariants } from "../../src/experiment/invariants/invariants.ts";
+import { Invariants } from "../../src/run/invariants/invariants.ts";
 import { toyProtocol } from "./toy-protocols.ts";
 
 /** Sees time that runs backwards. */

@@ -1,8 +1,8 @@
 /** Scenarios for tests: from text to a result, as the command line would, but without files. */
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import type { RunResult } from "../../src/experiment/result.ts";
-import { type RunOptions, type RunOutput, run } from "../../src/experiment/run.ts";
+import type { RunResult } from "../../src/run/result.ts";
+import { type RunOptions, type RunOutput, run } from "../../src/run/run.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 import type { Scenario } from "../../src/scenario/resolved.ts";

@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { World } from "../../sim/world.ts";
-import { build } from "../../src/experiment/build/build.ts";
-import { splitFrameByLayer } from "../../src/experiment/metrics/layer-breakdown.ts";
+import { build } from "../../src/run/setup/build.ts";
+import { splitFrameByLayer } from "../../src/run/metrics/layer-breakdown.ts";
 import { openScenario } from "../../src/library/scenario-file.ts";
 import { type Temporary, temporaryFolder } from "../cli/temporary.ts";
 import { type Heard, Mesh } from "./mesh.ts";

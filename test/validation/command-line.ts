@@ -9,7 +9,7 @@ import * as Layer from "effect/Layer";
 import { presenter } from "../../src/cli/command-line.ts";
 import { Failure, toFailure, wrongInput } from "../../src/cli/failure.ts";
 import { printToStderr } from "../../src/cli/terminal.ts";
-import { VERSION } from "../../src/experiment/version.ts";
+import { VERSION } from "../../src/run/version.ts";
 import { validation } from "./command.ts";
 
 const config = CliConfig.layer({ builtIns: [GlobalFlag.Help] });

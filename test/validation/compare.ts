@@ -1,5 +1,5 @@
 /** Published values beside ours: how far off, and whether that is a miss. */
-import { medianOf } from "../../src/experiment/statistics/averages.ts";
+import { medianOf } from "../../src/run/statistics/averages.ts";
 import type { Kind, PublishedModel, PublishedRow } from "./published.ts";
 
 /** Values that are not exact count as missed from this relative error on. Own choice. */

@@ -1,9 +1,9 @@
 /** Whether many settings win by luck: the whole verdict, asked for after each world. */
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import { comparePaired, logRatios } from "../../src/experiment/statistics/paired-comparison.ts";
-import type { Arm, Study } from "../../src/experiment/sweep/study.ts";
-import { concludeStudy } from "../../src/verdict/conclusion.ts";
+import { comparePaired, logRatios } from "../../src/run/statistics/paired-comparison.ts";
+import type { Arm, Study } from "../../src/study/store/study.ts";
+import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";
 import { studyOf } from "./made-study.ts";
 
 const SETTINGS = 30;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { buildStudyView } from "../../reports/study/view.ts";
-import type { Study } from "../../src/experiment/sweep/study.ts";
-import { buildAnswer, recommendedArms } from "../../src/verdict/claims.ts";
-import { concludeStudy } from "../../src/verdict/conclusion.ts";
+import type { Study } from "../../src/study/store/study.ts";
+import { buildAnswer, recommendedArms } from "../../src/study/conclusion/claims.ts";
+import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 
 const recommended = (study: Study) => recommendedArms(concludeStudy(study).circumstances[0]);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { areExpectationsDecided, evaluateExpectations, seedsToDecide } from "../../src/verdict/expectations.ts";
+import { areExpectationsDecided, evaluateExpectations, seedsToDecide } from "../../src/study/conclusion/expectations.ts";
 import { studyOf } from "./made-study.ts";
 
 const missing = (share: number) => (position: number) => ({

@@ -2,11 +2,11 @@
  * One-at-a-time sensitivity analysis: each setting is varied alone on the same seeds, and ranked by whether and how soon it changes the
  * result.
  */
-import type { Arm, FlipRange, Study, SweptValue } from "../../../src/experiment/sweep/study.ts";
-import type { Side } from "../../../src/verdict/contestants.ts";
-import { computeFinding, type Finding } from "../../../src/verdict/finding.ts";
-import { chooseCostMetric, EQUIVALENCE_MARGIN } from "../../../src/verdict/cost-metric.ts";
-import { STUDY_ALPHA, type Verdict } from "../../../src/verdict/conclusion.ts";
+import type { Arm, FlipRange, Study, SweptValue } from "../../../src/study/store/study.ts";
+import type { Side } from "../../../src/study/conclusion/contestants.ts";
+import { computeFinding, type Finding } from "../../../src/study/conclusion/finding.ts";
+import { chooseCostMetric, EQUIVALENCE_MARGIN } from "../../../src/study/conclusion/cost-metric.ts";
+import { STUDY_ALPHA, type Verdict } from "../../../src/study/conclusion/conclusion.ts";
 import { ratioLabel } from "../../verdict/ratio-text.ts";
 
 /** The side with the lower cost; `equal` within the margin; `none` if neither meets the reliability target. */

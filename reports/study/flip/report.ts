@@ -1,7 +1,7 @@
 /** Presents the sensitivity analysis as sentences, an HTML section (no script or colour needed), CSV and JSON. */
-import type { Study, SweptValue } from "../../../src/experiment/sweep/study.ts";
-import type { Verdict } from "../../../src/verdict/conclusion.ts";
-import { STUDY_ALPHA } from "../../../src/verdict/conclusion.ts";
+import type { Study, SweptValue } from "../../../src/study/store/study.ts";
+import type { Verdict } from "../../../src/study/conclusion/conclusion.ts";
+import { STUDY_ALPHA } from "../../../src/study/conclusion/conclusion.ts";
 import { count, formatCountWithNoun } from "../../number-format.ts";
 import type { Html } from "../../page/html.ts";
 import { html, keepUnitsTogether, renderBulletList } from "../../page/html.ts";

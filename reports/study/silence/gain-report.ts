@@ -1,9 +1,9 @@
 /** The lifetime gain from report by exception over two swept settings, as sentences, a heat map and a table. */
 
-import type { Study } from "../../../src/experiment/sweep/study.ts";
-import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../../src/verdict/cost-metric.ts";
-import type { SilenceCell, SilenceMap, SuppressionEffect } from "../../../src/verdict/suppression-map.ts";
-import { buildSuppressionMap } from "../../../src/verdict/suppression-map.ts";
+import type { Study } from "../../../src/study/store/study.ts";
+import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../../src/study/conclusion/cost-metric.ts";
+import type { SilenceCell, SilenceMap, SuppressionEffect } from "../../../src/study/conclusion/suppression-map.ts";
+import { buildSuppressionMap } from "../../../src/study/conclusion/suppression-map.ts";
 import type { Chart } from "../../charts/chart.ts";
 import { tooltipEntries, vegaLiteSpec } from "../../charts/spec-helpers.ts";
 import { COLOUR_RANGE, SOFT_INK } from "../../charts/theme.ts";

@@ -2,7 +2,7 @@
 import { basename, extname, join, relative, resolve, sep } from "node:path";
 import * as Effect from "effect/Effect";
 import { printable, wrap } from "../../../reports/terminal-text.ts";
-import type { Study } from "../../experiment/sweep/study.ts";
+import type { Study } from "../../study/store/study.ts";
 import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
 import { saveAdvice } from "../../library/advise/advice-file.ts";
 import { shellQuote } from "../../library/command.ts";

@@ -6,15 +6,15 @@ import { count, duration, formatCountWithNoun, wholePercent } from "../../../rep
 import { ArmNames } from "../../../reports/protocols/names.ts";
 import { CONGESTED, joinList } from "../../../reports/protocols/metric-text.ts";
 import { alarmLines } from "../../../reports/verdict/alarm-lines.ts";
-import type { EnergyByState, RunResult } from "../../experiment/result.ts";
-import type { Study } from "../../experiment/sweep/study.ts";
+import type { EnergyByState, RunResult } from "../../run/result.ts";
+import type { Study } from "../../study/store/study.ts";
 import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
 import type { IntervalMethod } from "../../study/estimate.ts";
 import { estimateMetric, MISSED_ALARMS } from "../../study/estimate.ts";
-import { aggregateLoggedAlarms } from "../../verdict/missed-alarms.ts";
-import { countRunMisses } from "../../verdict/miss-count.ts";
-import { chooseCostMetric } from "../../verdict/cost-metric.ts";
-import { runAsStudy } from "../../verdict/single-run-study.ts";
+import { aggregateLoggedAlarms } from "../../study/conclusion/missed-alarms.ts";
+import { countRunMisses } from "../../study/conclusion/miss-count.ts";
+import { chooseCostMetric } from "../../study/conclusion/cost-metric.ts";
+import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
 import { writeConclusion } from "./conclusion.ts";
 import { type ComparisonContext, comparisonTable, explainingTables, referenceTables } from "./tables.ts";
 

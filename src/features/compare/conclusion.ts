@@ -3,12 +3,12 @@ import { significant } from "../../../reports/answer/cell-text.ts";
 import { count, wholePercent } from "../../../reports/number-format.ts";
 import { capital, joinList } from "../../../reports/protocols/metric-text.ts";
 import { QUANTITIES, type QuantityTerms, ratioSentence } from "../../../reports/verdict/ratio-text.ts";
-import { meanOf } from "../../experiment/statistics/averages.ts";
+import { meanOf } from "../../run/statistics/averages.ts";
 import { type ComparedArm, type ComparedGroup, LIFETIME } from "../../study/comparison.ts";
 import type { Estimate } from "../../study/estimate.ts";
 import { MISSED_ALARMS } from "../../study/estimate.ts";
-import { eventNoun } from "../../verdict/contestants.ts";
-import { EQUIVALENCE_MARGIN } from "../../verdict/cost-metric.ts";
+import { eventNoun } from "../../study/conclusion/contestants.ts";
+import { EQUIVALENCE_MARGIN } from "../../study/conclusion/cost-metric.ts";
 import { columnFor } from "./metric-column.ts";
 import { armIn, type ComparisonContext } from "./tables.ts";
 

@@ -7,10 +7,10 @@ import { metricsText } from "../../../reports/run-table.ts";
 import type { TableOptions } from "../../../reports/terminal-text.ts";
 import { rankRun } from "../../../reports/verdict/run-ranking.ts";
 import { describeSavings } from "../../../reports/verdict/result-text.ts";
-import type { RunResult } from "../../experiment/result.ts";
-import { protocolFamily } from "../../verdict/contestants.ts";
-import { runAsStudy } from "../../verdict/single-run-study.ts";
-import { attributeSavings } from "../../verdict/attribution.ts";
+import type { RunResult } from "../../run/result.ts";
+import { protocolFamily } from "../../study/conclusion/contestants.ts";
+import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
+import { attributeSavings } from "../../study/conclusion/attribution.ts";
 import { runAnswer } from "./answer.ts";
 
 /** The comparison table and its conclusion, ending with a newline. */

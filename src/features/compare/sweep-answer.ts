@@ -2,11 +2,11 @@
 import type { Answer } from "../../../reports/answer/answer.ts";
 import type { StudyView } from "../../../reports/study/view.ts";
 import { describeTestResult } from "../../../reports/verdict/result-text.ts";
-import type { Study } from "../../experiment/sweep/study.ts";
+import type { Study } from "../../study/store/study.ts";
 import { compareStudy } from "../../study/comparison.ts";
-import { defineContest } from "../../verdict/contestants.ts";
-import { completedRuns } from "../../verdict/quartiles.ts";
-import type { Verdict } from "../../verdict/conclusion.ts";
+import { defineContest } from "../../study/conclusion/contestants.ts";
+import { completedRuns } from "../../study/conclusion/quartiles.ts";
+import type { Verdict } from "../../study/conclusion/conclusion.ts";
 import { outlierCommands, type RunCommands } from "../plot/outliers.ts";
 import { comparisonAnswer, congestionWarnings, section } from "./answer.ts";
 

@@ -10,8 +10,8 @@ import {
   type Place,
 } from "../../../reports/study/explorer.ts";
 import { SettingNames, settingText } from "../../../reports/study/setting-names.ts";
-import { METRIC_COLUMNS } from "../../experiment/metrics/metric-columns.ts";
-import type { Parameters, Study, SweptAxis } from "../../experiment/sweep/study.ts";
+import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
+import type { Parameters, Study, SweptAxis } from "../../study/store/study.ts";
 import { compareStudy, parametersOf } from "../../study/comparison.ts";
 import { estimateMetric, intervalMethod, MISSED_ALARMS, valuesBySeed } from "../../study/estimate.ts";
 import { buildSeries, parameterKey, type SeriesPoint } from "../../study/series.ts";

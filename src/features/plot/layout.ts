@@ -1,6 +1,6 @@
 /** Assigns swept parameters to the x axis, panels and lines of a plot. */
-import { METRIC_COLUMNS, metricColumn } from "../../experiment/metrics/metric-columns.ts";
-import type { SweptAxis, SweptValue } from "../../experiment/sweep/study.ts";
+import { METRIC_COLUMNS, metricColumn } from "../../run/metrics/metric-columns.ts";
+import type { SweptAxis, SweptValue } from "../../study/store/study.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
 import { UNITS } from "../../scenario/units.ts";
 import { MISSED_ALARMS } from "../../study/estimate.ts";

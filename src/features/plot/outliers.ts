@@ -1,9 +1,9 @@
 /** Finds outlier runs, and builds the commands that repeat them. */
 import type { NextCommand } from "../../../reports/answer/answer.ts";
 import { significant } from "../../../reports/answer/cell-text.ts";
-import { medianOf } from "../../experiment/statistics/averages.ts";
-import { splitOutliers } from "../../experiment/statistics/outliers.ts";
-import type { Arm, Study } from "../../experiment/sweep/study.ts";
+import { medianOf } from "../../run/statistics/averages.ts";
+import { splitOutliers } from "../../run/statistics/outliers.ts";
+import type { Arm, Study } from "../../study/store/study.ts";
 import { valuesBySeed } from "../../study/estimate.ts";
 import { columnFor } from "../compare/metric-column.ts";
 

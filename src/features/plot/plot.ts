@@ -5,7 +5,7 @@ import type { Figure, FigureMark } from "../../../reports/figure/vega-specs.ts";
 import { ArmNames } from "../../../reports/protocols/names.ts";
 import type { CsvTable } from "../../../reports/study/csv.ts";
 import { SettingNames } from "../../../reports/study/setting-names.ts";
-import type { Parameters, Study, SweptAxis } from "../../experiment/sweep/study.ts";
+import type { Parameters, Study, SweptAxis } from "../../study/store/study.ts";
 import { intervalMethod, MISSED_ALARMS } from "../../study/estimate.ts";
 import { axisCombinations, buildSeries, parameterKey, type Series, type SeriesPoint } from "../../study/series.ts";
 import { methodText, studyFacts } from "../compare/answer.ts";

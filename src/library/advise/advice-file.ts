@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type StudyAdvice, selectAdvisedArms } from "../../../reports/study/advice.ts";
-import type { Study } from "../../experiment/sweep/study.ts";
+import type { Study } from "../../study/store/study.ts";
 import { writeManaged } from "../managed-files.ts";
 
 export const ADVICE_FILE = "advice.json";

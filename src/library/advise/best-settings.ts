@@ -1,8 +1,8 @@
 /** Selects each protocol's best settings among those tried. */
-import type { Arm } from "../../experiment/sweep/study.ts";
-import { EQUIVALENCE_MARGIN, meanCost } from "../../verdict/cost-metric.ts";
-import { bestReliability, checkReliabilityTarget, pooledMissRate, sumReliability } from "../../verdict/reliability-target.ts";
-import { completedRuns } from "../../verdict/quartiles.ts";
+import type { Arm } from "../../study/store/study.ts";
+import { EQUIVALENCE_MARGIN, meanCost } from "../../study/conclusion/cost-metric.ts";
+import { bestReliability, checkReliabilityTarget, pooledMissRate, sumReliability } from "../../study/conclusion/reliability-target.ts";
+import { completedRuns } from "../../study/conclusion/quartiles.ts";
 import type { Choice } from "./choice.ts";
 import type { Question } from "./question.ts";
 

@@ -3,9 +3,9 @@ import { isAlike, type PrimaryMetric } from "../../../reports/protocols/primary-
 import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
 import { countMissed } from "../../../reports/protocols/metric-text.ts";
 import type { FactorGroup } from "../../../reports/study/factor-groups.ts";
-import { recommendedArms } from "../../verdict/claims.ts";
-import { sideOf } from "../../verdict/contestants.ts";
-import { isSettled } from "../../verdict/conclusion.ts";
+import { recommendedArms } from "../../study/conclusion/claims.ts";
+import { sideOf } from "../../study/conclusion/contestants.ts";
+import { isSettled } from "../../study/conclusion/conclusion.ts";
 
 /** The ranked protocols of a study, and what they are compared by. */
 export interface Ranking extends Pick<FactorGroup, "finding" | "best" | "unable" | "arms"> {

@@ -1,6 +1,6 @@
 /** Answers one question within the time limit: searches many settings, then confirms the best on fresh seeds until certain. */
-import type { Arm, Study } from "../../experiment/sweep/study.ts";
-import { concludeStudy } from "../../verdict/conclusion.ts";
+import type { Arm, Study } from "../../study/store/study.ts";
+import { concludeStudy } from "../../study/conclusion/conclusion.ts";
 import { sweepCommand } from "../sweep/study-header.ts";
 import { thresholdChoice } from "./choice.ts";
 import { type LogParts, selectParts } from "./log-parts.ts";

@@ -1,9 +1,9 @@
 /** Tests a recommendation's protocols under faults of the gateway, a relay and the channel. */
 import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
-import { buildWorld } from "../../experiment/build/world.ts";
-import { type CommonFault, commonFaults } from "../../experiment/common-faults/common-faults.ts";
-import { type RelayLoss, relayLoss } from "../../experiment/common-faults/relay-loss.ts";
-import type { FaultImpactReport, ProtocolFaultImpact } from "../../experiment/common-faults/fault-impact.ts";
+import { buildWorld } from "../../run/setup/world.ts";
+import { type CommonFault, commonFaults } from "../../run/common-faults/common-faults.ts";
+import { type RelayLoss, relayLoss } from "../../run/common-faults/relay-loss.ts";
+import type { FaultImpactReport, ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { Parameters } from "../../scenario/sweep/axis.ts";
 import { toSweptValue } from "../../scenario/sweep/format-value.ts";

@@ -1,7 +1,7 @@
 /**
  * The pipeline from a log to a recommendation. It covers mains- and battery-powered relays, since that is often open for a planned network.
  */
-import type { FaultImpactReport } from "../../experiment/common-faults/fault-impact.ts";
+import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { runFaultStage } from "./fault-stage.ts";
 import type { Deployment } from "./deployment.ts";

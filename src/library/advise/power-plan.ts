@@ -1,8 +1,8 @@
 /** Power supply of relays and the resulting duty-cycling options, which matter more than the protocol. */
-import type { FileTexts } from "../../experiment/build/file-texts.ts";
-import { countMultiHopNodes } from "../../experiment/build/connectivity.ts";
-import { SetupError } from "../../experiment/build/setup-error.ts";
-import { type BuiltWorld, buildWorld } from "../../experiment/build/world.ts";
+import type { FileTexts } from "../../run/setup/file-texts.ts";
+import { countMultiHopNodes } from "../../run/setup/connectivity.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
+import { type BuiltWorld, buildWorld } from "../../run/setup/world.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { DeviceSetting } from "../../scenario/radio-options.ts";
 import type { Scenario } from "../../scenario/resolved.ts";

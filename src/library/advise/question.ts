@@ -1,6 +1,6 @@
 /** The problem to solve for a log: its network and the settings that protocols can tune. */
-import { buildSensor } from "../../experiment/build/sensor.ts";
-import { SetupError } from "../../experiment/build/setup-error.ts";
+import { buildSensor } from "../../run/setup/sensor.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { RadioOption } from "../../scenario/radio-options.ts";
 import type { SweptValue } from "../../scenario/sweep/axis.ts";

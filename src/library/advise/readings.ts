@@ -1,10 +1,10 @@
 /** A log's readings and alarms, as the scenario's nodes sense them. */
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
-import type { AlarmRule } from "../../experiment/beliefs/alarm-intervals.ts";
-import { rulesFor } from "../../experiment/beliefs/evaluation-rules.ts";
-import { EventFinder, GroundTruth } from "../../experiment/beliefs/ground-truth.ts";
-import { buildSensor } from "../../experiment/build/sensor.ts";
-import { type BuiltWorld, buildWorld } from "../../experiment/build/world.ts";
+import type { AlarmRule } from "../../run/estimates/alarm-intervals.ts";
+import { rulesFor } from "../../run/estimates/evaluation-rules.ts";
+import { EventFinder, GroundTruth } from "../../run/estimates/ground-truth.ts";
+import { buildSensor } from "../../run/setup/sensor.ts";
+import { type BuiltWorld, buildWorld } from "../../run/setup/world.ts";
 import type { Request } from "../command.ts";
 import { withSetupErrors } from "../load-scenario.ts";
 import type { OpenedScenario } from "../scenario-file.ts";

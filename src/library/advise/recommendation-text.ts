@@ -16,10 +16,10 @@ import {
 import type { StudyAdvice } from "../../../reports/study/advice.ts";
 import { alarmLines } from "../../../reports/verdict/alarm-lines.ts";
 import { findingSentence } from "../../../reports/verdict/result-text.ts";
-import type { Study } from "../../experiment/sweep/study.ts";
-import { sideOf } from "../../verdict/contestants.ts";
-import { medianOverRuns, quartiles } from "../../verdict/quartiles.ts";
-import { isSettled } from "../../verdict/conclusion.ts";
+import type { Study } from "../../study/store/study.ts";
+import { sideOf } from "../../study/conclusion/contestants.ts";
+import { medianOverRuns, quartiles } from "../../study/conclusion/quartiles.ts";
+import { isSettled } from "../../study/conclusion/conclusion.ts";
 import type { AdviceResult } from "./pipeline.ts";
 import { chosenIn, equalsIn, isAmongEquals, longestAtWorst } from "./equals.ts";
 import { adviceHints } from "./hints.ts";

@@ -2,10 +2,10 @@
  * Coarse-to-fine search with a few seeds: first duty cycling, then every protocol with all its settings, then the contenders in finer
  * steps.
  */
-import type { Arm, Measures, Study } from "../../experiment/sweep/study.ts";
+import type { Arm, Measures, Study } from "../../study/store/study.ts";
 import type { Parameters } from "../../scenario/sweep/axis.ts";
-import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS, lifeYears } from "../../verdict/cost-metric.ts";
-import { findIneligibleArms } from "../../verdict/ranking.ts";
+import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS, lifeYears } from "../../study/conclusion/cost-metric.ts";
+import { findIneligibleArms } from "../../study/conclusion/ranking.ts";
 import { appliesTo, type Choice } from "./choice.ts";
 import { type LogParts, selectParts } from "./log-parts.ts";
 import { minKeepAliveUs } from "./power-plan.ts";

@@ -3,8 +3,8 @@
 import type { FreeSettings } from "../../scenario/description.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
-import { runCost } from "../../verdict/cost-metric.ts";
-import { findIneligibleArms } from "../../verdict/ranking.ts";
+import { runCost } from "../../study/conclusion/cost-metric.ts";
+import { findIneligibleArms } from "../../study/conclusion/ranking.ts";
 import type { Deployment } from "./deployment.ts";
 import { selectParts } from "./log-parts.ts";
 import { minKeepAliveUs } from "./power-plan.ts";

@@ -1,7 +1,7 @@
 import { count, formatCoarseDuration } from "../../../reports/number-format.ts";
 import { joinList } from "../../../reports/protocols/metric-text.ts";
 import type { TextTable } from "../../../models/base/text-table.ts";
-import type { BuiltWorld } from "../../experiment/build/world.ts";
+import type { BuiltWorld } from "../../run/setup/world.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import type { Request } from "../command.ts";

@@ -1,8 +1,8 @@
 /** Accuracy of cluster predictions against published measurements. */
 import { wholePercent } from "../../../reports/number-format.ts";
 import { joinList } from "../../../reports/protocols/metric-text.ts";
-import { publishedTokensPerS } from "../../experiment/published-clusters/prediction-errors.ts";
-import { publishedRuns } from "../../experiment/published-clusters/published-runs.ts";
+import { publishedTokensPerS } from "../../features/cluster/published/prediction-errors.ts";
+import { publishedRuns } from "../../features/cluster/published/published-runs.ts";
 import type { ClusterResult } from "./results.ts";
 import { estimate, type Split } from "./estimate.ts";
 import { parseMachines } from "./machines.ts";

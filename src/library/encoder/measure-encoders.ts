@@ -1,23 +1,23 @@
 /** Benchmarks text encoders against pairs of texts with similarity scores. */
 import type { MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
-import { alignSpaces, type EmbeddingSpace } from "../../experiment/meaning/embedding-alignment.ts";
+import { alignSpaces, type EmbeddingSpace } from "../../features/encoders/embedding-alignment.ts";
 import {
   applyVectorFormat,
   embeddingDistance,
   VECTOR_FORMATS,
   type VectorFormat,
   vectorByteLength,
-} from "../../experiment/meaning/vector-formats.ts";
+} from "../../features/encoders/vector-formats.ts";
 import {
   correlation,
   correlationInterval,
   errorTradeoffCurve,
   findTargetOperatingPoint,
   splitDistances,
-} from "../../experiment/meaning/filter-error-rates.ts";
-import { measureRotationLeakage } from "../../experiment/meaning/known-plaintext-attack.ts";
-import { hasDifferentMeaning, hasSameMeaning, type TextPair } from "../../experiment/meaning/text-pair.ts";
-import type { AlignmentResult, EncoderResult, EncodersResult } from "../../experiment/meaning/encoder-results.ts";
+} from "../../features/encoders/filter-error-rates.ts";
+import { measureRotationLeakage } from "../../features/encoders/known-plaintext-attack.ts";
+import { hasDifferentMeaning, hasSameMeaning, type TextPair } from "../../features/encoders/text-pair.ts";
+import type { AlignmentResult, EncoderResult, EncodersResult } from "../../features/encoders/encoder-results.ts";
 
 export interface EncoderBenchmarkOptions {
   readonly pairs: readonly TextPair[];

@@ -4,7 +4,7 @@
  * Scale of the STS Benchmark (D. Cer et al., SemEval-2017 Task 1): 5 same meaning, 4 unimportant details differ, 3 important details
  * differ, 2 some details shared, 1 same topic, 0 unrelated.
  */
-import type { TextPair } from "../../experiment/meaning/text-pair.ts";
+import type { TextPair } from "../../features/encoders/text-pair.ts";
 
 const PAIRS = `
 5	Bearing 3 is too hot.	Bearing 3 is overheating.

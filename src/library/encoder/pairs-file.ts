@@ -1,7 +1,7 @@
 /** Reads a table of scored text pairs, such as the STS Benchmark. */
 
 import { count } from "../../../reports/number-format.ts";
-import { hasDifferentMeaning, hasSameMeaning, SCORE_MAX, type TextPair } from "../../experiment/meaning/text-pair.ts";
+import { hasDifferentMeaning, hasSameMeaning, SCORE_MAX, type TextPair } from "../../features/encoders/text-pair.ts";
 import { rejectUnsupportedFormat } from "../../input/log/unsupported-formats.ts";
 import { LogError, quotedCells } from "../../input/log/log-error.ts";
 import { baseName } from "../../../models/data/recording/windows-file.ts";

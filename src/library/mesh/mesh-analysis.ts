@@ -1,7 +1,7 @@
 /** Derives the connectivity of a user's mesh from its files and drafts a scenario for it. */
-import { type NetworkConnectivity, networkConnectivity } from "../../experiment/build/connectivity.ts";
-import { SetupError } from "../../experiment/build/setup-error.ts";
-import { buildWorld } from "../../experiment/build/world.ts";
+import { type NetworkConnectivity, networkConnectivity } from "../../run/setup/connectivity.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
+import { buildWorld } from "../../run/setup/world.ts";
 import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
 import type { MeshNode } from "../../../models/data/site/mesh.ts";
 import { SaidError } from "../advise/advice-options.ts";

@@ -1,7 +1,7 @@
 /** Input for the advice at the top of a mesh's results page. */
 import { capital } from "../../../reports/protocols/metric-text.ts";
 import type { StudyAdvice } from "../../../reports/study/advice.ts";
-import type { Arm, Study } from "../../experiment/sweep/study.ts";
+import type { Arm, Study } from "../../study/store/study.ts";
 import { areLinksEstimated, type MeshAnalysis } from "./mesh-analysis.ts";
 import { compareArmsBySeed, deliveryRatioMetric, formatSharePercent, significantSign } from "./paired-comparison.ts";
 import { FEW_RELAYS_ARM, FREQUENT_ARM, HOURLY_ARM, ON_CHANGE_ARM, ONE_ROUTER_ARM, PERIODIC_ARM } from "./mesh-scenario.ts";

@@ -2,7 +2,7 @@
 
 import { short } from "../../../reports/protocols/primary-metric.ts";
 import { formatSeeds } from "../../../reports/protocols/metric-text.ts";
-import type { Arm, Measures } from "../../experiment/sweep/study.ts";
+import type { Arm, Measures } from "../../study/store/study.ts";
 
 /** Smaller differences in PDR do not matter. Our choice. */
 export const MIN_RELEVANT_DIFFERENCE = 0.02;

@@ -1,6 +1,6 @@
 /** Per-node results of a mesh: battery lifetime without solar power, and PDR. */
-import { formatCountOf, formatNameList } from "../../experiment/explain/text-format.ts";
-import type { Study } from "../../experiment/sweep/study.ts";
+import { formatCountOf, formatNameList } from "../../run/explain/text-format.ts";
+import type { Study } from "../../study/store/study.ts";
 import { loadScenario } from "../load-scenario.ts";
 import { run } from "../run.ts";
 import { formatSharePercent } from "./paired-comparison.ts";

@@ -1,6 +1,6 @@
 /** Chooses the LoRa preset with the highest simulated PDR. */
 import { joinList } from "../../../reports/protocols/metric-text.ts";
-import type { Arm, Study } from "../../experiment/sweep/study.ts";
+import type { Arm, Study } from "../../study/store/study.ts";
 import {
   channelLoadMetric,
   compareArmsBySeed,

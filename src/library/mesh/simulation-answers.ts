@@ -2,8 +2,8 @@
 import { count } from "../../../reports/number-format.ts";
 import { formatYears } from "../../../reports/protocols/primary-metric.ts";
 import { capital } from "../../../reports/protocols/metric-text.ts";
-import type { Arm, Measures, Study } from "../../experiment/sweep/study.ts";
-import { DAYS_PER_YEAR } from "../../verdict/cost-metric.ts";
+import type { Arm, Measures, Study } from "../../study/store/study.ts";
+import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";
 import {
   channelLoadMetric,
   compareArmsBySeed,

@@ -1,8 +1,8 @@
 /** Sizes the solar panel that powers each board of a mesh through the darkest month. */
 import { short } from "../../../reports/protocols/primary-metric.ts";
-import { type BuiltWorld, buildWorld } from "../../experiment/build/world.ts";
-import { formatCountOf } from "../../experiment/explain/text-format.ts";
-import { daysWithPanel } from "../../experiment/solar-lifetime.ts";
+import { type BuiltWorld, buildWorld } from "../../run/setup/world.ts";
+import { formatCountOf } from "../../run/explain/text-format.ts";
+import { daysWithPanel } from "../../run/solar-lifetime.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { requireOpened } from "../load-scenario.ts";
 import { openScenarioText } from "../scenario-file.ts";

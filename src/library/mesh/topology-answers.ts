@@ -3,7 +3,7 @@ import { hopDistances, largestComponent } from "../../../models/topology/graph.t
 import { count } from "../../../reports/number-format.ts";
 import { capital } from "../../../reports/protocols/metric-text.ts";
 import type { Answered } from "../../../reports/study/advice.ts";
-import { formatCountOf, formatNameList } from "../../experiment/explain/text-format.ts";
+import { formatCountOf, formatNameList } from "../../run/explain/text-format.ts";
 import { computeRelayDependence, type MeshTopology } from "./dominators.ts";
 import type { MeshSystem } from "./mesh-plan.ts";
 import { selectRelays } from "./relay-selection.ts";

@@ -10,9 +10,9 @@ import {
   ResonanceChain,
   stability,
 } from "../../../sim/protocol/resonance/por/chain.ts";
-import { QuestionError } from "../../experiment/explain/explain.ts";
-import { type Interval, summarizeSample } from "../../experiment/statistics/confidence-sequence.ts";
-import { tFactor } from "../../experiment/statistics/t-sequence.ts";
+import { QuestionError } from "../../run/explain/explain.ts";
+import { type Interval, summarizeSample } from "../../run/statistics/confidence-sequence.ts";
+import { tFactor } from "../../run/statistics/t-sequence.ts";
 
 /** The published engine's parameters, under its names, and the number of chains. */
 export interface ChainQuestion {

@@ -5,8 +5,8 @@
  */
 
 import { SCORE_WEIGHTS } from "../../../sim/protocol/resonance/por/chain.ts";
-import { QuestionError } from "../../experiment/explain/explain.ts";
-import { meanOf } from "../../experiment/statistics/averages.ts";
+import { QuestionError } from "../../run/explain/explain.ts";
+import { meanOf } from "../../run/statistics/averages.ts";
 
 /** A line of the file that `run_solo.py` writes. */
 export interface SoloAnswer {

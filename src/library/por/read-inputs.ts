@@ -1,5 +1,5 @@
 /** Reads the input files of `resonance por`: vector pairs and model answers. */
-import { QuestionError } from "../../experiment/explain/explain.ts";
+import { QuestionError } from "../../run/explain/explain.ts";
 import { openLog } from "../open-log.ts";
 import { tryRead } from "../try-read.ts";
 import type { SoloAnswer, Turn, TurnsAnswer } from "./gain-study.ts";

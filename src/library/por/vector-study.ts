@@ -2,7 +2,7 @@
 import { setupStream } from "../../../models/base/random.ts";
 import { normalFromUniforms } from "../../../models/base/maths.ts";
 import { resonate } from "../../../sim/protocol/resonance/por/vector-convergence.ts";
-import { QuestionError } from "../../experiment/explain/explain.ts";
+import { QuestionError } from "../../run/explain/explain.ts";
 
 export type VectorPair = readonly [first: readonly number[], second: readonly number[]];
 

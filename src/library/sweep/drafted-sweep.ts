@@ -1,6 +1,6 @@
 /** Options for sweeping a generated mesh or cluster scenario. */
 import { join } from "node:path";
-import type { Study } from "../../experiment/sweep/study.ts";
+import type { Study } from "../../study/store/study.ts";
 import { writeManaged } from "../managed-files.ts";
 import { SCENARIO_FILE, type SweepOptions, sweep } from "./run-sweep.ts";
 

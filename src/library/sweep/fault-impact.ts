@@ -1,9 +1,9 @@
 /** Compares a protocol's runs with and without each injected fault, on the same seeds. */
 import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
-import type { CommonFault } from "../../experiment/common-faults/common-faults.ts";
-import type { ProtocolFaultImpact } from "../../experiment/common-faults/fault-impact.ts";
-import type { Arm, Study } from "../../experiment/sweep/study.ts";
-import { measureFaultImpact } from "../../verdict/fault-impact.ts";
+import type { CommonFault } from "../../run/common-faults/common-faults.ts";
+import type { ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
+import type { Arm, Study } from "../../study/store/study.ts";
+import { measureFaultImpact } from "../../study/conclusion/fault-impact.ts";
 
 /**
  * Computes the impact of each fault on a protocol.

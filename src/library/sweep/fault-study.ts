@@ -2,11 +2,11 @@
 import { join } from "node:path";
 import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
 import type { StudyView } from "../../../reports/study/view.ts";
-import { buildWorld } from "../../experiment/build/world.ts";
-import { commonFaults } from "../../experiment/common-faults/common-faults.ts";
-import { countGateways, relayLoss } from "../../experiment/common-faults/relay-loss.ts";
-import type { FaultImpactReport, ProtocolFaultImpact } from "../../experiment/common-faults/fault-impact.ts";
-import type { SweptValue } from "../../experiment/sweep/study.ts";
+import { buildWorld } from "../../run/setup/world.ts";
+import { commonFaults } from "../../run/common-faults/common-faults.ts";
+import { countGateways, relayLoss } from "../../run/common-faults/relay-loss.ts";
+import type { FaultImpactReport, ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
+import type { SweptValue } from "../../study/store/study.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import { faultsOverride } from "../fault-runs.ts";
 import { bestSettingOverrides } from "./best-settings.ts";

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { StudyView } from "../../../reports/study/view.ts";
-import type { FaultImpactReport } from "../../experiment/common-faults/fault-impact.ts";
+import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import { writeManaged } from "../managed-files.ts";
 
 /** Subfolder of a study for fault results and their summary. */

@@ -3,7 +3,7 @@
  * Names are relative to the scenario's folder, so that results are portable.
  */
 import { dirname, relative, resolve, sep } from "node:path";
-import type { PlannedCell, SweepStore } from "../../experiment/sweep/sweep-store.ts";
+import type { PlannedCell, SweepStore } from "../../study/store/sweep-store.ts";
 import { type ReadFile, readInputFile } from "../scenario-file.ts";
 
 /** Key in the store's metadata. */

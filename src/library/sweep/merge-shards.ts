@@ -1,12 +1,12 @@
 /** Merges the folders of a sweep's shards into one, as if the sweep had run there. */
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { findResultGaps, type ResultGaps, SHARD_COUNT_KEY } from "../../experiment/sweep/completeness.ts";
-import { type DigestConflict, mergeResults, readPlan } from "../../experiment/sweep/merge-stores.ts";
-import { type PlanIdentity, readPlanIdentity, STUDY_KEY } from "../../experiment/sweep/plan-identity.ts";
-import { type PlanProgress, SweepStore, SweepStoreError } from "../../experiment/sweep/sweep-store.ts";
-import { RESULTS_FILE } from "../../experiment/sweep/store-file.ts";
-import { checkPlan } from "../../experiment/sweep/checksums.ts";
+import { findResultGaps, type ResultGaps, SHARD_COUNT_KEY } from "../../study/store/completeness.ts";
+import { type DigestConflict, mergeResults, readPlan } from "../../study/store/merge-stores.ts";
+import { type PlanIdentity, readPlanIdentity, STUDY_KEY } from "../../study/store/plan-identity.ts";
+import { type PlanProgress, SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
+import { RESULTS_FILE } from "../../study/store/store-file.ts";
+import { checkPlan } from "../../study/store/checksums.ts";
 import { claimFiles, toWriteError, writeManaged } from "../managed-files.ts";
 import { loadStudyHeader, saveStudyHeader } from "./study-header.ts";
 import { copyFileHashes, differingFiles } from "./input-files.ts";

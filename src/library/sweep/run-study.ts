@@ -3,11 +3,11 @@
 import { isSensitivitySettled } from "../../../reports/study/flip/analysis.ts";
 import { leaderText } from "../../../reports/verdict/result-text.ts";
 import { codeIdentity } from "../../bundle/code-identity.ts";
-import type { Study } from "../../experiment/sweep/study.ts";
+import type { Study } from "../../study/store/study.ts";
 import { firstLook } from "../../features/compare/sweep-answer.ts";
-import { findBeatenArms } from "../../verdict/elimination.ts";
-import { areExpectationsDecided, evaluateExpectations } from "../../verdict/expectations.ts";
-import { concludeStudy } from "../../verdict/conclusion.ts";
+import { findBeatenArms } from "../../study/conclusion/elimination.ts";
+import { areExpectationsDecided, evaluateExpectations } from "../../study/conclusion/expectations.ts";
+import { concludeStudy } from "../../study/conclusion/conclusion.ts";
 import { runFaultStudy } from "./fault-study.ts";
 import type { SweepOptions, SweepOutcome } from "./sweep-options.ts";
 import type { StudyRequest } from "./study-plan.ts";

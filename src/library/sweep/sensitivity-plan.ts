@@ -1,8 +1,8 @@
 /** Plans the one-at-a-time sensitivity analysis of `--flip`, which repeats a study's cells for each value of each varied setting. */
-import { build } from "../../experiment/build/build.ts";
-import { SetupError } from "../../experiment/build/setup-error.ts";
-import type { PlannedFlip } from "../../experiment/sweep/flip/read-sensitivity.ts";
-import { findSensitivityRanges } from "../../experiment/sweep/flip/sensitivity-ranges.ts";
+import { build } from "../../run/setup/build.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
+import type { PlannedFlip } from "../../study/variations/read-sensitivity.ts";
+import { findSensitivityRanges } from "../../study/variations/sensitivity-ranges.ts";
 import { problemAt } from "../../scenario/problem.ts";
 import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
 import { ScenarioError } from "../load-scenario.ts";

@@ -1,10 +1,10 @@
 /** Runs one job of a sweep inside a worker. */
 import { join, sep } from "node:path";
-import { SetupError } from "../../experiment/build/setup-error.ts";
-import { idleListeningWarnings } from "../../experiment/metrics/idle-listening-warning.ts";
-import { runStepwise } from "../../experiment/run.ts";
-import type { StoredArm } from "../../experiment/sweep/missing-jobs.ts";
-import type { SimulationOutcome } from "../../experiment/sweep/sweep-store.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
+import { idleListeningWarnings } from "../../run/metrics/idle-listening-warning.ts";
+import { runStepwise } from "../../run/run.ts";
+import type { StoredArm } from "../../study/store/missing-jobs.ts";
+import type { SimulationOutcome } from "../../study/store/sweep-store.ts";
 import { ScenarioLoader } from "../../scenario/load.ts";
 import { findCustomKindUses } from "../../scenario/custom-modules.ts";
 import { BoundedCache } from "../../scenario/bounded-cache.ts";

@@ -1,10 +1,10 @@
 /** One cell and seed of a stored sweep, as a request that `run` can execute. */
 import { dirname, join, relative, resolve } from "node:path";
-import { computeCacheKeys } from "../../experiment/sweep/cache-keys.ts";
-import { readPlanIdentity } from "../../experiment/sweep/plan-identity.ts";
-import type { StudyHeader } from "../../experiment/sweep/read-study.ts";
-import { type SweepStore, SweepStoreError } from "../../experiment/sweep/sweep-store.ts";
-import { checkPlan, isResultIntact, translateCorruptionError } from "../../experiment/sweep/checksums.ts";
+import { computeCacheKeys } from "../../study/store/cache-keys.ts";
+import { readPlanIdentity } from "../../study/store/plan-identity.ts";
+import type { StudyHeader } from "../../study/store/read-study.ts";
+import { type SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
+import { checkPlan, isResultIntact, translateCorruptionError } from "../../study/store/checksums.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { collectFiles, withFilePaths } from "../../scenario/file-references.ts";
 import { parseScenario } from "../../scenario/load.ts";

@@ -1,11 +1,11 @@
 /** Read-only access to a folder of sweep results. */
 import { basename, join } from "node:path";
-import { describeGaps, findResultGaps } from "../../experiment/sweep/completeness.ts";
-import { readStudy } from "../../experiment/sweep/read-study.ts";
-import { SweepStore, SweepStoreError } from "../../experiment/sweep/sweep-store.ts";
-import { RESULTS_FILE } from "../../experiment/sweep/store-file.ts";
-import type { Study } from "../../experiment/sweep/study.ts";
-import { checkPlan, translateCorruptionError } from "../../experiment/sweep/checksums.ts";
+import { describeGaps, findResultGaps } from "../../study/store/completeness.ts";
+import { readStudy } from "../../study/store/read-study.ts";
+import { SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
+import { RESULTS_FILE } from "../../study/store/store-file.ts";
+import type { Study } from "../../study/store/study.ts";
+import { checkPlan, translateCorruptionError } from "../../study/store/checksums.ts";
 import { loadRunMetadata, loadStudyHeader } from "./study-header.ts";
 import { InputFiles } from "./input-files.ts";
 import { SCENARIO_FILE } from "./study-files.ts";

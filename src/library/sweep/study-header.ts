@@ -1,13 +1,13 @@
 /** Builds and stores a study's metadata: title, axes, seeds and the command that reproduces it. */
-import { referenceValues } from "../../experiment/reference-values.ts";
-import { canonicalJson } from "../../experiment/sweep/canonical-json.ts";
-import { STUDY_KEY } from "../../experiment/sweep/plan-identity.ts";
-import type { StudyHeader } from "../../experiment/sweep/read-study.ts";
-import type { SweepStore } from "../../experiment/sweep/sweep-store.ts";
-import type { SilencePair } from "../../experiment/sweep/study.ts";
-import { addJsonChecksum, verifyJsonChecksum } from "../../experiment/sweep/checksums.ts";
-import { readWorldInfo } from "../../experiment/sweep/world-facts.ts";
-import { VERSION } from "../../experiment/version.ts";
+import { referenceValues } from "../../run/reference-values.ts";
+import { canonicalJson } from "../../study/store/canonical-json.ts";
+import { STUDY_KEY } from "../../study/store/plan-identity.ts";
+import type { StudyHeader } from "../../study/store/read-study.ts";
+import type { SweepStore } from "../../study/store/sweep-store.ts";
+import type { SilencePair } from "../../study/store/study.ts";
+import { addJsonChecksum, verifyJsonChecksum } from "../../study/store/checksums.ts";
+import { readWorldInfo } from "../../study/store/world-facts.ts";
+import { VERSION } from "../../run/version.ts";
 import { parseZoneOffsets } from "../../../models/data/table/timestamp.ts";
 import { hasExampleAlarms } from "../../scenario/example-alarms.ts";
 import { findUnspecifiedInputs } from "../../scenario/unspecified.ts";

@@ -1,9 +1,9 @@
 /** Expands a scenario with `sweep` and `repeat` into the plan of a study. */
 import { createHash } from "node:crypto";
-import { nodeNameSettings } from "../../experiment/build/node-names.ts";
-import { buildWorld } from "../../experiment/build/world.ts";
-import { computeCacheKeys } from "../../experiment/sweep/cache-keys.ts";
-import type { PlannedCell } from "../../experiment/sweep/sweep-store.ts";
+import { nodeNameSettings } from "../../run/setup/node-names.ts";
+import { buildWorld } from "../../run/setup/world.ts";
+import { computeCacheKeys } from "../../study/store/cache-keys.ts";
+import type { PlannedCell } from "../../study/store/sweep-store.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
 import { countCells, enumerateCells } from "../../scenario/sweep/cells.ts";

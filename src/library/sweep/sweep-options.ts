@@ -1,6 +1,6 @@
 /** Options, progress callbacks and outcome of a sweep. */
-import type { PlanProgress } from "../../experiment/sweep/sweep-store.ts";
-import type { Study } from "../../experiment/sweep/study.ts";
+import type { PlanProgress } from "../../study/store/sweep-store.ts";
+import type { Study } from "../../study/store/study.ts";
 import type { IdleThreads } from "./sweep-pool.ts";
 import type { SweepProgress } from "./progress.ts";
 

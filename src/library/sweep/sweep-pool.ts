@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Worker } from "node:worker_threads";
 import { bundledOrSource } from "../../bundle/bundled.mjs";
-import type { SimulationOutcome } from "../../experiment/sweep/sweep-store.ts";
+import type { SimulationOutcome } from "../../study/store/sweep-store.ts";
 import { startThread } from "../thread.ts";
 import type { RunMetadata, SweepAnswer, SweepJob } from "./worker-messages.ts";
 

@@ -1,5 +1,5 @@
 /** Messages between a sweep and its worker threads. */
-import type { MissingJob, SimulationOutcome } from "../../experiment/sweep/sweep-store.ts";
+import type { MissingJob, SimulationOutcome } from "../../study/store/sweep-store.ts";
 import type { FileHashes } from "./input-files.ts";
 
 /** Simulations that share one world, with the expected hashes of code and input files. */

@@ -6,7 +6,7 @@ import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
 import { renderStudyFiles } from "../../../reports/study/page.ts";
 import type { StudyView } from "../../../reports/study/view.ts";
 import type { FileReference } from "../../scenario/file-references.ts";
-import { isInference } from "../../verdict/contestants.ts";
+import { isInference } from "../../study/conclusion/contestants.ts";
 import { writeManaged } from "../managed-files.ts";
 import { hasUserCode, pageScenario } from "../page-scenario.ts";
 import { pageSimulator, USER_CODE_NOTICE } from "../page-simulator.ts";

@@ -1,9 +1,9 @@
 /** Selects the scenario settings that the what-if panel offers, with their steps. */
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { build } from "../../experiment/build/build.ts";
+import { build } from "../../run/setup/build.ts";
 import { formatCommand } from "../../library/command.ts";
-import { isInference } from "../../verdict/contestants.ts";
+import { isInference } from "../../study/conclusion/contestants.ts";
 import type { AdjustableSetting, AdjustableSettings, RunSpec } from "../messages.ts";
 import { openRunSpec, setupErrorToRefusal, toScenarioRequest } from "./open-spec.ts";
 import {

@@ -1,5 +1,5 @@
 /** Page-side client of the engine: starts workers from the bundled script and routes responses to their requests. */
-import type { RunResult } from "../../experiment/result.ts";
+import type { RunResult } from "../../run/result.ts";
 import type { AdviceRequest, Engine, EngineRequest, EngineResponse, RequestBody, RunSpec } from "../messages.ts";
 import { PageWorkerPool, type PoolTask } from "./worker-pool.ts";
 

@@ -1,5 +1,5 @@
 /** Runs the stages of `advise` in a page, with results cached in memory. */
-import type { SimulationOutcome } from "../../experiment/sweep/sweep-store.ts";
+import type { SimulationOutcome } from "../../study/store/sweep-store.ts";
 import type { Stage, StageRequest, StageResult, StageRunner } from "../../library/advise/stages.ts";
 import { planStudyFromText, type StudyPlan } from "../../library/sweep/study-plan.ts";
 import type { RunMetadata, SweepAnswer, SweepJob } from "../../library/sweep/worker-messages.ts";

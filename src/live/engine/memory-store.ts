@@ -1,16 +1,16 @@
 /** In-memory counterpart of a sweep's result store, for pages. */
 
-import { withIdleListeningWarning } from "../../experiment/metrics/idle-listening-warning.ts";
-import type { AlarmFate } from "../../experiment/result.ts";
+import { withIdleListeningWarning } from "../../run/metrics/idle-listening-warning.ts";
+import type { AlarmFate } from "../../run/result.ts";
 import {
   createMeasuresReader,
   createParameterSplitter,
   type PlacedArm,
   parametersByArm,
-} from "../../experiment/sweep/arms.ts";
-import { visitNumbers } from "../../experiment/sweep/flat-metrics.ts";
-import { type ArmRow, groupIntoJobs } from "../../experiment/sweep/missing-jobs.ts";
-import type { Arm, Study } from "../../experiment/sweep/study.ts";
+} from "../../study/store/arms.ts";
+import { visitNumbers } from "../../study/store/flat-metrics.ts";
+import { type ArmRow, groupIntoJobs } from "../../study/store/missing-jobs.ts";
+import type { Arm, Study } from "../../study/store/study.ts";
 import { buildStudyHeader, pickRunMetadata } from "../../library/sweep/study-header.ts";
 import type { StudyPlan, StudyRequest } from "../../library/sweep/study-plan.ts";
 import type { RunMetadata, SweepAnswer, SweepJob } from "../../library/sweep/worker-messages.ts";

@@ -1,7 +1,7 @@
 /** Validates a page's run spec with the command line's scenario reader. */
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
-import { SetupError } from "../../experiment/build/setup-error.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
 import type { Request as FileRequest } from "../../library/command.ts";
 import {
   type OpenedScenario,

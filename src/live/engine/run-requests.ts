@@ -1,7 +1,7 @@
 /** Handles a page's simulation requests as generators, so that the worker can cancel between steps. */
-import { type BuiltScenario, build } from "../../experiment/build/build.ts";
-import { runProtocol } from "../../experiment/protocol-run.ts";
-import { runBuilt } from "../../experiment/run.ts";
+import { type BuiltScenario, build } from "../../run/setup/build.ts";
+import { runProtocol } from "../../run/protocol-run.ts";
+import { runBuilt } from "../../run/run.ts";
 import { ScenarioError } from "../../library/load-scenario.ts";
 import { problemLines } from "../../library/scenario-file.ts";
 import { withComparison } from "../../study/comparison.ts";

@@ -7,10 +7,10 @@ import { namedProtocols } from "../../../reports/protocols/names.ts";
 import { faultsOfKind, isPowerFault, type WorldFault } from "../../../sim/faults/fault.ts";
 import type { Medium } from "../../../sim/net/medium.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
-import type { BuiltScenario } from "../../experiment/build/build.ts";
-import { faultTimeUs } from "../../experiment/build/faults.ts";
-import { buildLogTime } from "../../experiment/explain/run-dates.ts";
-import { isInference } from "../../verdict/contestants.ts";
+import type { BuiltScenario } from "../../run/setup/build.ts";
+import { faultTimeUs } from "../../run/setup/faults.ts";
+import { buildLogTime } from "../../run/explain/run-dates.ts";
+import { isInference } from "../../study/conclusion/contestants.ts";
 import type { FaultEntry, FaultInterval, FaultTimeline, SiteLayout, SiteNode } from "../messages.ts";
 import { AlarmTracker } from "./alarm-tracker.ts";
 

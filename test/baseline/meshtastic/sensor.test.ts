@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { meshtastic } from "../../../sim/protocol/baseline/meshtastic/meshtastic.ts";
 import { encodePacket, PORT } from "../../../sim/protocol/baseline/meshtastic/packet.ts";
 import { World } from "../../../sim/world.ts";
-import { build } from "../../../src/experiment/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { defaultsOf } from "../../support/defaults.ts";
 import { FakeHost } from "../../support/fake-host.ts";
 import { scenarioOf } from "../../support/scenarios.ts";

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { LinearPredictionRule } from "../../../sim/protocol/baseline/prediction/prediction.ts";
 import { ValueRule } from "../../../sim/protocol/baseline/report-rule.ts";
-import { run } from "../../../src/experiment/run.ts";
+import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const settings = { tolerance: 1, patience: 1, window: 8, edge: 2 };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { MAX_ALARMS } from "../../../src/experiment/beliefs/alarm-outcomes.ts";
-import { run } from "../../../src/experiment/run.ts";
+import { MAX_ALARMS } from "../../../src/run/estimates/alarm-outcomes.ts";
+import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const START_MS = Date.UTC(2024, 0, 1);

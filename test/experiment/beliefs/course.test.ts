@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { extrapolateTrends } from "../../../src/experiment/beliefs/estimate-record.ts";
+import { extrapolateTrends } from "../../../src/run/estimates/estimate-record.ts";
 
 const known = (news) => ({
   length: news.length,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { build } from "../../../src/experiment/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { parseScenario } from "../../../src/scenario/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
 import { judgeScene, type Scene } from "./scene.ts";

@@ -4,11 +4,11 @@ import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import { TextTable } from "../../../models/base/text-table.ts";
 import type { SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { EstimateRecord } from "../../../src/experiment/beliefs/estimate-record.ts";
-import type { EvaluationInput, EvaluationRules } from "../../../src/experiment/beliefs/evaluation-input.ts";
-import { evaluateEstimates } from "../../../src/experiment/beliefs/evaluate.ts";
-import { selectSubscribers } from "../../../src/experiment/beliefs/evaluated-subscribers.ts";
-import type { Evaluation } from "../../../src/experiment/beliefs/evaluation-result.ts";
+import { EstimateRecord } from "../../../src/run/estimates/estimate-record.ts";
+import type { EvaluationInput, EvaluationRules } from "../../../src/run/estimates/evaluation-input.ts";
+import { evaluateEstimates } from "../../../src/run/estimates/evaluate.ts";
+import { selectSubscribers } from "../../../src/run/estimates/evaluated-subscribers.ts";
+import type { Evaluation } from "../../../src/run/estimates/evaluation-result.ts";
 
 /** A message that arrived: which sample it tells of, and when it was there. */
 export interface News {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { withCurrents } from "../../../models/board/custom-board.ts";
-import { buildBoard } from "../../../src/experiment/build/board.ts";
+import { buildBoard } from "../../../src/run/setup/board.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const { nrf52840, rak4631 } = boardCatalogue;

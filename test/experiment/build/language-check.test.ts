@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { languageNotes } from "../../../src/experiment/build/protocol.ts";
+import { languageNotes } from "../../../src/run/setup/protocol.ts";
 
 it("says which language an encoder knows, and that texts seem to be in another one", () => {
   const english = { language: "English" };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { build } from "../../../src/experiment/build/build.ts";
-import { requireNode } from "../../../src/experiment/build/node-names.ts";
+import { build } from "../../../src/run/setup/build.ts";
+import { requireNode } from "../../../src/run/setup/node-names.ts";
 import { scenarioDescription } from "../../../src/scenario/description.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 

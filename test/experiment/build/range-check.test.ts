@@ -2,8 +2,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { rangeWarnings, sampledValues } from "../../../src/experiment/build/encoder-range.ts";
-import { SetupError } from "../../../src/experiment/build/setup-error.ts";
+import { rangeWarnings, sampledValues } from "../../../src/run/setup/encoder-range.ts";
+import { SetupError } from "../../../src/run/setup/setup-error.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const PATH = ["encoder", "range"];

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { SetupError } from "../../../src/experiment/build/setup-error.ts";
+import { SetupError } from "../../../src/run/setup/setup-error.ts";
 import { runShipped } from "../../support/scenarios.ts";
 
 it.each([

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { build } from "../../../src/experiment/build/build.ts";
-import { SetupError } from "../../../src/experiment/build/setup-error.ts";
+import { build } from "../../../src/run/setup/build.ts";
+import { SetupError } from "../../../src/run/setup/setup-error.ts";
 import { parseScenario } from "../../../src/scenario/load.ts";
 
 const rows = Array.from({ length: 240 }, (_, i) => {

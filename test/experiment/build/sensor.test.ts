@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { buildSensor } from "../../../src/experiment/build/sensor.ts";
+import { buildSensor } from "../../../src/run/setup/sensor.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const settingsOf = (sensor: string) =>

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { thresholdWarnings } from "../../../src/experiment/build/protocol.ts";
+import { thresholdWarnings } from "../../../src/run/setup/protocol.ts";
 
 it("warns of a threshold for letters with the sentence encoder, where texts lie between", () => {
   const warningsAt = (threshold: number, distance: number, kind = "use-lite") => {

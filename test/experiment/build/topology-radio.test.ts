@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import { topologyCatalogue } from "../../../models/topology/catalogue.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
-import { build } from "../../../src/experiment/build/build.ts";
-import { networkConnectivity } from "../../../src/experiment/build/connectivity.ts";
-import { run } from "../../../src/experiment/run.ts";
+import { build } from "../../../src/run/setup/build.ts";
+import { networkConnectivity } from "../../../src/run/setup/connectivity.ts";
+import { run } from "../../../src/run/run.ts";
 import { buildSiteLayout } from "../../../src/live/engine/site-layout.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 

@@ -5,7 +5,7 @@ import {
   checkpointDocument,
   parseCheckpoint,
   verifyCheckpoint,
-} from "../../../src/experiment/checkpoint/checkpoint.ts";
+} from "../../../src/run/checkpoint/checkpoint.ts";
 
 const CHECKPOINT = {
   version: "0.1.0",

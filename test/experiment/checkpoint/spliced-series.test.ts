@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { periodicTimes } from "../../../models/sensor/periodic-times.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import { TextTable } from "../../../models/base/text-table.ts";
-import { splicedSeries } from "../../../src/experiment/checkpoint/fork.ts";
+import { splicedSeries } from "../../../src/run/checkpoint/fork.ts";
 
 const DURATION_US = 1000;
 

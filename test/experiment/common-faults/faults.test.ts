@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { commonFaults } from "../../../src/experiment/common-faults/common-faults.ts";
+import { commonFaults } from "../../../src/run/common-faults/common-faults.ts";
 
 const NETWORK = { gateways: 1, hasRelays: true };
 const secondsOf = (text) => Number(text.replace(" s", ""));

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { describeFaults } from "../../../src/experiment/common-faults/happened.ts";
+import { describeFaults } from "../../../src/run/common-faults/happened.ts";
 import { renderSummary } from "../../../src/features/compare/run-report.ts";
 import { runText } from "../../support/scenarios.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { buildWorld } from "../../../src/experiment/build/world.ts";
+import { buildWorld } from "../../../src/run/setup/world.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 /** A reading every 10 min, and none from 2:00 to 4:00. */

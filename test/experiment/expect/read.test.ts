@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { evaluateExpectation } from "../../../src/experiment/expect/check.ts";
-import { findMetric, metricNames } from "../../../src/experiment/expect/metric-aliases.ts";
-import type { Expectation } from "../../../src/experiment/expect/parse-expectation.ts";
-import { readExpectation } from "../../../src/experiment/expect/parse-expectation.ts";
+import { evaluateExpectation } from "../../../src/run/expect/check.ts";
+import { findMetric, metricNames } from "../../../src/run/expect/metric-aliases.ts";
+import type { Expectation } from "../../../src/run/expect/parse-expectation.ts";
+import { readExpectation } from "../../../src/run/expect/parse-expectation.ts";
 import { mqttMetrics } from "../../reports/sample.ts";
 
 const PROTOCOLS = ["mqtt", "coap", "resonance"];

@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { POWER_STATE } from "../../../sim/energy/ledger.ts";
 import { World } from "../../../sim/world.ts";
-import { DutyCycleChecker, MemoryChecker, MessageChecker } from "../../../src/experiment/invariants/invariants.ts";
-import { Violations } from "../../../src/experiment/invariants/violation.ts";
+import { DutyCycleChecker, MemoryChecker, MessageChecker } from "../../../src/run/invariants/invariants.ts";
+import { Violations } from "../../../src/run/invariants/violation.ts";
 import { withOutages } from "../../support/drawn-faults.ts";
 import { broken, violationsOf } from "../../support/invariants.ts";
 import { loraWorld } from "../../support/lora-worlds.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { normals, streamKey } from "../../../models/base/random.ts";
 import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/rotation.ts";
-import { alignSpaces, type EmbeddingSpace } from "../../../src/experiment/meaning/embedding-alignment.ts";
+import { alignSpaces, type EmbeddingSpace } from "../../../src/features/encoders/embedding-alignment.ts";
 
 const DIMENSIONS = 8;
 const key = streamKey("alignment of encoders", "encoder");

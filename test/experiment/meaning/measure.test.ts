@@ -6,7 +6,7 @@ import {
   errorTradeoffCurve,
   findTargetOperatingPoint,
   splitDistances,
-} from "../../../src/experiment/meaning/filter-error-rates.ts";
+} from "../../../src/features/encoders/filter-error-rates.ts";
 
 const pair = (score: number) => ({ first: "a", second: "b", score });
 /** Four changes, four repeats, and a pair that is neither. */

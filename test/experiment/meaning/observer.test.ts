@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { normals, streamKey } from "../../../models/base/random.ts";
-import { measureRotationLeakage } from "../../../src/experiment/meaning/known-plaintext-attack.ts";
+import { measureRotationLeakage } from "../../../src/features/encoders/known-plaintext-attack.ts";
 
 const DIMENSIONS = 64;
 const key = streamKey("observer of encoders", "encoder");

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { METRICS } from "../../../src/experiment/metrics/catalogue.ts";
-import { METRIC_COLUMNS, metricColumn } from "../../../src/experiment/metrics/metric-columns.ts";
-import type { RunResult } from "../../../src/experiment/result.ts";
+import { METRICS } from "../../../src/run/metrics/catalogue.ts";
+import { METRIC_COLUMNS, metricColumn } from "../../../src/run/metrics/metric-columns.ts";
+import type { RunResult } from "../../../src/run/result.ts";
 import { root } from "../../house/project.ts";
 import { mqttMetrics } from "../../reports/sample.ts";
 import { runText } from "../../support/scenarios.ts";

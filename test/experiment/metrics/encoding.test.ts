@@ -3,7 +3,7 @@ import { boardProcessor } from "../../../models/accelerator/processor.ts";
 import { nrf52840 } from "../../../models/board/nrf52-boards.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
 import { Processors } from "../../../sim/node/processor.ts";
-import { run } from "../../../src/experiment/run.ts";
+import { run } from "../../../src/run/run.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { EnergyTimeline } from "../../../src/experiment/metrics/energy-timeline.ts";
+import { EnergyTimeline } from "../../../src/run/metrics/energy-timeline.ts";
 
 /** What the busiest tenth took, of energies (J) drawn in 50 parts by two nodes and a gateway. */
 function busiestOf(parts) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { idleListeningWarnings, withIdleListeningWarning } from "../../../src/experiment/metrics/idle-listening-warning.ts";
-import type { Arm, Study } from "../../../src/experiment/sweep/study.ts";
+import { idleListeningWarnings, withIdleListeningWarning } from "../../../src/run/metrics/idle-listening-warning.ts";
+import type { Arm, Study } from "../../../src/study/store/study.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const RING = `title: ring

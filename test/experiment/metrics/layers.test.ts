@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { fragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { compress, type Packet, UDP_PORT_BASE } from "../../../sim/net/sixlowpan/iphc.ts";
 import { encodeSegment, FLAG } from "../../../sim/net/tcp/segment.ts";
-import { LAYERS, LayerTally, splitFrameByLayer } from "../../../src/experiment/metrics/layer-breakdown.ts";
-import type { ByLayer } from "../../../src/experiment/result.ts";
+import { LAYERS, LayerTally, splitFrameByLayer } from "../../../src/run/metrics/layer-breakdown.ts";
+import type { ByLayer } from "../../../src/run/result.ts";
 
 const NONE: ByLayer = {
   application: 0,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import type { LifetimeInput } from "../../../src/experiment/metrics/battery-lifetime.ts";
-import { applyWorstCase, nodeLifetimeDays, worstCaseAssumptions } from "../../../src/experiment/metrics/battery-lifetime.ts";
+import type { LifetimeInput } from "../../../src/run/metrics/battery-lifetime.ts";
+import { applyWorstCase, nodeLifetimeDays, worstCaseAssumptions } from "../../../src/run/metrics/battery-lifetime.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const S = 1e6;

@@ -3,9 +3,9 @@ import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { World } from "../../../sim/world.ts";
-import { type LifetimeInput, networkLifetimeDays } from "../../../src/experiment/metrics/battery-lifetime.ts";
-import { RunRecord } from "../../../src/experiment/metrics/run-record.ts";
-import { observedMetrics } from "../../../src/experiment/protocol-run.ts";
+import { type LifetimeInput, networkLifetimeDays } from "../../../src/run/metrics/battery-lifetime.ts";
+import { RunRecord } from "../../../src/run/metrics/run-record.ts";
+import { observedMetrics } from "../../../src/run/protocol-run.ts";
 import { silent } from "../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
 

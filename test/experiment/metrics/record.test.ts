@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { NumberColumn } from "../../../src/experiment/metrics/number-column.ts";
-import { RunRecord } from "../../../src/experiment/metrics/run-record.ts";
+import type { NumberColumn } from "../../../src/run/metrics/number-column.ts";
+import { RunRecord } from "../../../src/run/metrics/run-record.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const latencies = (record: RunRecord) => Array.from((record.latencyS as NumberColumn).values());

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { commonFaults } from "../../../src/experiment/common-faults/common-faults.ts";
-import { AlignmentRecord } from "../../../src/experiment/metrics/alignment-record.ts";
-import { CoherenceRecord } from "../../../src/experiment/metrics/phase-coherence.ts";
-import { RunRecord } from "../../../src/experiment/metrics/run-record.ts";
-import { StartupRecord, startupWarnings } from "../../../src/experiment/metrics/startup-cost.ts";
-import type { Metrics } from "../../../src/experiment/result.ts";
-import { run } from "../../../src/experiment/run.ts";
+import { commonFaults } from "../../../src/run/common-faults/common-faults.ts";
+import { AlignmentRecord } from "../../../src/run/metrics/alignment-record.ts";
+import { CoherenceRecord } from "../../../src/run/metrics/phase-coherence.ts";
+import { RunRecord } from "../../../src/run/metrics/run-record.ts";
+import { StartupRecord, startupWarnings } from "../../../src/run/metrics/startup-cost.ts";
+import type { Metrics } from "../../../src/run/result.ts";
+import { run } from "../../../src/run/run.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 const FIELD = `title: warm-up

@@ -4,10 +4,10 @@ import {
   clusterErrors,
   estimateTokensPerS,
   publishedTokensPerS,
-} from "../../../src/experiment/published-clusters/prediction-errors.ts";
-import { fitBandwidth, fitMachine } from "../../../src/experiment/published-clusters/machine-fit.ts";
-import { publishedRuns } from "../../../src/experiment/published-clusters/published-runs.ts";
-import { simulatedTokensPerS } from "../../../src/experiment/published-clusters/simulate-cluster.ts";
+} from "../../../src/features/cluster/published/prediction-errors.ts";
+import { fitBandwidth, fitMachine } from "../../../src/features/cluster/published/machine-fit.ts";
+import { publishedRuns } from "../../../src/features/cluster/published/published-runs.ts";
+import { simulatedTokensPerS } from "../../../src/features/cluster/published/simulate-cluster.ts";
 
 const ofOneUser = publishedRuns.filter(({ cluster }) => (cluster.settings.users ?? 1) === 1);
 

@@ -8,10 +8,10 @@ import {
   comparePaired,
   ELIMINATION_MIN_SEEDS,
   isClearlyWorse,
-} from "../../../src/experiment/statistics/paired-comparison.ts";
-import { summarizeSample } from "../../../src/experiment/statistics/confidence-sequence.ts";
-import { tFactor } from "../../../src/experiment/statistics/t-sequence.ts";
-import { EQUIVALENCE_MARGIN } from "../../../src/verdict/cost-metric.ts";
+} from "../../../src/run/statistics/paired-comparison.ts";
+import { summarizeSample } from "../../../src/run/statistics/confidence-sequence.ts";
+import { tFactor } from "../../../src/run/statistics/t-sequence.ts";
+import { EQUIVALENCE_MARGIN } from "../../../src/study/conclusion/cost-metric.ts";
 import real from "./real-pairs.json" with { type: "json" };
 
 export const ALPHA = 0.05;

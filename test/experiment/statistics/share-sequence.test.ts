@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import { proportionBounds } from "../../../src/experiment/statistics/proportion-sequence.ts";
+import { proportionBounds } from "../../../src/run/statistics/proportion-sequence.ts";
 
 const errors = { low: 0.05, high: 0.05 };
 const bounds = (holds: number, worlds: number) => proportionBounds({ holds, worlds }, errors);

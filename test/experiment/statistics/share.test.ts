@@ -1,6 +1,6 @@
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import { wilsonInterval } from "../../../src/experiment/statistics/wilson-interval.ts";
+import { wilsonInterval } from "../../../src/run/statistics/wilson-interval.ts";
 
 describe("the interval of a share", () => {
   it("is Wilson's for independent cases", () => {

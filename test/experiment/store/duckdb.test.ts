@@ -2,8 +2,8 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { type DuckDBConnection, DuckDBInstance } from "@duckdb/node-api";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { OPTIONAL_TABLES, TABLE_NAMES, tableFile } from "../../../src/experiment/store/result-folder.ts";
-import { type ColumnDescription, TABLES } from "../../../src/experiment/tables/table-schemas.ts";
+import { OPTIONAL_TABLES, TABLE_NAMES, tableFile } from "../../../src/run/store/result-folder.ts";
+import { type ColumnDescription, TABLES } from "../../../src/run/tables/table-schemas.ts";
 import { outputOfShipped } from "../../support/scenarios.ts";
 import { filesOfRun, folderWith } from "./stored-run.ts";
 

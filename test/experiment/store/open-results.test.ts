@@ -1,10 +1,10 @@
 import { appendFileSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { run } from "../../../src/experiment/run.ts";
-import { openResults } from "../../../src/experiment/store/open-results.ts";
-import { sha256Hex } from "../../../src/experiment/store/sha256.ts";
-import { StoreError } from "../../../src/experiment/store/store-error.ts";
+import { run } from "../../../src/run/run.ts";
+import { openResults } from "../../../src/run/store/open-results.ts";
+import { sha256Hex } from "../../../src/run/store/sha256.ts";
+import { StoreError } from "../../../src/run/store/store-error.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 import { filesOfRun, folderWith } from "./stored-run.ts";
 

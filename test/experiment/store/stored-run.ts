@@ -2,12 +2,12 @@
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import type { RunResult } from "../../../src/experiment/result.ts";
-import type { RunOutput } from "../../../src/experiment/run.ts";
-import { serializeRun } from "../../../src/experiment/store/serialize-run.ts";
-import type { FolderFiles } from "../../../src/experiment/store/result-folder.ts";
-import type { Manifest } from "../../../src/experiment/store/manifest.ts";
-import type { RunTables } from "../../../src/experiment/tables/table-schemas.ts";
+import type { RunResult } from "../../../src/run/result.ts";
+import type { RunOutput } from "../../../src/run/run.ts";
+import { serializeRun } from "../../../src/run/store/serialize-run.ts";
+import type { FolderFiles } from "../../../src/run/store/result-folder.ts";
+import type { Manifest } from "../../../src/run/store/manifest.ts";
+import type { RunTables } from "../../../src/run/tables/table-schemas.ts";
 
 const manifestOf = (result: RunResult): Omit<Manifest, "contents"> => ({
   kind: "run",

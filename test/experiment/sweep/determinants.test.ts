@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { computeCacheKeys } from "../../../src/experiment/sweep/cache-keys.ts";
+import { computeCacheKeys } from "../../../src/study/store/cache-keys.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 it("the scenario's encoder determines the results of those that compare meanings, rivals with a semantic filter too", () => {

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { mergeResults } from "../../../src/experiment/sweep/merge-stores.ts";
-import { readStudy } from "../../../src/experiment/sweep/read-study.ts";
-import { SweepStore } from "../../../src/experiment/sweep/sweep-store.ts";
+import { mergeResults } from "../../../src/study/store/merge-stores.ts";
+import { readStudy } from "../../../src/study/store/read-study.ts";
+import { SweepStore } from "../../../src/study/store/sweep-store.ts";
 import { madeCells, madeResult, madeSeeds, PLANNED } from "../../support/made-sweep.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-fates-"));

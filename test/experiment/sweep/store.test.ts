@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
-import { unflattenMetrics, visitNumbers } from "../../../src/experiment/sweep/flat-metrics.ts";
-import { readPlanIdentity } from "../../../src/experiment/sweep/plan-identity.ts";
-import { readStudy } from "../../../src/experiment/sweep/read-study.ts";
-import { SweepStore, SweepStoreError } from "../../../src/experiment/sweep/sweep-store.ts";
+import { unflattenMetrics, visitNumbers } from "../../../src/study/store/flat-metrics.ts";
+import { readPlanIdentity } from "../../../src/study/store/plan-identity.ts";
+import { readStudy } from "../../../src/study/store/read-study.ts";
+import { SweepStore, SweepStoreError } from "../../../src/study/store/sweep-store.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-store-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

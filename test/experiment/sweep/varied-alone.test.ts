@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { findSensitivityRanges, PLAUSIBLE_RANGES } from "../../../src/experiment/sweep/flip/sensitivity-ranges.ts";
+import { findSensitivityRanges, PLAUSIBLE_RANGES } from "../../../src/study/variations/sensitivity-ranges.ts";
 import { parseScenario } from "../../../src/scenario/load.ts";
 
 const HALL = `title: hall

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { EstimateRow, StepRow } from "../../../src/experiment/beliefs/evaluation-result.ts";
-import { downsampleSeries, type NodeSeries } from "../../../src/experiment/tables/time-series-tables.ts";
+import type { EstimateRow, StepRow } from "../../../src/run/estimates/evaluation-result.ts";
+import { downsampleSeries, type NodeSeries } from "../../../src/run/tables/time-series-tables.ts";
 
 /** A sample a second, of which each protocol hears some, 0.1 s later. */
 function linesOf(values: readonly number[], heard: readonly ((sample: number) => boolean)[]): NodeSeries {

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { TRACE_COLUMNS, TRACE_DETAILS } from "../../../src/experiment/trace/trace-schema.ts";
+import { TRACE_COLUMNS, TRACE_DETAILS } from "../../../src/run/trace/trace-schema.ts";
 
-const text = readFileSync(join(import.meta.dirname, "../../../src/experiment/trace/README.md"), "utf8");
+const text = readFileSync(join(import.meta.dirname, "../../../src/run/trace/README.md"), "utf8");
 
 /** The rows of the table whose head begins with a word, each as the texts of its cells. */
 function table(head: string): readonly (readonly string[])[] {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { commonFaults } from "../../../src/experiment/common-faults/common-faults.ts";
+import { commonFaults } from "../../../src/run/common-faults/common-faults.ts";
 import { planFaultRuns, runFaultStage } from "../../../src/library/advise/fault-stage.ts";
 import { noFaultsNote } from "../../../src/library/advise/hints.ts";
 import { planStudyFromText } from "../../../src/library/sweep/study-plan.ts";

@@ -1,6 +1,6 @@
 /** What is said of the errors of answers about clusters. */
 import { expect, it } from "vitest";
-import { publishedRuns } from "../../../src/experiment/published-clusters/published-runs.ts";
+import { publishedRuns } from "../../../src/features/cluster/published/published-runs.ts";
 import { parseCluster } from "../../../src/library/cluster/cluster.ts";
 import { predictionErrors } from "../../../src/library/cluster/accuracy.ts";
 

@@ -2,7 +2,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { EXAMPLE_TEXT, SENTENCE_ENCODER } from "../../../src/experiment/break-even/compute.ts";
+import { EXAMPLE_TEXT, SENTENCE_ENCODER } from "../../../src/features/break-even/compute.ts";
 import { openEncoder } from "../../../src/library/encoder/open-encoder.ts";
 import { missingPackageError, TFJS_INSTALL_COMMAND } from "../../../src/library/encoder/tensorflow.ts";
 import { isInstalled } from "../../support/installed.ts";

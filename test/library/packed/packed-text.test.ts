@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { sha256Hex } from "../../../src/experiment/store/sha256.ts";
+import { sha256Hex } from "../../../src/run/store/sha256.ts";
 import { openLog } from "../../../src/library/open-log.ts";
 import { readPackedTextSync } from "../../../src/library/packed/unpack-sync.ts";
 import { checkScenario, readInputFile } from "../../../src/library/scenario-file.ts";

@@ -9,7 +9,7 @@ import { rolldown } from "rolldown";
 import { decodeBase85 } from "../../../reports/page/base85.ts";
 import { buildContentSecurityPolicy } from "../../../reports/page/content-security-policy.ts";
 import { pageParts } from "../../../src/bundle/page-parts.ts";
-import type { RunResult } from "../../../src/experiment/result.ts";
+import type { RunResult } from "../../../src/run/result.ts";
 import type { EngineResponse, RequestBody, RunSpec } from "../../../src/live/messages.ts";
 import { collectFiles } from "../../../src/scenario/file-references.ts";
 import { launch } from "../../reports/page/browser.ts";

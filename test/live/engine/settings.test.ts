@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { build } from "../../../src/experiment/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { handleSimulationRequest } from "../../../src/live/engine/run-requests.ts";
 import { openRunSpec } from "../../../src/live/engine/open-spec.ts";
 import { listAdjustableSettings } from "../../../src/live/engine/adjustable-settings.ts";

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { build } from "../../../src/experiment/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { loadScenario } from "../../../src/library/load-scenario.ts";
 import { buildSiteLayout } from "../../../src/live/engine/site-layout.ts";
 import { type Temporary, temporaryFolder } from "../../cli/temporary.ts";

@@ -2,7 +2,7 @@
  * A made-up engine: nodes on a grid around a gateway that send their readings over relays, "loud" with every reading and "quiet" with a
  * few. Films are tried with it where the real engine would take too long, or would not do what a test needs.
  */
-import type { Story } from "../../../src/experiment/explain/alarm-explanation.ts";
+import type { Story } from "../../../src/run/explain/alarm-explanation.ts";
 import {
   ENERGY_COLUMNS,
   type Engine,

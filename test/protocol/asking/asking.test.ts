@@ -3,7 +3,7 @@ import { CentroidClassifier } from "../../../sim/protocol/resonance/asking/centr
 import { QuestionReassembler, questionFrames } from "../../../sim/protocol/resonance/asking/question-frames.ts";
 import { KeywordRouter } from "../../../sim/protocol/resonance/asking/train-network.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
-import { run } from "../../../src/experiment/run.ts";
+import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const TEXT = `title: questions

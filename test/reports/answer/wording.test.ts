@@ -6,7 +6,7 @@ import { answerText } from "../../../reports/answer/terminal.ts";
 import { buildStudyView } from "../../../reports/study/view.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { sweepAnswer } from "../../../src/features/compare/sweep-answer.ts";
-import { concludeStudy } from "../../../src/verdict/conclusion.ts";
+import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";
 import { lives, resultOf } from "../verdict/made.ts";
 

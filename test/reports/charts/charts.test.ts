@@ -6,7 +6,7 @@ import type { Chart, Theme } from "../../../reports/charts/chart.ts";
 import { buildRunCharts } from "../../../reports/charts/run-charts.ts";
 import { compileChart, compilePicture, vegaConfigForTheme } from "../../../reports/charts/compile.ts";
 import { printable } from "../../../reports/terminal-text.ts";
-import type { RunResult } from "../../../src/experiment/result.ts";
+import type { RunResult } from "../../../src/run/result.ts";
 import { type Made, madeResult, madeTables, NO_TABLES } from "./synthetic.ts";
 
 const ODD = [

@@ -1,6 +1,6 @@
 /** A result and its tables made up so that they look like a run's: for tests of charts, without a simulation. */
-import type { Metrics, RunResult } from "../../../src/experiment/result.ts";
-import { type RunTables, TABLES, type TableName } from "../../../src/experiment/tables/table-schemas.ts";
+import type { Metrics, RunResult } from "../../../src/run/result.ts";
+import { type RunTables, TABLES, type TableName } from "../../../src/run/tables/table-schemas.ts";
 import { mqttMetrics } from "../sample.ts";
 
 /** What a made-up run is like. */

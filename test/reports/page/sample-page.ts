@@ -3,7 +3,7 @@
 import type { PageChart } from "../../../reports/charts/chart.ts";
 import { buildRunCharts } from "../../../reports/charts/run-charts.ts";
 import { type PageInput, renderPage } from "../../../reports/page/run-page.ts";
-import type { RunResult } from "../../../src/experiment/result.ts";
+import type { RunResult } from "../../../src/run/result.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { madeResult, madeTables } from "../charts/synthetic.ts";
 

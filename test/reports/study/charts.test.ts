@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { renderSvg } from "../../../reports/render/svg.ts";
 import { buildStudyView } from "../../../reports/study/view.ts";
-import type { Study } from "../../../src/experiment/sweep/study.ts";
-import { concludeStudy, isSettled } from "../../../src/verdict/conclusion.ts";
+import type { Study } from "../../../src/study/store/study.ts";
+import { concludeStudy, isSettled } from "../../../src/study/conclusion/conclusion.ts";
 import { CASES } from "./cases.ts";
 
 const chartsOf = (study: Study) => buildStudyView(study, concludeStudy(study)).charts.map(({ chart }) => chart);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { renderStudyFiles } from "../../../reports/study/page.ts";
 import { buildStudyView } from "../../../reports/study/view.ts";
-import type { Study } from "../../../src/experiment/sweep/study.ts";
-import { concludeStudy } from "../../../src/verdict/conclusion.ts";
+import type { Study } from "../../../src/study/store/study.ts";
+import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { sweepText } from "../../support/sweep-text.ts";
 import { range, varied } from "./made-flip.ts";
 

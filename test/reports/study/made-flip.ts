@@ -1,5 +1,5 @@
 /** Made-up studies in which settings were varied alone. */
-import type { Study, SweptValue } from "../../../src/experiment/sweep/study.ts";
+import type { Study, SweptValue } from "../../../src/study/store/study.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";
 
 const mqtt: MadeArm = { protocol: "mqtt", energyJ: 100 };

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { renderStudyFiles } from "../../../reports/study/page.ts";
 import { buildStudyView } from "../../../reports/study/view.ts";
-import type { Study } from "../../../src/experiment/sweep/study.ts";
-import { buildSuppressionMap } from "../../../src/verdict/suppression-map.ts";
-import { concludeStudy } from "../../../src/verdict/conclusion.ts";
+import type { Study } from "../../../src/study/store/study.ts";
+import { buildSuppressionMap } from "../../../src/study/conclusion/suppression-map.ts";
+import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { madeUp } from "../../support/made-studies.ts";
 import { axisOf } from "../../support/studies.ts";
 import { sweepText } from "../../support/sweep-text.ts";

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { renderStudyFiles } from "../../../reports/study/page.ts";
 import { buildStudyView } from "../../../reports/study/view.ts";
 import { estimateMetric } from "../../../src/study/estimate.ts";
-import { concludeStudy } from "../../../src/verdict/conclusion.ts";
+import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { circumstancesOf, madeUp } from "../../support/made-studies.ts";
 import { chromiumPath, launch, reachAllCharts } from "../page/browser.ts";
 import { exploredView } from "./cases.ts";

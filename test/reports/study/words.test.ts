@@ -8,7 +8,7 @@ import { capital, formatMissed, formatShare, missedClause } from "../../../repor
 import { SettingNames } from "../../../reports/study/setting-names.ts";
 import { baselineProtocols } from "../../../sim/protocol/baseline/catalogue.ts";
 import { resonanceProtocols } from "../../../sim/protocol/resonance/catalogue.ts";
-import type { MissStatistics } from "../../../src/verdict/missed-alarms.ts";
+import type { MissStatistics } from "../../../src/study/conclusion/missed-alarms.ts";
 import { axisOf } from "../../support/studies.ts";
 
 describe("names of protocols", () => {

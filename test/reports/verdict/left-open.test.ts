@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { lifeAssumptions, worstCaseNote } from "../../../reports/protocols/metric-text.ts";
 import { rankRun } from "../../../reports/verdict/run-ranking.ts";
-import type { RunResult } from "../../../src/experiment/result.ts";
+import type { RunResult } from "../../../src/run/result.ts";
 import { lives, resultOf } from "./made.ts";
 
 function rowsOf(worstYears: number, leavesOpen: RunResult["leavesOpen"]) {

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { rankRun } from "../../../reports/verdict/run-ranking.ts";
-import type { Metrics } from "../../../src/experiment/result.ts";
+import type { Metrics } from "../../../src/run/result.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { verdictOf } from "../../../src/features/compare/run-report.ts";
 import { mqttMetrics } from "../sample.ts";

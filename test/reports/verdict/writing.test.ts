@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { renderSummary } from "../../../src/features/compare/run-report.ts";
 import { compareStudy } from "../../../src/study/comparison.ts";
-import { concludeStudy } from "../../../src/verdict/conclusion.ts";
+import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { sweepText } from "../../support/sweep-text.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";
 import { all, resultOf } from "./made.ts";

@@ -8,7 +8,7 @@ import type { LossModel } from "../../../models/link/loss-model.ts";
 import type { Host, Protocol } from "../../../sim/host.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { build } from "../../../src/experiment/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { protocol as mqtt } from "../../baseline/mqtt/support.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 import { type Tally, tallied } from "../../support/tally.ts";

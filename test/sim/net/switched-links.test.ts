@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import type { FrameLossFault } from "../../../sim/faults/fault.ts";
 import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
-import type { SwitchedChoice } from "../../../src/experiment/build/link-network.ts";
+import type { SwitchedChoice } from "../../../src/run/setup/link-network.ts";
 import { type Act, switchedSpec, type Told, toldOf } from "./switched-network.ts";
 
 const MACHINES = 4;

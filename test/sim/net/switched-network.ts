@@ -11,7 +11,7 @@ import { linkMedium } from "../../../sim/net/link-medium.ts";
 import type { LinkMediumSpec } from "../../../sim/net/link-spec.ts";
 import type { LinkLayerParts } from "../../../sim/net/medium.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
-import { buildLinkNetwork, type SwitchedChoice } from "../../../src/experiment/build/link-network.ts";
+import { buildLinkNetwork, type SwitchedChoice } from "../../../src/run/setup/link-network.ts";
 
 /** A message that a machine sends, or a machine that goes down or up. */
 export type Act =

@@ -1,5 +1,5 @@
 /** What others published about such systems, and how each claim is tried here. */
-import type { Interval } from "../../../src/experiment/statistics/confidence-sequence.ts";
+import type { Interval } from "../../../src/run/statistics/confidence-sequence.ts";
 
 /** What a case gave. */
 export interface Found extends Interval {

@@ -1,8 +1,8 @@
 /** Ways to try a claim: reckon, simulate shipped scenarios in several worlds, or measure. */
 import { fileURLToPath } from "node:url";
 import { duration } from "../../../reports/number-format.ts";
-import type { Metrics, RunResult } from "../../../src/experiment/result.ts";
-import { anytimeValidInterval, summarizeSample } from "../../../src/experiment/statistics/confidence-sequence.ts";
+import type { Metrics, RunResult } from "../../../src/run/result.ts";
+import { anytimeValidInterval, summarizeSample } from "../../../src/run/statistics/confidence-sequence.ts";
 import { loadScenario } from "../../../src/library/load-scenario.ts";
 import { run } from "../../../src/library/run.ts";
 import type { Case, Found } from "./claim.ts";

@@ -10,7 +10,7 @@ import {
 } from "../../../../reports/protocols/metric-text.ts";
 import { alignedLines, proseLines } from "../../../../reports/terminal-text.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
-import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../../verdict/cost-metric.ts";
+import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../../study/conclusion/cost-metric.ts";
 import { shellQuote } from "../../command.ts";
 import { boardCaveats, boardName } from "../board-text.ts";
 import { selfDischargeNotes } from "../self-discharge.ts";

@@ -1,10 +1,10 @@
 /** Checks, before simulating, which protocols a radio can carry for a log. */
 import { duration } from "../../../../reports/number-format.ts";
 import type { Protocol } from "../../../../sim/host.ts";
-import { messageAirtime } from "../../../experiment/build/message-fit.ts";
-import { buildProtocol } from "../../../experiment/build/protocol.ts";
-import { SetupError } from "../../../experiment/build/setup-error.ts";
-import { buildWorld } from "../../../experiment/build/world.ts";
+import { messageAirtime } from "../../../run/setup/message-fit.ts";
+import { buildProtocol } from "../../../run/setup/protocol.ts";
+import { SetupError } from "../../../run/setup/setup-error.ts";
+import { buildWorld } from "../../../run/setup/world.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { RadioOption } from "../../../scenario/radio-options.ts";
 import type { Request } from "../../command.ts";

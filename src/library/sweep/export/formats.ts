@@ -1,6 +1,6 @@
 /** Streaming export of sweep results as CSV, JSON or Parquet. */
 import { formatCsvCell } from "../../../../reports/study/csv.ts";
-import type { ListedMetric, ListedResult, ResultList } from "../../../experiment/sweep/result-list.ts";
+import type { ListedMetric, ListedResult, ResultList } from "../../../study/store/result-list.ts";
 import { COLUMNS_AFTER, COLUMNS_BEFORE, COLUMNS_LAST } from "./columns.ts";
 import { exportParquet } from "./parquet.ts";
 

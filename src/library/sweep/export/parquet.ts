@@ -1,9 +1,9 @@
 /** Exports sweep results as Parquet, one row group at a time. */
 import type { SchemaElement } from "hyparquet";
 import { ByteWriter, type ColumnSource, ParquetWriter } from "hyparquet-writer";
-import { COLUMNS_KEY, fixEmptyRowGroups } from "../../../experiment/store/write-table.ts";
-import type { ListedResult, ResultList } from "../../../experiment/sweep/result-list.ts";
-import { VERSION } from "../../../experiment/version.ts";
+import { COLUMNS_KEY, fixEmptyRowGroups } from "../../../run/store/write-table.ts";
+import type { ListedResult, ResultList } from "../../../study/store/result-list.ts";
+import { VERSION } from "../../../run/version.ts";
 import { COLUMNS_AFTER, COLUMNS_BEFORE, COLUMNS_LAST } from "./columns.ts";
 
 /** Only one row group is held in memory. Our choice. */

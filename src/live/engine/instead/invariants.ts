@@ -1,2 +1,2 @@
-/** Browser stub for `src/experiment/invariants/invariants.ts`: only `resonance run --check` needs it. */
+/** Browser stub for `src/run/invariants/invariants.ts`: only `resonance run --check` needs it. */
 export const Invariants = undefined;

@@ -1,2 +1,2 @@
-/** Browser stub for `src/experiment/tables/run-tables.ts`: only result folders need tables. */
+/** Browser stub for `src/run/tables/run-tables.ts`: only result folders need tables. */
 export const Tabulation = undefined;

@@ -1,7 +1,7 @@
 /** Helpers that build the steps of what-if settings from round values. */
 import type { Parameter } from "../../../../models/base/parameters.ts";
-import type { FoundSetting } from "../../../experiment/build/find-setting.ts";
-import { findSetting } from "../../../experiment/build/find-setting.ts";
+import type { FoundSetting } from "../../../run/setup/find-setting.ts";
+import { findSetting } from "../../../run/setup/find-setting.ts";
 import { shellQuote } from "../../../library/command.ts";
 import { scenarioDescription } from "../../../scenario/description.ts";
 import { printQuantity } from "../../../scenario/quantity.ts";

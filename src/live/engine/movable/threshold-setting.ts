@@ -1,5 +1,5 @@
 /** What-if setting for the reporting threshold. All protocols' thresholds scale together, to keep the comparison fair. */
-import { findSetting } from "../../../experiment/build/find-setting.ts";
+import { findSetting } from "../../../run/setup/find-setting.ts";
 import { scenarioDescription } from "../../../scenario/description.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
 import type { AdjustableSetting } from "../../messages.ts";

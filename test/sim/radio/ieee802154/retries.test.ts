@@ -1,6 +1,6 @@
 /** How often frames are sent again, by the software whose way to listen nodes have. */
 import { expect, test } from "vitest";
-import { build } from "../../../../src/experiment/build/build.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../../support/scenarios.ts";
 
 const retriesOf = (radio) => {

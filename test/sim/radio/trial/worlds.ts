@@ -15,9 +15,9 @@ Object.assign(boardCatalogue, { "trial-board": { ...nrf52840, radios: { trial: {
 
 // These read the catalogues as they are loaded.
 const { runText, scenarioOf } = await import("../../../support/scenarios.ts");
-const { run } = await import("../../../../src/experiment/run.ts");
-const { computeBreakEven: breakEvenOf } = await import("../../../../src/experiment/break-even/compute.ts");
-const { pricedProtocols } = await import("../../../../src/experiment/break-even/message-cost.ts");
+const { run } = await import("../../../../src/run/run.ts");
+const { computeBreakEven: breakEvenOf } = await import("../../../../src/features/break-even/compute.ts");
+const { pricedProtocols } = await import("../../../../src/features/break-even/message-cost.ts");
 
 const textOf = (protocols: string, more = "", spacing = "20 m") => `title: A trial
 seed: any

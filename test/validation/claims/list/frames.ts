@@ -6,7 +6,7 @@ import { FrameError } from "../../../../sim/protocol/resonance/vframe/frame-erro
 import { think } from "../../../../sim/protocol/resonance/vframe/message.ts";
 import { Sealer } from "../../../../sim/protocol/resonance/vframe/encryption.ts";
 import { f16Slice, i8Slice } from "../../../../sim/protocol/resonance/vframe/tensor.ts";
-import { bisectFirst } from "../../../../src/experiment/statistics/bisect.ts";
+import { bisectFirst } from "../../../../src/run/statistics/bisect.ts";
 import type { Case, Chapter, Claim } from "../claim.ts";
 import { arithmetic, SEEDS, typical } from "../trials.ts";
 import { decodingMs, encodingMs, loopbackMs } from "./frame-times.ts";

@@ -1,6 +1,6 @@
 /** Claims about meshes: who is informed, and how fast. */
 import { MS_PER_S } from "../../../../models/base/units.ts";
-import type { Metrics } from "../../../../src/experiment/result.ts";
+import type { Metrics } from "../../../../src/run/result.ts";
 import type { Case, Chapter, Claim } from "../claim.ts";
 import { type Setting, simulation } from "../trials.ts";
 import { SOURCES } from "./published-sources.ts";

@@ -3,7 +3,7 @@
 import type { Capabilities } from "../../../../sim/protocol/resonance/handshake/capabilities.ts";
 import { negotiate } from "../../../../sim/protocol/resonance/handshake/capabilities.ts";
 import { spaceHash32 } from "../../../../sim/protocol/resonance/vframe/space-hash.ts";
-import type { Metrics } from "../../../../src/experiment/result.ts";
+import type { Metrics } from "../../../../src/run/result.ts";
 import type { Chapter, Claim } from "../claim.ts";
 import { arithmetic, type Setting, simulation } from "../trials.ts";
 import { SOURCES } from "./published-sources.ts";

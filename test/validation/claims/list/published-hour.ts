@@ -1,5 +1,5 @@
 /** The published benchmark's hour, in its own numbers and in shipped scenarios. */
-import type { Metrics } from "../../../../src/experiment/result.ts";
+import type { Metrics } from "../../../../src/run/result.ts";
 import type { Setting } from "../trials.ts";
 
 export const savedPercent = (part: number, whole: number): number => 100 * (1 - part / whole);

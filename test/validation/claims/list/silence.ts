@@ -1,5 +1,5 @@
 /** Claims about silence where a machine is read every 100 ms. */
-import type { Metrics } from "../../../../src/experiment/result.ts";
+import type { Metrics } from "../../../../src/run/result.ts";
 import type { Case, Chapter, Claim } from "../claim.ts";
 import { arithmetic, type Setting, simulation } from "../trials.ts";
 import { firstDead, lifeRatio, ORACLE, savedPercent } from "./published-hour.ts";

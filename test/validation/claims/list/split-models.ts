@@ -2,9 +2,9 @@
 import { streamKey } from "../../../../models/base/random.ts";
 import { MS_PER_S } from "../../../../models/base/units.ts";
 import { createStateSizer, type Format } from "../../../../sim/protocol/resonance/inference/state-message-size.ts";
-import { publishedRuns } from "../../../../src/experiment/published-clusters/published-runs.ts";
-import { simulatedTokensPerS } from "../../../../src/experiment/published-clusters/simulate-cluster.ts";
-import type { Metrics } from "../../../../src/experiment/result.ts";
+import { publishedRuns } from "../../../../src/features/cluster/published/published-runs.ts";
+import { simulatedTokensPerS } from "../../../../src/features/cluster/published/simulate-cluster.ts";
+import type { Metrics } from "../../../../src/run/result.ts";
 import type { Case, Claim } from "../claim.ts";
 import { arithmetic, reckoned, type Setting, simulation } from "../trials.ts";
 import { jsonAgainstFrame } from "./frame-times.ts";

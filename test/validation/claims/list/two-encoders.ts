@@ -2,8 +2,8 @@
 import { builtInIntents } from "../../../../models/sensor/text/question-sensor.ts";
 import { streamKey } from "../../../../models/base/random.ts";
 import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/rotation.ts";
-import { alignSpaces, type EmbeddingSpace } from "../../../../src/experiment/meaning/embedding-alignment.ts";
-import { measureRotationLeakage } from "../../../../src/experiment/meaning/known-plaintext-attack.ts";
+import { alignSpaces, type EmbeddingSpace } from "../../../../src/features/encoders/embedding-alignment.ts";
+import { measureRotationLeakage } from "../../../../src/features/encoders/known-plaintext-attack.ts";
 import { buildEmbeddingSpace } from "../../../../src/library/encoder/measure-encoders.ts";
 import { MESSAGE_PAIRS } from "../../../../src/library/encoder/message-pairs.ts";
 import { openEncoder } from "../../../../src/library/encoder/open-encoder.ts";

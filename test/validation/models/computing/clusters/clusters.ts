@@ -1,7 +1,7 @@
 /** Language models on several machines, as others measured them. */
 import { MS_PER_S } from "../../../../../models/base/units.ts";
-import { publishedRuns } from "../../../../../src/experiment/published-clusters/published-runs.ts";
-import { simulatedTokensPerS } from "../../../../../src/experiment/published-clusters/simulate-cluster.ts";
+import { publishedRuns } from "../../../../../src/features/cluster/published/published-runs.ts";
+import { simulatedTokensPerS } from "../../../../../src/features/cluster/published/simulate-cluster.ts";
 import type { PublishedModel } from "../../../published.ts";
 
 export const clusters: PublishedModel = {

@@ -1,0 +1,230 @@
+/** Break-even analysis: the energy of encoding and comparing a sample against that of sending it. */
+
+import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
+import type { PowerScope } from "../../../models/accelerator/accelerator-model.ts";
+import type { Processor } from "../../../models/accelerator/processor.ts";
+import { boardProcessor, workDurationUs } from "../../../models/accelerator/processor.ts";
+import type { Board } from "../../../models/board/board.ts";
+import { dotProduct, WorkCounter } from "../../../models/encoder/kernels/counted-kernels.ts";
+import { multiplyTernary, TernaryMatrix } from "../../../models/encoder/kernels/ternary-matrix.ts";
+import { levelHdc } from "../../../models/encoder/level-hdc.ts";
+import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
+import { MINI_LM, transformerWork } from "../../../models/encoder/text/transformer-cost.ts";
+import { bits32, streamKey } from "../../../models/base/random.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
+import type { Work } from "../../../sim/host.ts";
+import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
+import { findRadio } from "../../../sim/radio/medium-factory.ts";
+import type { PricedDevice, RadioModel } from "../../../sim/radio/radio-model.ts";
+import { builtInScenario } from "../../scenario/load.ts";
+import type { Settings } from "../../scenario/resolved.ts";
+import { buildBoard } from "../../run/setup/board.ts";
+import type { RunResult } from "../../run/result.ts";
+import { run } from "../../run/run.ts";
+import { measuredPrices, pricedProtocols, simulatedPrice } from "./message-cost.ts";
+import type { BreakEven, MessagePrice } from "./break-even-result.ts";
+
+/**
+ * Energy per sample: its share of one processor call, plus sleep until the next. If samples come faster than the processor can wake, it
+ * stays awake at its active current, since idle currents are rarely published.
+ * @param batch samples per call, all but the last decided late
+ * @returns `undefined` if it still cannot keep up
+ */
+export function decisionEnergyJ(
+  work: Work,
+  processor: Processor,
+  supplyV: number,
+  everyUs: number,
+  batch = 1,
+): number | undefined {
+  const { activeA, sleepA } = processor;
+  const batchUs = batch * everyUs;
+  const calledUs = workDurationUs(work, processor, batch);
+  if (calledUs <= batchUs) return (supplyV * (activeA * calledUs + sleepA * batchUs)) / US_PER_S / batch;
+  if (workDurationUs(work, { ...processor, wakeUs: 0 }, batch) > batchUs) return undefined;
+  return (supplyV * (activeA + sleepA) * everyUs) / US_PER_S;
+}
+
+// The encoders in the break-even analysis, each with its counted work per sample.
+
+/** A machine's message, as input for text encoders. */
+export const EXAMPLE_TEXT = "Bearing 3 is running hot, vibration is rising";
+/** BERT word pieces of that text, including start and end marks. */
+const TOKENS = 12;
+const DIMENSIONS = 384;
+/** Bins of a spectrum. */
+const SPECTRUM = 128;
+
+/**
+ * Universal Sentence Encoder lite on {@link EXAMPLE_TEXT}, counted in TensorFlow.js, which is optional; a test recounts it. Its matrices
+ * have 4,927,402 four-byte weights.
+ */
+export const SENTENCE_ENCODER: Work = {
+  operations: 112_989_651,
+  bytes: 24_127_100,
+  modelBytes: 4 * 4_927_402,
+  forAccelerator: true,
+};
+
+interface CountedEncoder {
+  readonly name: string;
+  readonly about: string;
+  readonly work: Work;
+}
+
+function countedEncoders(): readonly CountedEncoder[] {
+  const key = streamKey("break-even", "encoder");
+  return [
+    {
+      name: "level hypervectors",
+      about: `one number as a vector of ${DIMENSIONS} signs`,
+      work: levelHdc.build({ dimensions: DIMENSIONS, range: [0, 1], levels: undefined }, { key, earlyRange: undefined })
+        .work,
+    },
+    {
+      name: "random projection",
+      about: `a spectrum of ${SPECTRUM} numbers, by ternary weights, to ${DIMENSIONS}`,
+      work: projectionWork((at) => bits32(key, at)),
+    },
+    {
+      name: "letter hypervectors",
+      about: `“${EXAMPLE_TEXT}”, by its groups of three letters`,
+      work: withComparison(new LetterGrams().workOf(EXAMPLE_TEXT), 512),
+    },
+    {
+      name: "sentence encoder",
+      about: "the same text, by the Universal Sentence Encoder lite with 32-bit weights (use-lite)",
+      work: withComparison(SENTENCE_ENCODER, 512),
+    },
+    {
+      name: "MiniLM-sized network",
+      about: `the same text in ${TOKENS} word pieces, by a transformer of six layers with 8-bit weights`,
+      work: withComparison(transformerWork(MINI_LM, TOKENS), MINI_LM.width),
+    },
+  ];
+}
+
+/** Counts the work of a projection with equally likely ternary weights. */
+function projectionWork(draw: (at: number) => number): Work {
+  const weights = Int8Array.from({ length: DIMENSIONS * SPECTRUM }, (_, at) => ((draw(at) >>> 0) % 3) - 1);
+  const matrix = new TernaryMatrix(weights, DIMENSIONS, SPECTRUM);
+  const tally = new WorkCounter();
+  multiplyTernary(matrix, new Int8Array(SPECTRUM), new Int32Array(DIMENSIONS), tally);
+  return withComparison({ ...tally.work, modelBytes: matrix.bytes }, DIMENSIONS);
+}
+
+/** Adds the comparison with the last vector sent, at one byte per component. */
+function withComparison(work: Work, dimensions: number): Work {
+  const tally = new WorkCounter();
+  dotProduct(new Int8Array(dimensions), new Int8Array(dimensions), tally);
+  return { ...work, operations: work.operations + tally.operations, bytes: work.bytes + tally.bytes };
+}
+
+// The processors that a node can encode with, and their energy per decision.
+
+export interface NamedProcessor {
+  readonly name: string;
+  readonly power: PowerScope;
+  readonly isHypothetical: boolean;
+  readonly processor: Processor;
+}
+
+type AcceleratorSettings = Settings["nodes"]["accelerator"];
+
+/** The board's CPU (`cpu`) and all accelerators: the scenario's as configured, others with defaults. */
+export function availableProcessors(board: Board, own: AcceleratorSettings): readonly NamedProcessor[] {
+  return Object.entries(acceleratorCatalogue).map(([name, { scope, source }]) => ({
+    name,
+    power: scope,
+    isHypothetical: source.startsWith("hypothetical"),
+    processor: processorWith(name === own.kind ? own : defaultsOf(name), board),
+  }));
+}
+
+function processorWith(settings: AcceleratorSettings, board: Board): Processor {
+  // The settings were decoded with this kind's description.
+  return acceleratorCatalogue[settings.kind].build(settings as never, { board }) ?? boardProcessor(board);
+}
+
+/** An accelerator's default settings. */
+function defaultsOf(kind: string): AcceleratorSettings {
+  const text = `{ title: Defaults, seed: any, duration: 1 s, nodes: { count: 1, accelerator: ${kind} }, topology: line, sensor: { kind: vibration }, protocols: { send-all: } }`;
+  return builtInScenario(text).settings.nodes.accelerator;
+}
+
+/** Sampling periods tried besides the scenario's own. */
+const EVERY_S = [1, 60, 3600];
+
+/**
+ * Computes the analysis.
+ * @param result a run of the priced protocols with these settings
+ * @param batch samples decided at once
+ */
+export function computeBreakEven(result: RunResult, settings: Settings, batch = 1): BreakEven {
+  const board = buildBoard(settings.nodes);
+  const processors = availableProcessors(board, settings.nodes.accelerator);
+  const simulated = simulatedPrice(result, radioName(settings));
+  const everyS = [...new Set([scenarioPeriodS(result), ...EVERY_S])];
+  return {
+    scenario: result.scenario,
+    board: settings.nodes.board,
+    processor: settings.nodes.accelerator.kind,
+    batch,
+    everyS,
+    messages: [...(simulated === undefined ? [] : [simulated]), ...otherPrices(), ...measuredPrices],
+    encoders: countedEncoders().map(({ name, about, work }) => ({
+      name,
+      about,
+      operations: work.operations,
+      bytes: work.bytes,
+      modelBytes: work.modelBytes ?? 0,
+      decisions: processors.map(({ processor, ...named }) => ({
+        ...named,
+        processor: named.name,
+        energyJ: everyS.map(
+          (every) => decisionEnergyJ(work, processor, board.supplyV, every * US_PER_S, batch) ?? null,
+        ),
+      })),
+    })),
+  };
+}
+
+/** The mean sampling period, to two digits. */
+function scenarioPeriodS({ durationS, warmupS = 0, nodes, protocols }: RunResult): number {
+  const { samples } = Object.values(protocols)[0]!.metrics;
+  return Number((((durationS - warmupS) * nodes) / samples).toPrecision(2));
+}
+
+function radioName({ radio }: Settings): string {
+  return findRadio(radio.kind)?.nameOf(radio) ?? "links";
+}
+
+/** The sampling period is long enough for duty-cycle limits. */
+const singleDeviceScenario = ({ title, board }: PricedDevice) => `
+title: ${title}
+seed: any
+duration: 1 h
+nodes: { count: 1, board: ${board}, gateways: 1, placement: { kind: line, spacing: 20 m } }
+channel: { pathLoss: { kind: log-distance } }
+sensor: { kind: vibration, every: 5 min }
+audience: sink
+`;
+
+/** Message costs of the reference radios, each simulated with a single device. */
+function otherPrices(): readonly MessagePrice[] {
+  return Object.entries<RadioModel>(radioCatalogue).flatMap(([kind, { priced }]) => {
+    if (priced === undefined) return [];
+    const device = singleDeviceScenario(priced);
+    return Object.entries(priced.settings).map(([name, settings]) =>
+      simulatePrice(name, `${device}radio: ${JSON.stringify({ kind, ...settings })}\n`),
+    );
+  });
+}
+
+function simulatePrice(name: string, text: string): MessagePrice {
+  const { settings } = builtInScenario(`${text}protocols: { send-all: }`);
+  const scenario = builtInScenario(`${text}protocols: ${JSON.stringify(pricedProtocols(settings))}`);
+  const price = simulatedPrice(run(scenario, () => "").result, name);
+  if (price === undefined) throw new Error(`A message by ${name} costs no energy.`);
+  return { ...price, from: "simulated" };
+}

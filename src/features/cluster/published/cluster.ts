@@ -1,0 +1,71 @@
+/** Types and network presets for published benchmarks of distributed LLM inference. */
+import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
+import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";
+import type { InferenceSettings } from "../../../../sim/protocol/resonance/inference/settings.ts";
+import { inferenceSettings } from "../../../../sim/protocol/resonance/inference/settings.ts";
+import { parseTimeUs } from "../../../scenario/quantity.ts";
+import type { SwitchedChoice } from "../../../run/setup/link-network.ts";
+
+/** A catalogue network, with optional overrides. */
+export type ClusterNetwork = Pick<SwitchedChoice, "network" | "roundTrip" | "bitRate">;
+
+/** Machines that run a model together. */
+export interface Cluster {
+  readonly model: LanguageModel;
+  readonly machines: readonly MachineSpeed[];
+  readonly network: ClusterNetwork;
+  /** Protocol settings that differ from the defaults. */
+  readonly settings: Partial<InferenceSettings> & Pick<InferenceSettings, "split">;
+}
+
+/** One published measurement. */
+export interface PublishedRun {
+  /** Program, model and machines; unique. */
+  readonly row: string;
+  /** The figure as printed. */
+  readonly published: string;
+  readonly unit: "ms/token" | "tokens/s";
+  readonly source: string;
+  readonly cluster: Cluster;
+  /** Catalogue name of its machines, if any; `resonance cluster` uses the catalogue's figures for them. */
+  readonly board?: string;
+  /** Used to fit a simulator default, so it tests only the model's form. */
+  readonly isFitted?: true;
+  /** Known reason for the simulator's deviation. */
+  readonly reason?: string;
+}
+
+/** Short enough for the KV cache not to matter; the sources give no lengths. */
+const PROMPT = 1;
+const ANSWER = 1000;
+/** Returns the scenario defaults, except that hidden states are sent as raw tensors. */
+export const defaultInferenceSettings = (): Omit<InferenceSettings, "model" | "split"> => ({
+  machines: undefined,
+  layers: undefined,
+  users: 1,
+  batch: 1,
+  prompt: PROMPT,
+  answer: ANSWER,
+  states: "f16",
+  kept: 0,
+  format: "tensor",
+  // Software overhead per hidden state sent, as for the programs to which the default was fitted.
+  handling: parseTimeUs(inferenceSettings.handling.default),
+  sums: { perLayer: 2, through: "all" },
+});
+
+// Networks of the published clusters. None of these figures was fitted.
+
+export const gigabit: ClusterNetwork = { network: "gigabit" };
+export const fiveGigabit: ClusterNetwork = { network: "5-gigabit" };
+/** Virtual machines in one data centre: published rate, assumed delay. */
+export const cloud: ClusterNetwork = { network: "10-gigabit", bitRate: 20e9, roundTrip: 100 };
+export const thunderbolt: ClusterNetwork = { network: "thunderbolt" };
+export const thunderboltRdma: ClusterNetwork = { network: "thunderbolt-rdma" };
+/** RDMA network cards; delay assumed equal to Thunderbolt's. */
+export const gb10Cable: ClusterNetwork = { network: "200-gigabit", roundTrip: 40 };
+export const wifi: ClusterNetwork = { network: "wifi" };
+/** With the shortest round trip that was published (exo-explore/exo, issue 2295). */
+export const lowLatencyWifi: ClusterNetwork = { network: "wifi", roundTrip: 4900 };
+/** Deliberately throttled: 100 ms, 100 Mbit/s. */
+export const slowInternet: ClusterNetwork = { network: "internet", roundTrip: 100_000 };

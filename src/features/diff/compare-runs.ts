@@ -1,0 +1,407 @@
+/**
+ * Finds the first observable in which two runs differ.
+ * Both are run once with a checksum per time window. The first differing window is subdivided and re-run until it is small enough to
+ * compare directly, so memory is bounded for any run length. Only nodes common to both runs are compared: an added node is not itself a
+ * difference.
+ */
+
+import { deriveKey, RngKeyArray } from "../../../models/base/random.ts";
+import { NameIndex } from "../../../models/base/name-index.ts";
+import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
+import { formatSampleValue, isSymbolic } from "../../../models/base/symbolic-samples.ts";
+import { Digest } from "../../../sim/digest.ts";
+import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
+import type { Observer } from "../../../sim/observer.ts";
+import { ObserverHub } from "../../../sim/observer-hub.ts";
+import { World } from "../../../sim/world.ts";
+import type { BuiltScenario } from "../../run/setup/build.ts";
+import type { BuiltProtocol } from "../../run/setup/protocol.ts";
+import { mapYields, runInSlices, SLICES } from "../../run/slices.ts";
+import type { Observable } from "./observable.ts";
+import { observablesEqual } from "./observable.ts";
+
+// One of the two runs compared, which the search can repeat up to any time.
+
+/** The interval [`fromUs`, `toUs`). */
+interface TimeSpan {
+  readonly fromUs: number;
+  readonly toUs: number;
+}
+
+export class ComparedRun {
+  readonly names: readonly string[];
+  readonly durationUs: number;
+  /** Meanings of symbolic values. */
+  readonly symbols: SampleSymbols;
+  private readonly built: BuiltScenario;
+  private readonly one: BuiltProtocol;
+
+  constructor(built: BuiltScenario, one: BuiltProtocol) {
+    this.built = built;
+    this.one = one;
+    this.names = built.world.nodes.map(({ name }) => name);
+    this.durationUs = built.world.durationUs;
+    this.symbols = built.context;
+  }
+
+  /**
+   * Runs from the start to `toUs` or the end, yielding the fraction done and returning the digest.
+   * @param isEnough stops the run early
+   */
+  *run(observer: Observer, toUs: number, isEnough?: () => boolean): Generator<number, string> {
+    const world = new World(this.built.world, this.one.protocol, [observer], this.one.changes);
+    for (const slice of runInSlices(world, Math.min(toUs, this.durationUs))) {
+      yield slice / SLICES;
+      if (isEnough?.() === true) break;
+    }
+    return world.digest.total();
+  }
+}
+
+// Collects selected nodes' observables in a time span, and the last few before it.
+
+class EventCollector implements Observer {
+  /** Per node, in order. */
+  readonly within: readonly Observable[][];
+  /** The last before the span, over all selected nodes, in time order. */
+  readonly before: Observable[] = [];
+  private readonly names: readonly string[];
+  private readonly symbols: SampleSymbols;
+  private readonly counted: readonly boolean[];
+  private readonly span: TimeSpan;
+  private readonly context: number;
+  private readonly most: number;
+
+  /**
+   * @param counted per node: whether it is selected
+   * @param context how many earlier observables to keep
+   * @param most how many to keep per node
+   */
+  constructor(
+    { names, symbols }: Pick<ComparedRun, "names" | "symbols">,
+    counted: readonly boolean[],
+    span: TimeSpan,
+    context: number,
+    most = Number.POSITIVE_INFINITY,
+  ) {
+    this.names = names;
+    this.symbols = symbols;
+    this.counted = counted;
+    this.span = span;
+    this.context = context;
+    this.most = most;
+    this.within = names.map(() => []);
+  }
+
+  booted(node: number, atUs: number): void {
+    this.take(node, { atUs, node: this.names[node], what: "boot" });
+  }
+  died(node: number, atUs: number): void {
+    this.take(node, { atUs, node: this.names[node], what: "death" });
+  }
+  frameOnAir(node: number, atUs: number, _airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void {
+    const addressee = to < 0 ? null : this.names[to];
+    this.take(node, {
+      atUs,
+      node: this.names[node],
+      what: "frame on air",
+      to: addressee,
+      onAirBytes,
+      frame: frame.slice(),
+    });
+  }
+  copiesOnAir(node: number, _startUs: number, copies: number, airtimeUs: number, atUs: number): void {
+    this.take(node, { atUs, node: this.names[node], what: "copies on air", copies, airtimeUs });
+  }
+  frameOutcome(node: number, transmitter: number, atUs: number, outcome: FrameOutcome): void {
+    this.take(node, { atUs, node: this.names[node], what: "frame outcome", from: this.names[transmitter], outcome });
+  }
+  delivered(node: number, origin: string, timestampMs: number, value: number, hops: number, atUs: number): void {
+    const isSaid = isSymbolic(this.symbols) && !Number.isNaN(value);
+    const told = isSaid
+      ? { value: null, number: value, said: formatSampleValue(this.symbols, value) }
+      : { value: Number.isNaN(value) ? null : value };
+    this.take(node, { atUs, node: this.names[node], what: "delivery", origin, timestampMs, ...told, hops });
+  }
+
+  private take(node: number, observable: Observable): void {
+    if (!this.counted[node] || observable.atUs >= this.span.toUs) return;
+    if (observable.atUs >= this.span.fromUs) {
+      if (this.within[node].length < this.most) this.within[node].push(observable);
+      return;
+    }
+    this.before.push(observable);
+    if (this.before.length > this.context) this.before.shift();
+  }
+}
+
+/** Any fixed key will do: nodes are identified by name, independent of the seed. */
+const COMMON_KEY = { k0: 0x64696666, k1: 0x6e6f6465 };
+
+/** A digest per time window, restricted to selected nodes and one span, with seed-independent keys. */
+class WindowChecksums implements Observer {
+  readonly digest: Digest;
+  readonly windowUs: number;
+  /** Observables per window. */
+  readonly counts: Float64Array;
+  private readonly clock = { nowUs: 0 };
+  private readonly watch: ObserverHub;
+  private readonly counted: readonly boolean[];
+  private readonly span: TimeSpan;
+
+  /** @param counted per node: whether it is included */
+  constructor(names: readonly string[], counted: readonly boolean[], span: TimeSpan, windows: number) {
+    const keys = new RngKeyArray(names.length, (node) => deriveKey(COMMON_KEY, names[node]));
+    const lengthUs = span.toUs - span.fromUs;
+    this.counted = counted;
+    this.span = span;
+    this.windowUs = Math.max(1, Math.ceil(lengthUs / windows));
+    this.digest = new Digest(keys, this.windowUs, lengthUs);
+    this.counts = new Float64Array(this.digest.windows);
+    this.watch = new ObserverHub(
+      this.clock,
+      this.digest,
+      keys,
+      NameIndex.of(names.length, (node) => names[node]),
+      [],
+    );
+  }
+
+  spanOf(window: number): TimeSpan {
+    const fromUs = this.span.fromUs + window * this.windowUs;
+    return { fromUs, toUs: Math.min(this.span.toUs, fromUs + this.windowUs) };
+  }
+
+  booted(node: number, atUs: number): void {
+    if (this.isCounted(node, atUs)) this.watch.booted(node);
+  }
+  died(node: number, atUs: number): void {
+    if (this.isCounted(node, atUs)) this.watch.died(node);
+  }
+  frameOnAir(
+    node: number,
+    startUs: number,
+    airtimeUs: number,
+    onAirBytes: number,
+    to: number,
+    frame: Uint8Array,
+  ): void {
+    if (this.isCounted(node, startUs)) this.watch.frameOnAir(node, airtimeUs, onAirBytes, to, frame);
+  }
+  copiesOnAir(node: number, startUs: number, copies: number, airtimeUs: number, atUs: number): void {
+    if (this.isCounted(node, atUs)) this.watch.copiesOnAir(node, atUs - startUs, copies, airtimeUs);
+  }
+  frameOutcome(
+    receiver: number,
+    transmitter: number,
+    atUs: number,
+    outcome: Parameters<ObserverHub["frameOutcome"]>[2],
+  ): void {
+    if (this.isCounted(receiver, atUs)) this.watch.frameOutcome(receiver, transmitter, outcome);
+  }
+  delivered(
+    node: number,
+    origin: string,
+    timestampMs: number,
+    value: number,
+    hops: number,
+    atUs: number,
+    perSample: number,
+  ): void {
+    if (this.isCounted(node, atUs)) this.watch.delivered(node, origin, timestampMs, value, hops, perSample);
+  }
+
+  private isCounted(node: number, atUs: number): boolean {
+    if (!this.counted[node] || atUs < this.span.fromUs || atUs >= this.span.toUs) return false;
+    this.clock.nowUs = atUs - this.span.fromUs;
+    this.counts[Math.floor(this.clock.nowUs / this.windowUs)] += 1;
+    return true;
+  }
+}
+
+/** The comparison of one protocol. */
+export interface RunComparison {
+  readonly digests: Pair<string>;
+  /** Nodes present in only one run. */
+  readonly only: Pair<readonly string[]>;
+  /** Common nodes that behaved differently, in the first run's order. */
+  readonly nodes: readonly string[];
+  /** `undefined` if all common nodes behaved alike. */
+  readonly first: FirstDifference | undefined;
+}
+
+/** A value for the first run and one for the second. */
+export type Pair<T> = readonly [T, T];
+
+/** Where two runs diverge. */
+export interface FirstDifference {
+  readonly atUs: number;
+  readonly node: string;
+  /** The node's observable in each run; `undefined` if it has no more. */
+  readonly here: Pair<Observable | undefined>;
+  /** The node's following observables. */
+  readonly next: Pair<readonly Observable[]>;
+  /** The preceding observables at any node, equal in both runs. */
+  readonly before: readonly Observable[];
+}
+
+export interface CompareOptions {
+  /** Observables to show before the difference. */
+  readonly context: number;
+  /** Start of the comparison. Default: 0. */
+  readonly fromUs?: number | undefined;
+  /** Windows per search step. */
+  readonly windows?: number;
+  /** A window with at most this many observables is compared directly. */
+  readonly few?: number;
+}
+
+const WINDOWS = 4096;
+const MAX_DIRECT_COMPARISON = 20_000;
+/** Observables to show after the difference. */
+const FOLLOWING_SHOWN = 3;
+
+/** Compares two runs, yielding approximate progress: the number of re-runs is not known in advance. */
+export function* compareRuns(
+  a: ComparedRun,
+  b: ComparedRun,
+  options: CompareOptions,
+): Generator<number, RunComparison> {
+  const { windows = WINDOWS, few = MAX_DIRECT_COMPARISON, fromUs = 0 } = options;
+  const sides = [a, b] as const;
+  const shared = sides.map(({ names }, i) => commonNames(names, sides[1 - i].names));
+  const counted = sides.map(({ names }, i) => names.map((name) => shared[i].has(name)));
+  let span: TimeSpan = { fromUs, toUs: Math.max(a.durationUs, b.durationUs) };
+  const sums = (i: 0 | 1) => new WindowChecksums(sides[i].names, counted[i], span, windows);
+  let pair: Pair<WindowChecksums> = [sums(0), sums(1)];
+  const digests: Pair<string> = [
+    yield* scaleProgress(a.run(pair[0], span.toUs), 0, 0.3),
+    yield* scaleProgress(b.run(pair[1], span.toUs), 0.3, 0.6),
+  ];
+  const only = sides.map(({ names }, i) =>
+    names.filter((_, node) => !counted[i][node]),
+  ) as unknown as RunComparison["only"];
+  const nodes = differingNodes(sides, pair);
+  const common = { digests, only, nodes };
+  for (let done = 0.6; ; done += (1 - done) / 2) {
+    const window = firstDifferingWindow(pair);
+    if (window === undefined) return { ...common, first: undefined };
+    const isSmall = pair.every(({ counts }) => counts[window] <= few) || pair[0].windowUs === 1;
+    span = pair[0].spanOf(window);
+    if (isSmall) break;
+    pair = [sums(0), sums(1)];
+    yield* scaleProgress(a.run(pair[0], span.toUs), done, done);
+    yield* scaleProgress(b.run(pair[1], span.toUs), done, done);
+  }
+  const seen: Pair<EventCollector> = [
+    new EventCollector(a, counted[0], span, options.context),
+    new EventCollector(b, counted[1], span, options.context),
+  ];
+  yield* scaleProgress(a.run(seen[0], span.toUs), 0.8, 0.9);
+  yield* scaleProgress(b.run(seen[1], span.toUs), 0.9, 1);
+  const first = firstDifference(sides, seen, options.context);
+  return { ...common, first: first && (yield* withFollowingEvents(first, sides, span.toUs)) };
+}
+
+/** Adds observables from beyond the span if it has too few after the difference. */
+function* withFollowingEvents(
+  first: FirstDifference,
+  sides: Pair<ComparedRun>,
+  fromUs: number,
+): Generator<number, FirstDifference> {
+  const courses: (readonly Observable[])[] = [];
+  for (const i of [0, 1] as const) {
+    const found = [first.here[i], ...first.next[i]].filter((one) => one !== undefined);
+    const missing = 1 + FOLLOWING_SHOWN - found.length;
+    courses.push(
+      missing === 0 ? found : [...found, ...(yield* collectFollowing(sides[i], first.node, fromUs, missing))],
+    );
+  }
+  const [a, b] = courses;
+  return { ...first, here: [a[0], b[0]], next: [a.slice(1), b.slice(1)] };
+}
+
+/** A node's next observables from `fromUs` on. */
+function* collectFollowing(
+  side: ComparedRun,
+  name: string,
+  fromUs: number,
+  count: number,
+): Generator<number, readonly Observable[]> {
+  const node = side.names.indexOf(name);
+  const counted = side.names.map((other) => other === name);
+  const seen = new EventCollector(side, counted, { fromUs, toUs: Number.POSITIVE_INFINITY }, 0, count);
+  yield* scaleProgress(
+    side.run(seen, side.durationUs, () => seen.within[node].length === count),
+    1,
+    1,
+  );
+  return seen.within[node];
+}
+
+function scaleProgress<T>(steps: Generator<number, T>, from: number, to: number): Generator<number, T> {
+  return mapYields(steps, (share) => from + (to - from) * share);
+}
+
+function commonNames(names: readonly string[], others: readonly string[]): ReadonlySet<string> {
+  const known = new Set(others);
+  return new Set(names.filter((name) => known.has(name)));
+}
+
+function differingNodes([a, b]: Pair<ComparedRun>, [sumsOfA, sumsOfB]: Pair<WindowChecksums>): readonly string[] {
+  const places = new Map(b.names.map((name, node) => [name, node]));
+  return a.names.filter((name, node) => {
+    const other = places.get(name);
+    return other !== undefined && sumsOfA.digest.nodeDigest(node) !== sumsOfB.digest.nodeDigest(other);
+  });
+}
+
+function firstDifferingWindow([{ digest: a }, { digest: b }]: Pair<WindowChecksums>): number | undefined {
+  for (let window = 0; window < a.windows; window++)
+    if (a.windowDigest(window) !== b.windowDigest(window)) return window;
+  return undefined;
+}
+
+/** The first difference in the span, by time and then by the first run's node order. */
+function firstDifference(
+  [a, b]: Pair<ComparedRun>,
+  seen: Pair<EventCollector>,
+  context: number,
+): FirstDifference | undefined {
+  const places = new Map(b.names.map((name, node) => [name, node]));
+  let first: FirstDifference | undefined;
+  a.names.forEach((name, node) => {
+    const other = places.get(name);
+    if (other === undefined) return;
+    const found = firstNodeDifference(name, [seen[0].within[node], seen[1].within[other]]);
+    if (found !== undefined && (first === undefined || found.atUs < first.atUs)) first = found;
+  });
+  return first && { ...first, before: precedingEvents(a, seen[0], first, context) };
+}
+
+function firstNodeDifference(node: string, [a, b]: Pair<readonly Observable[]>): FirstDifference | undefined {
+  const shorter = Math.min(a.length, b.length);
+  let at = 0;
+  while (at < shorter && observablesEqual(a[at], b[at])) at++;
+  if (at === a.length && at === b.length) return undefined;
+  const atUs = Math.min(a[at]?.atUs ?? Number.POSITIVE_INFINITY, b[at]?.atUs ?? Number.POSITIVE_INFINITY);
+  const next = (course: readonly Observable[]) => course.slice(at + 1, at + 1 + FOLLOWING_SHOWN);
+  return { atUs, node, here: [a[at], b[at]], next: [next(a), next(b)], before: [] };
+}
+
+/** The observables before a difference: all earlier ones, and the same node's at that instant. */
+function precedingEvents(
+  { names }: ComparedRun,
+  { within, before }: EventCollector,
+  { atUs, node, here }: FirstDifference,
+  context: number,
+): readonly Observable[] {
+  const order = new Map(names.map((name, i) => [name, i]));
+  const earlier = within.flatMap((course) => {
+    const end = course.findIndex((one) => one.atUs > atUs || one === here[0]);
+    const known = end < 0 ? course : course.slice(0, end);
+    return known.filter((one) => one.atUs < atUs || one.node === node);
+  });
+  earlier.sort((x, y) => x.atUs - y.atUs || order.get(x.node)! - order.get(y.node)!);
+  return context === 0 ? [] : [...before, ...earlier].slice(-context);
+}

@@ -1,0 +1,291 @@
+/**
+ * Forks: runs whose seed, sensors or protocol settings change at a given time.
+ * No state is copied. A fork is part of the run's description, so a forked run starts from time 0 like any other and is identical up to the
+ * fork by construction.
+ */
+
+import type { SensorSeries, Subjects } from "../../../models/sensor/sensor.ts";
+import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
+import type { WorldChange } from "../../../sim/world-change.ts";
+import type { NodeSpec } from "../../../sim/world-spec.ts";
+import { findCustomKind, redefinesAccelerator } from "../../scenario/custom-kinds.ts";
+import { quantityText } from "../../scenario/quantity.ts";
+import type { Scenario, Settings } from "../../scenario/resolved.ts";
+import { buildEvaluationSetup } from "../estimates/evaluation-setup.ts";
+import type { BuiltScenario } from "../setup/build.ts";
+import { build } from "../setup/build.ts";
+import type { FileTexts } from "../setup/file-texts.ts";
+import type { BuiltProtocol } from "../setup/protocol.ts";
+import { buildProtocol } from "../setup/protocol.ts";
+import { SetupError } from "../setup/setup-error.ts";
+
+/**
+ * Protocol settings that can change on a running node, because nothing in flight or negotiated depends on them. This excludes vector
+ * packing, hop limits, the keep-alive sent in CONNECT, and the sizes of buffers that may be full.
+ */
+export const FORKABLE_SETTINGS = [
+  "threshold",
+  "delta",
+  "filter.scope",
+  "jitter",
+  "qos",
+  "decimals",
+  "queueMessages",
+  "inflightMessages",
+  "responseTimeout",
+  "reconnectMin",
+  "reconnectMax",
+] as const;
+
+export type SettingPath = readonly string[];
+
+/** What a fork changes. */
+interface ForkChanges {
+  readonly seed: boolean;
+  readonly sensor: boolean;
+  /** Names of the protocols whose settings change. */
+  readonly protocols: readonly string[];
+}
+
+/**
+ * Compares the settings before and after a fork.
+ * @param readable the new settings in scenario-file form, for messages
+ * @throws SetupError for the first setting that cannot change mid-run
+ */
+export function changesBetween(before: Settings, after: Settings, readable: unknown = after): ForkChanges {
+  const paths = differingPaths(before, after).filter(([first]) => first !== "title");
+  for (const path of paths) if (!canChange(path, after)) throw unchangeableError(path, readable);
+  return {
+    seed: paths.some(([first]) => first === "seed"),
+    sensor: paths.some(([first]) => first === "sensor"),
+    protocols: [...new Set(paths.flatMap(([first, name]) => (first === "protocols" ? [name] : [])))],
+  };
+}
+
+/** Paths of the leaf settings that differ, in the order of `before`. */
+function differingPaths(before: unknown, after: unknown, path: SettingPath = []): SettingPath[] {
+  if (!isGroup(before) || !isGroup(after)) return Object.is(before, after) ? [] : [path];
+  const names = new Set([...Object.keys(before), ...Object.keys(after)]);
+  return [...names].flatMap((name) => differingPaths(before[name], after[name], [...path, name]));
+}
+
+function canChange([first, name, ...inner]: SettingPath, { protocols }: Settings): boolean {
+  if (first === "protocols") {
+    // Nodes of user-defined protocols are recreated with the new settings.
+    const own = findCustomKind("protocol", protocols[name]?.kind);
+    if (inner[0] === "accelerator") return redefinesAccelerator(own?.model);
+    const isOwn = inner.length > 0 && own !== undefined;
+    return isOwn
+      ? !["kind", "from", "encoder"].includes(inner[0])
+      : FORKABLE_SETTINGS.some((one) => one === inner.join("."));
+  }
+  return first === "seed" || first === "sensor";
+}
+
+function unchangeableError(path: SettingPath, readable: unknown): SetupError {
+  const value = path.reduce<unknown>((at, name) => (isGroup(at) ? at[name] : undefined), readable);
+  const nothing = value === undefined || value === null;
+  return new SetupError(
+    path,
+    nothing ? "nothing" : isGroup(value) ? "other settings" : String(value),
+    "the value with which the run began",
+    `a fork may change the seed, the sensor, and of its protocols ${FORKABLE_SETTINGS.join(", ")}`,
+  );
+}
+
+function isGroup(value: unknown): value is { readonly [name: string]: unknown } {
+  return typeof value === "object" && value !== null;
+}
+
+/** Joins one series before `atUs` with another from then on. Alarm windows are cut at the joint. Both series must use the same symbols. */
+export function splicedSeries(before: SensorSeries, atUs: number, after: SensorSeries): SensorSeries {
+  const cut = before.countBefore(atUs);
+  const skipped = after.countBefore(atUs);
+  return {
+    count: cut + after.count - skipped,
+    timeUs: (ordinal) => (ordinal < cut ? before.timeUs(ordinal) : after.timeUs(ordinal - cut + skipped)),
+    countBefore: (timeUs) =>
+      timeUs <= atUs ? before.countBefore(timeUs) : cut + Math.max(0, after.countBefore(timeUs) - skipped),
+    read(from, to, values, labels) {
+      const first = Math.max(0, Math.min(to, cut) - from);
+      if (first > 0) before.read(from, from + first, values, labels);
+      if (first < to - from)
+        after.read(from + first - cut + skipped, to - cut + skipped, values.subarray(first), labels.subarray(first));
+    },
+    windows: splicedWindows(before.windows, atUs, after.windows),
+    ...(before.texts && { texts: before.texts }),
+    ...(before.quantities && { quantities: before.quantities }),
+    ...((before.subjects ?? after.subjects) && {
+      subjects: splicedSubjects(before.subjects, cut, after.subjects, skipped),
+    }),
+  };
+}
+
+/** Above any log's subject count; the second series' subjects start here. */
+const SECOND_SUBJECT_BASE = 2 ** 30;
+
+/** Events are cut at the joint. A series without subjects has no events. */
+function splicedSubjects(
+  before: Subjects | undefined,
+  cut: number,
+  after: Subjects | undefined,
+  skipped: number,
+): Subjects {
+  const late = (subject: number) => (subject > 0 ? SECOND_SUBJECT_BASE + subject : 0);
+  return {
+    at: (ordinal) => (ordinal < cut ? (before?.at(ordinal) ?? 0) : late(after?.at(ordinal - cut + skipped) ?? 0)),
+    nameOf: (subject) =>
+      (subject < SECOND_SUBJECT_BASE ? before?.nameOf(subject) : after?.nameOf(subject - SECOND_SUBJECT_BASE)) ?? "",
+    isAbout(text, subject) {
+      if (subject >= SECOND_SUBJECT_BASE) return after?.isAbout(text, subject - SECOND_SUBJECT_BASE) ?? false;
+      const isSaidBefore = before?.isAbout(text, subject) ?? subject === 0;
+      return isSaidBefore || (subject === 0 && (after?.isAbout(text, 0) ?? true));
+    },
+  };
+}
+
+type AlarmWindows = NonNullable<SensorSeries["windows"]>;
+
+/** A series without windows contributes none; `undefined` if neither has any. */
+function splicedWindows(
+  before: AlarmWindows | undefined,
+  atUs: number,
+  after: AlarmWindows | undefined,
+): SensorSeries["windows"] {
+  if (before === undefined && after === undefined) return undefined;
+  return [
+    ...(before ?? []).flatMap(([from, to]) => (from < atUs ? [[from, Math.min(to, atUs)] as const] : [])),
+    ...(after ?? []).flatMap(([from, to]) => (to > atUs ? [[Math.max(from, atUs), to] as const] : [])),
+  ];
+}
+
+/** The settings from a given time on. */
+export interface Fork {
+  /** Simulation time, above 0. */
+  readonly atUs: number;
+  /** A complete scenario. */
+  readonly scenario: Scenario;
+}
+
+/**
+ * Builds a run with its forks, given in time order.
+ * @param text reads the files that any of the scenarios names
+ * @throws SetupError for inconsistent settings, or ones that cannot change mid-run
+ */
+export function buildForked(scenario: Scenario, text: FileTexts, forks: readonly Fork[]): BuiltScenario {
+  let built = build(scenario, text);
+  let before = scenario;
+  for (const fork of forks) {
+    built = applyFork(built, { scenario, before, fork, text });
+    before = fork.scenario;
+  }
+  return built;
+}
+
+interface ForkContext {
+  /** At the start of the run. */
+  readonly scenario: Scenario;
+  /** Just before the fork. */
+  readonly before: Scenario;
+  readonly fork: Fork;
+  readonly text: FileTexts;
+}
+
+function applyFork(built: BuiltScenario, forking: ForkContext): BuiltScenario {
+  const { scenario, before, fork } = forking;
+  checkInstant(fork.atUs, built.world.durationUs);
+  const changes = changesBetween(before.settings, fork.scenario.settings, fork.scenario.readable);
+  const assumptions = [...built.assumptions, ...describeFork(before.settings, fork)];
+  const nodes = changes.seed || changes.sensor ? forkSensors(built, forking) : built.world.nodes;
+  const { durationUs } = built.world;
+  const judged = { seed: scenario.settings.seed, nodes, durationUs, members: built.members };
+  const { rules, samplePeriodUs } = built.audience;
+  return {
+    ...built,
+    world: { ...built.world, nodes },
+    protocols: forkProtocols(built, changes, forking),
+    audience: nodes === built.world.nodes ? built.audience : buildEvaluationSetup(rules, { ...judged, samplePeriodUs }),
+    assumptions,
+    lastFork: fork.scenario,
+  };
+}
+
+/** @throws SetupError unless the time lies strictly within the run */
+export function checkInstant(atUs: number, durationUs: number): void {
+  if (atUs > 0 && atUs < durationUs) return;
+  const given = `more than the instant asked for, ${quantityText("time", atUs)}`;
+  throw new SetupError(
+    ["duration"],
+    quantityText("time", durationUs),
+    given,
+    "name an instant between 0 s and the end",
+  );
+}
+
+/** Splices in the new sensor data; the sampling times drawn at the start are kept. */
+function forkSensors({ world, audience, context }: BuiltScenario, { scenario, fork, text }: ForkContext): NodeSpec[] {
+  const { sensor, seed } = fork.scenario.settings;
+  if (scenario.sensorUnit !== fork.scenario.sensorUnit) {
+    const found = `values in ${fork.scenario.sensorUnit ?? "no unit"}`;
+    throw new SetupError(["sensor"], found, `values in ${scenario.sensorUnit ?? "no unit"}, as at the beginning`);
+  }
+  const other = build({ ...scenario, settings: { ...scenario.settings, sensor } }, text, seed);
+  if (other.audience.samplePeriodUs !== audience.samplePeriodUs) {
+    throw new SetupError(
+      ["sensor"],
+      `a sample every ${quantityText("time", other.audience.samplePeriodUs)}`,
+      `one every ${quantityText("time", audience.samplePeriodUs)}, as at the beginning`,
+    );
+  }
+  requireSameSymbols(context, other.context);
+  const series = new Map(other.world.nodes.map((node) => [node.name, node.sensor]));
+  return world.nodes.map((node) => {
+    const after = series.get(node.name);
+    if (node.sensor === undefined) return node;
+    if (after === undefined) throw new SetupError(["sensor"], `no data of ${node.name}`, "data of every node");
+    return { ...node, sensor: splicedSeries(node.sensor, fork.atUs, after) };
+  });
+}
+
+/**
+ * Encoders and receivers need symbols to keep their meaning for the whole run.
+ * @throws SetupError if they would not
+ */
+function requireSameSymbols(before: SampleSymbols, after: SampleSymbols): void {
+  const meaningOf = ({ texts, quantities }: SampleSymbols) => JSON.stringify([texts?.texts, quantities?.all]);
+  if (meaningOf(before) === meaningOf(after)) return;
+  const kindOf = ({ texts, quantities }: SampleSymbols) =>
+    texts !== undefined ? "texts" : quantities !== undefined ? "several quantities" : "single readings";
+  const [found, expected] = [kindOf(after), kindOf(before)];
+  throw new SetupError(["sensor"], found === expected ? `other ${found}` : found, `the ${expected} of the beginning`);
+}
+
+/** Adds the fork's change to each protocol. Encoders do not change. */
+function forkProtocols(
+  built: BuiltScenario,
+  changes: ForkChanges,
+  { scenario, fork }: ForkContext,
+): readonly BuiltProtocol[] {
+  const { atUs } = fork;
+  const { seed, protocols } = fork.scenario.settings;
+  return built.protocols.map((one) => {
+    const isOther = changes.protocols.includes(one.name);
+    const { encoder } = scenario.settings;
+    const change: WorldChange = {
+      atUs,
+      ...(changes.seed && { seed }),
+      ...(isOther && { protocol: buildProtocol(built, one.name, { protocols, encoder }).protocol }),
+    };
+    return { ...one, changes: [...one.changes, change] };
+  });
+}
+
+function describeFork(before: Settings, { atUs, scenario }: Fork): string[] {
+  const paths = differingPaths(before, scenario.settings).filter(([first]) => first !== "title");
+  if (paths.length === 0) return [];
+  const names = paths.map((path) => path.join("."));
+  const shown = names.includes("seed")
+    ? names.map((name) => (name === "seed" ? `seed (${scenario.settings.seed} instead of ${before.seed})` : name))
+    : names;
+  return [`Changed from ${quantityText("time", atUs)} on: ${shown.join(", ")}.`];
+}

@@ -1,0 +1,47 @@
+/** Selects the subscribers to evaluate: all, or a sample that fits the time and memory budget. */
+import { bits32, deriveKey, streamKey } from "../../../models/base/random.ts";
+import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
+
+/**
+ * Budget of sample comparisons over all subscribers. Our choice: with every sample delivered, one was measured at about 1 µs and 120 bytes.
+ */
+const COMPARISONS_MAX = 2_000_000;
+
+export interface SampledNode {
+  readonly name: string;
+  readonly samples: number;
+}
+
+/** The subscribers selected for evaluation. */
+export interface EvaluatedSubscribers {
+  /** Each node's slot, or −1. Gateways that form one sink share a slot. */
+  readonly slotOf: Int32Array;
+  readonly slots: number;
+  /** All subscribers, evaluated or not. */
+  readonly members: number;
+}
+
+/** Selects as many subscribers as `most` comparisons allow, at least one, drawn by seed and name. Slots are in node order. */
+export function selectSubscribers(
+  members: Int32Array,
+  nodes: readonly SampledNode[],
+  seed: string,
+  most = COMPARISONS_MAX,
+): EvaluatedSubscribers {
+  const each = nodes.reduce((sum, { samples }) => sum + samples + 1, 0);
+  const distinct = [...new Set(members)].filter((member) => member !== NOT_A_SUBSCRIBER);
+  const chosen = new Set(shuffleBySeed(distinct, nodes, seed).slice(0, Math.max(1, Math.floor(most / each))));
+  const slots = new Map([...chosen].sort((a, b) => a - b).map((member, slot) => [member, slot]));
+  const slotOf = Int32Array.from(members, (member) => slots.get(member) ?? -1);
+  return { slotOf, slots: slots.size, members: distinct.length };
+}
+
+function shuffleBySeed(members: readonly number[], nodes: readonly SampledNode[], seed: string): number[] {
+  const key = deriveKey(streamKey(seed, "audience"), "judged");
+  const ranked = members.map((member) => {
+    const { name } = nodes[member];
+    return { member, name, rank: bits32(deriveKey(key, name), 0) };
+  });
+  ranked.sort((a, b) => a.rank - b.rank || (a.name < b.name ? -1 : 1));
+  return ranked.map(({ member }) => member);
+}

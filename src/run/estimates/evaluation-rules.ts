@@ -1,0 +1,104 @@
+/** Resolves each node's tolerance and alarm rule from `audience` and `audience.perNode`. */
+
+import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
+import type { NodeSpec } from "../../../sim/world-spec.ts";
+import { didYouMean } from "../../scenario/value-error.ts";
+import { printQuantity } from "../../scenario/quantity.ts";
+import type { AudienceSettings } from "../../scenario/resolved.ts";
+import { SetupError } from "../setup/setup-error.ts";
+import type { EvaluationRules, NodeLimits } from "./evaluation-input.ts";
+
+/** Maximum nodes listed with their limits. */
+const SHOWN = 5;
+
+/**
+ * Builds the rules, including per-node overrides.
+ * @param originals maps a copied node to its original, whose limits it inherits
+ * @throws SetupError for limits on a non-sensing node, duplicates, or limits on texts
+ */
+export function buildEvaluationRules(
+  audience: AudienceSettings,
+  nodes: readonly NodeSpec[],
+  originals: ReadonlyMap<string, string> = new Map(),
+): EvaluationRules {
+  const sensors = nodes.map(({ sensor }) => sensor);
+  if (sensors.some((sensor) => sensor !== undefined && isSymbolic(sensor)))
+    return buildSymbolicRules(audience, sensors);
+  const { tolerance, alarm, grace, perNode } = audience;
+  if (perNode === undefined) return { tolerance, alarm, grace };
+  const names = nodes.filter(({ sensor }) => sensor !== undefined).map(({ name }) => name);
+  const known = new Set(names);
+  const own = new Map<string, NodeLimits>();
+  for (const { node, ...limits } of perNode) {
+    if (!known.has(node)) throw perNodeError(`no node ${JSON.stringify(node)}`, didYouMean(node, names));
+    if (own.has(node)) throw perNodeError(`${JSON.stringify(node)} twice`);
+    own.set(node, { tolerance: limits.tolerance ?? tolerance, alarm: limits.alarm ?? alarm });
+  }
+  const limitsOf = ({ name }: NodeSpec) => own.get(name) ?? own.get(originals.get(name) ?? name);
+  return { tolerance, alarm, grace, perNode: nodes.map(limitsOf) };
+}
+
+/**
+ * For texts and multi-quantity samples.
+ * @throws SetupError if limits on readings are given
+ */
+function buildSymbolicRules(
+  { grace, ...limits }: AudienceSettings,
+  sensors: readonly NodeSpec["sensor"][],
+): EvaluationRules {
+  const given = (["tolerance", "alarm", "perNode"] as const).find((limit) => limits[limit] !== undefined);
+  if (given !== undefined)
+    throw new SetupError(
+      ["audience", given],
+      "a numeric limit with a sensor that produces texts, or several quantities at once",
+      "no such limit",
+      "events are labelled in the log: name its column under sensor.event",
+    );
+  const isKnown = sensors.some((sensor) => sensor?.subjects !== undefined);
+  // Subjects either match or do not.
+  return { tolerance: isKnown ? 0 : undefined, alarm: undefined, grace, bySubject: true };
+}
+
+function perNodeError(found: string, hint?: string): SetupError {
+  return new SetupError(["audience", "perNode"], found, "each entry with the name of another sensing node", hint);
+}
+
+/** The rules that apply to one node. */
+export function rulesFor(rules: EvaluationRules, node: number): EvaluationRules {
+  const own = rules.perNode?.[node];
+  return own === undefined ? rules : { ...own, grace: rules.grace };
+}
+
+/** Whether any node has this limit. */
+export function hasLimit(rules: EvaluationRules, limit: keyof NodeLimits): boolean {
+  return rules[limit] !== undefined || rules.perNode?.some((own) => own?.[limit] !== undefined) === true;
+}
+
+/**
+ * Lists the nodes with their own limits.
+ * @param unit of the sensor values
+ */
+export function describePerNodeLimits(
+  { perNode = [] }: EvaluationRules,
+  nodes: readonly NodeSpec[],
+  unit?: string,
+): string[] {
+  const own = nodes.flatMap(({ name }, node) => (perNode[node] === undefined ? [] : [{ name, ...perNode[node] }]));
+  if (own.length === 0) return [];
+  const shown = own.slice(0, SHOWN).map(({ name, tolerance, alarm }) => {
+    const words = [
+      ...(alarm === undefined ? [] : [`alarm ${formatAlarmRule(alarm, unit)}`]),
+      ...(tolerance === undefined ? [] : [`tolerance ${printQuantity("sensor", tolerance, unit)}`]),
+    ];
+    return `${name} (${words.join(", ")})`;
+  });
+  const rest = own.length > SHOWN ? ` and ${own.length - SHOWN} more` : "";
+  return [`Nodes with individual limits (audience.perNode): ${shown.join("; ")}${rest}.`];
+}
+
+function formatAlarmRule({ outside, above, below, rate }: NonNullable<NodeLimits["alarm"]>, unit?: string): string {
+  const value = (one: number) => printQuantity("sensor", one, unit);
+  if (outside !== undefined) return `below ${value(outside[0])} or above ${value(outside[1])}`;
+  if (rate !== undefined) return `at a change of ${value(rate.change)} within ${printQuantity("time", rate.within)}`;
+  return above !== undefined ? `above ${value(above)}` : `below ${value(below!)}`;
+}

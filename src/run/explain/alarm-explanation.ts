@@ -1,0 +1,285 @@
+/** Explains why an alarm was missed or how it was detected, using only the causes in a trace. */
+
+import type { World } from "../../../sim/world.ts";
+import type { AlarmRule } from "../estimates/alarm-intervals.ts";
+import { alarmBounds } from "../estimates/alarm-intervals.ts";
+import type { UpdateSeries } from "../estimates/estimate-record.ts";
+import { rulesFor } from "../estimates/evaluation-rules.ts";
+import { subscriberView } from "../estimates/event-matching.ts";
+import { type Alarm, buildEvaluationCase, SINK_SLOT } from "./alarms.ts";
+import { describeSensorFaults } from "./active-faults.ts";
+import { describeOutage, findOutages, lastColdRestartUs, overlaps } from "./node-outages.ts";
+import { countDroppedReadings, explainDeliveryFailure } from "./undelivered-messages.ts";
+import { analyzeDelays, type Journey, traceJourneys } from "./message-journeys.ts";
+import type { LossContext } from "./frame-losses.ts";
+import { explainStall } from "./frame-losses.ts";
+import { formatRoundedDuration } from "./time-format.ts";
+import type { TimePhrases } from "./run-dates.ts";
+import type { RunRecorder } from "./run-recorder.ts";
+import { formatFigure, formatNameList, formatReading, formatTimes } from "./text-format.ts";
+
+/** Maximum sentences about lost messages. Our choice. */
+const MAX_MESSAGE_OUTCOMES = 4;
+/** Shorter delays are not mentioned. Our choice. */
+const MIN_DELAY_US = 1e6;
+
+/** Delays below this share of the time until detection, or its deadline, are not mentioned. Our choice. */
+const MIN_DELAY_SHARE = 0.1;
+
+/** An alarm's explanation, sentence by sentence. */
+export interface Story extends Pick<Alarm, "node" | "beginUs"> {
+  readonly sentences: readonly string[];
+}
+
+/** The run up to the alarm's detection or its deadline. */
+interface AlarmContext {
+  readonly witness: RunRecorder;
+  readonly world: World;
+  readonly alarm: Alarm;
+  readonly untilUs: number;
+  readonly when: TimePhrases;
+}
+
+/**
+ * Explains an alarm in chronological order.
+ * @param untilUs how far the run has progressed
+ */
+export function explainAlarm(witness: RunRecorder, world: World, alarm: Alarm, untilUs: number): Story {
+  const { grace } = witness.built.audience.rules;
+  const decidedUs = Math.min(
+    untilUs,
+    alarm.heardUs < Number.POSITIVE_INFINITY ? alarm.heardUs + 1 : alarm.endUs + grace,
+  );
+  const told = { witness, world, alarm, untilUs: decidedUs, when: witness.when.near(alarm.beginUs) };
+  const sentences = [
+    headline(witness.names[alarm.node]!, alarm, witness.when),
+    ...describeOutages(told),
+    ...describeMessages(told),
+    ...describeEstimate(told),
+  ];
+  return { node: alarm.node, beginUs: alarm.beginUs, sentences };
+}
+
+/** "Alarm of node-3 after 21 h 40 min, for 20 s: never heard." */
+export function headline(name: string, { beginUs, endUs, heardUs }: Alarm, when: TimePhrases): string {
+  const became =
+    heardUs < Number.POSITIVE_INFINITY ? `heard after ${formatRoundedDuration(heardUs - beginUs)}` : "never heard";
+  return `Alarm of ${name} ${when.at(beginUs)}, for ${formatRoundedDuration(endUs - beginUs)}: ${became}.`;
+}
+
+/** Outages and sensor faults of the node and the subscribers during the alarm. */
+function describeOutages({ witness, world, alarm, untilUs, when }: AlarmContext): readonly string[] {
+  const concerned = [alarm.node, ...witness.listeners];
+  const wrong = { node: alarm.node, fromUs: alarm.beginUs, untilUs };
+  const downs = concerned.flatMap((node) =>
+    findOutages(world, node)
+      .filter((down) => overlaps(down, alarm.beginUs, untilUs))
+      .map((down) => describeOutage(witness.names[node]!, down, untilUs, when)),
+  );
+  const sensors = describeSensorFaults(world.spec.faults, wrong, when);
+  const [told, truth] = sensors.length === 0 ? [] : witness.readingsOf(alarm);
+  if (told === undefined || told === truth) return [...downs, ...sensors];
+  return [
+    ...downs,
+    ...sensors,
+    `It reported ${formatReading(told, witness.built)} where ${formatReading(truth!, witness.built)} was the true value.`,
+  ];
+}
+
+function describeMessages(told: AlarmContext): readonly string[] {
+  const { witness, alarm, untilUs, when } = told;
+  const { trace, listeners } = witness;
+  if (trace.stoppedUs !== undefined && trace.stoppedUs <= alarm.beginUs)
+    return ["Its messages are not known: the trace was already full."];
+  const followed = { node: alarm.node, fromUs: alarm.beginUs, untilUs, listeners };
+  const journeys = traceJourneys(trace, followed).filter((one) => carriesAlarmReading(one, told));
+  if (journeys.length === 0) return [describeSuppression(told)];
+  const arrivals = journeys.filter((one) => firstArrival(one, listeners) !== undefined);
+  const lost = journeys.filter((one) => !arrivals.includes(one));
+  const context = messageContext(told);
+  const fates = Map.groupBy(
+    lost.map((one) => ({ one, ...explainDeliveryFailure(one, context) })),
+    ({ groupKey: alike }) => alike,
+  );
+  const sentences = Array.from(fates.values(), ([first, ...others]) => {
+    const also =
+      others.length === 0
+        ? ""
+        : ` The same happened to ${formatOthers(
+            others.map(({ one }) => one),
+            when,
+          )}.`;
+    return `Its message sent ${when.at(first!.one.publishedUs)} ${first!.words}.${also}`;
+  });
+  const left = sentences.length - MAX_MESSAGE_OUTCOMES;
+  const shown = left > 0 ? [...sentences.slice(0, MAX_MESSAGE_OUTCOMES), `${left} more ended otherwise.`] : sentences;
+  const cut = trace.stoppedUs !== undefined && trace.stoppedUs < untilUs;
+  return [
+    ...describeLateSending(told, journeys),
+    ...shown,
+    ...arrivals.slice(-1).map((one) => describeArrival(told, one)),
+    ...(cut ? [`What happened after ${when.text(trace.stoppedUs!)} is not known: the trace was full.`] : []),
+  ];
+}
+
+function messageContext(told: AlarmContext): LossContext {
+  const { witness, world, untilUs } = told;
+  const { trace, names, listeners } = witness;
+  const hasForgotten = (listener: number, atUs: number) => {
+    const restartedUs = lastColdRestartUs(world, listener, atUs);
+    if (restartedUs === undefined || witness.built.audience.rules.bySubject === true) return false;
+    const { beliefs } = sinkView(told);
+    const last = lastBefore(beliefs, atUs);
+    return last < 0 || beliefs.atUs(last) < restartedUs;
+  };
+  const { faults, nodes } = world.spec;
+  const bootUs = (node: number) => nodes[node]!.bootUs;
+  return { trace, names, listeners, medium: world.medium, faults, untilUs, hasForgotten, bootUs };
+}
+
+/** The subscribers' updates and estimates of the alarm's node. */
+function sinkView({ witness: { built, record }, alarm, untilUs }: AlarmContext) {
+  return subscriberView(record, buildEvaluationCase(built, untilUs), SINK_SLOT, alarm.node);
+}
+
+function formatOthers(journeys: readonly Journey[], when: TimePhrases): string {
+  return journeys.length === 1 ? `the one sent ${when.at(journeys[0]!.publishedUs)}` : `${journeys.length} others`;
+}
+
+/** Whether a message has a reading from the alarm, rather than repeating an earlier one. */
+function carriesAlarmReading({ samples }: Journey, { witness, alarm }: AlarmContext): boolean {
+  const sensor = witness.built.world.nodes[alarm.node]!.sensor!;
+  return samples.some((ordinal) => {
+    const takenUs = sensor.timeUs(ordinal);
+    return takenUs >= alarm.beginUs && takenUs < alarm.endUs;
+  });
+}
+
+function firstArrival({ delivered }: Journey, listeners: ReadonlySet<number>) {
+  return [...delivered].find(([node]) => listeners.has(node))?.[1];
+}
+
+/** Why the node sent no reading of the alarm. */
+function describeSuppression(told: AlarmContext): string {
+  const { witness, alarm, world, untilUs } = told;
+  const name = witness.names[alarm.node]!;
+  const isDown = findOutages(world, alarm.node).some((down) => overlaps(down, alarm.beginUs, alarm.beginUs + 1));
+  if (isDown) return `So ${name} measured nothing when it began.`;
+  return `${name} sent no reading of it${suppressionReason(told, untilUs)}.`;
+}
+
+function suppressionReason(told: AlarmContext, untilUs: number): string {
+  const { witness, alarm } = told;
+  const { node, beginUs } = alarm;
+  const dropped = countDroppedReadings(witness.trace, node, beginUs, untilUs);
+  if (dropped !== undefined) {
+    const trouble = explainStall(node, beginUs, { ...messageContext(told), untilUs });
+    return `: ${dropped.why} ${formatTimes(dropped.count)}${trouble === undefined ? "" : `, since ${trouble}`}`;
+  }
+  const comparison = witness.comparisonOf({ node, beginUs });
+  if (comparison === undefined) return "; why is not known";
+  const { found, limit } = comparison;
+  if (found > limit)
+    return `, though its first one exceeded the threshold (${formatFigure(found)} > ${formatFigure(limit)}); why is not known`;
+  return `: the change was below its threshold (${formatFigure(found)} ≤ ${formatFigure(limit)})`;
+}
+
+/** Delays before the first reading was sent, unless they are minor. */
+function describeLateSending(told: AlarmContext, [first]: readonly Journey[]): readonly string[] {
+  const { witness, alarm, untilUs } = told;
+  const measuredUs = witness.measuredUs(alarm);
+  const blindUs = measuredUs - alarm.beginUs;
+  const waitedUs = first!.publishedUs - measuredUs;
+  const leastUs = Math.max(MIN_DELAY_US, (untilUs - alarm.beginUs) * MIN_DELAY_SHARE);
+  return [
+    ...(blindUs < leastUs ? [] : [`Its sensor was read ${formatRoundedDuration(blindUs)} after it began.`]),
+    ...(waitedUs < leastUs
+      ? []
+      : [`It sent no reading for ${formatRoundedDuration(waitedUs)}${suppressionReason(told, first!.publishedUs)}.`]),
+  ];
+}
+
+function describeArrival(told: AlarmContext, journey: Journey): string {
+  const { witness, alarm, when } = told;
+  const { atUs, row } = firstArrival(journey, witness.listeners)!;
+  const tookUs = atUs - journey.publishedUs;
+  const said = `Its message sent ${when.at(journey.publishedUs)} arrived ${formatRoundedDuration(tookUs)} later`;
+  const why = tookUs < MIN_DELAY_US ? "" : describeDelay(told, journey, row);
+  const isLate = alarm.heardUs === Number.POSITIVE_INFINITY && atUs > alarm.endUs + witness.built.audience.rules.grace;
+  return `${said}${isLate ? ", too late" : ""}${why}.`;
+}
+
+/**
+ * The main cause of a message's latency.
+ * @param row its delivery
+ */
+function describeDelay(told: AlarmContext, { publishedUs }: Journey, row: number): string {
+  const { witness, alarm } = told;
+  const { trace, names, built } = witness;
+  const { lateUs, slowest } = analyzeDelays(trace, row, publishedUs);
+  const deliveredUs = trace.row(row).timeUs;
+  const tookUs = deliveredUs - publishedUs;
+  if (lateUs * 2 >= tookUs) return `, since a fault delayed it for ${formatRoundedDuration(lateUs)}`;
+  // Several short waits are retransmission pauses.
+  const isOne = slowest !== undefined && slowest.waitedUs * 2 >= tookUs;
+  const { node, waitedUs, fromUs, to } = isOne
+    ? slowest
+    : { node: alarm.node, waitedUs: tookUs, fromUs: publishedUs, to: undefined };
+  if (to !== undefined && built.world.nodes[to]!.isLeaf === true)
+    return `, since a frame waited ${formatRoundedDuration(waitedUs)} at ${names[node]} until ${names[to]} polled for it`;
+  const trouble = explainStall(node, fromUs, { ...messageContext(told), untilUs: fromUs + waitedUs });
+  if (trouble !== undefined) return `, since ${trouble}`;
+  return isOne ? `, ${formatRoundedDuration(waitedUs)} of which it spent at ${names[node]}` : "";
+}
+
+/** The subscribers' estimate, if it explains a late or missed detection. */
+function describeEstimate(told: AlarmContext): readonly string[] {
+  const { witness, alarm, untilUs, when } = told;
+  const { built, names, listeners } = witness;
+  if (built.audience.rules.bySubject === true) return [];
+  const who = formatNameList([...listeners].map((node) => names[node]!));
+  const { beliefs } = sinkView(told);
+  if (alarm.heardUs < Number.POSITIVE_INFINITY) return describeDetection(told, who, beliefs);
+  const before = lastBefore(beliefs, alarm.beginUs);
+  // Updates after the alarm are irrelevant.
+  const last = lastBefore(beliefs, Math.min(untilUs, alarm.endUs));
+  if (last < 0) return [`So ${who} had no reading of it.`];
+  // An estimate that is still in alarm may mask the next one; the detection rule is in `detection.ts`.
+  if (before >= 0 && isBeyond(beliefs.value(before), rulesFor(built.audience.rules, alarm.node).alarm)) {
+    const value = formatReading(beliefs.value(before), built);
+    return [
+      `${who} was already in alarm, from ${value} received ${when.at(beliefs.atUs(before))}, and detected no new one.`,
+    ];
+  }
+  const value = beliefs.value(last);
+  if (Number.isNaN(value)) return [];
+  return [`So ${who} still had ${formatReading(value, built)}, received ${when.at(beliefs.atUs(last))}.`];
+}
+
+/** The reading that triggered detection, if it was taken outside the alarm. */
+function describeDetection(
+  { witness, alarm, when }: AlarmContext,
+  who: string,
+  beliefs: UpdateSeries,
+): readonly string[] {
+  const last = lastBefore(beliefs, alarm.heardUs + 1);
+  if (last < 0 || Number.isNaN(beliefs.value(last))) return [];
+  const takenUs = beliefs.takenUs(last);
+  if (takenUs >= alarm.beginUs && takenUs < alarm.endUs) return [];
+  const which = takenUs < alarm.beginUs ? "an earlier" : "a later";
+  const value = formatReading(beliefs.value(last), witness.built);
+  return [`${who} detected it from ${which} reading, ${value}, which came ${when.at(beliefs.atUs(last))}.`];
+}
+
+/** Index of the last update before a time, or −1. */
+function lastBefore({ length, atUs }: UpdateSeries, untilUs: number): number {
+  let last = length - 1;
+  while (last >= 0 && atUs(last) >= untilUs) last--;
+  return last;
+}
+
+/** Whether a reading is alarming by itself. */
+function isBeyond(value: number, rule: AlarmRule | undefined): boolean {
+  const { low, high } = alarmBounds(rule);
+  return value < low || value > high;
+}

@@ -1,0 +1,78 @@
+/** Finds the alarms of a run and when the sink detected each. */
+import { EstimateRecord } from "../estimates/estimate-record.ts";
+import type { EvaluationInput } from "../estimates/evaluation-input.ts";
+import type { EventIntervals } from "../estimates/detection.ts";
+import { hasLimit, rulesFor } from "../estimates/evaluation-rules.ts";
+import { matchAnyDelivery, matchEvents, subscriberView } from "../estimates/event-matching.ts";
+import { EventFinder, GroundTruth } from "../estimates/ground-truth.ts";
+import type { BuiltWorld } from "../setup/world.ts";
+
+/** Slot of the subscriber that is evaluated: the sink, or the first subscriber. */
+export const SINK_SLOT = 0;
+
+/** Times are simulation time, µs. */
+export interface Alarm {
+  readonly node: number;
+  readonly beginUs: number;
+  readonly endUs: number;
+  /** Detection time; `Infinity` if missed. */
+  readonly heardUs: number;
+}
+
+const NONE: EventIntervals = { startUs: new Float64Array(), endUs: new Float64Array() };
+
+/** Finds the ground-truth alarms that a node must report to another, independent of the protocol. */
+export function findAlarmEvents({ world, audience }: BuiltWorld, node: number): EventIntervals {
+  const { judged, rules, samplePeriodUs } = audience;
+  const spec = world.nodes[node]!;
+  if (spec.sensor === undefined || judged.slots === 0 || judged.slotOf[node] === SINK_SLOT) return NONE;
+  const truth = new GroundTruth(spec, world.durationUs, samplePeriodUs);
+  const search = new EventFinder(truth, rulesFor(rules, node).alarm);
+  truth.eachStep((atUs, value) => search.step(atUs, value));
+  return search.events() ?? NONE;
+}
+
+/** Creates the observer that records the subscribers' estimates. */
+export function createEstimateRecord({ world, audience }: BuiltWorld): EstimateRecord {
+  return new EstimateRecord(
+    world.nodes.map(({ name }) => name),
+    audience.judged,
+  );
+}
+
+/** Returns the nodes that must receive alarms. */
+export function findSinkNodes({ world, audience }: BuiltWorld): ReadonlySet<number> {
+  return new Set(world.nodes.flatMap((_, node) => (audience.judged.slotOf[node] === SINK_SLOT ? [node] : [])));
+}
+
+/**
+ * Builds the evaluation input, with the same rules as for the run's results.
+ * @param untilUs current simulation time
+ */
+export function buildEvaluationCase({ world, audience }: BuiltWorld, untilUs: number): EvaluationInput {
+  return { ...audience, nodes: world.nodes, durationUs: untilUs, signsOfLife: [], diedUs: new Float64Array() };
+}
+
+/** Returns a node's alarms with their detection times, as of `untilUs`. */
+export function evaluateAlarms(
+  built: BuiltWorld,
+  record: EstimateRecord,
+  node: number,
+  events: EventIntervals,
+  untilUs: number,
+) {
+  const { audience, world } = built;
+  const known = subscriberView(record, buildEvaluationCase(built, untilUs), SINK_SLOT, node);
+  const rules = rulesFor(audience.rules, node);
+  const heardUs = new Float64Array(events.startUs.length).fill(Number.POSITIVE_INFINITY);
+  const found = (event: number, delayUs: number) => {
+    heardUs[event] = events.startUs[event]! + delayUs;
+  };
+  if (audience.rules.bySubject === true || hasLimit(audience.rules, "alarm"))
+    matchEvents(events, known, world.nodes[node]!, rules, untilUs, found);
+  else matchAnyDelivery(events, known, rules, untilUs, found);
+  return Array.from(
+    events.startUs,
+    (beginUs, i): Alarm => ({ node, beginUs, endUs: events.endUs[i]!, heardUs: heardUs[i]! }),
+  );
+}

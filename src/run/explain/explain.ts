@@ -1,0 +1,312 @@
+/** Explains a run: lists its worst incidents, or traces one event or node. */
+
+import { US_PER_S } from "../../../models/base/units.ts";
+import type { IntervalFault, WorldFault } from "../../../sim/faults/fault.ts";
+import { Trace } from "../../../sim/trace/trace.ts";
+import { World } from "../../../sim/world.ts";
+import type { Scenario } from "../../scenario/resolved.ts";
+import type { BuiltScenario } from "../setup/build.ts";
+import type { BuiltProtocol } from "../setup/protocol.ts";
+import { mapYields, runInSlices, SLICES } from "../slices.ts";
+import { explainAlarm, type Story } from "./alarm-explanation.ts";
+import { type Alarm, evaluateAlarms, findAlarmEvents } from "./alarms.ts";
+import { dateToInterval, type ParsedDate, type RunInterval } from "./time-parser.ts";
+import { MINUTE_US } from "./bursts.ts";
+import { isBabbling } from "./active-faults.ts";
+import { describeMainEnergyUse, describeOutage, findOutages, overlaps } from "./node-outages.ts";
+import { FULL_QUEUE } from "./undelivered-messages.ts";
+import { NO_ROOM } from "./frame-losses.ts";
+import { type Finding, type Survey, surveyRun } from "./incident-survey.ts";
+import { formatRoundedDuration } from "./time-format.ts";
+import { classifyTraffic, describeSendReasons, describeTraffic, listReadings } from "./traffic-causes.ts";
+import type { TimePhrases } from "./run-dates.ts";
+import { createTimePhrases, findRunDates, formatElapsedTime } from "./run-dates.ts";
+import { MAX_TRACE_ROWS, RunRecorder } from "./run-recorder.ts";
+import { formatFigure, formatNameList } from "./text-format.ts";
+
+/** The event or node to explain. */
+export interface Question {
+  /** Simulation time (µs) or date. Selects the alarm at that time, or else the following minute's traffic. */
+  readonly atUs?: number | ParsedDate | undefined;
+  /** Node name. */
+  readonly node?: string | undefined;
+}
+
+/** Explanation of the traffic in an interval. */
+export interface TrafficStory {
+  readonly beginUs: number;
+  /** Absent: all nodes. */
+  readonly node?: number;
+  readonly sentences: readonly string[];
+}
+
+export interface Explained {
+  readonly protocol: string;
+  /** Covers the whole run; absent if only one event was requested. */
+  readonly survey?: Survey;
+  /** Explanations of the requested events. */
+  readonly stories: readonly (Story | TrafficStory)[];
+  /** Settings that may help, one sentence each. */
+  readonly remedies: readonly string[];
+}
+
+/** Thrown for a question that the run cannot answer. */
+export class QuestionError extends Error {
+  override readonly name = "QuestionError";
+}
+
+/** Maximum number of alarms explained per instant or node. Our choice. */
+const STORIES_MAX = 5;
+/** Tracing starts this long before an alarm, to include frames already on the air, µs. Our choice. */
+const TRACE_LEAD_US = 10e6;
+
+/**
+ * Explains a protocol's run; yields progress from 0 to 1.
+ * @throws {QuestionError}
+ */
+export function* explainRun(
+  built: BuiltScenario,
+  one: BuiltProtocol,
+  question: Question,
+): Generator<number, Explained> {
+  const { world: spec } = built;
+  const node = question.node === undefined ? undefined : spec.nodes.findIndex(({ name }) => name === question.node);
+  if (node === -1)
+    throw new QuestionError(`found no node ${question.node}, expected one such as ${spec.nodes[0]!.name}.`);
+  if (question.atUs === undefined) {
+    const survey = yield* mapYields(surveyRun(built, one, node), (share) => share * (node === undefined ? 1 : 0.5));
+    const requested = node === undefined ? [] : alarmsForFindings(built, survey.findings.slice(0, STORIES_MAX));
+    const stories = requested.length === 0 ? [] : yield* explainAlarms(built, one, requested, 0.5);
+    return { protocol: one.name, survey, stories, remedies: remediesForStories(built, one, stories) };
+  }
+  const stretch = resolveInterval(built, question.atUs);
+  const asked = alarmsAt(built, stretch, node).slice(0, STORIES_MAX);
+  const stories =
+    asked.length > 0
+      ? yield* explainAlarms(built, one, asked, 0)
+      : yield* explainMinute(built, one, stretch.atUs, node);
+  return { protocol: one.name, stories, remedies: remediesForStories(built, one, stories) };
+}
+
+function remediesForStories(
+  { scenario }: BuiltScenario,
+  { name }: BuiltProtocol,
+  stories: Explained["stories"],
+): readonly string[] {
+  return remediesFor(
+    stories.flatMap(({ sentences }) => sentences),
+    scenario,
+    name,
+  );
+}
+
+/** Maps a time to one second of the run, or a date to its interval. */
+function resolveInterval(built: BuiltScenario, requested: number | ParsedDate): RunInterval {
+  const { durationUs } = built.world;
+  const dates = findRunDates(built);
+  if (typeof requested === "number") {
+    if (requested < durationUs) return { atUs: requested, untilUs: Math.floor(requested / US_PER_S + 1) * US_PER_S };
+    throw new QuestionError(
+      `${formatElapsedTime(requested)} is after the run's end: it lasts ${formatElapsedTime(durationUs)}.`,
+    );
+  }
+  if (dates === undefined)
+    throw new QuestionError(
+      `${requested.text}: this run has no dates, expected a time since its begin such as "2 h 5 min".`,
+    );
+  if (requested.isUtc && dates.zone === "")
+    throw new QuestionError(`${requested.text}: times of this run are by its log's own clock; leave out the zone.`);
+  const found = dateToInterval(dates, requested);
+  if (found !== undefined && found.atUs < durationUs) return found;
+  const { text } = createTimePhrases(dates);
+  throw new QuestionError(
+    `${requested.text} is not in this run, which goes from ${text(0)} to ${text(durationUs - 1)}.`,
+  );
+}
+
+type Event = Pick<Alarm, "node" | "beginUs" | "endUs">;
+
+function alarmsForFindings(built: BuiltScenario, findings: readonly Finding[]): readonly Event[] {
+  return findings.flatMap(({ kind, node, atUs }) =>
+    kind === "missed" || kind === "late" ? alarmsAt(built, { atUs, untilUs: atUs + 1 }, node) : [],
+  );
+}
+
+/** Alarms that begin in the interval; for a single node, falls back to the alarm active then. */
+function alarmsAt(built: BuiltScenario, { atUs, untilUs }: RunInterval, node: number | undefined): readonly Event[] {
+  const nodes = node === undefined ? [...built.world.nodes.keys()] : [node];
+  const on: Event[] = [];
+  const begun: Event[] = [];
+  for (const one of nodes) {
+    const { startUs, endUs } = findAlarmEvents(built, one);
+    startUs.forEach((beginUs, i) => {
+      const event = { node: one, beginUs, endUs: endUs[i]! };
+      if (beginUs >= atUs && beginUs < untilUs) begun.push(event);
+      else if (beginUs <= atUs && endUs[i]! > atUs) on.push(event);
+    });
+  }
+  return begun.length > 0 || node === undefined ? begun : on;
+}
+
+/** Simulates as far as needed to explain the alarms. If the trace fills up, the rest take another run. */
+function* explainAlarms(
+  built: BuiltScenario,
+  one: BuiltProtocol,
+  requested: readonly Event[],
+  from: number,
+): Generator<number, Story[]> {
+  const { world: spec } = built;
+  const stories: Story[] = [];
+  let left = requested.toSorted((a, b) => a.beginUs - b.beginUs);
+  while (left.length > 0) {
+    const [first] = left;
+    const witness = new RunRecorder(built, new Trace(MAX_TRACE_ROWS, first!.beginUs - TRACE_LEAD_US));
+    const cut: Event[] = [];
+    const ends = left.map((event) => {
+      const atUs = decidedUs(built, event);
+      const reached = (world: World) => {
+        const isCut = (witness.trace.stoppedUs ?? atUs) < atUs;
+        if (isCut && event !== first) cut.push(event);
+        else stories.push(told(witness, world, event, atUs));
+      };
+      return { atUs, reached };
+    });
+    const looks = witness.probes(left);
+    const instants = [...looks, ...ends].sort((a, b) => a.atUs - b.atUs);
+    const world = new World({ ...spec, trace: witness.trace }, one.protocol, [witness.record], one.changes);
+    const done = from + ((1 - from) * stories.length) / requested.length;
+    for (const slice of runInSlices(world, instants.at(-1)!.atUs, instants)) yield done + ((1 - done) * slice) / SLICES;
+    left = cut;
+  }
+  return stories;
+}
+
+/** Time at which an alarm's outcome is final. */
+function decidedUs({ world, audience }: BuiltScenario, { endUs }: Event): number {
+  return Math.min(world.durationUs, endUs + audience.rules.grace + 1);
+}
+
+function told(witness: RunRecorder, world: World, { node, beginUs }: Event, untilUs: number): Story {
+  const { built, record } = witness;
+  const alarms = evaluateAlarms(built, record, node, findAlarmEvents(built, node), untilUs);
+  const alarm = alarms.find((one) => one.beginUs === beginUs)!;
+  return explainAlarm(witness, world, alarm, untilUs);
+}
+
+/** Explains the traffic of one minute. */
+function* explainMinute(
+  built: BuiltScenario,
+  one: BuiltProtocol,
+  atUs: number,
+  node?: number,
+): Generator<number, TrafficStory[]> {
+  const { world: spec } = built;
+  const untilUs = Math.min(spec.durationUs, atUs + MINUTE_US);
+  const trace = new Trace(MAX_TRACE_ROWS, atUs - MINUTE_US);
+  const witness = new RunRecorder(built, trace);
+  const { when } = witness;
+  const readings = node === undefined ? [] : listReadings(built, node, atUs, untilUs);
+  const world = new World({ ...spec, trace }, one.protocol, [], one.changes);
+  for (const slice of runInSlices(world, untilUs, witness.probes(readings))) yield slice / SLICES;
+  const names = spec.nodes.map(({ name }) => name);
+  const nodes = node === undefined ? [...names.keys()] : [node];
+  const downs = nodes.flatMap((each) =>
+    findOutages(world, each)
+      .filter((down) => overlaps(down, atUs, untilUs))
+      .map((down) => describeOutage(names[each]!, down, untilUs, when, describeMainEnergyUse(world, each))),
+  );
+  const whose = node === undefined ? "" : `, at ${names[node]}`;
+  const cut = trace.stoppedUs !== undefined;
+  const sentences = [
+    `In the minute ${when.from(atUs)}${whose}:`,
+    ...downs,
+    ...describeFaults(spec.faults, { fromUs: atUs, untilUs, node }, names, when),
+    ...describeSendReasons(witness, readings),
+    ...describeTraffic(
+      classifyTraffic(trace, atUs, untilUs, (one, sentUs) => isBabbling(spec.faults, one, sentUs), node),
+      names,
+    ),
+    ...(cut ? [`What happened after ${when.text(trace.stoppedUs!)} is not known: the trace was full.`] : []),
+  ];
+  return [{ beginUs: atUs, ...(node !== undefined && { node }), sentences }];
+}
+
+/** Further faults are only counted. Our choice. */
+const MAX_FAULTS_SHOWN = 5;
+
+/** Description of each fault's effect. Node outages are described separately. */
+const EFFECTS: {
+  readonly [K in WorldFault["kind"]]?: (fault: Extract<WorldFault, { readonly kind: K }>, who: string) => string;
+} = {
+  loss: ({ share }, who) =>
+    `Links of ${who} lost ${share === 1 ? "all" : `${formatFigure(100 * share)} % of all`} frames`,
+  arrivals: ({ lateUs }, who) =>
+    `Frames to ${who} came ${lateUs === 0 ? "twice" : `${formatRoundedDuration(lateUs)} late`}`,
+  clock: (_, who) => `Clocks were wrong at ${who}`,
+  babble: (_, who) => `${who} transmitted invalid frames continuously`,
+  replay: (_, who) => `${who} replayed old messages`,
+  corrupt: ({ share }, who) => `Corrupted bytes reached ${who} in ${formatFigure(100 * share)} % of all messages`,
+};
+
+/**
+ * Describes the faults in an interval, one sentence each.
+ * @param node restrict to this node
+ */
+function describeFaults(
+  faults: readonly WorldFault[] | undefined,
+  { fromUs, untilUs, node }: { readonly fromUs: number; readonly untilUs: number; readonly node?: number | undefined },
+  names: readonly string[],
+  when: TimePhrases,
+): readonly string[] {
+  const sentences = (faults ?? []).flatMap((fault) => {
+    const effect = EFFECTS[fault.kind] as ((fault: WorldFault, who: string) => string) | undefined;
+    if (effect === undefined || !("nodes" in fault)) return [];
+    const { atUs, untilUs: endUs, nodes } = fault as IntervalFault;
+    if (atUs >= untilUs || endUs <= fromUs || (node !== undefined && !nodes.includes(node))) return [];
+    const who = nodes.length === names.length ? "all nodes" : formatNameList(nodes.map((one) => names[one]!));
+    return [`${effect(fault, who)} ${when.from(atUs, endUs > untilUs ? undefined : endUs)}: a fault.`];
+  });
+  const left = sentences.length - MAX_FAULTS_SHOWN;
+  return left > 0 ? [...sentences.slice(0, MAX_FAULTS_SHOWN), `${left} more faults were active then.`] : sentences;
+}
+
+interface Remedy {
+  /** Phrase in an explanation that triggers this suggestion. */
+  readonly words: string;
+  readonly description: string;
+  /** Candidate paths of the setting. */
+  readonly paths: (protocol: string) => readonly (readonly string[])[];
+}
+
+const REMEDIES: readonly Remedy[] = [
+  {
+    words: FULL_QUEUE,
+    description: "limits how many messages may wait at a node",
+    paths: (protocol) => [["protocols", protocol, "queueMessages"]],
+  },
+  {
+    words: NO_ROOM,
+    description: "limits how many frames may wait to be sent",
+    paths: () => [
+      ["radio", "queue"],
+      ["topology", "link", "queue"],
+    ],
+  },
+];
+
+/**
+ * Suggests scenario settings that address the problems in an explanation:
+ * "protocols.mqtt.queueMessages says how many messages may wait at a node: 20 now."
+ */
+function remediesFor(sentences: readonly string[], { settings }: Scenario, protocol: string): readonly string[] {
+  return REMEDIES.filter(({ words }) => sentences.some((one) => one.includes(words))).flatMap(
+    ({ description: does, paths }) =>
+      paths(protocol).flatMap((path) => {
+        const value = path.reduce<unknown>(
+          (at, key) => (at as { [key: string]: unknown } | undefined)?.[key],
+          settings,
+        );
+        return typeof value === "number" ? [`${path.join(".")} ${does}: ${value.toLocaleString("en")} now.`] : [];
+      }),
+  );
+}

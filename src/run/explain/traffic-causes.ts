@@ -1,0 +1,202 @@
+/** Explains the traffic in an interval of a trace: the cause of each frame, and why a node sent its readings. */
+import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
+import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
+import type { Trace, TraceRow } from "../../../sim/trace/trace.ts";
+import { NO_ROW } from "../../../sim/trace/trace.ts";
+import type { BuiltWorld } from "../setup/world.ts";
+import type { AlarmStart, RunRecorder } from "./run-recorder.ts";
+import { formatCountOf, formatFigure, formatNameList, formatReading } from "./text-format.ts";
+
+/** Frame counts by cause. */
+export interface TrafficBreakdown {
+  readonly frames: number;
+  /** Frames without payload: acknowledgements and polls. */
+  readonly empty: number;
+  readonly retransmissions: number;
+  /** Frames carrying readings, by origin node. */
+  readonly readings: ReadonlyMap<number, number>;
+  /** How many of these were forwarded for other nodes. */
+  readonly forwarded: number;
+  /** All other frames, by root event: "timer", "boot" … */
+  readonly others: ReadonlyMap<string, number>;
+}
+
+/** A frame caused this long after a message does not carry it. Our choice, µs. */
+const AGE_MAX_US = 60e6;
+
+/** Cause name for frames from a babbling node. */
+const BABBLE = "babble";
+/** Minimum length of a babble frame; acknowledgements and polls are shorter. See sim/net/babble-faults.ts. */
+const BABBLE_BYTES = 64;
+/** Name prefix of RPL routing events. */
+const RPL_PREFIX = "rpl";
+
+/** Text for root events; others are shown by name. */
+const CAUSE_LABELS: { readonly [event: string]: string } = {
+  [BABBLE]: "a fault that makes nodes transmit continuously",
+  boot: "booting nodes",
+  "late frame": "frames that a fault delayed",
+  [RPL_PREFIX]: "route discovery and maintenance",
+  replay: "a fault that makes nodes replay old messages",
+  "stream timer": "TCP retransmissions",
+  timer: "protocol timers",
+};
+
+/**
+ * Counts the frames in an interval by cause.
+ * @param babbles whether a node has a babble fault at that time
+ * @param node restrict to this sender
+ */
+export function classifyTraffic(
+  trace: Trace,
+  fromUs: number,
+  untilUs: number,
+  babbles: (node: number, atUs: number) => boolean,
+  node?: number,
+): TrafficBreakdown {
+  const kindOf = ({ kind }: TraceRow) => trace.kinds[kind]!.name;
+  const [readings, others, queuedRows] = [new Map<number, number>(), new Map<string, number>(), new Set<number>()];
+  let [frames, empty, again, passedOn] = [0, 0, 0, 0];
+  const end = trace.firstFrom(untilUs);
+  for (let row = trace.firstFrom(fromUs); row < end; row++) {
+    const sent = trace.row(row);
+    if (kindOf(sent) !== FRAME_KINDS.onAir || (node !== undefined && sent.node !== node)) continue;
+    frames++;
+    if (sent.cause === NO_ROW) {
+      add(others, "earlier events");
+      continue;
+    }
+    if (kindOf(trace.row(sent.cause)) !== FRAME_KINDS.queued) {
+      if (sent.a >= BABBLE_BYTES && babbles(sent.node, sent.timeUs)) add(others, BABBLE);
+      else empty++;
+      continue;
+    }
+    if (queuedRows.has(sent.cause)) again++;
+    queuedRows.add(sent.cause);
+    const root = findRootCause(trace, sent, kindOf);
+    if (kindOf(root) !== NODE_KINDS.published)
+      add(others, kindOf(root).startsWith(RPL_PREFIX) ? RPL_PREFIX : kindOf(root));
+    else {
+      add(readings, root.node);
+      if (root.node !== sent.node) passedOn++;
+    }
+  }
+  return { frames, empty, retransmissions: again, readings, forwarded: passedOn, others };
+}
+
+/** Finds the reading that caused a frame, or else its earliest cause. */
+function findRootCause(trace: Trace, sent: TraceRow, kindOf: (row: TraceRow) => string): TraceRow {
+  let at = sent;
+  while (at.cause !== NO_ROW) {
+    const before = trace.row(at.cause);
+    if (sent.timeUs - before.timeUs > AGE_MAX_US) return at;
+    at = before;
+    if (kindOf(at) === NODE_KINDS.published) return at;
+  }
+  return at;
+}
+
+function add<Key>(counts: Map<Key, number>, key: Key): void {
+  counts.set(key, (counts.get(key) ?? 0) + 1);
+}
+
+/** "412 frames were on the air: 300 with readings (most of node-4: 120), of which 200 were passed on …" */
+export function describeTraffic(traffic: TrafficBreakdown, names: readonly string[]): readonly string[] {
+  const { frames, empty, retransmissions: again, readings, forwarded: passedOn, others } = traffic;
+  if (frames === 0) return ["Nothing was sent."];
+  const most = [...readings].sort((a, b) => b[1] - a[1]);
+  const carrying = most.reduce((sum, [, count]) => sum + count, 0);
+  const top = most.slice(0, 3).map(([node, count]) => `${names[node]} (${count.toLocaleString("en")})`);
+  const rest = [...others]
+    .sort((a, b) => b[1] - a[1])
+    .map(([kind, count]) => `${CAUSE_LABELS[kind] ?? kind} (${count.toLocaleString("en")})`);
+  const restCount = frames - carrying - empty;
+  const whose =
+    most.length > 3
+      ? `${formatCountOf(most.length, "node")}, most from those of ${formatNameList(top)}`
+      : formatNameList(top);
+  const passing = passedOn === 0 ? "" : `; others forwarded ${passedOn.toLocaleString("en")} of them`;
+  return [
+    `${formatCountOf(frames, "frame")} went on the air.`,
+    ...(carrying === 0 ? [] : [`${carrying.toLocaleString("en")} followed from readings of ${whose}${passing}.`]),
+    ...(again === 0 ? [] : [`${again.toLocaleString("en")} were retransmissions.`]),
+    ...(empty === 0 ? [] : [`${empty.toLocaleString("en")} carried no payload: acknowledgements and polls.`]),
+    ...(restCount === 0
+      ? []
+      : [`${restCount.toLocaleString("en")} followed from no reading, but from: ${formatNameList(rest)}.`]),
+  ];
+}
+
+// Why a node sent its readings.
+
+/** Intervals with more readings are not examined. Our choice: one per 60 ms. */
+const SAMPLES_MAX = 1000;
+/** Further readings are only counted. Our choice. */
+const MAX_READINGS_SHOWN = 3;
+
+/** Lists a node's readings in an interval; empty if there are too many to explain individually. */
+export function listReadings(
+  { world }: BuiltWorld,
+  node: number,
+  fromUs: number,
+  untilUs: number,
+): readonly AlarmStart[] {
+  const { sensor } = world.nodes[node]!;
+  if (sensor === undefined) return [];
+  const first = sensor.countBefore(fromUs);
+  const count = sensor.countBefore(untilUs) - first;
+  if (count > SAMPLES_MAX) return [];
+  return Array.from({ length: count }, (_, i) => ({ node, beginUs: sensor.timeUs(first + i) }));
+}
+
+/**
+ * Describes why a node sent its readings.
+ * @param readings those probed for their difference from the last value sent
+ */
+export function describeSendReasons(witness: RunRecorder, readings: readonly AlarmStart[]): readonly string[] {
+  const { built, trace, when } = witness;
+  const [{ node, beginUs: fromUs } = { node: NO_ROW, beginUs: 0 }] = readings;
+  if (node === NO_ROW) return [];
+  const sensor = built.world.nodes[node]!.sensor!;
+  const byOrdinal = new Map(readings.map((one) => [sensor.countBefore(one.beginUs), one]));
+  const news: string[] = [];
+  let [uncompared, timed] = [0, 0];
+  for (const { ordinal, isTimed } of findPublications(trace, node, fromUs)) {
+    const reading = byOrdinal.get(ordinal);
+    const comparison = reading && witness.comparisonOf(reading);
+    if (isTimed) timed++;
+    else if (reading === undefined || comparison === undefined) uncompared++;
+    else {
+      const [value] = witness.readingsOf(reading);
+      const what = value === undefined ? "" : `, ${formatReading(value, built)},`;
+      const { found, limit } = comparison;
+      const change =
+        found > limit
+          ? `it exceeded the threshold (${formatFigure(found)} > ${formatFigure(limit)})`
+          : "why is not known";
+      news.push(`It sent its reading taken ${when.at(reading.beginUs)}${what} since ${change}.`);
+    }
+  }
+  const left = news.length - MAX_READINGS_SHOWN;
+  return [
+    ...news.slice(0, MAX_READINGS_SHOWN),
+    ...(left > 0 ? [`The same holds for ${formatCountOf(left, "more reading")}.`] : []),
+    ...(uncompared > 0
+      ? [`It sent ${formatCountOf(uncompared, "reading")} without comparing them with earlier ones.`]
+      : []),
+    ...(timed > 0 ? [`It sent ${formatCountOf(timed, "reading")} by a timer: as a heartbeat, or in a batch.`] : []),
+  ];
+}
+
+function findPublications(trace: Trace, node: number, fromUs: number) {
+  const published = trace.kind(NODE_KINDS.published, "message");
+  const found: { readonly ordinal: number; readonly isTimed: boolean }[] = [];
+  for (let at = trace.firstFrom(fromUs); at < trace.length; at++) {
+    if (trace.kindOf(at) !== published || trace.row(at).node !== node) continue;
+    let cause = trace.causeOf(at);
+    while (cause !== NO_ROW && trace.kindOf(cause) === published) cause = trace.causeOf(cause);
+    const isTimed = cause !== NO_ROW && trace.kinds[trace.kindOf(cause)]!.name === "timer";
+    found.push({ ordinal: trace.row(at).a, isTimed });
+  }
+  return found;
+}

@@ -1,0 +1,219 @@
+/**
+ * Metrics of the subscribers' estimates (event detection, age of information, error) over the evaluated sensor–subscriber pairs, and of
+ * suppression.
+ */
+import type { EvaluationTotals } from "../../estimates/evaluation-totals.ts";
+import type { MetricDeclarations } from "../metric-declaration.ts";
+import type { RunTotals } from "../run-totals.ts";
+
+const US_PER_S = 1e6;
+
+export const ESTIMATION_METRICS = {
+  events: {
+    type: "number",
+    isOptional: true,
+    doc: "ground-truth events, counted once for each subscriber that should detect them",
+    of: (tally) => sumDefined(tally.events),
+    rows: [{ label: "events × subscribers", as: "size" }],
+  },
+  trueEvents: {
+    type: "number",
+    isOptional: true,
+    doc: "the same, each counted once, however many subscribers should detect it",
+    of: (tally) => (sumDefined(tally.events) === null ? null : tally.trueEvents),
+  },
+  missedEvents: {
+    type: "number",
+    isOptional: true,
+    doc: "of `events`, those that the subscriber did not detect",
+    of: (tally) => sumDefined(tally.missedEvents),
+    rows: [
+      { label: "missed events", as: "events" },
+      { label: "share of events", as: "percent", per: "events" },
+    ],
+  },
+  unheardEvents: {
+    type: "number",
+    isOptional: true,
+    doc: "where windows are labelled and there is no `audience.alarm`: of `events`, those from which the subscriber received no reading taken during them, by their end plus `audience.grace`; `null` elsewhere",
+    of: (tally) => {
+      const events = sumDefined(tally.events);
+      return events !== null && tally.isOnlyHeard ? events - tally.heard : null;
+    },
+    rows: [
+      { label: "events unheard", as: "events" },
+      { label: "unheard, share of events", as: "percent", per: "events" },
+    ],
+  },
+  falseAlarms: {
+    type: "number",
+    isOptional: true,
+    doc: "how often a subscriber's estimate entered alarm outside every event",
+    of: (tally) => sumDefined(tally.falseAlarms),
+    rows: [{ label: "false alarms", as: "events" }],
+  },
+  detectionDelayS: {
+    type: "quantiles",
+    unit: "s",
+    isOptional: true,
+    doc: "from the start of each detected event to its detection, the wait for a sample included",
+    of: (tally) => (sumDefined(tally.missedEvents) === null ? null : tally.detectionsUs.quantiles(US_PER_S)),
+    rows: [
+      { at: "p50", label: "detection delay median", as: "time" },
+      { at: "p99", label: "detection delay p99", as: "time" },
+    ],
+  },
+  staleAlarmS: {
+    type: "quantiles",
+    unit: "s",
+    isOptional: true,
+    doc: "from the end of each detected event until the subscriber cleared the alarm, the next event began or the run ended; for texts and several quantities, until it received anything taken after that end",
+    of: (tally) => (sumDefined(tally.missedEvents) === null ? null : tally.staleUs.quantiles(US_PER_S)),
+    rows: [
+      { at: "p50", label: "clearing delay median", as: "time" },
+      { at: "max", label: "clearing delay max", as: "time" },
+    ],
+  },
+  aoiS: {
+    type: "timeQuantiles",
+    unit: "s",
+    isOptional: true,
+    doc: "age of information: time since the newest sample known to the subscriber was taken (before the first message: since the first sample)",
+    of: ({ deviation }) => deviation.aoiUs.quantiles(US_PER_S),
+    rows: [
+      { at: "mean", label: "age of information mean", as: "time" },
+      { at: "p99", label: "age of information p99", as: "time" },
+    ],
+  },
+  aoiiS: {
+    type: "timeQuantiles",
+    unit: "s",
+    isOptional: true,
+    doc: "age of incorrect information (AoII): time since the estimate was last within `audience.tolerance` of the ground truth; 0 while it is",
+    of: ({ isCompared, deviation }) => (isCompared ? deviation.aoiiUs.quantiles(US_PER_S) : null),
+    rows: [
+      { at: "mean", label: "AoII mean", as: "time" },
+      { at: "p99", label: "AoII p99", as: "time" },
+    ],
+  },
+  nrmse: {
+    type: "number",
+    isOptional: true,
+    doc: "root mean square over time of estimate minus ground truth, divided by the range of all nodes' true readings",
+    of: ({ deviation: { knownUs, squareUs }, high, low }) =>
+      knownUs > 0 && high - low > 0 ? Math.sqrt(squareUs / knownUs) / (high - low) : null,
+    rows: [{ label: "RMS error", as: "percent", unit: "% of data range" }],
+  },
+  unknownShare: {
+    type: "number",
+    isOptional: true,
+    doc: "share of the evaluated time before the first estimate: `nrmse` leaves it out, `aoiS` and `aoiiS` do not",
+    of: ({ deviation: { judgedUs, knownUs } }) => (judgedUs > 0 ? 1 - knownUs / judgedUs : null),
+    rows: [{ label: "time without estimate", as: "percent" }],
+  },
+  changes: {
+    type: "number",
+    isOptional: true,
+    doc: "times at which an estimate left the tolerance",
+    of: ({ isCompared, deviation }) => (isCompared ? deviation.changes : null),
+    rows: [{ label: "estimates out of tolerance", as: "events" }],
+  },
+  unfollowedChanges: {
+    type: "number",
+    isOptional: true,
+    doc: "of these, those that no message corrected: the true value returned by itself, or the run ended",
+    of: ({ isCompared, deviation }) => (isCompared ? deviation.changes - deviation.followedUs.length : null),
+    rows: [{ label: "not corrected by a message", as: "events" }],
+  },
+  changeLatencyS: {
+    type: "quantiles",
+    unit: "s",
+    isOptional: true,
+    doc: "of the others, from the true change to the message that corrected the estimate",
+    of: ({ isCompared, deviation }) => (isCompared ? deviation.followedUs.quantiles(US_PER_S) : null),
+    rows: [
+      { at: "p50", label: "corrected after median", as: "time" },
+      { at: "p99", label: "corrected after p99", as: "time" },
+    ],
+  },
+  deathNoticeS: {
+    type: "quantiles",
+    unit: "s",
+    isOptional: true,
+    doc: "from the death of a node until a subscriber detects it",
+    of: ({ notices }) => notices.delaysUs.quantiles(US_PER_S),
+    rows: [
+      { at: "p50", label: "failure detection median", as: "time" },
+      { at: "max", label: "failure detection max", as: "time" },
+    ],
+  },
+  unnoticedDeaths: {
+    type: "number",
+    isOptional: true,
+    doc: "pairs of a dead node and a subscriber that did not detect its death; `null` where no node died",
+    of: ({ notices }) => (notices.delaysUs.length + notices.unnoticed === 0 ? null : notices.unnoticed),
+    rows: [{ label: "deaths undetected", as: "events" }],
+  },
+  falseDeathNotices: {
+    type: "number",
+    isOptional: true,
+    doc: "how often a subscriber declared a live node dead; `null` where the protocol promises no message and no broker reports lost nodes",
+    of: ({ notices }) => (notices.isPromised ? notices.falseNotices : null),
+    rows: [{ label: "falsely declared dead", as: "events" }],
+  },
+} as const satisfies MetricDeclarations<EvaluationTotals>;
+
+/** Sum of the values other than NaN; `null` if there are none. */
+function sumDefined(values: Float64Array): number | null {
+  const defined = values.filter((value) => !Number.isNaN(value));
+  return defined.length === 0 ? null : defined.reduce((sum, value) => sum + value, 0);
+}
+
+// Metrics of suppression at the source, against ground truth.
+
+export const SUPPRESSION_METRICS = {
+  anomalousSamples: {
+    type: "number",
+    isOptional: true,
+    doc: "samples labelled anomalous in the ground truth",
+    of: ({ anomalies }) => anomalies?.samples ?? null,
+    rows: [{ label: "anomalous samples", as: "size" }],
+  },
+  missedAnomalousSamples: {
+    type: "number",
+    isOptional: true,
+    doc: "of these, those that their node did not send (where only changes are reported, also those that changed nothing)",
+    of: ({ anomalies }) => anomalies?.missedSamples ?? null,
+    rows: [
+      { label: "anomalous samples not sent", as: "events" },
+      { label: "share of samples", as: "percent", per: "anomalousSamples" },
+    ],
+  },
+  anomalousWindows: {
+    type: "number",
+    isOptional: true,
+    doc: "ground-truth alarm windows with at least one sample",
+    of: ({ anomalies }) => anomalies?.windows ?? null,
+    rows: [{ label: "alarm windows", as: "size" }],
+  },
+  missedAnomalousWindows: {
+    type: "number",
+    isOptional: true,
+    doc: "of these, those during which their node sent nothing",
+    of: ({ anomalies }) => anomalies?.missedWindows ?? null,
+    rows: [
+      { label: "windows without a message", as: "events" },
+      { label: "share of windows", as: "percent", per: "anomalousWindows" },
+    ],
+  },
+  repeats: {
+    type: "number",
+    isOptional: true,
+    doc: "texts sent on the same topic as their node's previous one, in any wording; `null` for readings, and where texts have no topic labels",
+    of: ({ repeats }) => repeats ?? null,
+    rows: [
+      { label: "repeats sent", as: "count" },
+      { label: "share of messages", as: "percent", per: "transmissions" },
+    ],
+  },
+} as const satisfies MetricDeclarations<RunTotals>;

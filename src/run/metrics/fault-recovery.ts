@@ -1,0 +1,95 @@
+/** Measures the time after a fault until every node reaches a subscriber again. */
+import type { Observer } from "../../../sim/observer.ts";
+import type { World } from "../../../sim/world.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { parseTimeUs } from "../../scenario/quantity.ts";
+import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
+import type { DrawnFault } from "../drawn-fault.ts";
+
+export interface Recovery {
+  /** Longest time from a fault's end to a node's next delivery, µs; `undefined` if a node never recovered or no fault ended. */
+  readonly tookUs: number | undefined;
+  /** Nodes that never recovered; `undefined` if no fault ended. */
+  readonly unheard: number | undefined;
+}
+
+export const NO_FAULTS: Recovery = { tookUs: undefined, unheard: undefined };
+
+/**
+ * Any packet that reaches a subscriber counts, heartbeats included, since send-on-delta nodes may report nothing for hours. Time while the
+ * node or all gateways are down is excluded, as other faults may be the cause.
+ */
+export class RecoveryRecord implements Observer {
+  /** Fault end times, ascending, µs. */
+  readonly #endsUs: readonly number[];
+  readonly #nodes: WorldSpec["nodes"];
+  readonly #members: Int32Array;
+  readonly #indexByName: ReadonlyMap<string, number>;
+  /** Per node, index of the first fault end after which it has not yet been received. */
+  readonly #awaited: Int32Array;
+  /** Latest boot of each node, µs. */
+  readonly #backUs: Float64Array;
+  /** Longest recovery time of each node, µs. */
+  readonly #tookUs: Float64Array;
+  #gatewaysUp = 0;
+  /** Latest end of a period without any gateway, µs. */
+  #gatewayBackUs = 0;
+
+  /** @param members subscriber index of each node, or −1 */
+  constructor(
+    faults: readonly DrawnFault[],
+    { nodes, warmupUs = 0 }: Pick<WorldSpec, "nodes" | "warmupUs">,
+    members: Int32Array,
+  ) {
+    const measured = faults.filter(({ recovery }) => recovery !== "ignored");
+    this.#endsUs = measured
+      .map(faultEndUs)
+      .filter((endUs) => endUs >= warmupUs)
+      .sort((a, b) => a - b);
+    this.#nodes = nodes;
+    this.#members = members;
+    this.#indexByName = new Map(nodes.map(({ name }, node) => [name, node]));
+    this.#awaited = new Int32Array(nodes.length);
+    this.#backUs = new Float64Array(nodes.length);
+    this.#tookUs = new Float64Array(nodes.length);
+  }
+
+  booted(node: number, atUs: number): void {
+    this.#backUs[node] = atUs;
+    if (this.#nodes[node]!.isGateway && this.#gatewaysUp++ === 0) this.#gatewayBackUs = atUs;
+  }
+
+  died(node: number): void {
+    if (this.#nodes[node]!.isGateway) this.#gatewaysUp--;
+  }
+
+  delivered(node: number, origin: string, _stampMs: number, _value: number, _hops: number, atUs: number): void {
+    const from = this.#indexByName.get(origin);
+    if (from !== undefined) this.packetArrived(node, from, atUs);
+  }
+
+  packetArrived(node: number, from: number, atUs: number): void {
+    const first = this.#awaited[from]!;
+    if (!(this.#endsUs[first]! <= atUs) || this.#members[node] === NOT_A_SUBSCRIBER || node === from) return;
+    const sinceUs = Math.max(this.#endsUs[first]!, this.#backUs[from]!, this.#gatewayBackUs);
+    this.#tookUs[from] = Math.max(this.#tookUs[from]!, atUs - sinceUs);
+    let next = first + 1;
+    while (this.#endsUs[next]! <= atUs) next++;
+    this.#awaited[from] = next;
+  }
+
+  /** Evaluates a finished run. */
+  result({ spec, ledger }: World): Recovery {
+    const over = this.#endsUs.filter((endUs) => endUs < spec.durationUs).length;
+    if (over === 0) return NO_FAULTS;
+    const all = spec.nodes.flatMap(({ sensor }, node) => (sensor !== undefined && ledger.isUp(node) ? [node] : []));
+    const unheard = all.filter((node) => this.#awaited[node]! < over).length;
+    const tookUs = all.reduce((most, node) => Math.max(most, this.#tookUs[node]!), 0);
+    return { tookUs: unheard > 0 || all.length === 0 ? undefined : tookUs, unheard };
+  }
+}
+
+/** End of a fault, µs. Recovery from a permanent fault counts from its start. */
+function faultEndUs({ at, for: lasts }: DrawnFault): number {
+  return parseTimeUs(at) + (lasts === undefined ? 0 : parseTimeUs(lasts));
+}

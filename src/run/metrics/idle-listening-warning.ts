@@ -1,0 +1,39 @@
+/** Warns when idle listening masks the lifetime differences between protocols. */
+import { canonicalJson } from "../../study/store/canonical-json.ts";
+import type { Measures, Study } from "../../study/store/study.ts";
+
+/** Above this share of the energy, the rest is within the 5 % equivalence margin (`src/study/conclusion/cost-metric.ts`). */
+const IDLE_SHARE_MAX = 0.95;
+
+type Energy = Pick<Measures, "energyJ" | "energyWithoutIdleListeningJ" | "airtimeS">;
+
+/** Smallest idle-listening share among the results; 0 for zero-airtime links, where bytes are compared instead. */
+function leastIdleShare(results: readonly Energy[]): number {
+  if (!results.some(({ airtimeS }) => airtimeS > 0)) return 0;
+  const shares = results.map((one) => (one.energyJ > 0 ? 1 - one.energyWithoutIdleListeningJ / one.energyJ : 0));
+  return shares.reduce((least, share) => Math.min(least, share));
+}
+
+/**
+ * Returns a warning if idle listening takes nearly all the energy of every compared protocol.
+ * @param groups results compared with each other: one run, or each factor combination of a sweep
+ */
+export function idleListeningWarnings(groups: readonly (readonly Energy[])[]): readonly string[] {
+  const shares = groups.map(leastIdleShare).filter((share) => share > IDLE_SHARE_MAX);
+  if (shares.length === 0) return [];
+  const percent = Math.floor(100 * shares.reduce((least, share) => Math.min(least, share)));
+  const where = shares.length < groups.length ? ` in ${shares.length} of ${groups.length} combinations of factors` : "";
+  return [
+    `Idle listening takes at least ${percent} % of every protocol's energy${where}, so lifetimes cannot differ by what is sent. Duty-cycle the receivers: add radio: { kind: ieee802154 } to a topology, or let the radio listen less often (radio.listening).`,
+  ];
+}
+
+/** Adds the idle-listening warning to a study, if it applies. */
+export function withIdleListeningWarning(study: Study): Study {
+  const groups = Map.groupBy(study.arms, ({ circumstances }) => canonicalJson(circumstances));
+  const results = [...groups.values()].map((group) =>
+    group.flatMap(({ worlds }) => worlds.flatMap((one) => one ?? [])),
+  );
+  const found = idleListeningWarnings(results.filter(({ length }) => length > 0));
+  return found.length === 0 ? study : { ...study, warnings: [...study.warnings, ...found] };
+}

@@ -1,0 +1,233 @@
+/**
+ * Observer that collects a run's counters and per-message delivery times for the metrics. Messages published and events counted during the
+ * warm-up are excluded.
+ */
+
+import { US_PER_S } from "../../../models/base/units.ts";
+import type { Fact } from "../../../sim/host.ts";
+import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
+import type { Processors } from "../../../sim/node/processor.ts";
+import type { Observer } from "../../../sim/observer.ts";
+import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
+import { TokenThroughput } from "./token-throughput.ts";
+import { computeQuantiles, NumberColumn } from "./number-column.ts";
+import { EnergyTimeline } from "./energy-timeline.ts";
+import type { WarmupTotals } from "./node-energy.ts";
+import type { Quantiles } from "./metric-types.ts";
+import { TrafficCounters } from "./traffic-counters.ts";
+
+/** No message, or no subscriber. */
+const NONE = -1;
+
+type OnDelivery = (origin: number, atUs: number, publishedUs: number) => void;
+
+/** Time to which a counter event is attributed, µs; for a direct message's outcome, its send time. */
+function eventStartUs(fact: Fact, atUs: number, tookS = 0): number {
+  return fact === "message-arrived" || fact === "message-acknowledged" ? atUs - tookS * US_PER_S : atUs;
+}
+
+export class RunRecord implements Observer {
+  readonly traffic: TrafficCounters;
+  readonly energyTimeline = new EnergyTimeline();
+  /** `undefined` without a warm-up. */
+  readonly warmupTraffic: TrafficCounters | undefined;
+  /** Set when the warm-up ends. */
+  baseline: WarmupTotals = [];
+  /** Number of leading messages published during the warm-up. */
+  warmupMessages = 0;
+  transmissions = 0;
+  /** Per node, messages dropped because its queue was full. */
+  readonly droppedAtSource: number[];
+  /** Deliveries to subscribers other than the origin, once per (message, subscriber). */
+  deliveries = 0;
+  readonly facts = new Map<Fact, number>();
+  readonly latencyS = new NumberColumn();
+  /** Latency before and after publication, and the former's totals by stage. */
+  readonly encodingLatencyS = new NumberColumn();
+  readonly networkLatencyS = new NumberColumn();
+  readonly stagesUs = { wakeUp: 0, compute: 0, queueing: 0 };
+  /** If unset, all time before publication counts as queueing. */
+  processors: Pick<Processors, "encodingUs" | "wakingUs"> | undefined;
+  readonly hops = new NumberColumn();
+  /** Per quantised hidden state received. */
+  readonly roundingError = new NumberColumn();
+  /** Delay of direct messages. */
+  readonly messageDelayS = new NumberColumn();
+  readonly answers = new TokenThroughput();
+  /** Subscribers that received any message. */
+  readonly reached = new Set<number>();
+  /** Origin of each message, in publication order. */
+  readonly origin = new NumberColumn();
+  /** Ordinal of the sample that each message carries. */
+  readonly ordinal = new NumberColumn();
+  private readonly publishedUs = new NumberColumn();
+  /** Start of each message's latency, µs: see {@link published}. */
+  private readonly sinceUs = new NumberColumn();
+  /** Processor time before publication, and its wake-up part. */
+  private readonly workUs = new NumberColumn();
+  private readonly wakeUs = new NumberColumn();
+  /** Time from publication to the last subscriber reached, or −1. */
+  private readonly spreadUs = new NumberColumn();
+  private readonly timestampMs = new NumberColumn();
+  /** Per-node linked list of messages: the latest, and each one's predecessor or {@link NONE}. */
+  private readonly latest: Int32Array;
+  private readonly before = new NumberColumn();
+  /** Per node. */
+  private readonly publishedOrdinals: (Set<number> | undefined)[] = [];
+  /** First subscriber to receive each message, or {@link NONE}; often the only one. */
+  private readonly firstReceiver = new NumberColumn();
+  private readonly otherReceivers: (Set<number> | undefined)[] = [];
+  private readonly names: readonly string[];
+  private readonly nodes: ReadonlyMap<string, number>;
+  private readonly members: Int32Array;
+  private readonly gateways: ReadonlySet<number>;
+  private readonly onDelivery: OnDelivery | undefined;
+  private readonly warmupUs: number;
+
+  /**
+   * @param members subscriber index of each node, or −1
+   * @param gateways overflows at these nodes are not drops at the source
+   * @param onDelivery called for each first delivery to a subscriber, including the warm-up
+   */
+  constructor(
+    names: readonly string[],
+    members: Int32Array,
+    gateways: ReadonlySet<number> = new Set(),
+    onDelivery?: OnDelivery,
+    warmupUs = 0,
+  ) {
+    this.warmupUs = warmupUs;
+    this.warmupTraffic = warmupUs > 0 ? new TrafficCounters(names.length) : undefined;
+    this.names = names;
+    this.nodes = new Map(names.map((name, node) => [name, node]));
+    this.latest = new Int32Array(names.length).fill(NONE);
+    this.members = members;
+    this.gateways = gateways;
+    this.onDelivery = onDelivery;
+    this.droppedAtSource = names.map(() => 0);
+    this.traffic = new TrafficCounters(names.length);
+  }
+
+  frameOnAir(
+    node: number,
+    startUs: number,
+    airtimeUs: number,
+    onAirBytes: number,
+    to: number,
+    frame: Uint8Array,
+  ): void {
+    this.trafficAt(startUs).frameOnAir(node, startUs, airtimeUs, onAirBytes, to, frame);
+  }
+
+  copiesOnAir(node: number, startUs: number, copies: number, airtimeUs: number): void {
+    this.trafficAt(startUs).copiesOnAir(node, startUs, copies, airtimeUs);
+  }
+
+  frameOutcome(receiver: number, transmitter: number, atUs: number, outcome: FrameOutcome): void {
+    this.trafficAt(atUs).frameOutcome(receiver, transmitter, atUs, outcome);
+  }
+
+  private trafficAt(atUs: number): TrafficCounters {
+    return atUs < this.warmupUs ? this.warmupTraffic! : this.traffic;
+  }
+
+  /**
+   * Latency counts from the sampling time on a sample's first publication. For a heartbeat, which repeats a sample with a new timestamp, it
+   * counts from publication.
+   */
+  published(node: number, ordinal: number, timestampMs: number, takenAtUs: number, atUs: number): void {
+    this.timestampMs.push(timestampMs);
+    this.before.push(this.latest[node]);
+    this.latest[node] = this.origin.length;
+    if (atUs < this.warmupUs) this.warmupMessages++;
+    else this.transmissions++;
+    this.firstReceiver.push(NONE);
+    this.origin.push(node);
+    this.ordinal.push(ordinal);
+    this.publishedUs.push(atUs);
+    const sinceUs = this.isRepeated(node, ordinal) ? atUs : takenAtUs;
+    const workUs = Math.min(this.processors?.encodingUs(node) ?? 0, atUs - sinceUs);
+    this.sinceUs.push(sinceUs);
+    this.workUs.push(workUs);
+    this.wakeUs.push(Math.min(this.processors?.wakingUs(node) ?? 0, workUs));
+    this.spreadUs.push(-1);
+  }
+
+  delivered(node: number, origin: string, timestampMs: number, _value: number, hops: number, atUs: number): void {
+    const member = this.members[node];
+    if (member === NOT_A_SUBSCRIBER || this.names[node] === origin) return;
+    const message = this.findMessage(origin, timestampMs);
+    if (message === NONE || !this.markReceived(member, message)) return;
+    this.onDelivery?.(this.origin.at(message), atUs, this.publishedUs.at(message));
+    if (message < this.warmupMessages) return;
+    this.deliveries++;
+    this.reached.add(member);
+    this.latencyS.push((atUs - this.sinceUs.at(message)) / US_PER_S);
+    this.splitLatency(message, atUs);
+    if (hops > 0) this.hops.push(hops);
+    this.spreadUs.set(message, atUs - this.publishedUs.at(message));
+  }
+
+  private splitLatency(message: number, deliveredUs: number): void {
+    const publishedUs = this.publishedUs.at(message);
+    const encodingUs = publishedUs - this.sinceUs.at(message);
+    this.encodingLatencyS.push(encodingUs / US_PER_S);
+    this.networkLatencyS.push((deliveredUs - publishedUs) / US_PER_S);
+    this.stagesUs.wakeUp += this.wakeUs.at(message);
+    this.stagesUs.compute += this.workUs.at(message) - this.wakeUs.at(message);
+    this.stagesUs.queueing += encodingUs - this.workUs.at(message);
+  }
+
+  /** Returns the message index or {@link NONE}. Searches backwards, since it is usually recent. */
+  private findMessage(origin: string, timestampMs: number): number {
+    const node = this.nodes.get(origin);
+    let message = node === undefined ? NONE : this.latest[node];
+    while (message !== NONE && this.timestampMs.at(message) !== timestampMs) message = this.before.at(message);
+    return message;
+  }
+
+  /** Records the delivery; returns whether it is the first to this subscriber. */
+  private markReceived(member: number, message: number): boolean {
+    const first = this.firstReceiver.at(message);
+    if (first === member) return false;
+    if (first === NONE) {
+      this.firstReceiver.set(message, member);
+      return true;
+    }
+    let others = this.otherReceivers[message];
+    if (others === undefined) {
+      others = new Set();
+      this.otherReceivers[message] = others;
+    }
+    if (others.has(member)) return false;
+    others.add(member);
+    return true;
+  }
+
+  /** Records the sample as published; returns whether it already was. */
+  private isRepeated(node: number, ordinal: number): boolean {
+    let told = this.publishedOrdinals[node];
+    if (told === undefined) {
+      told = new Set();
+      this.publishedOrdinals[node] = told;
+    }
+    if (told.has(ordinal)) return true;
+    told.add(ordinal);
+    return false;
+  }
+
+  noted(node: number, fact: Fact, atUs = 0, amount?: number): void {
+    if (this.warmupUs > 0 && eventStartUs(fact, atUs, amount) < this.warmupUs) return;
+    this.answers.noted(fact, atUs, amount);
+    if (fact === "message-arrived") this.messageDelayS.push(amount!);
+    if (fact === "rounded") this.roundingError.push(amount!);
+    if (fact === "overflow" && !this.gateways.has(node)) this.droppedAtSource[node]++;
+    this.facts.set(fact, (this.facts.get(fact) ?? 0) + 1);
+  }
+
+  /** Seconds from publication to the last subscriber reached, over all delivered messages. */
+  spreadS(): Quantiles | null {
+    const reached = this.spreadUs.values().filter((us) => us >= 0);
+    return computeQuantiles(reached.map((us) => us / US_PER_S));
+  }
+}

@@ -1,0 +1,168 @@
+/** Collects the totals from which a finished run's metrics are computed. */
+import type { World } from "../../../sim/world.ts";
+import type { NodeSpec } from "../../../sim/world-spec.ts";
+import { NOT_A_SUBSCRIBER, subscriberCount } from "../setup/subscribers.ts";
+import { type Anomalies, countMissedAnomalies, samplesTaken } from "./missed-anomalies.ts";
+import { type ChannelLoad, computeChannelLoad } from "./channel-load.ts";
+import { type LifetimeInput, networkLifetimeDays } from "./battery-lifetime.ts";
+import {
+  acceleratorJ,
+  lifetimeInput,
+  nodeEnergyByState,
+  type WarmupTotals,
+  worstCaseLifetimeInput,
+} from "./node-energy.ts";
+import type { EnergyByState, Life } from "./metric-types.ts";
+import type { RunRecord } from "./run-record.ts";
+import type { TrafficCounters } from "./traffic-counters.ts";
+
+const STATES = ["sleep", "cpu", "transmit", "receive", "idleListening"] as const satisfies (keyof EnergyByState)[];
+
+/** Measurements after the warm-up, summed over nodes. */
+export interface RunTotals {
+  readonly world: World;
+  readonly record: RunRecord;
+  readonly traffic: TrafficCounters;
+  /** Taken by all nodes. */
+  readonly samples: number;
+  /** `undefined` if transmissions take no time. */
+  readonly load: ChannelLoad | undefined;
+  /** Number of subscribers. */
+  readonly members: number;
+  readonly expectedDeliveries: number;
+  /** Of all battery-powered nodes, J at each board's supply voltage. */
+  readonly energyByStateJ: EnergyByState;
+  readonly energyJ: number;
+  /** Accelerators' part of energyJ; `null` if no battery-powered node has one. */
+  readonly acceleratorJ: number | null;
+  /** Energy of all nodes that computed, including mains-powered ones. */
+  readonly computingJ: number;
+  readonly lifeDays: Life | null;
+  readonly lifeWithoutIdleListeningDays: Life | null;
+  /** With worst-case values for unspecified parameters. */
+  readonly lifeAtWorstDays: Life | null;
+  /** Total uptime of battery-powered nodes. */
+  readonly aliveUs: number;
+  /** Energy harvested, J, and total downtime of solar nodes; `null` without panels. */
+  readonly harvestedJ: number | null;
+  readonly downUs: number | null;
+  /** The lowest charge of any battery with a panel, as a share of its capacity; `null` without panels. */
+  readonly lowestCharge: number | null;
+  /** `undefined` without ground truth. */
+  readonly anomalies: Anomalies | undefined;
+  /** `undefined` unless samples are texts with labelled subjects. */
+  readonly repeats: number | undefined;
+}
+
+/**
+ * Collects the totals of a finished run.
+ * @param members subscriber index of each node, or −1
+ */
+export function collectRunTotals(world: World, record: RunRecord, members: Int32Array): RunTotals {
+  const { traffic, baseline } = record;
+  const { nodes, durationUs, warmupUs = 0 } = world.spec;
+  const { mortality } = world;
+  const energy = energyByState(world, baseline);
+  const sources = lifeSources(world, true, baseline);
+  return {
+    world,
+    record,
+    traffic,
+    samples: world.spec.nodes.reduce((sum, _, node) => sum + samplesTaken(world, node), 0),
+    load: computeChannelLoad(world.spec, traffic),
+    members: subscriberCount(members),
+    expectedDeliveries: expectedDeliveries(record, members),
+    energyByStateJ: energy,
+    energyJ: energy.sleep + energy.cpu + energy.transmit + energy.receive + energy.idleListening + (energy.parts ?? 0),
+    acceleratorJ: acceleratorsJ(world, baseline),
+    computingJ: world.spec.nodes.reduce(
+      (sum, _, node) => sum + computingJ(nodeEnergyByState(world, node, baseline)),
+      0,
+    ),
+    lifeDays: networkLifetimeDays(sources),
+    lifeWithoutIdleListeningDays: networkLifetimeDays(lifeSources(world, false, baseline)),
+    lifeAtWorstDays: networkLifetimeDays(worstLifeSources(world, record)),
+    aliveUs: sources.reduce((sum, { aliveUs }) => sum + Math.max(0, aliveUs), 0),
+    harvestedJ: sumOverPanels(
+      world,
+      (node) => (mortality.harvestedC(node) - (baseline[node]?.harvestedC ?? 0)) * nodes[node].board.supplyV,
+    ),
+    downUs: sumOverPanels(
+      world,
+      (node) => mortality.outages.downtimeUs(node, durationUs) - mortality.outages.downtimeUs(node, warmupUs),
+    ),
+    lowestCharge: lowestCharge(world),
+    anomalies: countMissedAnomalies(world, record),
+    repeats: countRepeats(world.spec.nodes, record),
+  };
+}
+
+function acceleratorsJ(world: World, baseline: WarmupTotals): number | null {
+  const fitted = world.spec.nodes.flatMap(({ battery, accelerator }, node) => (battery && accelerator ? [node] : []));
+  return fitted.length === 0 ? null : fitted.reduce((sum, node) => sum + acceleratorJ(world, node, baseline), 0);
+}
+
+function sumOverPanels({ spec }: World, amount: (node: number) => number): number | null {
+  const solarNodes = spec.nodes.flatMap(({ panel }, node) => (panel === undefined ? [] : [node]));
+  return solarNodes.length === 0 ? null : solarNodes.reduce((sum, node) => sum + amount(node), 0);
+}
+
+function lowestCharge({ spec, mortality }: World): number | null {
+  const shares = spec.nodes.flatMap(({ battery, panel }, node) =>
+    battery === undefined || panel === undefined ? [] : [mortality.lowestC(node) / battery.capacityC],
+  );
+  return shares.length === 0 ? null : shares.reduce((least, share) => Math.min(least, share));
+}
+
+function energyByState(world: World, baseline: WarmupTotals): EnergyByState {
+  const sum = { sleep: 0, cpu: 0, transmit: 0, receive: 0, idleListening: 0 };
+  let partsJ: number | undefined;
+  world.spec.nodes.forEach(({ battery }, node) => {
+    if (battery === undefined) return;
+    const energy = nodeEnergyByState(world, node, baseline);
+    for (const state of STATES) sum[state] += energy[state];
+    if (energy.parts !== undefined) partsJ = (partsJ ?? 0) + energy.parts;
+  });
+  return partsJ === undefined ? sum : { ...sum, parts: partsJ };
+}
+
+function computingJ({ sleep, cpu, transmit, receive, idleListening, parts = 0 }: EnergyByState): number {
+  return cpu === 0 ? 0 : sleep + cpu + transmit + receive + idleListening + parts;
+}
+
+/** Every message, including those dropped at the source, should reach every subscriber but its origin. */
+function expectedDeliveries(record: RunRecord, members: Int32Array): number {
+  const all = subscriberCount(members);
+  let expected = 0;
+  record.droppedAtSource.forEach((dropped, node) => {
+    expected += dropped * (all - (members[node] === NOT_A_SUBSCRIBER ? 0 : 1));
+  });
+  for (let message = record.warmupMessages; message < record.origin.length; message++) {
+    expected += all - (members[record.origin.at(message)] === NOT_A_SUBSCRIBER ? 0 : 1);
+  }
+  return expected;
+}
+
+function worstLifeSources(world: World, { origin, warmupMessages, baseline }: RunRecord): LifetimeInput[] {
+  const messages = new Float64Array(world.spec.nodes.length);
+  for (const node of origin.values().subarray(warmupMessages)) messages[node]++;
+  return world.spec.nodes.flatMap((_, node) => worstCaseLifetimeInput(world, node, messages[node], baseline) ?? []);
+}
+
+function lifeSources(world: World, withIdleListening: boolean, baseline: WarmupTotals): LifetimeInput[] {
+  return world.spec.nodes.flatMap((_, node) => lifetimeInput(world, node, withIdleListening, baseline) ?? []);
+}
+
+/** Counts messages with the same subject as their node's previous one; `undefined` unless texts have labelled subjects. */
+function countRepeats(nodes: readonly NodeSpec[], { origin, ordinal, warmupMessages }: RunRecord): number | undefined {
+  if (nodes.every(({ sensor }) => sensor?.texts === undefined || sensor.subjects === undefined)) return undefined;
+  const last = new Int32Array(nodes.length).fill(-1);
+  let repeats = 0;
+  for (let message = 0; message < origin.length; message++) {
+    const node = origin.at(message);
+    const subject = nodes[node].sensor?.subjects?.at(ordinal.at(message)) ?? 0;
+    if (subject === last[node] && message >= warmupMessages) repeats++;
+    last[node] = subject;
+  }
+  return repeats;
+}

@@ -1,0 +1,187 @@
+/** Runs one protocol in a built `World` and computes its result. Every command, program and sweep uses this path. */
+import type { Observer } from "../../sim/observer.ts";
+import { World } from "../../sim/world.ts";
+import { EstimateRecord } from "./estimates/estimate-record.ts";
+import { evaluateEstimates } from "./estimates/evaluate.ts";
+import { NOT_A_SUBSCRIBER } from "./setup/subscribers.ts";
+import type { BuiltProtocol } from "./setup/protocol.ts";
+import type { BuiltWorld } from "./setup/world.ts";
+import { Invariants } from "./invariants/invariants.ts";
+import { AlignmentRecord } from "./metrics/alignment-record.ts";
+import { CoherenceRecord } from "./metrics/phase-coherence.ts";
+import { computeMetricGroup } from "./metrics/metric-declaration.ts";
+import { SUPPRESSION_METRICS } from "./metrics/declared/estimation-metrics.ts";
+import { DELIVERY_METRICS, DIRECT_MESSAGE_METRICS, RECOVERY_METRICS } from "./metrics/declared/delivery-metrics.ts";
+import { ENCODING_METRICS, INFERENCE_METRICS } from "./metrics/declared/compute-metrics.ts";
+import { ENERGY_METRICS } from "./metrics/declared/energy-metrics.ts";
+import { ALIGNMENT_METRICS, COHERENCE_METRICS, SET_UP_METRICS, STARTUP_METRICS } from "./metrics/declared/startup-metrics.ts";
+import { TRAFFIC_METRICS } from "./metrics/declared/traffic-metrics.ts";
+import { totalBatteryEnergyJ } from "./metrics/energy-timeline.ts";
+import { findFirstDepleted } from "./metrics/first-depleted-node.ts";
+import { snapshotNodeTotals } from "./metrics/node-energy.ts";
+import { RunRecord } from "./metrics/run-record.ts";
+import { NO_FAULTS, RecoveryRecord } from "./metrics/fault-recovery.ts";
+import { collectRunWarnings } from "./metrics/run-warnings.ts";
+import { collectRunTotals } from "./metrics/run-totals.ts";
+import { SetUpRecord } from "./metrics/setup-overhead.ts";
+import { StartupRecord, startupWarnings } from "./metrics/startup-cost.ts";
+import type { ObservedMetrics, ProtocolResult } from "./result.ts";
+import { runInSlices, SLICES, type TimedCallback } from "./slices.ts";
+import type { Tabulation } from "./tables/run-tables.ts";
+import type { Instruments } from "./trace/instruments.ts";
+
+/** Optional outputs and checks. None affects the run. */
+export interface ProtocolRunOptions {
+  readonly observers?: readonly Observer[];
+  /** Collects its table rows. */
+  readonly tabulation?: Tabulation | undefined;
+  /** Trace and profile. */
+  readonly instruments?: Instruments | undefined;
+  /** Times at which to report the digest, ascending and within the run. */
+  readonly marks?: readonly DigestMark[];
+  /** Whether to check invariants. */
+  readonly isChecked?: boolean | undefined;
+  /** Read-only callbacks at given times, ascending. */
+  readonly instants?: readonly TimedCallback[];
+  /** Read-only callback after each slice. */
+  readonly sliceEnds?: (world: World) => void;
+}
+
+/** A time at which to report a run's digest. */
+export interface DigestMark {
+  readonly atUs: number;
+  /** Receives the digest of everything before `atUs`. An exception ends the run. */
+  reached(protocol: string, digest: string): void;
+}
+
+export interface ProtocolOutcome {
+  readonly result: ProtocolResult;
+  /** Warnings from the run, each naming the protocol. */
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Runs a protocol in slices, yielding the fraction done (0 … 1); the caller may stop at any yield. `built` is not modified and can be
+ * reused for other protocols.
+ */
+export function* runProtocol(
+  built: BuiltWorld,
+  one: BuiltProtocol,
+  { observers = [], tabulation, instruments, marks = [], isChecked, instants = [], sliceEnds }: ProtocolRunOptions = {},
+): Generator<number, ProtocolOutcome> {
+  const { world: spec, members, audience } = built;
+  const { nodes, durationUs, warmupUs } = spec;
+  const seen = tabulation?.createCollector();
+  const names = spec.nodes.map(({ name }) => name);
+  const gateways = new Set(spec.nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : [])));
+  const record = new RunRecord(names, members, gateways, seen?.onDelivery, warmupUs);
+  const beliefs = new EstimateRecord(names, audience.judged);
+  const coherence = new CoherenceRecord(spec.nodes.length);
+  const setUp = new SetUpRecord(spec.nodes.length, one.protocol, warmupUs);
+  const alignment = new AlignmentRecord(spec.nodes.length, gateways);
+  const startup: StartupRecord = new StartupRecord(alignment, coherence, () => ({
+    bytes: (record.warmupTraffic?.bytes ?? 0) + record.traffic.bytes,
+    energyJ: totalBatteryEnergyJ(world),
+  }));
+  const recovery = built.faults && new RecoveryRecord(built.faults, spec, members);
+  const more = [seen, recovery].filter((one) => one !== undefined);
+  const isMember = (node: number) => members[node] !== NOT_A_SUBSCRIBER;
+  const invariants = isChecked === true ? new Invariants(spec, one.protocol, isMember) : undefined;
+  const watchers = [
+    record,
+    beliefs,
+    coherence,
+    setUp,
+    alignment,
+    startup,
+    ...more,
+    ...(invariants?.observers ?? []),
+    ...observers,
+  ];
+  const world = new World(instruments?.begin(spec) ?? spec, one.protocol, watchers, one.changes);
+  invariants?.begin(world);
+  if (world.carrier.isDriven)
+    record.traffic.layers.payloadBytesIn =
+      one.protocol.payloadBytesIn ?? (one.protocol.drivesRadio ? () => 0 : (frame) => frame.length);
+  record.processors = world.processors;
+  record.answers.asked = one.answers;
+  const marked = marks.map(({ atUs, reached }) => ({
+    atUs,
+    reached: () => reached(one.name, world.digest.total()),
+  }));
+  const endWarmup = () => {
+    record.baseline = snapshotNodeTotals(world);
+    // The residual jitter counts from here on.
+    coherence.squaresUs2 = 0;
+    coherence.errors = 0;
+  };
+  const measuring = [
+    ...(warmupUs === undefined ? [] : [{ atUs: warmupUs, reached: endWarmup }]),
+    ...record.energyTimeline.instants(spec),
+  ];
+  const looks = [...measuring, ...marked, ...instants].sort((a, b) => a.atUs - b.atUs);
+  for (const slice of runInSlices(world, spec.durationUs, looks)) {
+    coherence.look(world.kernel.nowUs);
+    seen?.sliceEnds(slice, world);
+    if (slice === SLICES / 2) {
+      invariants?.atMidpoint(world);
+      if (startup.isUsed) startup.firstHalf = { ...startup.costSoFar(), endUs: world.kernel.nowUs };
+    }
+    sliceEnds?.(world);
+    yield slice / SLICES;
+  }
+  instruments?.end(one.name, world);
+  const { signsOfLife } = one;
+  const { diedUs, mortality } = world;
+  const outages = (node: number) => mortality.outages.of(node);
+  const judgement = evaluateEstimates(beliefs, {
+    ...audience,
+    nodes,
+    durationUs,
+    warmupUs,
+    signsOfLife,
+    diedUs,
+    outages,
+  });
+  if (seen !== undefined) tabulation?.add(one.name, world, { record, seen, judgement, coherence });
+  const firstBattery = built.roles && findFirstDepleted(world, built.roles, record.baseline);
+  return {
+    result: {
+      kind: one.kind,
+      readsTruth: one.encoder?.encoder.readsTruth ?? false,
+      ...(one.encoder?.encoder.backend && { encoderBackend: one.encoder.encoder.backend }),
+      digest: world.digest.total(),
+      metrics: {
+        ...observedMetrics(world, record, members),
+        ...judgement.metrics,
+        ...computeMetricGroup(COHERENCE_METRICS, coherence),
+        ...computeMetricGroup(SET_UP_METRICS, setUp),
+        ...computeMetricGroup(ALIGNMENT_METRICS, { alignment, network: world.network }),
+        ...computeMetricGroup(STARTUP_METRICS, { startup, record }),
+        ...computeMetricGroup(RECOVERY_METRICS, recovery?.result(world) ?? NO_FAULTS),
+      },
+      ...(judgement.alarms && { alarms: judgement.alarms }),
+      ...(firstBattery && { firstBattery }),
+      ...(invariants && { violations: invariants.end(world) }),
+      notes: one.notes,
+    },
+    warnings: [...startupWarnings(one.name, startup, spec), ...collectRunWarnings(one.name, world, record)],
+  };
+}
+
+/**
+ * Computes the directly observed metrics.
+ * @param members each node's subscriber index, or −1
+ */
+export function observedMetrics(world: World, record: RunRecord, members: Int32Array): ObservedMetrics {
+  const seen = collectRunTotals(world, record, members);
+  return {
+    ...computeMetricGroup(TRAFFIC_METRICS, seen),
+    ...computeMetricGroup(DELIVERY_METRICS, seen),
+    ...computeMetricGroup(ENERGY_METRICS, seen),
+    ...computeMetricGroup(ENCODING_METRICS, seen),
+    ...computeMetricGroup(SUPPRESSION_METRICS, seen),
+    ...computeMetricGroup(INFERENCE_METRICS, seen),
+    ...computeMetricGroup(DIRECT_MESSAGE_METRICS, seen),
+  };
+}

@@ -1,0 +1,232 @@
+/** Runs a scenario: every protocol, with the same seed and network. */
+
+import { US_PER_S } from "../../models/base/units.ts";
+import type { Observer } from "../../sim/observer.ts";
+import { hasExampleAlarms } from "../scenario/example-alarms.ts";
+import { findUnspecifiedInputs } from "../scenario/unspecified.ts";
+import type { CustomKindUse } from "../scenario/custom-modules.ts";
+import { findCustomKindUses } from "../scenario/custom-modules.ts";
+import type { Scenario } from "../scenario/resolved.ts";
+import { describeAssumptions, describeParts } from "./setup/assumptions.ts";
+import type { BuiltScenario } from "./setup/build.ts";
+import { decisiveSettings } from "./setup/decisive-settings.ts";
+import type { FileTexts } from "./setup/file-texts.ts";
+import { SetupError } from "./setup/setup-error.ts";
+import type { Fork } from "./checkpoint/fork.ts";
+import { buildForked, checkInstant } from "./checkpoint/fork.ts";
+import { describeFaults } from "./common-faults/happened.ts";
+import { checkExpectations } from "./expect/check.ts";
+import { parseExpectations } from "./expect/parse-expectation.ts";
+import { idleListeningWarnings } from "./metrics/idle-listening-warning.ts";
+import type { DigestMark } from "./protocol-run.ts";
+import { runProtocol } from "./protocol-run.ts";
+import { referenceValues } from "./reference-values.ts";
+import type { ProtocolResult, RunResult } from "./result.ts";
+import { mapYields, SLICES } from "./slices.ts";
+import type { RunTables } from "./tables/table-schemas.ts";
+import { Tabulation } from "./tables/run-tables.ts";
+import type { Instruments } from "./trace/instruments.ts";
+import { VERSION } from "./version.ts";
+
+// Checks that user code is deterministic: it might read a clock or keep state between runs.
+
+/**
+ * Rebuilds the scenario and repeats every run that involves user code.
+ * @param watches whether the second run checks invariants
+ * @returns the result, with the second run's warnings
+ * @throws SetupError if the runs differ
+ */
+function* checkDeterminism(
+  result: RunResult,
+  first: BuiltScenario,
+  build: () => BuiltScenario,
+  watches: boolean,
+): Generator<string, RunResult> {
+  // Boards and batteries are only data.
+  const uses = findCustomKindUses(first.scenario.settings).filter(
+    ({ model }) => !["board", "battery"].includes(model.ownKind),
+  );
+  if (uses.length === 0) return result;
+  const built = build();
+  const warnings: string[] = [];
+  for (const one of built.protocols) {
+    const own = uses.filter(({ path }) => path[0] !== "protocols" || path[1] === one.name);
+    if (own.length === 0) continue;
+    const steps = runProtocol(built, one, { isChecked: watches });
+    let step = steps.next();
+    for (; !step.done; step = steps.next()) yield one.name;
+    const { digest, metrics, violations = [] } = step.value.result;
+    const before = result.protocols[one.name]!;
+    if (digest !== before.digest) throw nondeterminismError(own, `two digests (${before.digest}, ${digest})`);
+    // Digests do not cover energy.
+    if (JSON.stringify(metrics) !== JSON.stringify(before.metrics)) throw nondeterminismError(own, "different metrics");
+    if (before.violations === undefined)
+      for (const { node, what } of violations) warnings.push(`${one.name}: ${node} ${what}. --check gives details.`);
+  }
+  return { ...result, warnings: [...result.warnings, ...warnings] };
+}
+
+/** Warns about possibly nondeterministic code, even if two runs matched, and about protocols that deliver nothing. */
+function userCodeWarnings({ scenario }: BuiltScenario, protocols: RunResult["protocols"]): readonly string[] {
+  const uses = findCustomKindUses(scenario.settings);
+  const places = new Set(uses.flatMap(({ unsteady }) => unsteady ?? []));
+  const unheard = uses.flatMap(({ model, path: [, name] }) => {
+    const metrics = model.ownKind === "protocol" ? protocols[name]?.metrics : undefined;
+    return metrics !== undefined && metrics.transmissions > 0 && metrics.deliveries === 0 ? [name] : [];
+  });
+  return [
+    ...Array.from(
+      places,
+      (place) => `${place}: if this affects the simulation, the run is not reproducible from its seed.`,
+    ),
+    ...unheard.map(
+      (name) =>
+        `${name}: no reading was delivered. Where frames arrive, receivers have to call host.deliver with the sender's time stamp.`,
+    ),
+  ];
+}
+
+function nondeterminismError(uses: readonly CustomKindUse[], found: string): SetupError {
+  const { path, model, unsteady } = uses.find((use) => use.unsteady !== undefined) ?? uses.at(-1)!;
+  const cure =
+    model.ownKind === "protocol"
+      ? "take randomness from host.random() and the time from host.clockUs(), and keep all state inside node()"
+      : "use the RNG stream that the simulator provides, read no clock, and keep nothing from one build to the next";
+  const others = uses.length > 1 && unsteady === undefined ? `${uses.map(({ name }) => name).join(" or ")}: ` : "";
+  return new SetupError(
+    path,
+    `${found} in two runs with one seed${unsteady === undefined ? "" : `, and ${unsteady}`}`,
+    "deterministic code",
+    `${others}${cure}`,
+  );
+}
+
+export interface Progress {
+  readonly protocol: string;
+  /** Fraction of the whole run, 0 … 1. */
+  readonly done: number;
+}
+
+/** Optional outputs and checks. None affects the run. */
+export interface RunOptions {
+  /** Creates additional observers for each protocol. */
+  readonly observers?: (protocol: string, built: BuiltScenario) => readonly Observer[];
+  /** Whether to collect tables. */
+  readonly tables?: boolean;
+  /** Trace and profile. */
+  readonly instruments?: Instruments;
+  /** Times at which to report each protocol's digest, ascending and within the run. */
+  readonly marks?: readonly DigestMark[];
+  /** Whether to check invariants. */
+  readonly isChecked?: boolean | undefined;
+}
+
+interface ForkedRunOptions extends RunOptions {
+  /** Mid-run changes, in time order. */
+  readonly forks?: readonly Fork[];
+  /** User code runs twice unless `trusted`. Default: `watched`, which checks invariants in the second run. */
+  readonly ownCode?: "trusted" | "repeated" | "watched";
+}
+
+export interface RunOutput {
+  readonly result: RunResult;
+  /** `undefined` unless requested. */
+  readonly tables: RunTables | undefined;
+}
+
+/**
+ * Runs every protocol of a scenario to the end.
+ * @param text reads the files that the scenario names
+ * @throws SetupError for inconsistent settings
+ */
+export function run(scenario: Scenario, text: FileTexts, options: ForkedRunOptions = {}): RunOutput {
+  const steps = runStepwise(scenario, text, options);
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+  }
+}
+
+/** Like {@link run}, in steps that let the caller show progress or stop. The first step builds the network. */
+export function* runStepwise(
+  scenario: Scenario,
+  text: FileTexts,
+  { forks = [], ownCode = "watched", ...options }: ForkedRunOptions = {},
+): Generator<Progress, RunOutput> {
+  const build = () => buildForked(scenario, text, forks);
+  const built = build();
+  const output = yield* runBuilt(built, options);
+  if (ownCode === "trusted") return output;
+  const again = checkDeterminism(output.result, built, build, ownCode === "watched");
+  return { ...output, result: yield* mapYields(again, (protocol) => ({ protocol, done: 1 })) };
+}
+
+/**
+ * Runs a scenario that is already built.
+ * @throws SetupError if a mark lies outside the run
+ */
+export function* runBuilt(built: BuiltScenario, options: RunOptions = {}): Generator<Progress, RunOutput> {
+  const { observers, tables, instruments, marks = [], isChecked } = options;
+  yield { protocol: built.protocols[0].name, done: 0 };
+  for (const { atUs } of marks) checkInstant(atUs, built.world.durationUs);
+  const tabulation = tables === true ? new Tabulation(built, SLICES) : undefined;
+  const results: [string, ProtocolResult][] = [];
+  const warnings: string[] = [];
+  for (const one of built.protocols) {
+    const before = results.length / built.protocols.length;
+    const observing = observers?.(one.name, built) ?? [];
+    const steps = runProtocol(built, one, { observers: observing, tabulation, instruments, marks, isChecked });
+    const outcome = yield* mapYields(steps, (share) => ({
+      protocol: one.name,
+      done: before + share / built.protocols.length,
+    }));
+    results.push([one.name, outcome.result]);
+    warnings.push(...outcome.warnings);
+  }
+  return { result: assembleResult(built, Object.fromEntries(results), warnings), tables: tabulation?.tables() };
+}
+
+/**
+ * Assembles a run's result from its protocols' results.
+ * @param found warnings from the runs
+ */
+export function assembleResult(
+  built: BuiltScenario,
+  protocols: RunResult["protocols"],
+  found: readonly string[],
+): RunResult {
+  const { scenario, lastFork, world } = built;
+  const { title, seed, expect, radio } = (lastFork ?? scenario).settings;
+  const durationS = world.durationUs / US_PER_S;
+  return {
+    scenario: title,
+    seed,
+    version: VERSION,
+    durationS,
+    ...(world.warmupUs !== undefined && { warmupS: world.warmupUs / US_PER_S }),
+    nodes: world.nodes.filter(({ isGateway }) => !isGateway).length,
+    radio: radio.kind,
+    sensorUnit: scenario.sensorUnit ?? null,
+    protocols,
+    ...(hasExampleAlarms(scenario.settings.audience) && { hasExampleAlarms: true }),
+    ...(built.faults && { faults: built.faults, happened: describeFaults(built.faults, durationS) }),
+    ...(expect && { expectations: checkExpectations(parseExpectations(expect), protocols) }),
+    ...referenceValues((lastFork ?? scenario).settings),
+    leavesOpen: findUnspecifiedInputs(scenario.settings),
+    warnings: [
+      ...built.warnings,
+      ...userCodeWarnings(built, protocols),
+      ...found,
+      ...idleListeningWarnings([Object.values(protocols).map(({ metrics }) => metrics)]),
+    ],
+    assumptions: [
+      ...describeParts(world, protocols),
+      ...describeAssumptions(
+        world,
+        built.protocols.map(({ protocol }) => protocol),
+      ),
+      ...decisiveSettings(scenario),
+      ...built.assumptions,
+    ],
+  };
+}

@@ -1,0 +1,326 @@
+/** Builds the `World` specification that all protocols of a validated scenario share. */
+
+import type { EncoderContext } from "../../../models/encoder/encoder-model.ts";
+import type { Position } from "../../../models/placement/placement.ts";
+import { DTLS, TLS } from "../../../models/security/security-overhead.ts";
+import type { Sensor } from "../../../models/sensor/sensor.ts";
+import { streamKey } from "../../../models/base/random.ts";
+import { countDatagramFrames } from "../../../sim/net/fragment-count.ts";
+import { computeSegmentSizes, tcpWriteCost } from "../../../sim/net/tcp/segment-sizes.ts";
+import type { ProtocolContext } from "../../../sim/protocol/mesh/protocol-model.ts";
+import type { AlarmLimits } from "../../../sim/protocol/mesh/report-rate-limit.ts";
+import type { MediumSpec } from "../../../sim/radio/medium-factory.ts";
+import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
+import type { RadioProtocolHints } from "../../../sim/radio/radio-model.ts";
+import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
+import { quantityText } from "../../scenario/quantity.ts";
+import type { Scenario, Settings } from "../../scenario/resolved.ts";
+import type { AlarmRule } from "../estimates/alarm-intervals.ts";
+import { alarmBounds } from "../estimates/alarm-intervals.ts";
+import type { EvaluationSetup } from "../estimates/evaluation-setup.ts";
+import {
+  buildEvaluationSetup,
+  evaluationAssumptions,
+  evaluationWarnings,
+  undetectableEventWarnings,
+} from "../estimates/evaluation-setup.ts";
+import type { EvaluationRules } from "../estimates/evaluation-input.ts";
+import { buildEvaluationRules, hasLimit, rulesFor } from "../estimates/evaluation-rules.ts";
+import { faultLifetimeWarnings, silentLogWarnings } from "../common-faults/fault-notes.ts";
+import type { DrawnFault } from "../drawn-fault.ts";
+import type { FirstBattery } from "../metrics/first-depleted-node.ts";
+import { assignSubscribers, NOT_A_SUBSCRIBER } from "./subscribers.ts";
+import { checkAddressCount, checkAddresses, checkAudience, checkBoards, logEndWarnings } from "./checks.ts";
+import { createEquipmentLookup } from "./equipment.ts";
+import { applyJoins, buildFaults } from "./faults.ts";
+import type { FileTexts } from "./file-texts.ts";
+import { defaultGatewayNames } from "./gateways.ts";
+import { checkGroups, groupAssumptions, rolesInGroups } from "./node-groups.ts";
+import { describeMachines, machineAssumptions } from "./machines.ts";
+import { mainsAssumptions, mainsWarnings, withRolesOverLinks } from "./node-roles.ts";
+import { buildRadioTopology } from "./radio-topology.ts";
+import type { NetworkPlan } from "./link-network.ts";
+import { buildLinkNetwork } from "./link-network.ts";
+import { checkNodeNames } from "./node-names.ts";
+import type { SensingNodes } from "./nodes.ts";
+import { buildNodes, copyAssumptions, durationForSeries, nameSensingNodes } from "./nodes.ts";
+import { buildRadioNetwork } from "./radio-network.ts";
+import { terrainWarnings } from "./node-placement.ts";
+import type { SampledValues } from "./encoder-range.ts";
+import { sampledValues, typicalValue } from "./encoder-range.ts";
+import { buildSensor } from "./sensor.ts";
+import { SetupError, withSetupErrors } from "./setup-error.ts";
+import type { SiteNames } from "./site-names.ts";
+import { readSiteNames, siteAssumptions } from "./site-names.ts";
+
+// The requirements passed to protocols: reporting intervals, and the alarms that must not wait.
+
+function reportingRequirements(
+  { reporting: { apart, silence } }: Pick<Settings, "reporting">,
+  rules: EvaluationRules,
+  nodes: readonly NodeSpec[],
+): Pick<ProtocolContext, "reportTimes" | "alarmOf"> {
+  const reportTimes = { apartUs: apart, silenceUs: silence === "off" ? undefined : silence };
+  if (!hasLimit(rules, "alarm")) return { reportTimes };
+  const limits = new Map(nodes.map(({ name }, node) => [name, toAlarmLimits(rulesFor(rules, node).alarm)]));
+  return { reportTimes, alarmOf: (node) => limits.get(node) };
+}
+
+function toAlarmLimits(alarm: AlarmRule | undefined): AlarmLimits | undefined {
+  if (alarm === undefined) return undefined;
+  return alarm.rate === undefined ? alarmBounds(alarm) : { change: alarm.rate.change, withinUs: alarm.rate.within };
+}
+
+/** Maximum digest windows per run (ten years of minutes); more would only cost memory. */
+const WINDOWS_MAX = 5_300_000;
+
+/** A scenario's network with everything that protocols and results need. Independent of the protocols. */
+export interface BuiltWorld {
+  readonly world: WorldSpec;
+  /** The injected faults as drawn, if any. */
+  readonly faults?: readonly DrawnFault[];
+  /** Each node's subscriber index, or −1. */
+  readonly members: Int32Array;
+  /** Evaluation rules and the subscribers evaluated. */
+  readonly audience: EvaluationSetup;
+  /** Each node's role, if groups are defined by role. */
+  readonly roles: readonly FirstBattery["among"][] | undefined;
+  /** `undefined` with a topology. */
+  readonly positions: readonly Position[] | undefined;
+  readonly warnings: readonly string[];
+  /** Modelling assumptions of the sensor and nodes. */
+  readonly assumptions: readonly string[];
+  /** The protocol build context; each protocol adds its encoder. */
+  readonly context: Omit<ProtocolContext, "encoder">;
+  /** The encoder build context. */
+  readonly encoding: EncoderContext;
+  /** The sampled values, or a subset; computed on first use. */
+  readonly sampled: () => SampledValues;
+}
+
+/**
+ * Builds the network, nodes and faults.
+ * @param dataSeed the seed of the sensor data, if not the scenario's
+ * @throws SetupError for inconsistent settings
+ */
+export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scenario.settings.seed): BuiltWorld {
+  const { settings, sensorUnit } = scenario;
+  const { seed } = settings;
+  const sensor = buildSensor(settings.sensor, text);
+  const isNamed = settings.nodes.count !== undefined || sensor.nodeNames !== undefined;
+  const site = readSiteNames(settings, text, isNamed);
+  const sensing = nameSensingNodes(settings.nodes, sensor, site.names);
+  const { names } = sensing;
+  const durationUs = resolveDuration(settings, sensor);
+  checkBoards(settings);
+  checkAddressCount(names.length, settings.nodes.gateways, settings.routing);
+  checkNodeNames(settings, () => [...names, ...(site.gatewayNames ?? defaultGatewayNames(settings.nodes.gateways))]);
+  const plan = planNetwork(settings, { ...site, ...sensing }, text);
+  const groupWarnings = checkGroups(settings.nodes, plan.vertices);
+  checkAddresses(plan.medium, plan.vertices);
+  const atFirst = buildWorldNodes(settings, { plan, sensor, sensing, durationUs, dataSeed });
+  const struck = { seed, durationUs, nodes: atFirst, medium: plan.medium, positions: plan.positions };
+  const { faults: drawnFaults, drawn, warnings: faultWarnings } = buildFaults(scenario, struck);
+  const { nodes, faults } = applyJoins(atFirst, drawnFaults);
+  checkAudience(settings.audience.who, nodes.length, settings.nodes.gateways);
+  const members = assignSubscribers(settings.audience.who, nodes, seed);
+  const samplePeriodUs = sensor.periodUs;
+  const rules = buildEvaluationRules(settings.audience, nodes, sensing.originals);
+  const audience = buildEvaluationSetup(rules, { seed, nodes, durationUs, members, samplePeriodUs });
+  const faultFree = {
+    seed,
+    durationUs,
+    ...resolveWarmup(settings, durationUs),
+    epochMs: settings.epochMs,
+    nodes,
+    medium: plan.medium,
+    segmentBytes: settings.nodes.segmentSize,
+    security: settings.security,
+    ...(settings.routing === "rpl" && { routing: settings.routing }),
+    digestWindowUs: settings.digestWindow,
+    ...(settings.tieShuffle !== undefined && { tieShuffle: String(settings.tieShuffle) }),
+  };
+  const world: WorldSpec = faults.length === 0 ? faultFree : { ...faultFree, faults };
+  let sampled: SampledValues | undefined;
+  return {
+    world,
+    ...(drawn.length > 0 && { faults: drawn }),
+    members,
+    audience,
+    roles: rolesInGroups(settings.nodes, plan.vertices),
+    positions: plan.positions,
+    warnings: [
+      ...plan.warnings,
+      ...terrainWarnings(settings),
+      ...groupWarnings,
+      ...mainsWarnings(world),
+      ...faultWarnings,
+      ...faultLifetimeWarnings(settings, durationUs),
+      ...silentLogWarnings(drawn, { nodes, durationUs }, samplePeriodUs),
+      ...evaluationWarnings(rules, nodes),
+      ...undetectableEventWarnings(rules, { nodes, durationUs, samplePeriodUs }),
+      ...sensor.warnings,
+      ...(settings.duration === undefined ? [] : logEndWarnings(sensor, nodes, durationUs)),
+    ],
+    assumptions: [
+      ...(sensor.assumptions?.(names.length) ?? []),
+      ...copyAssumptions(sensing),
+      ...siteAssumptions(site),
+      ...mainsAssumptions(settings.nodes, plan.vertices),
+      ...groupAssumptions(settings.nodes, plan.vertices),
+      ...machineAssumptions(settings.nodes),
+      ...(plan.assumptions ?? []),
+      ...evaluationAssumptions(audience, nodes, sensorUnit),
+    ],
+    context: {
+      ...buildProtocolContext(settings, world, members, {
+        sensorUnit,
+        texts: sensor.texts,
+        quantities: sensor.quantities,
+      }),
+      samplePeriodUs,
+      ...reportingRequirements(settings, rules, nodes),
+    },
+    encoding: {
+      key: streamKey(seed, "encoder"),
+      earlyRange: sensor.earlyRange,
+      texts: sensor.texts,
+      quantities: sensor.quantities,
+      encoded: text.encoded,
+    },
+    sampled: () => {
+      sampled ??= sampledValues(nodes);
+      return sampled;
+    },
+  };
+}
+
+function buildProtocolContext(
+  settings: Settings,
+  world: WorldSpec,
+  members: Int32Array,
+  { sensorUnit, texts, quantities }: Pick<Scenario, "sensorUnit"> & Pick<Sensor, "texts" | "quantities">,
+): BuiltWorld["context"] {
+  const { nodes, security } = world;
+  const medium = createMedium(world.medium);
+  const memberNames = new Set(nodes.flatMap(({ name }, index) => (members[index] === NOT_A_SUBSCRIBER ? [] : [name])));
+  const relays = nodes.flatMap(({ name, isLeaf }) => (isLeaf === true ? [] : [name]));
+  const sleepingMembers = nodes.filter(
+    (_, index) => members[index] !== NOT_A_SUBSCRIBER && medium.hearsBroadcasts?.(index) === false,
+  ).length;
+  const segmentSizes = computeSegmentSizes(medium, settings.nodes.segmentSize, security);
+  const [streamBytes, datagramBytes] = security === "tls" ? [TLS.recordBytes, DTLS.recordBytes] : [0, 0];
+  return {
+    networkKey: streamKey(settings.seed, "encoder"),
+    epochMs: settings.epochMs,
+    nodes: nodes.length,
+    gateways: settings.nodes.gateways,
+    sharedMedium: medium.isShared,
+    ...radioHints(world.medium),
+    ...(sleepingMembers > 0 && { sleepingMembers }),
+    ...(relays.length < nodes.length && { relays: new Set(relays) }),
+    audience: settings.audience.who,
+    streamCarriage: (bytes: number) => tcpWriteCost(bytes + streamBytes, segmentSizes),
+    datagramFrames: (bytes: number) => countDatagramFrames(bytes + datagramBytes, medium, security),
+    isAudienceMember: (name: string) => memberNames.has(name),
+    usualValue: () => typicalValue(nodes),
+    machines: () => describeMachines(nodes),
+    ...(sensorUnit === undefined ? {} : { sensorUnit }),
+    ...(texts === undefined ? {} : { texts }),
+    ...(quantities === undefined ? {} : { quantities }),
+  };
+}
+
+/** Radio properties exposed to protocols. */
+function radioHints(medium: MediumSpec): RadioProtocolHints | undefined {
+  const told = findRadio(medium.kind)?.toldProtocols?.(medium);
+  const frameBytes = told?.lorawanFrameBytes;
+  return frameBytes === undefined ? told : { ...told, lorawanFrameBytes: () => withSetupErrors(["radio"], frameBytes) };
+}
+
+interface NodeInputs {
+  readonly plan: NetworkPlan;
+  readonly sensor: Sensor;
+  readonly sensing: SensingNodes;
+  readonly durationUs: number;
+  readonly dataSeed: string;
+}
+
+function buildWorldNodes(
+  settings: Settings,
+  { plan, sensor, sensing, durationUs, dataSeed }: NodeInputs,
+): WorldSpec["nodes"] {
+  const { seed, epochMs, battery, radio } = settings;
+  return buildNodes(
+    plan.vertices,
+    sensor,
+    createEquipmentLookup(
+      { ...settings.nodes, seed, epochMs, battery, radio, boots: bootsForEachSample(settings) },
+      sensor.periodUs,
+    ),
+    {
+      seed,
+      dataSeed,
+      bootSpreadUs: settings.nodes.bootSpread,
+      clockDriftPpm: settings.nodes.clockDrift,
+      samplingPhase: settings.nodes.samplingPhase,
+      durationUs,
+      originals: sensing.originals,
+    },
+  );
+}
+
+function bootsForEachSample({ radio }: Settings): boolean {
+  return radio !== undefined && findRadio(radio.kind)?.bootsForSamples?.(radio) === true;
+}
+
+/** Links or radios over a topology, or radios at positions. */
+function planNetwork(settings: Settings, site: SiteNames & SensingNodes, text: FileTexts): NetworkPlan {
+  const { seed, topology, radio, channel } = settings;
+  const { gateways, mains, relays, placement, board, currents, groups, clockDrift: clockTolerancePpm } = settings.nodes;
+  const common = { seed, ...site, gateways, text };
+  const roles = { mains, relays, groups, originals: site.originals };
+  const radioNodes = { ...roles, board, currents, clockTolerancePpm };
+  if (topology !== undefined) {
+    if (radio.kind === "link")
+      return withRolesOverLinks(
+        buildLinkNetwork({ ...common, topology, placement, transmitPowerDbm: radio.txPower }),
+        roles,
+      );
+    return buildRadioTopology({ ...common, topology, placement, loss: { kind: "none" }, radio, ...radioNodes });
+  }
+  if (placement === undefined || channel === undefined || radio.kind === "link") {
+    throw new Error("A scenario without a topology has a placement, a channel and radios: loading it saw to that.");
+  }
+  const { pathLoss, loss } = channel;
+  return buildRadioNetwork({ ...common, placement, pathLoss, loss, radio, ...radioNodes });
+}
+
+/** @throws SetupError if the warm-up leaves nothing to measure */
+function resolveWarmup({ warmup = 0 }: Settings, durationUs: number): Pick<WorldSpec, "warmupUs"> {
+  if (warmup < durationUs) return warmup === 0 ? {} : { warmupUs: warmup };
+  throw new SetupError(
+    ["warmup"],
+    quantityText("time", warmup),
+    `less than the duration, ${quantityText("time", durationUs)}`,
+    "the warm-up is part of the run and nothing would be measured: shorten warmup or lengthen duration",
+  );
+}
+
+function resolveDuration(settings: Settings, sensor: Sensor): number {
+  const { durationUs, periodUs } = sensor;
+  const lastsUs =
+    settings.duration ??
+    (durationUs === undefined ? undefined : durationForSeries(durationUs, periodUs, settings.nodes.bootSpread));
+  if (lastsUs === undefined) {
+    throw new SetupError(["duration"], "nothing", "a time such as 6 h", "this sensor's series has no end of its own");
+  }
+  if (lastsUs / settings.digestWindow > WINDOWS_MAX) {
+    throw new SetupError(
+      ["digestWindow"],
+      `${settings.digestWindow} µs`,
+      `at least ${Math.ceil(lastsUs / WINDOWS_MAX)} µs`,
+    );
+  }
+  return lastsUs;
+}

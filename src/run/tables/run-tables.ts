@@ -1,0 +1,271 @@
+/** Builds a run's result tables, one protocol at a time. */
+import { formatSampleValue } from "../../../models/base/symbolic-samples.ts";
+import { US_PER_S } from "../../../models/base/units.ts";
+import type { World } from "../../../sim/world.ts";
+import type { NodeSpec } from "../../../sim/world-spec.ts";
+import type { Evaluation } from "../estimates/evaluation-result.ts";
+import { NOT_A_SUBSCRIBER, subscriberCount } from "../setup/subscribers.ts";
+import type { BuiltScenario } from "../setup/build.ts";
+import { samplesTaken } from "../metrics/missed-anomalies.ts";
+import type { CoherenceRecord } from "../metrics/phase-coherence.ts";
+import { nodeLifetimeDays } from "../metrics/battery-lifetime.ts";
+import { lifetimeInput, nodeEnergyByState, type WarmupTotals } from "../metrics/node-energy.ts";
+import type { RunRecord } from "../metrics/run-record.ts";
+import { TableBuilder } from "./table-builder.ts";
+import { batteryShareLeft, RunCollector } from "./run-collector.ts";
+import { buildTimeSeriesTables, type ProtocolEvaluation } from "./time-series-tables.ts";
+import type { RunTables, Table } from "./table-schemas.ts";
+
+/** Per protocol; larger networks get fewer, wider intervals. */
+const MAX_BATTERY_SAMPLES = 1_000_000;
+/** Lower bound, even for the largest networks. */
+const INTERVALS_MIN = 20;
+/** Extra points in the outer 0.5 % of the latency curve, where protocols differ most. */
+const TAIL_SHARES = [0.001, 0.999, 0.9999];
+const CURVE_STEPS = 200;
+const LATENCY_SHARES = [...Array.from({ length: CURVE_STEPS + 1 }, (_, i) => i / CURVE_STEPS), ...TAIL_SHARES].sort(
+  (a, b) => a - b,
+);
+
+interface RunObservations {
+  readonly record: RunRecord;
+  readonly seen: RunCollector;
+  readonly judgement: Evaluation | undefined;
+  readonly coherence: CoherenceRecord;
+}
+
+export class Tabulation {
+  private readonly built: BuiltScenario;
+  private readonly slicesPerInterval: number;
+  private readonly intervals: number;
+  private readonly nodes = new TableBuilder("nodes");
+  private readonly timeline = new TableBuilder("timeline");
+  private readonly latencies = new TableBuilder("latencies");
+  private readonly losses = new TableBuilder("losses");
+  private readonly coherence = new TableBuilder("coherence");
+  private readonly phases = new TableBuilder("phases");
+  /** Kept to the end, since the plotted nodes depend on all protocols' misses. */
+  private readonly judged: ProtocolEvaluation[] = [];
+  private links: Table<"links"> | undefined;
+
+  /** @param slices number of slices per protocol run */
+  constructor(built: BuiltScenario, slices: number) {
+    this.built = built;
+    this.intervals = intervalsFor(built.world.nodes.length, slices);
+    this.slicesPerInterval = slices / this.intervals;
+  }
+
+  /** Creates the observer for one protocol's run. */
+  createCollector(): RunCollector {
+    return new RunCollector(this.built.world, this.intervals, this.slicesPerInterval);
+  }
+
+  /**
+   * Adds a finished run.
+   * @param judgement `undefined` without ground truth
+   */
+  add(protocol: string, world: World, { record, seen, judgement, coherence }: RunObservations): void {
+    this.links ??= buildLinksTable(world);
+    if (judgement !== undefined) this.judged.push({ protocol, judgement });
+    this.addNodes(protocol, world, { record, seen, judgement });
+    this.addCoherence(protocol, coherence);
+    this.addTimeline(protocol, seen);
+    this.addLatencies(protocol, record.latencyS.values());
+    for (const [cause, frames] of record.traffic.losses) this.losses.push({ protocol, cause, frames });
+  }
+
+  /** Returns the tables for the protocols added so far. */
+  tables(): RunTables {
+    return {
+      nodes: this.nodes.table(),
+      timeline: this.timeline.table(),
+      latencies: this.latencies.table(),
+      ...buildTimeSeriesTables(this.built.world.nodes, this.judged),
+      links: this.links ?? new TableBuilder("links").table(),
+      losses: this.losses.table(),
+      coherence: this.coherence.table(),
+      phases: this.phases.table(),
+      heard: buildHeardTable(this.built.world.nodes, this.judged),
+    };
+  }
+
+  private addCoherence(protocol: string, { looks, shown }: CoherenceRecord): void {
+    for (const { atUs, orderParameter, inStepShare, aheadUs } of looks) {
+      const atS = atUs / US_PER_S;
+      this.coherence.push({ protocol, atS, orderParameter, inStepShare });
+      shown.forEach((node, i) => {
+        this.phases.push({
+          protocol,
+          node: this.built.world.nodes[node].name,
+          atS,
+          aheadS: aheadUs[i] / US_PER_S,
+        });
+      });
+    }
+  }
+
+  private addNodes(
+    protocol: string,
+    world: World,
+    { record, seen, judgement }: Omit<RunObservations, "coherence">,
+  ): void {
+    const { members, positions } = this.built;
+    const all = subscriberCount(members);
+    const hops = hopsToGateway(world);
+    const { byNode } = seen;
+    world.spec.nodes.forEach(({ name, isGateway }, node) => {
+      const due = byNode.transmissions[node] + record.droppedAtSource[node];
+      const diedUs = world.diedUs[node];
+      this.nodes.push({
+        protocol,
+        node: name,
+        isGateway,
+        xM: positions?.[node].x ?? Number.NaN,
+        yM: positions?.[node].y ?? Number.NaN,
+        hopsToGateway: hops[node],
+        samples: samplesTaken(world, node),
+        transmissions: byNode.transmissions[node],
+        deliveries: byNode.deliveries[node],
+        expectedDeliveries: due * (all - (members[node] === NOT_A_SUBSCRIBER ? 0 : 1)),
+        framesOnAir: byNode.frames[node],
+        bytesOnAir: byNode.bytes[node],
+        airtimeS: byNode.airtimeUs[node] / US_PER_S,
+        ...energyColumns(world, node, record.baseline),
+        lifeDays: lifeColumn(world, node, record.baseline),
+        batteryLeft: batteryShareLeft(world, node),
+        diedS: diedUs === Number.POSITIVE_INFINITY ? Number.NaN : diedUs / US_PER_S,
+        events: judgement?.events[node] ?? Number.NaN,
+        missedEvents: judgement?.missedEvents[node] ?? Number.NaN,
+        falseAlarms: judgement?.falseAlarms[node] ?? Number.NaN,
+      });
+    });
+  }
+
+  private addTimeline(protocol: string, { samples, byInterval }: RunCollector): void {
+    samples.forEach((sample, i) => {
+      this.timeline.push({
+        protocol,
+        startS: (samples[i - 1]?.endUs ?? 0) / US_PER_S,
+        endS: sample.endUs / US_PER_S,
+        transmissions: byInterval.transmissions[i],
+        framesOnAir: byInterval.frames[i],
+        bytesOnAir: byInterval.bytes[i],
+        airtimeS: byInterval.airtimeUs[i] / US_PER_S,
+        deliveries: byInterval.deliveries[i],
+        energyJ: sample.drawnJ - (samples[i - 1]?.drawnJ ?? 0),
+        batteryLeftMean: sample.leftMean,
+        batteryLeftMin: sample.leftMin,
+        aliveNodes: sample.aliveNodes,
+      });
+    });
+  }
+
+  /** Nearest-rank quantiles, as in the metrics; no rows without deliveries. */
+  private addLatencies(protocol: string, latencyS: Float64Array): void {
+    if (latencyS.length === 0) return;
+    const sorted = Float64Array.from(latencyS).sort();
+    for (const share of LATENCY_SHARES) {
+      const rank = Math.max(0, Math.ceil(share * sorted.length) - 1);
+      this.latencies.push({ protocol, share, latencyS: sorted[rank] });
+    }
+  }
+}
+
+/** Returns the largest interval count that divides the slices evenly within the battery sampling budget. */
+export function intervalsFor(nodes: number, slices: number): number {
+  let intervals = slices;
+  for (let merged = 1; merged <= slices / INTERVALS_MIN; merged++) {
+    if (slices % merged !== 0) continue;
+    intervals = slices / merged;
+    if (nodes * intervals <= MAX_BATTERY_SAMPLES) break;
+  }
+  return intervals;
+}
+
+function energyColumns(world: World, node: number, baseline: WarmupTotals) {
+  const isPowered = world.spec.nodes[node].battery !== undefined;
+  const energy = isPowered ? nodeEnergyByState(world, node, baseline) : undefined;
+  return {
+    sleepJ: energy?.sleep ?? Number.NaN,
+    cpuJ: energy?.cpu ?? Number.NaN,
+    transmitJ: energy?.transmit ?? Number.NaN,
+    receiveJ: energy?.receive ?? Number.NaN,
+    idleListeningJ: energy?.idleListening ?? Number.NaN,
+    partsJ: energy?.parts ?? Number.NaN,
+  };
+}
+
+function lifeColumn(world: World, node: number, baseline: WarmupTotals): number {
+  const source = lifetimeInput(world, node, true, baseline);
+  const days = source === undefined ? Number.NaN : nodeLifetimeDays(source);
+  return days === Number.POSITIVE_INFINITY ? Number.NaN : days;
+}
+
+/** Hops along the routing tree: 0 at gateways, NaN where there is no route. */
+function hopsToGateway(world: World): Float64Array {
+  const { nodes } = world.spec;
+  const hops = Float64Array.from(nodes, ({ isGateway }) => (isGateway ? 0 : -1));
+  for (let node = 0; node < nodes.length; node++) {
+    const path: number[] = [];
+    let at: number | undefined = node;
+    for (; at !== undefined && hops[at] === -1; at = world.network.nextHopToGateway(at)) path.push(at);
+    let known = at === undefined ? Number.NaN : hops[at];
+    for (const passed of path.reverse()) hops[passed] = ++known;
+  }
+  return hops;
+}
+
+/** Our choice: more than anybody reads. */
+const MAX_HEARD_ROWS = 10_000;
+
+/**
+ * Lists the events of text or multi-quantity sensors and their detection per protocol, for as many whole nodes as fit. Empty for scalar
+ * readings.
+ */
+function buildHeardTable(nodes: readonly NodeSpec[], judged: readonly ProtocolEvaluation[]): Table<"heard"> {
+  const heard = new TableBuilder("heard");
+  let rows = 0;
+  for (const [node, { name, sensor }] of nodes.entries()) {
+    if (sensor?.subjects === undefined) continue;
+    const { subjects } = sensor;
+    const traces = judged.map(({ judgement }) => judgement.trace([node], MAX_HEARD_ROWS).events);
+    rows += traces.reduce((sum, { length }) => sum + length, 0);
+    if (rows > MAX_HEARD_ROWS) break;
+    judged.forEach(({ protocol }, i) => {
+      for (const { startS, endS, isDetected, delayS } of traces[i]) {
+        const first = sensor.countBefore(Math.round(startS * US_PER_S) + 1) - 1;
+        const about = subjects.nameOf(subjects.at(first));
+        const text = formatSampleValue(sensor, valueAt(sensor, first));
+        heard.push({ protocol, node: name, startS, endS, about, text, heard: isDetected, delayS });
+      }
+    });
+  }
+  return heard.table();
+}
+
+function valueAt(sensor: NonNullable<NodeSpec["sensor"]>, ordinal: number): number {
+  const value = new Float64Array(1);
+  sensor.read(ordinal, ordinal + 1, value, new Uint8Array(1));
+  return value[0];
+}
+
+/** Larger networks list only routing-tree links, since a denser map is unreadable. */
+export const EVERY_LINK_MAX = 50_000;
+
+/** Ordered by sender. */
+function buildLinksTable(world: World): Table<"links"> {
+  const { medium } = world;
+  const { nodes } = world.spec;
+  const table = new TableBuilder("links");
+  const parents = nodes.map((_, node) => world.network.nextHopToGateway(node));
+  const links = nodes.reduce((sum, _, node) => sum + medium.hearerCount(node), 0);
+  const listsAll = links <= EVERY_LINK_MAX;
+  for (let from = 0; from < nodes.length; from++) {
+    medium.eachHearer(from, (to, link) => {
+      const isRoute = parents[from] === to || parents[to] === from;
+      if (!listsAll && !isRoute) return;
+      table.push({ from: nodes[from].name, to: nodes[to].name, isRoute, rssiDbm: medium.receivedDbm(link) });
+    });
+  }
+  return table.table();
+}

@@ -1,0 +1,137 @@
+/**
+ * Turns a finding into a recommendation and claims with confidence intervals. Text is generated from the claims, and `npm run
+ * check:answers` tests them on unseen seeds.
+ */
+
+import { toRatioInterval } from "../../run/statistics/paired-comparison.ts";
+import type { Interval } from "../../run/statistics/confidence-sequence.ts";
+import { anytimeValidInterval, summarizeSample } from "../../run/statistics/confidence-sequence.ts";
+import type { Arm } from "../store/study.ts";
+import { missStatistics } from "./missed-alarms.ts";
+import type { Finding } from "./finding.ts";
+import type { CostMetric } from "./cost-metric.ts";
+import { EQUIVALENCE_MARGIN, halfLifeYears, LIFE_HORIZON_YEARS, lifeYears } from "./cost-metric.ts";
+import { quartiles } from "./quartiles.ts";
+import { isSettled, STUDY_ALPHA } from "./conclusion.ts";
+
+/**
+ * The quantity claimed, as a median over runs:
+ * - `life`: years to the first node death; `halfLife`: until half the batteries are empty
+ * - `missed`: miss rate of alarms, pooled over all runs
+ * - `need`: cost (energy, power, bytes, battery changes) relative to `against`
+ */
+export type ClaimedQuantity = "life" | "halfLife" | "missed" | "need";
+
+/** An estimate with its confidence interval. */
+export interface Claim {
+  /** Arm id. */
+  readonly arm: string;
+  /** Id of the baseline arm, for relative quantities. */
+  readonly against?: string;
+  readonly quantity: ClaimedQuantity;
+  /** The cost metric of a `need`. */
+  readonly kind?: CostMetric;
+  readonly value: number;
+  /** In JSON, `null` is an infinite bound. */
+  readonly range: Interval;
+  /** Probability that the interval misses the true value. */
+  readonly error: number;
+  /** Number of runs. */
+  readonly worlds: number;
+}
+
+/** A recommendation and its supporting claims. */
+export interface Answer {
+  /** Ids of the best arm or of equivalent ones; empty if none can be named. */
+  readonly recommended: readonly string[];
+  /** Whether more seeds are unlikely to change it. */
+  readonly isSettled: boolean;
+  readonly claims: readonly Claim[];
+}
+
+/** Builds the answer for one factor combination. */
+export function buildAnswer(finding: Finding): Answer {
+  const { kind, rivals, third, comparison } = finding;
+  const arms = [...rivals.map(({ arm }) => arm), ...(third === undefined ? [] : [third.arm])];
+  const needs = [
+    ...(comparison === undefined ? [] : [{ arm: arms[0]!, against: arms[1]!, comparison }]),
+    ...(third === undefined ? [] : [{ ...third, against: rivals.find(({ state }) => state === "counts")!.arm }]),
+  ];
+  return {
+    recommended: recommendedArms(finding).map(({ id }) => id),
+    isSettled: isSettled(finding),
+    claims: [
+      ...needs.flatMap(({ arm, against, comparison: { mean, interval, worlds } }): readonly Claim[] => {
+        const range = widenForLogs(toRatioInterval(interval), arm);
+        if (!Number.isFinite(range.high)) return [];
+        const value = Math.exp(mean);
+        return [{ arm: arm.id, against: against.id, quantity: "need", kind, value, range, error: STUDY_ALPHA, worlds }];
+      }),
+      ...arms.flatMap((arm) => armClaims(arm, finding.judging)),
+    ],
+  };
+}
+
+/** Returns the best arm, or several equivalent ones; none while the comparison is open. */
+export function recommendedArms({ outcome, rivals, third }: Finding): readonly Arm[] {
+  if (outcome === "open" || outcome === "undecided" || outcome === "none") return [];
+  const [less, more] = rivals;
+  const best =
+    outcome === "alone"
+      ? [rivals.find(({ state }) => state !== "out")!.arm]
+      : outcome === "equal"
+        ? [less!.arm, more!.arm]
+        : [less!.arm];
+  if (third?.comparison.outcome === "first") return [third.arm];
+  return third?.comparison.outcome === "equal" ? [...best, third.arm] : best;
+}
+
+/** Claims about one arm's lifetime and miss rate. */
+function armClaims(arm: Arm, seedIndices: readonly number[]): readonly Claim[] {
+  const worlds = seedIndices.flatMap((seedIndex) => arm.worlds[seedIndex] ?? []);
+  const lives = (quantity: ClaimedQuantity, of: typeof lifeYears): readonly Claim[] => {
+    const range = lifetimeInterval(arm, seedIndices, of);
+    const value = quartiles(worlds.flatMap((world) => of(world) ?? []))?.median;
+    if (range === undefined || value === undefined) return [];
+    return [{ arm: arm.id, quantity, value, range, error: STUDY_ALPHA, worlds: worlds.length }];
+  };
+  const missed = missStatistics(arm);
+  return [
+    ...lives("life", lifeYears),
+    ...lives("halfLife", halfLifeYears),
+    ...(missed?.interval === undefined
+      ? []
+      : [
+          {
+            arm: arm.id,
+            quantity: "missed" as const,
+            value: missed.share,
+            range: missed.interval,
+            error: STUDY_ALPHA,
+            worlds: arm.worlds.filter((world) => world !== undefined).length,
+          },
+        ]),
+  ];
+}
+
+/**
+ * Confidence interval of the typical lifetime in years, unbounded above if it reaches the planning horizon; `undefined` with too few runs.
+ */
+export function lifetimeInterval(
+  arm: Arm,
+  seedIndices: readonly number[],
+  of: typeof lifeYears = lifeYears,
+): Interval | undefined {
+  const worlds = seedIndices.flatMap((seedIndex) => arm.worlds[seedIndex] ?? []);
+  const years = worlds.flatMap((world) => of(world) ?? []).map((life) => Math.min(life, LIFE_HORIZON_YEARS));
+  const { low, high } = widenForLogs(anytimeValidInterval(summarizeSample(years), STUDY_ALPHA), arm);
+  if (years.length === 0 || !Number.isFinite(high)) return undefined;
+  return { low: Math.max(0, low), high: high >= LIFE_HORIZON_YEARS ? Number.POSITIVE_INFINITY : high };
+}
+
+/** All runs replay the same log but future data will differ, so widen by the margin. */
+function widenForLogs({ low, high }: Interval, { fates }: Arm): Interval {
+  return fates === undefined
+    ? { low, high }
+    : { low: low * (1 - EQUIVALENCE_MARGIN), high: high * (1 + EQUIVALENCE_MARGIN) };
+}

@@ -1,0 +1,43 @@
+/** Groups arms into contestants. Settings of the same contestant are tuned, not compared. */
+import type { Arm } from "../store/study.ts";
+
+/** The two sides of "MQTT or Resonance?". */
+export type ProtocolFamily = "MQTT" | "Resonance";
+
+export type Side = ProtocolFamily | "other";
+
+export function protocolFamily(kind: string): ProtocolFamily | undefined {
+  // A LoRaWAN network server publishes readings by MQTT.
+  if (["mqtt", "mqtt-deadband", "mqtt-sn", "lorawan"].includes(kind)) return "MQTT";
+  return ["resonance", "resonance-por", "resonance-aligned"].includes(kind) ? "Resonance" : undefined;
+}
+
+/** Names the events that a protocol kind is evaluated on. */
+export function eventNoun(kind: string): "alarms" | "questions" {
+  return kind === "asking" ? "questions" : "alarms";
+}
+
+/** Whether a kind runs a language model, and so is evaluated by tokens instead of messages and alarms. */
+export function isInference({ kind }: Pick<Arm, "kind">): boolean {
+  return kind === "inference";
+}
+
+export function sideOf({ kind }: Pick<Arm, "kind">): Side {
+  return protocolFamily(kind) ?? "other";
+}
+
+export interface Contest {
+  /** Whether the contestants are MQTT, Resonance and others, rather than protocols or settings. */
+  readonly isOfSides: boolean;
+  /** Returns an arm's contestant. */
+  readonly of: (arm: Arm) => string;
+  readonly contestants: readonly string[];
+}
+
+/** Chooses the contestants: sides if there are several, else protocols, else settings. */
+export function defineContest(arms: readonly Arm[]): Contest {
+  const realisable = arms.filter(({ readsTruth }) => !readsTruth);
+  const of = [sideOf, ({ protocol }: Arm) => protocol].find((name) => new Set(realisable.map(name)).size > 1);
+  const named = of ?? (({ id }) => id);
+  return { isOfSides: of === sideOf, of: named, contestants: [...new Set(realisable.map(named))] };
+}

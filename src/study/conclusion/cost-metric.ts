@@ -1,0 +1,87 @@
+/** The cost metrics by which protocols are compared, and how they are read from a run's results. */
+import { meanOf } from "../../run/statistics/averages.ts";
+import type { Arm, Measures, Study } from "../store/study.ts";
+import { isInference } from "./contestants.ts";
+import { completedRuns } from "./quartiles.ts";
+
+/**
+ * `firstBattery` and `batteries`: battery changes per year at the shortest-lived and the median node. `energy` if the scenario requests it,
+ * `power` if nodes died during the run, `bytes` on air if links cost no energy, `tokenTime` for language models.
+ */
+export type CostMetric = "energy" | "power" | "bytes" | "firstBattery" | "batteries" | "tokenTime";
+
+/**
+ * Costs within this margin count as equal. All protocols see the same samples and losses, which removes most of the variance; a few per
+ * cent remain from the seed and from boards that deviate from data-sheet currents.
+ */
+export const EQUIVALENCE_MARGIN = 0.05;
+
+export const DAYS_PER_YEAR = 365.25;
+
+/** Longer lifetimes are reported and compared as this value. */
+export const LIFE_HORIZON_YEARS = 10;
+
+/** Chooses the cost metric for a study. */
+export function chooseCostMetric({ arms, verdict }: Pick<Study, "arms" | "verdict">): CostMetric {
+  if (arms.length > 0 && arms.every(isInference)) return "tokenTime";
+  const worlds = arms.flatMap(completedRuns);
+  // Instantaneous transmissions cost no energy, so compare bytes.
+  if (!worlds.some(({ airtimeS, energyJ }) => airtimeS > 0 && energyJ > 0)) return "bytes";
+  if (verdict?.by !== "energy" && worlds.every(({ lifeDays }) => lifeDays !== null)) return "firstBattery";
+  return worlds.some(({ deaths, aliveS }) => deaths > 0 && aliveS > 0) ? "power" : "energy";
+}
+
+/** Returns a run's cost, in J, W, B, batteries per year or seconds per token. */
+export function runCost(measures: Measures, kind: CostMetric): number {
+  switch (kind) {
+    case "bytes":
+      return measures.bytesOnAir;
+    case "firstBattery":
+      return 1 / Math.min(LIFE_HORIZON_YEARS, lifeYears(measures) ?? Number.POSITIVE_INFINITY);
+    case "batteries":
+      return 1 / Math.min(LIFE_HORIZON_YEARS, halfLifeYears(measures) ?? Number.POSITIVE_INFINITY);
+    case "tokenTime":
+      return 1 / (measures.tokensPerS ?? 0);
+    case "power":
+      return powerW(measures, measures.energyJ);
+    case "energy":
+      return measures.energyJ;
+  }
+}
+
+/** Returns an arm's mean cost over its runs. */
+export function meanCost(arm: Arm, kind: CostMetric): number {
+  return meanOf(completedRuns(arm).map((world) => runCost(world, kind)));
+}
+
+/** Returns a run's cost without its busiest tenth; `undefined` except for energy and power, and for older results. */
+export function offPeakCost(measures: Measures, kind: CostMetric): number | undefined {
+  const { energyJ, busiestTenthJ } = measures;
+  if ((kind !== "energy" && kind !== "power") || typeof busiestTenthJ !== "number") return undefined;
+  return runCost({ ...measures, energyJ: energyJ - busiestTenthJ }, kind);
+}
+
+/** Mean power while nodes were alive, so that dead nodes do not count as a saving. */
+export function powerW({ aliveS }: Pick<Measures, "aliveS">, energyJ: number): number {
+  return aliveS > 0 ? energyJ / aliveS : 0;
+}
+
+/** Time to first node death; Infinity if unlimited, `undefined` without batteries. */
+export function lifeYears({ lifeDays }: Pick<Measures, "lifeDays">): number | undefined {
+  return lifeDays === null ? undefined : daysToYears(lifeDays.firstDead);
+}
+
+/** The same under worst-case values of unspecified inputs; `undefined` also for older results. */
+export function worstLifeYears({ lifeAtWorstDays }: Pick<Measures, "lifeAtWorstDays">): number | undefined {
+  return lifeAtWorstDays ? daysToYears(lifeAtWorstDays.firstDead) : undefined;
+}
+
+/** Time until half the batteries are empty. */
+export function halfLifeYears({ lifeDays }: Pick<Measures, "lifeDays">): number | undefined {
+  return lifeDays === null ? undefined : daysToYears(lifeDays.median);
+}
+
+/** In JSON, `null` is an unlimited lifetime. */
+function daysToYears(days: number | null): number {
+  return (days ?? Number.POSITIVE_INFINITY) / DAYS_PER_YEAR;
+}

@@ -1,0 +1,82 @@
+/** Early elimination: finds arms so clearly beaten that more seeds would change neither the conclusion nor a reported figure. */
+import { isClearlyWorse } from "../../run/statistics/paired-comparison.ts";
+import type { Arm, Study } from "../store/study.ts";
+import type { TuningRule } from "./tuning.ts";
+import { type Contest, defineContest } from "./contestants.ts";
+import { logCostRatios } from "./finding.ts";
+import { groupByFactors, toComparableStudy } from "./factor-groups.ts";
+import { type CostMetric, chooseCostMetric, meanCost } from "./cost-metric.ts";
+import {
+  type BestReliability,
+  bestReliability,
+  checkReliabilityTarget,
+  type MayMiss,
+  pooledMissRate,
+  type ReliabilityTotals,
+  sumReliability,
+} from "./reliability-target.ts";
+import { buildSuppressionMap } from "./suppression-map.ts";
+
+const PERFECT: BestReliability = { delivered: 1, missed: 0 };
+const CONTESTANTS_COMPARED = 2;
+
+/**
+ * Returns the ids of arms that need no more seeds.
+ * An arm is beaten if, on each of at least `worlds` seeds, another arm of its contestant, or arms of two other contestants, cost far less
+ * and meet the reliability target even relative to a perfect arm. A remaining arm must miss no more alarms, and removing arms must not
+ * change which others meet the target.
+ * Empty if the study reports figures for every arm: expectations, sensitivity analysis or a suppression map.
+ */
+export function findBeatenArms(study: Study, worlds: number): ReadonlySet<string> {
+  const needsAllArms =
+    study.expect !== undefined || study.flip !== undefined || buildSuppressionMap(study) !== undefined;
+  if (needsAllArms) return new Set();
+  const kind = chooseCostMetric(study);
+  const groups = groupByFactors(toComparableStudy(study).arms.filter(({ readsTruth }) => !readsTruth));
+  return new Set(groups.flatMap((arms) => beatenAmong(arms, { kind, worlds, mayMiss: study.verdict?.mayMiss })));
+}
+
+interface EliminationRule extends TuningRule {
+  readonly worlds: number;
+}
+
+function beatenAmong(arms: readonly Arm[], { kind, worlds, mayMiss }: EliminationRule): readonly string[] {
+  const contest = defineContest(arms);
+  const eligible = arms.filter((arm) => checkReliabilityTarget(sumReliability(arm), PERFECT, mayMiss) === undefined);
+  const best = bestPerContestant(eligible, contest, kind);
+  const isOutclassed = (arm: Arm): boolean => {
+    const own = contest.of(arm);
+    const isBetter = (other: Arm) => isClearlyWorse(logCostRatios(arm, other, [...arm.worlds.keys()], kind), worlds);
+    if (best.some((other) => contest.of(other) === own && isBetter(other))) return true;
+    // MQTT and Resonance are compared however far apart they are.
+    if (contest.isOfSides && own !== "other") return false;
+    const rivals = best.filter((other) => contest.of(other) !== own).slice(0, CONTESTANTS_COMPARED);
+    return rivals.length === CONTESTANTS_COMPARED && rivals.every(isBetter);
+  };
+  const beaten = new Set(arms.filter(isOutclassed));
+  const remaining = arms.filter((arm) => !beaten.has(arm));
+  if (!isEligibilityStable(remaining, mayMiss)) return [];
+  return [...beaten].filter((arm) => remaining.some((other) => missesNoMore(other, arm))).map(({ id }) => id);
+}
+
+/** Whether the same arms would meet the target if a perfect arm were added. */
+function isEligibilityStable(arms: readonly Arm[], mayMiss: MayMiss): boolean {
+  const services = arms.map((arm) => sumReliability(arm));
+  const best = bestReliability(services);
+  const isEligible = (service: ReliabilityTotals, beside: BestReliability) =>
+    checkReliabilityTarget(service, beside, mayMiss) === undefined;
+  return services.every((service) => isEligible(service, best) === isEligible(service, PERFECT));
+}
+
+/** Compared on the seeds of `other`. */
+function missesNoMore(one: Arm, other: Arm): boolean {
+  const positions = [...other.worlds.keys()].filter((position) => other.worlds[position] !== undefined);
+  return pooledMissRate(sumReliability(one, positions)) <= pooledMissRate(sumReliability(other, positions));
+}
+
+/** The cheapest arm of each contestant, cheapest first. */
+function bestPerContestant(arms: readonly Arm[], { of }: Contest, kind: CostMetric): readonly Arm[] {
+  const needs = arms.map((arm) => ({ arm, need: meanCost(arm, kind) }));
+  const sorted = needs.toSorted((a, b) => a.need - b.need).map(({ arm }) => arm);
+  return [...Map.groupBy(sorted, of).values()].map(([first]) => first!);
+}

@@ -1,0 +1,106 @@
+/** Tests a scenario's `expect` assertions statistically over a study's runs. */
+import { evaluateExpectation } from "../../run/expect/check.ts";
+import type { Expectation } from "../../run/expect/parse-expectation.ts";
+import { parseExpectations } from "../../run/expect/parse-expectation.ts";
+import { bisectFirst } from "../../run/statistics/bisect.ts";
+import type { Interval } from "../../run/statistics/confidence-sequence.ts";
+import { type BoundErrors, proportionBounds } from "../../run/statistics/proportion-sequence.ts";
+import type { Arm, Parameters, Study } from "../store/study.ts";
+import { completedRuns, quartiles } from "./quartiles.ts";
+import { STUDY_ALPHA } from "./conclusion.ts";
+
+/** `open`: not yet certain. */
+export type ExpectedOutcome = "met" | "not met" | "open";
+
+/** The outcome of an expectation for one arm. */
+export interface ExpectedOfArm {
+  readonly protocol: string;
+  /** The arm's swept values. */
+  readonly settings: Parameters;
+  readonly outcome: ExpectedOutcome;
+  /** Number of runs in which it holds; unknown counts as not holding. */
+  readonly holds: number;
+  readonly worlds: number;
+  /** Confidence bounds on the fraction of runs in which it holds. */
+  readonly share: Interval;
+  /** Median of the known values, in the expectation's unit. */
+  readonly typical: number | null;
+  /** Set if that is a worst-case value. */
+  readonly isAtWorst?: true;
+  /** Why the value is unknown, for the first such run. */
+  readonly why?: string;
+}
+
+/** The outcome of an expectation over all arms. */
+export interface StudyExpectation {
+  /** As written in the scenario. */
+  readonly text: string;
+  readonly outcome: ExpectedOutcome;
+  /** Required fraction of runs. */
+  readonly wanted: number;
+  readonly limit: number;
+  readonly unit: string;
+  /** Anytime-valid error probability of the outcome. */
+  readonly error: number;
+  readonly protocols: readonly ExpectedOfArm[];
+}
+
+/** Evaluates each expectation. It is met only if met by every arm that it applies to. */
+export function evaluateExpectations({ expect, arms }: Pick<Study, "expect" | "arms">): readonly StudyExpectation[] {
+  return parseExpectations(expect).flatMap((one) => {
+    const own = arms.filter(({ protocol }) => one.about?.includes(protocol) ?? true);
+    if (own.length === 0) return [];
+    // A false "met" needs an error in one particular arm; a false "not met" can come from any, hence the Bonferroni correction.
+    const errors = { low: STUDY_ALPHA, high: STUDY_ALPHA / own.length };
+    const protocols = own.map((arm) => evaluateArm(one, arm, errors));
+    const { text, worlds: wanted, limit, unit } = one;
+    const outcome = combineOutcomes(protocols);
+    return [{ text, outcome, wanted, limit, unit: unit.word, error: STUDY_ALPHA, protocols }];
+  });
+}
+
+/** Whether no expectation is open. */
+export function areExpectationsDecided(expectations: readonly StudyExpectation[]): boolean {
+  return expectations.every(({ outcome }) => outcome !== "open");
+}
+
+const MAX_FORECAST_SEEDS = 10_000;
+
+/** Minimum number of further seeds to settle an expectation, if it holds in all of them; `undefined` if it is settled or needs too many. */
+export function seedsToDecide({ outcome, wanted, error, protocols }: StudyExpectation): number | undefined {
+  if (outcome !== "open") return undefined;
+  const isMet = (more: number) =>
+    protocols.every(({ holds, worlds }) => {
+      const held = { holds: holds + more, worlds: worlds + more };
+      return proportionBounds(held, { low: error, high: error }).low >= wanted;
+    });
+  let enough = 1;
+  while (!isMet(enough)) {
+    enough *= 2;
+    if (enough > MAX_FORECAST_SEEDS) return undefined;
+  }
+  return bisectFirst(Math.floor(enough / 2), enough, isMet);
+}
+
+function combineOutcomes(arms: readonly ExpectedOfArm[]): ExpectedOutcome {
+  if (arms.some(({ outcome }) => outcome === "not met")) return "not met";
+  return arms.every(({ outcome }) => outcome === "met") ? "met" : "open";
+}
+
+function evaluateArm(expected: Expectation, arm: Arm, errors: BoundErrors): ExpectedOfArm {
+  const values = completedRuns(arm).map((world) => evaluateExpectation(expected, world));
+  const held = { holds: values.filter(({ isMet }) => isMet).length, worlds: values.length };
+  const share = proportionBounds(held, errors);
+  const { worlds: wanted } = expected;
+  const why = values.find((one) => one.why !== undefined)?.why;
+  return {
+    protocol: arm.protocol,
+    settings: { ...arm.circumstances, ...arm.choices },
+    outcome: share.low >= wanted ? "met" : share.high < wanted ? "not met" : "open",
+    ...held,
+    share,
+    typical: quartiles(values.flatMap(({ value }) => value ?? []))?.median ?? null,
+    ...(values.some(({ isAtWorst }) => isAtWorst) && { isAtWorst: true as const }),
+    ...(why !== undefined && { why }),
+  };
+}

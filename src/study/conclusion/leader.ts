@@ -1,0 +1,31 @@
+/** The leading arm of a running study, by mean cost ratio and without a significance test. */
+import type { Arm, Study } from "../store/study.ts";
+import { tuneContestants } from "./tuning.ts";
+import { defineContest } from "./contestants.ts";
+import { comparedPair, logCostRatios } from "./finding.ts";
+import { groupByFactors, toComparableStudy } from "./factor-groups.ts";
+import { chooseCostMetric } from "./cost-metric.ts";
+
+/** The cheaper and the costlier arm for one factor combination. */
+export interface Lead {
+  readonly less: Arm;
+  readonly more: Arm;
+  /** Mean of ln(less / more). */
+  readonly mean: number;
+}
+
+/** Returns a lead for each factor combination with a complete seed. */
+export function currentLeads(study: Study): readonly Lead[] {
+  const kind = chooseCostMetric(study);
+  return groupByFactors(toComparableStudy(study).arms).flatMap((arms) => {
+    const contest = defineContest(arms);
+    const [a, b] = comparedPair(
+      tuneContestants(arms, contest, { kind, mayMiss: study.verdict?.mayMiss }).choices.at(-1),
+      contest,
+    );
+    if (a === undefined || b === undefined || a === b) return [];
+    const ratios = logCostRatios(a, b, [...study.seeds.keys()], kind);
+    const mean = ratios.reduce((sum, ratio) => sum + ratio, 0) / ratios.length;
+    return [mean <= 0 ? { less: a, more: b, mean } : { less: b, more: a, mean: -mean }];
+  });
+}

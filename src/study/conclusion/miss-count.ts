@@ -1,0 +1,22 @@
+/** Extracts the number of missed events from a run's metrics. */
+import type { Metrics } from "../../run/result.ts";
+
+/** `missed` out of `of` events. */
+export interface RunMisses {
+  readonly missed: number;
+  readonly of: number;
+  /** Times that each ground-truth event is counted: once per subscriber. */
+  readonly each: number;
+}
+
+export type MissMetrics = Partial<Pick<Metrics, "missedEvents" | "unheardEvents" | "events" | "trueEvents">>;
+
+/**
+ * Counts undetected alarms or, without an alarm rule, labelled events of which no reading arrived. `null` if no events are defined, none
+ * occurred, or the results are too old.
+ */
+export function countRunMisses({ missedEvents, unheardEvents, events, trueEvents }: MissMetrics): RunMisses | null {
+  const missed = missedEvents ?? unheardEvents;
+  if (typeof missed !== "number" || typeof events !== "number" || events === 0) return null;
+  return { missed, of: events, each: typeof trueEvents === "number" && trueEvents > 0 ? events / trueEvents : 1 };
+}

@@ -1,0 +1,82 @@
+/** Statistics of an arm's missed alarms. A logged alarm counts once, however many nodes and runs replay it. */
+import type { Interval } from "../../run/statistics/confidence-sequence.ts";
+import { type HitCount, wilsonInterval } from "../../run/statistics/wilson-interval.ts";
+import type { Arm } from "../store/study.ts";
+import { isInference } from "./contestants.ts";
+import { countRunMisses } from "./miss-count.ts";
+import { completedRuns, medianOverRuns, quartiles, type Spread } from "./quartiles.ts";
+
+/** One alarm of a log, aggregated over nodes and runs. */
+export interface LoggedAlarm {
+  /** Its node in the log; "" if the log has none. */
+  readonly source: string;
+  /** Onset in the log's time, since the Unix epoch. */
+  readonly startMs: number;
+  readonly lastsS: number;
+  /** How often it was simulated, and how often missed. */
+  readonly times: number;
+  readonly missed: number;
+  /** Worst detection delay, and worst time that the sink's estimate stayed in alarm after its end; `undefined` if never detected. */
+  readonly delayS: number | undefined;
+  readonly staleS: number | undefined;
+}
+
+/** Missed alarms over all runs of an arm. */
+export interface MissStatistics {
+  /** Counted per node, subscriber and run. */
+  readonly missed: number;
+  readonly events: number;
+  readonly share: number;
+  /** Quartiles of the miss rate over runs. */
+  readonly spread: Spread;
+  /** Number of distinct alarms. */
+  readonly alarms: number;
+  /** Distinct alarms missed at least once; `undefined` unless they come from a log. */
+  readonly everMissed: number | undefined;
+  /** 95 % confidence interval of the miss rate; `undefined` for a single synthetic run. */
+  readonly interval: Interval | undefined;
+}
+
+/** Computes the statistics; `undefined` without events, and for language models. */
+export function missStatistics(arm: Arm): MissStatistics | undefined {
+  if (isInference(arm)) return undefined;
+  const counts = completedRuns(arm).flatMap((world) => countRunMisses(world) ?? []);
+  const spread = quartiles(counts.map(({ missed, of }) => missed / of));
+  if (spread === undefined) return undefined;
+  const missed = counts.reduce((sum, one) => sum + one.missed, 0);
+  const events = counts.reduce((sum, one) => sum + one.of, 0);
+  const share = missed / events;
+  const logged = aggregateLoggedAlarms(arm);
+  if (logged.length > 0) {
+    const cases = logged.map((one): HitCount => ({ hits: one.missed / one.times, of: 1 }));
+    const everMissed = logged.filter((one) => one.missed > 0).length;
+    return { missed, events, share, spread, alarms: logged.length, everMissed, interval: wilsonInterval(cases) };
+  }
+  const cases = counts.map(({ missed, of, each }): HitCount => ({ hits: missed / each, of: of / each }));
+  const alarms = Math.round(cases.reduce((sum, { of }) => sum + of, 0));
+  const interval = counts.length < 2 ? undefined : wilsonInterval(cases);
+  return { missed, events, share, spread, alarms, everMissed: undefined, interval };
+}
+
+/** Returns a log's distinct alarms in time order; empty for synthetic sensors. */
+export function aggregateLoggedAlarms({ fates = [] }: Pick<Arm, "fates">): readonly LoggedAlarm[] {
+  const all = fates.flatMap((world) => world ?? []);
+  const byAlarm = Map.groupBy(all, ({ source, startMs }) => `${startMs} ${source}`);
+  const worst = (values: readonly (number | null)[]) => {
+    const known = values.filter((value) => value !== null);
+    return known.length === 0 ? undefined : Math.max(...known);
+  };
+  return [...byAlarm.values()]
+    .map((own): LoggedAlarm => {
+      const { source, startMs, lastsS } = own[0]!;
+      const missed = own.filter(({ delayS }) => delayS === null).length;
+      const [delayS, staleS] = [worst(own.map((one) => one.delayS)), worst(own.map((one) => one.staleS))];
+      return { source, startMs, lastsS, times: own.length, missed, delayS, staleS };
+    })
+    .toSorted((a, b) => a.startMs - b.startMs || (a.source < b.source ? -1 : 1));
+}
+
+/** Median over runs of the longest time that the sink's estimate stayed in alarm after one ended, if known. */
+export function typicalStaleS(arm: Arm): number | undefined {
+  return medianOverRuns(arm, ({ staleAlarmS }) => staleAlarmS?.max);
+}

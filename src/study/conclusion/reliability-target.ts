@@ -1,0 +1,137 @@
+/**
+ * The reliability target, which keeps a protocol from winning by not delivering or not detecting. It is the same for all protocols and is
+ * reported with the conclusion.
+ */
+import type { Arm, Measures } from "../store/study.ts";
+import { isInference } from "./contestants.ts";
+import { countRunMisses } from "./miss-count.ts";
+
+/** Minimum PDR relative to the best: what an engineer would still call the same service. */
+export const MIN_RELATIVE_PDR = 0.95;
+/** Allowed miss rate above that of the best protocol. */
+export const MAX_EXTRA_MISS_RATE = 0.02;
+/** This many extra misses are tolerated as noise, unless they are half of all events or more. */
+export const FEW_EVENTS = 2;
+/** Absolute limit, even if all protocols miss as much. Our choice. */
+export const MAX_MISS_RATE = 0.1;
+
+/** Sums over runs. */
+export interface ReliabilityTotals {
+  /** No activity in any run. */
+  readonly isSilent: boolean;
+  readonly deliveries: number;
+  readonly expectedDeliveries: number;
+  readonly missed: number;
+  readonly events: number;
+  /** `events` without the duplicates for several subscribers. */
+  readonly distinct: number;
+}
+
+/** Accumulates totals incrementally, since a study sums its runs many times. */
+export class ReliabilityAccumulator implements ReliabilityTotals {
+  isSilent = true;
+  deliveries = 0;
+  expectedDeliveries = 0;
+  missed = 0;
+  events = 0;
+  distinct = 0;
+
+  readonly #arm: Pick<Arm, "kind">;
+
+  constructor(arm: Pick<Arm, "kind">) {
+    this.#arm = arm;
+  }
+
+  add(measures: Measures): void {
+    this.isSilent &&= isSilentRun(this.#arm, measures);
+    if (isInference(this.#arm)) return;
+    this.deliveries += measures.deliveries;
+    this.expectedDeliveries += measures.expectedDeliveries;
+    const misses = countRunMisses(measures);
+    if (misses === null) return;
+    this.missed += misses.missed;
+    this.events += misses.of;
+    this.distinct += misses.of / misses.each;
+  }
+}
+
+/** Whether an arm sent nothing in a run or, for a language model, generated nothing. */
+export function isSilentRun(arm: Pick<Arm, "kind">, { transmissions, tokensPerS }: Measures): boolean {
+  return isInference(arm) ? !tokensPerS : transmissions === 0;
+}
+
+/** Sums an arm's results over the given seeds, by default all. */
+export function sumReliability(arm: Arm, seedIndices: Iterable<number> = arm.worlds.keys()): ReliabilityTotals {
+  const tally = new ReliabilityAccumulator(arm);
+  for (const seedIndex of seedIndices) if (arm.worlds[seedIndex] !== undefined) tally.add(arm.worlds[seedIndex]);
+  return tally;
+}
+
+/** The best PDR and miss rate over all arms. */
+export interface BestReliability {
+  readonly delivered: number;
+  readonly missed: number;
+}
+
+/** Why an arm fails the target. */
+export type TargetFailure = "silent" | "undelivered" | "missed";
+
+export function pooledPdr({ deliveries, expectedDeliveries }: ReliabilityTotals): number {
+  return expectedDeliveries === 0 ? 0 : deliveries / expectedDeliveries;
+}
+
+/** Returns 0 if there were no events. */
+export function pooledMissRate({ missed, events }: ReliabilityTotals): number {
+  return events === 0 ? 0 : missed / events;
+}
+
+export function bestReliability(allTotals: readonly ReliabilityTotals[]): BestReliability {
+  const known = allTotals.filter(({ events }) => events > 0);
+  return {
+    delivered: Math.max(0, ...allTotals.map(pooledPdr)),
+    missed: known.length === 0 ? 0 : Math.min(...known.map(pooledMissRate)),
+  };
+}
+
+/** Allowed miss rate. `undefined`: slightly more than the best, up to {@link MAX_MISS_RATE}; `as-the-best`: the same without that limit. */
+export type MayMiss = number | "as-the-best" | undefined;
+
+/** Returns why pooled totals fail the target, without a significance test; `undefined` if they meet it. */
+export function checkReliabilityTarget(
+  totals: ReliabilityTotals,
+  best: BestReliability,
+  mayMiss: MayMiss,
+): TargetFailure | undefined {
+  if (totals.isSilent) return "silent";
+  if (pooledPdr(totals) < MIN_RELATIVE_PDR * best.delivered) return "undelivered";
+  const most = absoluteMissLimit(totals, best, mayMiss);
+  if (most !== undefined) return pooledMissRate(totals) > most ? "missed" : undefined;
+  return missesMoreThanBest(totals, best) ? "missed" : undefined;
+}
+
+/**
+ * Returns the absolute limit on the miss rate, if one applies: the scenario's, or {@link MAX_MISS_RATE} if the best misses about as much.
+ */
+export function absoluteMissLimit(
+  totals: ReliabilityTotals,
+  best: BestReliability,
+  mayMiss: MayMiss,
+): number | undefined {
+  if (mayMiss === "as-the-best") return undefined;
+  if (mayMiss !== undefined) return mayMiss;
+  const isFew = totals.missed <= FEW_EVENTS * countsPerEvent(totals) && totals.missed < totals.events / 2;
+  return pooledMissRate(totals) > MAX_MISS_RATE && !isFew && !missesMoreThanBest(totals, best)
+    ? MAX_MISS_RATE
+    : undefined;
+}
+
+function missesMoreThanBest(totals: ReliabilityTotals, best: BestReliability): boolean {
+  const { missed, events } = totals;
+  const more = missed - best.missed * events;
+  const isFew = more <= FEW_EVENTS * countsPerEvent(totals) && more < events / 2;
+  return more > MAX_EXTRA_MISS_RATE * events && !isFew;
+}
+
+function countsPerEvent({ events, distinct }: ReliabilityTotals): number {
+  return distinct === 0 ? 1 : events / distinct;
+}

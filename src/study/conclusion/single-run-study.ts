@@ -1,0 +1,45 @@
+/** Wraps a single run as a study, so that the same rules evaluate both. */
+import type { RunResult } from "../../run/result.ts";
+import type { Arm, Study } from "../store/study.ts";
+import { eventNoun } from "./contestants.ts";
+
+/** Returns a one-seed study whose arm ids are the protocol names. */
+export function runAsStudy(result: RunResult): Study {
+  const { scenario, seed, version, sensorUnit, nodes, durationS, warnings, assumptions } = result;
+  const { hasExampleAlarms, leavesOpen, warmupS, references, radio } = result;
+  const isQuestionAnswering = Object.values(result.protocols).every(({ kind }) => eventNoun(kind) === "questions");
+  return {
+    title: scenario,
+    description: undefined,
+    version,
+    code: "",
+    sensorUnit,
+    nodes,
+    ...(radio !== undefined && { radio }),
+    durationS,
+    ...(warmupS !== undefined && { warmupS }),
+    seeds: [seed],
+    axes: [],
+    arms: Object.entries(result.protocols).map(
+      ([name, { kind, readsTruth, metrics, alarms }]): Arm => ({
+        id: name,
+        protocol: name,
+        kind,
+        readsTruth,
+        choices: {},
+        circumstances: {},
+        worlds: [metrics],
+        ...(alarms !== undefined && { fates: [alarms] }),
+      }),
+    ),
+    // No protocol answers every question correctly, so the target is relative to the best.
+    ...(isQuestionAnswering && { verdict: { by: "energy", mayMiss: "as-the-best" } }),
+    failures: [],
+    warnings,
+    ...(hasExampleAlarms === true && { hasExampleAlarms }),
+    ...(leavesOpen !== undefined && { leavesOpen }),
+    ...(references !== undefined && { references }),
+    assumptions,
+    command: "",
+  };
+}

@@ -1,0 +1,119 @@
+/** Maps the effect of report-by-exception on network lifetime over two swept settings. */
+import type { Arm, Measures, SilencePair, Study, SweptAxis, SweptValue } from "../store/study.ts";
+import { chooseCostMetric, EQUIVALENCE_MARGIN, lifeYears, runCost } from "./cost-metric.ts";
+import {
+  bestReliability,
+  checkReliabilityTarget,
+  type MayMiss,
+  sumReliability,
+  type TargetFailure,
+} from "./reliability-target.ts";
+import { quartiles } from "./quartiles.ts";
+
+/** Lifetime is longer, equal within the margin, or shorter. */
+export type SuppressionEffect = "pays" | "same" | "costs";
+
+export interface SilenceCell {
+  /** Step indices on the two axes. */
+  readonly across: number;
+  readonly up: number;
+  /** Median lifetime ratio of on-change to periodic reporting. Lifetimes are capped at the planning horizon. */
+  readonly factor: number;
+  readonly effect: SuppressionEffect;
+  /** Whether all seeds show this effect. */
+  readonly isAgreed: boolean;
+  readonly worlds: number;
+  /** Median time to first node death. */
+  readonly yearsWithAll: number;
+  readonly yearsWithChanges: number;
+  /** Set if either arm fails the reliability target, so that lifetime alone does not decide. */
+  readonly failing?: { readonly isQuiet: boolean; readonly why: TargetFailure };
+}
+
+export interface SilenceMap {
+  readonly pair: SilencePair;
+  /** The sampling interval if it is swept, otherwise the first axis. */
+  readonly across: SweptAxis;
+  readonly up: SweptAxis;
+  readonly cells: readonly SilenceCell[];
+}
+
+const SAMPLING_PATH = "sensor.every";
+
+/** Builds the map; `undefined` unless exactly two numeric settings are swept and two protocols differ only in suppression. */
+export function buildSuppressionMap(study: Study): SilenceMap | undefined {
+  const [pair] = study.silencePairs ?? [];
+  const swept = study.axes.filter(({ steps }) => steps.length > 1);
+  if (pair === undefined || swept.length !== 2 || !swept.every(isNumeric)) return undefined;
+  if (chooseCostMetric(study) !== "firstBattery") return undefined;
+  const [across, up] = swept.toSorted((a, b) => rankOf(a) - rankOf(b)) as [SweptAxis, SweptAxis];
+  const mayMiss = study.verdict?.mayMiss;
+  const cells = across.steps.flatMap(([x], i) =>
+    up.steps.flatMap(([y], j) => {
+      const at = (protocol: string) =>
+        study.arms.find((arm) => arm.protocol === protocol && axisValue(arm, across) === x && axisValue(arm, up) === y);
+      const [all, changes] = [at(pair.everyReading), at(pair.changes)];
+      return all === undefined || changes === undefined
+        ? []
+        : buildCell({ across: i, up: j }, { all, changes, mayMiss });
+    }),
+  );
+  return cells.length === 0 ? undefined : { pair, across, up, cells };
+}
+
+const rankOf = ({ paths }: SweptAxis): number => (paths[0] === SAMPLING_PATH ? 0 : 1);
+
+function axisValue({ choices, circumstances }: Arm, { paths }: SweptAxis): SweptValue | undefined {
+  return choices[paths[0]!] ?? circumstances[paths[0]!];
+}
+
+/** A single setting with numeric values, with or without a unit. */
+function isNumeric({ paths, steps }: SweptAxis): boolean {
+  return paths.length === 1 && steps.every(([value]) => /^-?[\d.]+(e-?\d+)?( \S+)?$/.test(String(value)));
+}
+
+interface ArmPair {
+  readonly all: Arm;
+  readonly changes: Arm;
+  readonly mayMiss: MayMiss;
+}
+
+/** Empty if no seed has both arms. */
+function buildCell(place: Pick<SilenceCell, "across" | "up">, arms: ArmPair): readonly SilenceCell[] {
+  const { all, changes } = arms;
+  const positions = all.worlds.flatMap((world, i) => (world && changes.worlds[i] ? [i] : []));
+  if (positions.length === 0) return [];
+  const of = (arm: Arm, value: (world: Measures) => number) => positions.map((i) => value(arm.worlds[i]!));
+  const need = (world: Measures) => runCost(world, "firstBattery");
+  const [before, after] = [of(all, need), of(changes, need)];
+  const factors = before.map((one, i) => one / after[i]!);
+  const years = (arm: Arm) => quartiles(of(arm, (world) => lifeYears(world) ?? Number.POSITIVE_INFINITY))!.median;
+  const factor = quartiles(factors)!.median;
+  const failing = findTargetFailure(arms, positions);
+  return [
+    {
+      ...place,
+      factor,
+      effect: classifyEffect(factor),
+      isAgreed: new Set(factors.map(classifyEffect)).size === 1,
+      worlds: positions.length,
+      yearsWithAll: years(all),
+      yearsWithChanges: years(changes),
+      ...(failing && { failing }),
+    },
+  ];
+}
+
+function classifyEffect(factor: number): SuppressionEffect {
+  if (1 / factor < 1 - EQUIVALENCE_MARGIN) return "pays";
+  return factor < 1 - EQUIVALENCE_MARGIN ? "costs" : "same";
+}
+
+/** A failure of the periodic arm takes precedence: suppression is then more than a saving. */
+function findTargetFailure({ all, changes, mayMiss }: ArmPair, positions: readonly number[]): SilenceCell["failing"] {
+  const services = [all, changes].map((arm) => sumReliability(arm, positions));
+  const best = bestReliability(services);
+  const [loud, quiet] = services.map((service) => checkReliabilityTarget(service, best, mayMiss));
+  if (loud !== undefined) return { isQuiet: false, why: loud };
+  return quiet === undefined ? undefined : { isQuiet: true, why: quiet };
+}

@@ -1,0 +1,146 @@
+/** Reads a study from a sweep store. */
+
+import { metricsRead } from "../../run/expect/parse-expectation.ts";
+import { withIdleListeningWarning } from "../../run/metrics/idle-listening-warning.ts";
+import type { AlarmFate } from "../../run/result.ts";
+import { createMeasuresReader, createParameterSplitter, type PlacedArm, parametersByArm } from "./arms.ts";
+import { DamagedResultsError } from "./damaged-results.ts";
+import { createAlarmOutcomeReader } from "./alarm-outcomes.ts";
+import { type PlannedFlip, splitSensitivityArms } from "../variations/read-sensitivity.ts";
+import type { EliminatedArms } from "./completeness.ts";
+import type { SweepStore } from "./sweep-store.ts";
+import type { Arm, Measures, Parameters, Study } from "./study.ts";
+import { isResultIntact } from "./checksums.ts";
+
+/** A study's metadata, without its results. */
+export type StudyHeader = Omit<Study, "arms" | "failures" | "flip"> & {
+  readonly flip?: PlannedFlip;
+  /** Seeds run by each eliminated arm, by arm id. */
+  readonly dropped?: EliminatedArms;
+};
+
+/** Maximum number of failures reported. */
+const FAILURES_MAX = 20;
+
+/**
+ * Reads the results of all planned arms for the header's code and seeds.
+ * @param more extra metrics to read
+ * @throws {DamagedResultsError} on a checksum mismatch
+ */
+export function readStudy(
+  store: SweepStore,
+  { flip, dropped = {}, ...header }: StudyHeader,
+  more: readonly string[] = [],
+): Study {
+  const parameters = parametersByArm(readCellArms(store));
+  // With --flip, settings varied one at a time are reported with their steps, not as part of an arm.
+  const isSwept = new Set(header.axes.flatMap(({ paths }) => paths));
+  const parted = createParameterSplitter(header, (path) => flip === undefined || isSwept.has(path));
+  const { worlds, fates } = readResultsByArm(store, header, more);
+  const rows = store
+    .statement(
+      `SELECT a.id, a.key, a.kind, a.reads_truth truth, min(c.cell * 1000 + c.place) place, c.protocol,
+       a.id IN (SELECT r.arm FROM results r JOIN codes k ON k.id = r.code WHERE k.code = ? AND r.failure IS NOT NULL) failed
+       FROM cell_arms c JOIN arms a ON a.id = c.arm GROUP BY a.id ORDER BY place`,
+    )
+    .all(header.code);
+  const arms = rows.map((row): Arm => {
+    const id = String(row.key);
+    const after = dropped[id];
+    // Discard results that workers finished after the arm was eliminated.
+    const truncate = <A>(all: readonly (A | undefined)[]) =>
+      all.map((one, place) => (place < (after ?? place + 1) ? one : undefined));
+    return {
+      id,
+      protocol: String(row.protocol),
+      kind: String(row.kind),
+      readsTruth: row.truth === 1,
+      ...parted(parameters.get(Number(row.id))),
+      worlds: truncate(worlds.get(Number(row.id)) ?? header.seeds.map(() => undefined)),
+      ...(row.failed === 1 && { hasFailed: true }),
+      ...(after !== undefined && { droppedAfter: after }),
+      ...(fates.has(Number(row.id)) && { fates: truncate(fates.get(Number(row.id))!) }),
+    };
+  });
+  const failures = readFailures(store, header.code);
+  const results = flip === undefined ? { arms } : splitSensitivityArms(store, flip, arms);
+  return withIdleListeningWarning({ ...header, ...results, failures });
+}
+
+/** The arms of every cell, in plan order. */
+function* readCellArms(store: SweepStore): Generator<PlacedArm> {
+  const cells =
+    store.statement(`SELECT c.parameters, m.arm, m.protocol FROM cells c CROSS JOIN cell_arms m ON m.cell = c.id
+    ORDER BY c.id, m.place`);
+  for (const { parameters, arm, protocol } of cells.iterate()) {
+    yield {
+      arm: Number(arm),
+      protocol: String(protocol),
+      parameters: () => JSON.parse(String(parameters)) as Parameters,
+    };
+  }
+}
+
+function readResultsByArm(
+  store: SweepStore,
+  { code, seeds, expect }: Pick<StudyHeader, "code" | "seeds" | "expect">,
+  more: readonly string[],
+) {
+  const measuresOf = createMeasuresReader(store.columnNames(), [...metricsRead(expect), ...more]);
+  const places = new Map(seeds.map((seed, place) => [seed, place]));
+  const worlds = new Map<number, (Measures | undefined)[]>();
+  const fates = new Map<number, (readonly AlarmFate[] | undefined)[]>();
+  const fatesOf = createAlarmOutcomeReader(store);
+  const damaged: number[] = [];
+  const rows = store
+    .statement(
+      `SELECT r.id, r.code, r.seed seed_id, r.arm, s.seed, r.digest, r.metrics, ${store.sum} sum FROM results r JOIN seeds s ON s.id = r.seed JOIN codes k ON k.id = r.code
+       WHERE k.code = ? AND r.failure IS NULL AND r.arm IN (SELECT arm FROM cell_arms)`,
+    )
+    .iterate(code);
+  for (const row of rows as Iterable<unknown> as Iterable<ResultRow>) {
+    const { arm, seed } = row;
+    const place = places.get(seed);
+    if (!isResultIntact(row)) damaged.push(row.id);
+    if (place === undefined) continue;
+    putAt(worlds, arm, place, measuresOf(decodeMetricValues(row.metrics)), seeds.length);
+    const known = fatesOf?.({ code: row.code, seed: row.seed_id, arm });
+    if (known !== undefined) putAt(fates, arm, place, known, seeds.length);
+  }
+  if (damaged.length > 0) throw new DamagedResultsError(store, damaged);
+  return { worlds, fates };
+}
+
+interface ResultRow {
+  readonly id: number;
+  readonly code: number;
+  readonly seed_id: number;
+  readonly arm: number;
+  readonly seed: string;
+  readonly digest: string;
+  readonly metrics: Uint8Array;
+  readonly sum: number | null;
+}
+
+/** Sets an element of an arm's list, creating the list if needed. */
+function putAt<A>(lists: Map<number, (A | undefined)[]>, arm: number, place: number, what: A, length: number): void {
+  const list = lists.get(arm) ?? new Array<undefined>(length).fill(undefined);
+  list[place] = what;
+  lists.set(arm, list);
+}
+
+/** Decodes a stored result's numbers, in column order. */
+export function decodeMetricValues(bytes: Uint8Array): Float64Array {
+  return new Float64Array(bytes.slice().buffer);
+}
+
+function readFailures(store: SweepStore, code: string): readonly string[] {
+  return store
+    .statement(
+      `SELECT a.protocol, s.seed, r.failure FROM results r JOIN seeds s ON s.id = r.seed JOIN codes k ON k.id = r.code
+       JOIN arms a ON a.id = r.arm WHERE k.code = ? AND r.failure IS NOT NULL AND r.arm IN (SELECT arm FROM cell_arms)
+       ORDER BY a.id, s.id LIMIT ${FAILURES_MAX}`,
+    )
+    .all(code)
+    .map(({ protocol, seed, failure }) => `${protocol}, seed ${seed}: ${failure}`);
+}

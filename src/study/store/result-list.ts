@@ -1,0 +1,281 @@
+/**
+ * Lists a sweep's results in plan order: by cell, seed and protocol. They are read in blocks, so memory is bounded and a running sweep can
+ * write in between.
+ */
+import { createHash } from "node:crypto";
+import { METRICS, type MetricName } from "../../run/metrics/catalogue.ts";
+import { METRIC_COLUMNS, type MetricColumn, metricColumn } from "../../run/metrics/metric-columns.ts";
+import { parametersByArm } from "./arms.ts";
+import { DamagedResultsError } from "./damaged-results.ts";
+import { createSurplusTable } from "./completeness.ts";
+import { readPlanIdentity, STUDY_KEY } from "./plan-identity.ts";
+import { decodeMetricValues, type StudyHeader } from "./read-study.ts";
+import { SweepStoreError } from "./store-connection.ts";
+import type { SweepStore } from "./sweep-store.ts";
+import type { Parameters as Settings, SweptValue } from "./study.ts";
+import { checkPlan, isResultIntact, translateCorruptionError } from "./checksums.ts";
+
+/** The result of one protocol for one cell and seed. */
+export interface ListedResult {
+  readonly cell: number;
+  readonly parameters: Settings;
+  readonly seed: string;
+  readonly protocol: string;
+  readonly kind: string;
+  readonly digest: string | null;
+  /** Error message; `null` on success. */
+  readonly failure: string | null;
+  /** One per metric of the list; NaN if undefined. Flags are 1 or 0. */
+  readonly numbers: Float64Array;
+  /** Identifies the run: equal in all rows that repeat it. */
+  readonly simulation: string;
+}
+
+/** A metric column. */
+export type ListedMetric = Pick<MetricColumn, "path" | "unit" | "doc" | "isFlag">;
+
+/** A swept setting's column. */
+export interface ListedParameter {
+  readonly path: string;
+  /** Type of its values; "text" if mixed. */
+  readonly type: "number" | "boolean" | "text";
+}
+
+/** All results of a sweep's plan. */
+export interface ResultList {
+  /** Swept settings, in axis order. */
+  readonly parameters: readonly ListedParameter[];
+  readonly metrics: readonly ListedMetric[];
+  /** Notes on stored results that the list omits. */
+  readonly leftOut: readonly string[];
+  /** After iteration: a message about corrupt results, if any. */
+  readonly damaged: string | undefined;
+  /** After iteration: number of rows that repeat an earlier row's simulation. */
+  readonly repeats: number;
+  results(): Iterable<ListedResult>;
+}
+
+/** SQL condition for the study's seeds. Results that workers finished after the study stopped depend on timing and are excluded. */
+const IS_IN_STUDY = `(NOT EXISTS (SELECT 1 FROM about WHERE name = '${STUDY_KEY}')
+  OR seed IN (SELECT j.value FROM about, json_each(about.value, '$.seeds') j WHERE name = '${STUDY_KEY}'))`;
+
+/** Failure text for a checksum mismatch. */
+const DAMAGED = "The stored result is damaged. Run the same sweep again: it is simulated again.";
+/** Rows per query: a few megabytes. */
+const BLOCK = 1000;
+/** 64 bits: the collision probability among a million simulations is 3e-8. */
+const ID_DIGITS = 16;
+
+/**
+ * Lists the results for a store's current plan and code.
+ * @param isDistinct list each simulation once, under its first cell, with `null` for settings that do not apply
+ * @throws SweepStoreError if there is no plan or the file is corrupt
+ */
+export function listResults(store: SweepStore, isDistinct = false): ResultList {
+  try {
+    return buildResultList(store, isDistinct);
+  } catch (error) {
+    throw translateCorruptionError(error, store.path);
+  }
+}
+
+function buildResultList(store: SweepStore, isDistinct: boolean): ResultList {
+  const planned = readPlanIdentity(store);
+  if (planned === undefined) throw new SweepStoreError(`${store.path} has no plan yet: run \`resonance sweep\` again.`);
+  checkPlan(store);
+  const { seeds = [], dropped = {} } = JSON.parse(store.getMeta(STUDY_KEY) ?? "{}") as Partial<StudyHeader>;
+  createSurplusTable(store, planned.code, seeds, dropped);
+  const places = mapColumns(store.columnNames());
+  const damaged: number[] = [];
+  const tally = { damaged, repeats: 0 };
+  return {
+    parameters: readParameterColumns(store),
+    metrics: places.map(({ metric }) => metric),
+    leftOut: describeOmitted(store, planned.code),
+    get damaged() {
+      return damaged.length === 0 ? undefined : new DamagedResultsError(store, damaged).message;
+    },
+    get repeats() {
+      return tally.repeats;
+    },
+    *results() {
+      damaged.length = 0;
+      tally.repeats = 0;
+      try {
+        yield* results(store, planned.code, places, isDistinct, tally);
+      } catch (error) {
+        throw translateCorruptionError(error, store.path);
+      }
+    },
+  };
+}
+
+function readParameterColumns(store: SweepStore): readonly ListedParameter[] {
+  const first = store.statement("SELECT parameters FROM cells ORDER BY id LIMIT 1").get();
+  if (first === undefined) return [];
+  const types = store.statement(`SELECT path, iif(count(DISTINCT type) = 1, min(type), 'text') type FROM (
+      SELECT j.key path, CASE WHEN j.type IN ('integer', 'real') THEN 'number' WHEN j.type IN ('true', 'false')
+        THEN 'boolean' ELSE 'text' END type FROM cells, json_each(cells.parameters) j) GROUP BY path`);
+  const found = new Map(types.all().map(({ path, type }) => [path, type as ListedParameter["type"]]));
+  return Object.keys(parseParameters(first.parameters)).map((path) => ({ path, type: found.get(path)! }));
+}
+
+interface ColumnMapping {
+  readonly metric: ListedMetric;
+  /** Index among the stored numbers, or -1. */
+  readonly from: number;
+  /** Default for a missing value; named counters store only what occurred. */
+  readonly otherwise: number;
+}
+
+/** All current metrics, stored or not, so that all sweeps have the same columns; then those of older versions. */
+function mapColumns(stored: readonly string[]): readonly ColumnMapping[] {
+  const indices = new Map(stored.map((path, index) => [path, index]));
+  const place = (metric: ListedMetric, otherwise: number): ColumnMapping => {
+    const from = indices.get(metric.path) ?? -1;
+    indices.delete(metric.path);
+    return { metric, from, otherwise };
+  };
+  const known = (Object.keys(METRICS) as MetricName[]).flatMap((name) => {
+    if (METRICS[name].type !== "counts") {
+      return METRIC_COLUMNS.filter(({ metric }) => metric === name).map((one) => place(one, Number.NaN));
+    }
+    const counted = stored.filter((path) => path.startsWith(`${name}.`)).sort();
+    return counted.map((path) => place(metricColumn(path)!, name === "alignmentErrorByHops" ? Number.NaN : 0));
+  });
+  for (const name of Object.keys(METRICS)) indices.delete(name); // a whole group that was null
+  const unknown = [...indices.keys()].sort();
+  return [
+    ...known,
+    ...unknown.map((path) => place({ path, unit: "", doc: "of an earlier version", isFlag: false }, Number.NaN)),
+  ];
+}
+
+function* results(
+  store: SweepStore,
+  code: string,
+  places: readonly ColumnMapping[],
+  isDistinct: boolean,
+  tally: { readonly damaged: number[]; repeats: number },
+): Generator<ListedResult> {
+  const { cells, seeds, armsMax } = createSeedOrder(store);
+  const codeId = store.statement("SELECT id FROM codes WHERE code = ?").get(code)?.id;
+  if (codeId === undefined) return;
+  const seedsStep = Math.max(1, Math.floor(BLOCK / armsMax));
+  const cellsStep = Math.max(1, Math.floor(BLOCK / armsMax / Math.max(1, seeds)));
+  const applicable = isDistinct ? applicableSettings(store) : undefined;
+  const isRepeat = "EXISTS (SELECT 1 FROM cell_arms e WHERE e.arm = m.arm AND (e.cell, e.place) < (m.cell, m.place))";
+  const block = store.statement(`
+    SELECT m.cell, o.seed, m.protocol, a.kind, r.id, r.arm, r.digest, r.failure, r.metrics, ${store.sum} sum,
+      a.key, ${isRepeat} is_repeat
+    FROM cell_arms m CROSS JOIN seed_order o CROSS JOIN results r ON r.code = ? AND r.seed = o.id AND r.arm = m.arm
+      JOIN arms a ON a.id = m.arm
+    WHERE m.cell BETWEEN ? AND ? AND o.place BETWEEN ? AND ? AND r.id NOT IN (SELECT id FROM temp.ahead)
+      ${isDistinct ? `AND NOT ${isRepeat}` : ""}
+    ORDER BY m.cell, o.place, m.place`);
+  const parametersOf = store.statement("SELECT parameters FROM cells WHERE id = ?");
+  let [cell, parameters]: [number, Settings] = [-1, {}];
+  for (let from = 0; from < cells; from += cellsStep) {
+    for (let seed = 0; seed < seeds; seed += seedsStep) {
+      for (const row of block.all(Number(codeId), from, from + cellsStep - 1, seed, seed + seedsStep - 1)) {
+        if (row.cell !== cell) {
+          cell = Number(row.cell);
+          parameters = parseParameters(parametersOf.get(cell)!.parameters);
+        }
+        const { failure, numbers } =
+          row.failure === null ? readRowNumbers(row, places, tally.damaged) : failedNumbers(row.failure, places);
+        tally.repeats += Number(row.is_repeat);
+        yield {
+          cell,
+          parameters: applicable?.(Number(row.arm), parameters) ?? parameters,
+          seed: String(row.seed),
+          protocol: String(row.protocol),
+          kind: String(row.kind),
+          digest: failure === null ? String(row.digest) : null,
+          failure,
+          numbers,
+          simulation: createHash("sha256").update(`${row.key}\n${row.seed}`).digest("hex").slice(0, ID_DIGITS),
+        };
+      }
+    }
+  }
+}
+
+/** Returns a function that nulls the cell settings on which an arm does not depend. */
+function applicableSettings(store: SweepStore): (arm: number, ofCell: Settings) => Settings {
+  const rows = store.statement(`SELECT m.arm, m.protocol, c.parameters FROM cell_arms m JOIN cells c ON c.id = m.cell
+    ORDER BY m.cell, m.place`);
+  const byArm = parametersByArm(
+    rows.all().map(({ arm, protocol, parameters }) => ({
+      arm: Number(arm),
+      protocol: String(protocol),
+      parameters: () => parseParameters(parameters),
+    })),
+  );
+  return (arm, ofCell) => Object.fromEntries(Object.keys(ofCell).map((path) => [path, byArm.get(arm)![path] ?? null]));
+}
+
+/**
+ * Orders seeds by length first, so that hall/2 precedes hall/10.
+ * @returns the numbers of cells and seeds, and the most protocols in one cell
+ */
+function createSeedOrder(store: SweepStore): {
+  readonly cells: number;
+  readonly seeds: number;
+  readonly armsMax: number;
+} {
+  store.statement("DROP TABLE IF EXISTS temp.seed_order").run();
+  store.statement("CREATE TEMP TABLE seed_order (place INTEGER PRIMARY KEY, id INTEGER, seed TEXT)").run();
+  store
+    .statement(`INSERT INTO seed_order SELECT row_number() OVER (ORDER BY length(seed), seed) - 1, id, seed FROM seeds
+      WHERE ${IS_IN_STUDY}`)
+    .run();
+  const counts = store.statement(`SELECT (SELECT count(*) FROM cells) cells, (SELECT count(*) FROM seed_order) seeds,
+    (SELECT max(place) + 1 FROM cell_arms) armsMax`);
+  const { cells, seeds, armsMax } = counts.get()!;
+  return { cells: Number(cells), seeds: Number(seeds), armsMax: Number(armsMax ?? 1) };
+}
+
+function numbersAt(places: readonly ColumnMapping[], metrics: Uint8Array): Float64Array {
+  const stored = decodeMetricValues(metrics);
+  const numbers = new Float64Array(places.length);
+  for (let i = 0; i < numbers.length; i++) {
+    const { from, otherwise } = places[i]!;
+    const value = from < 0 || from >= stored.length ? Number.NaN : stored[from]!;
+    numbers[i] = Number.isNaN(value) ? otherwise : value;
+  }
+  return numbers;
+}
+
+type Numbers = Pick<ListedResult, "failure" | "numbers">;
+
+function readRowNumbers(row: object, places: readonly ColumnMapping[], damaged: number[]): Numbers {
+  const result = row as Parameters<typeof isResultIntact>[0] & { readonly id: number };
+  if (isResultIntact(result)) return { failure: null, numbers: numbersAt(places, result.metrics) };
+  damaged.push(result.id);
+  return failedNumbers(DAMAGED, places);
+}
+
+function failedNumbers(failure: unknown, places: readonly ColumnMapping[]): Numbers {
+  return { failure: String(failure), numbers: new Float64Array(places.length).fill(Number.NaN) };
+}
+
+function describeOmitted(store: SweepStore, code: string): readonly string[] {
+  const count = (condition: string): number =>
+    Number(
+      store.statement(`SELECT count(*) n FROM results r JOIN codes k ON k.id = r.code WHERE ${condition}`).get(code)!.n,
+    );
+  const older = count("k.code <> ?");
+  const unplanned = count("k.code = ? AND r.arm NOT IN (SELECT arm FROM cell_arms)");
+  const further = count(`k.code = ? AND r.arm IN (SELECT arm FROM cell_arms)
+    AND (r.seed IN (SELECT id FROM seeds WHERE NOT ${IS_IN_STUDY}) OR r.id IN (SELECT id FROM temp.ahead))`);
+  return [
+    ...(older === 0 ? [] : [`Left out: ${older} results of other simulation code, which may differ.`]),
+    ...(unplanned === 0 ? [] : [`Left out: ${unplanned} results of settings that are no longer part of the sweep.`]),
+    ...(further === 0 ? [] : [`Left out: ${further} results that the reported result does not include.`]),
+  ];
+}
+
+function parseParameters(text: unknown): Settings {
+  return JSON.parse(String(text)) as { [path: string]: SweptValue };
+}

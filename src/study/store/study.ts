@@ -1,0 +1,183 @@
+/**
+ * A study: the results of a sweep as plain data, for conclusions and reports.
+ * A seed gives all arms the same sensor data, losses and fading (common random numbers), so comparisons are paired.
+ */
+import type { UnspecifiedInput } from "../../scenario/unspecified.ts";
+import type { Parameters, SweptAxis, SweptValue } from "../../scenario/sweep/axis.ts";
+import type { AlarmFate, Metrics, Reference } from "../../run/result.ts";
+
+export type { UnspecifiedInput } from "../../scenario/unspecified.ts";
+export type { Parameters, SweptAxis, SweptValue } from "../../scenario/sweep/axis.ts";
+
+/** Metrics present in every study, with all their components. */
+const CORE_METRICS = [
+  "transmissions",
+  "forwards",
+  "bytesOnAir",
+  "bytesByLayer",
+  "airtimeS",
+  "channelLoad",
+  "deliveries",
+  "expectedDeliveries",
+  "deliveryRatio",
+  "latencyS",
+  "energyJ",
+  "energyWithoutIdleListeningJ",
+  "busiestTenthJ",
+  "lifeDays",
+  "deaths",
+  "aliveS",
+  "events",
+  "trueEvents",
+  "missedEvents",
+  "falseAlarms",
+  "anomalousWindows",
+  "missedAnomalousWindows",
+  "detectionDelayS",
+  "nrmse",
+] as const;
+
+/** Metrics that older stored results lack. */
+const OPTIONAL_METRICS = [
+  "unheardEvents",
+  "staleAlarmS",
+  "lifeAtWorstDays",
+  "recoveryS",
+  "unheardAfterFaults",
+  "tokensPerS",
+  "firstTokenS",
+  "answerS",
+  "tokenJ",
+  "answerTokenJ",
+  "startupS",
+  "startupBytes",
+  "startupEnergyJ",
+  "encodingWakeUpS",
+  "encodingComputeS",
+  "encodingQueueingS",
+  "networkLatencyS",
+  "acceleratorShare",
+  "alignedShare",
+  "lockedShare",
+] as const;
+
+export const MEASURES: readonly string[] = [...CORE_METRICS, ...OPTIONAL_METRICS];
+
+/** The metrics kept for one protocol and seed. */
+export type Measures = Pick<Metrics, (typeof CORE_METRICS)[number]> &
+  Partial<Pick<Metrics, (typeof OPTIONAL_METRICS)[number]>>;
+
+/** The unit of comparison: one protocol with fixed tuned parameters and factors. */
+export interface Arm {
+  /** Unique in the study, and stable when it is resumed. */
+  readonly id: string;
+  /** Name and kind in the scenario. */
+  readonly protocol: string;
+  readonly kind: string;
+  readonly readsTruth: boolean;
+  /** Tuned parameters; only those that the protocol reads. */
+  readonly choices: Parameters;
+  /** Factors: swept World settings. Arms are comparable if these are equal. */
+  readonly circumstances: Parameters;
+  /** Results by seed index; `undefined` if not run or failed. */
+  readonly worlds: readonly (Measures | undefined)[];
+  /** Present if any of its runs failed. */
+  readonly hasFailed?: true;
+  /** Number of seeds after which it was eliminated, if it was. */
+  readonly droppedAfter?: number;
+  /** Outcomes of the log's alarms by seed index, if recorded. */
+  readonly fates?: readonly (readonly AlarmFate[] | undefined)[];
+}
+
+/** The scenario's comparison criteria (`verdict`). */
+export interface VerdictSettings {
+  readonly by: "energy" | "battery-life";
+  /**
+   * Share of alarms that a protocol may miss. Default: slightly more than the best protocol, at most 10 %; `as-the-best`: the same without
+   * the cap.
+   */
+  readonly mayMiss?: number | "as-the-best" | undefined;
+}
+
+/** One value of a one-at-a-time variation. */
+export interface FlipStep {
+  /** `null` if the scenario's protocols have different values. */
+  readonly value: SweptValue;
+  /** Ids of the arms that ran with it, from the study or the variations. */
+  readonly arms: readonly string[];
+}
+
+/** A setting varied one at a time. */
+export interface FlipRange {
+  /** "listening interval". */
+  readonly name: string;
+  /** Rationale for the values. */
+  readonly source: string;
+  /** Whether the steps ascend. */
+  readonly isOrdered: boolean;
+  readonly steps: readonly FlipStep[];
+  /** Index of the scenario's own value. */
+  readonly own: number;
+}
+
+/** Sensitivity analysis: variations that test whether the conclusion changes. */
+export interface Flip {
+  readonly ranges: readonly FlipRange[];
+  /** Arms that exist only in the variations. */
+  readonly arms: readonly Arm[];
+}
+
+/** Names of two protocols that differ only in their reporting policy. */
+export interface SilencePair {
+  readonly everyReading: string;
+  readonly changes: string;
+}
+
+/** All results of a sweep. */
+export interface Study {
+  readonly title: string;
+  readonly description: string | undefined;
+  /** Simulator version. */
+  readonly version: string;
+  /** Hash of the simulation code; a study never mixes results of different code. */
+  readonly code: string;
+  readonly sensorUnit: string | null;
+  readonly nodes: number;
+  /** Radio kind; absent in older folders. */
+  readonly radio?: string;
+  readonly durationS: number;
+  /** Warm-up of the first World, if any. */
+  readonly warmupS?: number;
+  /** In run order. */
+  readonly seeds: readonly string[];
+  readonly axes: readonly SweptAxis[];
+  readonly arms: readonly Arm[];
+  /** Sensitivity analysis, if requested. */
+  readonly flip?: Flip;
+  /** Description of the missing results, if any. */
+  readonly missing?: string;
+  /** One message per failed run. */
+  readonly failures: readonly string[];
+  /** Warnings from the first World. */
+  readonly warnings: readonly string[];
+  /** Unspecified parameters that affect lifetime; absent in older studies. */
+  readonly leavesOpen?: readonly UnspecifiedInput[];
+  /** Present if the alarm limits are unedited examples. */
+  readonly hasExampleAlarms?: boolean;
+  readonly assumptions: readonly string[];
+  /** Protocols that differ only in suppression; absent if there are none, and in older results. */
+  readonly silencePairs?: readonly SilencePair[];
+  readonly verdict?: VerdictSettings;
+  /** External values to show beside the results. */
+  readonly references?: readonly Reference[];
+  /** Present if sequential stopping was used (`--until certain`); absent in older folders. */
+  readonly isUntilCertain?: true;
+  /** The scenario's expectations, if any. */
+  readonly expect?: readonly string[];
+  /** UTC offsets of the log's clock and their start times (`null`: always), if known. */
+  readonly clock?: readonly { readonly fromMs: number | null; readonly offsetMs: number }[];
+  /** Overrides for all runs, each "path=value"; absent if there are none, and in older results. */
+  readonly set?: readonly string[];
+  /** The command that repeats the study. */
+  readonly command: string;
+}

@@ -1,0 +1,305 @@
+/** SQLite store for a sweep's plan and results. */
+import { existsSync } from "node:fs";
+import type { DatabaseSync, StatementSync } from "node:sqlite";
+import type { AlarmFate } from "../../run/result.ts";
+import type { ArmSettings, KeyedSettings, WorldSettings } from "./cache-keys.ts";
+import { storeAlarmOutcomes } from "./alarm-outcomes.ts";
+import { visitNumbers } from "./flat-metrics.ts";
+import type { MissingJob } from "./missing-jobs.ts";
+import { missingJobs } from "./missing-jobs.ts";
+import type { PlanIdentity } from "./plan-identity.ts";
+import { formatPlanIdentity, PLAN_KEY } from "./plan-identity.ts";
+import type { StoreConnection } from "./store-connection.ts";
+import { SweepStoreError } from "./store-connection.ts";
+import { openDatabase, SCHEMA, STORE_FORMAT, SUM_COLUMN, SUM_TRIGGERS } from "./store-file.ts";
+import type { Parameters } from "./study.ts";
+import { checkColumns, resultChecksum, writeColumnsChecksum, writePlanChecksum } from "./checksums.ts";
+import { saveWorldInfo } from "./world-facts.ts";
+
+/** `begin` creates the file if needed; `read` requires it and never writes. */
+type StoreAccess = "begin" | "read";
+
+/**
+ * Opens a sweep's database.
+ * @throws SweepStoreError if the file is missing, not a store, or of a newer format
+ */
+async function openSweepDatabase(path: string, access: StoreAccess): Promise<DatabaseSync> {
+  if (access === "read" && !existsSync(path))
+    throw new SweepStoreError(`There is no ${path}: name a folder that \`resonance sweep\` has written.`);
+  const db = openDatabase(path);
+  try {
+    db.exec("PRAGMA busy_timeout = 10000; PRAGMA synchronous = NORMAL;");
+    const { user_version: format } = db.prepare("PRAGMA user_version").get() as { user_version: number };
+    const isEmpty = db.prepare("SELECT 1 FROM sqlite_master LIMIT 1").get() === undefined;
+    if (isEmpty && access === "read")
+      throw new SweepStoreError(`${path} holds no results yet: run \`resonance sweep\` again.`);
+    if (!isEmpty && (format < 1 || format > STORE_FORMAT))
+      throw new SweepStoreError(`${path} holds format ${format}; this version reads format ${STORE_FORMAT}.`);
+    if (access === "begin") {
+      db.exec(`PRAGMA journal_mode = DELETE; BEGIN IMMEDIATE; ${SCHEMA}`);
+      if (!hasChecksums(db)) db.exec(SUM_COLUMN);
+      db.exec(`${SUM_TRIGGERS} PRAGMA user_version = ${STORE_FORMAT}; COMMIT;`);
+    }
+  } catch (error) {
+    db.close();
+    if (error instanceof SweepStoreError) throw error;
+    throw new SweepStoreError(`${path} cannot be used for results: ${(error as Error).message}.`);
+  }
+  return db;
+}
+
+/** Whether the results table has a checksum column; older versions wrote none. */
+function hasChecksums(db: DatabaseSync): boolean {
+  return db.prepare("SELECT 1 FROM pragma_table_info('results') WHERE name = 'sum'").get() !== undefined;
+}
+
+/** One parameter combination with its cache keys. */
+export interface PlannedCell extends KeyedSettings {
+  readonly index: number;
+  readonly parameters: Parameters;
+}
+
+/** Result or failure of one simulation. */
+export type SimulationOutcome =
+  | {
+      readonly arm: number;
+      readonly seed: string;
+      readonly tookS: number;
+      readonly digest: string;
+      readonly metrics: object;
+      readonly notes: readonly string[];
+      readonly readsTruth: boolean;
+      /** Outcome of each logged alarm, if there is a log. */
+      readonly alarms?: readonly AlarmFate[];
+    }
+  | { readonly arm: number; readonly seed: string; readonly tookS: number; readonly failure: string };
+
+export interface PlanProgress {
+  readonly cells: number;
+  readonly arms: number;
+  /** Successful simulations among the requested seeds. */
+  readonly done: number;
+  readonly failed: number;
+  /** Successful simulations per seed. */
+  readonly doneBySeed: readonly number[];
+}
+
+export type { MissingJob } from "./missing-jobs.ts";
+export { SweepStoreError } from "./store-connection.ts";
+
+export class SweepStore implements StoreConnection {
+  readonly path: string;
+  /** SQL expression for the checksum of result `r`; older files opened read-only have none. */
+  readonly sum: "r.sum" | "NULL";
+  private readonly db: DatabaseSync;
+  private readonly columns = new Map<string, number>();
+  private readonly ids = new Map<string, number>();
+  private readonly statements = new Map<string, StatementSync>();
+  private isInTransaction = false;
+
+  private constructor(path: string, db: DatabaseSync) {
+    this.path = path;
+    this.db = db;
+    this.sum = hasChecksums(db) ? "r.sum" : "NULL";
+  }
+
+  /**
+   * Opens a store; `begin` creates or resumes one.
+   * @throws SweepStoreError
+   */
+  static async open(path: string, access: StoreAccess = "begin"): Promise<SweepStore> {
+    return new SweepStore(path, await openSweepDatabase(path, access));
+  }
+
+  close(): void {
+    this.db.close();
+  }
+
+  /** Reads a metadata value. */
+  getMeta(name: string): string | undefined {
+    const row = this.statement("SELECT value FROM about WHERE name = ?").get(name);
+    return row === undefined ? undefined : String(row.value);
+  }
+
+  note(name: string, value: string): void {
+    this.statement("INSERT INTO about VALUES (?, ?) ON CONFLICT DO UPDATE SET value = excluded.value").run(name, value);
+  }
+
+  /**
+   * Replaces the plan atomically and keeps the results.
+   * @param planned identity of the plan, stored with it
+   */
+  plan(cells: Iterable<PlannedCell>, planned: PlanIdentity): void {
+    this.transaction(() => {
+      this.note(PLAN_KEY, formatPlanIdentity(planned));
+      this.db.exec("DELETE FROM cell_arms; DELETE FROM cells;");
+      const cellIn = this.statement("INSERT INTO cells VALUES (?, ?)");
+      const armIn = this.statement("INSERT INTO cell_arms VALUES (?, ?, ?, ?)");
+      for (const { index, parameters, world, arms } of cells) {
+        cellIn.run(index, JSON.stringify(parameters));
+        const worldId = this.ensureWorld(world);
+        for (const [place, arm] of arms.entries()) armIn.run(index, place, arm.protocol, this.ensureArm(arm, worldId));
+      }
+      writePlanChecksum(this);
+    });
+  }
+
+  /** Simulations that have no result yet: {@link missingJobs}. */
+  missing(code: string, seeds: readonly string[], armsMax: number, ownCells?: number): Generator<MissingJob> {
+    return missingJobs(this, { code, seeds, armsMax, ownCells });
+  }
+
+  /**
+   * Atomically saves the outcomes of simulations in one World.
+   * @param facts descriptive data about the World
+   * @returns how many were new; another process may have saved some first
+   */
+  saveResults(code: string, version: string, finished: readonly SimulationOutcome[], facts?: object): number {
+    let added = 0;
+    this.transaction(() => {
+      const codeId = this.ensureRow("codes", code, () => [version]);
+      this.statement("UPDATE codes SET version = ? WHERE id = ?").run(version, codeId);
+      const put = this.statement(`${PUT_RESULT} WHERE results.failure IS NOT NULL`);
+      const describe = this.statement("UPDATE arms SET notes = ?, reads_truth = ? WHERE id = ? AND notes IS NULL");
+      for (const one of finished) {
+        const seedId = this.ensureRow("seeds", one.seed);
+        if ("failure" in one) {
+          added += Number(put.run(codeId, seedId, one.arm, null, one.failure, one.tookS, null, null).changes);
+        } else {
+          const metrics = this.encodeMetrics(one.metrics);
+          const sum = resultChecksum(one, metrics);
+          const { changes } = put.run(codeId, seedId, one.arm, one.digest, null, one.tookS, metrics, sum);
+          added += Number(changes);
+          if (one.alarms !== undefined && changes > 0) {
+            storeAlarmOutcomes(this, { code: codeId, seed: seedId, arm: one.arm }, one.alarms);
+          }
+          describe.run(JSON.stringify(one.notes), one.readsTruth ? 1 : 0, one.arm);
+        }
+      }
+      const [first] = finished;
+      if (facts !== undefined && first !== undefined) saveWorldInfo(this, JSON.stringify(facts), first);
+    });
+    return added;
+  }
+
+  /** Changes whenever another process writes. */
+  get dataVersion(): number {
+    return Number(this.statement("PRAGMA data_version").get()!.data_version);
+  }
+
+  /** Counts the plan's finished simulations, by seed. */
+  counts(code: string, seeds: readonly string[]): PlanProgress {
+    const cells = Number(this.statement("SELECT count(*) n FROM cells").get()!.n);
+    const arms = Number(this.statement("SELECT count(DISTINCT arm) n FROM cell_arms").get()!.n);
+    // Look up by text without creating ids, since the file may be read-only.
+    const count = this.statement(`SELECT count(*) n, count(failure) failed FROM results
+      WHERE code = (SELECT id FROM codes WHERE code = ?) AND seed = (SELECT id FROM seeds WHERE seed = ?)
+        AND arm IN (SELECT arm FROM cell_arms)`);
+    const bySeed = seeds.map((seed) => count.get(code, seed)!);
+    const failed = bySeed.reduce((sum, row) => sum + Number(row.failed), 0);
+    const doneBySeed = bySeed.map((row) => Number(row.n) - Number(row.failed));
+    const done = doneBySeed.reduce((sum, n) => sum + n, 0);
+    return { cells, arms, done, failed, doneBySeed };
+  }
+
+  /** Metric paths, in column order. */
+  columnNames(): readonly string[] {
+    this.readColumns();
+    return [...this.columns.keys()];
+  }
+
+  statement(sql: string): StatementSync {
+    let statement = this.statements.get(sql);
+    if (statement === undefined) {
+      statement = this.db.prepare(sql);
+      this.statements.set(sql, statement);
+    }
+    return statement;
+  }
+
+  transaction(act: () => void): void {
+    if (this.isInTransaction) {
+      act();
+      return;
+    }
+    this.db.exec("BEGIN IMMEDIATE");
+    this.isInTransaction = true;
+    try {
+      act();
+      this.db.exec("COMMIT");
+    } catch (error) {
+      if (this.db.isTransaction) this.db.exec("ROLLBACK"); // a full disk has already ended it
+      this.ids.clear();
+      this.columns.clear();
+      throw error;
+    } finally {
+      this.isInTransaction = false;
+    }
+  }
+
+  /** Returns a World's row id, inserting it if needed. */
+  ensureWorld({ key, settings }: WorldSettings): number {
+    return this.ensureRow("worlds", key, () => [JSON.stringify(settings), null, null, null]);
+  }
+
+  /** Returns an arm's row id, inserting it if needed. */
+  ensureArm({ key, protocol, kind, entry }: ArmSettings, world: number): number {
+    return this.ensureRow("arms", key, () => [world, protocol, kind, JSON.stringify(entry), null, null]);
+  }
+
+  /** Returns the row id for a key, inserting a row if needed. */
+  ensureRow(table: keyof typeof KEYS, key: string, rest: () => readonly (string | number | null)[] = () => []): number {
+    const known = this.ids.get(`${table} ${key}`);
+    if (known !== undefined) return known;
+    const column = KEYS[table];
+    const row = this.statement(`SELECT id FROM ${table} WHERE ${column} = ?`).get(key);
+    let id = Number(row?.id);
+    if (row === undefined) {
+      const values = [key, ...rest()];
+      const places = values.map(() => "?").join(", ");
+      id = Number(this.statement(`INSERT INTO ${table} VALUES (NULL, ${places})`).run(...values).lastInsertRowid);
+    }
+    if (this.ids.size > ID_CACHE_MAX) this.ids.clear();
+    this.ids.set(`${table} ${key}`, id);
+    return id;
+  }
+
+  /** Reloaded each time, since other processes may add columns. */
+  private readColumns(): void {
+    this.columns.clear();
+    for (const { id, name } of this.statement("SELECT id, name FROM columns ORDER BY id").all()) {
+      this.columns.set(String(name), Number(id));
+    }
+    checkColumns(this, [...this.columns.keys()]);
+  }
+
+  /** Encodes metrics as float64 values in column order. */
+  private encodeMetrics(metrics: object): Uint8Array {
+    const values: number[] = [];
+    visitNumbers(metrics, (path, value) => {
+      values[this.ensureColumn(path) - 1] = value;
+    });
+    return new Uint8Array(Float64Array.from(values, (value) => value ?? Number.NaN).buffer);
+  }
+
+  /** Returns a column's id (from 1), inserting it if needed. */
+  ensureColumn(name: string): number {
+    if (!this.columns.has(name)) this.readColumns();
+    const known = this.columns.get(name);
+    if (known !== undefined) return known;
+    const id = Number(this.statement("INSERT INTO columns VALUES (NULL, ?)").run(name).lastInsertRowid);
+    this.columns.set(name, id);
+    writeColumnsChecksum(this, [...this.columns.keys()]);
+    return id;
+  }
+}
+
+/** Inserts or updates a result. */
+export const PUT_RESULT = `INSERT INTO results (code, seed, arm, digest, failure, took_s, metrics, sum)
+  VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET digest = excluded.digest, failure = excluded.failure,
+  took_s = excluded.took_s, metrics = excluded.metrics, sum = excluded.sum`;
+
+/** Key column of each table. */
+const KEYS = { worlds: "key", arms: "key", seeds: "seed", codes: "code" };
+/** Bounds memory for large plans. */
+const ID_CACHE_MAX = 10_000;

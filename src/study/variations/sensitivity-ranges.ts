@@ -1,0 +1,201 @@
+/** One-at-a-time sensitivity analysis: which settings of a scenario are varied, and over which values. */
+
+import { scenarioDescription } from "../../scenario/description.ts";
+import type { Scenario } from "../../scenario/resolved.ts";
+import type { Parameters, SweptValue } from "../../scenario/sweep/axis.ts";
+import { toComparisonKeys } from "../../scenario/sweep/comparison-keys.ts";
+import { toSweptValue } from "../../scenario/sweep/format-value.ts";
+import type { FoundSetting } from "../../run/setup/find-setting.ts";
+import { findSetting } from "../../run/setup/find-setting.ts";
+
+// Plausible ranges of the settings that `resonance sweep --flip` varies.
+
+/** Paths of World settings, or the name of a per-protocol setting. */
+type SettingLocation = { readonly paths: readonly string[] } | { readonly ofProtocols: string };
+
+type PlausibleRange = SettingLocation & {
+  /** Display name: "listening interval". */
+  readonly name: string;
+  /** Ascending values; `options`: all choices; `widths`: scale factors for an interval. */
+  readonly values: readonly SweptValue[] | "options" | { readonly widths: readonly number[] };
+  /** Rationale for the values. */
+  readonly source: string;
+};
+
+export const PLAUSIBLE_RANGES: readonly PlausibleRange[] = [
+  {
+    name: "listening interval",
+    paths: ["radio.listening.interval"],
+    values: ["125 ms", "500 ms", "1 s", "2 s", "4 s"],
+    source:
+      "from Contiki's 8 checks a second (A. Dunkels, SICS T2011:13) to one in 4 s, an own choice: alarms then take seconds for each hop",
+  },
+  {
+    name: "poll interval",
+    paths: ["radio.listening.pollInterval", "radio.leaves.pollInterval"],
+    values: ["1 s", "2.5 s", "5 s", "7.5 s"],
+    source:
+      "own choice, below the 7.68 s after which a parent gives a frame up (IEEE 802.15.4, macTransactionPersistenceTime)",
+  },
+  {
+    name: "CSL period",
+    paths: ["radio.listening.period", "radio.leaves.period"],
+    values: ["250 ms", "500 ms", "1 s", "2 s", "4 s"],
+    source:
+      "own choice, around the 1 s of Nordic's measurements (nRF Connect SDK, OpenThread power consumption): from a quarter to four times",
+  },
+  {
+    name: "keep-alive",
+    ofProtocols: "keepAlive",
+    values: ["1 min", "10 min", "1 h", "18 h"],
+    source: "from the usual 60 s of MQTT libraries to the longest that MQTT 3.1.1 allows (3.1.2.10: 18 h 12 min)",
+  },
+  {
+    name: "longest silence",
+    paths: ["reporting.silence"],
+    values: ["10 min", "1 h", "6 h", "1 d"],
+    source:
+      "from what Home Assistant asks of battery-powered devices of Matter (python-matter-server) to a day, an own choice; Zigbee2MQTT has 1 h",
+  },
+  {
+    name: "encoder range",
+    paths: ["encoder.range"],
+    values: { widths: [0.5, 1, 2, 4] },
+    source: "own choice: half to four times as wide, since few people know beforehand what their sensors will read",
+  },
+  {
+    name: "frame loss",
+    paths: ["channel.loss", "topology.link.loss"],
+    values: ["0 %", "10 %", "20 %", "30 %"],
+    source: "own choice: from an undisturbed channel to one that loses almost every third frame",
+  },
+  {
+    name: "payload",
+    ofProtocols: "payload",
+    values: "options",
+    source: "all forms that there are",
+  },
+  {
+    name: "board",
+    paths: ["nodes.board"],
+    values: "options",
+    source: "all boards that there are",
+  },
+];
+
+/** One value of a varied setting. */
+export interface SensitivityStep {
+  /** `null` if the scenario's protocols have different values. */
+  readonly value: SweptValue;
+  /** By path; per-protocol settings change together. */
+  readonly parameters: Parameters;
+}
+
+/** A setting that is varied while all others keep the scenario's values. */
+export interface SensitivityRange {
+  readonly name: string;
+  readonly source: string;
+  /** Whether the steps ascend. */
+  readonly isOrdered: boolean;
+  readonly steps: readonly SensitivityStep[];
+  /** Index of the scenario's own step. */
+  readonly own: number;
+}
+
+type Entries = { readonly [protocol: string]: { readonly kind: string } };
+
+/**
+ * Returns the {@link PLAUSIBLE_RANGES} that apply to a scenario.
+ * @param taken paths that are already swept
+ */
+export function findSensitivityRanges(
+  { readable }: Pick<Scenario, "readable">,
+  taken: ReadonlySet<string> = new Set(),
+): readonly SensitivityRange[] {
+  return PLAUSIBLE_RANGES.flatMap((range) => {
+    const found =
+      "paths" in range ? findWorldSettings(range.paths, readable) : findProtocolSettings(range.ofProtocols, readable);
+    if (found.length === 0 || found.some(([path]) => taken.has(path))) return [];
+    return buildSteps(range, found) ?? [];
+  });
+}
+
+type Located = readonly [path: string, setting: FoundSetting];
+
+function findWorldSettings(paths: readonly string[], readable: Scenario["readable"]): readonly Located[] {
+  return paths.flatMap((path): readonly Located[] => {
+    const found = findSetting(path.split("."), scenarioDescription.settings, readable);
+    return found === undefined ? [] : [[path, found]];
+  });
+}
+
+function findProtocolSettings(name: string, readable: Scenario["readable"]): readonly Located[] {
+  const { catalogue } = scenarioDescription.protocol;
+  return Object.entries(readable.protocols as Entries).flatMap(([protocol, entry]): readonly Located[] => {
+    const found = findSetting([name], catalogue[entry.kind as keyof typeof catalogue].parameters, entry);
+    return found === undefined ? [] : [[`protocols.${protocol}.${name}`, found]];
+  });
+}
+
+function buildSteps(range: PlausibleRange, found: readonly Located[]): SensitivityRange | undefined {
+  const { name, source, values } = range;
+  const paths = found.map(([path]) => path);
+  const { parameter, value } = found[0]![1];
+  const owns = found.map(([, setting]) => normalizeOwnValue(setting.value));
+  const own = owns.every((one) => one === owns[0]) ? owns[0]! : null;
+  const isOrdered = values !== "options" && own !== null;
+  const tried = candidateValues(range, parameter, value);
+  const keys = toComparisonKeys([own, ...tried]);
+  const others = tried.filter((_, i) => own === null || keys[i + 1] !== keys[0]);
+  if (others.length === 0) return undefined;
+  const ownStep = { value: own, parameters: Object.fromEntries(paths.map((path, i) => [path, owns[i]!])) };
+  const steps = others.map((one) => ({
+    value: one,
+    parameters: Object.fromEntries(paths.map((path) => [path, one])),
+  }));
+  const place = isOrdered ? ownValueIndex(range, keys, others.length) : 0;
+  return { name, source, isOrdered, steps: steps.toSpliced(place, 0, ownStep), own: place };
+}
+
+/** Number of values before the scenario's own. */
+function ownValueIndex(
+  { values }: PlausibleRange,
+  [own, ...tried]: readonly (number | string)[],
+  others: number,
+): number {
+  if (typeof values === "object" && "widths" in values) return values.widths.filter((width) => width < 1).length;
+  return Math.min(others, tried.filter((key) => typeof key === "number" && key < Number(own)).length);
+}
+
+function candidateValues(
+  { values }: PlausibleRange,
+  parameter: FoundSetting["parameter"],
+  own: unknown,
+): readonly SweptValue[] {
+  if (values === "options") return parameter.type === "choice" ? parameter.options : [];
+  if (!("widths" in values)) return values;
+  const widened = values.widths.filter((width) => width !== 1).map((width) => scaleInterval(width, own));
+  return widened.flatMap((one) => one ?? []);
+}
+
+const AMOUNT = /^(-?[\d.]+(?:e[+-]?\d+)?)\s*(.*)$/iu;
+/** Significant digits of a computed bound. */
+const DIGITS = 6;
+
+/** Scales an interval about its midpoint: half of [20 Hz, 80 Hz] is "[35 Hz, 65 Hz]". */
+function scaleInterval(factor: number, interval: unknown): SweptValue | undefined {
+  if (!Array.isArray(interval)) return undefined;
+  const [low, high] = interval.map((bound) => AMOUNT.exec(String(bound)) ?? []);
+  const [from, to, unit] = [Number(low?.[1]), Number(high?.[1]), low?.[2] ?? ""];
+  if (!Number.isFinite(from + to) || unit !== (high?.[2] ?? "")) return undefined;
+  const [middle, half] = [(from + to) / 2, (factor * (to - from)) / 2];
+  const bounds = [middle - half, middle + half].map((bound) => Number(bound.toPrecision(DIGITS)));
+  return toSweptValue(bounds.map((bound) => (unit === "" ? bound : `${bound} ${unit}`)));
+}
+
+/** The written form; Bernoulli loss becomes its rate, and no loss "0 %". */
+function normalizeOwnValue(value: unknown): SweptValue {
+  const { kind, rate } = (value ?? {}) as { readonly kind?: string; readonly rate?: SweptValue };
+  if (kind === "none" || value === "none") return "0 %";
+  return kind === "bernoulli" && rate !== undefined ? rate : toSweptValue(value);
+}

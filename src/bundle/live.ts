@@ -15,13 +15,13 @@ const NODE_SUBSTITUTES: { readonly [module: string]: string } = {
 };
 /** Replacements for our modules that run neural networks or WebAssembly, stream files, wait for threads, or are unused in pages. */
 const SOURCE_SUBSTITUTES: { readonly [source: string]: string } = {
-  [here("../library/encoder/encode-sync.ts")]: here("../live/engine/instead/encoded-texts.ts"),
-  [here("../library/encoder/tfjs-model-files.ts")]: here("../live/engine/instead/model-files.ts"),
-  [here("../library/own-module/error-location.ts")]: here("../live/engine/instead/own-module.ts"),
-  [here("../library/own-module/protocol-objects.ts")]: here("../live/engine/instead/own-module.ts"),
-  [here("../library/own-module/load-module.ts")]: here("../live/engine/instead/own-module.ts"),
-  [here("../library/text-file.ts")]: here("../live/engine/instead/long-file.ts"),
-  [here("../library/packed/unpack-sync.ts")]: here("../live/engine/instead/packed-text.ts"),
+  [here("../platform/node/encoder/encode-sync.ts")]: here("../live/engine/instead/encoded-texts.ts"),
+  [here("../platform/node/encoder/tfjs-model-files.ts")]: here("../live/engine/instead/model-files.ts"),
+  [here("../platform/node/user-modules/error-location.ts")]: here("../live/engine/instead/own-module.ts"),
+  [here("../platform/node/user-modules/protocol-objects.ts")]: here("../live/engine/instead/own-module.ts"),
+  [here("../platform/node/user-modules/load-module.ts")]: here("../live/engine/instead/own-module.ts"),
+  [here("../platform/node/text-file.ts")]: here("../live/engine/instead/long-file.ts"),
+  [here("../platform/node/packed/unpack-sync.ts")]: here("../live/engine/instead/packed-text.ts"),
   [here("../run/tables/run-tables.ts")]: here("../live/engine/instead/tabulation.ts"),
   [here("../run/invariants/invariants.ts")]: here("../live/engine/instead/invariants.ts"),
   [here("../../models/base/hashes.ts")]: here("../live/engine/instead/hashes.ts"),

@@ -2,7 +2,7 @@
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
-import type { Request } from "../library/command.ts";
+import type { Request } from "../platform/node/command.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 import { attempt, type Failure, wrongInput } from "./failure.ts";
 import { backend, changesOf, file, json, seed, set, textFlag } from "./flags.ts";
@@ -43,7 +43,7 @@ export const breakEven = Command.make(
     }
     yield* attempt(async (signal) => {
       const { breakEvenPage } = await import("../../reports/break-even/break-even-page.ts");
-      const { writeAtomically: writeWhole } = await import("../library/atomic-file.ts");
+      const { writeAtomically: writeWhole } = await import("../platform/node/atomic-file.ts");
       await writeWhole(path, [await breakEvenPage(study)], signal);
     });
     yield* printToStderr(`The page is ${path}.`);
@@ -91,7 +91,7 @@ const runStudy = Effect.fnUntraced(function* (batch: number, request: Request) {
 
 function loadRequestedScenario(request: Request): Effect.Effect<Scenario, Failure> {
   return attempt(async () => {
-    const { loadScenario } = await import("../library/load-scenario.ts");
+    const { loadScenario } = await import("../platform/node/load-scenario.ts");
     return loadScenario(request.file, { set: request.set, ...(request.seed !== undefined && { seed: request.seed }) })
       .scenario;
   });

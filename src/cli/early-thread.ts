@@ -4,7 +4,7 @@
  */
 import type { Worker } from "node:worker_threads";
 import { bundledOrSource } from "../bundle/bundled.mjs";
-import { prestartThread, startThread } from "../library/thread.ts";
+import { prestartThread, startThread } from "../platform/node/thread.ts";
 
 /** Workers that do a command's whole job. */
 export type Program = "run" | "rerun" | "page";
@@ -16,7 +16,7 @@ const FILES: { readonly [program in Program | "sweep"]: URL } = {
   rerun: new URL(isSource ? "./rerun-worker.ts" : "./rerun-worker.js", import.meta.url),
   page: new URL(isSource ? "./page-worker.ts" : "./page-worker.js", import.meta.url),
   sweep: isSource
-    ? bundledOrSource("src/library/sweep/sweep-worker.ts") // the same file as its pool uses
+    ? bundledOrSource("src/features/sweep/sweep-worker.ts") // the same file as its pool uses
     : new URL("./sweep-worker.js", import.meta.url),
 };
 /** The worker that each command uses. */

@@ -7,12 +7,12 @@ import { count } from "../../reports/number-format.ts";
 import type { EncodersResult } from "../features/encoders/encoder-results.ts";
 import { REPORT_FILE } from "../run/store/result-folder.ts";
 import { baseName } from "../../models/data/recording/windows-file.ts";
-import { normalizeDecimalCommas } from "../library/draft/parse-amounts.ts";
-import { type EncoderBenchmarkOptions, measureEncoders } from "../library/encoder/measure-encoders.ts";
-import { MESSAGE_PAIRS } from "../library/encoder/message-pairs.ts";
-import { ENCODER_NAMES, openEncoder } from "../library/encoder/open-encoder.ts";
-import { readPairs } from "../library/encoder/pairs-file.ts";
-import { defaultCacheFolder } from "../library/encoder/vector-cache.ts";
+import { normalizeDecimalCommas } from "../features/draft/parse-amounts.ts";
+import { type EncoderBenchmarkOptions, measureEncoders } from "../features/encoders/measure-encoders.ts";
+import { MESSAGE_PAIRS } from "../features/encoders/message-pairs.ts";
+import { ENCODER_NAMES, openEncoder } from "../features/encoders/open-encoder.ts";
+import { readPairs } from "../features/encoders/pairs-file.ts";
+import { defaultCacheFolder } from "../platform/node/encoder/vector-cache.ts";
 import { parseQuantity } from "../scenario/quantity.ts";
 import { attempt, attemptSync, type Failure, noNeuralEncoderError, wrongInput } from "./failure.ts";
 import { logFailure } from "./inspect-file.ts";
@@ -46,7 +46,7 @@ const PAGE_FILES = [REPORT_FILE, "data/encoders.csv", "charts/encoders.svg"];
 /** Fails early, before any encoding. */
 const checkOutputFolder = Effect.fnUntraced(function* (folder: string) {
   const { requirePageFolderFree: requireFreeFor } = yield* Effect.promise(
-    () => import("../library/sweep/page-folder.ts"),
+    () => import("../features/sweep/page-folder.ts"),
   );
   yield* attemptSync(() => requireFreeFor(PAGE_FILES, folder));
 });
@@ -55,7 +55,7 @@ const writeEncodersPage = Effect.fnUntraced(function* (result: EncodersResult, f
   const { buildEncoderReportFiles: encodersFiles } = yield* Effect.promise(
     () => import("../../reports/encoders/encoder-page.ts"),
   );
-  const { writePageFiles: writePage } = yield* Effect.promise(() => import("../library/sweep/page-folder.ts"));
+  const { writePageFiles: writePage } = yield* Effect.promise(() => import("../features/sweep/page-folder.ts"));
   yield* attempt(async () => writePage(folder, await encodersFiles(result)));
   yield* printToStderr(`The page is ${join(folder, REPORT_FILE)}.`);
 });

@@ -3,7 +3,7 @@ import * as Data from "effect/Data";
 import * as Effect from "effect/Effect";
 import { errorExitCode } from "effect/Runtime";
 import { EncoderError } from "../../models/encoder/encoder-model.ts";
-import { systemReason } from "../library/system-reason.ts";
+import { systemReason } from "../platform/node/system-reason.ts";
 
 /** Exit codes; 0 is success and 130 an interruption (Ctrl-C). */
 export const EXIT = {

@@ -15,8 +15,8 @@ import {
 import type { SealedSession } from "../../sim/protocol/resonance/vframe/encryption.ts";
 import { Opener, Sealer } from "../../sim/protocol/resonance/vframe/encryption.ts";
 import { f16Slice, i8Slice, q4Slice, sparseSlice } from "../../sim/protocol/resonance/vframe/tensor.ts";
-import { decodeText } from "../library/file-text.ts";
-import { systemReason } from "../library/system-reason.ts";
+import { decodeText } from "../platform/node/file-text.ts";
+import { systemReason } from "../platform/node/system-reason.ts";
 import { wrongInput } from "./failure.ts";
 import { FLAG_BITS } from "./frame-output.ts";
 

@@ -26,7 +26,7 @@ export const init = Command.make(
   Effect.fnUntraced(function* (options) {
     const { draftScenarioFile: draftInto } = yield* Effect.promise(() => import("./init/write-scenario.ts"));
     const { file } = options;
-    const { parseAlarmOption: alarmFrom } = yield* Effect.promise(() => import("../library/advise/advice-options.ts"));
+    const { parseAlarmOption: alarmFrom } = yield* Effect.promise(() => import("../features/advise/advice-options.ts"));
     const { inspectMeshFile: inspectedMesh } = yield* Effect.promise(() => import("./inspect-file.ts"));
     const mesh = yield* inspectedMesh(file);
     if (mesh !== undefined) {

@@ -4,11 +4,11 @@ import { SettingError } from "../../models/base/setting-error.ts";
 import type { LogHints } from "../input/log/log-hints.ts";
 import type { ParsedMesh } from "../input/mesh/parse-mesh.ts";
 import { baseName } from "../../models/data/recording/windows-file.ts";
-import { inspectLogText } from "../library/draft/inspect-log.ts";
-import type { LogSummary } from "../library/draft/log-summary.ts";
-import type { TextLogInspection } from "../library/draft/text-log-summary.ts";
-import { type MeshSummary, readMeshFile as meshInFile, summarizeMesh } from "../library/mesh/mesh-summary.ts";
-import { openLog } from "../library/open-log.ts";
+import { inspectLogText } from "../features/draft/inspect-log.ts";
+import type { LogSummary } from "../features/draft/log-summary.ts";
+import type { TextLogInspection } from "../features/draft/text-log-summary.ts";
+import { type MeshSummary, readMeshFile as meshInFile, summarizeMesh } from "../features/mesh/mesh-summary.ts";
+import { openLog } from "../platform/node/open-log.ts";
 import { runBlocking } from "./interruption.ts";
 import { attemptSync, type Failure, toFailure, wrongInput } from "./failure.ts";
 

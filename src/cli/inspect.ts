@@ -16,20 +16,20 @@ export const inspect = Command.make(
     );
     const mesh = yield* inspectedMesh(log);
     if (mesh !== undefined) {
-      const { formatMeshSummary: meshText } = yield* Effect.promise(() => import("../library/mesh/mesh-summary.ts"));
+      const { formatMeshSummary: meshText } = yield* Effect.promise(() => import("../features/mesh/mesh-summary.ts"));
       return yield* print(json ? jsonText(mesh) : meshText(mesh));
     }
     const summary = yield* inspected(log, toLogReadOptions(given));
     if ("texts" in summary) {
       const { formatTextLogInspection: textsText } = yield* Effect.promise(
-        () => import("../library/draft/text-log-summary.ts"),
+        () => import("../features/draft/text-log-summary.ts"),
       );
       return yield* print(json ? jsonText(summary) : textsText(summary));
     }
     if (json) return yield* print(jsonText(summary));
     yield* printToStderr(...summary.warnings.map((warning) => `Note: ${warning}`));
     const { formatLogInspection: inspectedText } = yield* Effect.promise(
-      () => import("../library/draft/inspect-log.ts"),
+      () => import("../features/draft/inspect-log.ts"),
     );
     return yield* print(inspectedText(summary));
   }),

@@ -1,7 +1,7 @@
 /** Entry point of the CLI. */
 import * as NodeRuntime from "@effect/platform-node/NodeRuntime";
 import { defaultTeardown } from "effect/Runtime";
-import { endThreads } from "../library/thread.ts";
+import { endThreads } from "../platform/node/thread.ts";
 import { runCommandLine } from "./command-line.ts";
 import { tolerateClosedPipes } from "./terminal.ts";
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import type { MergeResult } from "../library/sweep/merge-shards.ts";
+import type { MergeResult } from "../features/sweep/merge-shards.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, wrongResult } from "./failure.ts";
 import { argument } from "./flags.ts";
@@ -22,8 +22,8 @@ export const merge = Command.make(
   "merge",
   { out, folders },
   Effect.fnUntraced(function* ({ out, folders }) {
-    const library = yield* Effect.promise(() => import("../library/sweep/merge-shards.ts"));
-    const { loadStoredStudy: storedStudy } = yield* Effect.promise(() => import("../library/sweep/run-sweep.ts"));
+    const library = yield* Effect.promise(() => import("../features/sweep/merge-shards.ts"));
+    const { loadStoredStudy: storedStudy } = yield* Effect.promise(() => import("../features/sweep/run-sweep.ts"));
     const merged = yield* attempt(() => library.mergeShards(out, folders));
     const study = yield* attempt(() => storedStudy(out));
     const told = yield* analyseStudy(out, study);

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import type { PlotRequest } from "../features/plot/layout.ts";
-import type { StudyRequest } from "../library/sweep/study-plan.ts";
+import type { StudyRequest } from "../features/sweep/study-plan.ts";
 import { attempt, type Failure, toFailure, wrongInput } from "./failure.ts";
 import { type FlagValues, listFlag, optional, textFlag } from "./flags.ts";
 import { print, printToStderr, terminalStyle } from "./terminal.ts";
@@ -53,7 +53,7 @@ const toPlotFailure = (error: unknown): Failure =>
 export function checkOutput(request: StudyRequest, { plot }: MetricOutput): Effect.Effect<void, Failure> {
   if (plot === undefined) return Effect.void;
   return attempt(async () => {
-    const { planStudy: planOf } = await import("../library/sweep/study-plan.ts");
+    const { planStudy: planOf } = await import("../features/sweep/study-plan.ts");
     const { chooseLayout: layoutOf } = await import("../features/plot/layout.ts");
     layoutOf(planOf(request).varied.axes, plot);
   }, toPlotFailure);
@@ -61,7 +61,7 @@ export function checkOutput(request: StudyRequest, { plot }: MetricOutput): Effe
 
 /** Prints a table of the results in a folder, or writes a figure there and prints its path. */
 export const printOutput = Effect.fnUntraced(function* (folder: string, { plot: request, format }: MetricOutput) {
-  const { loadStudy: folderStudy, writeFigure } = yield* Effect.promise(() => import("../library/figures.ts"));
+  const { loadStudy: folderStudy, writeFigure } = yield* Effect.promise(() => import("../features/plot/figures.ts"));
   const study = yield* attempt(() => folderStudy(folder, request?.metric));
   const terminal = yield* terminalStyle;
   const { text, warnings } = yield* attempt(async () => {

@@ -16,8 +16,8 @@ export const create = Command.make(
   "new",
   { what, folder },
   Effect.fnUntraced(function* ({ what, folder }) {
-    const { scaffoldProject: writeProject } = yield* Effect.promise(() => import("../library/own-module/scaffold-project.ts"));
-    const { shellQuote: quoted } = yield* Effect.promise(() => import("../library/command.ts"));
+    const { scaffoldProject: writeProject } = yield* Effect.promise(() => import("../platform/node/user-modules/scaffold-project.ts"));
+    const { shellQuote: quoted } = yield* Effect.promise(() => import("../platform/node/command.ts"));
     const [module, ...others] = writeProject(what, folder);
     yield* printToStderr(
       `${folder} holds the ${what} in ${module}, and ${others.join(", ")}. Next:`,

@@ -1,7 +1,7 @@
 /** Parses the peer addresses of `resonance node`. */
 import { readFileSync } from "node:fs";
-import { problemLines } from "../library/scenario-file.ts";
-import { systemReason } from "../library/system-reason.ts";
+import { problemLines } from "../platform/node/scenario-file.ts";
+import { systemReason } from "../platform/node/system-reason.ts";
 import { parseYaml, toPlainData } from "../scenario/parse-yaml.ts";
 import type { Peer } from "../transport/links.ts";
 import { type Endpoint, formatEndpoint, parseEndpoint, type SocketTransport } from "../transport/endpoint.ts";

@@ -1,6 +1,6 @@
 /** Life cycle of a node on real sockets: its clock, peers, stdin commands and output. */
 import { createInterface } from "node:readline";
-import { tryRead } from "../library/try-read.ts";
+import { tryRead } from "../platform/node/try-read.ts";
 import type { Clock, ClockTimer } from "../transport/clock/clock.ts";
 import { StepError, SteppedClock } from "../transport/clock/stepped-clock.ts";
 import { WallClock } from "../transport/clock/wall-clock.ts";

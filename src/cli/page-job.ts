@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { FolderFiles } from "../run/store/result-folder.ts";
 import { openResults, type StoredRun } from "../run/store/open-results.ts";
 import { StoreError } from "../run/store/store-error.ts";
-import { renderPageFiles } from "../library/page-files.ts";
+import { renderPageFiles } from "../features/run/page-files.ts";
 import type { PageJob, PostMessage } from "./worker-messages.ts";
 
 /** Reports the page's files, or an error. */

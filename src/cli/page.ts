@@ -2,7 +2,7 @@
 import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { systemReason } from "../library/system-reason.ts";
+import { systemReason } from "../platform/node/system-reason.ts";
 import { toFailure, wrongInput } from "./failure.ts";
 import { printToStderr } from "./terminal.ts";
 
@@ -16,7 +16,7 @@ export const page = Command.make(
   { file },
   Effect.fnUntraced(function* ({ file }) {
     const { PageError, writeStandalonePage: writeOwnPage } = yield* Effect.promise(
-      () => import("../library/standalone-page.ts"),
+      () => import("../features/page/standalone-page.ts"),
     );
     yield* Effect.tryPromise({
       try: () => writeOwnPage(file),

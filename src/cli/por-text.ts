@@ -1,9 +1,9 @@
 /** Text output of `resonance por`: a headline, sentences and a table. */
 import { count, number, percent } from "../../reports/number-format.ts";
 import { alignedLines, COLOURED, PLAIN, printable, type TableOptions, wrap } from "../../reports/terminal-text.ts";
-import type { ChainFigures, ChainStudy, Mean } from "../library/por/chain-study.ts";
-import type { GainStudy } from "../library/por/gain-study.ts";
-import type { Range, VectorStudy } from "../library/por/vector-study.ts";
+import type { ChainFigures, ChainStudy, Mean } from "../features/por/chain-study.ts";
+import type { GainStudy } from "../features/por/gain-study.ts";
+import type { Range, VectorStudy } from "../features/por/vector-study.ts";
 
 export interface PorAnswer {
   readonly headline: string;

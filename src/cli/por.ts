@@ -23,7 +23,7 @@ const chainFlags = {
 
 const chain = Command.make("chain", { ...chainFlags, json }, ({ json: isJson, ...asked }) =>
   runAndPrint(isJson, async () => {
-    const { studyChains } = await import("../library/por/chain-study.ts");
+    const { studyChains } = await import("../features/por/chain-study.ts");
     const { chainAnswer } = await import("./por-text.ts");
     const study = studyChains(withoutUndefined(asked));
     return { study, answer: chainAnswer(study) };
@@ -48,8 +48,8 @@ const vectors = Command.make(
   { file: vectorFile, ...vectorFlags, json },
   ({ file, json: isJson, ...asked }) =>
     runAndPrint(isJson, async () => {
-      const { studyVectors } = await import("../library/por/vector-study.ts");
-      const { readVectors } = await import("../library/por/read-inputs.ts");
+      const { studyVectors } = await import("../features/por/vector-study.ts");
+      const { readVectors } = await import("../features/por/read-inputs.ts");
       const { vectorAnswer } = await import("./por-text.ts");
       const pair = file !== undefined ? { pair: readVectors(file) } : {};
       const study = studyVectors({ ...withoutUndefined(asked), ...pair });
@@ -64,8 +64,8 @@ const gainFiles = {
 
 const gain = Command.make("gain", { ...gainFiles, json }, ({ solo, turns, json: isJson }) =>
   runAndPrint(isJson, async () => {
-    const { studyGain } = await import("../library/por/gain-study.ts");
-    const { readSoloAnswers: readSolo, readTurnsAnswers: readTurns } = await import("../library/por/read-inputs.ts");
+    const { studyGain } = await import("../features/por/gain-study.ts");
+    const { readSoloAnswers: readSolo, readTurnsAnswers: readTurns } = await import("../features/por/read-inputs.ts");
     const { gainAnswer } = await import("./por-text.ts");
     const study = studyGain(readSolo(solo), readTurns(turns));
     return { study, answer: gainAnswer(study) };

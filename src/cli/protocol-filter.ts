@@ -2,8 +2,8 @@
 import { dirname, relative, resolve } from "node:path";
 import { joinList } from "../../reports/protocols/metric-text.ts";
 import { parseExpectations } from "../run/expect/parse-expectation.ts";
-import type { Request } from "../library/command.ts";
-import { readScenario } from "../library/scenario-file.ts";
+import type { Request } from "../platform/node/command.ts";
+import { readScenario } from "../platform/node/scenario-file.ts";
 import { collectFiles, withFilePaths } from "../scenario/file-references.ts";
 import { parseScenario } from "../scenario/load.ts";
 

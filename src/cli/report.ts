@@ -30,7 +30,7 @@ export const report = Command.make(
       return yield* printOutput(folder, output);
     }
     const { loadStoredStudy: storedStudy, RESULTS_FILE } = yield* Effect.promise(
-      () => import("../library/sweep/run-sweep.ts"),
+      () => import("../features/sweep/run-sweep.ts"),
     );
     if (existsSync(join(folder, RESULTS_FILE))) {
       const study = yield* attempt(() => storedStudy(folder));
@@ -56,7 +56,7 @@ export const report = Command.make(
 /** Finds a sweep's original logs; its folder has no copies. */
 const locateLogs = Effect.fnUntraced(function* (folder: string, study: Study) {
   const { locateOriginalScenario: scenarioWithLogs } = yield* Effect.promise(
-    () => import("../library/sweep/stored-study.ts"),
+    () => import("../features/sweep/stored-study.ts"),
   );
   const place = yield* attempt(() => scenarioWithLogs(folder, study));
   if (place === undefined) {

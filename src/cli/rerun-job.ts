@@ -6,9 +6,9 @@ import { ComparedRun, compareRuns, type Pair } from "../features/diff/compare-ru
 import { explainRun as explanationOf, QuestionError } from "../run/explain/explain.ts";
 import { changesSince } from "../run/result-changes.ts";
 import { VERSION } from "../run/version.ts";
-import { verifyManifest } from "../library/manifest.ts";
-import { type OpenedRun, openRun, RunError, storedVersion } from "../library/opened-run.ts";
-import { buildRun, runToEnd } from "../library/simulation.ts";
+import { verifyManifest } from "../features/run/manifest.ts";
+import { type OpenedRun, openRun, RunError, storedVersion } from "../features/run/opened-run.ts";
+import { buildRun, runToEnd } from "../features/run/simulation.ts";
 import type {
   DiffJob,
   DiffResult,

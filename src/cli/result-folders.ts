@@ -1,11 +1,11 @@
 /** Effect wrappers for result folders, which load the library lazily. */
 import * as Effect from "effect/Effect";
 import type { FolderFiles } from "../run/store/result-folder.ts";
-import type { StagingFolder } from "../library/result-folder.ts";
+import type { StagingFolder } from "../platform/node/result-folder.ts";
 import { attempt, type Failure } from "./failure.ts";
 import { printToStderr } from "./terminal.ts";
 
-const library = () => import("../library/result-folder.ts");
+const library = () => import("../platform/node/result-folder.ts");
 
 /** Reserves a result folder and reports any leftovers of killed runs. */
 export const reserveFolder = Effect.fnUntraced(function* (folder: string) {

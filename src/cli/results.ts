@@ -3,7 +3,7 @@ import { extname, resolve } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
-import type { ExportFormat } from "../library/sweep/export/formats.ts";
+import type { ExportFormat } from "../features/sweep/export/formats.ts";
 import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
 import { argument, optional, switchFlag, textFlag } from "./flags.ts";
 import { printAll, printToStderr } from "./terminal.ts";
@@ -22,12 +22,12 @@ export const results = Command.make(
     const form = format ?? ending ?? "csv";
     if (form === "parquet" && file === undefined && process.stdout.isTTY)
       return yield* wrongInput("Parquet is not for terminals: add --out results.parquet.");
-    const { openResults: resultsIn } = yield* Effect.promise(() => import("../library/sweep/stored-study.ts"));
+    const { openResults: resultsIn } = yield* Effect.promise(() => import("../features/sweep/stored-study.ts"));
     yield* Effect.acquireUseRelease(
       attempt(() => resultsIn(folder)),
       Effect.fnUntraced(function* (store) {
         const { listResults } = yield* Effect.promise(() => import("../study/store/result-list.ts"));
-        const { EXPORT_FORMATS: FORMS } = yield* Effect.promise(() => import("../library/sweep/export/formats.ts"));
+        const { EXPORT_FORMATS: FORMS } = yield* Effect.promise(() => import("../features/sweep/export/formats.ts"));
         const list = yield* attempt(async () => listResults(store, distinct));
         const pieces = FORMS[form](list);
         if (file === undefined) yield* printAll(pieces);
@@ -49,7 +49,7 @@ function repeatsNote(rows: number): string {
 
 function writeAtomically(file: string, pieces: Iterable<string | Uint8Array>): Effect.Effect<void, Failure> {
   return attempt(async (signal) => {
-    const { writeAtomically: writeWhole } = await import("../library/atomic-file.ts");
+    const { writeAtomically: writeWhole } = await import("../platform/node/atomic-file.ts");
     await writeWhole(file, pieces, signal);
   });
 }

@@ -2,8 +2,8 @@
 import * as Effect from "effect/Effect";
 import { codeIdentity } from "../bundle/code-identity.ts";
 import type { RunResult } from "../run/result.ts";
-import type { Request } from "../library/command.ts";
-import { readStoredCell } from "../library/sweep/stored-cell.ts";
+import type { Request } from "../platform/node/command.ts";
+import { readStoredCell } from "../features/sweep/stored-cell.ts";
 import { type Failure, wrongResult } from "./failure.ts";
 import { printToStderr } from "./terminal.ts";
 

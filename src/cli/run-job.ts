@@ -1,14 +1,14 @@
 /** Worker job of `resonance run` and `resume`: simulates a scenario. */
 import { count } from "../../reports/number-format.ts";
 import { Instruments, type TraceFile } from "../run/trace/instruments.ts";
-import { runWithFaults } from "../library/fault-runs.ts";
-import { formatLogSummary } from "../library/draft/log-summary.ts";
-import { formatMessageSummary } from "../library/draft/text-log-summary.ts";
-import { type OpenedRun, scenarioRun } from "../library/opened-run.ts";
-import type { PageOptions } from "../library/page-files.ts";
-import { resumeRun } from "../library/resumed-run.ts";
-import { sweepOnlyKeys } from "../library/scenario-file.ts";
-import { runToEnd, type SimulationOptions, type SimulationOutput, simulation } from "../library/simulation.ts";
+import { runWithFaults } from "../features/run/fault-runs.ts";
+import { formatLogSummary } from "../features/draft/log-summary.ts";
+import { formatMessageSummary } from "../features/draft/text-log-summary.ts";
+import { type OpenedRun, scenarioRun } from "../features/run/opened-run.ts";
+import type { PageOptions } from "../features/run/page-files.ts";
+import { resumeRun } from "../features/run/resumed-run.ts";
+import { sweepOnlyKeys } from "../platform/node/scenario-file.ts";
+import { runToEnd, type SimulationOptions, type SimulationOutput, simulation } from "../features/run/simulation.ts";
 import { summariseCsvSensor, summariseMessageSensor } from "./sensor-log-summary.ts";
 import type { DiagnosticOptions, PostMessage, RunFolderFiles, RunJob, RunOutcome } from "./worker-messages.ts";
 import { errorToMessage } from "./worker-errors.ts";
@@ -76,9 +76,9 @@ function logSummaries({ parts }: OpenedRun): readonly string[] {
 
 /** The returned function never throws, so that the results are shown in any case. */
 async function loadFolderWriter(folder: string, options: PageOptions, tell: PostMessage<RunOutcome>) {
-  const { recordRun: keptRun } = await import("../library/run-record.ts");
-  const { buildRunFiles: runFilesOf } = await import("../library/run-files.ts");
-  const { loadRenderers: drawing } = await import("../library/page-files.ts");
+  const { recordRun: keptRun } = await import("../features/run/run-record.ts");
+  const { buildRunFiles: runFilesOf } = await import("../features/run/run-files.ts");
+  const { loadRenderers: drawing } = await import("../features/run/page-files.ts");
   await drawing();
   return async (run: OpenedRun, simulated: SimulationOutput): Promise<RunFolderFiles> => {
     tell({ kind: "progress", stage: { name: "drawing" } });

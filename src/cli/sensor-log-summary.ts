@@ -7,8 +7,8 @@ import { toRecordings } from "../../models/data/recording/recording.ts";
 import { readRows } from "../../models/data/recording/rows.ts";
 import { baseName } from "../../models/data/recording/windows-file.ts";
 import { defaultFormat } from "../../models/data/table/default-format.ts";
-import { type LogSummary, summarizeLog } from "../library/draft/log-summary.ts";
-import type { MessageLogSummary } from "../library/draft/text-log-summary.ts";
+import { type LogSummary, summarizeLog } from "../features/draft/log-summary.ts";
+import type { MessageLogSummary } from "../features/draft/text-log-summary.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 
 /** Summary of a CSV file of readings, in the file's own time base. */

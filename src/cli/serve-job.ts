@@ -1,7 +1,7 @@
 /** The worker's side of the job protocol: receives a job and posts progress and the result. */
 import { once } from "node:events";
 import { parentPort } from "node:worker_threads";
-import { setLoading } from "../library/thread.ts";
+import { setLoading } from "../platform/node/thread.ts";
 import type { PostMessage } from "./worker-messages.ts";
 
 /** Runs the job that the parent thread sends. Messages are copied to the parent. */

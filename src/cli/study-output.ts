@@ -1,14 +1,14 @@
 /** Prints a study's conclusion and writes its page, for `sweep`, `merge` and `report`. */
 import * as Effect from "effect/Effect";
 import type { Study } from "../study/store/study.ts";
-import type { StudyReport } from "../library/sweep/study-report.ts";
-import type { StudyPageOptions } from "../library/sweep/write-page.ts";
+import type { StudyReport } from "../features/sweep/study-report.ts";
+import type { StudyPageOptions } from "../features/sweep/write-page.ts";
 import { attempt, EXIT, Failure, toFailure } from "./failure.ts";
 import { print, printToStderr, terminalStyle } from "./terminal.ts";
 
 /** Analyses a study's results. */
 export function analyseStudy(folder: string, study: Study): Effect.Effect<StudyReport, Failure> {
-  return attempt(async () => (await import("../library/sweep/study-report.ts")).buildStudyReport(folder, study));
+  return attempt(async () => (await import("../features/sweep/study-report.ts")).buildStudyReport(folder, study));
 }
 
 /** Writes the page of a study into its folder. */
@@ -18,7 +18,7 @@ export function writeReportPage(
   options?: StudyPageOptions,
 ): Effect.Effect<void, Failure> {
   return Effect.tryPromise({
-    try: async () => (await import("../library/sweep/write-page.ts")).writeStudyPage(folder, view, options),
+    try: async () => (await import("../features/sweep/write-page.ts")).writeStudyPage(folder, view, options),
     catch: (error) =>
       error instanceof Error && error.name === "FolderError"
         ? new Failure({ sentences: [error.message], exitCode: EXIT.notWritten })

@@ -5,8 +5,8 @@ import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { count } from "../../reports/number-format.ts";
 import { displayWidth, truncate } from "../../reports/terminal-text.ts";
-import type { SweepOptions, SweepProgress } from "../library/sweep/run-sweep.ts";
-import type { SweepListeners } from "../library/sweep/run-study.ts";
+import type { SweepOptions, SweepProgress } from "../features/sweep/run-sweep.ts";
+import type { SweepListeners } from "../features/sweep/run-study.ts";
 import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
 import { checkOutput, isFigure, outputFlags, parseOutputFlags, printOutput } from "./metric-output.ts";
@@ -97,7 +97,7 @@ export const sweep = Command.make(
       ...(part !== undefined && { shard: part }),
     };
     const { runStudy: swept, addFaultStudy: withFaults } = yield* Effect.promise(
-      () => import("../library/sweep/run-study.ts"),
+      () => import("../features/sweep/run-study.ts"),
     );
     const outcome = yield* withProgress((listeners) =>
       swept(request, folder, { ...own, ...listeners, isUntilCertain }),
@@ -117,7 +117,7 @@ export const sweep = Command.make(
       const told = asked.faults
         ? yield* withProgress((listeners) => withFaults(calm, request, folder, { ...own, ...listeners }))
         : calm;
-      const { toStudyResult: resultOf } = yield* Effect.promise(() => import("../library/sweep/study-report.ts"));
+      const { toStudyResult: resultOf } = yield* Effect.promise(() => import("../features/sweep/study-report.ts"));
       if (asked.json) yield* print(jsonText(resultOf(told, study)));
       else if (output === undefined || isFigure(output.format)) yield* printConclusion(told, { isFull: asked.full });
       if (outcome.unwritten !== undefined) yield* printToStderr(outcome.unwritten);

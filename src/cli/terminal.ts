@@ -3,7 +3,7 @@ import { fstatSync, writeSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
-import { tryRead } from "../library/try-read.ts";
+import { tryRead } from "../platform/node/try-read.ts";
 import { attemptSync, type Failure, notWritten } from "./failure.ts";
 
 /** Assumed width of a pipe or file. */

@@ -7,7 +7,7 @@ import { StoreError } from "../run/store/store-error.ts";
 import { causeChain, findLastRow, findMessageRows } from "../run/trace/trace-queries.ts";
 import type { OpenedTrace, StoredTrace } from "../run/trace/read-trace.ts";
 import { formatTraceRow, messageName } from "../run/trace/trace-text.ts";
-import { type OpenedRun, openRun, RunError, runFileTexts } from "../library/opened-run.ts";
+import { type OpenedRun, openRun, RunError, runFileTexts } from "../features/run/opened-run.ts";
 import { parseQuantity } from "../scenario/quantity.ts";
 import { wrongInput } from "./failure.ts";
 

@@ -6,7 +6,7 @@ import { wrongInput } from "./failure.ts";
 
 /** Runs the module and returns its definition. */
 export const loadUserModule = Effect.fnUntraced(function* (file: string) {
-  const { loadModule } = yield* Effect.promise(() => import("../library/own-module/load-module.ts"));
+  const { loadModule } = yield* Effect.promise(() => import("../platform/node/user-modules/load-module.ts"));
   const own = loadModule(resolve(file));
   if ("model" in own) return own;
   return yield* wrongInput(formatProblem(problemAt({ file, line: undefined, column: undefined }, [], own, "")));

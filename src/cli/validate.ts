@@ -19,10 +19,10 @@ export const validate = Command.make(
       () => import("./sensor-log-summary.ts"),
     );
     const { formatLogSummary: summarySentence } = yield* Effect.promise(
-      () => import("../library/draft/log-summary.ts"),
+      () => import("../features/draft/log-summary.ts"),
     );
     const { formatMessageSummary: messageSentence } = yield* Effect.promise(
-      () => import("../library/draft/text-log-summary.ts"),
+      () => import("../features/draft/text-log-summary.ts"),
     );
     const { studySize: studyFacts, formatStudySize: studySentence } = yield* Effect.promise(
       () => import("./study-size.ts"),
@@ -31,7 +31,7 @@ export const validate = Command.make(
       checkScenario,
       sweepOnlyKeys: leftAside,
       problemLines: sentencesOf,
-    } = yield* Effect.promise(() => import("../library/scenario-file.ts"));
+    } = yield* Effect.promise(() => import("../platform/node/scenario-file.ts"));
     const checked = yield* Effect.sync(() => runBlocking(() => checkScenario({ file, set, seed: undefined })));
     const problems = checked.ok ? [] : checked.problems;
     const warnings = checked.ok ? checked.warnings : [];

@@ -5,8 +5,8 @@
  */
 import type { LogTime } from "../run/explain/time-format.ts";
 import type { RunResult } from "../run/result.ts";
-import type { AdviceInput } from "../library/advise/advice-options.ts";
-import type { SweepAnswer, SweepJob } from "../library/sweep/worker-messages.ts";
+import type { AdviceInput } from "../features/advise/advice-options.ts";
+import type { SweepAnswer, SweepJob } from "../features/sweep/worker-messages.ts";
 import type { FaultTimeline } from "./faults.ts";
 import type { LogDescription, UnpackResult, UploadedArchive, UploadedLog, UploadedMesh } from "./given.ts";
 import type { TraceChunk } from "./trace-chunk.ts";

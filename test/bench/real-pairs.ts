@@ -4,8 +4,8 @@
  */
 import { resolve } from "node:path";
 import type { Metrics } from "../../src/run/result.ts";
-import { loadScenario } from "../../src/library/load-scenario.ts";
-import { run } from "../../src/library/run.ts";
+import { loadScenario } from "../../src/platform/node/load-scenario.ts";
+import { run } from "../../src/features/run/run.ts";
 import { numberOf, optionsOf } from "./options.ts";
 
 type Quantity = "energyJ" | "bytesOnAir";

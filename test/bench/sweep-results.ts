@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { readPlanIdentity } from "../../src/study/store/plan-identity.ts";
 import { listResults } from "../../src/study/store/result-list.ts";
 import { SweepStore } from "../../src/study/store/sweep-store.ts";
-import { EXPORT_FORMATS, type ExportFormat } from "../../src/library/sweep/export/formats.ts";
+import { EXPORT_FORMATS, type ExportFormat } from "../../src/features/sweep/export/formats.ts";
 import { mqttMetrics } from "../reports/sample.ts";
 import { madeCells, madeSeeds, madeStore, PLANNED } from "../support/made-sweep.ts";
 import { numberOf, optionsOf } from "./options.ts";

@@ -3,7 +3,7 @@
  * time that there are more.
  */
 import { codeIdentity } from "../../src/bundle/code-identity.ts";
-import { sweep } from "../../src/library/sweep/run-sweep.ts";
+import { sweep } from "../../src/features/sweep/run-sweep.ts";
 
 const [file = "", folder = "", seeds, workers] = process.argv.slice(2);
 const { counts } = await sweep({ file, seed: undefined, set: [], seeds: Number(seeds) }, folder, await codeIdentity(), {

@@ -16,8 +16,8 @@ import { codeIdentity } from "../../src/bundle/code-identity.ts";
 import { temporaryFolder } from "../../src/bundle/folders.ts";
 import { exitOnSignals } from "../../src/bundle/signals.ts";
 import { listResults } from "../../src/study/store/result-list.ts";
-import { exportCsv } from "../../src/library/sweep/export/formats.ts";
-import { openResults } from "../../src/library/sweep/stored-study.ts";
+import { exportCsv } from "../../src/features/sweep/export/formats.ts";
+import { openResults } from "../../src/features/sweep/stored-study.ts";
 import { choiceOf, numberOf, optionsOf } from "./options.ts";
 
 const values = optionsOf({
@@ -54,7 +54,7 @@ writeFileSync(scenario, SCENARIO);
 const root = resolve(import.meta.dirname, "../..");
 const programs = temporaryFolder(join(root, "dist/bench-"));
 await bundle(
-  [join(import.meta.dirname, `${what}-soak-process.ts`), join(root, "src/library/sweep/sweep-worker.ts")],
+  [join(import.meta.dirname, `${what}-soak-process.ts`), join(root, "src/features/sweep/sweep-worker.ts")],
   programs,
   {
     BUNDLED_CODE_IDENTITY: await codeIdentity(),

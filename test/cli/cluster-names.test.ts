@@ -24,7 +24,7 @@ it.each([
 });
 
 it("they are refused before the simulator is loaded", () => {
-  const simulator = (path: string) => path.startsWith("src/library/sweep/") || path === "sim/world.ts";
+  const simulator = (path: string) => path.startsWith("src/features/sweep/") || path === "sim/world.ts";
   expect([...loadedWith("src/cli/cluster/check-names.ts")].filter(simulator)).toEqual([]);
   expect([...loadedWith("src/cli/cluster/run-cluster.ts")].filter(simulator)).not.toEqual([]);
 });

@@ -3,7 +3,7 @@ import { chmodSync, copyFileSync, existsSync, mkdirSync, readFileSync, symlinkSy
 import { basename, delimiter, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { RunResult } from "../../src/run/result.ts";
-import { checkScenario, problemLines } from "../../src/library/scenario-file.ts";
+import { checkScenario, problemLines } from "../../src/platform/node/scenario-file.ts";
 import { projectFiles, read, root } from "../house/project.ts";
 import { sweepHere } from "../support/threads-here.ts";
 import { called } from "./call.ts";

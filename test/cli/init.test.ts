@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { SettingError } from "../../models/base/setting-error.ts";
-import { parseAlarmOption } from "../../src/library/draft/alarm-option.ts";
-import { type DraftOptions, draftScenario } from "../../src/library/draft/draft-scenario.ts";
-import { suggestSettings } from "../../src/library/draft/suggest-settings.ts";
+import { parseAlarmOption } from "../../src/features/draft/alarm-option.ts";
+import { type DraftOptions, draftScenario } from "../../src/features/draft/draft-scenario.ts";
+import { suggestSettings } from "../../src/features/draft/suggest-settings.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { called } from "./call.ts";
 

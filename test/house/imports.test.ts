@@ -44,7 +44,7 @@ describe("imports", () => {
     ["reports/run-table.ts", `import { version } from "../src/experiment/result.ts";`],
     ["src/run/metrics/declared/x.ts", `import { lifeDays } from "../life.ts";`],
     ["src/run/run.ts", `const { main } = await import("../cli/main.ts");`],
-    ["src/library/x.ts", `import { print } from "../cli/terminal.ts";`],
+    ["src/platform/node/x.ts", `import { print } from "../cli/terminal.ts";`],
     ["tools/x.ts", ""],
   ])("from %s are caught: %s", (path, source) => {
     expect(forbiddenImports(path, source)).toHaveLength(1);

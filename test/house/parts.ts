@@ -88,8 +88,8 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "src/run/statistics/",
     "src/run/tables/table-schemas.ts",
   ],
-  "src/library/": [
-    "src/library/",
+  "src/platform/node/": [
+    "src/platform/node/",
     "src/features/",
     "src/study/",
     "sim/protocol/own/",
@@ -111,15 +111,15 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "sim/host.ts",
   ],
   // What a machine takes for a language model follows from the protocol's own formulas.
-  "src/library/cluster/": ["src/library/", "src/run/", "src/scenario/", "reports/", "models/", ...INFERENCE],
+  "src/features/cluster/": ["src/platform/node/", "src/run/", "src/scenario/", "reports/", "models/", ...INFERENCE],
   // The published engine as it is, without a network around it.
-  "src/library/por/": ["src/library/", "sim/protocol/resonance/por/", "src/run/", "models/base/"],
+  "src/features/por/": ["src/platform/node/", "sim/protocol/resonance/por/", "src/run/", "models/base/"],
   "src/cli/": ["src/", "reports/", "sim/", "models/"],
   "src/live/": [
     "src/live/",
     "src/features/",
     "src/study/",
-    "src/library/",
+    "src/platform/node/",
     "src/input/",
     "src/run/",
     "src/study/conclusion/",
@@ -138,7 +138,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "src/cli/failure.ts",
     "src/cli/command-line.ts",
     "src/cli/terminal.ts",
-    "src/library/",
+    "src/platform/node/",
     "src/run/",
     "src/scenario/",
     "reports/",

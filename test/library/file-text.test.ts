@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { decodeText } from "../../src/library/file-text.ts";
+import { decodeText } from "../../src/platform/node/file-text.ts";
 
 /** Text of whole characters, none of them beyond the basic plane's surrogates or a byte order mark. */
 const text = fc.string({ unit: "grapheme" }).filter((each) => !each.startsWith("\uFEFF"));

@@ -3,9 +3,9 @@ import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { sha256Hex } from "../../src/run/store/sha256.ts";
 import { detectLog } from "../../src/input/log/detect-log.ts";
-import { summarizeLog } from "../../src/library/draft/log-summary.ts";
-import { decodeText } from "../../src/library/file-text.ts";
-import { chunkedFileText, hashFile } from "../../src/library/text-file.ts";
+import { summarizeLog } from "../../src/features/draft/log-summary.ts";
+import { decodeText } from "../../src/platform/node/file-text.ts";
+import { chunkedFileText, hashFile } from "../../src/platform/node/text-file.ts";
 import { temporaryFolder } from "../cli/temporary.ts";
 
 const temporary = temporaryFolder();

@@ -23,7 +23,7 @@ import {
   publishFolder,
   replacePage,
   reserveFolder,
-} from "../../src/library/result-folder.ts";
+} from "../../src/platform/node/result-folder.ts";
 
 let base = "";
 beforeEach(() => {

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { checkScenario, openScenario, problemLines } from "../../src/library/scenario-file.ts";
+import { checkScenario, openScenario, problemLines } from "../../src/platform/node/scenario-file.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "../cli/temporary.ts";
 
 let temporary: Temporary;

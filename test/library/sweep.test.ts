@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { FolderError, QuestionError, ScenarioError, sweep } from "../../src/index.ts";
-import { poolThreads } from "../../src/library/sweep/sweep-pool.ts";
+import { poolThreads } from "../../src/features/sweep/sweep-pool.ts";
 import { called } from "../cli/call.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "../cli/temporary.ts";
 import { sweepHere } from "../support/threads-here.ts";

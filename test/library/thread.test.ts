@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { Worker } from "node:worker_threads";
 import { afterAll, describe, expect, it } from "vitest";
-import { endThreads, startThread } from "../../src/library/thread.ts";
+import { endThreads, startThread } from "../../src/platform/node/thread.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-thread-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { EncoderError, UnusableEncoderError } from "../../models/encoder/encoder-model.ts";
-import { loadScenario, ScenarioError } from "../../src/library/load-scenario.ts";
+import { loadScenario, ScenarioError } from "../../src/platform/node/load-scenario.ts";
 import { chapters } from "./claims/catalogue.ts";
 import type { Case, Claim, Found } from "./claims/claim.ts";
 import { judged, outcomeOf } from "./claims/judge.ts";

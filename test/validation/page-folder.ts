@@ -7,7 +7,7 @@ import * as Effect from "effect/Effect";
 import * as Option from "effect/Option";
 import { wrongInput } from "../../src/cli/failure.ts";
 import { printToStderr } from "../../src/cli/terminal.ts";
-import { systemReason } from "../../src/library/system-reason.ts";
+import { systemReason } from "../../src/platform/node/system-reason.ts";
 
 const PAGE = "report.html";
 

@@ -4,20 +4,20 @@ import * as Effect from "effect/Effect";
 import { printable, wrap } from "../../../reports/terminal-text.ts";
 import type { Study } from "../../study/store/study.ts";
 import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
-import { saveAdvice } from "../../library/advise/advice-file.ts";
-import { shellQuote } from "../../library/command.ts";
-import { analyzeMesh, areLinksEstimated, type MeshAnalysis } from "../../library/mesh/mesh-analysis.ts";
-import { answersWithPreset, answerTopologyQuestions } from "../../library/mesh/graph-answers.ts";
-import type { MeshAnswer } from "../../library/mesh/topology-answers.ts";
-import { lowPdrAnswers, simulatePerNode } from "../../library/mesh/per-node-results.ts";
-import { meshPageAdvice } from "../../library/mesh/page-advice.ts";
-import { choosePreset } from "../../library/mesh/preset-choice.ts";
-import { mergeMeshPositions } from "../../library/mesh/parse-mesh.ts";
-import { answerFromSimulation } from "../../library/mesh/simulation-answers.ts";
-import { solarAnswers } from "../../library/mesh/solar-answer.ts";
-import { formatMeshAssumptions, whyNotSimulated } from "../../library/mesh/assumptions-text.ts";
-import { writeManaged } from "../../library/managed-files.ts";
-import { SCENARIO_FILE } from "../../library/sweep/run-sweep.ts";
+import { saveAdvice } from "../../features/advise/advice-file.ts";
+import { shellQuote } from "../../platform/node/command.ts";
+import { analyzeMesh, areLinksEstimated, type MeshAnalysis } from "../../features/mesh/mesh-analysis.ts";
+import { answersWithPreset, answerTopologyQuestions } from "../../features/mesh/graph-answers.ts";
+import type { MeshAnswer } from "../../features/mesh/topology-answers.ts";
+import { lowPdrAnswers, simulatePerNode } from "../../features/mesh/per-node-results.ts";
+import { meshPageAdvice } from "../../features/mesh/page-advice.ts";
+import { choosePreset } from "../../features/mesh/preset-choice.ts";
+import { mergeMeshPositions } from "../../features/mesh/parse-mesh.ts";
+import { answerFromSimulation } from "../../features/mesh/simulation-answers.ts";
+import { solarAnswers } from "../../features/mesh/solar-answer.ts";
+import { formatMeshAssumptions, whyNotSimulated } from "../../features/mesh/assumptions-text.ts";
+import { writeManaged } from "../../platform/node/managed-files.ts";
+import { SCENARIO_FILE } from "../../features/sweep/run-sweep.ts";
 import { runBlocking, withAbortSignal } from "../interruption.ts";
 import { attempt, attemptSync, type Failure, wrongInput } from "../failure.ts";
 import { readMeshFile } from "../inspect-file.ts";
@@ -152,7 +152,7 @@ function sweepMesh(scenario: string, folder: string, timeS: number): Effect.Effe
   return withAbortSignal(timeS, (signal) =>
     attempt(async () => {
       const { codeIdentity } = await import("../../bundle/code-identity.ts");
-      const { sweepDraft: sweepDrafted } = await import("../../library/sweep/drafted-sweep.ts");
+      const { sweepDraft: sweepDrafted } = await import("../../features/sweep/drafted-sweep.ts");
       const onProgress = progress.show.bind(undefined, "look");
       return await sweepDrafted(scenario, { folder, code: await codeIdentity(), onProgress, signal });
     }),

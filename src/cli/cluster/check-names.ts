@@ -1,8 +1,8 @@
 /** Validates the names in a cluster query before the simulator is loaded, which takes seconds. */
 import type * as Effect from "effect/Effect";
-import { parseMachines } from "../../library/cluster/machines.ts";
-import { resolveModel } from "../../library/cluster/model-option.ts";
-import { parseClusterNetwork } from "../../library/cluster/network-option.ts";
+import { parseMachines } from "../../features/cluster/machines.ts";
+import { resolveModel } from "../../features/cluster/model-option.ts";
+import { parseClusterNetwork } from "../../features/cluster/network-option.ts";
 import { attemptSync, type Failure } from "../failure.ts";
 import type { ClusterFlags } from "./run-cluster.ts";
 

@@ -2,20 +2,20 @@
 import { join } from "node:path";
 import * as Effect from "effect/Effect";
 import { printable, wrap } from "../../../reports/terminal-text.ts";
-import { saveAdvice } from "../../library/advise/advice-file.ts";
+import { saveAdvice } from "../../features/advise/advice-file.ts";
 import {
   simulateCluster as answeredCluster,
   type ClusterAnswer,
   type ClusterInput,
   type ClusterQuery,
   parseCluster,
-} from "../../library/cluster/cluster.ts";
-import { accuracyText } from "../../library/cluster/accuracy.ts";
-import { clusterAdvice, clusterJson } from "../../library/cluster/output.ts";
-import { formatStrategyTable } from "../../library/cluster/strategy-table.ts";
-import { shellQuote } from "../../library/command.ts";
-import { IdleThreads } from "../../library/sweep/sweep-pool.ts";
-import { SCENARIO_FILE } from "../../library/sweep/run-sweep.ts";
+} from "../../features/cluster/cluster.ts";
+import { accuracyText } from "../../features/cluster/accuracy.ts";
+import { clusterAdvice, clusterJson } from "../../features/cluster/output.ts";
+import { formatStrategyTable } from "../../features/cluster/strategy-table.ts";
+import { shellQuote } from "../../platform/node/command.ts";
+import { IdleThreads } from "../../features/sweep/sweep-pool.ts";
+import { SCENARIO_FILE } from "../../features/sweep/run-sweep.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import { withAbortSignal } from "../interruption.ts";
 import { beginSweepThread } from "../early-thread.ts";

@@ -2,10 +2,10 @@
 import { writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type * as Effect from "effect/Effect";
-import { checkAlarmReached } from "../../library/draft/beyond-log.ts";
-import { type DraftOptions, draftScenario, type ScenarioDraft } from "../../library/draft/draft-scenario.ts";
-import { openLog } from "../../library/open-log.ts";
-import { systemReason } from "../../library/system-reason.ts";
+import { checkAlarmReached } from "../../features/draft/beyond-log.ts";
+import { type DraftOptions, draftScenario, type ScenarioDraft } from "../../features/draft/draft-scenario.ts";
+import { openLog } from "../../platform/node/open-log.ts";
+import { systemReason } from "../../platform/node/system-reason.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import { formatProblem } from "../../scenario/problem.ts";
 import { runBlocking } from "../interruption.ts";

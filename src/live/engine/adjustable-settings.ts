@@ -2,7 +2,7 @@
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { build } from "../../run/setup/build.ts";
-import { formatCommand } from "../../library/command.ts";
+import { formatCommand } from "../../platform/node/command.ts";
 import { isInference } from "../../study/conclusion/contestants.ts";
 import type { AdjustableSetting, AdjustableSettings, RunSpec } from "../messages.ts";
 import { openRunSpec, setupErrorToRefusal, toScenarioRequest } from "./open-spec.ts";

@@ -1,10 +1,10 @@
 /** Analyses an uploaded mesh like `resonance advise`, without simulating, and drafts its scenario. */
 import type { ParsedMesh } from "../../input/mesh/parse-mesh.ts";
-import { analyzeMesh, type MeshAnalysis } from "../../library/mesh/mesh-analysis.ts";
-import { answerTopologyQuestions } from "../../library/mesh/graph-answers.ts";
-import { mergeMeshPositions, parseMeshFile } from "../../library/mesh/parse-mesh.ts";
-import { formatMeshAssumptions, whyNotSimulated } from "../../library/mesh/assumptions-text.ts";
-import { pageScenario } from "../../library/page-scenario.ts";
+import { analyzeMesh, type MeshAnalysis } from "../../features/mesh/mesh-analysis.ts";
+import { answerTopologyQuestions } from "../../features/mesh/graph-answers.ts";
+import { mergeMeshPositions, parseMeshFile } from "../../features/mesh/parse-mesh.ts";
+import { formatMeshAssumptions, whyNotSimulated } from "../../features/mesh/assumptions-text.ts";
+import { pageScenario } from "../../features/page/page-scenario.ts";
 import type { MeshDescription, RunSpec, UploadedMesh, UploadedText } from "../messages.ts";
 import { setFiles } from "./node/fs.ts";
 

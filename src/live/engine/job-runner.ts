@@ -1,7 +1,7 @@
 /** Runs the jobs of `advise` in this worker or in nested workers. */
 
-import type { SweepAnswer } from "../../library/sweep/worker-messages.ts";
-import { simulateJobStepwise } from "../../library/sweep/simulate-job.ts";
+import type { SweepAnswer } from "../../features/sweep/worker-messages.ts";
+import { simulateJobStepwise } from "../../features/sweep/simulate-job.ts";
 import type { EngineRequest, EngineResponse, RunSpec } from "../messages.ts";
 import { createFileReader } from "./open-spec.ts";
 import { createEngine } from "./client.ts";

@@ -11,9 +11,9 @@ import {
 import { visitNumbers } from "../../study/store/flat-metrics.ts";
 import { type ArmRow, groupIntoJobs } from "../../study/store/missing-jobs.ts";
 import type { Arm, Study } from "../../study/store/study.ts";
-import { buildStudyHeader, pickRunMetadata } from "../../library/sweep/study-header.ts";
-import type { StudyPlan, StudyRequest } from "../../library/sweep/study-plan.ts";
-import type { RunMetadata, SweepAnswer, SweepJob } from "../../library/sweep/worker-messages.ts";
+import { buildStudyHeader, pickRunMetadata } from "../../features/sweep/study-header.ts";
+import type { StudyPlan, StudyRequest } from "../../features/sweep/study-plan.ts";
+import type { RunMetadata, SweepAnswer, SweepJob } from "../../features/sweep/worker-messages.ts";
 
 /** As in a sweep on disk. */
 const MAX_ARMS_PER_JOB = 16;

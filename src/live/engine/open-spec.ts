@@ -2,14 +2,14 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import { SetupError } from "../../run/setup/setup-error.ts";
-import type { Request as FileRequest } from "../../library/command.ts";
+import type { Request as FileRequest } from "../../platform/node/command.ts";
 import {
   type OpenedScenario,
   openLoaded,
   problemLines,
   type ReadFile,
   setupProblem,
-} from "../../library/scenario-file.ts";
+} from "../../platform/node/scenario-file.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import type { RunSpec } from "../messages.ts";
 import { Refusal } from "./refusal.ts";

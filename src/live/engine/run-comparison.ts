@@ -16,7 +16,7 @@ import { formatRoundedDuration } from "../../run/explain/time-format.ts";
 import { wilsonInterval } from "../../run/statistics/wilson-interval.ts";
 import type { Study } from "../../study/store/study.ts";
 import { writeConclusion } from "../../features/compare/conclusion.ts";
-import type { OpenedScenario } from "../../library/scenario-file.ts";
+import type { OpenedScenario } from "../../platform/node/scenario-file.ts";
 import { compareStudy } from "../../study/comparison.ts";
 import { countRunMisses } from "../../study/conclusion/miss-count.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/cost-metric.ts";

@@ -2,8 +2,8 @@
 import { type BuiltScenario, build } from "../../run/setup/build.ts";
 import { runProtocol } from "../../run/protocol-run.ts";
 import { runBuilt } from "../../run/run.ts";
-import { ScenarioError } from "../../library/load-scenario.ts";
-import { problemLines } from "../../library/scenario-file.ts";
+import { ScenarioError } from "../../platform/node/load-scenario.ts";
+import { problemLines } from "../../platform/node/scenario-file.ts";
 import { withComparison } from "../../study/comparison.ts";
 import type { TraceChunk, UploadRequest, WithoutId } from "../messages.ts";
 import { openToSimulate, setupErrorToRefusal } from "./open-spec.ts";

@@ -1,11 +1,11 @@
 /** Finds runs with a missed alarm, so that a table can link to their animation. */
 import { count } from "../../../reports/number-format.ts";
 import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
-import type { AdviceResult } from "../../library/advise/pipeline.ts";
-import { findLossyThreshold, lossyThresholdText, SUPPRESSING } from "../../library/advise/lossy-threshold.ts";
-import { isWithin } from "../../library/advise/log-parts.ts";
-import { thresholdText } from "../../library/advise/recommendation-text.ts";
-import { findMissedAlarmScene } from "../../library/sweep/missed-alarm-scene.ts";
+import type { AdviceResult } from "../../features/advise/pipeline.ts";
+import { findLossyThreshold, lossyThresholdText, SUPPRESSING } from "../../features/advise/lossy-threshold.ts";
+import { isWithin } from "../../features/advise/log-parts.ts";
+import { thresholdText } from "../../features/advise/recommendation-text.ts";
+import { findMissedAlarmScene } from "../../features/sweep/missed-alarm-scene.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
 import type { AdviceView, RunSpec, Scene } from "../messages.ts";
 

@@ -2,22 +2,22 @@
 import { count, duration } from "../../../reports/number-format.ts";
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { toLogText } from "../../../models/data/table/sample.ts";
-import { type AdviceResult, computeAdvice } from "../../library/advise/pipeline.ts";
-import { listAssumptions } from "../../library/advise/assumptions.ts";
-import { parseDraft, reconcileWithLog } from "../../library/advise/log-draft.ts";
-import { NothingKnownError } from "../../library/advise/evaluation.ts";
-import { tableColumns } from "../../library/advise/recommendation.ts";
-import type { Stage } from "../../library/advise/stages.ts";
-import { parseAdviceInput, problemSentences, SaidError } from "../../library/advise/advice-options.ts";
-import { adviceTable } from "../../library/advise/terminal-text.ts";
-import { buildPageAdvice } from "../../library/advise/recommendation-text.ts";
-import { draftScenario } from "../../library/draft/draft-scenario.ts";
-import { formatLogInspection, inspectLogText } from "../../library/draft/inspect-log.ts";
-import type { LogSummary } from "../../library/draft/log-summary.ts";
-import { formatTextLogInspection, type TextLogInspection } from "../../library/draft/text-log-summary.ts";
-import { ScenarioError } from "../../library/load-scenario.ts";
-import { pageScenario } from "../../library/page-scenario.ts";
-import { bestSettingOverrides } from "../../library/sweep/best-settings.ts";
+import { type AdviceResult, computeAdvice } from "../../features/advise/pipeline.ts";
+import { listAssumptions } from "../../features/advise/assumptions.ts";
+import { parseDraft, reconcileWithLog } from "../../features/advise/log-draft.ts";
+import { NothingKnownError } from "../../features/advise/evaluation.ts";
+import { tableColumns } from "../../features/advise/recommendation.ts";
+import type { Stage } from "../../features/advise/stages.ts";
+import { parseAdviceInput, problemSentences, SaidError } from "../../features/advise/advice-options.ts";
+import { adviceTable } from "../../features/advise/terminal-text.ts";
+import { buildPageAdvice } from "../../features/advise/recommendation-text.ts";
+import { draftScenario } from "../../features/draft/draft-scenario.ts";
+import { formatLogInspection, inspectLogText } from "../../features/draft/inspect-log.ts";
+import type { LogSummary } from "../../features/draft/log-summary.ts";
+import { formatTextLogInspection, type TextLogInspection } from "../../features/draft/text-log-summary.ts";
+import { ScenarioError } from "../../platform/node/load-scenario.ts";
+import { pageScenario } from "../../features/page/page-scenario.ts";
+import { bestSettingOverrides } from "../../features/sweep/best-settings.ts";
 import type {
   AdviceRequest,
   AdviceView,

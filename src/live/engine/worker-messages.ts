@@ -1,5 +1,5 @@
 /** Internal messages between the page's worker pool and its workers, in addition to those of the `Engine` interface. */
-import type { SweepAnswer } from "../../library/sweep/worker-messages.ts";
+import type { SweepAnswer } from "../../features/sweep/worker-messages.ts";
 import type { EngineRequest, EngineResponse, RunSpec } from "../messages.ts";
 
 /** The results of all jobs of one seed. */

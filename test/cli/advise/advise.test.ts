@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { MAX_LINES } from "../../../src/library/advise/terminal-text.ts";
-import { checkScenario } from "../../../src/library/scenario-file.ts";
+import { MAX_LINES } from "../../../src/features/advise/terminal-text.ts";
+import { checkScenario } from "../../../src/platform/node/scenario-file.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 import { called, calledInTerminal } from "../call.ts";
 import { type Temporary, temporaryFolder } from "../temporary.ts";

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { longerCommand } from "../../../src/cli/advise/options.ts";
-import { applyDeployment } from "../../../src/library/advise/deployment.ts";
-import { substituteAlarmNote } from "../../../src/library/advise/log-draft.ts";
-import { parseAlarmOption } from "../../../src/library/draft/alarm-option.ts";
-import { parseArea, parseBattery, parseMoney } from "../../../src/library/draft/parse-amounts.ts";
-import { checkAlarmReached, constantAlarmWarning } from "../../../src/library/draft/beyond-log.ts";
+import { applyDeployment } from "../../../src/features/advise/deployment.ts";
+import { substituteAlarmNote } from "../../../src/features/advise/log-draft.ts";
+import { parseAlarmOption } from "../../../src/features/draft/alarm-option.ts";
+import { parseArea, parseBattery, parseMoney } from "../../../src/features/draft/parse-amounts.ts";
+import { checkAlarmReached, constantAlarmWarning } from "../../../src/features/draft/beyond-log.ts";
 
 describe("a rule of alarm as people say it", () => {
   it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { decodeText } from "../../../src/library/file-text.ts";
+import { decodeText } from "../../../src/platform/node/file-text.ts";
 import { lines, understood } from "./support.ts";
 
 /** A log with these bytes for its column's name. */

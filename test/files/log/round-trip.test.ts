@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { detectLog } from "../../../src/input/log/detect-log.ts";
 import type { LogHints } from "../../../src/input/log/log-hints.ts";
 import { toLogText } from "../../../models/data/table/sample.ts";
-import { decodeText } from "../../../src/library/file-text.ts";
+import { decodeText } from "../../../src/platform/node/file-text.ts";
 
 const two = (number: number) => String(number).padStart(2, "0");
 const calendar = (date: Date) => [date.getUTCFullYear(), two(date.getUTCMonth() + 1), two(date.getUTCDate())] as const;

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { LogError } from "../../../src/input/log/log-error.ts";
 import { detectLog } from "../../../src/input/log/detect-log.ts";
-import { summarizeLog } from "../../../src/library/draft/log-summary.ts";
-import { openLog } from "../../../src/library/open-log.ts";
+import { summarizeLog } from "../../../src/features/draft/log-summary.ts";
+import { openLog } from "../../../src/platform/node/open-log.ts";
 
 interface Instant {
   readonly value: number;

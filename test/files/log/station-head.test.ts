@@ -1,6 +1,6 @@
 /** A log below the name and the place of its station, as Netatmo exports it. */
 import { expect, it } from "vitest";
-import { parseMeshFile } from "../../../src/library/mesh/parse-mesh.ts";
+import { parseMeshFile } from "../../../src/features/mesh/parse-mesh.ts";
 import { lines, understood } from "./support.ts";
 
 const station = 'Name;Long;Lat;ModuleName\n"Home";"2.3";"48.8";"Outdoor"\n';

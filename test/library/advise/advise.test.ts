@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it, vi } from "vitest";
-import { advise } from "../../../src/library/advise/log-answer.ts";
-import { headlineOf } from "../../../src/library/advise/recommendation-text.ts";
+import { advise } from "../../../src/features/advise/log-answer.ts";
+import { headlineOf } from "../../../src/features/advise/recommendation-text.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { crossValidatedMisses, holdoutStartUs } from "../../../src/library/advise/choice.ts";
-import { safeThresholds, signalStats, tryThresholds } from "../../../src/library/advise/thresholds.ts";
+import { crossValidatedMisses, holdoutStartUs } from "../../../src/features/advise/choice.ts";
+import { safeThresholds, signalStats, tryThresholds } from "../../../src/features/advise/thresholds.ts";
 import { logOf } from "./made-question.ts";
 
 const HOUR_US = 3600e6;

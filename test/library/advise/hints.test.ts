@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { aboutDelays } from "../../../src/library/advise/hints.ts";
+import { aboutDelays } from "../../../src/features/advise/hints.ts";
 import { logOf } from "./made-question.ts";
 
 it("says how much earlier than its first reading an alarm may have begun, where readings are seldom", () => {

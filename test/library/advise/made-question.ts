@@ -1,7 +1,7 @@
 /** Logs and questions made up for the tests of recommendations. */
-import { BATTERIES } from "../../../src/library/advise/power-plan.ts";
-import type { Question } from "../../../src/library/advise/question.ts";
-import type { LogAlarm, Readings } from "../../../src/library/advise/readings.ts";
+import { BATTERIES } from "../../../src/features/advise/power-plan.ts";
+import type { Question } from "../../../src/features/advise/question.ts";
+import type { LogAlarm, Readings } from "../../../src/features/advise/readings.ts";
 
 const MINUTE_US = 60e6;
 export const DAY_US = 86_400e6;

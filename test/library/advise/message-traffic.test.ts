@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { TextTable } from "../../../models/base/text-table.ts";
-import { filterLog, isCodable, trafficLines } from "../../../src/library/advise/text-question.ts";
+import { filterLog, isCodable, trafficLines } from "../../../src/features/advise/text-question.ts";
 
 const HOUR = 3600e6;
 const texts = (urgent?: readonly number[]) =>

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { partsLengthUs, relativeActivity, selectParts } from "../../../src/library/advise/log-parts.ts";
-import type { LogAlarm, Readings } from "../../../src/library/advise/readings.ts";
+import { partsLengthUs, relativeActivity, selectParts } from "../../../src/features/advise/log-parts.ts";
+import type { LogAlarm, Readings } from "../../../src/features/advise/readings.ts";
 import { DAY_US, logOf } from "./made-question.ts";
 
 const HOUR_US = 3600e6;

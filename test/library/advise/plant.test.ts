@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { applyPowerPlan, BATTERIES, choosePowerPlan, countRelays } from "../../../src/library/advise/power-plan.ts";
-import { checkScenario } from "../../../src/library/scenario-file.ts";
+import { applyPowerPlan, BATTERIES, choosePowerPlan, countRelays } from "../../../src/features/advise/power-plan.ts";
+import { checkScenario } from "../../../src/platform/node/scenario-file.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 
 const REQUEST = { file: "made-up.yaml", seed: undefined, set: [] };

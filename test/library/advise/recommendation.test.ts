@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { recommend } from "../../../src/library/advise/recommendation.ts";
-import { fullHeadline, headlineOf, settingSentences } from "../../../src/library/advise/recommendation-text.ts";
+import { recommend } from "../../../src/features/advise/recommendation.ts";
+import { fullHeadline, headlineOf, settingSentences } from "../../../src/features/advise/recommendation-text.ts";
 import { recommendedArms } from "../../../src/study/conclusion/claims.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";

@@ -5,7 +5,7 @@ import { setTimeout as wait } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { afterAll, describe, expect, it } from "vitest";
-import { FolderRunner } from "../../../src/library/advise/folder-runner.ts";
+import { FolderRunner } from "../../../src/features/advise/folder-runner.ts";
 
 setFlagsFromString("--expose-gc");
 const collectGarbage = runInNewContext("gc") as () => void;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { findUnbeatable, pickContenders } from "../../../src/library/advise/search.ts";
+import { findUnbeatable, pickContenders } from "../../../src/features/advise/search.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";
 import { questionFor } from "./made-question.ts";
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { computeAgeing, createFullState } from "../../../models/battery/battery.ts";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
-import { selfDischargeNotes, yearsWithLoss } from "../../../src/library/advise/self-discharge.ts";
+import { selfDischargeNotes, yearsWithLoss } from "../../../src/features/advise/self-discharge.ts";
 
 const PLAIN = { kind: "linear", capacity: "2000 mAh" };
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { bestPerProtocol } from "../../../src/library/advise/best-settings.ts";
+import { bestPerProtocol } from "../../../src/features/advise/best-settings.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";
 import { questionFor } from "./made-question.ts";
 

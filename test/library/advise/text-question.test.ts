@@ -2,9 +2,9 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { parse } from "yaml";
-import { thresholdChoice } from "../../../src/library/advise/choice.ts";
-import { buildQuestion } from "../../../src/library/advise/question.ts";
-import { renderScenario } from "../../../src/library/advise/scenario.ts";
+import { thresholdChoice } from "../../../src/features/advise/choice.ts";
+import { buildQuestion } from "../../../src/features/advise/question.ts";
+import { renderScenario } from "../../../src/features/advise/scenario.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 
 const temporary = temporaryFolder();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { gridPlacement } from "../../../src/library/advise/deployment.ts";
-import { safeThresholds, signalStats, tryThresholds } from "../../../src/library/advise/thresholds.ts";
+import { gridPlacement } from "../../../src/features/advise/deployment.ts";
+import { safeThresholds, signalStats, tryThresholds } from "../../../src/features/advise/thresholds.ts";
 import { logOf } from "./made-question.ts";
 
 /** Twenty, and a hundredth to a tenth more; every fiftieth reading is in alarm. */

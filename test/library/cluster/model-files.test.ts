@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { languageModels } from "../../../sim/protocol/resonance/inference/model-catalogue.ts";
-import { resolveModel } from "../../../src/library/cluster/model-option.ts";
+import { resolveModel } from "../../../src/features/cluster/model-option.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "resonance-models-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,8 +1,8 @@
 /** What people write after the options of `resonance cluster`. */
 import { describe, expect, it } from "vitest";
-import { parseMachines } from "../../../src/library/cluster/machines.ts";
-import { resolveModel } from "../../../src/library/cluster/model-option.ts";
-import { parseClusterNetwork } from "../../../src/library/cluster/network-option.ts";
+import { parseMachines } from "../../../src/features/cluster/machines.ts";
+import { resolveModel } from "../../../src/features/cluster/model-option.ts";
+import { parseClusterNetwork } from "../../../src/features/cluster/network-option.ts";
 
 describe("--machines", () => {
   const read = (text: string) => parseMachines(text).map(({ count, board }) => `${count} ${board}`);

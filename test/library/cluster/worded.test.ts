@@ -1,7 +1,7 @@
 /** How answers name machines. */
 import { describe, expect, it } from "vitest";
-import { parseCluster, tooLargeSentences } from "../../../src/library/cluster/cluster.ts";
-import { formatLayerAssignment } from "../../../src/library/cluster/strategy-table.ts";
+import { parseCluster, tooLargeSentences } from "../../../src/features/cluster/cluster.ts";
+import { formatLayerAssignment } from "../../../src/features/cluster/strategy-table.ts";
 
 describe("an answer", () => {
   it("names machines to buy with their memory", () => {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { countInferenceWork } from "../../../src/library/encoder/embedding-network.ts";
+import { countInferenceWork } from "../../../src/platform/node/encoder/embedding-network.ts";
 
 const kernel = (name: string, inputShapes: number[][], ...outputShapes: number[][]) => ({
   name,

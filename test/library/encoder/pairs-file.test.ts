@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it } from "vitest";
-import { MESSAGE_PAIRS } from "../../../src/library/encoder/message-pairs.ts";
-import { readPairs } from "../../../src/library/encoder/pairs-file.ts";
+import { MESSAGE_PAIRS } from "../../../src/features/encoders/message-pairs.ts";
+import { readPairs } from "../../../src/features/encoders/pairs-file.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 
 const temporary = temporaryFolder();

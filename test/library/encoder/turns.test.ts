@@ -2,7 +2,7 @@ import { existsSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, describe, expect, it } from "vitest";
-import { withFileLock } from "../../../src/library/encoder/vector-cache.ts";
+import { withFileLock } from "../../../src/platform/node/encoder/vector-cache.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 
 const temporary = temporaryFolder();

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { defaultCacheFolder, VectorCache } from "../../../src/library/encoder/vector-cache.ts";
+import { defaultCacheFolder, VectorCache } from "../../../src/platform/node/encoder/vector-cache.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "vectors-"));
 afterAll(() => rmSync(folder, { recursive: true }));

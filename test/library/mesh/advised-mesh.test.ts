@@ -1,11 +1,11 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { SaidError } from "../../../src/library/advise/advice-options.ts";
-import { analyzeMesh } from "../../../src/library/mesh/mesh-analysis.ts";
-import { answerTopologyQuestions } from "../../../src/library/mesh/graph-answers.ts";
-import { parseMeshFile } from "../../../src/library/mesh/parse-mesh.ts";
-import { formatMeshAssumptions } from "../../../src/library/mesh/assumptions-text.ts";
+import { SaidError } from "../../../src/features/advise/advice-options.ts";
+import { analyzeMesh } from "../../../src/features/mesh/mesh-analysis.ts";
+import { answerTopologyQuestions } from "../../../src/features/mesh/graph-answers.ts";
+import { parseMeshFile } from "../../../src/features/mesh/parse-mesh.ts";
+import { formatMeshAssumptions } from "../../../src/features/mesh/assumptions-text.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { EXAMPLES } from "../../files/mesh/examples.ts";
 

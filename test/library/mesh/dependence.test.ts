@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { computeRelayDependence } from "../../../src/library/mesh/dominators.ts";
+import { computeRelayDependence } from "../../../src/features/mesh/dominators.ts";
 
 /** Vertices that reach a gateway where `gone` is not there, by walking. */
 function reachedWithout({ graph, gateways, isLeaf }, gone) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { buildTopologyAnswers, cutOffAnswerForPreset } from "../../../src/library/mesh/topology-answers.ts";
+import { buildTopologyAnswers, cutOffAnswerForPreset } from "../../../src/features/mesh/topology-answers.ts";
 
 /** A mesh of links such as "roof-tower"; the first name is the gateway. */
 function waysOf(links, { alone = [], leaves = [], mains = [] } = {}) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { meshPageAdvice } from "../../../src/library/mesh/page-advice.ts";
+import { meshPageAdvice } from "../../../src/features/mesh/page-advice.ts";
 
 const arm = (protocol, shares) => ({
   ...{ id: protocol, protocol, kind: "meshtastic", choices: {}, circumstances: {} },

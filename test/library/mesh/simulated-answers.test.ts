@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { answerFromSimulation } from "../../../src/library/mesh/simulation-answers.ts";
+import { answerFromSimulation } from "../../../src/features/mesh/simulation-answers.ts";
 
 /** An arm whose worlds have these shares of readings delivered. */
 function arm(protocol, preset, shares, { load = 0.1, events = 10, missed = 0, lives } = {}) {

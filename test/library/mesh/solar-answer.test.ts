@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { solarAnswers } from "../../../src/library/mesh/solar-answer.ts";
+import { solarAnswers } from "../../../src/features/mesh/solar-answer.ts";
 
 function answerAt(
   latitude,

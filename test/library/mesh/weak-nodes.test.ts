@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { lowPdrAnswers } from "../../../src/library/mesh/per-node-results.ts";
+import { lowPdrAnswers } from "../../../src/features/mesh/per-node-results.ts";
 
 it("names the nodes whose readings mostly get lost, the worst first", () => {
   const arriving = new Map([

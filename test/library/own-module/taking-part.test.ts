@@ -2,7 +2,7 @@ import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, wri
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadScenario, run, sweep } from "../../../src/index.ts";
-import { scanModule } from "../../../src/library/own-module/load-module.ts";
+import { scanModule } from "../../../src/platform/node/user-modules/load-module.ts";
 import { defineProtocol } from "../../../src/protocol.ts";
 import { calledIn } from "../../cli/call.ts";
 import { resonance } from "../../cli/launch.ts";

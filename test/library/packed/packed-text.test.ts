@@ -2,9 +2,9 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { sha256Hex } from "../../../src/run/store/sha256.ts";
-import { openLog } from "../../../src/library/open-log.ts";
-import { readPackedTextSync } from "../../../src/library/packed/unpack-sync.ts";
-import { checkScenario, readInputFile } from "../../../src/library/scenario-file.ts";
+import { openLog } from "../../../src/platform/node/open-log.ts";
+import { readPackedTextSync } from "../../../src/platform/node/packed/unpack-sync.ts";
+import { checkScenario, readInputFile } from "../../../src/platform/node/scenario-file.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { archive, gzip, workbook } from "../../files/packed/support.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { studyChains } from "../../../src/library/por/chain-study.ts";
+import { studyChains } from "../../../src/features/por/chain-study.ts";
 
 describe("a study of chains", () => {
   it("finds the mean squares of random walks at the ends: σ² t", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { studyGain } from "../../../src/library/por/gain-study.ts";
+import { studyGain } from "../../../src/features/por/gain-study.ts";
 
 const turn = (input: string, a: string, b: string) => ({ input, a_output: a, b_output: b });
 

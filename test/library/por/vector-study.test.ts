@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { studyVectors } from "../../../src/library/por/vector-study.ts";
+import { studyVectors } from "../../../src/features/por/vector-study.ts";
 
 describe("a study of two vectors", () => {
   it("shortens the distance of related and unrelated ones by (1 − 2α)ᵏ", () => {

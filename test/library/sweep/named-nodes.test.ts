@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { planStudy } from "../../../src/library/sweep/study-plan.ts";
+import { planStudy } from "../../../src/features/sweep/study-plan.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 
 const temporary = temporaryFolder();

@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { IdleThreads, poolThreads, SweepPool } from "../../../src/library/sweep/sweep-pool.ts";
+import { IdleThreads, poolThreads, SweepPool } from "../../../src/features/sweep/sweep-pool.ts";
 import { threadHere } from "../../support/threads-here.ts";
 
 /** Threads that answer after so many ms, by the jobs' `takesMs`. */

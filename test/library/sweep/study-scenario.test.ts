@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { pickInferenceProtocols } from "../../../src/library/sweep/write-page.ts";
+import { pickInferenceProtocols } from "../../../src/features/sweep/write-page.ts";
 
 const way = (protocol: string, bytesOnAir: number, kind = "inference") =>
   ({ arm: { protocol, kind, worlds: [undefined, { bytesOnAir }] } }) as never;

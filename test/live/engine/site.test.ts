@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { build } from "../../../src/run/setup/build.ts";
-import { loadScenario } from "../../../src/library/load-scenario.ts";
+import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
 import { buildSiteLayout } from "../../../src/live/engine/site-layout.ts";
 import { type Temporary, temporaryFolder } from "../../cli/temporary.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { shortLogNote } from "../../../src/library/advise/recommendation-text.ts";
+import { shortLogNote } from "../../../src/features/advise/recommendation-text.ts";
 import { logOf, questionFor } from "../../library/advise/made-question.ts";
 
 const wordsFor = (readings: number) =>

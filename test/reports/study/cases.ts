@@ -2,7 +2,7 @@
 import { buildStudyView, type StudyView } from "../../../reports/study/view.ts";
 import type { Study } from "../../../src/study/store/study.ts";
 import { buildExplorer } from "../../../src/features/plot/explorer-data.ts";
-import { shellQuote } from "../../../src/library/command.ts";
+import { shellQuote } from "../../../src/platform/node/command.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { circumstancesOf, madeUp } from "../../support/made-studies.ts";
 

@@ -1,6 +1,6 @@
 /** From what was found to a verdict: the one rule, for all claims. */
 import { EncoderError, UnusableEncoderError } from "../../../models/encoder/encoder-model.ts";
-import { ScenarioError } from "../../../src/library/load-scenario.ts";
+import { ScenarioError } from "../../../src/platform/node/load-scenario.ts";
 import { lastDigit, MISSED_FROM } from "../compare.ts";
 import type { Case, Claim, Figure, Found, Trial } from "./claim.ts";
 

@@ -7,10 +7,10 @@ import { streamKey } from "../../../models/base/random.ts";
 import { randomRotation, rotateVector } from "../../../sim/protocol/resonance/alignment/rotation.ts";
 import { alignSpaces } from "../../../src/features/encoders/embedding-alignment.ts";
 import type { EncodersResult } from "../../../src/features/encoders/encoder-results.ts";
-import { measureEncoders } from "../../../src/library/encoder/measure-encoders.ts";
-import { MESSAGE_PAIRS } from "../../../src/library/encoder/message-pairs.ts";
-import { openEncoder } from "../../../src/library/encoder/open-encoder.ts";
-import { readPairs } from "../../../src/library/encoder/pairs-file.ts";
+import { measureEncoders } from "../../../src/features/encoders/measure-encoders.ts";
+import { MESSAGE_PAIRS } from "../../../src/features/encoders/message-pairs.ts";
+import { openEncoder } from "../../../src/features/encoders/open-encoder.ts";
+import { readPairs } from "../../../src/features/encoders/pairs-file.ts";
 import type { PublishedModel, PublishedRow } from "../published.ts";
 import { cited } from "../published.ts";
 

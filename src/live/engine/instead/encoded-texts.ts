@@ -1,4 +1,4 @@
-/** Browser stub for `src/library/encoder/encode-sync.ts`: pages run no neural networks. */
+/** Browser stub for `src/platform/node/encoder/encode-sync.ts`: pages run no neural networks. */
 import { type EncodedText, UnusableEncoderError } from "../../../../models/encoder/encoder-model.ts";
 
 /** @throws EncoderError always */

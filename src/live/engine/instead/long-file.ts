@@ -1,4 +1,4 @@
-/** Browser stub for `src/library/text-file.ts`: pages pass files as strings. */
+/** Browser stub for `src/platform/node/text-file.ts`: pages pass files as strings. */
 
 export const LONGEST_TEXT = Number.POSITIVE_INFINITY;
 

@@ -1,4 +1,4 @@
-/** Browser stub for `src/library/encoder/tfjs-model-files.ts`: pages run no neural networks. */
+/** Browser stub for `src/platform/node/encoder/tfjs-model-files.ts`: pages run no neural networks. */
 
 /** Treats a network like any other file. */
 export function hashTfjsModel(): undefined {

@@ -1,4 +1,4 @@
-/** Browser stub for `src/library/own-module/`: pages run no user code. */
+/** Browser stub for `src/platform/node/user-modules/`: pages run no user code. */
 import type { InvalidValue } from "../../../scenario/value-error.ts";
 import { NO_MODULES } from "../../../scenario/custom-modules.ts";
 

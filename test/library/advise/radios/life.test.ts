@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { findReversals } from "../../../../src/library/advise/radios/comparison.ts";
-import { compareLifetimes } from "../../../../src/library/advise/radios/lifetime.ts";
+import { findReversals } from "../../../../src/features/advise/radios/comparison.ts";
+import { compareLifetimes } from "../../../../src/features/advise/radios/lifetime.ts";
 
 const life = (years: number, worstYears = years, doesWork = true) => ({ years, worstYears, doesWork });
 

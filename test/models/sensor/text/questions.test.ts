@@ -5,7 +5,7 @@ import { sensors } from "../../../../models/sensor/catalogue.ts";
 import { builtInIntents, topics } from "../../../../models/sensor/text/question-sensor.ts";
 import { streamKey, uniform } from "../../../../models/base/random.ts";
 import { CentroidClassifier } from "../../../../sim/protocol/resonance/asking/centroid-classifier.ts";
-import { openEncoder } from "../../../../src/library/encoder/open-encoder.ts";
+import { openEncoder } from "../../../../src/features/encoders/open-encoder.ts";
 import { isInstalled } from "../../../support/installed.ts";
 
 const noFiles = { text: () => "" };

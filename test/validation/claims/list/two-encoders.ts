@@ -4,9 +4,9 @@ import { streamKey } from "../../../../models/base/random.ts";
 import { randomRotation, rotateVector } from "../../../../sim/protocol/resonance/alignment/rotation.ts";
 import { alignSpaces, type EmbeddingSpace } from "../../../../src/features/encoders/embedding-alignment.ts";
 import { measureRotationLeakage } from "../../../../src/features/encoders/known-plaintext-attack.ts";
-import { buildEmbeddingSpace } from "../../../../src/library/encoder/measure-encoders.ts";
-import { MESSAGE_PAIRS } from "../../../../src/library/encoder/message-pairs.ts";
-import { openEncoder } from "../../../../src/library/encoder/open-encoder.ts";
+import { buildEmbeddingSpace } from "../../../../src/features/encoders/measure-encoders.ts";
+import { MESSAGE_PAIRS } from "../../../../src/features/encoders/message-pairs.ts";
+import { openEncoder } from "../../../../src/features/encoders/open-encoder.ts";
 import type { Found } from "../claim.ts";
 import { SEEDS, typical } from "../trials.ts";
 

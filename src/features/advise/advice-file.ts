@@ -1,0 +1,21 @@
+/** Stores a recommendation next to its results, so that their page can be rendered again. */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { type StudyAdvice, selectAdvisedArms } from "../../../reports/study/advice.ts";
+import type { Study } from "../../study/store/study.ts";
+import { writeManaged } from "../../platform/node/managed-files.ts";
+
+export const ADVICE_FILE = "advice.json";
+
+export function saveAdvice(folder: string, advice: StudyAdvice): void {
+  writeManaged(folder, { [ADVICE_FILE]: `${JSON.stringify(advice, undefined, 2)}\n` });
+}
+
+/** Loads a folder's recommendation and the part of the study that it covers; the study alone if none matches these results. */
+export function loadAdvice(folder: string, study: Study): { readonly study: Study; readonly advice?: StudyAdvice } {
+  const file = join(folder, ADVICE_FILE);
+  if (!existsSync(file)) return { study };
+  const advice = JSON.parse(readFileSync(file, "utf8")) as StudyAdvice;
+  const part = selectAdvisedArms(study, advice);
+  return part === undefined ? { study } : { study: part, advice };
+}

@@ -1,0 +1,132 @@
+/**
+ * Runs the stages of a recommendation and stores them in a folder. The question determines the runs; the time limit only determines how
+ * many finish.
+ */
+import { join } from "node:path";
+import { claimFiles, toWriteError, writeManaged } from "../../platform/node/managed-files.ts";
+import { IdleThreads } from "../sweep/sweep-pool.ts";
+import { STUDY_FILES } from "../sweep/study-files.ts";
+import { type SweepProgress, sweep } from "../sweep/run-sweep.ts";
+import { ADVICE_FILE } from "./advice-file.ts";
+import type { Stage, StageRequest, StageResult, StageRunner } from "./stages.ts";
+
+export interface FolderRunnerOptions {
+  readonly folder: string;
+  /** Hash of the simulation's code. */
+  readonly code: string;
+  /** Overall time limit. */
+  readonly timeS: number;
+  readonly onProgress?: ((stage: Stage, progress: SweepProgress) => void) | undefined;
+  /** Stops early; finished runs still count. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Scenario file and result folder of each stage, relative to the output folder. */
+const STAGE_PATHS: { readonly [stage in Stage]: readonly [file: string, results: string] } = {
+  look: ["first-look.yaml", "first-look"],
+  judge: ["scenario.yaml", "."],
+  vary: ["what-if.yaml", "what-if"],
+  break: ["faults.yaml", "faults"],
+};
+const STAGES = Object.keys(STAGE_PATHS) as readonly Stage[];
+/** Time reserved for writing the report page. */
+const PAGE_S = 3;
+/** A longer timeout would fire at once. */
+const TIMER_MAX_MS = 2 ** 31 - 1;
+
+/** Another question about the same log, with its own file names. */
+interface SubQuestion {
+  readonly name: string;
+  /** Shared with the main question, and so is the time limit. */
+  readonly end: AbortController;
+  readonly threads: IdleThreads;
+}
+
+export class FolderRunner implements StageRunner {
+  private readonly options: FolderRunnerOptions;
+  private readonly aside: SubQuestion | undefined;
+  /** Aborted at the time limit or by the options' signal. */
+  private readonly end: AbortController;
+  private readonly threads: IdleThreads;
+
+  /** @throws {SweepStoreError} before writing anything, if unrelated files in the folder have the needed names */
+  constructor(options: FolderRunnerOptions, aside?: SubQuestion) {
+    const { folder, timeS, signal } = options;
+    this.options = options;
+    this.aside = aside;
+    this.end = aside?.end ?? new AbortController();
+    this.threads = aside?.threads ?? new IdleThreads();
+    try {
+      const own = STAGES.map((stage) => this.stagePaths(stage)[0]);
+      claimFiles(folder, aside === undefined ? [...own, ADVICE_FILE, ...STUDY_FILES] : own);
+    } catch (error) {
+      throw toWriteError(error, folder);
+    }
+    if (aside !== undefined) return;
+    // Node garbage-collects the timer of AbortSignal.any([AbortSignal.timeout(…)]) while it has no listener, so it would never fire.
+    const stop = (): void => this.end.abort();
+    setTimeout(stop, Math.min(Math.max(1, timeS - PAGE_S) * 1000, TIMER_MAX_MS)).unref();
+    if (signal?.aborted) stop();
+    signal?.addEventListener("abort", stop, { once: true });
+  }
+
+  asideFor(name: string): FolderRunner {
+    return new FolderRunner(this.options, { name, end: this.end, threads: this.threads });
+  }
+
+  /** Stops the worker threads. */
+  async close(): Promise<void> {
+    await this.threads.end();
+  }
+
+  get isOver(): boolean {
+    return this.end.signal.aborted;
+  }
+
+  fileOf(stage: Stage): string {
+    return join(this.options.folder, this.stagePaths(stage)[0]);
+  }
+
+  private stagePaths(stage: Stage): readonly [file: string, results: string] {
+    const [file, results] = STAGE_PATHS[stage];
+    if (this.aside === undefined) return [file, results];
+    const { name } = this.aside;
+    return [stage === "judge" ? `${name}.yaml` : `${name}-${file}`, join(name, results)];
+  }
+
+  /** Writes the scenario of a stage. @returns its path */
+  write(stage: Stage, scenario: string): string {
+    writeManaged(this.options.folder, { [this.stagePaths(stage)[0]]: scenario });
+    return this.fileOf(stage);
+  }
+
+  /** Runs a scenario with its sweep, reusing stored results. */
+  async run(
+    stage: Stage,
+    scenario: string,
+    { seeds, isEnough, isNeeded = false }: StageRequest = {},
+  ): Promise<StageResult> {
+    const { folder, code, onProgress, signal } = this.options;
+    const file = this.write(stage, scenario);
+    const request = { file, seed: undefined, set: [], seeds };
+    const enough = new AbortController();
+    let mayStop = !isNeeded || this.aside !== undefined;
+    const stop = (): void => {
+      if (signal?.aborted || (this.isOver && mayStop)) enough.abort();
+    };
+    this.end.signal.addEventListener("abort", stop);
+    stop();
+    const { study, counts } = await sweep(request, join(folder, this.stagePaths(stage)[1]), code, {
+      onProgress: (progress) => {
+        mayStop ||= progress.seedsDone > 0;
+        stop();
+        onProgress?.(stage, progress);
+      },
+      signal: enough.signal,
+      threads: this.threads,
+      ...(isEnough && { isEnough }),
+    });
+    this.end.signal.removeEventListener("abort", stop);
+    return { study, isWhole: counts.done + counts.failed >= counts.arms * study.seeds.length };
+  }
+}

@@ -1,0 +1,154 @@
+/** Power supply of relays and the resulting duty-cycling options, which matter more than the protocol. */
+import type { FileTexts } from "../../run/setup/file-texts.ts";
+import { countMultiHopNodes } from "../../run/setup/connectivity.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
+import { type BuiltWorld, buildWorld } from "../../run/setup/world.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
+import type { DeviceSetting } from "../../scenario/radio-options.ts";
+import type { Scenario } from "../../scenario/resolved.ts";
+import type { SweptValue } from "../../scenario/sweep/axis.ts";
+import { toSweptValue } from "../../scenario/sweep/format-value.ts";
+import type { Request } from "../../platform/node/command.ts";
+import { openScenarioText } from "../../platform/node/scenario-file.ts";
+import type { Choice } from "./choice.ts";
+
+/** How a network's nodes are powered, and their radio's options. */
+export interface PowerPlan {
+  /**
+   * `sockets`: relays are mains-powered and always on, other nodes sleep. `batteries`: all nodes run on batteries and relay. `direct`: all
+   * reach a gateway in one hop and sleep.
+   */
+  readonly kind: "sockets" | "batteries" | "direct";
+  /** Short description of the hardware to buy. */
+  readonly hardware: string;
+  readonly radio: Choice;
+  /** Per value of `radio`, the interval at which an idle node still sends a frame. */
+  readonly signsUs: readonly number[];
+}
+
+/** Doubling from Contiki's 8 Hz channel check rate up to half a minute, the longest acceptable downlink latency. Our choice. */
+const INTERVALS = ["125 ms", "250 ms", "500 ms", "1 s", "2 s", "4 s", "8 s", "16 s", "32 s"];
+/**
+ * OpenThread's default comes first: a poll every 236 s (data_poll_sender.cpp). Telink's Zigbee SDK polls every 20 s. With Nordic's,
+ * synchronised Thread nodes listen once a second and resynchronise with a frame every 20 s.
+ */
+const LEAVES = [
+  { leaves: { kind: "sleepy-leaf", pollInterval: "236 s" }, words: "poll every 4 min", signUs: 236e6 },
+  { leaves: { kind: "sleepy-leaf", pollInterval: "20 s" }, words: "poll every 20 s", signUs: 20e6 },
+  { leaves: { kind: "csl", period: "1 s" }, words: "listen once a second (CSL)", signUs: 20e6 },
+] as const;
+
+const SLEEPING = {
+  radio: {
+    path: "radio.leaves",
+    values: LEAVES.map(({ leaves }) => toSweptValue(leaves)),
+    words: LEAVES.map(({ words }) => words),
+  },
+  signsUs: LEAVES.map(({ signUs }) => signUs),
+};
+/** Both use the simulated radio and have sleepy end devices. */
+const SLEEPERS = "Thread or Zigbee nodes";
+const MAINS: PowerPlan = { kind: "sockets", hardware: SLEEPERS, ...SLEEPING };
+const DIRECT: PowerPlan = { kind: "direct", hardware: SLEEPERS, ...SLEEPING };
+export const BATTERIES: PowerPlan = {
+  kind: "batteries",
+  // Neither Thread nor Zigbee lets relays sleep.
+  hardware: "IEEE 802.15.4 nodes with Contiki",
+  radio: {
+    path: "radio.listening.interval",
+    values: INTERVALS,
+    words: INTERVALS.map((interval) => (interval === "1 s" ? "listen once a second" : `listen every ${interval}`)),
+  },
+  signsUs: INTERVALS.map(() => Number.POSITIVE_INFINITY),
+};
+
+/**
+ * Chooses the plan for a mesh network.
+ * @param hasSockets whether relays have mains power; `undefined` if unspecified
+ * @param relays number of relays needed; `undefined` if unknown
+ */
+export function choosePowerPlan(hasSockets: boolean | undefined, relays: number | undefined): PowerPlan {
+  if (relays === 0 && hasSockets !== true) return DIRECT;
+  return hasSockets === false ? BATTERIES : MAINS;
+}
+
+/**
+ * The plan for a star network: no device relays, and all sleep.
+ * @param hardware short description of what to buy
+ */
+export function starPowerPlan({ path, value, words }: DeviceSetting, hardware: string): PowerPlan {
+  const radio = { path, values: [value], words: [words] };
+  return { kind: "direct", hardware, radio, signsUs: [Number.POSITIVE_INFINITY] };
+}
+
+/** The shortest keep-alive interval among these values of `radio`. */
+export function minKeepAliveUs({ radio, signsUs }: PowerPlan, values: readonly SweptValue[]): number {
+  return Math.min(...values.map((value) => signsUs[radio.values.indexOf(value)]!));
+}
+
+/** Applies a power plan to a scenario's settings. */
+export function applyPowerPlan({ kind }: PowerPlan, world: FreeSettings): FreeSettings {
+  const { mains: _mains, ...nodes } = world.nodes as FreeSettings;
+  const { listening: _listening, leaves: _leaves, ...radio } = (world.radio ?? {}) as FreeSettings;
+  // Restrict relaying to mains-powered nodes; otherwise a battery node would relay for a neighbour with a weak link.
+  if (kind !== "batteries") return { ...world, nodes: { ...nodes, mains: "relays" }, radio };
+  return { ...world, nodes, radio: { ...radio, listening: { kind: "lpl", interval: INTERVALS[0] } } };
+}
+
+/** Seeds for counting relays: they share distances but differ in link attenuation. Our choice. */
+const SEEDS = ["look 1", "look 2", "look 3", "look 4"];
+
+/**
+ * Relays needed in the worst of a few seeds; `undefined` if some nodes reach no gateway.
+ * @param count number of nodes
+ */
+export function countRelays(world: FreeSettings, count: number, request: Request): number | undefined {
+  return maxOverSeeds(applyPowerPlan(MAINS, world), count, request, ({ world: { nodes } }) => {
+    return nodes.filter(({ isLeaf, isGateway }) => !isGateway && isLeaf !== true).length;
+  });
+}
+
+/** Nodes without a direct link to a gateway, in the worst of a few seeds; `undefined` if that is most of them. */
+export function countOutOfReach(
+  world: FreeSettings,
+  count: number,
+  request: Request,
+  worlds?: number,
+): number | undefined {
+  return maxOverSeeds(world, count, request, countMultiHopNodes, worlds);
+}
+
+function maxOverSeeds(
+  world: FreeSettings,
+  count: number,
+  request: Request,
+  countIn: (built: BuiltWorld) => number,
+  worlds = SEEDS.length,
+): number | undefined {
+  const opened = openScenarioText(topologyScenario(world, count), request);
+  if (!opened.ok) return undefined;
+  const { scenario, text } = opened;
+  const counts = SEEDS.slice(0, worlds).map((seed) => {
+    const built = tryBuild({ ...scenario, settings: { ...scenario.settings, seed } }, text);
+    return built && countIn(built);
+  });
+  return counts.includes(undefined) ? undefined : Math.max(...(counts as readonly number[]));
+}
+
+/** A minimal scenario with the same network and no log to load. */
+export function topologyScenario({ nodes, radio, channel }: FreeSettings, count: number): string {
+  return JSON.stringify({
+    ...{ title: "relays", duration: "1 min", sensor: { kind: "vibration", every: "1 min" }, protocols: { mqtt: {} } },
+    ...{ nodes: { ...(nodes as FreeSettings), count }, radio, channel },
+  });
+}
+
+/** `undefined` if most nodes reach no gateway. */
+function tryBuild(scenario: Scenario, text: FileTexts): BuiltWorld | undefined {
+  try {
+    return buildWorld(scenario, text);
+  } catch (error) {
+    if (error instanceof SetupError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,160 @@
+/** The problem to solve for a log: its network and the settings that protocols can tune. */
+import { buildSensor } from "../../run/setup/sensor.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
+import type { RadioOption } from "../../scenario/radio-options.ts";
+import type { SweptValue } from "../../scenario/sweep/axis.ts";
+import type { Request } from "../../platform/node/command.ts";
+import { findValueRange } from "../draft/suggest-settings.ts";
+import { requireOpened, ScenarioError } from "../../platform/node/load-scenario.ts";
+import { type OpenedScenario, openScenarioText, setupProblem } from "../../platform/node/scenario-file.ts";
+import { boardName } from "./board-text.ts";
+import { holdoutStartUs } from "./choice.ts";
+import { applyDeployment, type Deployment, rankingSettings } from "./deployment.ts";
+import {
+  applyPowerPlan,
+  choosePowerPlan,
+  countOutOfReach,
+  countRelays,
+  type PowerPlan,
+  starPowerPlan,
+} from "./power-plan.ts";
+import { keepFeasible } from "./radios/feasibility.ts";
+import { loadReadings, type Readings } from "./readings.ts";
+import { buildSearchSpace } from "./search-space.ts";
+import { analyzeTexts, type LogAnalysis, textSettings } from "./text-question.ts";
+import { signalStats } from "./thresholds.ts";
+
+export interface Question extends LogAnalysis {
+  /** The scenario without protocols. */
+  readonly world: FreeSettings;
+  /** Power supply. Its radio options are the first of `choices`. */
+  readonly plant: PowerPlan;
+  /** Relays needed, each of which would need mains power; `undefined` if unknown. */
+  readonly relays: number | undefined;
+  /** Share of the alarms that may be missed. */
+  readonly mayMiss: number;
+  /** Start of the held-out part of the log, which validates settings tuned on the earlier part; `undefined`: the whole log serves both. */
+  readonly judgingFromUs: number | undefined;
+  readonly sensorUnit: string | undefined;
+  readonly nodes: number;
+  /** The log holds texts instead of readings. */
+  readonly isOfTexts?: true;
+  /** Link technology per protocol, if the radio has several. */
+  readonly over?: { readonly [protocol: string]: string };
+}
+
+/** Seed for validating the scenario and for the search. Confirmation uses other seeds. */
+export const SEARCH_SEED = "first look";
+/** Margin on either side of the encoder's range, as a share of the log's span. Our choice. */
+const RANGE_MARGIN = 0.1;
+/** Default encoder dimensions. */
+const DIMENSIONS = 384;
+
+/**
+ * Validates the scenario and analyses the log.
+ * @param drafted scenario for the log; its protocols, encoder and duration are ignored
+ * @param file its future path, to which file names are relative
+ * @throws {ScenarioError}
+ */
+export function buildQuestion(drafted: FreeSettings, deployment: Deployment, file: string, mayMiss: number): Question {
+  const question = analyzeDraft(drafted, deployment, file, mayMiss);
+  const { ways } = deployment;
+  return ways === undefined ? question : keepFeasible(ways, question, { file, seed: SEARCH_SEED, set: [] });
+}
+
+function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: string, mayMiss: number): Question {
+  const { protocols: _protocols, duration: _duration, encoder, ...draft } = drafted;
+  const request = { file, seed: SEARCH_SEED, set: [] };
+  const count = deployment.nodes ?? nodeCount(openDraft(draft, request));
+  const wanted = applyDeployment(draft, deployment, count);
+  const { sockets, ways } = deployment;
+  const devices = ways?.[0].devices;
+  const relays = devices === undefined ? countRelays(wanted, count, request) : 0;
+  const plant =
+    devices === undefined ? choosePowerPlan(sockets, relays) : starPowerPlan(devices, hardwareText(wanted, ways!));
+  const world = applyPowerPlan(plant, wanted);
+  const well = openDraft(world, request);
+  if (devices !== undefined) checkReach(countOutOfReach(world, count, request), { well, request, count });
+  const { sensorUnit } = well.scenario;
+  const common = { plant, relays, mayMiss, sensorUnit, nodes: count };
+  if (isTextLog(well)) {
+    const { choices, ...texts } = analyzeTexts(well, request, mayMiss);
+    return {
+      ...common,
+      ...texts,
+      choices: [plant.radio, ...choices],
+      world: textSettings(world, mayMiss),
+      judgingFromUs: undefined,
+      isOfTexts: true,
+    };
+  }
+  const readings = loadReadings(well, request);
+  const measure = signalStats(readings);
+  const judgingFromUs = holdoutStartUs(readings);
+  const range = encoderRange(readings);
+  const { protocols, choices } = buildSearchSpace(readings, {
+    ...{ measure, mayMiss, sensorUnit, range },
+    isChoosing: (alarm) => judgingFromUs === undefined || readings.alarms[alarm]!.startUs < judgingFromUs,
+    dimensions: (encoder as { readonly dimensions?: number }).dimensions ?? DIMENSIONS,
+  });
+  const inUnit = (value: number): SweptValue => (sensorUnit === undefined ? value : `${value} ${sensorUnit}`);
+  return {
+    ...common,
+    world: {
+      ...world,
+      encoder: { ...(encoder as FreeSettings), range: range.map(inUnit) },
+      verdict: rankingSettings(mayMiss),
+    },
+    ...{ protocols, choices: [plant.radio, ...choices], readings, measure, judgingFromUs },
+  };
+}
+
+/** "Espressif ESP32 boards with Wi-Fi or ESP-NOW". */
+function hardwareText({ nodes }: FreeSettings, ways: readonly RadioOption[]): string {
+  const { board } = nodes as FreeSettings;
+  const names = ways.map(({ name }) => name);
+  return `${boardName(String(board))} boards with ${names.join(" or ")}`;
+}
+
+/** @throws {ScenarioError} if some devices of a star network reach no gateway. If most do not, building the world reports it. */
+function checkReach(
+  strays: number | undefined,
+  { well, request, count }: { readonly well: OpenedScenario; readonly request: Request; readonly count: number },
+): void {
+  if (strays === undefined || strays === 0) return;
+  const found = `${strays} of ${count} nodes out of reach`;
+  const error = new SetupError(["nodes", "placement"], found, "a gateway in reach of each, since none relays here");
+  throw new ScenarioError([setupProblem(request, well.scenario, error)]);
+}
+
+/** The same question with another power plan. */
+export function withPowerPlan(question: Question, plant: PowerPlan): Question {
+  const own = question.choices.filter((choice) => choice !== question.plant.radio);
+  return { ...question, plant, world: applyPowerPlan(plant, question.world), choices: [plant.radio, ...own] };
+}
+
+function isTextLog({ scenario }: OpenedScenario): boolean {
+  return scenario.settings.sensor.kind === "text";
+}
+
+/** Opens a scenario without protocols. @throws {ScenarioError} */
+function openDraft(world: FreeSettings, request: Request): OpenedScenario {
+  return requireOpened(openScenarioText(JSON.stringify({ ...world, protocols: { mqtt: {} } }), request));
+}
+
+/** The scenario's node count, or else the number of sensors in its log. */
+function nodeCount({ scenario: { settings }, text }: OpenedScenario): number {
+  return settings.nodes.count ?? buildSensor(settings.sensor, text).nodeNames?.length ?? 1;
+}
+
+/** Covers all readings and alarm limits, with a margin. */
+function encoderRange({ series }: Readings): readonly [number, number] {
+  const limits = series.flatMap(({ alarm }) =>
+    [alarm?.above, alarm?.below, ...(alarm?.outside ?? [])].filter((limit) => limit !== undefined),
+  );
+  const { min, max } = findValueRange(series.map(({ values }) => values));
+  const [low, high] = [Math.min(min, ...limits), Math.max(max, ...limits)];
+  const spare = (high - low || Math.abs(high) || 1) * RANGE_MARGIN;
+  return [Number((low - spare).toPrecision(4)), Number((high + spare).toPrecision(4))];
+}

@@ -1,0 +1,273 @@
+/** Formats a radio comparison for the terminal and as JSON: conclusion, tables and caveats. */
+import { count, duration } from "../../../../reports/number-format.ts";
+import { glossaryEntries } from "../../../../reports/protocols/names.ts";
+import {
+  capital,
+  formatCostRange,
+  formatMissedCi,
+  joinList,
+  worstCaseNote,
+} from "../../../../reports/protocols/metric-text.ts";
+import { alignedLines, proseLines } from "../../../../reports/terminal-text.ts";
+import type { FreeSettings } from "../../../scenario/description.ts";
+import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../../study/conclusion/cost-metric.ts";
+import { shellQuote } from "../../../platform/node/command.ts";
+import { boardCaveats, boardName } from "../board-text.ts";
+import { selfDischargeNotes } from "../self-discharge.ts";
+import { thresholdText } from "../recommendation-text.ts";
+import type { ExcludedRadio, RadioRanking, Reversal } from "./comparison.ts";
+import { isCutOff } from "./lifetime.ts";
+import { questionBoard, type RadioTrial } from "./trial.ts";
+
+export interface RadioTextOptions {
+  /** Defaults that were applied, as short phrases: "8 nodes (--nodes)". */
+  readonly assumed: readonly string[];
+  /** Command prefix: "npx resonance". */
+  readonly program: string;
+}
+
+export function comparisonText(compared: RadioRanking, { assumed, program }: RadioTextOptions): string {
+  const { ways, leftOut } = compared;
+  const [first] = ways;
+  const range = first && worstCaseNote([first.one], first.told.study.leavesOpen);
+  const notes = [
+    ...reversalLines(compared),
+    ...exclusionLines(leftOut),
+    ...radioCaveats(compared),
+    ...ways.map(settingLine),
+    ...glossaryEntries(ways.map(({ one }) => one.named.kind)).map(({ name, meaning }) => `${name}: ${meaning}`),
+    ...relayLines(ways),
+    ...priceLines(ways),
+    ...basisLines(ways),
+    ...(range === undefined ? [] : [`Lifetimes are ${range}.`]),
+    ...(assumed.length === 0 ? [] : [`Assumed: ${assumed.join(", ")}.`]),
+  ];
+  const lines = [
+    ...proseLines(radioHeadline(compared)),
+    "",
+    ...formatTable(RESULTS, ways),
+    "",
+    ...formatTable(SHOPPING, ways),
+    "",
+    ...notes.flatMap((line) => proseLines(line, "  ")),
+    ...(first === undefined ? [] : commandLines(first, program)),
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+function commandLines({ way, scenario }: RadioTrial, program: string): readonly string[] {
+  const results = shellQuote(scenario.replace(/\.yaml$/u, ""));
+  return [
+    `Each radio has a folder of results. For a page on ${way.name}: ${program} report ${results}`,
+    `To change something and run it again: ${program} sweep ${shellQuote(scenario)} --out ${results}`,
+  ];
+}
+
+/** "Over ESP-NOW the network lifetime is 2.6 to 5.9 years, over Wi-Fi 57 to 107 days: take ESP-NOW." */
+export function radioHeadline({ ways, taken }: RadioRanking): string {
+  if (ways.length === 0) return "Nothing is known yet: there was no time to simulate anything.";
+  const lives = ways.map(({ way, one, told }, place) => {
+    const words = place === 0 ? "the network lifetime is " : "";
+    return `over ${way.name} ${words}${formatCostRange(one, told.gauge)}`;
+  });
+  const failing = ways.filter(({ life }) => !life.doesWork).map(({ way }) => way.name);
+  const but = failing.length === 0 ? "" : ` Too much is missed over ${joinList(failing)}.`;
+  if (taken.length === 0) return `${capital(lives.join(", "))}.${but} No radio meets the reliability target.`;
+  const [first, second] = ways as readonly [RadioTrial, RadioTrial | undefined];
+  const isClose = taken.length === 1 && second?.life.doesWork && second.life.years > 0.95 * first.life.years;
+  const equal = `. Their lifetimes differ by ${100 * EQUIVALENCE_MARGIN} % at most, which is within the noise: let price and reach decide`;
+  const why = taken.length > 1 ? equal : isClose ? ", which lasts longest in poor conditions" : "";
+  return `${capital(lives.join(", "))}: take ${joinList(
+    taken.map(({ way }) => way.name),
+    "or",
+  )}${why}.${but}`;
+}
+
+/** "Wi-Fi and ESP-NOW are left out: 4 of 8 nodes out of reach …", a sentence for each reason. */
+export function exclusionLines(leftOut: readonly ExcludedRadio[]): readonly string[] {
+  return [...Map.groupBy(leftOut, ({ reason }) => reason)].map(([reason, some]) => {
+    const names = some.map(({ way }) => way.name);
+    return `${joinList(names)} ${names.length === 1 ? "is" : "are"} left out: ${reason}.`;
+  });
+}
+
+/** "LoRaWAN is better than IEEE 802.15.4 if nodes poll every 20 s." */
+export function reversalText({ words, of, better }: Reversal): string {
+  return `${better} is better ${of === undefined || of === better ? "" : `than ${of} `}${words}.`;
+}
+
+function reversalLines({ ways, taken, turns }: RadioRanking): readonly string[] {
+  if (taken.length === 0 || ways.length < 2) return [];
+  if (turns.length > 0) return turns.map(reversalText);
+  // Skip variations of radios tied with the best, and those under which the best fails.
+  const [first] = taken as readonly [RadioTrial];
+  const judged = ways.flatMap((one) => {
+    if (one === first) return one.changed.filter(({ life }) => life.doesWork);
+    return taken.includes(one) ? [] : one.changed.filter(({ change }) => !change.isOfAll);
+  });
+  const tried = new Set(judged.map(({ change }) => change.words));
+  return [`The choice of radio also holds ${joinList([`in each of ${ways[0]!.lives.length} simulations`, ...tried])}.`];
+}
+
+function relayLines(ways: readonly RadioTrial[]): readonly string[] {
+  return ways.flatMap(({ way, question: { relays, nodes, plant } }) => {
+    if (relays === undefined || relays === 0) return [];
+    const how = plant.kind === "batteries" ? "on their batteries" : "which need mains power";
+    return [`Over ${way.name} up to ${count(relays)} of ${count(nodes)} nodes have to relay for others, ${how}.`];
+  });
+}
+
+/** Lists effects that make lifetimes far shorter than tabulated, one sentence each. */
+export function radioCaveats({ ways }: RadioRanking): readonly string[] {
+  const worlds = ways.map(({ question }) => question.world);
+  if (worlds.length === 0) return [];
+  const lives = ways.map(({ way, life }) => ({ years: life.years, over: way.name }));
+  return [...selfDischargeNotes(worlds[0]!.battery as FreeSettings, lives), ...boardCaveats(worlds)];
+}
+
+/** Explains how the figures were obtained. */
+function basisLines(ways: readonly RadioTrial[]): readonly string[] {
+  if (ways.length === 0) return [];
+  const leastS = Math.min(...ways.map(({ told }) => told.study.durationS));
+  const played = duration(leastS < 36_000 ? Math.round(leastS) : Math.floor(leastS / 3600) * 3600);
+  const isCut = ways.some(({ life }) => isCutOff(life.years));
+  const cut = isCut
+    ? ` They are cut off at ${LIFE_HORIZON_YEARS} years; where several get there, the lower end decides.`
+    : "";
+  return [
+    `Lifetimes are projected from at least ${played} of the log, with each radio’s best protocol, no faults and no other network on the air.${cut}`,
+    ...alarmNotes(ways),
+    "Reach is computed for one link from the assumed path loss. Lifetimes and alarms were not simulated at that distance.",
+  ];
+}
+
+/** Explains why the table counts fewer alarms than the log has. */
+function alarmNotes(ways: readonly RadioTrial[]): readonly string[] {
+  const { readings, judgingFromUs } = ways[0]!.question;
+  const all = readings.alarms.length;
+  if (ways.every(({ one }) => (one.missed?.alarms ?? 0) >= all)) return [];
+  const why =
+    judgingFromUs === undefined
+      ? "the others lie outside the part that was simulated"
+      : "its first half chose the settings, and is left out. Where a threshold missed too much of the second half, finer ones were tried";
+  return [`The table counts only some of the log’s ${count(all)} alarms: ${why}.`];
+}
+
+function priceLines(ways: readonly RadioTrial[]): readonly string[] {
+  const known = new Set(ways.flatMap((one) => Object.values(pricesOf(one)).filter((price) => price !== null)));
+  const sources = [...known].map(({ product, source, year }) => `${product} (${source}, ${year})`);
+  return sources.length === 0 ? [] : [`Prices are examples, for one piece: ${sources.join(", ")}.`];
+}
+
+function formatPrice(price: Price | null): string {
+  return price === null ? "not known" : `${Math.round(price.amount)} ${price.currency}`;
+}
+
+type Column = readonly [heading: string, of: (one: RadioTrial) => string];
+
+const RESULTS: readonly Column[] = [
+  ["best first", ({ way }) => way.name],
+  ["protocol", ({ one }) => one.named.name],
+  ["lifetime", ({ one, told }) => formatCostRange(one, told.gauge)],
+  ["alarms missed", ({ one }) => formatMissedCi(one.missed)],
+  ["reach", (one) => formatRange(one.reachM)],
+];
+const SHOPPING: readonly Column[] = [
+  ["to buy", ({ way }) => way.name],
+  ["board", ({ question }) => boardName(questionBoard(question))],
+  ["price", (one) => formatPrice(pricesOf(one).board)],
+  ["gateway", ({ way }) => way.gateway ?? "another such board"],
+  ["price", (one) => formatPrice(pricesOf(one).gateway)],
+];
+
+function formatRange(m: number): string {
+  return m < 1000 ? `${m} m` : `${m / 1000} km`;
+}
+
+function formatTable(columns: readonly Column[], ways: readonly RadioTrial[]): readonly string[] {
+  if (ways.length === 0) return [];
+  return alignedLines([columns.map(([heading]) => heading), ...ways.map((one) => columns.map(([, of]) => of(one)))]);
+}
+
+/** "Over ESP-NOW, nodes send changes above 1 °C and sleep deeply in between." */
+function settingLine({ way, one, told, question }: RadioTrial): string {
+  const advice = told.adviceFor(one);
+  return `Over ${way.name}, nodes send ${thresholdText(advice, question)} and ${advice.radio}.`;
+}
+
+/**
+ * The comparison as plain data; `null` means unknown.
+ * @param assumed defaults that were applied, as short phrases
+ */
+export function comparisonJson(compared: RadioRanking, assumed: readonly string[]) {
+  const { ways, taken, leftOut, turns } = compared;
+  return {
+    headline: radioHeadline(compared),
+    take: taken.map(({ way }) => way.name),
+    radios: ways.map((tried) => {
+      const { way, question, one, told, life, reachM, scenario } = tried;
+      const { change = null, radio, further } = told.adviceFor(one);
+      return {
+        name: way.name,
+        radio: way.radio,
+        board: questionBoard(question),
+        protocol: one.arm.protocol,
+        changesAbove: change,
+        settings: [radio, ...further],
+        doesWork: life.doesWork,
+        lifeYears: { typical: rounded(life.years), poorConditions: rounded(life.worstYears) },
+        alarms: one.missed === undefined ? null : { simulated: one.missed.alarms, missedShare: one.missed.share },
+        reachM,
+        relays: question.relays ?? null,
+        gateway: way.gateway ?? "another such board",
+        prices: pricesOf(tried),
+        scenario,
+      };
+    }),
+    leftOut: leftOut.map(({ way, reason }) => ({ name: way.name, reason })),
+    turns: turns.map(reversalText),
+    caveats: radioCaveats(compared),
+    assumed,
+  };
+}
+
+/** Three digits already exceed the comparison's accuracy. */
+function rounded(years: number): number {
+  return Number(years.toPrecision(3));
+}
+
+export interface Price {
+  readonly amount: number;
+  readonly currency: "USD" | "EUR";
+  readonly product: string;
+  /** A website or GitHub repository. */
+  readonly source: string;
+  readonly year: number;
+}
+
+/** A published price. Prices are never guessed or converted. */
+function price(amount: number, currency: Price["currency"], product: string, source: string, year: number): Price {
+  return { amount, currency, product, source, year };
+}
+
+/** Keyed by board name. A bare chip is priced as a board designed for batteries. */
+const BOARD_PRICES = new Map([
+  ["esp32", price(11, "EUR", "FireBeetle 2 ESP32-E", "github.com/Torxgewinde/Firebeetle-2-ESP32-E", 2021)],
+  ["nrf52840", price(9.9, "USD", "XIAO nRF52840", "github.com/ysoldak/fpvc-gadget", 2023)],
+  ["rak4631", price(32, "USD", "RAK4631 starter kit 115093", "mesh.oppedahl.com", 2026)],
+  ["ruuvitag", price(40, "USD", "RuuviTag", "github.com/wsturner88/signalk-marine-gauge", 2026)],
+]);
+
+/** For technologies whose gateway differs from their nodes. */
+const GATEWAY_PRICES = new Map([
+  ["LoRaWAN", price(69, "USD", "The Things Indoor Gateway", "github.com/TannerGilbert/LoRa-Introduction", 2020)],
+]);
+
+/** Unit prices; `null` if unknown. */
+function pricesOf({ way, question }: RadioTrial): {
+  readonly board: Price | null;
+  readonly gateway: Price | null;
+} {
+  const board = BOARD_PRICES.get(questionBoard(question)) ?? null;
+  return { board, gateway: way.gateway === undefined ? board : (GATEWAY_PRICES.get(way.name) ?? null) };
+}

@@ -1,0 +1,181 @@
+/** Compares all radios on one log: network lifetime, unusable radios, and changes that would reverse the result. */
+
+import type { FreeSettings } from "../../../scenario/description.ts";
+import type { ScenarioProblem } from "../../../scenario/problem.ts";
+import type { RadioOption } from "../../../scenario/radio-options.ts";
+import { RADIO_OPTIONS } from "../../../scenario/radio-options.ts";
+import type { Request } from "../../../platform/node/command.ts";
+import { ScenarioError } from "../../../platform/node/load-scenario.ts";
+import type { Deployment } from "../deployment.ts";
+import { countOutOfReach } from "../power-plan.ts";
+import { buildQuestion } from "../question.ts";
+import type { StageRunner } from "../stages.ts";
+import type { Lifetime } from "./lifetime.ts";
+import { compareLifetimes, NO_LIFETIME } from "./lifetime.ts";
+import type { RadioCandidate, RadioTrial } from "./trial.ts";
+import { runRadioTrial } from "./trial.ts";
+
+// A condition under which another radio wins: another seed, board or setting, or a longer distance.
+
+export interface Reversal {
+  /** "on Heltec V3 boards". */
+  readonly words: string;
+  /** The radio that the change applies to; `undefined` for all. */
+  readonly of: string | undefined;
+  /** The radio that then wins. */
+  readonly better: string;
+}
+
+/** One run cannot resolve small differences. Our choice. */
+const CLEAR_MARGIN = 0.1;
+
+export function findReversals(ways: readonly RadioTrial[], taken: readonly RadioTrial[]): readonly Reversal[] {
+  const [first] = taken;
+  if (first === undefined) return [];
+  const rivals = ways.filter((one) => !taken.includes(one));
+  return [...bySeed(first, rivals), ...byRadioChange(taken, rivals), ...byCommonChange(ways, taken)];
+}
+
+function bySeed({ lives }: RadioTrial, rivals: readonly RadioTrial[]): readonly Reversal[] {
+  return rivals.flatMap(({ way, lives: others }) => {
+    const better = lives.filter((life, world) => compareLifetimes(others[world] ?? NO_LIFETIME, life) < 0).length;
+    return better === 0
+      ? []
+      : [{ words: `in ${better} of ${lives.length} simulations`, of: undefined, better: way.name }];
+  });
+}
+
+/** Variations that drop the winner below another radio, or lift another above it. */
+function byRadioChange(taken: readonly RadioTrial[], rivals: readonly RadioTrial[]): readonly Reversal[] {
+  const [first, ...alike] = taken as readonly [RadioTrial, ...RadioTrial[]];
+  const [second] = [...alike, ...rivals];
+  const worse = first.changed.flatMap(({ change, life }) =>
+    change.isOfAll || second === undefined || compareLifetimes(second.asIs, life, CLEAR_MARGIN) >= 0
+      ? []
+      : [{ words: change.words, of: first.way.name, better: second.way.name }],
+  );
+  const better = rivals.flatMap(({ way, changed }) =>
+    changed.flatMap(({ change, life }) =>
+      change.isOfAll || compareLifetimes(life, first.asIs, CLEAR_MARGIN) >= 0
+        ? []
+        : [{ words: change.words, of: way.name, better: way.name }],
+    ),
+  );
+  return [...worse, ...better];
+}
+
+function byCommonChange(ways: readonly RadioTrial[], [first]: readonly RadioTrial[]): readonly Reversal[] {
+  const words = [
+    ...new Set(ways.flatMap(({ changed }) => changed.flatMap(({ change }) => (change.isOfAll ? [change.words] : [])))),
+  ];
+  return words.flatMap((one) => {
+    const changedIn = ({ changed }: RadioTrial) => changed.find(({ change }) => change.words === one);
+    const lifeOf = (way: RadioTrial): Lifetime => changedIn(way)?.life ?? NO_LIFETIME;
+    const [best] = ways.toSorted((a, b) => compareLifetimes(lifeOf(a), lifeOf(b), 0));
+    return best === undefined || compareLifetimes(lifeOf(best), lifeOf(first!), CLEAR_MARGIN) >= 0
+      ? []
+      : [{ words: `${one}${changedIn(best)?.change.proviso ?? ""}`, of: undefined, better: best.way.name }];
+  });
+}
+
+/** A radio excluded from the comparison, with the reason. */
+export interface ExcludedRadio {
+  readonly way: RadioOption;
+  readonly reason: string;
+}
+
+export interface RadioRanking {
+  /** The simulated radios, best first. */
+  readonly ways: readonly RadioTrial[];
+  /** The best and those tied with it; empty if none meets the reliability target. */
+  readonly taken: readonly RadioTrial[];
+  readonly leftOut: readonly ExcludedRadio[];
+  readonly turns: readonly Reversal[];
+}
+
+export interface ComparisonOptions {
+  readonly deployment: Deployment;
+  readonly mayMiss: number;
+  /** Called with the excluded radios before any simulation. */
+  readonly onLeftOut?: (leftOut: readonly ExcludedRadio[]) => void;
+}
+
+/**
+ * Runs the comparison. The simulations depend only on the log and the deployment.
+ * @param drafted scenario for the log; its paths are relative to the scenarios of `runs`
+ * @throws {ScenarioError} if no radio is usable
+ */
+export async function compareRadios(
+  drafted: FreeSettings,
+  { deployment, mayMiss, onLeftOut }: ComparisonOptions,
+  runs: StageRunner,
+): Promise<RadioRanking> {
+  const file = runs.fileOf("judge");
+  const problems: ScenarioProblem[] = [];
+  const leftOut: ExcludedRadio[] = [];
+  const candidates = RADIO_OPTIONS.flatMap((way): readonly RadioCandidate[] => {
+    try {
+      const question = buildQuestion(drafted, { ...deployment, ways: [way] }, file, mayMiss);
+      return [{ way, question, reachM: reachM(question.world, { file, seed: "1", set: [] }) }];
+    } catch (error) {
+      if (!(error instanceof ScenarioError)) throw error;
+      problems.push(...error.problems);
+      leftOut.push({ way, reason: reasonOf(error) });
+      return [];
+    }
+  });
+  if (candidates.length === 0) throw new ScenarioError(problems);
+  onLeftOut?.(leftOut);
+  const tried: RadioTrial[] = [];
+  // Multi-hop networks are slowest to simulate.
+  const quickFirst = candidates.toSorted((a, b) => Number(!a.way.devices) - Number(!b.way.devices));
+  for (const candidate of quickFirst) {
+    const found = await runRadioTrial(candidate, mayMiss, runs.asideFor(fileName(candidate.way)));
+    if (found === undefined) leftOut.push({ way: candidate.way, reason: "there was no time to simulate it (--time)" });
+    else tried.push(found);
+  }
+  const ways = tried.toSorted((a, b) => compareLifetimes(a.life, b.life, 0));
+  const [first] = ways;
+  const taken = first?.life.doesWork ? ways.filter(({ life }) => compareLifetimes(first.life, life) === 0) : [];
+  return { ways, taken, leftOut, turns: findReversals(ways, taken) };
+}
+
+/** "esp-now". */
+function fileName({ name }: RadioOption): string {
+  return name.toLowerCase().replace(/[^a-z0-9]+/gu, "-");
+}
+
+function reasonOf({ problems }: ScenarioError): string {
+  const [{ found, expected }] = problems as readonly [ScenarioProblem];
+  return `${found}; needed: ${expected}`;
+}
+
+// Radio range over one link, from the scenario's path loss and the radio's criterion for a usable link.
+
+/** Upper bound for all radios here. */
+const MAX_RANGE_M = 200_000;
+/** Enough for two significant digits. */
+const STEP = 1.02;
+
+/** Range from this board to a gateway at mean path loss (no shadowing), in m; 0 if it reaches none. */
+export function reachM(world: FreeSettings, request: Request): number {
+  const { pathLoss } = (world.channel ?? {}) as FreeSettings;
+  const { shadowing: _shadowing, ...mean } = (pathLoss ?? {}) as FreeSettings;
+  const { board } = world.nodes as FreeSettings;
+  const reaches = (distanceM: number): boolean => {
+    const site = {
+      nodes: { board, gateways: 1, placement: { kind: "line", spacing: `${distanceM} m` } },
+      radio: world.radio,
+      channel: { pathLoss: { ...mean, shadowing: "0 dB" } },
+    };
+    return countOutOfReach(site, 1, request, 1) === 0;
+  };
+  let [near, far] = [1, MAX_RANGE_M];
+  if (!reaches(near)) return 0;
+  while (far / near > STEP) {
+    const middle = Math.sqrt(near * far);
+    if (reaches(middle)) near = middle;
+    else far = middle;
+  }
+  return Number(near.toPrecision(2));
+}

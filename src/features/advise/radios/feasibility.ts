@@ -1,0 +1,105 @@
+/** Checks, before simulating, which protocols a radio can carry for a log. */
+import { duration } from "../../../../reports/number-format.ts";
+import type { Protocol } from "../../../../sim/host.ts";
+import { messageAirtime } from "../../../run/setup/message-fit.ts";
+import { buildProtocol } from "../../../run/setup/protocol.ts";
+import { SetupError } from "../../../run/setup/setup-error.ts";
+import { buildWorld } from "../../../run/setup/world.ts";
+import type { FreeSettings } from "../../../scenario/description.ts";
+import type { RadioOption } from "../../../scenario/radio-options.ts";
+import type { Request } from "../../../platform/node/command.ts";
+import { requireOpened, ScenarioError } from "../../../platform/node/load-scenario.ts";
+import { openScenarioText, setupProblem } from "../../../platform/node/scenario-file.ts";
+import { appliesTo, thresholdChoice } from "../choice.ts";
+import type { Readings } from "../readings.ts";
+import type { SearchSpace } from "../search-space.ts";
+
+/** The parts of a question that determine feasibility. */
+interface LogQuestion extends SearchSpace {
+  readonly world: FreeSettings;
+  readonly readings: Readings;
+}
+
+/** A protocol and the link technology it runs over. */
+interface ProtocolFit {
+  readonly name: string;
+  readonly way: RadioOption;
+  /** Why the radio cannot carry its messages; `undefined` if it can. */
+  readonly trouble: SetupError | undefined;
+  /** Readings must be batched: sent singly, they exceed the airtime limit. */
+  readonly mustWait: boolean;
+}
+
+/**
+ * Restricts a question to the protocols that one of `ways` can carry.
+ * @throws {ScenarioError} if there is none: messages are too long or too frequent
+ */
+export function keepFeasible<Q extends LogQuestion>(ways: readonly RadioOption[], question: Q, request: Request): Q {
+  const { scenario, text } = requireOpened(
+    openScenarioText(JSON.stringify({ ...question.world, protocols: question.protocols }), request),
+  );
+  const built = buildWorld(scenario, text);
+  const going = Object.keys(question.protocols).flatMap((name): readonly ProtocolFit[] => {
+    try {
+      const { protocol } = buildProtocol(built, name, scenario.settings);
+      const way = ways.find((one) => one.carries(protocol));
+      return way === undefined ? [] : [{ name, way, ...checkLoad(name, protocol, question, built) }];
+    } catch (error) {
+      if (!(error instanceof SetupError)) throw error;
+      return [{ name, way: ways[0]!, trouble: error, mustWait: false }];
+    }
+  });
+  const able = going.filter(({ trouble }) => trouble === undefined);
+  // The last has the fewest layers below it, so its error is due to the radio itself.
+  const refused = going.at(-1);
+  if (able.length === 0 && refused !== undefined)
+    throw new ScenarioError([setupProblem(request, scenario, refused.trouble)]);
+  const waiting = new Set(able.flatMap(({ name, mustWait }) => (mustWait ? [batchPath(name)] : [])));
+  const isOwn = (path: string) => !path.startsWith("protocols.") || able.some(({ name }) => appliesTo(path, name));
+  return {
+    ...question,
+    protocols: Object.fromEntries(able.map(({ name }) => [name, question.protocols[name]!])),
+    choices: question.choices
+      .filter(({ path }) => isOwn(path))
+      .map((one) =>
+        waiting.has(one.path) ? { ...one, values: one.values.slice(1), words: one.words!.slice(1) } : one,
+      ),
+    ...(ways.length > 1 && { over: Object.fromEntries(able.map(({ name, way }) => [name, way.name])) }),
+  };
+}
+
+function batchPath(protocol: string): string {
+  return `protocols.${protocol}.batch`;
+}
+
+/** Checks frame size and airtime at the protocol's lowest message rate. */
+function checkLoad(
+  name: string,
+  protocol: Protocol,
+  question: LogQuestion,
+  built: ReturnType<typeof buildWorld>,
+): Pick<ProtocolFit, "trouble" | "mustWait"> {
+  const carried = messageAirtime(protocol, built);
+  if (carried === undefined) return { trouble: undefined, mustWait: false };
+  const { frames, airtimeUs, share } = carried;
+  const path = ["protocols", name];
+  if (frames > 1) {
+    const found = `messages that take ${frames} frames`;
+    return { trouble: new SetupError(path, found, "messages that fit one"), mustWait: false };
+  }
+  const apartUs = messageGapUs(question, name);
+  if (airtimeUs <= share * apartUs) return { trouble: undefined, mustWait: false };
+  if (question.choices.some((choice) => choice.path === batchPath(name))) return { trouble: undefined, mustWait: true };
+  const [every, allowed] = [apartUs, airtimeUs / share].map((us) => duration(Math.max(1, Math.round(us / 1e6))));
+  const found = `a message every ${every}`;
+  return { trouble: new SetupError(path, found, `one every ${allowed} at most, as the law allows`), mustWait: false };
+}
+
+/** Mean interval between a node's messages at the coarsest threshold. */
+function messageGapUs(question: LogQuestion, protocol: string): number {
+  const { series, durationUs } = question.readings;
+  const { changes = [], tried = [] } = thresholdChoice(question, protocol) ?? {};
+  const reports = tried.find(({ change }) => change === changes.at(-1))?.reports;
+  const readings = series.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
+  return (series.length * durationUs) / Math.max(1, reports ?? readings);
+}

@@ -1,0 +1,228 @@
+import { count, formatCoarseDuration } from "../../../reports/number-format.ts";
+import { joinList } from "../../../reports/protocols/metric-text.ts";
+import type { TextTable } from "../../../models/base/text-table.ts";
+import type { BuiltWorld } from "../../run/setup/world.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
+import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import type { Request } from "../../platform/node/command.ts";
+import type { OpenedScenario } from "../../platform/node/scenario-file.ts";
+import type { Choice } from "./choice.ts";
+import { rankingSettings } from "./deployment.ts";
+import type { Readings, Series } from "./readings.ts";
+import { loadReadings } from "./readings.ts";
+import type { SearchSpace } from "./search-space.ts";
+import { extraChoices } from "./search-space.ts";
+import type { SignalStats, ThresholdTrial } from "./thresholds.ts";
+import { safeThresholds } from "./thresholds.ts";
+
+// Traffic of a text log under each filter, computed without simulation: messages, bytes and information lost.
+
+type Log = Pick<Readings, "series" | "alarms" | "durationUs">;
+
+/** What a filter sends of a log, assuming instant, lossless delivery. */
+export interface FilteredLog {
+  /** Indices of the texts sent. */
+  readonly texts: readonly number[];
+  /** Per alarm, whether it is reported. */
+  readonly noticed: readonly boolean[];
+  /** Longest time from the end of a reported alarm to the next message. */
+  readonly staleUs: number;
+}
+
+/** A Resonance threshold evaluated on the log. */
+type TextTrial = ThresholdTrial & Pick<FilteredLog, "staleUs">;
+
+/**
+ * Applies a send filter to a log.
+ * @param isSent whether to send a text, given the last one sent (`undefined` at first)
+ */
+export function filterLog(log: Log, isSent: (text: number, last: number | undefined) => boolean): FilteredLog {
+  const texts: number[] = [];
+  let staleUs = 0;
+  const noticed = log.series.flatMap(({ timesUs, values }, node) => {
+    let last: number | undefined;
+    const sentUs = Array.from(values).flatMap((text, i) => {
+      if (!isSent(text, last)) return [];
+      last = text;
+      texts.push(text);
+      return [timesUs[i]!];
+    });
+    const own = log.alarms.filter(({ series }) => series === node);
+    return own.map(({ startUs, endUs }, alarm) => {
+      const isNoticed = sentUs.some((atUs) => atUs >= startUs && atUs < endUs);
+      const nextUs = sentUs.find((atUs) => atUs >= endUs) ?? log.durationUs;
+      const untilUs = Math.min(nextUs, own[alarm + 1]?.startUs ?? log.durationUs);
+      if (isNoticed) staleUs = Math.max(staleUs, untilUs - endUs);
+      return isNoticed;
+    });
+  });
+  return { texts, noticed, staleUs };
+}
+
+/** Distinct values of a one-byte code. */
+const CODES = 256;
+
+/** Whether a fixed codebook works: one byte suffices, and the log's second half has no new text. Our choice. */
+export function isCodable({ texts }: TextTable, series: readonly Series[]): boolean {
+  if (texts.length > CODES) return false;
+  const rows = series.flatMap(({ timesUs, values }) => Array.from(values, (text, i) => ({ text, us: timesUs[i]! })));
+  const early = rows.sort((a, b) => a.us - b.us).slice(0, rows.length >> 1);
+  return new Set(early.map(({ text }) => text)).size === texts.length;
+}
+
+interface Filter extends Pick<FilteredLog, "noticed" | "staleUs"> {
+  readonly how: string;
+  readonly messages: number;
+  /** Bytes of text; `undefined` if vectors are sent. */
+  readonly bytes?: number;
+}
+
+/**
+ * Describes the traffic left by each filter and what it loses.
+ * @param resonance the threshold to compare; `undefined` if no events are defined, so nothing may be filtered
+ */
+export function trafficLines(texts: TextTable, log: Log, resonance: TextTrial | undefined): readonly string[] {
+  const utf8 = new TextEncoder();
+  const lengths = texts.texts.map((text) => utf8.encode(text).length);
+  const applyFilter = (how: string, isSent: Parameters<typeof filterLog>[1]): Filter => {
+    const sent = filterLog(log, isSent);
+    const bytes = sent.texts.reduce((sum, text) => sum + lengths[text]!, 0);
+    return { ...sent, how, messages: sent.texts.length, bytes };
+  };
+  const all = applyFilter("", () => true);
+  const isCoded = texts.texts.length > 1 && isCodable(texts, log.series);
+  const codes = isCoded ? [`A code for each of the ${count(texts.texts.length)} texts takes 1 byte a message.`] : [];
+  const whole = `${count(all.messages)} messages (${count(all.bytes!)} bytes of text)`;
+  if (resonance === undefined) return [`The log has ${whole}.`, ...codes];
+  const { urgent } = texts;
+  const ways: readonly Filter[] = [
+    applyFilter("without repetitions", (text, last) => text !== last),
+    ...(urgent === undefined ? [] : [applyFilter("by priority", (text) => urgent.has(text))]),
+    { ...resonance, how: `with Resonance at ${resonance.change}`, messages: resonance.reports },
+  ];
+  const left = ways.map(({ how, messages, bytes }) => {
+    return `${count(messages)} ${how}${bytes === undefined ? "" : ` (${count(bytes)} bytes)`}`;
+  });
+  return [`Of the log’s ${whole}, ${joinList(left)} are left to send.`, ...lossLines(ways, all), ...codes];
+}
+
+/** Describes what filtering loses, if anything. */
+function lossLines(ways: readonly Filter[], all: Filter): readonly string[] {
+  const prices = ways.flatMap(({ how, noticed, staleUs }) => {
+    const missed = noticed.filter((isNoticed) => !isNoticed).length;
+    // Even unfiltered, an alarm's end is only seen with the next log entry.
+    const late =
+      staleUs > all.staleUs
+        ? [`an alarm stays raised for up to ${formatCoarseDuration(staleUs / 1e6)} after its end`]
+        : [];
+    const lost =
+      missed === 0 ? [] : [`${count(missed)} of ${count(noticed.length)} alarms ${missed === 1 ? "is" : "are"} missed`];
+    const price = [...lost, ...late];
+    return price.length === 0 ? [] : [`${how}, ${joinList(price)}`];
+  });
+  return prices.length === 0 ? [] : [`That has its price: ${prices.join("; ")}.`];
+}
+
+/** Thresholds to try, finest first. Our choice: nine steps of 0.1. */
+const THRESHOLDS = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
+/** The scenario default; it needs no package. */
+const ENCODER = { kind: "letter-grams", dimensions: 384, form: "ternary", numbers: undefined } as const;
+/** Texts are sent verbatim. */
+const IN_FULL = { payload: "compact" };
+/** One number per text, as in a hand-made codebook. */
+const CODED = { payload: "code" };
+/** Protocols that use codes if possible. MQTT keeps full texts, as in most deployments, to show what suppression alone saves. */
+const CODING = ["mqtt-sn", "coap", "mqtt-urgent"];
+/** Protocols that suppress repeated texts. */
+const QUIET = ["mqtt-deadband", "mqtt-sn", "coap"];
+/** Texts have no noise and no distance to a limit. */
+const MEASURE: SignalStats = { digit: 0, noise: 0, toAlarm: 0 };
+
+/** The search space and statistics derived from a log. */
+export interface LogAnalysis extends SearchSpace {
+  readonly readings: Readings;
+  readonly measure: SignalStats;
+  /** No events are defined, so the cost of suppression is unknown. */
+  readonly isWithoutEvents?: true;
+  /** For text logs: sentences on the messages and bytes under each filter. */
+  readonly traffic?: readonly string[];
+}
+
+/**
+ * Derives the protocols and settings to try for a log of text messages.
+ * @throws {ScenarioError} if the world cannot be built
+ */
+export function analyzeTexts(opened: OpenedScenario, request: Request, mayMiss: number): LogAnalysis {
+  const { encoding, periodUs, ...log } = loadReadings(opened, request);
+  // A long gap between texts is no outage, and no numeric limit makes a text an alarm.
+  const series = log.series.map(({ timesUs, values }): Series => ({ timesUs, values, alarm: undefined }));
+  const readings = { ...log, series };
+  const texts = encoding.texts!;
+  const coded = isCodable(texts, series) ? CODED : IN_FULL;
+  const codes = coded === CODED ? CODING.map(codeChoice) : [];
+  if (log.alarms.length === 0) {
+    const protocols = { mqtt: IN_FULL, "mqtt-sn": coded, coap: coded };
+    return {
+      protocols,
+      choices: [...codes, ...extraChoices(Object.keys(protocols), periodUs)],
+      readings,
+      measure: MEASURE,
+      isWithoutEvents: true,
+      traffic: trafficLines(texts, readings, undefined),
+    };
+  }
+  const tried = tryTextThresholds(encoding, readings);
+  const changes = safeThresholds(tried, MEASURE, mayMiss).map(({ change }) => change);
+  return {
+    protocols: {
+      mqtt: IN_FULL,
+      ...Object.fromEntries(QUIET.map((name) => [name, { delta: 0, ...(CODING.includes(name) ? coded : IN_FULL) }])),
+      ...(texts.urgent && { "mqtt-urgent": { kind: "mqtt", only: "urgent", ...coded } }),
+      resonance: { threshold: changes[0], route: "tree" },
+    },
+    choices: [
+      { path: "protocols.mqtt-deadband.delta", values: [0], changes: [0] },
+      // Without a delta, these send every message, like MQTT.
+      ...["mqtt-sn", "coap"].map((name) => ({
+        path: `protocols.${name}.delta`,
+        values: [null, 0],
+        changes: [undefined, 0],
+      })),
+      { path: "protocols.resonance.threshold", values: changes, changes, tried },
+      { path: "protocols.mqtt-urgent.only", values: ["urgent"], words: ["of an urgent priority"] },
+      ...codes,
+      ...extraChoices(["mqtt", ...QUIET], periodUs),
+    ],
+    readings,
+    measure: MEASURE,
+    traffic: trafficLines(texts, readings, coarsestSafe(tried, mayMiss)),
+  };
+}
+
+function codeChoice(protocol: string): Choice {
+  return { path: `protocols.${protocol}.payload`, values: [CODED.payload], words: ["(codes of 1 byte)"] };
+}
+
+/** Finds the events reported at each threshold, assuming instant, lossless delivery. */
+function tryTextThresholds(encoding: BuiltWorld["encoding"], readings: Readings): readonly TextTrial[] {
+  const encoder = builtInCatalogues.encoders[ENCODER.kind].build(ENCODER, encoding);
+  const distance = (a: number, b: number) => encoder.distance(encoder.encode(a), encoder.encode(b));
+  return THRESHOLDS.map((change) => {
+    const isNews = (text: number, last: number | undefined) =>
+      last === undefined || (text !== last && distance(text, last) > change);
+    const { texts, noticed, staleUs } = filterLog(readings, isNews);
+    return { change, reports: texts.length, noticed, staleUs };
+  });
+}
+
+/** The coarsest threshold that misses no more than allowed, else the finest. */
+function coarsestSafe(tried: readonly TextTrial[], mayMiss: number): TextTrial {
+  const missed = ({ noticed }: TextTrial) => noticed.filter((isNoticed) => !isNoticed).length;
+  return tried.findLast((one) => missed(one) <= mayMiss * one.noticed.length) ?? tried[0]!;
+}
+
+/** Adds the text encoder and ranking criteria to a drafted scenario. */
+export function textSettings(world: FreeSettings, mayMiss: number): FreeSettings {
+  const { kind } = ENCODER;
+  return { ...world, encoder: { kind }, verdict: rankingSettings(mayMiss) };
+}

@@ -1,0 +1,61 @@
+/** Accuracy of cluster predictions against published measurements. */
+import { wholePercent } from "../../../reports/number-format.ts";
+import { joinList } from "../../../reports/protocols/metric-text.ts";
+import { publishedTokensPerS } from "./published/prediction-errors.ts";
+import { publishedRuns } from "./published/published-runs.ts";
+import type { ClusterResult } from "./results.ts";
+import { estimate, type Split } from "./estimate.ts";
+import { parseMachines } from "./machines.ts";
+import { parseClusterNetwork } from "./network-option.ts";
+
+const NAMES = { pipeline: "pipelines", tensor: "tensor parallelism" } as const;
+type Kind = keyof typeof NAMES;
+
+/** Typical of published runs, where the KV cache is negligible. */
+const TALK = { prompt: 1, answer: 100 };
+
+/**
+ * Relative errors for published clusters (0.1: predicted 10 % too fast), using the catalogue's machines as a user would. Excludes runs used
+ * to fit a constant.
+ */
+export function predictionErrors(kind: Kind, machinesLeast = 1): readonly number[] {
+  return publishedRuns.flatMap((run) => {
+    const { board, isFitted, cluster } = run;
+    const { model, machines, settings, network } = cluster;
+    if (board === undefined || isFitted || settings.split !== kind || machines.length < machinesLeast) return [];
+    const speeds = machines.map(() => parseMachines(board)[0]!.speed);
+    const shares = machines.map((_, place) =>
+      kind === "tensor"
+        ? { layers: model.layers, part: 1 / machines.length, output: 1 / machines.length }
+        : { layers: settings.layers![place]!, part: 1, output: Number(place === machines.length - 1) },
+    );
+    const split: Split = { kind, machines: speeds, shares, users: 1, batch: 1 };
+    const { tokensPerS } = estimate(model, split, parseClusterNetwork(network.network), TALK);
+    return [tokensPerS / publishedTokensPerS(run) - 1];
+  });
+}
+
+/** States the accuracy for the kinds of split in the results; "" if there is none. */
+export function accuracyText(results: readonly ClusterResult[]): string {
+  const kinds = (["pipeline", "tensor"] as const).filter((kind) => results.some((one) => one.kind === kind));
+  if (kinds.length === 0) return "";
+  const errors = kinds.map((kind) => {
+    const all = predictionErrors(kind).toSorted((one, other) => Math.abs(one) - Math.abs(other));
+    const fast = all.filter((error) => error > 0).length;
+    const median = Math.abs(all[all.length >> 1]!);
+    return `${wholePercent(median)} for ${NAMES[kind]} (${all.length} published clusters, ${fast} of them slower than predicted, the worst by ${wholePercent(Math.abs(all.at(-1)!))})`;
+  });
+  return `Such answers miss what others measured by a median of ${joinList(errors)}.${largeClusterNote(results)}`;
+}
+
+/** Size from which published clusters were much slower than predicted. */
+const MANY = 8;
+
+/** Caveat for tensor parallelism over at least `MANY` machines. */
+function largeClusterNote(results: readonly ClusterResult[]): string {
+  const split = results.find(({ kind }) => kind === "tensor")?.way.parts.flatMap(({ machines }) => machines) ?? [];
+  if (split.length < MANY) return "";
+  const reached = predictionErrors("tensor", MANY).map((error) => 1 / (1 + error));
+  const [least, most] = [Math.min(...reached), Math.max(...reached)];
+  return ` The ${reached.length} of ${MANY} machines wrote ${wholePercent(least)} to ${wholePercent(most)} of the prediction; the cause is not known.`;
+}

@@ -1,0 +1,148 @@
+/** Reads a model's shape and weight format from a Hugging Face transformers `config.json`. */
+import { closeSync, fstatSync, openSync, readSync } from "node:fs";
+import type { ModelShape } from "../../../sim/protocol/resonance/inference/language-model.ts";
+import { tryRead } from "../../platform/node/try-read.ts";
+
+/** Metadata from a model file. The weight format may be missing. */
+export interface ModelInfo {
+  readonly shape: ModelShape;
+  readonly weightBits?: number | undefined;
+  /** Weights are stored in another format than the one used for computing. */
+  readonly isQuantized?: boolean;
+}
+
+/** An invalid model file. The message is a phrase: "its header ends after 12 bytes". */
+export class ModelFileError extends Error {
+  override readonly name = "ModelFileError";
+}
+
+type Json = { readonly [key: string]: unknown };
+
+/** Our choice: ten times the largest published vocabulary. */
+const FIELD_MAX = 10_000_000;
+
+/** Looks up integer fields under the alternative names that vendors use. */
+export class ModelFields {
+  private readonly given: (key: string) => unknown;
+  private readonly where: string;
+
+  constructor(where: string, given: (key: string) => unknown) {
+    this.where = where;
+    this.given = given;
+  }
+
+  /** @throws {ModelFileError} if the value is not a valid count */
+  maybe(...keys: readonly string[]): number | undefined {
+    for (const key of keys) {
+      const value = this.given(key);
+      if (value === undefined || value === null) continue;
+      // Some models give one value per layer; the largest determines the memory needed.
+      const figure = Array.isArray(value) ? value.reduce((most, one) => Math.max(most, Number(one)), 0) : value;
+      if (typeof figure !== "number" || !Number.isInteger(figure) || figure < 0 || figure > FIELD_MAX)
+        throw new ModelFileError(
+          `${key} in ${this.where} is ${JSON.stringify(value)?.slice(0, 40)}, no sensible number`,
+        );
+      if (figure > 0) return figure;
+    }
+    return undefined;
+  }
+
+  /** @throws {ModelFileError} if the field is missing */
+  need(...keys: readonly string[]): number {
+    const found = this.maybe(...keys);
+    if (found !== undefined) return found;
+    throw new ModelFileError(`${this.where} does not say ${keys[0]}: it is not that of a language model`);
+  }
+}
+
+/**
+ * Parses the text of a `config.json`.
+ * @throws {ModelFileError}
+ */
+export function readModelConfig(text: string): ModelInfo {
+  const whole = parseObject(text);
+  // Multimodal models nest the language model's settings.
+  const config = (whole.text_config ?? whole.llm_config ?? whole) as Json;
+  const figures = new ModelFields("config.json", (key) => config[key]);
+  const width = figures.need("hidden_size", "n_embd", "d_model");
+  const heads = figures.need("num_attention_heads", "n_head", "n_heads");
+  const keyHeads = figures.maybe("num_key_value_heads", "n_head_kv", "num_kv_heads") ?? heads;
+  const headWidth = figures.maybe("head_dim") ?? Math.floor(width / heads);
+  const all = figures.maybe("num_local_experts", "num_experts", "n_routed_experts");
+  const active = figures.maybe("num_experts_per_tok", "num_experts_per_token", "experts_per_token");
+  const quantization = whole.quantization_config ?? whole.quantization ?? config.quantization_config;
+  const isQuantized = typeof quantization === "object" && quantization !== null;
+  return {
+    shape: {
+      ...{ width, keyHeads, keyWidth: keyHeads * headWidth, queryWidth: heads * headWidth },
+      layers: figures.need("num_hidden_layers", "n_layer", "n_layers"),
+      hidden:
+        (all && figures.maybe("moe_intermediate_size")) ??
+        figures.maybe("intermediate_size", "ffn_dim", "n_inner") ??
+        4 * width, // GPT-2 and related models omit it.
+      vocabulary: figures.need("vocab_size"),
+      ...(all !== undefined && active !== undefined && { experts: { all, active } }),
+    },
+    weightBits: isQuantized
+      ? quantizedBits(quantization as Json)
+      : numberBits(config.torch_dtype ?? config.dtype ?? whole.torch_dtype ?? whole.dtype),
+    isQuantized,
+  };
+}
+
+/** "bfloat16" → 16; `undefined` for other types. */
+function numberBits(type: unknown): number | undefined {
+  const [, bits] = /^(?:torch\.)?b?float(8|16|32)(?:_|$)/u.exec(String(type)) ?? [];
+  return bits === undefined ? undefined : Number(bits);
+}
+
+function parseObject(text: string): Json {
+  const value: unknown = tryRead(() => JSON.parse(text));
+  if (typeof value === "object" && value !== null && !Array.isArray(value)) return value as Json;
+  throw new ModelFileError("it is not a JSON document with settings");
+}
+
+/** One 16-bit scale per group of weights, as in AWQ, GPTQ and MLX. The default group size is 64. */
+const SCALE_BITS = 16;
+
+function quantizedBits(given: Json): number | undefined {
+  if (given.quant_method === "mxfp4") return 4.25;
+  if (given.quant_method === "fp8" || given.load_in_8bit === true) return 8;
+  if (given.load_in_4bit === true) return 4.5;
+  const { bits, group_size: group } = given;
+  if (typeof bits !== "number" || !(bits > 0 && bits <= 32)) return undefined;
+  return bits + SCALE_BITS / (typeof group === "number" && group > 0 ? group : 64);
+}
+
+export interface FileBytes {
+  /** @throws {ModelFileError} if the range is past the end of the file */
+  at(from: number, length: number): Buffer;
+}
+
+/** Header values are small and contiguous, so reads are buffered. */
+const CHUNK_BYTES = 2 ** 20;
+
+/** Opens a file, runs `work` on it and closes it. File system errors propagate. */
+export function withBytes<A>(path: string, work: (file: FileBytes) => A): A {
+  const file = openSync(path, "r");
+  let pieceAt = 0;
+  let piece: Buffer = Buffer.alloc(0);
+  const read = (from: number, length: number): Buffer => {
+    const bytes = Buffer.alloc(Math.max(length, CHUNK_BYTES));
+    return bytes.subarray(0, readSync(file, bytes, 0, bytes.length, from));
+  };
+  try {
+    return work({
+      at(from, length) {
+        if (from < pieceAt || from + length > pieceAt + piece.length) {
+          piece = read(from, length);
+          pieceAt = from;
+        }
+        if (piece.length - (from - pieceAt) >= length) return piece.subarray(from - pieceAt, from - pieceAt + length);
+        throw new ModelFileError(`it ends after ${fstatSync(file).size} bytes, within its header`);
+      },
+    });
+  } finally {
+    closeSync(file);
+  }
+}

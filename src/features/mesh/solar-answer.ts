@@ -1,0 +1,111 @@
+/** Sizes the solar panel that powers each board of a mesh through the darkest month. */
+import { short } from "../../../reports/protocols/primary-metric.ts";
+import { type BuiltWorld, buildWorld } from "../../run/setup/world.ts";
+import { formatCountOf } from "../../run/explain/text-format.ts";
+import { daysWithPanel } from "../../run/solar-lifetime.ts";
+import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import { requireOpened } from "../../platform/node/load-scenario.ts";
+import { openScenarioText } from "../../platform/node/scenario-file.ts";
+import { meshNodeBoard } from "./mesh-scenario.ts";
+import type { MeshAnswer } from "./topology-answers.ts";
+import type { MeshPlan } from "./mesh-plan.ts";
+
+/** Panel ratings sold for such nodes. Our collection. */
+const PANELS_W = [0.5, 1, 2, 3, 5, 6, 10, 20, 50];
+/** Independent cloud sequences. Our choice. */
+const WEATHER_SEEDS = 24;
+/** Includes the preceding month, when the sun is similarly low. */
+const DAYS = 61;
+/** From this latitude on, use London's December clearness (see battery.solar.clearness). */
+const DARK_WINTER = { latitude: 45, clearness: "25 %" };
+const S_PER_DAY = 86_400;
+
+/** Power saving is mentioned if it cuts the current below this fraction. Our choice. */
+const SAVING_RATIO = 0.9;
+
+/**
+ * Answers whether solar power lasts; empty without geographic positions or rechargeable nodes.
+ * @param lives battery lifetime without solar power in days, by node name
+ */
+export function solarAnswers(plan: MeshPlan, lives: ReadonlyMap<string, number>): readonly MeshAnswer[] {
+  const { nodes, gateways, battery, system } = plan;
+  const batteryNodes = nodes.filter(({ name }) => lives.has(name) && !gateways.includes(name));
+  const latitudes = batteryNodes.flatMap(({ place }) => (place?.isGeographic ? [place.y] : []));
+  const canCharge =
+    "solar" in builtInCatalogues.batteries[battery.kind as keyof typeof builtInCatalogues.batteries].parameters;
+  if (system === "thread" || latitudes.length === 0 || !canCharge) return [];
+  const latitude = latitudes.reduce((sum, one) => sum + one, 0) / latitudes.length;
+  const isSouth = latitude < 0;
+  const isDark = Math.abs(latitude) >= DARK_WINTER.latitude;
+  const skies = buildWeatherWorlds(latitude, battery, isDark);
+  const where = `At ${short(Math.abs(latitude))}° ${isSouth ? "south" : "north"}${isDark ? " with clouds as over London" : ""}`;
+  const charge = battery.capacity ?? `the kind ${battery.kind}`;
+  const answerWith = (flag: string) =>
+    `${where}, with a battery of ${charge}${flag} that is full on 1 ${isSouth ? "May" : "November"}, it does in each of ${WEATHER_SEEDS} winters with these flat panels:`;
+  const boards = Map.groupBy(batteryNodes, (node) => meshNodeBoard(system, node));
+  return [
+    {
+      question: `Does solar power last through ${isSouth ? "June" : "December"}?`,
+      answer: answerWith(" (--battery names another)"),
+      pageAnswer: answerWith(""),
+      lines: [...boards].map(([board, nodes]) => {
+        const lifeDays = Math.min(...nodes.map(({ name }) => lives.get(name)!));
+        return formatBoardLine(board, nodes.length, { skies, lifeDays, savingA: powerSavingCurrentA(board, system) });
+      }),
+    },
+  ];
+}
+
+interface WinterCase {
+  readonly skies: readonly BuiltWorld[];
+  /** Without solar power. */
+  readonly lifeDays: number;
+  /** Current with the firmware's power saving, if known. */
+  readonly savingA: number | undefined;
+}
+
+function powerSavingCurrentA(board: string, system: MeshPlan["system"]): number | undefined {
+  const { radios } = builtInCatalogues.boards[board as keyof typeof builtInCatalogues.boards];
+  const firmwares: { readonly [name: string]: { readonly savingA: number } } | undefined =
+    "lora" in radios ? radios.lora?.firmwares : undefined;
+  return firmwares?.[system]?.savingA;
+}
+
+function formatBoardLine(board: string, nodes: number, winter: WinterCase): string {
+  const { name } = builtInCatalogues.boards[board as keyof typeof builtInCatalogues.boards];
+  const { capacityC } = winter.skies[0]!.world.nodes.find(({ battery }) => battery !== undefined)!.battery!;
+  const { lifeDays, savingA } = winter;
+  const drawnA = capacityC / (lifeDays * S_PER_DAY);
+  const saved =
+    savingA === undefined || savingA > SAVING_RATIO * drawnA
+      ? ""
+      : ` If it saves power, it draws ${formatCurrent(savingA)}: ${describeSmallestPanel({ ...winter, lifeDays: capacityC / savingA / S_PER_DAY })}.`;
+  return `${name}, ${formatCountOf(nodes, "node")}: ${describeSmallestPanel(winter)}. It draws ${formatCurrent(drawnA)}: without the sun, the battery lasts ${short(lifeDays)} days.${saved}`;
+}
+
+/** "3 W or more". */
+function describeSmallestPanel({ skies, lifeDays }: WinterCase): string {
+  const isEnough = (panelW: number) =>
+    skies.every((sky) => daysWithPanel(sky, panelW, { lifeDays, days: DAYS }) === Number.POSITIVE_INFINITY);
+  const enough = PANELS_W.find(isEnough);
+  return enough === undefined ? `not even ${PANELS_W.at(-1)} W are enough with this battery` : `${enough} W or more`;
+}
+
+function formatCurrent(amperes: number): string {
+  return `${short(amperes * 1000)} mA`;
+}
+
+/** Builds single-node worlds with a 1 W panel, starting a month before the darkest. */
+function buildWeatherWorlds(latitude: number, battery: MeshPlan["battery"], isDark: boolean): readonly BuiltWorld[] {
+  const solar = { panel: "1 W", latitude, ...(isDark && { clearness: DARK_WINTER.clearness }) };
+  const text = JSON.stringify({
+    ...{ title: "A node in the sun", epoch: latitude < 0 ? "2026-05-01" : "2026-11-01", duration: "1 h" },
+    ...{ nodes: { count: 1, board: "rak4631" }, topology: { kind: "line" }, battery: { ...battery, solar } },
+    ...{ sensor: { kind: "vibration", every: "1 min" }, protocols: { "send-all": {} } },
+  });
+  const opened = requireOpened(openScenarioText(text, { file: "sun.yaml", seed: undefined, set: [] }));
+  const { scenario } = opened;
+  return Array.from({ length: WEATHER_SEEDS }, (_, sky) =>
+    buildWorld({ ...scenario, settings: { ...scenario.settings, seed: `sky ${sky + 1}` } }, opened.text),
+  );
+}

@@ -1,0 +1,76 @@
+/** Copies a scenario's input files, so that its result folder can be rerun anywhere. */
+
+import { dirname, posix, relative, sep } from "node:path";
+import { isModulePath } from "../../../sim/protocol/own/custom-kind.ts";
+import type { FileTexts } from "../../run/setup/file-texts.ts";
+import { type FolderFiles, INPUTS_FOLDER } from "../../run/store/result-folder.ts";
+import type { FileReference } from "../../scenario/file-references.ts";
+import { codeOf } from "../../platform/node/user-modules/load-module.ts";
+
+/** Inputs above this total size are not copied, to keep result folders small. */
+const COPIED_BYTES_MAX = 5_000_000;
+
+export interface InputCopies {
+  /** Content by path in the folder. */
+  readonly copies: FolderFiles;
+  /** The path of a file's copy, or `null` if it is not copied. */
+  readonly copyOf: (file: FileReference) => string | null;
+}
+
+/** Copies all files, or none if they are too large. Duplicate names are numbered. */
+export function copyInputs(files: readonly FileReference[], text: FileTexts): InputCopies {
+  const paths = new Map<string, string>();
+  const copies: { [path: string]: string | Uint8Array } = {};
+  let bytes = 0;
+  for (const { path: setting, absolute, written } of files) {
+    // A neural network consists of several files, so it is not copied.
+    if (paths.has(absolute) || isEncoderModel(setting)) continue;
+    if (text.long?.(written) !== undefined) return { copies: {}, copyOf: () => null };
+    const made: readonly Copy[] = isModulePath(absolute)
+      ? copyModule(absolute, `${INPUTS_FOLDER}/code-${paths.size + 1}`)
+      : [[freePath(textName(nameOf(absolute)), copies), text(written)]];
+    paths.set(absolute, made[0]![0]);
+    for (const [path, content] of made) {
+      bytes += Buffer.byteLength(content);
+      copies[path] = content;
+    }
+  }
+  if (bytes > COPIED_BYTES_MAX) return { copies: {}, copyOf: () => null };
+  return { copies, copyOf: ({ absolute }) => paths.get(absolute) ?? null };
+}
+
+type Copy = readonly [path: string, content: string | Uint8Array];
+
+/** Copies a module and its imports, keeping their relative layout. */
+function copyModule(module: string, folder: string): readonly Copy[] {
+  const files = [...codeOf(module).files];
+  let common = dirname(files[0]![0]);
+  const isOutside = ([file]: Copy) => relative(common, file).split(sep)[0] === "..";
+  while (files.some(isOutside)) common = dirname(common);
+  return files.map(([file, bytes]) => [`${folder}/${relative(common, file).split(sep).join("/")}`, bytes]);
+}
+
+/** Whether a setting names an encoder's neural network. */
+export function isEncoderModel(setting: FileReference["path"]): boolean {
+  return setting.at(-2) === "encoder" && setting.at(-1) === "model";
+}
+
+function nameOf(absolute: string): string {
+  return absolute.split(/[\\/]/).at(-1) || "input";
+}
+
+/** Copies hold the unpacked text, and are named accordingly. */
+function textName(name: string): string {
+  const inArchive = /\.zip#(.+)$/i.exec(name)?.[1];
+  if (inArchive !== undefined) return textName(inArchive);
+  const unpacked = name.replace(/\.gz$/i, "");
+  return unpacked.replace(/\.(?:zip|xlsx|parquet)(?:#.*)?$/i, (end) => `${end.replaceAll("#", "-")}.csv`);
+}
+
+function freePath(name: string, taken: object): string {
+  const { name: stem, ext } = posix.parse(name);
+  for (let number = 1; ; number++) {
+    const path = `${INPUTS_FOLDER}/${number === 1 ? name : `${stem}-${number}${ext}`}`;
+    if (!Object.hasOwn(taken, path)) return path;
+  }
+}

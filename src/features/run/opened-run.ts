@@ -1,0 +1,164 @@
+/** Opens a run from a scenario file, a result folder or a checkpoint. */
+import { readFileSync, statSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import type { EncodeTexts } from "../../../models/encoder/encoder-model.ts";
+import type { FileTexts } from "../../run/setup/file-texts.ts";
+import { type Checkpoint, CheckpointError, parseCheckpoint } from "../../run/checkpoint/checkpoint.ts";
+import type { Fork } from "../../run/checkpoint/fork.ts";
+import { CHECKPOINT_FILE, RESOLVED_FILE } from "../../run/store/result-folder.ts";
+import type { Manifest } from "../../run/store/manifest.ts";
+import { readManifest, readVerifiedFile } from "../../run/store/open-results.ts";
+import type { Request } from "../../platform/node/command.ts";
+import { type OpenedFile, type OpenedScenario, openScenario, openScenarioText, problemLines } from "../../platform/node/scenario-file.ts";
+import { systemReason } from "../../platform/node/system-reason.ts";
+
+/** The settings that apply from one instant until the next part. */
+export interface RunPart {
+  /** Simulated time; 0 for the first part. */
+  readonly fromUs: number;
+  readonly opened: OpenedScenario;
+  /** Its file name for messages, and its overrides. */
+  readonly request: Request;
+}
+
+/** How a run was requested. */
+export interface Invocation {
+  readonly request: Request;
+  /** `resume`: the file is a checkpoint to continue from, or a folder with one. */
+  readonly verb: "run" | "resume";
+  /** When resuming: restart from the beginning without verifying the checkpoint. */
+  readonly isFresh: boolean;
+}
+
+/** A run that is ready to execute. */
+export interface OpenedRun {
+  readonly asked: Invocation;
+  /** At least one. */
+  readonly parts: readonly RunPart[];
+  readonly checkpoint: Checkpoint | undefined;
+  /** Present if the run comes from a result folder. */
+  readonly manifest: Manifest | undefined;
+  /** Notes on its settings to show with the result. */
+  readonly notes?: readonly string[];
+}
+
+/** The part of a run that is read from a folder or checkpoint. */
+type Stored = Omit<OpenedRun, "asked">;
+
+/** A run cannot be opened. */
+export class RunError extends Error {
+  override readonly name = "RunError";
+  readonly sentences: readonly string[];
+  constructor(sentences: readonly string[]) {
+    super(sentences.join("\n"));
+    this.sentences = sentences;
+  }
+}
+
+/**
+ * Opens a run by its path.
+ * @param set overrides ("path=value") for its last part
+ * @throws {RunError | CheckpointError | StoreError}
+ */
+export function openRun(path: string, set: readonly string[] = []): OpenedRun {
+  const entry = statSync(path, { throwIfNoEntry: false });
+  if (entry === undefined) {
+    const expected = "a scenario file, a result folder or a checkpoint.json";
+    throw new RunError([`${path}: found nothing there, expected ${expected}. Looked for ${resolve(path)}.`]);
+  }
+  const request = { file: path, set, seed: undefined };
+  if (entry.isDirectory()) return { asked: plainInvocation(request), ...openFolder(path, set) };
+  if (path.endsWith(".json")) return { asked: plainInvocation(request), ...openCheckpoint(path, set) };
+  return scenarioRun(request);
+}
+
+/** The version that stored a run; `undefined` for a scenario file. */
+export function storedVersion({ manifest, checkpoint }: OpenedRun): string | undefined {
+  return manifest?.version ?? checkpoint?.version;
+}
+
+/** The forks of a run: its parts after the first. */
+export function runForks({ parts }: OpenedRun): readonly Fork[] {
+  return parts.slice(1).map(({ fromUs, opened }) => ({ atUs: fromUs, scenario: opened.scenario }));
+}
+
+/** The texts of the input files of all parts. The parts share a folder, so relative paths are unambiguous. */
+export function runFileTexts({ parts }: OpenedRun): FileTexts {
+  const owners = new Map(parts.flatMap(({ opened }) => opened.files.map((file) => [file.written, opened] as const)));
+  const ownerOf = (written: string) => (owners.get(written) ?? parts[0].opened).text;
+  return Object.assign((written: string) => ownerOf(written)(written), {
+    long: (written: string) => ownerOf(written).long?.(written),
+    encoded: (...job: Parameters<EncodeTexts>) => ownerOf(job[0]).encoded!(...job),
+  });
+}
+
+/** The input files of all parts of a run. */
+export function runInputFiles({ parts }: OpenedRun): readonly OpenedFile[] {
+  return parts.flatMap(({ opened }) => opened.files);
+}
+
+function openFolder(folder: string, set: readonly string[]): Stored {
+  const manifest = readManifest(folder);
+  if (Object.hasOwn(manifest.contents, CHECKPOINT_FILE)) {
+    const file = join(folder, CHECKPOINT_FILE);
+    const text = readVerifiedFile(folder, CHECKPOINT_FILE, manifest).toString("utf8");
+    return { ...parseHistory(text, file, set), manifest };
+  }
+  const text = readVerifiedFile(folder, RESOLVED_FILE, manifest).toString("utf8");
+  const only = openPart(0, { file: join(folder, RESOLVED_FILE), set, seed: undefined }, text);
+  for (const { copy } of manifest.files) if (copy !== null) readVerifiedFile(folder, copy, manifest);
+  return { parts: [only], checkpoint: undefined, manifest };
+}
+
+function openCheckpoint(file: string, set: readonly string[]): Stored {
+  let text: string;
+  try {
+    text = readFileSync(file, "utf8");
+  } catch (error) {
+    throw new CheckpointError(`${file} cannot be read: ${systemReason(error)}.`, false);
+  }
+  return { ...parseHistory(text, file, set), manifest: undefined };
+}
+
+function parseHistory(text: string, file: string, set: readonly string[]): Omit<Stored, "manifest"> {
+  const checkpoint = parseCheckpoint(text, file);
+  const parts = checkpoint.history.map(({ fromUs, scenario }, i, { length }) =>
+    openPart(fromUs, { file, set: i === length - 1 ? set : [], seed: undefined }, scenario),
+  );
+  const expected = new Map(
+    Object.entries(checkpoint.files).map(([path, sha256]) => [resolve(dirname(file), path), sha256]),
+  );
+  for (const { absolute, sha256 } of set.length > 0 ? [] : parts.flatMap(({ opened }) => opened.files)) {
+    if (expected.get(absolute) === sha256) continue;
+    throw new CheckpointError(`${absolute} is not the file that the run read: its content has changed.`, false);
+  }
+  return { parts, checkpoint };
+}
+
+/**
+ * Opens a run from a scenario file with overrides.
+ * @throws {RunError}
+ */
+export function scenarioRun(request: Request): OpenedRun {
+  return toOpenedRun(request, openPart(0, request).opened);
+}
+
+/** Wraps an opened scenario as a run. */
+export function toOpenedRun(request: Request, opened: OpenedScenario): OpenedRun {
+  const parts = [{ fromUs: 0, opened, request }];
+  return { asked: plainInvocation(request), parts, checkpoint: undefined, manifest: undefined };
+}
+
+function plainInvocation(request: Request): Invocation {
+  return { request, verb: "run", isFresh: false };
+}
+
+/**
+ * Opens one part of a run from its scenario file, or from `text` if given.
+ * @throws {RunError}
+ */
+export function openPart(fromUs: number, request: Request, text?: string): RunPart {
+  const opened = text === undefined ? openScenario(request) : openScenarioText(text, request);
+  if (!opened.ok) throw new RunError(problemLines(opened.problems));
+  return { fromUs, opened, request };
+}

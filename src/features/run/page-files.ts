@@ -1,0 +1,109 @@
+/** Renders a run's report page and chart images as files of its result folder. */
+import { parse } from "yaml";
+import type { PageChart } from "../../../reports/charts/chart.ts";
+import { CHART_IDS } from "../../../reports/charts/chart.ts";
+import type { PageScenario } from "../../../reports/page/embedded-simulator.ts";
+import { pageParts } from "../../bundle/page-parts.ts";
+import { CHARTS_FOLDER, type FolderFiles, REPORT_FILE } from "../../run/store/result-folder.ts";
+import { formatSettingPath } from "../../scenario/problem.ts";
+import type { PageSource } from "./run-record.ts";
+import { hasUserCode, pageScenario } from "../page/page-scenario.ts";
+import { pageSimulator, USER_CODE_NOTICE } from "../page/page-simulator.ts";
+import { findMissedAlarmScene } from "../sweep/missed-alarm-scene.ts";
+import { tryRead } from "../../platform/node/try-read.ts";
+
+/** All possible chart paths, relative to the folder. */
+export const CHART_FILES: readonly string[] = CHART_IDS.flatMap((id) => [chartFile(id, "svg"), chartFile(id, "png")]);
+
+/** Pixels per drawing unit: sharp in print and on high-density screens. */
+const PNG_SCALE = 2;
+
+/** Optional extras of a report page. */
+export interface PageOptions {
+  /** Also write each chart as PNG. */
+  readonly withPng?: boolean;
+  /** Embed the scenario's input files in the page. */
+  readonly withLog?: boolean;
+}
+
+/** Renders the page and each chart as SVG. */
+export async function renderPageFiles(run: PageSource, { withPng, withLog }: PageOptions = {}): Promise<FolderFiles> {
+  const charts = await chartsOf(run);
+  const files: { [path: string]: string | Uint8Array } = {};
+  for (const { chart, svg } of charts) files[chartFile(chart.id, "svg")] = svg;
+  if (withPng) {
+    const { renderPng } = await import("../../../reports/render/png.ts");
+    for (const { chart, svg } of charts) files[chartFile(chart.id, "png")] = renderPng(svg, PNG_SCALE);
+  }
+  return { ...files, [REPORT_FILE]: await renderRunPage(run, charts, withLog) }; // The page is written last, so its presence implies all other files.
+}
+
+/** Loads the rendering code on demand, since it is large. */
+export async function loadRenderers() {
+  const { buildRunCharts: chartsOf } = await import("../../../reports/charts/run-charts.ts");
+  const { renderSvg } = await import("../../../reports/render/svg.ts");
+  const { renderPage } = await import("../../../reports/page/run-page.ts");
+  const { rankRun: runAnswerOf } = await import("../../../reports/verdict/run-ranking.ts");
+  const { runAnswer } = await import("../compare/answer.ts");
+  await pageParts();
+  return { chartsOf, renderSvg, renderPage, runAnswer, runAnswerOf };
+}
+
+/** Renders a run's charts as SVG on a light background. */
+export async function chartsOf({ result, tables }: PageSource): Promise<readonly PageChart[]> {
+  const { chartsOf, renderSvg } = await loadRenderers();
+  const charts: PageChart[] = [];
+  for (const chart of chartsOf(result, tables)) charts.push({ chart, svg: await renderSvg(chart, "light") });
+  return charts;
+}
+
+/**
+ * Renders a run's page with these charts.
+ * @param withLog whether to embed the scenario's input files
+ */
+export async function renderRunPage(run: PageSource, charts: readonly PageChart[], withLog = false): Promise<string> {
+  const { renderPage, runAnswer, runAnswerOf } = await loadRenderers();
+  const { result, manifest, resolvedText } = run;
+  const { rows } = runAnswerOf(result);
+  const scenes = rows.flatMap((one) => findMissedAlarmScene(one, rows, [manifest.seed]) ?? []);
+  const files = manifest.files.map(({ setting, path, sha256, copy }) => ({ setting, path: copy ?? path, sha256 }));
+  return renderPage({
+    result,
+    answer: runAnswer(result),
+    charts,
+    simulator: await pageSimulator(embeddedScenario(run, withLog), scenes),
+    provenance: {
+      description: readDescription(resolvedText),
+      resolved: resolvedText,
+      command: manifest.repeat,
+      scenarioSha256: manifest.scenario.sha256,
+      node: manifest.node,
+      files,
+    },
+  });
+}
+
+/** The scenario for the page's simulator; `undefined` for a resumed run, which no single scenario describes. */
+function embeddedScenario(
+  { scenarioText, inputs = {}, manifest }: PageSource,
+  withLog: boolean,
+): PageScenario | string | undefined {
+  const { scenario, overrides, seed, files, repeat } = manifest;
+  if (scenarioText === undefined || !repeat.startsWith("resonance run ")) return undefined;
+  if (hasUserCode(scenarioText, overrides)) return USER_CODE_NOTICE;
+  return pageScenario(scenarioText, { file: scenario.path, set: overrides, seed }, ({ path }) => {
+    const copy = withLog ? files.find(({ setting }) => setting === formatSettingPath(path))?.copy : undefined;
+    const content = copy && inputs[copy];
+    return typeof content === "string" ? content : undefined;
+  });
+}
+
+function chartFile(id: string, kind: "svg" | "png"): string {
+  return `${CHARTS_FOLDER}/${id}.${kind}`;
+}
+
+/** The scenario's `description`; "" if it has none or cannot be parsed. */
+function readDescription(resolvedText: string): string {
+  const description: unknown = tryRead(() => parse(resolvedText).description);
+  return typeof description === "string" ? description : "";
+}

@@ -1,0 +1,44 @@
+/** Public API for rendering a run's page and charts and writing its result folder. */
+import type { PageSource } from "./run-record.ts";
+import { chartsOf, renderRunPage } from "./page-files.ts";
+import { discardStaging, publishFolder, reserveFolder } from "../../platform/node/result-folder.ts";
+import type { Run } from "./run.ts";
+import { buildRunFiles } from "./run-files.ts";
+
+/** A rendered chart. */
+export interface DrawnChart {
+  /** Unique among the charts of a run: "trade-off", "energy" … */
+  readonly id: string;
+  readonly title: string;
+  /** Plain-text summary, with the main finding in numbers. */
+  readonly description: string;
+  /** On a light background, with the title. */
+  readonly svg: string;
+}
+
+/**
+ * Renders a run's report as one self-contained HTML file.
+ * @param run a fresh run, or one read from a result folder
+ */
+export async function renderPage(run: PageSource): Promise<string> {
+  return renderRunPage(run, await chartsOf(run));
+}
+
+/** Renders a run's charts, omitting empty ones. */
+export async function renderCharts(run: PageSource): Promise<readonly DrawnChart[]> {
+  const charts = await chartsOf(run);
+  return charts.map(({ chart: { id, title, description }, svg }) => ({ id, title, description, svg }));
+}
+
+/**
+ * Writes a run to a folder atomically, as `resonance run --out` does, replacing older results.
+ * @throws {FolderError} if it is not writable or holds anything but results
+ */
+export async function writeResults(folder: string, run: Run): Promise<void> {
+  const draft = reserveFolder(folder);
+  try {
+    publishFolder(draft, await buildRunFiles(run, folder));
+  } finally {
+    discardStaging(draft);
+  }
+}

@@ -1,0 +1,102 @@
+/** Resumes a run from a checkpoint, or restarts it if another version wrote the checkpoint. */
+import { readFileSync, statSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { stringify } from "yaml";
+import type { Checkpoint } from "../../run/checkpoint/checkpoint.ts";
+import { changesSince, isNewer, versionSentence } from "../../run/result-changes.ts";
+import { CHECKPOINT_FILE, SCENARIO_FILE } from "../../run/store/result-folder.ts";
+import type { Manifest } from "../../run/store/manifest.ts";
+import { readManifest, readVerifiedFile } from "../../run/store/open-results.ts";
+import { sha256Hex } from "../../run/store/sha256.ts";
+import { StoreError } from "../../run/store/store-error.ts";
+import { VERSION } from "../../run/version.ts";
+import type { Request } from "../../platform/node/command.ts";
+import { type OpenedRun, openPart, openRun, RunError } from "./opened-run.ts";
+import { type OpenResult, openScenarioText, problemLines } from "../../platform/node/scenario-file.ts";
+
+type ResumedRun = OpenedRun & { readonly checkpoint: Checkpoint };
+
+/**
+ * Opens a run to resume from its checkpoint. Changed settings fork the run there.
+ * @param request its file is a checkpoint, or a result folder with one
+ * @param isFresh accept any version's checkpoint: the part before it need not be reproduced
+ * @throws {RunError | CheckpointError | StoreError}
+ */
+export function resumeRun(request: Request, isFresh = false): ResumedRun {
+  const { file, ...changes } = request;
+  const opened = openRun(file);
+  if (opened.checkpoint === undefined) {
+    const how = "`resonance run FILE --save-at TIME --out FOLDER` makes one";
+    throw new RunError([`${file} holds no checkpoint: ${how}.`]);
+  }
+  if (!isFresh) checkVersion(file, opened.checkpoint.version);
+  const asked = { request, verb: "resume", isFresh } as const;
+  const stored = { ...opened, asked, checkpoint: opened.checkpoint };
+  const run = isFresh ? restartRun(file, stored) : stored;
+  if (changes.set.length === 0 && changes.seed === undefined) return run;
+  const { checkpoint } = run;
+  const last = run.parts.at(-1)!;
+  const text = checkpoint.history.at(-1)!.scenario;
+  const forked = openPart(checkpoint.atUs, { ...changes, file: last.request.file }, text);
+  // The new settings replace an earlier fork at the same instant.
+  const before = run.parts.filter(({ fromUs }) => fromUs < checkpoint.atUs);
+  return { ...run, parts: [...before, forked] };
+}
+
+/** @throws {RunError} if the checkpoint's version is newer or gives different results */
+function checkVersion(file: string, version: string): void {
+  if (!isNewer(version) && changesSince(version).length === 0) return;
+  throw new RunError([
+    versionSentence(file, version)!,
+    `Only resonance-sim ${version} can continue from its checkpoint. Add --fresh to start from the beginning by ${VERSION}, with the same scenario, seed, changes and inputs.`,
+  ]);
+}
+
+/** Uses the original scenario if available, so that this version's defaults replace older ones. */
+function restartRun(file: string, run: ResumedRun): ResumedRun {
+  const { checkpoint, parts } = run;
+  const given = originalScenario(file, checkpoint);
+  if (given === undefined) {
+    if (checkpoint.version === VERSION) return run;
+    const note = `Settings that the scenario left out keep the defaults of resonance-sim ${checkpoint.version}: ${file} does not distinguish them from explicit settings.`;
+    return { ...run, notes: [note] };
+  }
+  if (!given.ok) throw new RunError(problemLines(given.problems));
+  const scenario = stringify(given.scenario.readable);
+  const request = { ...parts[0].request, set: [] };
+  return {
+    ...run,
+    parts: [openPart(0, request, scenario)],
+    checkpoint: { ...checkpoint, history: [{ fromUs: 0, scenario }] },
+  };
+}
+
+/**
+ * A checkpoint's original scenario with its seed, overrides and inputs, completed by this version's defaults. `undefined` if only the
+ * resolved settings are known: for forked or resumed runs, and checkpoints without their result folder.
+ * @param path the checkpoint, or its result folder
+ * @throws {StoreError} if the folder's copy of the scenario was modified
+ */
+function originalScenario(path: string, { history }: Checkpoint): OpenResult | undefined {
+  const folder = statSync(path).isDirectory() ? path : dirname(path);
+  const manifest = findManifest(path, folder);
+  if (manifest === undefined || history.length > 1 || !manifest.command.startsWith("resonance run ")) return undefined;
+  const text = readVerifiedFile(folder, SCENARIO_FILE, manifest);
+  const inputs = manifest.files.map(({ setting, path, copy }) => {
+    return `${setting}=${JSON.stringify(resolve(folder, copy ?? path))}`;
+  });
+  const set = [...manifest.overrides, ...inputs];
+  return openScenarioText(text, { file: join(folder, SCENARIO_FILE), seed: manifest.seed, set });
+}
+
+/** The manifest that lists this checkpoint's hash, if any. */
+function findManifest(path: string, folder: string): Manifest | undefined {
+  try {
+    const manifest = readManifest(folder);
+    const checkpoint = path === folder ? join(folder, CHECKPOINT_FILE) : path;
+    return manifest.contents[CHECKPOINT_FILE] === sha256Hex(readFileSync(checkpoint)) ? manifest : undefined;
+  } catch (error) {
+    if (error instanceof StoreError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,40 @@
+/** Builds the files of a run's result folder, for both the API and the command line. */
+import { relative, sep } from "node:path";
+import { type RunArtifacts, serializeRun } from "../../run/store/serialize-run.ts";
+import type { FolderFiles } from "../../run/store/result-folder.ts";
+import { resolveLinks } from "../../platform/node/fs-helpers.ts";
+import { type PageOptions, renderPageFiles } from "./page-files.ts";
+
+/**
+ * All files of the result folder, including the page.
+ * @param folder where they will be written
+ */
+export async function buildRunFiles(kept: RunArtifacts, folder: string, options?: PageOptions): Promise<FolderFiles> {
+  const placed = withRelativePaths(kept, folder);
+  return { ...serializeRun(placed), ...(await renderPageFiles(placed, options)) };
+}
+
+/** Makes paths of inputs too large to copy relative to the folder, so that both can be moved or shared together. */
+function withRelativePaths(kept: RunArtifacts, folder: string): RunArtifacts {
+  const left = kept.manifest.files.filter(({ copy }) => copy === null).map(({ path }) => path);
+  if (left.length === 0) return kept;
+  const names = new Map(left.map((path) => [path, relative(resolveLinks(folder), path).split(sep).join("/")]));
+  // Windows backslashes are doubled in JSON and in quoted YAML.
+  const inText = (text: string) =>
+    [...names]
+      .sort(([a], [b]) => b.length - a.length)
+      .reduce(
+        (all, [path, name]) => all.replaceAll(JSON.stringify(path).slice(1, -1), name).replaceAll(path, name),
+        text,
+      );
+  const { manifest, resolvedText, checkpointText } = kept;
+  return {
+    ...kept,
+    resolvedText: inText(resolvedText),
+    checkpointText: checkpointText && inText(checkpointText),
+    manifest: {
+      ...manifest,
+      files: manifest.files.map((file) => ({ ...file, path: names.get(file.path) ?? file.path })),
+    },
+  };
+}

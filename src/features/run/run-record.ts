@@ -1,0 +1,103 @@
+/** Assembles everything stored for a run: results, tables, checkpoint and the inputs needed to repeat it. */
+
+import { resolve } from "node:path";
+import { stringify } from "yaml";
+import { checkpointDocument } from "../../run/checkpoint/checkpoint.ts";
+import type { RunArtifacts } from "../../run/store/serialize-run.ts";
+import { CHECKPOINT_FILE, RESOLVED_FILE, traceFile } from "../../run/store/result-folder.ts";
+import type { Manifest } from "../../run/store/manifest.ts";
+import type { RunTables } from "../../run/tables/table-schemas.ts";
+import { VERSION } from "../../run/version.ts";
+import { withFilePaths } from "../../scenario/file-references.ts";
+import { formatSettingPath } from "../../scenario/problem.ts";
+import type { Request } from "../../platform/node/command.ts";
+import { formatCommand } from "../../platform/node/command.ts";
+import type { InputCopies } from "./input-copies.ts";
+import { copyInputs } from "./input-copies.ts";
+import { buildManifest } from "./manifest.ts";
+import type { OpenedRun } from "./opened-run.ts";
+import { runFileTexts, runInputFiles } from "./opened-run.ts";
+import { displayPath, withDisplayPaths } from "../../platform/node/display-path.ts";
+import type { SavedState, SimulationOutput } from "./simulation.ts";
+
+/**
+ * The checkpoint document for the requested instant, or else for the one resumed from, since a fork is repeated from there. `undefined` if
+ * there is neither.
+ */
+function buildCheckpoint(run: OpenedRun, { copyOf }: InputCopies, saved: SavedState | undefined): string | undefined {
+  const at = saved ?? run.checkpoint;
+  if (at === undefined) return undefined;
+  const places = run.parts.map(({ opened }) =>
+    opened.files.map((file) => ({ path: file.path, place: copyOf(file) ?? file.absolute, sha256: file.sha256 })),
+  );
+  return checkpointDocument({
+    version: VERSION,
+    atUs: at.atUs,
+    history: run.parts.flatMap(({ fromUs, opened }, i) =>
+      fromUs > at.atUs ? [] : [{ fromUs, scenario: stringify(withFilePaths(opened.scenario.readable, places[i])) }],
+    ),
+    files: Object.fromEntries(places.flat().map(({ place, sha256 }) => [place, sha256])),
+    digests: at.digests,
+  });
+}
+
+/** The run's request without machine-specific paths. */
+function displayRequest(run: OpenedRun): Request {
+  const { file, seed, set } = run.asked.request;
+  const absolute = runInputFiles(run).map((one) => one.absolute);
+  return { file: displayPath(file), seed, set: set.map((one) => withDisplayPaths(one, absolute)) };
+}
+
+/** The command that made a run, and the one that repeats it from its folder. */
+function rerunCommands(run: OpenedRun): Pick<Manifest, "command" | "repeat"> {
+  const { asked, parts } = run;
+  const { verb, isFresh } = asked;
+  const plain = { seed: undefined, set: [] };
+  return {
+    command: `${formatCommand(displayRequest(run), verb)}${isFresh ? " --fresh" : ""}`,
+    repeat:
+      parts.length === 1
+        ? formatCommand({ ...plain, file: RESOLVED_FILE })
+        : formatCommand({ ...plain, file: CHECKPOINT_FILE }, "resume"),
+  };
+}
+
+/** The data for a report page, from a fresh run or a result folder. */
+export type PageSource = Pick<RunArtifacts, "result" | "tables" | "resolvedText" | "manifest"> &
+  Partial<Pick<RunArtifacts, "scenarioText" | "inputs">>;
+
+/** Builds a run's record from the simulation's output, which must include tables. */
+export function recordRun(run: OpenedRun, { result, tables, saved, traces }: SimulationOutput): RunArtifacts {
+  const { request } = run.asked;
+  const { scenario, files } = run.parts.at(-1)!.opened;
+  const inputs = copyInputs(runInputFiles(run), runFileTexts(run));
+  const { copies, copyOf } = inputs;
+  const resolved = withFilePaths(
+    scenario.readable,
+    files.map((file) => ({ path: file.path, place: copyOf(file) ?? file.absolute })),
+  );
+  const read = files.map((file) => ({
+    setting: formatSettingPath(file.path),
+    path: copyOf(file) === null ? file.absolute : displayPath(file.absolute),
+    sha256: file.sha256,
+    copy: copyOf(file),
+  }));
+  const path = displayPath(resolve(request.file));
+  return {
+    result,
+    tables: tables as RunTables,
+    scenarioText: scenario.text,
+    resolvedText: stringify(resolved),
+    inputs: copies,
+    traces: Object.fromEntries(traces.map(({ protocol, bytes }) => [traceFile(protocol), bytes])),
+    checkpointText: buildCheckpoint(run, inputs, saved),
+    manifest: buildManifest({
+      request: displayRequest(run),
+      path,
+      sha256: scenario.sha256,
+      files: read,
+      result,
+      ...rerunCommands(run),
+    }),
+  };
+}

@@ -1,0 +1,44 @@
+/** Public API for a single run. */
+import type { RunArtifacts } from "../../run/store/serialize-run.ts";
+import { recordRun } from "./run-record.ts";
+import { type LoadedScenario, requireOpened, withSetupErrors } from "../../platform/node/load-scenario.ts";
+import { toOpenedRun } from "./opened-run.ts";
+import { changesOf, type GivenProtocols } from "../../platform/node/user-modules/protocol-objects.ts";
+import { openScenarioText } from "../../platform/node/scenario-file.ts";
+import { runToEnd, simulation } from "./simulation.ts";
+
+/** A finished run: its result, node and time-series tables, and everything needed to reproduce it. */
+export type Run = RunArtifacts;
+
+/** Options of {@link run}. */
+export interface RunOptions {
+  /** Called periodically with the fraction done, 0 … 1. It cannot affect the run. */
+  readonly onProgress?: (done: number) => void;
+  /** Whether to check protocol invariants; see `violations` in each protocol's result. */
+  readonly isChecked?: boolean;
+  /** Custom protocols to run alongside the scenario's, with their defaults. To give them settings, use `loadScenario`. */
+  readonly protocols?: GivenProtocols;
+}
+
+/**
+ * Runs every protocol of a scenario in the same world. The same scenario, seed and version give the same digests on every machine. The call
+ * blocks; use a worker thread to stay responsive.
+ * @throws {ScenarioError} if individually valid settings cannot be combined into a world
+ */
+export function run(scenario: LoadedScenario, { onProgress, isChecked, protocols }: RunOptions = {}): Run {
+  const loaded = protocols === undefined ? scenario : withProtocols(scenario, protocols);
+  const opened = toOpenedRun(loaded.request, loaded);
+  const steps = simulation(opened, { tables: true, isChecked });
+  return withSetupErrors(loaded.request, loaded.scenario, () =>
+    recordRun(
+      opened,
+      runToEnd(steps, ({ done }) => onProgress?.(done)),
+    ),
+  );
+}
+
+function withProtocols({ scenario, request: before }: LoadedScenario, protocols: GivenProtocols): LoadedScenario {
+  const request = { ...before, set: [...before.set, ...changesOf(protocols)] };
+  const opened = requireOpened(openScenarioText(scenario.text, request));
+  return { ...opened, request };
+}

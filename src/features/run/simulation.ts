@@ -1,0 +1,76 @@
+/** Executes an opened run. Shared by the command line and the API. */
+import type { BuiltScenario } from "../../run/setup/build.ts";
+import { type Checkpoint, verifyCheckpoint } from "../../run/checkpoint/checkpoint.ts";
+import { buildForked } from "../../run/checkpoint/fork.ts";
+import type { DigestMark } from "../../run/protocol-run.ts";
+import { type Progress, type RunOutput, runStepwise } from "../../run/run.ts";
+import type { Instruments } from "../../run/trace/instruments.ts";
+import { VERSION } from "../../run/version.ts";
+import { type OpenedRun, RunError, runFileTexts, runForks } from "./opened-run.ts";
+
+/** Optional outputs and checks. None affects the run. */
+export interface SimulationOptions {
+  readonly tables?: boolean;
+  /** Trace and profile. */
+  readonly instruments?: Instruments;
+  /** Whether to check protocol invariants. */
+  readonly isChecked?: boolean | undefined;
+  /** Simulated time at which to take a checkpoint. */
+  readonly saveAtUs?: number | undefined;
+}
+
+/** A run's state digests at one instant. */
+export type SavedState = Pick<Checkpoint, "atUs" | "digests">;
+
+export interface SimulationOutput extends RunOutput {
+  /** State for the checkpoint, if one was requested. */
+  readonly saved: SavedState | undefined;
+  /** Trace files by protocol. */
+  readonly traces: Instruments["traces"];
+}
+
+/**
+ * Builds a run's world and protocols.
+ * @throws SetupError if settings conflict
+ */
+export function buildRun(run: OpenedRun): BuiltScenario {
+  return buildForked(run.parts[0].opened.scenario, runFileTexts(run), runForks(run));
+}
+
+/**
+ * Runs in small steps, between which the caller can show progress or stop. The first step builds the world.
+ * @throws {RunError | CheckpointError | SetupError}
+ */
+export function* simulation(run: OpenedRun, options: SimulationOptions = {}): Generator<Progress, SimulationOutput> {
+  const { instruments, saveAtUs = run.asked.isFresh ? run.checkpoint?.atUs : undefined, ...wanted } = options;
+  const digests: { [protocol: string]: string } = {};
+  const marks = [...checkpointMarks(run, saveAtUs)];
+  if (saveAtUs !== undefined) {
+    const reached = (protocol: string, digest: string) => {
+      digests[protocol] = digest;
+    };
+    marks.push({ atUs: saveAtUs, reached });
+  }
+  const how = { ...wanted, marks, forks: runForks(run), ...(instruments && { instruments }) };
+  const output = yield* runStepwise(run.parts[0].opened.scenario, runFileTexts(run), how);
+  const saved = saveAtUs === undefined ? undefined : { atUs: saveAtUs, digests };
+  return { ...output, saved, traces: instruments?.traces ?? [] };
+}
+
+/** A resumed run must reproduce its checkpoint's digests; a fresh restart records new ones. */
+function checkpointMarks({ asked, checkpoint }: OpenedRun, saveAtUs: number | undefined): readonly DigestMark[] {
+  if (asked.verb !== "resume" || checkpoint === undefined) return [];
+  if (saveAtUs !== undefined && saveAtUs < checkpoint.atUs) {
+    throw new RunError(["--save-at lies before the checkpoint from which the run continues."]);
+  }
+  if (asked.isFresh) return [];
+  const reached = (protocol: string, digest: string) => verifyCheckpoint(checkpoint, protocol, digest, VERSION);
+  return [{ atUs: checkpoint.atUs, reached }];
+}
+
+/** Runs a generator to completion and returns its result. */
+export function runToEnd<Step, End>(steps: Generator<Step, End>, onStep: (step: Step) => void): End {
+  let step = steps.next();
+  for (; !step.done; step = steps.next()) onStep(step.value);
+  return step.value;
+}

@@ -1,0 +1,25 @@
+/** Options for sweeping a generated mesh or cluster scenario. */
+import { join } from "node:path";
+import type { Study } from "../../study/store/study.ts";
+import { writeManaged } from "../../platform/node/managed-files.ts";
+import { SCENARIO_FILE, type SweepOptions, sweep } from "./run-sweep.ts";
+
+export interface DraftSweepOptions extends SweepOptions {
+  readonly folder: string;
+  /** Hash of the simulator's code. */
+  readonly code: string;
+}
+
+/**
+ * Writes a generated scenario into a folder and sweeps it there. The last argument gives the scenario file and results folder, relative to
+ * that folder.
+ */
+export async function sweepDraft(
+  scenario: string,
+  { folder, code, ...options }: DraftSweepOptions,
+  [file, results]: readonly [string, string] = [SCENARIO_FILE, "."],
+): Promise<Study> {
+  writeManaged(folder, { [file]: scenario });
+  const request = { file: join(folder, file), seed: undefined, set: [], seeds: undefined };
+  return (await sweep(request, join(folder, results), code, options)).study;
+}

@@ -1,0 +1,33 @@
+/** Stores the summary of a fault study, so that the results page can be redrawn. */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { StudyView } from "../../../reports/study/view.ts";
+import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
+import { writeManaged } from "../../platform/node/managed-files.ts";
+
+/** Subfolder of a study for fault results and their summary. */
+export const FAULTS_FOLDER = "faults";
+const SUMMARY_FILE = "broken.json";
+
+interface StoredFaultSummary {
+  /** Hash of the simulator's code. */
+  readonly code: string;
+  readonly broken: FaultImpactReport;
+}
+
+export function saveFaultSummary(folder: string, summary: StoredFaultSummary): void {
+  writeManaged(join(folder, FAULTS_FOLDER), { [SUMMARY_FILE]: `${JSON.stringify(summary, undefined, 2)}\n` });
+}
+
+/** Loads the summary; `undefined` if it is missing, or the best protocols or the code have changed. */
+export function loadFaultSummary(
+  folder: string,
+  { study, sites }: Pick<StudyView, "study" | "sites">,
+): FaultImpactReport | undefined {
+  const file = join(folder, FAULTS_FOLDER, SUMMARY_FILE);
+  if (!existsSync(file)) return undefined;
+  const { code, broken } = JSON.parse(readFileSync(file, "utf8")) as StoredFaultSummary;
+  const best = new Set(sites[0]?.best.map(({ arm }) => arm.id));
+  const isCurrent = broken.protocols.every(({ id }) => best.has(id));
+  return code === study.code && isCurrent ? broken : undefined;
+}

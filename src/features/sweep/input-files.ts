@@ -1,0 +1,118 @@
+/**
+ * Tracks the input files of a sweep. Their content is part of each result's cache key, so a plan is valid only while they are unchanged.
+ * Names are relative to the scenario's folder, so that results are portable.
+ */
+import { dirname, relative, resolve, sep } from "node:path";
+import type { PlannedCell, SweepStore } from "../../study/store/sweep-store.ts";
+import { type ReadFile, readInputFile } from "../../platform/node/scenario-file.ts";
+
+/** Key in the store's metadata. */
+const FILES_KEY = "files";
+
+/** Content hash by name relative to the scenario's folder. */
+export type FileHashes = { readonly [name: string]: string };
+
+interface StoredFileList {
+  /** Base of the names: "" for the scenario's folder. Early versions stored absolute paths. */
+  readonly directory: string;
+  readonly hashes: FileHashes;
+}
+
+export class InputFiles {
+  /** The scenario's folder, absolute. */
+  readonly directory: string;
+  private readonly cache = new Map<string, ReturnType<ReadFile>>();
+  private readonly readUncached: ReadFile;
+
+  /** @param scenario the scenario file */
+  constructor(scenario: string, readNew = readInputFile) {
+    this.directory = resolve(dirname(scenario));
+    this.readUncached = readNew;
+  }
+
+  /** Reads each file once, however many cells use it. */
+  readonly read: ReadFile = (absolute) => {
+    const content = this.cache.get(absolute) ?? this.readUncached(absolute);
+    this.cache.set(absolute, content);
+    return content;
+  };
+
+  /** Hashes of the files read so far. */
+  get hashes(): FileHashes {
+    const read = [...this.cache].flatMap(([path, content]) =>
+      "sha256" in content ? [[this.relativeName(path), content.sha256]] : [],
+    );
+    return Object.fromEntries(read);
+  }
+
+  relativeName(absolute: string): string {
+    return portableRelativePath(this.directory, absolute);
+  }
+
+  /** Compares the files with those of a store's plan; `moved` also if none were recorded. */
+  compareWith(store: SweepStore): "same" | "moved" | "changed" {
+    const text = store.getMeta(FILES_KEY);
+    if (text === undefined) return "moved";
+    const { directory, hashes } = JSON.parse(text) as StoredFileList;
+    const files = Object.entries(hashes);
+    if (files.length > 0 && directory !== "") return "moved";
+    for (const [name] of files) this.read(resolve(this.directory, name));
+    const now = this.hashes;
+    return files.every(([name, sha256]) => now[name] === sha256) ? "same" : "changed";
+  }
+
+  saveTo(store: SweepStore): void {
+    store.note(FILES_KEY, JSON.stringify({ directory: "", hashes: this.hashes } satisfies StoredFileList));
+  }
+
+  /**
+   * Yields the cells after updating the file paths in their stored worlds and arms.
+   * @param rewriteAll rewrite the settings even without input files, to repair corruption
+   */
+  *updateStoredPaths(store: SweepStore, cells: Iterable<PlannedCell>, rewriteAll: boolean): Generator<PlannedCell> {
+    const updateWorld = store.statement("UPDATE worlds SET settings = ? WHERE id = ?");
+    const updateArm = store.statement("UPDATE arms SET world = ?, protocol = ?, kind = ?, entry = ? WHERE key = ?");
+    for (const cell of cells) {
+      if (rewriteAll || this.cache.size > 0) {
+        const world = store.ensureWorld(cell.world);
+        updateWorld.run(JSON.stringify(cell.world.settings), world);
+        for (const { key, protocol, kind, entry } of cell.arms) {
+          updateArm.run(world, protocol, kind, JSON.stringify(entry), key);
+        }
+      }
+      yield cell;
+    }
+  }
+}
+
+/** Names the files whose content differs between two stores. */
+export function differingFiles(a: SweepStore, b: SweepStore): readonly string[] {
+  const [here, there] = [a, b].map(loadFileHashes);
+  if (here === undefined || there === undefined) return [];
+  return Object.entries(here).flatMap(([name, sha256]) => {
+    const other = there[name];
+    return other === undefined || other === sha256 ? [] : [name];
+  });
+}
+
+/** Copies the record of input files to another store. */
+export function copyFileHashes(into: SweepStore, from: SweepStore): void {
+  const text = from.getMeta(FILES_KEY);
+  if (text !== undefined) into.note(FILES_KEY, text);
+}
+
+/** The input files of a store's plan; `undefined` if they were not recorded. */
+export function loadFileHashes(store: SweepStore): FileHashes | undefined {
+  const text = store.getMeta(FILES_KEY);
+  if (text === undefined) return undefined;
+  const { directory, hashes } = JSON.parse(text) as StoredFileList;
+  if (directory === "") return hashes;
+  return Object.fromEntries(
+    Object.entries(hashes).map(([path, sha256]) => [portableRelativePath(directory, path), sha256]),
+  );
+}
+
+/** Uses "/" on every system. A file on another Windows drive keeps its absolute path. */
+function portableRelativePath(directory: string, absolute: string): string {
+  return relative(directory, absolute).split(sep).join("/");
+}

@@ -1,0 +1,120 @@
+/** Merges the folders of a sweep's shards into one, as if the sweep had run there. */
+import { existsSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { findResultGaps, type ResultGaps, SHARD_COUNT_KEY } from "../../study/store/completeness.ts";
+import { type DigestConflict, mergeResults, readPlan } from "../../study/store/merge-stores.ts";
+import { type PlanIdentity, readPlanIdentity, STUDY_KEY } from "../../study/store/plan-identity.ts";
+import { type PlanProgress, SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
+import { RESULTS_FILE } from "../../study/store/store-file.ts";
+import { checkPlan } from "../../study/store/checksums.ts";
+import { claimFiles, toWriteError, writeManaged } from "../../platform/node/managed-files.ts";
+import { loadStudyHeader, saveStudyHeader } from "./study-header.ts";
+import { copyFileHashes, differingFiles } from "./input-files.ts";
+import { openResults } from "./stored-study.ts";
+import { SCENARIO_FILE, STUDY_FILES } from "./study-files.ts";
+
+export interface MergeResult {
+  /** Results that differ despite identical inputs, with the folder where each was found. */
+  readonly differences: readonly (DigestConflict & { readonly folder: string })[];
+  readonly counts: PlanProgress;
+  readonly gaps: ResultGaps;
+}
+
+interface ShardFolder {
+  readonly folder: string;
+  readonly store: SweepStore;
+  readonly planned: PlanIdentity;
+}
+
+/**
+ * Atomically adds the results of `folders` to `out`, creating it if necessary.
+ * @throws {SweepStoreError} if the folders hold different studies or come from different code
+ */
+export async function mergeShards(out: string, folders: readonly string[]): Promise<MergeResult> {
+  const parts: ShardFolder[] = [];
+  try {
+    for (const folder of new Set(folders.filter((folder) => resolve(folder) !== resolve(out)))) {
+      parts.push(await openShard(folder));
+    }
+    const [first, ...others] = parts;
+    if (first === undefined) throw new SweepStoreError("There is nothing to merge: name the folders of the shards.");
+    for (const { store } of parts) checkPlan(store);
+    for (const other of others) requireSameStudy(first, other);
+    claimFiles(out, STUDY_FILES);
+    if (existsSync(join(out, RESULTS_FILE))) await checkTarget(out, first);
+    return await mergeInto(out, first, parts);
+  } catch (error) {
+    throw toWriteError(error, out);
+  } finally {
+    for (const { store } of parts) store.close();
+  }
+}
+
+async function openShard(folder: string): Promise<ShardFolder> {
+  const store = await openResults(folder);
+  const planned = readPlanIdentity(store);
+  // Both are written before the first result.
+  if (planned !== undefined && store.getMeta(STUDY_KEY) !== undefined) return { folder, store, planned };
+  store.close();
+  throw new SweepStoreError(`${folder} holds no results yet: run the sweep of this shard again.`);
+}
+
+function requireSameStudy(one: ShardFolder, other: ShardFolder): void {
+  const both = `${one.folder} and ${other.folder}`;
+  const differing = differingFiles(one.store, other.store);
+  if (differing.length > 0)
+    throw new SweepStoreError(
+      `${both} were simulated with different content of ${differing.join(", ")}. Give every machine the same file, run the same commands again for those that had another one, then merge them.`,
+    );
+  if (one.planned.fingerprint !== other.planned.fingerprint)
+    throw new SweepStoreError(
+      `${both} hold different studies: the scenario, its files or what is varied differ. Merge shards of one command only.`,
+    );
+  if (one.planned.code !== other.planned.code)
+    throw new SweepStoreError(
+      `${both} were simulated by different versions, whose results may differ. Run the older one's command again with the newer version, then merge them.`,
+    );
+}
+
+/** Existing results must belong to the same study. */
+async function checkTarget(out: string, first: ShardFolder): Promise<void> {
+  const store = await SweepStore.open(join(out, RESULTS_FILE));
+  try {
+    const planned = readPlanIdentity(store);
+    if (planned !== undefined) requireSameStudy(first, { folder: out, store, planned });
+  } finally {
+    store.close();
+  }
+}
+
+async function mergeInto(out: string, first: ShardFolder, parts: readonly ShardFolder[]): Promise<MergeResult> {
+  const into = await SweepStore.open(join(out, RESULTS_FILE));
+  try {
+    const differences: MergeResult["differences"][number][] = [];
+    into.transaction(() => {
+      if (readPlanIdentity(into) === undefined) {
+        into.plan(readPlan(first.store), first.planned);
+        copyFileHashes(into, first.store);
+      }
+      const divisions = new Set(parts.flatMap(({ store }) => store.getMeta(SHARD_COUNT_KEY) ?? []));
+      if (divisions.size === 1) into.note(SHARD_COUNT_KEY, [...divisions][0]!);
+      for (const { folder, store } of parts) {
+        for (const one of mergeResults(into, store)) differences.push({ ...one, folder });
+        keepLargerHeader(into, store);
+      }
+    });
+    if (!existsSync(join(out, SCENARIO_FILE)))
+      writeManaged(out, { [SCENARIO_FILE]: readFileSync(join(first.folder, SCENARIO_FILE)) });
+    const { seeds, dropped } = loadStudyHeader(into)!;
+    const { code } = first.planned;
+    return { differences, counts: into.counts(code, seeds), gaps: findResultGaps(into, code, seeds, dropped) };
+  } finally {
+    into.close();
+  }
+}
+
+/** If shards have different seed counts, the header with the most seeds wins. */
+function keepLargerHeader(into: SweepStore, from: SweepStore): void {
+  const [old, other] = [into, from].map(loadStudyHeader);
+  if (other !== undefined && other.seeds.length > (old?.seeds.length ?? 0)) saveStudyHeader(into, other);
+}

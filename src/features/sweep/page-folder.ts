@@ -1,0 +1,28 @@
+/** Writes a report page into a folder without overwriting user files. */
+import { readdirSync, statSync } from "node:fs";
+import { join, relative } from "node:path";
+import { replaceFile } from "../../platform/node/fs-helpers.ts";
+import { FolderError } from "../../platform/node/result-folder.ts";
+
+/**
+ * Rejects a folder that holds anything but an earlier page.
+ * @param pageFiles the files of a page
+ * @throws {FolderError}
+ */
+export function requirePageFolderFree(pageFiles: readonly string[], folder: string): void {
+  const found = statSync(folder, { throwIfNoEntry: false });
+  if (found === undefined) return;
+  if (!found.isDirectory()) throw new FolderError(`The page cannot go to ${folder}: it is a file.`);
+  const files = readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => !entry.isDirectory())
+    .map((entry) => relative(folder, join(entry.parentPath, entry.name)));
+  const hasEarlierPage = pageFiles.every((path) => files.includes(join(path)));
+  const foreign = hasEarlierPage ? files.filter((path) => !pageFiles.some((one) => join(one) === path)) : files;
+  if (foreign.length === 0) return;
+  throw new FolderError(`The page cannot go to ${folder}: it holds other files (${foreign.slice(0, 3).join(", ")}).`);
+}
+
+/** Replaces each file atomically. */
+export function writePageFiles(folder: string, files: { readonly [path: string]: string | Uint8Array }): void {
+  for (const [path, content] of Object.entries(files)) replaceFile(join(folder, path), content);
+}

@@ -1,0 +1,131 @@
+/** One cell and seed of a stored sweep, as a request that `run` can execute. */
+import { dirname, join, relative, resolve } from "node:path";
+import { computeCacheKeys } from "../../study/store/cache-keys.ts";
+import { readPlanIdentity } from "../../study/store/plan-identity.ts";
+import type { StudyHeader } from "../../study/store/read-study.ts";
+import { type SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
+import { checkPlan, isResultIntact, translateCorruptionError } from "../../study/store/checksums.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
+import { collectFiles, withFilePaths } from "../../scenario/file-references.ts";
+import { parseScenario } from "../../scenario/load.ts";
+import type { Parameters as SweptValues } from "../../scenario/sweep/axis.ts";
+import { formatAssignment } from "../../scenario/sweep/format-value.ts";
+import { type Request, shellQuote } from "../../platform/node/command.ts";
+import { ScenarioError } from "../../platform/node/load-scenario.ts";
+import { openScenario } from "../../platform/node/scenario-file.ts";
+import { loadStudyHeader } from "./study-header.ts";
+import { loadFileHashes } from "./input-files.ts";
+import { locateOriginalScenario, openResults } from "./stored-study.ts";
+import { SCENARIO_FILE } from "./study-files.ts";
+
+/** The request that repeats a run, and the run's stored digests. */
+export interface StoredCell {
+  readonly request: Request;
+  /** By protocol; none for a run that failed, was skipped or is damaged. */
+  readonly digests: ReadonlyMap<string, string>;
+  /** Hash of the simulation code that produced the digests. */
+  readonly code: string;
+}
+
+/** A protocol of a cell with its stored result. `entry` and `world` are JSON. */
+type ArmRow = Parameters<typeof isResultIntact>[0] & {
+  readonly [column in "protocol" | "key" | "entry" | "world" | "parameters"]: string;
+};
+
+/** Seeds that an error message lists. */
+const SEEDS_SHOWN = 5;
+
+/**
+ * Reads a cell and seed, given as command-line text, from a sweep's folder.
+ * @throws {SweepStoreError | ScenarioError} if either is missing or unknown, or the input files have changed
+ */
+export async function readStoredCell(
+  folder: string,
+  cell: string | undefined,
+  seed: string | undefined,
+): Promise<StoredCell> {
+  const store = await openResults(folder);
+  try {
+    const [header, planned] = [loadStudyHeader(store), readPlanIdentity(store)];
+    if (header === undefined || planned === undefined)
+      throw new SweepStoreError(`The sweep in ${folder} has not started yet: start it again.`);
+    checkPlan(store);
+    checkSelection(store, header, { folder, cell, seed });
+    const arms = store
+      .statement(`SELECT m.protocol, a.key, a.entry, w.settings world, c.parameters, r.digest, r.metrics, ${store.sum} sum, r.arm, s.seed
+        FROM cells c JOIN cell_arms m ON m.cell = c.id JOIN arms a ON a.id = m.arm JOIN worlds w ON w.id = a.world
+          LEFT JOIN seeds s ON s.seed = ?
+          LEFT JOIN results r ON r.arm = a.id AND r.seed = s.id AND r.code = (SELECT id FROM codes WHERE code = ?)
+        WHERE c.id = ? ORDER BY m.place`)
+      .all(seed!, planned.code, Number(cell)) as unknown as readonly ArmRow[];
+    const copy = join(folder, SCENARIO_FILE);
+    const inputs = Object.keys(loadFileHashes(store) ?? {});
+    const original = inputs.length === 0 ? copy : await locateOriginalScenario(folder, header);
+    if (original === undefined) {
+      throw new SweepStoreError(
+        `An input file of the sweep in ${folder} has changed or is missing (it read ${inputs.join(", ")}). Restore it, and run this command in the directory in which the sweep was started.`,
+      );
+    }
+    const swept = Object.entries(JSON.parse(arms[0].parameters) as SweptValues);
+    const set = [...(header.set ?? []), ...swept.map(([path, value]) => formatAssignment(path, value))];
+    const short = { file: original, seed, set };
+    const request = yieldsArms(short, arms) ? short : { file: copy, seed, set: storedSettings(arms, original) };
+    const intact = arms.filter((arm) => arm.digest !== null && isResultIntact(arm));
+    return { request, code: planned.code, digests: new Map(intact.map(({ protocol, digest }) => [protocol, digest])) };
+  } catch (error) {
+    throw translateCorruptionError(error, store.path);
+  } finally {
+    store.close();
+  }
+}
+
+function checkSelection(
+  store: SweepStore,
+  { seeds }: StudyHeader,
+  {
+    folder,
+    cell,
+    seed,
+  }: { readonly folder: string; readonly cell: string | undefined; readonly seed: string | undefined },
+): void {
+  const refuse = (flag: string, found: string | undefined, expected: string): never => {
+    const what = found === undefined ? `${flag} is missing` : `${flag} ${shellQuote(found)} is not in this sweep`;
+    throw new SweepStoreError(
+      `${what}: expected ${expected}. \`resonance results ${shellQuote(folder)}\` lists the cell and seed of every run.`,
+    );
+  };
+  const cells = Number(store.statement("SELECT count(*) n FROM cells").get()!.n);
+  if (!/^\d+$/.test(cell ?? "") || Number(cell) >= cells) refuse("--cell", cell, `a number from 0 to ${cells - 1}`);
+  const shown = seeds.length > SEEDS_SHOWN ? [...seeds.slice(0, SEEDS_SHOWN - 1), "…", seeds.at(-1)] : seeds;
+  if (seed === undefined || !seeds.includes(seed)) refuse("--seed", seed, `one of ${shown.join(", ")}`);
+}
+
+/** Whether a request resolves to the stored settings. It does not after an edit of the scenario, or for a cell of `--flip`. */
+function yieldsArms(request: Request, stored: readonly ArmRow[]): boolean {
+  const opened = openScenario(request);
+  if (!opened.ok) return false;
+  const files = opened.files.map((file) => ({ ...file, place: file.written }));
+  const names = (arms: readonly Pick<ArmRow, "protocol" | "key">[]) =>
+    JSON.stringify(arms.map(({ protocol, key }) => [protocol, key]));
+  return names(computeCacheKeys(opened.scenario, files).arms) === names(stored);
+}
+
+/** Overrides that replace every section of the scenario with the stored one. @param file the base of relative file names */
+function storedSettings(arms: readonly ArmRow[], file: string): readonly string[] {
+  const entries = arms.map(({ entry }) => JSON.parse(entry) as FreeSettings);
+  // The store copies the shared encoder into each protocol, where `--set encoder.…` would not reach it.
+  const shared = entries.find(({ encoder }) => encoder !== undefined)?.encoder;
+  const protocols = entries.map(({ encoder, ...rest }, i) => [
+    arms[i].protocol,
+    JSON.stringify(encoder) === JSON.stringify(shared) ? rest : { ...rest, encoder },
+  ]);
+  const stored = { ...JSON.parse(arms[0].world), encoder: shared, protocols: Object.fromEntries(protocols) };
+  const loaded = parseScenario(JSON.stringify({ ...stored, title: "sweep", seed: "sweep" }), { file });
+  if (!loaded.ok) throw new ScenarioError(loaded.problems);
+  // File names in overrides are relative to the working directory.
+  const files = collectFiles(loaded.scenario.settings, resolve(dirname(file)));
+  const places = files.map(({ path, absolute }) => ({ path, place: relative(".", absolute) }));
+  const { title, description, seed, ...sections } = withFilePaths(loaded.scenario.readable, places);
+  const replaced = { sweep: null, repeat: null, encoder: null, ...sections };
+  return Object.entries(replaced).map(([name, value]) => `${name}=${JSON.stringify(value ?? null)}`);
+}

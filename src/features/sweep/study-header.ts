@@ -1,0 +1,150 @@
+/** Builds and stores a study's metadata: title, axes, seeds and the command that reproduces it. */
+import { referenceValues } from "../../run/reference-values.ts";
+import { canonicalJson } from "../../study/store/canonical-json.ts";
+import { STUDY_KEY } from "../../study/store/plan-identity.ts";
+import type { StudyHeader } from "../../study/store/read-study.ts";
+import type { SweepStore } from "../../study/store/sweep-store.ts";
+import type { SilencePair } from "../../study/store/study.ts";
+import { addJsonChecksum, verifyJsonChecksum } from "../../study/store/checksums.ts";
+import { readWorldInfo } from "../../study/store/world-facts.ts";
+import { VERSION } from "../../run/version.ts";
+import { parseZoneOffsets } from "../../../models/data/table/timestamp.ts";
+import { hasExampleAlarms } from "../../scenario/example-alarms.ts";
+import { findUnspecifiedInputs } from "../../scenario/unspecified.ts";
+import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
+import { displayPath, withDisplayPaths } from "../../platform/node/display-path.ts";
+import type { StudyPlan, StudyRequest } from "./study-plan.ts";
+import type { RunMetadata } from "./worker-messages.ts";
+
+interface HeaderContext {
+  readonly facts: ReturnType<typeof loadRunMetadata>;
+  readonly code: string;
+  readonly request: StudyRequest;
+}
+
+/** Builds the header of a study over these seeds. */
+export function buildStudyHeader(
+  { opened, varied, flip }: StudyPlan,
+  seeds: readonly string[],
+  { facts, code, request }: HeaderContext,
+): StudyHeader {
+  const { settings, sensorUnit } = opened.scenario;
+  const pairs = findSuppressionPairs(settings.protocols);
+  return {
+    title: settings.title,
+    description: settings.description,
+    version: VERSION,
+    code,
+    sensorUnit: sensorUnit ?? null,
+    ...facts,
+    radio: settings.radio.kind,
+    ...(hasExampleAlarms(settings.audience) && { hasExampleAlarms: true }),
+    leavesOpen: findUnspecifiedInputs(settings),
+    ...(settings.verdict && { verdict: settings.verdict }),
+    ...(settings.expect && { expect: settings.expect }),
+    ...referenceValues(settings),
+    ...(pairs.length > 0 && { silencePairs: pairs }),
+    ...logClock(settings.sensor),
+    seeds,
+    axes: varied.axes,
+    ...(flip !== undefined && { flip: flip.planned }),
+    ...fixedOverrides(request, opened),
+    command: formatSweepCommand(request, seeds.length, opened),
+  };
+}
+
+export function saveStudyHeader(store: SweepStore, header: StudyHeader): void {
+  store.note(STUDY_KEY, addJsonChecksum(JSON.stringify(header)));
+}
+
+/**
+ * Loads the latest header; `undefined` if no sweep has started.
+ * @throws {SweepStoreError} if it is corrupt
+ */
+export function loadStudyHeader(store: SweepStore): StudyHeader | undefined {
+  const text = store.getMeta(STUDY_KEY);
+  return text === undefined ? undefined : (JSON.parse(verifyJsonChecksum(text, store.path)) as StudyHeader);
+}
+
+/** The UTC offsets of a log's timestamps. */
+function logClock(sensor: object): Pick<StudyHeader, "clock"> {
+  const { format } = sensor as { readonly format?: { readonly zone?: readonly string[] } };
+  if (format?.zone === undefined) return {};
+  const clock = parseZoneOffsets(format.zone).map(({ fromUs, offsetUs }) => ({
+    fromMs: Number.isFinite(fromUs) ? fromUs / 1000 : null,
+    offsetMs: offsetUs / 1000,
+  }));
+  return { clock };
+}
+
+/** Loads the size, duration, warnings and assumptions of the study's first run. */
+export function loadRunMetadata(
+  store: SweepStore,
+): Pick<StudyHeader, "nodes" | "durationS" | "warmupS" | "warnings" | "assumptions"> {
+  return pickRunMetadata((readWorldInfo(store) ?? {}) as Partial<RunMetadata>);
+}
+
+/** Picks the header's fields from one run's metadata. */
+export function pickRunMetadata({
+  nodes = 0,
+  durationS = 0,
+  warmupS,
+  warnings = [],
+  assumptions = [],
+}: Partial<RunMetadata>) {
+  return { nodes, durationS, ...(warmupS !== undefined && { warmupS }), warnings, assumptions };
+}
+
+/** Command-line overrides that apply to all runs. */
+function fixedOverrides({ set }: StudyRequest, { files }: StudyPlan["opened"]): Pick<StudyHeader, "set"> {
+  const absolute = files.map((one) => one.absolute);
+  const changes = singleValueOverrides(set).map((one) => withDisplayPaths(one, absolute));
+  return changes.length === 0 ? {} : { set: changes };
+}
+
+const quoted = (text: string): string => (/^[\w./=:,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
+
+/** The command that sweeps a scenario as it is written, for a shell. */
+export function sweepCommand(file: string): string {
+  return `npx resonance sweep ${quoted(displayPath(file))}`;
+}
+
+/** The shell command that reproduces a study. */
+function formatSweepCommand(
+  { file, seed, set, flip }: StudyRequest,
+  seeds: number,
+  { files }: StudyPlan["opened"],
+): string {
+  const absolute = files.map((one) => one.absolute);
+  const changes = set.flatMap((one) => ["--set", quoted(withDisplayPaths(one, absolute))]);
+  const first = seed === undefined ? [] : ["--seed", quoted(seed)];
+  const more = flip ? ["--flip"] : [];
+  return [sweepCommand(file), ...first, ...changes, "--seeds", seeds, ...more].join(" ");
+}
+
+/** Maps each report-on-change kind to its counterpart that sends every reading. */
+const UNSUPPRESSED_KINDS: { readonly [kind: string]: string } = { "mqtt-deadband": "mqtt", deadband: "send-all" };
+
+type Protocols = { readonly [name: string]: { readonly kind: string } };
+
+/**
+ * Finds pairs of protocols that differ only in a deadband, in scenario order.
+ * @param protocols with all defaults filled in
+ */
+export function findSuppressionPairs(protocols: Protocols): readonly SilencePair[] {
+  const all = Object.entries(protocols).map(([name, settings]) => {
+    const { kind, delta, ...others } = settings as { readonly kind: string; readonly delta?: number };
+    return {
+      name,
+      isQuiet: delta !== undefined,
+      rest: canonicalJson({ ...others, kind: UNSUPPRESSED_KINDS[kind] ?? kind }),
+    };
+  });
+  return all
+    .filter(({ isQuiet: hasDeadband }) => !hasDeadband)
+    .flatMap((plain) =>
+      all
+        .filter(({ isQuiet: hasDeadband, rest }) => hasDeadband && rest === plain.rest)
+        .map((suppressed) => ({ everyReading: plain.name, changes: suppressed.name })),
+    );
+}

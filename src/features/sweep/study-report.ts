@@ -1,0 +1,112 @@
+/** Turns a study into its conclusion, the model of its page, and JSON output. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import type { Answer as ShownAnswer } from "../../../reports/answer/answer.ts";
+import { sensitivityData } from "../../../reports/study/flip/report.ts";
+import type { StudyView } from "../../../reports/study/view.ts";
+import { buildStudyView } from "../../../reports/study/view.ts";
+import type { ResultText, Saving } from "../../../reports/verdict/result-text.ts";
+import { describeTestResult } from "../../../reports/verdict/result-text.ts";
+import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
+import { openDatabase, RESULTS_FILE } from "../../study/store/store-file.ts";
+import type { Study } from "../../study/store/study.ts";
+import { pageAnswer, sweepAnswer } from "../compare/sweep-answer.ts";
+import { buildExplorer } from "../plot/explorer-data.ts";
+import type { RunCommands } from "../plot/outliers.ts";
+import type { StudyComparison } from "../../study/comparison.ts";
+import { compareStudy } from "../../study/comparison.ts";
+import type { Answer } from "../../study/conclusion/claims.ts";
+import { buildAnswer } from "../../study/conclusion/claims.ts";
+import type { StudyExpectation } from "../../study/conclusion/expectations.ts";
+import type { SilenceMap } from "../../study/conclusion/suppression-map.ts";
+import type { Verdict } from "../../study/conclusion/conclusion.ts";
+import { concludeStudy } from "../../study/conclusion/conclusion.ts";
+import { loadAdvice } from "../advise/advice-file.ts";
+import { shellQuote } from "../../platform/node/command.ts";
+import { loadFaultSummary } from "./fault-summary-file.ts";
+
+/** Cell numbers come from the store: excluded combinations get none, so the axes do not determine them. */
+export function runCommandsIn(folder: string): RunCommands {
+  const path = join(folder, RESULTS_FILE);
+  if (!existsSync(path)) return { folder, quoted: shellQuote, cells: new Map() };
+  const db = openDatabase(path);
+  try {
+    db.exec("PRAGMA busy_timeout = 10000");
+    const rows = db.prepare(
+      "SELECT a.key, min(c.cell) cell FROM cell_arms c JOIN arms a ON a.id = c.arm GROUP BY a.id",
+    );
+    return {
+      folder,
+      quoted: shellQuote,
+      cells: new Map(rows.all().map(({ key, cell }) => [String(key), Number(cell)])),
+    };
+  } finally {
+    db.close();
+  }
+}
+
+export interface StudyReport {
+  readonly verdict: Verdict;
+  readonly view: StudyView;
+  readonly answer: ShownAnswer;
+}
+
+/** The output of `resonance sweep --json`. */
+export interface StudyResult {
+  /** The conclusion for each factor combination, with its text. */
+  readonly verdict: ResultText;
+  /** The conclusions as claims with ranges, per factor combination. */
+  readonly answers: readonly Answer[];
+  /** The saving from each difference between protocols. */
+  readonly savings: readonly Saving[];
+  /** Where suppression pays off, if the study compares that. */
+  readonly silence?: SilenceMap;
+  /** Outcomes of the scenario's expectations, if any. */
+  readonly expectations?: readonly StudyExpectation[];
+  /** The sensitivity analysis, if requested. */
+  readonly flip?: ReturnType<typeof sensitivityData>;
+  /** The impact of faults on the best protocols, if tested. */
+  readonly broken?: FaultImpactReport;
+  /** Estimates with their intervals for every protocol and setting, and their ratios to MQTT. */
+  readonly comparison: StudyComparison;
+  /** The printed tables and sentences. */
+  readonly report: ShownAnswer;
+  /** Every result, by protocol, settings and seed. */
+  readonly study: Study;
+}
+
+/** Evaluates a finished study, including any advice that is based on its folder. */
+export function buildStudyReport(folder: string, whole: Study): StudyReport {
+  const { study, advice } = loadAdvice(folder, whole);
+  const verdict = concludeStudy(whole, { isSpent: true });
+  const view = buildStudyView(study, verdict, advice);
+  const runs = runCommandsIn(folder);
+  const answer = sweepAnswer(study, verdict, view, runs);
+  const explorer = buildExplorer(study, runs);
+  const top = advice === undefined && { comparison: pageAnswer(answer) };
+  return {
+    verdict,
+    answer,
+    view: { ...view, ...top, explorer, broken: loadFaultSummary(folder, view) ?? view.broken },
+  };
+}
+
+/**
+ * Converts a report to plain data.
+ * @param study with all its results
+ */
+export function toStudyResult({ verdict, view, answer }: StudyReport, study: Study): StudyResult {
+  const { savings, silence, flip, expectations, broken } = view;
+  return {
+    verdict: describeTestResult(view.study, verdict),
+    answers: verdict.circumstances.map(buildAnswer),
+    savings,
+    ...(silence && { silence: silence.map }),
+    ...(study.expect && { expectations }),
+    ...(flip && { flip: sensitivityData(flip) }),
+    ...(broken && { broken }),
+    comparison: compareStudy(study),
+    report: answer,
+    study,
+  };
+}

@@ -1,0 +1,106 @@
+/** Writes a study's report page into its folder. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { PageScenario } from "../../../reports/page/embedded-simulator.ts";
+import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
+import { renderStudyFiles } from "../../../reports/study/page.ts";
+import type { StudyView } from "../../../reports/study/view.ts";
+import type { FileReference } from "../../scenario/file-references.ts";
+import { isInference } from "../../study/conclusion/contestants.ts";
+import { writeManaged } from "../../platform/node/managed-files.ts";
+import { hasUserCode, pageScenario } from "../page/page-scenario.ts";
+import { pageSimulator, USER_CODE_NOTICE } from "../page/page-simulator.ts";
+import { FolderError } from "../../platform/node/result-folder.ts";
+import { readInputFile } from "../../platform/node/scenario-file.ts";
+import { systemReason } from "../../platform/node/system-reason.ts";
+import { tryRead } from "../../platform/node/try-read.ts";
+import { bestSettingOverrides } from "./best-settings.ts";
+import { saveFaultSummary } from "./fault-summary-file.ts";
+import { findMissedAlarmScene } from "./missed-alarm-scene.ts";
+import { SCENARIO_FILE } from "./study-files.ts";
+
+// The scenario embedded in a study's page: the first seed with the best settings.
+
+/** Larger logs are not embedded, to keep the page fast. Our choice, as for the copies in a run's folder. */
+const LOG_BYTES_MAX = 5_000_000;
+
+/**
+ * Builds the page's scenario; `undefined` if the folder has none that this version can read.
+ * @param logsOf the scenario file whose logs are embedded, if any
+ */
+function studyPageScenario(
+  folder: string,
+  { study, sites }: Pick<StudyView, "study" | "sites">,
+  logsOf?: string,
+): PageScenario | string | undefined {
+  const file = logsOf ?? join(folder, SCENARIO_FILE);
+  const set = [...(study.set ?? []), ...bestSettingOverrides(sites[0]?.best ?? [])];
+  const text = tryRead(() => readFileSync(join(folder, SCENARIO_FILE), "utf8"));
+  if (text === undefined) return undefined;
+  if (hasUserCode(text, set)) return USER_CODE_NOTICE;
+  const request = { file, set, seed: study.seeds[0] };
+  const scenario = pageScenario(text, request, logsOf === undefined ? () => undefined : readSmallLog);
+  const protocols = pickInferenceProtocols(sites[0]?.best ?? []);
+  return scenario && { ...scenario, ...(protocols.length > 0 && { protocols }) };
+}
+
+/** For language models: picks the best distributed protocol and, for comparison, the best single machine or else the runner-up. */
+export function pickInferenceProtocols(best: readonly ArmSummary[]): readonly string[] {
+  const isDistributed = ({ arm }: ArmSummary) =>
+    isInference(arm) && arm.worlds.some((world) => (world?.bytesOnAir ?? 0) > 0);
+  const shared = best.find(isDistributed);
+  const other = best.find((one) => !isDistributed(one)) ?? best.find((one) => one !== shared);
+  return shared === undefined ? [] : [shared, ...(other === undefined ? [] : [other])].map(({ arm }) => arm.protocol);
+}
+
+function readSmallLog({ absolute }: FileReference): string | undefined {
+  const read = readInputFile(absolute);
+  return "text" in read && typeof read.text === "string" && read.text.length <= LOG_BYTES_MAX ? read.text : undefined;
+}
+
+export interface StudyPageOptions {
+  /** The scenario file whose logs are embedded in the page, if any. */
+  readonly logsOf?: string | undefined;
+  /** A fault study has just run; save its summary for later pages. */
+  readonly hasNewFaults?: boolean | undefined;
+}
+
+/**
+ * Writes the page.
+ * @throws {FolderError} if the folder is not writable
+ * @throws {SweepStoreError} if user files are in the way
+ */
+export async function writeStudyPage(
+  folder: string,
+  view: StudyView,
+  { logsOf, hasNewFaults = false }: StudyPageOptions = {},
+): Promise<void> {
+  const { study, broken } = view;
+  const best = view.sites.flatMap((site) => site.best);
+  const scenes = best.flatMap((one) => findMissedAlarmScene(one, best, study.seeds) ?? []);
+  const files = await renderStudyFiles(view, await pageSimulator(studyPageScenario(folder, view, logsOf), scenes));
+  try {
+    if (hasNewFaults && broken !== undefined) saveFaultSummary(folder, { code: study.code, broken });
+    writeManaged(folder, files);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
+    throw new FolderError(
+      `The page could not be written to ${folder}: ${systemReason(error)}. All results are there; once this is fixed, rebuild it with: npx resonance report ${folder}`,
+    );
+  }
+}
+
+/** Like {@link writeStudyPage}, but only warns if the folder is not writable. */
+export async function writePageOrWarn(
+  folder: string,
+  view: StudyView,
+  options: StudyPageOptions,
+  warn: (sentence: string) => void,
+): Promise<void> {
+  try {
+    await writeStudyPage(folder, view, options);
+  } catch (error) {
+    if (!(error instanceof FolderError)) throw error;
+    warn(error.message);
+  }
+}

@@ -1,0 +1,18 @@
+/** Decodes files of unknown encoding. */
+import { decodeUnicode } from "../../scenario/unicode-text.ts";
+
+/**
+ * Decodes UTF-16 or UTF-8 (dropping a BOM), and falls back to ISO 8859-1; spreadsheets export all three. Never throws: binary data yields
+ * characters such as NUL, which no log contains.
+ */
+export function decodeText(bytes: Buffer): string {
+  return decodeUnicode(bytes) ?? mostlyUtf8(bytes) ?? bytes.toString("latin1");
+}
+
+/** Accepts UTF-8 with a few corrupt bytes; ISO 8859-1 would garble all its non-ASCII characters. */
+function mostlyUtf8(bytes: Buffer): string | undefined {
+  const text = bytes.toString("utf8");
+  const broken = text.match(/\uFFFD/gu)?.length ?? 0;
+  const whole = text.match(/[\u{80}-\u{FFFC}\u{10000}-\u{10FFFF}]/gu)?.length ?? 0;
+  return whole > broken ? text.replace(/^\uFEFF/u, "") : undefined;
+}

@@ -1,0 +1,105 @@
+/** Resolves a scenario's input files before building: detects the log format and converts mesh exports to plain tables. */
+import { SettingError } from "../../../models/base/setting-error.ts";
+import { LogError } from "../../input/log/log-error.ts";
+import { detectLog } from "../../input/log/detect-log.ts";
+import { applyNodeNames, type ParsedMesh, parseMesh } from "../../input/mesh/parse-mesh.ts";
+import { meshToCsv } from "../../input/mesh/mesh-csv.ts";
+import { readRows } from "../../../models/data/recording/rows.ts";
+import { baseName } from "../../../models/data/recording/windows-file.ts";
+import type { Mesh } from "../../../models/data/site/mesh.ts";
+import { neighbourTable } from "../../../models/data/site/neighbour-table.ts";
+import type { TableFormat } from "../../../models/data/table/format.ts";
+import type { LogText } from "../../../models/data/table/sample.ts";
+import type { FileReference } from "../../scenario/file-references.ts";
+import { deepFreeze, type Scenario, type Settings } from "../../scenario/resolved.ts";
+
+type CsvSettings = Extract<Scenario["settings"]["sensor"], { readonly kind: "csv" }>;
+
+/** Cache by file and settings: a sweep opens the same log thousands of times. */
+const found = new Map<string, TableFormat | undefined>();
+const CACHE_MAX = 64;
+
+/**
+ * Fills in `sensor.format` from the log, if it is needed and missing.
+ * @throws SettingError if the log is unreadable or its format ambiguous
+ */
+export function resolveLogFormat(
+  scenario: Scenario,
+  log: (path: string) => LogText,
+  files: readonly (FileReference & { readonly sha256: string })[],
+): Scenario {
+  const { settings, readable } = scenario;
+  const { sensor } = settings;
+  if (sensor.kind !== "csv" || sensor.format !== undefined) return scenario;
+  const { timestamp, value, node } = sensor;
+  const sha256 = files.find(({ written }) => written === sensor.file)?.sha256;
+  const key = JSON.stringify([sha256, timestamp, value, node]);
+  if (!found.has(key)) {
+    if (found.size >= CACHE_MAX) found.clear();
+    found.set(key, detectFormat(sensor, log(sensor.file)));
+  }
+  const format = found.get(key);
+  if (format === undefined) return scenario;
+  const said = Object.fromEntries(Object.entries(format).filter(([, one]) => one !== undefined));
+  return deepFreeze({
+    ...scenario,
+    settings: { ...settings, sensor: { ...sensor, format } },
+    readable: { ...readable, sensor: { ...(readable.sensor as object), format: said } },
+  });
+}
+
+/** A log error may suggest flags, which belong to `init` and not to scenarios. */
+function toSettingError({ path, sentences }: LogError): SettingError {
+  const [cause, cure] = sentences;
+  const where = cure.includes("--") ? " These are options of resonance init, which writes sensor.format." : "";
+  return new SettingError({
+    path: path === "timestamp" || path === "value" || path === "node" ? path : "file",
+    found: "a log that cannot be read as it is",
+    expected: "an unambiguous table of times and readings",
+    hint: `${cause} ${cure}${where}`,
+  });
+}
+
+/** `undefined` if the format is unknown but every cell can be parsed on its own. */
+function detectFormat({ file, timestamp, value, node }: CsvSettings, log: LogText): TableFormat | undefined {
+  try {
+    return detectLog(log, baseName(file), { timestamp, value, node: node ?? null, metric: null }).format;
+  } catch (error) {
+    if (!(error instanceof SettingError)) throw error;
+    try {
+      readRows(log.pieces(), baseName(file), { timestamp, value, node });
+      return undefined;
+    } catch {
+      throw error instanceof LogError ? toSettingError(error) : error;
+    }
+  }
+}
+
+/**
+ * Converts mesh exports to plain tables. Topology nodes known only by number get their names from the placement file.
+ * @param textOf a file's text by its scenario path; `undefined` if it is not text
+ * @returns the changed texts, by path
+ * @throws SettingError if a known program's export is unusable
+ */
+export function normalizeMeshes(
+  { nodes, topology }: Settings,
+  textOf: (path: string) => string | undefined,
+): ReadonlyMap<string, string> {
+  const [linked, placed] = [topology, nodes.placement].map((one) => (one?.kind === "file" ? one.path : undefined));
+  const read = (path: string | undefined): ParsedMesh | undefined => {
+    const text = path === undefined ? undefined : textOf(path);
+    return text === undefined ? undefined : parseMesh(text);
+  };
+  const [links, places] = [read(linked), read(placed)];
+  const settled = new Map<string, string>();
+  if (placed !== undefined && places !== undefined) settled.set(placed, meshToCsv(places));
+  if (linked === undefined || linked === placed) return settled;
+  const known: Mesh | undefined = links ?? (places === undefined ? undefined : tableOf(textOf(linked), linked));
+  if (known !== undefined) settled.set(linked, meshToCsv(places === undefined ? known : applyNodeNames(places, known)));
+  return settled;
+}
+
+function tableOf(text: string | undefined, path: string): Mesh | undefined {
+  const links = text === undefined ? undefined : neighbourTable(text, path);
+  return links && { nodes: [], links };
+}

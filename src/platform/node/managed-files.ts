@@ -1,0 +1,117 @@
+/**
+ * Tracks the files that this program writes to a shared folder (such as `--out .`). A ledger of content hashes ensures that files written
+ * or changed by the user are never overwritten.
+ */
+import { existsSync, readFileSync, realpathSync } from "node:fs";
+import { join } from "node:path";
+import type { FolderFiles } from "../../run/store/result-folder.ts";
+import { sha256Hex } from "../../run/store/sha256.ts";
+import { SweepStoreError } from "../../study/store/store-connection.ts";
+import { isLegacyStore, isStoreFile, RESULTS_FILE } from "../../study/store/store-file.ts";
+import { translateCorruptionError } from "../../study/store/checksums.ts";
+import { makeFolder, replaceFile } from "./fs-helpers.ts";
+import { STUDY_FILES } from "../../features/sweep/study-files.ts";
+import { systemReason } from "./system-reason.ts";
+import { tryRead } from "./try-read.ts";
+
+const LEDGER_FILE = ".resonance.json";
+const ABOUT = "Files here that resonance-sim wrote, with the SHA-256 of their content. It writes over no others.";
+/** Early versions kept no ledger. Their folders are recognised by sweep or `advise` results, and their files by name. */
+const OLDER_RESULTS = [RESULTS_FILE, join("first-look", RESULTS_FILE)];
+/** Files written by sweeps and `advise`. */
+const ALL_FILES = [...STUDY_FILES, "first-look.yaml", "what-if.yaml", "advice.json"];
+
+/** Accepted content hashes by relative path. */
+type FileHashes = { readonly [path: string]: readonly string[] };
+
+/**
+ * Reserves file names in a folder before the work begins, creating the folder if needed.
+ * @param paths relative paths of all files to be written
+ * @param input an input file, which is left alone even if it has one of these paths
+ * @throws {SweepStoreError} before writing anything, if one of them is the user's file
+ */
+export function claimFiles(folder: string, paths: readonly string[], input?: string): void {
+  const wanted = [...new Set(paths)].filter((path) => !isSameFile(join(folder, path), input));
+  const own = readLedger(folder) ?? legacyLedger(folder, input);
+  const differing = wanted.filter((path) => isForeign(folder, path, own));
+  const foreign = differing.length > 0 && isLegacyStore(join(folder, RESULTS_FILE)) ? [] : differing;
+  if (foreign.length > 0) {
+    const named = foreign.length > 3 ? [...foreign.slice(0, 3), `${foreign.length - 3} more`] : foreign;
+    throw new SweepStoreError(
+      `Nothing was written to ${folder}: resonance would replace ${named.join(", ")} there, which it did not write, or which was changed since. Name another folder with --out, or move ${foreign.length === 1 ? "this file" : "these files"} away.`,
+    );
+  }
+  makeFolder(folder);
+  writeLedger(folder, { ...own, ...hashesOf(folder, differing) });
+}
+
+/**
+ * Writes each file atomically, skipping the input file.
+ * @throws as {@link claimFiles}
+ */
+export function writeManaged(folder: string, content: FolderFiles, input?: string): void {
+  const files = Object.fromEntries(Object.entries(content).filter(([path]) => !isSameFile(join(folder, path), input)));
+  claimFiles(folder, Object.keys(files));
+  const own = readLedger(folder)!;
+  // Record the hashes first, so that the ledger stays valid if the process dies.
+  const hashes = Object.entries(files).map(([path, content]) => {
+    return [path, [...new Set([...(own[path] ?? []), sha256Hex(content)])]] as const;
+  });
+  writeLedger(folder, { ...own, ...Object.fromEntries(hashes) });
+  for (const [path, content] of Object.entries(files)) replaceFile(join(folder, path), content);
+  writeLedger(folder, { ...own, ...Object.fromEntries(hashes.map(([path, known]) => [path, known.slice(-1)])) });
+}
+
+function isForeign(folder: string, path: string, own: FileHashes): boolean {
+  const file = join(folder, path);
+  if (!existsSync(file)) return false;
+  const known = own[path];
+  return known === undefined || !known.includes(hashOf(file));
+}
+
+/** `undefined` if the folder has no readable ledger. */
+function readLedger(folder: string): FileHashes | undefined {
+  const files = tryRead(() => JSON.parse(readFileSync(join(folder, LEDGER_FILE), "utf8")).files as FileHashes);
+  return typeof files === "object" ? files : undefined;
+}
+
+/** Hashes of the files that early versions wrote to a folder. */
+function legacyLedger(folder: string, input: string | undefined): FileHashes {
+  const isOlder = OLDER_RESULTS.some((path) => isStoreFile(join(folder, path)));
+  return isOlder
+    ? hashesOf(
+        folder,
+        ALL_FILES.filter((path) => !isSameFile(join(folder, path), input)),
+      )
+    : {};
+}
+
+function hashesOf(folder: string, paths: readonly string[]): FileHashes {
+  const there = paths.filter((path) => existsSync(join(folder, path)));
+  return Object.fromEntries(there.map((path) => [path, [hashOf(join(folder, path))]]));
+}
+
+function writeLedger(folder: string, files: FileHashes): void {
+  const text = `${JSON.stringify({ about: ABOUT, files }, undefined, 2)}\n`;
+  const file = join(folder, LEDGER_FILE);
+  if (!existsSync(file) || readFileSync(file, "utf8") !== text) replaceFile(file, text);
+}
+
+function hashOf(file: string): string {
+  return sha256Hex(readFileSync(file));
+}
+
+function isSameFile(one: string, other: string | undefined): boolean {
+  return other !== undefined && existsSync(one) && existsSync(other) && realpathSync(one) === realpathSync(other);
+}
+
+/** Converts a file system or SQLite write error to a user-facing one. Other errors pass through. */
+export function toWriteError(cause: unknown, folder: string): unknown {
+  const error = translateCorruptionError(cause, folder);
+  const { syscall, code, message } = error as NodeJS.ErrnoException;
+  if (syscall === undefined && code !== "ERR_SQLITE_ERROR") return error;
+  const reason = syscall === undefined ? message : systemReason(error);
+  return new SweepStoreError(
+    `Results cannot be written to ${folder}: ${reason}. Finished results are kept; once this is fixed, the same command resumes.`,
+  );
+}

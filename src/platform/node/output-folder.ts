@@ -1,0 +1,47 @@
+/** Output folder and error handling shared by the API functions that store results. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { QuestionError } from "../../run/explain/explain.ts";
+import { FolderError } from "./result-folder.ts";
+
+/** Maps internal error names to public error classes. */
+const PUBLIC_ERRORS: { readonly [name: string]: new (message: string, options: ErrorOptions) => Error } = {
+  SweepStoreError: FolderError,
+  SaidError: QuestionError,
+  NothingKnownError: QuestionError,
+  LogError: QuestionError,
+  SettingError: QuestionError,
+};
+/** Matches a command-line flag in a message. */
+const FLAG = /(?<![^\s("'])--([a-z]+(?:-[a-z]+)*)/g;
+
+/**
+ * Runs `work` in the folder `out`, or in a temporary one that is removed afterwards.
+ * @throws a public error class for invalid input; the signal's reason when aborted
+ */
+export async function withOutputFolder<A>(
+  { out, signal }: { readonly out?: string | undefined; readonly signal?: AbortSignal | undefined },
+  work: (folder: string) => Promise<A>,
+): Promise<A> {
+  signal?.throwIfAborted();
+  const folder = out ?? mkdtempSync(join(tmpdir(), "resonance-"));
+  try {
+    return await work(folder);
+  } catch (cause) {
+    signal?.throwIfAborted(); // An abort can leave partial results that cause other errors.
+    const { name, message } = cause as Error;
+    if (!Object.hasOwn(PUBLIC_ERRORS, name)) throw cause;
+    throw new PUBLIC_ERRORS[name]!(withOptionNames(message), { cause });
+  } finally {
+    if (out === undefined) rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** Replaces flags in a message by API option names: `mayMiss` for --may-miss. */
+export function withOptionNames(sentence: string): string {
+  return sentence.replace(
+    FLAG,
+    (_, name: string) => `\`${name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase())}\``,
+  );
+}

@@ -1,0 +1,221 @@
+/** Writes a run's result folder atomically. */
+import {
+  chmodSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { hostname } from "node:os";
+import { basename, dirname, join } from "node:path";
+import type { FolderFiles } from "../../run/store/result-folder.ts";
+import {
+  CHARTS_FOLDER,
+  INPUTS_FOLDER,
+  MANIFEST_FILE,
+  OPTIONAL_FILES,
+  REPORT_FILE,
+  REQUIRED_FILES,
+  TRACE_FOLDER,
+} from "../../run/store/result-folder.ts";
+import { readManifest } from "../../run/store/open-results.ts";
+import { makeFolder, resolveLinks } from "./fs-helpers.ts";
+import { CHART_FILES } from "../../features/run/page-files.ts";
+import { systemReason } from "./system-reason.ts";
+import { tryRead } from "./try-read.ts";
+
+// Cleanup of staging folders left by killed runs. Interrupted runs clean up themselves.
+
+/** Name suffix of old results while they are being replaced. */
+const OLD_SUFFIX = "-old";
+/** The file that identifies the process using a staging folder. */
+const OWNER_FILE = ".draft";
+
+interface Owner {
+  readonly host: string;
+  readonly pid: number;
+}
+
+/** The content of {@link OWNER_FILE} for this process. */
+export function ownerMark(): string {
+  return JSON.stringify({ host: hostname(), pid: process.pid } satisfies Owner);
+}
+
+/**
+ * Removes staging folders of dead processes, and restores old results that were about to be replaced. Keeps folders that are unmarked or
+ * belong to another host or a live process.
+ * @param isOurs whether a folder holds only results
+ * @returns names of the removed folders
+ */
+function clearLeftovers(target: string, isOurs: (folder: string) => boolean): readonly string[] {
+  const parent = dirname(target);
+  if (!existsSync(parent)) return [];
+  const start = `.${basename(target)}-`;
+  const drafts = readdirSync(parent).filter((name) => name.startsWith(start));
+  const cleared: string[] = [];
+  for (const name of drafts.filter((name) => name.endsWith(OLD_SUFFIX))) {
+    const older = join(parent, name);
+    const draft = older.slice(0, -OLD_SUFFIX.length);
+    if (!isDead(readOwner(draft) ?? readOwner(target)) || !isOurs(older)) continue;
+    if (existsSync(target)) rmSync(older, { recursive: true, force: true });
+    else renameSync(older, target);
+    cleared.push(name);
+  }
+  for (const name of drafts.filter((name) => !name.endsWith(OLD_SUFFIX))) {
+    if (!isDead(readOwner(join(parent, name)))) continue;
+    rmSync(join(parent, name), { recursive: true, force: true });
+    cleared.push(name);
+  }
+  return cleared;
+}
+
+function readOwner(folder: string): Owner | undefined {
+  return tryRead(() => JSON.parse(readFileSync(join(folder, OWNER_FILE), "utf8")) as Owner);
+}
+
+/** Whether the owner is a process on this host that has exited. */
+function isDead(owner: Owner | undefined): boolean {
+  if (owner === undefined || owner.host !== hostname() || !Number.isInteger(owner.pid) || owner.pid <= 0) return false;
+  try {
+    process.kill(owner.pid, 0);
+    return false;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === "ESRCH";
+  }
+}
+
+/** The result folder is unusable. The message is a full sentence. */
+export class FolderError extends Error {
+  override readonly name = "FolderError";
+}
+
+/** A temporary folder next to the target. */
+export interface StagingFolder {
+  readonly target: string;
+  readonly temporary: string;
+  /** Names of the leftover folders of killed runs that were removed. */
+  readonly cleared: readonly string[];
+}
+
+/**
+ * Reserves a result folder before the run, and removes leftovers of killed runs.
+ * @throws {FolderError} if it is not writable or holds anything but results
+ */
+export function reserveFolder(folder: string): StagingFolder {
+  if (folder === "") throw new FolderError("Results need a folder: its name is empty.");
+  return createStaging(folder, (target) => {
+    const obstacle = findObstacle(target);
+    if (obstacle !== undefined) throw new FolderError(`Results cannot go to ${folder}: ${obstacle}.`);
+  });
+}
+
+/**
+ * Writes the files and moves the folder into place, replacing older results.
+ * @throws {FolderError}
+ */
+export function publishFolder({ target, temporary }: StagingFolder, files: FolderFiles): void {
+  const older = `${temporary}${OLD_SUFFIX}`;
+  try {
+    write(temporary, files);
+    chmodSync(temporary, 0o777 & ~process.umask()); // Temporary folders are private; results get normal permissions.
+    if (existsSync(target)) renameSync(target, older);
+    renameSync(temporary, target);
+    rmSync(older, { recursive: true, force: true });
+    rmSync(join(target, OWNER_FILE), { force: true }); // Removed last, since it identifies the owner of leftovers.
+  } catch (error) {
+    if (existsSync(older) && !existsSync(target)) renameSync(older, target);
+    throw new FolderError(`Results could not be written to ${target}: ${systemReason(error)}.`);
+  }
+}
+
+/**
+ * Replaces only the page and charts of a result folder, each file atomically.
+ * @param files the new files; older charts not among them are deleted
+ * @throws {FolderError}
+ */
+export function replacePage(folder: string, files: FolderFiles): void {
+  const draft = createStaging(folder);
+  try {
+    write(draft.temporary, files);
+    makeFolder(join(draft.target, CHARTS_FOLDER));
+    for (const path of Object.keys(files)) renameSync(join(draft.temporary, path), join(draft.target, path));
+    for (const path of CHART_FILES.filter((path) => !Object.hasOwn(files, path))) {
+      rmSync(join(draft.target, path), { force: true });
+    }
+  } catch (error) {
+    throw new FolderError(`The page could not be written to ${folder}: ${systemReason(error)}.`);
+  } finally {
+    discardStaging(draft);
+  }
+}
+
+/** Removes a staging folder. */
+export function discardStaging({ temporary }: StagingFolder): void {
+  rmSync(temporary, { recursive: true, force: true });
+}
+
+/**
+ * Removes leftovers and creates a staging folder.
+ * @param check throws if the target is unusable
+ */
+function createStaging(folder: string, check: (target: string) => void = () => {}): StagingFolder {
+  try {
+    const target = resolveLinks(folder);
+    const cleared = clearLeftovers(target, (path) => findObstacle(path) === undefined);
+    check(target);
+    makeFolder(dirname(target));
+    const temporary = mkdtempSync(join(dirname(target), `.${basename(target)}-`));
+    writeFileSync(join(temporary, OWNER_FILE), ownerMark());
+    return { target, temporary, cleared };
+  } catch (error) {
+    if (error instanceof FolderError) throw error;
+    throw new FolderError(`Results cannot go to ${folder}: ${systemReason(error)}.`);
+  }
+}
+
+function write(folder: string, files: FolderFiles): void {
+  for (const [path, content] of Object.entries(files)) {
+    const file = join(folder, path);
+    makeFolder(dirname(file));
+    writeFileSync(file, content);
+  }
+}
+
+/** The reason why the target must not be overwritten, if any. */
+function findObstacle(target: string): string | undefined {
+  const found = statSync(target, { throwIfNoEntry: false });
+  if (found === undefined) return undefined;
+  if (!found.isDirectory()) return "it is a file";
+  // Without a manifest, a scenario.yaml or report.html belongs to the user.
+  const written = [...REQUIRED_FILES, ...OPTIONAL_FILES, MANIFEST_FILE, REPORT_FILE, ...CHART_FILES];
+  const ours = new Set([OWNER_FILE, ...(isRunFolder(target) ? [...written, ...manifestFiles(target)] : [])]);
+  const foreign = listFiles(target).filter((path) => !ours.has(path));
+  if (foreign.length > 0) {
+    return `it holds other files (${foreign.slice(0, 3).join(", ")}); name another folder, or move them away`;
+  }
+  return undefined;
+}
+
+/** Whether a folder has a run manifest of any version. */
+function isRunFolder(target: string): boolean {
+  return tryRead(() => JSON.parse(readFileSync(join(target, MANIFEST_FILE), "utf8")).kind) === "run";
+}
+
+/** Input copies and traces listed in the manifest. Other files belong to the user. */
+function manifestFiles(target: string): readonly string[] {
+  if (![INPUTS_FOLDER, TRACE_FOLDER].some((folder) => existsSync(join(target, folder)))) return [];
+  return tryRead(() => Object.keys(readManifest(target).contents)) ?? [];
+}
+
+/** Relative paths of all files and empty folders below a folder. */
+function listFiles(folder: string): readonly string[] {
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    if (!entry.isDirectory()) return [entry.name];
+    const inner = listFiles(join(folder, entry.name));
+    return inner.length === 0 ? [`${entry.name}/`] : inner.map((path) => `${entry.name}/${path}`);
+  });
+}

@@ -1,0 +1,251 @@
+/** Reads and validates scenario files and the files that they reference. */
+import { createHash } from "node:crypto";
+import { readFileSync, statSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import type { EncodeTexts } from "../../../models/encoder/encoder-model.ts";
+import { SettingError } from "../../../models/base/setting-error.ts";
+import { isModulePath } from "../../../sim/protocol/own/custom-kind.ts";
+import { build } from "../../run/setup/build.ts";
+import type { FileTexts } from "../../run/setup/file-texts.ts";
+import { SetupError } from "../../run/setup/setup-error.ts";
+import { summariseSite } from "../../run/setup/site-summary.ts";
+import { expectationErrors } from "../../run/expect/parse-expectation.ts";
+import { LogError } from "../../input/log/log-error.ts";
+import { type LogText, toLogText as logText } from "../../../models/data/table/sample.ts";
+import { collectFiles, type FileReference } from "../../scenario/file-references.ts";
+import { type LoadResult, parseScenario } from "../../scenario/load.ts";
+import { YamlLocator } from "../../scenario/yaml-locator.ts";
+import { findOverrideOf, readOverrides } from "../../scenario/overrides.ts";
+import { findCustomKindUses, setModuleLoader } from "../../scenario/custom-modules.ts";
+import { formatProblem, problemAt, type ScenarioProblem } from "../../scenario/problem.ts";
+import type { Scenario } from "../../scenario/resolved.ts";
+import { parseYaml } from "../../scenario/parse-yaml.ts";
+import type { Request } from "./command.ts";
+import { encodeTextsSync } from "./encoder/encode-sync.ts";
+import { hashTfjsModel } from "./encoder/tfjs-model-files.ts";
+import { decodeText } from "./file-text.ts";
+import { chunkedFileText, hashFile, LONGEST_TEXT } from "./text-file.ts";
+import { locateUserError } from "./user-modules/error-location.ts";
+import { codeOf, loadModule } from "./user-modules/load-module.ts";
+import { readPackedTextSync } from "./packed/unpack-sync.ts";
+import { normalizeMeshes, resolveLogFormat } from "./input-formats.ts";
+import { displayPath } from "./display-path.ts";
+import { systemReason } from "./system-reason.ts";
+
+setModuleLoader(loadModule);
+
+/** A referenced file that has been read. */
+export interface OpenedFile extends FileReference {
+  /** Hexadecimal hash of its bytes. */
+  readonly sha256: string;
+}
+
+/** A scenario with its referenced files. */
+export interface OpenedScenario {
+  readonly ok: true;
+  readonly scenario: Scenario;
+  readonly text: FileTexts;
+  readonly files: readonly OpenedFile[];
+}
+
+/** An opened scenario, or all its problems. */
+export type OpenResult = OpenedScenario | { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
+
+/** Reads and validates a scenario file and its referenced files. */
+export function openScenario(request: Request): OpenResult {
+  const read = readScenario(request.file);
+  return read.ok ? openScenarioText(read.bytes, request) : read;
+}
+
+/** Reads the bytes of a scenario file. */
+export function readScenario(
+  file: string,
+): { readonly ok: true; readonly bytes: Buffer } | Extract<OpenResult, { readonly ok: false }> {
+  const read = readBytes(file);
+  if ("bytes" in read) return { ok: true, bytes: read.bytes };
+  const place = { file, line: undefined, column: undefined };
+  const absolute = resolve(file);
+  const hint = absolute === file ? {} : { hint: `looked for ${absolute}` };
+  return failure(problemAt(place, [], { expected: "a scenario file", ...hint }, read.reason));
+}
+
+/** Like {@link openScenario}, for text in memory. `request.file` names it in messages and anchors relative paths. */
+export function openScenarioText(input: string | Uint8Array, request: Request): OpenResult {
+  const { file, set, seed } = request;
+  return openLoaded(parseScenario(input, { file, set, ...(seed !== undefined && { seed }) }), request);
+}
+
+/**
+ * Reads the files that a parsed scenario references.
+ * @param read returns a file's content, and may cache it
+ */
+export function openLoaded(loaded: LoadResult, request: Request, read: ReadFile = readInputFile): OpenResult {
+  if (!loaded.ok) return loaded;
+  const { scenario } = loaded;
+  const texts = new Map<string, string | LogText>();
+  const { expect, protocols } = scenario.settings;
+  const problems = expectationErrors(expect, Object.keys(protocols)).map(({ index, ...fault }) =>
+    locateProblem(request, scenario, ["expect", index], fault),
+  );
+  const files: OpenedFile[] = [];
+  for (const named of collectFiles(scenario.settings, resolve(dirname(request.file)))) {
+    const content = read(named.absolute);
+    if ("reason" in content) {
+      const found = `${named.absolute} (${content.reason})`;
+      problems.push(locateProblem(request, scenario, named.path, { found, expected: "a file that can be read" }));
+    } else {
+      texts.set(named.written, content.text);
+      files.push({ ...named, sha256: content.sha256 });
+    }
+  }
+  if (problems.length > 0) return { ok: false, problems };
+  const meshes = normalizeMeshes(scenario.settings, (path) => {
+    const content = texts.get(path);
+    return typeof content === "string" ? content : undefined;
+  });
+  for (const [path, table] of meshes) texts.set(path, table);
+  const text = fileTexts(texts, files);
+  const log = (path: string): LogText => {
+    const content = texts.get(path)!;
+    return typeof content === "string" ? logText(content) : content;
+  };
+  try {
+    return { ok: true, scenario: resolveLogFormat(scenario, log, files), files, text };
+  } catch (error) {
+    if (!(error instanceof SettingError)) throw error;
+    const { found, expected, hint } = error;
+    return failure(locateProblem(request, scenario, ["sensor", ...error.path.split(".")], { found, expected, hint }));
+  }
+}
+
+function fileTexts(texts: ReadonlyMap<string, string | LogText>, files: readonly OpenedFile[]): FileTexts {
+  const text = (path: string): string => {
+    const content = texts.get(path) ?? missing(path);
+    if (typeof content === "string") return content;
+    throw new SettingError({
+      path: "file",
+      found: `${path}, which is very long`,
+      expected: "a log, or a shorter file",
+    });
+  };
+  const long = (path: string) => {
+    const content = texts.get(path);
+    return typeof content === "object" ? content.pieces() : undefined;
+  };
+  const encoded: EncodeTexts = (encoder, some, backend = "wasm") => {
+    const file = files.find(({ written }) => written === encoder);
+    return encodeTextsSync({ encoder: file?.absolute ?? encoder, backend, texts: some }, file?.sha256);
+  };
+  return Object.assign(text, { long, encoded });
+}
+
+/** Returns a file's text and hash, or the reason why it is unreadable. */
+export type ReadFile = (
+  absolute: string,
+) => { readonly text: string | LogText; readonly sha256: string } | { readonly reason: string };
+
+/** Reads a file from the disk. */
+export const readInputFile: ReadFile = (absolute) => {
+  try {
+    const packed = readPackedTextSync(absolute);
+    if (packed !== undefined) return packed;
+  } catch (error) {
+    if (error instanceof LogError) return { reason: error.message.replace(/\.$/, "") };
+    throw error;
+  }
+  if ((statSync(absolute, { throwIfNoEntry: false })?.size ?? 0) > LONGEST_TEXT) {
+    return { text: chunkedFileText(absolute), sha256: hashFile(absolute) };
+  }
+  const read = readBytes(absolute);
+  if ("reason" in read) return read;
+  const text = decodeText(read.bytes);
+  if (isModulePath(absolute)) return { text, sha256: codeOf(absolute).sha256 };
+  return { text, sha256: hashTfjsModel(absolute, text) ?? createHash("sha256").update(read.bytes).digest("hex") };
+};
+
+/** A scenario whose world can be built, with its pre-run warnings; or all its problems. */
+export type CheckResult =
+  | (OpenedScenario & {
+      readonly warnings: readonly string[];
+      /** Summary of the site's nodes, if they come from a file. */
+      readonly site: string | undefined;
+    })
+  | Extract<OpenResult, { readonly ok: false }>;
+
+/** The sections of a scenario that a single run ignores. */
+export function sweepOnlyKeys(scenario: Scenario): readonly string[] {
+  return (["sweep", "repeat"] as const).filter((part) => scenario[part] !== undefined);
+}
+
+/** Like {@link openScenario}, but also builds the world and reports its problems. */
+export function checkScenario(request: Request): CheckResult {
+  const opened = openScenario(request);
+  if (!opened.ok) return opened;
+  try {
+    const built = build(opened.scenario, opened.text);
+    return { ...opened, warnings: built.warnings, site: summariseSite(opened.scenario.settings, built) };
+  } catch (error) {
+    return failure(setupProblem(request, opened.scenario, error));
+  }
+}
+
+/** Converts a setup error, or an error in user code, to a problem with a source location. Rethrows other errors. */
+export function setupProblem(request: Request, scenario: Scenario, error: unknown): ScenarioProblem {
+  if (error instanceof SetupError) return locateProblem(request, scenario, error.path, error);
+  const uses = findCustomKindUses(scenario.settings);
+  const [first] = uses;
+  if (first === undefined) throw error;
+  const found = `an error (${error instanceof Error ? error.message.replace(/\.$/, "") : String(error)})`;
+  const expected = "code that runs without an error";
+  const place = locateUserError(error);
+  if (place !== undefined) return problemAt({ ...place, file: displayPath(place.file) }, [], { expected }, found);
+  // For example, an invalid return value.
+  const names = [...new Set(uses.map(({ name }) => name))].join(", ");
+  const hint = `it names no line of your code (${names}); if the scenario fails without that code too, please report it`;
+  return locateProblem(request, scenario, first.path, { found, expected, hint });
+}
+
+/** Formats each problem as a line of text. */
+export function problemLines(problems: readonly ScenarioProblem[]): readonly string[] {
+  return problems.map(formatProblem);
+}
+
+interface Finding {
+  readonly found: string;
+  readonly expected: string;
+  readonly hint?: string | undefined;
+}
+
+/** Locates a finding at the override that sets the value, or else at the nearest position in the file. */
+function locateProblem(
+  request: Request,
+  scenario: Scenario,
+  path: readonly (string | number)[],
+  { found, expected, hint }: Finding,
+): ScenarioProblem {
+  const fault = { found, expected, ...(hint !== undefined && { hint }) };
+  const read = readOverrides(request.set, request.seed);
+  const override = read.ok ? findOverrideOf(read.overrides, path) : undefined;
+  if (override !== undefined) {
+    return problemAt({ file: override.place, line: undefined, column: undefined }, path, fault, found);
+  }
+  const yaml = parseYaml(scenario.text, request.file);
+  const { line, column } = yaml.ok ? new YamlLocator(yaml.yaml).locate(path) : { line: 1, column: 1 };
+  return problemAt({ file: request.file, line, column }, path, fault, found);
+}
+
+function readBytes(path: string): { readonly bytes: Buffer } | { readonly reason: string } {
+  try {
+    return { bytes: readFileSync(path) };
+  } catch (error) {
+    return { reason: systemReason(error) };
+  }
+}
+
+function failure(problem: ScenarioProblem): Extract<OpenResult, { readonly ok: false }> {
+  return { ok: false, problems: [problem] };
+}
+
+function missing(path: string): never {
+  throw new Error(`The model asks for ${path}, which no setting names.`);
+}

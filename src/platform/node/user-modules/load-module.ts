@@ -1,0 +1,231 @@
+/** Loads user modules. Their imports of resonance-sim resolve to the running installation, wherever they are. */
+import { createHash } from "node:crypto";
+import { readFileSync, realpathSync, statSync } from "node:fs";
+import { createRequire, findPackageJSON, isBuiltin, registerHooks } from "node:module";
+import { basename, dirname, join, parse, resolve, sep } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { isCustomKind, isModulePath } from "../../../../sim/protocol/own/custom-kind.ts";
+import { bundledOrSource } from "../../../bundle/bundled.mjs";
+import type { InvalidValue } from "../../../scenario/value-error.ts";
+import { checkKindDescription } from "../../../scenario/check-custom-kind.ts";
+import type { CustomKindEntry } from "../../../scenario/custom-kinds.ts";
+import { displayPath } from "../display-path.ts";
+import { systemReason } from "../system-reason.ts";
+import type { SourceLocation } from "./error-location.ts";
+import { loadedUserFiles, locateUserError } from "./error-location.ts";
+
+// Static scan of a user module: its files and the versions of the packages it imports.
+
+interface ModuleCode {
+  /** By real path, entry file first. */
+  readonly files: ReadonlyMap<string, Buffer>;
+  /** Hex hash of all files and versions, independent of location. */
+  readonly sha256: string;
+  /** The first source of nondeterminism: "my-gossip.ts:12 calls Math.random()". */
+  readonly unsteady: string | undefined;
+}
+
+/** The specifier of `from`, `import`, `require`, `new URL` or `createRequire(…)(…)`. False matches are harmless. */
+const IMPORT_PATTERN = /(?:\bfrom|\bimport\s*\(?|(?:\brequire|\bnew URL|\))\s*\()\s*(["'`])(.+?)\1/g;
+/** Clocks, unseeded randomness, asynchronous callbacks, and module variables that outlive a run. */
+const NONDETERMINISM_PATTERN =
+  /\b(?:Math\.random|Date\.now|performance\.now|process\.hrtime|random(?:Bytes|Int|UUID)|getRandomValues|set(?:Timeout|Interval|Immediate)|Promise\.\w+)\b|\bnew Date(?=\(\))|\}\s*=\s*Math\b(?!\.)|^(?:let|var) \w+/;
+const PACKAGE_NAME = /^[@\w][^:]*$/;
+const COMMENT = /^\s*(?:\/\*|\*).*|\/\/.*/;
+
+/**
+ * Scans the module at real path `path` and its imports, without running them.
+ * @throws if a file cannot be read
+ */
+export function scanModule(path: string): ModuleCode {
+  const files = new Map<string, Buffer>();
+  const hash = createHash("sha256");
+  let unsteady: string | undefined;
+  const visit = (file: string): void => {
+    if (files.has(file)) return;
+    const bytes = readFileSync(file);
+    files.set(file, bytes);
+    hash.update(`${bytes.length}\n`).update(bytes);
+    if (!isModulePath(file)) return;
+    const text = bytes.toString("utf8");
+    unsteady ??= findNondeterminism(file, text);
+    for (const [, , name] of text.matchAll(IMPORT_PATTERN)) {
+      if (isBuiltin(name!) || /^resonance-sim(\/|$)/.test(name!)) continue;
+      const own = resolveUserFile(name!, file);
+      if (own !== undefined) visit(own);
+      const { version, linked } = inspectPackage(name!, file);
+      hash.update(`${version}\n`);
+      linked.forEach(visit);
+    }
+  };
+  visit(path);
+  return { files, sha256: hash.digest("hex"), unsteady };
+}
+
+/** Resolves an import to a real path, allowing a missing or compiled extension; `undefined` for installed packages. */
+function resolveUserFile(name: string, parent: string): string | undefined {
+  const path = resolve(dirname(parent), name.startsWith("file:///") ? fileURLToPath(name) : name);
+  const tried = [path, path.replace(/js$/, "ts"), `${path}.ts`, ...["js", "json"].map((end) => `${path}.${end}`)];
+  tried.push(join(path, "index.ts"), join(path, "index.js"));
+  try {
+    const isPath = /^(\.|file:)/.test(name) || path === name;
+    const found = isPath ? tried.find(isFile) : createRequire(parent).resolve(name);
+    const real = found && realpathSync(found);
+    return real !== undefined && isInstalled(real) && !isPath ? undefined : real;
+  } catch {
+    return undefined;
+  }
+}
+
+function isFile(path: string): boolean {
+  return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+}
+
+/** Whether a real path is inside an installed package, whose version identifies its code. */
+function isInstalled(path: string): boolean {
+  return path.includes(`${sep}node_modules${sep}`);
+}
+
+/** The entry points of a linked (workspace) package count as user files. */
+function inspectPackage(
+  name: string,
+  parent: string,
+): { readonly version: string; readonly linked: readonly string[] } {
+  try {
+    const file = PACKAGE_NAME.test(name) ? realpathSync(findPackageJSON(name, parent)!) : "";
+    const { version, exports, main } = JSON.parse(readFileSync(file, "utf8"));
+    const entries = isInstalled(file)
+      ? []
+      : (JSON.stringify([exports, main]).match(/(?<=")[^"]+\.[cm]?[jt]s(?=")/g) ?? []);
+    return { version, linked: entries.flatMap((entry) => resolveUserFile(`./${entry}`, file) ?? []) };
+  } catch {
+    return { version: "", linked: [] };
+  }
+}
+
+function findNondeterminism(file: string, text: string): string | undefined {
+  for (const [i, line] of text.split("\n").entries()) {
+    const [call] = NONDETERMINISM_PATTERN.exec(line.replace(COMMENT, "")) ?? [];
+    if (call === undefined) continue;
+    const what = /^(let|var) /.test(call) ? `keeps ${call.slice(4)} from run to run` : `calls ${call}()`;
+    return `${basename(file)}:${i + 1} ${call.startsWith("}") ? "takes functions out of Math" : what}`;
+  }
+  return undefined;
+}
+
+const SELF_IMPORT = /^resonance-sim(?:\/(formats|models|protocol))?$/;
+/** User frames may be below many engine frames. */
+const STACK_DEPTH = 50;
+
+/** Matched against the error's code and message. */
+const LOAD_ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
+  [/UNSUPPORTED_TYPESCRIPT_SYNTAX/, "Node only strips types: no enum, namespace or parameter property"],
+  [/REQUIRE_ASYNC_MODULE/, "it and its imports must not use top-level await, as the main entry of resonance-sim does"],
+  [/does not provide an export named/, "import types by import type { … }"],
+  [/REQUIRE_CYCLE_MODULE/, "put the definition into a file that runs no simulation itself"],
+];
+
+interface CachedModule {
+  readonly code: ModuleCode;
+  /** Modification times and sizes of its files when they were read. */
+  readonly states: string;
+  own?: CustomKindEntry | InvalidValue;
+}
+
+/** By real path: each thread loads a module once. */
+const moduleCache = new Map<string, CachedModule>();
+
+/**
+ * Returns a module's code, as loaded in this thread if it is.
+ * @throws if a file cannot be read
+ */
+export function codeOf(absolute: string): ModuleCode {
+  const path = realpathSync(absolute);
+  return moduleCache.get(path)?.code ?? scanModule(path);
+}
+
+/** Loads a module once per thread and validates its default export. */
+export function loadModule(absolute: string): CustomKindEntry | InvalidValue {
+  let path: string;
+  let code: ModuleCode;
+  try {
+    path = realpathSync(absolute);
+    code = codeOf(path);
+  } catch (error) {
+    return { found: `${absolute} (${systemReason(error)})`, expected: "a module that can be read" };
+  }
+  if (moduleCache.size === 0) installLoaderHooks();
+  const module = moduleCache.get(path) ?? { code, states: stampFiles(code) };
+  moduleCache.set(path, module);
+  module.own ??= importModule(path, code);
+  if (module.states === stampFiles(code) || scanModule(path).sha256 === code.sha256) return module.own;
+  const found = `${basename(path)}, whose code has changed since this program loaded it`;
+  return { found, expected: "the same code", hint: "start the program again" };
+}
+
+function importModule(path: string, { files, unsteady }: ModuleCode): CustomKindEntry | InvalidValue {
+  for (const file of files.keys()) loadedUserFiles.add(file);
+  let model: unknown;
+  try {
+    const exported = createRequire(path)(path);
+    model = exported?.default ?? exported;
+  } catch (error) {
+    return describeLoadError(path, files, error);
+  }
+  if (!isCustomKind(model)) {
+    const expected = "export default defineProtocol({ … }), or defineBoard, defineSensor and the like";
+    return { found: `${basename(path)} without such a default export`, expected };
+  }
+  const name = parse(path).name.replace(/[^\w-]+/g, "-");
+  return checkKindDescription(model, basename(path)) ?? { model, name, unsteady };
+}
+
+function stampFiles({ files }: ModuleCode): string {
+  const states = Array.from(files.keys(), (file) => statSync(file, { throwIfNoEntry: false }));
+  return states.map((state) => `${state?.mtimeMs} ${state?.size}`).join();
+}
+
+function describeLoadError(path: string, files: ModuleCode["files"], error: unknown): InvalidValue {
+  const { message = String(error), code } = (error ?? {}) as NodeJS.ErrnoException;
+  const fault = locateUserError(error) ?? locateFailedImport(files, message);
+  const place = fault === undefined ? displayPath(path) : `${displayPath(fault.file)}:${fault.line}`;
+  const [, hint] = LOAD_ERROR_HINTS.find(([sign]) => sign.test(`${code} ${message}`)) ?? [];
+  const found = `an error in ${place} (${message.split("\n")[0]})`;
+  return { found, expected: "a module that loads", ...(hint && { hint }) };
+}
+
+/** For a failed import, Node reports the missing name but no line. */
+function locateFailedImport(files: ModuleCode["files"], message: string): Omit<SourceLocation, "column"> | undefined {
+  const [, missed] = /(?:export named|find module|find package) '(?:[^']*[/\\])?([^'/\\]+)'/.exec(message) ?? [];
+  if (missed === undefined) return undefined;
+  const isThere = (line: string) => !/^\s*[/*]/.test(line) && line.includes(missed);
+  const places = Array.from(files, ([file, bytes]) => ({ file, line: `${bytes}`.split("\n").findIndex(isThere) + 1 }));
+  return places.find(({ line }) => line > 0);
+}
+
+/** Supports the import styles of TypeScript projects in user files, regardless of their package.json. */
+function installLoaderHooks(): void {
+  Error.stackTraceLimit = Math.max(Error.stackTraceLimit, STACK_DEPTH);
+  const pathOf = (url = "") => (url.startsWith("file:") ? fileURLToPath(url) : "");
+  const isUserFile = (path: string) =>
+    [...moduleCache.values()].some(({ code, own }) => (own === undefined || "model" in own) && code.files.has(path));
+  registerHooks({
+    resolve(name, context, next) {
+      const parent = pathOf(context.parentURL);
+      if (!isUserFile(parent)) return next(name, context);
+      const entry = SELF_IMPORT.exec(name);
+      if (entry !== null) return { url: bundledOrSource(`src/${entry[1] ?? "index"}.ts`).href, shortCircuit: true };
+      const file = name.startsWith(".") ? resolveUserFile(name, parent) : undefined;
+      const found = file === undefined ? next(name, context) : { url: pathToFileURL(file).href, shortCircuit: true };
+      const path = pathOf(found.url);
+      // The file would be missing from the cache key of results.
+      if (path !== "" && !isUserFile(path) && !isInstalled(path))
+        throw new Error(`${displayPath(path)} is imported by a path that is computed: write it as plain text`);
+      return found;
+    },
+    load(url, context, next) {
+      const isOwn = url.endsWith(".ts") && isUserFile(pathOf(url));
+      return next(url, isOwn ? { ...context, format: "module-typescript" } : context);
+    },
+  });
+}

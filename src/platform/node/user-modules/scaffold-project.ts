@@ -1,0 +1,80 @@
+/** Creates a new project from an example in `scenarios/own/`. */
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { basename, join, relative, resolve, sep } from "node:path";
+import { fileURLToPath } from "node:url";
+import type { CustomFamily } from "../../../../sim/protocol/own/custom-kind.ts";
+import { bundledOrSource } from "../../../bundle/bundled.mjs";
+import { isBuiltIn } from "../../../scenario/custom-kinds.ts";
+import { FolderError } from "../result-folder.ts";
+
+/** Two levels up, both in the bundle and in the source tree. */
+const PACKAGE_ROOT = fileURLToPath(new URL("../..", bundledOrSource("src/cli/main.ts")));
+/** Valid both as a protocol name and as an npm package name. */
+const VALID_NAME = /^[a-z][a-z0-9-]{0,31}$/;
+
+/** Node runs the files as they are; the compiler only checks them. */
+const COMPILER_OPTIONS = {
+  target: "es2023",
+  module: "nodenext",
+  strict: true,
+  noEmit: true,
+  allowImportingTsExtensions: true,
+  erasableSyntaxOnly: true,
+  verbatimModuleSyntax: true,
+  types: ["node"],
+};
+
+/**
+ * Writes the project folder atomically.
+ * @param folder its base name names the new kind
+ * @returns the file names, the module first
+ * @throws {FolderError} if the name is invalid or the folder exists
+ */
+export function scaffoldProject(family: CustomFamily, folder: string): readonly string[] {
+  const absolute = resolve(folder);
+  const name = basename(absolute);
+  if (!VALID_NAME.test(name) || isBuiltIn(family, name) || name === "resonance-sim")
+    throw new FolderError(
+      `${JSON.stringify(name)} is not a valid name: use up to 32 lower-case letters, digits and hyphens that name no ${family} of resonance-sim, such as my-${family}.`,
+    );
+  if (existsSync(absolute)) throw new FolderError(`${folder} already exists and was not changed. Choose another name.`);
+  const example = (ending: string) => {
+    // Families without their own test share the board's.
+    const own = join(PACKAGE_ROOT, `scenarios/own/my-${family}${ending}`);
+    const text = readFileSync(existsSync(own) ? own : join(PACKAGE_ROOT, `scenarios/own/my-board${ending}`), "utf8");
+    return [`${name}${ending}`, text.replace(new RegExp(`my-(${family}|board(?=\\.yaml))`, "g"), name)] as const;
+  };
+  const files = new Map([
+    ...[".ts", ".yaml", ".test.ts"].map(example),
+    ["package.json", `${JSON.stringify(createPackageJson(name, absolute), undefined, 2)}\n`],
+    ["tsconfig.json", `${JSON.stringify({ compilerOptions: COMPILER_OPTIONS, exclude: ["out"] }, undefined, 2)}\n`],
+    [".gitignore", "node_modules/\nout/\n"],
+  ]);
+  const tempFolder = `${absolute}.${process.pid}.part`;
+  try {
+    mkdirSync(tempFolder, { recursive: true });
+    for (const [file, text] of files) writeFileSync(join(tempFolder, file), text);
+    renameSync(tempFolder, absolute);
+  } finally {
+    if (existsSync(tempFolder)) rmSync(tempFolder, { recursive: true });
+  }
+  return [...files.keys()];
+}
+
+/** Depends on this installation, and on the Node types and compiler that it is tested with. */
+function createPackageJson(name: string, absolute: string): object {
+  const ours = JSON.parse(readFileSync(join(PACKAGE_ROOT, "package.json"), "utf8"));
+  const { typescript, "@types/node": nodeTypes } = ours.devDependencies ?? {};
+  return {
+    name,
+    private: true,
+    type: "module",
+    scripts: {
+      start: `resonance sweep ${name}.yaml --seeds 20 --until certain --out out`,
+      test: `tsc && node --test ${name}.test.ts`,
+    },
+    dependencies: { "resonance-sim": `file:${relative(absolute, PACKAGE_ROOT).split(sep).join("/")}` },
+    devDependencies: { "@types/node": nodeTypes, typescript },
+    optionalDependencies: ours.optionalDependencies,
+  };
+}

@@ -3,33 +3,33 @@ import { resolve } from "node:path";
 import type { InputOptions, OutputChunk, Plugin } from "rolldown";
 
 const here = (path: string) => resolve(import.meta.dirname, path);
-const WORKER = here("../live/engine/worker.ts");
+const WORKER = here("../page/engine/worker.ts");
 
 /** Browser replacements for Node modules. */
 const NODE_SUBSTITUTES: { readonly [module: string]: string } = {
-  "node:buffer": here("../live/engine/node/buffer.ts"),
-  "node:crypto": here("../live/engine/node/crypto.ts"),
-  "node:fs": here("../live/engine/node/fs.ts"),
-  "node:path": here("../live/engine/node/path.ts"),
-  "node:zlib": here("../live/engine/node/zlib.ts"),
+  "node:buffer": here("../platform/browser/node/buffer.ts"),
+  "node:crypto": here("../platform/browser/node/crypto.ts"),
+  "node:fs": here("../platform/browser/node/fs.ts"),
+  "node:path": here("../platform/browser/node/path.ts"),
+  "node:zlib": here("../platform/browser/node/zlib.ts"),
 };
 /** Replacements for our modules that run neural networks or WebAssembly, stream files, wait for threads, or are unused in pages. */
 const SOURCE_SUBSTITUTES: { readonly [source: string]: string } = {
-  [here("../platform/node/encoder/encode-sync.ts")]: here("../live/engine/instead/encoded-texts.ts"),
-  [here("../platform/node/encoder/tfjs-model-files.ts")]: here("../live/engine/instead/model-files.ts"),
-  [here("../platform/node/user-modules/error-location.ts")]: here("../live/engine/instead/own-module.ts"),
-  [here("../platform/node/user-modules/protocol-objects.ts")]: here("../live/engine/instead/own-module.ts"),
-  [here("../platform/node/user-modules/load-module.ts")]: here("../live/engine/instead/own-module.ts"),
-  [here("../platform/node/text-file.ts")]: here("../live/engine/instead/long-file.ts"),
-  [here("../platform/node/packed/unpack-sync.ts")]: here("../live/engine/instead/packed-text.ts"),
-  [here("../run/tables/run-tables.ts")]: here("../live/engine/instead/tabulation.ts"),
-  [here("../run/invariants/invariants.ts")]: here("../live/engine/instead/invariants.ts"),
-  [here("../../models/base/hashes.ts")]: here("../live/engine/instead/hashes.ts"),
+  [here("../platform/node/encoder/encode-sync.ts")]: here("../platform/browser/substitutes/encoded-texts.ts"),
+  [here("../platform/node/encoder/tfjs-model-files.ts")]: here("../platform/browser/substitutes/model-files.ts"),
+  [here("../platform/node/user-modules/error-location.ts")]: here("../platform/browser/substitutes/own-module.ts"),
+  [here("../platform/node/user-modules/protocol-objects.ts")]: here("../platform/browser/substitutes/own-module.ts"),
+  [here("../platform/node/user-modules/load-module.ts")]: here("../platform/browser/substitutes/own-module.ts"),
+  [here("../platform/node/text-file.ts")]: here("../platform/browser/substitutes/long-file.ts"),
+  [here("../platform/node/packed/unpack-sync.ts")]: here("../platform/browser/substitutes/packed-text.ts"),
+  [here("../run/tables/run-tables.ts")]: here("../platform/browser/substitutes/tabulation.ts"),
+  [here("../run/invariants/invariants.ts")]: here("../platform/browser/substitutes/invariants.ts"),
+  [here("../../models/base/hashes.ts")]: here("../platform/browser/substitutes/hashes.ts"),
 };
 
 /** Result pages cover only their own scenario, so they omit the log adviser. */
 const RESULTS_PAGE_SUBSTITUTES: typeof SOURCE_SUBSTITUTES = {
-  [here("../live/engine/upload-requests.ts")]: here("../live/engine/instead/advise.ts"),
+  [here("../page/engine/upload-requests.ts")]: here("../platform/browser/substitutes/advise.ts"),
 };
 
 /** Pages that simulate: result pages, and the standalone page, which also accepts logs, meshes and scenarios. */
@@ -38,7 +38,7 @@ export type PageKind = "results" | "own";
 const PACKAGES: { readonly [name: string]: string } = {
   /** The MQTT parser imports all of `bl`, with Node's streams, but uses only this. */
   bl: "bl/BufferList.js",
-  hysnappy: here("../live/engine/instead/hysnappy.ts"),
+  hysnappy: here("../platform/browser/substitutes/hysnappy.ts"),
 };
 
 const substitutionPlugin = (page: PageKind): Plugin => {

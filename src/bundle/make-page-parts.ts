@@ -22,10 +22,10 @@ export interface PackedScripts {
   readonly packed: { readonly live: string; readonly engine: string };
 }
 
-const STARTER = "../live/page/starter.ts";
+const STARTER = "../page/app/starter.ts";
 const LIVE: { readonly [page in PageKind]: string } = {
-  results: "../live/page/live.ts",
-  own: "../live/page/own-live.ts",
+  results: "../page/app/live.ts",
+  own: "../page/app/own-live.ts",
 };
 
 const bundleScript = (source: string) => classicScript({ input: resolve(import.meta.dirname, source) });

@@ -115,8 +115,8 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   // The published engine as it is, without a network around it.
   "src/features/por/": ["src/platform/node/", "sim/protocol/resonance/por/", "src/run/", "models/base/"],
   "src/cli/": ["src/", "reports/", "sim/", "models/"],
-  "src/live/": [
-    "src/live/",
+  "src/page/": [
+    "src/page/",
     "src/features/",
     "src/study/",
     "src/platform/node/",
@@ -131,8 +131,8 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "sim/host.ts",
   ],
   // What pages show and ask knows the engine by its messages only.
-  "src/live/film/": ["src/live/film/", "src/live/dom.ts", "src/live/messages.ts", "src/run/explain/time-format.ts"],
-  "src/live/ask/": ["src/live/ask/", "src/live/dom.ts", "src/live/messages.ts"],
+  "src/page/animation/": ["src/page/animation/", "src/page/dom.ts", "src/page/messages.ts", "src/run/explain/time-format.ts"],
+  "src/page/ask/": ["src/page/ask/", "src/page/dom.ts", "src/page/messages.ts"],
   "test/validation/": [
     "test/validation/",
     "src/cli/failure.ts",

@@ -5,7 +5,7 @@ import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { networkConnectivity } from "../../../src/run/setup/connectivity.ts";
 import { run } from "../../../src/run/run.ts";
-import { buildSiteLayout } from "../../../src/live/engine/site-layout.ts";
+import { buildSiteLayout } from "../../../src/page/engine/site-layout.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const TEXT = `title: topology with a radio

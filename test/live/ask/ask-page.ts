@@ -3,8 +3,8 @@ import { resolve } from "node:path";
 import { rolldown } from "rolldown";
 import { buildContentSecurityPolicy } from "../../../reports/page/content-security-policy.ts";
 import { STYLE } from "../../../reports/page/style.ts";
-import { listAdjustableSettings } from "../../../src/live/engine/adjustable-settings.ts";
-import type { RunSpec } from "../../../src/live/messages.ts";
+import { listAdjustableSettings } from "../../../src/page/engine/adjustable-settings.ts";
+import type { RunSpec } from "../../../src/page/messages.ts";
 
 /** Its HTML. @param worldMs how long the made-up engine takes for a world */
 export async function askPage(asked: RunSpec, worldMs: number): Promise<string> {

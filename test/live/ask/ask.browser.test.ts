@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { encodeShareLink } from "../../../src/live/ask/share-link.ts";
+import { encodeShareLink } from "../../../src/page/ask/share-link.ts";
 import { chromiumPath, launch } from "../../reports/page/browser.ts";
 import { askPage } from "./ask-page.ts";
 

@@ -8,8 +8,8 @@ import {
   latestUpdate,
   matchUpdatesBySeeds,
   placeholderRows,
-} from "../../../src/live/ask/comparison-progress.ts";
-import type { EngineResponse } from "../../../src/live/messages.ts";
+} from "../../../src/page/ask/comparison-progress.ts";
+import type { EngineResponse } from "../../../src/page/messages.ts";
 import { madeUpJudged } from "./made-up.ts";
 
 const judged = (worlds: number): EngineResponse => ({

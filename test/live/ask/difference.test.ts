@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { formatChangeEffect, formatChanges } from "../../../src/live/ask/change-text.ts";
+import { formatChangeEffect, formatChanges } from "../../../src/page/ask/change-text.ts";
 import { madeUpJudged } from "./made-up.ts";
 
 const { rows, ...rest } = madeUpJudged({ scenario: "" }, 1);

@@ -1,7 +1,7 @@
 import { deflateRawSync } from "node:zlib";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { checkLinkLimits, decodeShareLink, encodeShareLink, isShareLink } from "../../../src/live/ask/share-link.ts";
+import { checkLinkLimits, decodeShareLink, encodeShareLink, isShareLink } from "../../../src/page/ask/share-link.ts";
 
 const packed = (text: string) => `#ask=${deflateRawSync(text).toString("base64url")}`;
 

@@ -5,7 +5,7 @@ import type {
   Engine,
   EngineResponse,
   RunSpec,
-} from "../../../src/live/messages.ts";
+} from "../../../src/page/messages.ts";
 
 const PROTOCOLS = ["MQTT (compact)", "Raw UDP with deadband", "Resonance (tree)", "CoAP"];
 const CERTAIN = 6;

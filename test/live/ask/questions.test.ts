@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { ComparisonScheduler } from "../../../src/live/ask/what-if-panel.ts";
-import type { Engine, EngineResponse, RunSpec } from "../../../src/live/messages.ts";
+import { ComparisonScheduler } from "../../../src/page/ask/what-if-panel.ts";
+import type { Engine, EngineResponse, RunSpec } from "../../../src/page/messages.ts";
 import { madeUpJudged } from "./made-up.ts";
 
 /** An engine that answers when it is told to, and keeps what it was asked. */

@@ -11,9 +11,9 @@ import {
   toShellCommand,
   withFaults,
   withPositions,
-} from "../../../src/live/ask/what-if-state.ts";
-import { openRunSpec } from "../../../src/live/engine/open-spec.ts";
-import type { AdjustableSetting, AdjustableSettings } from "../../../src/live/messages.ts";
+} from "../../../src/page/ask/what-if-state.ts";
+import { openRunSpec } from "../../../src/page/engine/open-spec.ts";
+import type { AdjustableSetting, AdjustableSettings } from "../../../src/page/messages.ts";
 
 const step = (label: string, ...set: string[]) => ({ label, set, typed: set.map((one) => ` --set ${one}`).join("") });
 const relays: AdjustableSetting = {

@@ -1,8 +1,8 @@
 /** The script of a page that asks "what if?" of the made-up engine. The page holds the scenario and its settings. */
-import { isShareLink } from "../../../src/live/ask/share-link.ts";
-import { mountWhatIfPanel } from "../../../src/live/ask/what-if-panel.ts";
-import { previewSharedScenario } from "../../../src/live/ask/link-preview.ts";
-import type { RunSpec, Scene } from "../../../src/live/messages.ts";
+import { isShareLink } from "../../../src/page/ask/share-link.ts";
+import { mountWhatIfPanel } from "../../../src/page/ask/what-if-panel.ts";
+import { previewSharedScenario } from "../../../src/page/ask/link-preview.ts";
+import type { RunSpec, Scene } from "../../../src/page/messages.ts";
 import { madeUpEngine } from "./made-up.ts";
 
 const { asked, settings, worldMs } = JSON.parse(document.getElementById("scenario")!.textContent!);

@@ -10,12 +10,12 @@ import { decodeBase85 } from "../../../reports/page/base85.ts";
 import { buildContentSecurityPolicy } from "../../../reports/page/content-security-policy.ts";
 import { pageParts } from "../../../src/bundle/page-parts.ts";
 import type { RunResult } from "../../../src/run/result.ts";
-import type { EngineResponse, RequestBody, RunSpec } from "../../../src/live/messages.ts";
+import type { EngineResponse, RequestBody, RunSpec } from "../../../src/page/messages.ts";
 import { collectFiles } from "../../../src/scenario/file-references.ts";
 import { launch } from "../../reports/page/browser.ts";
 import { fileOfShipped, scenarioOf } from "../../support/scenarios.ts";
 
-const CLIENT = resolve(import.meta.dirname, "../../../src/live/engine/client.ts");
+const CLIENT = resolve(import.meta.dirname, "../../../src/page/engine/client.ts");
 const START = `globalThis.client = client;
 globalThis.engineText = document.getElementById("engine").textContent;
 globalThis.engine = client.createEngine(engineText);`;

@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { gunzip } from "../../../src/live/engine/unpack.ts";
+import { gunzip } from "../../../src/page/engine/unpack.ts";
 
 const textIn = async (bytes: Uint8Array) =>
   Buffer.concat(await Array.fromAsync(gunzip(new Uint8Array(bytes)))).toString();

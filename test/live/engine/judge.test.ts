@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { handleSimulationRequest } from "../../../src/live/engine/run-requests.ts";
+import { handleSimulationRequest } from "../../../src/page/engine/run-requests.ts";
 
 const SCENARIO = `
 title: Long enough for a first look

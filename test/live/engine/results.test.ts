@@ -6,7 +6,7 @@ import { codeIdentity } from "../../../src/bundle/code-identity.ts";
 import { planStudy } from "../../../src/features/sweep/study-plan.ts";
 import { sweep } from "../../../src/features/sweep/run-sweep.ts";
 import { simulateJobStepwise } from "../../../src/features/sweep/simulate-job.ts";
-import { MemoryResultStore } from "../../../src/live/engine/memory-store.ts";
+import { MemoryResultStore } from "../../../src/page/engine/memory-store.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
 sweepHere();

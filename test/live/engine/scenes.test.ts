@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { handleSimulationRequest } from "../../../src/live/engine/run-requests.ts";
-import { EVENT_COLUMNS, EVENT_KINDS } from "../../../src/live/messages.ts";
+import { handleSimulationRequest } from "../../../src/page/engine/run-requests.ts";
+import { EVENT_COLUMNS, EVENT_KINDS } from "../../../src/page/messages.ts";
 
 /** Coarse reports miss half of the episodes, which raise readings by less than they tell. */
 const SCENARIO = `

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { AlarmFocus } from "../../../src/live/film/alarm-focus.ts";
-import { Playhead } from "../../../src/live/film/playhead.ts";
-import { Recording } from "../../../src/live/film/recording.ts";
+import { AlarmFocus } from "../../../src/page/animation/alarm-focus.ts";
+import { Playhead } from "../../../src/page/animation/playhead.ts";
+import { Recording } from "../../../src/page/animation/recording.ts";
 import { madeUpSite, reelOf } from "./made-up.ts";
 
 const site = madeUpSite({ nodes: 50, durationUs: 6e8 });

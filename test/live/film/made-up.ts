@@ -15,7 +15,7 @@ import {
   type SiteLayout,
   type SiteNode,
   type TraceChunk,
-} from "../../../src/live/messages.ts";
+} from "../../../src/page/messages.ts";
 
 const READING_US = 10_000_000;
 const AIRTIME_US = 2000;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { projectNodes } from "../../../src/live/film/map-projection.ts";
+import { projectNodes } from "../../../src/page/animation/map-projection.ts";
 
 const node = (x: number, y: number) => ({ name: `${x} ${y}`, role: "node", isOnMains: false, x, y }) as const;
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { Recording } from "../../../src/live/film/recording.ts";
-import { MarkCollector } from "../../../src/live/film/visible-marks.ts";
-import { ENERGY_COLUMNS } from "../../../src/live/messages.ts";
+import { Recording } from "../../../src/page/animation/recording.ts";
+import { MarkCollector } from "../../../src/page/animation/visible-marks.ts";
+import { ENERGY_COLUMNS } from "../../../src/page/messages.ts";
 import { madeUpReels, madeUpSite, reelOf } from "./made-up.ts";
 
 const SIZE = { nodes: 50, durationUs: 600_000_000 };

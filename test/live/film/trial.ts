@@ -2,8 +2,8 @@
  * The script of a page with a film by the made-up engine. The page's address says of how many nodes and seconds: `#2000,120`. Where nodes
  * are put is written into the page, and shown. Tests find the film as `film`.
  */
-import { mountAnimation } from "../../../src/live/film/mount-animation.ts";
-import type { RunSpec } from "../../../src/live/messages.ts";
+import { mountAnimation } from "../../../src/page/animation/mount-animation.ts";
+import type { RunSpec } from "../../../src/page/messages.ts";
 import { madeUpEngine } from "./made-up.ts";
 
 const [nodes = 50, seconds = 600] = location.hash.slice(1).split(",").map(Number);

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { alignColumns } from "../../../src/live/page/advice-session.ts";
+import { alignColumns } from "../../../src/page/app/advice-session.ts";
 
 const BEFORE = [
   ["so far", "MQTT", "CoAP", "Resonance"],

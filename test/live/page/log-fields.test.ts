@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { optionsToFieldNames } from "../../../src/live/page/log-form.ts";
+import { optionsToFieldNames } from "../../../src/page/app/log-form.ts";
 
 describe("sentences of the command line in a page", () => {
   it.each([

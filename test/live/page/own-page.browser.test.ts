@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { parquetWriteBuffer } from "hyparquet-writer";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { encodeShareLink } from "../../../src/live/ask/share-link.ts";
+import { encodeShareLink } from "../../../src/page/ask/share-link.ts";
 import { called } from "../../cli/call.ts";
 import { type Temporary, temporaryFolder } from "../../cli/temporary.ts";
 import { archive, gzip } from "../../files/packed/support.ts";

@@ -6,7 +6,7 @@ import { mergeMeshPositions, parseMeshFile } from "../../features/mesh/parse-mes
 import { formatMeshAssumptions, whyNotSimulated } from "../../features/mesh/assumptions-text.ts";
 import { pageScenario } from "../../features/page/page-scenario.ts";
 import type { MeshDescription, RunSpec, UploadedMesh, UploadedText } from "../messages.ts";
-import { setFiles } from "./node/fs.ts";
+import { setFiles } from "../../platform/browser/node/fs.ts";
 
 interface MeshFile {
   readonly file: UploadedText;

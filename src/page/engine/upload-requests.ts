@@ -32,7 +32,7 @@ import type {
 } from "../messages.ts";
 import { toProblemMessages } from "./run-requests.ts";
 import { describeUploadedMesh } from "./describe-mesh.ts";
-import { setFiles } from "./node/fs.ts";
+import { setFiles } from "../../platform/browser/node/fs.ts";
 import type { WorkerRequest } from "./worker-messages.ts";
 import { Refusal } from "./refusal.ts";
 import { type RoundProgress, RoundsInMemory, type RunCache } from "./memory-rounds.ts";

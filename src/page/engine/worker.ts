@@ -1,5 +1,5 @@
 /** Entry point of a page's worker: handles requests one at a time. */
-import "./node/globals.ts";
+import "../../platform/browser/node/globals.ts";
 import type { UploadRequest } from "../messages.ts";
 import { handleUploadRequest, isUploadRequest } from "./upload-requests.ts";
 import { handleSimulationRequest, type SimulationRequest } from "./run-requests.ts";

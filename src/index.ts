@@ -4,7 +4,7 @@
  * exception is a bug in this library.
  */
 
-export type { StudyAdvice } from "../reports/study/advice.ts";
+export type { StudyAdvice } from "./views/study/advice.ts";
 export type { TableOptions } from "../reports/terminal-text.ts";
 export { type Explained, QuestionError } from "./run/explain/explain.ts";
 export type { Finding, Survey } from "./run/explain/incident-survey.ts";

@@ -34,7 +34,7 @@ export const breakEven = Command.make(
     const study = yield* runStudy(options.batch, { file, set: yield* changesOf(options), seed });
     if (options.json) yield* print(jsonText(study));
     else {
-      const { renderBreakEven } = yield* Effect.promise(() => import("../../reports/break-even/break-even-table.ts"));
+      const { renderBreakEven } = yield* Effect.promise(() => import("../features/break-even/break-even-table.ts"));
       yield* print(renderBreakEven(study, yield* terminalStyle));
     }
     if (path === undefined) {
@@ -42,7 +42,7 @@ export const breakEven = Command.make(
       return;
     }
     yield* attempt(async (signal) => {
-      const { breakEvenPage } = await import("../../reports/break-even/break-even-page.ts");
+      const { breakEvenPage } = await import("../features/break-even/break-even-page.ts");
       const { writeAtomically: writeWhole } = await import("../platform/node/atomic-file.ts");
       await writeWhole(path, [await breakEvenPage(study)], signal);
     });

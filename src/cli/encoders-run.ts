@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import * as Effect from "effect/Effect";
 import type { Backend, MeaningEncoder } from "../../models/encoder/text/text-encoder.ts";
-import { renderEncoderSummary } from "../../reports/encoders/encoder-text.ts";
+import { renderEncoderSummary } from "../features/encoders/encoder-text.ts";
 import { count } from "../../reports/number-format.ts";
 import type { EncodersResult } from "../features/encoders/encoder-results.ts";
 import { REPORT_FILE } from "../run/store/result-folder.ts";
@@ -53,7 +53,7 @@ const checkOutputFolder = Effect.fnUntraced(function* (folder: string) {
 
 const writeEncodersPage = Effect.fnUntraced(function* (result: EncodersResult, folder: string) {
   const { buildEncoderReportFiles: encodersFiles } = yield* Effect.promise(
-    () => import("../../reports/encoders/encoder-page.ts"),
+    () => import("../features/encoders/encoder-page.ts"),
   );
   const { writePageFiles: writePage } = yield* Effect.promise(() => import("../features/sweep/page-folder.ts"));
   yield* attempt(async () => writePage(folder, await encodersFiles(result)));

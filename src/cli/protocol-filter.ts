@@ -1,6 +1,6 @@
 /** `--only`: restricts a scenario to some of its protocols. */
 import { dirname, relative, resolve } from "node:path";
-import { joinList } from "../../reports/protocols/metric-text.ts";
+import { joinList } from "../views/protocols/metric-text.ts";
 import { parseExpectations } from "../run/expect/parse-expectation.ts";
 import type { Request } from "../platform/node/command.ts";
 import { readScenario } from "../platform/node/scenario-file.ts";

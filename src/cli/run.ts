@@ -320,7 +320,7 @@ async function loadResultPrinter(form: OutputForm) {
     const { withComparison } = await import("../study/comparison.ts");
     return ({ result }: RunOutcome) => print(jsonDocument(withComparison(result)));
   }
-  const { renderFaultTable: faultText } = await import("../../reports/faults/fault-table.ts");
+  const { renderFaultTable: faultText } = await import("../views/faults/fault-table.ts");
   if (form === "markdown") {
     const { renderMarkdown } = await import("../features/compare/run-report.ts");
     return ({ result }: RunOutcome) => print(renderMarkdown(result) + faultText(result.broken));

@@ -37,6 +37,6 @@ export const analyseAndWritePage = Effect.fnUntraced(function* (folder: string, 
 export const printConclusion = ({ answer, view }: StudyReport, { isFull = false } = {}): Effect.Effect<void, Failure> =>
   Effect.gen(function* () {
     const { answerText } = yield* Effect.promise(() => import("../../reports/answer/terminal.ts"));
-    const { renderFaultTable: faultText } = yield* Effect.promise(() => import("../../reports/faults/fault-table.ts"));
+    const { renderFaultTable: faultText } = yield* Effect.promise(() => import("../views/faults/fault-table.ts"));
     yield* print(answerText(answer, { ...(yield* terminalStyle), isFull }) + faultText(view.broken));
   });

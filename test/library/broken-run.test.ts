@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { buildStudyView } from "../../reports/study/view.ts";
+import { buildStudyView } from "../../src/views/study/view.ts";
 import { runPageJob as drawAgain } from "../../src/cli/page-job.ts";
 import { runScenarioJob as run } from "../../src/cli/run-job.ts";
 import { runWithFaults } from "../../src/features/run/fault-runs.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { buildComparison } from "../../reports/comparison.ts";
+import { buildComparison } from "../../src/views/run/comparison.ts";
 import { METRICS } from "../../src/run/metrics/catalogue.ts";
 import type { Metrics, RunResult } from "../../src/run/result.ts";
 import { root } from "../house/project.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { expectationLines, studyExpectationLines } from "../../reports/expectation-text.ts";
-import { SettingNames } from "../../reports/study/setting-names.ts";
+import { expectationLines, studyExpectationLines } from "../../src/views/run/expectation-text.ts";
+import { SettingNames } from "../../src/views/study/setting-names.ts";
 import { evaluateExpectations } from "../../src/study/conclusion/expectations.ts";
 import { studyOf } from "../verdict/made-study.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { metricsMarkdown } from "../../reports/run-markdown.ts";
+import { metricsMarkdown } from "../../src/views/run/run-markdown.ts";
 import { runAnswer } from "../../src/features/compare/answer.ts";
 import { renderMarkdown } from "../../src/features/compare/run-report.ts";
 import { sample } from "./sample.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { buildComparison } from "../../reports/comparison.ts";
+import { buildComparison } from "../../src/views/run/comparison.ts";
 import type { BeliefMetrics, RunResult } from "../../src/run/result.ts";
 import { mqttMetrics, sample } from "./sample.ts";
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { buildComparison } from "../../reports/comparison.ts";
+import { buildComparison } from "../../src/views/run/comparison.ts";
 import { displayWidth } from "../../reports/terminal-text.ts";
 import type { Metrics, RunResult } from "../../src/run/result.ts";
 import { runAnswer } from "../../src/features/compare/answer.ts";

@@ -1,6 +1,6 @@
 /** A chart of a model's rows: ours ÷ published, where 1 is agreement. */
 import type { Chart } from "../../reports/charts/chart.ts";
-import { vegaLiteSpec } from "../../reports/charts/spec-helpers.ts";
+import { vegaLiteSpec } from "../../src/views/charts/spec-helpers.ts";
 import { INK, SOFT_INK } from "../../reports/charts/theme.ts";
 import { wrap } from "../../reports/terminal-text.ts";
 import type { Comparison } from "./compare.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { buildStudyView } from "../../reports/study/view.ts";
+import { buildStudyView } from "../../src/views/study/view.ts";
 import { ELIMINATION_MIN_SEEDS } from "../../src/run/statistics/paired-comparison.ts";
 import type { Study } from "../../src/study/store/study.ts";
 import { findBeatenArms } from "../../src/study/conclusion/elimination.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { buildStudyView } from "../../reports/study/view.ts";
+import { buildStudyView } from "../../src/views/study/view.ts";
 import type { Study } from "../../src/study/store/study.ts";
 import { buildAnswer, recommendedArms } from "../../src/study/conclusion/claims.ts";
 import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";

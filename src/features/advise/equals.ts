@@ -1,8 +1,8 @@
 /** Which protocol to take where several are equally good. */
-import { isAlike, type PrimaryMetric } from "../../../reports/protocols/primary-metric.ts";
-import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
-import { countMissed } from "../../../reports/protocols/metric-text.ts";
-import type { FactorGroup } from "../../../reports/study/factor-groups.ts";
+import { isAlike, type PrimaryMetric } from "../../views/protocols/primary-metric.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
+import { countMissed } from "../../views/protocols/metric-text.ts";
+import type { FactorGroup } from "../../views/study/factor-groups.ts";
 import { recommendedArms } from "../../study/conclusion/claims.ts";
 import { sideOf } from "../../study/conclusion/contestants.ts";
 import { isSettled } from "../../study/conclusion/conclusion.ts";

@@ -1,5 +1,5 @@
 /** Tests a recommendation's protocols under faults of the gateway, a relay and the channel. */
-import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { type CommonFault, commonFaults } from "../../run/common-faults/common-faults.ts";
 import { type RelayLoss, relayLoss } from "../../run/common-faults/relay-loss.ts";

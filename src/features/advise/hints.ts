@@ -1,8 +1,8 @@
 /** Notes on a recommendation's certainty and what would change it, one sentence each. */
-import { faultSentences } from "../../../reports/faults/fault-text.ts";
+import { faultSentences } from "../../views/faults/fault-text.ts";
 import { count, duration, formatRoundedDuration } from "../../../reports/number-format.ts";
-import { formatSeeds, joinList } from "../../../reports/protocols/metric-text.ts";
-import { describeSavings } from "../../../reports/verdict/result-text.ts";
+import { formatSeeds, joinList } from "../../views/protocols/metric-text.ts";
+import { describeSavings } from "../../views/conclusion/result-text.ts";
 import { commonFaults } from "../../run/common-faults/common-faults.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { EQUIVALENCE_MARGIN } from "../../study/conclusion/cost-metric.ts";

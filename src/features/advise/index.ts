@@ -1,5 +1,5 @@
 /** Public API for recommendations. */
-import type { StudyAdvice } from "../../../reports/study/advice.ts";
+import type { StudyAdvice } from "../../views/study/advice.ts";
 import type { AdviseOptions, RadioComparison } from "./log-advice.ts";
 import { withOutputFolder } from "../../platform/node/output-folder.ts";
 

@@ -1,6 +1,6 @@
 /** Public API implementation of advice on a log. */
 import { join } from "node:path";
-import type { StudyAdvice } from "../../../reports/study/advice.ts";
+import type { StudyAdvice } from "../../views/study/advice.ts";
 import { DATE_ORDERS, type LogHints } from "../../input/log/log-hints.ts";
 import { ScenarioError } from "../../platform/node/load-scenario.ts";
 import { readMeshFile } from "../mesh/mesh-summary.ts";

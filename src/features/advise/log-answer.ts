@@ -1,6 +1,6 @@
 /** Produces a recommendation or radio comparison for a log file, storing the simulations in a folder. */
 import { relative, resolve, sep } from "node:path";
-import type { StudyAdvice } from "../../../reports/study/advice.ts";
+import type { StudyAdvice } from "../../views/study/advice.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import { isModulePath } from "../../../sim/protocol/own/custom-kind.ts";
 import { codeIdentity } from "../../bundle/code-identity.ts";

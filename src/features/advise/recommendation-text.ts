@@ -1,6 +1,6 @@
 /** Text of a protocol recommendation, shared by the terminal and the report page. */
 import { count, duration, formatCoarseDuration } from "../../../reports/number-format.ts";
-import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import {
   CONGESTED,
   capital,
@@ -12,10 +12,10 @@ import {
   missedClause,
   STALE_S,
   worstCaseNote,
-} from "../../../reports/protocols/metric-text.ts";
-import type { StudyAdvice } from "../../../reports/study/advice.ts";
-import { alarmLines } from "../../../reports/verdict/alarm-lines.ts";
-import { findingSentence } from "../../../reports/verdict/result-text.ts";
+} from "../../views/protocols/metric-text.ts";
+import type { StudyAdvice } from "../../views/study/advice.ts";
+import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
+import { findingSentence } from "../../views/conclusion/result-text.ts";
 import type { Study } from "../../study/store/study.ts";
 import { sideOf } from "../../study/conclusion/contestants.ts";
 import { medianOverRuns, quartiles } from "../../study/conclusion/quartiles.ts";

@@ -1,7 +1,7 @@
 /** Derives a recommendation from a study, by the same criteria as a sweep of its scenario. */
-import { primaryMetric } from "../../../reports/protocols/primary-metric.ts";
-import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
-import { factorGroups } from "../../../reports/study/factor-groups.ts";
+import { primaryMetric } from "../../views/protocols/primary-metric.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
+import { factorGroups } from "../../views/study/factor-groups.ts";
 import type { Arm, Study } from "../../study/store/study.ts";
 import type { Parameters } from "../../scenario/sweep/axis.ts";
 import { aggregateLoggedAlarms, type LoggedAlarm } from "../../study/conclusion/missed-alarms.ts";

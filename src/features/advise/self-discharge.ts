@@ -1,7 +1,7 @@
 /** Warns when self-discharge, rather than the node's load, limits battery life. */
 import { cells } from "../../../models/battery/cells.ts";
-import { formatYears, short } from "../../../reports/protocols/primary-metric.ts";
-import { joinList } from "../../../reports/protocols/metric-text.ts";
+import { formatYears, short } from "../../views/protocols/primary-metric.ts";
+import { joinList } from "../../views/protocols/metric-text.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";

@@ -1,10 +1,10 @@
 /** Line limit of a recommendation in the terminal. */
 import { count } from "../../../reports/number-format.ts";
-import { short } from "../../../reports/protocols/primary-metric.ts";
-import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
-import { formatCostRange, formatMissedCi } from "../../../reports/protocols/metric-text.ts";
+import { short } from "../../views/protocols/primary-metric.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
+import { formatCostRange, formatMissedCi } from "../../views/protocols/metric-text.ts";
 import { alignedLines, printable, proseLines } from "../../../reports/terminal-text.ts";
-import { alarmLines } from "../../../reports/verdict/alarm-lines.ts";
+import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
 import { halfLifeYears } from "../../study/conclusion/cost-metric.ts";
 import { medianOverRuns } from "../../study/conclusion/quartiles.ts";
 import type { AdviceResult } from "./pipeline.ts";

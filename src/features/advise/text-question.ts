@@ -1,5 +1,5 @@
 import { count, formatCoarseDuration } from "../../../reports/number-format.ts";
-import { joinList } from "../../../reports/protocols/metric-text.ts";
+import { joinList } from "../../views/protocols/metric-text.ts";
 import type { TextTable } from "../../../models/base/text-table.ts";
 import type { BuiltWorld } from "../../run/setup/world.ts";
 import type { FreeSettings } from "../../scenario/description.ts";

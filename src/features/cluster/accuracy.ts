@@ -1,6 +1,6 @@
 /** Accuracy of cluster predictions against published measurements. */
 import { wholePercent } from "../../../reports/number-format.ts";
-import { joinList } from "../../../reports/protocols/metric-text.ts";
+import { joinList } from "../../views/protocols/metric-text.ts";
 import { publishedTokensPerS } from "./published/prediction-errors.ts";
 import { publishedRuns } from "./published/published-runs.ts";
 import type { ClusterResult } from "./results.ts";

@@ -1,5 +1,5 @@
 /** Finds the best way to run a language model on given machines and a network, by generating and simulating a scenario. */
-import { capital, joinList } from "../../../reports/protocols/metric-text.ts";
+import { capital, joinList } from "../../views/protocols/metric-text.ts";
 import type { Study } from "../../study/store/study.ts";
 import type { DraftSweepOptions } from "../sweep/drafted-sweep.ts";
 import { sweepDraft } from "../sweep/drafted-sweep.ts";

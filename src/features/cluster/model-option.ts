@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, extname, join } from "node:path";
-import { joinList } from "../../../reports/protocols/metric-text.ts";
+import { joinList } from "../../views/protocols/metric-text.ts";
 import type { LanguageModel, ModelShape } from "../../../sim/protocol/resonance/inference/language-model.ts";
 import { withWeightBits } from "../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../sim/protocol/resonance/inference/model-catalogue.ts";

@@ -1,6 +1,6 @@
 /** The recommendation of `resonance cluster` as text: best strategy, its speed, alternatives and assumptions. */
 import { count, formatTwoDigits } from "../../../reports/number-format.ts";
-import { capital, joinList } from "../../../reports/protocols/metric-text.ts";
+import { capital, joinList } from "../../views/protocols/metric-text.ts";
 import type { ClusterResult } from "./results.ts";
 import type { ClusterQuestion, Machine, StrategyKind } from "./strategies.ts";
 import { neededBytes } from "./strategies.ts";

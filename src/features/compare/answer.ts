@@ -1,11 +1,11 @@
 /** Builds the answer of a run or sweep: comparison table, conclusion, caveats and warnings. */
 import type { Answer, Section } from "../../../reports/answer/answer.ts";
-import { expectationLines } from "../../../reports/expectation-text.ts";
-import { formatRunWarnings } from "../../../reports/run-notes.ts";
+import { expectationLines } from "../../views/run/expectation-text.ts";
+import { formatRunWarnings } from "../../views/run/run-notes.ts";
 import { count, duration, formatCountWithNoun, wholePercent } from "../../../reports/number-format.ts";
-import { ArmNames } from "../../../reports/protocols/names.ts";
-import { CONGESTED, joinList } from "../../../reports/protocols/metric-text.ts";
-import { alarmLines } from "../../../reports/verdict/alarm-lines.ts";
+import { ArmNames } from "../../views/protocols/names.ts";
+import { CONGESTED, joinList } from "../../views/protocols/metric-text.ts";
+import { alarmLines } from "../../views/conclusion/alarm-lines.ts";
 import type { EnergyByState, RunResult } from "../../run/result.ts";
 import type { Study } from "../../study/store/study.ts";
 import { compareStudy, type StudyComparison } from "../../study/comparison.ts";

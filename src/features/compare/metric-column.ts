@@ -1,7 +1,7 @@
 /** How a metric is titled and scaled in tables and on axes. */
 import type { Cell, Column } from "../../../reports/answer/answer.ts";
 import { fittingScale, type UnitScale } from "../../../reports/number-format.ts";
-import { ENERGY_UNITS, TIME_UNITS } from "../../../reports/row-builder.ts";
+import { ENERGY_UNITS, TIME_UNITS } from "../../views/run/row-builder.ts";
 import { metricColumn } from "../../run/metrics/metric-columns.ts";
 import { medianOf } from "../../run/statistics/averages.ts";
 import { LIFETIME } from "../../study/comparison.ts";

@@ -1,7 +1,7 @@
 /** Builds the answer of a sweep: the comparison, followed by any other requested analyses. */
 import type { Answer } from "../../../reports/answer/answer.ts";
-import type { StudyView } from "../../../reports/study/view.ts";
-import { describeTestResult } from "../../../reports/verdict/result-text.ts";
+import type { StudyView } from "../../views/study/view.ts";
+import { describeTestResult } from "../../views/conclusion/result-text.ts";
 import type { Study } from "../../study/store/study.ts";
 import { compareStudy } from "../../study/comparison.ts";
 import { defineContest } from "../../study/conclusion/contestants.ts";

@@ -1,8 +1,8 @@
 /** The tables of a comparison. */
 import type { Row, RowGroup, Table } from "../../../reports/answer/answer.ts";
 import { wholePercent } from "../../../reports/number-format.ts";
-import type { ArmNames } from "../../../reports/protocols/names.ts";
-import { joinList, lifeAssumptions } from "../../../reports/protocols/metric-text.ts";
+import type { ArmNames } from "../../views/protocols/names.ts";
+import { joinList, lifeAssumptions } from "../../views/protocols/metric-text.ts";
 import type { Reference } from "../../run/result.ts";
 import type { Arm, Measures, Study } from "../../study/store/study.ts";
 import { type ComparedArm, type ComparedGroup, LIFETIME, type StudyComparison } from "../../study/comparison.ts";

@@ -1,6 +1,6 @@
 /** Summary of a parsed numeric log, as a JSON object and as one line of text. */
 import { count, duration, formatCountWithNoun, formatRoundedDuration } from "../../../reports/number-format.ts";
-import { capital } from "../../../reports/protocols/metric-text.ts";
+import { capital } from "../../views/protocols/metric-text.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import type { DetectedLog } from "../../input/log/detect-log.ts";
 import { shortList } from "../../input/log/time-column.ts";

@@ -1,6 +1,6 @@
 /** Input for the advice at the top of a mesh's results page. */
-import { capital } from "../../../reports/protocols/metric-text.ts";
-import type { StudyAdvice } from "../../../reports/study/advice.ts";
+import { capital } from "../../views/protocols/metric-text.ts";
+import type { StudyAdvice } from "../../views/study/advice.ts";
 import type { Arm, Study } from "../../study/store/study.ts";
 import { areLinksEstimated, type MeshAnalysis } from "./mesh-analysis.ts";
 import { compareArmsBySeed, deliveryRatioMetric, formatSharePercent, significantSign } from "./paired-comparison.ts";

@@ -1,7 +1,7 @@
 /** Seed-by-seed comparison of two mesh configurations. */
 
-import { short } from "../../../reports/protocols/primary-metric.ts";
-import { formatSeeds } from "../../../reports/protocols/metric-text.ts";
+import { short } from "../../views/protocols/primary-metric.ts";
+import { formatSeeds } from "../../views/protocols/metric-text.ts";
 import type { Arm, Measures } from "../../study/store/study.ts";
 
 /** Smaller differences in PDR do not matter. Our choice. */

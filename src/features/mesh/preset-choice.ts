@@ -1,5 +1,5 @@
 /** Chooses the LoRa preset with the highest simulated PDR. */
-import { joinList } from "../../../reports/protocols/metric-text.ts";
+import { joinList } from "../../views/protocols/metric-text.ts";
 import type { Arm, Study } from "../../study/store/study.ts";
 import {
   channelLoadMetric,

@@ -1,5 +1,5 @@
 /** Sizes the solar panel that powers each board of a mesh through the darkest month. */
-import { short } from "../../../reports/protocols/primary-metric.ts";
+import { short } from "../../views/protocols/primary-metric.ts";
 import { type BuiltWorld, buildWorld } from "../../run/setup/world.ts";
 import { formatCountOf } from "../../run/explain/text-format.ts";
 import { daysWithPanel } from "../../run/solar-lifetime.ts";

@@ -1,6 +1,6 @@
 /** The data of a sweep page's explorer: estimates for each metric and arm, and layouts that place the arms. */
 import { cdfSpec, figureSpec, heatMapSpec, isLogarithmic, tradeOffSpec } from "../../../reports/figure/vega-specs.ts";
-import { ArmNames } from "../../../reports/protocols/names.ts";
+import { ArmNames } from "../../views/protocols/names.ts";
 import {
   type Explorer,
   type ExplorerMetric,
@@ -8,8 +8,8 @@ import {
   METRIC_TITLE,
   PANELS_SHOWN,
   type Place,
-} from "../../../reports/study/explorer.ts";
-import { SettingNames, settingText } from "../../../reports/study/setting-names.ts";
+} from "../../views/study/explorer.ts";
+import { SettingNames, settingText } from "../../views/study/setting-names.ts";
 import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
 import type { Parameters, Study, SweptAxis } from "../../study/store/study.ts";
 import { compareStudy, parametersOf } from "../../study/comparison.ts";

@@ -44,7 +44,7 @@ export async function writeFigure(folder: string, plot: Plot, format: keyof type
   const path = `${FIGURES_FOLDER}/${plotName(plot)}.${EXTENSIONS[format]}`;
   const content = async () => {
     if (format === "vega-lite") return `${JSON.stringify(spec, undefined, 2)}\n`;
-    const svg = await (await import("../../../reports/render/svg.ts")).renderSpec(spec);
+    const svg = await (await import("../../views/render/svg.ts")).renderSpec(spec);
     if (format === "pdf") return await (await import("../../../reports/render/pdf.ts")).renderPdf(svg);
     return format === "svg" ? svg : (await import("../../../reports/render/png.ts")).renderPng(svg, PNG_SCALE);
   };

@@ -2,9 +2,9 @@
 import type { Answer, Table } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import type { Figure, FigureMark } from "../../../reports/figure/vega-specs.ts";
-import { ArmNames } from "../../../reports/protocols/names.ts";
-import type { CsvTable } from "../../../reports/study/csv.ts";
-import { SettingNames } from "../../../reports/study/setting-names.ts";
+import { ArmNames } from "../../views/protocols/names.ts";
+import type { CsvTable } from "../../views/study/csv.ts";
+import { SettingNames } from "../../views/study/setting-names.ts";
 import type { Parameters, Study, SweptAxis } from "../../study/store/study.ts";
 import { intervalMethod, MISSED_ALARMS } from "../../study/estimate.ts";
 import { axisCombinations, buildSeries, parameterKey, type Series, type SeriesPoint } from "../../study/series.ts";

@@ -1,6 +1,6 @@
 /** Repeats a run under common faults and measures their effect on each protocol. */
 
-import { namedProtocols } from "../../../reports/protocols/names.ts";
+import { namedProtocols } from "../../views/protocols/names.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { commonFaults } from "../../run/common-faults/common-faults.ts";
 import { countGateways, relayLoss } from "../../run/common-faults/relay-loss.ts";

@@ -40,10 +40,10 @@ export async function renderPageFiles(run: PageSource, { withPng, withLog }: Pag
 
 /** Loads the rendering code on demand, since it is large. */
 export async function loadRenderers() {
-  const { buildRunCharts: chartsOf } = await import("../../../reports/charts/run-charts.ts");
-  const { renderSvg } = await import("../../../reports/render/svg.ts");
-  const { renderPage } = await import("../../../reports/page/run-page.ts");
-  const { rankRun: runAnswerOf } = await import("../../../reports/verdict/run-ranking.ts");
+  const { buildRunCharts: chartsOf } = await import("../../views/charts/run-charts.ts");
+  const { renderSvg } = await import("../../views/render/svg.ts");
+  const { renderPage } = await import("../../views/run/run-page.ts");
+  const { rankRun: runAnswerOf } = await import("../../views/conclusion/run-ranking.ts");
   const { runAnswer } = await import("../compare/answer.ts");
   await pageParts();
   return { chartsOf, renderSvg, renderPage, runAnswer, runAnswerOf };

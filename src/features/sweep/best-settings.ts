@@ -1,4 +1,4 @@
-import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import type { Parameters } from "../../scenario/sweep/axis.ts";
 import { formatAssignment } from "../../scenario/sweep/format-value.ts";
 

@@ -1,5 +1,5 @@
 /** Compares a protocol's runs with and without each injected fault, on the same seeds. */
-import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import type { CommonFault } from "../../run/common-faults/common-faults.ts";
 import type { ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
 import type { Arm, Study } from "../../study/store/study.ts";

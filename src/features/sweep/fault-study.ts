@@ -1,7 +1,7 @@
 /** Reruns a study's best protocols on a few seeds with common faults injected. */
 import { join } from "node:path";
-import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
-import type { StudyView } from "../../../reports/study/view.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
+import type { StudyView } from "../../views/study/view.ts";
 import { buildWorld } from "../../run/setup/world.ts";
 import { commonFaults } from "../../run/common-faults/common-faults.ts";
 import { countGateways, relayLoss } from "../../run/common-faults/relay-loss.ts";

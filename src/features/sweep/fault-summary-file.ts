@@ -1,7 +1,7 @@
 /** Stores the summary of a fault study, so that the results page can be redrawn. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { StudyView } from "../../../reports/study/view.ts";
+import type { StudyView } from "../../views/study/view.ts";
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import { writeManaged } from "../../platform/node/managed-files.ts";
 

@@ -1,7 +1,7 @@
 /** Runs a study as the command line does: optionally until the conclusion is certain, and with a fault study. */
 
-import { isSensitivitySettled } from "../../../reports/study/flip/analysis.ts";
-import { leaderText } from "../../../reports/verdict/result-text.ts";
+import { isSensitivitySettled } from "../../views/study/flip/analysis.ts";
+import { leaderText } from "../../views/conclusion/result-text.ts";
 import { codeIdentity } from "../../bundle/code-identity.ts";
 import type { Study } from "../../study/store/study.ts";
 import { firstLook } from "../compare/sweep-answer.ts";

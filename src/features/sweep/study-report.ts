@@ -2,11 +2,11 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Answer as ShownAnswer } from "../../../reports/answer/answer.ts";
-import { sensitivityData } from "../../../reports/study/flip/report.ts";
-import type { StudyView } from "../../../reports/study/view.ts";
-import { buildStudyView } from "../../../reports/study/view.ts";
-import type { ResultText, Saving } from "../../../reports/verdict/result-text.ts";
-import { describeTestResult } from "../../../reports/verdict/result-text.ts";
+import { sensitivityData } from "../../views/study/flip/report.ts";
+import type { StudyView } from "../../views/study/view.ts";
+import { buildStudyView } from "../../views/study/view.ts";
+import type { ResultText, Saving } from "../../views/conclusion/result-text.ts";
+import { describeTestResult } from "../../views/conclusion/result-text.ts";
 import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
 import { openDatabase, RESULTS_FILE } from "../../study/store/store-file.ts";
 import type { Study } from "../../study/store/study.ts";

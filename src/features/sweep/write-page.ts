@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { PageScenario } from "../../../reports/page/embedded-simulator.ts";
-import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
-import { renderStudyFiles } from "../../../reports/study/page.ts";
-import type { StudyView } from "../../../reports/study/view.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
+import { renderStudyFiles } from "../../views/study/page.ts";
+import type { StudyView } from "../../views/study/view.ts";
 import type { FileReference } from "../../scenario/file-references.ts";
 import { isInference } from "../../study/conclusion/contestants.ts";
 import { writeManaged } from "../../platform/node/managed-files.ts";

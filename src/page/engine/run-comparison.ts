@@ -3,12 +3,12 @@
  * comes first.
  */
 
-import { type PrimaryMetric, primaryMetric } from "../../../reports/protocols/primary-metric.ts";
-import { ArmNames } from "../../../reports/protocols/names.ts";
-import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
-import { countMissed, formatCostRange, formatMissedCi, worstCaseNote } from "../../../reports/protocols/metric-text.ts";
-import { factorGroups } from "../../../reports/study/factor-groups.ts";
-import { describeTestResult } from "../../../reports/verdict/result-text.ts";
+import { type PrimaryMetric, primaryMetric } from "../../views/protocols/primary-metric.ts";
+import { ArmNames } from "../../views/protocols/names.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
+import { countMissed, formatCostRange, formatMissedCi, worstCaseNote } from "../../views/protocols/metric-text.ts";
+import { factorGroups } from "../../views/study/factor-groups.ts";
+import { describeTestResult } from "../../views/conclusion/result-text.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { buildWorld } from "../../run/setup/world.ts";

@@ -1,6 +1,6 @@
 /** Finds runs with a missed alarm, so that a table can link to their animation. */
 import { count } from "../../../reports/number-format.ts";
-import type { ArmSummary } from "../../../reports/protocols/arm-summary.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
 import type { AdviceResult } from "../../features/advise/pipeline.ts";
 import { findLossyThreshold, lossyThresholdText, SUPPRESSING } from "../../features/advise/lossy-threshold.ts";
 import { isWithin } from "../../features/advise/log-parts.ts";

@@ -3,7 +3,7 @@ import type { Board } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { hopDistances } from "../../../models/topology/graph.ts";
 import { ringLayout } from "../../../reports/charts/ring-layout.ts";
-import { namedProtocols } from "../../../reports/protocols/names.ts";
+import { namedProtocols } from "../../views/protocols/names.ts";
 import { faultsOfKind, isPowerFault, type WorldFault } from "../../../sim/faults/fault.ts";
 import type { Medium } from "../../../sim/net/medium.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { ringLayout } from "../../../reports/charts/ring-layout.ts";
-import { buildMapData } from "../../../reports/charts/map-data.ts";
+import { buildMapData } from "../../../src/views/charts/map-data.ts";
 import { chooseTimeUnit, formatSiQuantity, logTicks } from "../../../reports/charts/chart-values.ts";
 import { madeTables } from "./synthetic.ts";
 

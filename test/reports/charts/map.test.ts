@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { buildRunCharts } from "../../../reports/charts/run-charts.ts";
+import { buildRunCharts } from "../../../src/views/charts/run-charts.ts";
 import { type Made, madeResult, madeTables } from "./synthetic.ts";
 
 const hall: Made = { protocols: ["mqtt", "resonance"], nodes: 12 };

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { buildFaultTable } from "../../../reports/faults/fault-table.ts";
-import { faultNotes, faultSentences } from "../../../reports/faults/fault-text.ts";
+import { buildFaultTable } from "../../../src/views/faults/fault-table.ts";
+import { faultNotes, faultSentences } from "../../../src/views/faults/fault-text.ts";
 
 const harm = (more = {}) => ({
   ...{ strikes: 6, missed: 1, late: 2, heardAgainS: 137, unheard: 0, energyS: 22_900 },

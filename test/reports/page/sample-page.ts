@@ -1,8 +1,8 @@
 /** A page of a made-up run, with charts, for tests. */
 
 import type { PageChart } from "../../../reports/charts/chart.ts";
-import { buildRunCharts } from "../../../reports/charts/run-charts.ts";
-import { type PageInput, renderPage } from "../../../reports/page/run-page.ts";
+import { buildRunCharts } from "../../../src/views/charts/run-charts.ts";
+import { type PageInput, renderPage } from "../../../src/views/run/run-page.ts";
 import type { RunResult } from "../../../src/run/result.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { madeResult, madeTables } from "../charts/synthetic.ts";

@@ -1,5 +1,5 @@
 /** Studies of every kind that a page must cope with. */
-import { buildStudyView, type StudyView } from "../../../reports/study/view.ts";
+import { buildStudyView, type StudyView } from "../../../src/views/study/view.ts";
 import type { Study } from "../../../src/study/store/study.ts";
 import { buildExplorer } from "../../../src/features/plot/explorer-data.ts";
 import { shellQuote } from "../../../src/platform/node/command.ts";

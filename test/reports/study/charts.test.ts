@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { renderSvg } from "../../../reports/render/svg.ts";
-import { buildStudyView } from "../../../reports/study/view.ts";
+import { renderSvg } from "../../../src/views/render/svg.ts";
+import { buildStudyView } from "../../../src/views/study/view.ts";
 import type { Study } from "../../../src/study/store/study.ts";
 import { concludeStudy, isSettled } from "../../../src/study/conclusion/conclusion.ts";
 import { CASES } from "./cases.ts";

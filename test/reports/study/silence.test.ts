@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { renderStudyFiles } from "../../../reports/study/page.ts";
-import { buildStudyView } from "../../../reports/study/view.ts";
+import { renderStudyFiles } from "../../../src/views/study/page.ts";
+import { buildStudyView } from "../../../src/views/study/view.ts";
 import type { Study } from "../../../src/study/store/study.ts";
 import { buildSuppressionMap } from "../../../src/study/conclusion/suppression-map.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";

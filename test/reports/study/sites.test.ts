@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { buildStudyView } from "../../../reports/study/view.ts";
+import { buildStudyView } from "../../../src/views/study/view.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { madeUp } from "../../support/made-studies.ts";
 

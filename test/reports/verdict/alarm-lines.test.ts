@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { alarmLines } from "../../../reports/verdict/alarm-lines.ts";
+import { alarmLines } from "../../../src/views/conclusion/alarm-lines.ts";
 
 const clock = [
   { fromMs: null, offsetMs: 3_600_000 },

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { quantityRatio } from "../../../reports/verdict/ratio-text.ts";
+import { quantityRatio } from "../../../src/views/conclusion/ratio-text.ts";
 
 const half = { mean: Math.log(0.5), interval: { low: Math.log(0.4), high: Math.log(0.8) } };
 const close = (value: number, low: number, high: number) => ({

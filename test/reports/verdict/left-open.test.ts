@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { lifeAssumptions, worstCaseNote } from "../../../reports/protocols/metric-text.ts";
-import { rankRun } from "../../../reports/verdict/run-ranking.ts";
+import { lifeAssumptions, worstCaseNote } from "../../../src/views/protocols/metric-text.ts";
+import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
 import type { RunResult } from "../../../src/run/result.ts";
 import { lives, resultOf } from "./made.ts";
 

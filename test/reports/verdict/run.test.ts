@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { rankRun } from "../../../reports/verdict/run-ranking.ts";
+import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
 import type { Metrics } from "../../../src/run/result.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { verdictOf } from "../../../src/features/compare/run-report.ts";

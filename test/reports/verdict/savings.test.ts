@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { describeSavings as allSavingsOf } from "../../../reports/verdict/result-text.ts";
+import { describeSavings as allSavingsOf } from "../../../src/views/conclusion/result-text.ts";
 import { attributeSavings } from "../../../src/study/conclusion/attribution.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";
 import { mqttMetrics } from "../sample.ts";

@@ -1,6 +1,6 @@
 /** How claims, values and verdicts are put into words. */
 import { count } from "../../../reports/number-format.ts";
-import { joinList } from "../../../reports/protocols/metric-text.ts";
+import { joinList } from "../../../src/views/protocols/metric-text.ts";
 import { printedText } from "../words.ts";
 import type { Figure, Trial } from "./claim.ts";
 import { type JudgedClaim, type TriedCase, type TriedTrial, VERDICTS, type Verdict, verdictOf } from "./judge.ts";

@@ -1,13 +1,13 @@
 /** Formats a radio comparison for the terminal and as JSON: conclusion, tables and caveats. */
 import { count, duration } from "../../../../reports/number-format.ts";
-import { glossaryEntries } from "../../../../reports/protocols/names.ts";
+import { glossaryEntries } from "../../../views/protocols/names.ts";
 import {
   capital,
   formatCostRange,
   formatMissedCi,
   joinList,
   worstCaseNote,
-} from "../../../../reports/protocols/metric-text.ts";
+} from "../../../views/protocols/metric-text.ts";
 import { alignedLines, proseLines } from "../../../../reports/terminal-text.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import { EQUIVALENCE_MARGIN, LIFE_HORIZON_YEARS } from "../../../study/conclusion/cost-metric.ts";

@@ -1,6 +1,6 @@
 /** Evaluates one radio on a log: finds its best protocol, then varies one assumption at a time. */
 
-import type { ArmSummary } from "../../../../reports/protocols/arm-summary.ts";
+import type { ArmSummary } from "../../../views/protocols/arm-summary.ts";
 import type { Arm } from "../../../study/store/study.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";

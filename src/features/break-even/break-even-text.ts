@@ -1,0 +1,117 @@
+/** Break-even thresholds and their wording: the message energy above which encoding a sample to decide on sending it saves energy. */
+import type { BreakEven, EncoderCost, MessagePrice } from "./break-even-result.ts";
+import { count, duration } from "../../../reports/number-format.ts";
+import { capital, joinList } from "../../views/protocols/metric-text.ts";
+
+/** Names the processor that the scenario's nodes encode on. */
+export function processorText({ processor, board }: BreakEven): string {
+  return processor === "cpu" ? `the board’s processor (${board})` : processor;
+}
+
+/** Formats the sampling interval and batch size. */
+export function samplingText({ everyS, batch }: BreakEven): string {
+  const each = `a sample every ${duration(everyS[0]!)}`;
+  return batch === 1 ? each : `${each}, ${batch} decided at once`;
+}
+
+/** Returns the caveat on batching, if the study uses it. */
+export function batchNotes({ batch }: BreakEven): readonly string[] {
+  return batch === 1
+    ? []
+    : [
+        "Samples that wait to be decided together could also be sent together, and would cost less each: that is not counted.",
+      ];
+}
+
+const PREFIXES = [
+  [1, "J"],
+  [1e-3, "mJ"],
+  [1e-6, "µJ"],
+  [1e-9, "nJ"],
+] as const;
+
+/** Formats an energy with two significant digits: 0.31 mJ, 62 mJ, 1,100 J. */
+export function energyText(energyJ: number): string {
+  const [size, unit] = PREFIXES.find(([one]) => energyJ >= one) ?? PREFIXES.at(-1)!;
+  return `${twoDigits(energyJ / size)} ${unit}`;
+}
+
+/** Formats an energy range, with a shared unit once: 21–60 mJ. */
+export function rangeText([least, most]: readonly [number, number]): string {
+  const [from, to] = [energyText(least), energyText(most)];
+  if (from === to) return to;
+  const [[low, unit], [high, other]] = [from.split(" "), to.split(" ")];
+  return unit === other ? `${low}–${high} ${unit}` : `${from}–${to}`;
+}
+
+/** Formats the required suppression: “12 %”, “12–24 %”, “from 60 %” if only expensive messages break even, or “never”. */
+export function shareText([least, most]: readonly [number, number]): string {
+  if (least > 1) return "never";
+  if (most < 0.01) return "< 1 %";
+  const [from, to] = [least, Math.min(most, 1)].map((share) => Math.max(1, Math.round(share * 100)));
+  if (most > 1) return `from ${from} %`;
+  return from === to ? `${from} %` : `${from}–${to} %`;
+}
+
+function twoDigits(value: number): string {
+  const rounded = Number(value.toPrecision(2));
+  return rounded >= 1000 ? count(rounded) : String(rounded);
+}
+
+/**
+ * A radio is named only if the conclusion survives this factor in decision energy, the spread between network architectures on one
+ * processor (MLPerf Tiny).
+ */
+const MARGIN = 1.5;
+
+/** Describes each encoder's break-even energy and the radios on which it pays off. Encoders with the same conclusion share a sentence. */
+export function formatBreakEvenFindings(study: BreakEven): readonly string[] {
+  const alike = Map.groupBy(study.encoders, (encoder) =>
+    formatEncoderFinding(scenarioDecisionJ(encoder, study), study),
+  );
+  return [...alike].map(([words, encoders]) => `${capital(joinList(encoders.map(({ name }) => name)))}: ${words}`);
+}
+
+function formatEncoderFinding(decisionJ: number | null, study: BreakEven): string {
+  if (decisionJ === null) return `${processorText(study)} is too slow for that.`;
+  const shares = study.messages.map((message) => ({
+    radio: message.name,
+    needed: requiredSuppression(decisionJ, message),
+  }));
+  const most = Math.max(...shares.map(({ needed }) => needed[1]));
+  if (most * MARGIN <= SUPPRESSION_RATE.least)
+    return `filtering saves energy on every radio once it suppresses ${Math.ceil(100 * most)} % of all messages.`;
+  const half = shares.filter(({ needed }) => needed[1] * MARGIN <= SUPPRESSION_RATE.least).map(({ radio }) => radio);
+  const never = shares.filter(({ needed }) => needed[0] > MARGIN).map(({ radio }) => radio);
+  if (never.length === shares.length)
+    return "filtering saves energy on no radio here, however many messages it suppresses.";
+  const price = `filtering breaks even at ${energyText(decisionJ / SUPPRESSION_RATE.least)} per message if it suppresses half of all messages`;
+  return [
+    half.length === 0 ? `${price}, which no radio here clearly exceeds.` : `${price}, as on ${joinList(half)}.`,
+    ...(never.length === 0 ? [] : [`On ${joinList(never)} it never breaks even.`]),
+  ].join(" ");
+}
+
+/** Returns the energy per decision on the scenario's processor and sampling interval; `null` if it cannot keep up. */
+export function scenarioDecisionJ({ decisions }: EncoderCost, { processor }: BreakEven): number | null {
+  return decisions.find((one) => one.processor === processor)!.energyJ[0]!;
+}
+
+/** Assumed range of the fraction of messages suppressed. */
+const SUPPRESSION_RATE = { least: 0.5, most: 0.99 } as const;
+
+/** Returns the break-even message energy at 99 % and at 50 % suppression. */
+export function breakEvenMessageJ(decisionJ: number): readonly [least: number, most: number] {
+  return [decisionJ / SUPPRESSION_RATE.most, decisionJ / SUPPRESSION_RATE.least];
+}
+
+/**
+ * The share of its messages that a node must keep to itself for deciding to pay, for the dearest and the cheapest message of this
+ * kind. Above 1 it never breaks even.
+ */
+export function requiredSuppression(
+  decisionJ: number,
+  { energyJ: [least, most] }: MessagePrice,
+): readonly [number, number] {
+  return [decisionJ / most, decisionJ / least];
+}

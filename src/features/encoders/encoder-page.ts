@@ -1,0 +1,194 @@
+/** HTML report of an encoder evaluation: conclusion, trade-off curves and tables. */
+import type { EncodersResult } from "./encoder-results.ts";
+import type { Chart } from "../../../reports/charts/chart.ts";
+import { DASHES } from "../../../reports/charts/palette.ts";
+import {
+  HOVER,
+  HOVER_MARK,
+  percentAxis,
+  percentOf,
+  tooltipEntries,
+  vegaLiteSpec,
+  wrappingLegend,
+} from "../../views/charts/spec-helpers.ts";
+import { COLOUR_RANGE, SOFT_INK } from "../../../reports/charts/theme.ts";
+import { buildClientChartData } from "../../views/run/figures.ts";
+import type { Html } from "../../../reports/page/html.ts";
+import { html, keepUnitsTogether, renderBulletList } from "../../../reports/page/html.ts";
+import { renderInteractivePage } from "../../views/run/page-template.ts";
+import { renderSvg } from "../../views/render/svg.ts";
+import type { CsvTable } from "../../views/study/csv.ts";
+import { formatCsv } from "../../views/study/csv.ts";
+import { dataFigure } from "../../views/study/data-figure.ts";
+import type { TextColumn } from "../../../reports/terminal-text.ts";
+import { describeTextPairs, ENCODER_COLUMNS, encoderConclusion, observerColumns, observerSentences } from "./encoder-text.ts";
+
+/** Height of the chart of missed changes against repeats sent, one curve per encoder. */
+const CHART_HEIGHT_PX = 380;
+
+function encodersChart({ encoders, mayMiss }: EncodersResult): Chart {
+  const names = [...new Set(encoders.map(({ encoder }) => encoder))];
+  const packings = [...new Set(encoders.map(({ packing }) => packing))];
+  const values = encoders.flatMap(({ encoder, packing, curve }) =>
+    curve.map(({ threshold, changesMissed, repeatsSent }) => ({
+      ...{ encoder, packing, threshold },
+      ...{ missed: changesMissed, sent: repeatsSent },
+    })),
+  );
+  const title = "Changes missed against repeats sent, at every threshold";
+  const share = { type: "quantitative", scale: { domain: [0, 1] }, axis: percentAxis() };
+  const encoding = {
+    x: { field: "missed", ...share, title: "changes in meaning missed" },
+    y: { field: "sent", ...share, title: "repeats sent" },
+  };
+  return {
+    id: "encoders" as Chart["id"],
+    title,
+    description: `The nearer a line comes to the lower left corner, the better its encoder tells news from repeats. Guessing stays on the falling diagonal. The vertical line is what may be missed.`,
+    isWide: true,
+    signals: {},
+    spec: vegaLiteSpec({
+      title,
+      height: CHART_HEIGHT_PX,
+      data: { values },
+      transform: [
+        { calculate: percentOf("datum.missed", ".0%"), as: "shownMissed" },
+        { calculate: percentOf("datum.sent", ".0%"), as: "shownSent" },
+      ],
+      layer: [
+        {
+          data: { values: [0, 1].map((missed) => ({ missed, sent: 1 - missed })) },
+          mark: { type: "line", color: SOFT_INK, strokeWidth: 0.75, strokeDash: [2, 2] },
+          encoding,
+        },
+        {
+          data: { values: [{ missed: mayMiss }] },
+          mark: { type: "rule", color: SOFT_INK, strokeWidth: 1 },
+          encoding: { x: encoding.x },
+        },
+        {
+          mark: { type: "line", strokeWidth: 2 },
+          encoding: {
+            ...encoding,
+            order: { field: "threshold", type: "quantitative" },
+            color: {
+              field: "encoder",
+              type: "nominal",
+              scale: { domain: names, range: COLOUR_RANGE.protocols },
+              legend: wrappingLegend(names, { symbolType: "stroke" }),
+            },
+            strokeDash: {
+              field: "packing",
+              type: "nominal",
+              scale: { domain: packings, range: packings.map((_, i) => DASHES[i % DASHES.length]) },
+              legend: wrappingLegend(packings, { symbolType: "stroke" }),
+            },
+          },
+        },
+        {
+          name: HOVER,
+          mark: HOVER_MARK,
+          encoding: {
+            ...encoding,
+            tooltip: [
+              ...tooltipEntries({ encoder: "encoder", packing: "vector" }),
+              { field: "threshold", type: "quantitative", title: "θ" },
+              ...tooltipEntries({ shownMissed: "changes missed", shownSent: "repeats sent" }),
+            ],
+          },
+        },
+      ],
+    }),
+  };
+}
+
+const DATA_FILE = "encoders.csv";
+
+/** Returns the page (`report.html`), its chart and its data, by path. */
+export async function buildEncoderReportFiles(result: EncodersResult): Promise<{ readonly [path: string]: string }> {
+  const chart = encodersChart(result);
+  const picture = { chart, svg: await renderSvg(chart, "light") };
+  const table = curvesTable(result);
+  const page = renderInteractivePage({
+    title: "Do encoders notice what people notice?",
+    facts: describeTextPairs(result),
+    about: "",
+    main: html`${answerSection(result)}
+<section class="picture-part" aria-label="${chart.title}">${dataFigure(picture, { file: DATA_FILE, table, leftOut: [] })}</section>
+${tableSection(result)}
+${observerSection(result)}
+${glossarySection()}`,
+    drawings: buildClientChartData([], [picture]),
+  });
+  return { [`data/${DATA_FILE}`]: formatCsv(table), [`charts/${chart.id}.svg`]: picture.svg, "report.html": page };
+}
+
+function answerSection(result: EncodersResult): Html {
+  const { headline, sentences } = encoderConclusion(result);
+  return html`<section class="verdict" aria-labelledby="verdict"><h2 id="verdict">Answer</h2>
+<p class="headline">${keepUnitsTogether(headline)}</p>
+${renderBulletList(sentences)}
+</section>`;
+}
+
+function tableSection({ encoders }: EncodersResult): Html {
+  return html`<section aria-labelledby="all"><h2 id="all">Each encoder at the wanted threshold</h2>
+${renderTable({
+  label: "Each encoder at the wanted threshold",
+  caption:
+    "In brackets: what other pairs of this kind may give, with 95 %; for repeats, at the threshold that suits those pairs.",
+  columns: ENCODER_COLUMNS,
+  rows: encoders,
+})}
+</section>`;
+}
+
+/** Empty unless the observer analysis was requested. */
+function observerSection({ observers = [] }: EncodersResult): Html {
+  if (observers.length === 0) return html``;
+  return html`<section aria-labelledby="observer"><h2 id="observer">What an observer reads</h2>
+${observerSentences(observers).map((sentence) => html`<p>${keepUnitsTogether(sentence)}</p>`)}
+${renderTable({
+  label: "What an observer reads",
+  caption: "Texts that he names, by how many he knows; in brackets: of other texts, with 95 %.",
+  columns: observerColumns(observers),
+  rows: observers,
+})}
+</section>`;
+}
+
+interface Table<Row> {
+  readonly label: string;
+  readonly caption: string;
+  readonly columns: readonly TextColumn<Row>[];
+  readonly rows: readonly Row[];
+}
+
+function renderTable<Row>({ label, caption, columns, rows }: Table<Row>): Html {
+  const head = columns.map(({ title }) => html`<th scope="col">${title}</th>`);
+  const body = rows.map(
+    (one) => html`<tr>${columns.map(({ cell }) => html`<td>${keepUnitsTogether(cell(one))}</td>`)}</tr>`,
+  );
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="${label}"><table>
+<caption><span>${caption}</span></caption>
+<thead><tr>${head}</tr></thead><tbody>${body}</tbody></table></div>`;
+}
+
+function glossarySection(): Html {
+  return html`<section class="rules" aria-labelledby="terms"><h2 id="terms">What the words mean</h2>
+<dl class="glossary"><dt>Change</dt><dd>A pair whose texts share some details at most: a score of 2 or less out of 5.</dd>
+<dt>Repeat</dt><dd>A pair of which only unimportant details differ: 4 or more.</dd>
+<dt>Missed, sent</dt><dd>A node stays silent while the cosine distance to the text it sent last is θ or less.</dd>
+<dt>Correlation</dt><dd>Pearson’s, between the likeness of two vectors and the score of their texts.</dd>
+<dt>Operations</dt><dd>Of encoding one text, on average; a multiply-accumulate is two.</dd></dl>
+</section>`;
+}
+
+function curvesTable({ encoders }: EncodersResult): CsvTable {
+  return {
+    columns: ["encoder", "vector", "threshold", "changesMissed", "repeatsSent"],
+    rows: encoders.flatMap(({ encoder, packing, curve }) =>
+      curve.map((at) => [encoder, packing, at.threshold, at.changesMissed, at.repeatsSent]),
+    ),
+  };
+}

@@ -1,0 +1,144 @@
+/** Charts of battery charge, projected lifetime and surviving nodes over time. */
+import type { RunResult } from "../../run/result.ts";
+import type { RunTables } from "../../run/tables/table-schemas.ts";
+import { chooseCostMetric, DAYS_PER_YEAR, LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
+import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
+import type { Chart } from "../../../reports/charts/chart.ts";
+import type { Line } from "./time-series-chart.ts";
+import { timeSeriesChart } from "./time-series-chart.ts";
+import type { TimeUnit } from "../../../reports/charts/chart-values.ts";
+import { chooseTimeUnit, groupRowIndices, roundSignificant } from "../../../reports/charts/chart-values.ts";
+
+const DAY_S = 86_400;
+const YEAR_S = DAYS_PER_YEAR * DAY_S;
+/** Longest lifetime plotted. */
+const LIFE_MAX_S = LIFE_HORIZON_YEARS * YEAR_S;
+/** Maximum number of steps per line. */
+const STEPS_MAX = 100;
+
+/** Charts the projected fraction of surviving batteries over time; `undefined` if all outlast the plotted range. */
+function batteryLivesChart(result: RunResult, { nodes }: RunTables): Chart | undefined {
+  const rows = groupRowIndices(nodes.protocol);
+  const lives = Object.keys(result.protocols).map((protocol) => {
+    const own = (rows.get(protocol) ?? []).filter((row) => nodes.isGateway[row] !== 1);
+    const days = own.map((row) => nodes.lifeDays[row]!);
+    return {
+      protocol,
+      lives: days.map((one) => (Number.isNaN(one) ? Number.POSITIVE_INFINITY : one * DAY_S)).sort(byValue),
+    };
+  });
+  const ending = lives.flatMap((one) => one.lives).filter((life) => life <= LIFE_MAX_S);
+  if (ending.length === 0) return undefined;
+  const end = Math.min(LIFE_MAX_S, 1.05 * ending.reduce((a, b) => Math.max(a, b)));
+  const time = end >= 2 * YEAR_S ? { unit: "years", seconds: YEAR_S } : chooseTimeUnit(end);
+  const lines = lives.map((one) => survivalLine(one.protocol, one.lives, end, time.seconds));
+  return timeSeriesChart(lines, {
+    id: "battery",
+    title: "How long batteries last",
+    description:
+      "Share of nodes still alive, projected from this run. A line leaves the top at the first node death; a steep line means that all batteries can be replaced in one visit.",
+    valueTitle: "batteries still working",
+    unit: "",
+    time,
+    timeTitle: "time from the start",
+    protocols: result.protocols,
+    interpolate: "step-after",
+    domain: [0, 1],
+    format: ".3~%",
+  });
+}
+
+function byValue(a: number, b: number): number {
+  return a === b ? 0 : a - b;
+}
+
+function survivalLine(protocol: string, lives: readonly number[], end: number, unitS: number): Line {
+  if (lives.length === 0) return { protocol, t: [], value: [] };
+  const every = Math.max(1, Math.ceil(lives.length / STEPS_MAX));
+  // Always keep the first step: it is the network lifetime.
+  const steps = lives.flatMap((life, i) =>
+    life <= end && (i === 0 || (i + 1) % every === 0 || i + 1 === lives.length)
+      ? [{ at: life / unitS, left: 1 - (i + 1) / lives.length }]
+      : [],
+  );
+  const last = steps.at(-1)?.left ?? 1;
+  return {
+    protocol,
+    t: [0, ...steps.map(({ at }) => at), end / unitS],
+    value: [1, ...steps.map(({ left }) => roundSignificant(left)), roundSignificant(last)],
+  };
+}
+
+type Timeline = RunTables["timeline"];
+type Column = "batteryLeftMin" | "aliveNodes";
+
+/** Batteries last years and runs only hours, so the charge differs in late digits. */
+const SHARE_DIGITS = 7;
+const POINTS_MAX = 100;
+
+/** If more than this fraction of charge remains, lifetimes are projected instead. */
+const PROJECTION_THRESHOLD = 0.5;
+
+/** Charts battery depletion: as simulated if the run is long enough, otherwise projected. */
+export function batteryChart(result: RunResult, tables: RunTables): Chart | undefined {
+  if (chooseCostMetric(runAsStudy(result)) === "bytes") return undefined;
+  const protocols = Object.keys(result.protocols);
+  const time = chooseTimeUnit(result.durationS);
+  const lines = timelineLines(tables.timeline, "batteryLeftMin", protocols, time, 1);
+  const least = lines.flatMap(({ value }) => value.filter((one) => one !== null));
+  if (least.length === 0) return undefined;
+  if (Math.min(...least) > PROJECTION_THRESHOLD) return batteryLivesChart(result, tables);
+  return timeSeriesChart(lines, {
+    id: "battery",
+    title: "Battery over time",
+    description: "Charge left in the emptiest battery. The first node dies where a line reaches 0.",
+    valueTitle: "left in the emptiest battery",
+    unit: "",
+    time,
+    protocols: result.protocols,
+    interpolate: "linear",
+    domain: [0, 1],
+    format: ".3~%",
+  });
+}
+
+/** Charts the number of live nodes per protocol, if any node died. */
+export function aliveChart(result: RunResult, { timeline }: RunTables): Chart | undefined {
+  const protocols = Object.keys(result.protocols);
+  const time = chooseTimeUnit(result.durationS);
+  const lines = timelineLines(timeline, "aliveNodes", protocols, time, result.nodes);
+  if (lines.every(({ value }) => (value.at(-1) ?? result.nodes) >= result.nodes)) return undefined;
+  return timeSeriesChart(lines, {
+    id: "alive",
+    title: "Nodes alive over time",
+    description: "Nodes whose battery is not empty yet. A line that falls early leaves parts of the field unwatched.",
+    valueTitle: "nodes alive",
+    unit: "",
+    time,
+    protocols: result.protocols,
+    interpolate: "step-after",
+    domain: [0, result.nodes],
+  });
+}
+
+/** Samples a timeline column at interval ends, downsampled and starting from `atBegin`. */
+function timelineLines(
+  timeline: Timeline,
+  column: Column,
+  protocols: readonly string[],
+  time: TimeUnit,
+  atBegin: number,
+) {
+  const rows = groupRowIndices(timeline.protocol);
+  return protocols.map((protocol): Line => {
+    const own = rows.get(protocol) ?? [];
+    const every = Math.max(1, Math.ceil(own.length / POINTS_MAX));
+    const kept = own.filter((_, i) => (own.length - 1 - i) % every === 0);
+    if (kept.length === 0 || !Number.isFinite(timeline[column][kept[0]!])) return { protocol, t: [], value: [] };
+    return {
+      protocol,
+      t: [timeline.startS[own[0]!]!, ...kept.map((row) => timeline.endS[row]!)].map((at) => at / time.seconds),
+      value: [atBegin, ...kept.map((row) => roundSignificant(timeline[column][row], SHARE_DIGITS))],
+    };
+  });
+}

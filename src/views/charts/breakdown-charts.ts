@@ -1,0 +1,219 @@
+/** Stacked-bar charts: bytes on air by layer, energy by hardware state and lost frames by cause. */
+
+import type { ByLayer, EnergyByState, RunResult } from "../../run/result.ts";
+import { sumOf } from "../../run/statistics/averages.ts";
+import type { RunTables } from "../../run/tables/table-schemas.ts";
+import { count } from "../../../reports/number-format.ts";
+import { printable } from "../../../reports/terminal-text.ts";
+import type { Chart } from "../../../reports/charts/chart.ts";
+import {
+  protocolsParam,
+  SELECTED_PROTOCOLS_FILTER,
+  siAxis,
+  siFormatTransform,
+  tooltipEntries,
+  vegaLiteSpec,
+  wrappingLegend,
+} from "./spec-helpers.ts";
+import { COLOUR_RANGE, INK } from "../../../reports/charts/theme.ts";
+import { formatSiQuantity, joinSentences, orZero, roundSignificant } from "../../../reports/charts/chart-values.ts";
+
+// Generic stacked-bar chart with one bar per protocol. Name and total go above the bar, so long names get the full width.
+
+/** One protocol's bar, with values in the order of `parts`. */
+export interface Bar {
+  readonly protocol: string;
+  readonly values: readonly number[];
+}
+
+export interface StackedBarsOptions extends Pick<Chart, "id" | "title" | "description"> {
+  /** Title of the segments' category, such as "layer". */
+  readonly partTitle: string;
+  readonly parts: readonly string[];
+  /** Name of the theme's colour range for the segments. */
+  readonly range: string;
+  readonly valueTitle: string;
+  /** Unit symbol; empty for counts. */
+  readonly unit: string;
+}
+
+const ROW_PX = 44;
+
+/** Builds a stacked-bar chart. */
+function stackedBarChart(bars: readonly Bar[], options: StackedBarsOptions): Chart {
+  const { id, title, description } = options;
+  return {
+    id,
+    title,
+    description,
+    spec: barsSpec(bars, options),
+    signals: { protocols: bars.map(({ protocol }) => protocol) },
+  };
+}
+
+function barsSpec(bars: readonly Bar[], { title, parts, partTitle, range, valueTitle, unit }: StackedBarsOptions) {
+  const y = {
+    field: "protocol",
+    type: "nominal",
+    sort: null,
+    axis: null,
+    scale: { paddingInner: 0.6, paddingOuter: 0.3 },
+  };
+  const values = bars.flatMap(({ protocol, values }) =>
+    values.map((value, i) => ({ protocol, part: parts[i]!, order: i, value: roundSignificant(value) ?? 0 })),
+  );
+  const names = bars.map(({ protocol, values }) => ({
+    protocol,
+    name: printable(protocol),
+    total: formatSiQuantity(sumOf(values), unit),
+  }));
+  const aboveBar = { type: "text", color: INK, baseline: "bottom", dy: -11, fontSize: 11 };
+  return vegaLiteSpec({
+    title,
+    height: { step: ROW_PX },
+    params: [protocolsParam(bars.map(({ protocol }) => protocol))],
+    encoding: { y },
+    layer: [
+      {
+        data: { values },
+        transform: [SELECTED_PROTOCOLS_FILTER, siFormatTransform("value", unit, "shown")],
+        mark: { type: "bar" },
+        encoding: {
+          x: { field: "value", type: "quantitative", stack: "zero", title: valueTitle, axis: siAxis(unit) },
+          color: {
+            field: "part",
+            type: "nominal",
+            scale: { domain: [...parts], range },
+            legend: wrappingLegend(parts),
+          },
+          order: { field: "order", type: "quantitative" },
+          tooltip: tooltipEntries({ protocol: "protocol", part: partTitle, shown: valueTitle }),
+        },
+      },
+      {
+        data: { values: names },
+        transform: [SELECTED_PROTOCOLS_FILTER],
+        layer: [
+          {
+            mark: { ...aboveBar, align: "left", limit: { expr: "max(60, width - 80)" } },
+            encoding: { x: { value: 0 }, text: { field: "name", type: "nominal" } },
+          },
+          {
+            mark: { ...aboveBar, align: "right" },
+            encoding: { x: { value: "width" }, text: { field: "total", type: "nominal" } },
+          },
+        ],
+      },
+    ],
+  });
+}
+
+const LAYERS: readonly (readonly [keyof ByLayer, string])[] = [
+  ["application", "messages"],
+  ["transport", "TCP"],
+  ["network", "IPv6, UDP"],
+  ["fragmentation", "fragments"],
+  ["link", "link"],
+  ["acknowledgements", "acknowledgements"],
+  ["repetitions", "repetitions"],
+];
+
+/** Charts bytes on air by layer, one bar per protocol; unused layers are omitted. */
+export function bytesChart(result: RunResult): Chart | undefined {
+  const protocols = Object.entries(result.protocols);
+  const layers = LAYERS.filter(([layer]) =>
+    protocols.some(([, { metrics }]) => orZero(metrics.bytesByLayer[layer]) > 0),
+  );
+  if (layers.length === 0) return undefined;
+  const bars = protocols.map(([protocol, { metrics }]) => ({
+    protocol,
+    values: layers.map(([layer]) => orZero(metrics.bytesByLayer[layer])),
+  }));
+  return stackedBarChart(bars, {
+    id: "bytes",
+    title: "What the bytes are for",
+    partTitle: "layer",
+    parts: layers.map(([, name]) => name),
+    range: COLOUR_RANGE.parts,
+    valueTitle: "bytes on air",
+    unit: "B",
+    description: joinSentences(
+      "What the bytes on the air are for: only the first part of a bar is what nodes have to say.",
+      layers.some(([layer]) => layer === "repetitions")
+        ? "Repetitions are copies by which sleeping neighbours are reached."
+        : "",
+    ),
+  });
+}
+
+/** Traffic-dependent states come first; idle listening and peripherals last. */
+const STATES: readonly (readonly [keyof EnergyByState, string])[] = [
+  ["sleep", "sleep"],
+  ["cpu", "processor"],
+  ["transmit", "transmit"],
+  ["receive", "receive"],
+  ["idleListening", "idle listening"],
+  ["parts", "sensors and other parts"],
+];
+
+/** Charts energy by hardware state, one bar per protocol. */
+export function energyChart(result: RunResult): Chart | undefined {
+  const hasParts = Object.values(result.protocols).some(({ metrics }) => orZero(metrics.energyByStateJ.parts) > 0);
+  const states = STATES.filter(([state]) => state !== "parts" || hasParts);
+  const bars = Object.entries(result.protocols).map(([protocol, { metrics }]) => ({
+    protocol,
+    values: states.map(([state]) => orZero(metrics.energyByStateJ[state])),
+  }));
+  if (bars.every(({ values }) => values.every((value) => value === 0))) return undefined;
+  return stackedBarChart(bars, {
+    id: "energy",
+    title: "Where the energy goes",
+    partTitle: "state",
+    parts: states.map(([, name]) => name),
+    range: COLOUR_RANGE.states,
+    valueTitle: "energy of all battery-powered nodes",
+    unit: "J",
+    description: joinSentences(
+      "Where the batteries' energy goes. The grey part of a bar is listening while nobody sends: what nodes say hardly changes it, how often they listen does.",
+      hasParts ? "No protocol changes what sensors and other parts take." : "",
+    ),
+  });
+}
+
+/** Maximum number of bar segments; the rarest causes are combined. */
+const CAUSES_MAX = 8;
+const OTHERS = "others";
+
+/** Charts lost frames by cause, one bar per protocol. */
+export function lossesChart(result: RunResult, { losses }: RunTables): Chart | undefined {
+  const totals = new Map<string, number>();
+  const frames = new Map<string, number>();
+  losses.cause.forEach((cause, row) => {
+    const lost = orZero(losses.frames[row]);
+    totals.set(cause, orZero(totals.get(cause)) + lost);
+    const key = JSON.stringify([losses.protocol[row], cause]);
+    frames.set(key, orZero(frames.get(key)) + lost);
+  });
+  const causes = [...totals].filter(([, lost]) => lost > 0).sort(([, a], [, b]) => b - a);
+  if (causes.length === 0) return undefined;
+  const own = causes.slice(0, causes.length > CAUSES_MAX ? CAUSES_MAX - 1 : CAUSES_MAX).map(([cause]) => cause);
+  const rest = causes.slice(own.length).map(([cause]) => cause);
+  const bars = Object.keys(result.protocols).map((protocol) => {
+    const lost = (cause: string) => orZero(frames.get(JSON.stringify([protocol, cause])));
+    const others = rest.reduce((sum, cause) => sum + lost(cause), 0);
+    return { protocol, values: [...own.map(lost), ...(rest.length > 0 ? [others] : [])] };
+  });
+  return stackedBarChart(bars, {
+    id: "losses",
+    title: "Why frames get lost",
+    partTitle: "cause",
+    parts: [...own.map((cause) => cause.replaceAll("-", " ")), ...(rest.length > 0 ? [OTHERS] : [])],
+    range: COLOUR_RANGE.parts,
+    valueTitle: "frames lost",
+    unit: "",
+    description: joinSentences(
+      "Frames that did not arrive, by what took them. Many are sent again: a lost frame is not yet a lost message.",
+      rest.length > 0 ? `The ${count(rest.length)} rarest causes are drawn together.` : "",
+    ),
+  });
+}

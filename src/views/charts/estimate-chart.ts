@@ -1,0 +1,359 @@
+/** Chart of a node's ground truth against the sink's estimate under each protocol. */
+
+import type { RunResult } from "../../run/result.ts";
+import type { RunTables } from "../../run/tables/table-schemas.ts";
+import { count, duration } from "../../../reports/number-format.ts";
+import { printable } from "../../../reports/terminal-text.ts";
+import type { Chart } from "../../../reports/charts/chart.ts";
+import type { ProtocolStyles } from "./spec-helpers.ts";
+import {
+  HOVER,
+  HOVER_MARK,
+  protocolColourEncoding,
+  protocolDashEncoding,
+  protocolLegend,
+  protocolsParam,
+  SELECTED_PROTOCOLS_FILTER,
+  tooltipEntries,
+  vegaLiteSpec,
+} from "./spec-helpers.ts";
+import { INK, SOFT_INK } from "../../../reports/charts/theme.ts";
+import type { TimeUnit } from "../../../reports/charts/chart-values.ts";
+import { chooseTimeUnit, groupRowIndices, joinSentences, orZero, roundSignificant } from "../../../reports/charts/chart-values.ts";
+
+/** Maximum number of events marked. */
+const EVENTS_MAX = 2_000;
+/** One extra digit, because the time axis can be zoomed. */
+const TIME_DIGITS = 5;
+
+/** Sorts node-2 before node-10. */
+const BY_NAME = new Intl.Collator("en", { numeric: true });
+
+/** A protocol's estimate, or the ground truth if `protocol` is omitted. */
+export interface StepLine {
+  readonly protocol?: string;
+  readonly node: string;
+  readonly t: readonly (number | null)[];
+  readonly value: readonly (number | null)[];
+}
+
+/** Events of one node. */
+export interface EventSpans {
+  readonly node: string;
+  readonly start: readonly (number | null)[];
+  readonly end: readonly (number | null)[];
+}
+
+/** Events of one node that one protocol missed. */
+export interface MissedEventSpans extends EventSpans {
+  readonly protocol: string;
+}
+
+interface EstimateData {
+  readonly nodes: readonly string[];
+  readonly truth: readonly StepLine[];
+  readonly beliefs: readonly StepLine[];
+  readonly events: readonly EventSpans[];
+  readonly missed: readonly MissedEventSpans[];
+  /** Whether events were left out. */
+  readonly isCut: boolean;
+}
+
+/** Extracts ground truth and estimates from the tables, which are downsampled for long runs. */
+function buildEstimateData(tables: RunTables, durationS: number, time: TimeUnit): EstimateData {
+  const { truth, beliefs } = tables;
+  const estimatedNodes = new Set(beliefs.node);
+  const steps = (table: RunTables["truth"] | RunTables["beliefs"], rows: readonly number[]) => {
+    const t = [...rows.map((row) => table.atS[row]!), durationS].map((at) =>
+      roundSignificant(at / time.seconds, TIME_DIGITS),
+    );
+    const value = rows.map((row) => roundSignificant(table.value[row]));
+    return { t, value: [...value, value.at(-1) ?? null] };
+  };
+  const measured = groupRowIndices(truth.node);
+  const estimated = groupRowIndices(beliefs.node.map((node, row) => protocolNodeKey(beliefs.protocol[row]!, node)));
+  return {
+    // A sink has no estimate of itself.
+    nodes: [...measured.keys()].filter((node) => estimatedNodes.has(node)).toSorted(BY_NAME.compare),
+    truth: [...measured].map(([node, rows]) => ({ node, ...steps(truth, rows) })),
+    beliefs: [...estimated.values()].map((rows) => ({
+      protocol: beliefs.protocol[rows[0]!]!,
+      node: beliefs.node[rows[0]!]!,
+      ...steps(beliefs, rows),
+    })),
+    ...groupEvents(tables.events, time),
+  };
+}
+
+function groupEvents(events: RunTables["events"], time: TimeUnit) {
+  const at = (column: Float64Array) => (row: number) => roundSignificant(column[row]! / time.seconds, TIME_DIGITS);
+  const spans = (rows: readonly number[]) => ({
+    start: rows.map(at(events.startS)),
+    end: rows.map(at(events.endS)),
+  });
+  const all = events.node.map((_, row) => row);
+  const alike = Map.groupBy(all, (row) => JSON.stringify([events.node[row], events.startS[row], events.endS[row]]));
+  const once = Array.from(alike.values(), (rows) => rows[0]!);
+  const missed = all.filter((row) => orZero(events.detected[row]) === 0);
+  const grouped = (rows: readonly number[], key: (row: number) => string) => [
+    ...Map.groupBy(rows.slice(0, EVENTS_MAX), key).values(),
+  ];
+  return {
+    events: grouped(once, (row) => events.node[row]!).map((rows) => ({ node: events.node[rows[0]!]!, ...spans(rows) })),
+    missed: grouped(missed, (row) => protocolNodeKey(events.protocol[row]!, events.node[row]!)).map((rows) => ({
+      protocol: events.protocol[rows[0]!]!,
+      node: events.node[rows[0]!]!,
+      ...spans(rows),
+    })),
+    isCut: once.length > EVENTS_MAX || missed.length > EVENTS_MAX,
+  };
+}
+
+function protocolNodeKey(protocol: string, node: string): string {
+  return JSON.stringify([protocol, node]);
+}
+
+// Inputs of the Vega-Lite specification that plots ground truth against estimates.
+
+export interface EstimateView {
+  readonly title: string;
+  readonly protocols: ProtocolStyles;
+  readonly data: EstimateData;
+  /** The initially selected node. */
+  readonly node: string;
+  readonly time: TimeUnit;
+  /** Unit of the values, if known. */
+  readonly unit: string | null;
+  /** End of the run, and the initial time window, in `time` units. */
+  readonly end: number;
+  readonly from: number;
+  readonly span: number;
+  /** Selectable window lengths, in `time` units, and their labels. */
+  readonly spans: readonly number[];
+  readonly lengths: readonly string[];
+}
+
+const HEIGHT_PX = 300;
+/** Height of each protocol's row of missed-event markers. */
+const MISSED_ROW_PX = 10;
+const NODE_FILTER = { filter: "datum.node === node" } as const;
+
+function estimateChartSpec(view: EstimateView) {
+  const { title, protocols, data, time, unit } = view;
+  const names = Object.keys(protocols);
+  const rows = data.missed.length > 0 ? names.length * MISSED_ROW_PX + 4 : 0;
+  const missed = data.missed.map((one) => ({
+    ...one,
+    row: names.indexOf(one.protocol) * MISSED_ROW_PX + MISSED_ROW_PX / 2,
+  }));
+  const x = {
+    field: "t",
+    type: "quantitative",
+    title: `time, ${time.unit} (thick: ground truth; shaded: alarm; ×: missed)`,
+    scale: {
+      domain: [{ expr: "from" }, { expr: `min(${view.end}, from + span)` }],
+      nice: false,
+      zero: false,
+    },
+    axis: { grid: false, format: "~r", tickCount: { expr: "max(2, floor(width / 80))" } },
+  };
+  const y = {
+    field: "value",
+    type: "quantitative",
+    title: unit === null ? "value" : `value, ${unit}`,
+    scale: { zero: false, range: [{ expr: "height" }, rows] },
+    axis: { tickCount: 5, format: ",~r" },
+  };
+  const beliefs = {
+    data: { name: "beliefs" },
+    transform: [NODE_FILTER, SELECTED_PROTOCOLS_FILTER, { flatten: ["t", "value"] }],
+  };
+  const legend = protocolLegend(protocols, { symbolType: "stroke", symbolOpacity: 1 });
+  const line = { type: "line", interpolate: "step-after", clip: true };
+  return vegaLiteSpec({
+    title,
+    height: HEIGHT_PX,
+    params: controlParams(view),
+    datasets: { beliefs: [...data.beliefs] },
+    layer: [
+      {
+        data: { values: [...data.events] },
+        transform: [NODE_FILTER, { flatten: ["start", "end"] }, ...clipToWindow(view)],
+        mark: { type: "rect", clip: true, color: SOFT_INK, fillOpacity: 0.2 },
+        encoding: { x: { ...x, field: "left" }, x2: { field: "right" } },
+      },
+      {
+        data: { values: [...data.truth] },
+        transform: [NODE_FILTER, { flatten: ["t", "value"] }],
+        mark: { ...line, color: INK, strokeWidth: 4, strokeOpacity: 0.35 },
+        encoding: { x, y },
+      },
+      {
+        ...beliefs,
+        mark: { ...line, strokeWidth: 1.5 },
+        encoding: {
+          x,
+          y,
+          color: protocolColourEncoding(protocols, legend),
+          strokeDash: protocolDashEncoding(protocols),
+        },
+      },
+      {
+        data: { values: missed },
+        transform: [NODE_FILTER, SELECTED_PROTOCOLS_FILTER, { flatten: ["start", "end"] }, ...clipToWindow(view)],
+        mark: { type: "text", text: "×", fontSize: 15, fontWeight: "bold", clip: true },
+        encoding: {
+          x: { ...x, field: "left" },
+          y: { field: "row", type: "quantitative", scale: null, axis: null },
+          color: protocolColourEncoding(protocols, legend),
+          tooltip: [
+            { field: "protocol", type: "nominal", title: "missed with" },
+            ...tooltipEntries({ start: `begin, ${time.unit}`, end: `end, ${time.unit}` }, "quantitative"),
+          ],
+        },
+      },
+      {
+        name: HOVER,
+        ...beliefs,
+        mark: { ...HOVER_MARK, clip: true },
+        encoding: { x, y, color: protocolColourEncoding(protocols, legend), tooltip: tooltipFields(view) },
+      },
+    ],
+  });
+}
+
+/** Keeps the spans that overlap the visible window, and clips them to it. */
+function clipToWindow({ end }: EstimateView) {
+  const last = `min(${end}, from + span)`;
+  return [
+    { filter: `datum.end >= from && datum.start <= ${last}` },
+    { calculate: "max(datum.start, from)", as: "left" },
+    { calculate: `min(datum.end, ${last})`, as: "right" },
+  ];
+}
+
+function tooltipFields({ time, unit }: EstimateView) {
+  return [
+    { field: "protocol", type: "nominal", title: "believed with" },
+    { field: "value", type: "quantitative", format: ".4~r", title: unit === null ? "value" : `value, ${unit}` },
+    { field: "t", type: "quantitative", format: ".5~r", title: `from, ${time.unit}` },
+  ];
+}
+
+function controlParams({ protocols, data, node, end, from, span, spans, lengths }: EstimateView) {
+  // One significant digit keeps the slider's value readable.
+  const step = roundSignificant(end / 512, 1) ?? 1;
+  const begin = roundSignificant(Math.floor(from / step) * step) ?? 0;
+  return [
+    protocolsParam(Object.keys(protocols)),
+    { name: "node", value: node, bind: { input: "select", options: [...data.nodes], name: "node " } },
+    {
+      name: "span",
+      value: span,
+      bind: { input: "select", options: [...spans], labels: [...lengths], name: "window " },
+    },
+    { name: "from", value: begin, bind: { input: "range", min: 0, max: end, step, name: "from " } },
+  ];
+}
+
+/** Number of ground-truth changes that fit legibly in one window. */
+const CHANGES_SHOWN = 70;
+/** The same for downsampled lines, so that the omitted points are too narrow to see. */
+const DOWNSAMPLED_CHANGES_SHOWN = 400;
+/** Selectable window lengths, in addition to the whole run. */
+const WINDOWS_S = [
+  ...[30, 7, 2, 1].map((days) => 86_400 * days),
+  ...[12, 6, 3, 1].map((hours) => 3_600 * hours),
+  ...[30, 10, 5, 2, 1].map((minutes) => 60 * minutes),
+  ...[30, 10, 5, 2, 1],
+];
+/** The shortest window is at least the run's duration divided by this. */
+const PARTS_MAX = 150;
+
+/** Charts one node's ground truth, estimates and events over time, with selectors for node and window. */
+export function estimateChart(result: RunResult, tables: RunTables): Chart | undefined {
+  const protocols = Object.keys(result.protocols);
+  const time = chooseTimeUnit(result.durationS);
+  const data = buildEstimateData(tables, result.durationS, time);
+  if (data.nodes.length === 0 || data.truth.every(({ value }) => value.every((one) => one === null))) return undefined;
+  const node = nodeWithMostMisses(data);
+  const end = result.durationS / time.seconds;
+  const unit = result.sensorUnit === null ? null : printable(result.sensorUnit);
+  const title = "Ground truth and the sink’s estimate";
+  const isThin = hasFewerThanSamples(data, tables.nodes, node);
+  return {
+    id: "belief",
+    title,
+    description: joinSentences(
+      "What one node measured (thick line), and what was believed of it with each protocol (thin steps). Shaded: an alarm. A cross above it: missed with the protocol of that colour.",
+      data.nodes.length < result.nodes
+        ? `Courses are kept of ${count(data.nodes.length)} of the ${count(result.nodes)} nodes; the list has these.`
+        : "",
+      isThin
+        ? "Lines are thinned out: not every sample has a point, but peaks have, and what was believed when the next point came."
+        : "",
+      data.isCut ? "Not all alarms are marked." : "",
+    ),
+    spec: estimateChartSpec({
+      title,
+      protocols: result.protocols,
+      data,
+      node,
+      time,
+      unit,
+      end,
+      ...initialWindow(data, { node, durationS: result.durationS, unitS: time.seconds, isThin }),
+    }),
+    signals: { protocols, node: data.nodes },
+    isWide: true,
+  };
+}
+
+/** Summed over all protocols; the first node on ties. */
+function nodeWithMostMisses({ nodes, missed }: EstimateData): string {
+  const missedOf = new Map<string, number>();
+  for (const one of missed) missedOf.set(one.node, (missedOf.get(one.node) ?? 0) + one.start.length);
+  return nodes.reduce((best, node) => ((missedOf.get(node) ?? 0) > (missedOf.get(best) ?? 0) ? node : best));
+}
+
+/** With fewer points per sample than this, the downsampling is visible. */
+const DOWNSAMPLED_BELOW = 0.9;
+
+function hasFewerThanSamples({ truth }: EstimateData, nodes: RunTables["nodes"], node: string): boolean {
+  const points = truth.find((line) => line.node === node)?.t.length ?? 0;
+  const samples = nodes.node.reduce(
+    (most, name, row) => (name === node ? Math.max(most, nodes.samples[row]!) : most),
+    0,
+  );
+  return points < DOWNSAMPLED_BELOW * samples;
+}
+
+interface WindowInput {
+  readonly node: string;
+  readonly durationS: number;
+  /** Seconds per axis unit. */
+  readonly unitS: number;
+  readonly isThin: boolean;
+}
+
+/** Chooses a legible window that starts shortly before the first missed event. */
+function initialWindow({ truth, events, missed }: EstimateData, { node, durationS, unitS, isThin }: WindowInput) {
+  const changes = truth.find((line) => line.node === node)?.t.length ?? 0;
+  const shorter = WINDOWS_S.filter((one) => 1.5 * one <= durationS && PARTS_MAX * one >= durationS);
+  const lengthsS = [durationS, ...shorter];
+  const most = isThin ? DOWNSAMPLED_CHANGES_SHOWN : CHANGES_SHOWN;
+  const [end, ...spans] = lengthsS.map((one) => one / unitS) as [number, ...number[]];
+  const span = [end, ...spans].find((one) => (changes * one) / end <= most) ?? spans.at(-1) ?? end;
+  const own = [...missed, ...events].filter((one) => one.node === node);
+  const firstOf = (spans: readonly { readonly start: readonly (number | null)[] }[]) =>
+    Math.min(...spans.flatMap(({ start }) => start.filter((at) => at !== null)));
+  const lost = firstOf(own.filter((one) => "protocol" in one));
+  const first = Number.isFinite(lost) ? lost : firstOf(own);
+  const from = Number.isFinite(first) ? first - span / 4 : 0;
+  return {
+    span,
+    from: Math.max(0, Math.min(end - span, from)),
+    spans: [end, ...spans],
+    lengths: lengthsS.map(duration),
+  };
+}

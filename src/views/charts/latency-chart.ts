@@ -1,0 +1,125 @@
+/** Chart of the latency CDF. */
+import type { RunResult } from "../../run/result.ts";
+import type { RunTables } from "../../run/tables/table-schemas.ts";
+import type { Chart } from "../../../reports/charts/chart.ts";
+import {
+  HOVER,
+  HOVER_MARK,
+  type ProtocolStyles,
+  percentAxis,
+  percentOf,
+  protocolColourEncoding,
+  protocolDashEncoding,
+  protocolLegend,
+  protocolsParam,
+  SELECTED_PROTOCOLS_FILTER,
+  siWithUnit,
+  tooltipEntries,
+  vegaLiteSpec,
+} from "./spec-helpers.ts";
+import { groupRowIndices, joinSentences, logTicks, roundSignificant } from "../../../reports/charts/chart-values.ts";
+
+/** The clock's resolution; a logarithmic axis cannot show zero latency. */
+const MIN_LATENCY_S = 1e-6;
+const POINTS_MAX = 128;
+const HEIGHT_PX = 260;
+
+/** Vega expression that formats a time: 12 ms, 1.5 s, 3,000 s. */
+const timeLabelExpr = (value: string, format: string) =>
+  `${value} < 1 ? ${siWithUnit(value, format.replace("~", ""), "s")} : format(${value}, ',${format}r') + ' s'`;
+
+/** For tooltips. */
+const PERCENT_TRANSFORM = { calculate: percentOf("datum.share", ".4~%"), as: "percent" };
+
+/** Charts the latency CDF, one curve per protocol. */
+export function latencyChart(result: RunResult, { latencies }: RunTables): Chart | undefined {
+  const protocols = Object.keys(result.protocols);
+  const rows = groupRowIndices(latencies.protocol);
+  const curves = protocols.flatMap((protocol) => latencyCdf(latencies, protocol, rows.get(protocol) ?? []));
+  if (curves.length === 0) return undefined;
+  const title = "How long messages take";
+  return {
+    id: "latency",
+    title,
+    description: joinSentences(
+      "How many of the messages arrived within a time. Curves further left are faster; the axis of time is logarithmic.",
+      curves.some(({ t }) => t[0] === MIN_LATENCY_S) ? "Deliveries at once are drawn at 1 µs." : "",
+    ),
+    spec: latencySpec(title, result.protocols, curves),
+    signals: { protocols },
+  };
+}
+
+interface Curve {
+  readonly protocol: string;
+  readonly t: readonly number[];
+  readonly share: readonly (number | null)[];
+}
+
+function latencySpec(title: string, protocols: ProtocolStyles, curves: readonly Curve[]) {
+  const ticks = logTicks(curves.flatMap(({ t }) => t));
+  const axis = {
+    labelExpr: timeLabelExpr("datum.value", "~"),
+    values: [...ticks],
+    labelOverlap: "greedy",
+    labelSeparation: 8,
+  };
+  return vegaLiteSpec({
+    title,
+    height: HEIGHT_PX,
+    params: [protocolsParam(Object.keys(protocols))],
+    data: { values: curves },
+    transform: [
+      SELECTED_PROTOCOLS_FILTER,
+      { flatten: ["t", "share"] },
+      { calculate: timeLabelExpr("datum.t", ".3~"), as: "shown" },
+      PERCENT_TRANSFORM,
+    ],
+    encoding: {
+      x: {
+        field: "t",
+        type: "quantitative",
+        title: "time from sample to delivery",
+        scale: { type: "log", nice: false },
+        axis,
+      },
+      y: {
+        field: "share",
+        type: "quantitative",
+        title: "share of deliveries",
+        axis: percentAxis(),
+        scale: { domain: [0, 1] },
+      },
+      color: protocolColourEncoding(protocols, protocolLegend(protocols, { symbolType: "stroke", symbolOpacity: 1 })),
+    },
+    layer: [
+      {
+        mark: { type: "line", interpolate: "step-after", strokeWidth: 1.75 },
+        encoding: { strokeDash: protocolDashEncoding(protocols), order: { field: "share", type: "quantitative" } },
+      },
+      {
+        name: HOVER,
+        mark: HOVER_MARK,
+        encoding: {
+          tooltip: tooltipEntries({
+            protocol: "protocol",
+            percent: "share of deliveries",
+            shown: "took no longer than",
+          }),
+        },
+      },
+    ],
+  });
+}
+
+/** The curve starts at the minimum latency with a fraction of 0. */
+function latencyCdf(latencies: RunTables["latencies"], protocol: string, rows: readonly number[]): readonly Curve[] {
+  const every = Math.max(1, Math.ceil(rows.length / POINTS_MAX));
+  const kept = rows.filter(
+    (row, i) => (i % every === 0 || i === rows.length - 1) && Number.isFinite(latencies.latencyS[row]),
+  );
+  if (kept.length === 0) return [];
+  const t = kept.map((row) => Math.max(MIN_LATENCY_S, roundSignificant(latencies.latencyS[row]) ?? 0));
+  const share = kept.map((row) => roundSignificant(latencies.share[row]));
+  return [{ protocol, t: [t[0]!, ...t], share: [0, ...share] }];
+}

@@ -1,0 +1,137 @@
+/** What the map holds: where every node is, who hears whom, and what each protocol made of the nodes. */
+import type { RunTables } from "../../run/tables/table-schemas.ts";
+import { ringLayout } from "../../../reports/charts/ring-layout.ts";
+import { groupRowIndices, roundSignificant } from "../../../reports/charts/chart-values.ts";
+
+/** More nodes cannot be distinguished on a map. */
+const NODES_MAX = 2_000;
+/** With more links, only the routing tree is drawn. */
+const LINKS_MAX = 1_500;
+
+/** The quantity that nodes are coloured by. */
+export interface ColourMetric {
+  readonly column: "batteryLeft" | "lifeDays" | "energyJ";
+  readonly title: string;
+  /** Set if lifetime is shown in days instead of years. */
+  readonly unitDays?: 1;
+}
+
+export interface MapData {
+  /** Coordinates are in m, or in hops for the ring layout. */
+  readonly nodes: readonly MapNode[];
+  /** Links of the routing tree, as pairs of node indices. */
+  readonly routes: readonly (readonly [number, number])[];
+  readonly others: readonly (readonly [number, number])[];
+  readonly shade: ColourMetric | undefined;
+  readonly hasPositions: boolean;
+  readonly nodesInAll: number;
+  readonly areLinksLeftOut: boolean;
+  /** Table rows by protocol and node index; `undefined` if a protocol lacks the node. */
+  readonly rows: ReadonlyMap<string, readonly (number | undefined)[]>;
+}
+
+export interface MapNode {
+  readonly node: string;
+  readonly x: number;
+  readonly y: number;
+  readonly hops: number | null;
+  readonly isGateway: boolean;
+}
+
+export function buildMapData({ nodes, links }: RunTables): MapData | undefined {
+  const byProtocol = groupRowIndices(nodes.protocol);
+  const first = [...byProtocol.values()][0];
+  if (first === undefined) return undefined;
+  const kept = subsampleNodes(first, (row) => nodes.isGateway[row] === 1);
+  const hasPositions = kept.every((row) => Number.isFinite(nodes.xM[row]) && Number.isFinite(nodes.yM[row]));
+  const places = hasPositions ? undefined : ringPositions(nodes, links, kept);
+  const mapNodes = kept.map((row): MapNode => {
+    const place = places?.get(nodes.node[row]!) ?? { x: nodes.xM[row]!, y: nodes.yM[row]! };
+    return {
+      node: nodes.node[row]!,
+      x: roundSignificant(place.x) ?? 0,
+      y: roundSignificant(place.y) ?? 0,
+      hops: roundSignificant(nodes.hopsToGateway[row]),
+      isGateway: nodes.isGateway[row] === 1,
+    };
+  });
+  const indices = new Map(mapNodes.map(({ node }, index) => [node, index]));
+  const { routes, others } = uniqueLinks(links, indices);
+  const areLinksLeftOut = routes.length + others.length > LINKS_MAX;
+  return {
+    nodes: mapNodes,
+    routes,
+    others: areLinksLeftOut ? [] : others,
+    shade: chooseColourMetric(nodes),
+    hasPositions,
+    nodesInAll: first.length,
+    areLinksLeftOut: areLinksLeftOut && others.length > 0,
+    rows: new Map([...byProtocol].map(([protocol, rows]) => [protocol, rowsInNodeOrder(nodes.node, rows, indices)])),
+  };
+}
+
+/** Keeps all gateways and an evenly spaced sample of the other rows. */
+function subsampleNodes(rows: readonly number[], isKept: (row: number) => boolean): readonly number[] {
+  if (rows.length <= NODES_MAX) return rows;
+  const others = rows.filter((row) => !isKept(row));
+  const room = Math.max(1, NODES_MAX - (rows.length - others.length));
+  const chosen = new Set(Array.from({ length: room }, (_, i) => others[Math.floor((i * others.length) / room)]!));
+  return rows.filter((row) => isKept(row) || chosen.has(row));
+}
+
+function ringPositions(nodes: RunTables["nodes"], links: RunTables["links"], rows: readonly number[]) {
+  const kept = new Set(rows.map((row) => nodes.node[row]!));
+  const routes = links.from.flatMap((from, row) =>
+    links.isRoute[row] === 1 && kept.has(from) && kept.has(links.to[row]!) ? [[from, links.to[row]!] as const] : [],
+  );
+  return ringLayout(
+    rows.map((row) => ({ name: nodes.node[row]!, hops: nodes.hopsToGateway[row]! })),
+    routes,
+  );
+}
+
+/** Each pair of neighbours once, regardless of direction. */
+function uniqueLinks(links: RunTables["links"], indices: ReadonlyMap<string, number>) {
+  const pairs = new Map<number, { readonly ends: readonly [number, number]; isRoute: boolean }>();
+  links.from.forEach((from, row) => {
+    const a = indices.get(from);
+    const b = indices.get(links.to[row]!);
+    if (a === undefined || b === undefined || a === b) return;
+    const key = Math.min(a, b) * indices.size + Math.max(a, b);
+    const isRoute = links.isRoute[row] === 1;
+    const known = pairs.get(key);
+    if (known === undefined) pairs.set(key, { ends: [a, b], isRoute });
+    else known.isRoute ||= isRoute;
+  });
+  const all = [...pairs.values()];
+  const endsOf = (wanted: boolean) => all.filter(({ isRoute }) => isRoute === wanted).map(({ ends }) => ends);
+  return { routes: endsOf(true), others: endsOf(false) };
+}
+
+/** Smallest difference in charge, as a fraction of capacity, that is worth colouring. */
+const VISIBLE_SHARE = 0.02;
+
+/** Longer lifetimes are shown in years. */
+const DAYS_MAX = 100;
+
+/** Remaining charge if it differs visibly, otherwise lifetime, otherwise energy used. */
+function chooseColourMetric(nodes: RunTables["nodes"]): ColourMetric | undefined {
+  const left = [...nodes.batteryLeft].filter(Number.isFinite);
+  const most = left.reduce((a, b) => Math.max(a, b), 0);
+  if (left.some((one) => most - one >= VISIBLE_SHARE))
+    return { column: "batteryLeft", title: "battery left at the end" };
+  const longestDays = nodes.lifeDays.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
+  if (longestDays >= DAYS_MAX) return { column: "lifeDays", title: "battery life, years" };
+  if (longestDays > 0) return { column: "lifeDays", title: "battery life, days", unitDays: 1 };
+  if (nodes.sleepJ.some(Number.isFinite)) return { column: "energyJ", title: "energy, J" };
+  return undefined;
+}
+
+function rowsInNodeOrder(names: readonly string[], rows: readonly number[], indices: ReadonlyMap<string, number>) {
+  const ordered = new Array<number | undefined>(indices.size).fill(undefined);
+  for (const row of rows) {
+    const index = indices.get(names[row]!);
+    if (index !== undefined) ordered[index] = row;
+  }
+  return ordered;
+}

@@ -1,0 +1,183 @@
+/** Vega-Lite specification of the network map. */
+import type { MapData, MapNode } from "./map-data.ts";
+import { selectParam, vegaLiteSpec, wrappingLegend } from "./spec-helpers.ts";
+import { COLOUR_RANGE, INK, SOFT_INK } from "../../../reports/charts/theme.ts";
+import { logTicks } from "../../../reports/charts/chart-values.ts";
+
+/** px. */
+const HEIGHT_MIN = 180;
+const HEIGHT_MAX = 440;
+/** Width from which the height is computed. */
+const NOMINAL_WIDTH_PX = 640;
+const MARGIN_PX = 16;
+/** Maximum number of nodes for which hop counts are shown. */
+const NUMBERED_MAX = 150;
+/** Colours use a log scale if max ÷ min exceeds this. */
+const LOG_SCALE_RATIO = 20;
+
+export function mapSpec(title: string, data: MapData, shadings: readonly NodeValues[]) {
+  const box = boundingBox(data.nodes);
+  const { x, y } = squareAxes(data, box);
+  const isMany = data.nodes.length > NUMBERED_MAX;
+  const size = isMany ? Math.max(12, 30_000 / data.nodes.length) : 260;
+  const nodes = data.nodes.map((node, index) => ({ index, ...node }));
+  const protocols = shadings.map(({ protocol }) => protocol);
+  const fields = ["node", "x", "y", "hops", "isGateway"];
+  return vegaLiteSpec({
+    title,
+    height: Math.round(
+      Math.min(HEIGHT_MAX, Math.max(HEIGHT_MIN, (NOMINAL_WIDTH_PX * box.height) / Math.max(1e-9, box.width))),
+    ),
+    params: [selectParam("protocol", "protocol ", protocols)],
+    layer: [
+      linkLayer(data, data.others, { strokeWidth: 0.75, strokeOpacity: 0.2 }, x, y),
+      linkLayer(data, data.routes, { strokeWidth: 2, strokeOpacity: 0.75 }, x, y),
+      {
+        data: { values: [...shadings] },
+        transform: [
+          { filter: "datum.protocol === protocol" },
+          { flatten: ["index", "shade", "transmissions", "energyJ", "missed"] },
+          { lookup: "index", from: { data: { values: nodes }, key: "index", fields } },
+          { calculate: "datum.isGateway ? 'gateway' : 'node'", as: "role" },
+        ],
+        mark: { type: "point", filled: true, size, opacity: 1, strokeWidth: 1, stroke: INK, invalid: "show" },
+        encoding: {
+          x,
+          y,
+          shape: {
+            field: "role",
+            type: "nominal",
+            scale: { domain: ["node", "gateway"], range: ["circle", "square"] },
+            legend: null,
+          },
+          ...(data.shade === undefined ? {} : { fill: fillEncoding(data, shadings) }),
+          tooltip: tooltipFields(data),
+        },
+      },
+      ...(isMany ? [] : [hopCountLayer(nodes, x, y)]),
+    ],
+  });
+}
+
+/** Nodes without a value, such as gateways, get the theme's default colour. */
+function fillEncoding({ shade }: MapData, shadings: readonly NodeValues[]) {
+  const values = shadings.flatMap((one) => one.shade.filter((value) => value !== null));
+  const least = Math.min(...values);
+  const most = Math.max(...values);
+  const isLog = least > 0 && most > LOG_SCALE_RATIO * least;
+  // Shared by all protocols, so that colours are comparable.
+  const domain =
+    least < most ? [least, most] : [least - Math.abs(least) / 2 - 1e-9, least + Math.abs(least) / 2 + 1e-9];
+  const range =
+    shade!.column === "energyJ" ? { range: COLOUR_RANGE.ramp, reverse: true } : { range: COLOUR_RANGE.ramp };
+  const format = shade!.column === "batteryLeft" ? { format: "~%" } : { format: ",.3~r" };
+  const ticks = isLog ? { values: [...logTicks([least, most])] } : {};
+  // No legend if all values are equal.
+  const legend =
+    least === most
+      ? null
+      : wrappingLegend([], { title: shade!.title, gradientLength: 180, columns: undefined, ...format, ...ticks });
+  return {
+    field: "shade",
+    type: "quantitative",
+    scale: { type: isLog ? "log" : "linear", domain, nice: false, zero: false, interpolate: "lab", ...range },
+    legend,
+  };
+}
+
+function tooltipFields({ shade }: MapData) {
+  return [
+    { field: "node", type: "nominal", title: "node" },
+    { field: "hops", type: "quantitative", title: "hops to gateway" },
+    { field: "transmissions", type: "quantitative", format: ",", title: "messages originated" },
+    { field: "energyJ", type: "quantitative", format: ".4~r", title: "energy, J" },
+    { field: "missed", type: "quantitative", format: ",", title: "events missed" },
+    ...(shade === undefined || shade.column === "energyJ"
+      ? []
+      : [
+          {
+            field: "shade",
+            type: "quantitative",
+            format: shade.column === "batteryLeft" ? ".4~%" : ".4~r",
+            title: shade.title,
+          },
+        ]),
+  ];
+}
+
+function linkLayer(
+  { nodes }: MapData,
+  links: readonly (readonly [number, number])[],
+  mark: object,
+  x: object,
+  y: object,
+) {
+  const column = (end: 0 | 1, axis: "x" | "y") => links.map((ends) => nodes[ends[end]]![axis]);
+  const values = [{ x: column(0, "x"), y: column(0, "y"), x2: column(1, "x"), y2: column(1, "y") }];
+  return {
+    data: { values },
+    transform: [{ flatten: ["x", "y", "x2", "y2"] }],
+    mark: { type: "rule", color: SOFT_INK, ...mark },
+    encoding: { x, y, x2: { field: "x2" }, y2: { field: "y2" } },
+  };
+}
+
+function hopCountLayer(nodes: readonly MapNode[], x: object, y: object) {
+  return {
+    data: { values: nodes.filter(({ hops, isGateway }) => hops !== null && !isGateway) },
+    mark: { type: "text", fontSize: 10, fontWeight: "bold", color: "#16181d", tooltip: null },
+    encoding: { x, y, text: { field: "hops", type: "quantitative" } },
+  };
+}
+
+interface Box {
+  readonly centreX: number;
+  readonly centreY: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+function boundingBox(nodes: readonly MapNode[]): Box {
+  const range = (values: readonly number[]) => {
+    const least = values.reduce((a, b) => Math.min(a, b));
+    const most = values.reduce((a, b) => Math.max(a, b));
+    return { centre: (least + most) / 2, length: most - least };
+  };
+  const x = range(nodes.map((node) => node.x));
+  const y = range(nodes.map((node) => node.y));
+  const least = Math.max(x.length, y.length, 1e-9) / 50;
+  return { centreX: x.centre, centreY: y.centre, width: Math.max(x.length, least), height: Math.max(y.length, least) };
+}
+
+/** Axes with equal scale at any chart width. */
+function squareAxes({ hasPositions }: MapData, { centreX, centreY, width, height }: Box) {
+  const perPx = `max(${width} / max(1, width - ${2 * MARGIN_PX}), ${height} / max(1, height - ${2 * MARGIN_PX}))`;
+  const scale = (centre: number, length: string) => ({
+    zero: false,
+    nice: false,
+    domain: [{ expr: `${centre} - ${perPx} * ${length} / 2` }, { expr: `${centre} + ${perPx} * ${length} / 2` }],
+  });
+  const axis = (tickCount: string) =>
+    hasPositions ? { grid: false, tickCount: { expr: tickCount }, format: "~s" } : null;
+  const encoding = (field: string, title: string, of: object, shown: object | null) => ({
+    field,
+    type: "quantitative",
+    title,
+    scale: of,
+    axis: shown,
+  });
+  return {
+    x: encoding("x", "x, m", scale(centreX, "width"), axis("max(2, floor(width / 80))")),
+    y: encoding("y", "y, m", scale(centreY, "height"), axis("max(2, floor(height / 60))")),
+  };
+}
+
+/** One protocol's per-node results, as columns; `index` refers to the map's nodes. */
+export interface NodeValues {
+  readonly protocol: string;
+  readonly index: readonly number[];
+  readonly shade: readonly (number | null)[];
+  readonly transmissions: readonly (number | null)[];
+  readonly energyJ: readonly (number | null)[];
+  readonly missed: readonly (number | null)[];
+}

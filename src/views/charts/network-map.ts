@@ -1,0 +1,78 @@
+/** Network map: node positions, links, hop counts and battery state. */
+import type { RunResult } from "../../run/result.ts";
+import type { RunTables } from "../../run/tables/table-schemas.ts";
+import { DAYS_PER_YEAR, LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
+import { count } from "../../../reports/number-format.ts";
+import type { Chart } from "../../../reports/charts/chart.ts";
+import { buildMapData, type MapData } from "./map-data.ts";
+import { mapSpec, type NodeValues } from "./network-map-spec.ts";
+import { joinSentences, orZero, roundSignificant } from "../../../reports/charts/chart-values.ts";
+
+/** Builds the network map, which shows one protocol at a time. */
+export function mapChart(result: RunResult, tables: RunTables): Chart | undefined {
+  const data = buildMapData(tables);
+  if (data === undefined || data.nodes.length < 2) return undefined;
+  const protocols = Object.keys(result.protocols).filter((protocol) => data.rows.has(protocol));
+  if (protocols.length === 0) return undefined;
+  const title = "Network map";
+  const shadings = protocols.map((protocol) => collectNodeValues(tables.nodes, data, protocol));
+  return {
+    id: "map",
+    title,
+    description: joinSentences(
+      hasRoutes(data)
+        ? "Who passes on whose messages: thick lines are routes to the gateway (the square), numbers count the hops."
+        : "Who hears whom. There is no gateway to route to.",
+      data.shade === undefined
+        ? ""
+        : `Colours tell ${data.shade.title.split(",")[0]!}, for one protocol at a time: orange nodes fare worst.`,
+      data.shade !== undefined && hasNodesOnMains(tables.nodes)
+        ? "Nodes without a colour are mains-powered, like the gateway."
+        : "",
+      data.hasPositions ? "" : "Without positions, nodes stand on rings by their hops.",
+      describeUnroutedNodes(data),
+      data.nodes.length < data.nodesInAll
+        ? `Of ${count(data.nodesInAll)} nodes, ${count(data.nodes.length)} are drawn, evenly chosen in their order.`
+        : "",
+      data.areLinksLeftOut ? "Of the links, only those of the routing tree are drawn." : "",
+    ),
+    spec: mapSpec(title, data, shadings),
+    signals: { protocol: protocols },
+    isWide: true,
+  };
+}
+
+function collectNodeValues(nodes: RunTables["nodes"], { rows, shade }: MapData, protocol: string): NodeValues {
+  const own = rows.get(protocol)!;
+  const index = own.flatMap((row, i) => (row === undefined ? [] : [i]));
+  const of = (value: (row: number) => number) => index.map((i) => roundSignificant(value(own[i]!)));
+  const awake = [nodes.cpuJ, nodes.transmitJ, nodes.receiveJ, nodes.idleListeningJ, nodes.partsJ];
+  const energyJ = (row: number) => awake.reduce((sum, column) => sum + orZero(column[row]), nodes.sleepJ[row]!);
+  const column = shade?.column;
+  const unitDays = shade?.unitDays ?? DAYS_PER_YEAR;
+  const life = (row: number) => Math.min(nodes.lifeDays[row]!, LIFE_HORIZON_YEARS * DAYS_PER_YEAR) / unitDays;
+  const value =
+    column === "lifeDays" ? life : column === "batteryLeft" ? (row: number) => nodes[column][row]! : energyJ;
+  return {
+    protocol,
+    index,
+    shade: of(value),
+    transmissions: of((row) => nodes.transmissions[row]!),
+    energyJ: of(energyJ),
+    missed: of((row) => nodes.missedEvents[row]!),
+  };
+}
+
+function hasRoutes({ nodes }: MapData): boolean {
+  return nodes.some(({ hops }) => hops !== null);
+}
+
+/** Mains-powered nodes have no charge value. */
+function hasNodesOnMains({ isGateway, batteryLeft }: RunTables["nodes"]): boolean {
+  return batteryLeft.some((left, row) => Number.isNaN(left) && isGateway[row] !== 1);
+}
+
+function describeUnroutedNodes(data: MapData): string {
+  const lost = hasRoutes(data) ? data.nodes.filter(({ hops }) => hops === null).length : 0;
+  return lost === 0 ? "" : `${count(lost)} ${lost === 1 ? "node has" : "nodes have"} no route.`;
+}

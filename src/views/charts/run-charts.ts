@@ -1,0 +1,58 @@
+/** The list of a run's charts, in reading order. */
+import type { RunResult } from "../../run/result.ts";
+import type { RunTables } from "../../run/tables/table-schemas.ts";
+import type { NamedProtocol } from "../protocols/names.ts";
+import { rankRun } from "../conclusion/run-ranking.ts";
+import { aliveChart, batteryChart } from "./battery-charts.ts";
+import { estimateChart } from "./estimate-chart.ts";
+import { bytesChart, energyChart, lossesChart } from "./breakdown-charts.ts";
+import type { Chart } from "../../../reports/charts/chart.ts";
+import { textEventsChart } from "./text-events-chart.ts";
+import { latencyChart } from "./latency-chart.ts";
+import { mapChart } from "./network-map.ts";
+import { coherenceChart, phasesChart } from "./phase-charts.ts";
+import { tradeOffChart } from "./trade-off-chart.ts";
+import { trafficChart } from "./traffic-chart.ts";
+
+/** These label protocols with the names in the result and tables. */
+const DETAIL_CHARTS: readonly ((result: RunResult, tables: RunTables) => Chart | undefined)[] = [
+  batteryChart,
+  energyChart,
+  estimateChart,
+  textEventsChart,
+  bytesChart,
+  latencyChart,
+  trafficChart,
+  lossesChart,
+  aliveChart,
+  coherenceChart,
+  phasesChart,
+  mapChart,
+];
+
+/** Builds a run's charts, the trade-off chart first; charts without data are omitted. */
+export function buildRunCharts(result: RunResult, tables: RunTables): readonly Chart[] {
+  if (Object.keys(result.protocols).length === 0) return [];
+  const answer = rankRun(result);
+  const named = answer.rows.map(({ named }) => named);
+  const readable = withReadableNames(result, tables, named);
+  const details = DETAIL_CHARTS.map((chart) => chart(readable.result, readable.tables));
+  return [tradeOffChart(answer), ...details].filter((chart) => chart !== undefined);
+}
+
+/**
+ * Copies a result and its tables with the protocols' display names, order and colours.
+ * @param named all protocols, in display order
+ */
+function withReadableNames(result: RunResult, tables: RunTables, named: readonly NamedProtocol[]) {
+  const names = new Map(named.map(({ protocol, name }) => [protocol, name]));
+  const renamed = Object.entries(tables).map(([table, columns]: [string, object]) => {
+    const { protocol } = columns as { readonly protocol?: readonly string[] };
+    return [table, protocol === undefined ? columns : { ...columns, protocol: protocol.map((one) => names.get(one)!) }];
+  });
+  const protocols = named.map(({ protocol, name, colour }) => [name, { ...result.protocols[protocol]!, colour }]);
+  return {
+    result: { ...result, protocols: Object.fromEntries(protocols) } as RunResult,
+    tables: Object.fromEntries(renamed) as RunTables,
+  };
+}

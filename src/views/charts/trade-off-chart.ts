@@ -1,0 +1,59 @@
+/** A run's main chart: each protocol's cost against its missed events. */
+import { LIFE_HORIZON_YEARS } from "../../study/conclusion/cost-metric.ts";
+import { barsNote, capital, formatAnswered, missedLabel, shelfLifeNote } from "../protocols/metric-text.ts";
+import type { RunRanking } from "../conclusion/run-ranking.ts";
+import type { Chart } from "../../../reports/charts/chart.ts";
+import { protocolBarsSpec } from "./protocol-bars.ts";
+import { joinSentences, roundSignificant } from "../../../reports/charts/chart-values.ts";
+
+/** Charts lifetime (bytes if no radio uses energy; tokens/s for language models) with missed alarms, one row per protocol. */
+export function tradeOffChart({ rows: summaries, unable, gauge }: RunRanking): Chart | undefined {
+  const isLife = gauge.kind === "life";
+  const rows = summaries.flatMap((summary) => {
+    if (summary.cost === undefined) return [];
+    const years = summary.cost.median;
+    const cost = roundSignificant((isLife ? Math.min(years, LIFE_HORIZON_YEARS) : years) * gauge.perBase)!;
+    return [
+      {
+        protocol: summary.named.name,
+        colour: String(summary.named.colour),
+        cost,
+        low: cost,
+        high: cost,
+        shownCost: gauge.show(years),
+        shownMissed:
+          gauge.events === "questions" ? `${formatAnswered(summary.missed)} right` : missedLabel(summary.missed),
+        isFit: !unable.has(summary),
+      },
+    ];
+  });
+  if (rows.length === 0) return undefined;
+  const isSpeed = gauge.kind === "speed";
+  const beside = gauge.events === "questions" ? "questions answered rightly" : "missed alarms";
+  const title = `${capital(gauge.name)}${isSpeed ? "" : ` and ${beside}`}`;
+  return {
+    id: "trade-off",
+    title,
+    description: joinSentences(
+      barsNote(gauge),
+      rows.some(({ isFit }) => !isFit) && !isSpeed
+        ? `Pale: too many ${gauge.events} are missed, or too few messages arrive.`
+        : "",
+      shelfLifeNote(summaries),
+    ),
+    spec: protocolBarsSpec({
+      title,
+      rows,
+      costTitle: gauge.title,
+      params: [],
+      transform: [],
+      tooltip: [
+        { field: "protocol", type: "nominal", title: "protocol" },
+        { field: "shownCost", type: "nominal", title: gauge.name },
+        ...(isSpeed ? [] : [{ field: "shownMissed", type: "nominal", title: gauge.events }]),
+      ],
+    }),
+    signals: {},
+    isWide: true,
+  };
+}

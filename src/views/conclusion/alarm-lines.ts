@@ -1,0 +1,71 @@
+/** Formats the outcome of each logged alarm as a line: missed ones first, then the slowest. */
+import type { Study } from "../../study/store/study.ts";
+import type { LoggedAlarm } from "../../study/conclusion/missed-alarms.ts";
+import { count, duration } from "../../../reports/number-format.ts";
+import { STALE_S } from "../protocols/metric-text.ts";
+
+/**
+ * Returns the lines.
+ * @param most line limit, including the line that counts the rest
+ * @param clock the log's UTC offsets; without it, times are marked UTC
+ * @param protocol named in each line, if several are listed
+ */
+export function alarmLines(
+  alarms: readonly LoggedAlarm[],
+  most: number,
+  clock: Study["clock"],
+  protocol?: string,
+): readonly string[] {
+  const sorted = alarms.toSorted(
+    (a, b) =>
+      b.missed / b.times - a.missed / a.times ||
+      roundUpS(b.delayS ?? 0) - roundUpS(a.delayS ?? 0) ||
+      a.startMs - b.startMs,
+  );
+  const shown = sorted.length <= most ? sorted : sorted.slice(0, most - 1);
+  const left = sorted.slice(shown.length);
+  const missed = left.filter((one) => one.missed > 0).length;
+  const start = protocol === undefined ? "" : `with ${protocol} `;
+  const rest = `${start}${missed === 0 ? "all noticed" : `${count(missed)} of them missed at times`}`;
+  return [
+    ...shown.map((one) => `Alarm ${alarmLabel(one, clock)}: ${start}${alarmOutcome(one)}.`),
+    ...(left.length === 0 ? [] : [`… and ${count(left.length)} more, ${rest}.`]),
+  ];
+}
+
+/** "of KR04, 2026-06-06 02:10, 6 h long". */
+function alarmLabel({ source, startMs, lastsS }: LoggedAlarm, clock: Study["clock"]): string {
+  return [
+    ...(source === "" ? [] : [`of ${source}`]),
+    formatStart(startMs, clock),
+    `${formatRounded(lastsS)} long`,
+  ].join(", ");
+}
+
+function alarmOutcome({ times, missed, delayS, staleS }: LoggedAlarm): string {
+  if (missed === times) return "missed";
+  const noticed = `noticed within ${formatRounded(delayS ?? 0)}`;
+  const late = staleS !== undefined && staleS >= STALE_S ? `, cleared ${formatRounded(staleS)} after its end` : "";
+  return `${missed === 0 ? noticed : `missed ${count(missed)} of ${count(times)} times, else ${noticed}`}${late}`;
+}
+
+function formatRounded(seconds: number): string {
+  return duration(roundUpS(seconds));
+}
+
+/** Whole seconds, minutes or hours, rounded up. */
+function roundUpS(seconds: number): number {
+  const step = seconds > 36_000 ? 3600 : seconds > 600 ? 60 : 1;
+  return Math.max(1, Math.ceil(seconds / step) * step);
+}
+
+/** Earlier timestamps are taken as relative to the start of the log. */
+const ABSOLUTE_MIN_MS = Date.UTC(1975);
+
+/** In the log's local time: "2026-06-06 02:10". */
+function formatStart(startMs: number, clock: Study["clock"]): string {
+  if (startMs < ABSOLUTE_MIN_MS) return `after ${formatRounded(startMs / 1000)}`;
+  const offsetMs = clock?.findLast(({ fromMs }) => (fromMs ?? Number.NEGATIVE_INFINITY) <= startMs)?.offsetMs ?? 0;
+  const time = new Date(startMs + offsetMs).toISOString().slice(0, 16).replace("T", " ");
+  return clock === undefined ? `${time} UTC` : time;
+}

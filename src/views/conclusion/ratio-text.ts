@@ -1,0 +1,74 @@
+/** Formats the ratio between two protocols, with the same wording everywhere. */
+import { type Comparison, toRatioInterval } from "../../run/statistics/paired-comparison.ts";
+import { type CostMetric, EQUIVALENCE_MARGIN } from "../../study/conclusion/cost-metric.ts";
+import type { Measured } from "../../../reports/answer/answer.ts";
+import { formatMeasured, significant } from "../../../reports/answer/cell-text.ts";
+
+/** The wording for a compared quantity: "A has 2 times the network lifetime of B", "A has the longest lifetime". */
+export interface QuantityTerms {
+  readonly verb: "has" | "uses" | "sends";
+  readonly noun: string;
+  readonly best: string;
+  /** The sequential test compares costs, so it holds the reciprocal of such a quantity. */
+  readonly isMoreBetter?: true;
+}
+
+export const QUANTITIES: { readonly [kind in CostMetric]: QuantityTerms } = {
+  firstBattery: { verb: "has", noun: "network lifetime", best: "longest lifetime", isMoreBetter: true },
+  batteries: { verb: "has", noun: "median node lifetime", best: "longest median lifetime", isMoreBetter: true },
+  energy: { verb: "uses", noun: "energy", best: "lowest energy" },
+  power: { verb: "uses", noun: "power", best: "lowest power" },
+  bytes: { verb: "sends", noun: "bytes", best: "fewest bytes on air" },
+  tokenTime: { verb: "has", noun: "token rate", best: "highest token rate", isMoreBetter: true },
+};
+
+/** "Resonance has 1.25 times the network lifetime of MQTT (95 % CI 1.21 to 1.29)". */
+export function ratioSentence(
+  subject: string,
+  baseline: string,
+  ratio: Measured,
+  { verb, noun }: QuantityTerms,
+): string {
+  if (!Number.isFinite(ratio.value)) return `${subject} and ${baseline} have no finite ratio in ${noun}`;
+  const { value, low, high } = formatMeasured(ratio);
+  const includesOne = ratio.low! <= 1 && ratio.high! >= 1 ? ", which includes 1" : "";
+  const interval = low === undefined ? "" : ` (95 % CI ${low} to ${high}${includesOne})`;
+  return `${subject} ${verb} ${value} times the ${noun} of ${baseline}${interval}`;
+}
+
+/** A comparison of the sequential test, whose interval may still be unbounded. */
+export type CostComparison = Pick<Comparison, "mean"> & Partial<Pick<Comparison, "interval">>;
+
+/** Converts a log cost ratio to the ratio of the displayed quantity. */
+export function quantityRatio({ mean, interval }: CostComparison, kind: CostMetric): Measured {
+  const sign = QUANTITIES[kind].isMoreBetter ? -1 : 1;
+  const value = Math.exp(sign * mean);
+  if (interval === undefined || !Number.isFinite(interval.high - interval.low)) return { value };
+  return { value, ...toRatioInterval(sign === 1 ? interval : { low: -interval.high, high: -interval.low }) };
+}
+
+/** {@link ratioSentence} for a comparison of the sequential test. */
+export function comparisonText(
+  subject: string,
+  baseline: string,
+  comparison: CostComparison,
+  kind: CostMetric,
+): string {
+  return ratioSentence(subject, baseline, quantityRatio(comparison, kind), QUANTITIES[kind]);
+}
+
+/** "1.25× network lifetime", for labels. @param mean the logarithm of the ratio of costs */
+export function ratioLabel(mean: number, kind: CostMetric): string {
+  return `${significant(quantityRatio({ mean }, kind).value)}× ${QUANTITIES[kind].noun}`;
+}
+
+/** A share with two digits: "2.8 %", "22 %". */
+export function percentOf(share: number): string {
+  const percent = share * 100;
+  if (percent === 0) return "0 %";
+  if (percent >= 99.5 && percent < 100) return `${percent.toFixed(1)} %`;
+  const inTwo = Number(percent.toPrecision(2));
+  // The result changes at the margin, so it must be clear on which side a share lies.
+  if (inTwo === 100 * EQUIVALENCE_MARGIN) return `${Number(percent.toPrecision(3))} %`;
+  return `${percent >= 10 ? percent.toFixed(0) : inTwo} %`;
+}

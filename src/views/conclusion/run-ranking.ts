@@ -1,0 +1,22 @@
+/** The protocols of a run in the order of its charts. */
+import type { RunResult } from "../../run/result.ts";
+import { runAsStudy } from "../../study/conclusion/single-run-study.ts";
+import { concludeStudy } from "../../study/conclusion/conclusion.ts";
+import { type PrimaryMetric, primaryMetric } from "../protocols/primary-metric.ts";
+import type { ArmSummary } from "../protocols/arm-summary.ts";
+import { type FactorGroup, factorGroups } from "../study/factor-groups.ts";
+
+export interface RunRanking {
+  /** All protocols, the best first; those that miss the reliability target last. */
+  readonly rows: readonly ArmSummary[];
+  readonly unable: FactorGroup["unable"];
+  readonly gauge: PrimaryMetric;
+}
+
+/** Ranks the protocols of a run, which must have at least one. */
+export function rankRun(result: RunResult): RunRanking {
+  const study = runAsStudy(result);
+  const gauge = primaryMetric(study);
+  const [{ best, unable }] = factorGroups(study, concludeStudy(study, { isSpent: true }), gauge);
+  return { rows: best, unable, gauge };
+}

@@ -1,0 +1,140 @@
+/** Sentences on the impact of injected faults. */
+import type { FaultName } from "../../run/common-faults/common-faults.ts";
+import type { FaultImpact, FaultImpactReport, ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
+import { count, duration, formatCountWithNoun } from "../../../reports/number-format.ts";
+import { joinList } from "../protocols/metric-text.ts";
+
+/** In order of interest to users. */
+export const FAULTS: readonly FaultName[] = ["gateway", "jam", "relay"];
+
+/** Describes a fault as a clause that follows "if". */
+export function describeFault(name: FaultName, { gateways }: Pick<FaultImpactReport, "gateways">): string {
+  if (name === "jam") return "all radios are jammed for 1 min";
+  if (name === "relay") return "the relay dies on which most nodes depend";
+  return gateways > 1 ? "all gateways are down for 1 h" : "the gateway is down for 1 h";
+}
+
+function faultLabel(name: "gateway" | "jam", { gateways }: FaultImpactReport): string {
+  if (name === "jam") return "Radios jammed for 1 min";
+  return gateways > 1 ? "Gateways down for 1 h" : "Gateway down for 1 h";
+}
+
+/** One terminal line. */
+const MAX_SENTENCE_LENGTH = 100;
+
+/** Returns a one-line sentence for each fault that has results. */
+export function faultSentences(report: FaultImpactReport): readonly string[] {
+  const [first, ...others] = report.protocols;
+  const passing = (["gateway", "jam"] as const).flatMap((name) => {
+    const harm = first?.harms[name];
+    if (harm === undefined) return [];
+    const [alarms, recovery, battery] = [
+      formatMissedAlarms(first!.label, harm),
+      formatRecovery(harm),
+      formatBatteryCost(harm),
+    ];
+    const recoveryWithOthers = `${recovery}${formatOtherRecoveryTimes(harm, others, name)}`;
+    const forms = [[alarms, recoveryWithOthers, battery], [alarms, recovery, battery], [alarms, recovery], [alarms]];
+    const lines = forms.map((parts) => {
+      const clauses = parts.filter((part) => part !== "").join("; ");
+      return `${faultLabel(name, report)}, ${count(harm.strikes)} ×: ${clauses}.`;
+    });
+    return [lines.find(({ length }) => length <= MAX_SENTENCE_LENGTH) ?? lines.at(-1)!];
+  });
+  return [...passing, ...relaySentences(report)];
+}
+
+/** "MQTT misses 1 alarm, 2 late"; "" if unknown. */
+function formatMissedAlarms(label: string, { missed, late }: FaultImpact): string {
+  if (missed === undefined) return "";
+  // Alarms are rare, so none may have occurred during the fault.
+  if (missed === 0 && (late ?? 0) === 0) return `${label} misses no alarm, perhaps since none came`;
+  if (missed === 0) return `${label} hears ${formatCountWithNoun(late!, "alarm")} late`;
+  return `${label} misses ${formatCountWithNoun(missed, "alarm")}${late === undefined || late === 0 ? "" : `, ${count(late)} late`}`;
+}
+
+function formatRecovery(harm: FaultImpact): string {
+  const heard = formatRecoveryTime(harm);
+  if (heard !== undefined) return `all back in ${heard}`;
+  return harm.unheard === undefined ? "" : `${count(harm.unheard)} not heard again`;
+}
+
+/** Battery life lost per occurrence, if at least an hour. */
+function formatBatteryCost({ energyS, strikes }: FaultImpact): string {
+  const hours = Math.round((energyS ?? 0) / 3600);
+  return hours < 1 ? "" : `${count(hours)} h of battery${strikes === 1 ? "" : " each"}`;
+}
+
+/** " (Resonance: 53 min)" for protocols with a different recovery time. */
+function formatOtherRecoveryTimes(harm: FaultImpact, others: readonly ProtocolFaultImpact[], name: FaultName): string {
+  const own = formatRecoveryTime(harm);
+  const clauses = others.flatMap(({ label, harms }) => {
+    const theirs = harms[name] && formatRecoveryTime(harms[name]);
+    return own === undefined || theirs === undefined || theirs === own ? [] : [`${label}: ${theirs}`];
+  });
+  return clauses.length === 0 ? "" : ` (${clauses.join(", ")})`;
+}
+
+/** Formats the recovery time, rounded up: "4 min". `undefined` if unknown or some nodes never recovered. */
+export function formatRecoveryTime({ heardAgainS }: FaultImpact): string | undefined {
+  if (heardAgainS === undefined) return undefined;
+  const step = heardAgainS > 60 ? 60 : 1;
+  return duration(Math.max(1, Math.ceil(heardAgainS / step)) * step);
+}
+
+/** Describes the nodes cut off by a relay failure; empty without relays or data. */
+export function relaySentences(report: FaultImpactReport): readonly string[] {
+  const { relayLoss, nodes } = report;
+  if (relayLoss === undefined || relayLoss.relays === 0) return [];
+  const { behind, stranded } = relayLoss;
+  const start = `If ${describeFault("relay", report)}: ${count(behind)} of ${count(nodes)}`;
+  if (stranded === behind) return [`${start} ${behind === 1 ? "is" : "are"} cut off, with no other way.`];
+  const none = stranded === 0 ? "" : `, ${count(stranded)} of which ${stranded === 1 ? "has" : "have"} none`;
+  return [`${start} ${behind === 1 ? "needs" : "need"} another way${none}.`];
+}
+
+/** Returns the additional notes for the HTML page. */
+export function faultNotes(report: FaultImpactReport): readonly string[] {
+  const { relayLoss, protocols } = report;
+  const harms = protocols.flatMap(({ harms }) => Object.values(harms));
+  const areAlarmsKnown = harms.some(({ missed }) => missed !== undefined);
+  return [
+    ...(harms.length === 0 ? [RUN_TOO_SHORT_NOTE] : METHOD_NOTES),
+    ...(areAlarmsKnown ? ["Where no alarm was missed or late, perhaps none came meanwhile."] : []),
+    ...(harms.length === 0 || areAlarmsKnown ? [] : ["Nothing says here which alarms are missed."]),
+    ...(relayLoss === undefined || relayLoss.relays === 0 ? [] : [relayNote(relayLoss)]),
+    ...describeUntestedFaults(report),
+  ];
+}
+
+const RUN_TOO_SHORT_NOTE =
+  'No fault was simulated: that takes a run of more than two hours, so that nodes have time to recover. --set "duration=1 d" makes it longer.';
+
+const METHOD_NOTES = [
+  "Each fault was injected at random times, and compared with the same seeds without it.",
+  "A node that reports by exception may send nothing until its next heartbeat; until then its state is not known.",
+];
+
+/** Lists protocols that were not simulated with a fault although others were. */
+function describeUntestedFaults({ protocols, gateways }: FaultImpactReport): readonly string[] {
+  return FAULTS.flatMap((name) => {
+    const [tried, untried] = [true, false].map((is) =>
+      protocols.filter(({ harms }) => (harms[name] !== undefined) === is),
+    );
+    if (tried!.length === 0 || untried!.length === 0) return [];
+    return [`Not simulated if ${describeFault(name, { gateways })}: ${joinList(untried!.map(({ label }) => label))}.`];
+  });
+}
+
+function relayNote({
+  relays,
+  vital,
+  behind,
+  stranded,
+  isRepaired,
+}: NonNullable<FaultImpactReport["relayLoss"]>): string {
+  const which = vital === 0 ? "none is" : vital === 1 ? "1 is" : `${count(vital)} are`;
+  const only = `Of ${count(relays)} ${relays === 1 ? "relay" : "relays"}, ${which} the only way for some node.`;
+  if (stranded === behind || isRepaired) return only;
+  return `${only} Routes do not change in this simulation, so that only protocols that flood find another way; with “routing: rpl” in the scenario all look for one.`;
+}

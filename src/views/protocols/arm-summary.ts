@@ -1,0 +1,90 @@
+/** Summary statistics of each arm of a study over its seeds. */
+import type { Interval } from "../../run/statistics/confidence-sequence.ts";
+import type { Arm, Measures, Study } from "../../study/store/study.ts";
+import { type MissStatistics, missStatistics, typicalStaleS } from "../../study/conclusion/missed-alarms.ts";
+import { LIFE_HORIZON_YEARS, powerW, worstLifeYears } from "../../study/conclusion/cost-metric.ts";
+import { pooledPdr, sumReliability } from "../../study/conclusion/reliability-target.ts";
+import { completedRuns, quartiles, type Spread } from "../../study/conclusion/quartiles.ts";
+import type { SettingNames } from "../study/setting-names.ts";
+import type { PrimaryMetric } from "./primary-metric.ts";
+import { type NamedProtocol, namedProtocols } from "./names.ts";
+
+export interface ArmSummary {
+  readonly arm: Arm;
+  readonly named: NamedProtocol;
+  /** Display label: the protocol's name, or its settings if one protocol is compared with itself. */
+  readonly label: string;
+  /** The tuned parameters as text; "" if there are none. */
+  readonly settings: string;
+  readonly worlds: number;
+  /** The primary metric, in its base unit. */
+  readonly cost: Spread | undefined;
+  /** Interval of the median lifetime over the evaluation seeds, years; `undefined` if they are too few or lifetime is not compared. */
+  readonly range: Interval | undefined;
+  /**
+   * Lifetime if every parameter that the scenario leaves open is unfavourable, years; `undefined` if none is open, or the effect is small
+   * or unknown.
+   */
+  readonly worstYears?: number | undefined;
+  /** `undefined` where no event happened, or none is defined. */
+  readonly missed: MissStatistics | undefined;
+  /** Median over the seeds of the longest time that an ended alarm stayed raised at the sink, s. */
+  readonly staleS: number | undefined;
+  /** Packet delivery ratio. */
+  readonly delivered: number;
+  readonly energyJ: Spread | undefined;
+  /** Energy divided by the time in which nodes were alive. */
+  readonly powerW: Spread | undefined;
+  readonly bytes: Spread | undefined;
+  /** Whether, in most runs, the first battery reached its shelf life before it was empty. */
+  readonly isAtShelfLife: boolean;
+}
+
+/** The summaries of all arms, in the order of the study. */
+export function summariseArms(
+  study: Pick<Study, "arms" | "leavesOpen">,
+  gauge: PrimaryMetric,
+  words: SettingNames,
+): readonly ArmSummary[] {
+  const isOpen = gauge.kind === "life" && (study.leavesOpen ?? []).length > 0;
+  const names = namedProtocols(study.arms);
+  const isOfSettings = names.size === 1 && new Set(study.arms.map(({ choices }) => words.list(choices))).size > 1;
+  return study.arms.map((arm) => {
+    const worlds = completedRuns(arm);
+    const named = names.get(arm.protocol)!;
+    const settings = words.list(arm.choices);
+    const cost = quartiles(worlds.flatMap((world) => gauge.of(world) ?? []));
+    return {
+      arm,
+      named,
+      label: isOfSettings && settings !== "" ? settings : named.name,
+      settings,
+      worlds: worlds.length,
+      cost,
+      range: undefined,
+      worstYears: isOpen ? worstYears(worlds, cost) : undefined,
+      missed: missStatistics(arm),
+      staleS: typicalStaleS(arm),
+      delivered: pooledPdr(sumReliability(arm)),
+      energyJ: quartiles(worlds.map(({ energyJ }) => energyJ)),
+      powerW: quartiles(worlds.map((world) => powerW(world, world.energyJ))),
+      bytes: quartiles(worlds.map(({ bytesOnAir }) => bytesOnAir)),
+      isAtShelfLife: 2 * worlds.filter(isFirstAtShelfLife).length > worlds.length,
+    };
+  });
+}
+
+/** A worst case within this fraction of the nominal lifetime is not reported. Our choice. */
+const WORST_CASE_GAP_MIN = 0.1;
+
+/** Median over the seeds. */
+function worstYears(worlds: readonly Measures[], cost: Spread | undefined): number | undefined {
+  const worst = quartiles(worlds.flatMap((world) => worstLifeYears(world) ?? []))?.median;
+  if (worst === undefined || cost === undefined) return undefined;
+  return worst < (1 - WORST_CASE_GAP_MIN) * Math.min(cost.median, LIFE_HORIZON_YEARS) ? worst : undefined;
+}
+
+/** All batteries reach their shelf life together, so the first death was there if it equals the median. */
+function isFirstAtShelfLife({ lifeDays }: Measures): boolean {
+  return lifeDays?.atShelfLife === true && lifeDays.firstDead === lifeDays.median;
+}

@@ -1,0 +1,105 @@
+/** Column definitions for the protocol tables on HTML pages. */
+import type { Measures } from "../../study/store/study.ts";
+import { isInference } from "../../study/conclusion/contestants.ts";
+import { medianOverRuns } from "../../study/conclusion/quartiles.ts";
+import { duration } from "../../../reports/number-format.ts";
+import type { TextColumn } from "../../../reports/terminal-text.ts";
+import { formatSize, type PrimaryMetric, short } from "./primary-metric.ts";
+import type { ArmSummary } from "./arm-summary.ts";
+import { formatAnswered, formatMedianCost, formatMissed, formatShare } from "./metric-text.ts";
+
+export type TableColumn = TextColumn<ArmSummary>;
+
+const NOT_KNOWN = "not known";
+
+/**
+ * The primary metric and missed alarms; for language models, token rate, latency and energy.
+ * @param missedIn formats the missed alarms
+ */
+export function primaryColumns(gauge: PrimaryMetric, missedIn = formatMissed): readonly TableColumn[] {
+  if (gauge.kind === "speed") return INFERENCE_COLUMNS;
+  return [
+    { title: gauge.name, cell: (one) => formatMedianCost(one, gauge) },
+    gauge.events === "questions"
+      ? { title: "answered rightly", cell: ({ missed }) => formatAnswered(missed) }
+      : { title: "alarms missed", cell: (one) => missedIn(one.missed) },
+  ];
+}
+
+const formatSeconds = (seconds: number) => `${short(seconds)} s`;
+
+const INFERENCE_COLUMNS: readonly TableColumn[] = [
+  medianColumn("tokens a second", ({ tokensPerS }) => tokensPerS, short),
+  medianColumn("first token", ({ firstTokenS }) => firstTokenS?.p50, formatSeconds),
+  medianColumn("whole answer", ({ answerS }) => answerS, formatSeconds),
+  medianColumn("joules a token", ({ answerTokenJ }) => answerTokenJ, short),
+];
+
+/** A column with a metric's median over the seeds. */
+export function medianColumn(
+  title: string,
+  metric: (world: Measures) => number | null | undefined,
+  show: (value: number) => string,
+  otherwise = "none",
+): TableColumn {
+  return {
+    title,
+    cell: ({ arm }) => {
+      const found = medianOverRuns(arm, metric);
+      return found === undefined ? otherwise : show(found);
+    },
+  };
+}
+
+/** The tuned parameters; omitted if the row labels show them, or for language models without any. */
+export function settingsColumns(rows: readonly ArmSummary[]): readonly TableColumn[] {
+  if (rows.some(({ label, settings }) => label === settings)) return [];
+  if (rows.every(({ arm, settings }) => settings === "" && isInference(arm))) return [];
+  return [{ title: "settings", isText: true, cell: ({ settings }) => (settings === "" ? "as given" : settings) }];
+}
+
+/** Secondary costs: bytes sent, and energy if lifetime is the primary metric. */
+export function costColumns({ kind }: PrimaryMetric): readonly TableColumn[] {
+  return kind === "bytes" || kind === "speed" ? [] : kind === "life" ? [ENERGY, BYTES] : [BYTES];
+}
+
+const ENERGY: TableColumn = {
+  title: "energy",
+  cell: ({ energyJ }) => (energyJ === undefined ? NOT_KNOWN : `${short(energyJ.median)} J`),
+};
+const BYTES: TableColumn = {
+  title: "bytes sent",
+  cell: ({ bytes }) => (bytes === undefined ? NOT_KNOWN : formatSize(bytes.median)),
+};
+
+/** The delay column, for protocols that answer questions. */
+export function answerColumns(gauge: PrimaryMetric, rows: readonly ArmSummary[]): readonly TableColumn[] {
+  return gauge.events === "questions" ? delayColumns(rows) : [];
+}
+
+/** The median detection delay in the first run, if any alarm was detected. */
+export function delayColumns(rows: readonly ArmSummary[]): readonly TableColumn[] {
+  const delayS = ({ arm }: ArmSummary) => arm.worlds.find((world) => world !== undefined)?.detectionDelayS?.p50;
+  if (rows.every((one) => delayS(one) === undefined || isInference(one.arm))) return [];
+  return [{ title: "detection delay", cell: (one) => formatDelay(delayS(one)) }];
+}
+
+/** Protocols that run only on LoRa, where all nodes share a slow channel. */
+const LORA_KINDS = new Set(["meshtastic", "meshcore", "lorawan"]);
+
+/** PDR and channel load, if a LoRa protocol is among those compared. */
+export function loraColumns(rows: readonly ArmSummary[]): readonly TableColumn[] {
+  if (!rows.some(({ arm }) => LORA_KINDS.has(arm.kind))) return [];
+  const isSent = ({ arm }: ArmSummary) => arm.worlds.some((world) => (world?.expectedDeliveries ?? 0) > 0);
+  return [
+    // Pooled over all seeds, as in the conclusion.
+    { title: "PDR", cell: (one) => (isSent(one) ? formatShare(one.delivered) : NOT_KNOWN) },
+    medianColumn("channel load", ({ channelLoad }) => channelLoad?.mean, formatShare, NOT_KNOWN),
+  ];
+}
+
+/** "27 s". */
+function formatDelay(seconds: number | undefined): string {
+  if (seconds === undefined) return NOT_KNOWN;
+  return seconds < 1 ? "less than 1 s" : duration(Number(seconds.toPrecision(2)));
+}

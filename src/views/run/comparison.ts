@@ -1,0 +1,261 @@
+/** The sections and rows of a protocol comparison, independent of the output format. */
+
+import type { MetricName } from "../../run/metrics/catalogue.ts";
+import { METRICS } from "../../run/metrics/catalogue.ts";
+import type { MetricRow } from "../../run/metrics/metric-declaration.ts";
+import type { Life, Metrics, RunResult } from "../../run/result.ts";
+import type { UnitScale } from "../../../reports/number-format.ts";
+import { count, NOT_AVAILABLE } from "../../../reports/number-format.ts";
+import type { MetricSelector, Row } from "./row-builder.ts";
+import { ENERGY_UNITS, RowBuilder, share, TIME_UNITS } from "./row-builder.ts";
+
+/** A row declared by a metric, before formatting. */
+interface RowSpec extends MetricRow {
+  readonly metric: MetricName;
+  readonly pick: MetricSelector;
+}
+
+/** Builds the rows that these metrics declare. All energies share one unit, as do the times of one metric. */
+function metricRows(rows: RowBuilder, ...metrics: readonly MetricName[]): readonly Row[] {
+  const all = metrics.flatMap((metric) =>
+    (METRICS[metric].rows ?? []).flatMap((row) => expandRowSpec(rows, metric, row)),
+  );
+  const scaled = (one: RowSpec, scales: readonly UnitScale[], others: readonly RowSpec[]) =>
+    rows.scaled(
+      scales,
+      others.map(({ label, pick }) => [label, pick]),
+    )[others.indexOf(one)]!;
+  return all.map((one) => {
+    const { label, as, pick, metric } = one;
+    if (as === "number") return rows.number(label, one.unit ?? METRICS[metric].unit ?? "", pick);
+    if (as === "percent") return rows.percent(label, pick, one.unit);
+    const alike = all.filter((other) => other.as === as);
+    if (as === "energy") return scaled(one, ENERGY_UNITS, alike);
+    if (as !== "time") return rows[as](label, pick);
+    return scaled(
+      one,
+      TIME_UNITS,
+      alike.filter((other) => other.metric === metric),
+    );
+  });
+}
+
+/** Returns one row, or one per name for a metric of named counts. */
+function expandRowSpec(rows: RowBuilder, metric: MetricName, row: MetricRow): readonly RowSpec[] {
+  const { at, per, label } = row;
+  if (METRICS[metric].type !== "counts") {
+    const part = (metrics: Metrics) => metricValue(metrics, metric, at);
+    const pick: MetricSelector =
+      per === undefined ? part : (metrics) => share(part(metrics), metricValue(metrics, per as MetricName));
+    return [{ ...row, metric, pick }];
+  }
+  // Stored results may lack metrics added later.
+  const counts = (metrics: Metrics) => (metrics[metric] ?? {}) as { readonly [name: string]: number };
+  return rows.names(counts).map((name) => ({
+    ...row,
+    metric,
+    label: `${label}: ${name}`,
+    pick: (metrics) => counts(metrics)[name] ?? (row.as === "number" ? null : 0),
+  }));
+}
+
+function metricValue(metrics: Metrics, metric: MetricName, at?: string): number | null {
+  const value: unknown = metrics[metric] ?? null;
+  if (value === null || at === undefined) return value as number | null;
+  return (value as { readonly [part: string]: number })[at] ?? null;
+}
+
+export interface Comparison {
+  readonly protocols: readonly string[];
+  /** Index of the protocol that ratios refer to. */
+  readonly reference: number;
+  readonly sections: readonly Section[];
+}
+
+/** Reference protocols for ratios, in order of preference. */
+const PREFERRED_REFERENCES = ["mqtt", "send-all"];
+
+/** Builds the comparison of all protocols in a result. */
+export function buildComparison(result: RunResult): Comparison {
+  const protocols = Object.keys(result.protocols);
+  const metrics = protocols.map((name) => result.protocols[name]!.metrics);
+  const usual = PREFERRED_REFERENCES.map((name) => protocols.indexOf(name)).find((index) => index >= 0);
+  const reference = usual ?? 0;
+  const rows = new RowBuilder(metrics, reference);
+  /** Omitted if no protocol has any of these metrics. */
+  const optionalSection = (title: string, ...names: readonly MetricName[]): readonly Section[] => {
+    const definedRows = rows.defined(metricRows(rows, ...names));
+    return definedRows.length === 0 ? [] : [{ title, rows: definedRows }];
+  };
+  const sections = [
+    ...optionalSection(
+      "Direct messages",
+      "directMessages",
+      "directArrived",
+      "directAcknowledged",
+      "directRepeats",
+      "directDelayS",
+    ),
+    ...optionalSection("Writing", "tokensPerS", "firstTokenS", "answerS", "answerTokenJ"),
+    trafficSection(rows),
+    deliverySection(rows),
+    energySection(rows),
+    lifetimeSection(rows, result.nodes),
+    ...optionalSection("Solar panels", "harvestedJ", "lowestCharge", "downS"),
+    suppressionSection(rows),
+    ...optionalSection("Start-up", "startupS", "startupBytes", "startupEnergyJ", "warmupBytes", "warmupEnergyJ"),
+    ...setUpSections(rows),
+    ...optionalSection("Alignment", "alignedShare", "alignTimeS", "alignmentError", "alignmentErrorByHops"),
+    ...optionalSection("Phase locking", "orderParameter", "lockTimeS", "residualJitterUs", "lockedShare"),
+    ...optionalSection("After the last fault", "recoveryS", "unheardAfterFaults"),
+  ];
+  return { protocols, reference, sections: [summarySection(rows), ...sections] };
+}
+
+function summarySection(rows: RowBuilder): Section {
+  return {
+    title: "In short",
+    rows: [
+      rows.count("messages", (m) => m.transmissions),
+      rows.count("bytes on air", (m) => m.bytesOnAir),
+      rows.percent("delivered", (m) => m.deliveryRatio),
+      ...rows.scaled(ENERGY_UNITS, [["energy", (m) => m.energyJ]]),
+      rows.percent("idle listening", (m) => share(m.energyByStateJ.idleListening, m.energyJ), "% of energy"),
+      rows.number("half of the nodes dead", "d", (m) => m.lifeDays?.median ?? null),
+      ...missedEventRows(rows),
+    ],
+  };
+}
+
+/** Events that the sinks missed or, if unknown, anomalous windows that were never reported. */
+function missedEventRows(rows: RowBuilder): readonly Row[] {
+  const missed = rows.defined([rows.events("missed events", (m) => m.missedEvents)]);
+  return missed.length > 0 ? missed : [rows.events("windows without a message", (m) => m.missedAnomalousWindows)];
+}
+
+/** Counters that other rows already cover. */
+const REDUNDANT_COUNTERS = [
+  "alignment-error",
+  "duplicate",
+  "forwarded",
+  "message-sent",
+  "message-arrived",
+  "message-acknowledged",
+  "message-repeated",
+].map((fact) => `noted: ${fact}`);
+
+function trafficSection(rows: RowBuilder): Section {
+  return {
+    title: "Traffic",
+    rows: [
+      ...metricRows(rows, "samples", "transmissions"),
+      ...rows.nonZero(metricRows(rows, "droppedAtSource")),
+      ...metricRows(rows, "forwards", "framesOnAir"),
+      ...rows.nonZero(metricRows(rows, "copiesOnAir")),
+      ...metricRows(rows, "bytesOnAir"),
+      ...rows.nonZero(metricRows(rows, "bytesByLayer")),
+      ...metricRows(rows, "airtimeS", "channelLoad", "duplicates", "losses"),
+      ...metricRows(rows, "facts").filter(({ label }) => !REDUNDANT_COUNTERS.includes(label)),
+    ],
+  };
+}
+
+const LATENCY_PARTS = [
+  "encodingLatencyS",
+  "encodingWakeUpS",
+  "encodingComputeS",
+  "encodingQueueingS",
+  "networkLatencyS",
+] as const;
+
+function deliverySection(rows: RowBuilder): Section {
+  const sinks = Math.max(0, ...rows.metrics.map((m) => m.audienceMembers));
+  return {
+    title: "Delivery",
+    rows: [
+      ...metricRows(rows, "deliveries", "expectedDeliveries", "deliveryRatio"),
+      ...metricRows(rows, "membersReached").map((row) => ({ ...row, label: `${row.label} of ${count(sinks)}` })),
+      ...metricRows(rows, "latencyS"),
+      // Without encoding latency, the breakdown adds nothing.
+      ...(rows.metrics.some((m) => (m.encodingLatencyS?.max ?? 0) > 0) ? metricRows(rows, ...LATENCY_PARTS) : []),
+      // With one sink, the spread time equals the latency.
+      ...(sinks === 1 ? [] : metricRows(rows, "spreadS")),
+      ...metricRows(rows, "hops"),
+      ...rows.defined(metricRows(rows, "roundingError")),
+    ],
+  };
+}
+
+function energySection(rows: RowBuilder): Section {
+  return {
+    title: "Energy of battery-powered nodes",
+    // Omits the rows of peripherals if there are none.
+    rows: rows.defined(
+      metricRows(rows, "energyJ", "energyWithoutIdleListeningJ", "energyByStateJ", "acceleratorJ", "acceleratorShare"),
+    ),
+  };
+}
+
+function lifetimeSection(rows: RowBuilder, nodes: number): Section {
+  const lives = metricRows(rows, "lifeDays", "lifeWithoutIdleListeningDays");
+  return {
+    title: "Battery life (* were idle listening free)",
+    rows: [
+      // With up to ten nodes, the first 10 % is the first node.
+      ...(nodes <= 10 ? lives.filter(({ label }) => !label.startsWith("10 %")) : lives),
+      rows.text("seen or projected", (m) => lifetimeBasis(m.lifeDays)),
+      ...(rows.metrics.some((m) => atShelfLife(m) !== "no") ? [rows.text("at shelf life", atShelfLife)] : []),
+      ...metricRows(rows, "deaths"),
+    ],
+  };
+}
+
+/** Present only if nodes must first join a network or align their encoders. */
+function setUpSections(rows: RowBuilder): readonly Section[] {
+  if (rows.metrics.every((m) => m.setUp.frames === 0 && !m.alignmentS && !m.joinS)) return [];
+  const definedRows = rows.defined(metricRows(rows, "setUp", "alignmentS", "alignmentResidual", "joinS", "unjoined"));
+  return [{ title: "Set-up: joins, handshakes, anchors and probes", rows: definedRows }];
+}
+
+/** Whether shelf life limits the lifetime: actually, or only if idle listening were free. */
+function atShelfLife({ lifeDays, lifeWithoutIdleListeningDays }: Metrics): string {
+  if (lifeDays?.atShelfLife) return "yes";
+  return lifeWithoutIdleListeningDays?.atShelfLife ? "only *" : "no";
+}
+
+function lifetimeBasis(life: Life | null): string {
+  if (life === null) return NOT_AVAILABLE;
+  return life.projected ? "projected" : "seen";
+}
+
+/** Cost of suppression: unsent anomalies, missed events, and age and error of the sinks' estimates. */
+function suppressionSection(rows: RowBuilder): Section {
+  return { title: "Cost of suppression", rows: [...sourceRows(rows), ...rows.defined(sinkRows(rows))] };
+}
+
+function sourceRows(rows: RowBuilder): readonly Row[] {
+  return [
+    ...metricRows(rows, "anomalousWindows", "missedAnomalousWindows", "anomalousSamples", "missedAnomalousSamples"),
+    ...rows.defined(metricRows(rows, "repeats")),
+  ];
+}
+
+function sinkRows(rows: RowBuilder): readonly Row[] {
+  const events = ["events", "missedEvents", "unheardEvents", "falseAlarms", "detectionDelayS", "staleAlarmS"] as const;
+  const estimates = [
+    "aoiS",
+    "aoiiS",
+    "nrmse",
+    "unknownShare",
+    "changes",
+    "unfollowedChanges",
+    "changeLatencyS",
+  ] as const;
+  const deaths = ["deathNoticeS", "unnoticedDeaths", "falseDeathNotices"] as const;
+  return metricRows(rows, ...events, ...estimates, ...deaths);
+}
+
+export interface Section {
+  readonly title: string;
+  readonly rows: readonly Row[];
+}

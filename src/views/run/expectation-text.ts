@@ -1,0 +1,105 @@
+/** Formats the outcome of a scenario's expectations, one sentence each. */
+import type { CheckedExpectation, FoundValue, RunResult } from "../../run/result.ts";
+import { type ExpectedOfArm, type StudyExpectation, seedsToDecide } from "../../study/conclusion/expectations.ts";
+import { count, wholePercent } from "../../../reports/number-format.ts";
+import { formatSeeds, joinList } from "../protocols/metric-text.ts";
+import type { SettingNames } from "../study/setting-names.ts";
+
+/** Default and maximum number of significant digits. */
+const DIGITS = 3;
+const DIGITS_MAX = 17;
+/** Limits on the groups listed (protocols with equal pass counts) and on the names per group. */
+const GROUPS_MAX = 3;
+const NAMES_MAX = 4;
+
+/** Formats a run's expectations. Older results have none. */
+export function expectationLines({ expectations = [] }: Pick<RunResult, "expectations">): readonly string[] {
+  return expectations.map((one) => {
+    const values = Object.entries(one.protocols);
+    const failing = values.filter(([, { isMet }]) => !isMet);
+    const formatList = (some: typeof values) =>
+      joinList(some.map(([name, value]) => `${name} ${formatValue(value, one)}`));
+    if (failing.length === 0) return `Met: ${one.text} (${formatList(values)}).`;
+    const met = values.filter(([, { isMet }]) => isMet);
+    const rest = met.length === 0 ? "" : `; met with ${formatList(met)}`;
+    return `Not met: ${one.text} (${formatList(failing)}${rest}).`;
+  });
+}
+
+function formatValue({ value, why, isAtWorst }: FoundValue, { limit, unit }: CheckedExpectation): string {
+  if (why !== undefined) return `not known, since ${why}`;
+  // Stored results represent infinity as `null`.
+  return value === null || !Number.isFinite(value)
+    ? "without end"
+    : `${formatNearLimit(value, limit)}${unit && ` ${unit}`}${isAtWorst ? " at worst" : ""}`;
+}
+
+/** Formats a value with enough digits to show which side of the limit it is on: 1.0003, not 1. */
+function formatNearLimit(value: number, limit: number): string {
+  if (Number.isInteger(value)) return count(value);
+  const side = Math.sign(value - limit);
+  for (let digits = DIGITS; digits < DIGITS_MAX; digits++) {
+    const rounded = Number(value.toPrecision(digits));
+    if (Math.sign(rounded - limit) === side) return Number.isInteger(rounded) ? count(rounded) : String(rounded);
+  }
+  return String(value);
+}
+
+const OUTCOMES = { met: "Met", "not met": "Not met", open: "Not certain yet" } as const;
+
+/**
+ * Formats a study's expectations.
+ * @param words formatter of swept settings
+ */
+export function studyExpectationLines(
+  expectations: readonly StudyExpectation[],
+  words: Pick<SettingNames, "list">,
+): readonly string[] {
+  return expectations.map((one) => {
+    const { outcome, text, wanted, protocols } = one;
+    const deciding = protocols.filter((arm) => arm.outcome === outcome).toSorted((a, b) => a.share.low - b.share.low);
+    const alike = [...Map.groupBy(deciding, ({ holds, worlds }) => `${holds} of ${worlds}`).values()];
+    const clauses = alike.slice(0, GROUPS_MAX).map((arms) => formatPassCounts(arms, one, words));
+    const left = alike.length > clauses.length ? ["and others"] : [];
+    return `${OUTCOMES[outcome]} in ${wholePercent(wanted)} of seeds: ${text} (${[...clauses, ...left].join("; ")}).${formatSeedsNeeded(one)}`;
+  });
+}
+
+/** How many seeds it takes in all if it holds in each, a sentence with a space before it; "" where it is certain, or did not hold in one. */
+function formatSeedsNeeded(one: StudyExpectation): string {
+  const more = seedsToDecide(one);
+  if (more === undefined || one.protocols.some(({ holds, worlds }) => holds < worlds)) return "";
+  const all = more + Math.max(...one.protocols.map(({ worlds }) => worlds));
+  return ` If it holds in all others, too, ${formatSeeds(all)} make it certain: --seeds ${all}.`;
+}
+
+/** What protocols say that hold it in as many seeds: "32 of 32 with mqtt and coap, so 90 to 100 % of all, typically 1.4 to 1.7 J". */
+function formatPassCounts(
+  arms: readonly ExpectedOfArm[],
+  { limit, unit }: StudyExpectation,
+  words: Pick<SettingNames, "list">,
+): string {
+  const { holds, worlds, share } = arms[0]!;
+  const names = arms.slice(0, NAMES_MAX).map(({ protocol, settings }) => {
+    const list = words.list(settings);
+    return list === "" ? protocol : `${protocol} (${list})`;
+  });
+  const left = arms.length - names.length;
+  const armList = joinList(left > 0 ? [...names, `${count(left)} more`] : names);
+  if (worlds === 0) return `not simulated with ${armList}`;
+  const typical = arms.flatMap(({ typical }) => typical ?? []);
+  const atWorst = arms.some(({ isAtWorst }) => isAtWorst) ? " at worst" : "";
+  const why = arms.find((arm) => arm.why !== undefined)?.why;
+  return [
+    `${count(holds)} of ${count(worlds)} with ${armList}`,
+    `so ${Math.round(share.low * 100)} to ${wholePercent(share.high)} of all`,
+    ...(typical.length === 0 ? [] : [`typically ${formatRange(typical, limit)}${unit && ` ${unit}`}${atWorst}`]),
+    ...(why === undefined ? [] : [`not always known, since ${why}`]),
+  ].join(", ");
+}
+
+function formatRange(values: readonly number[], limit: number): string {
+  const ends = [Math.min(...values), Math.max(...values)];
+  const [low, high] = ends.map((value) => (Number.isFinite(value) ? formatNearLimit(value, limit) : "without end"));
+  return low === high ? low! : `${low} to ${high}`;
+}

@@ -1,0 +1,55 @@
+/** Renders charts as HTML figures, and builds the data from which the page's script draws them. */
+import type { Chart, PageChart } from "../../../reports/charts/chart.ts";
+import { compileChart, pictureWidthPx, vegaConfigForTheme } from "../charts/compile.ts";
+import { selectorOptions } from "./controls.ts";
+import { Html, html, keepUnitsTogether } from "../../../reports/page/html.ts";
+
+/** Total size limit of the no-script fallback SVGs, in characters. */
+const MAX_FALLBACK_SVG_LENGTH = 300_000;
+
+/** Renders a figure for each chart. */
+export function renderFigures(charts: readonly PageChart[]): Html {
+  let remaining = MAX_FALLBACK_SVG_LENGTH;
+  const figures = charts.map(({ chart, svg }) => {
+    const fits = svg.length <= remaining;
+    if (fits) remaining -= svg.length;
+    return figure(chart, fits ? svg : undefined);
+  });
+  return html`<div class="figures">${figures}</div>`;
+}
+
+function figure({ id, title, description, isWide }: Chart, svg: string | undefined): Html {
+  const picture =
+    svg === undefined ? html`<p>This chart is in the file charts/${id}.svg.</p>` : new Html(inlineSvg(svg));
+  return html`
+<figure id="chart-${id}"${isWide === true ? new Html(' class="wide"') : ""} aria-labelledby="title-${id}" aria-describedby="about-${id}">
+<h3 id="title-${id}">${title}</h3>
+<div class="chart" data-chart="${id}"></div><noscript><div class="picture">${picture}</div></noscript>
+<figcaption id="about-${id}">${keepUnitsTogether(description)}</figcaption>
+<p class="save" hidden><button type="button" data-save="svg" data-of="${id}" aria-label="Save “${title}” as SVG">SVG</button><button type="button" data-save="png" data-of="${id}" aria-label="Save “${title}” as PNG">PNG</button></p>
+</figure>`;
+}
+
+/** Strips the XML declaration, and the inline styles that the page's CSP would block. */
+function inlineSvg(svg: string): string {
+  return svg.replace(/^[\s\S]*?(?=<svg)/, "").replace(/ style="[^"]*"/g, "");
+}
+
+/** Returns the client script's input: unthemed specifications, the themes and the signals. */
+export function buildClientChartData(protocols: readonly string[], charts: readonly PageChart[]): object {
+  return {
+    protocols,
+    choices: selectorOptions(charts),
+    themes: { light: vegaConfigForTheme("light"), dark: vegaConfigForTheme("dark") },
+    charts: charts.map(({ chart, svg }) => {
+      const { config: _theme, ...spec } = compileChart(chart, "light");
+      const { id, title, signals, isWide } = chart;
+      return { id, title, spec, signals: Object.keys(signals), width: pictureWidthPx(isWide), height: svgHeight(svg) };
+    }),
+  };
+}
+
+/** Used to reserve space until the chart is drawn. */
+function svgHeight(svg: string): number {
+  return Number(/<svg[^>]* height="([\d.]+)"/.exec(svg)?.[1] ?? 0);
+}

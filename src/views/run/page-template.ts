@@ -1,0 +1,45 @@
+/** Content for the template of interactive pages, which adds head, title, controls, scripts and CSP. */
+import { VIEW_CONTROLS } from "./controls.ts";
+import { embeddedJson, Html, html, line, pageStart, renderInlineCode } from "../../../reports/page/html.ts";
+import { buildContentSecurityPolicy } from "../../../reports/page/content-security-policy.ts";
+import { PAGE_SCRIPTS } from "../../../reports/page/scripts.ts";
+import { type PageSimulator, simulatorData } from "../../../reports/page/embedded-simulator.ts";
+import { STYLE } from "../../../reports/page/style.ts";
+
+export interface PageContent {
+  readonly title: string;
+  /** Short phrases that summarise the run. */
+  readonly facts: readonly string[];
+  /** The scenario's description, or "". */
+  readonly about: string;
+  readonly main: Html;
+  /** Chart data for the page's script. */
+  readonly drawings: object;
+  /** The embedded simulator, or the reason for its absence. Its section is part of `main`. */
+  readonly simulator?: PageSimulator | string | undefined;
+}
+
+/** Renders a complete, self-contained page. */
+export function renderInteractivePage({ title, facts, about, main, drawings, simulator }: PageContent): string {
+  const heading = line(title);
+  const live = typeof simulator === "object" ? simulator : undefined;
+  const scripts = live === undefined ? PAGE_SCRIPTS : [...PAGE_SCRIPTS, live.starter];
+  return html`${pageStart(buildContentSecurityPolicy(scripts, [STYLE], live?.hashes))}
+<title>${heading}</title>
+<style>${new Html(STYLE)}</style>
+</head>
+<body>
+<a class="skip" href="#main">Skip to the result</a>
+<header>
+<p class="facts">${facts.map(line).join(" · ")}</p>
+<h1 dir="auto">${heading}</h1>
+${about.trim() === "" ? "" : html`<p class="about" dir="auto">${renderInlineCode(about)}</p>`}
+${VIEW_CONTROLS}</header>
+<main id="main">
+${main}
+</main>
+<script type="application/json" id="drawings">${embeddedJson(drawings)}</script>
+${scripts.map((script) => html`<script>${new Html(script)}</script>\n`)}${live === undefined ? "" : simulatorData(live)}</body>
+</html>
+`.markup;
+}

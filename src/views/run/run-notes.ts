@@ -1,0 +1,36 @@
+/** Text that accompanies a run's figures: summary, notes on settings and warnings. */
+import type { RunResult } from "../../run/result.ts";
+import { count, duration } from "../../../reports/number-format.ts";
+import { printable } from "../../../reports/terminal-text.ts";
+
+/** Returns each distinct note once, prefixed by the protocols it applies to. */
+export function formatRunNotes({ protocols }: RunResult): readonly string[] {
+  const namesByNote = new Map<string, string[]>();
+  for (const [name, { notes }] of Object.entries(protocols)) {
+    for (const note of notes) namesByNote.set(note, [...(namesByNote.get(note) ?? []), name]);
+  }
+  return [...namesByNote].map(([note, names]) => `${names.join(", ")}: ${note}`);
+}
+
+/** Returns the warnings, merging those that are identical for several protocols. */
+export function formatRunWarnings({ protocols, warnings }: RunResult): readonly string[] {
+  const namesByRest = new Map<string, string[]>();
+  for (const warning of warnings) {
+    const name = Object.keys(protocols).find((one) => warning.startsWith(`${one}: `));
+    const rest = name === undefined ? warning : warning.slice(name.length + 2);
+    const names = namesByRest.get(rest) ?? [];
+    namesByRest.set(rest, name === undefined ? names : [...names, name]);
+  }
+  return [...namesByRest].map(([rest, names]) => (names.length === 0 ? rest : `${names.join(", ")}: ${rest}`));
+}
+
+/** Returns the seed, node count, duration and version of a run. */
+export function formatRunSummary(result: RunResult): readonly string[] {
+  return [
+    `seed ${printable(result.seed)}`,
+    `${count(result.nodes)} ${result.nodes === 1 ? "node" : "nodes"}`,
+    duration(result.durationS),
+    ...(result.warmupS === undefined ? [] : [`warm-up ${duration(result.warmupS)}`]),
+    `resonance-sim ${printable(result.version)}`,
+  ];
+}

@@ -1,0 +1,123 @@
+/** HTML report of one run: the conclusion first, then the details needed to check it. */
+import { METRIC_COLUMNS } from "../../run/metrics/metric-columns.ts";
+import type { RunResult } from "../../run/result.ts";
+import type { Answer } from "../../../reports/answer/answer.ts";
+import { answerDetailsHtml, answerHtml } from "../../../reports/answer/html.ts";
+import type { PageChart } from "../../../reports/charts/chart.ts";
+import { faultsSection } from "../faults/fault-section.ts";
+import { formatRunNotes, formatRunSummary } from "./run-notes.ts";
+import { costColumns, delayColumns, loraColumns, primaryColumns } from "../protocols/columns.ts";
+import type { NamedProtocol } from "../protocols/names.ts";
+import { buildComparison } from "./comparison.ts";
+import type { CsvCell, CsvTable } from "../study/csv.ts";
+import { dataLink } from "../study/data-figure.ts";
+import { type RunRanking, rankRun } from "../conclusion/run-ranking.ts";
+import { renderChartControls } from "./controls.ts";
+import { buildClientChartData, renderFigures } from "./figures.ts";
+import { type Html, html, renderBulletList } from "../../../reports/page/html.ts";
+import { type Provenance, reproduceSection } from "./reproduce-section.ts";
+import { renderInteractivePage } from "./page-template.ts";
+import { type PageSimulator, simulatorSection } from "../../../reports/page/embedded-simulator.ts";
+import { comparisonTable, glossary, protocolTable, renderTitledList } from "./tables-and-lists.ts";
+
+export interface PageInput {
+  readonly result: RunResult;
+  readonly answer: Answer;
+  /** In display order. */
+  readonly charts: readonly PageChart[];
+  readonly provenance: Provenance;
+  /** The embedded simulator, or the reason for its absence. */
+  readonly simulator?: PageSimulator | string | undefined;
+}
+
+/** The chart shown with the conclusion. */
+const MAIN_CHART_ID = "trade-off";
+
+/** Renders the complete page. */
+export function renderPage({ result, answer, charts, provenance, simulator }: PageInput): string {
+  const ranked = rankRun(result);
+  const protocols = ranked.rows.map(({ named }) => named);
+  const picture = charts.filter(({ chart }) => chart.id === MAIN_CHART_ID);
+  const details = charts.filter(({ chart }) => chart.id !== MAIN_CHART_ID);
+  return renderInteractivePage({
+    title: result.scenario,
+    facts: formatRunSummary(result),
+    about: provenance.description,
+    main: html`${answerHtml(answer)}
+${renderFigures(picture)}
+${answerDetailsHtml(answer)}
+${simulatorSection(simulator)}
+${faultsSection(result.broken)}
+${protocolSection(ranked, metricsCsv(result, protocols))}
+${chartSection(protocols, details)}
+${detailsSection(result, protocols)}
+${assumptionsSection(result)}
+${reproduceSection(result, provenance)}`,
+    drawings: buildClientChartData(
+      protocols.map(({ name }) => name),
+      [...picture, ...details],
+    ),
+    simulator,
+  });
+}
+
+function protocolSection({ rows, unable, gauge }: RunRanking, data: CsvTable): Html {
+  const caption = [
+    unable.size === 0 ? "The best first." : "The best first; bold rows meet the reliability target.",
+    gauge.kind === "life" ? "Network lifetime is the time to the first node death." : "",
+  ];
+  return html`<section aria-labelledby="figures"><h2 id="figures">Key figures</h2>
+${protocolTable({
+  caption: caption.filter((sentence) => sentence !== "").join(" "),
+  rows,
+  columns: [...primaryColumns(gauge), ...loraColumns(rows), ...delayColumns(rows), ...costColumns(gauge)],
+  strong: new Set(unable.size === 0 ? [] : rows.filter((one) => !unable.has(one))),
+  withShortName: true,
+})}
+<p class="data">${dataLink("figures.csv", data)}</p>
+${glossary(rows.map(({ arm }) => arm.kind))}
+</section>`;
+}
+
+function chartSection(protocols: readonly NamedProtocol[], charts: readonly PageChart[]): Html {
+  if (charts.length === 0) return html``;
+  return html`<section class="rest" aria-labelledby="charts"><h2 id="charts">Charts</h2>
+${renderChartControls(protocols, charts)}
+${renderFigures(charts)}
+</section>`;
+}
+
+/** What an engineer checks: every figure. */
+function detailsSection(result: RunResult, protocols: readonly NamedProtocol[]): Html {
+  const comparison = buildComparison(result);
+  const rows = comparison.sections.reduce((sum, section) => sum + section.rows.length, 0);
+  return html`<section class="rest" aria-labelledby="all"><h2 id="all">To check</h2>
+<details><summary>All figures (${String(rows)} rows)</summary>${comparisonTable(comparison, protocols)}</details>
+</section>`;
+}
+
+function assumptionsSection(result: RunResult): Html {
+  const { assumptions } = result;
+  return html`<section class="rest rules" aria-labelledby="rules"><h2 id="rules">Settings and assumptions</h2>${renderTitledList("What the settings mean", formatRunNotes(result))}
+${assumptions.length === 0 ? "" : html`<details><summary>Assumptions (${String(assumptions.length)})</summary>${renderBulletList(assumptions)}</details>`}
+</section>`;
+}
+
+/**
+ * All metrics, one row per protocol, with the columns of `resonance results` for a sweep.
+ * @param shown the protocols in row order
+ */
+function metricsCsv({ protocols }: RunResult, shown: readonly NamedProtocol[]): CsvTable {
+  return {
+    columns: ["protocol", "kind", "name", ...METRIC_COLUMNS.map(({ path }) => path)],
+    rows: shown.map(({ protocol, name }) => {
+      const { kind, metrics } = protocols[protocol]!;
+      return [protocol, kind, name, ...METRIC_COLUMNS.map(({ path }) => valueAt(metrics, path))];
+    }),
+  };
+}
+
+function valueAt(metrics: object, path: string): CsvCell {
+  const value = path.split(".").reduce<unknown>((from, name) => (from as { [name: string]: unknown })?.[name], metrics);
+  return value as CsvCell;
+}

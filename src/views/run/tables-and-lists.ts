@@ -1,0 +1,98 @@
+/** HTML tables and lists of protocols and their metrics. */
+import { NOT_AVAILABLE } from "../../../reports/number-format.ts";
+import type { TableColumn } from "../protocols/columns.ts";
+import type { NamedProtocol } from "../protocols/names.ts";
+import { glossaryEntries, isAsWritten } from "../protocols/names.ts";
+import type { ArmSummary } from "../protocols/arm-summary.ts";
+import type { Row } from "./row-builder.ts";
+import type { Comparison } from "./comparison.ts";
+import type { Html } from "../../../reports/page/html.ts";
+import { html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
+
+/**
+ * Renders all metrics with protocols side by side and ratios below the values.
+ * @param protocols in column order
+ */
+export function comparisonTable(comparison: Comparison, protocols: readonly NamedProtocol[]): Html {
+  const { reference, sections } = comparison;
+  const columnOrder = protocols.map(({ protocol }) => comparison.protocols.indexOf(protocol));
+  const heads = protocols.map(
+    ({ name, protocol }) => html`<th scope="col"><bdi>${line(name)}</bdi><small>${line(protocol)}</small></th>`,
+  );
+  const bodies = sections.map(({ title, rows }) => {
+    const head = html`<tr class="section"><th scope="rowgroup" colspan="${String(protocols.length + 1)}"><span>${title}</span></th></tr>`;
+    return html`<tbody>${head}${rows.map((row) => comparisonRow(row, columnOrder, reference))}</tbody>`;
+  });
+  const note = protocols.length > 1 ? ` Small figures are ratios to ${line(comparison.protocols[reference]!)}.` : "";
+  const caption = "All figures of every protocol";
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="${caption}"><table>
+<caption><span>${caption}.${note}</span></caption>
+<thead><tr><td></td>${heads}</tr></thead>
+${bodies}</table></div>`;
+}
+
+function comparisonRow(row: Row, columnOrder: readonly number[], reference: number): Html {
+  const cells = columnOrder.map((place) => {
+    const value = row.shown[place]!;
+    const ratio = place === reference || row.ratios[place] === NOT_AVAILABLE ? "" : row.ratios[place]!;
+    const small = ratio === "" ? "" : html`<small>${ratio}</small>`;
+    return html`<td${value === NOT_AVAILABLE ? html` class="none"` : ""}>${value}${small}</td>`;
+  });
+  const unit = row.unit === "" ? "" : html` <small>${row.unit}</small>`;
+  return html`<tr><th scope="row">${row.label}${unit}</th>${cells}</tr>`;
+}
+
+export interface ProtocolTable {
+  readonly caption: string;
+  readonly rows: readonly ArmSummary[];
+  readonly columns: readonly TableColumn[];
+  /** Rows that are emphasised. */
+  readonly strong: ReadonlySet<ArmSummary>;
+  /** Whether to also show the scenario's protocol names, where they differ. */
+  readonly withShortName?: boolean;
+}
+
+/**
+ * Renders a table with one row per protocol. On phones each row becomes a block, so cells carry their titles; ARIA roles keep it a table
+ * for screen readers.
+ */
+export function protocolTable({ caption: about, rows, columns, strong, ...more }: ProtocolTable): Html {
+  const withShortName = more.withShortName === true && rows.some(({ label, named }) => !isAsWritten(label, named));
+  const caption = withShortName ? `${about} Small names are those in the scenario, which has their settings.` : about;
+  const textClass = (column: TableColumn) => (column.isText ? html` class="settings"` : "");
+  const lines = rows.map((one) => {
+    const { arm, named, label } = one;
+    const cells = columns.map(
+      (column) =>
+        html`<td role="cell"${textClass(column)} data-title="${column.title}">${keepUnitsTogether(column.cell(one))}</td>`,
+    );
+    return html`<tr role="row" data-arm="${arm.id}"${strong.has(one) ? html` class="best"` : ""}><th role="rowheader" scope="row"><span class="name"><span class="swatch c${String(named.colour)}"></span><span><bdi>${line(label)}</bdi>${withShortName ? html`<small>${line(named.protocol)}</small>` : ""}</span></span></th>${cells}</tr>`;
+  });
+  return html`<div class="scroll arms" tabindex="0" role="region" aria-label="${caption}"><table role="table">
+<caption><span>${caption}</span></caption>
+<thead role="rowgroup"><tr role="row"><td></td>${columns.map((column) => html`<th role="columnheader" scope="col"${textClass(column)}>${column.title}</th>`)}</tr></thead>
+<tbody role="rowgroup">${lines}</tbody></table></div>`;
+}
+
+/** Renders a list under a heading; empty if there are no items. */
+export function renderTitledList(title: string, list: readonly string[]): Html {
+  if (list.length === 0) return html``;
+  return html`<h3>${title}</h3>${renderBulletList(list)}`;
+}
+
+/**
+ * Renders a list as its own section; empty if there are no items.
+ * @param id unique on the page
+ */
+export function listSection(id: string, title: string, list: readonly string[]): Html {
+  if (list.length === 0) return html``;
+  return html`<section aria-labelledby="${id}"><h2 id="${id}">${title}</h2>
+${renderBulletList(list)}
+</section>`;
+}
+
+/** Renders a glossary of the known protocol kinds. */
+export function glossary(kinds: readonly string[]): Html {
+  const terms = glossaryEntries(kinds).map(({ name, meaning }) => html`<dt>${name}</dt><dd>${meaning}</dd>`);
+  return terms.length === 0 ? html`` : html`<dl class="glossary">${terms}</dl>`;
+}

@@ -1,0 +1,67 @@
+/** A recommendation for a study's page, as plain data that is stored beside the results. */
+
+import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
+import type { Study } from "../../study/store/study.ts";
+import type { LoggedAlarm } from "../../study/conclusion/missed-alarms.ts";
+import type { Answer } from "../../study/conclusion/claims.ts";
+import type { ArmSummary } from "../protocols/arm-summary.ts";
+import type { FactorGroup } from "./factor-groups.ts";
+
+export interface StudyAdvice {
+  readonly headline: string;
+  /** The questions with their answers, in the order shown. */
+  readonly asked?: readonly Answered[];
+  /** Supporting sentences. */
+  readonly sentences: readonly string[];
+  /** Sentences on the method and its limits. */
+  readonly confidence: readonly string[];
+  /** Each protocol at its best setting, the best first. */
+  readonly arms: readonly AdvisedArm[];
+  /** The claims as data; absent in older files. */
+  readonly answer?: Answer;
+  /** The outcome of each logged alarm with the first protocol. */
+  readonly alarms?: readonly LoggedAlarm[];
+  /** The effect of common faults; left out where none was simulated. */
+  readonly broken?: FaultImpactReport;
+}
+
+/** The opening of a page that has no comparison table. */
+export type StudyAnswer = Pick<StudyAdvice, "headline" | "sentences" | "asked">;
+
+/** A question, and its answer in a sentence or two. */
+export interface Answered {
+  readonly question: string;
+  readonly answer: string;
+  /** A list that follows the answer. */
+  readonly lines?: readonly string[];
+}
+
+export interface AdvisedArm {
+  readonly id: string;
+  /** The tuned parameters as text. */
+  readonly settings: string;
+  /** The number of seeds that it was simulated with. */
+  readonly worlds: number;
+}
+
+/** Restricts a study to the arms of a recommendation; `undefined` if the results have changed since. */
+export function selectAdvisedArms(study: Study, { arms, asked }: StudyAdvice): Study | undefined {
+  const found = arms.flatMap(({ id, worlds }) => {
+    const arm = study.arms.find((one) => one.id === id);
+    return arm?.worlds.filter((world) => world !== undefined).length === worlds ? [arm] : [];
+  });
+  if (found.length < arms.length) return undefined;
+  const last = Math.max(...found.map((arm) => arm.worlds.findLastIndex((world) => world !== undefined)));
+  // The answers themselves report failures of the other arms.
+  const isReported = asked !== undefined && !found.some(({ hasFailed }) => hasFailed);
+  return { ...study, arms: found, seeds: study.seeds.slice(0, last + 1), ...(isReported && { failures: [] }) };
+}
+
+/** Sorts a group's protocols in the order of the recommendation. */
+export function orderByAdvice(site: FactorGroup, { arms }: StudyAdvice): FactorGroup {
+  const placeOf = ({ arm }: ArmSummary) => arms.findIndex(({ id }) => id === arm.id);
+  const sorted = site.arms
+    .map((one) => ({ ...one, settings: arms[placeOf(one)]?.settings ?? one.settings }))
+    .toSorted((a, b) => placeOf(a) - placeOf(b));
+  return { ...site, arms: sorted, best: sorted };
+}

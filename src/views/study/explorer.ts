@@ -1,0 +1,94 @@
+/** Data types and markup of the interactive explorer on a sweep's page. reports/page/client/explorer.mjs draws it. */
+import { compile, type TopLevelSpec } from "vega-lite";
+import { createVegaLogger } from "../charts/compile.ts";
+import { MARKS } from "../../../reports/figure/vega-specs.ts";
+import { embeddedJson, type Html, html, line } from "../../../reports/page/html.ts";
+
+/** In a specification, this stands for the title of the chosen metric. */
+export const METRIC_TITLE = "{metric}";
+
+/** Panels that a figure shows at a time. */
+export const PANELS_SHOWN = 9;
+
+export interface ExplorerMetric {
+  readonly path: string;
+  /** With the unit. */
+  readonly title: string;
+  /** From the metric's own unit to that of the title. */
+  readonly perBase: number;
+  /** By arm: the mean and, where there is an interval, its ends; empty where it is infinite or undefined. */
+  readonly estimates: readonly (readonly number[])[];
+  /** By arm and seed; left out in large sweeps. */
+  readonly bySeed?: readonly (readonly (number | null)[])[];
+}
+
+/** Where an arm is drawn: indices of arm, panel and line, then its position or label. */
+export type Place = readonly [arm: number, panel: number, line: number, x: number | string | null, y?: string];
+
+/** A figure's layout. It holds no values, so that its size does not grow with the number of metrics. */
+export interface ExplorerView {
+  readonly kind: "lines" | "heat" | "trade-off" | "cdf";
+  /** The parameter on the x axis; left out where the view does not depend on that choice. */
+  readonly by?: string | undefined;
+  /** Its name among the views with the same `kind` and `by`. */
+  readonly variant: string;
+  readonly panels: readonly string[];
+  readonly lines: readonly string[];
+  readonly places: readonly Place[];
+  readonly spec: TopLevelSpec;
+}
+
+export interface Explorer {
+  /** Quoted for a shell. */
+  readonly seeds: readonly string[];
+  /** `gaps`: indices of the seeds without a result. */
+  readonly arms: readonly {
+    readonly label: string;
+    readonly cell?: number | undefined;
+    readonly gaps: readonly number[];
+  }[];
+  readonly metrics: readonly ExplorerMetric[];
+  /** The metrics shown at first: against the parameters, and against missed alarms. */
+  readonly first: { readonly metric: string; readonly cost: string };
+  /** The stored quantiles of latency, each with its percentage. */
+  readonly quantiles: readonly (readonly [path: string, percent: number])[];
+  readonly axes: readonly { readonly path: string; readonly title: string }[];
+  readonly views: readonly ExplorerView[];
+  /** Whether metrics or views were left out to keep the page small. */
+  readonly isReduced: boolean;
+  /** The trade-off with its values, for a file; `undefined` where no alarm was missed. */
+  readonly tradeOff: TopLevelSpec | undefined;
+}
+
+const CARDS = [
+  { kind: "lines", title: "Metric by parameter", variants: "Panels" },
+  { kind: "heat", title: "Heat map", variants: "y axis" },
+  { kind: "trade-off", title: "Trade-off against missed alarms", variants: "" },
+  { kind: "cdf", title: "Latency CDF", variants: "" },
+] as const;
+
+/** @param dataLink saves the results as CSV */
+export function explorerSection({ tradeOff: _, ...explorer }: Explorer, dataLink: Html): Html {
+  const { metrics, axes, views, first } = explorer;
+  const select = (label: string, name: string, items: Explorer["axes"] = [], chosen = "") =>
+    html`<label>${label} <select name="${name}">${items.map(
+      ({ path, title }) => html`<option${path === chosen ? html` selected` : ""}>${line(title)}</option>`,
+    )}</select></label>`;
+  const log = html`<label><input type="checkbox" name="log"> Log scale</label>`;
+  const cards = CARDS.filter(({ kind }) => views.some((view) => view.kind === kind)).map(
+    ({ kind, title, variants }) => html`<figure data-view="${kind}" aria-label="${title}" hidden><h3>${title}</h3>
+<form>${kind === "trade-off" ? html`${select("y axis", "metric", metrics, first.cost)}${log}` : ""}${select(variants, "variant")}${select("Show", "page")}</form>
+<div class="plot"></div><figcaption></figcaption><div class="runs" aria-live="polite"></div>
+<p class="save"><button type="button" value="svg">SVG</button><button type="button" value="png">PNG</button></p></figure>`,
+  );
+  const logger = createVegaLogger("");
+  const compiled = views.map((view) => ({ ...view, spec: compile(view.spec, { logger }).spec }));
+  const data = { ...explorer, views: compiled, placeholder: METRIC_TITLE, dataName: MARKS, panelsShown: PANELS_SHOWN };
+  const reduced = explorer.isReduced ? "This sweep is too large for the page to hold all metrics and layouts. " : "";
+  const controls = html`<form class="controls" name="explorer" hidden>${select("Metric", "metric", metrics, first.metric)}${axes.length === 0 ? "" : select("x axis", "by", axes)}${log}<span class="none">Click a point for the commands that repeat its runs.</span></form>`;
+  return html`<section class="explorer" aria-labelledby="explorer"><h2 id="explorer">Explorer</h2>
+${views.length === 0 ? "" : controls}<noscript><p>The explorer needs JavaScript.</p></noscript>
+<div class="explorer-cards">${cards}</div>
+<p class="data">${reduced}<code>npx resonance report <span data-file="">DIR</span> --metric METRIC</code> gives any metric as a table or figure. ${dataLink}</p>
+<script type="application/json" id="explorer-data">${embeddedJson(data)}</script></section>`;
+}

@@ -1,0 +1,86 @@
+/** The arms that share one combination of factor values, and are ranked against each other. */
+import type { Arm, Parameters, Study } from "../../study/store/study.ts";
+import { lifetimeInterval } from "../../study/conclusion/claims.ts";
+import { COST_TIE_FACTOR } from "../../study/conclusion/tuning.ts";
+import type { Finding } from "../../study/conclusion/finding.ts";
+import { groupByFactors } from "../../study/conclusion/factor-groups.ts";
+import { type CostMetric, runCost } from "../../study/conclusion/cost-metric.ts";
+import { findIneligibleArms, type IneligibleReason, rankArms } from "../../study/conclusion/ranking.ts";
+import { pooledMissRate, sumReliability } from "../../study/conclusion/reliability-target.ts";
+import { medianOverRuns } from "../../study/conclusion/quartiles.ts";
+import type { Verdict } from "../../study/conclusion/conclusion.ts";
+import type { PrimaryMetric } from "../protocols/primary-metric.ts";
+import { type ArmSummary, summariseArms } from "../protocols/arm-summary.ts";
+import { SettingNames } from "./setting-names.ts";
+
+export interface FactorGroup {
+  /** Unique in the study; "" if no factor was varied. */
+  readonly label: string;
+  readonly circumstances: Parameters;
+  readonly finding: Finding;
+  /** In the order of the study. */
+  readonly arms: readonly ArmSummary[];
+  /** The best arm of each protocol with results (all arms if there is one protocol), best first. */
+  readonly best: readonly ArmSummary[];
+  /** The arms of `best` that miss the reliability target, with the reason. */
+  readonly unable: ReadonlyMap<ArmSummary, IneligibleReason>;
+}
+
+/** Groups and ranks a study's arms by factor combination, in the order of `verdict.circumstances`. */
+export function factorGroups(study: Study, verdict: Verdict, gauge: PrimaryMetric): readonly FactorGroup[] {
+  const words = new SettingNames(study);
+  const all = new Map(summariseArms(study, gauge, words).map((one) => [one.arm, one]));
+  const mayMiss = study.verdict?.mayMiss;
+  return groupByFactors(study.arms).map((group, i) => {
+    const finding = verdict.circumstances[i]!;
+    const byArm = new Map(group.map((arm) => [arm, withLifeInterval(all.get(arm)!, verdict, finding)]));
+    const known = group.filter(({ worlds }) => worlds.some((world) => world !== undefined));
+    const arms = rankArms(known, verdict.kind, { finding, mayMiss });
+    const failures = findIneligibleArms(arms, mayMiss);
+    const able = arms.filter((arm) => !failures.has(arm));
+    const best = bestArms(arms, finding, (own) => bestSetting(own, able, verdict.kind));
+    return {
+      label: words.list(group[0]!.circumstances),
+      circumstances: group[0]!.circumstances,
+      finding,
+      arms: group.map((arm) => byArm.get(arm)!),
+      best: best.map((arm) => byArm.get(arm)!),
+      unable: new Map(Array.from(findIneligibleArms(best, mayMiss), ([arm, why]) => [byArm.get(arm)!, why])),
+    };
+  });
+}
+
+/** Adds the lifetime interval, if lifetime is the primary metric. */
+function withLifeInterval(one: ArmSummary, { kind }: Verdict, { judging }: Finding): ArmSummary {
+  return kind === "firstBattery" ? { ...one, range: lifetimeInterval(one.arm, judging) } : one;
+}
+
+/**
+ * @param arms in ranked order
+ * @param bestSetting picks the best setting of a protocol that the sequential test did not compare
+ */
+function bestArms(
+  arms: Study["arms"],
+  { rivals, third }: Finding,
+  standIn: (own: Study["arms"]) => Arm,
+): Study["arms"] {
+  if (new Set(arms.map(({ protocol }) => protocol)).size === 1) return arms;
+  const chosen = [...rivals.map(({ arm }) => arm), ...(third === undefined ? [] : [third.arm])];
+  const byProtocol = Map.groupBy(arms, ({ protocol }) => protocol);
+  const best = new Set([...byProtocol.values()].map((own) => own.find((one) => chosen.includes(one)) ?? standIn(own)));
+  return arms.filter((arm) => best.has(arm));
+}
+
+/**
+ * The sequential test's rule: of the settings that meet the target and cost about as little as the best, the one that misses fewest alarms.
+ */
+function bestSetting(own: Study["arms"], able: readonly Arm[], kind: CostMetric): Arm {
+  const [first] = own as [Arm];
+  if (!able.includes(first)) return first;
+  const need = (arm: Arm) => medianOverRuns(arm, (world) => runCost(world, kind))!;
+  const most = COST_TIE_FACTOR * need(first);
+  const alike = own.filter((one) => able.includes(one) && need(one) <= most);
+  return alike.reduce((least, one) =>
+    pooledMissRate(sumReliability(one)) < pooledMissRate(sumReliability(least)) ? one : least,
+  );
+}

@@ -1,0 +1,223 @@
+/** Presents the sensitivity analysis as sentences, an HTML section (no script or colour needed), CSV and JSON. */
+import type { Study, SweptValue } from "../../../study/store/study.ts";
+import type { Verdict } from "../../../study/conclusion/conclusion.ts";
+import { STUDY_ALPHA } from "../../../study/conclusion/conclusion.ts";
+import { count, formatCountWithNoun } from "../../../../reports/number-format.ts";
+import type { Html } from "../../../../reports/page/html.ts";
+import { html, keepUnitsTogether, renderBulletList } from "../../../../reports/page/html.ts";
+import type { ArmNamer } from "../../protocols/names.ts";
+import { armNames } from "../../protocols/names.ts";
+import { capital, joinList } from "../../protocols/metric-text.ts";
+import { percentOf } from "../../conclusion/ratio-text.ts";
+import { findingSentence } from "../../conclusion/result-text.ts";
+import type { CsvTable } from "../csv.ts";
+import { csvTable } from "../csv.ts";
+import { dataLink } from "../data-figure.ts";
+import { settingText } from "../setting-names.ts";
+import type { RangeResult, Sensitivity, StepResult, Winner } from "./analysis.ts";
+import { analyseSensitivity, changesResult, formatLead } from "./analysis.ts";
+
+// The sensitivity analysis in sentences.
+
+interface SensitivityText {
+  /** Whether anything changes the result. */
+  readonly headline: string;
+  /** One for each setting that changes it or may, the nearest value first. */
+  readonly turning: readonly string[];
+  /** A sentence or two on the settings that do not change it. */
+  readonly others: readonly string[];
+  /** A note on the method; "" if there is no result. */
+  readonly confidence: string;
+}
+
+function sensitivityText(verdict: Sensitivity, nameOf: ArmNamer): SensitivityText {
+  const { ranges, winner, isCertain, comparisons } = verdict;
+  if (winner === undefined || comparisons === 0) {
+    const headline =
+      comparisons === 0
+        ? "No protocol here depends on a setting that can be varied alone."
+        : "There is no result yet that a setting could change.";
+    return { headline, turning: [], others: [], confidence: "" };
+  }
+  const of = (...turns: readonly RangeResult["turn"][]) => ranges.filter(({ turn }) => turns.includes(turn));
+  const [sure, likely, open, holding] = [of("turns", "ends"), of("may"), of("open"), of("holds")];
+  const more = moreSeedsText([...likely, ...open]);
+  return {
+    headline: headlineText(sure.length, likely.length, { isCertain, isOpen: open.length > 0, more }),
+    turning: [...sure, ...likely].map((range) => changeSentence(range, verdict, nameOf)),
+    others: [
+      ...(open.length === 0 ? [] : [`The result seems to hold, without certainty, for ${formatRanges(open)}.`]),
+      ...(holding.length === 0 ? [] : [`The result holds for ${formatRanges(holding)}.`]),
+    ],
+    confidence: `Settings were varied one at a time. The ${count(comparisons)} comparisons hold jointly at ${percentOf(1 - STUDY_ALPHA)}, so each needs more seeds than the main result.`,
+  };
+}
+
+interface Certainty {
+  readonly isCertain: boolean;
+  readonly isOpen: boolean;
+  /** How many more seeds may settle it, as text. */
+  readonly more: string;
+}
+
+function headlineText(sure: number, likely: number, { isCertain, isOpen, more }: Certainty): string {
+  const result = isCertain ? "the result" : "the result, which is not yet certain itself";
+  if (sure > 0)
+    return `${formatCountWithNoun(sure, "setting")} would change ${result}${likely > 0 ? `, and ${count(likely)} more may` : ""}.`;
+  if (likely > 0) return `${formatCountWithNoun(likely, "setting")} may change ${result}; ${more} may settle it.`;
+  return isOpen
+    ? `No setting tried seems to change ${result}; ${more} may settle it.`
+    : `No setting tried changes ${result}.`;
+}
+
+/** "about 4 more seeds", if that can be predicted for every open step. */
+function moreSeedsText(ranges: readonly RangeResult[]): string {
+  const open = ranges.flatMap(({ steps }) => steps.filter(({ winner, isOwn }) => winner === undefined && !isOwn));
+  const counts = open.map(({ finding }) => finding.moreWorlds ?? Number.NaN);
+  const most = Math.max(...counts);
+  return Number.isFinite(most) ? `about ${formatCountWithNoun(most, "more seed")}` : "more seeds";
+}
+
+/** "Listening interval 1 s or more: Resonance uses 0.930 times the energy of MQTT …." */
+function changeSentence(range: RangeResult, { winner }: Sensitivity, nameOf: ArmNamer): string {
+  const isSure = range.turn !== "may";
+  const turned = range.steps.flatMap((step, i) => (changesResult(step, winner, isSure) ? [i] : []));
+  const groups = Map.groupBy(turned, (i) => range.steps[i]![isSure ? "winner" : "likely"]);
+  const parts = [...groups.values()].map((places) => {
+    const nearest = places.reduce((a, b) => (Math.abs(b - range.own) < Math.abs(a - range.own) ? b : a));
+    const at = places.length === 1 ? "" : ` (at ${formatStepValue(range.steps[nearest]!.value)})`;
+    const { finding } = range.steps[nearest]!;
+    return `${formatSteps(range, places)}${at}: ${findingSentence(finding, nameOf)}`;
+  });
+  return `${capital(range.name)} ${parts.join("; ")}${isSure ? nearerValueNote(range, winner, turned) : ""}.`;
+}
+
+/** A note if a value closer to the scenario's may already change the result. */
+function nearerValueNote(range: RangeResult, winner: Winner | undefined, turned: readonly number[]): string {
+  const { steps, own, isOrdered } = range;
+  const distance = (place: number): number => Math.abs(place - own);
+  const nearest = Math.min(...turned.map(distance));
+  const sooner = steps.findIndex(
+    (step, i) => isOrdered && step.winner === undefined && changesResult(step, winner, false) && distance(i) < nearest,
+  );
+  return sooner < 0 ? "" : `; ${formatStepValue(steps[sooner]!.value)} may already change the result`;
+}
+
+/** "1 s or more" for values at one end of the range; otherwise a list. */
+function formatSteps({ steps, isOrdered, own }: RangeResult, places: readonly number[]): string {
+  const [first, last] = [places[0]!, places.at(-1)!];
+  const isWhole = isOrdered && places.length > 1 && last - first === places.length - 1;
+  const isInterval = String(steps[own]!.value).startsWith("[");
+  if (isWhole && last === steps.length - 1)
+    return `${formatStepValue(steps[first]!.value)} or ${isInterval ? "wider" : "more"}`;
+  if (isWhole && first === 0) return `${formatStepValue(steps[last]!.value)} or ${isInterval ? "narrower" : "less"}`;
+  return joinList(places.map((place) => formatStepValue(steps[place]!.value)));
+}
+
+/** "keep-alive (1 min to 18 h) and payload (json, compact, binary)". */
+function formatRanges(ranges: readonly RangeResult[]): string {
+  return joinList(
+    ranges.map(({ name, steps, isOrdered }) => {
+      const values = steps.flatMap(({ value }) => (value === null ? [] : formatStepValue(value)));
+      return `${name} (${isOrdered ? `${values[0]} to ${values.at(-1)}` : values.join(", ")})`;
+    }),
+  );
+}
+
+/** `null` stands for values that differ among protocols. */
+function formatStepValue(value: SweptValue): string {
+  return value === null ? "as in the scenario" : settingText(value);
+}
+
+export interface SensitivityView {
+  readonly verdict: Sensitivity;
+  readonly words: SensitivityText;
+  readonly table: CsvTable;
+}
+
+export const SENSITIVITY_FILE = "flip.csv";
+
+export function sensitivitySection({ verdict, words, table }: SensitivityView): Html {
+  const items = verdict.ranges.map((range) => rangeItem(range, verdict));
+  return html`<section class="flip" aria-labelledby="flip"><h2 id="flip">Sensitivity</h2>
+<p><strong>${keepUnitsTogether(words.headline)}</strong></p>
+${renderBulletList([...words.turning, ...words.others])}
+<ol class="ranges">${items}</ol>
+<p>${keepUnitsTogether(words.confidence)} Values in bold change the result; a question mark means that the difference is not significant. “Only MQTT” means that the others miss the reliability target, by missed alarms or PDR.</p>
+<p class="data">${dataLink(SENSITIVITY_FILE, table)}</p>
+</section>`;
+}
+
+function rangeItem(range: RangeResult, verdict: Sensitivity): Html {
+  const steps = range.steps.map((step) => {
+    const text = html`<span>${keepUnitsTogether(formatStepValue(step.value))}${step.isOwn && step.value !== null ? " (as in the scenario)" : ""}</span> ${keepUnitsTogether(stepText(step))}`;
+    return changesResult(step, verdict.winner, true) ? html`<li><strong>${text}</strong></li>` : html`<li>${text}</li>`;
+  });
+  return html`<li><h3>${capital(range.name)}</h3><ul class="steps">${steps}</ul><small>Why these values: ${keepUnitsTogether(range.source)}.</small></li>`;
+}
+
+/** "Resonance, 0.900× energy", with a question mark if not significant. */
+function stepText({ finding, winner, likely }: StepResult): string {
+  const who = winner ?? likely;
+  const doubt = winner === undefined ? "?" : "";
+  if (who === undefined) return "not known yet";
+  if (who === "equal") return `equal${doubt}`;
+  if (who === "none") return `none meets the target${doubt}`;
+  const name = who === "other" ? "neither" : who;
+  const isAlone = finding.outcome === "alone" || finding.rivals.some(({ state }) => state !== "counts");
+  if (isAlone) return `only ${name}${doubt}`;
+  return `${name}, ${formatLead(finding)}${doubt}`;
+}
+
+/** Builds the view; `undefined` if no setting was varied alone. */
+export function sensitivityView(study: Study, verdict: Verdict): SensitivityView | undefined {
+  const found = analyseSensitivity(study, verdict);
+  if (found === undefined) return undefined;
+  const arms = [...study.arms, ...(study.flip?.arms ?? [])];
+  return {
+    verdict: found,
+    words: sensitivityText(found, armNames({ arms, axes: study.axes })),
+    table: sensitivityCsv(found),
+  };
+}
+
+/** The view as plain data, for JSON output. */
+export function sensitivityData({ verdict, words }: SensitivityView) {
+  const { ranges, winner, isCertain, comparisons } = verdict;
+  return {
+    ...words,
+    winner,
+    isCertain,
+    comparisons,
+    ranges: ranges.map(({ steps, ...range }) => ({
+      ...range,
+      steps: steps.map(({ value, isOwn, winner, finding: { outcome, kind, rivals, comparison } }) => ({
+        value,
+        isOwn,
+        winner,
+        outcome,
+        kind,
+        rivals: rivals.map(({ side, state, arm: { id, protocol } }) => ({ side, state, id, protocol })),
+        comparison,
+      })),
+    })),
+  };
+}
+
+function sensitivityCsv({ ranges, winner }: Sensitivity): CsvTable {
+  const all = ranges.flatMap(({ name, steps }) => steps.map((step) => ({ name, step, ...step.finding })));
+  const bound = (value: number | undefined) => (Number.isFinite(value) ? Math.exp(value!) : undefined);
+  return csvTable(all, {
+    setting: ({ name }) => name,
+    value: ({ step }) => step.value,
+    isOwn: ({ step }) => step.isOwn,
+    turns: ({ step }) => changesResult(step, winner, true),
+    outcome: ({ outcome }) => outcome,
+    first: ({ rivals }) => rivals[0]?.arm.protocol,
+    second: ({ rivals }) => rivals[1]?.arm.protocol,
+    quotient: ({ comparison }) => bound(comparison?.mean),
+    quotientLow: ({ comparison }) => bound(comparison?.interval.low),
+    quotientHigh: ({ comparison }) => bound(comparison?.interval.high),
+    worlds: ({ comparison }) => comparison?.worlds,
+  });
+}

@@ -1,0 +1,66 @@
+/** The CSV table behind a study's charts: one row for each arm. */
+import type { Study } from "../../study/store/study.ts";
+import { lifeYears } from "../../study/conclusion/cost-metric.ts";
+import { quartiles, type Spread } from "../../study/conclusion/quartiles.ts";
+import type { ArmSummary } from "../protocols/arm-summary.ts";
+import type { CsvCell, CsvTable } from "./csv.ts";
+import type { FactorGroup } from "./factor-groups.ts";
+
+export const SETTINGS_FILE = "settings.csv";
+
+/** Metrics that get columns for the median and the quartiles. */
+const SPREADS = [
+  ["lifeYears", ({ arm }) => quartiles(arm.worlds.flatMap((world) => (world && lifeYears(world)) ?? []))],
+  ["missedShare", ({ missed }) => missed?.spread],
+  ["energyJ", ({ energyJ }) => energyJ],
+  ["powerW", ({ powerW }) => powerW],
+  ["bytesOnAir", ({ bytes }) => bytes],
+] as const satisfies readonly (readonly [string, (summary: ArmSummary) => Spread | undefined])[];
+
+/** All arms, in the order of the study; settings that a protocol does not read are empty. */
+export function settingsCsv(study: Study, sites: readonly FactorGroup[]): CsvTable {
+  const paths = [...new Set([...study.axes.flatMap((axis) => axis.paths), ...study.arms.flatMap(settingPaths)])];
+  const best = new Set(sites.flatMap((site) => site.best));
+  const summaries = sites.flatMap(({ arms }) => arms);
+  return {
+    columns: [
+      "protocol",
+      "kind",
+      "name",
+      ...paths,
+      "isBestSetting",
+      "worlds",
+      "events",
+      "missedEvents",
+      ...SPREADS.flatMap(([name]) => [`${name}.median`, `${name}.lowerQuartile`, `${name}.upperQuartile`]),
+    ],
+    rows: summaries.map((one): readonly CsvCell[] => {
+      const settings = { ...one.arm.choices, ...one.arm.circumstances };
+      return [
+        one.arm.protocol,
+        one.arm.kind,
+        one.named.name,
+        ...paths.map((path) => settings[path]),
+        best.has(one),
+        one.worlds,
+        one.missed?.events,
+        one.missed?.missed,
+        ...SPREADS.flatMap(([, pick]) => {
+          const spread = pick(one);
+          return [spread?.median, spread?.low, spread?.high].map(roundDigits);
+        }),
+      ];
+    }),
+  };
+}
+
+/** Enough for a summary; per-run results keep all digits. */
+const DIGITS = 6;
+
+function roundDigits(value: number | undefined): number | undefined {
+  return value === undefined || !Number.isFinite(value) ? value : Number(value.toPrecision(DIGITS));
+}
+
+function settingPaths({ choices, circumstances }: ArmSummary["arm"]): readonly string[] {
+  return [...Object.keys(choices), ...Object.keys(circumstances)];
+}

@@ -1,0 +1,114 @@
+/** The view model of a study's page: summaries, factor groups, charts and their data. */
+import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
+import type { Study } from "../../study/store/study.ts";
+import { isInference } from "../../study/conclusion/contestants.ts";
+import { evaluateExpectations, type StudyExpectation } from "../../study/conclusion/expectations.ts";
+import { toComparableStudy } from "../../study/conclusion/factor-groups.ts";
+import { attributeSavings } from "../../study/conclusion/attribution.ts";
+import type { Verdict } from "../../study/conclusion/conclusion.ts";
+import type { Answer } from "../../../reports/answer/answer.ts";
+import { studyExpectationLines } from "../run/expectation-text.ts";
+import { count, duration } from "../../../reports/number-format.ts";
+import { type PrimaryMetric, primaryMetric } from "../protocols/primary-metric.ts";
+import { formatSeeds } from "../protocols/metric-text.ts";
+import { describeSavings, describeTestResult, type Saving } from "../conclusion/result-text.ts";
+import { orderByAdvice, type StudyAdvice, type StudyAnswer } from "./advice.ts";
+import { SETTINGS_FILE, settingsCsv } from "./settings-csv.ts";
+import { costChart, selectChartGroups } from "./cost-chart.ts";
+import type { CsvTable } from "./csv.ts";
+import type { StudyChart } from "./data-figure.ts";
+import type { Explorer } from "./explorer.ts";
+import type { SensitivityView } from "./flip/report.ts";
+import { sensitivityView } from "./flip/report.ts";
+import { factorGrid, gridCsv, mapChart, ratioChart } from "./factor-charts.ts";
+import { SettingNames } from "./setting-names.ts";
+import { SUPPRESSION_METHOD, type SuppressionView, suppressionView } from "./suppression/gain-report.ts";
+import { type FactorGroup, factorGroups } from "./factor-groups.ts";
+
+export interface StudyView {
+  readonly study: Study;
+  readonly answer: StudyAnswer;
+  /** The page's opening; absent if it presents advice instead. */
+  readonly comparison?: Answer;
+  /** Figures of any metric against any parameter; left out where there are no results. */
+  readonly explorer?: Explorer | undefined;
+  /** A row for each protocol and setting. */
+  readonly settings: CsvTable;
+  /** Sentences on the method and its limits. */
+  readonly confidence: readonly string[];
+  readonly gauge: PrimaryMetric;
+  readonly sites: readonly FactorGroup[];
+  /** In page order. */
+  readonly charts: readonly StudyChart[];
+  /** The saving from each difference between protocols. */
+  readonly savings: readonly Saving[];
+  /** The gain from report by exception, if the study measures it. */
+  readonly silence: SuppressionView | undefined;
+  /** The outcomes of the scenario's expectations, and a sentence on each. */
+  readonly expectations: readonly StudyExpectation[];
+  readonly expected: readonly string[];
+  /** The sensitivity analysis, if requested. */
+  readonly flip: SensitivityView | undefined;
+  /** The effects of injected faults, if simulated. */
+  readonly broken: FaultImpactReport | undefined;
+}
+
+/**
+ * Builds the view model.
+ * @param advice a recommendation to present as the answer; the study must be restricted to its arms
+ */
+export function buildStudyView(whole: Study, verdict: Verdict, advice?: StudyAdvice): StudyView {
+  const study = toComparableStudy(whole);
+  const gauge = primaryMetric(study);
+  const words = new SettingNames(study);
+  const all = factorGroups(study, verdict, gauge);
+  const sites = advice === undefined ? all : all.map((site) => orderByAdvice(site, advice));
+  const said = describeTestResult(study, verdict);
+  const savings = advice === undefined ? attributeSavings(study) : [];
+  const silence = advice === undefined ? suppressionView(study, words) : undefined;
+  const answer = advice ?? { headline: said.headline, sentences: [] };
+  const { drawn, leftOut } = selectChartGroups(sites);
+  const settings = settingsCsv(study, sites);
+  const costs = { chart: costChart(drawn, gauge), file: SETTINGS_FILE, table: settings, leftOut };
+  const places = factorGrid(study, verdict, words);
+  const where = {
+    chart: mapChart(places) ?? ratioChart(places),
+    file: "circumstances.csv",
+    table: gridCsv(study, places),
+    leftOut: [],
+  };
+  const others = silence === undefined ? [costs, where] : [costs];
+  const charts = others.flatMap(({ chart, ...data }) => (chart === undefined ? [] : [{ chart, ...data }]));
+  const { confidence } = advice ?? said;
+  const expectations = evaluateExpectations(whole);
+  const flip = advice === undefined ? sensitivityView(study, verdict) : undefined;
+  return {
+    study,
+    answer,
+    confidence: silence === undefined ? confidence : [SUPPRESSION_METHOD],
+    gauge,
+    sites,
+    settings,
+    charts: silence === undefined ? charts : [silence.chart, ...charts],
+    savings: describeSavings(study, savings),
+    silence,
+    expectations,
+    expected: studyExpectationLines(expectations, words),
+    flip,
+    broken: advice?.broken,
+  };
+}
+
+/** Seeds, size, duration and version of a study. Omits swept values, and the single seed of language models. */
+export function studySubtitle({ seeds, nodes, durationS, warmupS, version, axes, arms }: Study): readonly string[] {
+  const isVaried = (what: RegExp) =>
+    axes.some(({ paths, steps }) => steps.length > 1 && paths.some((path) => what.test(path)));
+  const isSingle = seeds.length === 1;
+  return [
+    ...(isSingle && arms.every(isInference) ? [] : [formatSeeds(seeds.length)]),
+    ...(isVaried(/^(nodes|topology)\b/) ? [] : [`${count(nodes)} ${nodes === 1 ? "node" : "nodes"}`]),
+    ...(isVaried(/^duration$/) ? [] : [`${duration(durationS)}${isSingle ? "" : " each"}`]),
+    ...(warmupS === undefined || isVaried(/^warmup$/) ? [] : [`warm-up ${duration(warmupS)}`]),
+    `resonance-sim ${version}`,
+  ];
+}

@@ -16,7 +16,7 @@ import {
   tSequenceAlone,
   withStorms,
   worldsToSettle,
-} from "../experiment/statistics/error-rates.ts";
+} from "../run/statistics/error-rates.ts";
 import { numberOf, optionsOf } from "./options.ts";
 
 const values = optionsOf({

@@ -8,7 +8,7 @@ import { MESSAGE_PAIRS } from "../../src/features/encoders/message-pairs.ts";
 import { openEncoder } from "../../src/features/encoders/open-encoder.ts";
 import { resonance } from "../cli/launch.ts";
 import { temporaryFolder } from "../cli/temporary.ts";
-import { writeScenario } from "../library/encoder/small-network.ts";
+import { writeScenario } from "../platform/node/encoder/small-network.ts";
 import { VECTORS_DIGEST, vectorsDigest } from "../support/vectors-digest.ts";
 
 const { folder, remove } = temporaryFolder();

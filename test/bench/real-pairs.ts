@@ -1,6 +1,6 @@
 /**
  * What protocols need in the same worlds: the differences on which the statistics of studies are tested.
- * Usage: node test/bench/start.ts real-pairs [--seeds 40] > test/experiment/statistics/real-pairs.json
+ * Usage: node test/bench/start.ts real-pairs [--seeds 40] > test/run/statistics/real-pairs.json
  */
 import { resolve } from "node:path";
 import type { Metrics } from "../../src/run/result.ts";

@@ -1,11 +1,11 @@
 /**
- * Hostile bytes by the million: whatever arrives, decoding of V-Frames keeps its law (see test/protocol/vframe/hostile.ts).
+ * Hostile bytes by the million: whatever arrives, decoding of V-Frames keeps its law (see test/sim/protocol/resonance/vframe/hostile.ts).
  * Usage: node test/bench/start.ts vframe-soak [--cases 1000000] [--seed N]. Ends with 1 and the bytes where the law is broken.
  */
 import fc from "fast-check";
 import { decodeFrame } from "../../sim/protocol/resonance/vframe/decode.ts";
 import { FrameError } from "../../sim/protocol/resonance/vframe/frame-error.ts";
-import { hostileBytes, verdict } from "../protocol/vframe/hostile.ts";
+import { hostileBytes, verdict } from "../sim/protocol/resonance/vframe/hostile.ts";
 import { numberOf, optionsOf } from "./options.ts";
 
 const values = optionsOf({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { DIGESTS } from "../experiment/digests.ts";
+import { DIGESTS } from "../run/digests.ts";
 import { SHIPPED } from "../support/scenarios.ts";
 import { differencesFrom } from "./differences.ts";
 

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { BUNDLE, isToRun } from "../../src/bundle/bundled.mjs";
 import { makeProgram } from "../../src/bundle/program.ts";
-import { DIGESTS } from "../experiment/digests.ts";
+import { DIGESTS } from "../run/digests.ts";
 import { SHIPPED } from "../support/scenarios.ts";
 import { VECTORS_DIGEST } from "../support/vectors-digest.ts";
 import { differencesFrom, type Pass } from "./differences.ts";

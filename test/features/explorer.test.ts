@@ -8,9 +8,9 @@ import { findOutliers } from "../../src/features/plot/outliers.ts";
 import { readStoredCell } from "../../src/features/sweep/stored-cell.ts";
 import { runStudy } from "../../src/features/sweep/run-study.ts";
 import { runCommandsIn } from "../../src/features/sweep/study-report.ts";
-import { exploredView, LARGE } from "../reports/study/cases.ts";
+import { exploredView, LARGE } from "../views/study/cases.ts";
 import { circumstancesOf, madeUp } from "../support/made-studies.ts";
-import { studyOf } from "../verdict/made-study.ts";
+import { studyOf } from "../study/conclusion/made-study.ts";
 
 describe("the explorer", () => {
   const study = madeUp({ thresholds: [0.1, 0.3], circumstances: circumstancesOf({ "nodes.count": 2 }) });

@@ -5,7 +5,7 @@ import { renderSpec } from "../../src/views/render/svg.ts";
 import type { Measures, Study, SweptAxis, SweptValue } from "../../src/study/store/study.ts";
 import { chooseLayout, numericSteps, PlotError } from "../../src/features/plot/layout.ts";
 import { buildPlot, plotCsv, plotFigure } from "../../src/features/plot/plot.ts";
-import { studyOf } from "../verdict/made-study.ts";
+import { studyOf } from "../study/conclusion/made-study.ts";
 
 const THRESHOLD = "protocols.resonance.threshold";
 const TOPOLOGY = "topology.kind";

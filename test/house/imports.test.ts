@@ -93,7 +93,7 @@ describe("files", () => {
     "test/answers/check.ts",
     "test/determinism/run.ts",
     "test/determinism/digests-of.ts",
-    "test/live/film/moving-picture.ts",
+    "test/page/animation/moving-picture.ts",
   ];
 
   it("are all in use", () => {

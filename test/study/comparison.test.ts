@@ -8,7 +8,7 @@ import { comparisonAnswer } from "../../src/features/compare/answer.ts";
 import { compareStudy, LIFETIME } from "../../src/study/comparison.ts";
 import { intervalMethod, meanEstimate, ratioEstimate } from "../../src/study/estimate.ts";
 import { runAsStudy } from "../../src/study/conclusion/single-run-study.ts";
-import { CASES } from "../reports/study/cases.ts";
+import { CASES } from "../views/study/cases.ts";
 import { circumstancesOf, madeUp } from "../support/made-studies.ts";
 import { runShipped } from "../support/scenarios.ts";
 

@@ -1,4 +1,4 @@
-/** Prints the digests of all shipped scenarios, in the form of `test/experiment/digests.ts`. */
+/** Prints the digests of all shipped scenarios, in the form of `test/run/digests.ts`. */
 import { runShipped, SHIPPED } from "./scenarios.ts";
 
 const digests = Object.fromEntries(

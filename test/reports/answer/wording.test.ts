@@ -7,8 +7,8 @@ import { buildStudyView } from "../../../src/views/study/view.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { sweepAnswer } from "../../../src/features/compare/sweep-answer.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
-import { type MadeArm, studyOf } from "../../verdict/made-study.ts";
-import { lives, resultOf } from "../verdict/made.ts";
+import { type MadeArm, studyOf } from "../../study/conclusion/made-study.ts";
+import { lives, resultOf } from "../../views/conclusion/made.ts";
 
 const arm = (protocol: string, years: number, transmissions: number, missedEvents = 0): MadeArm => ({
   protocol,

@@ -4,7 +4,7 @@ import { promisify } from "node:util";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { WallClock } from "../../../src/transport/clock/wall-clock.ts";
 import { SocketHost } from "../../../src/transport/socket-host.ts";
-import { protocol } from "../../baseline/mqtt/support.ts";
+import { protocol } from "../../sim/protocol/baseline/mqtt/support.ts";
 import { findMosquitto } from "./mosquitto.ts";
 
 const SUB = findMosquitto("mosquitto_sub");

@@ -3,7 +3,7 @@ import type { Protocol } from "../../../sim/host.ts";
 import type { MqttClientNode } from "../../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import { WallClock } from "../../../src/transport/clock/wall-clock.ts";
 import { SocketHost } from "../../../src/transport/socket-host.ts";
-import { protocol, samples } from "../../baseline/mqtt/support.ts";
+import { protocol, samples } from "../../sim/protocol/baseline/mqtt/support.ts";
 import { findMosquitto, startMosquitto } from "./mosquitto.ts";
 
 const GOLDEN = { topic: "sensors/{node}/val", payload: "compact", decimals: 5, queueMessages: 200 } as const;

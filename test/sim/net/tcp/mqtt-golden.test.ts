@@ -4,7 +4,7 @@ import { compress, INITIAL_HOP_LIMIT } from "../../../../sim/net/sixlowpan/iphc.
 import { encodeSegment } from "../../../../sim/net/tcp/segment.ts";
 import type { MqttClientNode } from "../../../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import { MAX_PAYLOAD_BYTES } from "../../../../sim/radio/ieee802154/standard.ts";
-import { protocol, samples } from "../../../baseline/mqtt/support.ts";
+import { protocol, samples } from "../../protocol/baseline/mqtt/support.ts";
 import { GATEWAY, MSS, NODE, reactionsOf, StackHost } from "./stack-host.ts";
 import { Channel, letters } from "./support.ts";
 

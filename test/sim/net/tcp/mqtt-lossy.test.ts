@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { MqttClientNode } from "../../../../sim/protocol/baseline/mqtt/build-protocol.ts";
-import { protocol, S, samples } from "../../../baseline/mqtt/support.ts";
+import { protocol, S, samples } from "../../protocol/baseline/mqtt/support.ts";
 import { GATEWAY, NODE, reactionsOf, StackHost } from "./stack-host.ts";
 import { Channel, type Fate, HOP_US } from "./support.ts";
 

@@ -1,0 +1,46 @@
+import { describe, expect, it } from "vitest";
+import { languageModels } from "../../../../sim/protocol/resonance/inference/model-catalogue.ts";
+import {
+  clusterErrors,
+  estimateTokensPerS,
+  publishedTokensPerS,
+} from "../../../../src/features/cluster/published/prediction-errors.ts";
+import { fitBandwidth, fitMachine } from "../../../../src/features/cluster/published/machine-fit.ts";
+import { publishedRuns } from "../../../../src/features/cluster/published/published-runs.ts";
+import { simulatedTokensPerS } from "../../../../src/features/cluster/published/simulate-cluster.ts";
+
+const ofOneUser = publishedRuns.filter(({ cluster }) => (cluster.settings.users ?? 1) === 1);
+
+describe("published clusters", () => {
+  it.each(ofOneUser)("simulator and formula agree within 5 %%: $row", ({ cluster }) => {
+    expect(Math.abs(estimateTokensPerS(cluster) / simulatedTokensPerS(cluster) - 1)).toBeLessThan(0.05);
+  });
+
+  it("are predicted as well as the page of validation says, and fitted ones do not count", () => {
+    for (const split of ["pipeline", "tensor"] as const) {
+      const predicted = ofOneUser.filter(({ cluster, isFitted }) => cluster.settings.split === split && !isFitted);
+      const errors = predicted.map((run) => Math.abs(simulatedTokensPerS(run.cluster) / publishedTokensPerS(run) - 1));
+      const { runs, median, worst } = clusterErrors(split);
+      expect(runs).toBe(errors.length);
+      expect(worst).toBeCloseTo(Math.max(...errors), 0);
+      expect(errors.filter((error) => error < median - 0.05).length).toBeLessThanOrEqual(runs / 2);
+      expect(errors.filter((error) => error > median + 0.05).length).toBeLessThanOrEqual(runs / 2);
+    }
+  });
+
+  it("have machines that are as fast alone as they were measured", () => {
+    const [small, large] = [languageModels["llama-3.2-3b"], languageModels["llama-3-70b"]];
+    const runs = [
+      { model: small, ms: 10 },
+      { model: large, ms: 200 },
+    ];
+    for (const machine of [fitMachine(runs), fitBandwidth(runs[1]!)]) {
+      const cluster = {
+        machines: [machine],
+        network: { network: "gigabit" },
+        settings: { split: "one-machine" },
+      } as const;
+      expect(simulatedTokensPerS({ ...cluster, model: large })).toBeCloseTo(5, 2);
+    }
+  });
+});

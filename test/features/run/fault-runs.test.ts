@@ -1,0 +1,147 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { buildStudyView } from "../../../src/views/study/view.ts";
+import { runPageJob as drawAgain } from "../../../src/cli/page-job.ts";
+import { runScenarioJob as run } from "../../../src/cli/run-job.ts";
+import { runWithFaults } from "../../../src/features/run/fault-runs.ts";
+import { scenarioRun } from "../../../src/features/run/opened-run.ts";
+import { simulation } from "../../../src/features/run/simulation.ts";
+import { runFaultStudy } from "../../../src/features/sweep/fault-study.ts";
+import { loadFaultSummary, saveFaultSummary } from "../../../src/features/sweep/fault-summary-file.ts";
+import { sweep } from "../../../src/features/sweep/run-sweep.ts";
+import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
+import { temporaryFolder } from "../../cli/temporary.ts";
+import { sweepHere } from "../../support/threads-here.ts";
+
+sweepHere();
+const temporary = temporaryFolder();
+afterAll(() => temporary.remove());
+
+const SCENARIO = `
+title: Line
+duration: 5 h
+nodes: { count: 4 }
+topology: { kind: line, gateway: first, link: { kind: ideal, latency: 5 ms } }
+sensor: { kind: vibration, every: 5 min }
+encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
+protocols: { mqtt: , deadband: { delta: 1 Hz } }
+faults: [{ kind: duplicated, at: 1 min, for: 1 min }]
+`;
+
+function resultOf(run) {
+  const steps = simulation(run);
+  let step = steps.next();
+  while (!step.done) step = steps.next();
+  return step.value.result;
+}
+
+function written(name, text) {
+  const file = join(temporary.folder, name);
+  writeFileSync(file, text);
+  return file;
+}
+
+/** What a job of the command line answers. */
+async function answerOf(work, job) {
+  const told = [];
+  await work(job, (report) => told.push(report));
+  return told.at(-1).answer;
+}
+
+it("tells it on the page of a run, and of one that is opened again", async () => {
+  const request = { file: written("kept.yaml", SCENARIO), set: [], seed: undefined };
+  const folder = join(temporary.folder, "kept");
+  const filesWith = async (withFaults) => {
+    const { kept } = await answerOf(run, { request, withFaults, looks: {}, keptIn: folder });
+    return kept.files;
+  };
+  const files = await filesWith(true);
+  expect(files["report.html"]).toContain("If something breaks");
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), content);
+  }
+  const page = await answerOf(drawAgain, { folder });
+  expect(page["report.html"]).toBe(files["report.html"]);
+  expect((await filesWith(false))["report.html"]).not.toContain("If something breaks");
+});
+
+describe("a run with common faults", () => {
+  const opened = scenarioRun({ file: written("line.yaml", SCENARIO), set: [], seed: undefined });
+  const seen = [];
+  const told = runWithFaults(opened, resultOf(opened), (other) => {
+    const result = resultOf(other);
+    seen.push(result);
+    return result;
+  });
+
+  it("tells what each fault does to each protocol, in the same world", () => {
+    expect(told.protocols.map(({ label }) => label)).toHaveLength(2);
+    for (const { harms } of told.protocols) {
+      expect(Object.keys(harms)).toEqual(["gateway", "jam", "relay"]);
+      expect(harms.gateway.unheard).toBe(0);
+      expect(harms.relay.unheard).toBe(told.relayLoss.behind);
+    }
+  });
+
+  it("keeps the scenario's own faults, from which no recovery is measured", () => {
+    for (const { faults } of seen) {
+      expect(faults[0]).toMatchObject({ kind: "duplicated", recovery: "ignored" });
+      expect(faults.slice(1).some(({ recovery }) => recovery !== undefined)).toBe(false);
+    }
+  });
+});
+
+it.each(["2", "[hall, yard]"])("a sweep compares worlds with themselves: seeds %s", async (seeds) => {
+  const file = written("sweep.yaml", `${SCENARIO}repeat: { seeds: ${seeds} }\n`);
+  const folder = join(temporary.folder, `swept-${seeds.length}`);
+  const request = { file, seed: undefined, set: [], seeds: undefined };
+  const { study } = await sweep(request, folder, "1");
+  const view = buildStudyView(study, concludeStudy(study, { isSpent: true }));
+  const broken = await runFaultStudy(view, request, { folder, code: "1" });
+  const { protocols } = broken;
+  saveFaultSummary(folder, { code: "1", broken });
+  expect(loadFaultSummary(folder, view)).toEqual(JSON.parse(JSON.stringify(broken)));
+  expect(loadFaultSummary(folder, { ...view, study: { ...study, code: "2" } })).toBeUndefined();
+  expect(loadFaultSummary(folder, { ...view, sites: [{ best: view.sites[0].best.slice(1) }] })).toBeUndefined();
+  for (const { harms } of protocols) expect(harms.relay.strikes).toBe(2);
+  const others = { ...study, seeds: study.seeds.map((seed) => `not ${seed}`) };
+  const unpaired = await runFaultStudy({ ...view, study: others }, request, { folder, code: "1" });
+  for (const { harms } of unpaired.protocols) expect(harms).toEqual({});
+});
+
+it("a sweep tries each protocol with the radio that it chose", async () => {
+  const radio = "radio: { kind: ieee802154 }";
+  const file = written(
+    "radios.yaml",
+    SCENARIO.replace(/^topology.*$/m, radio).replace(
+      "count: 4",
+      "count: 2, placement: { kind: grid, spacing: 5 m, columns: 2 }",
+    ),
+  );
+  const folder = join(temporary.folder, "radios");
+  const request = { file, seed: undefined, set: ["radio.txPower=0 dBm,-8 dBm"], seeds: undefined };
+  const { study } = await sweep(request, folder, "1");
+  const bestWith = (...powers) =>
+    ["mqtt", "deadband"].map((name, i) => {
+      const arm = study.arms.find(
+        ({ protocol, choices }) => protocol === name && choices["radio.txPower"] === powers[i],
+      );
+      return { arm, label: name };
+    });
+  for (const powers of [
+    ["0 dBm", "-8 dBm"],
+    ["-8 dBm", "-8 dBm"],
+  ]) {
+    const { protocols } = await runFaultStudy({ study, sites: [{ best: bestWith(...powers) }] }, request, {
+      folder,
+      code: "1",
+    });
+    for (const { harms } of protocols) {
+      expect(Object.keys(harms)).toEqual(["gateway", "jam"]);
+      // The same radio: a minute without it changes little.
+      expect(Math.abs(harms.jam.energyS)).toBeLessThan(600);
+    }
+  }
+});

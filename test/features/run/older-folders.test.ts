@@ -1,0 +1,78 @@
+/** Result folders that version 0.1.0 wrote open whole in this one. */
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, relative } from "node:path";
+import { fileURLToPath } from "node:url";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { openTrace } from "../../../src/run/trace/read-trace.ts";
+import { openResults, renderCharts, renderMarkdown, renderPage, renderTable, verdictOf } from "../../../src/index.ts";
+import { called, calledIn } from "../../cli/call.ts";
+
+const FIXTURES = fileURLToPath(new URL("../../fixtures/format-1/", import.meta.url));
+const FOLDERS = ["traced", "saved", "forked"];
+
+let base = "";
+beforeEach(() => {
+  base = mkdtempSync(join(tmpdir(), "resonance-older-"));
+  cpSync(FIXTURES, base, { recursive: true });
+});
+afterEach(() => rmSync(base, { recursive: true }));
+
+describe("a folder of version 0.1.0", () => {
+  it.each(FOLDERS)("gives its result and tables to programs: %s", async (name) => {
+    const { result, tables, manifest } = await openResults(join(base, name));
+    expect([manifest.version, result.version]).toEqual(["0.1.0", "0.1.0"]);
+    expect(result).toMatchObject(JSON.parse(readFileSync(join(base, name, "result.json"), "utf8")));
+    expect(new Set(tables.nodes.node)).toEqual(new Set(["gateway", "node-1", "node-2", "node-3", "node-4"]));
+    expect(tables.truth.value.length).toBeGreaterThan(10);
+    expect(tables.events.startS.length).toBeGreaterThan(0);
+  });
+
+  it("is shown as a table, a verdict, charts and a page", async () => {
+    const stored = await openResults(join(base, "traced"));
+    expect(renderTable(stored.result)).toContain("4 nodes, 2 h, seed press-1");
+    expect(renderMarkdown(stored.result)).toContain("resonance-sim 0.1.0");
+    expect(verdictOf(stored.result)).toBeDefined();
+    const page = await renderPage(stored);
+    const charts = await renderCharts(stored);
+    expect(charts.length).toBeGreaterThan(5);
+    for (const { title, description, svg } of charts) {
+      expect(page).toContain(title);
+      expect(/NaN|undefined/.exec(description + svg)?.[0]).toBeUndefined();
+    }
+  });
+
+  it("tells what led to what happened", async () => {
+    const { trace } = await openTrace(join(base, "traced"), "mqtt");
+    expect(trace.length).toBeGreaterThan(1000);
+    const { code, stdout } = await called(
+      "trace",
+      join(base, "traced"),
+      "--protocol",
+      "resonance",
+      "--node",
+      "gateway",
+    );
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/node-\d: publishes node-\d:\d+, sample \d+\n/);
+  });
+
+  it("gets a page from `report`", async () => {
+    const folder = join(base, "forked");
+    expect(await called("report", folder)).toEqual({ code: 0, stdout: `${join(folder, "report.html")}\n`, stderr: "" });
+    expect(readFileSync(join(folder, "report.html"), "utf8")).toContain("resonance-sim 0.1.0");
+  });
+
+  it.each(FOLDERS)("can be run again, by a path from where one works, and names its version: %s", async (name) => {
+    const { code, stdout, stderr } = await called("replay", relative(process.cwd(), join(base, name)), "--verify");
+    expect(stderr).toContain(`${name} was written by resonance-sim 0.1.0; `);
+    expect(code).toBe(stdout.includes("  was ") ? 1 : 0);
+    expect(stdout).toMatch(/^mqtt {7}[0-9a-f]{16} {2}(as before|was [0-9a-f]{16})$/m);
+  });
+
+  it("makes room for newer results", async () => {
+    const words = ["run", "./traced/resolved.yaml", "--set", "duration=10 min", "--out", "./saved"];
+    expect((await calledIn(base, ...words)).code).toBe(0);
+    expect(JSON.parse(readFileSync(join(base, "saved", "manifest.json"), "utf8")).version).not.toBe("0.1.0");
+  });
+});

@@ -1,0 +1,149 @@
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { PAGE_SCRIPTS } from "../../../reports/page/scripts.ts";
+import * as library from "../../../src/index.ts";
+import { claiming } from "../../cli/launch.ts";
+import { read, root } from "../../house/project.ts";
+import { installedByGit } from "./installed.ts";
+
+const PROGRAM = `
+import { loadScenario, renderTable, run, type Metrics } from "resonance-sim";
+const { result } = run(loadScenario(process.argv[2]!, { set: ["duration=30 s"] }));
+const metrics: Metrics = result.protocols.resonance!.metrics;
+console.log(Object.keys(result.protocols).join(), metrics.samples, renderTable(result).split("\\n")[0]);
+`;
+/** What does not fit: a text is no number. */
+const WRONG = `import { type Manifest, VERSION } from "resonance-sim";
+export const version: number = VERSION;
+export const seedOf = (manifest: Manifest): number => manifest.seed;
+`;
+
+/** The program that the README shows. */
+const SAMPLE = /^```ts\n([\s\S]*?)^```/m.exec(read("README.md"))![1]!;
+
+/** Runs Node, in a folder. */
+function node(folder: string, ...args: readonly string[]) {
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" });
+  return { status, stdout, stderr };
+}
+
+const scenario = join(root, "scenarios/line-of-ten.yaml");
+const { result } = library.run(library.loadScenario(scenario, { set: ["duration=30 s"] }));
+const { samples } = result.protocols.resonance!.metrics;
+const answer = {
+  status: 0,
+  stdout: `resonance,deadband,send-all ${samples} ${library.renderTable(result).split("\n")[0]}\n`,
+  stderr: "",
+};
+/** What `import "resonance-sim"` comes to; it has no types of its own. */
+const ENTRY = "../../../src/index.mjs";
+
+describe("the library in a clone", () => {
+  it("is found by its name, without a build", () => {
+    const typescript = ["--input-type=module-typescript", "--disable-warning=ExperimentalWarning"];
+    expect(node(root, ...typescript, "--eval", PROGRAM, "", scenario)).toEqual(answer);
+  });
+
+  it("has the same names as the one that is installed", async () => {
+    const found = await import(ENTRY);
+    expect(Object.keys(found).sort()).toEqual(Object.keys(library).sort());
+  });
+});
+
+/** Paths of all files in a folder. */
+function filesIn(folder: string): readonly string[] {
+  const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+  return files.map(({ parentPath, name }) => join(parentPath, name));
+}
+
+describe("the library installed as a package", () => {
+  const folder = mkdtempSync(join(tmpdir(), "resonance-package-"));
+  const installed = join(folder, "node_modules/resonance-sim");
+  const tsc = join(root, "node_modules/typescript/bin/tsc");
+
+  let packed: readonly string[] = [];
+  beforeAll(async () => {
+    packed = await installedByGit(folder);
+  }, 600_000);
+  afterAll(() => rmSync(folder, { recursive: true }));
+
+  it("has the same files from a tarball and from a git URL", () => {
+    const hash = /-[\w-]{8}(?=\.js$)/;
+    const unhashed = (paths: readonly string[]) => paths.map((path) => join(path.replace(hash, ""))).sort();
+    const git = unhashed(filesIn(installed).map((path) => path.slice(installed.length + 1)));
+    expect(git).toEqual(unhashed(packed));
+    expect(git).toContain(join("dist/types/src/index.d.ts"));
+  });
+
+  it("runs", () => {
+    writeFileSync(join(folder, "program.mts"), PROGRAM);
+    expect(node(folder, "program.mts", scenario)).toEqual(answer);
+    const launcher = join(installed, "src/cli/resonance.mjs");
+    const version = { status: 0, stdout: `resonance ${library.VERSION}\n`, stderr: "" };
+    expect(node(folder, launcher, "--version")).toEqual(version);
+  });
+
+  it("has nothing to prepare where a new project links to it", () => {
+    const [, ...words] = JSON.parse(read("package.json")).scripts.prepare.split(" ");
+    expect(node(installed, ...words)).toEqual({ status: 0, stdout: "", stderr: "" });
+  });
+
+  it("says which Node it needs", () => {
+    writeFileSync(join(folder, "old.mjs"), `import "resonance-sim";`);
+    const { status, stderr } = node(folder, ...claiming("20.20.2"), "old.mjs");
+    expect(status).toBe(1);
+    expect(stderr).toContain("\nError: resonance-sim needs Node 22.19 or newer; this is 20.20.2.\n");
+  });
+
+  it("does what the README says, which is short", () => {
+    expect(SAMPLE.trim().split("\n").length).toBeLessThanOrEqual(12);
+    writeFileSync(join(folder, "sample.mts"), SAMPLE);
+    const { status, stdout, stderr } = node(folder, "sample.mts");
+    expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
+    expect(stdout).toMatch(
+      /^Resonance sent \d+ messages, the deadband \d+\.\nIts beliefs were off by 0\.\d+ of the readings' range\.\n/,
+    );
+    const page = readFileSync(join(folder, "out/by-program/report.html"), "utf8");
+    for (const script of PAGE_SCRIPTS) expect(page.includes(script)).toBe(true);
+  });
+
+  it("tells its types", () => {
+    const compilerOptions = { module: "nodenext", target: "es2023", strict: true, noEmit: true };
+    const options = { ...compilerOptions, types: ["node"], typeRoots: [join(root, "node_modules/@types")] };
+    const programs = { "program.mts": PROGRAM, "sample.mts": SAMPLE, "wrong.mts": WRONG };
+    for (const [name, text] of Object.entries(programs)) writeFileSync(join(folder, name), text);
+    const project = { compilerOptions: options, files: Object.keys(programs) };
+    writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(project));
+    const { stdout, stderr } = node(folder, tsc, "-p", "tsconfig.json");
+    expect(stderr).toBe("");
+    // Of the three programs one is wrong, in two places.
+    expect(stdout.match(/^.*: error TS\d+/gm)).toEqual([
+      "wrong.mts(2,14): error TS2322",
+      expect.stringMatching(/^wrong\.mts\(3,\d+\): error TS2322$/),
+    ]);
+  });
+});
+
+describe("what is installed with the package", () => {
+  interface Locked {
+    readonly dev?: boolean;
+    readonly os?: readonly string[];
+    readonly cpu?: readonly string[];
+    readonly libc?: readonly string[];
+  }
+  const isFor = ({ dev, os, cpu, libc }: Locked) =>
+    !dev && (os?.includes("linux") ?? true) && (cpu?.includes("x64") ?? true) && (libc?.includes("glibc") ?? true);
+  const { packages } = JSON.parse(read("package-lock.json")) as { packages: { [path: string]: Locked } };
+  const paths = Object.keys(packages).filter((path) => path !== "" && isFor(packages[path]!));
+
+  it("is little", () => {
+    expect(paths).toContain("node_modules/dejavu-fonts-ttf");
+    expect(paths.length).toBeLessThan(12);
+    const here = paths.filter((path) => !path.startsWith("node_modules/node-") && existsSync(join(root, path)));
+    const sizes = here.flatMap((path) => filesIn(join(root, path))).map((path) => statSync(path).size);
+    expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(50e6);
+  });
+});

@@ -1,0 +1,93 @@
+/** Folders that people pass on tell nothing of the machine that wrote them, and open where they and their files are moved to. */
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { loadStoredStudy, locateOriginalScenario } from "../../../src/features/sweep/stored-study.ts";
+import { called } from "../../cli/call.ts";
+import { sweepHere } from "../../support/threads-here.ts";
+
+sweepHere();
+const base = mkdtempSync(join(tmpdir(), "resonance-secret-user-"));
+afterAll(() => rmSync(base, { recursive: true }));
+
+/** A project: a scenario, its log, and a folder for results. The log may be too long to be copied. */
+function project(name: string, remarkBytes = 0) {
+  const folder = join(base, name);
+  mkdirSync(join(folder, "data"), { recursive: true });
+  const remark = "x".repeat(Math.ceil(remarkBytes / 60));
+  const rows = Array.from(
+    { length: 60 },
+    (_, i) => `2024-01-01 00:${String(i).padStart(2, "0")}:00,${20 + ((i * 7) % 11)},${remark}`,
+  );
+  writeFileSync(join(folder, "data/log.csv"), ["timestamp,value,remark", ...rows].join("\n"));
+  writeFileSync(
+    join(folder, "log.yaml"),
+    `title: log
+duration: 2 min
+nodes: { count: 3 }
+topology: { kind: line, link: { kind: lossy } }
+sensor: { kind: csv, timestamp: timestamp, value: value, file: data/log.csv }
+audience: sink
+protocols: { send-all: , deadband: { delta: 2 °F } }
+`,
+  );
+  return folder;
+}
+
+/** Files in a folder that hold the name of the place in which it was written. */
+function telling(folder: string): readonly string[] {
+  return readdirSync(folder, { recursive: true })
+    .map(String)
+    .filter(
+      (path) => statSync(join(folder, path)).isFile() && readFileSync(join(folder, path)).includes("secret-user"),
+    );
+}
+
+describe("a folder that is passed on", () => {
+  it.each([
+    ["with a copy of its log", 0],
+    ["whose log is too long to be copied", 5_000_001],
+  ])("tells no place of a run, and repeats it elsewhere: %s", async (_, remark) => {
+    const folder = project(`run-${remark}`, remark);
+    const out = join(folder, "out");
+    const log = join(folder, "data/log.csv");
+    const words = ["run", join(folder, "log.yaml"), "--set", `sensor.file=${log}`, "--save-at", "1 min", "--out", out];
+    expect(await called(...words)).toMatchObject({ code: 0 });
+    expect(telling(out)).toEqual([]);
+    const moved = join(base, `moved-${remark}`);
+    renameSync(folder, moved);
+    const again = await called("replay", join(moved, "out"), "--verify");
+    expect({ code: again.code, stderr: again.stderr }).toEqual({ code: 0, stderr: "" });
+    expect((await called("resume", join(moved, "out"), "--fresh")).code).toBe(0);
+  });
+
+  it("tells no place of a sweep, which goes on elsewhere without simulating anything twice", async () => {
+    const folder = project("sweep");
+    const sweep = (at: string, seeds: string) => {
+      const file = `sensor.file=${join(at, "data/log.csv")}`;
+      return called("sweep", join(at, "log.yaml"), "--set", file, "--seeds", seeds, "--out", join(at, "out"));
+    };
+    expect((await sweep(folder, "2")).code).toBe(0);
+    expect(telling(join(folder, "out"))).toEqual([]);
+    const moved = join(base, "moved-sweep");
+    renameSync(folder, moved);
+    const { code, stderr } = await sweep(moved, "3");
+    expect([code, stderr]).toEqual([0, expect.not.stringMatching(/changed|Failed/)]);
+    expect((await called("report", join(moved, "out"))).code).toBe(0);
+    expect(telling(join(moved, "out"))).toEqual([]);
+    const study = await loadStoredStudy(join(moved, "out"));
+    expect(await locateOriginalScenario(join(moved, "out"), study)).toBe(join(moved, "log.yaml"));
+    writeFileSync(join(moved, "data/log.csv"), "time,value\n2024-03-04 00:00:00,1\n2024-03-04 00:01:00,2\n");
+    expect(await locateOriginalScenario(join(moved, "out"), study)).toBeUndefined();
+  });
+});

@@ -1,0 +1,92 @@
+import { existsSync, mkdirSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
+import { FolderError, QuestionError, ScenarioError, sweep } from "../../../src/index.ts";
+import { poolThreads } from "../../../src/features/sweep/sweep-pool.ts";
+import { called } from "../../cli/call.ts";
+import { SCENARIO, type Temporary, temporaryFolder } from "../../cli/temporary.ts";
+import { sweepHere } from "../../support/threads-here.ts";
+
+let temporary: Temporary;
+let file: string;
+beforeAll(() => {
+  temporary = temporaryFolder();
+  file = temporary.write("three.yaml", SCENARIO);
+});
+afterAll(() => temporary.remove());
+afterEach(() => vi.unstubAllEnvs());
+
+const at = (name: string) => join(temporary.folder, name);
+/** As it arrives by way of a file. */
+const asJson = (value: unknown) => JSON.parse(JSON.stringify(value));
+
+describe("a sweep in a program", () => {
+  sweepHere();
+
+  it("gives what the command prints, and the same folder", async () => {
+    const { stdout } = await called("sweep", file, "--seeds", "2", "--faults", "--json", "--out", at("by-command"));
+    const study = await sweep(file, { seeds: 2, faults: true, out: at("by-program") });
+    expect(asJson(study)).toEqual(JSON.parse(stdout));
+    expect(study.study.arms.length).toBeGreaterThan(1);
+    expect(study.broken).toBeDefined();
+    const [own, other] = ["by-program", "by-command"].map((name) => readdirSync(at(name), { recursive: true }).sort());
+    expect(own).toEqual(other);
+    expect(own).toContain("report.html");
+  });
+
+  it("leaves nothing behind without a folder", async () => {
+    mkdirSync(at("tmp"));
+    for (const name of ["TMPDIR", "TEMP", "TMP"]) vi.stubEnv(name, at("tmp"));
+    let whileAtWork: readonly string[] = [];
+    const onProgress = () => {
+      whileAtWork = readdirSync(at("tmp"));
+    };
+    const result = await sweep(file, { until: "certain", seeds: 3, onProgress });
+    expect(result.answers).toHaveLength(1);
+    expect(JSON.stringify(result)).not.toContain(at("tmp"));
+    expect(whileAtWork).toHaveLength(1);
+    expect(readdirSync(at("tmp"))).toEqual([]);
+  });
+
+  it.each([
+    [{ set: ["nods.count=3"] }, ScenarioError, "nods"],
+    [{ seeds: 0 }, QuestionError, "seeds has to be a whole number of at least 1."],
+    [{ workers: 1.5 }, QuestionError, "workers has to be"],
+  ])("says what is wrong with %j", async (options, kind, words) => {
+    const error = await sweep(file, { ...options, out: at("none") }).catch((error) => error);
+    expect(error).toBeInstanceOf(kind);
+    expect(error.message).toContain(words);
+    expect(existsSync(at("none"))).toBe(false);
+  });
+
+  it("writes over nobody's files, and names the option that helps", async () => {
+    mkdirSync(at("own"));
+    temporary.write("own/report.html", "precious");
+    const error = await sweep(file, { out: at("own") }).catch((error) => error);
+    expect(error).toBeInstanceOf(FolderError);
+    expect(error.message).toContain("Name another folder with `out`,");
+  });
+});
+
+it("ends its threads when it is aborted, and goes on from there later", async () => {
+  const begin = vi.spyOn(poolThreads, "begin");
+  const enough = new AbortController();
+  const options = { seeds: 4, workers: 1, out: at("aborted") };
+  const doneAt: number[] = [];
+  const aborted = sweep(file, {
+    ...options,
+    signal: enough.signal,
+    onProgress: ({ simulationsDone }) => {
+      doneAt.push(simulationsDone);
+      if (simulationsDone > 0) enough.abort(new Error("that is enough"));
+    },
+  });
+  await expect(aborted).rejects.toThrow("that is enough");
+  expect(begin.mock.results.map(({ value }) => value.threadId)).toEqual([-1]); // as Node says of a thread that has ended
+  expect(existsSync(join(at("aborted"), "report.html"))).toBe(false);
+  const later: number[] = [];
+  const { study } = await sweep(file, { ...options, onProgress: ({ simulationsDone }) => later.push(simulationsDone) });
+  expect(later[0]).toBeGreaterThanOrEqual(doneAt.at(-1)!);
+  expect(study.arms.every(({ worlds }) => worlds.every((world) => world !== undefined))).toBe(true);
+  await expect(sweep(file, { signal: AbortSignal.abort() })).rejects.toThrow("aborted");
+}, 60_000);

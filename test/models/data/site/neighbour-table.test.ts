@@ -1,0 +1,100 @@
+import { describe, expect, it } from "vitest";
+import { file, readTopologyNodeNames } from "../../../../models/topology/file-topology.ts";
+
+function read(text: string) {
+  const names = readTopologyNodeNames(text, "mesh.csv");
+  const context = { order: names.length, names, text: () => text, random: () => 0 };
+  const { neighbours, measured } = file.build({ path: "mesh.csv", gatewayNodes: undefined }, context);
+  /** How well `to` hears `from`. */
+  const quality = (from: string, to: string) => {
+    const at = neighbours[names.indexOf(from)].indexOf(names.indexOf(to));
+    return measured!.qualities[names.indexOf(from)][at];
+  };
+  return { names, neighbours, kind: measured?.kind, quality };
+}
+
+describe("a neighbour table", () => {
+  it("as Meshtastic's NeighborInfo has it: a node, whom it hears, and how well", () => {
+    const { names, kind, quality } = read("node_id,neighbor_id,snr\n!a,!b,-7.5\n!b,!a,-9.25\n!b,!c,3\n");
+    expect([names, kind]).toEqual([["!a", "!b", "!c"], "snr"]);
+    expect([quality("!b", "!a"), quality("!a", "!b"), quality("!c", "!b")]).toEqual([-7.5, -9.25, 3]);
+  });
+
+  it("takes a direction that is not listed for as good as the other, and the median of what comes often", () => {
+    const rows = [-3, -20, -5, -4].map((snr) => `a,b,${snr}`).join("\n");
+    const { quality } = read(`node,neighbour,snr\n${rows}`);
+    expect([quality("b", "a"), quality("a", "b")]).toEqual([-4.5, -4.5]);
+  });
+
+  it.each([
+    ["# pasted\r\n\r\nNode;Neighbour;SNR (dB)\r\na;b;-7.5 dB\r\n", "snr", -7.5],
+    ["to\tfrom\trssi\na\tb\t-101 dBm", "rssi", -101],
+    ['"From","To","Packet loss"\n"b","a",12 %', "loss", 0.12],
+    ["a title\nsep=;\nnode;neighbour;snr\na;b;-7,5", "snr", -7.5],
+    ["node,neighbour,loss_percent\na,b,0.5", "loss", 0.005],
+    ["node,neighbour,Loss (%)\na,b,50", "loss", 0.5],
+    ["src,dst,pdr\nb,a,0.75", "loss", 0.25],
+    ["src,dst,PRR %\nb,a,75", "loss", 0.25],
+    ["node,neighbour,etx\na,b,4", "loss", 0.5],
+    ["node,neighbour,lqi\na,b,255", "rssi", -10],
+    ["from,to,gateway_id,rssi\nb,^all,a,-90", "rssi", -90],
+    ["node,neighbour,snr\na,b,-7.5E+00", "snr", -7.5],
+    ["Node,Neighbour,SNR\na,b,1\nA,B,3\na,c,3", "snr", 2],
+    ["node_name,node_id,neighbor_name,neighbor_id,snr,rssi\nAnn,a,Bob,b,-1,-90", "snr", -1],
+  ])("may be written as %j", (text, kind, value) => {
+    const table = read(text);
+    expect(table.kind).toBe(kind);
+    expect(table.quality("b", "a")).toBeCloseTo(value, 12);
+  });
+
+  it("leaves out messages that came over others", () => {
+    const rows = "from,to,gateway_id,rssi,hop_start,hop_limit\na,^all,g,-90,3,3\nb,^all,g,-60,3,2";
+    expect(read(rows).names).toEqual(["g", "a"]);
+  });
+
+  it("leaves out rows without a value", () => {
+    expect(read("node,neighbour,snr\na,b,1\na,c,\nb,d,null").names).toEqual(["a", "b"]);
+  });
+
+  it.each([
+    ["node,neighbour,signal\na,b,3", "columns named node, neighbour"],
+    ["node,neighbour,snr\na,b,-101", "a signal-to-noise ratio in dB"],
+    ["node,neighbour,loss\na,b,12", "the share of frames that are lost"],
+    ["node,neighbour,snr\na,b,good", "a signal-to-noise ratio in dB"],
+    ["from,to,rssi\na,^all,-90", "who heard whom"],
+    ["node,neighbour,snr\na,a,1", "two different nodes"],
+    ["node,neighbour,snr\na,b,", "a signal-to-noise ratio in dB"],
+    ["node,neighbour,snr,SNR\na,b,1,2", "each thing in one column"],
+  ])("is refused with what is wrong: %j", (text, expected) => {
+    expect(() => read(text)).toThrow(expected);
+  });
+});
+
+describe("a list of links", () => {
+  it("may have a quality for each link, or for each direction: the first hears the second", () => {
+    const { kind, quality } = read("a b 12%\nb a 30 % # worse\nb c 1 %");
+    expect([kind, quality("b", "a"), quality("a", "b"), quality("c", "b"), quality("b", "c")]).toEqual([
+      "loss",
+      0.12,
+      0.3,
+      0.01,
+      0.01,
+    ]);
+    expect(read("a b -7.5 dB").kind).toBe("snr");
+    expect(read("a b -101 dBm").kind).toBe("rssi");
+  });
+
+  it("has names that could be those of columns", () => {
+    expect(read("node sensor\nsensor rx").names).toEqual(["node", "sensor", "rx"]);
+    expect(read("tx,rx\nrx,a").names).toEqual(["tx", "rx", "a"]);
+  });
+
+  it.each([
+    ["a b -7.5 dB\nb c -3 dBm", "line 2: a quality as rssi, and others as snr"],
+    ["a b -7.5 dB\nb c", "line 2: some links have a quality"],
+    ["b c\na b -7.5 dB", "line 2: some links have a quality"],
+    ["a b -7.5", "line 1: two node names are expected, not 3"],
+  ])("is refused where qualities do not go together: %j", (text, message) => {
+    expect(() => read(text)).toThrow(message);
+  });
+});

@@ -1,0 +1,62 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { detectLog, logLineReader } from "../../../../models/data/table/log-lines.ts";
+
+const cellsOf = (line: string) => logLineReader()(line);
+
+describe("lines of a log", () => {
+  it("of syslog name their host, of either RFC, with a priority or without", () => {
+    const text = "plcd[412]: Temperature 45.7 °C, rising";
+    const old = `Mar  2 00:00:09 mill-12 ${text}`;
+    expect(cellsOf(old)).toEqual(["2024-03-02T00:00:09", "mill-12", "", text]);
+    expect(cellsOf(`<11>${old}`)).toEqual(["2024-03-02T00:00:09", "mill-12", "error", text]);
+    const current = '<14>1 2026-03-02T00:00:09.5Z mill-12 plcd 412 ID7 [at@1 hall="B ] \\"2\\""] \ufeffOil leaks';
+    expect(cellsOf(current)).toEqual(["2026-03-02T00:00:09.5Z", "mill-12", "info", "Oil leaks"]);
+    expect(cellsOf("<14>1 2026-03-02T00:00:09Z - plcd - - -")).toEqual(["2026-03-02T00:00:09Z", "", "info", ""]);
+    expect(cellsOf("2026-03-02T00:00:09+0100 mill-12 plcd: Oil leaks")[1]).toBe("mill-12");
+  });
+
+  it("go on into the next year where none is named", () => {
+    const read = logLineReader();
+    const yearsOf = (...dates: string[]) =>
+      dates.map((date) => read(`${date} 00:00:09 mill Oil leaks`)[0]!.slice(0, 4));
+    expect(yearsOf("Feb 29", "Dec 31", "Jan  1", "Dec 31", "Jan  1")).toEqual(["2024", "2024", "2025", "2025", "2026"]);
+  });
+
+  it("of programs tell how bad it is before the text", () => {
+    const lines = {
+      "2026-03-02 00:00:09,123 - root - WARNING - Oil leaks": "warning",
+      "2026/03/02 00:00:09 [error] Oil leaks": "error",
+      "[Mon Mar 02 00:00:09.000001 2026] [core:notice] Oil leaks": "notice",
+      "02.03.2026 00:00 Oil leaks": "",
+      "03-02 00:00:09.123  412  413 E Oil leaks": "error",
+    };
+    for (const [line, severity] of Object.entries(lines))
+      expect(cellsOf(line).slice(2)).toEqual([severity, "Oil leaks"]);
+  });
+
+  it("are no table, and a table is none of them", () => {
+    const isLog = (of: (i: number) => string) =>
+      detectLog(Array.from({ length: 30 }, (_, i) => of(i)).join("\n")) !== undefined;
+    const words = (i: number) => ["Oil leaks", "The belt slips, again", "All well"][i % 3]!;
+    const time = (i: number) => `2026-03-02 00:${10 + i}:00`;
+    expect(isLog((i) => `${time(i)} ${words(i)}`)).toBe(true);
+    expect(isLog((i) => `${time(i)} [error] Oil leaks\n  at the valve`.slice(0, i % 3 ? undefined : 40))).toBe(true);
+    expect(isLog((i) => `${time(i)},${words(i)}`)).toBe(false);
+    expect(isLog((i) => `${time(i)} ; ${words(i)}`)).toBe(false);
+    expect(isLog((i) => `${time(i)} boiler ${20 + i}`)).toBe(false);
+    expect(isLog((i) => `${time(i)} boiler ${20 + i}${i % 2 ? " °C" : ""}`)).toBe(false);
+    expect(isLog((i) => `${time(i)} INFO mqtt {"t": ${i}}`)).toBe(false);
+  });
+
+  it("lose nothing, whatever stands in them", () => {
+    fc.assert(
+      fc.property(fc.string({ unit: "binary" }), (text) => {
+        const line = text.replace(/[\r\n]/g, "");
+        expect(cellsOf(line).at(-1)).toBe(line);
+        if (line.trim() !== "") expect(cellsOf(`Mar  2 00:00:09 mill-12 ${line}`).at(-1)).toBe(line);
+      }),
+      { seed: 1 },
+    );
+  });
+});

@@ -1,0 +1,94 @@
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { SweepStore } from "../../../src/study/store/sweep-store.ts";
+import { claimFiles, writeManaged } from "../../../src/platform/node/managed-files.ts";
+import { saveStudyHeader } from "../../../src/features/sweep/study-header.ts";
+
+let base = "";
+beforeEach(() => {
+  base = mkdtempSync(join(tmpdir(), "resonance-own-"));
+});
+afterEach(() => rmSync(base, { recursive: true }));
+
+const write = (name, text) => writeFileSync(join(base, name), text);
+const read = (name) => readFileSync(join(base, name), "utf8");
+const NAMES = ["scenario.yaml", "report.html", "data/settings.csv"];
+
+describe("files in a folder that may hold others", () => {
+  it("take no place of somebody's own; nothing is written then", () => {
+    write("report.html", "precious");
+    write("notes.txt", "precious");
+    expect(() => claimFiles(base, NAMES)).toThrow(/replace report\.html there.* Name another folder with --out/);
+    expect(() => writeManaged(base, { "scenario.yaml": "1", "report.html": "1" })).toThrow("report.html");
+    expect(readdirSync(base).sort()).toEqual(["notes.txt", "report.html"]);
+    expect(read("report.html")).toBe("precious");
+  });
+
+  it("are replaced again and again, until somebody changes them", () => {
+    write("notes.txt", "precious");
+    claimFiles(base, NAMES);
+    for (const mark of ["1", "2", "1"]) {
+      writeManaged(base, { "scenario.yaml": mark, "data/settings.csv": mark });
+      expect([read("scenario.yaml"), read("data/settings.csv")]).toEqual([mark, mark]);
+      claimFiles(base, NAMES);
+    }
+    write("scenario.yaml", "1, and my remarks");
+    expect(() => claimFiles(base, NAMES)).toThrow("replace scenario.yaml there");
+    expect(() => writeManaged(base, { "scenario.yaml": "3" })).toThrow("replace scenario.yaml there");
+    writeManaged(base, { "report.html": "3" });
+    expect([read("scenario.yaml"), read("report.html")]).toEqual(["1, and my remarks", "3"]);
+  });
+
+  it("leave the file that is read as it is, and do not take it for theirs", () => {
+    write("scenario.yaml", "mine");
+    const input = join(base, ".", "scenario.yaml");
+    claimFiles(base, NAMES, input);
+    writeManaged(base, { "scenario.yaml": "not mine" }, input);
+    expect(read("scenario.yaml")).toBe("mine");
+    expect(() => claimFiles(base, NAMES)).toThrow("scenario.yaml");
+  });
+
+  it("are known in folders of versions that made no note", async () => {
+    mkdirSync(join(base, "data"));
+    for (const name of NAMES) write(name, "older");
+    write("results.sqlite", "somebody's own");
+    expect(() => claimFiles(base, NAMES)).toThrow("data/settings.csv");
+    rmSync(join(base, "results.sqlite"));
+    (await SweepStore.open(join(base, "results.sqlite"))).close();
+    claimFiles(base, NAMES);
+    writeManaged(base, { "report.html": "newer" });
+    write("data/settings.csv", "mine");
+    expect(() => claimFiles(base, NAMES)).toThrow("data/settings.csv");
+  });
+
+  it("stay known where a version that makes no notes has gone on with the folder", async () => {
+    const store = await SweepStore.open(join(base, "results.sqlite"));
+    saveStudyHeader(store, { seeds: [] } as never);
+    writeManaged(base, { "report.html": "newer" });
+    write("report.html", "older");
+    expect(() => claimFiles(base, NAMES)).toThrow("report.html");
+    store.note("study", JSON.stringify({ seeds: [] }));
+    store.close();
+    claimFiles(base, NAMES);
+    writeManaged(base, { "report.html": "newer" });
+  });
+
+  it("stay known where their folder is copied", () => {
+    writeManaged(join(base, "one"), { "report.html": "1" });
+    cpSync(join(base, "one"), join(base, "two"), { recursive: true });
+    writeManaged(join(base, "two"), { "report.html": "2" });
+    expect([read("one/report.html"), read("two/report.html")]).toEqual(["1", "2"]);
+  });
+
+  it("are whole or as before where one cannot be written", () => {
+    writeManaged(base, { "report.html": "1" });
+    write("data", "in the way");
+    expect(() => writeManaged(base, { "data/settings.csv": "2", "report.html": "2" })).toThrow();
+    expect(read("report.html")).toBe("1");
+    rmSync(join(base, "data"));
+    writeManaged(base, { "data/settings.csv": "2", "report.html": "2" });
+    expect([read("report.html"), existsSync(join(base, "data/settings.csv.part"))]).toEqual(["2", false]);
+  });
+});

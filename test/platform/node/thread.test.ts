@@ -1,0 +1,45 @@
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { Worker } from "node:worker_threads";
+import { afterAll, describe, expect, it } from "vitest";
+import { endThreads, startThread } from "../../../src/platform/node/thread.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "resonance-thread-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** A program that takes a while to load, and leaves a file once it has; it says that it is ready as ours do. */
+function slowProgram(name: string) {
+  const loaded = join(folder, `${name}.loaded`);
+  const program = join(folder, `${name}.mjs`);
+  writeFileSync(
+    program,
+    `import { writeFileSync } from "node:fs";
+import { workerData } from "node:worker_threads";
+await new Promise((resolve) => setTimeout(resolve, 300));
+writeFileSync(${JSON.stringify(loaded)}, "");
+if (workerData) Atomics.store(workerData.state, 0, 1);
+await new Promise((resolve) => setTimeout(resolve, 60_000));`,
+  );
+  return { program: pathToFileURL(program), isLoaded: () => existsSync(loaded) };
+}
+
+describe("a thread", () => {
+  it("ends once its program is loaded, not before", async () => {
+    const ours = slowProgram("ours");
+    await startThread(ours.program).terminate();
+    expect(ours.isLoaded()).toBe(true);
+    const plain = slowProgram("plain");
+    await new Worker(plain.program).terminate();
+    expect(plain.isLoaded()).toBe(false);
+  });
+
+  it("is ended with all others before the process is", async () => {
+    const programs = ["one", "two"].map(slowProgram);
+    const codes = programs.map(({ program }) => new Promise((resolve) => startThread(program).once("exit", resolve)));
+    await endThreads();
+    expect(programs.map(({ isLoaded }) => isLoaded())).toEqual([true, true]);
+    expect(await Promise.all(codes)).toEqual([1, 1]);
+  });
+});

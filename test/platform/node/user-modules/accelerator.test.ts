@@ -1,0 +1,22 @@
+import { describe, expect, it } from "vitest";
+import { calledIn } from "../../../cli/call.ts";
+import { GOSSIP, gossipWith, projects } from "./project.ts";
+
+const project = projects();
+
+async function shareWith(gossip: string, accelerator: string) {
+  const set = `protocols.mine.accelerator=${accelerator}`;
+  const { stdout } = await calledIn(project({ "gossip.ts": gossip }), "run", "./s.yaml", "--json", "--set", set);
+  return JSON.parse(stdout).protocols.mine.metrics.acceleratorShare;
+}
+
+describe("a protocol of one's own", () => {
+  it("may name its accelerator", async () => {
+    expect(await shareWith(GOSSIP, "{ kind: slim-llama, sleepCurrent: 1 mA }")).toBeGreaterThan(0);
+  });
+
+  it("keeps a setting of its own by that name", async () => {
+    const own = 'accelerator: { type: "integer", doc: "A factor.", default: 1 }, fanout: {';
+    expect(await shareWith(gossipWith("fanout: {", own), "3")).toBeNull();
+  });
+});

@@ -1,0 +1,132 @@
+import { describe, expect, it } from "vitest";
+import { calledIn } from "../../../cli/call.ts";
+import { sweepHere } from "../../../support/threads-here.ts";
+import { GOSSIP, gossipWith, lineOf, projects, SCENARIO } from "./project.ts";
+
+const project = projects();
+sweepHere();
+const runOf = (gossip: string, ...words: string[]) =>
+  calledIn(project({ "gossip.ts": gossip }), "run", "./s.yaml", ...words);
+
+describe("an error in a module of one's own", () => {
+  it.each([
+    ["const value = block", "const value = nix.x + block", "nix is not defined"],
+    ["let lastSent: number", "let lastSent: : number", "Unexpected token"],
+    ["type Reading }", "Reading }", "Import types by import type"],
+    ["import {", 'import "./nowhere"; import {', "Cannot find module"],
+    ["export default", "enum A { b }; export default", "no enum"],
+    ["export default", "nix.y; export default", "nix is not defined"],
+    [
+      "export default",
+      "const n = \"s\"; createRequire(import.meta.url)(n.replace(/^/, './') + '.yaml'); import { createRequire } from \"node:module\"; export default",
+      "by a path that is computed",
+    ],
+    ["lastSent = value;", "host.work({ operations: -1, bytes: 0 }, 0);", "each 0 or more"],
+    ["encodeReading(reading), 0", '"hello", 0', "host.send() takes a frame"],
+    ["host.send(neighbour", "host.send(5", "the address of a neighbour, not 5"],
+    ["block.firstOrdinal + index", "99999", "the sample's ordinal"],
+    ["lastSent = value;", "host.setTimer(1, NaN);", "a delay in µs, 0 or more, not NaN"],
+    [
+      "snapshot: ()",
+      "start: () => host.setTimer(0, 0), onTimer: () => host.setTimer(0, 0), snapshot: ()",
+      "lets time pass",
+    ],
+  ])("names file and line: %s as %s", async (passage, instead, words) => {
+    const { code, stderr } = await runOf(gossipWith(passage, instead));
+    expect(stderr).toMatch(new RegExp(`gossip\\.ts:${lineOf(GOSSIP, passage)}\\b`));
+    expect(stderr).toContain(words);
+    expect(code).toBe(2);
+  });
+
+  it.each([
+    ["onFrame(", "onMessage(", "onMessage is never called"],
+    ["parameters: {", "trait: 1, parameters: {", "knows no trait"],
+    ["onFrame(", "async onFrame(", "onFrame is async"],
+    ["snapshot: ()", "scanSamples: () => -1, snapshot: ()", "has to return an index"],
+  ])("names the definition where no line is to blame: %s as %s", async (passage, instead, words) => {
+    const { stderr } = await runOf(gossipWith(passage, instead));
+    expect(stderr).toMatch(new RegExp(`gossip\\.ts:${lineOf(GOSSIP, "export default")}\\b`));
+    expect(stderr).toContain(words);
+  });
+
+  it.each([
+    ['"integer"', '"int"', 'found "int" in gossip.ts, parameters.fanout.type, expected integer, number,'],
+    ['"sensor"', '"seconds"', "parameters.delta.dimension, expected time,"],
+    ["default: 3, minimum: 1", "default: 0, minimum: 1", "fanout.default, expected a whole number of at least 1"],
+    ["fanout: {", "from: {", "a setting from in gossip.ts, expected another name"],
+    ["export default", "export const mine =", "gossip.ts without such a default export"],
+    ["const value = block", 'throw "x"; const value = block', "It names no line of your code (gossip"],
+  ])("is never called internal: %s as %s", async (passage, instead, words) => {
+    const { code, stderr } = await runOf(gossipWith(passage, instead));
+    expect(stderr).toContain(words);
+    expect(code).toBe(2);
+  });
+
+  it("fails its own simulations in a sweep, and no others", async () => {
+    const folder = project({ "gossip.ts": gossipWith("const value = block", "const value = nix.x + block") });
+    const { stdout, stderr } = await calledIn(folder, "sweep", "./s.yaml", "--json", "--seeds", "3");
+    expect(stderr.match(/^Failed: /gm)).toHaveLength(1);
+    expect(stderr).toContain(`gossip.ts:${lineOf(GOSSIP, "const value = block")}:`);
+    expect(stdout).toContain('"deadband"');
+  });
+});
+
+describe("the settings of a protocol of one's own", () => {
+  it.each([
+    ["fanout: 1", "fanout: 0", "s.yaml:8:51 protocols.mine.fanout: found 0, expected a whole number of at least 1."],
+    ["fanout: 1", "fanot: 1", "id you mean fanout?"],
+    ["./gossip.ts", "./gosip.ts", "expected a module that can be read"],
+    ["./gossip.ts", "gossip", "expected the path of a module"],
+    ["{ count: 4 }", "{ count: 4, board: ./gossip.ts }", "found a module with a protocol, expected one with a board"],
+  ])("are checked by its description: %s as %s", async (passage, instead, words) => {
+    const { stderr } = await calledIn(
+      project({ "s.yaml": SCENARIO.replace(passage, instead) }),
+      "validate",
+      "./s.yaml",
+    );
+    expect(stderr).toContain(words);
+  });
+});
+
+describe("code that does not repeat", () => {
+  const sometimes = (condition: string) => gossipWith("lastSent = value;", `if (${condition}) return;`);
+
+  it.each(["run", "sweep"])("is caught by %s, with the line that draws", async (command) => {
+    const gossip = sometimes("Math.random() < 0.5");
+    const { stderr } = await calledIn(project({ "gossip.ts": gossip }), command, "./s.yaml");
+    expect(stderr).toMatch(/two digests \([0-9a-f]{16}, [0-9a-f]{16}\) in two runs with one seed/);
+    expect(stderr).toContain(`gossip.ts:${lineOf(gossip, "Math.random")} calls Math.random()`);
+  });
+
+  it("is caught where it keeps something between runs, and shows that late only", async () => {
+    const { code, stderr } = await runOf(`let late = 0;\n${sometimes("block.firstOrdinal === 27 && ++late > 4")}`);
+    expect(stderr).toContain("keep all state inside node()");
+    expect(code).toBe(2);
+  });
+
+  it("gets a warning where it reads a clock and two runs agree", async () => {
+    const { code, stdout } = await runOf(sometimes("Date.now() < 0"), "--json");
+    expect(JSON.parse(stdout).warnings.join()).toContain("calls Date.now(): if this affects the simulation");
+    expect(code).toBe(0);
+  });
+
+  it("gets a warning where a variable outlives a run", async () => {
+    const { stdout } = await runOf(`let first: number;\n${sometimes("(first ??= host.random()) < 0")}`, "--json");
+    expect(JSON.parse(stdout).warnings.join()).toContain("gossip.ts:1 keeps first from run to run");
+  });
+
+  it("has a twin that repeats", async () => {
+    const { code, stdout } = await runOf(sometimes("host.random() < 0.5"), "--json");
+    expect([code, JSON.parse(stdout).warnings]).toEqual([0, []]);
+  });
+});
+
+it("warns of readings that arrive without having been published", async () => {
+  const { stdout } = await runOf(gossipWith("host.published(", "void ("), "--json");
+  expect(JSON.parse(stdout).warnings.join()).toMatch(/^mine: .* --check gives details/);
+});
+
+it("warns where nothing is delivered", async () => {
+  const { stdout } = await runOf(gossipWith("host.deliver(", "void ("), "--json");
+  expect(JSON.parse(stdout).warnings.join()).toContain("have to call host.deliver");
+});

@@ -1,0 +1,65 @@
+import { spawnSync } from "node:child_process";
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { describe, expect, it } from "vitest";
+import { calledIn } from "../../../cli/call.ts";
+import { read, root } from "../../../house/project.ts";
+import { projects, SCENARIO } from "./project.ts";
+
+const project = projects();
+const [MODULE, PROGRAM] = Array.from(
+  read("scenarios/own/README.md").matchAll(/^```ts\n([\s\S]*?)^```/gm),
+  ([, code]) => code!,
+);
+
+describe("resonance new", () => {
+  it("writes a protocol whose types, tests and scenario work, as does the manual's code beside it", async () => {
+    const outer = project();
+    expect((await calledIn(outer, "new", "protocol", "./my-gossip")).code).toBe(0);
+    const cwd = join(outer, "my-gossip");
+    // What npm install does.
+    const { dependencies } = JSON.parse(readFileSync(join(cwd, "package.json"), "utf8"));
+    mkdirSync(join(cwd, "node_modules"));
+    symlinkSync(
+      resolve(cwd, dependencies["resonance-sim"].slice("file:".length)),
+      join(cwd, "node_modules/resonance-sim"),
+      "junction",
+    );
+    symlinkSync(join(root, "node_modules/@types"), join(cwd, "node_modules/@types"), "junction");
+    writeFileSync(join(cwd, "manual.ts"), MODULE!);
+    writeFileSync(join(cwd, "program.ts"), PROGRAM!);
+    const node = (...words: string[]) => spawnSync(process.execPath, words, { cwd, encoding: "utf8" });
+    const { status, stdout } = node(join(root, "node_modules/typescript/bin/tsc"));
+    expect({ status, stdout }).toEqual({ status: 0, stdout: "" });
+    // Shorter worlds.
+    const scenario = join(cwd, "my-gossip.yaml");
+    writeFileSync(scenario, readFileSync(scenario, "utf8").replace("duration: 1 h", "duration: 1 min"));
+    const program = node("program.ts");
+    expect([program.stderr, program.stdout.includes("circumstances")]).toEqual(["", true]);
+    expect(node("--test-reporter=tap", "my-gossip.test.ts").stdout).toMatch(/# pass 2\n# fail 0/);
+  });
+
+  it("has a manual whose protocol delivers what send-all does", async () => {
+    const folder = project({
+      "gossip.ts": MODULE!,
+      "s.yaml": `${SCENARIO.replace("delta: 2 Hz, fanout: 1", "copies: 1")}  send-all: { route: tree }\n`,
+    });
+    const { code, stdout } = await calledIn(folder, "run", "./s.yaml", "--json", "--check");
+    const { mine, "send-all": ours } = JSON.parse(stdout).protocols;
+    expect([code, mine.metrics.deliveries]).toEqual([0, ours.metrics.deliveries]);
+    expect(mine.metrics.deliveries).toBeGreaterThan(100);
+  });
+
+  it.each([
+    ["./s.yaml/x", "could not be used"],
+    ["./My Gossip", "is not a valid name"],
+    ["./mqtt", "is not a valid name"],
+    ["./there", "already exists"],
+  ])("refuses %s, and writes nothing", async (name, words) => {
+    const folder = project({ "there/mine.txt": "" });
+    const before = readdirSync(folder, { recursive: true });
+    const { code, stderr } = await calledIn(folder, "new", "protocol", name);
+    expect(stderr).toContain(words);
+    expect([code, readdirSync(folder, { recursive: true })]).toEqual([2, before]);
+  });
+});

@@ -1,0 +1,153 @@
+/** Packet radios against theory. */
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { loadScenario, run } from "../../../../src/index.ts";
+import { calledIn } from "../../../cli/call.ts";
+import { read } from "../../../house/project.ts";
+import { projects } from "./project.ts";
+
+const project = projects();
+
+/** Frames of 20 bytes, as the protocol below sends, last 1 ms. */
+const radioWith = (members = "") => `import { defineRadio, exp, pow } from "resonance-sim/models";
+export default defineRadio({ summary: "A trial.", frequencyHz: 868e6, longestFrameBytes: 40, headerBytes: 4,
+  airtimeUs: (bytes) => 200 + 40 * bytes, sensitivityDbm: -90, captureDb: 6, transmitA: [[0, 20e-3]], receiveA: 10e-3,
+  sleepA: 1e-6, wakeUs: 2000, wakeA: 1e-3, turnaroundUs: 100, ...{ ${members} } });`;
+const ACKNOWLEDGED = "acknowledgements: { retries: 2, backoffUs: [0, 5000] }";
+
+/** 10 bytes to the gateway: at even intervals, or as a Poisson process. */
+const SENDER = `import { defineProtocol } from "resonance-sim/protocol";
+export default defineProtocol({ summary: "Sends.", facts: { sent: "", got: "", acknowledged: "", lost: "" },
+  parameters: { gapUs: { type: "number", doc: "" }, isEven: { type: "boolean", doc: "", default: true } },
+  node(host, { gapUs, isEven }) {
+    const wait = () => host.setTimer(0, Math.ceil(gapUs * (isEven ? 1 : -Math.log(1 - host.random()))));
+    return {
+      start: () => host.isGateway || wait(),
+      onTimer() { host.note("sent"); host.send(host.nextHopToGateway(), new Uint8Array(10), 0); wait(); },
+      onFrame: () => host.note("got"),
+      onSendOutcome: (_, outcome) => outcome === "sent" || host.note(outcome),
+    };
+  } });`;
+
+/** All nodes are equally far from the gateway, so that no frame captures it. */
+function metricsOf(members: string, ...set: string[]) {
+  const folder = project({
+    "radio.ts": radioWith(members),
+    "sender.ts": SENDER,
+    "circle.ts": read("scenarios/own/my-placement.ts").replace("z: 10 + gateway", "z: 0"),
+    "s.yaml": `title: A trial
+seed: any
+duration: 20.005 s
+nodes: { count: 1, mains: relays, bootSpread: 0 s, clockDrift: 0 ppm, placement: { from: ./circle.ts, radius: 10 m } }
+radio: ./radio.ts
+sensor: { kind: vibration, every: 1 h }
+protocols: { mine: { from: ./sender.ts, gapUs: 20000 } }`,
+  });
+  const { metrics, violations } = run(loadScenario(join(folder, "s.yaml"), { set }), { isChecked: true }).result
+    .protocols.mine!;
+  expect(violations).toEqual([]);
+  return { ...metrics, share: (metrics.facts.got ?? 0) / metrics.facts.sent! };
+}
+
+describe("many senders", () => {
+  const NODES = 40;
+  const shareAt = (load: number, members = "") => {
+    const gap = `protocols.mine.gapUs=${(NODES * 1000) / load}`;
+    return metricsOf(members, `nodes.count=${NODES}`, gap, "protocols.mine.isEven=false", `duration=${4 / load} s`)
+      .share;
+  };
+
+  // 4,000 frames, mostly lost in pairs: the share has a standard deviation of about 0.01.
+  it.each([0.1, 0.5, 1])("that send at once get G·e^(−2G) through, as in pure ALOHA, at G = %s", (load) => {
+    expect(Math.abs(shareAt(load) - Math.exp((-2 * load * (NODES - 1)) / NODES))).toBeLessThan(0.025);
+  });
+
+  it("that listen first collide only within a turnaround", () => {
+    const share = shareAt(0.5, "listenBeforeTalk: { backoffUs: [0, 20000], listenUs: 50, attempts: 20 }");
+    // A look comes about once a ms, and another within 100 µs of it either way spoils the frame.
+    expect(share).toBeGreaterThan(0.8);
+    expect(share).toBeLessThan(0.95);
+  });
+});
+
+describe("one leaf", () => {
+  // Above the radio's sleep, in mA and ms.
+  const [wake, send, listen] = [2 * 0.999, 1 * 19.999, 9.999];
+  it.each([
+    ["", "0 s", wake + 0.1 * listen + send],
+    ["", "3 ms", wake + 3.1 * listen + send],
+    [ACKNOWLEDGED, "0 s", wake + (0.1 + 0.1 + 0.36) * listen + send],
+    ["listenBeforeTalk: { backoffUs: [400, 400], listenUs: 50, attempts: 1 }", "0 s", wake + 0.55 * listen + send],
+  ])("draws for a message what is counted by hand: %s, lingering %s", (members, linger, microC) => {
+    const { energyJ, facts } = metricsOf(members, `radio.linger=${linger}`, "duration=1.019 s");
+    const asleepC = 1.019 * (3.16e-6 + 1e-6);
+    expect((1e6 * (energyJ! / 3 - asleepC)) / facts.sent!).toBeCloseTo(microC, 6);
+  });
+
+  /** Free space over the first metre, then an exponent of 3. */
+  const radiusFor = (receivedDbm: number) => {
+    const firstDb = 20 * Math.log10((4 * Math.PI * 868e6) / 299_792_458);
+    return `nodes.placement.radius=${10 ** ((-receivedDbm - firstDb) / 30)} m`;
+  };
+
+  it("reaches as far as the sensitivity, and no farther", () => {
+    expect(metricsOf("", radiusFor(-89.98)).share).toBe(1);
+    expect(() => metricsOf("", radiusFor(-90.02))).toThrow("out of reach");
+  });
+
+  it("loses frames as its bit errors say", () => {
+    const errors =
+      "sensitivityDbm: undefined, bitErrors: { noiseDbm: -100, rateAt: (db) => exp(-pow(10, db / 10) / 2) / 2 }";
+    // A frame lasts as long as 200 bits, its preamble among them.
+    const expected = (1 - Math.exp(-(10 ** 1.1) / 2) / 2) ** 200;
+    expect(Math.abs(metricsOf(errors, radiusFor(-89)).share - expected)).toBeLessThan(0.035);
+  });
+
+  it("repeats what is lost, and what is not acknowledged, which arrives once", () => {
+    const { share, facts } = metricsOf(ACKNOWLEDGED, "channel.loss=40 %");
+    expect(Math.abs(share - (1 - 0.4 ** 3))).toBeLessThan(0.025);
+    expect(Math.abs(facts.lost! / facts.sent! - (1 - 0.6 ** 2) ** 3)).toBeLessThan(0.04);
+  });
+
+  it("drops what its queue has no room for", () => {
+    const { share, losses } = metricsOf("", "protocols.mine.gapUs=550", "duration=1 s", "radio.queue=8");
+    expect([share, losses["queue-full"]! > 800]).toEqual([expect.closeTo(0.5, 1), true]);
+  });
+});
+
+describe("the example's radio", () => {
+  const folder = project({
+    "my-radio.ts": read("scenarios/own/my-radio.ts").replace("// listenBeforeTalk", "listenBeforeTalk"),
+    "s.yaml": `${read("scenarios/own/my-radio.yaml").replace("1 h", "3 min")}  mqtt-sn:
+  coap:
+  resonance: { threshold: 0.07 }
+  mine: { from: ./gossip.ts, delta: 6 Hz }
+encoder: { kind: level-hdc, range: [10 Hz, 90 Hz] }`,
+  });
+  const resultsWith = (...set: string[]) =>
+    Object.entries(run(loadScenario(join(folder, "s.yaml"), { set }), { isChecked: true }).result.protocols);
+
+  it("carries every protocol over several hops, on another board", () => {
+    for (const [name, { metrics, violations }] of resultsWith("radio.linger=20 ms", "nodes.board=telosb"))
+      expect([name, violations, metrics.deliveryRatio! > 0.9]).toEqual([name, [], true]);
+  });
+
+  it("breaks no rule where nodes fail, are jammed, babble and run out of charge", () => {
+    const faults = `faults=[{ who: relays, every: 1 min, for: 5 s }, { kind: jammed, who: gateways, at: 1 min, for: 20 s },
+      { kind: babbling, who: [node-1], at: 2 min, for: 2 s }]`;
+    const results = resultsWith(faults, "battery={ kind: linear, capacity: 0.002 mAh }");
+    expect(results.flatMap(([, { violations }]) => violations)).toEqual([]);
+    const { losses, deaths } = results.find(([name]) => name === "mqtt")![1].metrics;
+    expect(Object.keys(losses)).toEqual(expect.arrayContaining(["link-loss", "receiver-down", "no-acknowledgement"]));
+    expect(deaths).toBeGreaterThan(0);
+  });
+
+  it("is traced and explained, and states its assumptions", async () => {
+    const set = ["duration=1 min", "faults=[{ who: [node-1], at: 40 s }]"].flatMap((one) => ["--set", one]);
+    const flags = ["--only", "deadband", "--out", "./out", "--trace", "--json", ...set];
+    const { assumptions } = JSON.parse((await calledIn(folder, "run", "./s.yaml", ...flags)).stdout);
+    expect(assumptions.join()).toMatch(/stronger than -94 dBm.*listen before they send.*leaves sleep/);
+    expect((await calledIn(folder, "trace", "./out", "--node", "node-1", "--at", "30 s")).stdout).toContain("node-1");
+    expect((await calledIn(folder, "explain", "./out", "--node", "node-1")).stdout).toContain("node-1");
+  });
+});

@@ -1,0 +1,182 @@
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { loadScenario, run, sweep } from "../../../../src/index.ts";
+import { scanModule } from "../../../../src/platform/node/user-modules/load-module.ts";
+import { defineProtocol } from "../../../../src/protocol.ts";
+import { calledIn } from "../../../cli/call.ts";
+import { resonance } from "../../../cli/launch.ts";
+import { GOSSIP, gossipWith, projects, SCENARIO } from "./project.ts";
+
+const project = projects();
+const digestIn = ({ stdout }: { stdout: string }) => JSON.parse(stdout).protocols.mine.digest as string;
+const FOUR = SCENARIO.replace(/ {2}mine:.*\n/, "");
+
+/** The module takes a number from each of two files of one name, as TypeScript projects write it. */
+const split = (a: number) => ({
+  "package.json": '{ "type": "commonjs" }',
+  "s.yaml": SCENARIO.replace("./gossip.ts", "./src/gossip.ts"),
+  "src/gossip.ts": `import { a } from "./a/n"; import { b } from "../n.js";\n${gossipWith("<= delta", "<= delta * a * b")}`,
+  "src/a/n.ts": `export const a: number = ${a};`,
+  "n.ts": "export const b: number = 2;",
+});
+
+describe("a run with a protocol of one's own", () => {
+  it("is kept with all its code, and replays elsewhere", async () => {
+    const folder = project(split(1));
+    const first = await calledIn(
+      folder,
+      "run",
+      "./s.yaml",
+      "--out",
+      "./out",
+      "--json",
+      "--trace",
+      "--save-at",
+      "2 min",
+    );
+    const elsewhere = project();
+    cpSync(join(folder, "out"), join(elsewhere, "out"), { recursive: true });
+    rmSync(folder, { recursive: true });
+    expect((await calledIn(elsewhere, "replay", "./out")).stdout).toContain(digestIn(first));
+    expect(digestIn(await calledIn(elsewhere, "resume", "./out", "--json"))).toBe(digestIn(first));
+    const forked = await calledIn(elsewhere, "resume", "./out", "--json", "--set", "protocols.mine.ttl=0");
+    expect(digestIn(forked)).not.toBe(digestIn(first));
+    expect(readdirSync(join(elsewhere, "out/trace")).join()).toContain("mine");
+  });
+
+  it("can be compared with one of its changed code", async () => {
+    const [before, after] = [project(split(1)), project(split(0))];
+    for (const folder of [before, after]) await calledIn(folder, "run", "./s.yaml", "--out", "./out");
+    const { stdout, stderr } = await calledIn(before, "diff", "./out", join(after, "out"));
+    expect(stdout + stderr).toMatch(/mine/);
+    expect(stdout + stderr).not.toMatch(/expected/);
+  });
+
+  it("does not go on from a checkpoint with other settings where nodes would forget", async () => {
+    const folder = project({ "gossip.ts": gossipWith("restore(state)", "other(state)") });
+    await calledIn(folder, "run", "./s.yaml", "--out", "./out", "--save-at", "2 min");
+    const { stderr } = await calledIn(folder, "resume", "./out", "--set", "protocols.mine.ttl=0");
+    expect(stderr).toContain("a node needs snapshot() and restore(state)");
+  });
+
+  it("cannot change its rivals' neighbours", () => {
+    const rivalBeside = (gossip: string) =>
+      run(loadScenario(join(project({ "gossip.ts": gossip }), "s.yaml"), { set: ["audience=all"] })).result.protocols
+        .deadband!.digest;
+    expect(rivalBeside(gossipWith("lastSent = value;", "host.neighbours().pop();"))).toBe(rivalBeside(GOSSIP));
+  });
+
+  it("runs each of two modules with one name and text", () => {
+    const gossip = gossipWith("<= delta", '<= (import.meta.dirname.endsWith("x") ? 0 : 99)');
+    const text = `${FOUR}  x: { from: x/g.ts, delta: 1 Hz }\n  y: { from: y/g.ts, delta: 1 Hz }\n`;
+    const folder = project({ "s.yaml": text, "x/g.ts": gossip, "y/g.ts": gossip });
+    const { x, y } = run(loadScenario(join(folder, "s.yaml"))).result.protocols;
+    expect(x!.metrics.transmissions).toBeGreaterThan(y!.metrics.transmissions);
+  });
+
+  it("finds the module with --only and with --set, from any folder", async () => {
+    const folder = project({ "four.yaml": FOUR });
+    const whole = digestIn(await calledIn(folder, "run", "./s.yaml", "--json"));
+    expect(digestIn(await calledIn(folder, "run", "./s.yaml", "--json", "--only", "mine"))).toBe(whole);
+    const set = [`mine=${join(folder, "gossip.ts")}`, "mine.delta=2 Hz", "mine.fanout=1"];
+    const { result } = run(loadScenario(join(folder, "four.yaml"), { set: set.map((one) => `protocols.${one}`) }));
+    expect(result.protocols.mine!.digest).toBe(whole);
+  });
+});
+
+describe("a sweep with a protocol of one's own", () => {
+  it("simulates it again after a file that it imports has changed, and only it; its page runs no code", () => {
+    const cwd = project(split(1));
+    const mark = `import { writeFileSync } from "node:fs"; writeFileSync("ran", "");\n`;
+    const swept = () => resonance(["sweep", "s.yaml", "--seeds", "2", "--workers", "1", "--out", "out"], { cwd });
+    expect(swept().stdout).toContain("mine");
+    writeFileSync(join(cwd, "n.ts"), `${mark}export const b = 3;`);
+    expect(swept().stderr).toContain("2 of 4 results still apply");
+    rmSync(join(cwd, "ran"));
+    expect(resonance(["report", "out"], { cwd }).code).toBe(0);
+    expect(existsSync(join(cwd, "ran"))).toBe(false);
+    const page = readFileSync(join(cwd, "out/report.html"), "utf8");
+    expect([page.includes("pages do not run"), page.includes("newestMs")]).toEqual([true, false]);
+  });
+
+  it.each([
+    ['createRequire(import.meta.url)("./n.json");', "n.json"],
+    ['require("./n");', "n.json"],
+    [`import "./bob's/n.ts";`, "bob's/n.ts"],
+    ['import "linked";', "linked/n.js"],
+  ])("is kept under what %s loads", (text, file) => {
+    const linked = JSON.stringify({ name: "linked", exports: { import: "./n.js" } });
+    const hashWith = (content: string) => {
+      const folder = project({
+        "gossip.ts": text,
+        [file]: content,
+        "linked/package.json": linked,
+        "node_modules/.x": "",
+      });
+      symlinkSync(join(folder, "linked"), join(folder, "node_modules/linked"), "junction");
+      return scanModule(join(folder, "gossip.ts")).sha256;
+    };
+    expect(hashWith("1")).not.toBe(hashWith("3"));
+  });
+
+  it("is kept under the versions of the packages that it imports, not under its place", () => {
+    const hashWith = (version: string) => {
+      const files = { "gossip.ts": 'import "left";', "node_modules/left/index.js": "" };
+      const folder = project({ ...files, "node_modules/left/package.json": JSON.stringify({ name: "left", version }) });
+      return scanModule(join(folder, "gossip.ts")).sha256;
+    };
+    expect(hashWith("1.0.0")).toBe(hashWith("1.0.0"));
+    expect(hashWith("1.0.0")).not.toBe(hashWith("1.0.1"));
+  });
+});
+
+describe("a program", () => {
+  const silent = defineProtocol({
+    summary: "Says nothing.",
+    parameters: { words: { type: "integer", doc: "Words to note.", default: 1 } },
+    facts: { word: "a word was noted" },
+    node: (host, { words }) => ({ start: () => Array.from({ length: words }, () => host.note("word")) }),
+  });
+  const four = () => join(project({ "s.yaml": FOUR }), "s.yaml");
+
+  it("runs a protocol that it defines itself, with defaults or with settings", () => {
+    const wordsOf = ({ result }: ReturnType<typeof run>) => result.protocols.silent!.metrics.facts.word;
+    expect(wordsOf(run(loadScenario(four()), { protocols: { silent } }))).toBe(5);
+    expect(wordsOf(run(loadScenario(four(), { protocols: { silent }, set: ["protocols.silent.words=3"] })))).toBe(15);
+  });
+
+  it("runs the object, not the file that the scenario has under its name", () => {
+    const set = ["protocols.mine.delta=null", "protocols.mine.fanout=null"];
+    const { result } = run(loadScenario(join(project(), "s.yaml"), { protocols: { mine: silent }, set }));
+    expect(result.protocols.mine!.metrics.facts.word).toBe(5);
+  });
+
+  it("cannot sweep such a one, and learns why", async () => {
+    await expect(sweep(four(), { protocols: { silent } })).rejects.toThrow("default export of a file of its own");
+  });
+
+  it("sweeps one that it imports", async () => {
+    const source = new URL("../../../../src/protocol.ts", import.meta.url);
+    const folder = project({ "s.yaml": FOUR, "g.mts": GOSSIP.replace("resonance-sim/protocol", source.href) });
+    const { default: mine } = await import(join(folder, "g.mts"));
+    const options = { protocols: { mine }, set: ["protocols.mine.delta=1 Hz,9 Hz"], workers: 1 };
+    const { study } = await sweep(join(folder, "s.yaml"), options);
+    const sent = study.arms
+      .filter(({ protocol }) => protocol === "mine")
+      .map(({ worlds }) => worlds[0]!.transmissions!);
+    expect(sent[0]).toBeGreaterThan(sent[1]!);
+  });
+
+  it("does not take changed code for what it has loaded", () => {
+    const folder = project();
+    loadScenario(join(folder, "s.yaml"));
+    writeFileSync(join(folder, "gossip.ts"), `${GOSSIP}// changed\n`);
+    expect(() => loadScenario(join(folder, "s.yaml"))).toThrow("Start the program again");
+  });
+});
+
+it("lists the settings of a module", async () => {
+  const { stdout } = await calledIn(project(), "list", "./gossip.ts");
+  expect(stdout).toContain("fanout = 3: a whole number of at least 1");
+});

@@ -1,0 +1,140 @@
+/** Each invariant with a world or a protocol that breaks it. That none does otherwise is tested in `test/sim/faults/`. */
+import { describe, expect, it } from "vitest";
+import { POWER_STATE } from "../../../sim/energy/ledger.ts";
+import { World } from "../../../sim/world.ts";
+import { DutyCycleChecker, MemoryChecker, MessageChecker } from "../../../src/run/invariants/invariants.ts";
+import { Violations } from "../../../src/run/invariants/violation.ts";
+import { withOutages } from "../../support/drawn-faults.ts";
+import { broken, violationsOf } from "../../support/invariants.ts";
+import { loraWorld } from "../../support/lora-worlds.ts";
+import { PROTOCOLS } from "../../support/protocols.ts";
+import { flooder, hoarder, toyProtocol } from "../../support/toy-protocols.ts";
+import { PLAIN, worldOf } from "../../support/worlds.ts";
+
+const NAMES = ["node-0", "node-1", "node-2"];
+const spec = withOutages(worldOf({ ...PLAIN, nodes: 3, samples: 20, bitRate: 250_000 }), [
+  { node: 1, from: 0.3, lasts: 0.2, keepsMemory: true },
+]);
+const talker = flooder(50);
+
+it("sees nothing where all is well", () => {
+  expect(violationsOf(spec, talker)).toEqual([]);
+});
+
+describe("messages", () => {
+  it("are seen that nobody sent, or that come twice", () => {
+    expect(violationsOf(spec, broken.inventor).join()).toContain("which was never sent");
+    expect(violationsOf(spec, broken.repeater).join()).toContain("twice");
+  });
+
+  it("are seen at nodes that are down", () => {
+    const violations = new Violations(NAMES);
+    const watch = new MessageChecker(spec, violations);
+    // A real node that is down says nothing: the watch is not told that it has booted.
+    new World(spec, talker, [
+      {
+        published: (...args) => watch.published(...args),
+        delivered: (...args) => watch.delivered(...args),
+      },
+    ]).run();
+    expect(violations.all()[0]).toMatchObject({
+      invariant: "down",
+      what: expect.stringContaining("while it was down"),
+    });
+  });
+});
+
+describe("energy", () => {
+  it("is missed where frames cost nothing", () => {
+    const found = violationsOf(spec, talker, ({ ledger }) => {
+      const setRadio = ledger.setRadio.bind(ledger);
+      ledger.setRadio = (node, state, atUs) =>
+        setRadio(node, state === POWER_STATE.transmit ? POWER_STATE.listen : state, atUs);
+    });
+    expect(found.join()).toMatch(/^energy: node-\d (drew|was billed)/);
+  });
+
+  it("is missed where a battery loses more than its node draws", () => {
+    const nodes = spec.nodes.map((node) => {
+      const { battery } = node;
+      if (battery === undefined) return node;
+      const draw: typeof battery.draw = (states, at, { currentA, durationS }) =>
+        battery.draw(states, at, { currentA: 1.001 * currentA, durationS });
+      return { ...node, battery: { ...battery, draw } };
+    });
+    expect(violationsOf({ ...spec, nodes }, talker).join()).toMatch(/^energy: node-\d drew .* and its battery lost/);
+  });
+
+  it("is missed where a node pays for a radio that is off", () => {
+    const found = violationsOf(spec, talker, ({ ledger }) => ledger.book(1, POWER_STATE.listen, 1));
+    expect(found.join()).toContain("energy: node-1 was up for");
+  });
+});
+
+it("a node that sends for too long is seen", () => {
+  const limited = { dutyRule: "hour", shares: [0.0001] } as const;
+  const found = (isKept: boolean) => {
+    const world = loraWorld(3, () => 10, isKept ? limited : {}, 600_000_000);
+    const sensors = worldOf({ ...PLAIN, nodes: 3, samples: 500 }).nodes;
+    const nodes = world.nodes.map((node, i) => ({ ...node, sensor: sensors[i].sensor }));
+    const violations = new Violations(NAMES);
+    const watch = new DutyCycleChecker(violations);
+    watch.begin(
+      new World(
+        loraWorld(3, () => 10, limited),
+        talker,
+      ),
+    );
+    new World({ ...world, nodes }, talker, [watch]).run();
+    return violations.all().map(({ invariant }) => invariant);
+  };
+  expect(found(true)).toEqual([]);
+  expect(found(false)).toEqual(["duty-cycle"]);
+});
+
+it("a node that forgets nothing is seen", () => {
+  const found = (protocol: typeof hoarder) => {
+    const violations = new Violations(NAMES);
+    const watch = new MemoryChecker(violations, 40);
+    const world = new World(worldOf({ ...PLAIN, nodes: 3, samples: 400 }), protocol);
+    world.runUntil(world.spec.durationUs / 2);
+    watch.atMidpoint(world);
+    world.run();
+    watch.end(world);
+    return violations.all().map(({ invariant }) => invariant);
+  };
+  expect(found(PROTOCOLS.deadband)).toEqual([]);
+  expect(found(hoarder)).toEqual(["memory"]);
+});
+
+describe("recovery", () => {
+  const long = withOutages(worldOf({ ...PLAIN, nodes: 2, samples: 1000 }), [
+    { node: 0, from: 0.1, lasts: 0.1, keepsMemory: false },
+  ]);
+
+  it("is missed where the gateway no longer listens to others", () => {
+    /** Its nodes greet the gateway once, which listens to those alone that it has greeted. */
+    const shy = toyProtocol((host) => {
+      const known = new Set<number>();
+      return {
+        start: () => host.broadcast(Uint8Array.of(0), 0),
+        scanSamples: (_block, from) => from,
+        onSample(block, index) {
+          const ordinal = block.firstOrdinal + index;
+          host.published(ordinal, ordinal);
+          host.broadcast(new TextEncoder().encode(JSON.stringify([host.name, ordinal])), 0);
+        },
+        onFrame(frame, from) {
+          if (frame.length === 1) known.add(from);
+          else if (known.has(from))
+            host.deliver(...(JSON.parse(new TextDecoder().decode(frame)) as [string, number]), 0, 1);
+        },
+      };
+    });
+    expect(violationsOf(long, shy).join()).toMatch(/^recovery: node-\d published \d+ messages since the last fault/);
+  });
+
+  it("is not missed where all are heard again", () => {
+    expect(violationsOf(long, talker)).toEqual([]);
+  });
+});

@@ -1,0 +1,37 @@
+/** The law's share of time on the air: firmwares keep its account in memory, and begin a new one as they restart (LoRaMac-node, LoRaMac.c). */
+import { expect, it } from "vitest";
+import { World } from "../../../sim/world.ts";
+import { withOutages } from "../../support/drawn-faults.ts";
+import { loraWorld } from "../../support/lora-worlds.ts";
+import { PROTOCOLS } from "../../support/protocols.ts";
+import { nodeOf, PLAIN } from "../../support/worlds.ts";
+
+const HOUR_US = 3_600_000_000;
+/** The oldest of sixty minutes is forgotten up to a minute early: see sim/radio/lora/duty-cycle.ts. */
+const WINDOW_US = HOUR_US - 60_000_000;
+const SHARE = 0.001;
+const NODES = 3;
+
+/** The largest share of an hour in which any one node was on the air. @param restarts of each node but the gateway */
+function busiest(dutyRule: "hour" | "none", restarts: number): number {
+  const spec = loraWorld(NODES, () => 10, { dutyRule, shares: [SHARE] }, 2 * HOUR_US);
+  const recipe = { ...PLAIN, nodes: NODES, periodUs: 10_000_000, samples: 700 };
+  const nodes = spec.nodes.map((node, i) => ({ ...nodeOf(recipe, node.name, i === 0), board: node.board }));
+  const drawn = [1, 2, 1, 2]
+    .slice(0, 2 * restarts)
+    .map((node, i) => ({ node, from: 0.1 + 0.1 * i, lasts: 0.001, keepsMemory: i > 1 }));
+  const sent: { node: number; atUs: number; airtimeUs: number }[] = [];
+  const frameOnAir = (node: number, atUs: number, airtimeUs: number) => sent.push({ node, atUs, airtimeUs });
+  new World(withOutages({ ...spec, nodes }, drawn), PROTOCOLS["send-all"], [{ frameOnAir }]).run();
+  expect(sent.length).toBeGreaterThan(0);
+  const within = (last: (typeof sent)[number]) =>
+    sent.filter(({ node, atUs }) => node === last.node && atUs <= last.atUs && atUs > last.atUs - WINDOW_US);
+  return Math.max(...sent.map((last) => within(last).reduce((sum, { airtimeUs }) => sum + airtimeUs, 0))) / HOUR_US;
+}
+
+it("is kept by nodes until they restart", () => {
+  expect(busiest("hour", 0)).toBeLessThanOrEqual(SHARE);
+  expect(busiest("hour", 2)).toBeGreaterThan(SHARE);
+  expect(busiest("hour", 2)).toBeLessThanOrEqual(3 * SHARE);
+  expect(busiest("none", 0)).toBeGreaterThan(3 * SHARE);
+});

@@ -1,0 +1,41 @@
+/** Batteries of nodes that go down while they send pay for what went out, and for waking up again. */
+import { expect, it } from "vitest";
+import { World } from "../../../sim/world.ts";
+import { violationsOf } from "../../support/invariants.ts";
+import { loraWorld } from "../../support/lora-worlds.ts";
+import { radioWorldOf } from "../../support/radio-worlds.ts";
+import { flooder, silent } from "../../support/toy-protocols.ts";
+
+it("a strobe that is cut is paid for up to then", () => {
+  const spec = radioWorldOf({
+    ...{
+      seed: "cut",
+      positions: [20, 40].map((x) => ({ x, y: 0 })),
+      shadowingDb: 0,
+      listening: "lpl-independent",
+      sleepyLeaves: false,
+    },
+    ...{ samples: 12, periodUs: 1_000_000, capacityC: 7200, bootSpreadUs: 0, clockDriftPpm: 0, queueFrames: 8 },
+  });
+  const strobes: { node: number; startUs: number }[] = [];
+  const copiesOnAir = (node: number, startUs: number) => strobes.push({ node, startUs });
+  new World(spec, flooder(10), [{ copiesOnAir }]).run();
+  const { node, startUs } = strobes.find((one) => one.node === 1)!;
+  for (const afterUs of [1, 1000, 3000, 20_500, 60_000]) {
+    const atUs = startUs + afterUs;
+    const faults = [
+      { kind: "down", atUs, node, isForGood: false },
+      { kind: "up", atUs: atUs + 1_000_000, node, keepsMemory: true },
+    ] as const;
+    expect(violationsOf({ ...spec, faults }, flooder(10))).toEqual([]);
+  }
+});
+
+it("a battery pays for turning the radio on, at each boot", () => {
+  const spec = loraWorld(2, () => 10);
+  const faults = [20, 30, 40].flatMap((s) => [
+    { kind: "down", atUs: s * 1e6, node: 1, isForGood: false } as const,
+    { kind: "up", atUs: s * 1e6 + 1, node: 1, keepsMemory: false } as const,
+  ]);
+  expect(violationsOf({ ...spec, faults }, silent(0))).toEqual([]);
+});

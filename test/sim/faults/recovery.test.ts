@@ -1,0 +1,71 @@
+/** After the last fault every node that is up is heard again, within a time that follows from how its protocol tries again. */
+import { describe, expect, it } from "vitest";
+import { runText } from "../../support/scenarios.ts";
+
+const US_PER_S = 1e6;
+const US_PER_MIN = 60 * US_PER_S;
+/** When the last fault of a scenario is over. */
+const HEALED_US = 22 * US_PER_MIN;
+
+const PROTOCOLS = {
+  mqtt: { qos: 1, cleanSession: false },
+  "mqtt-deadband": { delta: "1 Hz" },
+  "mqtt-sn": { delta: "1 Hz" },
+  coap: { delta: "1 Hz" },
+  deadband: { delta: "1 Hz" },
+  resonance: { threshold: 0.01, route: "tree" },
+  "resonance-aligned": { threshold: 0.01, alignment: { anchors: 96 } },
+};
+
+/**
+ * Nodes that the gateway of each protocol did not hear in time after the last fault.
+ * @param withinUs a minute for readings that change, and the longest pause before a client connects again: two (MQTT's
+ *   reconnectMax), one and a half for CoAP (RFC 7252 §4.8.2, MAX_TRANSMIT_WAIT)
+ */
+function unheard(
+  faults: readonly object[],
+  withinUs = 3 * US_PER_MIN,
+): { readonly [protocol: string]: readonly string[] } {
+  const missing: { [protocol: string]: Set<string> } = {};
+  const scenario = {
+    title: "Recovery",
+    duration: "25 min",
+    nodes: { count: 7, gateways: 1, mains: "relays", placement: { kind: "grid", spacing: "35 m", columns: 3 } },
+    radio: { kind: "ieee802154", leaves: "sleepy-leaf" },
+    sensor: { kind: "vibration", every: "20 s" },
+    encoder: { kind: "level-hdc", dimensions: 64, range: ["20 Hz", "80 Hz"] },
+    audience: { who: "sink" },
+    protocols: PROTOCOLS,
+    faults,
+  };
+  runText(JSON.stringify(scenario), [], {
+    observers: (protocol, { world }) => {
+      const names = world.nodes.filter(({ isGateway }) => !isGateway).map(({ name }) => name);
+      const left = new Set(names);
+      missing[protocol] = left;
+      const delivered = (_node: number, origin: string, _ms: number, _value: number, _hops: number, atUs: number) => {
+        if (atUs > HEALED_US && atUs < HEALED_US + withinUs) left.delete(origin);
+      };
+      return [{ delivered }];
+    },
+  });
+  return Object.fromEntries(Object.entries(missing).map(([protocol, left]) => [protocol, [...left]]));
+}
+
+const nobody = Object.fromEntries(Object.keys(PROTOCOLS).map((protocol) => [protocol, []]));
+
+describe("after a gateway, relays and leaves were down", () => {
+  it.each(["lost", "kept"])("every node is heard again, its memory %s", (memory) => {
+    const faults = [
+      { who: "gateways", at: "2 min", for: "15 min", memory },
+      { who: "relays", at: "18 min", for: "1 min", memory },
+      { pick: 3, at: "20 min", for: "2 min", memory },
+    ];
+    expect(unheard(faults)).toEqual(nobody);
+  });
+
+  it("misses those that stay down", () => {
+    const missing = unheard([{ who: ["node-3"], at: "20 min" }]);
+    for (const names of Object.values(missing)) expect(names).toEqual(["node-3"]);
+  });
+});

@@ -1,0 +1,96 @@
+/** What must hold in every small world whose nodes go down and up again, whatever they run. */
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import type { Protocol } from "../../../sim/host.ts";
+import { World } from "../../../sim/world.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { outages, withOutages } from "../../support/drawn-faults.ts";
+import { violationsOf } from "../../support/invariants.ts";
+import { FAST, loraWorld } from "../../support/lora-worlds.ts";
+import { PROTOCOLS } from "../../support/protocols.ts";
+import { radioRecipe, radioWorldOf, withWindows } from "../../support/radio-worlds.ts";
+import { hoarder } from "../../support/toy-protocols.ts";
+import { PLAIN, type WorldRecipe, worldOf, worldRecipe } from "../../support/worlds.ts";
+
+const RUNS = { numRuns: 6 };
+/** Its sealer remembers each stream of a session, of which there are up to 1,000 (session.ts). */
+const GROWS_FOR_LONG = "latent-stream, sealed";
+/** Of one kind each: how nodes listen is a matter of the radio. */
+const OVER_RADIO = ["resonance, own", "resonance, tree", "resonance-por", "mqtt-sn", "coap, confirmable"];
+
+/** The nodes of a recipe with LoRa radios, which hear the next two on either side. */
+function loraWorldOf(recipe: WorldRecipe, spreadingFactor: number, retries: number | undefined): WorldSpec {
+  const { durationUs, nodes } = worldOf({ ...recipe, periodUs: recipe.periodUs * 10 });
+  const changes = { modulation: { ...FAST, spreadingFactor }, ...(retries !== undefined && { retries }) };
+  const spec = loraWorld(recipe.nodes, (a, b) => (Math.abs(a - b) < 3 ? 10 : undefined), changes, durationUs);
+  return { ...spec, seed: recipe.seed, nodes: nodes.map((node, i) => ({ ...node, board: spec.nodes[i].board })) };
+}
+
+describe.each(Object.entries(PROTOCOLS))("%s, where nodes go down", (name, protocol) => {
+  it("delivers what was said, once, and draws nothing meanwhile", () => {
+    fc.assert(
+      fc.property(worldRecipe, outages, (recipe, drawn) => {
+        expect(violationsOf(withOutages(worldOf(recipe), drawn), protocol)).toEqual([]);
+      }),
+      RUNS,
+    );
+  });
+
+  it("does so over LoRa", () => {
+    fc.assert(
+      fc.property(
+        worldRecipe,
+        outages,
+        fc.constantFrom(7, 11),
+        fc.constantFrom(undefined, 2),
+        (recipe, drawn, factor, retries) => {
+          expect(violationsOf(withOutages(loraWorldOf(recipe, factor, retries), drawn), protocol)).toEqual([]);
+        },
+      ),
+      RUNS,
+    );
+  });
+
+  it("does so where nodes find their ways by themselves", () => {
+    fc.assert(
+      fc.property(worldRecipe, radioRecipe, outages, fc.boolean(), (links, radio, drawn, isCsl) => {
+        const leaves = radioWorldOf({ ...radio, listening: "always-on", sleepyLeaves: true });
+        for (const spec of [worldOf(links), isCsl ? withWindows(leaves) : leaves])
+          expect(violationsOf({ ...withOutages(spec, drawn), routing: "rpl" }, protocol)).toEqual([]);
+      }),
+      RUNS,
+    );
+  });
+
+  it.skipIf(name === GROWS_FOR_LONG)("remembers no more the longer it runs", () => {
+    expect(growth(protocol)).toBeLessThan(1.5);
+  });
+});
+
+it.each(OVER_RADIO)("%s does so however radios listen", (name) => {
+  fc.assert(
+    fc.property(radioRecipe, outages, fc.boolean(), (recipe, drawn, hasWindows) => {
+      const spec = radioWorldOf(hasWindows ? { ...recipe, listening: "always-on", sleepyLeaves: true } : recipe);
+      expect(violationsOf(withOutages(hasWindows ? withWindows(spec) : spec, drawn), PROTOCOLS[name])).toEqual([]);
+    }),
+    RUNS,
+  );
+});
+
+/** By how much the states of all nodes are longer at the end than after half of the time, when caches are full. */
+function growth(protocol: Protocol): number {
+  const spec = withOutages(worldOf({ ...PLAIN, nodes: 4, samples: 160, bitRate: 250_000, latencyUs: [1000, 9000] }), [
+    { node: 0, from: 0.2, lasts: 0.02, keepsMemory: false },
+    { node: 2, from: 0.3, lasts: 0.05, keepsMemory: true },
+  ]);
+  const world = new World(spec, protocol);
+  const lengths = [0.5, 1].map((share) => {
+    world.runUntil(Math.floor(spec.durationUs * share));
+    return spec.nodes.reduce((sum, _, node) => sum + JSON.stringify(world.protocolNode(node)!.snapshot()).length, 0);
+  });
+  return lengths[1] / lengths[0];
+}
+
+it("a protocol that forgets nothing is seen to grow", () => {
+  expect(growth(hoarder)).toBeGreaterThan(1.5);
+});

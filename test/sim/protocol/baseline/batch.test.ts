@@ -1,0 +1,125 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { decodeReadings, encodeReadings } from "../../../../sim/protocol/baseline/payload.ts";
+import { BATCH_TIMER, SampleReporter } from "../../../../sim/protocol/baseline/sample-reporter.ts";
+import { runText } from "../../../support/scenarios.ts";
+
+const hour = (protocols) =>
+  runText(`
+title: an hour
+duration: 3 h
+nodes: { count: 3 }
+topology: { kind: line }
+sensor: { kind: vibration, every: 60 s }
+audience: sink
+protocols: ${protocols}
+`).protocols;
+
+describe("readings that travel together", () => {
+  it.each([
+    ["mqtt", "payload: compact"],
+    ["mqtt-sn", "payload: compact"],
+    ["coap", "payload: compact"],
+    ["send-all", "route: tree"],
+    ["deadband", "delta: 0 Hz"],
+  ])("all arrive by %s, later and in fewer bytes", (kind, setting) => {
+    const { alone, together } = hour(
+      `{ alone: { kind: ${kind}, ${setting} }, together: { kind: ${kind}, ${setting}, batch: 10 min } }`,
+    );
+    const [one, many] = [alone.metrics, together.metrics];
+    // The last batch may still wait when the run ends.
+    expect(one.deliveries - many.deliveries).toBeLessThanOrEqual(3 * 11);
+    expect(many.deliveries).toBe(many.transmissions);
+    expect(many.bytesOnAir).toBeLessThan(0.85 * one.bytesOnAir);
+    expect(many.latencyS.max).toBeGreaterThan(590);
+    expect(many.latencyS.max).toBeLessThan(660);
+    expect(one.latencyS.max).toBeLessThan(60);
+  });
+
+  it("go as soon as a batch is as long as a packet may be", () => {
+    const { mqtt } = hour("{ mqtt: { payload: json, batch: 3 h } }");
+    expect(mqtt.metrics.deliveries).toBeGreaterThan(300);
+    expect(mqtt.metrics.latencyS.max).toBeLessThan(20 * 60);
+  });
+
+  it.each([
+    ["mqtt", "they fill a message of 512 bytes"],
+    ["mqtt-sn", "they fill a message of 512 bytes"],
+    ["coap", "they fill a message of 512 bytes"],
+    ["send-all", "there are 60 of them"],
+  ])("say with %s when a batch goes earlier than its time", (kind, full) => {
+    const notes = (batch) => hour(`{ ${kind}: { batch: ${batch} } }`)[kind].notes.join(" ");
+    expect(notes("3 h")).toContain(`Readings wait up to 10800 s to travel together, or until ${full}.`);
+    expect(notes("off")).not.toContain("travel together");
+  });
+
+  const alarming = (set: readonly string[]) => {
+    const { protocols } = runText(
+      `
+title: alarms
+duration: 12 h
+nodes: { count: 3 }
+topology: { kind: line }
+sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 1 h, lasts: 3 min, magnitude: [15 Hz, 30 Hz] } }
+audience: { who: sink, alarm: { outside: [40 Hz, 60 Hz] }, grace: 1 min }
+protocols:
+  mqtt: { batch: 20 min }
+  mqtt-sn: { delta: 6 Hz, batch: 20 min }
+  coap: { delta: 6 Hz, batch: 20 min }
+  send-all: { batch: 20 min }
+  deadband: { delta: 6 Hz, batch: 20 min }
+`,
+      set,
+    );
+    return Object.values(protocols).map(({ metrics }) => metrics);
+  };
+
+  it("bring an alarm at once, and its end", () => {
+    for (const { events, missedEvents, detectionDelayS, staleAlarmS } of alarming([])) {
+      expect(events).toBeGreaterThan(20);
+      expect(missedEvents).toBe(0);
+      // Both include the wait for a sample.
+      expect(detectionDelayS!.max).toBeLessThan(61);
+      expect(staleAlarmS!.max).toBeLessThan(61);
+    }
+  });
+
+  it("wait at a node that has other limits", () => {
+    const others = alarming(["audience.perNode=[{ node: node-1, alarm: { above: 1000 Hz } }]"]);
+    for (const [i, { framesOnAir }] of alarming([]).entries()) expect(others[i]!.framesOnAir).toBeLessThan(framesOnAir);
+    // What is no alarm to its audience is not noticed as one, and all of the other nodes are.
+    expect(new Set(others.map(({ missedEvents }) => missedEvents)).size).toBe(1);
+  });
+
+  it("do not count as said where the queue had no room for them", () => {
+    const published = [];
+    const host = { name: "n", note: () => {}, setTimer: () => {}, published: () => {}, rescanSamples: () => {} };
+    const format = { form: "compact", decimals: 2, unit: "" };
+    const reporter = new SampleReporter(host, { format, delta: 5, batchUs: 1 });
+    const outlet = { isFull: true, hasRoom: () => !outlet.isFull, publish: (payload) => published.push(payload) };
+    const block = { firstOrdinal: 0, values: new Float64Array([20, 20, 20]) };
+    for (const index of [0, 1, 2]) {
+      reporter.report(block, index, index * 1e6, outlet);
+      reporter.onTimer(BATCH_TIMER, outlet);
+      outlet.isFull = false;
+    }
+    // The first was dropped, the second made up for it, and the third says nothing new.
+    expect(published).toHaveLength(1);
+  });
+
+  it("come back from their payload, and garbage gives none", () => {
+    const reading = fc.record({ timestampMs: fc.nat(2 ** 45), value: fc.integer({ min: -999, max: 999 }) });
+    const form = fc.constantFrom("json", "compact", "binary");
+    fc.assert(
+      fc.property(fc.array(reading, { minLength: 1, maxLength: 9 }), form, fc.uint8Array(), (list, form, garbage) => {
+        const readings = list.map((one) => ({ ...one, origin: "n" }));
+        const payload = encodeReadings(readings, { form, decimals: 2, unit: "Hz" });
+        expect(decodeReadings(payload, { form }, "n")).toEqual(readings);
+        if (form !== "binary") expect(decodeReadings(payload.subarray(1), { form }, "n")).toBeUndefined();
+        expect(decodeReadings(garbage, { form }, "n") ?? []).toBeInstanceOf(Array);
+      }),
+    );
+    expect(decodeReadings(new TextEncoder().encode("[]"), { form: "json" }, "n")).toBeUndefined();
+    expect(decodeReadings(new TextEncoder().encode('[{"t":1,"v":1},7]'), { form: "compact" }, "n")).toBeUndefined();
+  });
+});

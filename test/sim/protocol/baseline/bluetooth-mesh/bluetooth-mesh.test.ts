@@ -1,0 +1,128 @@
+import { describe, expect, it } from "vitest";
+import { bluetoothMesh } from "../../../../../sim/protocol/baseline/bluetooth-mesh/bluetooth-mesh.ts";
+import { decodePacket, encodePacket, PACKET_BYTES } from "../../../../../sim/protocol/baseline/bluetooth-mesh/packet.ts";
+import { Instruments } from "../../../../../src/run/trace/instruments.ts";
+import { defaultsOf } from "../../../../support/defaults.ts";
+import { FakeNetwork, lineOf } from "../../../../support/fake-network.ts";
+import { runText } from "../../../../support/scenarios.ts";
+
+const context = { encoder: undefined, epochMs: 0, audience: "sink", gateways: 1 } as const;
+
+/** A line with the gateway at its end. */
+function networkOf(settings: object = {}, nodes = 5): FakeNetwork {
+  const given = defaultsOf(bluetoothMesh.parameters, {
+    report: { kind: "change", delta: 1, heartbeat: "off" },
+    ...settings,
+  });
+  return new FakeNetwork(bluetoothMesh.build(given, context), lineOf(nodes), (i) => ({
+    isGateway: i === nodes - 1,
+    draws: [(i + 1) / 10],
+  }));
+}
+
+/** How often each node has sent, and the hops that its messages could still travel. */
+const spoken = ({ hosts }: FakeNetwork) =>
+  hosts.map(({ sent }) => ({ times: sent.length, ttl: sent[0] && decodePacket(sent[0].frame)!.ttl }));
+
+describe("a message", () => {
+  it("goes out as often as it is set to, and relays pass it on with a hop less", () => {
+    const network = networkOf({
+      transmit: { times: 2, interval: 20_000 },
+      relayTransmit: { times: 4, interval: 20_000 },
+    });
+    network.sample(0, 20);
+    network.settle();
+    expect(spoken(network)).toEqual([
+      { times: 2, ttl: 7 },
+      { times: 4, ttl: 6 },
+      { times: 4, ttl: 5 },
+      { times: 4, ttl: 4 },
+      { times: 0, ttl: undefined },
+    ]);
+    expect(network.hosts[4]!.deliveries).toHaveLength(1);
+    expect(network.hosts[4]!.deliveries[0]).toMatchObject({ value: 20, hops: 4 });
+  });
+
+  it("ends with its last hop", () => {
+    const network = networkOf({ ttl: 2 });
+    network.sample(0, 20);
+    network.settle();
+    expect(spoken(network).map(({ times }) => times)).toEqual([3, 3, 0, 0, 0]);
+    expect(network.hosts[2]!.notes).toContain("ttl-expired");
+  });
+
+  it("stays with those who do not relay", () => {
+    const network = networkOf({ relays: ["node-1"] });
+    network.sample(0, 20);
+    network.settle();
+    expect(spoken(network).map(({ times }) => times)).toEqual([3, 3, 0, 0, 0]);
+  });
+
+  it.each([0, 23_000])("holds the advertiser for 20 + 3 × 30 ms, after %d µs of processing", (processing) => {
+    const network = networkOf({ processing }, 2);
+    const startUs = network.nowUs;
+    network.sample(0, 20);
+    network.sample(0, 30);
+    network.settle();
+    // The node draws 0.1 each time: 2 ms until the first event, and 21 ms between two.
+    const first = [2000, 23_000, 44_000].map((us) => processing + us);
+    const second = first.map((us) => us + processing + 110_000);
+    expect(network.sentUs[0]!.map((us) => us - startUs)).toEqual([...first, ...second]);
+  });
+
+  it("is dropped where no buffer is free", () => {
+    const network = networkOf({ buffers: 1 }, 2);
+    network.sample(0, 20);
+    network.sample(0, 30);
+    expect(network.hosts[0]!.notes).toContain("crowded-out");
+  });
+});
+
+describe("a packet", () => {
+  const reading = { from: 77, sequence: 70_000, ttl: 7, timeS: 1_700_000_000, value: 21.5 };
+
+  it("fills an advertisement, and says what was put into it", () => {
+    expect(PACKET_BYTES).toBe(29);
+    expect(decodePacket(encodePacket(reading))).toEqual({ ...reading, identity: "77/70000" });
+  });
+
+  it("is known by its origin and number, however many hops it has left", () => {
+    expect(decodePacket(encodePacket({ ...reading, ttl: 2 }))!.identity).toBe("77/70000");
+  });
+
+  it.each([new Uint8Array(0), new Uint8Array(29), encodePacket(reading).subarray(1)])("is none: %j", (frame) => {
+    expect(decodePacket(frame)).toBeUndefined();
+  });
+});
+
+describe("a mesh over Bluetooth LE", () => {
+  const text = `title: Mesh
+seed: mesh
+duration: 30 min
+nodes: { count: 9, placement: { kind: line, spacing: 60 m } }
+radio: ble
+sensor: { kind: vibration, every: 10 s }
+audience: sink
+protocols: { bluetooth-mesh: { report: { interval: 1 min } } }
+`;
+
+  it("delivers nearly all over several hops, and all relays listen without being told to", () => {
+    const { metrics } = runText(text, [], { isChecked: true }).protocols["bluetooth-mesh"]!;
+    expect(metrics.deliveryRatio).toBeGreaterThan(0.98);
+    expect(metrics.hops!.max).toBeGreaterThan(2);
+    expect(metrics.latencyS!.p50).toBeGreaterThan(0.01);
+    expect(metrics.latencyS!.p50).toBeLessThan(0.1);
+  });
+
+  it("delivers the same in a traced run", () => {
+    const instruments = new Instruments({ trace: { rows: 10, write: () => new Uint8Array() }, clockNs: () => 0 });
+    const metricsOf = (options = {}) => runText(text, ["duration=3 min"], options).protocols["bluetooth-mesh"]!.metrics;
+    expect(metricsOf({ instruments })).toEqual(metricsOf());
+  });
+
+  it("delivers less where each message goes out once", () => {
+    const once = ["transmit.times=1", "relayTransmit.times=1"].map((set) => `protocols.bluetooth-mesh.${set}`);
+    const ratioOf = (set: readonly string[]) => runText(text, set).protocols["bluetooth-mesh"]!.metrics.deliveryRatio!;
+    expect(ratioOf(once)).toBeLessThan(ratioOf([]));
+  });
+});

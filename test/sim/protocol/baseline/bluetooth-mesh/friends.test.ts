@@ -1,0 +1,103 @@
+import { describe, expect, it } from "vitest";
+import { boardCatalogue } from "../../../../../models/board/catalogue.ts";
+import { AdvertisingBearer, BEARER_TIMER } from "../../../../../sim/protocol/baseline/bluetooth-mesh/advertising-bearer.ts";
+import { Friend, LowPowerNode, POLL_TIMER } from "../../../../../sim/protocol/baseline/bluetooth-mesh/friendship.ts";
+import {
+  decodePacket,
+  decodePoll,
+  encodePoll,
+  encodeUpdate,
+  isUpdate,
+} from "../../../../../sim/protocol/baseline/bluetooth-mesh/packet.ts";
+import { FakeHost } from "../../../../support/fake-host.ts";
+import { runText } from "../../../../support/scenarios.ts";
+
+const text = `title: Friends
+seed: friends
+duration: 6 h
+nodes: { count: 8, gateways: 1, mains: relays, placement: { kind: line, spacing: 10 m } }
+radio: ble
+sensor: { kind: vibration, every: 1 min }
+audience: all
+protocols: { bluetooth-mesh: { report: { interval: 5 min } } }
+`;
+const metricsOf = (...set: string[]) => runText(text, set, { isChecked: true }).protocols["bluetooth-mesh"]!.metrics;
+
+describe("nodes that sleep", () => {
+  it("hear of others as often as they ask their friend", () => {
+    const { deliveryRatio, latencyS } = metricsOf();
+    expect(deliveryRatio).toBeGreaterThan(0.98);
+    expect(latencyS!.p50).toBeGreaterThan(10);
+    expect(latencyS!.p50).toBeLessThan(20);
+    expect(metricsOf("protocols.bluetooth-mesh.poll=5 min").latencyS!.p50).toBeGreaterThan(100);
+  });
+
+  it("hear nothing where they do not ask", () => {
+    expect(metricsOf("protocols.bluetooth-mesh.poll=off").deliveryRatio).toBeLessThan(0.2);
+  });
+
+  it("do not ask where only the gateway listens, unless told to, and then pay for the answers alone", () => {
+    const sink = ["audience=sink", "nodes.count=1"];
+    // Radios that start to send count as receivers.
+    expect(metricsOf(...sink).energyByStateJ.receive).toBeLessThan(0.001);
+    const { receive, idleListening } = metricsOf(...sink, "protocols.bluetooth-mesh.poll=30 s").energyByStateJ;
+    const { supplyV, sleepA, radios } = boardCatalogue.nrf52840;
+    const listenedMs = (1000 * (receive + idleListening)) / (supplyV * (radios.ble.receiveA - sleepA)) / (6 * 120);
+    // A fifth of the window and what it listens too early, up to 20 ms until the answer is out, and some that are missed.
+    expect(listenedMs).toBeGreaterThan(61);
+    expect(listenedMs).toBeLessThan(85);
+  });
+});
+
+/** Fires a host's timer when it is due. */
+function fire(host: FakeHost, timer: number, act: () => void): void {
+  host.nowUs = host.timers.get(timer)!;
+  host.timers.delete(timer);
+  act();
+}
+
+it("a friend that does not answer six questions is given up for the next", () => {
+  const host = new FakeHost({ neighbours: [3, 5] });
+  const bearer = new AdvertisingBearer(host, { buffers: 6 });
+  let lowPower = new LowPowerNode(host, bearer, 1, 30_000_000);
+  lowPower.start();
+  while (host.sent.length < 14) {
+    lowPower = new LowPowerNode(host, bearer, 1, 30_000_000, structuredClone(lowPower.snapshot()));
+    const next = [...host.timers].sort(([, a], [, b]) => a - b)[0]![0];
+    if (next === POLL_TIMER) fire(host, next, () => lowPower.onTimer());
+    else fire(host, BEARER_TIMER, () => lowPower.onSent(bearer.onTimer() ?? new Uint8Array(0)));
+  }
+  // Each question goes out twice.
+  expect(host.sent.map(({ to }) => to)).toEqual([...Array(12).fill(3), 5, 5]);
+});
+
+describe("a friend", () => {
+  const reading = { from: 9, sequence: 4, ttl: 5, timeS: 1_700_000_000, value: 21.5 };
+
+  /** What it answers to questions with these turns, one after another. */
+  function answersTo(turns: readonly number[]): (string | undefined)[] {
+    const host = new FakeHost({ neighbours: [1] });
+    const bearer = new AdvertisingBearer(host, { buffers: 6 });
+    let friend = new Friend(host, bearer);
+    return turns.map((turn, i) => {
+      friend = new Friend(host, bearer, structuredClone(friend.snapshot()));
+      friend.onPoll(1, { from: 7, turn });
+      fire(host, 4, () => friend.onTimer());
+      if (i === 0) for (const from of [9, 7]) friend.enqueue({ ...reading, from });
+      while (host.timers.has(BEARER_TIMER)) fire(host, BEARER_TIMER, () => bearer.onTimer());
+      const { frame } = host.sent.at(-1)!;
+      return isUpdate(frame) ? "nothing" : decodePacket(frame)?.identity;
+    });
+  }
+
+  it("gives what waits, but nobody's own messages, and the same again until it has arrived", () => {
+    expect(answersTo([0, 1, 1, 0])).toEqual(["nothing", "9/4", "9/4", "nothing"]);
+  });
+});
+
+it("questions and answers are as long as in the standard, and no readings", () => {
+  const poll = encodePoll({ from: 300, turn: 1 });
+  expect(decodePoll(poll)).toEqual({ from: 300, turn: 1 });
+  expect([poll.length, encodeUpdate().length]).toEqual([19, 24]);
+  expect([decodePoll(encodeUpdate()), decodePacket(poll), isUpdate(poll)]).toEqual([undefined, undefined, false]);
+});

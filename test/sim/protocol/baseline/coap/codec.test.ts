@@ -1,0 +1,132 @@
+import { generate, parse } from "coap-packet";
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import {
+  CODE,
+  decodeMessage,
+  emptyMessage,
+  encodeMessage,
+  numberOption,
+  OPTION,
+  readNumberOption,
+} from "../../../../../sim/protocol/baseline/coap/message.ts";
+
+const bytes = (maxLength: number) => fc.uint8Array({ maxLength });
+const option = fc.record({
+  number: fc.oneof(fc.integer({ min: 1, max: 40 }), fc.integer({ min: 1, max: 65_535 })),
+  value: fc.oneof(
+    { arbitrary: bytes(14), weight: 9 },
+    { arbitrary: fc.uint8Array({ minLength: 268, maxLength: 300 }), weight: 1 },
+  ),
+});
+const message = fc.record({
+  type: fc.constantFrom("con", "non", "ack", "rst"),
+  code: fc.constantFrom(CODE.get, CODE.post, CODE.created, CODE.content, CODE.notFound, CODE.serviceUnavailable),
+  id: fc.integer({ min: 0, max: 65_535 }),
+  token: bytes(8),
+  options: fc.array(option, { maxLength: 5 }).map((all) => all.toSorted((a, b) => a.number - b.number)),
+  payload: bytes(40),
+});
+
+/** The library's names of options that have one, by number. */
+const NAMES = new Map(
+  Array.from({ length: 3000 }, (_, number) => {
+    const sent = generate({ options: [{ name: `${number}`, value: Buffer.alloc(0) }] });
+    return [parse(sent).options[0].name, number];
+  }),
+);
+const codeText = (code) => `${code >> 5}.${String(code & 31).padStart(2, "0")}`;
+const plain = ({ type, code, id, token, options, payload }) => ({
+  type,
+  code: codeText(code),
+  id,
+  token: [...token],
+  options: options.map(({ number, value }) => [number, ...value]),
+  payload: [...payload],
+});
+const typeOf = ({ confirmable, ack, reset }) => (confirmable ? "con" : ack ? "ack" : reset ? "rst" : "non");
+
+describe("a message", () => {
+  it("is read by coap-packet as it was meant", () => {
+    fc.assert(
+      fc.property(message, (meant) => {
+        const { messageId, token, payload, code, options, ...flags } = parse(Buffer.from(encodeMessage(meant)));
+        const read = options.map(({ name, value }) => ({ number: NAMES.get(name) ?? Number(name), value }));
+        expect({
+          ...plain({ ...meant, token, payload, options: read }),
+          code,
+          type: typeOf(flags),
+          id: messageId,
+        }).toEqual(plain(meant));
+      }),
+    );
+  });
+
+  it("is written by coap-packet in the same bytes, and understood", () => {
+    fc.assert(
+      fc.property(message, (meant) => {
+        const written = generate(
+          {
+            confirmable: meant.type === "con",
+            ack: meant.type === "ack",
+            reset: meant.type === "rst",
+            code: codeText(meant.code),
+            messageId: meant.id,
+            token: Buffer.from(meant.token),
+            options: meant.options.map(({ number, value }) => ({ name: `${number}`, value: Buffer.from(value) })),
+            payload: Buffer.from(meant.payload),
+          },
+          10_000,
+        );
+        expect(Buffer.from(encodeMessage(meant)).equals(written)).toBe(true);
+        expect(plain(decodeMessage(written))).toEqual(plain(meant));
+      }),
+    );
+  });
+
+  it("without code has four bytes", () => {
+    expect([...encodeMessage(emptyMessage("rst", 0x1234))]).toEqual([0x70, 0, 0x12, 0x34]);
+    expect(decodeMessage(Uint8Array.of(0x60, 0, 0, 7))).toMatchObject({ type: "ack", code: 0, id: 7 });
+  });
+
+  it("holds numbers in as few bytes as they take", () => {
+    const lengths = [0, 1, 255, 256, 65_536, 4_294_967_295].map((value) => {
+      const options = [numberOption(OPTION.maxAge, value)];
+      expect(readNumberOption({ ...emptyMessage("ack", 1), options }, OPTION.maxAge)).toBe(value);
+      return options[0].value.length;
+    });
+    expect(lengths).toEqual([0, 1, 1, 2, 3, 4]);
+  });
+});
+
+describe("garbage", () => {
+  it("never throws, and what is taken for a message is one", () => {
+    const cut = fc.tuple(message, fc.nat(60), fc.nat(255)).map(([one, at, value]) => {
+      const whole = encodeMessage(one);
+      whole[at % whole.length] = value;
+      return whole.subarray(0, whole.length - (at % 3));
+    });
+    fc.assert(
+      fc.property(fc.oneof(bytes(60), cut), (garbage) => {
+        const read = decodeMessage(garbage);
+        // Numbers may be written in more than one way, so only the meaning has to come back.
+        if (read !== undefined) expect(plain(decodeMessage(encodeMessage(read)))).toEqual(plain(read));
+      }),
+      { numRuns: 1000 },
+    );
+  });
+
+  it.each([
+    ["of another version", [0x80, 1, 0, 0]],
+    ["with a token of nine bytes", [0x49, 1, 0, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9]],
+    ["that ends within its token", [0x42, 1, 0, 0, 1]],
+    ["with a code of a reserved class", [0x40, 0x20, 0, 0]],
+    ["without a code, but with more than a header", [0x40, 0, 0, 0, 0x60]],
+    ["with a marker and no payload", [0x40, 1, 0, 0, 0xff]],
+    ["that ends within an option", [0x40, 1, 0, 0, 0x62, 1]],
+    ["that ends within a length", [0x40, 1, 0, 0, 0x6d]],
+    ["with an option of length 15", [0x40, 1, 0, 0, 0x6f, 1, 1]],
+  ])("%s is no message", (_, datagram) => {
+    expect(decodeMessage(Uint8Array.from(datagram))).toBeUndefined();
+  });
+});

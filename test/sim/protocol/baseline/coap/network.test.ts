@@ -1,0 +1,96 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { createBernoulli } from "../../../../../models/link/loss-catalogue.ts";
+import { World } from "../../../../../sim/world.ts";
+import { runText } from "../../../../support/scenarios.ts";
+import { tallied } from "../../../../support/tally.ts";
+import { PLAIN, worldOf } from "../../../../support/worlds.ts";
+import { protocol, S } from "./support.ts";
+
+/** A line of nodes that lose datagrams, with time to repeat what was lost. */
+function lossyLine({ nodes, samples, loss }, quietS = 3600) {
+  const spec = worldOf({ ...PLAIN, nodes, samples, periodUs: 10 * S });
+  const durationUs = spec.durationUs + quietS * S;
+  return { ...spec, durationUs, medium: { ...spec.medium, loss: createBernoulli(loss) } };
+}
+/** Nodes that repeat no value within a run, so that what is sent is known. */
+const quiet = { maxAge: 86_400 * S };
+const recipe = fc.record({
+  nodes: fc.integer({ min: 2, max: 5 }),
+  samples: fc.integer({ min: 1, max: 10 }),
+  loss: fc.constantFrom(0, 0.05, 0.2),
+});
+
+describe("CoAP between nodes and their gateway", () => {
+  it("brings every reading once where readings are confirmable, whatever is lost", () => {
+    fc.assert(
+      fc.property(recipe, (one) => {
+        const spec = lossyLine(one);
+        const { tally } = tallied(spec, protocol({ ...quiet, confirmable: true }));
+        const { expected, got } = tally.compare(spec, 0);
+        expect(expected.length).toBe((one.nodes - 1) * one.samples);
+        expect(got).toEqual(expected);
+      }),
+      { numRuns: 30 },
+    );
+  });
+
+  it("otherwise loses what the network loses, and brings nothing twice", () => {
+    let lost = 0;
+    fc.assert(
+      fc.property(recipe, (one) => {
+        const { tally } = tallied(lossyLine(one, 900), protocol(quiet));
+        expect(tally.sent).toEqual(expect.arrayContaining(tally.got[0]));
+        expect(new Set(tally.got[0]).size).toBe(tally.got[0].length);
+        lost += tally.sent.length - tally.got[0].length;
+        if (one.loss === 0) expect(tally.got[0]).toHaveLength(tally.sent.length);
+      }),
+      { numRuns: 30 },
+    );
+    // So the confirmable readings above did have something to make good.
+    expect(lost).toBeGreaterThan(0);
+  });
+
+  it.each([true, false])("goes on from a snapshot as if nothing had been (confirmable: %s)", (confirmable) => {
+    const spec = lossyLine({ nodes: 4, samples: 8, loss: 0.2 }, 900);
+    const digestOf = (...changes) => {
+      const world = new World(spec, protocol({ confirmable }), [], changes);
+      world.run();
+      return world.digest.total();
+    };
+    const undisturbed = digestOf();
+    for (const atS of [1, 12, 31, 400])
+      expect(digestOf({ atUs: atS * S, protocol: protocol({ confirmable }) })).toBe(undisturbed);
+    expect(digestOf({ atUs: 31 * S, protocol: protocol({ confirmable: !confirmable }) })).not.toBe(undisturbed);
+  });
+
+  it("counts a reading that finds no room once", () => {
+    const { protocols } = runText(`
+title: late gateway
+duration: 1 h
+nodes: { count: 6, bootSpread: 50 min }
+topology: { kind: line }
+sensor: { kind: vibration, every: 60 s }
+audience: sink
+protocols: { coap: { queueMessages: 2, maxAge: 1 d } }
+`);
+    const { metrics } = protocols.coap;
+    expect(metrics.facts["crowded-out"]).toBeGreaterThan(0);
+    expect(metrics.expectedDeliveries).toBe(metrics.transmissions);
+  });
+
+  it("takes fewer bytes than MQTT for the same readings", () => {
+    const { protocols } = runText(`
+title: short
+duration: 1 h
+nodes: { count: 3 }
+topology: { kind: line }
+sensor: { kind: vibration, every: 60 s }
+audience: sink
+protocols: { mqtt: , coap: }
+`);
+    const [mqtt, coap] = ["mqtt", "coap"].map((name) => protocols[name].metrics);
+    expect(coap.deliveries).toBe(mqtt.deliveries);
+    expect(coap.bytesOnAir).toBeLessThan(mqtt.bytesOnAir);
+  });
+});

@@ -1,0 +1,46 @@
+import { describe, expect, it } from "vitest";
+import { encodeMessage } from "../../../../../sim/protocol/baseline/coap/message.ts";
+import { Pair, S } from "./support.ts";
+
+const valuesAt = ({ gatewayHost }) => gatewayHost.deliveries.map(({ value }) => value);
+
+/** A pair whose gateway observes the node. */
+function observed() {
+  const pair = new Pair();
+  pair.report(0);
+  pair.wait(1);
+  pair.talk();
+  return pair;
+}
+
+describe("an observer", () => {
+  it("hears a node at once that lost its memory while its clock was 5 min ahead", () => {
+    const pair = observed();
+    pair.host.timeOfDayUs = (clockUs) => clockUs + 300 * S;
+    pair.report(1);
+    pair.host.timeOfDayUs = undefined;
+    // Its messages are numbered from another number on.
+    pair.host.random = () => 0.7;
+    pair.node = pair.protocol.create(pair.host);
+    pair.node.start();
+    pair.report(2);
+    pair.wait(1);
+    pair.report(3);
+    expect(valuesAt(pair)).toEqual([0, 1, 2, 3]);
+    expect(pair.gatewayHost.deliveries[2].timestampMs).toBeLessThan(pair.gatewayHost.deliveries[1].timestampMs);
+  });
+
+  it("takes no old notification for a new one, whenever it comes", () => {
+    const pair = observed();
+    for (const value of [1, 2]) pair.report(value);
+    const [first] = pair.heard;
+    for (const seconds of [1, 129]) {
+      pair.wait(seconds);
+      pair.gateway.onDatagram(encodeMessage(first), 7);
+    }
+    expect(valuesAt(pair)).toEqual([0, 1, 2]);
+    expect(pair.gatewayHost.notes).toEqual(["outdated", "outdated"]);
+    pair.report(3);
+    expect(valuesAt(pair)).toEqual([0, 1, 2, 3]);
+  });
+});

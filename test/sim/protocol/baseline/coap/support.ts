@@ -1,0 +1,116 @@
+/** A CoAP node and its gateway, joined by a way that can lose datagrams. */
+
+import type { Address, Protocol, ProtocolNode, SampleBlock } from "../../../../../sim/host.ts";
+import type { CoapValues } from "../../../../../sim/protocol/baseline/coap/coap.ts";
+import { coap } from "../../../../../sim/protocol/baseline/coap/coap.ts";
+import {
+  CODE,
+  type CoapMessage,
+  decodeMessage,
+  type MessageType,
+} from "../../../../../sim/protocol/baseline/coap/message.ts";
+import type { CoapServerNode } from "../../../../../sim/protocol/baseline/coap/server-node.ts";
+import type { ProtocolContext } from "../../../../../sim/protocol/mesh/protocol-model.ts";
+import { EPOCH_US, FakeHost } from "../../../../support/fake-host.ts";
+
+export const S = 1_000_000;
+
+export const DEFAULTS: CoapValues = {
+  confirmable: false,
+  delta: undefined,
+  batch: "off",
+  maxAge: 600 * S,
+  path: "reading",
+  payload: "json",
+  unit: "Hz",
+  decimals: 2,
+  queueMessages: 32,
+};
+
+export const CONTEXT: ProtocolContext = { encoder: undefined, epochMs: EPOCH_US / 1000, audience: "sink" };
+
+export function protocol(settings: Partial<CoapValues> = {}): Protocol {
+  return coap.build({ ...DEFAULTS, ...settings }, CONTEXT);
+}
+
+export function sample(value: number, ordinal = 0): SampleBlock {
+  return { firstOrdinal: ordinal, values: Float64Array.of(value), labels: new Uint8Array(1) };
+}
+
+/** A host that keeps the datagrams handed to it. */
+export class DatagramHost extends FakeHost {
+  readonly datagrams: Uint8Array[] = [];
+  sendDatagram(datagram: Uint8Array): void {
+    this.datagrams.push(datagram);
+  }
+}
+
+const NODE: Address = 7;
+const GATEWAY: Address = 0;
+const NAMES = new Map(Object.entries(CODE).map(([name, code]) => [code as number, name]));
+
+/** Type and code in words: "con get". */
+export function wordsOf({ type, code }: Pick<CoapMessage, "type" | "code">): `${MessageType} ${string}` {
+  return `${type} ${NAMES.get(code)}`;
+}
+
+/** Datagrams travel when {@link settle} is called. */
+export class Pair {
+  readonly protocol: Protocol;
+  readonly host = new DatagramHost({ name: "vib_01" });
+  readonly gatewayHost = new DatagramHost({ name: "gateway", isGateway: true });
+  node: CoapServerNode;
+  gateway: ProtocolNode;
+  /** Whether datagrams get lost. */
+  isCut = false;
+  /** What was sent, in order, by either. */
+  readonly heard: CoapMessage[] = [];
+
+  constructor(settings: Partial<CoapValues> = {}) {
+    this.protocol = protocol(settings);
+    this.node = this.protocol.create(this.host) as CoapServerNode;
+    this.gateway = this.protocol.create(this.gatewayHost);
+    this.node.start();
+    this.gateway.start();
+  }
+
+  /** Everything sent since the last call, as words. */
+  talk(): string[] {
+    return this.heard.splice(0).map(wordsOf);
+  }
+
+  report(value: number): void {
+    this.node.onSample(sample(value), 0, this.host.nowUs);
+    this.settle();
+  }
+
+  /** Carries datagrams until nobody has anything to say. */
+  settle(): void {
+    while (this.#carry(this.host, this.gateway, NODE) || this.#carry(this.gatewayHost, this.node, GATEWAY));
+  }
+
+  /** Lets time pass, step by step. */
+  wait(seconds: number, stepS = 1): void {
+    for (let i = 0; i < seconds; i += stepS) {
+      this.host.advance(stepS * S, this.node);
+      this.gatewayHost.advance(stepS * S, this.gateway);
+      this.settle();
+    }
+  }
+
+  /** Both go on from their snapshots, taken through JSON's data. */
+  restore(isForgetful = false): void {
+    const again = (host: FakeHost, node: ProtocolNode): ProtocolNode =>
+      isForgetful ? this.protocol.create(host) : this.protocol.restore(host, structuredClone(node.snapshot()));
+    this.node = again(this.host, this.node) as CoapServerNode;
+    this.gateway = again(this.gatewayHost, this.gateway);
+  }
+
+  #carry(host: DatagramHost, to: ProtocolNode, from: Address): boolean {
+    const datagram = host.datagrams.shift();
+    if (datagram === undefined) return false;
+    this.heard.push(decodeMessage(datagram)!);
+    if (!this.isCut) to.onDatagram!(datagram, from);
+    return true;
+  }
+}

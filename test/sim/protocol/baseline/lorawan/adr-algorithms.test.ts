@@ -1,0 +1,70 @@
+import { describe, expect, it } from "vitest";
+import {
+  ADR_HISTORY_LENGTH,
+  type LinkRecord,
+  networkServers,
+} from "../../../../../sim/protocol/baseline/lorawan/adr-algorithms.ts";
+
+const EUROPE = { thresholdsDb: [-20, -17.5, -15, -12.5, -10, -7.5], weakestPower: 7 };
+const FIRST = { dataRate: 0, power: 0, transmissions: 1 };
+
+/** Messages heard equally well; some of them in between were missed. */
+function link(signalToNoiseDb: number, messages: number, current = FIRST, missed = 0): LinkRecord {
+  const heard = Array.from(
+    { length: messages },
+    (_, i) => [i === messages - 1 ? i + missed : i, signalToNoiseDb] as const,
+  );
+  return { current, heard };
+}
+
+describe("The Things Stack", () => {
+  const { choose } = networkServers["the-things-stack"];
+
+  it("keeps 15 dB, and 2.5 more where it has heard little", () => {
+    // At spreading factor 12 a signal at 5 dB has 25 dB to spare: 10 beyond the margin, or 7.5.
+    expect(choose(link(5, ADR_HISTORY_LENGTH), EUROPE).dataRate).toBe(4);
+    expect(choose(link(5, 1), EUROPE).dataRate).toBe(3);
+    expect(choose(link(-5, ADR_HISTORY_LENGTH), EUROPE)).toEqual(FIRST);
+  });
+
+  it("lowers the power of the fastest devices, and raises it again, but not for little after few messages", () => {
+    const fast = { dataRate: 5, power: 0, transmissions: 1 };
+    expect(choose(link(14, ADR_HISTORY_LENGTH, fast), EUROPE).power).toBe(3);
+    expect(choose(link(40, ADR_HISTORY_LENGTH, fast), EUROPE).power).toBe(7);
+    const weak = { ...fast, power: 3 };
+    expect(choose(link(6, ADR_HISTORY_LENGTH, weak), EUROPE).power).toBe(2);
+    expect(choose(link(8.5, 1, weak), EUROPE).power).toBe(3);
+    expect(choose(link(0, 1, weak), EUROPE).power).toBe(0);
+  });
+
+  it("asks for repeats where messages are missed, and for fewer where they are not", () => {
+    const repeats = (messages: number, missed: number, transmissions = 1) =>
+      choose(link(-5, messages, { ...FIRST, transmissions }, missed), EUROPE).transmissions;
+    expect([repeats(9, 9), repeats(20, 1), repeats(20, 3), repeats(20, 20)]).toEqual([1, 1, 2, 3]);
+    expect([repeats(20, 0, 3), repeats(20, 0, 2), repeats(20, 1, 2)]).toEqual([2, 1, 1]);
+    expect(repeats(19, 1, 3)).toBe(3);
+  });
+});
+
+describe("ChirpStack", () => {
+  const { choose } = networkServers.chirpstack;
+
+  it("keeps 10 dB, and goes on in steps of 3 dB: first the data rate, then the power", () => {
+    expect(choose(link(-5, 1), EUROPE)).toEqual({ ...FIRST, dataRate: 1 });
+    expect(choose(link(11, 1), EUROPE)).toEqual({ ...FIRST, dataRate: 5, power: 2 });
+  });
+
+  it("raises the power only after twenty messages, and never lowers the data rate", () => {
+    const weak = { dataRate: 4, power: 1, transmissions: 1 };
+    expect(choose(link(-6, ADR_HISTORY_LENGTH - 1, weak), EUROPE)).toEqual(weak);
+    expect(choose(link(-6, ADR_HISTORY_LENGTH, weak), EUROPE)).toEqual({ ...weak, power: 0 });
+    expect(choose(link(-30, ADR_HISTORY_LENGTH, weak), EUROPE)).toEqual({ ...weak, power: 0 });
+  });
+
+  it("asks for repeats by its table", () => {
+    // The cases of ChirpStack's own test: just below 5 and 10 %, and 30 %.
+    const repeats = (missed: number, transmissions: number) =>
+      choose(link(-12, ADR_HISTORY_LENGTH, { ...FIRST, transmissions }, missed), EUROPE).transmissions;
+    expect([repeats(0, 3), repeats(1, 2), repeats(6, 3)]).toEqual([2, 2, 3]);
+  });
+});

@@ -1,0 +1,84 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { decodeFrame, encodeFrame, OVERHEAD_BYTES } from "../../../../../sim/protocol/baseline/lorawan/frame.ts";
+
+const up = { direction: "up", isConfirmed: false, device: 0x49be7df1, acknowledges: false, port: 1 } as const;
+const bytesOf = (hex: string) => Uint8Array.from(Buffer.from(hex, "hex"));
+
+/** Frames in the README and tests of lora-packet, a codec by Anthony Kirby, with their integrity codes. */
+const GOLDEN = [
+  [{ ...up, counter: 2, payload: bytesOf("95437876") }, "40f17dbe490002000195437876", "2b11ff0d"],
+  [{ ...up, counter: 3, payload: bytesOf("") }, "40f17dbe4900030001", "2a3518af"],
+  [
+    { ...up, direction: "down", acknowledges: true, counter: 2, payload: bytesOf("") },
+    "60f17dbe4920020001",
+    "f9d65d27",
+  ],
+] as const;
+
+const frames = fc.record({
+  direction: fc.constantFrom("up", "down"),
+  isConfirmed: fc.boolean(),
+  device: fc.integer({ min: 0, max: 0xffff_ffff }),
+  acknowledges: fc.boolean(),
+  counter: fc.nat(65_535),
+  port: fc.nat(255),
+  payload: fc.uint8Array({ maxLength: 242 }),
+});
+
+describe("a frame of LoRaWAN", () => {
+  it.each(GOLDEN)("%j has the bytes that others give it, but for its integrity code", (frame, hex, integrity) => {
+    expect(Buffer.from(encodeFrame(frame)).toString("hex")).toBe(`${hex}00000000`);
+    expect(decodeFrame(bytesOf(hex + integrity))).toEqual(frame);
+  });
+
+  it("comes back as it was, and has 13 bytes beside its payload", () => {
+    fc.assert(
+      fc.property(frames, (frame) => {
+        const bytes = encodeFrame(frame);
+        expect(bytes.length).toBe(OVERHEAD_BYTES + frame.payload.length);
+        expect(decodeFrame(bytes)).toEqual(frame);
+      }),
+    );
+  });
+
+  it("is one byte shorter where it only acknowledges", () => {
+    const frame = { ...up, direction: "down", port: undefined, acknowledges: true, counter: 9, payload: bytesOf("") };
+    expect(encodeFrame(frame)).toHaveLength(12);
+    expect(decodeFrame(encodeFrame(frame))).toEqual(frame);
+  });
+
+  it("is understood behind commands for the link", () => {
+    // Three bytes of them, then port 5 and a payload of one byte.
+    expect(decodeFrame(bytesOf("40f17dbe4903070003020105aa00000000"))).toEqual({
+      ...up,
+      counter: 7,
+      options: bytesOf("030201"),
+      port: 5,
+      payload: bytesOf("aa"),
+    });
+  });
+
+  it("is read from any bytes without a fault", () => {
+    const golden = fc.constantFrom(...GOLDEN.map(([, hex, integrity]) => bytesOf(hex + integrity)));
+    const damaged = fc
+      .tuple(golden, fc.nat(16), fc.nat(255))
+      .map(([bytes, at, value]) => bytes.with(at % bytes.length, value));
+    fc.assert(
+      fc.property(fc.oneof(damaged, fc.uint8Array({ maxLength: 30 })), (bytes) => {
+        const frame = decodeFrame(bytes);
+        if (bytes.length < 12) expect(frame).toBeUndefined();
+        if (frame !== undefined) expect(decodeFrame(encodeFrame(frame))).toEqual(frame);
+      }),
+    );
+  });
+
+  it("is none where it joins, belongs to another version, or its commands do not fit", () => {
+    for (const hex of [
+      "0039363463336913aa05693574323831338ef1c1d5ec6c",
+      "41f17dbe49000200012b11ff0d",
+      "40f17dbe490f0200012b11ff0d",
+    ])
+      expect(decodeFrame(bytesOf(hex))).toBeUndefined();
+  });
+});

@@ -1,0 +1,48 @@
+import { describe, expect, it } from "vitest";
+import { decodeFrame } from "../../../../../sim/protocol/baseline/lorawan/frame.ts";
+import { MQTT_PROTOCOLS } from "../../../../../sim/protocol/baseline/mqtt/catalogue.ts";
+import { defaultsOf } from "../../../../support/defaults.ts";
+import { FakeNetwork } from "../../../../support/fake-network.ts";
+
+const wired = { encoder: undefined, epochMs: 0, audience: "sink" } as const;
+const onLora = { ...wired, symbolUs: 1024 };
+const { mqtt, "mqtt-deadband": deadband } = MQTT_PROTOCOLS;
+
+describe("MQTT on LoRa", () => {
+  it("sends bare values by LoRaWAN, and asks for acknowledgements with QoS 1", () => {
+    for (const [qos, isConfirmed] of [
+      [0, false],
+      [1, true],
+    ]) {
+      const protocol = deadband.build(defaultsOf(deadband.parameters, { qos, delta: 5 }), onLora);
+      const network = new FakeNetwork(protocol, [[1], [0]], (i) => ({ isGateway: i === 0 }));
+      for (const value of [20, 24, 26]) {
+        network.sample(1, value);
+        network.settle();
+      }
+      const frames = network.hosts[1].sent.map(({ frame }) => decodeFrame(frame)!);
+      expect(frames.map(({ payload, isConfirmed }) => [payload.length, isConfirmed])).toEqual([
+        [4, isConfirmed],
+        [4, isConfirmed],
+      ]);
+      expect(network.hosts[0].deliveries.map(({ value }) => value)).toEqual([20, 26]);
+    }
+  });
+
+  it("says so, and promises readings instead of a keep-alive", () => {
+    const reportTimes = { apartUs: 0, silenceUs: 3_600_000_000 };
+    const signsIn = (context) =>
+      deadband.signsOfLife(settings, { ...context, reportTimes }).map((one) => one.carriedBy);
+    const settings = defaultsOf(deadband.parameters, { delta: 5 });
+    expect(deadband.notes(settings, onLora)[0]).toContain("behind the network server");
+    expect(signsIn(onLora)).toEqual(["messages"]);
+    expect(deadband.notes(settings, wired).join()).not.toContain("LoRaWAN");
+    expect(signsIn(wired)).toEqual(["connection"]);
+  });
+
+  it("has no last will", () => {
+    const settings = defaultsOf(mqtt.parameters, { will: "sensors/{node}/status" });
+    expect(() => mqtt.build(settings, onLora)).toThrow("no connection whose loss");
+    expect(() => mqtt.build(settings, wired)).not.toThrow();
+  });
+});

@@ -1,0 +1,141 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { createBernoulli } from "../../../../../models/link/loss-catalogue.ts";
+import { mqttSn } from "../../../../../sim/protocol/baseline/mqtt-sn/mqtt-sn.ts";
+import { World } from "../../../../../sim/world.ts";
+import { builtInCatalogues } from "../../../../../src/scenario/built-in-catalogues.ts";
+import { runText } from "../../../../support/scenarios.ts";
+import { Tally, tallied } from "../../../../support/tally.ts";
+import { PLAIN, worldOf } from "../../../../support/worlds.ts";
+
+const S = 1_000_000;
+const SN = {
+  qos: 0,
+  delta: undefined,
+  sleep: "off",
+  keepAlive: 60 * S,
+  topic: "sensors/{node}",
+  payload: "compact",
+  unit: "Hz",
+  decimals: 5,
+  batch: "off",
+  queueMessages: 100,
+  retryAfter: 10 * S,
+  retries: 3,
+  reconnectMin: S,
+  reconnectMax: 120 * S,
+};
+const protocol = (settings = {}, audience = "sink") =>
+  mqttSn.build({ ...SN, ...settings }, { encoder: undefined, epochMs: 0, audience });
+
+/** A line of nodes that lose datagrams, with time to repeat what was lost. */
+function lossyLine({ nodes, samples, loss }, quietS = 1800) {
+  const spec = worldOf({ ...PLAIN, nodes, samples, periodUs: 10 * S });
+  const durationUs = spec.durationUs + quietS * S;
+  return { ...spec, durationUs, medium: { ...spec.medium, loss: createBernoulli(loss) } };
+}
+const recipe = fc.record({
+  nodes: fc.integer({ min: 2, max: 5 }),
+  samples: fc.integer({ min: 1, max: 10 }),
+  loss: fc.constantFrom(0, 0.05, 0.2),
+});
+
+describe("MQTT-SN", () => {
+  it("with QoS 1 brings every sample to the gateway exactly once, in order", () => {
+    fc.assert(
+      fc.property(recipe, fc.constantFrom("off", 30 * S), (one, sleep) => {
+        const spec = lossyLine(one);
+        const { tally } = tallied(spec, protocol({ qos: 1, sleep }));
+        const { expected, got } = tally.compare(spec, 0);
+        expect(expected.length).toBe((one.nodes - 1) * one.samples);
+        expect(got).toEqual(expected);
+      }),
+      { numRuns: 30 },
+    );
+  });
+
+  it("loses what the network loses with QoS 0 and −1, and brings nothing twice", () => {
+    fc.assert(
+      fc.property(recipe, fc.constantFrom(-1, 0), (one, qos) => {
+        const { tally } = tallied(lossyLine(one, 300), protocol({ qos }));
+        expect(tally.sent).toEqual(expect.arrayContaining(tally.got[0]));
+        expect(new Set(tally.got[0]).size).toBe(tally.got[0].length);
+        if (one.loss === 0) expect(tally.got[0]).toHaveLength(tally.sent.length);
+      }),
+      { numRuns: 30 },
+    );
+  });
+
+  it.each([
+    ["awake", "off"],
+    ["asleep", 30 * S],
+  ])("brings messages to every subscriber, %s or not", (_, sleep) => {
+    const spec = lossyLine({ nodes: 4, samples: 5, loss: 0.1 });
+    const { tally } = tallied(spec, protocol({ qos: 1, sleep }, "all"));
+    for (const member of [0, 1, 2, 3]) {
+      const { expected, got } = tally.compare(spec, member);
+      // Before it has subscribed a node hears nothing.
+      expect(expected.length - got.length).toBeLessThanOrEqual(member === 0 ? 0 : 3);
+      expect(expected).toEqual(expect.arrayContaining(got));
+    }
+  });
+
+  it("goes on from a snapshot as if nothing had been", () => {
+    for (const sleep of ["off", 30 * S]) {
+      const spec = lossyLine({ nodes: 4, samples: 8, loss: 0.1 }, 600);
+      const settings = { qos: 1, sleep };
+      const digests = [[], [{ atUs: 31 * S, protocol: protocol(settings, "all") }]].map((changes) => {
+        const world = new World(spec, protocol(settings, "all"), [], changes);
+        world.run();
+        return world.digest.total();
+      });
+      expect(digests[1]).toBe(digests[0]);
+    }
+  });
+
+  it.each([
+    [-1, 0],
+    [-1, 1],
+    [1, -1],
+  ])("goes on from a snapshot with another QoS: %s, then %s", (before, after) => {
+    const spec = lossyLine({ nodes: 3, samples: 20, loss: 0 }, 60);
+    const tally = new Tally(spec);
+    const change = { atUs: 95 * S, protocol: protocol({ qos: after }) };
+    new World(spec, protocol({ qos: before }), [tally.observer], [change]).run();
+    const { expected, got } = tally.compare(spec, 0);
+    expect(expected).toHaveLength(40);
+    expect(got).toEqual(expected);
+  });
+
+  it.each([
+    ["sink", "keepAlive of awake is"],
+    ["all", "keepAlive of awake, loose is"],
+  ])("says whose keep-alive matters (audience: %s)", (audience, said) => {
+    const { assumptions } = runText(`
+title: short
+duration: 1 min
+nodes: { count: 2, gateways: 1 }
+topology: { kind: line }
+sensor: { kind: vibration, every: 60 s }
+audience: ${audience}
+protocols: { awake: { kind: mqtt-sn, keepAlive: 1 min }, loose: { kind: mqtt-sn, qos: -1, keepAlive: 1 min } }
+`);
+    expect(assumptions.filter((one) => one.startsWith(said))).toHaveLength(1);
+  });
+
+  it("sends fewer bytes than MQTT for the same readings", () => {
+    const { protocols } = runText(`
+title: short
+duration: 1 h
+nodes: { count: 3 }
+topology: { kind: line }
+sensor: { kind: vibration, every: 60 s }
+audience: sink
+protocols: { mqtt: { payload: compact }, mqtt-sn: { payload: compact } }
+`);
+    const [mqtt, sn] = ["mqtt", "mqtt-sn"].map((name) => protocols[name].metrics);
+    expect(sn.deliveries).toBe(mqtt.deliveries);
+    expect(sn.bytesOnAir).toBeLessThan(0.8 * mqtt.bytesOnAir);
+    expect(builtInCatalogues.protocols["mqtt-sn"]).toBe(mqttSn);
+  });
+});

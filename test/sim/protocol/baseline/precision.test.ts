@@ -1,0 +1,65 @@
+import { describe, expect, it } from "vitest";
+import { run } from "../../../../src/run/run.ts";
+import { scenarioOf } from "../../../support/scenarios.ts";
+
+/** Every other reading lies just above the limit, and one in between is equal to it. */
+const READINGS = [0.0704, 0.1004, 0.0688, 0.1, 0.0786, 0.1001];
+const HOURS = 24;
+const ALARMS = HOURS * 2;
+const LOG = `time,value\n${Array.from({ length: HOURS * READINGS.length }, (_, i) => {
+  const time = new Date(Date.UTC(2026, 4, 4) + i * 600_000).toISOString();
+  return `${time},${READINGS[i % READINGS.length]}`;
+}).join("\n")}\n`;
+
+const KINDS: readonly (readonly [string, string])[] = [
+  ...["mqtt", "mqtt-sn", "coap"].flatMap((kind) =>
+    ["json", "compact", "value", "binary"].map((payload) => [kind, `payload: ${payload}`] as const),
+  ),
+  ["mqtt-deadband", "delta: 0.01"],
+  ["send-all", ""],
+  ["deadband", "delta: 0.01"],
+  ["prediction", "delta: 0.01"],
+];
+
+function judged(protocols: string, network = "nodes: { count: 1, bootSpread: 0 s }\ntopology: line") {
+  const scenario = scenarioOf(`
+title: small values
+${network}
+sensor: { kind: csv, file: log.csv, timestamp: time, value: value }
+audience: { who: sink, tolerance: 0.01, alarm: { above: 0.1 }, grace: 5 min }
+protocols: ${protocols}
+`);
+  return run(scenario, () => LOG).result.protocols;
+}
+
+describe("readings just above a limit", () => {
+  it("are alarms for the audience, and one equal to it is none, however they travel", () => {
+    const settings = KINDS.map(([kind, more], i) => `p${i}: { kind: ${kind}${more === "" ? "" : `, ${more}`} }`);
+    const protocols = judged(`{ ${settings.join(", ")} }`);
+    for (const [i, [kind, more]] of KINDS.entries()) {
+      const { events, missedEvents, falseAlarms } = protocols[`p${i}`]!.metrics;
+      expect({ kind, more, events, missedEvents, falseAlarms }).toEqual({
+        ...{ kind, more, events: ALARMS, missedEvents: 0, falseAlarms: 0 },
+      });
+    }
+  });
+
+  it("are alarms on LoRa, too", () => {
+    const report = "report: { kind: change, delta: 0.01 }";
+    const protocols = judged(
+      `{ meshtastic: { ${report} }, meshcore: { ${report} }, lorawan: , mqtt: }`,
+      "nodes: { count: 1, board: rak4631, bootSpread: 0 s, placement: { kind: line, spacing: 50 m } }\nradio: lora",
+    );
+    for (const [name, { metrics }] of Object.entries(protocols)) {
+      const { events, missedEvents, falseAlarms } = metrics;
+      expect({ name, events, missedEvents, falseAlarms }).toEqual({
+        ...{ name, events: ALARMS, missedEvents: 0, falseAlarms: 0 },
+      });
+    }
+  });
+
+  it("are lost where a scenario has them rounded", () => {
+    const { mqtt } = judged("{ mqtt: { decimals: 2 } }");
+    expect(mqtt!.metrics.missedEvents).toBe(ALARMS);
+  });
+});

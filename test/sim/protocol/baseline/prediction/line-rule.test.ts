@@ -1,0 +1,80 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { LinearPredictionRule } from "../../../../../sim/protocol/baseline/prediction/prediction.ts";
+import { ValueRule } from "../../../../../sim/protocol/baseline/report-rule.ts";
+import { run } from "../../../../../src/run/run.ts";
+import { scenarioOf } from "../../../../support/scenarios.ts";
+
+const settings = { tolerance: 1, patience: 1, window: 8, edge: 2 };
+
+/** Gives each value to a rule: what it sends, by sample. */
+function reports(rule, values) {
+  return values.flatMap((value, sample) => {
+    const report = rule.take(value, () => true);
+    return report === undefined ? [] : [{ sample, ...report }];
+  });
+}
+
+describe("a node that predicts", () => {
+  it("learns a steady climb, and is silent from then on", () => {
+    const climb = Array.from({ length: 200 }, (_, i) => 20 + i / 4);
+    const sent = reports(new LinearPredictionRule(settings, undefined), climb);
+    expect(sent.length).toBeLessThan(4);
+    expect(sent.at(-1)).toMatchObject({ sample: 10, perSample: 0.25 });
+    // A deadband has to follow it for ever.
+    expect(reports(new ValueRule(1), climb).length).toBe(40);
+  });
+
+  it("tells of a jump at once, without a trend that there is not", () => {
+    const jump = [...new Array(20).fill(20), ...new Array(20).fill(50)];
+    expect(reports(new LinearPredictionRule(settings, undefined), jump)).toEqual([
+      { sample: 0, value: 20, perSample: 0 },
+      { sample: 20, value: 50, perSample: 0 },
+    ]);
+  });
+
+  it("never leaves receivers further off than it promises, also where it goes on from a snapshot", () => {
+    const value = fc.integer({ min: -20, max: 20 });
+    fc.assert(
+      fc.property(
+        fc.array(value, { maxLength: 60 }),
+        fc.nat(60),
+        fc.integer({ min: 1, max: 3 }),
+        (values, at, patience) => {
+          let rule = new LinearPredictionRule({ ...settings, patience }, undefined);
+          let believed = { value: Number.NaN, perSample: 0 };
+          let off = 0;
+          values.forEach((sample, i) => {
+            if (i === at)
+              rule = new LinearPredictionRule({ ...settings, patience }, JSON.parse(JSON.stringify(rule.snapshot())));
+            believed.value += believed.perSample;
+            const report = rule.take(sample, () => true);
+            if (report !== undefined) believed = { ...report };
+            off = Math.abs(believed.value - sample) > settings.tolerance + 1e-4 ? off + 1 : 0;
+            expect(off).toBeLessThan(patience);
+            expect(rule.current().value).toBeCloseTo(believed.value, 3);
+          });
+        },
+      ),
+    );
+  });
+});
+
+describe("prediction in a network", () => {
+  it("says less than a deadband where readings drift, and receivers are no further off", () => {
+    const degrees = (minute) => 20 - 8 * Math.cos((2 * Math.PI * minute) / 1440);
+    const rows = Array.from({ length: 1440 }, (_, i) => `${new Date(6e4 * i).toISOString()},${degrees(i).toFixed(2)}`);
+    const log = ["time,value (°C)", ...rows].join("\n");
+    const scenario = scenarioOf(`
+title: drift
+nodes: { count: 2 }
+topology: { kind: line }
+sensor: { kind: csv, file: day.csv, timestamp: time, value: value (°C) }
+audience: { who: sink, tolerance: 0.5 °C }
+protocols: { deadband: { delta: 0.5 °C }, prediction: { delta: 0.5 °C } }
+`);
+    const { deadband, prediction } = run(scenario, () => log).result.protocols;
+    expect(prediction.metrics.transmissions).toBeLessThan(0.7 * deadband.metrics.transmissions);
+    expect(prediction.metrics.nrmse).toBeLessThan(deadband.metrics.nrmse);
+  });
+});

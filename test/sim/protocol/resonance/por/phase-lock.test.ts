@@ -1,0 +1,285 @@
+import { describe, expect, it } from "vitest";
+import type { PlainData } from "../../../../../sim/host.ts";
+import { BeaconCodecs, encodeBeacon } from "../../../../../sim/protocol/resonance/por/beacon.ts";
+import {
+  BEACON_TIMER,
+  BEACON_TOKEN,
+  PhaseLock,
+  type PhaseNetwork,
+  type PhaseState,
+} from "../../../../../sim/protocol/resonance/por/phase-lock.ts";
+import { por } from "../../../../../sim/protocol/resonance/por/por-protocol.ts";
+import { EPOCH_US, FakeHost } from "../../../../support/fake-host.ts";
+import { TimedHost } from "./timed-host.ts";
+
+const PERIOD = 100_000;
+const network: PhaseNetwork = {
+  rule: "mean",
+  strength: 0.5,
+  beaconUs: 60_000_000,
+  searchUs: 5_000_000,
+  guardUs: 5000,
+  periodUs: PERIOD,
+  spaces: new BeaconCodecs(),
+};
+const space = network.spaces.of(PERIOD);
+/** When locks of these tests began to count, by all clocks. */
+const ORIGIN_US = EPOCH_US - 10 * PERIOD;
+
+function lockAt(host: FakeHost, settings: Partial<PhaseNetwork> = {}): PhaseLock {
+  const state: PhaseState = {
+    originUs: ORIGIN_US,
+    asOfUs: host.nowUs,
+    rate: 0,
+    roundUs: host.nowUs,
+    roundEndUs: host.nowUs,
+    aheadUs: [],
+    agreeing: 0,
+    owesReply: false,
+    steadyRounds: 0,
+    silentRounds: 0,
+    beacons: 0,
+  };
+  return new PhaseLock(host, { ...network, ...settings }, state);
+}
+
+/** A beacon of someone who was ahead of that by so many µs when it was sent, `ageUs` ago. */
+function beaconAhead(host: FakeHost, byUs: number, { ageUs = 0, isAsking = false } = {}): Uint8Array {
+  const cycles = (host.nowUs - ageUs - ORIGIN_US + byUs) / PERIOD;
+  return encodeBeacon({ cycles, isAsking, ordinal: 0 }, space.hash);
+}
+
+const aheadUs = (host: TimedHost) => ORIGIN_US - host.rhythm.beatUs;
+
+/** Lets the round pass. */
+function endRound(host: FakeHost, lock: PhaseLock): void {
+  host.nowUs = Math.max(host.nowUs, lock.snapshot().roundEndUs);
+  lock.onTimer();
+}
+
+/** Rounds with a neighbour who is off by so much. */
+function rounds(host: TimedHost, lock: PhaseLock, count: number, offUs: number): void {
+  for (let round = 0; round < count; round++) {
+    host.nowUs = Math.max(host.nowUs, lock.snapshot().roundEndUs);
+    lock.onFrame(beaconAhead(host, offUs), 0);
+    lock.onTimer();
+    lock.onSent();
+  }
+}
+
+/** How long the present round takes, µs. */
+function roundOf(lock: PhaseLock): number {
+  const { roundUs, roundEndUs } = lock.snapshot();
+  return roundEndUs - roundUs;
+}
+
+function inStep(settings: Partial<PhaseNetwork> = {}) {
+  const host = new TimedHost();
+  const lock = lockAt(host, settings);
+  rounds(host, lock, 3, 0);
+  expect(lock.isLocked).toBe(true);
+  host.sent.length = 0;
+  return { host, lock };
+}
+
+describe("a round", () => {
+  it("goes a share of the way to the mean of those heard in it", () => {
+    const host = new TimedHost();
+    const lock = lockAt(host);
+    host.nowUs += 1_000_000;
+    lock.onFrame(beaconAhead(host, 4800), undefined);
+    lock.onFrame(beaconAhead(host, 1200), undefined);
+    lock.onTimer();
+    expect(aheadUs(host)).toBeCloseTo(1500, 0);
+    // Nothing new was heard: it stays.
+    endRound(host, lock);
+    expect(aheadUs(host)).toBeCloseTo(1500, 0);
+  });
+
+  it("compensates for the age of what it hears; without, it would be off by it", () => {
+    const ahead = (toldUs: number | undefined) => {
+      const host = new TimedHost();
+      const lock = lockAt(host, { strength: 1, guardUs: PERIOD });
+      host.nowUs += 1_000_000;
+      lock.onFrame(beaconAhead(host, 2000, { ageUs: 60_000 }), toldUs);
+      lock.onTimer();
+      return aheadUs(host);
+    };
+    expect(ahead(60_000)).toBeCloseTo(2000, 0);
+    expect(Math.abs(ahead(undefined) - 2000)).toBeGreaterThan(30_000);
+  });
+
+  it("sends a beacon that tells its age, by a radio that stamps it where there is one", () => {
+    for (const host of [new FakeHost(), new TimedHost()]) {
+      const lock = lockAt(host);
+      host.nowUs += 25_000;
+      lock.onTimer();
+      expect(host.sent).toEqual([expect.objectContaining({ to: undefined, token: BEACON_TOKEN })]);
+      expect(space.decodeOrError(host.sent[0].frame)).toMatchObject({
+        cycles: expect.closeTo(10.25, 6),
+        isAsking: true,
+      });
+      expect(host.timers.has(BEACON_TIMER)).toBe(true);
+    }
+  });
+
+  it("sends none where three have said the same, and does where one of them was behind", () => {
+    for (const [lastUs, sent] of [
+      [0, 0],
+      [-6000, 1],
+    ] as const) {
+      const host = new TimedHost();
+      const lock = lockAt(host);
+      for (const offUs of [0, 100, lastUs]) lock.onFrame(beaconAhead(host, offUs), 0);
+      lock.onTimer();
+      expect(host.sent).toHaveLength(sent);
+    }
+  });
+
+  it("takes the radio's interval for its period", () => {
+    const host = new TimedHost({ checkIntervalUs: 250_000 });
+    new PhaseLock(host, network).start();
+    expect(host.rhythm).toMatchObject({ periodUs: 250_000, guardUs: undefined });
+  });
+});
+
+describe("a node", () => {
+  it("takes over the count of who is ahead by more than the guard, and not of who is behind", () => {
+    const host = new TimedHost();
+    const lock = lockAt(host);
+    lock.onFrame(beaconAhead(host, 7.3 * PERIOD), 0);
+    expect(aheadUs(host)).toBeCloseTo(7.3 * PERIOD, 0);
+    lock.onFrame(beaconAhead(host, 0), 0);
+    lock.onTimer();
+    expect(aheadUs(host)).toBeCloseTo(7.3 * PERIOD, 0);
+  });
+
+  it("is in step after three steady rounds, tells its radio the guard, and then beacons seldom", () => {
+    const host = new TimedHost({ draws: [0.5] });
+    const lock = lockAt(host);
+    rounds(host, lock, 2, 1000);
+    expect([lock.isLocked, host.rhythm.guardUs]).toEqual([false, undefined]);
+    expect(roundOf(lock)).toBe(network.searchUs);
+    rounds(host, lock, 1, 1000);
+    expect([lock.isLocked, host.rhythm.guardUs]).toEqual([true, network.guardUs]);
+    expect(host.count("in-step")).toBe(1);
+    const lengths = [1, 2, 3, 4].map(() => {
+      rounds(host, lock, 1, 0);
+      return roundOf(lock) / network.searchUs;
+    });
+    expect(lengths).toEqual([4, 8, 12, 12]);
+  });
+
+  it("gets in step only where all are within half the guard, and then stays so up to the guard", () => {
+    const host = new TimedHost();
+    const lock = lockAt(host, { strength: 1e-9 });
+    rounds(host, lock, 6, 0.6 * network.guardUs);
+    expect(lock.isLocked).toBe(false);
+    rounds(host, lock, 3, 0.4 * network.guardUs);
+    expect(lock.isLocked).toBe(true);
+    rounds(host, lock, 3, 0.6 * network.guardUs);
+    expect(lock.isLocked).toBe(true);
+  });
+
+  it("that is alone never is", () => {
+    const host = new TimedHost();
+    const lock = lockAt(host);
+    for (let round = 0; round < 10; round++) endRound(host, lock);
+    expect(lock.isLocked).toBe(false);
+  });
+
+  it("falls out of step at once where one is ahead by more than the guard, and not for less", () => {
+    const { host, lock } = inStep();
+    lock.onFrame(beaconAhead(host, network.guardUs - 100), 0);
+    expect(lock.isLocked).toBe(true);
+    lock.onFrame(beaconAhead(host, network.guardUs + 100), 0);
+    expect([lock.isLocked, host.rhythm.guardUs, host.count("out-of-step")]).toEqual([false, undefined, 1]);
+    expect(host.timers.get(BEACON_TIMER)! - host.nowUs).toBeLessThanOrEqual(network.searchUs);
+  });
+
+  it.each([
+    ["asks", 0, true],
+    ["is behind", -PERIOD, false],
+  ])("in step answers soon who %s, whenever that one is awake", (_, offUs, isAsking) => {
+    const { host, lock } = inStep();
+    lock.onFrame(beaconAhead(host, offUs, { isAsking }), 0);
+    expect(lock.isLocked).toBe(true);
+    expect(host.timers.get(BEACON_TIMER)! - host.nowUs).toBeLessThanOrEqual(network.searchUs);
+    endRound(host, lock);
+    expect([host.sent.length, host.rhythm.guardUs]).toEqual([1, undefined]);
+    lock.onSent();
+    expect(host.rhythm.guardUs).toBe(network.guardUs);
+  });
+
+  it("learns how its clock runs, and corrects its radio between rounds", () => {
+    const { host, lock } = inStep();
+    // The neighbour's clock gains 20 µs in a second.
+    const fast = () => (host.nowUs - EPOCH_US) * 20e-6;
+    for (let round = 0; round < 60; round++) {
+      host.nowUs = lock.snapshot().roundEndUs;
+      rounds(host, lock, 1, fast());
+    }
+    const before = aheadUs(host);
+    host.nowUs += 10_000_000;
+    lock.onTimer();
+    expect(aheadUs(host) - before).toBeCloseTo(200, -1);
+    expect(Math.abs(aheadUs(host) - fast())).toBeLessThan(50);
+  });
+
+  it("that hears nobody asks from the second round on, and is alone after the third", () => {
+    const { host, lock } = inStep();
+    const seen = [1, 2, 3].map(() => {
+      endRound(host, lock);
+      lock.onSent();
+      const { isAsking } = space.decodeOrError(host.sent.at(-1)!.frame) as { isAsking: boolean };
+      return [isAsking, lock.isLocked];
+    });
+    expect(seen).toEqual([
+      [false, true],
+      [true, true],
+      [true, false],
+    ]);
+  });
+
+  it("notes what is no beacon, and hears on", () => {
+    const host = new TimedHost();
+    const lock = lockAt(host);
+    lock.onFrame(Uint8Array.of(1, 2, 3), 0);
+    lock.onFrame(encodeBeacon({ cycles: 0, isAsking: false, ordinal: 0 }, 1), 0);
+    expect(host.count("malformed")).toBe(2);
+    expect(lock.snapshot().aheadUs).toEqual([]);
+  });
+
+  it("with pulse coupling moves as it hears, forward only", () => {
+    const host = new TimedHost();
+    const lock = lockAt(host, { rule: "pulse" });
+    lock.onFrame(beaconAhead(host, 1000), 0);
+    expect(aheadUs(host)).toBeCloseTo(1000, 0);
+    lock.onFrame(beaconAhead(host, -1000), 0);
+    expect(aheadUs(host)).toBeCloseTo(1000, 0);
+  });
+
+  it.each(["mean", "root"] as const)("goes on as it was from plain data: %s", (coupling) => {
+    const { strength, beaconUs: beacon, searchUs: search, guardUs: guard } = network;
+    const settings = { coupling, strength, beacon, search, guard, period: PERIOD };
+    const protocol = por.build(settings, { encoder: undefined, epochMs: 0, audience: "all" });
+    const host = new TimedHost({ draws: [0.3, 0.7] });
+    const node = protocol.create(host);
+    node.start();
+    for (let ordinal = 0; ordinal < 5; ordinal++) {
+      host.nowUs += 1_000_000;
+      const cycles = (host.nowUs - ORIGIN_US) / PERIOD;
+      node.onFrame(encodeBeacon({ cycles, isAsking: false, ordinal }, space.hash), 4, 0);
+    }
+    const state = structuredClone(node.snapshot()) as PlainData;
+    const twin = new TimedHost({ draws: [0.9], nowUs: host.nowUs });
+    const restored = protocol.restore(twin, state);
+    expect(restored.snapshot()).toEqual(state);
+    for (const one of [host, twin]) one.nowUs += network.beaconUs;
+    host.sent.length = 0;
+    node.onTimer(BEACON_TIMER);
+    restored.onTimer(BEACON_TIMER);
+    expect(twin.sent.map(({ frame }) => frame)).toEqual(host.sent.map(({ frame }) => frame));
+    expect(twin.rhythm).toEqual(host.rhythm);
+  });
+});

@@ -1,0 +1,378 @@
+/** The Resonance stack with its optional parts, in whole networks. */
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import type { Host, Protocol } from "../../../../sim/host.ts";
+import { framings } from "../../../../sim/protocol/resonance/event-framing.ts";
+import { encodeEvent } from "../../../../sim/protocol/resonance/semantic-event.ts";
+import { decodeFrame } from "../../../../sim/protocol/resonance/vframe/decode.ts";
+import { DTYPE, TYPE } from "../../../../sim/protocol/resonance/vframe/frame-format.ts";
+import { World } from "../../../../sim/world.ts";
+import { build } from "../../../../src/run/setup/build.ts";
+import { runProtocol } from "../../../../src/run/protocol-run.ts";
+import { runShipped, runText, scenarioOf } from "../../../support/scenarios.ts";
+
+const BASE = {
+  seed: "stack",
+  title: "stack",
+  duration: "10 min",
+  nodes: { count: 6, gateways: 1, clockDrift: "20 ppm" },
+  topology: "line",
+  sensor: {
+    kind: "episodes",
+    every: "10 s",
+    baseline: "50 Hz",
+    noise: "1 Hz",
+    episode: { every: "3 min", lasts: "1 min", magnitude: ["15 Hz", "25 Hz"] },
+  },
+  encoder: { kind: "level-hdc", dimensions: 16, range: ["10 Hz", "90 Hz"] },
+  audience: { who: "sink" },
+};
+const LPL = { kind: "ieee802154", listening: { kind: "lpl", interval: "125 ms", phase: "steered" } };
+const ALIGNMENT = { anchors: 32, encoders: 3 };
+const ALL_PARTS = { threshold: 0.15, route: "flood", ttl: 8, framing: "v-frame", alignment: ALIGNMENT, phase: {} };
+/** The encoder's levels are 10 Hz wide: a value that was read correctly is within half of that. */
+const HALF_LEVEL_HZ = 5;
+
+const textOf = (resonance: object, changes: object = {}) =>
+  JSON.stringify({ ...BASE, ...changes, protocols: { resonance } });
+const resultOf = (resonance: object, changes?: object) => runText(textOf(resonance, changes)).protocols.resonance;
+
+function sampleOf(sensor, ordinal: number): number {
+  const values = new Float64Array(1);
+  sensor.read(ordinal, ordinal + 1, values, new Uint8Array(1));
+  return values[0];
+}
+
+/** Runs a scenario with the invariants of `--check`, and compares each delivery with what was sent. */
+function watched(text: string, change = (protocol: Protocol) => protocol) {
+  const built = build(scenarioOf(text), () => "");
+  const [one] = built.protocols;
+  const { nodes } = built.world;
+  const sent = new Map<string, number>();
+  const found = { misread: 0, hopsMax: 0, deliveries: 0 };
+  const observer = {
+    published: (node, ordinal, timestampMs) =>
+      sent.set(`${nodes[node].name}/${timestampMs}`, sampleOf(nodes[node].sensor, ordinal)),
+    delivered(_node, origin, timestampMs, value, hops) {
+      found.deliveries++;
+      found.hopsMax = Math.max(found.hopsMax, hops);
+      if (!(Math.abs(value - sent.get(`${origin}/${timestampMs}`)) <= HALF_LEVEL_HZ)) found.misread++;
+    },
+  };
+  const steps = runProtocol(
+    built,
+    { ...one, protocol: change(one.protocol) },
+    { observers: [observer], isChecked: true },
+  );
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return { ...found, ...step.value.result };
+  }
+}
+
+const parts = fc
+  .record({
+    route: fc.constantFrom("tree", "flood"),
+    ttl: fc.integer({ min: 1, max: 8 }),
+    forward: fc.constantFrom("flood", "probabilistic", "counter"),
+    framing: fc.constantFrom("protobuf", "v-frame"),
+    alignment: fc.constantFrom(
+      "off",
+      { ...ALIGNMENT, with: "neighbour" },
+      { anchors: 32, with: "neighbour" },
+      { ...ALIGNMENT, with: "gateway" },
+    ),
+    phase: fc.constantFrom("off", { coupling: "mean" }, { coupling: "kuramoto" }),
+  })
+  .map((drawn) => ({ threshold: 0.15, vector: drawn.alignment.with === "gateway" ? "i8" : "trit5", ...drawn }));
+
+/** All are over after 4 min. */
+const fault = fc.constantFrom(
+  { who: "gateways", at: "5 s", for: "1 min" },
+  { who: "all", pick: 2, at: "20 s", for: "2 min" },
+  { who: "all", pick: 3, at: "3 min", for: "30 s" },
+  { kind: "jammed", who: "all", pick: 2, at: "10 s", for: "3 min" },
+  { kind: "duplicated", who: "all", at: "1 s", for: "3 min" },
+);
+
+const networks = fc.record({
+  seed: fc.integer({ min: 0, max: 9999 }).map(String),
+  kind: fc.constantFrom("line", "ring", "grid", "complete"),
+  count: fc.integer({ min: 4, max: 7 }),
+  gateways: fc.integer({ min: 1, max: 2 }),
+  hasRadio: fc.boolean(),
+  faults: fc.uniqueArray(fault, { maxLength: 2 }),
+});
+
+function worldOf({ seed, kind, count, gateways, hasRadio, faults }) {
+  return {
+    seed,
+    duration: "14 min",
+    nodes: { ...BASE.nodes, count, gateways },
+    topology: { kind, link: { kind: "lossy", loss: "3 %" } },
+    ...(hasRadio && { radio: LPL }),
+    ...(faults.length > 0 && { faults }),
+  };
+}
+
+describe("any combination of parts, topology and faults", () => {
+  it("keeps the invariants and the TTL, reads no vector wrongly, and is aligned and locked 10 min after the faults", () => {
+    let deliveries = 0;
+    fc.assert(
+      fc.property(parts, networks, (resonance, network) => {
+        const found = watched(textOf(resonance, worldOf(network)));
+        deliveries += found.deliveries;
+        // Recovery asks for a delivery from each node, which a short TTL rules out.
+        expect(found.violations.filter(({ invariant }) => invariant !== "recovery")).toEqual([]);
+        expect(found.misread).toBe(0);
+        if (resonance.route === "flood") expect(found.hopsMax).toBeLessThanOrEqual(resonance.ttl);
+        expect(found.metrics.alignedShare).toBe(resonance.alignment === "off" ? null : 1);
+        expect(found.metrics.lockedShare).toBe(resonance.phase === "off" ? null : 1);
+      }),
+      { numRuns: 25 },
+    );
+    expect(deliveries).toBeGreaterThan(100);
+  });
+
+  /** A protocol whose nodes see their host through a change. */
+  const through = (change: (host: Host) => object) => (protocol: Protocol) => ({
+    ...protocol,
+    create: (host: Host) => protocol.create(Object.assign(Object.create(host), change(host))),
+  });
+
+  it("would be caught reading vectors in the wrong space", () => {
+    const replaced = watched(textOf({ ...ALL_PARTS, alignment: { ...ALIGNMENT, replaced: "2 min", probe: "off" } }));
+    expect(replaced.misread).toBeGreaterThan(0);
+    expect(replaced.metrics.alignedShare).toBe(0);
+  });
+
+  it("would be caught delivering twice, or what was not sent", () => {
+    const kinds = (shiftMs: number) =>
+      watched(
+        textOf(ALL_PARTS),
+        through((host) => ({
+          deliver(origin, timestampMs, value, hops) {
+            host.deliver(origin, timestampMs, value, hops);
+            host.deliver(origin, timestampMs + shiftMs, value, hops);
+          },
+        })),
+      ).violations.map(({ invariant }) => invariant);
+    expect(kinds(0)).toContain("twice");
+    expect(kinds(-7)).toContain("unsent");
+  });
+
+  it("would be caught exceeding a TTL, or never aligning and locking", () => {
+    expect(watched(textOf({ ...ALL_PARTS, ttl: 2 })).hopsMax).toBe(2);
+    expect(watched(textOf(ALL_PARTS)).hopsMax).toBeGreaterThan(2);
+    const { metrics } = resultOf(ALL_PARTS, { faults: [{ kind: "jammed", who: "node-5", at: "0 s" }] });
+    expect(metrics.alignedShare).toBeLessThan(1);
+    expect(metrics.lockedShare).toBeLessThan(1);
+  });
+});
+
+describe("the presets", () => {
+  it("are the same protocol with other defaults", () => {
+    const protocols = {
+      "resonance-por": { threshold: 0.15 },
+      locked: { kind: "resonance", threshold: 0.15, phase: {} },
+      "resonance-aligned": { threshold: 0.15, alignment: { anchors: 32 } },
+      aligned: { kind: "resonance", threshold: 0.15, vector: "i8", alignment: { anchors: 32, with: "gateway" } },
+    };
+    const found = runText(JSON.stringify({ ...BASE, radio: LPL, protocols })).protocols;
+    expect(found.locked.digest).toBe(found["resonance-por"].digest);
+    expect(found.aligned.digest).toBe(found["resonance-aligned"].digest);
+    expect(found.aligned.digest).not.toBe(found.locked.digest);
+  });
+});
+
+describe("alignment with neighbours", () => {
+  it("lets every node read every other, with an error that does not grow along 20 hops", () => {
+    const text = textOf(
+      { threshold: 0.15, ttl: 40, alignment: { anchors: 32 } },
+      { nodes: { count: 40, gateways: 1 }, audience: { who: "all" }, warmup: "6 min" },
+    );
+    const { metrics, misread } = watched(text);
+    const errors = Object.values(metrics.alignmentErrorByHops);
+    expect(errors.length).toBeGreaterThanOrEqual(20);
+    expect(errors.at(-1)).toBeLessThan(3 * errors[0]);
+    expect(metrics.alignmentError.max).toBeLessThan(0.001);
+    expect(metrics.deliveryRatio).toBeGreaterThan(0.99);
+    expect(misread).toBe(0);
+  });
+
+  it("serves many neighbours with one broadcast", () => {
+    const bytes = (count: number) =>
+      resultOf(
+        { threshold: 0.15, alignment: { anchors: 128 } },
+        {
+          nodes: { count, gateways: 1 },
+          topology: "complete",
+          radio: { kind: "ieee802154", listening: "always-on" },
+          duration: "1 min",
+        },
+      ).metrics;
+    const [few, many] = [bytes(2), bytes(20)];
+    expect(many.alignedShare).toBe(1);
+    expect(many.setUp.bytes).toBeLessThan(4 * few.setUp.bytes);
+  });
+
+  it("reaches leaves that sleep through broadcasts, and goes around a dead parent", () => {
+    const leaves = {
+      kind: "ieee802154",
+      listening: "always-on",
+      leaves: { kind: "sleepy-leaf", pollInterval: "20 s" },
+    };
+    const sleepy = { topology: "complete", radio: leaves, nodes: { count: 4, gateways: 1, mains: "relays" } };
+    expect(resultOf({ threshold: 0.15, alignment: ALIGNMENT }, sleepy).metrics.alignedShare).toBe(1);
+    for (const who of ["node-1", "node-3", "node-6"])
+      expect(resultOf(ALL_PARTS, { topology: "ring", faults: [{ who, at: "0 s" }] }).metrics.alignedShare).toBe(1);
+  });
+
+  it("aligns a replaced encoder again without traffic, and pays for each solution with processor time", () => {
+    const once = resultOf({ threshold: 0.15, alignment: { ...ALIGNMENT, probe: "1 min" } }).metrics;
+    const twice = resultOf({ threshold: 0.15, alignment: { ...ALIGNMENT, probe: "1 min", replaced: "5 min" } }).metrics;
+    expect([twice.alignedShare, twice.facts.drifted, twice.facts.aligned]).toEqual([1, 6, 12]);
+    expect(twice.setUp.bytes).toBe(once.setUp.bytes);
+    expect(twice.energyByStateJ.cpu).toBeGreaterThan(once.energyByStateJ.cpu);
+  });
+
+  it("has as many vector spaces as there are encoders", () => {
+    const spaces = (encoders?: number) => {
+      const errors = new Set<number>();
+      const noted = (_node, fact, _atUs, amount) => fact === "alignment-error" && errors.add(amount);
+      runText(textOf({ threshold: 0.15, alignment: { anchors: 32, encoders } }), [], { observers: () => [{ noted }] });
+      return errors.size;
+    };
+    expect([spaces(1), spaces(3), spaces()]).toEqual([1, 3, 6]);
+  });
+
+  it("relays at nodes that are not aligned yet", () => {
+    // node-1 hears no anchors, and lies between others and the gateway, whichever way round the ring they come.
+    const deafToAnchors = (protocol: Protocol) => ({
+      ...protocol,
+      create(host: Host) {
+        const node = protocol.create(host);
+        const onFrame = node.onFrame.bind(node);
+        if (host.name === "node-1")
+          node.onFrame = (frame, ...rest) => protocol.isSetUp(frame) || onFrame(frame, ...rest);
+        return node;
+      },
+    });
+    const built = build(scenarioOf(textOf(ALL_PARTS, { topology: "ring" })), () => "");
+    const facts: string[] = [];
+    const noted = (node, fact) => built.world.nodes[node].name === "node-1" && facts.push(fact);
+    new World(built.world, deafToAnchors(built.protocols[0].protocol), [{ noted }]).runUntil(built.world.durationUs);
+    expect(facts).toContain("forwarded");
+    expect(facts).not.toContain("aligned");
+  });
+
+  it("takes less airtime with phase locking", () => {
+    const airtimeS = (phase: unknown) =>
+      resultOf({ ...ALL_PARTS, alignment: { anchors: 800 }, phase }, { radio: LPL, duration: "15 min" }).metrics.setUp
+        .airtimeS;
+    expect(airtimeS({})).toBeLessThan(airtimeS("off") / 2);
+  });
+});
+
+describe("V-Frames as framing", () => {
+  it("hold the protobuf event unchanged in one I8 slice of a Think frame, in 43 more bytes", () => {
+    const event = encodeEvent({ nodeId: "a", timestampMs: 5, vector: Uint8Array.of(1, 2), dimensions: 10, ttl: 2 });
+    const bytes = framings["v-frame"].wrap(event, 77);
+    expect(bytes.length - event.length).toBe(43);
+    expect(decodeFrame(bytes)).toMatchObject({
+      type: TYPE.think,
+      spaceHash32: 77,
+      slices: [{ dtype: DTYPE.i8, payload: event }],
+    });
+    const copy = framings["v-frame"].forwardedCopy(framings["v-frame"].decode(bytes));
+    expect(framings["v-frame"].decode(copy)).toMatchObject({ ttl: 1, spaceHash32: 77, nodeId: "a" });
+  });
+
+  it("of another space are rejected and counted", () => {
+    const resonance = { threshold: 0.15, framing: "v-frame" };
+    const [ours, theirs] = ["stack", "other"].map((seed) => build(scenarioOf(textOf(resonance, { seed })), () => ""));
+    const foreign = (protocol: Protocol) => ({
+      ...protocol,
+      create: (host: Host) => (host.isGateway ? theirs.protocols[0].protocol : protocol).create(host),
+    });
+    const { metrics } = watched(textOf(resonance), foreign);
+    expect(ours.protocols[0].protocol.messageBytes).toBeGreaterThan(43);
+    expect(metrics.deliveries).toBe(0);
+    expect(metrics.facts["unknown-space"]).toBeGreaterThan(0);
+    expect(metrics.facts["unknown-space"]).toBe(watched(textOf(resonance)).metrics.deliveries);
+  });
+
+  it("survive garbage, as the frames of anchors do", () => {
+    const built = build(scenarioOf(textOf(ALL_PARTS)), () => "");
+    const world = new World(built.world, built.protocols[0].protocol);
+    world.runUntil(20_000_000);
+    const head = fc.constantFrom([], [1, 0, 0, 0, 3, 0, 0, 0], [1, 0, 0, 0, 4, 0, 0, 0], [1, 2, 0, 0, 5, 0, 0, 0]);
+    const before = world.protocolNode(1).snapshot();
+    fc.assert(
+      fc.property(head, fc.uint8Array({ maxLength: 80 }), (first, rest) => {
+        world.protocolNode(1).onFrame(Uint8Array.from([...first, ...rest]), 0);
+      }),
+    );
+    expect(world.protocolNode(1).snapshot()).toEqual(before);
+  });
+});
+
+describe("the whole stack", () => {
+  it("warns where the radio defeats a part", () => {
+    const warnings = (resonance: object, changes: object) =>
+      build(scenarioOf(textOf(resonance, changes)), () => "").protocols[0].warnings.length;
+    const wifi = (sleep: string) => ({
+      topology: "complete",
+      nodes: { count: 3, board: "esp32" },
+      radio: { kind: "wifi", sleep },
+    });
+    expect([LPL, "ieee802154"].map((radio) => warnings(ALL_PARTS, { radio }))).toEqual([0, 1]);
+    expect(["off", "light", "deep"].map((sleep) => warnings(ALL_PARTS, wifi(sleep)))).toEqual([0, 1, 1]);
+    expect(warnings({ threshold: 0.15 }, wifi("deep"))).toBe(0);
+  });
+
+  it("counts nodes as aligned without a filter too", () => {
+    expect(resultOf({ threshold: 0, alignment: ALIGNMENT }, { duration: "2 min" }).metrics.alignedShare).toBe(1);
+  });
+
+  it.each([
+    ["machine-messages", ["encoder.dimensions=64", "duration=6 h"], 0.7],
+    ["studies/several-quantities", ["encoder.dimensions=96", "duration=2 h"], 0.1],
+  ])("reads the states of %s as nodes with one encoder do", (name, set, threshold) => {
+    const values = (alignment: string) => {
+      const last = new Map<string, number>();
+      const delivered = (_node, origin, _timestampMs, value) => last.set(origin, value);
+      const protocols = `protocols={ resonance: { threshold: ${threshold}, vector: i8, alignment: ${alignment} } }`;
+      runShipped(name, [...set, "nodes.count=2", "sweep=null", protocols], { observers: () => [{ delivered }] });
+      return Object.fromEntries(last);
+    };
+    const shared = values("off");
+    expect(Object.values(shared).filter(Number.isFinite).length).toBe(2);
+    expect(values("{ anchors: 192, with: neighbour }")).toEqual(shared);
+    expect(values("{ anchors: 192, with: gateway }")).toEqual(shared);
+  });
+
+  it.each([
+    ["wifi", { kind: "wifi", sleep: "off" }, "complete"],
+    ["lora", { kind: "lora" }, "complete"],
+    ["csl", { kind: "ieee802154", listening: "always-on", leaves: "csl" }, "complete"],
+  ])("aligns and delivers over %s", (_, radio, topology) => {
+    const { metrics } = resultOf(
+      { ...ALL_PARTS, route: "tree", phase: { search: "1 min", beacon: "10 min" } },
+      {
+        radio,
+        topology,
+        duration: "1 h",
+        sensor: { ...BASE.sensor, every: "2 min" },
+        nodes: {
+          count: 3,
+          gateways: 1,
+          mains: "relays",
+          ...(radio.kind !== "ieee802154" && { board: radio.kind === "wifi" ? "esp32" : "rak4631" }),
+        },
+      },
+    );
+    expect(metrics.alignedShare).toBe(1);
+    expect(metrics.deliveries).toBeGreaterThan(2);
+  });
+});

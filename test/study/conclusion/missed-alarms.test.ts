@@ -1,0 +1,49 @@
+import { describe, expect, it } from "vitest";
+import type { AlarmFate } from "../../../src/run/result.ts";
+import type { Arm } from "../../../src/study/store/study.ts";
+import { aggregateLoggedAlarms, missStatistics } from "../../../src/study/conclusion/missed-alarms.ts";
+import { studyOf } from "./made-study.ts";
+
+const fate = (node: string, startMs: number, delayS: number | null): AlarmFate => ({
+  node,
+  source: "",
+  startMs,
+  lastsS: 60,
+  delayS,
+  staleS: delayS === null ? null : 5,
+});
+
+/** Eight nodes that share a log of two alarms, in ten worlds. @param missing whether a node misses the second one */
+function armOf(missing: (world: number, node: number) => boolean): Arm {
+  const [arm] = studyOf([{ protocol: "mqtt", energyJ: 1, world: () => ({ events: 16, trueEvents: 16 }) }], 10).arms;
+  const fates = arm!.worlds.map((_, world) =>
+    Array.from({ length: 8 }, (_, node) => [
+      fate(`n${node}`, 1000, 3),
+      fate(`n${node}`, 2000, missing(world, node) ? null : 7),
+    ]).flat(),
+  );
+  const worlds = arm!.worlds.map((world, i) => ({
+    ...world!,
+    missedEvents: fates[i]!.filter(({ delayS }) => delayS === null).length,
+  }));
+  return { ...arm!, worlds, fates };
+}
+
+describe("alarms of a log", () => {
+  it("count once, however many nodes and worlds have a copy", () => {
+    const none = missStatistics(armOf(() => false))!;
+    expect(none).toMatchObject({ missed: 0, events: 160, alarms: 2, everMissed: 0 });
+    // Two alarms tell next to nothing of the next ones; 160 copies would seem to.
+    expect(none.interval!.high).toBeGreaterThan(0.6);
+    expect(missStatistics({ ...armOf(() => false), fates: [] })!.interval!.high).toBeLessThan(0.03);
+  });
+
+  it("are told with their worst delay, and how often they were missed", () => {
+    const arm = armOf((world, node) => world === 3 && node === 2);
+    expect(aggregateLoggedAlarms(arm)).toEqual([
+      { source: "", startMs: 1000, lastsS: 60, times: 80, missed: 0, delayS: 3, staleS: 5 },
+      { source: "", startMs: 2000, lastsS: 60, times: 80, missed: 1, delayS: 7, staleS: 5 },
+    ]);
+    expect(missStatistics(arm)).toMatchObject({ missed: 1, alarms: 2, everMissed: 1 });
+  });
+});

@@ -1,0 +1,25 @@
+import { describe, expect, it } from "vitest";
+import { lifeAssumptions, worstCaseNote } from "../../../src/views/protocols/metric-text.ts";
+import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
+import type { RunResult } from "../../../src/run/result.ts";
+import { lives, resultOf } from "../conclusion/made.ts";
+
+function rowsOf(worstYears: number, leavesOpen: RunResult["leavesOpen"]) {
+  const made = resultOf({ mqtt: { kind: "mqtt", ...lives(3), lifeAtWorstDays: lives(worstYears).lifeDays } });
+  return rankRun({ ...made, leavesOpen }).rows;
+}
+
+describe("what a scenario leaves open of lifetimes", () => {
+  it("gives a worst case, and names its causes", () => {
+    const rows = rowsOf(1, ["cell", "parts"]);
+    expect(rows[0].worstYears).toBe(1);
+    expect(worstCaseNote(rows, ["cell", "parts"])).toMatch(/cell.*parts/);
+    expect(lifeAssumptions(["cell", "parts"])).toMatch(/charge.*parts/);
+  });
+
+  it("gives none where it changes little, nothing is open, or an older result does not record it", () => {
+    for (const rows of [rowsOf(2.9, ["cell"]), rowsOf(1, []), rowsOf(1, undefined)])
+      expect(worstCaseNote(rows, ["cell"])).toBeUndefined();
+    expect(lifeAssumptions([])).toBeUndefined();
+  });
+});

@@ -1,0 +1,51 @@
+import { describe, expect, it } from "vitest";
+import { expectationLines, studyExpectationLines } from "../../../src/views/run/expectation-text.ts";
+import { SettingNames } from "../../../src/views/study/setting-names.ts";
+import { evaluateExpectations } from "../../../src/study/conclusion/expectations.ts";
+import { studyOf } from "../../study/conclusion/made-study.ts";
+
+const line = (limit: number, unit: string, protocols: object) => {
+  const isMet = Object.values(protocols).every((one) => one.isMet);
+  return expectationLines({ expectations: [{ text: "x < y", isMet, limit, unit, protocols: { ...protocols } }] })[0];
+};
+
+describe("the sentence on an expectation of a run", () => {
+  it("tells what was found, and who fails first", () => {
+    const [mqtt, coap] = [
+      { isMet: true, value: 0.12345 },
+      { isMet: false, value: 2.8571 },
+    ];
+    expect(line(1, "%", { mqtt })).toBe("Met: x < y (mqtt 0.123 %).");
+    expect(line(1, "%", { mqtt, coap })).toBe("Not met: x < y (coap 2.86 %; met with mqtt 0.123 %).");
+    const why = "no alarm happened";
+    expect(line(1, "", { mqtt: { isMet: false, value: null, why } })).toBe(
+      "Not met: x < y (mqtt not known, since no alarm happened).",
+    );
+  });
+
+  it("never rounds a value to the other side of its limit", () => {
+    expect(line(1, "", { mqtt: { isMet: false, value: 1.0003 } })).toContain("mqtt 1.0003)");
+    expect(line(1792, "", { mqtt: { isMet: false, value: 1793 } })).toContain("mqtt 1,793)");
+    expect(line(2, "years", { mqtt: { isMet: true, value: null } })).toContain("mqtt without end)");
+  });
+});
+
+describe("the sentence on an expectation of a study", () => {
+  it("tells in how many worlds it holds, and how many more it takes", () => {
+    const arms = [
+      { protocol: "mqtt", energyJ: 1, choices: { "protocols.mqtt.keepAlive": "1 min" } },
+      { protocol: "coap", energyJ: 1 },
+    ];
+    const lines = (worlds: number, text: string) => {
+      const study = { ...studyOf(arms, worlds), expect: [text] };
+      return studyExpectationLines(evaluateExpectations(study), new SettingNames(study))[0];
+    };
+    expect(lines(8, "missedAlarms = 0")).toBe(
+      "Not certain yet in 90 % of seeds: missedAlarms = 0 (8 of 8 with mqtt (keep alive 1 min) and coap, so 66 to 100 % of all, typically 0). If it holds in all others, too, 32 seeds make it certain: --seeds 32.",
+    );
+    const [first, ...others] = evaluateExpectations({ ...studyOf(arms, 8), expect: ["missedAlarms = 0"] });
+    const failed = { ...first!, protocols: first!.protocols.map((one) => ({ ...one, holds: one.worlds - 1 })) };
+    expect(studyExpectationLines([failed, ...others], new SettingNames(studyOf(arms, 8)))[0]).not.toContain("--seeds");
+    expect(lines(8, "coap: missedAlarms > 0")).toMatch(/^Not met in 90 % of seeds: .* \(0 of 8 with coap, so 0 to /);
+  });
+});

@@ -1,0 +1,62 @@
+import { describe, expect, it } from "vitest";
+import { buildComparison } from "../../../src/views/run/comparison.ts";
+import type { BeliefMetrics, RunResult } from "../../../src/run/result.ts";
+import { mqttMetrics, sample } from "../../reports/sample.ts";
+
+const UNDEFINED: BeliefMetrics = {
+  events: null,
+  trueEvents: null,
+  missedEvents: null,
+  falseAlarms: null,
+  detectionDelayS: null,
+  aoiS: null,
+  aoiiS: null,
+  nrmse: null,
+  unknownShare: null,
+  changes: null,
+  unfollowedChanges: null,
+  changeLatencyS: null,
+  deathNoticeS: null,
+  unnoticedDeaths: null,
+  falseDeathNotices: null,
+};
+
+const resultOf = (beliefs: Partial<BeliefMetrics>, deaths = 0): RunResult => ({
+  ...sample,
+  protocols: { mqtt: { ...sample.protocols.mqtt!, metrics: { ...mqttMetrics, ...UNDEFINED, deaths, ...beliefs } } },
+});
+
+const labels = (result: RunResult, title: string) =>
+  buildComparison(result)
+    .sections.find((section) => section.title === title)!
+    .rows.map(({ label }) => label);
+
+describe("the price of silence", () => {
+  it("has a row for every quantity that the sample defines", () => {
+    const shown = labels(sample, "Cost of suppression").join();
+    for (const label of ["events × subscribers", "false alarms", "detection delay p99", "age of information mean"])
+      expect(shown).toContain(label);
+    for (const label of ["AoII", "RMS error", "not corrected by a message", "corrected after"])
+      expect(shown).toContain(label);
+    expect(shown).not.toContain("failure detection");
+  });
+
+  it("leaves out what no protocol defines, rather than showing zeros", () => {
+    const before = labels(resultOf({}), "Cost of suppression");
+    expect(before.at(-1)).toBe("share of samples");
+    expect(labels(resultOf({ nrmse: 0 }), "Cost of suppression")).toEqual([...before, "RMS error"]);
+  });
+
+  it("tells of deaths where there were any", () => {
+    const deathNoticeS = { count: 1, mean: 90, p50: 90, p90: 90, p99: 90, max: 90 };
+    const shown = labels(resultOf({ unnoticedDeaths: 0, deathNoticeS }, 1), "Cost of suppression");
+    expect(shown).toContain("failure detection median");
+    expect(shown).toContain("deaths undetected");
+  });
+
+  it("comes first in short: missed events, or what was never sent where those are undefined", () => {
+    expect(labels(sample, "In short").at(-1)).toBe("missed events");
+    expect(labels(resultOf({}), "In short").at(-1)).toBe("windows without a message");
+    expect(labels(resultOf({ missedEvents: 0 }), "In short")).not.toContain("windows without a message");
+  });
+});

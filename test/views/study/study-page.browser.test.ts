@@ -1,0 +1,153 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { renderStudyFiles } from "../../../src/views/study/page.ts";
+import { buildStudyView } from "../../../src/views/study/view.ts";
+import { estimateMetric } from "../../../src/study/estimate.ts";
+import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
+import { circumstancesOf, madeUp } from "../../support/made-studies.ts";
+import { chromiumPath, launch, reachAllCharts } from "../../reports/page/browser.ts";
+import { exploredView } from "./cases.ts";
+import { range, varied } from "./made-flip.ts";
+
+const study = madeUp({
+  thresholds: [0.1, 0.2, 0.3],
+  circumstances: circumstancesOf({ "nodes.count": 3, "radio.txPower": 2, "channel.pathLoss.exponent": 2 }),
+});
+const found = chromiumPath !== undefined;
+const why = found ? "" : " (skipped: no Chromium is installed)";
+
+describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
+  const folder = mkdtempSync(join(tmpdir(), "resonance-study-"));
+  const complaints: string[] = [];
+  let browser: Browser;
+  let page: Page;
+  let files: Awaited<ReturnType<typeof renderStudyFiles>>;
+
+  beforeAll(async () => {
+    files = await renderStudyFiles(buildStudyView(study, concludeStudy(study)));
+    const file = join(folder, "report.html");
+    writeFileSync(file, files["report.html"]!);
+    browser = await launch();
+    page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
+    page.on("console", (message) => complaints.push(message.text()));
+    page.on("pageerror", (error) => complaints.push(error.message));
+    await page.goto(pathToFileURL(file).href);
+    await reachAllCharts(page);
+  });
+  afterAll(async () => {
+    await browser?.close();
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  it.each([390, 1280])("fits at %i px", async (width) => {
+    await page.setViewportSize({ width, height: 900 });
+    const overflow = "document.documentElement.scrollWidth - document.documentElement.clientWidth";
+    expect(await page.evaluate<number>(overflow)).toBe(0);
+    const right = () => page.locator('[data-chart="map"] svg').evaluate((svg) => svg.getBoundingClientRect().right);
+    await expect.poll(right).toBeLessThan(width);
+    expect(complaints).toEqual([]);
+  });
+
+  it("saves the data of each picture", async () => {
+    for (const name of ["circumstances.csv"]) {
+      const [download] = await Promise.all([
+        page.waitForEvent("download"),
+        page.locator(`a[download="${name}"]`).click(),
+      ]);
+      expect(download.suggestedFilename()).toBe(name);
+      expect(readFileSync((await download.path())!, "utf8")).toBe(files[`data/${name}`]);
+    }
+  });
+
+  it("shows other circumstances and other axes", async () => {
+    for (const [id, list] of [
+      ["map", "pair"],
+      ["map", "at1"],
+    ] as const) {
+      const drawn = () => page.locator(`[data-chart="${id}"] svg`).innerHTML();
+      const before = await drawn();
+      await page.locator(`[data-chart="${id}"] select[name="${list}"]`).selectOption({ index: 1 });
+      await expect.poll(drawn).not.toBe(before);
+    }
+    expect(complaints).toEqual([]);
+  });
+
+  it("draws the chosen metric, axis, panels and scale, and gives the commands of a point", async () => {
+    const circumstances = circumstancesOf({ "nodes.count": 3, "radio.txPower": 2 });
+    const study = madeUp({ protocols: [["resonance", "resonance"]], thresholds: [0.1, 0.2, 0.3], circumstances });
+    const file = join(folder, "explorer.html");
+    writeFileSync(file, (await renderStudyFiles(exploredView(study)))["report.html"]!);
+    await page.goto(pathToFileURL(file).href);
+    const card = page.locator('[data-view="lines"]');
+    const controls = page.locator("form[name=explorer]");
+    await controls.locator("[name=metric]").selectOption({ label: "energy (J)" });
+    await controls.locator("[name=by]").selectOption({ label: "threshold" });
+    await card.locator("[name=variant]").selectOption({ label: "number of nodes" });
+    const points = card.locator(".mark-symbol path");
+    // Vega keeps each mark's data and position on its element.
+    const drawn = () =>
+      points.evaluateAll((all) =>
+        all
+          .map((one) => (one as unknown as { __data__: { y: number; datum: { arm?: number; mean: number } } }).__data__)
+          .flatMap(({ y, datum: { arm, mean } }) => (arm === undefined ? [] : [{ y, arm, mean }])),
+      );
+    const linear = await drawn();
+    expect(linear.length).toBeGreaterThan(0);
+    for (const { arm, mean } of linear)
+      expect(mean / estimateMetric(study.arms[arm], "energyJ", "student")!.mean).toBeCloseTo(1, 3);
+
+    await controls.locator("[name=log]").check();
+    const sorted = (await drawn()).toSorted((a, b) => a.mean - b.mean);
+    const [least, most] = [sorted[0], sorted.at(-1)!];
+    for (const { y, mean } of sorted)
+      expect((y - least.y) / (most.y - least.y)).toBeCloseTo(
+        Math.log(mean / least.mean) / Math.log(most.mean / least.mean),
+        3,
+      );
+
+    await points.last().dispatchEvent("click");
+    const cell = (await drawn()).at(-1)!.arm;
+    const commands = (await card.locator(".runs pre").textContent())!.split("\n").map((one) => one.split("  #")[0]);
+    expect(commands).toEqual(study.seeds.map((seed) => `npx resonance run ${folder}/ --cell ${cell} --seed ${seed}`));
+    expect(await page.locator('.explorer a[download="settings.csv"]').isVisible()).toBe(true);
+    await page.setViewportSize({ width: 390, height: 900 });
+    expect(await page.evaluate<number>("document.documentElement.scrollWidth")).toBe(390);
+    for (const kind of ["heat", "trade-off", "cdf"])
+      expect(await page.locator(`[data-view="${kind}"] .plot svg`).isVisible()).toBe(true);
+    expect(complaints).toEqual([]);
+  });
+
+  it("keeps the cells of its table apart on a phone", async () => {
+    const phone = await browser.newPage({ viewport: { width: 540, height: 800 }, javaScriptEnabled: false });
+    await phone.goto(pathToFileURL(join(folder, "report.html")).href);
+    const cells = await phone.locator("#best ~ .arms tbody tr").first().locator("td").all();
+    const boxes = await Promise.all(cells.map(async (cell) => (await cell.boundingBox())!));
+    expect(boxes.length).toBeGreaterThan(3);
+    expect(boxes.length).toBeGreaterThan(3);
+    for (const [i, one] of boxes.entries())
+      for (const other of boxes.slice(i + 1)) {
+        const isBeside = one.x + one.width <= other.x || other.x + other.width <= one.x;
+        expect(isBeside || one.y + one.height <= other.y || other.y + other.height <= one.y).toBe(true);
+      }
+    await phone.close();
+  });
+
+  it("shows what would turn the verdict on a phone without scripts", async () => {
+    const flipped = varied([range("listening interval", 120, 130), range("a setting with a long name", 81, 79, 82)]);
+    const file = join(folder, "flip.html");
+    writeFileSync(file, (await renderStudyFiles(buildStudyView(flipped, concludeStudy(flipped))))["report.html"]!);
+    const phone = await browser.newPage({ viewport: { width: 390, height: 800 }, javaScriptEnabled: false });
+    await phone.goto(pathToFileURL(file).href);
+    const boxes = await phone.locator(".flip .steps li").all();
+    expect(boxes).toHaveLength(3 + 4);
+    for (const box of boxes) {
+      const { x, width, height } = (await box.boundingBox())!;
+      expect([x >= 0, x + width <= 390, height > 0]).toEqual([true, true, true]);
+    }
+    await phone.close();
+  });
+});
